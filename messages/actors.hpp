@@ -68,9 +68,7 @@ using proposal_port = caf::typed_actor<
 using read_port = caf::typed_actor<
   // Answers reads of the applied state.
   caf::reacts_to<fetch_user_ptr>, caf::reacts_to<fetch_channel_ptr>,
-  caf::reacts_to<fetch_person_ptr>, caf::reacts_to<fetch_conversations_ptr>,
-  caf::reacts_to<fetch_ends_ptr>, caf::reacts_to<fetch_members_ptr>,
-  caf::reacts_to<fetch_unopened_ptr>,
+  caf::reacts_to<fetch_person_ptr>, caf::reacts_to<fetch_unopened_ptr>,
   // Resolves seqs to positions and lets a READER fetch the rows.
   caf::reacts_to<history_request_ptr>>;
 
@@ -122,7 +120,7 @@ using applier_actor = caf::typed_actor<
   caf::reacts_to<cut_work_ptr>,
   // Resolves indexes to positions and lets a READER fetch the entries.
   caf::reacts_to<fetch_entries_ptr>,
-  // Answers what back ends ask about single messages.
+  // Answers the queries of the node API.
   caf::reacts_to<look_up_ptr>,
   // Hears from a READER what it was to look for.
   caf::reacts_to<search_own_ptr>,
@@ -257,9 +255,6 @@ CAF_ALLOW_UNSAFE_MESSAGE_TYPE(jindou::quarantine_order_ptr)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(jindou::fetch_user_ptr)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(jindou::fetch_channel_ptr)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(jindou::fetch_person_ptr)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(jindou::fetch_conversations_ptr)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(jindou::fetch_ends_ptr)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(jindou::fetch_members_ptr)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(jindou::look_up_ptr)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(jindou::fetch_unopened_ptr)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(jindou::log_page_request_ptr)

@@ -3,6 +3,7 @@
 #include "actors/channel/channel_directory.hpp"
 #include "actors/inspection/alerts/watch.hpp"
 #include "actors/inspection/history/backup_report.hpp"
+#include "actors/node_api/node_port.hpp"
 #include "actors/presence/online_users.hpp"
 #include "actors/push/pusher_pool.hpp"
 #include "actors/recording/skipped_messages.hpp"
@@ -14,9 +15,7 @@
 #include "messages/options.hpp"
 #include "messages/peers/member_request.hpp"
 #include "messages/peers/peer_status.hpp"
-#include "messages/raft/cluster.hpp"
 #include "messages/raft/raft_snapshot.hpp"
-#include "messages/search/message_scan.hpp"
 #include "messages/search/search_port.hpp"
 
 #include <chrono>
@@ -68,26 +67,12 @@ struct node_parts {
   metrics_ptr stats;
   traces_ptr traces = no_traces();
   shared_options config;
-  /// These two functions read the applied state directly. They bypass the queue
-  /// of the channel actor.
-  std::function<void(fetch_channel_ptr)> fetch_channel;
-  std::function<void(history_request_ptr)> fetch_history;
-  /// Asks the applier. It waits for no read barrier.
-  std::function<void(look_up_ptr)> look_up;
-  /// These two put an event into the queue of an actor, as the HTTP API does.
-  std::function<void(user_delivery_ptr)> deliver_user;
-  std::function<void(channel_delivery_ptr)> deliver_channel;
-  /// Runs a function on a thread of the scheduler. It must not block.
-  std::function<void(std::function<void()>)> in_background
-    = [](const std::function<void()>& f) { f(); };
+  /// For `shell_call`, through which commands read and change stored data.
+  node_port* port = nullptr;
   std::function<bool(const std::string& uid)> is_system_account;
   /// True while the node only receives a move from WuKongIM v2.
   std::function<bool()> receives_move = [] { return false; };
-  std::function<void(log_page_request_ptr)> read_log;
-  /// Only the thread of the shell commands may call this function.
-  std::function<void(message_scan)> scan_messages;
   std::shared_ptr<const watch> watching = std::make_shared<const watch>(stats);
-  slot_map_ptr slots;
   /// Requests the status text of an actor. The result is `errc::unknown` if the
   /// actor does not respond within one second.
   std::function<void(status_actor, reply_ptr<std::string>)> ask_status;

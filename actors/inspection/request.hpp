@@ -7,11 +7,16 @@
 #include <cstdint>
 #include <functional>
 #include <map>
+#include <memory>
 #include <optional>
 #include <span>
 #include <string>
 #include <string_view>
 #include <vector>
+
+namespace jindou::actors {
+class loop_gate;
+} // namespace jindou::actors
 
 namespace jindou::actors::inspection {
 
@@ -71,6 +76,8 @@ struct request {
   /// Runs a function after a delay, on the thread that runs the shell commands.
   /// Call `later` only from that thread.
   later_fun later;
+  /// The loop of that thread.
+  std::shared_ptr<loop_gate> loop;
 
   /// Returns the value of a `number` option, or `otherwise` if it was not
   /// given.

@@ -48,8 +48,9 @@ struct shell_command {
   /// Runs the command. The function must reply exactly once, either immediately
   /// or later from any thread. If it drops the reply or throws, the shell gets
   /// the outcome `failed`.
-  /// It runs on the inspector's only thread, so it must not block. To query an
-  /// actor, use `caf::anon_send` with a message that carries the reply.
+  /// All commands share one thread, so it must not block. To read or change
+  /// stored data, use `as_call`. To query an actor, use `caf::anon_send` with a
+  /// message that carries the reply.
   std::function<void(const request&, const reply_ptr<table>&)> run;
 
   /// Returns at most `limit` completions for an argument that starts with

@@ -4,6 +4,7 @@
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/post.hpp>
 
+#include <chrono>
 #include <functional>
 #include <mutex>
 #include <utility>
@@ -34,6 +35,10 @@ public:
   boost::asio::io_context& context() const {
     return *io_;
   }
+
+  /// Runs `f` on the loop after `delay`. Only for the loop's thread.
+  void post_after(std::chrono::nanoseconds delay,
+                  std::function<void()> f) const;
 
   /// Starts `task` on the loop, never within this call. An exception of the
   /// task leaves the function that runs the loop. Only for the loop's thread.

@@ -63,8 +63,7 @@ result<void, start_error> node::impl::build() {
                       *stats_);
   build_pools(*system_);
   probe_ = std::make_unique<scheduler_probe>(*system_);
-  if (auto ok
-      = follow_system_accounts(accounts_, *change_router_, *replicas_->slots());
+  if (auto ok = follow_system_accounts(accounts_, *change_router_, *replicas_);
       !ok)
     return ok;
   if (auto ok = open_links(); !ok)
@@ -144,7 +143,6 @@ result<void, start_error> node::impl::read_manager_token() {
 }
 
 result<void, start_error> node::impl::open_back_end() {
-  proposer_ = std::make_shared<http_proposer>(*system_, replicas_->slots());
   back_end::parts of{config_, stats_,         replicas_->slots(),
                      *port_,  change_router_, wall_clock_ms,
                      nullptr};
@@ -325,7 +323,6 @@ void node::impl::stop() {
   back_end_.drain(deadline); // the log-outs
   back_end_.close();
   presence_ = nullptr;
-  proposer_ = nullptr;
   port_ = nullptr;
   probe_ = nullptr;
   if (pushers_)
@@ -338,7 +335,7 @@ void node::impl::stop() {
     member_->close();
   if (peers_)
     peers_->close(); // of a start that failed; receivers hold actors
-  http_ = nullptr;   // It holds the slot map, which holds actors.
+  http_ = nullptr;
   user_services_ = nullptr;
   channel_services_ = nullptr;
   replicas_ = nullptr;

@@ -20,7 +20,6 @@
 #include "apps/node/start/secret_file.hpp"
 #include "apps/node/users/user_tasks.hpp"
 #include "apps/node/wiring/node_core.hpp"
-#include "apps/node/wiring/proposer.hpp"
 #include "apps/node/wiring/whole_node_port.hpp"
 #include "configs/address.hpp"
 #include "configs/node_config.hpp"
@@ -77,7 +76,6 @@ private:
   result<void, start_error> open_back_end();
   result<void, start_error> open_links();
   result<void, start_error> start_user_tasks();
-  void add_user_tasks(actors::http::node_functions& to);
   result<void, start_error> open_listeners();
   actors::gateway_options gateway_options_of();
   void open_search();
@@ -115,7 +113,6 @@ private:
   std::unique_ptr<caf::actor_system> system_;
   std::shared_ptr<backup_scheduler> backup_scheduler_;
   certificate_ends certificates_{config_};
-  std::shared_ptr<http_proposer> proposer_;
   std::unique_ptr<whole_node_port> port_;
   back_end back_end_;
   std::unique_ptr<user_tasks> user_tasks_;

@@ -149,6 +149,9 @@ struct applied {
   stream_status stream = stream_status::none;
   /// For a stream delta, the bytes of text that come before it.
   std::uint32_t text_offset = 0;
+  /// For a `channel_put`, the flags that it has replaced. They are not part of
+  /// the digest, so they need no feature level.
+  std::uint32_t replaced_flags = 0;
 
   friend bool operator==(const applied&, const applied&) = default;
 };

@@ -50,7 +50,6 @@ struct fetch_ends {
   std::vector<channel_key> channels;
   reply_ptr<std::vector<channel_end>> answer;
 };
-using fetch_ends_ptr = std::shared_ptr<fetch_ends>;
 
 /// Asks for a list of a channel, page by page.
 /// Shape: the first `limit` behind `after`, in the order of their uids.
@@ -61,7 +60,6 @@ struct fetch_members {
   std::size_t limit = 0;
   reply_ptr<std::vector<list_member>> answer;
 };
-using fetch_members_ptr = std::shared_ptr<fetch_members>;
 
 /// Asks for the conversations of a user, page by page.
 /// Shape: the first `limit` behind `after`, in the order of their channels.
@@ -73,7 +71,6 @@ struct fetch_conversations {
   std::size_t limit = 0;
   reply_ptr<std::vector<conversation_view>> answer;
 };
-using fetch_conversations_ptr = std::shared_ptr<fetch_conversations>;
 
 /// Asks who of `uids` has no conversation with a channel.
 /// Shape: 1 to `limits::uids_per_command_max` uids, all of one group.

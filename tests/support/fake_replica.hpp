@@ -121,14 +121,11 @@ inline read_port::behavior_type fake_applier(read_port::pointer,
       answer_read(*script, x->answer, script->persons,
                   std::pair{x->owner, x->sender});
     },
-    [](const fetch_conversations_ptr& x) { x->answer->answer(errc::lost); },
-    [](const fetch_ends_ptr& x) { x->answer->answer(errc::lost); },
     [script](const fetch_unopened_ptr& x) {
       std::erase_if(x->uids,
                     [&](auto& u) { return script->opened.contains(u); });
       x->answer->answer(x->uids);
     },
-    [](const fetch_members_ptr& x) { x->answer->answer(errc::lost); },
     [](const history_request_ptr& x) { x->answer->answer(history{}); },
   };
 }

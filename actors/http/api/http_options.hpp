@@ -5,9 +5,7 @@
 #include "actors/named_tokens.hpp"
 #include "actors/presence/online_users.hpp"
 #include "actors/recording/traces.hpp"
-#include "messages/pools/channel.hpp"
 #include "messages/pools/session.hpp"
-#include "messages/pools/user.hpp"
 
 #include <cstddef>
 #include <cstdint>
@@ -18,29 +16,8 @@
 #include <string_view>
 #include <vector>
 
-namespace jindou {
-
-// messages/actors.hpp
-struct fetch_channel;
-struct fetch_user;
-struct fetch_conversations;
-struct fetch_ends;
-struct fetch_members;
-struct export_request;
-struct look_up;
-struct slot_map;
-struct text_search;
-using fetch_channel_ptr = std::shared_ptr<fetch_channel>;
-using fetch_user_ptr = std::shared_ptr<fetch_user>;
-using fetch_conversations_ptr = std::shared_ptr<fetch_conversations>;
-using fetch_ends_ptr = std::shared_ptr<fetch_ends>;
-using fetch_members_ptr = std::shared_ptr<fetch_members>;
-using history_request_ptr = std::shared_ptr<history_request>;
-
-} // namespace jindou
-
 namespace jindou::actors {
-struct keyed_records;
+class node_port;
 } // namespace jindou::actors
 
 namespace jindou::actors::http {
@@ -57,40 +34,10 @@ struct route_addresses {
 /// and not again. With `give_up`, it returns "" if no response has arrived.
 using member_response = std::function<std::optional<std::string>(bool give_up)>;
 
-/// The ways from the endpoints to the rest of the node. Called on the HTTP
-/// thread; must not block. Whatever they are given is answered exactly once,
-/// from any thread.
+/// What the endpoints need of the node besides stored data: its status, its
+/// sessions and its backups. Called on the HTTP thread; must not block.
 struct node_functions {
-  std::function<void(user_delivery_ptr)> deliver_user;
-  std::function<void(channel_delivery_ptr)> deliver_channel;
-  /// Asks whoever applies the group of the channel.
-  std::function<void(fetch_channel_ptr)> fetch_channel;
-  /// Asks whoever applies the group of the user.
-  std::function<void(fetch_user_ptr)> fetch_user;
-  std::function<void(fetch_conversations_ptr)> fetch_conversations;
-  /// Asks where channels of any groups end.
-  std::function<void(fetch_ends_ptr)> fetch_ends;
-  std::function<void(fetch_members_ptr)> fetch_members;
-  /// Reads history past the queue of its channel: for many channels at once,
-  /// each of which would have to be made for it.
-  std::function<void(history_request_ptr)> fetch_history;
-  std::function<void(std::shared_ptr<jindou::look_up>)> look_up;
-  /// Asks the search index. It is null if `search.on` is false.
-  std::function<void(text_search&&)> search;
-  std::function<void(keyed_records&&, reply_ptr<std::vector<command::applied>>)>
-    propose;
-  /// Proposes commands to the group that keeps the user.
-  std::function<void(const std::string& uid, std::vector<command::any>,
-                     reply_ptr<std::vector<command::applied>>)>
-    propose_for_user;
   online_users online;
-  /// Maps keys to Raft groups, and runs read barriers in a cluster. May be
-  /// null.
-  std::shared_ptr<const slot_map> slots;
-  /// Proposes a command to the control group.
-  std::function<void(const command::any&,
-                     reply_ptr<std::vector<command::applied>>)>
-    propose_control;
   /// Those of this node.
   std::shared_ptr<const session_table> sessions;
   /// Sends a line to another member. It is null on a single node.
@@ -106,8 +53,6 @@ struct node_functions {
   std::function<std::string()> missing = [] { return std::string{}; };
   /// True if all Raft groups have the newest feature level.
   std::function<bool()> has_newest_level = [] { return true; };
-  /// Reads a page of the export of a user, on another thread.
-  std::function<void(const export_request&)> export_user;
   /// Returns the nodes that must confirm the erasure of a user.
   std::function<std::vector<node_id>()> data_holders;
   /// Begins a backup into a directory; returns why not.
@@ -147,8 +92,6 @@ struct http_options : server_options {
   node_id own_id = 1;
   /// Returns the current members of the cluster. It is null on a single node.
   std::function<std::vector<node_id>()> members;
-  /// For each group that keeps channels, the hash of a key in it.
-  std::vector<std::uint64_t> group_keys;
   /// When the store was made from a backup; 0: never. Units: ns since 1970.
   std::int64_t restored_at_ns = 0;
   /// Asked of every request to the API port; empty: nobody is asked.
@@ -165,6 +108,8 @@ struct http_options : server_options {
   console_parts console;
   /// Remembers what became of messages.
   traces_ptr traces = no_traces();
+  /// For `http_call`, through which endpoints read and change stored data.
+  node_port* port = nullptr;
   node_functions node;
 };
 

@@ -137,7 +137,7 @@ private:
   /// Its token may have been removed while the body came, or at another node.
   waiting<http_answer> run_named(http_handler handler, http_call& call) const {
     if (!options_.tokens->current())
-      if (auto here = co_await pass_control_barrier(call, false); !here)
+      if (auto here = co_await call.catch_up(data_owner::cluster()); !here)
         co_return failure(here.error(), options_.node);
     if (options_.tokens->name_of(call.request.token).empty())
       co_return unauthorized(call.request);
@@ -146,8 +146,8 @@ private:
 
   waiting<http_answer> run(http_handler handler, const http_request& request,
                            std::string caller) {
-    http_call call{request, options_, demo_, synced_, epoch_};
-    call.renew_deadline();
+    const node_call node{*options_.port, request.gate, options_.times.request};
+    http_call call{node, request, options_, demo_, synced_, epoch_};
     auto named = !caller.empty() && caller != named_tokens::of_file;
     call.caller = std::move(caller);
     try {
@@ -241,6 +241,14 @@ bad_request refusal_of(errc e, const node_functions& node) {
   std::string text{to_string(e)};
   auto lacks = e == errc::unavailable ? node.lacks() : "";
   return {lacks.empty() ? text : text + ": " + lacks};
+}
+
+result<void, bad_request> need_newest_level(const http_call& call,
+                                            std::string_view action) {
+  if (call.options.node.has_newest_level())
+    return {};
+  return bad_request{std::string{action}
+                     + " needs `upgrade finalize` in jindou-shell"};
 }
 
 http_answer no_such_page() {

@@ -1,7 +1,8 @@
 #pragma once
 
+#include "actors/http/api/http_call.hpp"
 #include "actors/http/api/json/json_body.hpp"
-#include "actors/http/api/node_calls.hpp"
+#include "messages/log/command.hpp"
 
 #include <span>
 #include <string>
@@ -105,6 +106,11 @@ http_answer failure(errc e, const node_functions& node);
 bad_request refusal_of(errc e, const node_functions& node);
 http_answer failure(const bad_request& why, const node_functions& node);
 
+/// Rejects `action`, such as "deleting a message", in a cluster whose upgrade
+/// is not finalized. Call it before proposing a command of the newest level.
+result<void, bad_request> need_newest_level(const http_call& call,
+                                            std::string_view action);
+
 /// 404.
 http_answer no_such_page();
 
@@ -123,8 +129,8 @@ waiting<http_answer> run_steps(http_call& call,
   auto outcome = co_await action(call, std::move(*request));
   if (!outcome)
     co_return failure(outcome.error(), call.options.node);
-  if (call.barriers)
-    if (auto everywhere = co_await wait_until_visible(call); !everywhere)
+  if (call.has_changes())
+    if (auto everywhere = co_await call.wait_until_visible(); !everywhere)
       co_return failure(everywhere.error(), call.options.node);
   if constexpr (std::is_invocable_v<Answer>)
     co_return http_answer{200, answer()};

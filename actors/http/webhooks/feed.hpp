@@ -1,7 +1,7 @@
 #pragma once
 
-#include "actors/http/webhooks/event_loop.hpp"
 #include "actors/http/webhooks/hook.hpp"
+#include "actors/net/event_loop.hpp"
 #include "actors/node_api/node_call.hpp"
 #include "actors/recording/webhook_state.hpp"
 #include "messages/log/command.hpp"

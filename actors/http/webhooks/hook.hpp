@@ -3,6 +3,7 @@
 #include <array>
 #include <cstddef>
 #include <cstdint>
+#include <exception>
 #include <functional>
 #include <string>
 #include <string_view>
@@ -91,5 +92,8 @@ using response_fun = std::function<void(response)>;
 /// Posts a body to the address of a hook. The callback is called exactly once,
 /// within the timeout, and never before this function returns.
 using post_fun = std::function<void(hook, std::string, response_fun)>;
+
+/// Logs an exception of a task on one of the threads of the webhooks.
+void report_exception(const std::exception& e);
 
 } // namespace jindou::actors::webhooks

@@ -2,6 +2,9 @@
 
 #include "actors/channel/channel_options.hpp"
 #include "actors/inspection/actor_name.hpp"
+#include "actors/inspection/trace_queries/slow.hpp"
+#include "actors/inspection/trace_queries/why.hpp"
+#include "actors/node_api/message_search.hpp"
 #include "actors/recording/hold.hpp"
 #include "messages/basics/channel_id.hpp"
 #include "messages/basics/hash.hpp"
@@ -9,19 +12,13 @@
 #include <spdlog/fmt/fmt.h>
 
 #include <algorithm>
+#include <optional>
 #include <utility>
 
 namespace jindou::actors::inspection {
 
 namespace {
 
-/// If the in-memory message traces do not contain the requested
-/// `client_msg_no`, the `why` command searches this many of the channel's
-/// newest stored messages.
-constexpr std::uint32_t newest_max = 200;
-
-/// Parses `text` as a number, which may be a sequence number or a message id.
-/// Returns 0 if `text` is not a number.
 double seconds(std::int64_t ns) {
   return static_cast<double>(ns) * 1e-9;
 }
@@ -59,16 +56,44 @@ void explain_rejection(table& to, const message_trace& x, bool store_full) {
   to.notes.push_back(reason_of(x, store_full));
 }
 
-} // namespace
+/// The state of one `why` command.
+class inquiry {
+public:
+  /// `channel` is the first argument after parsing.
+  inquiry(shell_call& call, channel_key channel);
 
-inquiry::inquiry(node_parts of, channel_key channel, const request& asked,
-                 reply_ptr<table> answer)
-    : later_(asked.later),
-      of_(std::move(of)),
+  waiting<table> run();
+
+private:
+  waiting<void> find_message();
+  waiting<void> find_stored(const message_query& wanted);
+  bool find_way();
+  waiting<void> find_receipt();
+  std::optional<bool> is_receiver(const channel_view& x) const;
+  std::vector<connection_id> open_connections() const;
+  void explain(table& to, cause why) const;
+  std::pair<std::string, std::string> where_it_waits(cause why) const;
+  void add_links(table& to) const;
+
+  shell_call& call_;
+  const node_parts& of_;
+  const channel_key channel_;
+  const std::string message_;
+  const std::string uid_;
+  const trace_memory::view traces_;
+  const clock_pair now_ = clock_pair::read();
+  /// The command's message argument as a number, which may be a sequence number
+  /// or a message id. It is 0 if the argument is not a number.
+  std::uint64_t number_ = 0;
+  why_facts facts_;
+};
+
+inquiry::inquiry(shell_call& call, channel_key channel)
+    : call_(call),
+      of_(call.of),
       channel_(std::move(channel)),
-      message_(asked.arguments.at(1)),
-      uid_(read_uid(asked.arguments.at(2))),
-      answer_(std::move(answer)),
+      message_(call.asked.arguments.at(1)),
+      uid_(read_uid(call.asked.arguments.at(2))),
       traces_(of_.traces->look()),
       number_(decimal_in(message_).value_or(0)) {
   facts_.now_us = now_.steady_us;
@@ -77,105 +102,57 @@ inquiry::inquiry(node_parts of, channel_key channel, const request& asked,
   facts_.retry_max = of_.config->message_retry.max_count;
 }
 
-// -- waiting for the store ----------------------------------------------------
-
-/// Schedules `next` to run on the thread that executes shell commands, after
-/// the store has responded. Any thread may call this, once for each request to
-/// the store.
-void inquiry::go_on_with(std::function<void()> next) {
-  if (!later_)
-    return next();
-  next_ = std::move(next);
-  ready_.store(true, std::memory_order_release);
-}
-
-void inquiry::wait() {
-  if (ready_.exchange(false, std::memory_order_acquire))
-    return std::exchange(next_, nullptr)();
-  if (later_)
-    later_(std::chrono::milliseconds{1},
-           [self = shared_from_this()] { self->wait(); });
+waiting<table> inquiry::run() {
+  co_await find_message();
+  // A message that still waits or was rejected has no receivers.
+  const auto& way = facts_.way;
+  if (facts_.kept || (way && way->is_answered() && way->verdict == errc::none))
+    co_await find_receipt();
+  auto why = cause_of(facts_);
+  table res;
+  res.facts = {{"answer", std::string{to_string(why)}},
+               {"user", uid_},
+               {"channel", spell(channel_)}};
+  explain(res, why);
+  if (facts_.at)
+    add_links(res);
+  co_return res;
 }
 
 // -- finding the message ------------------------------------------------------
 
-void inquiry::begin() {
-  if (number_ != 0)
-    return read_store({channel_, number_, number_, 1}, &inquiry::on_seq);
+/// A number is first taken as a sequence number. The traces come before the
+/// other searches, because they also know the messages that are not stored.
+waiting<void> inquiry::find_message() {
+  message_query by_seq{channel_};
+  auto by_id = by_seq;
+  auto by_number = by_seq;
+  if (number_ != 0) {
+    by_seq.seqs.push_back(number_);
+    by_id.ids.push_back(number_);
+  }
+  by_number.client_msg_nos.push_back(message_);
+  co_await find_stored(by_seq);
   if (find_way())
-    return ask_who_receives();
-  read_store({channel_, 1, 0, newest_max}, &inquiry::on_newest);
+    co_return;
+  co_await find_stored(by_id);
+  co_await find_stored(by_number);
 }
 
-void inquiry::read_store(history_range range, next_step then) {
-  auto question = std::make_shared<history_request>();
-  question->range = std::move(range);
-  question->answer
-    = make_reply<history>([self = shared_from_this(), then](result<history> x) {
-        self->go_on_with(
-          [self = self.get(), then, x = std::move(x)] { (self->*then)(x); });
-      });
-  of_.fetch_history(std::move(question));
-  wait();
-}
-
-void inquiry::on_seq(const result<history>& x) {
-  if (x && !x->messages.empty()) {
-    take(x->messages.front());
-    find_way();
-    return ask_who_receives();
-  }
-  if (find_way())
-    return ask_who_receives();
-  to_ = x ? x->last_seq + 1 : from_;
-  look_for_id();
-}
-
-/// Does one step of a binary search for the message id. This works because
-/// message ids increase with the sequence number. If the message in the middle
-/// is corrupt, the search uses the next one.
-void inquiry::look_for_id() {
-  if (from_ >= to_)
-    return finish();
-  using order = history_range::order;
-  read_store({channel_, half(), to_ - 1, 1, order::oldest}, &inquiry::on_half);
-}
-
-void inquiry::on_half(const result<history>& x) {
-  if (!x)
-    return finish();
-  if (x->messages.empty()) {
-    to_ = half();
-    return look_for_id();
-  }
-  auto& found = x->messages.front();
-  if (found.body.message_id == number_) {
-    take(found);
-    return ask_who_receives();
-  }
-  if (found.body.message_id < number_)
-    from_ = found.seq + 1;
-  else
-    to_ = half();
-  look_for_id();
-}
-
-void inquiry::on_newest(const result<history>& x) {
-  if (x)
-    for (auto& one : x->messages)
-      if (one.body.client_msg_no == message_)
-        take(one);
-  facts_.kept ? ask_who_receives() : finish();
-}
-
-void inquiry::take(const stored_message& x) {
-  auto& body = x.body;
-  facts_.kept = {body.message_id,
+/// Does nothing if the message is already found.
+waiting<void> inquiry::find_stored(const message_query& wanted) {
+  if (facts_.kept)
+    co_return;
+  const auto found = co_await find_messages(call_, wanted);
+  if (!found || found->empty())
+    co_return;
+  const auto& x = found->front();
+  facts_.kept = {x.body.message_id,
                  x.seq,
-                 std::string{body.from_uid},
-                 std::string{body.client_msg_no},
+                 std::string{x.body.from_uid},
+                 std::string{x.body.client_msg_no},
                  x.time,
-                 (body.flags & command::append_flags::sync_once) != 0};
+                 (x.body.flags & command::append_flags::sync_once) != 0};
 }
 
 /// Searches the traces for the message, and returns true if it is found. If
@@ -195,28 +172,11 @@ bool inquiry::find_way() {
 
 // -- finding the receivers ----------------------------------------------------
 
-void inquiry::ask_who_receives() {
-  auto& way = facts_.way;
-  if (!facts_.kept && way
-      && (!way->is_answered() || way->verdict != errc::none))
-    // The message still waits or was rejected, so it has no receivers.
-    return finish();
-  auto question = std::make_shared<fetch_channel>();
-  question->channel
-    = {channel_.type, std::string{without_command_suffix(channel_.id)}};
-  question->answer = make_reply<channel_view>(
-    [self = shared_from_this()](result<channel_view> x) {
-      self->go_on_with(
-        [self = self.get(), x = std::move(x)] { self->on_lists(x); });
-    });
-  of_.fetch_channel(std::move(question));
-  wait();
-}
-
-void inquiry::on_lists(const result<channel_view>& x) {
+waiting<void> inquiry::find_receipt() {
   auto base = without_command_suffix(channel_.id);
-  if (x)
-    facts_.member = is_receiver(*x);
+  const fetch_channel query{{channel_.type, std::string{base}}, {}};
+  if (const auto lists = co_await call_.read_local(query))
+    facts_.member = is_receiver(*lists);
   receipt_question what;
   what.uid = uid_;
   what.channel_hash = hash_of_channel(channel_.type, base);
@@ -237,7 +197,6 @@ void inquiry::on_lists(const result<channel_view>& x) {
       = std::ranges::any_of(facts_.at->links, [&](auto& link) {
           return link.opened_us <= what.sent_us && link.closed_us == 0;
         });
-  finish();
 }
 
 std::optional<bool> inquiry::is_receiver(const channel_view& x) const {
@@ -270,18 +229,6 @@ std::vector<connection_id> inquiry::open_connections() const {
 }
 
 // -- building the response ----------------------------------------------------
-
-void inquiry::finish() {
-  auto why = cause_of(facts_);
-  table res;
-  res.facts = {{"answer", std::string{to_string(why)}},
-               {"user", uid_},
-               {"channel", spell(channel_)}};
-  explain(res, why);
-  if (facts_.at)
-    add_links(res);
-  answer_->answer(std::move(res));
-}
 
 void inquiry::explain(table& to, cause why) const {
   auto fact = [&](const char* name, std::string text, kind is = kind::text) {
@@ -354,6 +301,19 @@ void inquiry::add_links(table& to) const {
        x.pushed ? std::to_string(1 + x.resent) : std::string{},
        x.closed_us == 0 ? "yes" : "no"});
   }
+}
+
+} // namespace
+
+waiting<table> run_why(shell_call& call) {
+  const auto& words = call.asked.arguments;
+  auto channel = read_channel_name(words[0], read_uid(words[2]));
+  if (!channel)
+    co_return ended(outcome::usage, channel.error());
+  // Each node explains what it knows itself, so no read waits for a barrier.
+  call.tolerate_lag({});
+  inquiry x{call, *std::move(channel)};
+  co_return co_await x.run();
 }
 
 } // namespace jindou::actors::inspection

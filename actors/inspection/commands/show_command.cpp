@@ -5,6 +5,7 @@
 #include "actors/inspection/census/census.hpp"
 #include "actors/inspection/commands/pool_commands.hpp"
 #include "actors/inspection/figures.hpp"
+#include "actors/inspection/shell_call.hpp"
 #include "actors/steady_ms.hpp"
 #include "messages/basics/hash.hpp"
 
@@ -99,42 +100,27 @@ void show_user(const node_parts& of, const std::string& uid,
                                 }));
 }
 
-/// Adds the last sequence number of the channel and sends the response. The
-/// number comes from the applied state, so the channel actor need not be in
-/// memory.
-void add_stored(const node_parts& of, const channel_key& key, table so_far,
-                const reply_ptr<table>& answer) {
-  auto back = make_reply<channel_view>(
-    [res = std::move(so_far), answer](const result<channel_view>& x) mutable {
-      if (x)
-        res.facts.push_back(
-          {"last_seq", std::to_string(x->last_seq), kind::number});
-      answer->answer(std::move(res));
-    });
-  of.fetch_channel(std::make_shared<fetch_channel>(
-    fetch_channel{key, std::move(back), false}));
-}
-
-void show_channel(const node_parts& of, const channel_key& key,
-                  const reply_ptr<table>& answer) {
+waiting<table> show_channel(const channel_key& key, shell_call& call) {
   table res;
-  auto actor = of.channels->find(directory_key(key));
-  auto hash = hash_of_channel(key.type, key.id);
+  auto actor = call.of.channels->find(directory_key(key));
+  auto slot = slot_of(hash_of_channel(key.type, key.id));
+  auto group = call.group_of(data_owner::channel(key));
   res.facts = {{"channel", spell(key)},
-               {"slot", std::to_string(slot_of(hash)), kind::number}};
-  if (of.slots)
-    res.facts.push_back(
-      {"group", std::to_string(of.slots->group_of_hash(hash)), kind::number});
+               {"slot", std::to_string(slot), kind::number},
+               {"group", std::to_string(group), kind::number}};
   add_lease(res, population::channel, actor.lease.get());
-  if (!actor.lease)
-    return add_stored(of, key, std::move(res), answer);
-  of.ask_status(actor.handle,
-                make_reply<std::string>(
-                  [of, key, res, answer](const result<std::string>& x) {
-                    auto all = res;
-                    add_status(all, x);
-                    add_stored(of, key, std::move(all), answer);
-                  }));
+  if (actor.lease) {
+    const auto status = call.expect<std::string>();
+    call.of.ask_status(actor.handle, status.reply());
+    add_status(res, co_await status.one());
+  }
+  // The last sequence number comes from the applied state, so the channel actor
+  // need not be in memory.
+  const fetch_channel query{key, {}, false};
+  if (const auto x = co_await call.read_local(query))
+    res.facts.push_back(
+      {"last_seq", std::to_string(x->last_seq), kind::number});
+  co_return res;
 }
 
 table show_session(const node_parts& of, std::string_view number) {
@@ -174,8 +160,9 @@ bool show_other(const node_parts& of, const std::string& name,
   return true;
 }
 
-void show_any(const node_parts& of, const std::string& name,
+void show_any(const node_parts& of, const request& asked,
               const reply_ptr<table>& answer) {
+  const auto& name = asked.arguments[0];
   if (name.starts_with(session_word))
     return answer->answer(
       show_session(of, std::string_view{name}.substr(session_word.size())));
@@ -186,7 +173,9 @@ void show_any(const node_parts& of, const std::string& name,
     return answer->answer(ended(outcome::usage, which.error()));
   if (auto* user = std::get_if<user_name>(&*which))
     return show_user(of, user->uid, answer);
-  show_channel(of, std::get<channel_key>(*which), answer);
+  start_call(of, asked,
+             std::bind_front(show_channel, std::get<channel_key>(*which)),
+             answer);
 }
 
 } // namespace
@@ -200,7 +189,7 @@ void add_show_command(registry& to, const node_parts& of) {
   x.example = "show channel:g1/2";
   x.arguments_min = x.arguments_max = 1;
   x.run = [of](const request& r, const reply_ptr<table>& answer) {
-    show_any(of, r.arguments[0], answer);
+    show_any(of, r, answer);
   };
   to.add(std::move(x));
 }

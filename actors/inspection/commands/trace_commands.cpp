@@ -8,7 +8,6 @@
 #include <spdlog/fmt/fmt.h>
 
 #include <algorithm>
-#include <atomic>
 #include <charconv>
 #include <optional>
 #include <utility>
@@ -70,24 +69,14 @@ void answer_slow(const node_parts& of, const request& x,
   answer->answer(std::move(res));
 }
 
-// -- why ----------------------------------------------------------------------
-
-void answer_why(const node_parts& of, const request& x,
-                const reply_ptr<table>& answer) {
-  auto channel = read_channel_name(x.arguments[0], read_uid(x.arguments[2]));
-  if (!channel)
-    return answer->answer(ended(outcome::usage, channel.error()));
-  std::make_shared<inquiry>(of, *std::move(channel), x, answer)->begin();
-}
-
 // -- tap ----------------------------------------------------------------------
 
 /// In a cluster, `tap` follows this many of a channel's newest stored messages
 /// on the nodes where they were not sent.
 constexpr std::uint32_t tapped_stored_max = 200;
 
-void show_tapped(const node_parts& of, const request& x,
-                 const tap_question& what, const reply_ptr<table>& answer) {
+table tapped_table(const node_parts& of, const request& x,
+                   const tap_question& what) {
   auto now = clock_pair::read();
   auto time = x.time("for", tap_time_default);
   auto left = static_cast<std::size_t>(x.number("max", tap_events_default));
@@ -101,31 +90,21 @@ void show_tapped(const node_parts& of, const request& x,
     res.next = fmt::format("tap {} --for {}ms --max {} --after {}",
                            quoted_word(x.arguments[0]), rest.count(), left,
                            what.until_us);
-  answer->answer(std::move(res));
+  return res;
 }
 
-/// A `tap` request that waits for the store.
-struct waiting_tap {
-  tap_question what;
-  std::atomic<bool> ready{false};
-};
-
-/// Polls for the response of the store, because reading the traces would block
-/// a thread of the store for too long.
-void show_when_ready(const node_parts& of, const request& x,
-                     const std::shared_ptr<waiting_tap>& tap,
-                     const reply_ptr<table>& answer) {
-  if (tap->ready)
-    show_tapped(of, x, tap->what, answer);
-  else if (std::chrono::steady_clock::now() < x.deadline)
-    x.later(2ms, [=] { show_when_ready(of, x, tap, answer); });
-}
-
-void collect_tapped(const node_parts& of, const request& x, actor_name name,
-                    const reply_ptr<table>& answer) {
+/// Runs `tap` after a delay of 250 ms. The shell polls for new events in a
+/// loop, and the delay limits its request rate.
+waiting<table> run_tap(shell_call& call) {
+  const auto& of = call.of;
+  const auto& x = call.asked;
+  auto name = read_actor_name(x.arguments[0]);
+  if (!name)
+    co_return ended(outcome::usage, name.error());
+  co_await call.pause(250ms);
   auto until = clock_pair::read().steady_us - settled_us;
   auto after = x.number("after", 0);
-  tap_question what{std::move(name), {}, after == 0 ? until : after, until};
+  tap_question what{*std::move(name), {}, after == 0 ? until : after, until};
   auto* user = std::get_if<user_name>(&what.of);
   if (user != nullptr) {
     std::vector<session_ptr> sessions;
@@ -134,74 +113,48 @@ void collect_tapped(const node_parts& of, const request& x, actor_name name,
     for (auto& one : sessions)
       what.open.push_back(one->id());
   }
-  if (user != nullptr || !of.relay)
-    return show_tapped(of, x, what, answer);
-  auto tap = std::make_shared<waiting_tap>();
-  tap->what = std::move(what);
-  auto query = std::make_shared<history_request>();
-  query->range = {std::get<channel_key>(tap->what.of), 1, 0, tapped_stored_max};
-  query->answer = make_reply<history>([tap](const result<history>& found) {
-    if (found)
-      for (auto& one : found->messages)
-        tap->what.stored.push_back(one.body.message_id);
-    tap->ready = true;
-  });
-  of.fetch_history(std::move(query));
-  show_when_ready(of, x, tap, answer);
+  if (user == nullptr && of.relay) {
+    const history_request query{
+      {std::get<channel_key>(what.of), 1, 0, tapped_stored_max}, {}};
+    if (const auto found = co_await call.read_local(query))
+      for (const auto& one : found->messages)
+        what.stored.push_back(one.body.message_id);
+  }
+  co_return tapped_table(of, x, what);
 }
-
-/// Runs `tap` after a delay of 250 ms. The shell polls for new events in a
-/// loop, and the delay limits its request rate.
-void answer_tap(const node_parts& of, const request& x,
-                const reply_ptr<table>& answer) {
-  auto name = read_actor_name(x.arguments[0]);
-  if (!name)
-    return answer->answer(ended(outcome::usage, name.error()));
-  auto show
-    = [=, name = *std::move(name)] { collect_tapped(of, x, name, answer); };
-  x.later ? x.later(250ms, show) : show();
-}
-
-using answer_fun
-  = void (*)(const node_parts&, const request&, const reply_ptr<table>&);
 
 constexpr std::string_view any_actor = "user:ID|channel:ID/TYPE";
 
-shell_command make(const node_parts& of, std::string_view name,
-                   std::string_view sentence, std::string_view example,
-                   answer_fun f) {
+shell_command make(std::string_view name, std::string_view sentence,
+                   std::string_view example, decltype(shell_command::run) run) {
   shell_command x;
   x.name = name;
   x.sentence = sentence;
   x.example = example;
-  x.run = [of, f](const request& asked, const reply_ptr<table>& answer) {
-    f(of, asked, answer);
-  };
+  x.run = std::move(run);
   return x;
 }
 
 } // namespace
 
 void add_trace_commands(registry& to, const node_parts& of) {
-  auto slow = make(of, "slow",
+  auto slow = make("slow",
                    "List the slowest messages of the last ten minutes, with "
                    "the time of each stage",
-                   "slow 20", answer_slow);
+                   "slow 20", std::bind_front(answer_slow, of));
   slow.usage = "[ROWS]";
   slow.arguments_max = 1;
   slow.limit = rows_max;
   slow.options = {{"since", option::type::time, second_ns, slow_time / 1ns,
                    "Cover only this much of the past (default: 10m)"}};
   to.add(std::move(slow));
-  auto why
-    = make(of, "why", "Explain why a user did or did not receive a message",
-           "why g1/2 120 u9", answer_why);
+  auto why = make("why", "Explain why a user did or did not receive a message",
+                  "why g1/2 120 u9", as_call(of, run_why));
   why.usage = "CHANNEL SEQ|MESSAGE_ID|CLIENT_MSG_NO UID";
   why.arguments_min = why.arguments_max = 3;
   to.add(std::move(why));
-  auto tap
-    = make(of, "tap", "Print the events of a user or channel as they happen",
-           "tap user:u1 --for 60s", answer_tap);
+  auto tap = make("tap", "Print the events of a user or channel as they happen",
+                  "tap user:u1 --for 60s", as_call(of, run_tap));
   tap.usage = any_actor;
   tap.arguments_min = tap.arguments_max = 1;
   tap.limit = rows_max;

@@ -187,6 +187,7 @@ void dispatcher::run(const question& x, role as, const request_timing& now,
   asked->who = caller_for_log(x.who);
   asked->deadline = now.deadline;
   asked->later = now.later;
+  asked->loop = now.loop;
   if (operates)
     audit(*asked);
   auto back = arranged(*asked, answer);

@@ -17,11 +17,12 @@ struct secrets {
   std::string operate;
 };
 
-/// The deadline of one shell request, and the function with which its command
-/// can schedule delayed work. The dispatcher copies both into the `request`.
+/// The deadline of one shell request, and the means with which its command
+/// can schedule delayed work. The dispatcher copies them into the `request`.
 struct request_timing {
   std::chrono::steady_clock::time_point deadline;
   later_fun later;
+  std::shared_ptr<loop_gate> loop;
 };
 
 /// Handles the requests of shells. It checks the secret and the command line,

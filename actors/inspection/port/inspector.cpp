@@ -12,16 +12,18 @@ task_ptr task(std::function<void()> what) {
   return std::make_shared<const std::function<void()>>(std::move(what));
 }
 
-request_timing timing_of(const inner_inspector_actor& x) {
-  return {std::chrono::steady_clock::now() + inspector_state::answer_time,
-          [x](std::chrono::nanoseconds pause, std::function<void()> what) {
-            caf::delayed_anon_send(x, pause, task(std::move(what)));
-          }};
-}
-
 } // namespace
 
-inspector_state::promise inspector_state::on_question(const dispatcher& of,
+void command_runner::ask(std::string text,
+                         reply_ptr<std::string> answer) const {
+  const request_timing now{std::chrono::steady_clock::now()
+                             + inspector_state::answer_time,
+                           std::bind_front(&loop_gate::post_after, loop), loop};
+  loop->post([of = commands, now, line = std::move(text),
+              to = std::move(answer)] { of->ask(line, now, to); });
+}
+
+inspector_state::promise inspector_state::on_question(const command_runner& of,
                                                       const std::string& text) {
   auto res = self_->make_response_promise<std::string>();
   if (open_.size() >= questions_max) {
@@ -32,25 +34,26 @@ inspector_state::promise inspector_state::on_question(const dispatcher& of,
   }
   auto number = ++last_;
   open_.emplace(number, res);
-  auto now = timing_of(inner_inspector_actor{self_});
-  now.later(answer_time, [this, number] {
-    answer(number,
-           encode_failure("the node did not respond within "
-                          + std::to_string(answer_time.count()) + " s"));
-  });
+  const inner_inspector_actor me{self_};
+  caf::delayed_anon_send(
+    me, answer_time, task([this, number] {
+      answer(number,
+             encode_failure("the node did not respond within "
+                            + std::to_string(answer_time.count()) + " s"));
+    }));
   // The command can reply on any thread, even after this actor has ended. So
   // the callback does not use the actor's state, and only sends a task to the
   // actor.
-  auto back = make_reply<std::string>(
-    [this, number, me = inner_inspector_actor{self_}](result<std::string> x) {
-      auto said
-        = x ? std::move(*x)
-            : encode_failure("the node dropped the request without a response");
-      caf::anon_send(me, task([this, number, said = std::move(said)] {
-                       answer(number, said);
-                     }));
-    });
-  of.ask(text, now, back);
+  auto back
+    = make_reply<std::string>([this, number, me](result<std::string> x) {
+        auto said = x ? std::move(*x)
+                      : encode_failure(
+                        "the node dropped the request without a response");
+        caf::anon_send(me, task([this, number, said = std::move(said)] {
+                         answer(number, said);
+                       }));
+      });
+  of.ask(text, back);
   return res;
 }
 
@@ -63,13 +66,13 @@ void inspector_state::answer(std::uint64_t number, std::string text) {
   to.deliver(std::move(text));
 }
 
-inner_inspector_actor::behavior_type
-inspector(inspector_pointer self, const std::shared_ptr<const dispatcher>& of) {
+inner_inspector_actor::behavior_type inspector(inspector_pointer self,
+                                               const command_runner& of) {
   // Drop unknown messages silently, so that a remote peer cannot fill the log.
   self->set_default_handler(caf::drop);
   return {
     [self, of](const std::string& text) {
-      return self->state.on_question(*of, text);
+      return self->state.on_question(of, text);
     },
     [self](const task_ptr& x) {
       if (*x)
@@ -78,19 +81,6 @@ inspector(inspector_pointer self, const std::shared_ptr<const dispatcher>& of) {
         self->quit();
     },
   };
-}
-
-void ask(const inner_inspector_actor& x,
-         const std::shared_ptr<const dispatcher>& of, std::string text,
-         reply_ptr<std::string> answer) {
-  caf::anon_send(
-    x, task([x, of, text = std::move(text), answer = std::move(answer)] {
-      of->ask(text, timing_of(x), answer);
-    }));
-}
-
-void run_on(const inner_inspector_actor& x, std::function<void()> what) {
-  caf::anon_send(x, task(std::move(what)));
 }
 
 void end(const inner_inspector_actor& x) {

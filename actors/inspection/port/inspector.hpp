@@ -1,6 +1,7 @@
 #pragma once
 
 #include "actors/inspection/port/dispatcher.hpp"
+#include "actors/net/loop_gate.hpp"
 #include "messages/actors.hpp"
 
 #include <caf/stateful_actor.hpp>
@@ -32,6 +33,15 @@ public:
   }
 };
 
+/// Passes requests to the thread that runs the shell commands.
+struct command_runner {
+  std::shared_ptr<const dispatcher> commands;
+  std::shared_ptr<loop_gate> loop;
+
+  /// Any thread may call this function. It applies no timeout.
+  void ask(std::string text, reply_ptr<std::string> answer) const;
+};
+
 class inspector_state;
 using inspector_pointer
   = caf::stateful_actor<inspector_state,
@@ -55,7 +65,7 @@ public:
 
   using promise = caf::typed_response_promise<std::string>;
 
-  promise on_question(const dispatcher& of, const std::string& text);
+  promise on_question(const command_runner& of, const std::string& text);
 
 private:
   void answer(std::uint64_t number, std::string text);
@@ -66,17 +76,8 @@ private:
 };
 
 /// Creates the behaviour of the inspector actor.
-inner_inspector_actor::behavior_type
-inspector(inspector_pointer self, const std::shared_ptr<const dispatcher>& of);
-
-/// Passes a shell request that comes from this process, not from the network,
-/// to the inspector actor. No timeout applies to such a request.
-void ask(const inner_inspector_actor& x,
-         const std::shared_ptr<const dispatcher>& of, std::string text,
-         reply_ptr<std::string> answer);
-
-/// Runs `what` on the thread of the inspector.
-void run_on(const inner_inspector_actor& x, std::function<void()> what);
+inner_inspector_actor::behavior_type inspector(inspector_pointer self,
+                                               const command_runner& of);
 
 /// Stops the inspector.
 void end(const inner_inspector_actor& x);

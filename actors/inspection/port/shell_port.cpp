@@ -2,12 +2,15 @@
 
 #include "actors/inspection/port/bounded_middleman.hpp"
 #include "actors/inspection/port/inspector.hpp"
+#include "actors/log.hpp"
+#include "actors/net/event_loop.hpp"
 #include "actors/net/tls_context.hpp"
 
 #include <caf/actor_system.hpp>
 #include <caf/actor_system_config.hpp>
 #include <caf/io/middleman.hpp>
 
+#include <optional>
 #include <utility>
 
 namespace jindou::actors::inspection {
@@ -29,6 +32,10 @@ public:
   }
 };
 
+void report_shell_exception(const std::exception& e) {
+  log().error("[shell-threw] a shell command threw an exception: {}", e.what());
+}
+
 } // namespace
 
 struct shell_port::inner {
@@ -38,7 +45,8 @@ struct shell_port::inner {
 
   port_config config;
   std::unique_ptr<caf::actor_system> system;
-  std::shared_ptr<const dispatcher> commands;
+  std::optional<event_loop> loop{std::in_place};
+  command_runner runner;
   inner_inspector_actor inspector;
 };
 
@@ -55,8 +63,12 @@ shell_port::open(const shell_port_options& options, dispatcher commands) {
   }
   auto x = std::make_unique<inner>(rules);
   x->system = std::make_unique<caf::actor_system>(x->config);
-  x->commands = std::make_shared<const dispatcher>(std::move(commands));
-  x->inspector = x->system->spawn(inspector, x->commands);
+  x->runner = {std::make_shared<const dispatcher>(std::move(commands)),
+               x->loop->gate()};
+  // The commands need no periodic step.
+  x->loop->start(
+    "shell-commands", [] { return INT32_MAX; }, report_shell_exception);
+  x->inspector = x->system->spawn(inspector, x->runner);
   if (options.ip.empty())
     return std::unique_ptr<shell_port>{new shell_port{std::move(x)}};
   inspector_actor shown = x->inspector;
@@ -74,19 +86,19 @@ shell_port::shell_port(std::unique_ptr<inner> x) : inner_(std::move(x)) {
 }
 
 void shell_port::ask(const question& x, reply_ptr<std::string> answer) const {
-  inspection::ask(inner_->inspector, inner_->commands, encode(x),
-                  std::move(answer));
+  inner_->runner.ask(encode(x), std::move(answer));
 }
 
 void shell_port::run(std::function<void()> what) const {
-  run_on(inner_->inspector, std::move(what));
+  inner_->runner.loop->post(std::move(what));
 }
 
 const dispatcher& shell_port::commands() const {
-  return *inner_->commands;
+  return *inner_->runner.commands;
 }
 
 shell_port::~shell_port() {
+  inner_->loop.reset(); // The dropped commands still respond to the inspector.
   end(std::exchange(inner_->inspector, nullptr));
   inner_->system = nullptr; // Blocks until the inspector has stopped.
 }

@@ -92,30 +92,34 @@ table member_list_table(const browse& query, const browsed& found,
   return res;
 }
 
-void answer_stored_channel(const node_parts& of, const request& asked,
-                           const reply_ptr<table>& answer) {
-  const auto key = read_channel_name(asked.arguments[0]);
+waiting<table> show_stored_channel(shell_call& call) {
+  const auto& words = call.asked.arguments;
+  const auto key = read_channel_name(words[0]);
   if (!key)
-    return answer->answer(ended(outcome::usage, key.error()));
-  if (asked.arguments.size() == 1) {
-    auto view = [id = *key, policy = policy_of(*of.config)](const browsed& x) {
-      return stored_channel_table(id, x, policy);
-    };
-    return answer_browse(of, asked, {browse::subject::channel, *key},
-                         std::move(view), answer);
+    co_return ended(outcome::usage, key.error());
+  browse query{browse::subject::channel, *key};
+  if (words.size() > 1) {
+    const auto* name = std::ranges::find(member_list_names, words[1]);
+    if (name == member_list_names.end())
+      co_return ended(
+        outcome::usage,
+        "expected `members`, `deny` or `allow` after the channel");
+    query.what = browse::subject::members;
+    query.list = static_cast<command::list>(name - member_list_names.begin());
   }
-  const auto* name = std::ranges::find(member_list_names, asked.arguments[1]);
-  if (name == member_list_names.end())
-    return answer->answer(
-      ended(outcome::usage,
-            "expected `members`, `deny` or `allow` after the channel"));
-  const browse query{
-    browse::subject::members, *key,
-    static_cast<command::list>(name - member_list_names.begin())};
-  auto view = [query, online = of.online](const browsed& found) {
-    return member_list_table(query, found, online);
+  const auto view = [&](const browsed& found) {
+    return words.size() > 1
+             ? member_list_table(query, found, call.of.online)
+             : stored_channel_table(*key, found, policy_of(*call.of.config));
   };
-  answer_browse(of, asked, query, std::move(view), answer);
+  co_return co_await browse_table(call, query, view);
+}
+
+waiting<table> list_channels(shell_call& call) {
+  const auto type = static_cast<std::uint8_t>(call.asked.number("type", 0));
+  return browse_table(
+    call, {browse::subject::channels, {type, prefix_asked(call.asked)}},
+    channels_table);
 }
 
 void add_channel_list_command(registry& to, const node_parts& of) {
@@ -128,11 +132,7 @@ void add_channel_list_command(registry& to, const node_parts& of) {
     {"type", option::type::number, 1, UINT8_MAX, "Only channels of this type"},
     after_option};
   x.limit = browsed_rows_usual;
-  x.run = [of](const request& r, const reply_ptr<table>& answer) {
-    const auto type = static_cast<std::uint8_t>(r.number("type", 0));
-    answer_browse(of, r, {browse::subject::channels, {type, prefix_asked(r)}},
-                  channels_table, answer);
-  };
+  x.run = as_call(of, list_channels);
   to.add(std::move(x));
 }
 
@@ -149,9 +149,7 @@ void add_channel_commands(registry& to, const node_parts& of) {
   x.arguments_max = 2;
   x.options = {after_option};
   x.limit = browsed_rows_usual;
-  x.run = [of](const request& r, const reply_ptr<table>& answer) {
-    answer_stored_channel(of, r, answer);
-  };
+  x.run = as_call(of, show_stored_channel);
   to.add(std::move(x));
 }
 

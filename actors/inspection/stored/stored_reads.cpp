@@ -1,40 +1,14 @@
 #include "actors/inspection/stored/stored_reads.hpp"
 
 #include "actors/inspection/commands/member_commands.hpp"
-#include "messages/basics/hash.hpp"
 #include "messages/basics/hex.hpp"
-#include "messages/log/look_up.hpp"
 
-#include <atomic>
 #include <charconv>
-#include <memory>
-#include <set>
 #include <utility>
 
 namespace jindou::actors::inspection {
 
 namespace {
-
-std::vector<group_id> groups_of_keys(const slot_map& slots,
-                                     const std::vector<std::uint64_t>& keys) {
-  std::set<group_id> res;
-  for (const auto key : keys)
-    res.insert(slots.group_of_hash(key));
-  if (keys.empty())
-    res.insert(slots.group_of.begin(), slots.group_of.end());
-  return {res.begin(), res.end()};
-}
-
-/// Returns no key if the query can read any group.
-std::vector<std::uint64_t> keys_browsed_by(const browse& x) {
-  if (x.what == browse::subject::user)
-    return {hash_of_user(x.key.id),
-            hash_of_channel(channel_type::person, x.key.id),
-            hash_of_channel(channel_type::person, well_known::system_uid)};
-  if (x.what == browse::subject::channel || x.what == browse::subject::members)
-    return {hash_of_channel(x.key.type, x.key.id)};
-  return {};
-}
 
 bool has_pages(browse::subject x) {
   return x != browse::subject::user && x != browse::subject::channel;
@@ -73,24 +47,6 @@ std::string read_page_options(const request& asked, browse& to) {
 
 } // namespace
 
-void catch_up(const node_parts& of, const request& asked,
-              const std::vector<std::uint64_t>& keys,
-              std::function<void(bool stale)> then) {
-  if (!of.slots || !of.slots->barrier)
-    return then(false);
-  // The barrier and the timer end on different threads.
-  auto once = [ended = std::make_shared<std::atomic<bool>>(false),
-               then = std::move(then)](bool stale) {
-    if (!ended->exchange(true))
-      then(stale);
-  };
-  auto x = std::make_shared<barrier>();
-  x->groups = groups_of_keys(*of.slots, keys);
-  x->answer = make_reply<void>([once](const result<void>& ok) { once(!ok); });
-  of.slots->barrier(std::move(x));
-  asked.later(catch_up_time_max, [once] { once(true); });
-}
-
 void add_stale_fact(table& to, bool stale) {
   to.facts.push_back({"stale", yes_or_no(stale)});
   if (stale)
@@ -105,30 +61,17 @@ table failed_read(errc why) {
                "cannot read the store: " + std::string{to_string(why)});
 }
 
-void answer_browse(const node_parts& of, const request& asked, browse query,
-                   browsed_view view, const reply_ptr<table>& answer) {
-  if (auto fault = read_page_options(asked, query); !fault.empty()) {
+waiting<table> browse_table(shell_call& call, browse query, browsed_view view) {
+  if (auto fault = read_page_options(call.asked, query); !fault.empty()) {
     auto res = ended(outcome::usage, std::move(fault));
     res.arranged = true; // Otherwise `--sort` fails with another message.
-    return answer->answer(std::move(res));
+    co_return res;
   }
-  auto respond = [view = std::move(view), paged = has_pages(query.what),
-                  answer](const browsed& found, bool stale) {
-    answer->answer(with_page_facts(view(found), found, paged, stale));
-  };
-  auto read = [ask = of.look_up, run = of.in_background, query, respond,
-               answer](bool stale) {
-    auto x = query;
-    x.answer = make_reply<browsed>([=](result<browsed> found) {
-      // At shutdown, an error can arrive after the scheduler has stopped.
-      if (!found)
-        return answer->answer(failed_read(found.error()));
-      // The applier must not wait while the table is formatted and encoded.
-      run([respond, stale, page = *std::move(found)] { respond(page, stale); });
-    });
-    ask(std::make_shared<look_up>(look_up{std::move(x)}));
-  };
-  catch_up(of, asked, keys_browsed_by(query), std::move(read));
+  const auto found = co_await call.read(query);
+  if (!found)
+    co_return failed_read(found.error());
+  co_return with_page_facts(view(*found), *found, has_pages(query.what),
+                            call.stale());
 }
 
 std::string cursor_text(const browse_cursor& x) {

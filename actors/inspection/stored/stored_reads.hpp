@@ -1,31 +1,16 @@
 #pragma once
 
-#include "actors/inspection/node_parts.hpp"
-#include "actors/inspection/request.hpp"
-#include "actors/inspection/table.hpp"
+#include "actors/inspection/shell_call.hpp"
 #include "messages/log/browse.hpp"
 
-#include <chrono>
 #include <cstdint>
 #include <functional>
 #include <optional>
 #include <string>
 #include <string_view>
-#include <vector>
 
 /// What the commands that read stored users and channels have in common.
 namespace jindou::actors::inspection {
-
-/// How long a command waits for a read barrier.
-constexpr std::chrono::seconds catch_up_time_max{1};
-
-/// Waits for a read barrier in the groups of the hashes `keys`, or in all data
-/// groups if there are none. `then` runs once, on any thread. `stale` is true
-/// if the barrier has failed or has not ended in time.
-/// Shape: call it on the thread of the shell commands.
-void catch_up(const node_parts& of, const request& asked,
-              const std::vector<std::uint64_t>& keys,
-              std::function<void(bool stale)> then);
 
 /// Adds the fact `stale`, and a note if it is true.
 void add_stale_fact(table& to, bool stale);
@@ -35,11 +20,10 @@ table failed_read(errc why);
 
 using browsed_view = std::function<table(const browsed&)>;
 
-/// Catches up, reads what `query` asks for, and responds with the table of
+/// Reads what `query` asks for, and returns the table of
 /// `view`. For a list, it takes the page from `--after` and `--limit`, and adds
 /// the fact `next`. It always adds the fact `stale`.
-void answer_browse(const node_parts& of, const request& asked, browse query,
-                   browsed_view view, const reply_ptr<table>& answer);
+waiting<table> browse_table(shell_call& call, browse query, browsed_view view);
 
 /// A cursor is hexadecimal, so that it needs no quotes and survives JSON even
 /// if the id is not valid UTF-8.

@@ -103,27 +103,34 @@ table conversations_table(const std::string& uid, const browsed& found) {
   return res;
 }
 
-void answer_stored_user(const node_parts& of, const request& asked,
-                        const reply_ptr<table>& answer) {
-  const std::string uid{read_uid(asked.arguments[0])};
-  const auto part = asked.arguments.size() > 1 ? asked.arguments[1] : "";
+waiting<table> show_stored_user(shell_call& call) {
+  const auto& words = call.asked.arguments;
+  const std::string uid{read_uid(words[0])};
+  const auto part = words.size() > 1 ? words[1] : "";
   if (uid.empty())
-    return answer->answer(ended(outcome::usage, "the uid must not be empty"));
+    co_return ended(outcome::usage, "the uid must not be empty");
   if (!part.empty() && part != "devices" && part != "conversations")
-    return answer->answer(ended(
-      outcome::usage, "expected `devices` or `conversations` after the uid"));
-  auto view = [uid, part, online = of.online,
-               is_system = of.is_system_account](const browsed& found) {
+    co_return ended(outcome::usage,
+                    "expected `devices` or `conversations` after the uid");
+  const auto view = [&](const browsed& found) {
     if (part == "conversations")
       return conversations_table(uid, found);
+    const auto sessions = call.of.online.devices(uid);
     if (part == "devices")
-      return devices_table(uid, found, online.devices(uid));
-    return account_table(uid, found, is_system(uid),
-                         online.devices(uid).size());
+      return devices_table(uid, found, sessions);
+    return account_table(uid, found, call.of.is_system_account(uid),
+                         sessions.size());
   };
   const auto what = part == "conversations" ? browse::subject::conversations
                                             : browse::subject::user;
-  answer_browse(of, asked, {what, {0, uid}}, std::move(view), answer);
+  const browse query{what, {0, uid}};
+  co_return co_await browse_table(call, query, view);
+}
+
+waiting<table> list_users(shell_call& call) {
+  return browse_table(call,
+                      {browse::subject::users, {0, prefix_asked(call.asked)}},
+                      std::bind_front(users_table, call.of.online));
 }
 
 void add_user_list_command(registry& to, const node_parts& of) {
@@ -133,13 +140,7 @@ void add_user_list_command(registry& to, const node_parts& of) {
   x.example = "users --prefix al";
   x.options = {prefix_option, after_option};
   x.limit = browsed_rows_usual;
-  x.run = [of](const request& r, const reply_ptr<table>& answer) {
-    auto view = [online = of.online](const browsed& found) {
-      return users_table(online, found);
-    };
-    answer_browse(of, r, {browse::subject::users, {0, prefix_asked(r)}},
-                  std::move(view), answer);
-  };
+  x.run = as_call(of, list_users);
   to.add(std::move(x));
 }
 
@@ -156,9 +157,7 @@ void add_user_commands(registry& to, const node_parts& of) {
   x.arguments_max = 2;
   x.options = {after_option};
   x.limit = browsed_rows_usual;
-  x.run = [of](const request& r, const reply_ptr<table>& answer) {
-    answer_stored_user(of, r, answer);
-  };
+  x.run = as_call(of, show_stored_user);
   to.add(std::move(x));
 }
 

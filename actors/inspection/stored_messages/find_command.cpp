@@ -1,12 +1,8 @@
 #include "actors/inspection/actor_name.hpp"
 #include "actors/inspection/figures.hpp"
 #include "actors/inspection/stored/stored_reads.hpp"
-#include "actors/inspection/stored_messages/message_call.hpp"
 #include "actors/inspection/stored_messages/message_commands.hpp"
 #include "actors/inspection/stored_messages/message_tables.hpp"
-#include "messages/log/log_page.hpp"
-#include "messages/log/look_up.hpp"
-#include "messages/search/message_scan.hpp"
 
 #include <spdlog/fmt/fmt.h>
 
@@ -42,10 +38,10 @@ std::optional<message_scan_cursor> read_scan_cursor(node_id node,
 }
 
 /// Runs one `find` command.
-class finder : public std::enable_shared_from_this<finder> {
+class finder {
 public:
-  explicit finder(message_call_ptr call)
-      : call_(std::move(call)), text_(call_->asked.arguments[0]) {
+  explicit finder(shell_call& call)
+      : call_(call), text_(call.asked.arguments[0]) {
     for (const std::string_view x : {"user:", "channel:", "message:"})
       if (only_.empty() && text_.starts_with(x))
         only_ = x.substr(0, x.size() - 1);
@@ -55,20 +51,23 @@ public:
       page_.next.emplace();
   }
 
-  void begin() {
-    const auto& options = call_->asked.options;
+  waiting<table> run() {
+    const auto& options = call_.asked.options;
     const auto after = options.find("after");
     if (after != options.end()) {
-      page_.next = read_scan_cursor(call_->of.node, after->second);
+      page_.next = read_scan_cursor(call_.of.node, after->second);
       only_ = "message";
       if (!page_.next)
-        return reject("--after is not a cursor of this node");
+        co_return ended(outcome::usage, "--after is not a cursor of this node");
     }
     if (text_.empty())
-      return reject("the text to find is empty");
-    after_barrier(call_, {}, [self = shared_from_this()] {
-      self->only_ == "message" ? self->scan() : self->find_names();
-    });
+      co_return ended(outcome::usage, "the text to find is empty");
+    auto e = errc::none;
+    if (only_ != "message")
+      e = co_await find_names();
+    if (e == errc::none && rows_.empty() && page_.next)
+      e = co_await scan();
+    co_return e == errc::none ? found_table() : failed_read(e);
   }
 
 private:
@@ -76,41 +75,22 @@ private:
     return only_.empty() || only_ == what;
   }
 
-  void reject(const char* why) const {
-    call_->answer->answer(ended(outcome::usage, why));
+  waiting<result<browsed>> ask(browse::subject what, const channel_key& key) {
+    return call_.read(browse{what, key});
   }
 
-  /// Returns a reply that passes its value to `next`.
-  template <class T>
-  reply_ptr<T> then(void (finder::*next)(const T&)) {
-    return call_->expect<T>(
-      [self = shared_from_this(), next](const result<T>& x) {
-        x ? (*self.*next)(*x) : self->call_->fail(x.error());
-      });
-  }
-
-  void ask(browse::subject what, channel_key key,
-           void (finder::*next)(const browsed&)) {
-    browse x;
-    x.what = what;
-    x.key = std::move(key);
-    x.answer = then(next);
-    call_->of.look_up(std::make_shared<look_up>(look_up{std::move(x)}));
-  }
-
-  void find_names() {
-    ask(browse::subject::name, {0, text_}, &finder::on_names);
-  }
-
-  void on_names(const browsed& x) {
-    add_channels(x);
-    ask(browse::subject::conversations, {0, text_}, &finder::on_user);
-  }
-
-  void on_user(const browsed& x) {
+  waiting<errc> find_names() {
+    const channel_key name{0, text_};
+    const auto named = co_await ask(browse::subject::name, name);
+    if (!named)
+      co_return named.error();
+    add_channels(*named);
+    const auto user = co_await ask(browse::subject::conversations, name);
+    if (!user)
+      co_return user.error();
     // A user needs no record if tokens are not checked.
-    const auto exists = !x.users.empty() || !x.conversations.empty()
-                        || !call_->of.online.devices(text_).empty();
+    const auto exists = !user->users.empty() || !user->conversations.empty()
+                        || !call_.of.online.devices(text_).empty();
     if (exists && wants("user"))
       rows_.insert(rows_.begin(), {"user", text_, "", "", "", "", ""});
     // The two uids of a chat may be given in either order.
@@ -118,18 +98,17 @@ private:
     auto key = read_channel_name("channel:" + text_);
     if (!key && is_chat)
       key = read_channel_name("channel:" + text_ + "/1");
-    if (key)
-      return ask(browse::subject::channel, *key, &finder::on_channel);
-    on_channel({});
-  }
-
-  void on_channel(const browsed& x) {
-    add_channels(x);
-    rows_.empty() && page_.next ? scan() : finish();
+    if (!key)
+      co_return errc::none;
+    const auto channel = co_await ask(browse::subject::channel, *key);
+    if (!channel)
+      co_return channel.error();
+    add_channels(*channel);
+    co_return errc::none;
   }
 
   void add_channels(const browsed& x) {
-    call_->stale = call_->stale || x.partial;
+    partial_ = partial_ || x.partial;
     for (const auto& one : x.channels) {
       const std::vector<std::string> row{
         "channel", spell(one.key), "", "", "", "", ""};
@@ -138,38 +117,29 @@ private:
     }
   }
 
-  void scan() {
-    call_->of.scan_messages({text_, id_,
+  waiting<errc> scan() {
+    const message_scan query{text_, id_,
                              page_.next.value_or(message_scan_cursor{}),
-                             std::min(call_->asked.limit, found_messages_max),
-                             then(&finder::on_scanned)});
-  }
-
-  void on_scanned(const message_scan_page& x) {
-    page_ = x;
-    check_next();
-  }
-
-  /// Asks the applier for the first message from a candidate's entry on.
-  void check_next() {
-    if (checked_ == page_.candidates.size())
-      return finish();
-    const auto& entry = page_.candidates[checked_];
-    auto query = std::make_shared<log_page_request>();
-    query->page.cursors = {{entry.group, entry.index - 1}};
-    query->messages_max = 1;
-    query->with_imported = query->only_kept = true;
-    query->answer = then(&finder::on_checked);
-    call_->of.read_log(std::move(query));
-  }
-
-  void on_checked(const log_page& x) {
-    const auto index = page_.candidates[checked_++].index;
-    // A group that this node cannot read may have the message.
-    call_->stale = call_->stale || x.cursors.front().applied == 0;
-    if (!x.messages.empty() && x.messages.front().index == index)
-      add_message(x.messages.front().channel, x.messages.front().stored);
-    check_next();
+                             std::min(call_.asked.limit, found_messages_max)};
+    const auto scanned = co_await call_.read(query);
+    if (!scanned)
+      co_return scanned.error();
+    page_ = *scanned;
+    for (const auto& entry : scanned->candidates) {
+      // Ask the applier for the first message from the candidate's entry on.
+      log_page_request check;
+      check.page.cursors = {{entry.group, entry.index - 1}};
+      check.messages_max = 1;
+      check.with_imported = check.only_kept = true;
+      const auto x = co_await call_.read(std::move(check));
+      if (!x)
+        co_return x.error();
+      // A group that this node cannot read may have the message.
+      partial_ = partial_ || x->cursors.front().applied == 0;
+      if (!x->messages.empty() && x->messages.front().index == entry.index)
+        add_message(x->messages.front().channel, x->messages.front().stored);
+    }
+    co_return errc::none;
   }
 
   /// The committed entry can differ from the row that the scan has read.
@@ -182,7 +152,7 @@ private:
       page_.next.reset();
       page_.progress = 1;
     }
-    if (call_->of.config->retention.expire_on && expires != 0
+    if (call_.of.config->retention.expire_on && expires != 0
         && expires <= clock_pair::read().wall_ms)
       return;
     rows_.push_back({"message", spell(channel), std::to_string(x.seq),
@@ -191,9 +161,9 @@ private:
                      std::string{x.body.client_msg_no}});
   }
 
-  void finish() {
+  table found_table() {
     const auto next
-      = page_.next ? spell_scan_cursor(call_->of.node, *page_.next) : "";
+      = page_.next ? spell_scan_cursor(call_.of.node, *page_.next) : "";
     table res;
     res.facts
       = {{"scanned", std::to_string(page_.rows_read), kind::number},
@@ -213,18 +183,25 @@ private:
       res.notes.push_back("To search more messages, repeat the command with "
                           "--after "
                           + next);
-    call_->finish(std::move(res));
+    add_stale_fact(res, call_.stale() || partial_);
+    return res;
   }
 
-  message_call_ptr call_;
+  shell_call& call_;
   std::string text_;
   /// The kind that the prefix of the argument names. Empty for all kinds.
   std::string_view only_;
   message_id id_ = 0;
   message_scan_page page_;
-  std::size_t checked_ = 0;
+  /// True if data of a corrupt group is missing.
+  bool partial_ = false;
   std::vector<std::vector<std::string>> rows_;
 };
+
+waiting<table> run_find(shell_call& call) {
+  finder x{call};
+  co_return co_await x.run();
+}
 
 } // namespace
 
@@ -238,11 +215,7 @@ void add_find_command(registry& to, const node_parts& of) {
   x.arguments_min = x.arguments_max = 1;
   x.options = {{"after", option::type::text, 1, 100,
                 "Continue the search for messages from this cursor"}};
-  x.run = [of](const request& asked, const reply_ptr<table>& answer) {
-    std::make_shared<finder>(
-      std::make_shared<message_call>(message_call{of, asked, answer}))
-      ->begin();
-  };
+  x.run = as_call(of, run_find);
   to.add(std::move(x));
 }
 

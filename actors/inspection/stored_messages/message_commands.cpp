@@ -3,187 +3,184 @@
 #include "actors/inspection/actor_name.hpp"
 #include "actors/inspection/port/survey.hpp"
 #include "actors/inspection/stored/stored_reads.hpp"
-#include "actors/inspection/stored_messages/message_call.hpp"
 #include "actors/inspection/stored_messages/message_tables.hpp"
 #include "actors/log.hpp"
-#include "messages/basics/hash.hpp"
+#include "actors/node_api/reads.hpp"
 #include "messages/metrics/counter.hpp"
 
+#include <optional>
 #include <utility>
 
 namespace jindou::actors::inspection {
 
 namespace {
 
-using message_step = void (*)(const message_call_ptr&);
+/// A command about the channel in its first argument.
+using channel_task = waiting<table> (*)(shell_call&, const channel_key&);
 
-void reject_message_call(const message_call& call, std::string why) {
-  call.answer->answer(ended(outcome::usage, std::move(why)));
+table with_stale_fact(const shell_call& call, table x) {
+  add_stale_fact(x, call.stale());
+  return x;
 }
 
-void read_messages(const message_call& call, history_range range,
-                   std::function<void(const result<history>&)> then) {
-  auto query = std::make_shared<history_request>();
-  query->range = std::move(range);
-  query->range.with_deleted = true;
-  query->answer = call.expect<history>(std::move(then));
-  call.of.fetch_history(std::move(query));
+waiting<result<history>> read_with_deleted(shell_call& call,
+                                           history_range range) {
+  range.with_deleted = true;
+  return read_applied(call, std::move(range));
 }
 
-void after_channel_barrier(const message_call_ptr& call,
-                           std::function<void()> then) {
-  after_barrier(call, {hash_of_channel(call->channel.type, call->channel.id)},
-                std::move(then));
-}
+/// The first facts of a response, and the message or its tombstone if there is
+/// one.
+struct named_message {
+  table facts;
+  std::optional<stored_message> found = {};
+};
 
-/// Reads the message in the second argument. `then` gets the first facts of the
-/// response, and the message or its tombstone if there is one.
-void read_named_message(const message_call_ptr& call,
-                        void (*then)(const message_call_ptr&, table,
-                                     const stored_message*)) {
-  const auto seq = decimal_in(call->asked.arguments[1]).value_or(0);
+/// Reads the message in the second argument.
+/// Errors: the response of the command.
+waiting<result<named_message, table>>
+read_named_message(shell_call& call, const channel_key& channel) {
+  const auto seq = decimal_in(call.asked.arguments[1]).value_or(0);
   if (seq == 0 || seq > INT64_MAX)
-    return reject_message_call(*call,
-                               "SEQ must be a sequence number from 1 on");
-  after_channel_barrier(call, [=] {
-    read_messages(*call, {call->channel, seq, seq, 1},
-                  [=](const result<history>& x) {
-                    if (!x)
-                      return call->fail(x.error());
-                    then(call, state_table(call->channel, seq, *x),
-                         x->messages.empty() ? nullptr : x->messages.data());
-                  });
-  });
+    co_return ended(outcome::usage, "SEQ must be a sequence number from 1 on");
+  const history_range range{channel, seq, seq, 1};
+  const auto x = co_await read_with_deleted(call, range);
+  if (!x)
+    co_return failed_read(x.error());
+  named_message res{state_table(channel, seq, *x)};
+  if (!x->messages.empty())
+    res.found = x->messages.front();
+  co_return res;
 }
 
 // -- history ------------------------------------------------------------------
 
-void read_history_page(const message_call_ptr& call,
-                       const history_range& range) {
-  read_messages(*call, range, [call, range](const result<history>& x) {
-    if (x)
-      return call->finish(history_table(range, *x));
-    if (x.error() != errc::too_large || range.limit <= 2)
-      return call->fail(x.error());
-    auto fewer = range;
-    fewer.limit = (range.limit / 4) + 2;
-    read_history_page(call, fewer);
-  });
-}
-
-void run_history(const message_call_ptr& call) {
-  const auto& asked = call->asked;
-  history_range range{call->channel};
+waiting<table> run_history(shell_call& call, const channel_key& channel) {
+  const auto& asked = call.asked;
+  history_range range{channel};
   range.limit = static_cast<std::uint32_t>(asked.limit + 1);
   range.last = static_cast<message_seq>(asked.number("before", 1) - 1);
   if (asked.options.contains("after")) {
     if (range.last != 0)
-      return reject_message_call(*call, "give either --before or --after");
+      co_return ended(outcome::usage, "give either --before or --after");
     range.first = static_cast<message_seq>(asked.number("after", 0)) + 1;
     range.which = history_range::order::oldest;
   }
-  after_channel_barrier(call, [=] { read_history_page(call, range); });
+  for (;; range.limit = (range.limit / 4) + 2) {
+    const auto x = co_await read_with_deleted(call, range);
+    if (x)
+      co_return with_stale_fact(call, history_table(range, *x));
+    if (x.error() != errc::too_large || range.limit <= 2)
+      co_return failed_read(x.error());
+  }
 }
 
 // -- message ------------------------------------------------------------------
 
-table local_stages(const message_call& call, message_id id) {
-  return stages_table(call.of.node,
-                      timeline_of(call.of.traces->look(), call.channel, id),
+table local_stages(const node_parts& of, const channel_key& channel,
+                   message_id id) {
+  return stages_table(of.node, timeline_of(of.traces->look(), channel, id),
                       clock_pair::read());
 }
 
-void show_message(const message_call_ptr& call, table res,
-                  const stored_message* x) {
-  if (x == nullptr)
-    return call->finish(std::move(res));
-  add_metadata(res, *x);
-  auto finish = [call, res](const std::vector<node_answer>& all) {
-    auto whole = res;
-    add_stages(whole, all);
-    call->finish(std::move(whole));
-  };
-  const auto& of = call->of;
-  const auto id = x->body.message_id;
-  if (!of.relay || call->asked.relayed)
-    return finish({{of.node, local_stages(*call, id)}});
-  const auto line = "message " + quoted_word(spell(actor_name{call->channel}))
-                    + " " + std::to_string(x->seq) + " --trace "
-                    + std::to_string(id);
-  survey(of, call->asked.later, same_line(current_members(of), line), finish);
+waiting<std::vector<node_answer>>
+stages_on_all_nodes(shell_call& call, const channel_key& channel,
+                    const stored_message& x) {
+  const auto& of = call.of;
+  const auto id = x.body.message_id;
+  if (!of.relay || call.asked.relayed)
+    co_return std::vector{node_answer{of.node, local_stages(of, channel, id)}};
+  const auto line = "message " + quoted_word(spell(actor_name{channel})) + " "
+                    + std::to_string(x.seq) + " --trace " + std::to_string(id);
+  call.renew_deadline(); // A survey always ends well before it.
+  const auto answers = call.expect<std::vector<node_answer>>();
+  survey(of, call.asked.later, same_line(current_members(of), line),
+         answers.receiver());
+  co_return *co_await answers.one();
 }
 
-void run_message(const message_call_ptr& call) {
-  const auto trace = call->asked.options.find("trace");
-  if (trace == call->asked.options.end())
-    return read_named_message(call, show_message);
-  const auto id = decimal_in(trace->second).value_or(0);
-  if (id == 0)
-    return reject_message_call(*call, "--trace must be a message id");
-  call->answer->answer(local_stages(*call, id));
+waiting<table> run_message(shell_call& call, const channel_key& channel) {
+  if (const auto trace = call.asked.options.find("trace");
+      trace != call.asked.options.end()) {
+    const auto id = decimal_in(trace->second).value_or(0);
+    if (id == 0)
+      co_return ended(outcome::usage, "--trace must be a message id");
+    co_return local_stages(call.of, channel, id);
+  }
+  auto x = co_await read_named_message(call, channel);
+  if (!x)
+    co_return x.error();
+  if (const auto& found = x->found) {
+    add_metadata(x->facts, *found);
+    add_stages(x->facts, co_await stages_on_all_nodes(call, channel, *found));
+  }
+  co_return with_stale_fact(call, std::move(x->facts));
 }
 
 // -- payload ------------------------------------------------------------------
 
 /// Uses a copy of the logger, so that no log level can suppress the line.
-void note_payload_read(const message_call& call, message_seq seq) {
+void note_payload_read(const shell_call& call, const channel_key& channel,
+                       message_seq seq) {
   const auto to = log().clone(log().name());
   to->set_level(spdlog::level::info);
   to->info("[payload-read] {} has read the payload of message {} in channel {}",
-           call.asked.who, seq, spell(call.channel));
+           call.asked.who, seq, spell(channel));
   call.of.stats->add(counter::shell_payload_reads);
 }
 
-void withhold_payload(const message_call& call, table res, const char* state) {
+table without_payload(const shell_call& call, const channel_key& channel,
+                      table res, const char* state) {
   res.facts
-    = {{"channel", spell(call.channel)},
+    = {{"channel", spell(channel)},
        {"seq", unless_zero(decimal_in(call.asked.arguments[1]).value_or(0)),
         kind::number},
        {"state", state}};
-  call.finish(std::move(res));
+  return with_stale_fact(call, std::move(res));
 }
 
-void show_payload(const message_call_ptr& call, table res,
-                  const stored_message* x) {
-  if (call->stale)
-    return withhold_payload(
-      *call,
+waiting<table> run_payload(shell_call& call, const channel_key& channel) {
+  if (!call.of.config->inspection.payloads_on)
+    co_return without_payload(
+      call, channel,
+      ended(outcome::refused,
+            "payloads are not shown, because inspection.payloads-on is false"),
+      "off");
+  auto x = co_await read_named_message(call, channel);
+  if (!x)
+    co_return x.error();
+  if (call.stale())
+    co_return without_payload(
+      call, channel,
       ended(outcome::failed, "the payload is not shown, because another node "
                              "may have deleted the message"),
       "unavailable");
-  if (x == nullptr || x->deleted)
-    return call->finish(std::move(res));
-  const auto offset = static_cast<std::size_t>(call->asked.number("offset", 0));
-  if (offset > x->body.payload.size())
-    return reject_message_call(*call,
-                               "--offset is after the end of the payload");
-  note_payload_read(*call, x->seq);
-  add_payload(res, *x, offset);
-  call->finish(std::move(res));
+  if (const auto& found = x->found; found && !found->deleted) {
+    const auto offset
+      = static_cast<std::size_t>(call.asked.number("offset", 0));
+    if (offset > found->body.payload.size())
+      co_return ended(outcome::usage,
+                      "--offset is after the end of the payload");
+    note_payload_read(call, channel, found->seq);
+    add_payload(x->facts, *found, offset);
+  }
+  co_return with_stale_fact(call, std::move(x->facts));
 }
 
-void run_payload(const message_call_ptr& call) {
-  if (call->of.config->inspection.payloads_on)
-    return read_named_message(call, show_payload);
-  withhold_payload(*call,
-                   ended(outcome::refused, "payloads are not shown, because "
-                                           "inspection.payloads-on is false"),
-                   "off");
+waiting<table> run_in_channel(channel_task task, shell_call& call) {
+  const auto channel = read_channel_name(call.asked.arguments[0]);
+  if (!channel)
+    co_return ended(outcome::usage, channel.error());
+  co_return co_await task(call, *channel);
 }
 
 shell_command message_command(const node_parts& of, std::string_view name,
-                              message_step run) {
+                              channel_task task) {
   shell_command res;
   res.name = name;
   res.usage = "ID/TYPE SEQ";
   res.arguments_min = res.arguments_max = 2;
-  res.run = [of, run](const request& asked, const reply_ptr<table>& answer) {
-    auto channel = read_channel_name(asked.arguments[0]);
-    if (!channel)
-      return answer->answer(ended(outcome::usage, channel.error()));
-    run(std::make_shared<message_call>(
-      message_call{of, asked, answer, *std::move(channel)}));
-  };
+  res.run = as_call(of, std::bind_front(run_in_channel, task));
   return res;
 }
 

@@ -16,10 +16,7 @@ read_port::behavior_type bare_applier(read_port::pointer, int) {
     [](const fetch_user_ptr& x) { x->answer->answer(user_view{}); },
     [](const fetch_channel_ptr& x) { x->answer->answer(channel_view{}); },
     [](const fetch_person_ptr& x) { x->answer->answer(person_view{}); },
-    [](const fetch_conversations_ptr& x) { x->answer->answer(errc::lost); },
-    [](const fetch_ends_ptr& x) { x->answer->answer(errc::lost); },
     [](const fetch_unopened_ptr& x) { x->answer->answer(errc::lost); },
-    [](const fetch_members_ptr& x) { x->answer->answer(errc::lost); },
     [](const history_request_ptr& x) { x->answer->answer(history{}); },
   };
 }

@@ -3,7 +3,6 @@
 
 #include "actors/http/api/node/connection_list.hpp"
 #include "apps/node/node_impl.hpp"
-#include "apps/node/search/message_scans.hpp"
 #include "apps/node/search/search_service.hpp"
 #include "configs/option_table.hpp"
 #include "configs/value.hpp"
@@ -55,30 +54,10 @@ std::vector<inspection::option_value> values_of(const option_values& running) {
   return res;
 }
 
-void add_store_access(inspection::node_parts& to,
-                      const actors::http::node_functions& calls,
-                      caf::actor_system& system) {
-  to.fetch_channel = calls.fetch_channel;
-  to.fetch_history = calls.fetch_history;
-  to.deliver_user = calls.deliver_user;
-  to.deliver_channel = calls.deliver_channel;
-  to.in_background = [&system](std::function<void()> f) {
-    system.spawn<caf::hidden>([f = std::move(f)] { f(); });
-  };
-}
-
 void add_replica_parts(inspection::node_parts& to, const local_replicas& from) {
   to.node = from.node();
   to.cluster_id = from.first_handshake().cluster_id;
-  // A read barrier can fail at shutdown and start a read after `from` is gone.
-  to.look_up = [applier = from.applier()](look_up_ptr what) {
-    caf::anon_send(applier, std::move(what));
-  };
-  to.read_log = [applier = from.applier()](log_page_request_ptr what) {
-    caf::anon_send(applier, std::move(what));
-  };
   to.quarantine = from.quarantine_orders();
-  to.slots = from.slots();
   to.others = from.actors();
 }
 
@@ -125,11 +104,9 @@ inspection::node_parts node::impl::node_parts_of() {
   x.stats = stats_;
   x.traces = traces_;
   x.config = config_;
-  add_store_access(x, node_functions_of(), *system_);
+  x.port = port_.get();
   x.is_system_account = [this](auto& uid) { return accounts_->contains(uid); };
   x.receives_move = [this] { return move_->only_receives(); };
-  x.scan_messages
-    = [this](message_scan y) { port_->scan_messages(std::move(y)); };
   x.options = [this] { return values_of(*config_); };
   x.store = [this] {
     auto& health = replicas_->health();

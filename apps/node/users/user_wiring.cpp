@@ -25,10 +25,4 @@ result<void, start_error> node::impl::start_user_tasks() {
   return {};
 }
 
-void node::impl::add_user_tasks(actors::http::node_functions& to) {
-  to.export_user
-    = [this](const export_request& x) { user_tasks_->export_user(x); };
-  to.data_holders = [this] { return user_tasks_->members(); };
-}
-
 } // namespace jindou::app

@@ -2,6 +2,7 @@
 
 #include "actors/channel/push_relay.hpp"
 #include "apps/node/start/start_deadline.hpp"
+#include "messages/log/look_up.hpp"
 
 #include <caf/send.hpp>
 #include <spdlog/spdlog.h>
@@ -18,7 +19,7 @@ namespace {
 /// page. The uids are added in the applier's thread, so the list cannot change
 /// between the read of a page and the update.
 void load_accounts(const std::shared_ptr<actors::system_accounts>& to,
-                   const read_port& from, const std::string& after,
+                   const applier_actor& from, const std::string& after,
                    const reply_ptr<void>& done) {
   auto add = [to, from, done](const result<std::vector<list_member>>& page) {
     if (!page)
@@ -32,11 +33,10 @@ void load_accounts(const std::shared_ptr<actors::system_accounts>& to,
     to->add(uids);
     load_accounts(to, from, uids.back(), done);
   };
-  caf::anon_send(from,
-                 std::make_shared<fetch_members>(fetch_members{
-                   actors::system_accounts::kept_in(), command::list::allow,
-                   after, limits::uids_per_command_max,
-                   make_reply<std::vector<list_member>>(add)}));
+  fetch_members query{actors::system_accounts::kept_in(), command::list::allow,
+                      after, limits::uids_per_command_max,
+                      make_reply<std::vector<list_member>>(add)};
+  caf::anon_send(from, std::make_shared<look_up>(look_up{std::move(query)}));
 }
 
 /// Closes the sessions of `uid` on one node without a DISCONNECT. The request
@@ -87,12 +87,13 @@ void link_pushes(actors::channel_services& to,
 
 result<void, start_error>
 follow_system_accounts(const std::shared_ptr<actors::system_accounts>& accounts,
-                       actors::change_router& router, const slot_map& slots) {
+                       actors::change_router& router,
+                       const local_replicas& replicas) {
   router.watch(
     [accounts](const command::any& x, bool) { accounts->follow(x); });
   auto key = actors::system_accounts::kept_in();
-  auto group = slots.group_of_hash(hash_of_channel(key.type, key.id));
-  const auto& from = slots.groups[group].applier;
+  auto group = replicas.slots()->group_of_owner(data_owner::channel(key));
+  const auto& from = replicas.applier();
   router.watch_replacements([accounts, group, from](group_id x) {
     if (x != group)
       return;

@@ -3,6 +3,7 @@
 #include "actors/channel/change_router.hpp"
 #include "actors/presence/online_users.hpp"
 #include "actors/system_accounts.hpp"
+#include "apps/node/replicas/local_replicas.hpp"
 #include "apps/node/start/start_error.hpp"
 #include "cluster/link/transport_port.hpp"
 
@@ -27,6 +28,7 @@ void link_pushes(actors::channel_services& to,
 /// Errors: a timeout of the store.
 result<void, start_error>
 follow_system_accounts(const std::shared_ptr<actors::system_accounts>& accounts,
-                       actors::change_router& router, const slot_map& slots);
+                       actors::change_router& router,
+                       const local_replicas& replicas);
 
 } // namespace jindou::app

@@ -1,8 +1,6 @@
 // The listeners of a node: sockets for clients, HTTP for back ends, metrics.
 
-#include "actors/node_api/proposal_list.hpp"
 #include "apps/node/node_impl.hpp"
-#include "apps/node/search/search_service.hpp"
 #include "apps/node/start/told_address.hpp"
 #include "messages/scheduling/scheduler.hpp"
 #include "storage/store_health.hpp"
@@ -126,34 +124,6 @@ std::string node::impl::find_demo() {
 
 namespace {
 
-std::uint64_t hash_of(const channel_key& key) {
-  return hash_of_channel(key.type, key.id);
-}
-
-std::vector<std::uint64_t> group_keys_of(const slot_map& slots) {
-  std::vector<std::uint64_t> res(slots.groups.size() - 1);
-  for (std::uint64_t hash = 0; hash < limits::slots; ++hash)
-    res[slots.group_of_hash(hash) - 1] = hash;
-  return res;
-}
-
-propose_ptr routed(const slot_map& slots, actors::keyed_records x) {
-  auto res = std::make_shared<propose>();
-  res->group = slots.group_of_owner(x.owner);
-  res->block = std::make_shared<byte_vector>(std::move(x.block));
-  res->ends = std::move(x.ends);
-  return res;
-}
-
-/// Sends questions to whoever applies the group of what they are about.
-template <class Question, class Hash>
-auto to_applier(const local_replicas& replicas, Hash hash) {
-  return [&replicas, hash](std::shared_ptr<Question> x) {
-    auto applier = replicas.slots()->ports_of_hash(hash(*x)).applier;
-    caf::anon_send(applier, std::move(x));
-  };
-}
-
 actors::http::member_response
 ask_member(const std::shared_ptr<actors::inspection::shell_relay>& relay,
            node_id node, const std::string& line) {
@@ -172,44 +142,11 @@ bool has_newest_level(const raft_snapshot& status) {
   });
 }
 
-void add_reads(const local_replicas& replicas,
-               actors::http::node_functions& x) {
-  auto channel = [](const auto& f) { return hash_of(f.channel); };
-  auto user = [](const auto& f) { return hash_of_user(f.uid); };
-  auto range = [](const auto& f) { return hash_of(f.range.channel); };
-  x.fetch_channel = to_applier<fetch_channel>(replicas, channel);
-  x.fetch_history = to_applier<history_request>(replicas, range);
-  x.fetch_user = to_applier<fetch_user>(replicas, user);
-  x.fetch_conversations = to_applier<fetch_conversations>(replicas, user);
-  x.fetch_members = to_applier<fetch_members>(replicas, channel);
-  // One applier keeps all groups of a node.
-  x.fetch_ends = to_applier<fetch_ends>(replicas, [](auto&) { return 0; });
-  x.look_up = [&replicas](look_up_ptr f) {
-    caf::anon_send(replicas.applier(), std::move(f));
-  };
-}
-
 } // namespace
 
 actors::http::node_functions node::impl::node_functions_of() {
   actors::http::node_functions x;
-  x.deliver_user = [this](const user_delivery_ptr& d) { deliver(d); };
-  x.deliver_channel = [this](const channel_delivery_ptr& d) { deliver(d); };
-  add_reads(*replicas_, x);
-  x.propose = [this](actors::keyed_records&& records, auto answer) {
-    proposer_->propose(routed(*replicas_->slots(), std::move(records)),
-                       std::move(answer));
-  };
   x.sessions = sessions_;
-  x.propose_for_user
-    = [this](const std::string& uid, auto commands, auto answer) {
-        proposer_->propose(hash_of_user(uid), std::move(commands),
-                           std::move(answer));
-      };
-  x.propose_control = [this](const command::any& one, auto answer) {
-    proposer_->propose_to(0, {one}, std::move(answer));
-  };
-  x.slots = replicas_->slots();
   x.online = online_;
   // systemd does not get the reason of a move, or it would wait for its end.
   x.ready = [this] {
@@ -227,6 +164,7 @@ actors::http::node_functions node::impl::node_functions_of() {
   if (member_) // A single node raises its level before it serves.
     x.has_newest_level
       = [this] { return has_newest_level(*replicas_->host()->snapshot()); };
+  x.data_holders = [this] { return user_tasks_->members(); };
   x.begin_backup = [this](const std::string& dir) {
     return replicas_->backups().start(dir);
   };
@@ -251,7 +189,6 @@ actors::http::http_options node::impl::http_options_of() {
   std::tie(x.api_address, x.api_port) = std::tie(api->ip, api->port);
   std::tie(x.monitor_address, x.monitor_port)
     = std::tie(monitor->ip, monitor->port);
-  x.group_keys = group_keys_of(*replicas_->slots());
   x.restored_at_ns
     = static_cast<std::int64_t>(replicas_->lineage().restored_at) * 1'000'000;
   // Who reads no answer leaves time for what comes behind HTTP in a stop.
@@ -273,10 +210,8 @@ actors::http::http_options node::impl::http_options_of() {
   x.counters = stats_;
   x.memory = memory_;
   x.traces = traces_;
+  x.port = port_.get();
   x.node = node_functions_of();
-  if (search_)
-    x.node.search = std::bind_front(&search_service::ask, search_.get());
-  add_user_tasks(x.node);
   if (shell_relay_)
     x.node.ask_member = std::bind_front(ask_member, shell_relay_);
   if (member_)

@@ -33,11 +33,6 @@ applier_actor::behavior_type applier_state::handlers() {
     [this](const fetch_user_ptr& x) { reads_.on_fetch_user(*x); },
     [this](const fetch_channel_ptr& x) { reads_.on_fetch_channel(*x); },
     [this](const fetch_person_ptr& x) { reads_.on_fetch_person(*x); },
-    [this](const fetch_conversations_ptr& x) {
-      reads_.on_fetch_conversations(*x);
-    },
-    [this](const fetch_ends_ptr& x) { reads_.on_fetch_ends(*x); },
-    [this](const fetch_members_ptr& x) { reads_.on_fetch_members(*x); },
     [this](const fetch_unopened_ptr& x) { reads_.on_fetch_unopened(*x); },
     [this](const log_page_request_ptr& x) { reads_.on_log_page(x); },
     [this](const history_request_ptr& x) { reads_.on_history(x); },

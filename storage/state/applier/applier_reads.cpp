@@ -247,14 +247,6 @@ void applier_reads::on_fetch_person(const fetch_person& what) {
   answer_fetch(what, data_owner::channel(person(what.owner)));
 }
 
-void applier_reads::on_fetch_conversations(const fetch_conversations& what) {
-  answer_fetch(what, owner_of(what));
-}
-
-void applier_reads::on_fetch_members(const fetch_members& what) {
-  answer_fetch(what, owner_of(what));
-}
-
 void applier_reads::on_fetch_unopened(const fetch_unopened& what) {
   answer_fetch(what, data_owner::user(what.uids.front()));
 }

@@ -29,9 +29,6 @@ public:
   void on_fetch_user(const fetch_user& what);
   void on_fetch_channel(const fetch_channel& what);
   void on_fetch_person(const fetch_person& what);
-  void on_fetch_conversations(const fetch_conversations& what);
-  void on_fetch_ends(const fetch_ends& what);
-  void on_fetch_members(const fetch_members& what);
   void on_fetch_unopened(const fetch_unopened& what);
   void on_look_up(const look_up_ptr& x);
   void on_log_page(const log_page_request_ptr& what);
@@ -58,6 +55,7 @@ private:
 
   message_lifetimes* begin_step();
   void pause(std::function<void()> repeat);
+  void on_fetch_ends(const fetch_ends& what);
   void on_fetch_origins(const fetch_stream_origins& what);
   void on_fetch_readable(const fetch_readable& what);
   void on_fetch_access(const fetch_access& what);

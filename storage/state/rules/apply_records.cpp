@@ -68,6 +68,7 @@ result<void> applying::on(const command::channel_put& x) {
     return {};
   if (!exists)
     row.created = head_.time;
+  res_.replaced_flags = row.flags;
   row.flags = command::channel_flags::after_put(row.flags, x.flags);
   row.updated = head_.time;
   res_.changed = 1;

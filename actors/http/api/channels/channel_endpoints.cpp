@@ -3,6 +3,8 @@
 #include "actors/http/api/request_fields.hpp"
 #include "actors/http/api/routes.hpp"
 #include "actors/http/server/query.hpp"
+#include "actors/node_api/reads.hpp"
+#include "actors/node_api/writes.hpp"
 #include "messages/basics/hash.hpp"
 
 // Channels, their subscribers, their deny and allow lists.
@@ -20,9 +22,7 @@ waiting<result<void>> put_channel(http_call& call, channel_order order) {
   if (!done || put.channel.type != channel_type::person
       || (put.flags & command::channel_flags::ban) == 0)
     co_return done;
-  end_sessions event;
-  event.why = wire::reason::ban;
-  co_return co_await end_sessions_of(call, put.channel.id, std::move(event));
+  co_return co_await end_banned_sessions(call, put.channel.id);
 }
 
 /// For where v2 answers 200 of a channel that is not there.

@@ -1,8 +1,6 @@
-#include "actors/http/api/call_barriers.hpp"
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/http/api/request_fields.hpp"
 #include "actors/http/api/routes.hpp"
-#include "actors/http/api/store_calls.hpp"
 #include "messages/basics/channel_id.hpp"
 #include "messages/log/command.hpp"
 #include "messages/log/retention.hpp"
@@ -76,16 +74,16 @@ auto put_policy(http_call& call, const policy_request& x) {
     command::control_put{policy_name(x.of), policy_value(x.policy)}};
   proposal_list all;
   if (x.of.id.empty())
-    for (group_id id = 1; id <= call.options.group_keys.size(); ++id)
-      all.add(data_owner::group(id), put);
+    for (const auto group : call.data_groups())
+      all.add(group, put);
   else
     all.add(x.of, put);
-  return propose_all(call, std::move(all));
+  return call.propose_all(std::move(all));
 }
 
 waiting<result<std::string>> show_policy(http_call& call, policy_request x) {
   fetch_retention question{std::move(x.of), {}};
-  auto found = co_await ask_store(call, std::move(question));
+  auto found = co_await call.read(std::move(question));
   if (!found)
     co_return found.error();
   auto policy = found->policy().value_or(policy_of(*call.options.config));
@@ -105,12 +103,12 @@ auto purge_channel(http_call& call, const channel_key& x) {
   auto purge = [&](const channel_key& channel) {
     all.add(channel, command::messages_hide{channel, 0, {}});
     // Each node checks its own replica before it retries a RECV.
-    note_change(call, hash_of_key(channel));
+    call.note_change(data_owner::channel(channel));
   };
   purge(x);
   if (!is_command_channel(x.id))
     purge({x.type, command_channel_id(x.id)});
-  return propose_all(call, std::move(all));
+  return call.propose_all(std::move(all));
 }
 
 } // namespace

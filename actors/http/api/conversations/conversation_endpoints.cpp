@@ -1,11 +1,12 @@
-#include "actors/http/api/access/read_access.hpp"
 #include "actors/http/api/conversations/conversation_list.hpp"
 #include "actors/http/api/conversations/newest_conversations.hpp"
 #include "actors/http/api/edits/epoch_header.hpp"
 #include "actors/http/api/request_fields.hpp"
 #include "actors/http/api/routes.hpp"
-#include "actors/http/api/store_calls.hpp"
 #include "actors/http/api/streams/stream_calls.hpp"
+#include "actors/node_api/read_access.hpp"
+#include "actors/node_api/reads.hpp"
+#include "actors/node_api/writes.hpp"
 
 #include <algorithm>
 #include <map>
@@ -111,7 +112,7 @@ waiting<errc> offer_page(http_call& call, const conversation_sync_request& by,
   }
   if (covered.empty())
     co_return errc::none;
-  auto as_sent = co_await ask_store(call, std::move(question));
+  auto as_sent = co_await call.read(std::move(question));
   if (!as_sent)
     co_return as_sent.error();
   for (std::size_t n = 0; n < covered.size(); ++n)
@@ -272,7 +273,7 @@ change_one(http_call& call, const conversation_request& request,
     // Some are to stay unread, which expired ones cannot.
     fetch_read_to question{
       request.channel, view->last_seq, view->last_seq - put.read_to, {}};
-    auto read_to = co_await ask_store(call, std::move(question));
+    auto read_to = co_await call.read(std::move(question));
     if (!read_to)
       co_return read_to.error();
     put.read_to = *read_to;

@@ -1,4 +1,3 @@
-#include "actors/http/api/access/read_access.hpp"
 #include "actors/http/api/conversations/conversation_list.hpp"
 #include "actors/http/api/edits/edit_actions.hpp"
 #include "actors/http/api/json/json_body.hpp"
@@ -7,6 +6,8 @@
 #include "actors/http/api/routes.hpp"
 #include "actors/http/api/search/user_search_endpoints.hpp"
 #include "actors/http/server/query.hpp"
+#include "actors/node_api/read_access.hpp"
+#include "actors/node_api/reads.hpp"
 #include "messages/basics/channel_id.hpp"
 #include "messages/limits.hpp"
 #include "messages/metrics/counter.hpp"

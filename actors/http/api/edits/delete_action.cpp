@@ -1,10 +1,8 @@
-#include "actors/http/api/call_barriers.hpp"
 #include "actors/http/api/edits/deletion_list.hpp"
 #include "actors/http/api/edits/edit_actions.hpp"
 #include "actors/http/api/json/json_text.hpp"
-#include "actors/http/api/messages/message_search.hpp"
 #include "actors/http/api/routes.hpp"
-#include "actors/http/api/store_calls.hpp"
+#include "actors/node_api/message_search.hpp"
 #include "messages/metrics/counter.hpp"
 
 #include <spdlog/fmt/fmt.h>
@@ -21,12 +19,12 @@ namespace {
 /// `limits::history_bytes_max`.
 constexpr std::size_t deletions_read_at_once = 32;
 
-using wanted_list = std::vector<std::uint64_t> wanted_messages::*;
+using wanted_list = std::vector<std::uint64_t> message_query::*;
 
 /// Adds the messages that one list of the request names.
-waiting<errc> add_listed(http_call& call, const wanted_messages& wanted,
+waiting<errc> add_listed(http_call& call, const message_query& wanted,
                          wanted_list list, deletion_list& to) {
-  wanted_messages some;
+  message_query some;
   some.channel = wanted.channel;
   for (std::span left{wanted.*list}; !left.empty();) {
     auto wave = left.first(std::min(deletions_read_at_once, left.size()));
@@ -42,17 +40,17 @@ waiting<errc> add_listed(http_call& call, const wanted_messages& wanted,
 }
 
 /// Searches the whole channel, because several messages can have one number.
-waiting<errc> add_numbered(http_call& call, const wanted_messages& wanted,
+waiting<errc> add_numbered(http_call& call, const message_query& wanted,
                            deletion_list& to) {
   fetch_candidates open;
   open.channel = wanted.channel;
   open.client_msg_nos = wanted.client_msg_nos;
-  wanted_messages some;
+  message_query some;
   some.channel = wanted.channel;
   while (!open.client_msg_nos.empty() && open.up_to > 0
          && to.objection().empty()) {
     call.renew_deadline();
-    auto candidates = co_await ask_store(call, open);
+    auto candidates = co_await call.read(open);
     if (!candidates)
       co_return candidates.error();
     open.up_to = candidates->rest;
@@ -72,9 +70,9 @@ prepare_deletion(http_call& call, const delete_request& request) {
   deletion_list all{request};
   auto e = co_await add_numbered(call, wanted, all);
   if (e == errc::none)
-    e = co_await add_listed(call, wanted, &wanted_messages::seqs, all);
+    e = co_await add_listed(call, wanted, &message_query::seqs, all);
   if (e == errc::none)
-    e = co_await add_listed(call, wanted, &wanted_messages::ids, all);
+    e = co_await add_listed(call, wanted, &message_query::ids, all);
   if (e != errc::none)
     co_return refusal_of(e, call.options.node);
   if (auto why = all.objection(); !why.empty())
@@ -106,14 +104,14 @@ delete_messages(http_call& call, delete_request request) {
   for (const auto& x : *commands)
     all.add(channel, x);
   // A retry that finds nothing waits too, because the first call may not have.
-  note_change(call, hash_of_key(channel));
-  auto done = co_await propose_all(call, std::move(all));
+  call.note_change(data_owner::channel(channel));
+  auto done = co_await call.propose_all(std::move(all));
   if (!done)
     co_return refusal_of(done.error(), call.options.node);
   auto deleted = deleted_by(*commands, *done);
   call.options.counters->add(counter::messages_deleted, deleted.size());
   call.order += fmt::format(", {} deleted", deleted.size());
-  if (auto everywhere = co_await wait_until_visible(call); !everywhere)
+  if (auto everywhere = co_await call.wait_until_visible(); !everywhere)
     co_return refusal_of(everywhere.error(), call.options.node);
   co_return ok_with(
     json_object{}.array("deleted", deleted, deleted_json).end());

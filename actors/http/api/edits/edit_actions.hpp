@@ -2,7 +2,7 @@
 
 #include "actors/http/api/edits/edit_requests.hpp"
 #include "actors/http/api/edits/update_feed.hpp"
-#include "actors/http/api/node_calls.hpp"
+#include "actors/http/api/http_call.hpp"
 
 #include <string>
 

@@ -1,11 +1,9 @@
-#include "actors/http/api/call_barriers.hpp"
 #include "actors/http/api/edits/edit_actions.hpp"
 #include "actors/http/api/edits/epoch_header.hpp"
 #include "actors/http/api/json/json_text.hpp"
-#include "actors/http/api/messages/message_search.hpp"
 #include "actors/http/api/request_fields.hpp"
 #include "actors/http/api/routes.hpp"
-#include "actors/http/api/store_calls.hpp"
+#include "actors/node_api/message_search.hpp"
 #include "messages/basics/channel_id.hpp"
 #include "messages/log/revision.hpp"
 #include "messages/metrics/counter.hpp"
@@ -43,7 +41,7 @@ waiting<result<void, edit_error>> admit_edit(http_call& call,
 /// whether the request is a retry.
 waiting<result<proposal_list, edit_error>>
 prepare_edit(http_call& call, const edit_request& request) {
-  wanted_messages wanted;
+  message_query wanted;
   wanted.channel = request.channel;
   wanted.ids.push_back(request.id);
   auto found = co_await find_messages(call, wanted);
@@ -98,8 +96,8 @@ waiting<result<std::string, edit_error>> edit_message(http_call& call,
   if (!edit)
     co_return edit.error();
   // Each node checks its own replica before it retries a RECV.
-  note_change(call, hash_of_key(request.channel));
-  auto done = co_await propose_all(call, *std::move(edit));
+  call.note_change(data_owner::channel(request.channel));
+  auto done = co_await call.propose_all(*std::move(edit));
   if (!done) {
     auto why = edit_error_of(done.error());
     if (done.error() == errc::unavailable)
@@ -108,7 +106,7 @@ waiting<result<std::string, edit_error>> edit_message(http_call& call,
   }
   if (!done->front().duplicate)
     call.options.counters->add(counter::messages_edited);
-  if (auto everywhere = co_await wait_until_visible(call); !everywhere)
+  if (auto everywhere = co_await call.wait_until_visible(); !everywhere)
     co_return edit_error_of(everywhere.error());
   co_return edited_json(done->front());
 }

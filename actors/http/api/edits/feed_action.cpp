@@ -1,7 +1,6 @@
-#include "actors/http/api/call_barriers.hpp"
 #include "actors/http/api/edits/edit_actions.hpp"
 #include "actors/http/api/edits/epoch_header.hpp"
-#include "actors/http/api/store_calls.hpp"
+#include "actors/node_api/reads.hpp"
 #include "messages/basics/channel_id.hpp"
 #include "messages/users/read_rule.hpp"
 
@@ -77,7 +76,7 @@ waiting<result<std::string, edit_error>> read_feed(http_call& call,
     question.after = request.cursor->change;
     question.limit = request.limit;
   }
-  auto page = co_await ask_store(call, std::move(question));
+  auto page = co_await call.read(std::move(question));
   if (!page)
     co_return edit_error_of(page.error());
   co_return feed_json(request, *now, *page, end_of_lifetimes(call));

@@ -1,10 +1,10 @@
-#include "actors/http/api/call_barriers.hpp"
 #include "actors/http/api/import/import_requests.hpp"
 #include "actors/http/api/import/imported_state_calls.hpp"
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/http/api/routes.hpp"
-#include "actors/http/api/store_calls.hpp"
 #include "actors/http/api/streams/event_requests.hpp"
+#include "actors/node_api/reads.hpp"
+#include "actors/node_api/writes.hpp"
 
 #include <algorithm>
 
@@ -43,7 +43,7 @@ drop_all_stored(http_call& call, std::span<imported_history> wave) {
 /// adds nothing to the log.
 waiting<result<import_outcome, bad_request>>
 import_messages(http_call& call, std::vector<imported_history> all) {
-  catch_up_ahead(call);
+  call.catch_up_ahead();
   for (std::span left{all}; !left.empty();) {
     auto wave = left.first(std::min(overlaps_at_once, left.size()));
     left = left.subspan(wave.size());
@@ -55,7 +55,7 @@ import_messages(http_call& call, std::vector<imported_history> all) {
   for (const auto& one : all)
     for (const auto& x : one.messages)
       fresh.add(one.channel, x.command_for(one.channel), x.time);
-  auto done = co_await propose_all(call, std::move(fresh));
+  auto done = co_await call.propose_all(std::move(fresh));
   if (done)
     co_return *std::move(done);
   if (done.error() == errc::not_allowed)
@@ -68,7 +68,7 @@ auto import_conversations(http_call& call,
   proposal_list rows;
   for (const auto& x : all)
     rows.add(data_owner::user(x.uid), x);
-  return propose_all(call, std::move(rows));
+  return call.propose_all(std::move(rows));
 }
 
 auto remove_conversations(http_call& call,
@@ -76,7 +76,7 @@ auto remove_conversations(http_call& call,
   proposal_list rows;
   for (const auto& x : all)
     rows.add(data_owner::user(x.uid), x);
-  return propose_all(call, std::move(rows));
+  return call.propose_all(std::move(rows));
 }
 
 /// The writes go through the user actors, which cache the devices. Unlike
@@ -104,7 +104,7 @@ auto import_streams(http_call& call,
   proposal_list rows;
   for (const auto& x : all)
     rows.add(x.channel, x);
-  return propose_all(call, std::move(rows));
+  return call.propose_all(std::move(rows));
 }
 
 std::string imported_json(const import_outcome& all) {

@@ -1,7 +1,6 @@
 #include "actors/http/api/import/imported_state_calls.hpp"
 
-#include "actors/http/api/answer_slots.hpp"
-#include "actors/http/api/call_barriers.hpp"
+#include "actors/node_api/reads.hpp"
 
 #include <algorithm>
 
@@ -19,23 +18,15 @@ constexpr std::size_t stored_conversations_at_once = 500;
 /// list of 3,000,000 uids.
 constexpr std::size_t state_bytes_max = 96 << 20;
 
-/// Sends all queries to the applier at once. The caller has caught up.
-template <class T, class Query>
-waiting<result<std::vector<T>>>
-fetch_together(http_call& call,
-               const std::function<void(std::shared_ptr<Query>)>& by,
-               std::vector<Query> all) {
+/// Sends all queries to the applier at once.
+template <class Query>
+waiting<result<std::vector<answer_of<Query>>>>
+fetch_together(http_call& call, std::vector<Query> all) {
   call.renew_deadline();
-  auto slots = make_slots<T>(call, all.size());
-  for (std::size_t i = 0; i < all.size(); ++i) {
-    all[i].answer = make_reply<T>(answer_to(slots, i));
-    by(std::make_shared<Query>(std::move(all[i])));
-  }
-  co_await slots->wait();
-  std::vector<T> out;
-  out.reserve(all.size());
-  for (std::size_t i = 0; i < all.size(); ++i) {
-    auto x = slots->take(i);
+  auto found = co_await call.read_all(std::move(all));
+  std::vector<answer_of<Query>> out;
+  out.reserve(found.size());
+  for (auto& x : found) {
     if (!x)
       co_return x.error();
     out.push_back(*std::move(x));
@@ -85,11 +76,8 @@ waiting<errc> append_users(http_call& call, std::span<const expected_user> wave,
     for (const auto one : {kind::chat, kind::command})
       pages.push_back({x.uid, one, {}, stored_conversations_at_once, {}});
   }
-  const auto& node = call.options.node;
-  auto views = co_await fetch_together<user_view>(call, node.fetch_user,
-                                                  std::move(devices));
-  auto lists = co_await fetch_together<std::vector<conversation_view>>(
-    call, node.fetch_conversations, std::move(pages));
+  auto views = co_await fetch_together(call, std::move(devices));
+  auto lists = co_await fetch_together(call, std::move(pages));
   if (!views || !lists)
     co_return views ? lists.error() : views.error();
   for (std::size_t i = 0; i < lists->size(); ++i) {
@@ -116,8 +104,7 @@ waiting<errc> append_channels(http_call& call,
   all.reserve(wave.size());
   for (const auto& x : wave)
     all.push_back({x, {}, true});
-  auto views = co_await fetch_together<channel_view>(
-    call, call.options.node.fetch_channel, std::move(all));
+  auto views = co_await fetch_together(call, std::move(all));
   if (!views)
     co_return views.error();
   for (const auto& x : *views)
@@ -157,24 +144,11 @@ waiting<errc> append_in_waves(http_call& call, const std::vector<T>& all,
   co_return errc::none;
 }
 
-/// `read_ends` catches up by itself, so the histories are not included.
-key_hashes keys_in(const imported_state_request& request) {
-  key_hashes res;
-  res.reserve(request.users.size() + request.channels.size());
-  for (const auto& x : request.users)
-    res.push_back(hash_of_user(x.uid));
-  for (const auto& x : request.channels)
-    res.push_back(hash_of_key(x));
-  return res;
-}
-
 } // namespace
 
 waiting<result<std::string>>
 read_imported_state(http_call& call, imported_state_request request) {
-  const auto keys = keys_in(request);
-  if (auto here = co_await catch_up(call, keys); !here)
-    co_return here.error();
+  call.catch_up_ahead();
   std::string out = R"({"users":[)";
   auto e = co_await append_in_waves(call, request.users, append_users, out);
   out += R"(],"channels":[)";

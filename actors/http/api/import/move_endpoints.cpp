@@ -1,8 +1,7 @@
-#include "actors/http/api/answer_slots.hpp"
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/http/api/routes.hpp"
 #include "actors/move_state.hpp"
-#include "messages/raft/cluster.hpp"
+#include "actors/node_api/writes.hpp"
 
 #include <algorithm>
 #include <array>
@@ -47,10 +46,9 @@ waiting<result<void>> store_mark(http_call& call, move_mark x) {
     call, command::control_put{std::string{move_mark::name}, x.value()});
 }
 
-bool is_marked_unfinished(const http_options& of) {
-  return of.move->phase() == move_phase::unfinished
-         && (!of.node.slots
-             || of.node.slots->cache_validity->has_read_lease(0));
+bool is_marked_unfinished(const http_call& call) {
+  return call.options.move->phase() == move_phase::unfinished
+         && call.has_read_lease(data_owner::cluster());
 }
 
 /// Marks the move as unfinished before the handler writes, so that no store
@@ -89,7 +87,7 @@ waiting<http_answer> answer_during_move(http_handler handler, http_call& call) {
       "this node only receives a move from WuKongIM v2. It serves clients and "
       "back ends when `jindou-move --final` has succeeded and it runs without "
       "node.receive-move"));
-  if (writes && !is_marked_unfinished(call.options))
+  if (writes && !is_marked_unfinished(call))
     return write_after_mark(handler, call);
   return handler(call);
 }

@@ -1,9 +1,10 @@
-#include "actors/http/api/access/read_access.hpp"
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/http/api/json/message_json.hpp"
 #include "actors/http/api/messages/command_requests.hpp"
 #include "actors/http/api/messages/synced_marks.hpp"
 #include "actors/http/api/routes.hpp"
+#include "actors/node_api/read_access.hpp"
+#include "actors/node_api/reads.hpp"
 
 #include <algorithm>
 #include <map>

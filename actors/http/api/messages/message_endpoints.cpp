@@ -7,6 +7,7 @@
 #include "actors/http/api/routes.hpp"
 #include "actors/http/api/streams/event_owner.hpp"
 #include "actors/http/api/streams/stream_calls.hpp"
+#include "actors/node_api/reads.hpp"
 #include "messages/basics/channel_id.hpp"
 
 #include <algorithm>
@@ -70,7 +71,7 @@ waiting<result<accepted_message>> send_message(http_call& call,
   std::vector<submit_batch> one;
   one.push_back(submit_of(request));
   auto channel = request.stream ? one.front().channel : channel_key{};
-  auto outcomes = co_await submit_all(call, std::move(one));
+  auto outcomes = co_await call.submit_all(std::move(one), call.options.traces);
   const auto& got = outcomes.front();
   if (got.verdict != errc::none && !is_refusal(got.verdict))
     co_return got.verdict;
@@ -113,7 +114,8 @@ send_to_each(http_call& call, send_request request) {
     left = left.subspan(wave.size());
     auto batches = wave_of(request, wave);
     call.renew_deadline();
-    auto outcomes = co_await submit_all(call, std::move(batches));
+    auto outcomes
+      = co_await call.submit_all(std::move(batches), call.options.traces);
     stuck = add_failures(failed, wave, outcomes);
   }
   for (const auto& uid : left)

@@ -1,7 +1,7 @@
 #pragma once
 
+#include "actors/http/api/http_call.hpp"
 #include "actors/http/api/messages/history_page.hpp"
-#include "actors/http/api/node_calls.hpp"
 
 #include <string>
 

@@ -1,9 +1,11 @@
 #include "actors/http/api/edits/epoch_header.hpp"
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/http/api/json/message_json.hpp"
-#include "actors/http/api/messages/message_search.hpp"
+#include "actors/http/api/messages/wanted_messages.hpp"
 #include "actors/http/api/routes.hpp"
 #include "actors/http/api/streams/stream_calls.hpp"
+#include "actors/node_api/message_search.hpp"
+#include "actors/node_api/reads.hpp"
 
 #include <functional>
 

@@ -3,7 +3,8 @@
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/http/api/json/message_json.hpp"
 #include "actors/http/api/request_fields.hpp"
-#include "actors/http/api/store_calls.hpp"
+#include "actors/node_api/reads.hpp"
+#include "actors/node_api/writes.hpp"
 
 #include <functional>
 

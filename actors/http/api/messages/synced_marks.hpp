@@ -1,6 +1,6 @@
 #pragma once
 
-#include "actors/http/api/node_calls.hpp"
+#include "actors/http/api/http_call.hpp"
 
 #include <string>
 #include <vector>

@@ -1,4 +1,3 @@
-#include "actors/http/api/answer_slots.hpp"
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/http/api/node/connection_list.hpp"
 #include "actors/http/api/node/metrics_page.hpp"
@@ -39,7 +38,7 @@ bool is_known_node(const http_options& of, std::uint64_t id) {
 /// Asks the other members that `by` selects for their connections, and returns
 /// the responses that arrive in time.
 waiting<std::map<node_id, std::string>>
-ask_members(const http_call& call, const connections_request& by) {
+ask_members(http_call& call, const connections_request& by) {
   using namespace std::chrono_literals;
   const auto& of = call.options;
   std::map<node_id, std::string> out;
@@ -52,12 +51,10 @@ ask_members(const http_call& call, const connections_request& by) {
     if (node != of.own_id && (by.node == 0 || by.node == node))
       open[node] = of.node.ask_member(node, line);
   const auto end = std::chrono::steady_clock::now() + members_time_max;
-  boost::asio::steady_timer timer{call.request.gate->context()};
   for (const auto& [node, poll] : open) {
     auto text = poll(false);
     while (!text) {
-      timer.expires_after(2ms);
-      co_await timer.async_wait(boost::asio::use_awaitable);
+      co_await call.pause(2ms);
       text = poll(std::chrono::steady_clock::now() >= end);
     }
     out[node] = *std::move(text);
@@ -176,10 +173,9 @@ end_connection(http_call& call, const connection_request& x, kick_request how) {
   if (named != devices.end()) {
     how.uid = x.uid;
     how.connection = named->connection;
-    reply_ptr<void> answer;
-    auto slots = expect_answer(call, answer);
-    node.online.kick(std::move(how), std::move(answer));
-    auto done = co_await only_answer(std::move(slots));
+    const auto closed = call.expect<void>();
+    node.online.kick(std::move(how), closed.reply());
+    auto done = co_await closed.one();
     if (!done)
       co_return refusal_of(done.error(), node);
   }

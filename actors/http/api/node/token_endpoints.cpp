@@ -1,8 +1,8 @@
-#include "actors/http/api/answer_slots.hpp"
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/http/api/messages/outgoing.hpp"
 #include "actors/http/api/routes.hpp"
 #include "actors/named_tokens.hpp"
+#include "actors/node_api/writes.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -36,7 +36,7 @@ token_names(http_call& call, std::monostate) {
   if (call.caller != named_tokens::of_file)
     co_return bad_request{"tokens are managed with that of "
                           "http.manager-token or http.manager-token-file only"};
-  auto here = co_await pass_control_barrier(call, false);
+  auto here = co_await call.catch_up(data_owner::cluster());
   if (!here)
     co_return refusal_of(here.error(), call.options.node);
   co_return call.options.tokens->names();
@@ -70,8 +70,8 @@ change_token(http_call& call, const std::string& name, std::string token) {
   // may not be visible on all nodes yet. Wait for that before returning the
   // error.
   auto absent = token.empty() && !known;
-  auto work
-    = absent ? pass_control_barrier(call, true) : put_token(call, name, token);
+  call.note_change(data_owner::cluster());
+  auto work = absent ? call.wait_until_visible() : put_token(call, name, token);
   auto done = co_await std::move(work);
   if (!done)
     co_return refusal_of(done.error(), call.options.node);

@@ -1,10 +1,9 @@
 #include "actors/http/api/search/user_search_endpoints.hpp"
 
-#include "actors/http/api/access/read_access.hpp"
-#include "actors/http/api/call_barriers.hpp"
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/http/api/routes.hpp"
-#include "actors/http/api/store_calls.hpp"
+#include "actors/node_api/read_access.hpp"
+#include "actors/node_api/reads.hpp"
 
 #include <algorithm>
 #include <chrono>
@@ -58,18 +57,13 @@ waiting<result<search_scopes>> scopes_of(http_call& call,
 }
 
 waiting<result<text_hits>> ask_index(http_call& call, const text_query& query) {
-  key_hashes keys;
-  keys.reserve(query.channels.size());
-  for (const auto& x : query.channels)
-    keys.push_back(hash_of_key(x.channel));
-  if (auto here = co_await catch_up(call, keys); !here)
+  text_search request{query, {}};
+  // The time of the search begins after the barrier.
+  if (auto here = co_await call.catch_up(owner_of(request)); !here)
     co_return here.error();
   call.renew_deadline();
-  call.deadline += call.options.config->search.time_max;
-  text_search request{query, {}};
-  auto slots = expect_answer(call, request.answer);
-  call.options.node.search(std::move(request));
-  co_return co_await only_answer(std::move(slots));
+  call.extend_deadline(call.options.config->search.time_max);
+  co_return co_await call.read(std::move(request));
 }
 
 /// Builds the page from the store, so that it never shows removed text. It also
@@ -118,7 +112,7 @@ private:
     std::string streamed;
     if (search::has_streams(x.body)) {
       fetch_streams question{channel, {std::string{x.body.client_msg_no}}, {}};
-      auto streams = co_await ask_store(call_, std::move(question));
+      auto streams = co_await call_.read(std::move(question));
       if (!streams)
         co_return streams.error();
       streamed = search::stream_text(streams->front());
@@ -181,7 +175,7 @@ http_answer plugin_failure(unsigned http, unsigned status,
 
 /// The status codes are those of v2 with and without its search plugin.
 waiting<http_answer> answer_user_search(http_call& call) {
-  if (!call.options.node.search)
+  if (!call.options.config->search.on)
     co_return plugin_failure(400, 404, search_is_off);
   auto request = parse_body(parse_user_search, call.request.body);
   if (!request)
@@ -196,7 +190,7 @@ waiting<http_answer> answer_user_search(http_call& call) {
 
 waiting<result<std::string, bad_request>> search_messages(http_call& call,
                                                           user_search request) {
-  if (!call.options.node.search)
+  if (!call.options.config->search.on)
     co_return bad_request{std::string{search_is_off}};
   auto json = co_await run_search(call, std::move(request));
   if (!json)

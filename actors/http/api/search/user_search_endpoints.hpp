@@ -1,6 +1,6 @@
 #pragma once
 
-#include "actors/http/api/node_calls.hpp"
+#include "actors/http/api/http_call.hpp"
 #include "actors/http/api/search/user_search.hpp"
 
 #include <string>

@@ -1,9 +1,9 @@
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/http/api/request_fields.hpp"
 #include "actors/http/api/routes.hpp"
-#include "actors/http/api/store_calls.hpp"
 #include "actors/http/api/streams/event_owner.hpp"
 #include "actors/http/api/streams/stream_json.hpp"
+#include "actors/node_api/writes.hpp"
 
 // The endpoints for the stream events of messages. Every event, including a
 // delta, goes through the log. All nodes therefore push the events in the same
@@ -38,7 +38,8 @@ waiting<result<void, bad_request>> attach_event(http_call& call,
     co_return bad_request{"message event channel mismatch"};
   if (!origin)
     co_return event_refusal(call, origin.error());
-  auto owner = co_await owner_of(call, origin->channel, x.client_msg_no);
+  auto owner
+    = co_await find_stream_owner(call, origin->channel, x.client_msg_no);
   if (!owner)
     co_return event_refusal(call, owner.error());
   // The origin of a removed message is gone, and so its chat is unknown.
@@ -67,7 +68,7 @@ waiting<result<std::string, bad_request>> put_event(http_call& call,
   co_await announce_event(call, x.channel, x.from_uid);
   proposal_list one;
   one.add(x.channel, x);
-  auto done = co_await propose_all(call, std::move(one));
+  auto done = co_await call.propose_all(std::move(one));
   if (!done)
     co_return event_refusal(call, done.error());
   co_return json_object{}
@@ -85,13 +86,13 @@ waiting<result<std::string, bad_request>> put_event(http_call& call,
 waiting<result<std::string>> sync_events(http_call& call,
                                          const event_sync_request& request) {
   fetch_streams question{request.channel, {request.client_msg_no}, {}};
-  auto found = co_await ask_store(call, std::move(question));
+  auto found = co_await call.read(std::move(question));
   if (!found)
     co_return found.error();
   auto& streams = found->front();
   if (!streams.empty()) {
-    auto owner
-      = co_await owner_of(call, request.channel, request.client_msg_no);
+    auto owner = co_await find_stream_owner(call, request.channel,
+                                            request.client_msg_no);
     if (!owner)
       co_return owner.error();
     if (owner->may_be_removed)

@@ -1,14 +1,13 @@
 #include "actors/http/api/streams/event_owner.hpp"
 
-#include "actors/http/api/call_barriers.hpp"
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/http/api/json/message_json.hpp"
-#include "actors/http/api/messages/message_search.hpp"
 #include "actors/http/api/request_fields.hpp"
-#include "actors/http/api/store_calls.hpp"
+#include "actors/node_api/message_search.hpp"
+#include "actors/node_api/reads.hpp"
+#include "actors/node_api/writes.hpp"
 #include "messages/basics/channel_id.hpp"
 #include "messages/basics/id_generator.hpp"
-#include "messages/raft/cluster.hpp"
 
 #include <algorithm>
 #include <chrono>
@@ -78,17 +77,14 @@ const stream_origin* origin_meant(const command::event_put& x,
   return res;
 }
 
-/// Returns keys of the groups that may have the message of `x`. If `x` names
+/// Returns the groups that may have the message of `x`. If `x` names
 /// its channel fully, other groups can only show a mismatch. A group without a
 /// leader must not delay the event for that.
-key_hashes groups_to_search(const http_call& call,
-                            const command::event_put& x) {
-  const auto& slots = *call.options.node.slots;
-  auto res = call.options.group_keys;
+data_owners groups_to_search(const http_call& call,
+                             const command::event_put& x) {
+  auto res = call.data_groups();
   if (!needs_origin(x))
-    std::erase_if(res, [&](std::uint64_t key) {
-      return !slots.cache_validity->has_read_lease(slots.group_of_hash(key));
-    });
+    std::erase_if(res, [&](auto group) { return !call.has_read_lease(group); });
   return res;
 }
 
@@ -98,19 +94,19 @@ waiting<result<stream_origins>> read_origins(http_call& call,
                                              const command::event_put& x) {
   fetch_stream_origins query{
     channel_meant(x, well_known::system_uid), x.client_msg_no, {}};
-  auto all = co_await ask_store(call, query);
+  auto all = co_await call.read(query);
   if (!all || origin_meant(x, *all) != nullptr)
     co_return all;
   auto note = co_await read_origin_note(call, x.client_msg_no);
   if (!note)
     co_return note.error();
   const auto& noted = note->origin;
-  if (in_cluster(call)
+  if (call.in_cluster()
       && !is_in_channel(noted, channel_meant(x, noted.from_uid))) {
-    auto keys = groups_to_search(call, x);
-    if (auto here = co_await catch_up(call, keys); !here && needs_origin(x))
+    auto groups = groups_to_search(call, x);
+    if (auto here = co_await call.catch_up(groups); !here && needs_origin(x))
       co_return here.error();
-    all = co_await ask_store(call, query);
+    all = co_await call.read(query);
   }
   if (all && !noted.channel.id.empty())
     all->push_back(noted);
@@ -127,7 +123,7 @@ waiting<result<void>> keep_origin(http_call& call,
                                   const std::string& client_msg_no,
                                   const stream_origin& x, bool no_persist) {
   fetch_stream_origins query{x.channel, client_msg_no, {}};
-  auto all = co_await ask_store(call, std::move(query));
+  auto all = co_await call.read(std::move(query));
   if (all && std::ranges::count(*all, x.id, &stream_origin::id) > 0)
     co_return result<void>{};
   auto note = channel_json(x.channel);
@@ -149,7 +145,7 @@ waiting<result<stream_origin>> origin_of(http_call& call,
   out.channel = channel_meant(x, out.from_uid);
   if (all->empty())
     co_return out;
-  wanted_messages same_number;
+  message_query same_number;
   same_number.channel = out.channel;
   same_number.client_msg_nos.push_back(x.client_msg_no);
   auto found = co_await find_messages(call, same_number);
@@ -164,16 +160,16 @@ waiting<result<stream_origin>> origin_of(http_call& call,
   co_return out;
 }
 
-waiting<result<stream_owner>> owner_of(http_call& call,
-                                       const channel_key& channel,
-                                       const std::string& client_msg_no) {
+waiting<result<stream_owner>>
+find_stream_owner(http_call& call, const channel_key& channel,
+                  const std::string& client_msg_no) {
   fetch_stream_owner query;
   query.channel = channel;
   query.client_msg_no = client_msg_no;
   stream_owner res;
   auto may_be_removed = false;
   for (; query.up_to != 0; query.up_to = res.rest) {
-    auto step = co_await ask_store(call, query);
+    auto step = co_await call.read(query);
     if (!step)
       co_return step.error();
     res = *step;

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "actors/http/api/node_calls.hpp"
+#include "actors/http/api/http_call.hpp"
 #include "messages/log/look_up.hpp"
 
 #include <string>
@@ -24,9 +24,9 @@ waiting<result<stream_origin>> origin_of(http_call& call,
 
 /// Searches a channel for the message that owns the streams of `client_msg_no`.
 /// In the result, `may_be_removed` is true only if no owner was found.
-waiting<result<stream_owner>> owner_of(http_call& call,
-                                       const channel_key& channel,
-                                       const std::string& client_msg_no);
+waiting<result<stream_owner>>
+find_stream_owner(http_call& call, const channel_key& channel,
+                  const std::string& client_msg_no);
 
 /// True if the stored id of the channel of `x` depends on a sender that `x`
 /// does not name.

@@ -1,6 +1,5 @@
 #include "actors/http/api/streams/stream_calls.hpp"
 
-#include "actors/http/api/store_calls.hpp"
 #include "actors/http/api/streams/stream_json.hpp"
 
 #include <algorithm>
@@ -40,7 +39,7 @@ read_streams(http_call& call, const channel_key& channel,
   std::size_t bytes = 0;
   for (std::span left{streamed}; !left.empty();) {
     auto question = streams_question(channel, left);
-    auto found = co_await ask_store(call, std::move(question));
+    auto found = co_await call.read(std::move(question));
     if (!found)
       co_return found.error();
     for (const auto& streams : *found) {

@@ -1,7 +1,7 @@
 #pragma once
 
+#include "actors/http/api/http_call.hpp"
 #include "actors/http/api/json/message_json.hpp"
-#include "actors/http/api/node_calls.hpp"
 
 #include <span>
 

@@ -1,9 +1,7 @@
-#include "actors/http/api/answer_slots.hpp"
-#include "actors/http/api/call_barriers.hpp"
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/http/api/request_fields.hpp"
 #include "actors/http/api/routes.hpp"
-#include "messages/raft/cluster.hpp"
+#include "actors/node_api/writes.hpp"
 #include "messages/users/erasure_job.hpp"
 
 #include <algorithm>
@@ -30,29 +28,19 @@ std::string parse_erased_uid(json_fields& x) {
   return uid;
 }
 
-group_id home_of(const http_call& call, const std::string& uid) {
-  return call.options.node.slots->group_of_hash(hash_of_user(uid));
-}
-
-/// Reads what this node has applied, without a barrier.
+/// Reads the values that the group of a user stores about the user's erasure.
 waiting<result<std::vector<named_value>>>
-read_named_values(const http_call& call, std::string prefix, group_id group) {
-  fetch_named_values query{std::move(prefix), group, {}};
-  auto slots = expect_answer(call, query.answer);
-  call.options.node.look_up(
-    std::make_shared<look_up>(look_up{std::move(query)}));
-  return only_answer(std::move(slots));
+read_erasure_values(http_call& call, std::string_view prefix,
+                    const std::string& uid) {
+  return call.read(fetch_named_values{std::string{prefix} + erasure_key(uid),
+                                      call.group_of(data_owner::user(uid)),
+                                      {}});
 }
 
 /// Returns the newest unfinished job of a user.
 waiting<result<std::optional<erasure_job>>> read_job(http_call& call,
                                                      const std::string& uid) {
-  const key_hashes keys(1, hash_of_user(uid));
-  if (auto here = co_await catch_up(call, keys); !here)
-    co_return here.error();
-  auto prefix = std::string{running_erasure_prefix} + erasure_key(uid);
-  auto values
-    = co_await read_named_values(call, std::move(prefix), home_of(call, uid));
+  auto values = co_await read_erasure_values(call, running_erasure_prefix, uid);
   if (!values)
     co_return values.error();
   std::optional<erasure_job> res;
@@ -91,9 +79,8 @@ report_erasure(http_call& call, const std::string& uid, unsigned while_hiding) {
     co_return http_answer{status,
                           json.text("started_at", time_text(x->started)).end()};
   }
-  auto name = std::string{finished_erasure_prefix} + erasure_key(uid);
   auto values
-    = co_await read_named_values(call, std::move(name), home_of(call, uid));
+    = co_await read_erasure_values(call, finished_erasure_prefix, uid);
   if (!values)
     co_return values.error();
   if (values->empty())
@@ -122,8 +109,9 @@ waiting<result<void>> start_erasure(http_call& call, const std::string& uid) {
   if (*job && (*job)->is_hiding()) {
     commands.emplace_back(command::user_drop{uid});
   } else {
-    std::string prefix{running_erasure_prefix};
-    auto all = co_await read_named_values(call, std::move(prefix), 0);
+    // The limit is not worth a barrier in all groups.
+    const fetch_named_values query{std::string{running_erasure_prefix}, 0, {}};
+    auto all = co_await call.read_local(query);
     if (!all)
       co_return all.error();
     if (erasure_jobs_in(*all).size() >= running_erasures_max)
@@ -137,22 +125,18 @@ waiting<result<void>> start_erasure(http_call& call, const std::string& uid) {
 /// The tokens must be gone on all nodes first, or a client could log in again.
 waiting<result<void>> close_erased_sessions(http_call& call,
                                             const std::string& uid) {
-  note_change(call, hash_of_user(uid));
-  if (call.barriers)
-    if (auto visible = co_await wait_until_visible(call); !visible)
-      co_return visible;
+  call.note_change(data_owner::user(uid));
+  if (auto visible = co_await call.wait_until_visible(); !visible)
+    co_return visible;
   call.renew_deadline();
   end_sessions all;
-  co_return co_await end_sessions_of(call, uid, std::move(all));
+  co_return co_await call.ask_user(uid, std::move(all));
 }
 
 waiting<void> wait_until_hidden(http_call& call, const std::string& uid) {
   const auto end = std::chrono::steady_clock::now() + hiding_wait_max;
   for (auto hiding = true; hiding && std::chrono::steady_clock::now() < end;) {
-    call.deadline = std::chrono::steady_clock::now() + hiding_poll_interval;
-    countdown pause{call, 1};
-    co_await pause.wait();
-    call.renew_deadline();
+    co_await call.pause(hiding_poll_interval);
     auto job = co_await read_job(call, uid);
     hiding = job && *job && (*job)->is_hiding();
   }

@@ -1,5 +1,3 @@
-#include "actors/http/api/answer_slots.hpp"
-#include "actors/http/api/call_barriers.hpp"
 #include "actors/http/api/json/export_json.hpp"
 #include "actors/http/api/request_fields.hpp"
 #include "actors/http/api/routes.hpp"
@@ -39,12 +37,7 @@ waiting<http_answer> export_user(http_call& call) {
     co_return failure(request.error().text);
   const auto uid = request->uid;
   call.order = "export a page of the user with the hash " + erasure_key(uid);
-  if (auto here = co_await catch_up(call, call.options.group_keys); !here)
-    co_return failure(here.error(), call.options.node);
-  auto slots = expect_answer(call, request->answer);
-  call.options.node.export_user(*request);
-  request->answer = nullptr;
-  auto page = co_await only_answer(std::move(slots));
+  auto page = co_await call.read(*std::move(request));
   if (!page)
     co_return failure(page.error(), call.options.node);
   co_return http_answer{200, export_lines(uid, *page), "application/x-ndjson"};

@@ -1,5 +1,7 @@
 #include "actors/http/api/channels/channel_requests.hpp"
 #include "actors/http/api/routes.hpp"
+#include "actors/node_api/reads.hpp"
+#include "actors/node_api/writes.hpp"
 #include "actors/system_accounts.hpp"
 
 // The endpoints that manage system accounts. The list is stored in the log, and

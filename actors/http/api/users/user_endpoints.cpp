@@ -2,6 +2,8 @@
 #include "actors/http/api/request_fields.hpp"
 #include "actors/http/api/routes.hpp"
 #include "actors/http/api/users/user_requests.hpp"
+#include "actors/node_api/reads.hpp"
+#include "actors/node_api/writes.hpp"
 #include "actors/presence/kick_rules.hpp"
 #include "messages/wire/reason.hpp"
 
@@ -55,7 +57,7 @@ waiting<result<void>> quit_devices(http_call& call,
       end_sessions event;
       event.device_flag = flag;
       event.linger = kick_linger;
-      done = co_await end_sessions_of(call, request.uid, std::move(event));
+      done = co_await call.ask_user(request.uid, std::move(event));
     }
     if (!done)
       co_return done;

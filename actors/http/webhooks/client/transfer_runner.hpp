@@ -1,7 +1,7 @@
 #pragma once
 
 #include "actors/http/webhooks/client/transfer.hpp"
-#include "actors/http/webhooks/event_loop.hpp"
+#include "actors/net/event_loop.hpp"
 
 namespace jindou::actors::webhooks {
 

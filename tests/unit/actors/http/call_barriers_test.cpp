@@ -15,13 +15,8 @@ using group_lists = std::vector<std::vector<group_id>>;
 class call_barriers_test : public http_fixture {
 protected:
   call_barriers_test() {
-    options.node = node.functions();
-    map->cache_validity = std::make_shared<cache_validity>();
-    for (slot_id slot = 0; slot < limits::slots; ++slot)
-      map->group_of[slot] = initial_group_of(slot, limits::data_groups);
-    map->groups.resize(limits::data_groups + 1);
+    node.serve(options);
     map->barrier = [this](const barrier_ptr& x) { on_barrier(*x); };
-    options.node.slots = map;
   }
 
   void on_barrier(const barrier& x) {
@@ -65,7 +60,7 @@ protected:
   /// before it.
   std::string barriers;
   std::optional<bool> failing;
-  std::shared_ptr<slot_map> map = std::make_shared<slot_map>();
+  std::shared_ptr<slot_map> map = node.map;
   /// The groups of each barrier.
   group_lists asked;
   std::optional<group_id> leaderless;

@@ -21,7 +21,7 @@ constexpr auto kind = command::conversation_kind::command;
 class command_endpoints_test : public http_fixture {
 protected:
   command_endpoints_test() {
-    options.node = node.functions();
+    node.serve(options);
   }
 
   ~command_endpoints_test() override {
@@ -67,10 +67,11 @@ protected:
   /// What was noted as read, as "channel last".
   std::vector<std::string> raised() {
     std::vector<std::string> res;
-    for (auto& [uid, x] : node.proposals) {
+    for (auto& [group, x] : node.proposals) {
       auto& read = std::get<command::conversation_read>(x);
       EXPECT_EQ(read.first, 1u);
-      EXPECT_EQ(uid, "u");
+      EXPECT_EQ(read.uid, "u");
+      EXPECT_EQ(group, node.map->group_of_hash(hash_of_user("u")));
       res.push_back(read.channel.id + ' ' + std::to_string(read.last));
     }
     node.proposals.clear();

@@ -21,7 +21,7 @@ using names = std::vector<std::string>;
 class conversation_endpoints_test : public http_fixture {
 protected:
   conversation_endpoints_test() {
-    options.node = node.functions();
+    node.serve(options);
   }
 
   ~conversation_endpoints_test() override {

@@ -20,14 +20,18 @@ class demo_endpoints_test : public http_fixture {
 protected:
   demo_endpoints_test() {
     options.demo_folder = testing::TempDir();
-    options.node = node.functions();
-    options.node.fetch_user = [this](const fetch_user_ptr& x) {
+    node.serve(options);
+    node.intercept = [this](look_up& query) {
+      const auto* x = std::get_if<fetch_user>(&query.what);
+      if (x == nullptr)
+        return false;
       user_view view;
       view.channel_flags = flags;
       auto found = tokens.find({x->uid, x->device_flag});
       if (found != tokens.end())
         view.asked_device = user_view::device{{}, found->second};
       x->answer->answer(view);
+      return true;
     };
   }
 

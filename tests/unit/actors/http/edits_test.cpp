@@ -59,7 +59,7 @@ revision_page empty_feed_page(change_number passed, change_number latest) {
 class edit_endpoints_test : public http_fixture {
 protected:
   edit_endpoints_test() {
-    options.node = node.functions();
+    node.serve(options);
   }
 
   ~edit_endpoints_test() override {
@@ -226,8 +226,11 @@ TEST_F(edit_endpoints_test, reads_the_epoch_once_and_exposes_it_to_browsers) {
 }
 
 TEST_F(edit_endpoints_test, serves_history_but_no_edit_without_the_epoch) {
-  options.node.look_up = [](const look_up_ptr& x) {
-    std::get<fetch_control>(x->what).answer->answer(errc::corrupt);
+  node.intercept = [](look_up& query) {
+    const auto* x = std::get_if<fetch_control>(&query.what);
+    if (x != nullptr)
+      x->answer->answer(errc::corrupt);
+    return x != nullptr;
   };
   auto got = read_history();
   EXPECT_EQ(got.status, 200U);

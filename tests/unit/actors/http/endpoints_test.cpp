@@ -22,7 +22,7 @@ constexpr auto ok_text = R"({"status":200})";
 class endpoints_test : public http_fixture {
 protected:
   endpoints_test() {
-    options.node = node.functions();
+    node.serve(options);
   }
 
   ~endpoints_test() override {

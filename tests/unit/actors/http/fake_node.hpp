@@ -1,6 +1,7 @@
 #pragma once
 
 #include "actors/http/api/http_options.hpp"
+#include "actors/node_api/node_port.hpp"
 #include "actors/session/session_table.hpp"
 #include "actors/system_accounts.hpp"
 #include "messages/actors.hpp"
@@ -10,6 +11,7 @@
 #include <gtest/gtest.h>
 
 #include <algorithm>
+#include <functional>
 #include <map>
 #include <mutex>
 #include <set>
@@ -20,51 +22,53 @@
 namespace jindou::actors::http::test {
 
 /// Plays the pools: keeps what it was given and answers as it was told.
-class fake_node {
+class fake_node : public node_port {
 public:
-  using applied_list = std::vector<command::applied>;
-  using proposal = std::pair<std::string, command::any>;
+  using proposal = std::pair<group_id, command::any>;
 
-  node_functions functions() {
-    node_functions out;
-    out.deliver_user = [this](user_delivery_ptr x) { on_user(std::move(x)); };
-    out.deliver_channel
-      = [this](channel_delivery_ptr x) { on_channel(std::move(x)); };
-    out.fetch_channel = [this](const fetch_channel_ptr& x) { on_fetch(*x); };
-    out.fetch_history = [this](const history_request_ptr& x) {
-      std::lock_guard guard{mx};
-      fill(*x);
-    };
-    out.fetch_user = [this](const fetch_user_ptr& x) {
-      std::lock_guard guard{mx};
-      user_view view;
-      if (devices.contains({x->uid, x->device_flag}))
-        view.asked_device = user_view::device{};
-      x->answer->answer(view);
-    };
-    out.fetch_conversations
-      = [this](const fetch_conversations_ptr& x) { on_fetch(*x); };
-    out.fetch_ends = [this](const fetch_ends_ptr& x) { on_fetch(*x); };
-    out.fetch_members = [this](const fetch_members_ptr& x) { on_fetch(*x); };
-    out.look_up = [this](const look_up_ptr& x) { on_look_up(*x); };
-    out.propose_for_user
-      = [this](const std::string& uid, std::vector<command::any> commands,
-               const reply_ptr<applied_list>& answer) {
-          std::lock_guard guard{mx};
-          longest_proposal = std::max(longest_proposal, commands.size());
-          for (auto& x : commands)
-            proposals.emplace_back(uid, std::move(x));
-          if (proposal_error == errc::none)
-            answer->answer(applied_list(commands.size()));
-          else
-            answer->answer(proposal_error);
-        };
-    out.online
-      = actors::online_users{{std::shared_ptr<void>{}, &sessions}, nullptr};
-    out.ready = [] { return std::string{}; };
-    out.healthy = out.ready;
-    return out;
+  fake_node() : fake_node(std::make_shared<slot_map>()) {
+    // nop
   }
+
+  /// Lets the API use this node.
+  void serve(http_options& to) {
+    to.port = this;
+    to.node.online
+      = actors::online_users{{std::shared_ptr<void>{}, &sessions}, nullptr};
+  }
+
+  void ask_applier(look_up_ptr x) override {
+    if (!intercept(*x))
+      std::visit([this](auto& query) { on_fetch(query); }, x->what);
+  }
+
+  void propose(propose_ptr x, reply_ptr<applied_list> answer) override {
+    std::lock_guard guard{mx};
+    longest_proposal = std::max(longest_proposal, x->ends.size());
+    std::uint32_t begin = 0;
+    for (auto end : x->ends) {
+      auto rec = byte_span{*x->block}.subspan(begin, end - begin);
+      proposals.emplace_back(x->group, *command::decode(rec));
+      begin = end;
+    }
+    if (proposal_error == errc::none)
+      answer->answer(applied_list(x->ends.size()));
+    else
+      answer->answer(proposal_error);
+  }
+
+  void deliver_user(const user_delivery_ptr& x) override {
+    on_user(x);
+  }
+
+  void deliver_channel(const channel_delivery_ptr& x) override {
+    on_channel(x);
+  }
+
+  /// That of a single node, unless a test adds a barrier.
+  std::shared_ptr<slot_map> map;
+  /// Returns true if the test has answered a query itself.
+  std::function<bool(look_up&)> intercept = [](look_up&) { return false; };
 
   // -- what it says
   // ----------------------------------------------------------------------
@@ -124,6 +128,14 @@ public:
   }
 
 private:
+  explicit fake_node(const std::shared_ptr<slot_map>& slots)
+      : node_port(slots), map(slots) {
+    map->cache_validity = std::make_shared<cache_validity>();
+    for (slot_id slot = 0; slot < limits::slots; ++slot)
+      map->group_of[slot] = initial_group_of(slot, limits::data_groups);
+    map->groups.resize(limits::data_groups + 1);
+  }
+
   void on_user(user_delivery_ptr x) {
     std::lock_guard guard{mx};
     auto kept = x;
@@ -195,14 +207,35 @@ private:
     x.answer->answer(std::move(page));
   }
 
-  void on_look_up(const look_up& x) {
-    const std::lock_guard guard{mx};
-    if (const auto* all = std::get_if<fetch_control>(&x.what))
-      return all->answer->answer(control);
-    if (const auto* access = std::get_if<fetch_access>(&x.what))
-      return access->answer->answer(access_to(access->channels));
-    const auto& asked = std::get<fetch_readable>(x.what);
-    asked.answer->answer(std::vector<bool>(asked.messages.size(), true));
+  void on_fetch(history_request& x) {
+    std::lock_guard guard{mx};
+    fill(x);
+  }
+
+  void on_fetch(fetch_user& x) {
+    std::lock_guard guard{mx};
+    user_view view;
+    if (devices.contains({x.uid, x.device_flag}))
+      view.asked_device = user_view::device{};
+    x.answer->answer(view);
+  }
+
+  void on_fetch(fetch_control& x) {
+    std::lock_guard guard{mx};
+    x.answer->answer(control);
+  }
+
+  void on_fetch(fetch_access& x) {
+    std::lock_guard guard{mx};
+    x.answer->answer(access_to(x.channels));
+  }
+
+  void on_fetch(fetch_readable& x) {
+    x.answer->answer(std::vector<bool>(x.messages.size(), true));
+  }
+
+  void on_fetch(auto&) {
+    ADD_FAILURE() << "the fake node does not know this query";
   }
 
   std::vector<errc> access_to(const std::vector<channel_key>& all) {

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "actors/http/api/http_options.hpp"
+#include "tests/unit/actors/http/fake_node.hpp"
 
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/ip/tcp.hpp>
@@ -101,6 +102,7 @@ private:
 class http_fixture : public ::testing::Test {
 protected:
   http_fixture() {
+    options.port = &idle_node_;
     options.api_port = 0;
     options.monitor_port = 0;
     options.manager_token = "secret";
@@ -156,6 +158,8 @@ protected:
     return client.read();
   }
 
+  /// For the tests that need no node.
+  fake_node idle_node_;
   http_options options;
   std::unique_ptr<http_listener> listener;
 };

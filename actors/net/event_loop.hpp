@@ -3,10 +3,11 @@
 #include "actors/net/loop_gate.hpp"
 
 #include <cstdint>
+#include <exception>
 #include <functional>
 #include <memory>
 
-namespace jindou::actors::webhooks {
+namespace jindou::actors {
 
 /// Schedules a task on a thread. The task never runs inside the scheduling
 /// call.
@@ -21,8 +22,9 @@ public:
 
   /// Starts the thread. It calls `step` after each round of tasks or I/O
   /// events. `step` returns the maximum number of milliseconds until its next
-  /// call.
-  void start(const char* name, std::function<std::int64_t()> step);
+  /// call. If a task throws, the thread calls `report` and continues.
+  void start(const char* name, std::function<std::int64_t()> step,
+             void (*report)(const std::exception&));
 
   /// Stops the loop and waits until its thread has exited.
   void stop();
@@ -41,4 +43,4 @@ private:
   std::unique_ptr<parts> parts_;
 };
 
-} // namespace jindou::actors::webhooks
+} // namespace jindou::actors

@@ -1,6 +1,4 @@
-#include "actors/http/webhooks/event_loop.hpp"
-
-#include "actors/log.hpp"
+#include "actors/net/event_loop.hpp"
 
 #include <boost/asio/executor_work_guard.hpp>
 
@@ -8,10 +6,11 @@
 #include <pthread.h>
 #include <thread>
 
-namespace jindou::actors::webhooks {
+namespace jindou::actors {
 
 struct event_loop::parts {
-  void run(const std::function<std::int64_t()>& step) {
+  void run(const std::function<std::int64_t()>& step,
+           void (*report)(const std::exception&)) {
     constexpr int tasks_per_step_max = 64;
     auto stay = boost::asio::make_work_guard(io);
     for (std::int64_t wait_ms = 0; !io.stopped();)
@@ -21,8 +20,7 @@ struct event_loop::parts {
           continue;
         wait_ms = step();
       } catch (const std::exception& e) {
-        log().error("[webhook-threw] a webhook task threw an exception: {}",
-                    e.what());
+        report(e);
         wait_ms = 1'000;
       }
   }
@@ -40,8 +38,10 @@ event_loop::~event_loop() {
   stop();
 }
 
-void event_loop::start(const char* name, std::function<std::int64_t()> step) {
-  parts_->thread = std::thread{[this, f = std::move(step)] { parts_->run(f); }};
+void event_loop::start(const char* name, std::function<std::int64_t()> step,
+                       void (*report)(const std::exception&)) {
+  parts_->thread = std::thread{
+    [this, report, f = std::move(step)] { parts_->run(f, report); }};
   pthread_setname_np(parts_->thread.native_handle(), name);
 }
 
@@ -65,4 +65,4 @@ boost::asio::io_context& event_loop::context() const {
   return parts_->io;
 }
 
-} // namespace jindou::actors::webhooks
+} // namespace jindou::actors

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "actors/http/api/node_calls.hpp"
+#include "actors/node_api/node_call.hpp"
 #include "messages/users/read_rule.hpp"
 
 #include <cstdint>
@@ -12,23 +12,23 @@
 /// Applies the read rule (`may_read`) with the subscribers that the store has
 /// at the time of the call. Use these functions in every call that chooses the
 /// channels for a user, or that a client makes itself.
-namespace jindou::actors::http {
+namespace jindou::actors {
 
 /// Checks whether `uid` may read one channel.
 /// Errors: `errc::not_subscribed` if the user may not.
-waiting<result<void>> need_read_access(http_call& call, std::string uid,
+waiting<result<void>> need_read_access(node_call& call, std::string uid,
                                        channel_key channel);
 
 /// Returns for each channel whether `uid` may read it. `kind` is that of the
 /// user's conversations with them. A corrupt replica gives false.
-waiting<result<std::vector<bool>>> readable_among(http_call& call,
+waiting<result<std::vector<bool>>> readable_among(node_call& call,
                                                   std::string uid,
                                                   std::uint8_t kind,
                                                   std::vector<channel_key> all);
 
 /// Removes from `all` the chats whose channels `uid` may not read.
 template <class Chat, class ChannelOf>
-waiting<result<void>> keep_readable(http_call& call, std::string uid,
+waiting<result<void>> keep_readable(node_call& call, std::string uid,
                                     std::vector<Chat>& all,
                                     ChannelOf channel_of) {
   std::vector<channel_key> channels;
@@ -49,4 +49,4 @@ waiting<result<void>> keep_readable(http_call& call, std::string uid,
   co_return result<void>{};
 }
 
-} // namespace jindou::actors::http
+} // namespace jindou::actors

@@ -1,8 +1,8 @@
-#include "actors/http/api/messages/wanted_messages.hpp"
+#include "actors/node_api/message_query.hpp"
 
 #include <gtest/gtest.h>
 
-namespace jindou::actors::http {
+namespace jindou::actors {
 
 namespace {
 
@@ -32,4 +32,4 @@ TEST(bisection_test, finds_one_of_seven_in_three_reads_whatever_is_damaged) {
 
 } // namespace
 
-} // namespace jindou::actors::http
+} // namespace jindou::actors

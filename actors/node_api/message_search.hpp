@@ -1,11 +1,11 @@
 #pragma once
 
-#include "actors/http/api/messages/wanted_messages.hpp"
-#include "actors/http/api/node_calls.hpp"
+#include "actors/node_api/message_query.hpp"
+#include "actors/node_api/node_call.hpp"
 
 #include <vector>
 
-namespace jindou::actors::http {
+namespace jindou::actors {
 
 /// Finds messages in a channel without an index. A message id is found by
 /// binary search. A `client_msg_no` is found through a 16-bit hash that is
@@ -17,6 +17,6 @@ namespace jindou::actors::http {
 /// messages are omitted.
 /// Errors: `too_large` if the result exceeds `limits::history_bytes_max`.
 waiting<result<std::vector<stored_message>>>
-find_messages(http_call& call, const wanted_messages& wanted);
+find_messages(node_call& call, const message_query& wanted);
 
-} // namespace jindou::actors::http
+} // namespace jindou::actors

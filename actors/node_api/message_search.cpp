@@ -1,12 +1,12 @@
-#include "actors/http/api/messages/message_search.hpp"
+#include "actors/node_api/message_search.hpp"
 
-#include "actors/http/api/store_calls.hpp"
+#include "actors/node_api/reads.hpp"
 
 #include <algorithm>
 #include <map>
 #include <span>
 
-namespace jindou::actors::http {
+namespace jindou::actors {
 
 namespace {
 
@@ -31,7 +31,7 @@ struct found_messages {
 
 /// Runs the binary searches in `all` in parallel, and adds the messages that
 /// they find to `to`.
-waiting<errc> bisect_all(http_call& call, const channel_key& channel,
+waiting<errc> bisect_all(node_call& call, const channel_key& channel,
                          std::vector<bisection> all, found_messages& to) {
   call.renew_deadline();
   while (!std::ranges::all_of(all, &bisection::done)) {
@@ -55,7 +55,7 @@ waiting<errc> bisect_all(http_call& call, const channel_key& channel,
   co_return to.verdict();
 }
 
-waiting<errc> add_by_seq(http_call& call, const wanted_messages& wanted,
+waiting<errc> add_by_seq(node_call& call, const message_query& wanted,
                          std::span<const message_seq> seqs,
                          found_messages& to) {
   std::vector<bisection> all;
@@ -65,10 +65,10 @@ waiting<errc> add_by_seq(http_call& call, const wanted_messages& wanted,
   return bisect_all(call, wanted.channel, std::move(all), to);
 }
 
-waiting<errc> add_by_id(http_call& call, const wanted_messages& wanted,
+waiting<errc> add_by_id(node_call& call, const message_query& wanted,
                         std::span<const message_id> ids, found_messages& to) {
   fetch_id_spans question{wanted.channel, {ids.begin(), ids.end()}, {}};
-  auto spans = co_await ask_store(call, std::move(question));
+  auto spans = co_await call.read(std::move(question));
   if (!spans)
     co_return spans.error();
   std::vector<bisection> all;
@@ -80,14 +80,14 @@ waiting<errc> add_by_id(http_call& call, const wanted_messages& wanted,
 
 /// Adds the newest message for each requested `client_msg_no` to `to`, newest
 /// first.
-waiting<errc> add_by_number(http_call& call, const wanted_messages& wanted,
+waiting<errc> add_by_number(node_call& call, const message_query& wanted,
                             found_messages& to) {
   fetch_candidates open;
   open.channel = wanted.channel;
   open.client_msg_nos = wanted.client_msg_nos;
   while (open.up_to > 0 && !open.client_msg_nos.empty()
          && to.verdict() == errc::none) {
-    auto some = co_await ask_store(call, open);
+    auto some = co_await call.read(open);
     if (!some)
       co_return some.error();
     open.up_to = some->rest;
@@ -102,7 +102,7 @@ waiting<errc> add_by_number(http_call& call, const wanted_messages& wanted,
   co_return to.verdict();
 }
 
-void add_as_asked(const wanted_messages& wanted, const found_messages& numbered,
+void add_as_asked(const message_query& wanted, const found_messages& numbered,
                   found_messages& to) {
   std::map<std::string_view, const stored_message*> by_number;
   for (const auto& x : numbered.all)
@@ -121,7 +121,7 @@ std::span<const std::uint64_t> take_wave(std::span<const std::uint64_t>& left) {
 } // namespace
 
 waiting<result<std::vector<stored_message>>>
-find_messages(http_call& call, const wanted_messages& wanted) {
+find_messages(node_call& call, const message_query& wanted) {
   found_messages found;
   found_messages numbered;
   auto e = co_await add_by_number(call, wanted, numbered);
@@ -137,4 +137,4 @@ find_messages(http_call& call, const wanted_messages& wanted) {
   co_return std::move(found.all);
 }
 
-} // namespace jindou::actors::http
+} // namespace jindou::actors

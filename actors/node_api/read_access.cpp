@@ -1,17 +1,15 @@
-#include "actors/http/api/access/read_access.hpp"
-
-#include "actors/http/api/store_calls.hpp"
+#include "actors/node_api/read_access.hpp"
 
 #include <utility>
 
-namespace jindou::actors::http {
+namespace jindou::actors {
 
-waiting<result<void>> need_read_access(http_call& call, std::string uid,
+waiting<result<void>> need_read_access(node_call& call, std::string uid,
                                        channel_key channel) {
   fetch_access query;
   query.uid = std::move(uid);
   query.channels.push_back(std::move(channel));
-  auto found = co_await ask_store(call, std::move(query));
+  auto found = co_await call.read(std::move(query));
   if (!found)
     co_return found.error();
   if (found->front() != errc::none)
@@ -20,7 +18,7 @@ waiting<result<void>> need_read_access(http_call& call, std::string uid,
 }
 
 waiting<result<std::vector<bool>>>
-readable_among(http_call& call, std::string uid, std::uint8_t kind,
+readable_among(node_call& call, std::string uid, std::uint8_t kind,
                std::vector<channel_key> all) {
   std::vector<bool> res(all.size());
   for (std::size_t next = 0; next < all.size();) {
@@ -38,7 +36,7 @@ readable_among(http_call& call, std::string uid, std::uint8_t kind,
     }
     if (asked.empty())
       break;
-    auto found = co_await ask_store(call, std::move(query));
+    auto found = co_await call.read(std::move(query));
     if (!found)
       co_return found.error();
     for (std::size_t i = 0; i < asked.size(); ++i)
@@ -47,4 +45,4 @@ readable_among(http_call& call, std::string uid, std::uint8_t kind,
   co_return res;
 }
 
-} // namespace jindou::actors::http
+} // namespace jindou::actors

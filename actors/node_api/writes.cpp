@@ -1,0 +1,127 @@
+#include "actors/node_api/writes.hpp"
+
+#include "messages/users/erased_chat.hpp"
+
+#include <algorithm>
+#include <span>
+
+namespace jindou::actors {
+
+namespace {
+
+/// What the names of one command add to the time of a request. They take a few
+/// milliseconds; where nothing goes on any more, the channel says so.
+constexpr std::chrono::milliseconds time_per_command{250};
+
+/// Each further round of `change_flag` needs another simultaneous change.
+constexpr int flag_rounds_max = 16;
+
+/// Returns the flags that a back end can set.
+constexpr std::uint32_t settings_in(std::uint32_t flags) {
+  namespace bits = command::channel_flags;
+  return flags & ~(bits::exists | bits::lost_conversations);
+}
+
+} // namespace
+
+waiting<result<void>> propose_for(node_call& call, const std::string& uid,
+                                  std::vector<command::any> commands) {
+  co_return first_error(co_await call.propose(data_owner::user(uid), commands));
+}
+
+waiting<result<void>> put_control(node_call& call, command::any x) {
+  const std::vector<command::any> one(1, std::move(x));
+  const auto owner = data_owner::cluster();
+  if (auto done = first_error(co_await call.propose(owner, one)); !done)
+    co_return done;
+  call.note_change(owner);
+  co_return co_await call.wait_until_visible();
+}
+
+waiting<result<void>> keep_note(node_call& call, std::string name,
+                                std::string value) {
+  std::vector<command::any> one;
+  one.emplace_back(command::control_put{name, std::move(value)});
+  co_return co_await propose_for(call, name, std::move(one));
+}
+
+waiting<result<void>> note_read(node_call& call, const std::string& uid,
+                                const std::vector<read_mark>& marks) {
+  std::span<const read_mark> left{marks};
+  result<void> outcome;
+  while (!left.empty() && outcome) {
+    auto part
+      = left.first(std::min(limits::proposal_batch_entries_max, left.size()));
+    left = left.subspan(part.size());
+    std::vector<command::any> commands;
+    for (const auto& x : part)
+      commands.emplace_back(
+        command::conversation_read{uid, x.channel, 1, x.seq});
+    outcome = co_await propose_for(call, uid, std::move(commands));
+  }
+  co_return outcome;
+}
+
+waiting<result<void>> carry_out(node_call& call, channel_order order) {
+  if (order.commands.empty())
+    co_return result<void>{};
+  const auto owner = data_owner::channel(order.channel);
+  call.note_change(owner);
+  // The channel actor reads the last sequence number for new subscribers.
+  if (auto here = co_await call.catch_up(owner); !here)
+    co_return here;
+  call.extend_deadline(time_per_command * order.commands.size());
+  co_return first_error(co_await call.ask_channel(std::move(order)));
+}
+
+/// The only log command for this replaces all flags, so it can overwrite a
+/// change that any node has made since the read. Its result shows the flags
+/// that it has replaced. If they are unexpected, the next round restores them.
+waiting<result<void>> change_flag(node_call& call, channel_key channel,
+                                  std::uint32_t seen, std::uint32_t flag,
+                                  bool on) {
+  const auto changed = [flag, on](std::uint32_t flags) {
+    return on ? flags | flag : flags & ~flag;
+  };
+  call.note_change(data_owner::channel(channel));
+  auto expected = settings_in(seen);
+  auto wanted = changed(expected);
+  for (int round = 0; round < flag_rounds_max; ++round) {
+    channel_order order{channel, event_type::channel_update, {}, {}};
+    order.commands.emplace_back(command::channel_put{channel, wanted, false});
+    call.renew_deadline();
+    const auto done = co_await call.ask_channel(std::move(order));
+    if (auto good = first_error(done); !good)
+      co_return good;
+    const auto replaced = settings_in(done->at(0).replaced_flags);
+    if (replaced == expected || changed(replaced) == wanted)
+      co_return result<void>{};
+    expected = std::exchange(wanted, changed(replaced));
+  }
+  co_return errc::busy;
+}
+
+waiting<void> announce_event(node_call& call, channel_key channel,
+                             std::string from_uid) {
+  if (!call.in_cluster())
+    co_return;
+  std::vector<submit_batch> empty(1);
+  empty[0].channel = std::move(channel);
+  empty[0].from_uid = std::move(from_uid);
+  // A failure affects only the order of pushes, so the event is still proposed.
+  co_await call.submit_all(std::move(empty), no_traces());
+}
+
+waiting<result<void>> write_token(node_call& call, std::string uid,
+                                  set_token event) {
+  call.note_change(data_owner::user(uid));
+  return call.ask_user(std::move(uid), std::move(event));
+}
+
+waiting<result<void>> end_banned_sessions(node_call& call, std::string uid) {
+  end_sessions event;
+  event.why = wire::reason::ban;
+  return call.ask_user(std::move(uid), std::move(event));
+}
+
+} // namespace jindou::actors

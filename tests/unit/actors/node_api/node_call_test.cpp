@@ -1,0 +1,190 @@
+#include "actors/node_api/call_loop.hpp"
+#include "actors/node_api/reads.hpp"
+#include "actors/node_api/writes.hpp"
+#include "messages/users/erased_chat.hpp"
+
+#include <gtest/gtest.h>
+
+#include <deque>
+#include <stop_token>
+#include <vector>
+
+namespace jindou::actors {
+namespace {
+
+namespace flag_bits = command::channel_flags;
+
+template <class Query>
+concept names_its_owner = requires(const Query& x) {
+  owner_of(x);
+};
+
+struct query_without_owner {
+  std::string uid;
+  channel_key channel;
+  reply_ptr<std::string> answer;
+};
+
+static_assert(names_its_owner<fetch_note>);
+static_assert(!names_its_owner<query_without_owner>);
+
+/// Plays a cluster member that stores the flags of one channel.
+class node_call_test : public testing::Test, public node_port {
+protected:
+  using group_lists = std::vector<std::vector<group_id>>;
+
+  node_call_test() : node_call_test(std::make_shared<slot_map>()) {
+    // nop
+  }
+
+  explicit node_call_test(const std::shared_ptr<slot_map>& map)
+      : node_port(map) {
+    for (slot_id slot = 0; slot < limits::slots; ++slot)
+      map->group_of[slot] = initial_group_of(slot, limits::data_groups);
+    map->groups.resize(limits::data_groups + 1);
+    map->cache_validity = std::make_shared<cache_validity>();
+    map->barrier = [this](const barrier_ptr& x) {
+      barriers.push_back(x->groups);
+      if (barrier_hangs)
+        unanswered.push_back(x);
+      else
+        x->answer->answer({});
+    };
+  }
+
+  void ask_applier(look_up_ptr query) override {
+    ++reads;
+    if (applier_hangs)
+      unanswered.push_back(query);
+    else
+      std::get<fetch_note>(query->what).answer->answer(std::string{"value"});
+  }
+
+  void propose(propose_ptr, reply_ptr<applied_list>) override {
+    ADD_FAILURE() << "flags are changed through the channel actor";
+  }
+
+  void deliver_channel(const channel_delivery_ptr& x) override {
+    if (!simultaneous.empty()) {
+      flags = flag_bits::after_put(flags, simultaneous.front());
+      simultaneous.pop_front();
+    }
+    const auto& order = std::get<channel_order>(x->content);
+    const auto& put = std::get<command::channel_put>(order.commands.at(0));
+    applied_list done(1);
+    done[0].replaced_flags
+      = std::exchange(flags, flag_bits::after_put(flags, put.flags));
+    ++puts;
+    order.answer->answer(std::move(done));
+    x->answer(errc::none);
+  }
+
+  result<void> set_ban(bool on) {
+    auto call = loop.call();
+    return loop.run(change_flag(call, {channel_type::person, "ann"}, flags,
+                                flag_bits::ban, on));
+  }
+
+  group_id group_of(std::string_view name) const {
+    return slots().group_of_hash(hash_of_user(name));
+  }
+
+  call_loop loop{*this};
+  group_lists barriers;
+  bool barrier_hangs = false;
+  bool applier_hangs = false;
+  std::vector<std::shared_ptr<void>> unanswered;
+  int reads = 0;
+  int puts = 0;
+  std::uint32_t flags = 0;
+  /// The flags that other callers put, one before each put of the test.
+  std::deque<std::uint32_t> simultaneous;
+};
+
+TEST_F(node_call_test, waits_once_for_the_group_of_each_owner) {
+  ASSERT_NE(group_of("a"), group_of("b"));
+  auto call = loop.call();
+  for (const auto* name : {"a", "a", "b"})
+    EXPECT_EQ(*loop.run(read_note(call, name)), "value");
+  EXPECT_EQ(barriers, (group_lists{{group_of("a")}, {group_of("b")}}));
+}
+
+TEST_F(node_call_test, reads_many_queries_after_one_barrier) {
+  auto call = loop.call();
+  const std::vector<fetch_note> all{{"a", {}}, {"b", {}}};
+  EXPECT_EQ(loop.run(call.read_all(all)).size(), 2U);
+  ASSERT_EQ(barriers.size(), 1U);
+  EXPECT_EQ(barriers[0].size(), 2U);
+}
+
+TEST_F(node_call_test, reads_nothing_if_it_cannot_catch_up) {
+  barrier_hangs = true;
+  auto call = loop.call(std::chrono::seconds{0});
+  EXPECT_EQ(loop.run(read_note(call, "a")).error(), errc::unavailable);
+  EXPECT_EQ(reads, 0);
+}
+
+TEST_F(node_call_test, reads_stale_data_if_it_tolerates_lag) {
+  barrier_hangs = true;
+  auto call = loop.call();
+  call.tolerate_lag(std::chrono::nanoseconds{1});
+  EXPECT_FALSE(call.stale());
+  for (const auto* name : {"a", "b"})
+    EXPECT_EQ(*loop.run(read_note(call, name)), "value");
+  EXPECT_TRUE(call.stale());
+  EXPECT_EQ(barriers.size(), 1U) << "it waits only for the first barrier";
+}
+
+TEST_F(node_call_test, gives_up_at_its_deadline) {
+  applier_hangs = true;
+  auto call = loop.call(std::chrono::seconds{0});
+  EXPECT_EQ(loop.run(call.read_local(fetch_note{"a", {}})).error(),
+            errc::unknown);
+}
+
+TEST_F(node_call_test, responds_to_a_request_for_a_missing_part) {
+  EXPECT_EQ(loop.run(loop.call().read_local(text_search{})).error(),
+            errc::lost);
+}
+
+TEST_F(node_call_test, waits_once_until_a_change_is_visible) {
+  auto call = loop.call();
+  call.note_change(data_owner::user("a"));
+  EXPECT_TRUE(call.has_changes());
+  for (int i = 0; i < 2; ++i)
+    EXPECT_TRUE(loop.run(call.wait_until_visible()));
+  EXPECT_EQ(barriers, group_lists{{group_of("a")}});
+}
+
+TEST_F(node_call_test, stops_to_idle_when_a_stop_is_requested) {
+  std::stop_source stop;
+  EXPECT_TRUE(loop.idle_until(node_call::clock::now(), stop.get_token()));
+  stop.request_stop();
+  EXPECT_FALSE(
+    loop.idle_until(node_call::clock::time_point::max(), stop.get_token()));
+}
+
+TEST_F(node_call_test, changes_one_flag_with_one_command) {
+  flags = flag_bits::exists | flag_bits::send_ban;
+  EXPECT_TRUE(set_ban(true));
+  EXPECT_EQ(flags, flag_bits::exists | flag_bits::send_ban | flag_bits::ban);
+  EXPECT_EQ(puts, 1);
+}
+
+TEST_F(node_call_test, a_ban_does_not_undo_a_simultaneous_change) {
+  simultaneous = {flag_bits::send_ban};
+  EXPECT_TRUE(set_ban(true));
+  EXPECT_EQ(flags, flag_bits::exists | flag_bits::send_ban | flag_bits::ban);
+  simultaneous = {flag_bits::ban | flag_bits::large, flag_bits::allow_stranger};
+  EXPECT_TRUE(set_ban(false));
+  EXPECT_EQ(flags, flag_bits::exists | flag_bits::allow_stranger);
+}
+
+TEST_F(node_call_test, a_ban_fails_if_the_flags_never_stop_changing) {
+  for (int i = 0; i < 100; ++i)
+    simultaneous.push_back(i % 2 == 0 ? flag_bits::large : flag_bits::send_ban);
+  EXPECT_EQ(set_ban(true).error(), errc::busy);
+}
+
+} // namespace
+} // namespace jindou::actors
