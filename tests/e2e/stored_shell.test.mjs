@@ -89,6 +89,22 @@ test('a ban acts on all nodes and keeps the other flags', async () => {
   assert.equal((await client('u1').login(c.node(1).tcp)).reason, 1);
 });
 
+test('a ban does not undo a simultaneous /channel/info', async () => {
+  const user = { channel_id: 'u2', channel_type: 1 };
+  await c.node(2).must('/channel/info', { ...user, allow_stranger: 1 });
+  // The ban reads the flags, and then waits in the queue of the channel.
+  await ask(c.node(2), 'hold channel:u2/1 --for 60s');
+  const ban = ask(c.node(2), 'ban u2');
+  await eventually(async () => (await look('queue channel:u2/1')).rows?.length,
+    'the change in the queue');
+  await c.node(1).must('/channel/info', { ...user, send_ban: 1 });
+  await ask(c.node(2), 'release channel:u2/1');
+  assert.equal((await ban).changed, 'yes');
+  assert.deepEqual(
+    pick(await look('user u2'), 'ban', 'send_ban', 'allow_stranger'),
+    ['yes', 'yes', 'no']);
+});
+
 test('without a majority, reads are stale and a ban fails', async () => {
   await Promise.all([c.kill(1), c.kill(3)]);
   const [page] = await Promise.all([look('users'),

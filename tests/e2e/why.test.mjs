@@ -206,6 +206,24 @@ test('a disk that hangs is named, and the stage that it makes slow', async () =>
   a.close();
 });
 
+test('does not miss a stored message that has no trace', async () => {
+  // Imported messages have no traces, and their ids can have any order.
+  const ids = Array.from({ length: 300 }, (_, i) => 900_000 + ((i * 7) % 300));
+  const number = (i) => (i === 2 ? '777777' : `old-${i}`);
+  await make('past', 'a', 'b');
+  await node.must('/import/messages', { channels: [{
+    channel_id: 'past', channel_type: group,
+    messages: ids.map((id, i) => ({
+      message_seq: i + 1, message_idstr: String(id), client_msg_no: number(i),
+      from_uid: 'a', timestamp: 1_700_000_000 + i, payload: 'eA==' })) }] });
+  const seqOf = async (name) => Number((await why('past/2', name, 'b')).seq);
+  for (const i of [0, 2, 43, 150, 299]) {
+    assert.equal(await seqOf(ids[i]), i + 1, `id ${ids[i]}`);
+    assert.equal(await seqOf(number(i)), i + 1, number(i));
+  }
+  assert.equal((await why('past/2', 'old-300', 'b')).answer, 'no such message');
+});
+
 test('a full disk is named', async () => {
   const { bavail, bsize } = statfsSync(tmpdir());
   const full = await NodeProcess.start('--auth.token-auth-on=false',
