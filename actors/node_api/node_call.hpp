@@ -103,7 +103,8 @@ public:
   void catch_up_ahead();
 
   /// Lets reads wait at most `time` for a barrier. If one fails, this read and
-  /// all later ones return local data, and `stale` is true.
+  /// all later ones return local data, and `stale` is true. With a `time` of 0,
+  /// no read asks for a barrier.
   void tolerate_lag(clock::duration time);
 
   bool stale() const {

@@ -231,13 +231,13 @@ struct start_checkpoint {
 // One that returns `data_owners` also needs its own handler in `applier_reads`.
 
 template <class T, class... Types>
-concept one_of = (std::same_as<T, Types> || ...);
+concept listed_in = (std::same_as<T, Types> || ...);
 
 /// For `fetch_stream_origins`, the applier also reads the other groups as far
 /// as this node has applied them.
-template <one_of<fetch_channel, fetch_members, fetch_streams,
-                 fetch_stream_origins, fetch_stream_owner, fetch_id_spans,
-                 fetch_candidates, fetch_read_to, fetch_retention>
+template <listed_in<fetch_channel, fetch_members, fetch_streams,
+                    fetch_stream_origins, fetch_stream_owner, fetch_id_spans,
+                    fetch_candidates, fetch_read_to, fetch_retention>
             Query>
 data_owner owner_of(const Query& x) {
   return data_owner::channel(x.channel);
@@ -260,7 +260,7 @@ inline data_owner owner_of(const fetch_revisions& x) {
                               : data_owner::channel(x.channel);
 }
 
-template <one_of<fetch_entries, start_checkpoint> Query>
+template <listed_in<fetch_entries, start_checkpoint> Query>
 data_owner owner_of(const Query& x) {
   return data_owner::group(x.group);
 }

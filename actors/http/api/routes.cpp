@@ -146,8 +146,8 @@ private:
 
   waiting<http_answer> run(http_handler handler, const http_request& request,
                            std::string caller) {
-    const node_call node{*options_.port, request.gate, options_.times.request};
-    http_call call{node, request, options_, demo_, synced_, epoch_};
+    node_call node{*options_.port, request.gate, options_.times.request};
+    http_call call{std::move(node), request, options_, demo_, synced_, epoch_};
     auto named = !caller.empty() && caller != named_tokens::of_file;
     call.caller = std::move(caller);
     try {

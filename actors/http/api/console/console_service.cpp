@@ -8,14 +8,11 @@
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/log.hpp"
 #include "actors/log_limit.hpp"
-#include "actors/net/loop_gate.hpp"
+#include "actors/node_api/pending_replies.hpp"
 #include "actors/steady_ms.hpp"
 #include "messages/basics/hex.hpp"
 #include "messages/metrics/counter.hpp"
 
-#include <boost/asio/redirect_error.hpp>
-#include <boost/asio/steady_timer.hpp>
-#include <boost/asio/use_awaitable.hpp>
 #include <openssl/rand.h>
 
 #include <array>
@@ -91,32 +88,6 @@ std::string console_caller(const browser_request& x, std::string_view name) {
          + (name.empty() ? "" : " as " + json_text(name));
 }
 
-/// A command whose response the HTTP thread waits for.
-struct pending_command {
-  explicit pending_command(boost::asio::io_context& io)
-      : timer(io, console_command_time) {
-    // nop
-  }
-
-  boost::asio::steady_timer timer;
-  std::optional<std::string> table;
-};
-
-reply_ptr<std::string> reply_into(const std::shared_ptr<pending_command>& to,
-                                  const std::shared_ptr<loop_gate>& gate) {
-  return make_reply<std::string>(
-    [gate, weak = std::weak_ptr{to}](result<std::string> x) {
-      gate->post([weak, table = std::move(x)]() mutable {
-        const auto pending = weak.lock();
-        if (!pending)
-          return;
-        if (table)
-          pending->table = *std::move(table);
-        pending->timer.cancel();
-      });
-    });
-}
-
 class console_service final : public http_service {
 public:
   explicit console_service(const http_options& options)
@@ -186,18 +157,17 @@ private:
     auto asked = read_command(x);
     if (!asked)
       co_return asked.error();
-    const auto pending = std::make_shared<pending_command>(x.gate->context());
-    options_.console.run(*asked, reply_into(pending, x.gate));
+    const pending_replies<std::string> pending{
+      x.gate, std::chrono::steady_clock::now() + console_command_time, 1};
+    options_.console.run(*asked, pending.reply());
     ++commands_;
-    boost::system::error_code ec;
-    co_await pending->timer.async_wait(
-      boost::asio::redirect_error(boost::asio::use_awaitable, ec));
+    auto table = co_await pending.one();
     --commands_;
-    if (!pending->table)
+    if (!table)
       co_return console_error(503, "unavailable",
                               "the command did not respond in time. It may "
                               "still take effect");
-    co_return console_answer(200, *std::move(pending->table));
+    co_return console_answer(200, *std::move(table));
   }
 
   http_answer serve_session(const http_request& x) {
