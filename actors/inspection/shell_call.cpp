@@ -30,7 +30,7 @@ shell_call::shell_call(const node_parts& parts, request line)
 
 void start_call(const node_parts& of, const request& asked, shell_task task,
                 reply_ptr<table> answer) {
-  asked.loop->spawn(run_call({of, asked}, std::move(task), std::move(answer)));
+  asked.loop->start(run_call({of, asked}, std::move(task), std::move(answer)));
 }
 
 decltype(shell_command::run) as_call(const node_parts& of, shell_task task) {

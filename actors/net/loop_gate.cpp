@@ -15,7 +15,7 @@ void loop_gate::post_after(std::chrono::nanoseconds delay,
     [timer, run = std::move(f)](const boost::system::error_code&) { run(); });
 }
 
-void loop_gate::spawn(waiting<void> task) const {
+void loop_gate::start(waiting<void> task) const {
   auto rethrow = [](const std::exception_ptr& e) {
     if (e)
       std::rethrow_exception(e);

@@ -42,7 +42,7 @@ public:
 
   /// Starts `task` on the loop, never within this call. An exception of the
   /// task leaves the function that runs the loop. Only for the loop's thread.
-  void spawn(waiting<void> task) const;
+  void start(waiting<void> task) const;
 
   void close() {
     std::lock_guard guard{mx_};

@@ -30,7 +30,7 @@ public:
   template <class T>
   T run(waiting<T> task) {
     std::optional<T> res;
-    spawn(store_result(std::move(task), res));
+    start(store_result(std::move(task), res));
     while (!res)
       io_.run_one();
     return *std::move(res);
@@ -38,8 +38,8 @@ public:
 
   /// Starts `task`. It proceeds whenever the thread is in `run` or
   /// `idle_until`.
-  void spawn(waiting<void> task) const {
-    gate_->spawn(std::move(task));
+  void start(waiting<void> task) const {
+    gate_->start(std::move(task));
   }
 
   /// Blocks until `time`. Returns false as soon as a stop is requested.

@@ -60,7 +60,7 @@ void log_positions::step(bool at_once) {
   }
   if (!unknown.empty() && !loading_ && load_pause_.over(now)) {
     loading_ = true;
-    services_.loop->spawn(load(std::move(unknown)));
+    services_.loop->start(load(std::move(unknown)));
   }
 }
 
@@ -102,7 +102,7 @@ void log_positions::save(group_id group, place& x, bool at_once) {
       || (!at_once && services_.steady_ms() < x.next_save_ms))
     return;
   x.saving = true;
-  services_.loop->spawn(store(group, x));
+  services_.loop->start(store(group, x));
 }
 
 waiting<void> log_positions::store(group_id group, place& x) {
@@ -193,7 +193,7 @@ void position_eraser::step(bool stopping) {
     return;
   for (auto group : std::exchange(left_, {})) {
     ++in_flight_;
-    services_.loop->spawn(erase(group));
+    services_.loop->start(erase(group));
   }
 }
 

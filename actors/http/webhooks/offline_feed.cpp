@@ -132,7 +132,7 @@ void offline_feed::read() {
     return;
   x.messages_max = offline_page_size;
   reading_ = true;
-  services_.loop->spawn(read_page(std::move(x)));
+  services_.loop->start(read_page(std::move(x)));
 }
 
 waiting<void> offline_feed::read_page(log_page_request query) {

@@ -93,7 +93,7 @@ void offline_feed::prepare(const report_ptr& x,
   if (x->seq == 0)
     return post(x, std::move(body));
   ++in_flight_;
-  services_.loop->spawn(check_and_post(x, std::move(body)));
+  services_.loop->start(check_and_post(x, std::move(body)));
 }
 
 /// The check needs no read of the message, and nearly all messages pass it.

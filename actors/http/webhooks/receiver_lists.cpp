@@ -43,7 +43,7 @@ void receiver_lists::find(const channel_key& channel, found_fun found) {
     bytes_ = 0;
   }
   bytes_ += 2 * sizeof *at + channel.id.size();
-  services_.loop->spawn(read(wanted));
+  services_.loop->start(read(wanted));
 }
 
 waiting<void> receiver_lists::read(key of) {

@@ -63,7 +63,7 @@ std::int64_t erasure_runner::caught_up_to_ms() {
   if (clock::now() >= barrier_at_
       && options_.node.slots().cache_validity->serves()) {
     barrier_at_ = clock::now() + pause_;
-    loop_.spawn(pass_barrier(now));
+    loop_.start(pass_barrier(now));
   }
   return barrier_passed_ms_;
 }

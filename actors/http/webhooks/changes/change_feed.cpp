@@ -115,7 +115,7 @@ void change_feed::read(group_id group) {
       && services_.log_ends_at(group, positions_.progress(group).passed))
     return;
   busy_ = true;
-  services_.loop->spawn(
+  services_.loop->start(
     read_page({{},
                x.passed,
                std::max(request_size(x), changes_per_read_min),

@@ -108,7 +108,7 @@ void notify_feed::watch_other_nodes() {
     return;
   x.value_name = position_name(which_);
   watching_ = true;
-  services_.loop->spawn(read_saved_elsewhere(std::move(x)));
+  services_.loop->start(read_saved_elsewhere(std::move(x)));
 }
 
 waiting<void> notify_feed::read_saved_elsewhere(log_page_request query) {
@@ -238,7 +238,7 @@ void notify_feed::read_held(purpose why, log_cursor from,
 
 void notify_feed::read(purpose why, log_page_request query) {
   busy_ = true;
-  services_.loop->spawn(read_page(why, std::move(query)));
+  services_.loop->start(read_page(why, std::move(query)));
 }
 
 waiting<void> notify_feed::read_page(purpose why, log_page_request query) {

@@ -76,7 +76,7 @@ void notify_feed::refresh_page() {
       cursors.push_back({one.group, one.index - 1});
   x.messages_max = page_->read_size;
   busy_ = true;
-  services_.loop->spawn(read_again(std::move(x)));
+  services_.loop->start(read_again(std::move(x)));
 }
 
 waiting<void> notify_feed::read_again(log_page_request query) {

@@ -117,7 +117,7 @@ void skipped_list::add(group_id group, skipped_message x,
                        std::function<void(bool)> done) {
   if (std::exchange(adding_, true))
     return done(false);
-  services_.loop->spawn(store(group, std::move(x), std::move(done)));
+  services_.loop->start(store(group, std::move(x), std::move(done)));
 }
 
 waiting<void> skipped_list::store(group_id group, skipped_message x,
@@ -141,11 +141,11 @@ waiting<void> skipped_list::store(group_id group, skipped_message x,
 
 void skipped_list::run(const skipped_request& x) {
   if (x.what == skipped_request::action::list)
-    return services_.loop->spawn(list(x));
+    return services_.loop->start(list(x));
   if (std::exchange(changing_, true))
     return x.answer->answer(errc::busy);
   halted_ = false;
-  services_.loop->spawn(change(x));
+  services_.loop->start(change(x));
 }
 
 /// Keeps only the entry `id`, unless that is 0. Returns a report that counts
