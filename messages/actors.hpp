@@ -68,9 +68,7 @@ using proposal_port = caf::typed_actor<
 using read_port = caf::typed_actor<
   // Answers reads of the applied state.
   caf::reacts_to<fetch_user_ptr>, caf::reacts_to<fetch_channel_ptr>,
-  caf::reacts_to<fetch_person_ptr>, caf::reacts_to<fetch_conversations_ptr>,
-  caf::reacts_to<fetch_ends_ptr>, caf::reacts_to<fetch_members_ptr>,
-  caf::reacts_to<fetch_unopened_ptr>,
+  caf::reacts_to<fetch_person_ptr>, caf::reacts_to<fetch_unopened_ptr>,
   // Resolves seqs to positions and lets a READER fetch the rows.
   caf::reacts_to<history_request_ptr>>;
 
@@ -122,7 +120,7 @@ using applier_actor = caf::typed_actor<
   caf::reacts_to<cut_work_ptr>,
   // Resolves indexes to positions and lets a READER fetch the entries.
   caf::reacts_to<fetch_entries_ptr>,
-  // Answers what back ends ask about single messages.
+  // Answers the queries of the node API.
   caf::reacts_to<look_up_ptr>,
   // Hears from a READER what it was to look for.
   caf::reacts_to<search_own_ptr>,
@@ -187,7 +185,7 @@ using pusher_actor = caf::typed_actor<
   ::extend_with<status_actor>;
 
 namespace app {
-struct proposal_order;  // apps/node/wiring/proposer.hpp
+struct proposal_order;  // apps/node/wiring/replica_port.hpp
 struct status_question; // apps/node/monitoring/shell_wiring.cpp
 } // namespace app
 using proposal_order_ptr = std::shared_ptr<app::proposal_order>;
@@ -197,7 +195,7 @@ using status_question_ptr = std::shared_ptr<app::status_question>;
 /// serialized, so no peer can send one.
 using task_ptr = std::shared_ptr<const std::function<void()>>;
 
-/// Proposes the commands of the HTTP API that no user or channel has to order.
+/// Proposes the commands of the node API that no user or channel has to order.
 using http_proposer_actor = caf::typed_actor<
   // Proposes the records and sends the result to the request's `answer`.
   caf::reacts_to<proposal_order_ptr>>
@@ -257,9 +255,6 @@ CAF_ALLOW_UNSAFE_MESSAGE_TYPE(jindou::quarantine_order_ptr)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(jindou::fetch_user_ptr)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(jindou::fetch_channel_ptr)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(jindou::fetch_person_ptr)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(jindou::fetch_conversations_ptr)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(jindou::fetch_ends_ptr)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(jindou::fetch_members_ptr)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(jindou::look_up_ptr)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(jindou::fetch_unopened_ptr)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(jindou::log_page_request_ptr)

@@ -20,7 +20,7 @@
 #include "apps/node/start/secret_file.hpp"
 #include "apps/node/users/user_tasks.hpp"
 #include "apps/node/wiring/node_core.hpp"
-#include "apps/node/wiring/proposer.hpp"
+#include "apps/node/wiring/whole_node_port.hpp"
 #include "configs/address.hpp"
 #include "configs/node_config.hpp"
 #include "configs/resources.hpp"
@@ -35,8 +35,6 @@
 #include <chrono>
 
 namespace jindou::app {
-
-class search_service;
 
 /// The core with its actor system, and all that has a socket, in the order of
 /// their start.
@@ -78,7 +76,6 @@ private:
   result<void, start_error> open_back_end();
   result<void, start_error> open_links();
   result<void, start_error> start_user_tasks();
-  void add_user_tasks(actors::http::node_functions& to);
   result<void, start_error> open_listeners();
   actors::gateway_options gateway_options_of();
   void open_search();
@@ -116,7 +113,7 @@ private:
   std::unique_ptr<caf::actor_system> system_;
   std::shared_ptr<backup_scheduler> backup_scheduler_;
   certificate_ends certificates_{config_};
-  std::shared_ptr<http_proposer> proposer_;
+  std::unique_ptr<whole_node_port> port_;
   back_end back_end_;
   std::unique_ptr<user_tasks> user_tasks_;
   /// Null if `search.on` is false.

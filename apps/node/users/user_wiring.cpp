@@ -2,7 +2,7 @@
 
 #include "apps/node/node_impl.hpp"
 #include "apps/node/start/store_fault.hpp"
-#include "apps/node/users/user_ports.hpp"
+#include "apps/node/users/user_task_options.hpp"
 
 #include <utility>
 
@@ -10,13 +10,12 @@ namespace jindou::app {
 
 result<void, start_error> node::impl::start_user_tasks() {
   auto tasks = user_tasks::start(
-    {config_, replicas_->slots(), replicas_->applier(), stats_,
-     replicas_->shared_health(), proposer_,
-     [this](const channel_delivery_ptr& x) { deliver(x); }, online_,
+    {config_, *port_, stats_, replicas_->shared_health(), online_,
      replicas_->node(), peers_ ? replicas_->host() : nullptr});
   if (!tasks)
     return store_fault(config_->node.data_dir, tasks.error());
   user_tasks_ = *std::move(tasks);
+  port_->users = user_tasks_.get();
   stats_->gauge(
     "jindou_user_erasures_running",
     "Number of jobs of /user/erase that are not done yet. All nodes of a "
@@ -24,12 +23,6 @@ result<void, start_error> node::impl::start_user_tasks() {
     "",
     [this] { return static_cast<double>(user_tasks_->running_erasures()); });
   return {};
-}
-
-void node::impl::add_user_tasks(actors::http::node_functions& to) {
-  to.export_user
-    = [this](const export_request& x) { user_tasks_->export_user(x); };
-  to.data_holders = [this] { return user_tasks_->members(); };
 }
 
 } // namespace jindou::app

@@ -1,6 +1,4 @@
-#include "apps/node/wiring/proposer.hpp"
-
-#include "actors/proposals.hpp"
+#include "apps/node/wiring/replica_port.hpp"
 
 #include <caf/send.hpp>
 #include <caf/stateful_actor.hpp>
@@ -63,36 +61,26 @@ proposing(http_proposer_actor::stateful_pointer<proposer_state> self,
 
 } // namespace
 
-http_proposer::http_proposer(caf::actor_system& system, slot_map_ptr slots)
-    : slots_(slots),
-      actor_(system.spawn<caf::hidden>(proposing, std::move(slots))) {
+replica_port::replica_port(caf::actor_system& system, const slot_map_ptr& slots,
+                           applier_actor applier)
+    : node_port(slots),
+      applier_(std::move(applier)),
+      proposer_(system.spawn<caf::hidden>(proposing, slots)) {
   // nop
 }
 
-http_proposer::~http_proposer() {
-  caf::anon_send_exit(actor_, caf::exit_reason::user_shutdown);
+replica_port::~replica_port() {
+  caf::anon_send_exit(proposer_, caf::exit_reason::user_shutdown);
 }
 
-void http_proposer::propose(
-  std::uint64_t key_hash, std::vector<command::any> commands,
-  reply_ptr<std::vector<command::applied>> answer) const {
-  propose_to(slots_->group_of_hash(key_hash), std::move(commands),
-             std::move(answer));
+void replica_port::ask_applier(look_up_ptr query) {
+  caf::anon_send(applier_, std::move(query));
 }
 
-void http_proposer::propose_to(
-  group_id group, std::vector<command::any> commands,
-  reply_ptr<std::vector<command::applied>> answer) const {
-  auto records = actors::proposal_of(group, commands);
-  if (!records)
-    return answer->answer(records.error());
-  propose(*std::move(records), std::move(answer));
-}
-
-void http_proposer::propose(
-  propose_ptr records, reply_ptr<std::vector<command::applied>> answer) const {
-  caf::anon_send(actor_, std::make_shared<proposal_order>(proposal_order{
-                           std::move(records), std::move(answer)}));
+void replica_port::propose(propose_ptr records,
+                           reply_ptr<actors::applied_list> answer) {
+  caf::anon_send(proposer_, std::make_shared<proposal_order>(proposal_order{
+                              std::move(records), std::move(answer)}));
 }
 
 } // namespace jindou::app
