@@ -60,8 +60,10 @@ jindou_program(jindou-shell shell MAY_USE jindou_actors jindou_configs ${JINDOU_
 # libcurl and the 30 libraries that it needs.
 target_link_options(jindou-shell PRIVATE LINKER:--gc-sections,--as-needed)
 jindou_program(jindou-move move MAY_USE jindou_app_client CURL::libcurl spdlog::spdlog)
-jindou_program(jindou-vectors vectors MAY_USE jindou_messages)
-jindou_program(jindou-bench bench MAY_USE jindou_app_client jindou_app_node)
+jindou_program(jindou-vectors vectors FROM tests/vectors MAY_USE jindou_messages)
+# The in-process benchmarks are released commands of jindou-bench, so it links them.
+jindou_program(jindou-bench bench FROM apps/bench tests/benchmarks
+               MAY_USE jindou_app_client jindou_app_node)
 jindou_link_hot_first(jindou-node messages storage cluster actors)
 jindou_link_hot_first(jindou-move messages app_move)
 jindou_link_hot_first(jindou-bench messages storage cluster actors app_client app_bench)

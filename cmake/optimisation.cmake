@@ -20,7 +20,6 @@ set(jindou_cold_folders
     apps/client
     apps/node
     apps/shell
-    apps/vectors
     cluster/link/basp/dialer.cpp
     cluster/link/basp/link_log.cpp
     cluster/link/basp/network.cpp
@@ -43,7 +42,8 @@ set(jindou_cold_folders
     storage/snapshots/snapshot_sender.cpp
     storage/start
     storage/users/user_records.cpp # user_scan.cpp walks over the rows for these two
-    storage/users/user_removal.cpp)
+    storage/users/user_removal.cpp
+    tests/vectors)
 set(jindou_hot_folders
     actors/http/api/edits/epoch_header.cpp # part of each history read
     actors/inspection/census

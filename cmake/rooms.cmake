@@ -18,13 +18,22 @@ endfunction()
 
 # A program of apps/<folder>, lands in bin/. All but its main.cpp is the library
 # jindou_app_<folder>, which tests and other programs use too. No main.cpp is
-# optimised. A program with a hot path needs jindou_link_hot_first.
+# optimised. A program with a hot path needs jindou_link_hot_first. FROM names
+# the source folders instead of apps/<folder>. The first of them has main.cpp.
 function(jindou_program name folder)
-  cmake_parse_arguments(APP "" "" "MAY_USE" ${ARGN})
-  jindou_sources_of(apps/${folder})
-  list(REMOVE_ITEM sources "${here}/main.cpp")
-  jindou_library(jindou_app_${folder} SOURCES ${sources} MAY_USE ${APP_MAY_USE})
-  add_executable(${name} "${here}/main.cpp")
+  cmake_parse_arguments(APP "" "" "FROM;MAY_USE" ${ARGN})
+  if(NOT APP_FROM)
+    set(APP_FROM apps/${folder})
+  endif()
+  foreach(source_folder IN LISTS APP_FROM)
+    jindou_sources_of(${source_folder})
+    list(APPEND app_sources ${sources})
+  endforeach()
+  list(GET APP_FROM 0 main_folder)
+  set(main "${PROJECT_SOURCE_DIR}/${main_folder}/main.cpp")
+  list(REMOVE_ITEM app_sources "${main}")
+  jindou_library(jindou_app_${folder} SOURCES ${app_sources} MAY_USE ${APP_MAY_USE})
+  add_executable(${name} "${main}")
   target_link_libraries(${name} PRIVATE jindou_app_${folder})
   if(jindou_has_cold_code)
     jindou_reads_ahead(${name} cold_headers)

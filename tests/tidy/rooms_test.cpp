@@ -149,9 +149,6 @@ bool test_may_include(const std::string& path, const std::string& wanted) {
   auto room = first_part(wanted);
   if (room == "tests" || room == "messages")
     return true;
-  if (starts_with(path, "tests/unit/messages/")
-      && starts_with(wanted, "apps/vectors/"))
-    return true; // the program's own check of the golden vectors
   if (starts_with(path, "tests/support/"))
     return room != "apps"; // a fixture serves the tests of one room
   if (starts_with(path, "tests/contract/"))
@@ -161,7 +158,8 @@ bool test_may_include(const std::string& path, const std::string& wanted) {
            || starts_with(wanted, "actors/presence/");
   if (starts_with(path, "tests/mutants/"))
     return room == "actors";
-  if (starts_with(path, "tests/whole_cluster/"))
+  if (starts_with(path, "tests/whole_cluster/")
+      || starts_with(path, "tests/benchmarks/"))
     return true;
   if (starts_with(path, "tests/fuzz/")) // a target takes a decoder of any room
     return room != "apps" || starts_with(wanted, "apps/move/v2/");

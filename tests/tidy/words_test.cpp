@@ -80,7 +80,7 @@ const std::vector<word_rule> rules{
   {"sleep_for",
    place::code,
    {"apps/bench/", "apps/client/", "tests/e2e/", "tests/crash/",
-    "tests/support/"},
+    "tests/support/", "tests/benchmarks/"},
    "nothing waits for time by sleeping"},
   {"caf/all.hpp", place::code, {}, "it takes two seconds to parse"},
   {"GTEST_SKIP", place::code, {}, "a test that is skipped shows nothing"},

@@ -1,11 +1,11 @@
-#include "apps/bench/in_process/pools.hpp"
+#include "tests/benchmarks/pools.hpp"
 
-#include "apps/bench/in_process/bare_node.hpp"
-#include "apps/bench/in_process/pool_session.hpp"
 #include "apps/bench/results/allocations.hpp"
 #include "apps/client/words.hpp"
 #include "apps/node/node.hpp"
 #include "configs/logging.hpp"
+#include "tests/benchmarks/bare_node.hpp"
+#include "tests/benchmarks/pool_session.hpp"
 
 #include <algorithm>
 #include <cstdio>

@@ -1,9 +1,9 @@
 #pragma once
 
-#include "apps/bench/in_process/quiet_session.hpp"
 #include "apps/bench/results/shared_histogram.hpp"
 #include "messages/basics/channel_id.hpp"
 #include "messages/pools/user.hpp"
+#include "tests/benchmarks/quiet_session.hpp"
 
 #include <atomic>
 #include <cstdint>

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "apps/vectors/report.hpp"
 #include "messages/basics/result.hpp"
+#include "tests/vectors/report.hpp"
 
 #include <nlohmann/json.hpp>
 

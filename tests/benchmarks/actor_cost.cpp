@@ -1,12 +1,12 @@
-#include "apps/bench/in_process/actor_cost.hpp"
+#include "tests/benchmarks/actor_cost.hpp"
 
 #include "actors/resident.hpp"
 #include "actors/steady_ms.hpp"
-#include "apps/bench/in_process/bare_node.hpp"
 #include "apps/bench/results/allocations.hpp"
 #include "messages/actors.hpp"
 #include "messages/metrics/counter.hpp"
 #include "messages/metrics/metrics.hpp"
+#include "tests/benchmarks/bare_node.hpp"
 
 #include <caf/actor_system.hpp>
 #include <caf/send.hpp>

@@ -1,16 +1,16 @@
-#include "apps/bench/in_process/push_pool.hpp"
+#include "tests/benchmarks/push_pool.hpp"
 
 #include "actors/channel/subscriber_set.hpp"
 #include "actors/push/pusher_pool.hpp"
 #include "actors/session/session_table.hpp"
-#include "apps/bench/in_process/bare_node.hpp"
-#include "apps/bench/in_process/pool_driver.hpp"
-#include "apps/bench/in_process/quiet_session.hpp"
 #include "apps/bench/results/shared_histogram.hpp"
 #include "messages/basics/hash.hpp"
 #include "messages/log/command.hpp"
 #include "messages/metrics/counter.hpp"
 #include "messages/wire/codec.hpp"
+#include "tests/benchmarks/bare_node.hpp"
+#include "tests/benchmarks/pool_driver.hpp"
+#include "tests/benchmarks/quiet_session.hpp"
 
 #include <atomic>
 #include <memory>

@@ -1,12 +1,12 @@
 #include "apps/bench/commands.hpp"
-#include "apps/bench/in_process/actor_cost.hpp"
-#include "apps/bench/in_process/isolation.hpp"
-#include "apps/bench/in_process/pools.hpp"
-#include "apps/bench/in_process/push_pool.hpp"
-#include "apps/bench/in_process/storage.hpp"
-#include "apps/bench/in_process/user_pool.hpp"
 #include "apps/bench/options.hpp"
 #include "apps/bench/outcome.hpp"
+#include "tests/benchmarks/actor_cost.hpp"
+#include "tests/benchmarks/isolation.hpp"
+#include "tests/benchmarks/pools.hpp"
+#include "tests/benchmarks/push_pool.hpp"
+#include "tests/benchmarks/storage.hpp"
+#include "tests/benchmarks/user_pool.hpp"
 
 #include <CLI/Config.hpp>
 #include <CLI/Formatter.hpp>

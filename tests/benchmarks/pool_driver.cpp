@@ -1,4 +1,4 @@
-#include "apps/bench/in_process/pool_driver.hpp"
+#include "tests/benchmarks/pool_driver.hpp"
 
 #include <cstdio>
 #include <thread>

@@ -1,7 +1,7 @@
-#include "apps/vectors/frame_fields.hpp"
+#include "tests/vectors/frame_fields.hpp"
 
-#include "apps/vectors/json_fields.hpp"
 #include "messages/wire/layout.hpp"
+#include "tests/vectors/json_fields.hpp"
 
 #include <array>
 #include <vector>

@@ -1,4 +1,4 @@
-#include "apps/bench/in_process/pool_session.hpp"
+#include "tests/benchmarks/pool_session.hpp"
 
 #include "apps/bench/network/conductor.hpp"
 #include "messages/wire/codec.hpp"

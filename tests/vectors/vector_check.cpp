@@ -1,4 +1,4 @@
-#include "apps/vectors/vector_check.hpp"
+#include "tests/vectors/vector_check.hpp"
 
 namespace jindou::vectors {
 

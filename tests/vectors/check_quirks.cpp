@@ -1,9 +1,9 @@
-#include "apps/vectors/frame_fields.hpp"
-#include "apps/vectors/json_fields.hpp"
-#include "apps/vectors/vector_check.hpp"
 #include "messages/basics/errc.hpp"
 #include "messages/limits.hpp"
 #include "messages/wire/codec.hpp"
+#include "tests/vectors/frame_fields.hpp"
+#include "tests/vectors/json_fields.hpp"
+#include "tests/vectors/vector_check.hpp"
 
 #include <openssl/evp.h>
 

@@ -1,4 +1,4 @@
-#include "apps/vectors/json_fields.hpp"
+#include "tests/vectors/json_fields.hpp"
 
 namespace jindou::vectors {
 

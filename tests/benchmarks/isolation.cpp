@@ -1,12 +1,12 @@
-#include "apps/bench/in_process/isolation.hpp"
+#include "tests/benchmarks/isolation.hpp"
 
-#include "apps/bench/in_process/bare_node.hpp"
-#include "apps/bench/in_process/isolation_sessions.hpp"
 #include "apps/bench/network/accounts.hpp"
 #include "apps/node/node.hpp"
 #include "configs/logging.hpp"
 #include "messages/basics/hash.hpp"
 #include "messages/raft/cluster.hpp"
+#include "tests/benchmarks/bare_node.hpp"
+#include "tests/benchmarks/isolation_sessions.hpp"
 
 #include <array>
 #include <cstdio>

@@ -1,4 +1,4 @@
-#include "apps/bench/in_process/storage.hpp"
+#include "tests/benchmarks/storage.hpp"
 
 #include "messages/log/command.hpp"
 #include "storage/log/log_store.hpp"

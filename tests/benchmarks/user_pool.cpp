@@ -1,13 +1,13 @@
-#include "apps/bench/in_process/user_pool.hpp"
+#include "tests/benchmarks/user_pool.hpp"
 
 #include "actors/session/session_table.hpp"
 #include "actors/user/user_directory.hpp"
-#include "apps/bench/in_process/bare_node.hpp"
-#include "apps/bench/in_process/pool_driver.hpp"
-#include "apps/bench/in_process/quiet_session.hpp"
 #include "apps/bench/results/shared_histogram.hpp"
 #include "messages/metrics/counter.hpp"
 #include "messages/wire/codec.hpp"
+#include "tests/benchmarks/bare_node.hpp"
+#include "tests/benchmarks/pool_driver.hpp"
+#include "tests/benchmarks/quiet_session.hpp"
 
 #include <caf/send.hpp>
 

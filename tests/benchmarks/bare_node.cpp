@@ -1,4 +1,4 @@
-#include "apps/bench/in_process/bare_node.hpp"
+#include "tests/benchmarks/bare_node.hpp"
 
 #include "messages/basics/type_ids.hpp"
 

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "apps/bench/in_process/pool_session.hpp"
 #include "apps/bench/network/conductor.hpp"
+#include "tests/benchmarks/pool_session.hpp"
 
 #include <algorithm>
 #include <charconv>

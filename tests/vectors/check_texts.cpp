@@ -1,10 +1,10 @@
-#include "apps/vectors/frame_fields.hpp"
-#include "apps/vectors/json_fields.hpp"
-#include "apps/vectors/vector_check.hpp"
 #include "messages/basics/channel_id.hpp"
 #include "messages/basics/errc.hpp"
 #include "messages/wire/json_text.hpp"
 #include "messages/wire/jsonrpc.hpp"
+#include "tests/vectors/frame_fields.hpp"
+#include "tests/vectors/json_fields.hpp"
+#include "tests/vectors/vector_check.hpp"
 
 namespace jindou::vectors {
 
