@@ -28,7 +28,7 @@ after(() => rmSync(folder, { recursive: true }));
 
 const manual = readFileSync(new URL('../../docs/back-end/webhooks.md', import.meta.url), 'utf8');
 const { isSigned } = await import(
-  `data:text/javascript;base64,${btoa(/```js\n([^]*?)```/.exec(manual)[1])}`);
+  `data:text/javascript;base64,${btoa(/## Signatures[^]*?```js\n([^]*?)```/.exec(manual)[1])}`);
 
 const logged = (node, line) => eventually(() => line.test(node.output), `${line}`);
 
