@@ -1,5 +1,6 @@
 # Adds the service `move` to your own compose file. That service copies the data
-# of a running WuKongIM v2 container to jindou. See docs/operate/docker.md.
+# of a running WuKongIM v2 container to jindou. See
+# docs/get-started/moving-from-wukongim-v2.md.
 #
 #   export COMPOSE_FILE=docker-compose.yaml:jindou/configs/docker/compose.move.yaml
 #   docker compose run --rm --no-deps move

@@ -1,4 +1,4 @@
-// Checks that the Dockerfile, the compose files and their page use only variables and flags
+// Checks that the Dockerfile, the compose files and their pages use only variables and flags
 // that the programs know. An unknown variable only causes a warning, so a container would
 // start without that setting. `make image-test` runs the images themselves.
 import assert from 'node:assert/strict';
@@ -10,8 +10,9 @@ import { test } from 'node:test';
 import { binFolder } from './support/node_process.mjs';
 
 const project = new URL('../../', import.meta.url);
-const files = ['docs/operate/docker.md', ...readdirSync(new URL('configs/docker', project))
-  .filter((x) => !x.startsWith('.')).map((x) => `configs/docker/${x}`)];
+const files = ['docs/operate/docker.md', 'docs/get-started/moving-from-wukongim-v2.md',
+  ...readdirSync(new URL('configs/docker', project))
+    .filter((x) => !x.startsWith('.')).map((x) => `configs/docker/${x}`)];
 
 const outputOf = (program, flag) =>
   execFileSync(join(binFolder, program), [flag], { encoding: 'utf8' });

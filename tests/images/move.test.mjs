@@ -1,4 +1,4 @@
-// Follows the steps of docs/operate/docker.md that move from a running v2 container.
+// Follows the steps of docs/get-started/moving-from-wukongim-v2.md that move one container.
 // The variable V2 names the program of v2. Without it, a model replaces v2.
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
