@@ -52,15 +52,16 @@ rm -f "$work"/base/var/cache/apt/archives/*.deb "$work"/base/var/lib/apt/lists/*
 printf 'FROM scratch\nCOPY . /\n' >"$work/Dockerfile"
 build -f "$work/Dockerfile" -t debian:12 -t debian:12-slim "$work/base"
 
-flags=(-f configs/docker/Dockerfile)
+flags=()
 if [ -n "${PACKAGE:-}" ]; then
   cp "$PACKAGE" "$work/package/jindou.deb"
   flags+=(--build-context "package=$work/package")
 fi
+# The first build finds the link in the root, and the second names the file itself.
 say "default image"
 build "${flags[@]}" -t jindou .
 say "drop-in image"
-build "${flags[@]}" -t jindou:drop-in --target drop-in .
+build "${flags[@]}" -f configs/docker/Dockerfile -t jindou:drop-in --target drop-in .
 
 # The kernel removes all processes, mounts and links of a test file when it ends.
 code=0

@@ -1,8 +1,8 @@
 # Builds the two images that docs/operate/docker.md describes. Run one of these
-# commands in the project's root:
+# commands in the project's root, where `Dockerfile` is a link to this file:
 #
-#   docker build -f configs/docker/Dockerfile -t jindou .
-#   docker build -f configs/docker/Dockerfile -t jindou:drop-in --target drop-in .
+#   docker build -t jindou .
+#   docker build -t jindou:drop-in --target drop-in .
 
 FROM debian:12 AS build
 COPY . /src

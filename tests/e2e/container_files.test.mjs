@@ -3,7 +3,7 @@
 // start without that setting. `make image-test` runs the images themselves.
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
-import { readFileSync, readdirSync } from 'node:fs';
+import { readFileSync, readdirSync, readlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 
@@ -57,4 +57,8 @@ test('the check finds wrong variables and flags, and ignores other programs', ()
 test('the container files use only variables and flags that exist', () => {
   for (const file of files)
     assert.deepEqual(unknownIn(readFileSync(new URL(file, project), 'utf8')), [], file);
+});
+
+test('the Dockerfile in the root is a link to the one that the compose files name', () => {
+  assert.equal(readlinkSync(new URL('Dockerfile', project)), 'configs/docker/Dockerfile');
 });
