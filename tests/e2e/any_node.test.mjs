@@ -3,7 +3,6 @@
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 
-import { Client } from './support/client5.mjs';
 import { Cluster } from './support/cluster.mjs';
 import { eventually } from './support/node_process.mjs';
 
@@ -11,18 +10,12 @@ const noPersist = { flags: 1 };
 const everybody = ['ann', 'ben', 'cy'];
 let cluster, one, two, three, ann, ben, cy;
 
-async function login(uid, node) {
-  const c = new Client(uid, `${uid}-token`, { deviceFlag: 1 });
-  assert.equal((await c.login(node.tcp)).reason, 1);
-  return c;
-}
-
 before(async () => {
   cluster = await Cluster.start();
   [one, two, three] = cluster.nodes;
   await two.addUsers(...everybody);
   [ann, ben, cy] = await Promise.all(
-    everybody.map((uid, i) => login(uid, cluster.nodes[i])));
+    everybody.map((uid, i) => cluster.nodes[i].login(uid)));
 });
 
 after(async () => {
@@ -196,7 +189,7 @@ test('killing the bootstrap node only delays messages and calls', async () => {
 test('a node that is back knows what it missed and pushes none of it',
   async () => {
     await cluster.restart(1);
-    ann = await login('ann', one);
+    ann = await one.login('ann');
     assert.equal(await reason(ann, 'long'), 1, 'a system account by now');
     await ben.send('welcome back', 'rest', 2);
     await heard(ann, 'welcome back');

@@ -3,7 +3,6 @@
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 
-import { Client } from './support/client5.mjs';
 import { NodeProcess, eventually } from './support/node_process.mjs';
 
 let node;
@@ -30,9 +29,7 @@ const acknowledge = (uid) =>
 async function login(uid, level) {
   await node.must('/user/token', { uid, token: 't', device_flag: 0,
     device_level: level });
-  const c = new Client(uid, 't', { deviceFlag: 0 });
-  assert.equal((await c.login(node.tcp)).reason, 1);
-  return c;
+  return node.login(uid, { token: 't', deviceFlag: 0 });
 }
 
 test('who is off line finds commands of every kind of channel', async () => {

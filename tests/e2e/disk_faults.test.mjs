@@ -7,17 +7,10 @@ import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import { test } from 'node:test';
 
-import { Client } from './support/client5.mjs';
 import { NodeProcess, binFolder } from './support/node_process.mjs';
 import { StoreFile } from './support/store_file.mjs';
 
 const pageBytes = 8192;
-
-async function login(node, uid) {
-  const c = new Client(uid, '');
-  assert.equal((await c.login(node.tcp)).reason, 1);
-  return c;
-}
 
 const start = (...options) =>
   NodeProcess.start('--auth.token-auth-on=false', ...options);
@@ -49,7 +42,7 @@ async function failsWith(kind) {
   node.obey(trigger);
   try {
     await node.run();
-    const c = await login(node, 'a');
+    const c = await node.login('a');
     const acked = [];
     for (let n = 0; n < 20; ++n)
       acked.push((await c.send(`m${n}`, 'b')).seq);
@@ -159,7 +152,7 @@ async function withStore(body) {
   const node = await start('--storage.cut-age=50ms',
     '--storage.fold-age=100ms');
   try {
-    const c = await login(node, 'a');
+    const c = await node.login('a');
     for (const to of ['b', 'c', 'd', 'e'])
       for (let n = 0; n < 3; ++n)
         assert.equal((await c.send(`needle-${to}-${n}`, to)).reason, 1);
@@ -226,7 +219,7 @@ test('a damaged message costs itself, now and after a start', () =>
       const seqs = body.messages.map((x) => x.message_seq);
       assert.deepEqual(seqs, round === 0 ? [1, 3] : [3, 4]);
       assert.deepEqual(body.missing_seqs, round === 0 ? [2] : undefined);
-      const c = await login(node, 'a');
+      const c = await node.login('a');
       assert.equal((await c.send('more', 'c')).seq, 4 + round);
       c.close();
       assert.equal((await readiness(node)).status, 200);
@@ -257,7 +250,7 @@ test('a damaged row of a replica costs its group alone', () =>
     await node.run();
     assert.match(node.output, /group 3 is quarantined and out of service: .*damaged/);
     assert.equal((await readiness(node)).reason, 'damaged-groups 3');
-    const c = await login(node, 'a');
+    const c = await node.login('a');
     const reasons = [];
     for (const to of ['b', 'c', 'd', 'e'])
       reasons.push((await c.send('more', to)).reason);

@@ -84,8 +84,7 @@ async function expectHidden(api) {
 
 describe('erasing users', { concurrency: true }, () => {
   test('a node exports a user, erases it, and leaves a new one alone', async (t) => {
-    const node = await NodeProcess.start(...quick, await failingWebhook(t));
-    t.after(() => node.discard());
+    const node = await NodeProcess.startFor(t, ...quick, await failingWebhook(t));
     const api = await Api.of(node);
     await fill(api);
     const lines = await exportOf([api], 'ann');

@@ -4,7 +4,6 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, test } from 'node:test';
 
-import { Client } from './support/client5.mjs';
 import { Cluster } from './support/cluster.mjs';
 import { failingWebhook } from './support/failing_webhook.mjs';
 import { NodeProcess, eventually } from './support/node_process.mjs';
@@ -21,13 +20,10 @@ const range = (first, end) =>
 const until = (probe, what) => eventually(probe, what, 60_000);
 
 /** Creates the channels, and returns a client that is a member of them. */
-async function login(t, node) {
+async function login(node) {
   for (const id of ['secret', 'kept', 'busy'])
     await node.must('/channel', { ...group(id), subscribers: ['ann'] });
-  const client = new Client('ann', '');
-  t.after(() => client.close());
-  assert.equal((await client.login(node.tcp)).reason, 1);
-  return client;
+  return node.login('ann');
 }
 
 /**
@@ -80,7 +76,7 @@ async function purge(t, nodes, count) {
     await erased(node);
     assert.equal(found(node, 'secret'), 0);
   }));
-  const client = await login(t, first);
+  const client = await login(first);
   await fill(client, 0, count);
   assert.deepEqual(await send(client, ['secret', 3]), [4]);
   assert.ok(found(first, 'secret') > count / 2);
@@ -117,8 +113,7 @@ async function expectRevised(node) {
 
 describe('erasure', { concurrency: true }, () => {
   test('no purged payload is in the files when the metric says so', async (t) => {
-    const node = await NodeProcess.start(...quick);
-    t.after(() => node.discard());
+    const node = await NodeProcess.startFor(t, ...quick);
     await purge(t, [node], 1_500);
   });
 
@@ -129,9 +124,8 @@ describe('erasure', { concurrency: true }, () => {
   });
 
   test('an idle node erases edited and deleted payloads', async (t) => {
-    const node = await NodeProcess.start(...quick, await failingWebhook(t));
-    t.after(() => node.discard());
-    const client = await login(t, node);
+    const node = await NodeProcess.startFor(t, ...quick, await failingWebhook(t));
+    const client = await login(node);
     await fill(client, 0, 20);
     assert.equal(found(node, 'secret'), 20);
     await revise(node);
@@ -149,7 +143,7 @@ describe('erasure', { concurrency: true }, () => {
     const cluster = await Cluster.start(...quick, '--retention.member-wait=1s');
     t.after(() => cluster.discard());
     const [one, two, away] = cluster.nodes;
-    await fill(await login(t, one), 0, 20);
+    await fill(await login(one), 0, 20);
     await away.history('ann', 'secret', 2);
     await away.stop();
     await revise(one);
@@ -166,7 +160,7 @@ describe('erasure', { concurrency: true }, () => {
     const cluster = await Cluster.start(...quick);
     t.after(() => cluster.discard());
     const [one, two] = cluster.nodes;
-    const client = await login(t, one);
+    const client = await login(one);
     await fill(client, 0, 20);
     await send(client, ['busy', 2]);
     await fill(client, 20, 60);
@@ -176,12 +170,12 @@ describe('erasure', { concurrency: true }, () => {
     await two.stop();
     damage(two.dataFolder, '<busy 2>', true);
     await cluster.restart(2);
-    assert.deepEqual(await send(await login(t, two), ['busy', 2]), [1]);
+    assert.deepEqual(await send(await login(two), ['busy', 2]), [1]);
     await until(() => /\[message-not-repaired\].*page/.test(two.output),
       'the attempt to repair the message');
     await two.kill();
     await cluster.restart(2);
     assert.deepEqual(
-      await send(await login(t, two), ['busy', 2], ['busy', 3]), [1, 2]);
+      await send(await login(two), ['busy', 2], ['busy', 3]), [1, 2]);
   });
 });

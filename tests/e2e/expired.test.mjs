@@ -85,9 +85,8 @@ test('reads skip messages that expire in a store of format 4', async (t) => {
 
 test('reads hide expired messages that are not removed yet', async (t) => {
   // Retention removes nothing before a state checkpoint.
-  const node = await NodeProcess.start('--retention.expire-on=true',
+  const node = await NodeProcess.startFor(t, '--retention.expire-on=true',
     '--retention.interval=1h', '--storage.cut-age=60s', '--storage.fold-age=60s');
-  t.after(() => node.discard());
   const api = await Api.of(node);
   const send = (more) => api.ok('/message/send',
     { ...a, from_uid: 'ann', payload: 'aGk=', expire: 1, ...more });

@@ -7,7 +7,6 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'node:test';
 
-import { Client } from './support/client5.mjs';
 import { NodeProcess, eventually } from './support/node_process.mjs';
 
 const mib = 1 << 20;
@@ -95,20 +94,9 @@ class Sender {
   }
 }
 
-async function metric(node, name) {
-  const text = await node.metrics();
-  return Number(new RegExp(`^${name} (\\S+)$`, 'm').exec(text)[1]);
-}
-
 async function readiness(node) {
   const res = await fetch(`http://${node.monitor}/readyz`);
   return { ...await res.json(), status: res.status };
-}
-
-async function login(node, uid) {
-  const c = new Client(uid, `${uid}-token`, { deviceFlag: 1 });
-  assert.equal((await c.login(node.tcp)).reason, 1);
-  return c;
 }
 
 async function expectAllOf(node, sender) {
@@ -139,18 +127,18 @@ async function withDisk(t, options, body) {
 test('a full disk refuses sends and nothing else, and mends itself', async (t) => {
   const bound = (disk) => [`--storage.free-bytes-min=${disk.bytesMin}`];
   await withDisk(t, bound, async (node, disk) => {
-    const sender = new Sender(await login(node, 'ann'), 'ben');
+    const sender = new Sender(await node.login('ann'), 'ben');
     sender.start();
     await eventually(() => sender.acked.length > 50, 'first sends');
     disk.fill();
     await eventually(() => sender.refused.get(15) > 5, 'refusals');
     assert.deepEqual([...sender.refused.keys()], [15]);
     await expectAllOf(node, sender);
-    (await login(node, 'ben')).close();
+    (await node.login('ben')).close();
     assert.equal((await readiness(node)).reason, 'disk-full');
     const health = await fetch(`http://${node.http}/health`);
     assert.equal(health.status, 200); // it serves what it can
-    assert.equal(await metric(node, 'jindou_store_full'), 1);
+    assert.equal(await node.metric('jindou_store_full'), 1);
     await sender.stop();
     sender.client.close();
 
@@ -159,7 +147,7 @@ test('a full disk refuses sends and nothing else, and mends itself', async (t) =
     node.readyStatus = 503;
     await node.run();
     await expectAllOf(node, sender);
-    sender.client = await login(node, 'ann');
+    sender.client = await node.login('ann');
     sender.refused.clear();
     sender.start();
     await eventually(() => sender.refused.get(15) > 5, 'refusals');
@@ -181,7 +169,7 @@ test('a full disk refuses sends and nothing else, and mends itself', async (t) =
 test('each start works on a disk without a free byte', async (t) => {
   const bound = (disk) => [`--storage.free-bytes-min=${disk.bytesMin}`];
   await withDisk(t, bound, async (node, disk) => {
-    const sender = new Sender(await login(node, 'ann'), 'ben');
+    const sender = new Sender(await node.login('ann'), 'ben');
     sender.start();
     await eventually(() => sender.acked.length > 50, 'first sends');
     await sender.stop();
@@ -192,7 +180,7 @@ test('each start works on a disk without a free byte', async (t) => {
       disk.fill();
       await node.run();
       await expectAllOf(node, sender);
-      const c = await login(node, 'ann');
+      const c = await node.login('ann');
       assert.equal((await c.send('more', 'ben')).reason, 15);
       c.close();
     }
@@ -205,14 +193,14 @@ test('each start works on a disk without a free byte', async (t) => {
 test('a write without room uses the reserve, and loses nothing', async (t) => {
   const none = () => ['--storage.free-bytes-min=0'];
   await withDisk(t, none, async (node, disk) => {
-    const sender = new Sender(await login(node, 'ann'), 'ben');
+    const sender = new Sender(await node.login('ann'), 'ben');
     sender.start();
     await eventually(() => sender.acked.length > 50, 'first sends');
     disk.fill();
     if (disk.mounted) {
       await eventually(() => sender.refused.get(15) > 5, 'refusals', 20_000);
       assert.ok(statSync(join(node.dataFolder, 'reserve')).size < reserve);
-      (await login(node, 'ben')).close();
+      (await node.login('ben')).close();
     }
     await expectAllOf(node, sender);
     sender.on = false; // what waits for room is answered by the kill
@@ -222,7 +210,7 @@ test('a write without room uses the reserve, and loses nothing', async (t) => {
     await node.run();
     await expectAllOf(node, sender);
     disk.empty();
-    sender.client = await login(node, 'ann');
+    sender.client = await node.login('ann');
     const before = sender.acked.length;
     sender.start();
     await eventually(() => sender.acked.length > before + 5, 'sends again');

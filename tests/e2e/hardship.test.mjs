@@ -7,21 +7,6 @@ import { Client } from './support/client5.mjs';
 import { NodeProcess, eventually } from './support/node_process.mjs';
 
 let node;
-const clients = [];
-
-async function login(uid, changes = {}) {
-  const c = new Client(uid, `${uid}-token`, { deviceFlag: 1, ...changes });
-  clients.push(c);
-  const ack = await c.login(changes.via ?? node.tcp);
-  assert.equal(ack.reason, 1);
-  return c;
-}
-
-/** The value of a counter of the node. */
-async function metric(name) {
-  const text = await node.metrics();
-  return Number(new RegExp(`^${name} (\\S+)$`, 'm').exec(text)[1]);
-}
 
 /** Has a client ping, so that it is never idle; returns what to clear. */
 const pinging = (c) =>
@@ -36,17 +21,15 @@ before(async () => {
 });
 
 after(async () => {
-  for (const c of clients)
-    c.close();
   await node.discard();
 });
 
 test('an older login of the same device is closed without a DISCONNECT', async () => {
   await node.addUsers('d1');
-  const first = await login('d1', { deviceId: 'phone' });
+  const first = await node.login('d1', { deviceId: 'phone' });
   const begin = Date.now();
-  const second = await login('d1', { deviceId: 'phone' });
-  const other = await login('d1', { deviceId: 'tablet' });
+  const second = await node.login('d1', { deviceId: 'phone' });
+  const other = await node.login('d1', { deviceId: 'tablet' });
   await eventually(() => first.closed, 'the close');
   assert.ok(seconds(begin) > 1.5, 'it has 2 s');
   assert.equal(first.disconnect, undefined);
@@ -56,7 +39,7 @@ test('an older login of the same device is closed without a DISCONNECT', async (
 test('a client that sends a byte a second is closed in time', async () => {
   await node.addUsers('s1');
   const slow = new Client('s1', 's1-token');
-  clients.push(slow);
+  node.clients.push(slow);
   await slow.open(node.tcp);
   const begin = Date.now();
   const bytes = slow.connectFrame();
@@ -72,8 +55,8 @@ test('a client that sends a byte a second is closed in time', async () => {
 
 test('a peer that falls silent is closed, one that pings stays', async () => {
   await node.addUsers('q1', 'q2');
-  const silent = await login('q1');
-  const lively = await login('q2');
+  const silent = await node.login('q1');
+  const lively = await node.login('q2');
   const pings = pinging(lively);
   await eventually(() => silent.closed, 'the close', 8_000);
   clearInterval(pings);
@@ -107,11 +90,11 @@ async function relay() {
 test('a peer that is cut off is closed, its messages stay in the history', async () => {
   await node.addUsers('h1', 'h2');
   const way = await relay();
-  const online = () => metric('app_online_user_count');
-  clients.forEach((c) => c.close());
+  const online = () => node.metric('app_online_user_count');
+  node.clients.forEach((c) => c.close());
   await eventually(async () => await online() === 0, 'all others gone');
-  const peer = await login('h1', { via: way.address });
-  const sender = await login('h2');
+  const peer = await node.login('h1', { via: way.address });
+  const sender = await node.login('h2');
   assert.equal((await sender.send('before', 'h1')).reason, 1);
   await eventually(() => peer.recvs.length === 1, 'the RECV');
   assert.equal(await online(), 2);
@@ -125,7 +108,7 @@ test('a peer that is cut off is closed, its messages stay in the history', async
   }
   assert.ok(seconds(begin) > 2, 'it has its idle time');
   assert.ok(!peer.closed, 'nobody told it');
-  const again = await login('h1');
+  const again = await node.login('h1');
   const stored = await node.history('h1', 'h2', 1);
   assert.equal(stored.length, 1 + sent);
   assert.equal((await sender.send('back', 'h1')).reason, 1);
@@ -137,7 +120,7 @@ test('a peer that is cut off is closed, its messages stay in the history', async
 test('a client that ends its side behind a SEND hears its SENDACK', async () => {
   await node.addUsers('e1', 'e2');
   for (let round = 0; round < 3; ++round) {
-    const c = await login('e1', { allowHalfOpen: true });
+    const c = await node.login('e1', { allowHalfOpen: true });
     const frames = Array.from({ length: 10 }, (_, i) =>
       c.sendFrame(`last words ${round} ${i}`, 'e2'));
     let ended = false;
@@ -151,8 +134,8 @@ test('a client that ends its side behind a SEND hears its SENDACK', async () => 
 
 test('a reader that stays slow is closed, its messages stay in the history', async () => {
   await node.addUsers('r1', 'r2');
-  const reader = await login('r1', { acknowledges: false });
-  const before = await metric('jindou_slow_readers_closed_total');
+  const reader = await node.login('r1', { acknowledges: false });
+  const before = await node.metric('jindou_slow_readers_closed_total');
   reader.socket.pause();
   const pings = pinging(reader);
   const payload = Buffer.alloc(60_000, 'x').toString('base64');
@@ -161,7 +144,7 @@ test('a reader that stays slow is closed, its messages stay in the history', asy
     await node.must('/message/send', { from_uid: 'r2', channel_id: 'r1',
       channel_type: 1, payload });
   await eventually(async () =>
-    await metric('jindou_slow_readers_closed_total') === before + 1, 'the close');
+    await node.metric('jindou_slow_readers_closed_total') === before + 1, 'the close');
   clearInterval(pings);
   const stored = await node.history('r1', 'r2', 1);
   assert.equal(stored[stored.length - 1].message_seq, pushed);
@@ -172,8 +155,8 @@ test('a reader that stays slow is closed, its messages stay in the history', asy
 
 test('a user who sends too fast hears 22, another one does not', async () => {
   await node.addUsers('f1', 'f2', 'f3');
-  const greedy = await login('f1');
-  const modest = await login('f2');
+  const greedy = await node.login('f1');
+  const modest = await node.login('f2');
   const frames = [];
   for (let i = 0; i < 100; ++i)
     frames.push(greedy.sendFrame(`flood ${i}`, 'f3'));
@@ -184,7 +167,7 @@ test('a user who sends too fast hears 22, another one does not', async () => {
   const good = greedy.acks.filter((x) => x.reason === 1).length;
   assert.ok(good >= 40 && good < 100, `${good} passed`);
   assert.ok(greedy.acks.every((x) => x.reason === 1 || x.reason === 22));
-  assert.equal(await metric('jindou_sends_rate_limited_total'), 100 - good);
+  assert.equal(await node.metric('jindou_sends_rate_limited_total'), 100 - good);
   await eventually(async () =>
     (await greedy.send('later', 'f3')).reason === 1, 'tokens come back');
 });
@@ -201,6 +184,6 @@ test('a thousand connections that say nothing end, a client gets in', async () =
     sockets.push(s);
   }
   await node.addUsers('t1');
-  await login('t1');
+  await node.login('t1');
   await eventually(() => closed === sockets.length, 'all closed', 10_000);
 });

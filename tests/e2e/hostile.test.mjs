@@ -14,7 +14,6 @@ import { RawSocket, openWebsocket, statuses, websocketFrame }
   from './support/raw_socket.mjs';
 
 const folder = mkdtempSync(join(tmpdir(), 'jindou-hostile-'));
-const clients = [];
 let node;
 let tls;
 let trust;
@@ -24,17 +23,11 @@ const begun_at = Date.now();
 
 const repeated = (text, n) => Buffer.alloc(text.length * n, text);
 
-/** The value of a counter of the node. */
-async function metric(name) {
-  const text = await node.metrics();
-  return Number(new RegExp(`^${name} (\\S+)$`, 'm').exec(text)[1]);
-}
-
 /** Runs `attack` and insists that the counter rises by `n` at least. */
 async function counted(name, n, attack) {
-  const from = await metric(name);
+  const from = await node.metric(name);
   const res = await attack();
-  await eventually(async () => await metric(name) >= from + n,
+  await eventually(async () => await node.metric(name) >= from + n,
     `${n} more of ${name}`);
   return res;
 }
@@ -69,13 +62,6 @@ function residentKib() {
   return Number(/VmRSS:\s+(\d+)/.exec(status)[1]);
 }
 
-async function login(uid, changes = {}) {
-  const c = new Client(uid, `${uid}-token`, { deviceFlag: 1, ...changes });
-  clients.push(c);
-  assert.equal((await c.login(node.tcp)).reason, 1);
-  return c;
-}
-
 before(async () => {
   execFileSync('openssl', ['req', '-x509', '-newkey', 'ec', '-pkeyopt',
     'ec_paramgen_curve:P-256', '-nodes', '-days', '1', '-subj', '/CN=x',
@@ -89,7 +75,7 @@ before(async () => {
     '--gateway.connections-per-ip-max=100');
   tls = node.address(/over TLS\s+tls (\S+)/);
   await node.addUsers('witness', 'friend', 'h1', 'h2', 'h3', 'j1');
-  witness = await login('witness');
+  witness = await node.login('witness');
   await witness.send('hello', 'friend');
   before_kib = residentKib();
 });
@@ -103,8 +89,6 @@ afterEach(async () => {
 });
 
 after(async () => {
-  for (const c of clients)
-    c.close();
   await node.discard();
   rmSync(folder, { recursive: true, force: true });
 });
@@ -201,7 +185,7 @@ test('JSON without a bottom, or without an end, is refused', async () => {
 // -- frames -----------------------------------------------------------------------
 
 test('a million PINGs end the connection, the others hardly notice', async () => {
-  const c = await login('h1');
+  const c = await node.login('h1');
   await broken(1, 'too many PINGs', async () => {
     for (let i = 0; i < 20; ++i)
       c.socket.write(Buffer.alloc(50_000, 0x70));
@@ -213,7 +197,7 @@ test('a million PINGs end the connection, the others hardly notice', async () =>
 });
 
 test('a client that never reads what it is sent is closed', async () => {
-  const c = await login('h2');
+  const c = await node.login('h2');
   c.socket.pause();
   const why = 'the client reads too slowly';
   const long = 'x'.repeat(400_000);
@@ -242,7 +226,7 @@ test('bytes that are no frames end the connection', async () => {
       assert.equal(raw.bytes.length, 0);
     }
   });
-  const c = await login('h3');
+  const c = await node.login('h3');
   await broken(1, 'invalid frame', async () => {
     c.socket.write(Buffer.from([0xf0, 0xff]));
     await eventually(() => c.closed, 'the close');
@@ -261,11 +245,11 @@ test('a CONNECT that never ends is closed', async () => {
 test('huge names are refused, a huge payload too', async () => {
   const name = 'n'.repeat(32_767);
   const unknown = new Client(name, 'token');
-  clients.push(unknown);
+  node.clients.push(unknown);
   const named = `login failed, \\w+, user n{64}`;
   await refused('jindou_logins_refused_total', 1, named, async () =>
     assert.notEqual((await unknown.login(node.tcp)).reason, 1));
-  const c = await login('h3');
+  const c = await node.login('h3');
   const why = 'invalid SEND, too_large, user h3';
   await refused('jindou_sends_refused_total', 3, why, async () => {
     assert.notEqual((await c.send('x', name, 2)).reason, 1);
@@ -280,7 +264,7 @@ test('huge names are refused, a huge payload too', async () => {
 
 test('JSON-RPC texts without a bottom are refused, the client stays', async () => {
   const c = new JsonClient(`tcp://${node.tcp}`, 'j1', 'j1-token');
-  clients.push(c);
+  node.clients.push(c);
   assert.equal((await c.connect()).reasonCode, 1);
   const deep = '{"a":'.repeat(100_000) + '1' + '}'.repeat(100_000);
   const why = 'invalid JSON-RPC request';
@@ -383,7 +367,7 @@ test('slow-loris connections have ended with 408', async () => {
     clearInterval(raw.drip);
     assert.match(raw.text, /^HTTP\/1\.1 408/);
   }
-  const counted = await metric('jindou_http_errors_total');
+  const counted = await node.metric('jindou_http_errors_total');
   assert.equal(counted - http_errors, lorises.length, 'all others are known');
   assert.match(node.output, /refused\] \S+ was rejected: Request Timeout \(/);
 });

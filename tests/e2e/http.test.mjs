@@ -6,15 +6,11 @@ import { Client } from './support/client5.mjs';
 import { NodeProcess, eventually } from './support/node_process.mjs';
 
 let node;
-const clients = [];
 const base64 = (text) => Buffer.from(text).toString('base64');
 
 async function login(uid) {
   await node.must('/user/token', { uid, token: `${uid}-token` });
-  const c = new Client(uid, `${uid}-token`);
-  clients.push(c);
-  assert.equal((await c.login(node.tcp)).reason, 1);
-  return c;
+  return node.login(uid, { deviceFlag: 0 });
 }
 
 const send = (changes) => node.post('/message/send', {
@@ -27,8 +23,6 @@ before(async () => {
 });
 
 after(async () => {
-  for (const c of clients)
-    c.close();
   await node.discard();
 });
 
@@ -66,7 +60,7 @@ test('who is on line has an element per connection, and gauges', async () => {
     await gauge('online_device')];
   const phone = await login('o1');
   const web = new Client('o1', 'o1-token');
-  clients.push(web);
+  node.clients.push(web);
   assert.equal((await web.login(node.tcp)).reason, 1);
   const one = { uid: 'o1', device_flag: 0, online: 1 };
   assert.deepEqual(await status(), [one, one]);
@@ -194,7 +188,7 @@ test('a master device ends the older session with a reason', async () => {
   const uid = 'h8';
   await node.must('/user/token', { uid, token: 't', device_level: 1 });
   const first = new Client(uid, 't');
-  clients.push(first);
+  node.clients.push(first);
   await first.login(node.tcp);
   await node.must('/user/token', { uid, token: 't2', device_level: 1 });
   await eventually(() => first.disconnect, 'DISCONNECT');

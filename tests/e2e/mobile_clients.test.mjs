@@ -4,7 +4,6 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
 import { Api, base64, group, words } from './support/api.mjs';
-import { Client } from './support/client5.mjs';
 import { Cluster } from './support/cluster.mjs';
 import { httpCall } from './support/http_call.mjs';
 import { JsonClient } from './support/json_client.mjs';
@@ -15,18 +14,9 @@ const [receipt, oldStream, stream] = [0x80, 0x04, 0x02];
 const noPersist = 1;
 const crew = group('crew');
 
-async function start(t, ...options) {
-  const node = await NodeProcess.start(noTokens, ...options);
-  t.after(() => node.discard());
-  return node;
-}
-
-async function login(t, node, uid, changes) {
-  const x = new Client(uid, 't', changes);
-  t.after(() => x.close());
-  assert.equal((await x.login(node.tcp)).reason, 1);
-  return x;
-}
+const start = (t, ...options) => NodeProcess.startFor(t, noTokens, ...options);
+const login = (node, uid, changes) =>
+  node.login(uid, { deviceFlag: 0, ...changes });
 
 /** Streams a message, and waits until each of `clients` has had its turn. */
 async function streamTo(node, channel, clients) {
@@ -53,7 +43,7 @@ for (const encryption of [true, false]) {
         optedIn: { version: 4 }, optedOut: { version: 4 } };
       const all = {};
       for (const [uid, changes] of Object.entries(kinds))
-        all[uid] = await login(t, node, uid, changes);
+        all[uid] = await login(node, uid, changes);
       await all.optedIn.followUpdates(true);
       await all.optedOut.followUpdates(true);
       await all.optedOut.followUpdates(false);
@@ -72,7 +62,7 @@ for (const encryption of [true, false]) {
 
 test('an option sends streams to apps below version 5', async (t) => {
   const node = await start(t, '--gateway.streams-to-old-clients=true');
-  const phone = await login(t, node, 'phone', { version: 4 });
+  const phone = await login(node, 'phone', { version: 4 });
   await node.must('/channel', { ...crew, subscribers: ['bot', 'phone'] });
   await streamTo(node, crew, [phone]);
   assert.deepEqual(seenBy(phone), [stream, 2]);
@@ -80,8 +70,8 @@ test('an option sends streams to apps below version 5', async (t) => {
 
 test('a listener of a data channel gets no streams', async (t) => {
   const node = await start(t);
-  const phone = await login(t, node, 'phone', { version: 4 });
-  const web = await login(t, node, 'web');
+  const phone = await login(node, 'phone', { version: 4 });
+  const web = await login(node, 'web');
   for (const c of [phone, web])
     assert.equal((await c.subscribe('prices')).reason, 1);
   await node.must('/channel',
@@ -93,9 +83,9 @@ test('a listener of a data channel gets no streams', async (t) => {
 test('a retry has no stream bits, also after an edit', async (t) => {
   const node = await start(t, '--message-retry.interval=1s',
     '--message-retry.scan-interval=1s');
-  const phone = await login(t, node, 'phone',
+  const phone = await login(node, 'phone',
     { version: 4, acknowledges: false });
-  const ann = await login(t, node, 'ann');
+  const ann = await login(node, 'ann');
   await ann.send('kept', 'phone', 1, { setting: receipt | oldStream | stream });
   const { id } = await ann.send('old', 'phone', 1,
     { setting: receipt | oldStream });
@@ -111,9 +101,9 @@ test('a retry has no stream bits, also after an edit', async (t) => {
 test('pushes from another node have no streams', async (t) => {
   const cluster = await Cluster.start(noTokens);
   t.after(() => cluster.discard());
-  const phone = await login(t, cluster.node(2), 'phone', { version: 4 });
-  const web = await login(t, cluster.node(2), 'web');
-  const bot = await login(t, cluster.node(1), 'bot');
+  const phone = await login(cluster.node(2), 'phone', { version: 4 });
+  const web = await login(cluster.node(2), 'web');
+  const bot = await login(cluster.node(1), 'bot');
   await cluster.node(1).must('/channel',
     { ...crew, subscribers: ['bot', 'phone', 'web'] });
   await bot.send('direct', 'crew', 2,
@@ -128,8 +118,8 @@ test('pushes from another node have no streams', async (t) => {
 test('strict payloads stop the commands of clients only', async (t) => {
   const node = await start(t, '--auth.strict-payloads=true', '--demo.on=true');
   await node.addUsers('ann');
-  const phone = await login(t, node, 'phone', { version: 4 });
-  const ann = await login(t, node, 'ann');
+  const phone = await login(node, 'phone', { version: 4 });
+  const ann = await login(node, 'ann');
   const web = new JsonClient(`ws://${node.ws}`, 'web', 't');
   t.after(() => web.close());
   await web.connect();

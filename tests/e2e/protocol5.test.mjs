@@ -6,15 +6,8 @@ import { Client } from './support/client5.mjs';
 import { NodeProcess, eventually } from './support/node_process.mjs';
 
 let node;
-const clients = [];
 
-async function login(uid, changes) {
-  const c = new Client(uid, `${uid}-token`, changes);
-  clients.push(c);
-  const ack = await c.login(node.tcp);
-  assert.equal(ack.reason, 1);
-  return c;
-}
+const login = (uid, changes) => node.login(uid, { deviceFlag: 0, ...changes });
 
 async function users(...uids) {
   for (const uid of uids)
@@ -28,8 +21,6 @@ before(async () => {
 });
 
 after(async () => {
-  for (const c of clients)
-    c.close();
   await node.discard();
 });
 
@@ -122,11 +113,11 @@ test('PING is answered, an oversize frame ends the connection', async () => {
 test('a refused login hears its reason, then the close', async () => {
   await users('a6');
   const c = new Client('a6', 'wrong');
-  clients.push(c);
+  node.clients.push(c);
   assert.equal((await c.login(node.tcp)).reason, 2);
   await eventually(() => c.closed, 'the close');
   const noKey = new Client('a6', 'a6-token');
-  clients.push(noKey);
+  node.clients.push(noKey);
   Object.defineProperty(noKey.keys, 'clientKey', { value: '' });
   assert.equal((await noKey.login(node.tcp)).reason, 21);
 });

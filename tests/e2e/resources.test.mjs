@@ -11,8 +11,7 @@ test('a node follows its affinity and its memory limit', async (t) => {
   const [, core] = /Cpus_allowed_list:\s+(\d+)/
     .exec(readFileSync('/proc/self/status', 'utf8'));
   execFileSync('taskset', ['-cp', core, String(process.pid)]);
-  const node = await NodeProcess.start('--node.memory-bytes-max=1G');
-  t.after(() => node.discard());
+  const node = await NodeProcess.startFor(t, '--node.memory-bytes-max=1G');
   await eventually(() => node.output.includes('[node-resources]'), 'the line');
   assert.match(node.output, /on 1 threads and may use 1024 MiB/);
   await eventually(async () => /^jindou_memory_used_bytes [1-9]/m.test(

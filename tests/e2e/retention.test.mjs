@@ -31,11 +31,6 @@ const seqs = async (node, id) =>
 const removed = async (node, id) =>
   (await node.must('/retention/get', group(id))).removed_to_seq;
 
-async function metric(node, name) {
-  const page = await node.metrics();
-  return Number(new RegExp(`^jindou_${name} (\\d+)`, 'm').exec(page)[1]);
-}
-
 const shrink = (node) => spawnSync(node.program,
   [`--node.data-dir=${node.dataFolder}`, '--shrink'], { encoding: 'utf8' });
 
@@ -43,8 +38,7 @@ const file = (node) => readFileSync(join(node.dataFolder, 'store.db'));
 
 describe('retention', { concurrency: true }, () => {
   test('a node keeps what policies say, and gives space back', async (t) => {
-    const node = await NodeProcess.start(...quick);
-    t.after(() => node.discard());
+    const node = await NodeProcess.startFor(t, ...quick);
     const numbers = await send(node, 'a', 70);
     for (const id of ['b', 'c', 'd', 'kept', 'secret'])
       await send(node, id, 3);
@@ -59,7 +53,7 @@ describe('retention', { concurrency: true }, () => {
       { all_channels: 1, channel_type: 2, max_count: 2 });
     await node.must('/channel/purge', group('secret'));
     assert.deepEqual(await seqs(node, 'secret'), []);
-    await until(async () => await metric(node, 'messages_removed_total') === 74);
+    await until(async () => await node.metric('jindou_messages_removed_total') === 74);
     const found = await node.must('/messages', { ...group('a'), login_uid: 'ann',
       message_seqs: [68, 69], client_msg_nos: [numbers[0], numbers[69]] });
     assert.deepEqual(found.messages.map((x) => x.message_seq), [69, 70]);
@@ -67,7 +61,7 @@ describe('retention', { concurrency: true }, () => {
       { uid: 'ben', msg_count: 1 });
     assert.deepEqual(chats.map((x) => `${x.channel_id} ${x.unread}`).sort(),
       ['a 2', 'b 2', 'c 2', 'd 2', 'kept 3']);
-    assert.equal(await metric(node, 'messages_damaged'), 0);
+    assert.equal(await node.metric('jindou_messages_damaged'), 0);
 
     assert.match(shrink(node).stderr, /Stop the other process/);
     await node.stop();
@@ -84,8 +78,7 @@ describe('retention', { concurrency: true }, () => {
   });
 
   test('a one-to-one chat is found by each of its names', async (t) => {
-    const node = await NodeProcess.start(...quick);
-    t.after(() => node.discard());
+    const node = await NodeProcess.startFor(t, ...quick);
     for (const id of ['ben', 'ann@ben', 'ben@ann']) {
       await say(node, 'hi');
       await node.must('/channel/purge',
@@ -99,8 +92,7 @@ describe('retention', { concurrency: true }, () => {
   });
 
   test('options turn on expiry and age for what is stored', async (t) => {
-    const node = await NodeProcess.start(...quick);
-    t.after(() => node.discard());
+    const node = await NodeProcess.startFor(t, ...quick);
     const choose = async (option) => {
       await node.stop();
       node.options = [...quick, option];
@@ -110,14 +102,13 @@ describe('retention', { concurrency: true }, () => {
       await send(node, 'a', 1, { expire });
     await choose('--retention.expire-on=true');
     await until(async () => String(await seqs(node, 'a')) === '1,3');
-    assert.equal(await metric(node, 'messages_damaged'), 0);
+    assert.equal(await node.metric('jindou_messages_damaged'), 0);
     await choose('--retention.max-age=1s');
     await until(async () => await removed(node, 'a') === 3);
   });
 
   test('a corrupt page of purged messages does not stop the node', async (t) => {
-    const node = await NodeProcess.start(...quick);
-    t.after(() => node.discard());
+    const node = await NodeProcess.startFor(t, ...quick);
     const messages = Array.from({ length: 200 }, (_, i) => ({
       message_seq: i + 1, message_id: i + 1, timestamp: 1,
       payload: btoa(`<${i + 1}>`.padEnd(900)) }));
@@ -148,8 +139,8 @@ describe('retention', { concurrency: true }, () => {
     await send(one, 'secret', 70);
     await two.must('/channel/purge', group('secret'));
     assert.deepEqual(await seqs(one, 'secret'), []);
-    await until(async () => await metric(one, 'retention_held_groups')
-      + await metric(two, 'retention_held_groups') > 0);
+    await until(async () => await one.metric('jindou_retention_held_groups')
+      + await two.metric('jindou_retention_held_groups') > 0);
     assert.equal(await removed(one, 'secret'), 0);
     await cluster.restart(3);
     await until(async () => await removed(three, 'secret') === 70);
@@ -158,7 +149,7 @@ describe('retention', { concurrency: true }, () => {
     await cluster.restart(3);
     for (const node of cluster.nodes) {
       assert.deepEqual(await seqs(node, 'later'), [1, 2]);
-      assert.equal(await metric(node, 'messages_damaged'), 0);
+      assert.equal(await node.metric('jindou_messages_damaged'), 0);
     }
     await Promise.all(cluster.nodes.map((x) => x.stop()));
     for (const node of cluster.nodes) {

@@ -10,7 +10,6 @@ import { join } from 'node:path';
 import { after, before, test } from 'node:test';
 
 import { makeCertificates } from './support/certificates.mjs';
-import { Client } from './support/client5.mjs';
 import { NodeProcess, eventually } from './support/node_process.mjs';
 import { ask, onTerminal, run, shellAddress, start, toNode }
   from './support/shell.mjs';
@@ -33,14 +32,6 @@ after(async () => {
   await node.discard();
   rmSync(folder, { recursive: true });
 });
-
-async function login(uid, at = node) {
-  const c = new Client(uid, `${uid}-token`, { deviceFlag: 1 });
-  await c.open(at.tcp);
-  c.socket.write(c.connectFrame());
-  await eventually(() => c.connack?.reason === 1, `${uid} is in`);
-  return c;
-}
 
 /** Starts a TCP server that passes each connection to `what`. */
 async function listener(what) {
@@ -118,8 +109,8 @@ test('--watch asks again until it is interrupted', async () => {
 // -- admin commands -------------------------------------------------------------
 
 test('kick ends the sessions of a user, and the log says who did it', async () => {
-  const alice = await login('alice');
-  const bob = await login('bob');
+  const alice = await node.login('alice');
+  const bob = await node.login('bob');
   const refused = await run([...toNode(node, 'look'), '-e', 'kick user:alice']);
   assert.equal(refused.code, 4);
   assert.match(refused.err, /needs operate\.secret, but the shell uses the read-only/);
@@ -135,11 +126,10 @@ test('kick ends the sessions of a user, and the log says who did it', async () =
 });
 
 test('the number of a session is not reused after a restart', async (t) => {
-  const twice = await NodeProcess.start();
-  t.after(() => twice.discard());
+  const twice = await NodeProcess.startFor(t);
   await twice.addUsers('alice');
   const firstSession = async () => {
-    const alice = await login('alice', twice);
+    const alice = await twice.login('alice');
     const { rows } = await ask(twice, 'ps session');
     alice.socket.destroy();
     return BigInt(rows[0].session.replace('session:', ''));
@@ -163,8 +153,7 @@ test('log level changes one module for a while', async () => {
 });
 
 test('an admin command is logged at every log level', async (t) => {
-  const terse = await NodeProcess.start('--log.level=error');
-  t.after(() => terse.discard());
+  const terse = await NodeProcess.startFor(t, '--log.level=error');
   await ask(terse, 'quarantine drop all');
   await eventually(() => /\[shell-operates\]/.test(terse.output), 'the line');
 });
@@ -183,8 +172,7 @@ test('quarantine is empty on a node where nothing failed', async () => {
 // are like those that the unit test quarantine_test.cpp finds after a failure.
 test('quarantine shows events without their bytes, and drops them',
   async (t) => {
-    const hurt = await NodeProcess.start();
-    t.after(() => hurt.discard());
+    const hurt = await NodeProcess.startFor(t);
     await hurt.stop();
     execFileSync('sqlite3', [join(hurt.dataFolder, 'store.db'),
       `INSERT INTO quarantine VALUES
@@ -209,7 +197,7 @@ test('quarantine shows events without their bytes, and drops them',
 
 test('a terminal has completion, hints, history and Ctrl-C', async () => {
   const home = { HOME: folder };
-  const alice = await login('alice');
+  const alice = await node.login('alice');
   const first = onTerminal(node, home);
   const shows = (shell, what) => eventually(() => what.test(shell.screen),
     `${what} on ${JSON.stringify(shell.screen)}`);

@@ -110,8 +110,7 @@ test('only the operate role reads a payload, and each read is logged', async () 
 });
 
 test('an option turns payloads off', async (t) => {
-  const node = await NodeProcess.start('--inspection.payloads-on=false');
-  t.after(() => node.discard());
+  const node = await NodeProcess.startFor(t, '--inspection.payloads-on=false');
   await assert.rejects(ask(node, 'payload team/2 1'), /payloads-on is false/);
 });
 

@@ -6,7 +6,6 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import { setTimeout as sleep } from 'node:timers/promises';
 
-import { Client } from './support/client5.mjs';
 import { NodeProcess, eventually } from './support/node_process.mjs';
 import { erased } from './support/verbs.mjs';
 
@@ -52,21 +51,15 @@ async function sendMany(client, count, text, to = 'b') {
   return { reasons: [...reasons], longest };
 }
 
-async function login(node, uid = 'a') {
-  const c = new Client(uid, '');
-  assert.equal((await c.login(node.tcp)).reason, 1);
-  return c;
-}
-
 test('another reader of the store delays neither a start nor a SEND', async (t) => {
   const node = await NodeProcess.start('--auth.token-auth-on=false');
   const dump = new Visitor(node, '-readonly');
   try {
-    await sendMany(await login(node), 10, 'before');
+    await sendMany(await node.login('a'), 10, 'before');
     await dump.run('BEGIN; SELECT count(*) FROM log;');
     await node.kill();
     await node.run();
-    const c = await login(node);
+    const c = await node.login('a');
     const wal = join(node.dataFolder, 'store.db-wal');
     const some = 'x'.repeat(30_000);
     let longest = 0;
@@ -92,8 +85,8 @@ test('another writer makes the node reject SENDs, but not exit', async () => {
   const node = await NodeProcess.start('--auth.token-auth-on=false');
   const other = new Visitor(node);
   try {
-    const c = await login(node);
-    const d = await login(node, 'd');
+    const c = await node.login('a');
+    const d = await node.login('d');
     assert.deepEqual((await sendMany(c, 3, 'before')).reasons, [1]);
     assert.deepEqual((await sendMany(d, 3, 'before', 'e')).reasons, [1]);
     await other.run('BEGIN IMMEDIATE;');
@@ -124,7 +117,7 @@ test('no erasure is reported while state checkpoints are blocked', async (t) => 
     '--retention.interval=50ms', '--storage.cut-age=20ms');
   const other = new Visitor(node);
   t.after(() => other.leave().then(() => node.discard()));
-  const c = await login(node);
+  const c = await node.login('a');
   await other.run('.timeout 5000\nBEGIN IMMEDIATE;');
   const underWay = sendMany(c, 1, 'meanwhile');
   await eventually(() => /\[store-locked\]/.test(node.output), 'a warning');

@@ -127,8 +127,7 @@ test('a check names the size of the log, and a wrong free list', async () => {
 });
 
 test('a long export keeps its order, and ends on a full disk', async (t) => {
-  const long = await NodeProcess.start('--storage.reserve-bytes=0');
-  t.after(() => long.discard());
+  const long = await NodeProcess.startFor(t, '--storage.reserve-bytes=0');
   const sent = [];
   for (let seq = 1; seq <= 40; ++seq) {
     await say(long, text(seq).repeat(300));

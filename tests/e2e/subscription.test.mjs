@@ -2,20 +2,15 @@
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 
-import { Client } from './support/client5.mjs';
 import { JsonClient } from './support/json_client.mjs';
 import { NodeProcess, eventually } from './support/node_process.mjs';
 
 let node;
-const clients = [];
 
 async function login(uid, changes) {
   await node.must('/user/token',
     { uid, token: `${uid}-token`, device_flag: 0, device_level: 0 });
-  const c = new Client(uid, `${uid}-token`, changes);
-  clients.push(c);
-  assert.equal((await c.login(node.tcp)).reason, 1);
-  return c;
+  return node.login(uid, { deviceFlag: 0, ...changes });
 }
 
 /** Sends to a data channel as a back end does. */
@@ -35,8 +30,6 @@ before(async () => {
 });
 
 after(async () => {
-  for (const c of clients)
-    c.close();
   await node.discard();
 });
 
@@ -158,7 +151,7 @@ for (const kind of ['tcp', 'ws'])
     await node.addUsers(uid);
     const url = kind === 'tcp' ? `tcp://${node.tcp}` : `ws://${node.ws}/`;
     const c = new JsonClient(url, uid, `${uid}-token`);
-    clients.push(c);
+    node.clients.push(c);
     await c.connect();
     const params = { subNo: 'n', channelId: `jf-${kind}`, channelType: 7 };
     const [sub, pong] = await Promise.all([c.request('subscribe', params),

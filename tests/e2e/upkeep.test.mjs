@@ -35,12 +35,6 @@ async function series(node, ...names) {
       `--backup.time=${(new Date().getHours() + 12) % 24}:00`] };
 }
 
-async function started(t, ...options) {
-  const node = await NodeProcess.start(...options);
-  t.after(() => node.discard());
-  return node;
-}
-
 async function restart(node, options) {
   await node.stop();
   node.options = options;
@@ -63,7 +57,7 @@ const backedUp = (node) =>
 
 describe('a node', { concurrency: true }, () => {
   test('makes up for a missed backup, once, and removes its own', async (t) => {
-    const node = await started(t);
+    const node = await NodeProcess.startFor(t);
     const { dir, list, options } =
       await series(node, 'mine', day(1), day(2), `${day(1)}.keep`, day(1, 2));
     mkdirSync(join(dir, day(3))); // an unfinished backup
@@ -93,7 +87,7 @@ describe('a node', { concurrency: true }, () => {
   });
 
   test('keeps its old backups and alerts if the disk is too full', async (t) => {
-    const node = await started(t);
+    const node = await NodeProcess.startFor(t);
     const { list, options } = await series(node, day(1), day(2));
     await restart(node, [...options, '--backup.free-bytes-min=1048576G']);
     await eventually(() => /backup-failed.*backup.free-bytes-min/
@@ -103,7 +97,7 @@ describe('a node', { concurrency: true }, () => {
   });
 
   test('never replaces a good backup with a corrupt one', async (t) => {
-    const node = await started(t);
+    const node = await NodeProcess.startFor(t);
     const { list, options } = await series(node, day(1), day(2),
       `${day(3)}.doubtful`, `${day(4)}.doubtful`);
     await say(node, 'precious');
@@ -119,7 +113,7 @@ describe('a node', { concurrency: true }, () => {
   });
 
   test('keeps a sound backup, and notices corrupt and lost ones', async (t) => {
-    const node = await started(t);
+    const node = await NodeProcess.startFor(t);
     await say(node, 'precious');
     const { dir, list, options } = await series(node, day(1), day(2), day(3));
     damage(join(dir, day(3)), 'precious');
@@ -195,7 +189,7 @@ describe('a node', { concurrency: true }, () => {
       Date.parse(new X509Certificate(readFileSync(at(name))).validTo) / 1000;
     makeCertificates(folder, 'a');
     const first = end('a.pem');
-    const node = await started(t, '--gateway.tls-addr=127.0.0.1:0',
+    const node = await NodeProcess.startFor(t, '--gateway.tls-addr=127.0.0.1:0',
       `--gateway.tls-cert-file=${at('a.pem')}`,
       `--gateway.tls-key-file=${at('a.key')}`, '--storage.reserve-bytes=1M');
     await metric(node, 'jindou_store_bytes{kind="used"', (x) => x > 100_000);

@@ -61,8 +61,7 @@ async function callWhileDeciding(t, { waiting }, nodes) {
 
 test('no call about a sender waits for the veto', async (t) => {
   const handler = await startHandler(t);
-  const node = await NodeProcess.start(...handler.options);
-  t.after(() => node.discard());
+  const node = await NodeProcess.startFor(t, ...handler.options);
   await callWhileDeciding(t, handler, [node]);
 });
 

@@ -14,12 +14,6 @@ const group = 2;
 const trigger = join(mkdtempSync(join(tmpdir(), 'jindou-why-')), 'fault');
 let node;
 
-async function login(uid, changes = {}) {
-  const c = new Client(uid, '', changes);
-  assert.equal((await c.login(node.tcp)).reason, 1);
-  return c;
-}
-
 const make = (channel, ...subscribers) => node.must('/channel',
   { channel_id: channel, channel_type: group, subscribers });
 
@@ -66,7 +60,7 @@ after(async () => {
 
 test('a message that arrived is acknowledged', async () => {
   await make('fine', 'a', 'b');
-  const [a, b] = [await login('a'), await login('b')];
+  const [a, b] = [await node.login('a'), await node.login('b')];
   const ack = await a.send('secret text', 'fine', group);
   for (const name of [ack.seq, ack.id])
     await expectWhy('fine/2', name, 'b', 'acknowledged');
@@ -78,7 +72,7 @@ test('a message that arrived is acknowledged', async () => {
 });
 
 test('a chat is found by the other uid, in both notations', async () => {
-  const [ann, ben] = [await login('ann'), await login('ben')];
+  const [ann, ben] = [await node.login('ann'), await node.login('ben')];
   await ann.send('secret text', 'ben', 1);
   for (const name of ['ann/1', '1/ann', '1/ann@ben'])
     await expectWhy(name, 1, 'ben', 'acknowledged');
@@ -90,7 +84,7 @@ test('a denied sender is named', async () => {
   await make('strict', 'a', 'b');
   await node.must('/channel/blacklist_add',
     { channel_id: 'strict', channel_type: group, uids: ['a'] });
-  const a = await login('a');
+  const a = await node.login('a');
   const number = begin(a, 'strict');
   const said = await expectWhy('strict/2', number, 'b', 'refused', /deny list/);
   assert.deepEqual([said.reason, said.rejected_by], ['denied', 'channel']);
@@ -99,7 +93,7 @@ test('a denied sender is named', async () => {
 
 test('an offline receiver is named', async () => {
   await make('quiet', 'a', 'sleeper');
-  const a = await login('a');
+  const a = await node.login('a');
   const { seq } = await a.send('secret text', 'quiet', group);
   await expectWhy('quiet/2', seq, 'sleeper', 'off line');
   a.close();
@@ -107,8 +101,8 @@ test('an offline receiver is named', async () => {
 
 test('a held channel is named, and its full queue', async () => {
   await make('held', 'a', 'a2', 'a3', 'b');
-  const a = await login('a');
-  const crowd = [a, await login('a2'), await login('a3')];
+  const a = await node.login('a');
+  const crowd = [a, await node.login('a2'), await node.login('a3')];
   await a.send('first', 'held', group);
   await ask(node, 'hold channel:held/2 --for 60s');
   const waits = begin(a, 'held');
@@ -133,7 +127,7 @@ test('a held channel is named, and its full queue', async () => {
 
 test('what waits too long for a held channel is answered', async () => {
   await make('late', 'a', 'b');
-  const a = await login('a');
+  const a = await node.login('a');
   await a.send('first', 'late', group);
   await ask(node, 'hold channel:late/2 --for 60s');
   const number = begin(a, 'late');
@@ -144,7 +138,7 @@ test('what waits too long for a held channel is answered', async () => {
 });
 
 test('a held user is named', async () => {
-  const a = await login('heldUser');
+  const a = await node.login('heldUser');
   await ask(node, 'hold user:heldUser --for 60s');
   const number = begin(a, 'b', 1);
   await expectWhy('heldUser@b/1', number, 'b', "waits in the user's queue",
@@ -160,7 +154,7 @@ test('a held user is named', async () => {
 
 test('a slow reader is named', async () => {
   await make('slow', 'a', 'lazy');
-  const [a, lazy] = [await login('a'), await login('lazy')];
+  const [a, lazy] = [await node.login('a'), await node.login('lazy')];
   lazy.socket.pause();
   const text = 'x'.repeat(60_000);
   let seq;
@@ -179,7 +173,7 @@ test('a slow reader is named', async () => {
 });
 
 test('a stuck handler is named', async () => {
-  const a = await login('stuckUser');
+  const a = await node.login('stuckUser');
   writeFileSync(trigger, 'cipher');
   const number = begin(a, 'b', 1);
   await expectWhy('stuckUser@b/1', number, 'b', "waits in the user's queue",
@@ -193,7 +187,7 @@ test('a stuck handler is named', async () => {
 
 test('a disk that hangs is named, and the stage that it makes slow', async () => {
   await make('hung', 'a', 'b');
-  const a = await login('a');
+  const a = await node.login('a');
   writeFileSync(trigger, 'slow');
   const number = begin(a, 'hung');
   await expectWhy('hung/2', number, 'b', "waits in the log's queue");

@@ -4,7 +4,7 @@ import { createCipheriv, createDecipheriv, createHash, createPublicKey,
   diffieHellman, generateKeyPairSync } from 'node:crypto';
 import { connect } from 'node:net';
 
-import { eventually } from './node_process.mjs';
+import { eventually } from './eventually.mjs';
 
 export const type = {
   connect: 1, connack: 2, send: 3, sendack: 4, recv: 5, recvack: 6, ping: 7,

@@ -1,28 +1,20 @@
 // Starts real jindou-node processes on free ports and temporary data.
+import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
+import { Client } from './client5.mjs';
+import { eventually } from './eventually.mjs';
 import { httpCall } from './http_call.mjs';
 
 const here = dirname(fileURLToPath(import.meta.url));
 export const binFolder = resolve(process.env.JINDOU_BIN_DIR
   ?? join(here, '../../../build/bin'));
 
-/** Waits until `probe` gives something, at most `ms`. */
-export async function eventually(probe, what, ms = 10_000) {
-  const end = Date.now() + ms;
-  for (;;) {
-    const res = await probe();
-    if (res)
-      return res;
-    if (Date.now() > end)
-      throw new Error(`timed out waiting for ${what}`);
-    await new Promise((done) => setTimeout(done, 10));
-  }
-}
+export { eventually };
 
 export class NodeProcess {
   constructor(options = []) {
@@ -34,12 +26,21 @@ export class NodeProcess {
     this.readyStatus = 200;
     this.dataFolder = mkdtempSync(join(tmpdir(), 'jindou-e2e-'));
     this.output = '';
+    /** The clients that `discard` closes. */
+    this.clients = [];
   }
 
   /** Starts and waits until the node says that it is ready. */
   static async start(...options) {
     const node = new NodeProcess(options);
     await node.run();
+    return node;
+  }
+
+  /** The same for a node that is discarded at the end of the test `t`. */
+  static async startFor(t, ...options) {
+    const node = await NodeProcess.start(...options);
+    t.after(() => node.discard());
     return node;
   }
 
@@ -139,6 +140,8 @@ export class NodeProcess {
 
   /** Stops if need be and removes the data. */
   async discard() {
+    for (const x of this.clients)
+      x.close();
     try {
       if (this.child && this.exit === undefined)
         await this.stop();
@@ -150,6 +153,14 @@ export class NodeProcess {
   /** Returns the text of the metrics page. */
   async metrics() {
     return (await httpCall(this.monitor, '/metrics')).text;
+  }
+
+  /** Returns the value of a metric. `name` includes its labels, if it has any. */
+  async metric(name) {
+    const line = (await this.metrics()).split('\n')
+      .find((x) => x.startsWith(`${name} `));
+    assert.ok(line, `the node has no metric ${name}`);
+    return Number(line.slice(name.length));
   }
 
   /** POSTs to the API. Returns { status, body }. */
@@ -177,6 +188,17 @@ export class NodeProcess {
       await this.must('/user/token', {
         uid, token: `${uid}-token`, device_flag: 1, device_level: 0,
       });
+  }
+
+  /**
+   * Logs in a binary client, and asserts that the node accepts it. The token and
+   * the device flag are those of `addUsers`, unless `changes` has others.
+   */
+  async login(uid, changes = {}) {
+    const client = new Client(uid, `${uid}-token`, { deviceFlag: 1, ...changes });
+    this.clients.push(client);
+    assert.equal((await client.login(changes.via ?? this.tcp)).reason, 1, uid);
+    return client;
   }
 
   /** The stored messages of a channel as `uid` sees them. */
