@@ -1,17 +1,18 @@
-// Checks that the Dockerfile, the compose files and their page use only variables and flags
+// Checks that the Dockerfile, the compose files and their pages use only variables and flags
 // that the programs know. An unknown variable only causes a warning, so a container would
 // start without that setting. `make image-test` runs the images themselves.
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
-import { readFileSync, readdirSync } from 'node:fs';
+import { readFileSync, readdirSync, readlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 
 import { binFolder } from './support/node_process.mjs';
 
 const project = new URL('../../', import.meta.url);
-const files = ['docs/operate/docker.md', ...readdirSync(new URL('configs/docker', project))
-  .filter((x) => !x.startsWith('.')).map((x) => `configs/docker/${x}`)];
+const files = ['docs/operate/docker.md', 'docs/get-started/moving-from-wukongim-v2.md',
+  ...readdirSync(new URL('configs/docker', project))
+    .filter((x) => !x.startsWith('.')).map((x) => `configs/docker/${x}`)];
 
 const outputOf = (program, flag) =>
   execFileSync(join(binFolder, program), [flag], { encoding: 'utf8' });
@@ -56,4 +57,8 @@ test('the check finds wrong variables and flags, and ignores other programs', ()
 test('the container files use only variables and flags that exist', () => {
   for (const file of files)
     assert.deepEqual(unknownIn(readFileSync(new URL(file, project), 'utf8')), [], file);
+});
+
+test('the Dockerfile in the root is a link to the one that the compose files name', () => {
+  assert.equal(readlinkSync(new URL('Dockerfile', project)), 'configs/docker/Dockerfile');
 });
