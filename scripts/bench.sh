@@ -129,7 +129,7 @@ for figure in "${figures[@]}"; do
     idle-transports) # with clients in Node.js; TLS has no floor
       for kind in tcp websocket tls wss; do
         for _ in $(seq "$runs"); do
-          keep node tests/e2e/idle_memory.mjs "$kind"
+          keep node tests/e2e/operation/idle_memory.mjs "$kind"
         done
       done
       ;;

@@ -1,2 +1,2 @@
-set(sources node_process.cpp raw_client_test.cpp bench_test.cpp
-            service_notice_test.cpp)
+set(sources support/node_process.cpp clients/raw_client_test.cpp tools/bench_test.cpp
+            operation/service_notice_test.cpp)

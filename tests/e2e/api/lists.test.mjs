@@ -1,0 +1,62 @@
+// Tests changes of long member lists. After a successful response, the whole
+// change must be visible, even after a crash.
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+
+import { NodeProcess } from '../support/node_process.mjs';
+
+const groups = Array.from({ length: 6 }, (_, i) => `crew${i}`);
+const members = (group) =>
+  Array.from({ length: 4_000 }, (_, i) => `${group}-${i}`);
+
+/** Returns the HTTP status, or 0 if the node died before it responded. */
+const status = (call) => call.then((x) => x.status, () => 0);
+
+const join = (node, group) => status(node.post('/channel',
+  { channel_id: group, channel_type: 2, subscribers: members(group) }));
+const leave = (node, group) => status(node.post('/channel/subscriber_remove',
+  { channel_id: group, channel_type: 2, subscribers: members(group) }));
+
+/** Samples 20 members and returns how many have the group as a conversation. */
+async function chats(node, group) {
+  let found = 0;
+  for (const uid of members(group).filter((_, i) => i % 200 === 199)) {
+    const all = await node.must('/conversation/channels', { uid });
+    found += all.some((x) => x.channel_id === group) ? 1 : 0;
+  }
+  return found;
+}
+
+/**
+ * Starts a change of every group, kills the node after the first response, and
+ * restarts it. Returns the HTTP status of each change.
+ */
+async function changeAndKill(node, change) {
+  const calls = groups.map((group) => change(node, group));
+  await Promise.race(calls);
+  await node.kill();
+  const answers = await Promise.all(calls);
+  assert.ok(answers.includes(200), `answers ${answers}`);
+  await node.run();
+  return answers;
+}
+
+test('an acknowledged list change is complete after a kill', async () => {
+  const node = await NodeProcess.start();
+  try {
+    const joined = await changeAndKill(node, join);
+    for (const [i, group] of groups.entries()) {
+      if (joined[i] !== 200) // retry, as a back end would
+        assert.equal(await join(node, group), 200);
+      assert.equal(await chats(node, group), 20, `${group}: ${joined[i]}`);
+    }
+    const left = await changeAndKill(node, leave);
+    for (const [i, group] of groups.entries()) {
+      if (left[i] !== 200)
+        assert.equal(await leave(node, group), 200);
+      assert.equal(await chats(node, group), 0, `${group}: ${left[i]}`);
+    }
+  } finally {
+    await node.discard();
+  }
+});

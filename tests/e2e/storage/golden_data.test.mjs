@@ -1,0 +1,93 @@
+// Checks that data directories from released versions open without loss. They
+// are from a stopped node, from a killed node and from the members of a cluster.
+import assert from 'node:assert/strict';
+import { execFileSync } from 'node:child_process';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { after, before, describe, test } from 'node:test';
+import { fileURLToPath } from 'node:url';
+
+import { Client } from '../support/client5.mjs';
+import { Cluster } from '../support/cluster.mjs';
+import { formatOf, loadStore } from '../support/golden_stores.mjs';
+import { readAll } from '../support/golden_talk.mjs';
+import { eventually, NodeProcess } from '../support/node_process.mjs';
+import { ask } from '../support/shell.mjs';
+
+const newestFormat = 9;
+
+function goldenOf(format) {
+  const golden = fileURLToPath(new URL(`../../golden/data-v${format}`, import.meta.url));
+  return { golden, ...JSON.parse(readFileSync(join(golden, 'read.json'))) };
+}
+
+function describeSingleNode(format, name) {
+  const { golden, read } = goldenOf(format);
+  describe(`the data of a ${name} node of store format ${format}`, () => {
+    let node;
+
+    before(async () => {
+      node = new NodeProcess();
+      loadStore(join(golden, name), node);
+      await node.run();
+    });
+
+    after(async () => node.discard());
+
+    test('is read as it was', async () => {
+      assert.deepEqual(await readAll(node), read[name]);
+    });
+
+    test('gets the newest format at the start', async () => {
+      await eventually(() => formatOf(node) === newestFormat, 'the migration');
+    });
+
+    test('goes on where it ended', async () => {
+      const cem = new Client('cem', 'cem-0');
+      assert.equal((await cem.login(node.tcp)).reason, 1);
+      const before = read[name];
+      const last = before.messages['ann and cem'].length;
+      assert.equal((await cem.send('good morning', 'ann')).seq, last + 1);
+      cem.close();
+      await node.stop();
+      await node.run();
+      const now = await readAll(node);
+      assert.equal(now.messages['ann and cem'].length, last + 1);
+      assert.deepEqual(now.messages.crew, before.messages.crew);
+      assert.deepEqual(now.logins, before.logins);
+    });
+  });
+}
+
+for (const format of [3, 6, 8])
+  for (const name of ['stopped', 'killed'])
+    describeSingleNode(format, name);
+
+for (const [format, level] of [[6, 1], [8, 2]])
+  test(`a cluster keeps store format ${format} until it is finalized`, async (t) => {
+    const { golden, read } = goldenOf(format);
+    const cluster = await Cluster.plan(['--cluster.groups=2']);
+    t.after(() => cluster.discard());
+    for (const x of cluster.nodes)
+      loadStore(join(golden, `member-${x.id}`), x);
+    await cluster.run();
+    const formats = () => cluster.nodes.map(formatOf);
+    assert.deepEqual(await readAll(cluster.node(3)), read.cluster);
+    const status = await ask(cluster.node(1), 'upgrade status');
+    assert.deepEqual([status.level, status.step], [level, 'finalize']);
+    assert.deepEqual(formats(), [format, format, format]);
+    await ask(cluster.node(1), 'upgrade finalize');
+    await eventually(() => formats().every((x) => x === newestFormat), 'the migration');
+    assert.deepEqual(await readAll(cluster.node(2)), read.cluster);
+  });
+
+test('a member exits at a target level that it does not know', async (t) => {
+  const cluster = await Cluster.plan(['--cluster.groups=2']);
+  t.after(() => cluster.discard());
+  const node = cluster.node(1);
+  loadStore(join(goldenOf(8).golden, 'member-1'), node);
+  execFileSync('sqlite3', [join(node.dataFolder, 'store.db'),
+    "INSERT INTO control VALUES(1, 'target-level', x'63000000')"]);
+  await assert.rejects(node.run(), /feature level 99 is in use.*Upgrade jindou on this node/);
+  assert.deepEqual([node.exit.code, formatOf(node)], [1, 8]);
+});

@@ -1,0 +1,220 @@
+// What was acknowledged survives an ordered stop and a kill.
+import assert from 'node:assert/strict';
+import { existsSync, mkdtempSync, readFileSync, rmSync,
+  writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { test } from 'node:test';
+
+import { Client } from '../support/client5.mjs';
+import { NodeProcess, eventually } from '../support/node_process.mjs';
+import { RawSocket } from '../support/raw_socket.mjs';
+
+const pairs = 8;
+
+/** Sends as fast as the answers come until the node goes away. */
+async function load(node, i, ledger) {
+  const c = new Client(`s${i}`, '');
+  await c.login(node.tcp);
+  let wake = () => {};
+  c.socket.on('data', () => wake()).on('close', () => wake());
+  for (let n = 0; !c.closed; ++n) {
+    const text = `${i}-${n}`;
+    const bytes = c.sendFrame(text, `r${i}`);
+    const seq = c.lastSeq;
+    c.socket.write(bytes);
+    while (!c.closed && !c.acks.some((x) => x.clientSeq === seq))
+      await new Promise((done) => { wake = done; });
+    assert.ok(c.acks.every((x) => x.clientSeq === seq), 'no answer twice');
+    const ack = c.acks[0];
+    c.acks = [];
+    if (ack?.reason === 1)
+      ledger[i].push({ text, seq: ack.seq, id: String(ack.id) });
+  }
+}
+
+async function loseNothing(end, change = () => {}) {
+  const node = new NodeProcess(['--auth.token-auth-on=false']);
+  change(node);
+  await node.run();
+  const ledger = Array.from({ length: pairs }, () => []);
+  try {
+    const all = ledger.map((_, i) => load(node, i, ledger));
+    await new Promise((done) => setTimeout(done, 700));
+    const begin = Date.now();
+    await end(node, ledger);
+    const took = Date.now() - begin;
+    await Promise.all(all);
+    await node.run();
+    let total = 0;
+    for (let i = 0; i < ledger.length; ++i) {
+      const stored = await node.history(`s${i}`, `r${i}`, 1);
+      stored.forEach((m, n) => assert.equal(m.message_seq, n + 1));
+      assert.equal(new Set(stored.map((m) => m.payload)).size, stored.length);
+      for (const x of ledger[i]) {
+        const m = stored[x.seq - 1];
+        assert.ok(m, `seq ${x.seq} of channel ${i} is gone`);
+        assert.equal(Buffer.from(m.payload, 'base64').toString(), x.text);
+        assert.equal(m.message_idstr, x.id);
+      }
+      total += ledger[i].length;
+    }
+    assert.ok(total > 20, `only ${total} messages were acknowledged`);
+    return took;
+  } finally {
+    await node.discard();
+  }
+}
+
+for (const signal of ['SIGTERM', 'SIGINT'])
+  test(`${signal} under load ends with 0 in time and loses nothing`, async () => {
+    const took = await loseNothing((node) => node.stop(signal));
+    assert.ok(took < 10_000, `took ${took} ms`);
+  });
+
+/** Every sync takes 3 s from `end(node, slow, ledger)` on while `slow` is there. */
+async function onSlowDisk(end) {
+  const folder = mkdtempSync(join(tmpdir(), 'jindou-slow-'));
+  const slow = join(folder, 'fault');
+  const took = await loseNothing((node, ledger) => {
+    writeFileSync(slow, 'slow');
+    return end(node, slow, ledger);
+  }, (node) => node.obey(slow));
+  rmSync(folder, { recursive: true });
+  return took;
+}
+
+/** Stops a node whose disk is slow; `during(node, slow)` may remove `slow`. */
+async function stopSlowly(during, signal = 'SIGTERM') {
+  return onSlowDisk(async (node, slow) => {
+    node.child.kill(signal);
+    await eventually(() => node.output.includes('[node-stopping]'), 'the stop');
+    await during(node, slow);
+  });
+}
+
+for (const [signal, code] of [['SIGTERM', 128 + 15], ['SIGINT', 128 + 2]])
+  test(`a second ${signal} ends a slow stop at once and loses nothing`, async () => {
+    const took = await stopSlowly(async (node, slow) => {
+      const begin = Date.now();
+      node.child.kill(signal);
+      const end = await node.ended;
+      assert.equal(end.code, code);
+      assert.ok(Date.now() - begin < 1_000, 'at once');
+      rmSync(slow);
+    }, signal);
+    assert.ok(took < 2_000, `took ${took} ms`);
+  });
+
+test('a stop goes on after it was held and continued', async () => {
+  await stopSlowly(async (node, slow) => {
+    node.child.kill('SIGSTOP'); // which SIGCONT would take back if it waited
+    await eventually(() => /^State:\s+T/m.test(
+      readFileSync(`/proc/${node.child.pid}/status`, 'utf8')), 'the hold');
+    node.child.kill('SIGCONT');
+    rmSync(slow);
+    const end = await node.ended;
+    assert.equal(end.code, 0);
+  });
+});
+
+test('a disk that is slow for a while delays, and loses nothing', async (t) => {
+  await onSlowDisk(async (node, slow, ledger) => {
+    const c = new Client(`s${pairs}`, '');
+    await c.login(node.tcp);
+    const texts = [];
+    const send = () => {
+      const text = `flood ${texts.length}`;
+      c.socket.write(c.sendFrame(text, `r${pairs}`));
+      texts[c.lastSeq] = text;
+    };
+    for (const begin = Date.now(); Date.now() < begin + 4_000;) {
+      send(); // waits for no answer
+      await new Promise((done) => setTimeout(done, 5));
+    }
+    assert.ok(c.acks.length < c.lastSeq, 'it was slow');
+    rmSync(slow);
+    await eventually(() => c.acks.length >= c.lastSeq, 'every answer');
+    const begin = Date.now();
+    for (let n = 0; n < 20; ++n) {
+      send();
+      await eventually(() => c.acks.length === c.lastSeq, 'an answer');
+      assert.equal(c.acks[c.acks.length - 1].reason, 1);
+    }
+    assert.ok(Date.now() - begin < 2_000, 'no sync is slow any more');
+    assert.equal(new Set(c.acks.map((x) => x.clientSeq)).size, c.lastSeq);
+    assert.ok(c.acks.every((x) => x.reason === 1 || x.reason === 15));
+    const good = c.acks.filter((x) => x.reason === 1);
+    t.diagnostic(`${good.length} of ${c.lastSeq} stored`);
+    ledger.push(good.map((x) =>
+      ({ text: texts[x.clientSeq], seq: x.seq, id: String(x.id) })));
+    await node.kill();
+  });
+});
+
+test('a hangup during a slow stop does not end it', async () => {
+  await stopSlowly(async (node, slow) => {
+    node.child.kill('SIGHUP');
+    rmSync(slow);
+    const end = await node.ended;
+    assert.deepEqual(end, { code: 0, signal: null });
+  });
+});
+
+test('SIGTERM during a slow start ends it at once', async () => {
+  const node = new NodeProcess();
+  const folder = mkdtempSync(join(tmpdir(), 'jindou-slow-'));
+  const slow = join(folder, 'fault');
+  writeFileSync(slow, 'slow');
+  node.obey(slow);
+  try {
+    const started = assert.rejects(node.run(), /ended at start/);
+    await eventually(() => existsSync(join(node.dataFolder, 'store.db')),
+      'the store');
+    node.child.kill('SIGTERM');
+    const end = await node.ended;
+    await started;
+    assert.equal(end.code, 128 + 15);
+    rmSync(slow);
+    await node.run();
+    await node.stop();
+  } finally {
+    rmSync(folder, { recursive: true });
+    await node.discard();
+  }
+});
+
+test('callers who ask half or read no answer do not hold up a stop',
+  async () => {
+    const node = await NodeProcess.start('--node.shutdown-time=8s');
+    const all = [];
+    try {
+      const asks = await RawSocket.open(node.http);
+      all.push(asks);
+      asks.write('POST /message/send HTTP/1.1\r\nHost: x\r\n'
+        + `token: ${node.token}\r\nExpect: 100-continue\r\n`
+        + 'Content-Length: 9\r\n\r\n');
+      await eventually(() => asks.text.includes(' 100 '), 'the go-ahead');
+      const begin = Date.now();
+      await node.stop();
+      assert.ok(Date.now() - begin < 3_000, 'nobody is waited for');
+
+      node.options = ['--node.shutdown-time=3s'];
+      await node.run();
+      const deaf = await RawSocket.open(node.monitor);
+      all.push(deaf);
+      deaf.write('GET /metrics HTTP/1.1\r\nHost: x\r\n\r\n'.repeat(2_000));
+      await eventually(() => deaf.text.includes(' 200 '), 'an answer');
+      deaf.socket.pause();
+      await new Promise((done) => setTimeout(done, 1_000));
+      await node.stop();
+    } finally {
+      for (const x of all)
+        x.close();
+      await node.discard();
+    }
+  });
+
+test('SIGKILL under load loses nothing', async () => {
+  await loseNothing((node) => node.kill());
+});

@@ -1,0 +1,128 @@
+// Tests how a running node behaves while another program has its store open.
+import assert from 'node:assert/strict';
+import { spawn } from 'node:child_process';
+import { statSync } from 'node:fs';
+import { join } from 'node:path';
+import { test } from 'node:test';
+import { setTimeout as sleep } from 'node:timers/promises';
+
+import { NodeProcess, eventually } from '../support/node_process.mjs';
+import { erased } from '../support/verbs.mjs';
+
+/** A sqlite3 command-line shell that has the node's store open. */
+class Visitor {
+  output = '';
+
+  constructor(node, ...options) {
+    this.child = spawn('sqlite3',
+      [...options, join(node.dataFolder, 'store.db')]);
+    for (const stream of [this.child.stdout, this.child.stderr])
+      stream.on('data', (bytes) => { this.output += bytes; });
+    this.ended = new Promise((done) => { this.child.on('exit', done); });
+  }
+
+  /** Runs SQL statements and waits until they have finished. */
+  async run(sql) {
+    this.output = '';
+    this.child.stdin.write(`${sql}\n.print done\n`);
+    await eventually(() => /^done$/m.test(this.output), sql);
+    assert.doesNotMatch(this.output, /error/i);
+    return this.output;
+  }
+
+  async leave() {
+    this.child.stdin.end();
+    await this.ended;
+  }
+}
+
+/**
+ * Sends messages one at a time. Returns their distinct reason codes and the
+ * longest latency in ms.
+ */
+async function sendMany(client, count, text, to = 'b') {
+  const reasons = new Set();
+  let longest = 0;
+  for (let n = 0; n < count; ++n) {
+    const begin = performance.now();
+    reasons.add((await client.send(`${n} ${text}`, to)).reason);
+    longest = Math.max(longest, performance.now() - begin);
+  }
+  return { reasons: [...reasons], longest };
+}
+
+test('another reader of the store delays neither a start nor a SEND', async (t) => {
+  const node = await NodeProcess.start('--auth.token-auth-on=false');
+  const dump = new Visitor(node, '-readonly');
+  try {
+    await sendMany(await node.login('a'), 10, 'before');
+    await dump.run('BEGIN; SELECT count(*) FROM log;');
+    await node.kill();
+    await node.run();
+    const c = await node.login('a');
+    const wal = join(node.dataFolder, 'store.db-wal');
+    const some = 'x'.repeat(30_000);
+    let longest = 0;
+    // Grow the WAL to a size at which a WAL checkpoint would wait for readers.
+    while (statSync(wal).size < 70 << 20) {
+      const sent = await sendMany(c, 50, some);
+      assert.deepEqual(sent.reasons, [1]);
+      longest = Math.max(longest, sent.longest);
+    }
+    await dump.leave();
+    const after = await sendMany(c, 50, some);
+    t.diagnostic(`longest SEND ${longest.toFixed(0)} ms, when the reader has `
+      + `left ${after.longest.toFixed(0)} ms`);
+    assert.ok(longest < 500, 'it did not wait for the reader');
+    await eventually(() => statSync(wal).size < 8 << 20, 'a short log');
+  } finally {
+    await dump.leave();
+    await node.discard();
+  }
+});
+
+test('another writer makes the node reject SENDs, but not exit', async () => {
+  const node = await NodeProcess.start('--auth.token-auth-on=false');
+  const other = new Visitor(node);
+  try {
+    const c = await node.login('a');
+    const d = await node.login('d');
+    assert.deepEqual((await sendMany(c, 3, 'before')).reasons, [1]);
+    assert.deepEqual((await sendMany(d, 3, 'before', 'e')).reasons, [1]);
+    await other.run('BEGIN IMMEDIATE;');
+    // This SEND is already being written, so it is kept for the next flush.
+    const underWay = sendMany(c, 1, 'meanwhile');
+    await eventually(() => /\[store-locked\]/.test(node.output), 'a warning');
+    // Until the Raft host knows of the lock, it accepts a SEND, and the later
+    // SENDs of that chat wait behind it. So each probe uses another chat.
+    let probes = 0;
+    await eventually(async () =>
+      (await sendMany(d, 1, 'probe', `probe${++probes}`)).longest < 500, 'a rejection');
+    const refused = await sendMany(d, 10, 'meanwhile', 'e');
+    assert.deepEqual(refused.reasons, [15]);
+    assert.ok(refused.longest < 500);
+    await other.run('ROLLBACK;');
+    assert.deepEqual((await underWay).reasons, [1]);
+    assert.deepEqual((await sendMany(d, 3, 'afterwards', 'e')).reasons, [1]);
+    assert.equal((await node.history('a', 'b', 1)).length, 4);
+    assert.equal((await node.history('d', 'e', 1)).length, 6);
+  } finally {
+    await other.leave();
+    await node.discard();
+  }
+});
+
+test('no erasure is reported while state checkpoints are blocked', async (t) => {
+  const node = await NodeProcess.start('--auth.token-auth-on=false',
+    '--retention.interval=50ms', '--storage.cut-age=20ms');
+  const other = new Visitor(node);
+  t.after(() => other.leave().then(() => node.discard()));
+  const c = await node.login('a');
+  await other.run('.timeout 5000\nBEGIN IMMEDIATE;');
+  const underWay = sendMany(c, 1, 'meanwhile');
+  await eventually(() => /\[store-locked\]/.test(node.output), 'a warning');
+  const swept = erased(node);
+  assert.equal(await Promise.race([swept, sleep(500, 'waits')]), 'waits');
+  await other.run('ROLLBACK;');
+  await Promise.all([swept, underWay]);
+});

@@ -1,0 +1,64 @@
+// Checks that the Dockerfile, the compose files and their pages use only variables and flags
+// that the programs know. An unknown variable only causes a warning, so a container would
+// start without that setting. `make image-test` runs the images themselves.
+import assert from 'node:assert/strict';
+import { execFileSync } from 'node:child_process';
+import { readFileSync, readdirSync, readlinkSync } from 'node:fs';
+import { join } from 'node:path';
+import { test } from 'node:test';
+
+import { binFolder } from '../support/node_process.mjs';
+
+const project = new URL('../../../', import.meta.url);
+const files = ['docs/operate/docker.md', 'docs/get-started/moving-from-wukongim-v2.md',
+  ...readdirSync(new URL('configs/docker', project))
+    .filter((x) => !x.startsWith('.')).map((x) => `configs/docker/${x}`)];
+
+const outputOf = (program, flag) =>
+  execFileSync(join(binFolder, program), [flag], { encoding: 'utf8' });
+const all = (text, pattern) => text.match(pattern) ?? [];
+const variables = /\bJINDOU_\w+/g;
+const flags = /(?<![\w-])--[a-z][\w-]*(\.[\w-]+)*/g;
+
+/** Returns the variable and the flag of every option, and all names in the help texts. */
+function knownNames() {
+  const help = outputOf('jindou-node', '--help') + outputOf('jindou-move', '--help');
+  const names = [...all(help, variables), ...all(help, flags)];
+  let section;
+  for (const [, heading, key] of outputOf('jindou-node', '--manual')
+    .matchAll(/^(?:\[(.+)\]$|;? ?([a-z][\w-]*) = )/gm)) {
+    section = heading ?? section;
+    if (key) {
+      names.push(`--${section}.${key}`,
+        `JINDOU_${section}_${key}`.replace(/[.-]/g, '_').toUpperCase());
+    }
+  }
+  return new Set(names);
+}
+
+/** Returns the variables and options of a text, and the flags after a program's name. */
+function namesIn(text) {
+  const commands = all(text.replaceAll('\\\n', ''), /\bjindou-(node|move)(?![\w-])[^`\n]*/g);
+  return [...all(text, variables), ...all(text, flags).filter((x) => x.includes('.')),
+    ...commands.flatMap((x) => all(x, flags))];
+}
+
+const known = knownNames();
+const unknownIn = (text) => [...new Set(namesIn(text))].filter((x) => !known.has(x));
+
+test('the check finds wrong variables and flags, and ignores other programs', () => {
+  assert.deepEqual(unknownIn(`ENV JINDOU_HTTP_ADDR=x JINDOU_HTTP_ADRR=x
+    RUN apt-get --yes install
+    command: [--node.id=1, --node.number=1]
+    ENTRYPOINT ["/usr/bin/jindou-node", "--check-config", \\\n "--wukong"]`),
+  ['JINDOU_HTTP_ADRR', '--node.number', '--wukong']);
+});
+
+test('the container files use only variables and flags that exist', () => {
+  for (const file of files)
+    assert.deepEqual(unknownIn(readFileSync(new URL(file, project), 'utf8')), [], file);
+});
+
+test('the Dockerfile in the root is a link to the one that the compose files name', () => {
+  assert.equal(readlinkSync(new URL('Dockerfile', project)), 'configs/docker/Dockerfile');
+});
