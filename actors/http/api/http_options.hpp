@@ -6,6 +6,7 @@
 #include "actors/presence/online_users.hpp"
 #include "actors/recording/traces.hpp"
 #include "messages/pools/session.hpp"
+#include "messages/raft/feature_level.hpp"
 
 #include <cstddef>
 #include <cstdint>
@@ -51,8 +52,8 @@ struct node_functions {
   std::function<std::string()> lacks = [] { return std::string{}; };
   /// Returns which other members are away, and why; empty: none.
   std::function<std::string()> missing = [] { return std::string{}; };
-  /// True if all Raft groups have the newest feature level.
-  std::function<bool()> has_newest_level = [] { return true; };
+  /// True if all Raft groups have this feature level.
+  std::function<bool(feature_level)> has_level = [](auto) { return true; };
   /// Returns the nodes that must confirm the erasure of a user.
   std::function<std::vector<node_id>()> data_holders;
   /// Begins a backup into a directory; returns why not.

@@ -6,6 +6,7 @@
 #include "actors/http/server/query.hpp"
 #include "actors/log.hpp"
 #include "messages/basics/visible_text.hpp"
+#include "messages/log/command_traits.hpp"
 
 #include <openssl/crypto.h>
 #include <openssl/sha.h>
@@ -51,6 +52,10 @@ const route* route_of(const http_request& head) {
 http_answer refusal_with(unsigned status, std::string_view text) {
   return {status,
           json_object{}.text("msg", text).number("status", status).end()};
+}
+
+bad_request needs_finalize(std::string_view action) {
+  return {std::string{action} + " needs `upgrade finalize` in jindou-shell"};
 }
 
 http_answer unauthorized(const http_request& head) {
@@ -238,17 +243,19 @@ http_answer failure(const bad_request& why, const node_functions&) {
 }
 
 bad_request refusal_of(errc e, const node_functions& node) {
+  if (e == errc::needs_upgrade)
+    return needs_finalize("this call");
   std::string text{to_string(e)};
   auto lacks = e == errc::unavailable ? node.lacks() : "";
   return {lacks.empty() ? text : text + ": " + lacks};
 }
 
-result<void, bad_request> need_newest_level(const http_call& call,
-                                            std::string_view action) {
-  if (call.options.node.has_newest_level())
+result<void, bad_request> need_level_of(const http_call& call,
+                                        command::op command,
+                                        std::string_view action) {
+  if (call.options.node.has_level(command::traits_of(command).level))
     return {};
-  return bad_request{std::string{action}
-                     + " needs `upgrade finalize` in jindou-shell"};
+  return needs_finalize(action);
 }
 
 http_answer no_such_page() {

@@ -107,9 +107,11 @@ bad_request refusal_of(errc e, const node_functions& node);
 http_answer failure(const bad_request& why, const node_functions& node);
 
 /// Rejects `action`, such as "deleting a message", in a cluster whose upgrade
-/// is not finalized. Call it before proposing a command of the newest level.
-result<void, bad_request> need_newest_level(const http_call& call,
-                                            std::string_view action);
+/// is not finalized to the level of `command`. The Raft host rejects such a
+/// command anyway, so only a call that does other work first needs this check.
+result<void, bad_request> need_level_of(const http_call& call,
+                                        command::op command,
+                                        std::string_view action);
 
 /// 404.
 http_answer no_such_page();

@@ -135,11 +135,6 @@ ask_member(const std::shared_ptr<actors::inspection::shell_relay>& relay,
   };
 }
 
-/// Edits, deletions and the erasure of users need the second level.
-bool has_newest_level(const raft_snapshot& status) {
-  return status.has_level(second_feature_level);
-}
-
 } // namespace
 
 actors::http::node_functions node::impl::node_functions_of() {
@@ -160,8 +155,9 @@ actors::http::node_functions node::impl::node_functions_of() {
     return words ? *words : std::string{};
   };
   if (member_) // A single node raises its level before it serves.
-    x.has_newest_level
-      = [this] { return has_newest_level(*replicas_->host()->snapshot()); };
+    x.has_level = [this](feature_level level) {
+      return replicas_->host()->snapshot()->has_level(level);
+    };
   x.data_holders = [this] { return user_tasks_->members(); };
   x.begin_backup = [this](const std::string& dir) {
     return replicas_->backups().start(dir);

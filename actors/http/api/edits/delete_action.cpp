@@ -93,7 +93,9 @@ std::string deleted_json(const command::deleted_message& x) {
 waiting<result<std::string, bad_request>>
 delete_messages(http_call& call, delete_request request) {
   const auto& channel = request.wanted.channel;
-  if (auto ready = need_newest_level(call, "deleting a message"); !ready)
+  if (auto ready
+      = need_level_of(call, command::op::messages_delete, "deleting a message");
+      !ready)
     co_return ready.error();
   call.order = fmt::format("delete messages of channel {} (type {})",
                            channel.id, channel.type);

@@ -26,7 +26,9 @@ waiting<result<void, edit_error>> admit_edit(http_call& call,
     co_return not_accessible();
   if (is_command_channel(request.channel.id))
     co_return not_updatable();
-  if (auto ready = need_newest_level(call, "editing a message"); !ready)
+  if (auto ready
+      = need_level_of(call, command::op::message_edit, "editing a message");
+      !ready)
     co_return edit_error{503, "unavailable", ready.error().text};
   auto epoch = co_await read_epoch(call);
   if (!epoch)

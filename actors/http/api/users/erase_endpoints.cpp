@@ -150,7 +150,9 @@ waiting<http_answer> erase_user(http_call& call) {
     co_return failure(uid.error().text);
   // The log outlasts the erasure, so it must not name the user.
   call.order = "erase the user with the hash " + erasure_key(*uid);
-  if (auto allowed = need_newest_level(call, "erasing a user"); !allowed)
+  if (auto allowed
+      = need_level_of(call, command::op::user_drop, "erasing a user");
+      !allowed)
     co_return failure(allowed.error().text);
   auto done = co_await start_erasure(call, *uid);
   if (!done && done.error() == errc::too_large)

@@ -205,8 +205,8 @@ TEST(update_feed_test, finds_the_name_directly_before_another) {
   EXPECT_EQ(name_before("b\x01"), "b");
 }
 
-TEST_F(edit_endpoints_test, names_upgrade_finalize_below_the_newest_level) {
-  options.node.has_newest_level = [] { return false; };
+TEST_F(edit_endpoints_test, names_upgrade_finalize_below_the_second_level) {
+  options.node.has_level = [](auto level) { return level < 2; };
   auto edit = post("/message/update", edit_body());
   EXPECT_EQ(edit.status, 503U);
   auto deletion = post("/message/delete", edit_body({{"message_seqs", {1}}}));
