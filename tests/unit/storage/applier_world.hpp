@@ -134,7 +134,10 @@ protected:
     auto res = std::make_shared<std::vector<result<View>>>();
     what.answer = make_reply<View>(
       [res](result<View> x) { res->push_back(std::move(x)); });
-    caf::anon_send(aut, std::make_shared<Fetch>(std::move(what)));
+    if constexpr (std::is_constructible_v<decltype(look_up::what), Fetch>)
+      caf::anon_send(aut, std::make_shared<look_up>(look_up{std::move(what)}));
+    else
+      caf::anon_send(aut, std::make_shared<Fetch>(std::move(what)));
     what.answer.reset();
     settle();
     EXPECT_EQ(res->size(), 1U);
