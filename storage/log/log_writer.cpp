@@ -38,8 +38,7 @@ void log_writer_state::start(log_writer_options options) {
       options_.fatal({fault::threw, 0, 0, "exception in the log writer"});
     return caf::exit_reason::unhandled_exception;
   });
-  auto& chosen = options_.config->storage;
-  space_ = disk_space{{chosen.free_bytes_min, chosen.reserve_bytes}};
+  watch_ = write_watch{options_.store, options_.health, options_.config};
   probe();
   if (options_.store->has_unused_rows())
     delete_after({});
@@ -50,7 +49,7 @@ void log_writer_state::on_exit(const caf::error& reason) {
   // hears of it.
   while (!failed_ && (!orders_.empty() || (!is_held_up() && works_wait())))
     on_flush();
-  end_copy(error{fault::io, 0, 0, "the node stops"});
+  copier_.cancel("the node stops");
   if (!failed_)
     set_aside();
   if (!failed_)
@@ -78,6 +77,11 @@ void log_writer_state::fail(const error& why) {
                  to_string(why.what), why.sqlite_code, why.os_errno,
                  why.context);
   options_.fatal(why);
+}
+
+void log_writer_state::fail_on(const result<void>& outcome) {
+  if (!outcome)
+    fail(outcome.error());
 }
 
 // -- messages -----------------------------------------------------------------
@@ -108,13 +112,6 @@ void log_writer_state::on_work(const cut_work_ptr& work) {
   wake();
 }
 
-void log_writer_state::on_quarantine(const quarantine_row_ptr& row) {
-  if (events_.size() == limits::quarantine_rows_max)
-    events_.pop_front(); // the table would forget it anyway
-  events_.push_back(row);
-  wake();
-}
-
 void log_writer_state::on_flush() {
   awake_ = false;
   if (failed_)
@@ -122,10 +119,47 @@ void log_writer_state::on_flush() {
   probe();
   set_aside();
   flush();
-  if (copy_order_ || delete_at_)
+  if (copier_.active() || delete_at_)
     scheduling::hand_over_ready_actors();
-  copy();
+  if (failed_)
+    copier_.cancel("the copy was given up");
+  else if (copier_.step(*options_.store, *options_.copies,
+                        self_->clock().now()))
+    self_->delayed_send(log_writer_actor{self_}, store_copier::interval,
+                        atom::flush::value);
   delete_unused_rows();
+}
+
+/// Measures the free space when it is time for it.
+void log_writer_state::probe() {
+  auto now = self_->clock().now();
+  if (options_.probe.count() == 0 || now < probe_at_)
+    return;
+  probe_at_ = now + options_.probe;
+  self_->delayed_send(log_writer_actor{self_}, options_.probe,
+                      atom::flush::value);
+  // Where nothing is written nobody else would notice.
+  if (auto there = options_.store->look_at_files(); !there)
+    fail(there.error());
+  auto free = options_.free_bytes ? result<std::uint64_t>{options_.free_bytes()}
+                                  : options_.store->free_bytes();
+  if (free) // Otherwise the next write shows whether there is space.
+    watch_.measured(*free, works_wait());
+}
+
+/// Publishes that the removals before `to_ms` have left both files. If that is
+/// not possible now, the eraser's next sweep asks again.
+void log_writer_state::finish_erasure(std::int64_t to_ms) {
+  // A replica that a snapshot has replaced can still hold removed messages.
+  auto has_old_replica = delete_at_ || switching_ != 0;
+  if (failed_ || is_held_up() || watch_.space_is_low() || has_old_replica)
+    return;
+  auto emptied = options_.store->checkpoint_erased();
+  if (!emptied)
+    return emptied.error().what == fault::full ? fail_on(watch_.use_reserve())
+                                               : fail(emptied.error());
+  if (*emptied)
+    options_.health->erased_to_ms = to_ms;
 }
 
 void log_writer_state::flush() {
@@ -159,8 +193,8 @@ std::string log_writer_state::on_status() const {
   };
   return line("orders", orders_.size()) + line("cuts", cuts_.size())
          + line("folds", folds_.size()) + line("events", events_.size())
-         + line("disk_full", held_up_ == fault::full ? 1 : 0)
-         + line("locked", held_up_ == fault::locked ? 1 : 0);
+         + line("disk_full", watch_.obstacle() == fault::full ? 1 : 0)
+         + line("locked", watch_.obstacle() == fault::locked ? 1 : 0);
 }
 
 // -- a flush ------------------------------------------------------------------
@@ -274,13 +308,13 @@ void log_writer_state::succeeded(const share& x, flush_report done) {
     self_->send(x.fold->from, x.fold);
   }
   if (is_held_up() && (x.cut || x.fold || !works_wait()))
-    freed();
+    watch_.write_succeeded();
   go_on();
   checkpoint();
 }
 
 void log_writer_state::put_back(const share& x, const error& why) {
-  held_up(why);
+  fail_on(watch_.write_rejected(why));
   for (auto& o : x.orders) {
     if (o.follows)
       for (auto& job : o.order->batch.jobs)
@@ -318,7 +352,7 @@ void log_writer_state::checkpoint() {
   if (!done) {
     if (done.error().what != fault::full)
       return fail(done.error());
-    return use_reserve();
+    return fail_on(watch_.use_reserve());
   }
   if (!*done)
     return;

@@ -4,9 +4,10 @@
 #include "messages/metrics/metrics.hpp"
 #include "messages/options.hpp"
 #include "storage/copies/copy_queue.hpp"
+#include "storage/copies/store_copier.hpp"
 #include "storage/cut_work.hpp"
-#include "storage/log/disk_space.hpp"
 #include "storage/log/log_store.hpp"
+#include "storage/log/write_watch.hpp"
 #include "storage/store_health.hpp"
 
 #include <caf/actor_clock.hpp>
@@ -87,7 +88,7 @@ private:
   bool works_wait() const;
 
   bool is_held_up() const {
-    return held_up_ != fault::none;
+    return watch_.obstacle() != fault::none;
   }
 
   bool follows(const log_batch& batch);
@@ -96,21 +97,15 @@ private:
   result<flush_report> write(const share& x);
   void succeeded(const share& x, flush_report done);
   void put_back(const share& x, const error& why);
-  void held_up(const error& why);
-  void freed();
   void checkpoint();
   void finish_erasure(std::int64_t to_ms);
   void close();
   void flush();
-  void copy();
-  void end_copy(result<void> how);
   void set_aside();
   void probe();
-  void look_at_space();
-  void use_reserve();
-  void show_space();
   void answer(const log_order& order, flush_result x);
   void fail(const error& why);
+  void fail_on(const result<void>& outcome);
   void write_chunk(const snapshot_work& x);
   void install(const snapshot_work_ptr& x);
   errc refusal_of(group_id group, const error& why);
@@ -129,18 +124,14 @@ private:
   /// When work that could not be written is tried again.
   caf::actor_clock::time_point retry_at_{};
   caf::actor_clock::time_point probe_at_{};
-  copy_order_ptr copy_order_;
-  std::optional<page_copy> copy_;
-  caf::actor_clock::time_point copy_at_{};
+  store_copier copier_;
   /// When the next rows of replaced replicas are deleted. It is empty while
   /// there are none.
   std::optional<caf::actor_clock::time_point> delete_at_;
   /// The number of installed replicas that the applier does not use yet.
   std::size_t switching_ = 0;
-  disk_space space_{{}};
+  write_watch watch_;
   bool awake_ = false;
-  /// Why the last write was refused, while work waits for the next one.
-  fault held_up_ = fault::none;
   bool failed_ = false;
 };
 

@@ -1,0 +1,51 @@
+#include "storage/copies/store_copier.hpp"
+
+#include <utility>
+
+namespace jindou::storage {
+
+namespace {
+
+/// With `store_copier::interval`, this gives at most 128 MiB/s.
+constexpr int pages_per_copy_step = 32;
+
+} // namespace
+
+bool store_copier::step(log_store& store, copy_queue& queue, time_point now) {
+  if (!order_) {
+    order_ = queue.take();
+    if (!order_)
+      return false;
+    if (auto begun = store.copy_to(order_->path))
+      copy_.emplace(std::move(*begun));
+    else
+      finish(begun.error());
+  } else if (now < next_step_) {
+    return false;
+  }
+  if (order_ && order_->given_up)
+    cancel("the copy was given up");
+  if (!copy_)
+    return false;
+  auto done = copy_->step(pages_per_copy_step);
+  if (!done || *done) {
+    finish(done ? result<void>{} : done.error());
+    return false;
+  }
+  order_->pages_total = copy_->total();
+  order_->pages_left = copy_->left();
+  next_step_ = now + interval;
+  return true;
+}
+
+void store_copier::cancel(const char* why) {
+  finish(error{fault::io, 0, 0, why});
+}
+
+void store_copier::finish(result<void> how) {
+  copy_.reset();
+  if (order_)
+    std::exchange(order_, nullptr)->done.set_value(std::move(how));
+}
+
+} // namespace jindou::storage
