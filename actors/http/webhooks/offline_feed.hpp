@@ -1,8 +1,7 @@
 #pragma once
 
 #include "actors/http/webhooks/log_positions.hpp"
-#include "actors/http/webhooks/presence/delivery_history.hpp"
-#include "actors/http/webhooks/presence/session_ledger.hpp"
+#include "actors/http/webhooks/presence/offline_receivers.hpp"
 #include "actors/http/webhooks/receiver_lists.hpp"
 #include "actors/http/webhooks/receiver_split.hpp"
 #include "messages/pools/push.hpp"
@@ -87,8 +86,6 @@ private:
   void read();
   waiting<void> read_page(log_page_request query);
   void on_page(const log_page& page);
-  bool was_online(std::string_view uid, delivery_history::moment when) const;
-  bool may_need_report(const logged_message& x) const;
   void keep(const report_ptr& x);
   bool shed(const report& x);
   report_ptr next(std::int64_t now_ms);
@@ -108,8 +105,8 @@ private:
   void advance(const window& x, bool had_messages);
 
   const feed_services& services_;
-  const session_ledger& sessions_;
   delivery_history& history_;
+  offline_receivers offline_;
   log_positions positions_;
   receiver_lists lists_;
   std::map<group_id, std::shared_ptr<window>> windows_;
