@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <array>
 #include <charconv>
+#include <type_traits>
 #include <utility>
 
 namespace jindou::wire {
@@ -127,6 +128,9 @@ void append_quoted(std::string_view text, Fun raw) {
   raw("\"");
 }
 
+template <class Buffer>
+constexpr bool is_string = std::is_same_v<Buffer, std::string>;
+
 template <class T>
 std::string_view decimal(T value, char (&digits)[24]) {
   auto end = std::to_chars(digits, digits + sizeof(digits), value).ptr;
@@ -174,20 +178,25 @@ void append_json_string(std::string& out, std::string_view text) {
   out += '"';
 }
 
-json_writer::json_writer(byte_vector& out) : out_(out) {
-  raw("{");
+template <class Buffer>
+void basic_json_writer<Buffer>::raw(std::string_view text) {
+  if constexpr (is_string<Buffer>)
+    out_ += text;
+  else
+    out_.insert(out_.end(), as_bytes(text).begin(), as_bytes(text).end());
 }
 
-void json_writer::raw(std::string_view text) {
-  auto bytes = as_bytes(text);
-  out_.insert(out_.end(), bytes.begin(), bytes.end());
-}
-
-/// Returns where the value goes. Growing the vector is most of the work, so it
-/// is done once for a member.
-char* json_writer::member(std::string_view field, std::size_t value_bytes) {
+/// Returns where the value goes. Growing the buffer is most of the work, so it
+/// is done once for a member, and the first member of a string makes space for
+/// those of a short message.
+template <class Buffer>
+char* basic_json_writer<Buffer>::member(std::string_view field,
+                                        std::size_t value_bytes) {
+  constexpr std::size_t first_capacity = 448;
   std::size_t comma = std::exchange(first_, false) ? 0 : 1;
   auto at = out_.size();
+  if (is_string<Buffer> && at == 1)
+    out_.reserve(first_capacity);
   out_.resize(at + comma + field.size() + 3 + value_bytes);
   auto* to = reinterpret_cast<char*>(out_.data() + at);
   to[0] = ',';
@@ -199,56 +208,95 @@ char* json_writer::member(std::string_view field, std::size_t value_bytes) {
 }
 
 /// The same between quotes.
-char* json_writer::text_member(std::string_view field, std::size_t text_bytes) {
+template <class Buffer>
+char* basic_json_writer<Buffer>::text_member(std::string_view field,
+                                             std::size_t text_bytes) {
   auto* to = member(field, text_bytes + 2);
   to[0] = to[text_bytes + 1] = '"';
   return to + 1;
 }
 
-void json_writer::text(std::string_view field, std::string_view value) {
+template <class Buffer>
+auto basic_json_writer<Buffer>::text(std::string_view field,
+                                     std::string_view value) -> writer& {
   if (needs_no_escape(value)) {
     std::ranges::copy(value, text_member(field, value.size()));
-    return;
+    return *this;
   }
   member(field, 0);
-  append_quoted(value, [this](std::string_view part) { raw(part); });
+  if constexpr (is_string<Buffer>)
+    append_json_string(out_, value);
+  else
+    append_quoted(value, [this](std::string_view part) { raw(part); });
+  return *this;
 }
 
-void json_writer::put_signed(std::string_view field, std::int64_t value) {
+template <class Buffer>
+auto basic_json_writer<Buffer>::put_signed(std::string_view field,
+                                           std::int64_t value) -> writer& {
   char digits[24];
-  json(field, decimal(value, digits));
+  return json(field, decimal(value, digits));
 }
 
-void json_writer::put_unsigned(std::string_view field, std::uint64_t value) {
+template <class Buffer>
+auto basic_json_writer<Buffer>::put_unsigned(std::string_view field,
+                                             std::uint64_t value) -> writer& {
   char digits[24];
-  json(field, decimal(value, digits));
+  return json(field, decimal(value, digits));
 }
 
-void json_writer::number_text(std::string_view field, std::int64_t value) {
+template <class Buffer>
+auto basic_json_writer<Buffer>::number_text(std::string_view field,
+                                            std::int64_t value) -> writer& {
   char digits[24];
-  text(field, decimal(value, digits));
+  return text(field, decimal(value, digits));
 }
 
-void json_writer::base64(std::string_view field, std::string_view bytes) {
+template <class Buffer>
+auto basic_json_writer<Buffer>::base64(std::string_view field,
+                                       std::string_view bytes) -> writer& {
   base64_encode(as_bytes(bytes), text_member(field, base64_size(bytes.size())));
+  return *this;
 }
 
-void json_writer::truth(std::string_view field) {
-  json(field, "true");
+template <class Buffer>
+auto basic_json_writer<Buffer>::truth(std::string_view field) -> writer& {
+  return json(field, "true");
 }
 
-void json_writer::json(std::string_view field, std::string_view value) {
+template <class Buffer>
+auto basic_json_writer<Buffer>::json(std::string_view field,
+                                     std::string_view value) -> writer& {
   std::ranges::copy(value, member(field, value.size()));
+  return *this;
 }
 
-void json_writer::open(std::string_view field) {
+template <class Buffer>
+auto basic_json_writer<Buffer>::members_of(std::string_view object) -> writer& {
+  raw(",");
+  raw(object.substr(1, object.size() - 2));
+  return *this;
+}
+
+template <class Buffer>
+void basic_json_writer<Buffer>::open(std::string_view field) {
   json(field, "{");
   first_ = true;
 }
 
-void json_writer::close() {
+template <class Buffer>
+void basic_json_writer<Buffer>::close() {
   raw("}");
   first_ = false;
 }
+
+template <class Buffer>
+Buffer basic_json_writer<Buffer>::end() {
+  close();
+  return std::forward<Buffer>(out_);
+}
+
+template class basic_json_writer<byte_vector&>;
+template class basic_json_writer<std::string>;
 
 } // namespace jindou::wire

@@ -1,5 +1,7 @@
 #pragma once
 
+#include "messages/wire/json_text.hpp"
+
 #include <cstdint>
 #include <string>
 #include <string_view>
@@ -26,29 +28,6 @@ std::string json_array(const Range& all, Json json_of, std::string out = {}) {
   return out;
 }
 
-/// An object, its members in the order of the calls.
-class json_object {
-public:
-  json_object& text(std::string_view name, std::string_view value);
-  json_object& number(std::string_view name, std::uint64_t value);
-  json_object& base64(std::string_view name, std::string_view bytes);
-  /// `value` is JSON already.
-  json_object& json(std::string_view name, std::string_view value);
-  /// Shape: neither this object nor that one is empty.
-  json_object& members_of(std::string_view object);
-
-  template <class Range, class Json>
-  json_object& array(std::string_view name, const Range& all, Json json_of) {
-    json(name, "");
-    out_ = json_array(all, json_of, std::move(out_));
-    return *this;
-  }
-
-  /// Returns the text, once.
-  std::string end();
-
-private:
-  std::string out_ = "{";
-};
+using wire::json_object;
 
 } // namespace jindou::actors::http
