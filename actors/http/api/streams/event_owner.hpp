@@ -1,6 +1,7 @@
 #pragma once
 
 #include "actors/http/api/http_call.hpp"
+#include "messages/log/command.hpp"
 #include "messages/log/look_up.hpp"
 
 #include <string>
