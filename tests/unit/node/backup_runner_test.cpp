@@ -12,6 +12,20 @@ namespace jindou::app {
 
 namespace {
 
+/// A backup needs only the barrier of the node.
+class barrier_only_port final : public actors::node_port {
+public:
+  using node_port::node_port;
+
+  void ask_applier(look_up_ptr) override {
+    ADD_FAILURE();
+  }
+
+  void propose(propose_ptr, reply_ptr<actors::applied_list>) override {
+    ADD_FAILURE();
+  }
+};
+
 /// The test is the log writer: it finds the orders in their queue.
 class backup_runner_test : public testing::Test {
 protected:
@@ -57,20 +71,27 @@ TEST_F(backup_runner_test, took_a_copy_whose_sync_failed_for_a_good_one) {
 }
 
 TEST_F(backup_runner_test, copies_behind_a_barrier_and_says_if_that_failed) {
-  for (auto majority : {false, true}) {
-    runner->wait_behind(
-      [&](const barrier_ptr& x) {
-        EXPECT_EQ(x->groups, (std::vector<group_id>{0, 1, 2}));
-        if (majority)
-          x->answer->answer({});
-      },
-      3);
+  auto majority = false;
+  auto map = std::make_shared<slot_map>();
+  for (slot_id slot = 0; slot < limits::slots; ++slot)
+    map->group_of[slot] = initial_group_of(slot, 2);
+  map->groups.resize(3);
+  map->barrier = [&](const barrier_ptr& x) {
+    EXPECT_EQ(x->groups, (std::vector<group_id>{0, 1, 2}));
+    if (majority)
+      x->answer->answer({});
+  };
+  barrier_only_port port{map};
+  runner->wait_behind(port);
+  for (auto reachable : {false, true}) {
+    majority = reachable;
     ASSERT_EQ(runner->start(folder / (majority ? "a" : "b")), "");
     auto order = next_order();
     EXPECT_EQ(runner->state().behind, !majority);
     order->done.set_value({});
     end_of_it();
   }
+  runner.reset(); // before the port that it uses
 }
 
 } // namespace jindou::app
