@@ -233,21 +233,30 @@ waiting<result<applied_list>> node_call::propose_all(proposal_list all) {
   co_return res;
 }
 
+namespace {
+
+result<submit_outcome> outcome_of_submit(const submit_batch* back, errc e) {
+  if (e != errc::none)
+    return e;
+  if (back == nullptr || back->items.empty())
+    return errc::lost;
+  return submit_outcome{back->items[0].verdict, back->items[0].message_id};
+}
+
+} // namespace
+
 waiting<std::vector<submit_outcome>>
 node_call::submit_all(std::vector<submit_batch> all, traces_ptr traces) {
   const auto replies = expect<submit_outcome>(all.size());
   for (std::size_t i = 0; i < all.size(); ++i) {
     traces->read_over_http(all[i]);
-    auto answered = [to = replies.receiver(i), traces](channel_batch& x,
-                                                       errc e) {
-      auto* back = std::get_if<submit_batch>(&x);
-      if (back != nullptr)
-        traces->answered_over_http(*back, e);
-      if (e == errc::none && back != nullptr && !back->items.empty())
-        to(submit_outcome{back->items[0].verdict, back->items[0].message_id});
-      else
-        to(e == errc::none ? errc::lost : e);
-    };
+    auto answered
+      = [to = replies.receiver(i), traces](channel_batch& x, errc e) {
+          auto* back = std::get_if<submit_batch>(&x);
+          if (back != nullptr)
+            traces->answered_over_http(*back, e);
+          to(outcome_of_submit(back, e));
+        };
     port_.deliver_channel(std::make_shared<channel_delivery>(
       channel_batch{std::move(all[i])}, 1, std::move(answered)));
   }

@@ -30,7 +30,8 @@ waiting<result<void>> propose_for(node_call& call, const std::string& uid,
 }
 
 waiting<result<void>> put_control(node_call& call, command::any x) {
-  const std::vector<command::any> one(1, std::move(x));
+  std::vector<command::any> one;
+  one.push_back(std::move(x));
   const auto owner = data_owner::cluster();
   if (auto done = first_error(co_await call.propose(owner, one)); !done)
     co_return done;

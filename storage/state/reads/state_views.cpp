@@ -99,14 +99,14 @@ result<user_view> view_of(const fetch_user& what, replica_store& mine) {
     if (auto& x = *device)
       res.asked_device = user_view::device{x->level, std::move(x->token)};
   }
-  if (what.with_tokens && res.exists) {
-    auto devices = mine.rows().list(rows_with<device_row>(what.uid));
-    if (!devices)
-      return devices.error();
-    for (auto& x : *devices)
-      if (!x.token.empty())
-        res.tokens.push_back(std::move(x.token));
-  }
+  if (!what.with_tokens || !res.exists)
+    return res;
+  auto devices = mine.rows().list(rows_with<device_row>(what.uid));
+  if (!devices)
+    return devices.error();
+  for (auto& x : *devices)
+    if (!x.token.empty())
+      res.tokens.push_back(std::move(x.token));
   return res;
 }
 
