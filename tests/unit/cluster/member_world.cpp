@@ -176,6 +176,17 @@ void member_world::form_cluster() {
   ASSERT_EQ(leaders().substr(0, 3), "123");
 }
 
+namespace {
+
+void answer_waiting_callers(const auto& out) {
+  for (const auto& y : out.outcomes)
+    y.to->answer(y.error == errc::none ? result<void>{} : y.error);
+  for (const auto& y : out.verdicts)
+    y.to->answer(y.text);
+}
+
+} // namespace
+
 bool member_world::turn(node_id id) {
   auto& x = nodes_[id];
   x.host->limit_snapshots(x.snapshot_rate);
@@ -195,10 +206,7 @@ bool member_world::turn(node_id id) {
     x.host->fetched(what, read_old(x, what));
   for (const auto& y : out.answers)
     answer(y.what->request, y.what->error);
-  for (const auto& y : out.outcomes)
-    y.to->answer(y.error == errc::none ? result<void>{} : y.error);
-  for (const auto& y : out.verdicts)
-    y.to->answer(y.text);
+  answer_waiting_callers(out);
   for (auto& call : out.snapshots)
     cluster::host::call_store(store_of(id), std::move(call),
                               [&x](const auto& input) { input(*x.host); });
