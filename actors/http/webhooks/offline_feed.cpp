@@ -213,10 +213,11 @@ void offline_feed::begin(const report_ptr& x) {
 
 void offline_feed::on_subscribers(const report_ptr& x,
                                   const std::vector<list_member>& members) {
+  const auto owner = list_owner_of(x->channel);
   auto known = history_.delivery_of(x->in->group, x->index);
   if (!known && x->pause.failures() == 0 && !x->split.active())
     services_.stats->add(counter::webhook_offline_inexact);
-  prepare(x, offline_.receivers_at(x->channel, members, known, x->sent_ms),
+  prepare(x, offline_.receivers_at(owner, members, known, x->sent_ms),
           known.value_or(0));
 }
 

@@ -32,17 +32,16 @@ bool offline_receivers::may_have_any(const logged_message& x) const {
 std::vector<std::string_view> offline_receivers::receivers_at(
   const channel_key& channel, const std::vector<list_member>& members,
   std::optional<moment> delivered, std::int64_t sent_ms) const {
-  auto owner = list_owner_of(channel);
-  auto changed = history_->changed_since(owner, delivered.value_or(0));
+  auto changed = history_->changed_since(channel, delivered.value_or(0));
   std::vector<std::string_view> uids;
   for (const auto& one : members)
     if (!changed.contains(one.uid)
         && (delivered || static_cast<std::int64_t>(one.since) <= sent_ms))
       uids.emplace_back(one.uid);
   for (auto [uid, subscribed] : changed)
-    if (subscribed && owner.type != channel_type::person)
+    if (subscribed && channel.type != channel_type::person)
       uids.push_back(uid);
-  add_named_receivers(owner, uids);
+  add_named_receivers(channel, uids);
   return uids;
 }
 

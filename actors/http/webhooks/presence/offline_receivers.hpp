@@ -35,6 +35,8 @@ public:
   /// undoing the changes since its delivery. If the history does not reach back
   /// that far (`delivered` is empty), the stored time of joining still excludes
   /// later members.
+  /// Shape: `channel` is a result of `list_owner_of`. The uids point into it,
+  /// into `members` and into the history.
   std::vector<std::string_view>
   receivers_at(const channel_key& channel,
                const std::vector<list_member>& members,
