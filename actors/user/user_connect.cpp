@@ -17,8 +17,8 @@ std::uint32_t evictions_of(const user_services& services, const login& x) {
            : 0;
 }
 
-/// Writes the CONNACK of a session that is in the table: whoever has it can be
-/// found, on every linked node.
+/// Writes the CONNACK of a session that is in the session table. So every
+/// linked node can find a client that has received its CONNACK.
 void welcome_when_known(const user_services& services, const login& x,
                         shared_bytes connack) {
   auto& to = x.from->content.from;

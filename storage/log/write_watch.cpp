@@ -64,7 +64,7 @@ result<void> write_watch::use_reserve() {
   log().warn("[reserve-used] the disk is full, so the node released {} bytes "
              "of its reserve file. Free some disk space.",
              freed);
-  // Begins the write-ahead log anew, so that it does not take that space.
+  // Restarts the write-ahead log, so that it does not take that space.
   auto done = store_->checkpoint();
   if (!done && done.error().what != fault::full)
     return done.error();

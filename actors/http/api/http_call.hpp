@@ -21,8 +21,8 @@ struct http_call : node_call {
   std::optional<std::uint64_t>& epoch;
   /// The name of its manager token; empty: none was asked for.
   std::string caller = {};
-  /// What a rare and grave call asks for, such as "purge channel 2/g1": the log
-  /// has it at level info, with the caller. Never a secret.
+  /// Describes an admin request, such as "purge channel 2/g1". The node logs it
+  /// at level info, with the caller. It never contains a secret.
   std::string order = {};
 
   /// True if one-to-one chats are named after the reader's peer. `asked` is the
