@@ -34,7 +34,7 @@ inline message_id given_id(byte_span rec) {
 /// 0.
 inline void pass_id(id_generator& ids, message_id id, std::int64_t margin_ms) {
   if (id != 0)
-    ids.next(id_generator::milliseconds_of(id) + margin_ms + 1);
+    ids.next_from(id_generator::milliseconds_of(id) + margin_ms + 1);
 }
 
 /// Returns the highest message id that a leader has assigned in the log of a

@@ -116,6 +116,15 @@ raft_snapshot::peer status_of(const roster& all, const hosted_replica& x,
           p.heartbeats.alive() && votes(x, id) && row.has_read_lease};
 }
 
+std::int64_t clock_offset_of(const roster& all, node_id node) {
+  const auto time = static_cast<std::int64_t>(all.time.now);
+  const auto p = std::ranges::find(all.peers, node, &peer_node::node);
+  if (p == all.peers.end())
+    return static_cast<std::int64_t>(all.now.wall) - time;
+  const auto clock = p->heartbeats.clock(all.now.steady);
+  return clock && clock->alive ? clock->compared_with(time) - time : 0;
+}
+
 } // namespace
 
 raft_snapshot snapshot_of(const replica_set& replicas) {
@@ -149,7 +158,9 @@ raft_snapshot snapshot_of(const roster& all, const raft_snapshot::copy& copy) {
   res.list = all.list;
   res.target_level = all.target_level;
   res.total = all.total;
-  res.clock_ahead = all.clock_error() != 0;
+  res.time_ms = all.time.now;
+  res.clocks_agree = all.time.agreed;
+  res.clock_ahead = all.clock_ahead();
   for (auto& to : res.groups) {
     const auto& x = *all.replicas.find(to.id);
     to.leader = all.leader_of(x);
@@ -158,8 +169,10 @@ raft_snapshot snapshot_of(const roster& all, const raft_snapshot::copy& copy) {
       to.peers.push_back(status_of(all, x, p));
   }
   res.members.reserve(all.size());
-  for (const auto& x : all.members)
+  for (const auto& x : all.members) {
     res.members.push_back(status_of(all, x, copy));
+    res.members.back().clock_offset_ms = clock_offset_of(all, x.node());
+  }
   return res;
 }
 

@@ -94,7 +94,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: >-
-            {{ $labels.instance }}: retention is waiting for a member or a webhook
+            {{ $labels.instance }}: retention is waiting for a member, webhook or clock
       - alert: JindouMessagesDamaged
         expr: jindou_messages_damaged > 0
         labels: {severity: critical}
@@ -168,6 +168,13 @@ groups:
         annotations:
           summary: >-
             {{ $labels.instance }}: the clock is over an hour ahead of other members
+      - alert: JindouClockOffset
+        expr: abs(jindou_clock_offset_seconds) > 1
+        labels: {severity: warning}
+        annotations:
+          summary: >-
+            {{ $labels.instance }}: the clock of node {{ $labels.member }} is off by
+            {{ $value | humanizeDuration }}
       - alert: JindouWebhookLagging
         expr: jindou_webhook_lag_seconds > 60
         labels: {severity: warning}

@@ -102,7 +102,7 @@ stage_clients() {
 stage_cluster() {
   scripts/build-demo.sh # the access test also calls the routes of the demo page
   timeout 300 node --test tests/access/access.test.mjs
-  timeout 300 node --test --test-concurrency=2 tests/cluster/{campaign,failover}.test.mjs
+  timeout 300 node --test --test-concurrency=2 tests/cluster/{campaign,failover,clock_jump}.test.mjs
   timeout 300 node --test tests/cluster/members.test.mjs
   JINDOU_SEED=${JINDOU_SEED:-24} timeout 300 node --test tests/cluster/model.test.mjs
 }

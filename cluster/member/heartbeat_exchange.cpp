@@ -17,6 +17,9 @@ constexpr std::size_t probe_intervals_max = 5;
 /// acknowledge data at full throughput.
 constexpr std::size_t unanswered_heartbeats_max = 1'024;
 
+/// A heartbeat that can be older than this says too little about a clock.
+constexpr std::int64_t clock_delay_ms_max = 5'000;
+
 } // namespace
 
 void heartbeat_exchange::restart() {
@@ -71,11 +74,20 @@ void heartbeat_exchange::date(moment now) {
   if (!std::exchange(undated_, false))
     return;
   heard_at_ = now.steady;
-  clock_lead_ = static_cast<std::int64_t>(now.wall - heard_wall_);
+  // The peer has read its clock after the heartbeat that it confirms was sent.
+  if (const auto wall = static_cast<std::int64_t>(heard_wall_);
+      echoed_at_ >= now.steady - clock_delay_ms_max)
+    clock_ = peer_clock{wall - heard_at_, wall - echoed_at_};
   if (probe_ && probe_->first <= echoed_) {
     note_round_trip(now.steady - probe_->second);
     probe_.reset();
   }
+}
+
+std::optional<peer_clock> heartbeat_exchange::clock(std::int64_t now) const {
+  if (!clock_)
+    return std::nullopt;
+  return peer_clock{clock_->earliest + now, clock_->latest + now, alive()};
 }
 
 void heartbeat_exchange::note_round_trip(std::int64_t ms) {

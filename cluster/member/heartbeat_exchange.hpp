@@ -1,6 +1,7 @@
 #pragma once
 
 #include "cluster/host_options.hpp"
+#include "cluster/member/cluster_time.hpp"
 #include "cluster/member/peer_codec.hpp"
 #include "cluster/member/reads/read_lease.hpp"
 
@@ -80,11 +81,9 @@ public:
     return alive_ticks_ > 0;
   }
 
-  /// Returns how far the local wall clock is ahead of the peer's.
-  /// Units: ms.
-  std::int64_t clock_lead() const {
-    return clock_lead_;
-  }
+  /// Returns what the peer's wall clock shows at the monotonic time `now`, if
+  /// it is known. A jump of the local wall clock does not affect the result.
+  std::optional<peer_clock> clock(std::int64_t now) const;
 
   /// Returns the shortest round-trip time of the urgent heartbeats in the last
   /// 10 s in which the peer responded. One is sent at least every 2 s.
@@ -98,7 +97,8 @@ private:
   std::uint64_t sent_ = 0, asked_ = 0, echoed_ = 0, heard_ = 0;
   std::uint64_t heard_wall_ = 0;
   std::int64_t echoed_at_ = long_ago, heard_at_ = long_ago;
-  std::int64_t clock_lead_ = 0;
+  // The peer's wall clock at the monotonic time 0. It outlasts the connection.
+  std::optional<peer_clock> clock_;
   // The number and send time of the urgent heartbeat that is being timed.
   std::optional<std::pair<std::uint64_t, std::int64_t>> probe_;
   // The shortest round-trip time of each recent probe interval, oldest first.

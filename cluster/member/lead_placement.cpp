@@ -13,9 +13,11 @@ namespace {
 constexpr std::uint64_t steady_ticks = 20;
 
 /// After repeated losses of a peer, a difference in the number of reachable
-/// peers must last this long (5 s). Packet loss causes shorter differences all
-/// the time. A longer wait would delay the response to a link that is down.
-constexpr std::uint64_t steady_ticks_max = 100;
+/// peers must last this long (1.75 s). Packet loss causes shorter differences
+/// all the time. If a link is down, the proposals across it wait for this time,
+/// and for 0.5 s until the silence is noticed. The sum is less than half of the
+/// request timeout.
+constexpr std::uint64_t steady_ticks_max = 35;
 
 /// This node must be far for this many ticks (6 s) before it gives up its
 /// leaderships. That covers three measurements, so that a few slow responses
@@ -231,7 +233,7 @@ void lead_placement::assess() {
   auto unfit = leaving_ != 0 || roster_.leaving() || replicas.store_full()
                || replicas.writer_silence() >= hanging_ticks
                || replicas.applier_silence() >= stuck_ticks
-               || roster_.clock_error() != 0;
+               || roster_.clock_ahead();
   auto changed = std::exchange(unfit_, unfit) != unfit;
   auto note = [this](member_place who, int hears) {
     if (std::exchange(members_[who].hears, hears) != hears)
@@ -280,7 +282,11 @@ void lead_placement::place(hosted_replica& x) {
   // for that. It may never get there, and until then it grants no read leases.
   auto stuck
     = x.quarantined || roster_.replicas.applier_silence() >= stuck_ticks;
-  if ((of.tried_in == x.core.term() && ticks_ < of.retry)
+  // If the link to the last target has failed, proposals across that link wait
+  // for a transfer to another member.
+  const auto* target = roster_.peer_of(of.tried);
+  if ((of.tried_in == x.core.term() && ticks_ < of.retry && target != nullptr
+       && target->heartbeats.alive())
       || (!stuck && !x.core.read_index()))
     return;
   contender self{.hears = roster_.hears(),
@@ -296,6 +302,7 @@ void lead_placement::place(hosted_replica& x) {
   if (!heir || !x.core.transfer(roster_.peers[*heir].replicas[x.group()]))
     return;
   of.tried_in = x.core.term();
+  of.tried = roster_.peers[*heir].node;
   of.retry = ticks_ + transfer_retry_ticks;
   roster_.replicas.touch(x);
 }

@@ -60,6 +60,8 @@ private:
     /// The term of the last transfer attempt. A failed transfer blocks the
     /// group for a second, so it is not repeated immediately in the same term.
     raft::term_t tried_in = 0;
+    // The target of that attempt.
+    node_id tried = 0;
     // The first tick at which a transfer may be retried.
     std::uint64_t retry = 0;
   };

@@ -104,6 +104,7 @@ void member::begin_flush(moment now) {
   roster_.now = now;
   for (auto& p : roster_.peers)
     p.heartbeats.date(now);
+  roster_.compare_clocks();
   if (std::exchange(status_due_, false))
     for (auto& p : roster_.peers)
       send_status(p);

@@ -63,10 +63,12 @@ bool member::on_messages(const peer_node& from, byte_span bytes) {
       continue;
     item.message.from = from.replicas[item.group];
     item.message.to = x->core.shared().id();
-    if (x->core.plausible(item.message))
+    if (x->core.plausible(item.message)) {
+      proposals_.saw(item.message);
       x->core.step(std::move(item.message));
-    else
+    } else {
       sound = false;
+    }
     roster_.replicas.touch(*x);
   }
   return sound;

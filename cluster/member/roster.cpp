@@ -4,6 +4,7 @@
 #include "messages/basics/mutant.hpp"
 
 #include <algorithm>
+#include <array>
 #include <utility>
 
 namespace jindou::cluster {
@@ -127,17 +128,20 @@ bool roster::out_of_space(const hosted_replica& x) const {
   return full > 0 && voters > 1 && reached <= voters / 2 + full;
 }
 
-std::uint64_t roster::clock_error() const {
-  constexpr std::int64_t hour = 3'600'000;
-  std::size_t behind = 0;
-  auto least = INT64_MAX;
-  for (const auto& p : peers) {
-    if (p.heartbeats.alive() && p.heartbeats.clock_lead() > hour) {
-      ++behind;
-      least = std::min(least, p.heartbeats.clock_lead());
-    }
-  }
-  return behind > size() / 2 ? static_cast<std::uint64_t>(least) : 0;
+void roster::compare_clocks() {
+  std::array<peer_clock, cluster_members_max> clocks;
+  std::size_t known = 0;
+  for (const auto& p : peers)
+    if (const auto x = p.heartbeats.clock(now.steady))
+      clocks[known++] = *x;
+  std::uint64_t log_time = 0;
+  for (const auto* x : replicas.all())
+    log_time = std::max(log_time, x->core.log_time());
+  time = cluster_time_of(static_cast<std::int64_t>(now.wall),
+                         std::span{clocks}.first(known), size(),
+                         static_cast<std::int64_t>(log_time));
+  JINDOU_MUTANT_POINT("own-clock-trusted", (time = {now.wall, true}));
+  replicas.ids().limit_clock(static_cast<std::int64_t>(time.now));
 }
 
 void roster::blame(peer_node& from) {

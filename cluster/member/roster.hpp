@@ -98,10 +98,13 @@ struct roster {
   /// entries in the group of `x`.
   bool out_of_space(const hosted_replica& x) const;
 
-  /// Returns how far the local wall clock is ahead of the clocks of a majority.
-  /// Returns 0 if the difference is an hour or less.
-  /// Units: ms.
-  std::uint64_t clock_error() const;
+  /// Derives `time` from `now` and from the clocks of the peers.
+  void compare_clocks();
+
+  /// True if the local wall clock is more than an hour ahead of `time`.
+  bool clock_ahead() const {
+    return now.wall > time.now + 3'600'000;
+  }
 
   /// Counts an invalid record from a peer. Raises an alarm for the first one on
   /// each connection.
@@ -123,6 +126,8 @@ struct roster {
   std::uint16_t majority_rtt_ms = 0;
   /// The current time, as passed to the latest `member::begin_flush`.
   moment now;
+  /// The cluster time at that moment. New log entries get this time.
+  cluster_time time;
   /// The number that the next heartbeats to all peers will carry. Every call of
   /// `member::end_flush` increases it.
   std::uint64_t round;

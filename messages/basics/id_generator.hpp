@@ -23,6 +23,18 @@ public:
 
   /// Returns an id above all before; `now_ms` is a wall clock.
   message_id next(std::int64_t now_ms) {
+    return next_from(
+      std::min(now_ms, clock_max_.load(std::memory_order_relaxed)));
+  }
+
+  /// Makes `next` ignore how far a clock is beyond `ms`. Ids never decrease, so
+  /// one call with a wrong clock would otherwise affect all later ids.
+  void limit_clock(std::int64_t ms) {
+    clock_max_.store(ms, std::memory_order_relaxed);
+  }
+
+  /// Like `next`, but `limit_clock` does not apply.
+  message_id next_from(std::int64_t now_ms) {
     auto least = floor_of(now_ms - 1) + 1;
     auto v = last_.load(std::memory_order_relaxed);
     std::uint64_t want = 0;
@@ -52,6 +64,7 @@ private:
 
   node_id node_;
   std::atomic<std::uint64_t> last_;
+  std::atomic<std::int64_t> clock_max_{INT64_MAX};
 };
 
 } // namespace jindou

@@ -96,6 +96,9 @@ struct raft_snapshot {
     /// True for a peer that declines to lead, because it is stopping or has a
     /// problem with its disk or its clock.
     bool unfit = false;
+    /// How far its wall clock is ahead of `time_ms`. The value is negative for
+    /// a clock that is behind, and 0 for a member that does not respond.
+    std::int64_t clock_offset_ms = 0;
 
     /// True if `upgrade finalize` waits for the member while it is down. The
     /// cluster does not expect members in other states to run.
@@ -137,8 +140,12 @@ struct raft_snapshot {
   /// All members, including this node. It is empty on a single node.
   std::vector<member> members;
   totals total;
-  /// True if this node's wall clock is more than an hour ahead of the clocks of
-  /// a majority of the members.
+  /// The cluster time in ms since 1970, which is the median of the members'
+  /// wall clocks. A single node does not set it.
+  std::uint64_t time_ms = 0;
+  /// True if a majority of the members responds and confirms `time_ms`.
+  bool clocks_agree = false;
+  /// True if this node's wall clock is more than an hour ahead of `time_ms`.
   bool clock_ahead = false;
   /// A text that explains why logins or SENDs would fail on this node. It is
   /// empty if the node is ready.

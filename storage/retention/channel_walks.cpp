@@ -28,7 +28,7 @@ message_age age_of(stored_history& in, channel& of, message_seq seq,
       && in.revisions({.chan_no = of.row.chan_no, .first = seq, .last = seq})
            .empty())
     return message_age::over;
-  if (policy.age_s_max == 0)
+  if (policy.age_s_max == 0 || now == 0)
     return message_age::young;
   auto x = in.message_in(of, seq);
   if (!x.readable || x.time > now + ahead_ms_max)

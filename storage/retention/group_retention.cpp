@@ -41,6 +41,9 @@ result<void> group_retention::look(stored_history& in,
   auto wanted
     = std::max({checkpoint.trim_goal(), in.deletion_mark(), expiry_.wanted()});
   auto held_to = check_members(in, by);
+  needs_time_
+    = by.now == 0
+      && (by.expire || by.by_default.age_s_max != 0 || in.has_policies());
   held_ = removal_.awaits_webhook() || expiry_.wanted() > in.reported()
           || (away_ && (wanted > trimmed_ || removal_.busy()));
   if (!away_) {

@@ -42,6 +42,11 @@ public:
     return held_;
   }
 
+  /// True if messages may be due for removal by age, but the time is unknown.
+  bool needs_time() const {
+    return needs_time_;
+  }
+
 private:
   raft::log_index check_members(stored_history& in, const retention_terms& by);
   void trim(stored_history& in, retention_step& out);
@@ -60,6 +65,7 @@ private:
   bool deleting_ = false;
   bool away_ = false;
   bool held_ = false;
+  bool needs_time_ = false;
 };
 
 } // namespace jindou::storage

@@ -11,7 +11,8 @@ namespace jindou::storage {
 
 /// The inputs from which a leader makes its retention decisions.
 struct retention_terms {
-  /// The current time in ms since 1970.
+  /// The current time in ms since 1970. It is 0 if the clock may be wrong, and
+  /// no message is then hidden or removed because of its age or its `expire`.
   std::uint64_t now = 0;
   /// The log index that every member has applied. 0 while a member is
   /// unreachable.

@@ -175,7 +175,8 @@ void search_index::visit(const log_cursor& end) {
 bool search_index::end_round() {
   auto done = *std::exchange(round_, std::nullopt);
   auto now = options_.now();
-  auto purged = updater_->purge(static_cast<std::uint64_t>(now));
+  auto purged = updater_->purge(
+    std::min(static_cast<std::uint64_t>(now), options_.confirmed_time()));
   if (file_->has_removed() && has_elapsed(erased_, index_erase_interval, now)) {
     file_->erase_removed();
     erased_ = committed_ = now;

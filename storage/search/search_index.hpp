@@ -24,6 +24,9 @@ struct index_options {
   std::uint64_t free_bytes_min = 0;
   /// Units: ms since 1970.
   std::function<std::int64_t()> now;
+  /// Returns a time that has certainly been reached. The index keeps the
+  /// messages that expire later, whatever `now` returns.
+  std::function<std::uint64_t()> confirmed_time = [] { return UINT64_MAX; };
 };
 
 /// Ends the two parts of a search. Each function returns true when time is up.

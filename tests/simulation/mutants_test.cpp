@@ -30,6 +30,7 @@ constexpr killer by_read_lease_search{"read_lease_search_test.*", 1};
 constexpr killer by_line_search{"line_search_test.*", 1};
 constexpr killer by_cores{"world_test.agrees*", 2};
 constexpr killer by_tier_a{"tier_a_test.keeps*", 3};
+constexpr killer by_wrong_clocks{"wrong_clocks_test.*", 3};
 constexpr killer by_tier_b{"tier_b_test.keeps*", 4};
 
 struct mutant {
@@ -107,6 +108,7 @@ constexpr mutant mutants[]{
   {"boot-of-predecessor", {by_tier_a}},
   {"snapshot-keeps-proposals", {by_tier_a}},
   {"rebuilt-keeps-id", {by_tier_a}},
+  {"own-clock-trusted", {by_wrong_clocks}},
   {"snapshot-forgets-vote", {by_tier_a}},
   {"level-from-program", {by_tier_a}},
   {"command-before-finalize", {by_tier_a}},

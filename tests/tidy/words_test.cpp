@@ -137,6 +137,8 @@ const std::vector<exception> exceptions{
    "the applier records edits and deletions, and pushers read them"},
   {"actors/channel/push_relay.hpp", "std::mutex",
    "channels look at the links that the hub names"},
+  {"apps/node/retention/age_clock.hpp", "std::mutex",
+   "retention, the applier and the search index read one clock"},
   {"apps/node/search/search_service.hpp", "std::mutex",
    "the HTTP thread queues searches for the thread of the index"},
   {"actors/directory.hpp", "std::mutex",

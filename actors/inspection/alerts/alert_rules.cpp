@@ -3,6 +3,7 @@
 #include <spdlog/fmt/fmt.h>
 
 #include <algorithm>
+#include <cstdlib>
 #include <utility>
 
 namespace jindou::actors::inspection {
@@ -19,6 +20,7 @@ std::int64_t delay_of(const alert& x) {
              || x.rule == "JindouMessagesDamaged"
              || x.rule == "JindouBackupMissing"
              || x.rule == "JindouReplicasDiffer"
+             || x.rule == "JindouClockOffset"
              || x.rule == "JindouMemberUnstable"
              || x.rule.starts_with("JindouWebhook")
            ? 0
@@ -79,6 +81,18 @@ void find_queues(std::vector<alert>& to, const tally& minute,
   }
 }
 
+void find_clock_offsets(std::vector<alert>& to,
+                        const std::vector<raft_snapshot::member>& members) {
+  for (const auto& x : members)
+    if (const auto ms = std::abs(x.clock_offset_ms); ms > 1'000)
+      to.push_back(
+        {"JindouClockOffset", fmt::format("node {}", x.listed.node()),
+         fmt::format(
+           "its clock is {:.1f} s {} the cluster time (threshold: 1 s)",
+           static_cast<double>(ms) / 1e3,
+           x.clock_offset_ms > 0 ? "ahead of" : "behind")});
+}
+
 } // namespace
 
 std::vector<alert> broken_rules(const tally& minute, const pool_loads& loads,
@@ -95,7 +109,8 @@ std::vector<alert> broken_rules(const tally& minute, const pool_loads& loads,
   if (lost.held_groups > 0)
     res.push_back({"JindouRetentionHeld", "store",
                    fmt::format("the removal of old messages waits for a "
-                               "cluster member or a webhook in {} Raft groups",
+                               "cluster member, a webhook or a correct clock "
+                               "in {} Raft groups",
                                lost.held_groups)});
   find_slow(res, minute);
   find_queues(res, minute, loads);
@@ -134,6 +149,7 @@ std::vector<alert> broken_rules(const cluster_figures& x) {
     res.push_back({"JindouClockAhead", "cluster",
                    "the clock of this node is more than an hour ahead of the "
                    "other members"});
+  find_clock_offsets(res, x.members);
   if (x.upgrade.due)
     res.push_back(
       {"JindouUpgradeNotFinalized", "cluster",

@@ -164,6 +164,16 @@ void add_job_gauges(const gauge_source<raft_snapshot::member>& x) {
         "Estimated bytes of snapshots that a member still has to receive. The "
         "label member is its node id.",
         [](const raft_snapshot::member& of) { return of.copy.bytes_left; });
+  x.to.gauge("jindou_clock_offset_seconds",
+             "How far the wall clock of a member is ahead of the cluster time, "
+             "which is the median of all clocks. It is negative for a clock "
+             "that is behind, and 0 for a member that does not respond. The "
+             "label member is its node id.",
+             x.labels, [look = x.look] {
+               const auto of = look();
+               return of ? static_cast<double>(of->clock_offset_ms) / 1e3
+                         : absent;
+             });
 }
 
 void add_health_gauges(const gauge_source<member_health>& x) {

@@ -82,7 +82,8 @@ void add_store_gauges(metrics& to, const local_replicas* replicas) {
       "", [=] { return replicas->health().no_space ? 1.0 : 0.0; });
   add("jindou_retention_held_groups",
       "Number of Raft groups led by this node in which retention cannot remove "
-      "messages yet, because it waits for another member or for a webhook.",
+      "messages yet, because it waits for another member, for a webhook or "
+      "for a correct clock.",
       "", [=] { return as_double(replicas->health().retention_held.load()); });
   add("jindou_erased_timestamp_seconds",
       "A time in seconds since 1970. All data that was removed, edited or "

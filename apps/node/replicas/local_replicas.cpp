@@ -142,7 +142,7 @@ storage::result<void> local_replicas::start_upkeep(caf::actor_system& system,
                                                    metrics_ptr stats) {
   auto retention = start_retention(
     system, {config, *port_, stats, peers_ ? host_port_ : nullptr, health_,
-             damage_, writer(), store_failed});
+             damage_, writer(), store_failed, ages_});
   if (!retention)
     return retention.error();
   retention_ = *std::move(retention);
@@ -178,7 +178,11 @@ void local_replicas::introduce(caf::actor_system& system,
                                const shared_options& config,
                                metrics_ptr stats) {
   auto versions = std::make_shared<cache_validity>();
+  host_port_ = std::make_shared<cluster::host_port>();
+  ages_ = std::make_shared<age_clock>(config->node.data_dir,
+                                      peers_ ? host_port_ : nullptr);
   auto options = applier_options_of(config, report_, versions, stats);
+  options.now = [of = ages_] { return of->now(); };
   options.groups = group_of_slot_;
   options.writer = writer_;
   options.listener = listener_;
@@ -201,7 +205,7 @@ void local_replicas::introduce(caf::actor_system& system,
       = storage::make_snapshot_port(snapshot_reader_, writer_, applier_);
   groups_ = static_cast<std::uint32_t>(hosting.groups.size());
   status_ = hosting.status;
-  host_port_ = hosting.port;
+  hosting.port = host_port_;
   condition_->follow(hosting, peers_ != nullptr);
   if (peers_)
     join_cluster(hosting, *map, *peers_, *report_, config);

@@ -2,6 +2,7 @@
 
 #include "apps/node/backup/backup_runner.hpp"
 #include "apps/node/replicas/replica_health.hpp"
+#include "apps/node/retention/age_clock.hpp"
 #include "apps/node/start/start_error.hpp"
 #include "apps/node/wiring/replica_port.hpp"
 #include "cluster/host_port.hpp"
@@ -61,6 +62,10 @@ public:
 
   const std::shared_ptr<cluster::host_port>& host() const {
     return host_port_;
+  }
+
+  const std::shared_ptr<age_clock>& ages() const {
+    return ages_;
   }
 
   /// For `keep_note`. Not after `stop`.
@@ -175,6 +180,7 @@ private:
   std::shared_ptr<applied_listener> listener_;
   memory_gate_ptr memory_;
   std::shared_ptr<cluster::host_port> host_port_;
+  std::shared_ptr<age_clock> ages_;
   std::shared_ptr<host_requests> requests_ = std::make_shared<host_requests>();
   cluster::link::handshake first_handshake_;
   /// The store is new, and no guest.

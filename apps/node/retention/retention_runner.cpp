@@ -6,6 +6,8 @@
 #include "messages/metrics/counter.hpp"
 #include "storage/retention/group_retention.hpp"
 
+#include <spdlog/spdlog.h>
+
 #include <algorithm>
 #include <chrono>
 #include <optional>
@@ -24,6 +26,10 @@ constexpr std::chrono::nanoseconds retention_look_max = std::chrono::seconds{5};
 /// member. A restart takes less time, so it causes no snapshots.
 constexpr std::chrono::nanoseconds deletion_wait_max = std::chrono::minutes{2};
 
+/// A shorter pause is not logged in a cluster, where a late heartbeat causes
+/// it.
+constexpr std::chrono::nanoseconds cluster_pause_min = std::chrono::seconds{3};
+
 class retention_runner {
 public:
   retention_runner(storage::connection db, retention_options options)
@@ -35,6 +41,7 @@ public:
   }
 
   void run(const std::stop_token& stop) {
+    options_.ages->keep_file();
     erasure_runner erasure{store_.db(), options_, loop_, look_interval()};
     for (auto due = turn();
          loop_.idle_until(std::min(due, erasure.turn()), stop);)
@@ -90,18 +97,41 @@ private:
   }
 
   void look(clock::time_point now) {
+    options_.ages->keep_file();
     std::size_t held = 0;
+    auto paused = false;
     for (auto& x : groups_) {
       if (!leads(x))
         continue;
-      auto due
-        = !x.walked || now >= *x.walked + options_.config->retention.interval;
+      const auto terms = terms_of(x.id);
+      auto due = !x.walked || (x.work.needs_time() && terms.now != 0)
+                 || now >= *x.walked + options_.config->retention.interval;
       x.walked = due ? now : x.walked;
-      if (auto done = x.work.look(store_, terms_of(x.id), due); !done)
+      if (auto done = x.work.look(store_, terms, due); !done)
         failed(x, done.error());
-      held += x.work.held() ? 1U : 0U;
+      held += x.work.held() || x.work.needs_time() ? 1U : 0U;
+      paused = paused || x.work.needs_time();
     }
     options_.health->retention_held = held;
+    log_pause(paused, now);
+  }
+
+  void log_pause(bool paused, clock::time_point now) {
+    if (paused) {
+      paused_since_ = paused_since_.value_or(now);
+      if ((!options_.cluster || now >= *paused_since_ + cluster_pause_min)
+          && !std::exchange(pause_logged_, true))
+        spdlog::error("[retention-paused] the removal of messages by age is "
+                      "paused: {}.",
+                      options_.ages->advice());
+      return;
+    }
+    paused_since_.reset();
+    if (pause_logged_ && options_.ages->confirmed() != 0) {
+      pause_logged_ = false;
+      spdlog::info("[retention-resumed] the clock is trusted again, and the "
+                   "removal of messages by age continues");
+    }
   }
 
   /// Runs one retention step of a group. Returns the amount of work in rows,
@@ -136,13 +166,12 @@ private:
 
   storage::retention_terms terms_of(group_id id) const {
     const auto& chosen = options_.config->retention;
-    auto now = whole_ms(std::chrono::system_clock::now().time_since_epoch());
     auto held_after = [&](std::chrono::nanoseconds wait) {
       return options_.cluster ? held_by_all(*options_.cluster->snapshot(), id,
                                             wait, clock::now() - started_)
                               : storage::index_max;
     };
-    return {static_cast<std::uint64_t>(now), held_after(chosen.member_wait),
+    return {options_.ages->confirmed(), held_after(chosen.member_wait),
             policy_of(*options_.config), chosen.expire_on,
             held_after(std::min(chosen.member_wait, deletion_wait_max))};
   }
@@ -152,6 +181,8 @@ private:
   actors::call_loop loop_;
   std::vector<group> groups_;
   std::size_t next_group_ = 0;
+  std::optional<clock::time_point> paused_since_;
+  bool pause_logged_ = false;
   clock::time_point started_ = clock::now();
   /// The time of the next check. The first check is delayed by one interval, so
   /// that it does not run while the groups are starting.

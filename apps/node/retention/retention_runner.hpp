@@ -1,6 +1,7 @@
 #pragma once
 
 #include "actors/node_api/node_port.hpp"
+#include "apps/node/retention/age_clock.hpp"
 #include "cluster/host_port.hpp"
 #include "messages/metrics/metrics.hpp"
 #include "messages/options.hpp"
@@ -30,6 +31,7 @@ struct retention_options {
   caf::actor_addr writer;
   /// Called after a disk failure. The node's callback ends the process.
   std::function<void(const storage::error&)> fatal;
+  std::shared_ptr<age_clock> ages;
 };
 
 /// Returns the highest log index that all members of `group` have stored and

@@ -24,7 +24,8 @@ constexpr std::chrono::milliseconds index_turn_interval{100};
 constexpr std::chrono::nanoseconds catch_up_time_max = std::chrono::seconds{3};
 
 storage::index_options index_options_of(const option_values& config,
-                                        const storage::store_lineage& store) {
+                                        const local_replicas& replicas) {
+  const auto& store = replicas.lineage();
   auto now = [] {
     return whole_ms(std::chrono::system_clock::now().time_since_epoch());
   };
@@ -35,7 +36,8 @@ storage::index_options index_options_of(const option_values& config,
     store.data_uuid + ' ' + std::to_string(store.restored_at),
     {search::payload_keys(config.search.keys), config.retention.expire_on},
     free_min + std::max<std::uint64_t>(free_min / 4, 64 << 20),
-    now};
+    now,
+    [of = replicas.ages()] { return of->confirmed(); }};
 }
 
 } // namespace
@@ -45,7 +47,7 @@ search_service::search_service(const shared_options& config,
     : config_(config),
       counters_(std::move(counters)),
       source_(replicas.port()),
-      index_(index_options_of(*config, replicas.lineage()), source_,
+      index_(index_options_of(*config, replicas), source_,
              replicas.health_to_update(), *counters_),
       thread_([this](const std::stop_token& stop) { run(stop); }) {
   // nop

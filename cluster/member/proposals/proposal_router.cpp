@@ -69,6 +69,14 @@ void proposal_router::heard(const hosted_replica& x, const peer_node& leader) {
   line.taken(leader.last.rows[x.group()].taken);
 }
 
+void proposal_router::saw(const raft::message& x) {
+  // Ids increase along the log, so the last message has the highest id.
+  message_id last = 0;
+  for (auto i = x.entries.size(); i > 0 && last == 0; --i)
+    last = given_id(x.entries[i - 1].bytes.span());
+  other_ids_.saw(last);
+}
+
 void proposal_router::tick() {
   for (auto& x : groups_)
     x.line.tick();
@@ -218,9 +226,8 @@ bool proposal_router::append(hosted_replica& to,
     append_text(*block, as_text(rec));
     ends_.push_back(static_cast<std::uint32_t>(block->size()));
   }
-  auto wall = roster_.now.wall;
-  replicas.append(to, block, ends_,
-                  wall - std::min(wall, roster_.clock_error()));
+  other_ids_.follow(replicas.ids(), {roster_.time.now, roster_.now.steady});
+  replicas.append(to, block, ends_, roster_.time.now);
   return true;
 }
 

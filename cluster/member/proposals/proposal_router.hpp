@@ -1,5 +1,6 @@
 #pragma once
 
+#include "cluster/member/proposals/id_follower.hpp"
 #include "cluster/member/proposals/proposal_line.hpp"
 #include "cluster/member/roster.hpp"
 
@@ -35,6 +36,9 @@ public:
   /// Reads from the leader's last heartbeat which of this node's proposals for
   /// the group of `x` have arrived, so that lost ones are sent again.
   void heard(const hosted_replica& x, const peer_node& leader);
+
+  /// Notes the message ids in the entries that another leader has sent.
+  void saw(const raft::message& x);
 
   /// Appends the proposals received from peers. Then sends the local proposals
   /// to their leaders, or appends them if this node is the leader.
@@ -94,6 +98,7 @@ private:
   void on_foreign_number(group_id group, std::uint64_t boot);
 
   roster& roster_;
+  id_follower other_ids_;
   std::vector<of_group> groups_;
   std::vector<std::pair<node_id, shared_bytes>> received_;
   group_proposals scratch_; // A temporary buffer, reused to avoid allocations.

@@ -9,6 +9,8 @@
 #include "storage/store_health.hpp"
 
 #include <array>
+#include <chrono>
+#include <cstdint>
 #include <functional>
 #include <memory>
 #include <string>
@@ -41,6 +43,11 @@ struct applier_options {
   std::function<void(const error&)> fatal;
   /// Receives the applied index of each group.
   std::shared_ptr<store_health> health = std::make_shared<store_health>();
+  /// Returns the time by which messages expire. Units: ms since 1970.
+  std::function<std::uint64_t()> now = [] {
+    const auto wall = std::chrono::system_clock::now().time_since_epoch();
+    return static_cast<std::uint64_t>(wall / std::chrono::milliseconds{1});
+  };
 };
 
 /// Returns a description of the missing options, or an empty string if none are

@@ -50,8 +50,7 @@ void applier_reads::answer_fetch(const Fetch& what, data_owner owner) {
 message_lifetimes* applier_reads::begin_step() {
   if (!options_.config->retention.expire_on)
     return nullptr;
-  lifetimes_.begin_step(static_cast<std::uint64_t>(
-    whole_ms(std::chrono::system_clock::now().time_since_epoch())));
+  lifetimes_.begin_step(options_.now());
   return &lifetimes_;
 }
 

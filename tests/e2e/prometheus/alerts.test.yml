@@ -109,7 +109,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, instance: n1}
             exp_annotations:
-              summary: "n1: retention is waiting for a member or a webhook"
+              summary: "n1: retention is waiting for a member, webhook or clock"
 
   - name: a damaged message
     interval: 15s
@@ -175,6 +175,20 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, instance: n1}
             exp_annotations: {summary: "n1: the clock is over an hour ahead of other members"}
+
+  - name: a clock that is a few seconds behind
+    interval: 15s
+    input_series:
+      - series: jindou_clock_offset_seconds{instance="n1",member="2"}
+        values: -3+0x10
+      - series: jindou_clock_offset_seconds{instance="n1",member="3"}
+        values: 1x10
+    alert_rule_test:
+      - alertname: JindouClockOffset
+        eval_time: 2m
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: n1, member: "2"}
+            exp_annotations: {summary: "n1: the clock of node 2 is off by 3s"}
 
   - name: an unstable member, a stuck job and an upgrade that is not finalized
     interval: 15s

@@ -1,6 +1,7 @@
 #include "tests/simulation/nodes/cluster_world.hpp"
 
 #include "tests/simulation/nodes/administrator.hpp"
+#include "tests/simulation/nodes/age_checker.hpp"
 #include "tests/simulation/nodes/clients.hpp"
 #include "tests/simulation/nodes/nemesis.hpp"
 #include "tests/simulation/report.hpp"
@@ -63,6 +64,52 @@ public:
     return time_.now() - since;
   }
 
+  void live_with_wrong_clocks() {
+    // A node that restarts may need the time of an earlier message.
+    expect_recovery();
+    env_.applied = [this](byte_span rec) { ages_.applied(rec); };
+    clients_.active = true;
+    clients_.strict = false;
+    const auto first = time_.chance.between(0, plan_.nodes - 1);
+    for (const auto end = time_.now() + plan_.duration; time_.now() < end;) {
+      // The same minority always has the wrong clocks.
+      const auto at = first + time_.chance.between(1, plan_.nodes / 2);
+      set_clock(machines_[at % plan_.nodes]);
+      if (time_.chance.percent(50))
+        nemesis_.strike();
+      for (auto n = time_.chance.between(1, 30); n > 0; --n) {
+        time_.pass(50);
+        for (const auto& x : machines_)
+          if (x.up())
+            ages_.retain(x.host().snapshot());
+      }
+    }
+    time_.pass(nemesis_.relent() - time_.now());
+    expect_recovery();
+    await(5000, "L7: retention by age continues", [this] {
+      return everywhere(
+        [](machine& x, group_id) { return x.host().snapshot().clocks_agree; });
+    });
+  }
+
+  void live_with_a_failing_link() {
+    expect_recovery();
+    settle(1500);
+    const auto one = nemesis_.anybody().id();
+    const node_id other = (one % plan_.nodes) + 1;
+    clients_.active = true;
+    for (int round = 0; round < 4; ++round) {
+      const auto until = time_.now() + time_.chance.one_of({3000, 7000, 7000});
+      time_.note(one, "loses its link to # until #", {other, until});
+      env_.net.block(one, other, until);
+      env_.net.block(other, one, until);
+      time_.pass(until - time_.now());
+      // The link can break again before, while or after the leaders return.
+      time_.pass(time_.chance.between(100, time_.chance.one_of({3000, 9000})));
+    }
+    expect_recovery();
+  }
+
 private:
   // -- failures ---------------------------------------------------------------
 
@@ -90,6 +137,16 @@ private:
     if (stays_ill())
       leave_ill();
     time_.pass(calm - std::min(calm, time_.now()));
+  }
+
+  /// Corrects the clock, or sets it 50 minutes or 400 days ahead or behind.
+  void set_clock(machine& x) {
+    const auto minutes = time_.chance.one_of({0, 50, 576'000});
+    const auto ahead = time_.chance.percent(60);
+    time_.note(x.id(), "has a clock error of # minutes, ahead #",
+               {minutes, ahead ? 1U : 0U});
+    x.wall_offset = ahead ? age_checker::start_ms + (minutes * 60'000)
+                          : age_checker::start_ms - (minutes * 60'000);
   }
 
   bool stays_ill() const {
@@ -318,6 +375,7 @@ private:
   clients clients_{env_, machines_};
   nemesis nemesis_{env_, machines_};
   administrator administrator_{env_, machines_, nemesis_};
+  age_checker ages_{time_};
   failure_context where_;
 };
 
@@ -336,6 +394,28 @@ life_summary live_with_revisions(std::uint64_t seed, tier stores,
   const auto* test = stores == tier::memory ? "revisions_test.*tier_a"
                                             : "revisions_test.*tier_b";
   return cluster_world{seed, std::move(with), test, verbose}.live();
+}
+
+void live_with_wrong_clocks(std::uint64_t seed, bool verbose) {
+  using enum trouble;
+  plan with{.name = "wrong clocks",
+            .troubles = {kill, kill, stop, freeze, isolate, lead_moves},
+            .nodes = seed % 4 == 0 ? 5U : 3U,
+            .groups = 3,
+            .outage = 5000,
+            .call_gap = 150};
+  cluster_world{seed, std::move(with), "wrong_clocks_test.*", verbose}
+    .live_with_wrong_clocks();
+}
+
+void live_with_a_failing_link(std::uint64_t seed, bool verbose) {
+  plan with{.name = "failing link",
+            .troubles = {},
+            .nodes = seed % 4 == 0 ? 5U : 3U,
+            .groups = 3,
+            .call_gap = 200};
+  cluster_world{seed, std::move(with), "failing_link_test.*", verbose}
+    .live_with_a_failing_link();
 }
 
 millis failover_time(std::uint64_t seed, bool verbose) {

@@ -27,6 +27,14 @@ life_summary live_through(std::uint64_t seed, tier stores,
 /// Like `live_through`, but the clients also edit and delete messages.
 life_summary live_with_revisions(std::uint64_t seed, tier stores, bool verbose);
 
+/// Runs a cluster in which the clocks of a minority jump, while any node can
+/// fail. Timestamps, message ids and retention must follow the right time.
+void live_with_wrong_clocks(std::uint64_t seed, bool verbose);
+
+/// Runs a cluster in which one link fails and returns several times. Clients
+/// must get no error.
+void live_with_a_failing_link(std::uint64_t seed, bool verbose);
+
 /// Kills one node in a cluster of three nodes and 33 groups. Returns the time
 /// until both other nodes have acknowledged a SEND to every group.
 millis failover_time(std::uint64_t seed, bool verbose = false);

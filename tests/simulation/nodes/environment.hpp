@@ -30,6 +30,8 @@ struct environment {
   /// `ended` reports that the process of a node has ended.
   std::function<void(const applied_batch&)> answered{};
   std::function<void(node_id)> turned{}, ended{};
+  /// Called with each record when the first node applies it, unless it is null.
+  std::function<void(byte_span)> applied{};
   /// Called when a node takes a critical step in a Raft group, such as winning
   /// an election. A failure or a channel change at this moment is most likely
   /// to expose a bug.

@@ -91,6 +91,17 @@ void run_seeds(tier stores, std::uint64_t usual, bool revises = false) {
       << "no seed has met: " << x;
 }
 
+void run_scenario(void (*live)(std::uint64_t, bool), std::uint64_t usual) {
+  if (const auto seed = setting("JINDOU_REPLAY", 0); seed != 0) {
+    live(seed, true);
+    return;
+  }
+  const auto first = setting("JINDOU_FIRST_SEED", 1);
+  const auto count = setting("JINDOU_SEEDS", usual);
+  for (auto seed = first; seed < first + count; ++seed)
+    live(seed, false);
+}
+
 } // namespace
 
 TEST(tier_a_test, keeps_every_promise_under_every_seed) {
@@ -107,6 +118,14 @@ TEST(revisions_test, edits_and_deletions_follow_the_model_in_tier_a) {
 
 TEST(revisions_test, edits_and_deletions_follow_the_model_in_tier_b) {
   run_seeds(tier::sqlite, 12, true);
+}
+
+TEST(wrong_clocks_test, keeps_fresh_messages_and_their_times) {
+  run_scenario(live_with_wrong_clocks, 40);
+}
+
+TEST(failing_link_test, rejects_no_request) {
+  run_scenario(live_with_a_failing_link, 20);
 }
 
 TEST(failover_test, takes_sends_in_all_groups_within_3_s_of_a_kill) {

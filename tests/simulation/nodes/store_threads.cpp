@@ -269,8 +269,11 @@ bool store_threads::apply_next(storage::apply_progress& x) {
     versions_->raise(slot);
   x.note(*done, state.mark().digest);
   if (env_.logs[group].applied(node_, record::peek(item.record.span()),
-                               state.mark().digest))
+                               state.mark().digest)) {
     env_.ledgers[group].applied(item.record.span(), *done);
+    if (env_.applied)
+      env_.applied(item.record.span());
+  }
   return true;
 }
 

@@ -158,6 +158,17 @@ TEST_F(lead_placement_test, replaces_a_leader_whose_clock_is_hours_ahead) {
   world.form_cluster();
 }
 
+TEST_F(lead_placement_test, wrong_clock_stays_wrong_after_another_crash) {
+  world[3].clock_lead = 7'200'000;
+  world.run(200);
+  world.kill(2);
+  world.run(5'000);
+  EXPECT_EQ(world.leaders(), "111");
+  EXPECT_TRUE(world[3].host->snapshot().clock_ahead);
+  for (const node_id id : {1U, 3U})
+    EXPECT_FALSE(world[id].host->snapshot().clocks_agree);
+}
+
 TEST_F(lead_placement_test, prefers_the_node_that_reaches_both_others) {
   world.link(1, 2, false);
   auto across = world.propose(1, 1, {"a"});
@@ -223,7 +234,7 @@ TEST_F(lead_placement_test, stops_moving_leaders_if_links_keep_failing) {
   EXPECT_EQ(fail_each_link_of_node_3(), 1U);
   // A link that stays down still moves all groups to the third node.
   world.link(2, 3, false);
-  world.run(6'000);
+  world.run(2'500);
   EXPECT_EQ(world.leaders(), "111");
 }
 

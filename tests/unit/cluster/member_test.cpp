@@ -135,7 +135,9 @@ TEST_F(member_test, retries_a_batch_unchanged_after_a_log_truncation) {
 }
 
 TEST_F(member_test, gives_higher_ids_than_a_leader_whose_clock_was_ahead) {
-  world[1].clock_lead = 3'500'000;
+  for (const node_id id : {1U, 2U, 3U})
+    world[id].clock_lead = 3'500'000;
+  world.run(200);
   auto id_in = [this](group_id group) {
     world.propose(3, group, {std::string(8, '\0')});
     world.run(2'000);
@@ -143,6 +145,7 @@ TEST_F(member_test, gives_higher_ids_than_a_leader_whose_clock_was_ahead) {
     return load_le<message_id>(record::body_of(rec.span()).data());
   };
   id_in(0);
+  world[2].clock_lead = world[3].clock_lead = 0;
   world.kill(1);
   auto ahead = id_in(0);
   // Message ids in group 1 must also stay above the id from the fast clock. The
@@ -155,6 +158,41 @@ TEST_F(member_test, gives_higher_ids_than_a_leader_whose_clock_was_ahead) {
   world.transfer(3, 1, 3);
   world.run(200);
   EXPECT_GT(id_in(1), passed_on);
+}
+
+TEST_F(member_test, keeps_ids_of_all_groups_in_order_around_a_clock_jump) {
+  message_id last = 0;
+  const auto expect_order = [&] {
+    for (const group_id group : {0U, 1U, 2U, 1U, 0U, 2U}) {
+      world.propose(3, group, {std::string(8, '\0')});
+      world.run(50);
+      const auto rec = world[3].carried_out[group].back();
+      const auto id = load_le<message_id>(record::body_of(rec.span()).data());
+      EXPECT_GT(id, std::exchange(last, id));
+    }
+  };
+  // First one clock jumps, and then all of them.
+  for (const node_id wrong : {1U, 3U}) {
+    for (const std::uint64_t lead : {3'000'000U, 0U}) {
+      for (node_id id = 1; id <= wrong; ++id)
+        world[id].clock_lead = lead;
+      expect_order();
+      // A single wrong clock has reached no entry.
+      EXPECT_EQ(world[1].host->core_of(0)->log_time() > 1'800'002'000'000,
+                wrong == 3);
+    }
+  }
+}
+
+TEST_F(member_test, reports_a_clock_that_is_seconds_ahead) {
+  world[2].clock_lead = 3'000;
+  world.run(200);
+  for (const node_id id : {1U, 2U}) {
+    const auto status = world[id].host->snapshot();
+    EXPECT_EQ(status.members[0].clock_offset_ms, 0);
+    EXPECT_EQ(status.members[1].clock_offset_ms, 3'000);
+    EXPECT_TRUE(status.clocks_agree);
+  }
 }
 
 TEST_F(member_test, writes_the_duplicate_window_once_and_first) {

@@ -180,6 +180,20 @@ TEST_F(retention_test, does_nothing_unless_it_is_asked_to) {
   EXPECT_EQ(node.replica().mark().apply_schema, state_by_log);
 }
 
+TEST_F(retention_test, removes_only_by_count_while_the_time_is_unknown) {
+  for (int i = 1; i <= 5; ++i)
+    send("a", i, 1);
+  const auto later = terms.now + 2'000;
+  terms = {0, index_max, {.age_s_max = 1, .count_max = 4}, true};
+  settle();
+  EXPECT_EQ(on_disk("a"), 4);
+  EXPECT_TRUE(work.needs_time());
+  terms.now = later;
+  settle();
+  EXPECT_EQ(on_disk("a"), 0);
+  EXPECT_FALSE(work.needs_time());
+}
+
 TEST_F(retention_test, goes_by_the_channel_then_its_type_then_the_options) {
   fill(1, 300);
   terms.by_default = {0, 290};

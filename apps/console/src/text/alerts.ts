@@ -17,6 +17,7 @@ export const alerts = {
   JindouMemberJobStuck: ['A member change is stuck', '成员变更停滞'],
   JindouNodeLagging: ['A node is lagging', '节点落后过多'],
   JindouClockAhead: ['A clock is ahead', '节点时钟超前'],
+  JindouClockOffset: ['A clock is wrong', '节点时钟有偏差'],
   JindouGroupsLeaderless: ['Raft groups have no leader', '有 Raft 组没有 Leader'],
   JindouReplicasDiffer: ['Replicas differ', '副本不一致'],
   JindouUpgradeNotFinalized: ['The upgrade is not finalized', '升级尚未完成'],

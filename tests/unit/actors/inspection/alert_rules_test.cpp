@@ -149,6 +149,7 @@ TEST(alert_rules_test, names_its_rules_as_the_file_for_prometheus_does) {
   cluster.leaderless = cluster.total.digests_differing = 1;
   cluster.clock_ahead = cluster.upgrade.due = true;
   cluster.missing = "node 3";
+  cluster.members.emplace_back().clock_offset_ms = 1'001;
   for (auto& a : broken_rules(cluster))
     ours.emplace(a.rule);
   for (auto& a : broken_rules(std::vector{member_health{3, 3, 3, "blocked"}}))
@@ -158,7 +159,17 @@ TEST(alert_rules_test, names_its_rules_as_the_file_for_prometheus_does) {
   for (std::string line; std::getline(in, line);)
     if (auto at = line.find("alert: "); at != line.npos)
       theirs.insert(line.substr(at + 7));
-  EXPECT_EQ(ours.size(), 18u);
+  EXPECT_EQ(ours.size(), 19u);
   EXPECT_EQ(theirs.erase("JindouNodeDown"), 1U); // A node cannot raise it.
   EXPECT_EQ(ours, theirs);
+}
+
+TEST(alert_rules_test, names_the_member_and_the_offset_of_a_wrong_clock) {
+  cluster_figures cluster;
+  cluster.members = {{.listed = {{1, "", 0}}, .clock_offset_ms = 1'000},
+                     {.listed = {{2, "", 0}}, .clock_offset_ms = -3'200}};
+  const auto begun = alert_book{}.note(broken_rules(cluster), 0).begun;
+  ASSERT_EQ(begun.size(), 1U);
+  EXPECT_EQ(begun[0].what, "node 2");
+  EXPECT_TRUE(begun[0].text.starts_with("its clock is 3.2 s behind"));
 }

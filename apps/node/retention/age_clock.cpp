@@ -1,0 +1,129 @@
+#include "apps/node/retention/age_clock.hpp"
+
+#include "messages/log/log_time.hpp"
+#include "messages/raft/cache_validity.hpp"
+
+#include <spdlog/fmt/fmt.h>
+
+#include <algorithm>
+#include <chrono>
+#include <cstdlib>
+#include <filesystem>
+#include <fstream>
+#include <utility>
+
+namespace jindou::app {
+
+namespace {
+
+/// The file is rewritten when its time is off by an hour.
+constexpr std::int64_t time_file_interval_ms = 3'600'000;
+
+/// The status of a cluster is younger than this.
+constexpr std::uint64_t status_age_ms_max = 500;
+
+/// Shape: the time, a space, and 1 after a jump or else 0.
+std::optional<jump_guard::memory> read_time_file(const std::string& path) {
+  jump_guard::memory res;
+  if (std::ifstream in{path}; in >> res.time >> res.jumped && res.time > 0
+                              && std::cmp_less_equal(res.time, log_time_max))
+    return res;
+  return std::nullopt;
+}
+
+bool write_time_file(const std::string& path, jump_guard::memory x) {
+  const auto draft = path + ".new";
+  std::ofstream out{draft};
+  out << x.time << ' ' << x.jumped << '\n';
+  out.close();
+  std::error_code error;
+  if (out)
+    std::filesystem::rename(draft, path, error);
+  return out && !error;
+}
+
+jump_guard guard_at(cluster::moment now,
+                    const std::optional<jump_guard::memory>& last = {}) {
+  const auto wall = static_cast<std::int64_t>(now.wall);
+  return last ? jump_guard{wall, now.steady, *last}
+              : jump_guard{wall, now.steady};
+}
+
+} // namespace
+
+cluster::moment age_clock::machine_time() {
+  const auto wall = std::chrono::system_clock::now().time_since_epoch();
+  return {static_cast<std::uint64_t>(wall / std::chrono::milliseconds{1}),
+          boot_clock_ms()};
+}
+
+age_clock::age_clock(const std::string& data_dir,
+                     std::shared_ptr<const cluster::host_port> host,
+                     source clocks)
+    : path_(data_dir + "/trusted-time"),
+      host_(std::move(host)),
+      clocks_(std::move(clocks)),
+      kept_(read_time_file(path_)),
+      guard_(guard_at(clocks_(), kept_)) {
+  // nop
+}
+
+std::shared_ptr<const raft_snapshot> age_clock::cluster_status() const {
+  auto res = host_ ? host_->snapshot() : nullptr;
+  return res && res->members.size() != 1 ? res : nullptr;
+}
+
+jump_guard::memory age_clock::check() {
+  const std::lock_guard lock{mutex_};
+  const auto now = clocks_();
+  return guard_.check(static_cast<std::int64_t>(now.wall), now.steady);
+}
+
+std::uint64_t age_clock::now() {
+  if (const auto status = cluster_status())
+    return std::clamp(clocks_().wall, status->time_ms,
+                      status->time_ms + status_age_ms_max);
+  return static_cast<std::uint64_t>(check().time);
+}
+
+std::uint64_t age_clock::confirmed() {
+  if (const auto status = cluster_status())
+    return status->clocks_agree ? status->time_ms : 0;
+  const auto x = check();
+  return x.jumped ? 0 : static_cast<std::uint64_t>(x.time);
+}
+
+std::string age_clock::advice() {
+  if (cluster_status())
+    return "no majority of the members is running with clocks that agree. To "
+           "resume, correct the clocks or start the missing members";
+  const auto ahead_ms
+    = static_cast<std::int64_t>(clocks_().wall) - check().time;
+  return fmt::format(
+    "the clock has jumped {} minutes ahead, or the node was stopped for that "
+    "long. To resume, correct the clock. If the clock is right, delete the "
+    "file {}",
+    ahead_ms / 60'000, path_);
+}
+
+void age_clock::keep_file() {
+  if (cluster_status())
+    return;
+  std::error_code error;
+  if (kept_ && kept_->jumped && !std::filesystem::exists(path_, error)
+      && !error) {
+    const std::lock_guard lock{mutex_};
+    guard_ = guard_at(clocks_());
+    kept_.reset();
+  }
+  const auto x = check();
+  // During a pause the file stays as it is, so that no write undoes a deletion.
+  const auto is_current
+    = kept_ && kept_->jumped == x.jumped
+      && (x.jumped || std::abs(x.time - kept_->time) < time_file_interval_ms);
+  // After a failed write, the next call tries again.
+  if (!is_current && write_time_file(path_, x))
+    kept_ = x;
+}
+
+} // namespace jindou::app

@@ -1,0 +1,61 @@
+#pragma once
+
+#include "apps/node/retention/jump_guard.hpp"
+#include "cluster/host_options.hpp"
+#include "cluster/host_port.hpp"
+
+#include <cstdint>
+#include <functional>
+#include <memory>
+#include <mutex>
+#include <optional>
+#include <string>
+
+namespace jindou::app {
+
+/// The clock by which messages age and expire. In a cluster, it shows the time
+/// of a majority of the members. On a single node, it ignores a jump of the
+/// wall clock far ahead. Any thread may read it.
+/// Units: ms since 1970.
+class age_clock {
+public:
+  using source = std::function<cluster::moment()>;
+
+  /// Reads the wall clock and the monotonic clock of the machine.
+  static cluster::moment machine_time();
+
+  /// A single node remembers its time in a file in `data_dir`. `host` is null
+  /// on a single node.
+  age_clock(const std::string& data_dir,
+            std::shared_ptr<const cluster::host_port> host,
+            source clocks = machine_time);
+
+  /// Returns the best known time. Reads use it to skip expired messages.
+  std::uint64_t now();
+
+  /// Returns the time for decisions that cannot be undone, or 0 while the clock
+  /// may be wrong.
+  std::uint64_t confirmed();
+
+  /// Returns why `confirmed` is 0, and what the operator can do.
+  std::string advice();
+
+  /// Updates the file. If the operator has deleted it after a jump, the clock
+  /// is trusted again. Only one thread may call this, every few seconds.
+  void keep_file();
+
+private:
+  /// Returns the status of the cluster, or null if there is no other member.
+  std::shared_ptr<const raft_snapshot> cluster_status() const;
+  jump_guard::memory check();
+
+  std::string path_;
+  std::shared_ptr<const cluster::host_port> host_;
+  source clocks_;
+  // The content of the file, as far as this object knows.
+  std::optional<jump_guard::memory> kept_;
+  std::mutex mutex_;
+  jump_guard guard_;
+};
+
+} // namespace jindou::app

@@ -1,0 +1,111 @@
+#include "apps/node/retention/age_clock.hpp"
+#include "tests/support/temp_folder.hpp"
+
+#include <gtest/gtest.h>
+
+#include <filesystem>
+#include <fstream>
+
+namespace jindou::app {
+
+namespace {
+
+class age_clock_test : public testing::Test {
+protected:
+  static constexpr std::uint64_t minute = 60'000, day = 1'440 * minute;
+
+  age_clock_test() {
+    restart();
+  }
+
+  void restart(std::shared_ptr<cluster::host_port> host = nullptr) {
+    steady = 0;
+    ages.emplace(folder.path(), std::move(host), [this] {
+      return cluster::moment{time + error, steady};
+    });
+    ages->keep_file();
+  }
+
+  void pass(std::uint64_t ms) {
+    time += ms;
+    steady += static_cast<std::int64_t>(ms);
+    ages->keep_file();
+  }
+
+  test::temp_folder folder;
+  std::uint64_t time = 1'800'000'000'000, error = 0;
+  std::int64_t steady = 0;
+  std::optional<age_clock> ages;
+};
+
+} // namespace
+
+TEST_F(age_clock_test, pauses_after_a_jump_until_the_clock_is_corrected) {
+  error = 400 * day;
+  EXPECT_EQ(ages->confirmed(), 0U);
+  pass(30 * day);
+  EXPECT_EQ(ages->confirmed(), 0U);
+  EXPECT_EQ(ages->now(), time);
+  EXPECT_NE(ages->advice().find(folder / "trusted-time"), std::string::npos);
+  error = day;
+  EXPECT_EQ(ages->confirmed(), 0U);
+  error = 0;
+  EXPECT_EQ(ages->confirmed(), time);
+}
+
+TEST_F(age_clock_test, follows_small_steps_and_steps_back) {
+  error = 10 * minute;
+  EXPECT_EQ(ages->confirmed(), time + error);
+  time -= day;
+  EXPECT_EQ(ages->confirmed(), time + error);
+}
+
+TEST_F(age_clock_test, stays_paused_over_a_restart_until_the_file_is_deleted) {
+  error = 50 * minute;
+  pass(1'000);
+  restart();
+  EXPECT_EQ(ages->confirmed(), 0U);
+  ASSERT_TRUE(std::filesystem::remove(folder / "trusted-time"));
+  pass(1'000);
+  EXPECT_EQ(ages->confirmed(), time + error);
+  restart();
+  EXPECT_EQ(ages->confirmed(), time + error);
+}
+
+TEST_F(age_clock_test, pauses_if_the_clock_has_jumped_during_a_stop) {
+  pass(30 * day);
+  time += 6 * day;
+  restart();
+  EXPECT_EQ(ages->confirmed(), time);
+  error = 400 * day;
+  restart();
+  EXPECT_EQ(ages->confirmed(), 0U);
+  error = 0;
+  EXPECT_EQ(ages->confirmed(), time);
+}
+
+TEST_F(age_clock_test, ignores_a_file_without_a_time) {
+  for (const auto* text : {"", "x", "-9223372036854775807 1"}) {
+    std::ofstream{folder / "trusted-time"} << text;
+    restart();
+    EXPECT_EQ(ages->confirmed(), time);
+  }
+}
+
+TEST_F(age_clock_test, needs_the_clocks_of_a_majority_in_a_cluster) {
+  const auto host = std::make_shared<cluster::host_port>();
+  error = 400 * day;
+  restart(host);
+  EXPECT_EQ(ages->confirmed(), 0U);
+  raft_snapshot status;
+  status.members.resize(3);
+  status.time_ms = time;
+  host->publish(std::make_shared<raft_snapshot>(status));
+  EXPECT_EQ(ages->confirmed(), 0U);
+  EXPECT_LT(ages->now() - time, 1'000U);
+  status.clocks_agree = true;
+  host->publish(std::make_shared<raft_snapshot>(status));
+  EXPECT_EQ(ages->confirmed(), time);
+}
+
+} // namespace jindou::app
