@@ -114,7 +114,7 @@ lint_js() {
 
 # A build installs only what the bundle needs, so the tools can be missing.
 lint_typescript() (
-  cd apps/console
+  cd "$1"
   if [ ! -x node_modules/.bin/tsc ] || [ package-lock.json -nt node_modules/.package-lock.json ]; then
     npm ci --ignore-scripts --no-audit --no-fund >/dev/null || exit 1
   fi
@@ -144,7 +144,8 @@ main() {
   new_files >"$files"
   lint_scripts "$files" || code=1
   lint_js "$files" || code=1
-  lint_typescript || code=1
+  lint_typescript apps/console || code=1
+  lint_typescript apps/adapter || code=1
   lint_python "$files" || code=1
   lint_cpp "$files" || code=1
   [ "${1:-}" = --new ] || check_older_sources "$files" || code=1

@@ -51,6 +51,7 @@ stage_asan() {
 run_clients() {
   scripts/build-demo.sh "$1/share/jindou/demo"
   scripts/build-console.sh "$1/share/jindou/console"
+  (cd apps/adapter && npm ci --ignore-scripts --no-audit --no-fund && npm test)
   (cd tests/e2e && npm ci --no-audit --no-fund && timeout "$2" npm test)
 }
 

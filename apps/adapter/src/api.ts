@@ -1,0 +1,192 @@
+// Calls the client API, with a fresh token, on a node that responds.
+import { backoff } from './logic/backoff.js';
+import { objectIn, textOr } from './logic/payloads.js';
+import { claimsOf, lifeOf, renewalPoint, Tokens } from './logic/tokens.js';
+
+const responseWaitMs = 10_000;
+const attemptsMax = 4;
+const timerMaxMs = 2 ** 31;
+
+/** A browser opens six connections to a host. The application needs some of them too. */
+const callsMax = 4;
+
+/** The failure of a call. */
+export class ChatError extends Error {
+  /**
+   * `status` is the HTTP status, or 0 if there was no response. `code` is the code of the node,
+   * or one of `network`, `no_token`, `other_user` and `closed`.
+   */
+  constructor(readonly status: number, readonly code: string, message: string) {
+    super(message);
+    this.name = 'ChatError';
+  }
+
+  /** Is true if the same call can succeed later. */
+  get temporary(): boolean {
+    const { code, status } = this;
+    return code !== 'closed' && (status === 0 || status === 429 || status >= 500);
+  }
+}
+
+export type TokenSource = () => string | Promise<string>;
+
+export class ClientApi {
+  uid: string;
+  /** The content epoch, which changes when the node is restored from a backup. */
+  epoch?: string;
+  onNewEpoch?: () => void;
+  private readonly tokens = new Tokens(() => this.fetchToken(), Date.now);
+  private readonly closing = new AbortController();
+  private readonly waiting: (() => void)[] = [];
+  private running = 0;
+  private current = 0;
+  private renewal?: ReturnType<typeof setTimeout>;
+
+  constructor(private readonly addresses: readonly string[], private readonly source: TokenSource,
+    private readonly givenUid?: string) {
+    this.uid = givenUid ?? '';
+  }
+
+  get address(): string {
+    return this.addresses[this.current] ?? '';
+  }
+
+  /** Goes on to the next node, unless another failure has done that already. */
+  avoid(address: string): void {
+    if (address === this.address)
+      this.current = (this.current + 1) % this.addresses.length;
+  }
+
+  token(): Promise<string> {
+    return this.tokens.token();
+  }
+
+  rejectToken(token: string): void {
+    this.tokens.reject(token);
+  }
+
+  /** Retries temporary failures. Every call of the client API is safe to repeat. */
+  async call<Result>(path: string, body: object, attempts = attemptsMax): Promise<Result> {
+    let renewed = false;
+    for (let failures = 0; ;) {
+      try {
+        return await this.limited(() => this.post(path, body)) as Result;
+      } catch (error) {
+        if (!(error instanceof ChatError))
+          throw error;
+        if (error.status === 401 && !renewed) {
+          renewed = true;
+          continue;
+        }
+        failures += 1;
+        if (!error.temporary || failures >= attempts)
+          throw error;
+        await new Promise((done) => setTimeout(done, backoff(failures)));
+      }
+    }
+  }
+
+  close(): void {
+    this.closing.abort();
+    clearTimeout(this.renewal);
+  }
+
+  private async limited<Result>(work: () => Promise<Result>): Promise<Result> {
+    if (this.running < callsMax)
+      this.running += 1;
+    else
+      await new Promise<void>((go) => this.waiting.push(go));
+    try {
+      return await work();
+    } finally {
+      const next = this.waiting.shift();
+      if (next)
+        next();
+      else
+        this.running -= 1;
+    }
+  }
+
+  /** Runs `work` until it ends, its time is over, or the adapter is closed. */
+  private async timed<Result>(code: string, work: (signal: AbortSignal) => Promise<Result>) {
+    const control = new AbortController();
+    const abort = () => control.abort();
+    const timer = setTimeout(abort, responseWaitMs);
+    const aborted = new Promise<never>((_, fail) =>
+      control.signal.addEventListener('abort', () => fail(new Error('no response in time'))));
+    this.closing.signal.addEventListener('abort', abort);
+    try {
+      this.closing.signal.throwIfAborted();
+      return await Promise.race([work(control.signal), aborted]);
+    } catch (error) {
+      throw this.closing.signal.aborted
+        ? new ChatError(0, 'closed', 'the chat is closed') : new ChatError(0, code, String(error));
+    } finally {
+      clearTimeout(timer);
+      this.closing.signal.removeEventListener('abort', abort);
+    }
+  }
+
+  private async fetchToken(): Promise<string> {
+    const token = textOr(await this.timed('no_token', async () => this.source())).trim();
+    const uid = this.givenUid ?? textOr(claimsOf(token).sub);
+    if (!token || !uid)
+      throw new ChatError(0, 'no_token', 'the token is empty, or has no claim "sub"');
+    if (this.uid && uid !== this.uid)
+      throw new ChatError(401, 'other_user', 'the new token belongs to another user');
+    this.uid = uid;
+    this.renewLater(token);
+    return token;
+  }
+
+  /** Has the next token ready before the node closes the connection for the old one. */
+  private renewLater(token: string): void {
+    const wait = lifeOf(token, Date.now()) * renewalPoint + 500;
+    clearTimeout(this.renewal);
+    if (wait < timerMaxMs && !this.closing.signal.aborted)
+      this.renewal = setTimeout(() => this.token().catch(() => undefined), wait);
+  }
+
+  private headers(token: string): Record<string, string> {
+    const headers = { 'Content-Type': 'application/json' };
+    if (this.givenUid === undefined)
+      return { ...headers, 'Authorization': `Bearer ${token}` };
+    return { ...headers, 'Authorization': `Bearer ${encodeURIComponent(token)}`,
+      'X-Uid': encodeURIComponent(this.uid), 'X-Device-Flag': '1' };
+  }
+
+  private async post(path: string, body: object): Promise<unknown> {
+    const token = await this.token();
+    const { address } = this;
+    const request = { method: 'POST', headers: this.headers(token), body: JSON.stringify(body) };
+    const { response, text } = await this.timed('network', async (signal) => {
+      const response = await fetch(address.replace(/\/+$/, '') + path, { ...request, signal });
+      return { response, text: await response.text() };
+    }).catch((error: unknown) => {
+      this.avoid(address);
+      throw error;
+    });
+    if (response.status === 401)
+      this.tokens.reject(token);
+    if (response.status >= 500)
+      this.avoid(address);
+    this.noteEpoch(response.headers.get('X-WK-Content-Epoch'));
+    if (!response.ok) {
+      const { code, msg } = objectIn(text) ?? {};
+      throw new ChatError(response.status, textOr(code, 'unknown'),
+        `${path}: ${textOr(msg, `status ${response.status}`)}`);
+    }
+    try {
+      return JSON.parse(text);
+    } catch {
+      throw new ChatError(0, 'network', `${path}: the response is not JSON`);
+    }
+  }
+
+  private noteEpoch(epoch: string | null): void {
+    const before = this.epoch;
+    this.epoch = epoch ?? before;
+    if (before !== undefined && before !== this.epoch)
+      this.onNewEpoch?.();
+  }
+}

@@ -1,0 +1,251 @@
+import type * as Library from 'wukongimjssdk';
+
+import { ChatError } from './api.js';
+import { chatKey, chatOf, named, type Named, person, randomId } from './logic/ids.js';
+import { messageOfRow, type MessageRow, recalled } from './logic/messages.js';
+import { typingCommand } from './logic/notices.js';
+import { commandType, replyTo, textType, toBase64, utf8 } from './logic/payloads.js';
+import type { Session } from './session.js';
+import { roles } from './sync/directory.js';
+import type {
+  Chat, ChatId, ChatMessage, ChatSummary, Events, Member, Payload, Profile, Role, SearchPage,
+  Settings, Status, Timeline,
+} from './types.js';
+
+const searchRows = 20;
+
+const bytesOf = (payload: Payload): Uint8Array => utf8(JSON.stringify(payload));
+
+const flag = (value?: boolean) => value === undefined ? undefined : Number(value);
+
+/** The getters and the actions of `Chat`. */
+export class Client implements Chat {
+  constructor(readonly sdk: Library.WKSDK, private readonly session: Session) {}
+
+  get uid(): string {
+    return this.session.api.uid;
+  }
+
+  get status(): Status {
+    return this.session.status;
+  }
+
+  subscribe(listener: () => void): () => void {
+    return this.session.listeners.add('change', listener);
+  }
+
+  on<Name extends keyof Events>(name: Name, listener: (value: Events[Name]) => void): () => void {
+    return this.session.listeners.add(name, listener);
+  }
+
+  chats(): readonly ChatSummary[] {
+    return this.cached('chats', () => this.session.list.shown().map((x) => this.summary(x))
+      .sort((a, b) => Number(b.pinned) - Number(a.pinned) || b.time - a.time));
+  }
+
+  summary(chat: ChatId): ChatSummary {
+    this.session.directory.profile(chat);
+    return this.cached(`summary ${chatKey(chat)}`, () => this.session.summary(chat));
+  }
+
+  timeline(chat: ChatId): Timeline {
+    return this.cached(`timeline ${chatKey(chat)}`, () => this.stateOf(chat).timeline());
+  }
+
+  profile(uid: string): Profile {
+    return this.session.directory.profile(person(uid));
+  }
+
+  members(group: ChatId): readonly Member[] {
+    return this.session.directory.members(group);
+  }
+
+  typing(chat: ChatId): readonly string[] {
+    return this.cached(`typing ${chatKey(chat)}`, () => this.stateOf(chat).typing.uids(Date.now()));
+  }
+
+  async open(chat: ChatId, around?: number): Promise<void> {
+    await this.session.list.ready();
+    await this.session.list.of(chat).open(around);
+  }
+
+  loadOlder(chat: ChatId): Promise<void> {
+    return this.session.list.of(chat).loadOlder();
+  }
+
+  loadNewer(chat: ChatId): Promise<void> {
+    return this.session.list.of(chat).loadNewer();
+  }
+
+  markRead(chat: ChatId): void {
+    this.session.list.find(chat)?.markRead();
+  }
+
+  async search(text: string, { chat, page = 1 }: { chat?: ChatId; page?: number } = {}) {
+    if (!text.trim())
+      return { messages: [], total: 0, more: false };
+    const found = await this.session.api.call<
+      { total: number; messages?: (MessageRow & Named)[] | null }>('/message/search',
+      { ...chat && named(chat), payload: { content: text }, limit: searchRows, page });
+    const messages = (found.messages ?? []).map((x) => messageOfRow(chatOf(x), x, this.uid));
+    return { messages, total: found.total, more: page * searchRows < found.total } as SearchPage;
+  }
+
+  send(chat: ChatId, content: string | Payload, options: { replyTo?: ChatMessage } = {}) {
+    const quoted = options.replyTo;
+    return this.sendPayload(chat, {
+      ...typeof content === 'string' ? { type: textType, content } : content,
+      ...quoted && { reply: replyTo(quoted, this.profile(quoted.from).name) },
+    });
+  }
+
+  resend(message: ChatMessage): void {
+    const failed = this.stateOf(message.chat).pending.get(message.key);
+    if (failed?.state === 'failed' && failed.payload)
+      this.sendPayload(failed.chat, failed.payload, failed.clientMsgNo);
+  }
+
+  discard(message: ChatMessage): void {
+    const { pending } = this.stateOf(message.chat);
+    if (pending.get(message.key)?.state === 'failed')
+      pending.delete(message.key);
+    this.session.changed();
+  }
+
+  async edit(message: ChatMessage, text: string): Promise<void> {
+    const loader = this.session.list.of(message.chat);
+    try {
+      await this.call('/message/update', {
+        ...named(message.chat), message_id: message.id, request_id: randomId(),
+        expected_version: String(message.version),
+        expected_content_epoch: this.session.api.epoch ?? '0',
+        payload: toBase64(bytesOf({ type: textType, ...message.payload, content: text })),
+      });
+    } catch (error) {
+      if (error instanceof ChatError && error.code === 'version_conflict')
+        await loader.refresh(message);
+      throw error;
+    }
+    await loader.refresh(message);
+  }
+
+  async recall(message: ChatMessage): Promise<void> {
+    const { data } = await this.session.api.call<{ data: { deleted: unknown[] } }>(
+      '/message/delete', { ...named(message.chat), message_ids: [message.id] });
+    const loader = this.session.list.of(message.chat);
+    const known = () => loader.state.find(message.seq);
+    if (data.deleted.length === 0) {
+      // The node skips a message that is recalled already, and one of another sender.
+      await loader.refresh(message);
+      if (known()?.recalled === false)
+        throw new ChatError(403, 'not_allowed', 'the user may not recall this message');
+    } else if (!known()?.recalled) {
+      loader.state.revise(recalled(message));
+      this.session.changed();
+    }
+  }
+
+  sendTyping(chat: ChatId): void {
+    if (this.status !== 'online' || !this.stateOf(chat).typing.announces(Date.now()))
+      return;
+    const param = { ...named(chat), from_uid: this.uid };
+    this.session.provider.send(chat,
+      bytesOf({ type: commandType, cmd: typingCommand, param }), false);
+  }
+
+  async changeSettings(chat: ChatId, changes: Partial<Settings>): Promise<void> {
+    const body = { mute: flag(changes.mute), stick: flag(changes.pinned), draft: changes.draft };
+    await this.session.list.of(chat).inOrder(() =>
+      this.call('/conversation/settings', { ...named(chat), ...body }));
+    const state = this.stateOf(chat);
+    const { mute, pinned, draft } = state.settings;
+    state.settings = { mute: changes.mute ?? mute, pinned: changes.pinned ?? pinned,
+      draft: changes.draft ?? draft };
+    this.session.changed();
+  }
+
+  async changeProfile(chat: ChatId, changes: { name?: string; logo?: string; extra?: unknown }) {
+    const { name, logo, extra } = changes;
+    await this.call('/channel/profile', { ...named(chat), name, logo, extra });
+    this.session.directory.profileChanged(chat);
+  }
+
+  async deleteChat(chat: ChatId): Promise<void> {
+    await this.call('/conversations/delete', named(chat));
+    this.session.list.remove(chat, false);
+    this.session.list.request();
+  }
+
+  async createGroup(name: string, uids: readonly string[]): Promise<ChatId> {
+    const group = chatOf(await this.session.api.call<Named>('/channel/create',
+      { request_id: randomId(), name, subscribers: uids }));
+    const state = this.stateOf(group);
+    Object.assign(state, { listed: true, time: state.time || Date.now() });
+    this.session.list.request();
+    this.session.changed();
+    return group;
+  }
+
+  addMembers(group: ChatId, uids: readonly string[]): Promise<void> {
+    return this.changeMembers('/channel/subscriber_add', group, { subscribers: uids });
+  }
+
+  removeMembers(group: ChatId, uids: readonly string[]): Promise<void> {
+    return this.changeMembers('/channel/subscriber_remove', group, { subscribers: uids });
+  }
+
+  changeRole(group: ChatId, uid: string, role: Role): Promise<void> {
+    return this.changeMembers('/channel/role', group,
+      { member_uid: uid, role: roles.indexOf(role) });
+  }
+
+  async leave(group: ChatId): Promise<void> {
+    await this.session.list.ready();
+    await this.call('/channel/subscriber_remove', { ...named(group), subscribers: [this.uid] });
+    this.session.list.remove(group, true);
+  }
+
+  call(path: string, body: object): Promise<unknown> {
+    return this.session.api.call(path, body);
+  }
+
+  reconnect(): void {
+    if (this.status !== 'online' && this.status !== 'closed')
+      this.session.connection.start();
+  }
+
+  close(): void {
+    this.session.close();
+  }
+
+  private stateOf(chat: ChatId) {
+    return this.session.list.of(chat).state;
+  }
+
+  /** Returns the same object until something changes, which is what UI libraries expect. */
+  private cached<Value>(key: string, make: () => Value): Value {
+    const { cache } = this.session;
+    if (!cache.has(key))
+      cache.set(key, make());
+    return cache.get(key) as Value;
+  }
+
+  private sendPayload(chat: ChatId, payload: Payload, clientMsgNo?: string): ChatMessage {
+    if (this.status === 'closed')
+      throw new ChatError(0, 'closed', 'the chat is closed');
+    const { provider, listeners } = this.session;
+    const packet = provider.send(chat, bytesOf(payload), true, clientMsgNo);
+    const state = this.stateOf(chat);
+    const message = state.pending.get(packet.clientMsgNo) as ChatMessage;
+    if (!clientMsgNo)
+      listeners.guard(() => provider.announceOwn(message, packet.clientSeq));
+    if (state.hasNewer)
+      this.open(chat).catch((error: unknown) => this.session.failed(error));
+    return message;
+  }
+
+  private async changeMembers(path: string, group: ChatId, body: object): Promise<void> {
+    await this.call(path, { ...named(group), ...body });
+    this.session.directory.membersChanged(group);
+  }
+}

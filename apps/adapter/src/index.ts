@@ -1,0 +1,35 @@
+import * as bundled from 'wukongimjssdk';
+
+import { ClientApi, type TokenSource } from './api.js';
+import { Client } from './client.js';
+import { Session } from './session.js';
+import type { Chat, Options } from './types.js';
+
+export { ChatError, type TokenSource } from './api.js';
+export { chatKey, group, person } from './logic/ids.js';
+export type * from './types.js';
+
+const lastChatOf = new WeakMap<bundled.WKSDK, Chat>();
+
+/**
+ * Logs a user in, and keeps the user's chats current. `address` is the URL of the client API,
+ * or a list with one URL per node. `token` is called whenever a new token is needed.
+ * The SDK has one connection, so this closes an earlier chat.
+ */
+export function connectChat(
+  address: string | readonly string[], token: TokenSource, options: Options = {}): Chat {
+  const addresses = typeof address === 'string' ? [address] : address;
+  if (!addresses?.length || typeof token !== 'function')
+    throw new TypeError('connectChat needs an address and a function that returns a token');
+  const library = options.library ?? bundled;
+  const sdk = library.WKSDK.shared();
+  lastChatOf.get(sdk)?.close();
+  // This timer of the SDK would keep a Node.js process alive for ever.
+  Reflect.get(sdk.receiptManager, 'timer')?.unref?.();
+  const session =
+    new Session(library, new ClientApi(addresses, token, options.uid), options.socketUrl);
+  const chat = new Client(sdk, session);
+  lastChatOf.set(sdk, chat);
+  session.connection.start();
+  return chat;
+}

@@ -1,0 +1,224 @@
+import type { ChatId, ChatMessage, Payload, Settings, Timeline } from '../types.js';
+import { type Named, personType } from './ids.js';
+import { differs, later, messageOfRow, type MessageRow, streamTextOf } from './messages.js';
+import { Sequencer } from './sequencer.js';
+import { Streams } from './streams.js';
+import { Typing } from './typing.js';
+import { UnreadCount } from './unread.js';
+import { MessageWindow } from './window.js';
+
+/** A chat in the response of `/conversation/sync`. */
+export interface ConversationRow extends Named {
+  unread: number;
+  last_msg_seq: number;
+  readed_to_msg_seq: number;
+  /** In nanoseconds. */
+  version: number;
+  recents?: MessageRow[] | null;
+  changes: string[];
+  extra_version: number;
+  hidden_to_seq?: number;
+  deleted_to_seq?: number;
+  mute?: number;
+  stick?: number;
+  draft?: string;
+}
+
+export interface ChatObserver {
+  uid(): string;
+  /** `sentHere` is true for a message that this connection has sent. */
+  onMessage(message: ChatMessage, sentHere: boolean): void;
+  onUpdate(message: ChatMessage): void;
+}
+
+/** All that is known of one chat. It takes pushes and responses in any order. */
+export class ChatState {
+  readonly sequencer = new Sequencer();
+  readonly window = new MessageWindow();
+  readonly unread = new UnreadCount();
+  readonly streams = new Streams();
+  readonly typing = new Typing();
+  settings: Settings = { mute: false, pinned: false, draft: '' };
+  /** Is true if the chat is in the user's list of conversations. */
+  listed = false;
+  time = 0;
+  /** The changes of stored messages are applied up to `extraVersion`, and exist up to this. */
+  newestExtraVersion = 0;
+  extraVersion = 0;
+  /** While this is true, no message is released. */
+  paused = false;
+  private newest?: ChatMessage;
+  private hiddenTo = 0;
+
+  /** `pending` has the own messages that are not released yet, by client message number. */
+  constructor(readonly chat: ChatId, private readonly observer: ChatObserver,
+    readonly pending = new Map<string, ChatMessage>()) {}
+
+  get last(): ChatMessage | undefined {
+    return [...this.pending.values()].pop() ?? this.newest;
+  }
+
+  get hasNewer(): boolean {
+    return this.window.loaded && this.window.end < (this.sequencer.released ?? 0);
+  }
+
+  timeline(): Timeline {
+    const { window, hasNewer } = this;
+    const stored = window.messages().filter((x) => !x.flags.command);
+    const messages = [...stored, ...hasNewer ? [] : this.pendingBeside(stored)];
+    return { messages: messages.map((x) => window.withCurrentQuote(x)),
+      loaded: window.loaded, hasOlder: window.hasOlder, hasNewer };
+  }
+
+  /** Converts a row of this chat. */
+  read(row: MessageRow): ChatMessage {
+    const message = messageOfRow(this.chat, row, this.observer.uid());
+    return this.withOwnKey(this.streams.complete(message, streamTextOf(row)));
+  }
+
+  /** Takes a row of the conversation sync. The messages of the `first` list are not announced. */
+  report(row: ConversationRow, first: boolean): void {
+    const hiddenTo = Math.max(row.hidden_to_seq ?? 0, row.deleted_to_seq ?? 0);
+    if (this.sequencer.released === undefined) {
+      // A new member of a group starts at the end of its history.
+      const joinedAt = this.chat.type === personType ? 0 : row.readed_to_msg_seq;
+      this.sequencer.start(Math.max(hiddenTo, first ? row.last_msg_seq : joinedAt));
+      // The feed of changes starts here, so it would not correct a copy that was pushed earlier.
+      this.extraVersion = row.extra_version;
+      this.sequencer.forgetHeld();
+    }
+    this.listed = true;
+    this.time = Math.max(this.time, Math.round(row.version / 1e6));
+    this.newestExtraVersion = Math.max(this.newestExtraVersion, row.extra_version);
+    this.settings = { mute: !!row.mute, pinned: !!row.stick, draft: row.draft ?? '' };
+    this.unread.report(row.unread, row.last_msg_seq, row.readed_to_msg_seq);
+    this.sequencer.expect(row.last_msg_seq);
+    this.hide(hiddenTo);
+    for (const message of (row.recents ?? []).map((x) => this.read(x))) {
+      this.preview(message);
+      this.store(message);
+    }
+    this.release();
+  }
+
+  /** Takes a pushed message. */
+  receive(message: ChatMessage): void {
+    this.store(this.withOwnKey(this.streams.complete(message)));
+    this.release();
+  }
+
+  /** Takes the result of a SEND. */
+  acknowledge(clientMsgNo: string, result: Partial<ChatMessage>): void {
+    const before = this.pending.get(clientMsgNo);
+    if (!before)
+      return;
+    const message = { ...before, ...result, from: this.observer.uid() };
+    this.pending.set(clientMsgNo, message);
+    if (message.state === 'sent')
+      this.receive(message);
+  }
+
+  /** Takes the current copy of a message that has changed. */
+  revise(message: ChatMessage): void {
+    if (message.seq <= this.hiddenTo)
+      return;
+    if (message.recalled)
+      this.unread.recall(message.seq);
+    this.store(message);
+    if (message.seq <= (this.sequencer.released ?? 0) && !message.flags.command)
+      this.observer.onUpdate(this.find(message.seq) ?? message);
+    this.release();
+  }
+
+  applyEvent(type: string, event: Payload): void {
+    const message = this.streams.apply(type, event);
+    const known = message && this.find(message.seq);
+    if (message && (!known || differs(known, message)))
+      this.revise(message);
+  }
+
+  find(seq: number): ChatMessage | undefined {
+    return this.window.find(seq) ?? (this.newest?.seq === seq ? this.newest : undefined);
+  }
+
+  /** Drops the messages up to `seq`, which retention or the user has removed. */
+  hide(seq: number): void {
+    if (seq <= this.hiddenTo)
+      return;
+    this.hiddenTo = seq;
+    this.window.dropThrough(seq);
+    this.unread.read(seq);
+    if (this.sequencer.released !== undefined)
+      this.sequencer.settle([], seq);
+    if (this.newest && this.newest.seq <= seq)
+      this.newest = undefined;
+  }
+
+  /** Takes the chat out of the list. The position stays, so that no message comes twice. */
+  unlist(): void {
+    this.listed = false;
+    this.newest = undefined;
+    this.unread.read(this.sequencer.newest);
+    if (this.window.loaded)
+      this.window.replace([], false, this.sequencer.released ?? 0);
+  }
+
+  /** Announces the messages that are next in order. */
+  release(): void {
+    const after = this.sequencer.released;
+    if (this.paused || after === undefined)
+      return;
+    const messages = this.sequencer.release().filter((x) => x.seq > this.hiddenTo);
+    this.window.addNewer(messages, after, this.sequencer.released ?? 0);
+    for (const message of messages) {
+      const sentHere = this.pending.delete(message.key);
+      this.count(message);
+      if (!message.recalled)
+        this.observer.onMessage(message, sentHere);
+    }
+    this.settlePending();
+  }
+
+  private store(message: ChatMessage): void {
+    this.sequencer.offer(message);
+    if (this.newest?.seq === message.seq)
+      this.preview(message);
+    this.window.update(message);
+  }
+
+  private count(message: ChatMessage): void {
+    this.listed = true;
+    this.preview(message);
+    this.typing.stop(message.from);
+    if (message.mine)
+      this.unread.read(message.seq);
+    else if (!message.recalled)
+      this.unread.arrive(message.seq);
+  }
+
+  private preview(message: ChatMessage): void {
+    if (message.flags.command || message.seq < (this.newest?.seq ?? 0)
+      || message.seq <= this.hiddenTo)
+      return;
+    this.newest = later(this.newest?.seq === message.seq ? this.newest : undefined, message);
+    this.time = Math.max(this.time, message.time);
+  }
+
+  /** Removes the acknowledged messages whose place was passed without them. */
+  private settlePending(): void {
+    for (const [key, x] of this.pending) {
+      if (x.state === 'sent' && x.seq <= (this.sequencer.released ?? 0))
+        this.pending.delete(key);
+    }
+  }
+
+  /** The history can have an own message before its SENDACK arrives. */
+  private withOwnKey(message: ChatMessage): ChatMessage {
+    const own = message.mine ? this.pending.get(message.clientMsgNo) : undefined;
+    return own ? { ...message, key: own.key } : message;
+  }
+
+  private pendingBeside(stored: readonly ChatMessage[]): ChatMessage[] {
+    return [...this.pending.values()].filter((x) => !stored.some((y) => y.key === x.key));
+  }
+}

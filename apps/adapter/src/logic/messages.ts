@@ -1,0 +1,105 @@
+// Makes a `ChatMessage` from a push, from a row of the client API, or from a SEND.
+import type { ChatId, ChatMessage, StreamState } from '../types.js';
+import { commandType, contentOf, fromBase64, textIn } from './payloads.js';
+
+const streamBit = 0x02;
+
+/** A message as the client API returns it. */
+export interface MessageRow {
+  header?: { red_dot?: number; sync_once?: number };
+  setting?: number;
+  message_idstr: string;
+  message_seq: number;
+  client_msg_no?: string;
+  from_uid: string;
+  timestamp: number;
+  payload?: string | null;
+  version?: string;
+  is_deleted?: number;
+  stream_data?: string;
+  event_meta?: { completed?: boolean; events?: { event_key: string; status: StreamState }[] };
+}
+
+export interface Envelope {
+  chat: ChatId;
+  id: string;
+  seq: number;
+  clientMsgNo: string;
+  from: string;
+  time: number;
+  setting: number;
+  redDot: boolean;
+  syncOnce: boolean;
+  noPersist?: boolean;
+}
+
+export function messageOf(envelope: Envelope, bytes: Uint8Array, uid: string): ChatMessage {
+  const { setting, redDot, syncOnce, noPersist = false, ...identity } = envelope;
+  const content = contentOf(bytes);
+  const command = syncOnce || content.payload?.type === commandType;
+  return {
+    ...identity,
+    ...content,
+    key: `#${envelope.seq}`,
+    mine: envelope.from === uid,
+    state: 'sent',
+    edited: false,
+    recalled: false,
+    version: 0,
+    stream: setting & streamBit ? 'open' : undefined,
+    flags: { setting, redDot, syncOnce, noPersist, command },
+  };
+}
+
+/** Returns the text of the stream `main`, which is empty before its first delta. */
+export const streamTextOf = (row: MessageRow): string => textIn(fromBase64(row.stream_data));
+
+function streamStateOf({ event_meta: meta }: MessageRow): StreamState {
+  const state = meta?.events?.find((x) => x.event_key === 'main')?.status || 'open';
+  return state === 'open' && meta?.completed ? 'closed' : state;
+}
+
+export function messageOfRow(chat: ChatId, row: MessageRow, uid: string): ChatMessage {
+  const message = messageOf({
+    chat,
+    id: row.message_idstr,
+    seq: row.message_seq,
+    clientMsgNo: row.client_msg_no ?? '',
+    from: row.from_uid,
+    time: row.timestamp * 1000,
+    setting: row.setting ?? 0,
+    redDot: row.header?.red_dot === 1,
+    syncOnce: row.header?.sync_once === 1,
+  }, fromBase64(row.payload), uid);
+  const version = Number(row.version ?? 0);
+  if (row.is_deleted)
+    return recalled({ ...message, version });
+  if (message.stream) {
+    const text = streamTextOf(row) || message.text;
+    return { ...message, version, text, stream: streamStateOf(row) };
+  }
+  return { ...message, version, edited: version > 0 };
+}
+
+export const recalled = (message: ChatMessage): ChatMessage => ({
+  ...message, recalled: true, edited: false, text: '', payload: undefined, reply: undefined,
+  stream: undefined,
+});
+
+/**
+ * Returns the later one of two copies of a message, with the key of `known`. Responses and
+ * pushes overtake each other, so the copy that arrives last can be the older one.
+ */
+export function later(known: ChatMessage | undefined, other: ChatMessage): ChatMessage {
+  if (!known)
+    return other;
+  const reopens = other.stream === 'open' && known.stream !== undefined && known.stream !== 'open';
+  if (known.recalled || reopens || (other.version < known.version && !other.recalled))
+    return known;
+  return { ...other, key: known.key };
+}
+
+/** Returns true if a user would see a difference between two copies of a message. */
+export const differs = (a: ChatMessage, b: ChatMessage): boolean =>
+  a.version !== b.version || a.recalled !== b.recalled || a.stream !== b.stream
+  || a.text !== b.text;

@@ -1,0 +1,70 @@
+// Reads and writes payloads. Another user can send any bytes, so nothing here throws on input.
+import type { ChatMessage, Payload, Quote } from '../types.js';
+
+export const textType = 1;
+export const commandType = 99;
+
+/** A reply carries this many characters of the message that it answers. */
+const quoteLengthMax = 200;
+
+export const isObject = (x: unknown): x is Payload =>
+  typeof x === 'object' && x !== null && !Array.isArray(x);
+
+export const textOr = (x: unknown, other = ''): string => typeof x === 'string' ? x : other;
+
+export const utf8 = (text: string): Uint8Array => new TextEncoder().encode(text);
+
+export const toBase64 = (bytes: Uint8Array): string =>
+  btoa(Array.from(bytes, (x) => String.fromCharCode(x)).join(''));
+
+export function fromBase64(text: unknown): Uint8Array {
+  try {
+    return Uint8Array.from(atob(textOr(text)), (x) => x.charCodeAt(0));
+  } catch {
+    return new Uint8Array();
+  }
+}
+
+/** Returns the text in `bytes`, or an empty text if they are not UTF-8. */
+export function textIn(bytes: Uint8Array): string {
+  try {
+    return new TextDecoder('utf-8', { fatal: true, ignoreBOM: true }).decode(bytes);
+  } catch {
+    return '';
+  }
+}
+
+export function objectIn(text: string): Payload | undefined {
+  try {
+    const value: unknown = JSON.parse(text);
+    return isObject(value) ? value : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+function quoteIn(reply: unknown): Quote | undefined {
+  if (!isObject(reply) || typeof reply.message_seq !== 'number')
+    return undefined;
+  const text = isObject(reply.payload) ? textOr(reply.payload.content) : '';
+  return { seq: reply.message_seq, from: textOr(reply.from_uid), text, recalled: false };
+}
+
+export type Content = Pick<ChatMessage, 'text' | 'payload' | 'reply'>;
+
+export function contentOf(bytes: Uint8Array): Content {
+  const text = textIn(bytes);
+  const payload = objectIn(text);
+  return payload
+    ? { text: textOr(payload.content), payload, reply: quoteIn(payload.reply) }
+    : { text, payload: undefined, reply: undefined };
+}
+
+/** Returns the field `reply` in the form that the WuKongIM SDKs use. */
+export const replyTo = (message: ChatMessage, senderName: string): Payload => ({
+  message_id: message.id,
+  message_seq: message.seq,
+  from_uid: message.from,
+  from_name: senderName,
+  payload: { type: textType, content: [...message.text].slice(0, quoteLengthMax).join('') },
+});

@@ -1,0 +1,58 @@
+import type { Payload } from '../types.js';
+import { fromBase64, objectIn, textIn } from './payloads.js';
+
+/** Returns the claims of a JWT without verifying it, or nothing for another kind of token. */
+export function claimsOf(token: string): Payload {
+  const part = token.split('.')[1]?.replace(/-/g, '+').replace(/_/g, '/');
+  return objectIn(textIn(fromBase64(part))) ?? {};
+}
+
+/** Returns the milliseconds for which a token that has just arrived is valid. */
+export function lifeOf(token: string, now: number): number {
+  const { exp, iat } = claimsOf(token);
+  if (typeof exp !== 'number' || typeof iat !== 'number')
+    return Infinity;
+  const whole = (exp - iat) * 1000;
+  const left = exp * 1000 - now;
+  // The clock of a device can be hours off, so it may only shorten a life, not end it.
+  return left > 0 ? Math.min(whole, left) : whole;
+}
+
+/** A token is renewed after this part of its life. */
+export const renewalPoint = 0.8;
+
+/** Keeps a token, and gets a new one before it expires. */
+export class Tokens {
+  private current?: { token: string; renewAt: number; endsAt: number };
+  private renewal?: Promise<string>;
+
+  constructor(
+    private readonly source: () => Promise<string>, private readonly now: () => number) {}
+
+  async token(): Promise<string> {
+    if (this.current && this.now() < this.current.renewAt)
+      return this.current.token;
+    this.renewal ??= this.renew().finally(() => { this.renewal = undefined; });
+    return this.renewal;
+  }
+
+  /** Forgets a token that the node has rejected. A newer token stays. */
+  reject(token: string): void {
+    if (this.current?.token === token)
+      this.current = undefined;
+  }
+
+  private async renew(): Promise<string> {
+    try {
+      const token = await this.source();
+      const now = this.now();
+      const life = lifeOf(token, now);
+      this.current = { token, renewAt: now + life * renewalPoint, endsAt: now + life };
+      return token;
+    } catch (error) {
+      if (this.current && this.now() < this.current.endsAt)
+        return this.current.token;
+      throw error;
+    }
+  }
+}

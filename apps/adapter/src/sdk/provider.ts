@@ -1,0 +1,198 @@
+import type * as Library from 'wukongimjssdk';
+
+import type { ClientApi } from '../api.js';
+import { chatKey, named, personType } from '../logic/ids.js';
+import { messageOfRow } from '../logic/messages.js';
+import { commandType } from '../logic/payloads.js';
+import {
+  type ExtrasPage, type HistoryPage, pageRowsMax, towardNewer,
+} from '../sync/chat_loader.js';
+import type { ChatList } from '../sync/chat_list.js';
+import type { Directory } from '../sync/directory.js';
+import type { Chat, ChatId, ChatMessage, ChatSummary, Member } from '../types.js';
+import { chatOfChannel, Models } from './models.js';
+import type { Patches } from './patches.js';
+
+export interface Sources {
+  api: ClientApi;
+  list: ChatList;
+  directory: Directory;
+  /** A summary without a request for its profile. */
+  summary(chat: ChatId): ChatSummary;
+  markRead: Chat['markRead'];
+}
+
+/** Fills the callbacks of the SDK, keeps its caches current, and calls its listeners. */
+export class Provider {
+  private readonly sdk: Library.WKSDK;
+  private readonly models: Models;
+  private readonly shown = new Map<string, { summary: ChatSummary; as: Library.Conversation }>();
+
+  constructor(private readonly library: typeof Library, private readonly sources: Sources) {
+    this.sdk = library.WKSDK.shared();
+    this.models = new Models(library);
+  }
+
+  install(patches: Patches): void {
+    const { provider } = this.sdk.config;
+    const { conversationManager, channelManager } = this.sdk;
+    const { list, directory, summary } = this.sources;
+    patches.replace(provider, 'syncConversationsCallback', async () => {
+      await list.ready();
+      this.showConversations();
+      return this.listed().map((x) => this.conversation(x));
+    });
+    patches.replace(provider, 'syncConversationExtrasCallback', async () => {
+      await list.ready();
+      return this.listed().map((x) => this.models.conversationExtra(x));
+    });
+    patches.replace(provider, 'channelInfoCallback', async (channel) => {
+      await Promise.all([list.ready(), directory.freshProfile(chatOfChannel(channel))]);
+      return this.models.channelInfo(summary(chatOfChannel(channel)));
+    });
+    patches.replace(provider, 'syncSubscribersCallback', (x) => this.subscribers(chatOfChannel(x)));
+    patches.replace(provider, 'syncMessagesCallback',
+      (x, how) => this.history(chatOfChannel(x), how));
+    patches.replace(provider, 'syncMessageExtraCallback',
+      (x, version, limit) => this.extras(chatOfChannel(x), version, limit));
+    // The SDK cuts the id of its first argument at a hyphen.
+    patches.replace(provider, 'messageReadedCallback', async (_, messages) =>
+      messages.forEach((x) => this.sources.markRead(chatOfChannel(x.channel))));
+    // The SDK would make any message the preview, and keep its text after a recall.
+    patches.replace(conversationManager, 'updateOrAddConversation', () => undefined);
+    patches.onUndo(() => {
+      conversationManager.conversations = [];
+      conversationManager.openConversation = undefined;
+      channelManager.channelInfocacheMap = {};
+      channelManager.subscribeCacheMap.clear();
+    });
+  }
+
+  /** Passes a received message to the listeners of the SDK. */
+  announce(x: ChatMessage): void {
+    const message = this.models.message(x);
+    if (x.payload?.type === commandType) {
+      this.sdk.chatManager.notifyCMDListeners(message);
+      return;
+    }
+    const open = this.sdk.conversationManager.openConversation;
+    if (open?.channel.isEqual(message.channel))
+      this.sources.markRead(x.chat);
+    this.sdk.chatManager.notifyMessageListeners(message);
+    this.sdk.channelManager.notifySubscribeIfNeed(message);
+  }
+
+  /** Sends a payload as it is, and returns its packet. */
+  send(chat: ChatId, bytes: Uint8Array, stored: boolean, clientMsgNo?: string) {
+    const { chatManager } = this.sdk;
+    const content = Object.assign(new this.library.MessageContent(), { encode: () => bytes });
+    const packet = chatManager.getSendPacketWithOptions(content, this.models.channel(chat));
+    Object.assign(packet,
+      { noPersist: !stored, reddot: stored, clientMsgNo: clientMsgNo ?? packet.clientMsgNo });
+    chatManager.sendSendPacket(packet);
+    return packet;
+  }
+
+  announceOwn(x: ChatMessage, clientSeq: number): void {
+    this.sdk.chatManager.notifyMessageListeners(
+      Object.assign(this.models.message(x), { clientSeq }));
+  }
+
+  showProfile(chat: ChatId): void {
+    const { channelManager } = this.sdk;
+    if (!channelManager.getChannelInfo(this.models.channel(chat)))
+      return;
+    const info = this.models.channelInfo(this.sources.summary(chat));
+    channelManager.setChannleInfoForCache(info);
+    channelManager.notifyListeners(info);
+  }
+
+  showMembers(group: ChatId, members: readonly Member[]): void {
+    const channel = this.models.channel(group);
+    const { channelManager } = this.sdk;
+    if (!channelManager.subscribeCacheMap.has(channel.getChannelKey()))
+      return;
+    channelManager.subscribeCacheMap.set(channel.getChannelKey(),
+      members.map((x) => this.models.subscriber(group, x)));
+    channelManager.notifySubscribeChangeListeners(channel);
+  }
+
+  /** Brings the conversations of the SDK up to date, and reports each change. */
+  showConversations(): void {
+    const manager = this.sdk.conversationManager;
+    const { add, update } = this.library.ConversationAction;
+    const gone = new Set(this.shown.keys());
+    for (const summary of this.listed()) {
+      gone.delete(summary.key);
+      const before = this.shown.get(summary.key)?.summary;
+      const fields = ['last', 'unread', 'draft', 'mute', 'pinned'] as const;
+      if (before && fields.every((x) => before[x] === summary[x]))
+        continue;
+      const conversation = this.conversation(summary);
+      const isNew = !manager.conversations.includes(conversation);
+      if (isNew)
+        manager.conversations = [conversation, ...manager.conversations];
+      manager.notifyConversationListeners(conversation, isNew ? add : update);
+      if (before && (before.mute !== summary.mute || before.pinned !== summary.pinned))
+        this.showProfile(summary.chat);
+    }
+    for (const [key, { as }] of [...this.shown].filter(([key]) => gone.has(key))) {
+      this.shown.delete(key);
+      manager.removeConversation(as.channel);
+    }
+  }
+
+  private listed(): ChatSummary[] {
+    return this.sources.list.shown().map((x) => this.sources.summary(x));
+  }
+
+  private conversation(summary: ChatSummary): Library.Conversation {
+    const channel = this.models.channel(summary.chat);
+    const shown = this.shown.get(chatKey(summary.chat));
+    const as = shown?.as ?? this.sdk.conversationManager.findConversation(channel)
+      ?? new this.library.Conversation();
+    this.shown.set(summary.key, { summary, as });
+    return Object.assign(as, {
+      channel, unread: summary.unread, timestamp: Math.floor(summary.time / 1000),
+      lastMessage: summary.last && this.models.message(summary.last),
+      remoteExtra: this.models.conversationExtra(summary),
+    });
+  }
+
+  private async subscribers(group: ChatId): Promise<Library.Subscriber[]> {
+    if (group.type === personType)
+      return [];
+    // The SDK merges the result into the list that it had before the call.
+    const before = this.sdk.channelManager.getSubscribes(this.models.channel(group));
+    const members = await this.sources.directory.loadMembers(group);
+    const uids = new Set(members.map((x) => x.uid));
+    const left = before.filter((x) => !uids.has(x.uid))
+      .map((x) => Object.assign(x, { isDeleted: true }));
+    return [...members.map((x) => this.models.subscriber(group, x)), ...left];
+  }
+
+  /** Reads several pages if the limit is above that of the node. */
+  private async history(chat: ChatId, how: Library.SyncOptions): Promise<Library.Message[]> {
+    const { api } = this.sources;
+    const step = how.pullMode === towardNewer ? 1 : -1;
+    const messages: ChatMessage[] = [];
+    for (let start = how.startMessageSeq, left = how.limit || pageRowsMax; left > 0;) {
+      const page = await api.call<HistoryPage>('/channel/messagesync', {
+        ...named(chat), start_message_seq: start, end_message_seq: how.endMessageSeq,
+        pull_mode: how.pullMode, limit: Math.min(left, pageRowsMax) });
+      const rows = (page.messages ?? []).map((x) => messageOfRow(chat, x, api.uid));
+      const shown = rows.filter((x) => !x.flags.command);
+      messages.push(...shown);
+      const edge = rows.at(step > 0 ? -1 : 0)?.seq;
+      start = edge === undefined ? 0 : edge + step;
+      left = page.more && start > 0 ? left - shown.length : 0;
+    }
+    return messages.sort((a, b) => a.seq - b.seq).map((x) => this.models.message(x));
+  }
+
+  private async extras(chat: ChatId, version: number, limit: number) {
+    const page = await this.sources.api.call<ExtrasPage>('/message/extra/sync',
+      { ...named(chat), extra_version: version, limit: Math.min(limit, pageRowsMax) });
+    return page.extras.map((x) => this.models.extra(chat, x));
+  }
+}

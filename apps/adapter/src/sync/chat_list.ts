@@ -1,0 +1,181 @@
+import { ChatError, type ClientApi } from '../api.js';
+import { type ChatObserver, ChatState, type ConversationRow } from '../logic/chat_state.js';
+import { chatKey, chatOf, type Named, personType } from '../logic/ids.js';
+import type { ChatId } from '../types.js';
+import { ChatLoader } from './chat_loader.js';
+import { type Host, Job } from './job.js';
+
+/** A notice, or the last push of a chat, can be lost. This sync then finds the change. */
+const periodMs = 60_000;
+
+/** With this many messages per chat, a short absence needs no call per chat. */
+const recentsAfterLogin = 10;
+
+interface SyncPage {
+  conversations: ConversationRow[];
+  removed: (Named & { reason: string })[];
+  cursor: string;
+  more: number;
+  reset: number;
+  reset_reason?: string;
+}
+
+export interface ListObserver extends ChatObserver {
+  /** The node has named a chat. `changes` says what has changed in it. */
+  onRow(chat: ChatId, changes: readonly string[]): void;
+  onRemoved(chat: ChatId): void;
+  /** The list has caught up with the node. */
+  onSynced(): void;
+}
+
+/** All chats of the user, kept current with the cursor of `/conversation/sync`. */
+export class ChatList {
+  private readonly byKey = new Map<string, ChatLoader>();
+  private readonly job: Job;
+  private readonly period = setInterval(() => this.request(), periodMs);
+  private cursor = '';
+  private first = true;
+  private afterLogin = false;
+  /** The listed chats that a full list has not named so far. */
+  private unnamed = new Set<ChatLoader>();
+  private reopen: ChatLoader[] = [];
+  private waiting: { done: () => void; fail: (error: unknown) => void }[] = [];
+  private stopped = false;
+
+  constructor(private readonly api: ClientApi, private readonly host: Host,
+    private readonly observer: ListObserver) {
+    this.job = new Job(host, 200, () => this.sync());
+  }
+
+  all(): ChatLoader[] {
+    return [...this.byKey.values()];
+  }
+
+  /** The chats of the list. A first message puts a chat there while it is still on its way. */
+  shown(): ChatId[] {
+    return this.all().map((x) => x.state)
+      .filter((x) => x.listed || x.pending.size > 0).map((x) => x.chat);
+  }
+
+  find(chat: ChatId): ChatLoader | undefined {
+    return this.byKey.get(chatKey(chat));
+  }
+
+  of(chat: ChatId): ChatLoader {
+    const { id, type } = chat;
+    return this.find(chat) ?? this.put(new ChatState({ id, type }, this.observer));
+  }
+
+  request(): void {
+    this.job.request();
+  }
+
+  loggedIn(): void {
+    this.afterLogin = true;
+    for (const x of this.all())
+      x.state.streams.interrupt();
+    this.request();
+  }
+
+  /** Waits for the first complete list. */
+  async ready(): Promise<void> {
+    if (this.stopped)
+      throw new ChatError(0, 'closed', 'the chat is closed');
+    if (this.first)
+      await new Promise<void>((done, fail) => this.waiting.push({ done, fail }));
+  }
+
+  remove(chat: ChatId, left: boolean): void {
+    const loader = this.find(chat);
+    if (!loader)
+      return;
+    const wasListed = loader.state.listed;
+    loader.state.unlist();
+    if (left) {
+      loader.stop();
+      this.byKey.delete(chatKey(chat));
+    }
+    if (wasListed)
+      this.observer.onRemoved(chat);
+    this.host.changed();
+  }
+
+  stop(): void {
+    this.stopped = true;
+    clearInterval(this.period);
+    this.job.stop();
+    this.all().forEach((x) => x.stop());
+    this.waiting.splice(0).forEach((x) => x.fail(new ChatError(0, 'closed', 'the chat is closed')));
+  }
+
+  private put(state: ChatState): ChatLoader {
+    const loader = new ChatLoader(state, this.api, this.host);
+    this.byKey.set(chatKey(state.chat), loader);
+    return loader;
+  }
+
+  private async sync(): Promise<void> {
+    const pushedBefore = this.all().filter((x) => x.state.sequencer.newest > 0);
+    const count = this.afterLogin && !this.first ? recentsAfterLogin : 1;
+    this.afterLogin = false;
+    for (let more = true; more;) {
+      const page = await this.nextPage(count);
+      this.take(page);
+      more = page.more === 1;
+    }
+    for (const { state: { chat } } of this.unnamed)
+      this.remove(chat, chat.type !== personType);
+    this.unnamed.clear();
+    // Some channels, such as data channels, have messages but no conversation.
+    for (const { state } of pushedBefore) {
+      state.sequencer.start(state.sequencer.newest);
+      state.release();
+    }
+    this.first = false;
+    this.all().forEach((x) => x.check());
+    this.reopen.splice(0).forEach((x) => x.open().catch((e: unknown) => this.host.failed(e)));
+    this.waiting.splice(0).forEach((x) => x.done());
+    this.observer.onSynced();
+  }
+
+  private async nextPage(count: number): Promise<SyncPage> {
+    try {
+      return await this.api.call('/conversation/sync', { cursor: this.cursor, msg_count: count });
+    } catch (error) {
+      if (!(error instanceof ChatError) || error.code !== 'invalid_cursor' || !this.cursor)
+        throw error;
+      this.cursor = '';
+      return this.nextPage(count);
+    }
+  }
+
+  private take(page: SyncPage): void {
+    if (page.reset_reason === 'content_epoch' || page.reset_reason === 'other_store')
+      this.forgetMessages();
+    if (page.reset)
+      this.unnamed = new Set(this.all().filter((x) => x.state.listed));
+    for (const x of page.removed)
+      this.remove(chatOf(x), x.reason === 'left');
+    for (const row of page.conversations) {
+      const loader = this.of(chatOf(row));
+      this.unnamed.delete(loader);
+      loader.state.report(row, this.first);
+      this.observer.onRow(loader.state.chat, row.changes);
+    }
+    this.cursor = page.cursor;
+  }
+
+  /** After a restore, sequence numbers and versions are used again for other messages. */
+  private forgetMessages(): void {
+    this.first = true;
+    for (const old of this.all()) {
+      old.stop();
+      const { chat, pending, listed, window } = old.state;
+      const unsent = new Map([...pending].filter(([, x]) => x.state !== 'sent'));
+      const loader = this.put(new ChatState(chat, this.observer, unsent));
+      loader.state.listed = listed;
+      if (window.loaded)
+        this.reopen.push(loader);
+    }
+  }
+}

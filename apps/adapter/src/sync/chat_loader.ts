@@ -1,0 +1,228 @@
+import { ChatError, type ClientApi } from '../api.js';
+import type { ChatState } from '../logic/chat_state.js';
+import { named } from '../logic/ids.js';
+import { differs, type MessageRow, recalled } from '../logic/messages.js';
+import type { ChatMessage } from '../types.js';
+import { type Host, Job } from './job.js';
+
+export const pageRowsMax = 100;
+const screenRows = 30;
+export const towardOlder = 0;
+export const towardNewer = 1;
+
+export interface HistoryPage {
+  messages?: MessageRow[] | null;
+  missing_seqs?: number[];
+  more: number;
+}
+
+export interface ExtraRow {
+  message_id: string;
+  message_seq: number;
+  extra_version: number;
+  revoke?: number;
+  content_edit?: string;
+  edited_at?: number;
+}
+
+export interface ExtrasPage {
+  extras: ExtraRow[];
+  extra_version: number;
+  more: number;
+  hidden_to_seq?: number;
+}
+
+/**
+ * Makes the calls for one chat. They run one after the other, so that a page from before an
+ * edit cannot arrive after that edit.
+ */
+export class ChatLoader {
+  private queue: Promise<unknown> = Promise.resolve();
+  private readonly repairing: Job;
+  private readonly reading: Job;
+  private mustReportReading = false;
+
+  constructor(readonly state: ChatState, private readonly api: ClientApi,
+    private readonly host: Host) {
+    this.repairing = new Job(host, 100, () => this.inOrder(() => this.repair()));
+    this.reading = new Job(host, 1000, () => this.reportReading());
+  }
+
+  /** Starts the calls that the state needs, if any. */
+  check(): void {
+    const { sequencer, streams, extraVersion, newestExtraVersion } = this.state;
+    if (sequencer.hasGap || extraVersion < newestExtraVersion || streams.staleIds.length > 0)
+      this.repairing.request();
+    if (this.mustReportReading)
+      this.reading.request();
+  }
+
+  stop(): void {
+    this.repairing.stop();
+    this.reading.stop();
+  }
+
+  markRead(): void {
+    if (this.state.unread.value === 0)
+      return;
+    this.state.unread.read(this.state.sequencer.newest);
+    this.mustReportReading = true;
+    this.reading.request();
+    this.host.changed();
+  }
+
+  open(around?: number): Promise<void> {
+    return this.load(async () => {
+      const { window, sequencer, hasNewer } = this.state;
+      if (around ? window.find(around) : window.loaded && !hasNewer)
+        return;
+      const start = around ? around + screenRows / 2 : 0;
+      const { messages, more } = await this.page(start, towardOlder, screenRows);
+      const last = messages.at(-1)?.seq ?? 0;
+      sequencer.start(last);
+      const end = Math.max(last, Math.min(start || Infinity, sequencer.released ?? 0));
+      window.replace(messages, more, end);
+      messages.forEach((x) => sequencer.offer(x));
+    });
+  }
+
+  loadOlder(): Promise<void> {
+    const { window } = this.state;
+    const before = window.messages()[0]?.seq;
+    return this.inOrder(async () => {
+      // Scrolling asks for the same page many times.
+      if (!window.hasOlder || before !== window.messages()[0]?.seq)
+        return;
+      const start = before === undefined ? window.end : before - 1;
+      const page = start > 0 ? await this.page(start, towardOlder, screenRows) : undefined;
+      window.addOlder(page?.messages ?? [], !!page?.more && page.messages.length > 0);
+      this.host.changed();
+    });
+  }
+
+  loadNewer(): Promise<void> {
+    const { window, sequencer } = this.state;
+    const after = window.end;
+    return this.load(async () => {
+      if (!this.state.hasNewer || after !== window.end)
+        return;
+      const { messages, through } = await this.pageAfter(after, screenRows);
+      window.addNewer(messages, after, through);
+      messages.forEach((x) => sequencer.offer(x));
+    });
+  }
+
+  /** Reads a message again that this user has changed. The notice can take a second. */
+  async refresh(message: ChatMessage): Promise<void> {
+    await this.inOrder(() => this.reread({ message_seqs: [message.seq] }))
+      .catch((error: unknown) => this.host.failed(error));
+    this.host.changed();
+  }
+
+  /** Runs `work` after all calls of this chat that have begun. */
+  inOrder<Result>(work: () => Promise<Result>): Promise<Result> {
+    const result = this.queue.then(work);
+    this.queue = result.catch(() => undefined);
+    return result;
+  }
+
+  /** Pushed messages wait during `work`, so that they follow its page without a gap. */
+  private load(work: () => Promise<void>): Promise<void> {
+    return this.inOrder(async () => {
+      this.state.paused = true;
+      try {
+        await work();
+      } finally {
+        this.state.paused = false;
+        this.state.release();
+        this.check();
+        this.host.changed();
+      }
+    });
+  }
+
+  private async page(start: number, mode: number, limit: number) {
+    const page = await this.api.call<HistoryPage>('/channel/messagesync',
+      { ...named(this.state.chat), start_message_seq: start, pull_mode: mode, limit });
+    const messages = (page.messages ?? []).map((x) => this.state.read(x));
+    return { messages, more: page.more === 1, missing: page.missing_seqs ?? [] };
+  }
+
+  /** Returns all messages that exist after `after`, up to the returned `through`. */
+  private async pageAfter(after: number, limit: number) {
+    const known = this.state.sequencer.newest;
+    const { messages, more, missing } = await this.page(after + 1, towardNewer, limit);
+    const last = Math.max(0, messages.at(-1)?.seq ?? 0, ...missing);
+    return { messages, through: more && last > 0 ? last : Math.max(last, known) };
+  }
+
+  private async repair(): Promise<void> {
+    const { state } = this;
+    state.release();
+    while (state.sequencer.hasGap) {
+      const page = await this.pageAfter(state.sequencer.released ?? 0, pageRowsMax)
+        .catch((error: unknown) => {
+          // A user can get pushes of a channel whose history is closed to them.
+          if (error instanceof ChatError && error.status === 403)
+            return { messages: [], through: state.sequencer.newest };
+          throw error;
+        });
+      state.sequencer.settle(page.messages, page.through);
+      state.release();
+      this.host.changed();
+    }
+    while (state.extraVersion < state.newestExtraVersion)
+      await this.applyExtras();
+    await this.rereadStreams();
+    this.check();
+  }
+
+  private async applyExtras(): Promise<void> {
+    const { state } = this;
+    const known = state.newestExtraVersion;
+    const page = await this.api.call<ExtrasPage>('/message/extra/sync',
+      { ...named(state.chat), extra_version: state.extraVersion });
+    state.hide(page.hidden_to_seq ?? 0);
+    // Remove recalled text first, in case the next call fails.
+    for (const { message_seq: seq } of page.extras.filter((x) => x.revoke)) {
+      const message = state.find(seq);
+      if (message && !message.recalled)
+        state.revise(state.streams.complete(recalled(message)));
+    }
+    const seqs = page.extras.map((x) => x.message_seq).filter((x) => !state.find(x)?.recalled);
+    if (seqs.length > 0)
+      await this.reread({ message_seqs: seqs });
+    state.extraVersion = page.more ? page.extra_version : Math.max(page.extra_version, known);
+  }
+
+  private async rereadStreams(): Promise<void> {
+    const { streams } = this.state;
+    const ids = streams.staleIds;
+    if (ids.length === 0)
+      return;
+    streams.mark(ids, false);
+    await this.reread({ message_ids: ids }).catch((error: unknown) => {
+      streams.mark(ids, error instanceof ChatError && error.temporary);
+      throw error;
+    });
+  }
+
+  private async reread(which: object): Promise<void> {
+    const { state } = this;
+    const page = await this.api.call<HistoryPage>('/messages', { ...named(state.chat), ...which });
+    for (const message of (page.messages ?? []).map((x) => state.read(x))) {
+      const known = state.find(message.seq);
+      if (!known || differs(known, message))
+        state.revise(message);
+    }
+  }
+
+  private async reportReading(): Promise<void> {
+    this.mustReportReading = false;
+    await this.api.call('/conversations/clearUnread', named(this.state.chat))
+      .catch((error: unknown) => {
+        this.mustReportReading ||= error instanceof ChatError && error.temporary;
+        throw error;
+      });
+  }
+}

@@ -1,0 +1,169 @@
+import { ChatError, type ClientApi } from '../api.js';
+import { chatKey, chatOf, named, type Named, person } from '../logic/ids.js';
+import type { ChatId, Member, Profile, Role } from '../types.js';
+import { pageRowsMax } from './chat_loader.js';
+import { type Host, Job } from './job.js';
+
+/** The roles, at the positions of their numbers in the client API. */
+export const roles: readonly Role[] = ['member', 'owner', 'admin'];
+
+/** Of a larger group, only this many members are loaded. */
+const membersMax = 10_000;
+
+interface ProfileRow extends Named {
+  name: string;
+  logo: string;
+  extra?: unknown;
+  member_count: number;
+}
+
+interface MembersPage {
+  members: { uid: string; name: string; logo: string; role: number }[];
+  more: number;
+}
+
+export interface DirectoryObserver {
+  onProfile(chat: ChatId): void;
+  onMembers(group: ChatId, members: readonly Member[]): void;
+}
+
+const unnamed = (chat: ChatId): Profile => ({ name: chat.id, logo: '', memberCount: 0 });
+
+/** The profiles and member lists that the application has asked for. */
+export class Directory {
+  private readonly profiles = new Map<string, { chat: ChatId; profile: Profile }>();
+  private readonly groups = new Map<string, readonly Member[]>();
+  private readonly wantedProfiles = new Map<string, ChatId>();
+  private readonly wantedGroups = new Map<string, ChatId>();
+  private readonly job: Job;
+  private batch?: { chats: ChatId[]; loaded: Promise<void> };
+
+  constructor(private readonly api: ClientApi, private readonly host: Host,
+    private readonly observer: DirectoryObserver) {
+    this.job = new Job(host, 50, () => this.loadWanted());
+  }
+
+  knownProfile(chat: ChatId): Profile {
+    return this.profiles.get(chatKey(chat))?.profile ?? unnamed(chat);
+  }
+
+  /** Loads a profile now. Calls that are made together share one request. */
+  async freshProfile(chat: ChatId): Promise<void> {
+    if (!this.batch || this.batch.chats.length >= pageRowsMax) {
+      const chats: ChatId[] = [];
+      const loaded = Promise.resolve().then(() => {
+        this.batch = undefined;
+        return this.loadProfiles(chats);
+      });
+      this.batch = { chats, loaded };
+    }
+    this.batch.chats.push(chat);
+    await this.batch.loaded;
+  }
+
+  /** Returns what is known, and loads the profile if this is the first question. */
+  profile(chat: ChatId): Profile {
+    const known = this.profiles.get(chatKey(chat));
+    if (known)
+      return known.profile;
+    const profile = unnamed(chat);
+    this.profiles.set(chatKey(chat), { chat, profile });
+    this.profileChanged(chat);
+    return profile;
+  }
+
+  members(group: ChatId): readonly Member[] {
+    if (!this.groups.has(chatKey(group))) {
+      this.groups.set(chatKey(group), []);
+      this.membersChanged(group);
+    }
+    return this.groups.get(chatKey(group)) ?? [];
+  }
+
+  profileChanged(chat: ChatId): void {
+    if (!chat.id || !this.profiles.has(chatKey(chat)))
+      return;
+    this.wantedProfiles.set(chatKey(chat), chat);
+    this.job.request();
+  }
+
+  membersChanged(group: ChatId): void {
+    this.profileChanged(group); // It has the number of members.
+    if (!this.groups.has(chatKey(group)))
+      return;
+    this.wantedGroups.set(chatKey(group), group);
+    this.job.request();
+  }
+
+  /** The conversation sync does not name the user, nor the users who only share a group. */
+  loggedIn(isListed: (chat: ChatId) => boolean): void {
+    for (const { chat } of this.profiles.values()) {
+      if (!isListed(chat))
+        this.profileChanged(chat);
+    }
+    this.job.request();
+  }
+
+  stop(): void {
+    this.job.stop();
+  }
+
+  private async loadProfiles(chats: readonly ChatId[]): Promise<void> {
+    const { channels } = await this.api.call<{ channels: ProfileRow[] }>('/channel/get',
+      { channels: chats.map(named) });
+    for (const row of channels) {
+      this.remember(chatOf(row), { name: row.name || row.channel_id, logo: row.logo,
+        memberCount: row.member_count, extra: row.extra });
+    }
+  }
+
+  async loadMembers(group: ChatId): Promise<readonly Member[]> {
+    const members: Member[] = [];
+    for (let more = true; more && members.length < membersMax;) {
+      const page = await this.api.call<MembersPage>('/channel/members',
+        { ...named(group), after: members.at(-1)?.uid });
+      members.push(...page.members.map(({ uid, name, logo, role }) =>
+        ({ uid, name: name || uid, logo, role: roles[role] ?? 'member' })));
+      more = page.more === 1 && page.members.length > 0;
+    }
+    this.groups.set(chatKey(group), members);
+    for (const { uid, name, logo } of members) {
+      const known = this.profiles.get(chatKey(person(uid)))?.profile;
+      if (known && (known.name !== name || known.logo !== logo))
+        this.remember(person(uid), { ...known, name, logo });
+    }
+    this.observer.onMembers(group, members);
+    this.host.changed();
+    return members;
+  }
+
+  private remember(chat: ChatId, profile: Profile): void {
+    this.profiles.set(chatKey(chat), { chat, profile });
+    this.observer.onProfile(chat);
+    this.host.changed();
+  }
+
+  private async loadWanted(): Promise<void> {
+    await this.drain(this.wantedProfiles, pageRowsMax, (x) => this.loadProfiles(x));
+    await this.drain(this.wantedGroups, 1, ([x]) => x && this.loadMembers(x));
+  }
+
+  private async drain(wanted: Map<string, ChatId>, size: number,
+    load: (chats: ChatId[]) => Promise<unknown> | undefined): Promise<void> {
+    while (wanted.size > 0) {
+      const batch = [...wanted.values()].slice(0, size);
+      batch.forEach((x) => wanted.delete(chatKey(x)));
+      try {
+        await load(batch);
+      } catch (error) {
+        if (!(error instanceof ChatError) || error.temporary || error.status === 401) {
+          batch.forEach((x) => wanted.set(chatKey(x), x));
+          throw error;
+        }
+        // A uid can come from a payload. An invalid one must not hide the other names.
+        for (const x of batch.length > 1 && error.status === 400 ? batch : [])
+          await load([x])?.catch(() => undefined);
+      }
+    }
+  }
+}

@@ -1,0 +1,61 @@
+import { ChatError } from '../api.js';
+import { backoff } from '../logic/backoff.js';
+
+/** What the background work needs from the client. */
+export interface Host {
+  /** Is true while the user is logged in. */
+  connected(): boolean;
+  /** Tells the subscribers that something has changed. */
+  changed(): void;
+  failed(error: unknown): void;
+}
+
+/**
+ * Runs `work` in the background, at most once per `pauseMs`. Requests during a run cause one
+ * more run. A failed run is repeated, unless the node has rejected it for good. Without a
+ * connection nothing runs, so the owner requests its jobs again after each login.
+ */
+export class Job {
+  private busy = false;
+  private wanted = false;
+  private stopped = false;
+  private failures = 0;
+  private timer?: ReturnType<typeof setTimeout>;
+
+  constructor(private readonly host: Host, private readonly pauseMs: number,
+    private readonly work: () => Promise<void>) {}
+
+  request(): void {
+    this.wanted = true;
+    if (this.busy || this.stopped || !this.host.connected())
+      return;
+    this.busy = true;
+    queueMicrotask(() => void this.run());
+  }
+
+  stop(): void {
+    this.stopped = true;
+    clearTimeout(this.timer);
+  }
+
+  private async run(): Promise<void> {
+    this.wanted = false;
+    try {
+      await this.work();
+      this.failures = 0;
+    } catch (error) {
+      this.failures += 1;
+      this.wanted ||= error instanceof ChatError && (error.temporary || error.status === 401);
+      if (!this.stopped)
+        this.host.failed(error);
+    }
+    if (this.stopped)
+      return;
+    this.host.changed();
+    this.timer = setTimeout(() => {
+      this.busy = false;
+      if (this.wanted)
+        this.request();
+    }, this.failures > 0 ? backoff(this.failures) : this.pauseMs);
+  }
+}

@@ -1,0 +1,199 @@
+// The public interface of the adapter. All values are immutable.
+import type * as Library from 'wukongimjssdk';
+
+/** A channel. For type 1 (person), `id` is the other user. Type 2 is a group. */
+export interface ChatId {
+  readonly id: string;
+  readonly type: number;
+}
+
+/** The JSON of a message. Type 1 is text, with the field `content`. */
+export type Payload = Readonly<Record<string, unknown>>;
+
+export type StreamState = 'open' | 'closed' | 'error' | 'cancelled';
+
+/** The message that a reply answers. */
+export interface Quote {
+  readonly seq: number;
+  readonly from: string;
+  readonly text: string;
+  readonly recalled: boolean;
+}
+
+export interface ChatMessage {
+  /** Is unique in its chat, and stays the same when a message is acknowledged. */
+  readonly key: string;
+  readonly chat: ChatId;
+  /** The message id. It is empty, and `seq` is 0, until the node has stored the message. */
+  readonly id: string;
+  readonly seq: number;
+  readonly clientMsgNo: string;
+  /** The uid of the sender. It is empty for the system account. */
+  readonly from: string;
+  readonly mine: boolean;
+  /** Milliseconds since 1970. */
+  readonly time: number;
+  readonly state: 'sending' | 'sent' | 'failed';
+  /** The reason code of a failed message. */
+  readonly reason?: number;
+  /** The field `content`, the text of a stream, or the whole payload if it is plain text. */
+  readonly text: string;
+  /** Is undefined if the message is recalled, or its payload is not a JSON object. */
+  readonly payload?: Payload;
+  readonly reply?: Quote;
+  readonly edited: boolean;
+  readonly recalled: boolean;
+  /** Counts the edits and the recall. */
+  readonly version: number;
+  /** Only a streamed message has it. */
+  readonly stream?: StreamState;
+  /** The flags of the client protocol. A timeline has no message with the flag `command`. */
+  readonly flags: Readonly<
+    { setting: number; redDot: boolean; syncOnce: boolean; noPersist: boolean; command: boolean }>;
+}
+
+/** The name and picture of a user or a group. Without a profile, `name` is the id. */
+export interface Profile {
+  readonly name: string;
+  /** The address of a picture, as its owner has set it, or empty. */
+  readonly logo: string;
+  readonly memberCount: number;
+  readonly extra?: unknown;
+}
+
+export interface Settings {
+  readonly mute: boolean;
+  readonly pinned: boolean;
+  readonly draft: string;
+}
+
+/** A row in the list of chats. */
+export interface ChatSummary extends Profile, Settings {
+  readonly chat: ChatId;
+  /** Is unique among the chats. */
+  readonly key: string;
+  readonly unread: number;
+  /** The newest message, for the preview. If it is recalled, it has no text. */
+  readonly last?: ChatMessage;
+  /** The time of the last activity, in milliseconds since 1970. */
+  readonly time: number;
+}
+
+/** The loaded part of a chat. */
+export interface Timeline {
+  /** Oldest first, without gaps. Messages that are not stored yet come last. */
+  readonly messages: readonly ChatMessage[];
+  /** Is false until the first page has arrived. */
+  readonly loaded: boolean;
+  readonly hasOlder: boolean;
+  /** Is true after `open` with a sequence number, until `loadNewer` reaches the end. */
+  readonly hasNewer: boolean;
+}
+
+export type Role = 'member' | 'owner' | 'admin';
+
+export interface Member {
+  readonly uid: string;
+  readonly name: string;
+  readonly logo: string;
+  readonly role: Role;
+}
+
+export interface SearchPage {
+  readonly messages: readonly ChatMessage[];
+  readonly total: number;
+  readonly more: boolean;
+}
+
+/**
+ * `connecting` lasts until the list of chats has arrived or the first attempt has failed.
+ * While `offline`, the adapter keeps trying. After `rejected` (the node accepts no token),
+ * `banned` and `kicked` (a logout, or a login elsewhere), it waits for `reconnect`.
+ */
+export type Status =
+  'connecting' | 'online' | 'offline' | 'rejected' | 'banned' | 'kicked' | 'closed';
+
+export interface Events {
+  /** A message was stored. Those of a chat come once and in order, also after a reconnect. */
+  message: ChatMessage;
+  /** A stored message was edited or recalled, or its stream has changed. */
+  update: ChatMessage;
+  /** The user has left a chat, was removed from it, or has deleted it. */
+  removed: ChatId;
+  status: Status;
+  /** Work in the background has failed. The adapter retries it by itself. */
+  error: unknown;
+}
+
+export interface Options {
+  /** The uid. The default is the claim `sub` of the token. */
+  readonly uid?: string;
+  /** The WebSocket address. By default, the adapter asks the node. */
+  readonly socketUrl?: string;
+  /** The loaded `wukongimjssdk`. Each copy of it can hold one connection. */
+  readonly library?: typeof Library;
+}
+
+/**
+ * The chats of one user. The getters return at once with what is known, load what is missing
+ * in the background, and then call the subscribers. A returned promise fails with `ChatError`.
+ */
+export interface Chat {
+  /** The SDK, with its callbacks filled. */
+  readonly sdk: Library.WKSDK;
+  /** Is empty until the first token has arrived. */
+  readonly uid: string;
+  readonly status: Status;
+
+  /** Calls `listener` after any change of what the getters return. The result ends that. */
+  subscribe(listener: () => void): () => void;
+  on<Name extends keyof Events>(name: Name, listener: (value: Events[Name]) => void): () => void;
+
+  /** Pinned chats come first, then the newest. */
+  chats(): readonly ChatSummary[];
+  /** Also works for a chat that is not in the list. */
+  summary(chat: ChatId): ChatSummary;
+  timeline(chat: ChatId): Timeline;
+  profile(uid: string): Profile;
+  members(group: ChatId): readonly Member[];
+  /** The uids of the other users who are typing. */
+  typing(chat: ChatId): readonly string[];
+
+  /** Loads the newest messages, or those around the sequence number `around`. */
+  open(chat: ChatId, around?: number): Promise<void>;
+  loadOlder(chat: ChatId): Promise<void>;
+  loadNewer(chat: ChatId): Promise<void>;
+  /** Sets the unread count to 0 on all devices. It is cheap to call this often. */
+  markRead(chat: ChatId): void;
+  search(text: string, options?: { chat?: ChatId; page?: number }): Promise<SearchPage>;
+
+  /** Sends a text or another payload. While offline, the message waits in state `sending`. */
+  send(chat: ChatId, content: string | Payload, options?: { replyTo?: ChatMessage }): ChatMessage;
+  /** Sends a failed message again. The node stores it at most once. */
+  resend(message: ChatMessage): void;
+  /** Removes a failed message. */
+  discard(message: ChatMessage): void;
+  edit(message: ChatMessage, text: string): Promise<void>;
+  recall(message: ChatMessage): Promise<void>;
+  /** Call this at each key press. The adapter limits the rate. */
+  sendTyping(chat: ChatId): void;
+
+  changeSettings(chat: ChatId, changes: Partial<Settings>): Promise<void>;
+  /** Changes the profile of a group, or the user's own with `person(uid)`. */
+  changeProfile(
+    chat: ChatId, changes: { name?: string; logo?: string; extra?: unknown }): Promise<void>;
+  /** Hides a chat and its messages from this user, until it gets a new message. */
+  deleteChat(chat: ChatId): Promise<void>;
+  createGroup(name: string, uids: readonly string[]): Promise<ChatId>;
+  addMembers(group: ChatId, uids: readonly string[]): Promise<void>;
+  removeMembers(group: ChatId, uids: readonly string[]): Promise<void>;
+  changeRole(group: ChatId, uid: string, role: Role): Promise<void>;
+  leave(group: ChatId): Promise<void>;
+
+  /** Makes any call of the client API, and returns its JSON. */
+  call(path: string, body: object): Promise<unknown>;
+  /** Connects now, if the status is not `online` or `closed`. */
+  reconnect(): void;
+  /** Disconnects for good. `connectChat` can then be called again, also for another user. */
+  close(): void;
+}

@@ -1,0 +1,80 @@
+// Tests payloads, commands and streams.
+import assert from 'node:assert/strict';
+import { it } from 'node:test';
+
+import { commandOf } from '../build/logic/notices.js';
+import { StreamText } from '../build/logic/stream_text.js';
+import { Typing } from '../build/logic/typing.js';
+import { base64, chatState, conversation, message, row } from './chats.mjs';
+
+it('reads any payload', () => {
+  const cases = [['hello', 'hello'], ['null', 'null'], ['[1]', '[1]'], ['{"a', '{"a'], ['', ''],
+    [[0xff, 0xfe], ''], ['{"type":1,"content":{}}', ''], ['{"content":"x","reply":7}', 'x'],
+    ['{"reply":{"message_seq":1,"payload":null,"from_uid":[]}}', '']];
+  for (const [bytes, text] of cases)
+    assert.equal(message(1, '', { payload: base64(bytes) }).text, text);
+  assert.equal(message(1, '', { payload: '%%' }).text, '');
+});
+
+it('takes a notice only from the node', () => {
+  const param = { channel_id: 'g', channel_type: 2 };
+  const payload = { type: 99, cmd: 'memberUpdate', param };
+  assert.deepEqual(commandOf({ payload, from: '' }),
+    { kind: 'notice', name: 'memberUpdate', chat: { id: 'g', type: 2 } });
+  for (const from of ['ann', '____system'])
+    assert.equal(commandOf({ payload, from }).kind, 'forged');
+  assert.equal(commandOf({ payload: { ...payload, param: null }, from: '' }).chat, undefined);
+  assert.equal(commandOf({ payload: { ...payload, type: 1 }, from: '' }).kind, 'other');
+});
+
+it('joins deltas by their offsets in bytes', () => {
+  const x = new StreamText();
+  x.append(6, '世界');
+  x.append(3, '好');
+  assert.deepEqual([x.text, x.hasGap], ['', true]);
+  x.adopt('你好');
+  x.append(6, '世界!');
+  x.adopt('你');
+  assert.deepEqual([x.text, x.hasGap], ['你好世界!', false]);
+});
+
+const event = (offset, delta, more = {}) => ['stream.delta',
+  { message_idstr: '701', event_key: 'main', offset, payload: { kind: 'text', delta }, ...more }];
+
+const streamRow = (text, status) => row(1, '…', { setting: 2, stream_data: base64(text),
+  event_meta: { events: [{ event_key: 'main', status }] } });
+
+it('follows a stream, and asks the history after a gap and at its end', () => {
+  const { state, updates } = chatState();
+  state.report(conversation(0), true);
+  state.receive(message(1, '…', { setting: 2 }));
+  state.applyEvent(...event(0, 'one '));
+  state.applyEvent(...event(0, 'thinking', { event_key: 'other' }));
+  assert.deepEqual([state.last.text, state.streams.staleIds], ['one ', []]);
+  state.applyEvent(...event(8, 'three'));
+  assert.deepEqual(state.streams.staleIds, ['701']);
+  state.revise(state.read(streamRow('one two ', 'open')));
+  state.streams.mark(['701'], false);
+  state.applyEvent('stream.close', { message_idstr: '701', event_key: 'main' });
+  assert.deepEqual(state.streams.staleIds, ['701']);
+  state.revise(state.read(streamRow('one two three!', 'closed')));
+  state.receive(message(1, '…', { setting: 2 }));
+  assert.deepEqual(updates.map((x) => x.text), ['one ', 'one two three', 'one two three!']);
+  assert.deepEqual([state.last.text, state.last.stream], ['one two three!', 'closed']);
+});
+
+it('keeps deltas that come before their message', () => {
+  const { state, heard } = chatState();
+  state.report(conversation(0), true);
+  state.applyEvent(...event(0, 'early'));
+  state.receive(message(1, '…', { setting: 2 }));
+  assert.equal(heard[0].text, 'early');
+});
+
+it('ends typing after a while, and announces it at a limited rate', () => {
+  const x = new Typing();
+  x.start('ann', 0);
+  x.start('ben', 2000);
+  assert.deepEqual([x.uids(4999), x.uids(5000)], [['ann', 'ben'], ['ben']]);
+  assert.deepEqual([0, 2999, 3000].map((now) => x.announces(now)), [true, false, true]);
+});
