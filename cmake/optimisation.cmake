@@ -16,6 +16,7 @@ set(jindou_cold_folders
     actors/http/webhooks/changes
     actors/http/webhooks/client # libcurl does the work
     actors/inspection
+    actors/jwt/keys.cpp # OpenSSL does the work
     actors/net/tls_context.cpp
     apps/client
     apps/node

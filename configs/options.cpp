@@ -172,6 +172,22 @@ verdict check_section(const option_sections::backup& x) {
   return {};
 }
 
+verdict check_jwt(const options& x) {
+  if (uses_jwt(x) && !x.auth.token_auth_on)
+    return about("auth.token-auth-on",
+                 "must be true for JWT login. Otherwise anybody can log in as "
+                 "any user");
+  if (x.jwt.jwks_file.empty() && x.jwt.jwks_url.empty())
+    return {};
+  if (!x.jwt.jwks_file.empty() && !x.jwt.jwks_url.empty())
+    return about("jwt.jwks-url", "cannot be given together with jwt.jwks-file");
+  if (x.jwt.issuer.empty() || x.jwt.audience.empty())
+    return about(x.jwt.issuer.empty() ? "jwt.issuer" : "jwt.audience",
+                 "must be given with a key set. Otherwise the tokens of other "
+                 "applications of the same provider would be accepted");
+  return {};
+}
+
 /// True if a listener on `wide` also takes the connections to `other`.
 bool covers(const address& wide, const address& other) {
   auto is_v4 = other.ip.find(':') == std::string::npos;
@@ -229,7 +245,7 @@ result<void, config_error> validate(const options& x) {
         check_section(x.gateway), check_section(x.http),
         check_section(x.monitor), check_section(x.inspection),
         check_section(x.message_retry), check_section(x.storage),
-        check_section(x.backup)})
+        check_section(x.backup), check_jwt(x)})
     if (!found)
       return found;
   return distinct_listeners(x);

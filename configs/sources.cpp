@@ -53,6 +53,15 @@ std::optional<wk::translation> v2_settings(const sources& from,
   return std::nullopt;
 }
 
+/// A visitor needs no token, which an operator who turns JWT login on does not
+/// expect.
+void turn_visitors_off_for_jwt(configuration& x) {
+  const auto i = x.origins.find("auth.visitors-on");
+  if (uses_jwt(x.values)
+      && (i == x.origins.end() || i->second.is == origin::kind::v2_default))
+    x.values.auth.visitors_on = false;
+}
+
 } // namespace
 
 std::optional<std::string> config_file_of(const sources& from) {
@@ -71,6 +80,7 @@ configuration load(const sources& from) {
     res.apply(v2->given);
   res.apply(assignments_of(from.variables));
   res.apply(from.flags);
+  turn_visitors_off_for_jwt(res);
   auto& warnings = res.values.warnings;
   for (auto& x : unknown_variable_warnings(from.variables))
     warnings.push_back(std::move(x));

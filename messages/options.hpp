@@ -44,6 +44,12 @@ struct option_values {
   bool operator==(const option_values&) const = default;
 };
 
+/// True if users can log in with a JWT.
+inline bool uses_jwt(const option_values& x) {
+  return !x.jwt.secret_file.empty() || !x.jwt.jwks_file.empty()
+         || !x.jwt.jwks_url.empty();
+}
+
 /// A handle to the current options. All copies of the handle see the same
 /// values. A read such as `config->rates.user_burst` costs one atomic load and
 /// is safe on any thread. It needs no lock or reference count, because

@@ -33,7 +33,7 @@ bool client_session::sweep(std::int64_t now_ms) {
   auto grace = loop_->options().close_grace.count();
   auto over = now_ms >= deadline_ms_;
   if (phase_ == phase::open) {
-    leaving_&& over ? wind_up() : sweep_open(now_ms);
+    leaving_&& over ? end_linger(now_ms) : sweep_open(now_ms);
     return leaving_ && phase_ == phase::open;
   }
   if (handshake_) {
@@ -67,6 +67,7 @@ void client_session::sweep_open(std::int64_t now_ms) {
   if (loop_->options().memory->last() != memory_gate::level::normal
       && holds_large_input() && now_ms - last_input_ms_ > stalled_input_ms)
     return shed();
+  watch_expiry(now_ms);
   auto quiet_ms = whole_ms(loop_->config().ws_ping_time);
   if (link_.transport.websocket && quiet_ms > 0
       && now_ms - last_output_ms_ >= quiet_ms
@@ -75,6 +76,21 @@ void client_session::sweep_open(std::int64_t now_ms) {
     websocket::append_control(websocket::opcode::ping, {}, ping);
     say(std::move(ping));
   }
+}
+
+/// Gives the connection a deadline if its JWT expires soon. Every connection is
+/// swept several times per idle time, and one with a deadline at every sweep.
+/// The client gets no DISCONNECT, which the mobile SDKs treat as a logout.
+void client_session::watch_expiry(std::int64_t now_ms) {
+  const auto end = identity()->expires_ms;
+  if (end != 0 && end - now_ms <= whole_ms(loop_->config().conn_idle_time) / 4)
+    leave(std::chrono::milliseconds{std::max<std::int64_t>(end - now_ms, 1)});
+}
+
+void client_session::end_linger(std::int64_t now_ms) {
+  if (const auto end = identity()->expires_ms; end != 0 && now_ms >= end)
+    loop_->stats().add(counter::jwt_connections_expired);
+  wind_up();
 }
 
 void client_session::time_out(std::string_view why) {

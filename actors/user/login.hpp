@@ -1,6 +1,7 @@
 #pragma once
 
 #include "actors/handler_chain.hpp"
+#include "actors/jwt/claims.hpp"
 #include "actors/user/user_options.hpp"
 #include "messages/pools/user.hpp"
 #include "messages/pools/views.hpp"
@@ -29,6 +30,12 @@ struct login {
   std::shared_ptr<const user_view> view;
   session_identity who;
   wire::key_agreement keys;
+  /// True if no stored token matches, so only a JWT can help.
+  bool needs_jwt = false;
+  /// Not null once the verifier is asked. It is filled before the user wakes.
+  std::shared_ptr<jwt::verdict> verified;
+  /// Null unless the client logs in with a JWT.
+  jwt::claims_ptr claims;
 };
 
 /// Shape: `from` begins with a CONNECT.

@@ -1,5 +1,6 @@
 #include "actors/user/user.hpp"
 
+#include "actors/jwt/token.hpp"
 #include "actors/log.hpp"
 #include "actors/presence/kick_rules.hpp"
 #include "actors/presence/member_sessions.hpp"
@@ -370,6 +371,9 @@ void user_state::fetch_view(int device_flag) {
   auto with_tokens = device_flag >= 0 && services_->is_visitor(uid_);
   auto question = std::make_shared<fetch_user>(
     fetch_user{uid_, device_flag, std::move(answer), with_tokens});
+  question->with_revocation
+    = login_ && services_->jwt
+      && jwt::looks_like_jwt(login_->request->frame.token);
   if (device_flag < 0 || !services_->member)
     return self_->send(ports.applier, std::move(question));
   services_->member->barrier->wait(

@@ -63,6 +63,8 @@ public:
   static step submit(sending& x);
 
 private:
+  friend class jwt_handler;
+
   /// A device record under way.
   struct pending_token {
     user_delivery_ptr from;

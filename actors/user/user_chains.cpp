@@ -2,6 +2,7 @@
 
 #include "actors/user/device_policy.hpp"
 #include "actors/user/user.hpp"
+#include "actors/user/user_jwt.hpp"
 #include "actors/user/user_slots.hpp"
 #include "messages/basics/channel_id.hpp"
 #include "messages/limits.hpp"
@@ -23,14 +24,17 @@ void user_services::report(const session& x, bool is_online) const {
 }
 
 void user_services::build_chains() {
-  connect = std::make_shared<handler_chain<login>>(
+  auto steps = std::make_shared<handler_chain<login>>(
     handler_chain<login>{event_type::connect, *stats,
                          config->scheduler.handler_time}
       .add("view", &user_state::fetch_login_view)
-      .add("authenticate", &user_state::authenticate_login)
-      .add("keys", &user_state::agree_on_keys)
-      .add("conflicts", &user_state::settle_conflicts)
-      .add("establish", &user_state::establish));
+      .add("authenticate", &user_state::authenticate_login));
+  if (jwt)
+    steps->add("jwt", &jwt_handler::run);
+  steps->add("keys", &user_state::agree_on_keys)
+    .add("conflicts", &user_state::settle_conflicts)
+    .add("establish", &user_state::establish);
+  connect = std::move(steps);
   auto chain = std::make_shared<handler_chain<sending>>(
     handler_chain<sending>{event_type::on_send, *stats,
                            config->scheduler.handler_time}

@@ -62,7 +62,9 @@ step user_state::authenticate_login(login& x) {
     = may_be_mobile_sdk(x.who)
       && !x.self->services_->config->gateway.streams_to_old_clients;
   auto verdict = authenticate(*x.self->services_, f, *x.view, x.who);
-  return verdict == errc::none ? step::next() : step::stop(verdict);
+  x.needs_jwt = verdict == errc::auth_failed && x.self->services_->jwt;
+  return verdict == errc::none || x.needs_jwt ? step::next()
+                                              : step::stop(verdict);
 }
 
 step user_state::agree_on_keys(login& x) {

@@ -24,6 +24,10 @@
 
 namespace jindou::actors {
 
+namespace jwt {
+class verifier;
+} // namespace jwt
+
 class session_table;
 struct login;
 struct member_sessions;
@@ -52,6 +56,8 @@ struct user_services {
   std::string manager_token;
   /// These serve as well; may be null.
   std::shared_ptr<const named_tokens> tokens;
+  /// Null if JWT login is off.
+  std::shared_ptr<jwt::verifier> jwt;
   /// Says whether the node only receives a move. May be null.
   std::shared_ptr<const move_state> move;
   /// SENDs of all users behind one address. Never null.

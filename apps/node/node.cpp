@@ -58,6 +58,8 @@ result<void, start_error> node::impl::build() {
     share_presence(*system_);
   if (auto ok = open_back_end(); !ok)
     return ok;
+  if (auto ok = open_jwt_login(); !ok)
+    return ok;
   tokens_ = follow_named_tokens(*change_router_, *replicas_);
   move_ = follow_move(config_->node.receive_move, *change_router_, *replicas_,
                       *stats_);
@@ -245,6 +247,8 @@ void node::impl::reload(const configs::options& given) {
   }
   if (auto ok = back_end_.read_files(*config_); !ok)
     wrong = ok.error().text;
+  if (auto ok = jwt_.reload(*config_); !ok)
+    wrong = ok.error().text;
   if (wrong.empty())
     spdlog::info(
       "[node-reloaded] node has reloaded its configuration and certificates");
@@ -318,6 +322,7 @@ void node::impl::stop() {
     caf::anon_send_exit(std::exchange(sweeper_, nullptr),
                         caf::exit_reason::user_shutdown);
   change_router_->close();
+  jwt_.close();
   end_all(users_);
   end_all(channels_);
   back_end_.drain(deadline); // the log-outs

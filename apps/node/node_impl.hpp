@@ -7,6 +7,7 @@
 #include "actors/inspection/node_parts.hpp"
 #include "actors/inspection/port/shell_port.hpp"
 #include "actors/inspection/port/shell_relay.hpp"
+#include "apps/node/back_end/jwt_wiring.hpp"
 #include "apps/node/back_end/token_wiring.hpp"
 #include "apps/node/back_end/webhook_wiring.hpp"
 #include "apps/node/backup/backup_scheduler.hpp"
@@ -63,6 +64,7 @@ public:
 private:
   void complete(actors::user_services& x) override {
     x.tokens = tokens_;
+    x.jwt = jwt_.verifier();
     x.move = move_;
     back_end_.attach(x);
   }
@@ -74,6 +76,7 @@ private:
   result<void, start_error> open_store();
   result<void, start_error> read_manager_token();
   result<void, start_error> open_back_end();
+  result<void, start_error> open_jwt_login();
   result<void, start_error> open_links();
   result<void, start_error> start_user_tasks();
   result<void, start_error> open_listeners();
@@ -115,6 +118,7 @@ private:
   certificate_ends certificates_{config_};
   std::unique_ptr<whole_node_port> port_;
   back_end back_end_;
+  jwt_login jwt_;
   std::unique_ptr<user_tasks> user_tasks_;
   /// Null if `search.on` is false.
   std::shared_ptr<search_service> search_;

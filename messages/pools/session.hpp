@@ -37,6 +37,9 @@ struct session_identity {
   /// RECVs have no stream bits, and it gets EVENTs only after an opt-in.
   bool without_streams = false;
   wire::session_keys keys;
+  /// When the connection is closed because its JWT has expired. 0 means never.
+  /// Units: milliseconds of the steady clock.
+  std::int64_t expires_ms = 0;
 };
 
 /// What a connection needs to know to put a frame on its wire.

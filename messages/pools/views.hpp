@@ -27,6 +27,9 @@ struct user_view {
   std::optional<device> asked_device;
   /// Of all devices, if they were asked for; emptied ones count as none.
   std::vector<std::string> tokens;
+  /// The time of the last logout or erasure, if it was asked for, or 0.
+  /// Units: seconds since 1970.
+  std::int64_t revoked_s = 0;
 };
 
 /// A channel as its actor needs it.

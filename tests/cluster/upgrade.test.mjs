@@ -5,7 +5,9 @@ import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import { test } from 'node:test';
 
+import { Cluster } from '../e2e/support/cluster.mjs';
 import { formatOf } from '../e2e/support/golden_stores.mjs';
+import { nowInSeconds, outcomeOf, secretFile, signJwt } from '../e2e/support/jwt.mjs';
 import { binFolder } from '../e2e/support/node_process.mjs';
 import { ask } from '../e2e/support/shell.mjs';
 import { mayStop, membersAgree, order, replace, retry } from './operator.mjs';
@@ -208,3 +210,27 @@ if (old.level > 1) {
       },
     }));
 }
+
+test('JWT login begins with finalize, and respects earlier logouts', async (t) => {
+  const cluster = await Cluster.plan(['--cluster.groups=2']);
+  t.after(() => cluster.discard());
+  begin(cluster);
+  await cluster.run();
+  const first = cluster.node(1);
+  const { secret, option } = secretFile(first.dataFolder);
+  const iat = nowInSeconds() - 5;
+  const logIn = (node, sub) => outcomeOf(node, sub, signJwt(secret, { sub, iat }));
+  for (const node of cluster.nodes) {
+    node.program = newer;
+    node.more.push(option);
+    await cluster.restart(node.id);
+    assert.equal(await logIn(node, 'bob'), 'closed');
+    if (node === first)
+      await retry(() => first.must('/user/device_quit', { uid: 'ann', device_flag: 0 }));
+  }
+  await retry(() => ask(first, 'upgrade finalize'));
+  for (const node of cluster.nodes) {
+    await retry(async () => assert.equal(await logIn(node, 'bob'), 1));
+    assert.equal(await logIn(node, 'ann'), 2);
+  }
+});

@@ -145,6 +145,8 @@ const std::vector<exception> exceptions{
    "io threads and actors look up actors, in shards"},
   {"actors/recording/trace_memory.hpp", "std::mutex",
    "threads hand in full chunks and take fresh ones, not their records"},
+  {"actors/jwt/verifier.hpp", "std::mutex",
+   "users, HTTP and the worker thread share the keys, cache and failures"},
   {"actors/rate_limit.hpp", "std::mutex",
    "one bucket per address, which the users behind it take from"},
   {"actors/http/webhooks/hook_health.hpp", "std::mutex",

@@ -21,6 +21,10 @@ namespace jindou::actors {
 class node_port;
 } // namespace jindou::actors
 
+namespace jindou::actors::jwt {
+class verifier;
+} // namespace jindou::actors::jwt
+
 namespace jindou::actors::http {
 
 /// What GET /route tells clients.
@@ -101,6 +105,8 @@ struct http_options : server_options {
   std::string operation_token;
   /// These serve as well; may be null.
   std::shared_ptr<const named_tokens> tokens;
+  /// Null if JWT login is off.
+  std::shared_ptr<jwt::verifier> jwt;
   /// Says whether the node only receives a move. May be null.
   std::shared_ptr<const move_state> move;
   route_addresses addresses;

@@ -1,6 +1,7 @@
 #include "apps/node/retention/retention_runner.hpp"
 
 #include "apps/node/retention/erasure_runner.hpp"
+#include "apps/node/retention/revocation_sweep.hpp"
 #include "apps/node/spawn_detached.hpp"
 #include "messages/log/command.hpp"
 #include "messages/metrics/counter.hpp"
@@ -75,6 +76,8 @@ private:
     if (now >= next_look_) {
       next_look_ = now + look_interval();
       look(now);
+      if (uses_jwt(*options_.config))
+        sweep_revocations(options_, loop_, next_revocations_++);
     }
     auto after_step = [&](group& x, std::uint32_t rate) {
       return now + std::chrono::microseconds{step(x) * 1'000'000 / rate};
@@ -181,6 +184,7 @@ private:
   actors::call_loop loop_;
   std::vector<group> groups_;
   std::size_t next_group_ = 0;
+  std::uint8_t next_revocations_ = 0;
   std::optional<clock::time_point> paused_since_;
   bool pause_logged_ = false;
   clock::time_point started_ = clock::now();

@@ -1,5 +1,6 @@
 #include "apps/node/start/start_advice.hpp"
 
+#include "actors/http/webhooks/client/url.hpp"
 #include "apps/node/cluster/member_secrets.hpp"
 #include "configs/address.hpp"
 #include "messages/peers/peer_address.hpp"
@@ -68,6 +69,19 @@ bool reaches_others(const std::string& address) {
   return !wrong && !ip.is_loopback();
 }
 
+void add_jwt_warnings(const configs::options& x, std::vector<std::string>& to) {
+  if (uses_jwt(x) && x.auth.visitors_on)
+    to.push_back("auth.visitors-on is set although JWT login is on. Anyone can "
+                 "log in without a token, with a uid that ends in "
+                 + x.auth.visitors_suffix);
+  const auto url = actors::webhooks::parse_url(x.jwt.jwks_url);
+  if (url && !url->tls && url->host != "localhost"
+      && (!configs::parse_address(url->authority())
+          || reaches_others(url->authority())))
+    to.emplace_back("jwt.jwks-url does not use https. Anyone who can change "
+                    "that traffic can log in as any user");
+}
+
 } // namespace
 
 configs::config_error explained(const std::string& why,
@@ -95,6 +109,7 @@ std::vector<std::string> option_warnings(const configs::options& x) {
   if (!token.empty() && !x.http.manager_token_file.empty())
     out.emplace_back("http.manager-token-file has no effect, because "
                      "http.manager-token is set");
+  add_jwt_warnings(x, out);
   if (x.cluster.private_network && x.cluster.tls_cert_file.empty()
       && !peer::configured_ids(x).empty())
     out.emplace_back("cluster.private-network is on, so the links between "

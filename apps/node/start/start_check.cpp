@@ -2,6 +2,7 @@
 
 #include "actors/http/webhooks/client/destinations.hpp"
 #include "actors/net/tls_context.hpp"
+#include "apps/node/back_end/jwt_files.hpp"
 #include "apps/node/cluster/member_secrets.hpp"
 #include "apps/node/cluster/peer_tls.hpp"
 #include "apps/node/replicas/replica_options.hpp"
@@ -98,8 +99,8 @@ public:
   start_verdict check() const {
     for (auto step :
          {&start_checker::check_token, &start_checker::check_webhook,
-          &start_checker::check_peer_tls, &start_checker::check_gateway_tls,
-          &start_checker::check_listeners})
+          &start_checker::check_jwt, &start_checker::check_peer_tls,
+          &start_checker::check_gateway_tls, &start_checker::check_listeners})
       if (auto good = (this->*step)(); !good)
         return good;
     return {};
@@ -186,6 +187,13 @@ private:
     auto trust = actors::load_trust(x_.webhook.ca_file);
     return trust ? start_verdict{}
                  : wrong_option("webhook.ca-file", trust.error());
+  }
+
+  start_verdict check_jwt() const {
+    if (is_unseen({x_.jwt.secret_file, x_.jwt.jwks_file, x_.jwt.ca_file}))
+      return {};
+    const auto error = read_jwt_files(x_.jwt).error;
+    return error ? *error : start_verdict{};
   }
 
   start_verdict check_peer_tls() const {

@@ -196,6 +196,7 @@ actors::http::http_options node::impl::http_options_of() {
   x.manager_token = token_;
   x.operation_token = operation_token_;
   x.tokens = tokens_;
+  x.jwt = jwt_.verifier();
   x.move = move_;
   if (!config_->node.receive_move)
     x.addresses = addresses();

@@ -1,5 +1,6 @@
 #include "storage/state/reads/state_views.hpp"
 
+#include "messages/users/revocation.hpp"
 #include "storage/state/formats/expired_seqs.hpp"
 #include "storage/state/reads/readable_seqs.hpp"
 #include "storage/state/reads/revision_reads.hpp"
@@ -83,6 +84,16 @@ result<void> add_places(state& of, channel& in, read_rows& to) {
   return add_revisions(of, in, to);
 }
 
+/// Returns the time of the user's latest revocation, or 0.
+result<std::int64_t> revocation_time(keyed_tables& in, std::string_view uid) {
+  const auto prefix = revocations_of(uid);
+  const auto first = in.list(rows_with<control_row>().from(prefix), 1);
+  if (!first)
+    return first.error();
+  const auto found = !first->empty() && first->front().name.starts_with(prefix);
+  return found ? revoked_at(first->front().name) : 0;
+}
+
 } // namespace
 
 result<user_view> view_of(const fetch_user& what, replica_store& mine) {
@@ -99,6 +110,11 @@ result<user_view> view_of(const fetch_user& what, replica_store& mine) {
     if (auto& x = *device)
       res.asked_device = user_view::device{x->level, std::move(x->token)};
   }
+  const auto revoked
+    = what.with_revocation ? revocation_time(mine.rows(), what.uid) : 0;
+  if (!revoked)
+    return revoked.error();
+  res.revoked_s = *revoked;
   if (!what.with_tokens || !res.exists)
     return res;
   auto devices = mine.rows().list(rows_with<device_row>(what.uid));

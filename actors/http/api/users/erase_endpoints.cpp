@@ -1,6 +1,7 @@
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/http/api/request_fields.hpp"
 #include "actors/http/api/routes.hpp"
+#include "actors/http/api/users/token_revocation.hpp"
 #include "actors/node_api/writes.hpp"
 #include "messages/users/erasure_job.hpp"
 
@@ -119,6 +120,7 @@ waiting<result<void>> start_erasure(http_call& call, const std::string& uid) {
     const auto now = std::chrono::system_clock::now().time_since_epoch();
     commands = start_of_erasure(uid, static_cast<std::uint64_t>(whole_ms(now)));
   }
+  add_jwt_revocation(call, uid, commands);
   co_return co_await propose_for(call, uid, std::move(commands));
 }
 

@@ -1,6 +1,7 @@
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/http/api/request_fields.hpp"
 #include "actors/http/api/routes.hpp"
+#include "actors/http/api/users/token_revocation.hpp"
 #include "actors/http/api/users/user_requests.hpp"
 #include "actors/node_api/reads.hpp"
 #include "actors/node_api/writes.hpp"
@@ -42,12 +43,17 @@ std::string status_json(unsigned status) {
 
 waiting<result<void>> quit_devices(http_call& call,
                                    const device_quit_request& request) {
+  // This comes first, so that no closed client can return with its JWT.
+  if (auto revoked = co_await revoke_jwts(call, request.uid); !revoked)
+    co_return revoked;
   for (auto flag : request.device_flags) {
     auto view = co_await read_user(call, request.uid, flag);
     if (!view)
       co_return view.error();
     result<void> done;
-    if (view->asked_device) { // else a record would be made for it
+    // A user of JWTs needs a record too. Applying it ends the logins that are
+    // in progress on other nodes. Otherwise no record is made for a logout.
+    if (view->asked_device || call.options.jwt) {
       set_token event;
       event.device_flag = flag;
       event.level = device_level::master;

@@ -1,0 +1,116 @@
+#include "actors/jwt/claims.hpp"
+
+#include "actors/jwt/encoding.hpp"
+#include "actors/session/login_rules.hpp"
+#include "messages/users/revocation.hpp"
+
+#include <algorithm>
+#include <charconv>
+#include <utility>
+
+namespace jindou::actors::jwt {
+
+namespace {
+
+/// Larger numbers are no dates. A date in milliseconds is still below it, so
+/// that common mistake gets a more helpful cause than `malformed`.
+constexpr double date_max = 1e15;
+
+/// Returns the whole seconds of a NumericDate, which may have a fraction.
+std::optional<std::int64_t> date_in(const json_node& x) {
+  double res = -1;
+  if (x.is == json_node::kind::number)
+    std::from_chars(x.text.data(), x.text.data() + x.text.size(), res);
+  if (res < 0 || res > date_max)
+    return std::nullopt;
+  return static_cast<std::int64_t>(res);
+}
+
+std::optional<rejection> read_dates(const json_node& all, claims& to) {
+  const auto* exp = all.find("exp");
+  const auto* iat = all.find("iat");
+  if (exp == nullptr || iat == nullptr)
+    return rejection::missing_claim;
+  const auto* nbf = all.find("nbf");
+  const auto expires = date_in(*exp);
+  const auto issued = date_in(*iat);
+  const auto begins = nbf == nullptr ? issued : date_in(*nbf);
+  if (!expires || !issued || !begins)
+    return rejection::malformed;
+  to.issued_s = *issued;
+  to.not_before_s = std::max(*issued, *begins);
+  to.expires_s = *expires;
+  return std::nullopt;
+}
+
+std::optional<rejection> check_parties(const json_node& all,
+                                       const option_sections::jwt& rules) {
+  if (!rules.issuer.empty() && all.text_of("iss") != rules.issuer)
+    return rejection::wrong_issuer;
+  const auto* audience = all.find("aud");
+  if (!rules.audience.empty()
+      && (audience == nullptr || !audience->lists(rules.audience)))
+    return rejection::wrong_audience;
+  return std::nullopt;
+}
+
+bool can_log_in(std::string_view uid) {
+  wire::connect_frame x;
+  x.uid = uid;
+  return judge_login(x) == login_verdict::ask;
+}
+
+} // namespace
+
+verdict parse_claims(std::string_view payload,
+                     const option_sections::jwt& rules) {
+  const auto all = parse_object(payload);
+  if (!all)
+    return rejection::malformed;
+  claims res;
+  if (const auto wrong = read_dates(*all, res))
+    return *wrong;
+  if (res.expires_s - res.issued_s > whole_ms(rules.life_max) / 1'000)
+    return rejection::life_too_long;
+  if (const auto wrong = check_parties(*all, rules))
+    return *wrong;
+  const auto* uid = all->find(rules.uid_claim);
+  if (uid == nullptr)
+    return rejection::missing_claim;
+  if (uid->is != json_node::kind::text || !can_log_in(uid->text))
+    return rejection::invalid_uid;
+  res.uid = uid->text;
+  if (const auto* x = all->find("device_level");
+      x != nullptr && x->is == json_node::kind::number && x->text == "1")
+    res.level = device_level::master;
+  res.name = all->text_of("name");
+  res.picture = all->text_of("picture");
+  return std::make_shared<const claims>(std::move(res));
+}
+
+std::optional<rejection> check_times(const claims& x, std::int64_t now_ms) {
+  const auto now = now_ms / 1'000;
+  if (now >= x.expires_s + jwt_leeway.count())
+    return rejection::expired;
+  if (now < x.not_before_s - jwt_leeway.count())
+    return rejection::not_yet_valid;
+  return std::nullopt;
+}
+
+std::optional<rejection> check_user(const claims& x, const user_view& view) {
+  if (x.issued_s < view.revoked_s)
+    return rejection::revoked;
+  if ((view.channel_flags & command::channel_flags::ban) != 0)
+    return rejection::banned;
+  return std::nullopt;
+}
+
+std::int64_t connection_time_ms(const claims& x,
+                                const option_sections::jwt& rules,
+                                std::int64_t now_ms, std::uint32_t random) {
+  return std::max((x.expires_s * 1'000) - now_ms,
+                  whole_ms(rules.connection_time_min))
+         + (random % (whole_ms(rules.close_jitter) + 1));
+}
+
+} // namespace jindou::actors::jwt

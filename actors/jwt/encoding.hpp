@@ -1,0 +1,43 @@
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+/// The two encodings of tokens and key sets: JSON and base64url. Pure.
+namespace jindou::actors::jwt {
+
+/// A parsed JSON value.
+struct json_node {
+  enum class kind : std::uint8_t { null, truth, number, text, array, object };
+
+  kind is = kind::null;
+  /// The name of this value in its object.
+  std::string name = {};
+  /// The content of a string, or a number as it is written.
+  std::string text = {};
+  /// The elements of an array, or the members of an object.
+  std::vector<json_node> items = {};
+
+  /// Returns a member of an object, or null if it is absent.
+  const json_node* find(std::string_view member) const;
+
+  /// Returns a member of an object, if it is a string.
+  std::optional<std::string> text_of(std::string_view member) const;
+
+  /// True if this is the string `x`, or an array that contains it.
+  bool lists(std::string_view x) const;
+};
+
+/// Parses a text that is exactly one JSON object. It rejects duplicate names,
+/// because the signer may have read the other value.
+std::optional<json_node> parse_object(std::string_view text);
+
+std::string to_base64url(std::string_view bytes);
+
+/// Accepts only the text that `to_base64url` writes, which has no padding.
+std::optional<std::string> from_base64url(std::string_view text);
+
+} // namespace jindou::actors::jwt

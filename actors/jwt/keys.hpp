@@ -1,0 +1,61 @@
+#pragma once
+
+#include "messages/basics/result.hpp"
+
+#include <openssl/types.h>
+
+#include <cstddef>
+#include <cstdint>
+#include <memory>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+/// The keys that verify tokens. OpenSSL does all cryptography. Pure.
+namespace jindou::actors::jwt {
+
+enum class algorithm : std::uint8_t { hs256, rs256, es256 };
+
+/// Returns the algorithm that an `alg` such as "HS256" names.
+std::optional<algorithm> algorithm_named(std::string_view name);
+
+/// A token without a `kid` is tried with every key, so their number is limited.
+constexpr std::size_t keys_max = 100;
+constexpr std::size_t key_text_bytes_max = 256 << 10;
+constexpr std::size_t secret_bytes_min = 32;
+
+/// A secret or a public key. It has exactly one algorithm, so a public key can
+/// never serve as a secret.
+struct key {
+  algorithm used_with = algorithm::hs256;
+  /// The `kid`, or empty.
+  std::string id = {};
+  /// The secret, or the numbers of the public key.
+  std::string material = {};
+  /// Null for a secret.
+  std::shared_ptr<EVP_PKEY> public_key = {};
+
+  bool operator==(const key& x) const {
+    return used_with == x.used_with && id == x.id && material == x.material;
+  }
+
+  bool verifies(std::string_view text, std::string_view signature) const;
+};
+
+using key_list = std::vector<key>;
+
+/// Returns the HMAC with SHA-256, or "" if OpenSSL fails.
+std::string hs256_of(std::string_view secret, std::string_view text);
+
+/// Parses one secret per line. It skips empty lines and the white space around
+/// a secret.
+/// Errors: a description of the problem, which never quotes `text`.
+result<key_list, std::string> parse_secrets(std::string_view text);
+
+/// Parses a JSON Web Key Set (RFC 7517). It skips keys that it cannot use,
+/// because providers also publish keys for other algorithms and purposes.
+/// Errors: likewise. A set without a usable key is an error.
+result<key_list, std::string> parse_key_set(std::string_view text);
+
+} // namespace jindou::actors::jwt

@@ -1,0 +1,28 @@
+#include "actors/jwt/request_login.hpp"
+
+#include <utility>
+
+namespace jindou::actors::jwt {
+
+waiting<verdict> authenticate(node_call& call, verifier& by, std::string token,
+                              std::string ip) {
+  auto res = by.recall(token, ip);
+  if (!res) {
+    const auto replies = call.expect<verdict>();
+    by.verify(std::move(token), ip, replies.reply());
+    auto verified = co_await replies.one();
+    res = verified ? *std::move(verified) : rejection::busy;
+  }
+  if (!*res)
+    co_return by.reject(res->error(), ip);
+  auto who = **std::move(res);
+  fetch_user query;
+  query.uid = who->uid;
+  query.with_revocation = true;
+  const auto view = co_await call.read(std::move(query));
+  if (!view)
+    co_return by.reject(rejection::store_unavailable, ip);
+  co_return by.accept(std::move(who), *view, ip);
+}
+
+} // namespace jindou::actors::jwt

@@ -1,0 +1,86 @@
+#include "actors/user/user_jwt.hpp"
+
+#include "actors/jwt/verifier.hpp"
+#include "actors/user/user.hpp"
+
+#include <caf/send.hpp>
+
+#include <random>
+#include <utility>
+
+namespace jindou::actors {
+
+namespace {
+
+std::string_view client_ip_of(const login& x) {
+  const std::string_view address
+    = x.from->content.from->transport().remote_address;
+  return address.substr(0, address.rfind(':'));
+}
+
+step reject_jwt(jwt::verifier& by, const login& x, jwt::rejection why) {
+  return step::stop(errc_of(by.reject(why, client_ip_of(x))));
+}
+
+/// Returns the time of the steady clock at which the connection is closed.
+std::int64_t expiry_of(const user_services& services, const jwt::claims& x) {
+  thread_local std::minstd_rand random{std::random_device{}()};
+  return services.steady_ms()
+         + connection_time_ms(x, services.config->jwt, services.jwt->now_ms(),
+                              static_cast<std::uint32_t>(random()));
+}
+
+} // namespace
+
+step jwt_handler::run(login& x) {
+  const auto& services = *x.self->services_;
+  auto& by = *services.jwt;
+  // The limit would not slow down guessing if it let a right guess pass.
+  if (!x.needs_jwt)
+    return by.is_blocked(client_ip_of(x))
+             ? reject_jwt(by, x, jwt::rejection::too_many_failures)
+             : step::next();
+  if (!x.claims) {
+    const auto verdict = verdict_on(x);
+    if (!verdict)
+      return step::retry();
+    if (!*verdict)
+      return reject_jwt(by, x, verdict->error());
+    x.claims = **verdict;
+    if (x.claims->uid != x.who.uid)
+      return reject_jwt(by, x, jwt::rejection::wrong_uid);
+  }
+  if (const auto read = user_state::fetch_login_view(x);
+      read.what != step::kind::next)
+    return read;
+  if (const auto res = by.accept(x.claims, *x.view, client_ip_of(x)); !res)
+    return step::stop(errc_of(res.error()));
+  x.who.level = x.claims->level;
+  x.who.expires_ms = expiry_of(services, *x.claims);
+  return step::next();
+}
+
+std::optional<jwt::verdict> jwt_handler::verdict_on(login& x) {
+  if (x.verified) {
+    x.asked = false; // The user's data may have changed, so it is read again.
+    return *x.verified;
+  }
+  auto& self = *x.self;
+  auto& by = *self.services_->jwt;
+  const auto token = x.request->frame.token;
+  if (auto known = by.recall(token, client_ip_of(x)))
+    return known;
+  x.verified = std::make_shared<jwt::verdict>(jwt::rejection::busy);
+  self.awaited_ = ++self.last_request_;
+  auto resume = [me = user_actor{self.self_}, request = self.awaited_,
+                 to = x.verified](result<jwt::verdict> got) {
+    if (got)
+      *to = *std::move(got);
+    caf::anon_send(me, user_fetched{request, 0, errc::none, nullptr});
+  };
+  by.verify(std::string{token}, std::string{client_ip_of(x)},
+            make_reply<jwt::verdict>(std::move(resume)));
+  return std::nullopt;
+}
+
+} // namespace jindou::actors

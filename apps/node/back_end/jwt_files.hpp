@@ -1,0 +1,28 @@
+#pragma once
+
+#include "actors/http/webhooks/client/url.hpp"
+#include "actors/jwt/keys.hpp"
+#include "actors/net/tls_context.hpp"
+#include "configs/config_error.hpp"
+#include "messages/options.hpp"
+
+#include <optional>
+
+namespace jindou::app {
+
+/// What the options of `[jwt]` name. A member is empty if its option is.
+struct jwt_files {
+  actors::jwt::key_list secrets;
+  actors::jwt::key_list public_keys;
+  std::optional<actors::webhooks::url> key_set_url;
+  /// The CA certificates for that URL, if it uses TLS.
+  actors::tls_context_ptr trust;
+  /// The last problem. The other members have what could be read.
+  std::optional<configs::config_error> error;
+};
+
+/// Reads and checks all files. One bad file does not hide the others, so that a
+/// reload can always remove a key.
+jwt_files read_jwt_files(const option_sections::jwt& x);
+
+} // namespace jindou::app

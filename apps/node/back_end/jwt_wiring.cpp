@@ -1,0 +1,184 @@
+#include "apps/node/back_end/jwt_wiring.hpp"
+
+#include "actors/http/webhooks/client/curl_connection.hpp"
+#include "actors/http/webhooks/client/transfer_runner.hpp"
+#include "actors/steady_ms.hpp"
+#include "apps/node/back_end/jwt_files.hpp"
+#include "apps/node/node_impl.hpp"
+#include "configs/command_line.hpp"
+
+#include <spdlog/spdlog.h>
+
+#include <algorithm>
+#include <utility>
+
+namespace jindou::app {
+
+namespace {
+
+constexpr std::int64_t key_fetch_ms_max = 10'000;
+
+void report_jwt_exception(const std::exception& e) {
+  spdlog::error("[jwt-exception] the thread that verifies JWTs has caught an "
+                "exception and continues: {}",
+                e.what());
+}
+
+/// A redirect is an error, because only the configured address is trusted.
+result<actors::jwt::key_list, std::string>
+key_set_in(const actors::webhooks::response& x) {
+  if (x.status != 200)
+    return x.summary();
+  auto res = actors::jwt::parse_key_set(x.body);
+  if (!res)
+    return "the response is no usable key set: " + res.error();
+  return res;
+}
+
+/// `of` is a weak pointer, because the verifier holds the metrics.
+void add_jwt_gauges(metrics& to,
+                    const std::weak_ptr<actors::jwt::verifier>& of) {
+  to.gauge("jindou_jwt_keys",
+           "Number of secrets and public keys with which this node verifies "
+           "JWTs.",
+           "", [of] {
+             const auto x = of.lock();
+             return x ? static_cast<double>(x->key_count()) : 0;
+           });
+  for (std::size_t i = 0; i < actors::jwt::rejection_count; ++i) {
+    const auto cause = static_cast<actors::jwt::rejection>(i);
+    to.gauge("jindou_jwt_rejections_total",
+             "Logins and client API calls that failed while JWT login was on. "
+             "The label cause says why, for example expired.",
+             "cause=\"" + std::string{name_of(cause)} + '"', [of, cause] {
+               const auto x = of.lock();
+               return x ? static_cast<double>(x->count_of(cause)) : 0;
+             });
+  }
+}
+
+} // namespace
+
+/// The thread that checks signatures and fetches the key set.
+class jwt_login::worker {
+public:
+  worker() = default;
+  worker(const worker&) = delete;
+
+  ~worker() {
+    loop_.stop();
+  }
+
+  actors::executor entrance() const {
+    return loop_.entrance();
+  }
+
+  void start(actors::jwt::verifier& to, const jwt_files& files) {
+    verifier_ = &to;
+    trust_ = files.trust;
+    request_.to = files.key_set_url.value_or(actors::webhooks::url{});
+    request_.headers = {"Accept: application/jwk-set+json, application/json"};
+    loop_.start(
+      "jwt",
+      [this] {
+        // The verifier comes first, because it starts transfers.
+        const auto wait_ms = verifier_->step();
+        return std::min(wait_ms, runner_.step(actors::steady_ms()));
+      },
+      report_jwt_exception);
+  }
+
+  /// Keeps the previous CA certificates if `trust` is null.
+  void fetch_again(actors::tls_context_ptr trust) {
+    entrance()([this, x = std::move(trust)] {
+      trust_ = x ? x : trust_;
+      verifier_->fetch_soon();
+    });
+  }
+
+  void fetch() {
+    request_.deadline_ms = actors::steady_ms() + key_fetch_ms_max;
+    connection_ = make_connection(runner_, host_, trust_);
+    connection_->exchange(request_,
+                          [this](const actors::webhooks::response& x) {
+                            connection_->close();
+                            verifier_->on_fetched(key_set_in(x));
+                          });
+  }
+
+private:
+  actors::jwt::verifier* verifier_ = nullptr;
+  actors::tls_context_ptr trust_;
+  actors::webhooks::http_request request_;
+  actors::webhooks::host_memory host_;
+  // Each of these uses the previous one until it is destroyed.
+  actors::event_loop loop_;
+  actors::webhooks::transfer_runner runner_{loop_};
+  std::shared_ptr<actors::webhooks::connection> connection_;
+};
+
+jwt_login::jwt_login() = default;
+jwt_login::~jwt_login() = default;
+
+result<void, start_error> jwt_login::open(actors::jwt::verifier_parts parts) {
+  if (!uses_jwt(*parts.config))
+    return {};
+  auto files = read_jwt_files(parts.config->jwt);
+  if (files.error)
+    return start_error{configs::exit_config, files.error->text};
+  worker_ = std::make_unique<worker>();
+  parts.run = worker_->entrance();
+  if (files.key_set_url)
+    parts.fetch_keys = [by = worker_.get()] { by->fetch(); };
+  verifier_ = std::make_shared<actors::jwt::verifier>(std::move(parts));
+  verifier_->use_secrets(files.secrets);
+  verifier_->use_public_keys(files.public_keys);
+  worker_->start(*verifier_, files);
+  return {};
+}
+
+result<void, start_error> jwt_login::reload(const option_values& chosen) const {
+  if (!worker_)
+    return {};
+  auto files = read_jwt_files(chosen.jwt);
+  if (!files.secrets.empty())
+    verifier_->use_secrets(std::move(files.secrets));
+  if (!files.public_keys.empty())
+    verifier_->use_public_keys(std::move(files.public_keys));
+  worker_->fetch_again(std::move(files.trust));
+  if (files.error)
+    return start_error{configs::exit_config, files.error->text};
+  return {};
+}
+
+void jwt_login::close() {
+  worker_ = nullptr;
+  verifier_ = nullptr;
+}
+
+result<void, start_error> node::impl::open_jwt_login() {
+  actors::jwt::verifier_parts x;
+  x.config = config_;
+  x.stats = stats_;
+  x.now_ms = wall_clock_ms;
+  x.steady_ms = actors::steady_ms;
+  // The pools exist before the first login, and until the last one has ended.
+  x.is_system = [this](std::string_view uid) {
+    return channel_services_->is_system(uid);
+  };
+  x.is_upgraded = [] { return true; };
+  if (peers_) {
+    // One member with a wrong clock must not lock users out.
+    x.now_ms = [clock = replicas_->ages()] {
+      return static_cast<std::int64_t>(clock->now());
+    };
+    x.is_upgraded = [host = replicas_->host()] {
+      return host->snapshot()->has_level(third_feature_level);
+    };
+  }
+  auto res = jwt_.open(std::move(x));
+  add_jwt_gauges(*stats_, jwt_.verifier());
+  return res;
+}
+
+} // namespace jindou::app

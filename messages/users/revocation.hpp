@@ -1,0 +1,43 @@
+#pragma once
+
+#include "messages/log/command.hpp"
+
+#include <chrono>
+#include <cstdint>
+#include <string>
+#include <string_view>
+
+/// A *revocation* is the time of a logout or an erasure. The user's JWTs from
+/// an earlier second are invalid. It is a control value in the user's Raft
+/// group, which every feature level can store:
+///
+///     revoked/KEY/TIME    for how many seconds it must be kept
+///
+/// KEY is `erasure_key`, so the name can outlast an erasure. TIME counts down,
+/// so the first name with a KEY is the latest. No write replaces another one.
+/// So neither a wrong clock nor the removal of an old value can undo a
+/// revocation. All of this file is pure.
+namespace jindou {
+
+constexpr std::string_view revocation_prefix = "revoked/";
+
+/// By how much the clock of a token's signer may differ from that of the node.
+constexpr std::chrono::seconds jwt_leeway{60};
+
+/// Returns the common beginning of the names of a user's revocations.
+std::string revocations_of(std::string_view uid);
+
+/// Returns the command that revokes the user's tokens. `life_max` is the option
+/// `jwt.life-max`. Units: `now_ms` in ms since 1970.
+command::control_put revoke_tokens(std::string_view uid, std::int64_t now_ms,
+                                   std::chrono::nanoseconds life_max);
+
+/// Returns the time in the name of a revocation. Units: seconds since 1970.
+std::int64_t revoked_at(std::string_view name);
+
+/// True if all tokens that a revocation affects have expired.
+bool is_obsolete_revocation(std::string_view name, std::string_view value,
+                            std::int64_t now_ms,
+                            std::chrono::nanoseconds life_max);
+
+} // namespace jindou

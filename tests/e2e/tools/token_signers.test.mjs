@@ -1,0 +1,62 @@
+// Runs the token signers of examples/ against a real node.
+import assert from 'node:assert/strict';
+import { execFileSync, spawn } from 'node:child_process';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { after, before, test } from 'node:test';
+import { fileURLToPath } from 'node:url';
+
+import { freeAddresses } from '../support/cluster.mjs';
+import { httpCall } from '../support/http_call.mjs';
+import { outcomeOf, secretFile } from '../support/jwt.mjs';
+import { eventually, NodeProcess } from '../support/node_process.mjs';
+
+const folder = mkdtempSync(join(tmpdir(), 'jindou-signer-'));
+const shared = secretFile(folder);
+const env = { ...process.env, JWT_SECRET_FILE: shared.path };
+let node;
+
+before(async () => { node = await NodeProcess.start(shared.option); });
+
+after(async () => {
+  await node?.discard();
+  rmSync(folder, { recursive: true, force: true });
+});
+
+/** Starts a signer, and returns its response to a caller who claims to be `root`. */
+async function askSigner(program, path) {
+  const port = (await freeAddresses(1))[0].split(':')[1];
+  const child = spawn(program, [path], { env: { ...env, PORT: port }, stdio: 'ignore' });
+  const ask = (target) => httpCall(`127.0.0.1:${port}`, target,
+    { headers: { cookie: 'uid=root', 'x-uid': 'root' } });
+  try {
+    const res = await eventually(() => ask('/token').catch(() => false), 'the signer', 30_000);
+    assert.ok(!(await ask('/token?uid=root')).text.includes('root'));
+    return res;
+  } finally {
+    child.kill();
+  }
+}
+
+for (const [program, name, ...ownSession] of [
+  [process.execPath, 'signer.mjs', 'async () => undefined', 'async () => "ann"'],
+  ['python3', 'signer.py', /"""Replace this.*/, 'return "ann"'],
+]) {
+  const path = fileURLToPath(new URL(`../../../examples/token-signer/${name}`, import.meta.url));
+  const source = readFileSync(path, 'utf8');
+
+  test(`${name} is short, and prints a token that logs in`, async () => {
+    assert.ok(source.trimEnd().split('\n').length < 30);
+    const token = execFileSync(program, [path, '小明'], { env, encoding: 'utf8' }).trim();
+    assert.equal(await outcomeOf(node, '小明', token), 1);
+  });
+
+  test(`${name} signs only for the user of the session`, async () => {
+    assert.equal((await askSigner(program, path)).status, 401);
+    writeFileSync(join(folder, name), source.replace(...ownSession));
+    const { uid, token } = JSON.parse((await askSigner(program, join(folder, name))).text);
+    assert.equal(uid, 'ann');
+    assert.equal(await outcomeOf(node, uid, token), 1);
+  });
+}
