@@ -17,6 +17,6 @@ inline const target* const all_targets[]
      &remote_pushes,   &presence_updates,  &webhook_answers,
      &raft_records,    &member_records,    &wk_yaml,
      &move_inputs,     &session_journals,  &grpc_responses,
-     &client_payloads, &search_and_users};
+     &client_payloads, &jwt_inputs,        &search_and_users};
 
 } // namespace jindou::fuzz

@@ -4,6 +4,7 @@ set(targets
     addresses apply_log blocks config crypto forwarded frame_stream frames
     client_payloads grpc_responses
     http_body http_head http_query journal json_frames json_stream json_text log_tail
+    jwt_inputs
     member_records move_inputs presence_updates raft_records session_journals wk_yaml
     proxy records remote_pushes rows search_and_users
     webhook_answers websocket_request websocket_stream)
@@ -83,6 +84,9 @@ list(APPEND decoders
 list(APPEND decoders
      actors/presence/presence_feed.cpp actors/presence/presence_state.cpp
      actors/presence/presence_update.cpp actors/presence/remote_rows.cpp)
+list(APPEND decoders
+     actors/jwt/claims.cpp actors/jwt/encoding.cpp actors/jwt/keys.cpp
+     actors/jwt/rejection.cpp actors/jwt/token.cpp actors/session/login_rules.cpp)
 list(APPEND decoders
      apps/move/json_values.cpp apps/move/v2/log_entries.cpp apps/move/v2/old_state.cpp
      apps/move/v2/state_file.cpp)

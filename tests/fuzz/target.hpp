@@ -26,6 +26,7 @@ extern const target crypto;
 extern const target json_frames;
 extern const target json_text;
 extern const target json_stream;
+extern const target jwt_inputs;
 extern const target presence_updates;
 extern const target session_journals;
 extern const target proxy;
