@@ -6,7 +6,7 @@
 # figures: all: echo pairs ack fanout fanout-plain pools-user pools pools-pusher
 #          isolation idle-transports everyday, in about 25 minutes; without
 #          names, too
-#          chat history idle storage actor
+#          chat history logins idle storage actor
 #        RUNS=5 DURATION=5s change the length; KEEP=1 keeps the reports
 #        everyday: OLD=folder compares with the jindou-node of another build;
 #          LOADS=paced,window1,window16,three,idle,fanout,flood,memory selects
@@ -25,7 +25,7 @@ for word in "$@"; do
     --json) json=--json ;;
     all) figures+=("${all[@]}") ;;
     echo | pairs | ack | pools | idle | fanout | fanout-plain | storage | \
-    actor | history | pools-user | pools-pusher | isolation | \
+    actor | history | logins | pools-user | pools-pusher | isolation | \
     idle-transports | everyday | chat) figures+=("$word") ;;
     *)
       sed -n '2,13s/^# //p' "$0" >&2
@@ -153,6 +153,14 @@ for figure in "${figures[@]}"; do
       start_node
       report history --http "127.0.0.1:$http" "${length[@]}" \
         --manager-token-file "$data/manager.token"
+      stop_node
+      rm -rf "$data"
+      ;;
+    logins)
+      openssl rand -hex 32 >"$work/jwt.secret"
+      start_node "--jwt.secret-file=$work/jwt.secret"
+      report logins --addr "127.0.0.1:$tcp" --http "127.0.0.1:$http" --pid "$node" \
+        --manager-token-file "$data/manager.token" --secret-file "$work/jwt.secret"
       stop_node
       rm -rf "$data"
       ;;

@@ -7,6 +7,7 @@
 #include "apps/bench/network/fanout.hpp"
 #include "apps/bench/network/history.hpp"
 #include "apps/bench/network/idle.hpp"
+#include "apps/bench/network/logins.hpp"
 #include "apps/bench/network/pairs.hpp"
 #include "apps/bench/options.hpp"
 #include "apps/bench/outcome.hpp"
@@ -381,6 +382,7 @@ void add_commands(CLI::App& app, int& code) {
   add_fanout(app, code);
   add_chat(app, code);
   add_idle(app, code);
+  add_logins(app, code);
   add_history(app, code);
   add_broker(app, code);
   add_echo(app, code);

@@ -20,15 +20,6 @@ constexpr std::uint64_t chat_p99_max_ns = 50'000'000;
 constexpr std::int64_t heartbeat_ns = 60'000'000'000;
 constexpr std::size_t fill_window = 512;
 
-/// The processor time of all threads of a process. 0 means this process.
-double process_seconds(int pid) {
-  clockid_t id{};
-  timespec x{};
-  if (::clock_getcpuclockid(pid, &id) == 0)
-    ::clock_gettime(id, &x);
-  return static_cast<double>(x.tv_sec) + static_cast<double>(x.tv_nsec) / 1e9;
-}
-
 std::string chat_uid(std::uint32_t user) {
   return "u" + std::to_string(user);
 }

@@ -5,6 +5,7 @@
 #include <boost/asio/steady_timer.hpp>
 
 #include <cstdlib>
+#include <ctime>
 #include <fstream>
 #include <iostream>
 #include <string_view>
@@ -110,6 +111,14 @@ std::optional<double> resident_bytes(int pid) {
     if (line.starts_with("VmRSS:"))
       return std::strtod(line.c_str() + 6, nullptr) * 1'024;
   return std::nullopt;
+}
+
+double process_seconds(int pid) {
+  clockid_t id{};
+  timespec x{};
+  if (::clock_getcpuclockid(pid, &id) == 0)
+    ::clock_gettime(id, &x);
+  return static_cast<double>(x.tv_sec) + static_cast<double>(x.tv_nsec) / 1e9;
 }
 
 std::optional<double> metric(const std::string& page, const std::string& name) {

@@ -30,6 +30,9 @@ report run_idle(const idle_options& options, std::string& fault);
 /// The resident memory of a process.
 std::optional<double> resident_bytes(int pid);
 
+/// The processor time of all threads of a process. 0 means this process.
+double process_seconds(int pid);
+
 /// Finds the value of `name` in a Prometheus page.
 std::optional<double> metric(const std::string& page, const std::string& name);
 

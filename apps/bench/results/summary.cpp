@@ -92,6 +92,8 @@ constexpr std::array marks{
   beside("isolation.stuck_handler.ack.p99", "beside a stuck handler, P99"),
   beside("isolation.push_storm.ack.p99", "beside a push storm, P99"),
   mark{"history.read.p50", "history, newest 20, P50", 0.3, 0.3, false, ""},
+  mark{"logins.jwt.ratio", "login, cached JWT / stored token", 1.1, 1.1, false,
+       ""},
   mark{"idle.bytes_per_user", "idle user", 4'096, 4'096, false, ""},
   mark{"idle.tcp.bytes_per_user", "idle user, TCP", 4'096, 4'096, false, ""},
   mark{"idle.websocket.bytes_per_user", "idle user, WebSocket", 8'192, 8'192,
