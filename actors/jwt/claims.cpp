@@ -54,10 +54,13 @@ std::optional<rejection> check_parties(const json_node& all,
   return std::nullopt;
 }
 
+/// The JSON parser replaces invalid text with U+FFFD, so different subjects
+/// could get the same uid.
 bool can_log_in(std::string_view uid) {
   wire::connect_frame x;
   x.uid = uid;
-  return judge_login(x) == login_verdict::ask;
+  return judge_login(x) == login_verdict::ask
+         && uid.find("\xef\xbf\xbd") == std::string_view::npos;
 }
 
 } // namespace

@@ -8,6 +8,7 @@
 #include <boost/asio/ip/address.hpp>
 
 #include <cerrno>
+#include <sys/stat.h>
 #include <system_error>
 #include <utility>
 
@@ -74,6 +75,10 @@ void add_jwt_warnings(const configs::options& x, std::vector<std::string>& to) {
     to.push_back("auth.visitors-on is set although JWT login is on. Anyone can "
                  "log in without a token, with a uid that ends in "
                  + x.auth.visitors_suffix);
+  if (struct stat file{}; stat(x.jwt.secret_file.c_str(), &file) == 0
+                          && (file.st_mode & S_IROTH) != 0)
+    to.emplace_back("all users of this machine may read jwt.secret-file, and "
+                    "can then log in as any user. Run `chmod o-r` on it");
   const auto url = actors::webhooks::parse_url(x.jwt.jwks_url);
   if (url && !url->tls && url->host != "localhost"
       && (!configs::parse_address(url->authority())

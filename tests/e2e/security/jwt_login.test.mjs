@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { chmodSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:https';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -213,6 +213,17 @@ test('failed logins block their address, and no manager login is open', async (t
   assert.equal(await outcomeOf(at, 'ann', known), 1);
 });
 
+test('risky options cause warnings', async (t) => {
+  assert.doesNotMatch(node.output, /option-doubtful/);
+  const readable = join(folder, 'readable.secret');
+  writeFileSync(readable, shared.secret);
+  chmodSync(readable, 0o644);
+  const at = await NodeProcess.startFor(t, `--jwt.secret-file=${readable}`, '--auth.visitors-on');
+  await eventually(() => /may read jwt.secret-file/.test(at.output), 'the warning');
+  assert.match(at.output, /auth.visitors-on is set/);
+  assert.equal(await outcomeOf(at, 'guest___vstr', ''), 1);
+});
+
 test('unsafe options stop the start', () => {
   const run = (...options) => spawnSync(join(binFolder, 'jindou-node'),
     [`--node.data-dir=${folder}/data`, ...options], { encoding: 'utf8' });
@@ -228,7 +239,6 @@ test('unsafe options stop the start', () => {
     assert.ok([2, 78].includes(res.status)); // A wrong flag, or a missing option.
     assert.match(res.stderr, words);
   }
-  assert.match(run('--dump-config', shared.option, '--auth.visitors-on').stdout, /^visitors-on = true/m);
 });
 
 test('a logout and an erasure on one node revoke tokens on all three', async (t) => {

@@ -84,8 +84,8 @@ TEST(jwt_rules_test, checks_issuer_audience_and_uid) {
   EXPECT_EQ(cause(R"("iss":"i","aud":{"x":"a"},"u":"ann")"), "wrong_audience");
   EXPECT_EQ(cause(R"("iss":"i","u":"ann")"), "wrong_audience");
   EXPECT_EQ(cause(R"("iss":"i","aud":"a","sub":"ann")"), "missing_claim");
-  for (const std::string uid :
-       {R"("a@b.c")", R"("")", R"("a\u0000")", R"("a____cmd")", "7"})
+  for (const std::string uid : {R"("a@b.c")", R"("")", R"("a\u0000")",
+                                R"("a\ud800")", R"("a____cmd")", "7"})
     EXPECT_EQ(cause(R"("iss":"i","aud":"a","u":)" + uid), "invalid_uid") << uid;
 }
 
