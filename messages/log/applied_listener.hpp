@@ -9,6 +9,7 @@
 namespace jindou {
 
 class apply_observer;
+class chat_change_listener;
 
 /// Receives notifications about the log entries that the applier applies,
 /// regardless of which node proposed them. The calls follow the order of each
@@ -42,6 +43,12 @@ public:
   /// Returns the observer that sees entries before they are applied, or null.
   /// An observer lives as long as this listener.
   virtual apply_observer* observer() const {
+    return nullptr;
+  }
+
+  /// Returns the object that makes notices, or null if the node makes none.
+  /// Once there is one, it lives as long as this listener.
+  virtual chat_change_listener* notices() const {
     return nullptr;
   }
 };

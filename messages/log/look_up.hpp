@@ -3,6 +3,7 @@
 #include "messages/basics/ids.hpp"
 #include "messages/basics/reply.hpp"
 #include "messages/log/browse.hpp"
+#include "messages/log/catch_up_queries.hpp"
 #include "messages/log/data_owner.hpp"
 #include "messages/log/log_page.hpp"
 #include "messages/log/message_event.hpp"
@@ -287,6 +288,7 @@ struct look_up {
   std::variant<fetch_streams, fetch_stream_origins, fetch_stream_owner,
                fetch_readable, fetch_access, fetch_id_spans, fetch_candidates,
                fetch_read_to, fetch_note, fetch_retention, fetch_revisions,
+               fetch_positions, fetch_chat_news, fetch_left_chats, fetch_extras,
                fetch_control, fetch_named_values, start_checkpoint, browse,
                fetch_user, fetch_channel, fetch_members, fetch_conversations,
                fetch_ends, history_request, log_page_request, fetch_entries,

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "messages/tables/catch_up_tables.hpp"
 #include "messages/tables/declaration.hpp"
 
 #include <array>
@@ -50,7 +51,9 @@ struct table_list {
 
 /// All feature tables, in the order of their numbers. Include the header of a
 /// new one above, and append its row struct here.
-using feature_tables = table_list<>;
+using feature_tables
+  = table_list<channel_change_row, conversation_change_row, left_chat_row,
+               finished_stream_row, stream_note_row>;
 
 template <class Row>
 constexpr bool is_feature_table = feature_tables::contains<Row>;

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "messages/basics/mutant.hpp"
+#include "messages/log/chat_change.hpp"
 #include "messages/log/command_parts.hpp"
 #include "messages/pools/views.hpp"
 #include "storage/error.hpp"
@@ -38,6 +39,8 @@ struct channel {
   channel_head head;
   /// Of the last message, if somebody has seen it since the channel was read.
   message_id last_id = 0;
+  /// The log index of the last message, under the same condition.
+  raft::log_index last_entry = 0;
 };
 
 /// The channels of a replica and where their messages lie.
@@ -134,6 +137,9 @@ public:
   virtual void note_entry(raft::log_index index, position pos,
                           std::uint16_t hint)
     = 0;
+
+  /// `apply` adds the changes of chats to this list, unless it is null.
+  std::vector<chat_change>* reported_changes = nullptr;
 
 protected:
   cut_row mark_;

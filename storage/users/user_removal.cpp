@@ -156,8 +156,13 @@ void user_removal::leave_channel(const user_channel& in,
   if (in.has_sender_row)
     out.commands.emplace_back(command::sender_drop{row.key, scan_.uid()});
   // A purge also deletes the streams that belong to no stored message.
-  if (in.chat && (first_round_ || row.hidden_to < in.last_seq))
+  const auto purges = in.chat && (first_round_ || row.hidden_to < in.last_seq);
+  if (purges)
     out.commands.emplace_back(command::messages_hide{row.key, 0, {}});
+  // The purge writes this row. Finding it later would take another round.
+  if (purges && scan_.level() >= third_feature_level)
+    out.commands.emplace_back(
+      keyed::drop_rows<keyed::channel_change_row>(row.key));
   auto changes = in.own ? reset_own_channel(row) : leave_lists(in, scan_.uid());
   out.rows += out.commands.size() - before + changes.size();
   if (!changes.empty())

@@ -97,6 +97,10 @@ public:
     return uid_;
   }
 
+  feature_level level() const {
+    return store_.history.checkpoint().feature_level;
+  }
+
   keyed_tables& rows() const {
     return store_.history.rows();
   }

@@ -102,6 +102,7 @@ bool applier_requests::apply_items(std::size_t i, pending_request& order) {
     if (observer != nullptr)
       preview_entry(to, x.order()->group, item.record.span(), *observer);
     changed_slots_.clear();
+    to.reported_changes = notifier_.changes_of(item);
     auto done = apply(to, item.record.span(), item.pos, changed_slots_);
     if (!done) {
       replicas_.failed(i, done.error());
@@ -128,6 +129,7 @@ void applier_requests::answer(pending_request& x, proposal_parts& parts) {
   while (const auto* origin = notifier_.notify(x.progress, x.notified))
     if (auto batch = parts.add(x.progress, *origin); batch && origin->from)
       self_->send(origin->from, std::move(batch));
+  notifier_.pass_on_changes();
 }
 
 std::optional<channel_key> applier_requests::key_of(group_id group,

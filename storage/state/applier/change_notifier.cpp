@@ -78,6 +78,18 @@ change_notifier::change_notifier(notifier_options options)
   load_->wake = options_.wake;
 }
 
+std::vector<chat_change>* change_notifier::changes_of(const apply_item& x) {
+  const auto wanted = options_.listener
+                      && options_.listener->notices() != nullptr
+                      && x.pos >= options_.first_fresh;
+  return wanted ? &changes_ : nullptr;
+}
+
+void change_notifier::pass_on_changes() {
+  if (!changes_.empty())
+    options_.listener->notices()->on_changes(std::exchange(changes_, {}));
+}
+
 bool change_notifier::due_before_next(const apply_progress& x) {
   auto& items = x.order()->items;
   return x.next() > 0 && changes_channel(op_in(items[x.next()]))

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "messages/log/applied_listener.hpp"
+#include "messages/log/chat_change.hpp"
 #include "storage/state/applier/apply_progress.hpp"
 
 #include <atomic>
@@ -9,6 +10,7 @@
 #include <functional>
 #include <memory>
 #include <optional>
+#include <vector>
 
 namespace jindou::storage {
 
@@ -63,6 +65,14 @@ public:
   /// changed a channel, a user or the state of group 0.
   void note(const apply_progress& x) const;
 
+  /// Returns the list to which `apply` adds the changes of chats that an entry
+  /// makes, or null if the entry causes no notices.
+  std::vector<chat_change>* changes_of(const apply_item& x);
+
+  /// Passes those changes on. Call it after the responses to the proposals, so
+  /// that a channel actor has its new members before it gets a notice.
+  void pass_on_changes();
+
   /// Sends notifications for the applied log entries up to the end of the next
   /// proposal, and returns that proposal. The caller must respond to the
   /// proposal before the next call. Returns null when all entries applied so
@@ -91,6 +101,7 @@ private:
 
   notifier_options options_;
   std::shared_ptr<load> load_;
+  std::vector<chat_change> changes_;
 };
 
 } // namespace jindou::storage

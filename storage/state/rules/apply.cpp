@@ -231,6 +231,7 @@ void applying::store(channel& to, const command::append_message& x,
     x.from_uid);
   stored_seq_ = to.head.last_seq;
   to.last_id = x.message_id;
+  to.last_entry = head_.index;
   if ((x.flags & command::append_flags::imported) == 0)
     state_.mark().last_id = std::max(state_.mark().last_id, x.message_id);
   if (hash.sent != 0) {

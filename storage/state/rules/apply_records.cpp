@@ -22,6 +22,14 @@ std::uint64_t& reset_of(channel& x, command::list list) {
   return x.row.resets[static_cast<std::size_t>(list)];
 }
 
+/// True if a group's flags that clients show differ from those in `before`. The
+/// flags of a user are not shown to the user's peers.
+bool changes_status(const channel_row& x, std::uint32_t before) {
+  using namespace command::channel_flags;
+  return x.key.type != channel_type::person
+         && ((x.flags ^ before) & (ban | disband | send_ban)) != 0;
+}
+
 /// True if the group changes its member list by compare-and-set. The level of
 /// the group decides, because release 0.2.0 stores any value.
 bool checks_list_version(const cut_row& mark) {
@@ -74,7 +82,8 @@ result<void> applying::on(const command::channel_put& x) {
   res_.changed = 1;
   state_.channels().touch(**to);
   channel_changed(x.channel);
-  return {};
+  return changes_status(row, res_.replaced_flags) ? marks_.profile(x.channel)
+                                                  : done{};
 }
 
 result<void> applying::on(const command::channel_disband& x) {
@@ -87,12 +96,13 @@ result<void> applying::on(const command::channel_disband& x) {
   res_.chan_no = row.chan_no;
   if ((row.flags & command::channel_flags::exists) == 0)
     return {};
+  const auto before = row.flags;
   row.flags |= command::channel_flags::disband;
   row.updated = head_.time;
   res_.changed = 1;
   state_.channels().touch(**to);
   channel_changed(x.channel);
-  return {};
+  return changes_status(row, before) ? marks_.profile(x.channel) : done{};
 }
 
 result<void> applying::on(const command::members_add& x) {
@@ -104,8 +114,8 @@ result<void> applying::on(const command::members_add& x) {
   if (*to == nullptr)
     return refuse(errc::unavailable);
   auto& ch = **to;
-  if (x.reset)
-    drop_list(ch, x.list, x.reset_id);
+  if (auto ok = x.reset ? drop_list(ch, x.list, x.reset_id) : done{}; !ok)
+    return ok;
   if (x.reset_id != 0 && x.reset_id != reset_of(ch, x.list))
     return refuse(errc::not_found);
   for (auto& uid : x.uids) {
@@ -121,7 +131,9 @@ result<void> applying::on(const command::members_add& x) {
     ++res_.changed;
   }
   close_list_change(ch);
-  return {};
+  return x.list == command::list::subscriber && res_.changed != 0
+           ? marks_.members(x.channel)
+           : done{};
 }
 
 result<void> applying::on(const command::members_remove& x) {
@@ -131,6 +143,7 @@ result<void> applying::on(const command::members_remove& x) {
   if (*to == nullptr)
     return {};
   auto& ch = **to;
+  std::vector<std::string> removed;
   for (auto& uid : x.uids) {
     auto has = state_.rows().has<member_row>(ch.row.chan_no, x.list, uid);
     if (!has)
@@ -140,9 +153,12 @@ result<void> applying::on(const command::members_remove& x) {
     state_.rows().drop<member_row>(ch.row.chan_no, x.list, uid);
     --count_of(ch, x.list);
     ++res_.changed;
+    removed.push_back(uid);
   }
   close_list_change(ch);
-  return {};
+  return x.list == command::list::subscriber && !removed.empty()
+           ? marks_.removal(x.channel, std::move(removed))
+           : done{};
 }
 
 result<void> applying::on(const command::members_clear& x) {
@@ -151,21 +167,33 @@ result<void> applying::on(const command::members_clear& x) {
     return to.error();
   if (*to == nullptr)
     return {};
-  drop_list(**to, x.list, 0);
+  if (auto ok = drop_list(**to, x.list, 0); !ok)
+    return ok;
   close_list_change(**to);
   return {};
 }
 
-void applying::drop_list(channel& of, command::list list,
-                         std::uint64_t reset_id) {
+result<void> applying::drop_list(channel& of, command::list list,
+                                 std::uint64_t reset_id) {
   if (std::exchange(reset_of(of, list), reset_id) != reset_id)
     state_.channels().touch(of);
   auto& count = count_of(of, list);
   if (count == 0)
-    return;
+    return {};
+  if (list == command::list::subscriber) {
+    // Only the notices need the whole list.
+    auto uids = state_.reported_changes != nullptr
+                  ? uids_on_list(state_.rows(), of.row.chan_no, list)
+                  : std::vector<std::string>{};
+    if (!uids)
+      return uids.error();
+    if (auto ok = marks_.removal(of.row.key, *std::move(uids)); !ok)
+      return ok;
+  }
   state_.rows().drop<member_row>(of.row.chan_no, list);
   res_.changed += static_cast<std::uint32_t>(count);
   count = 0;
+  return {};
 }
 
 void applying::close_list_change(channel& of) {
@@ -241,7 +269,7 @@ result<void> applying::on(const command::conversation_put& x) {
   }
   state_.rows().put(row);
   res_.changed = 1;
-  return {};
+  return *found || x.how == mode::raise ? marks_.read(row) : marks_.opened(row);
 }
 
 result<void> applying::on(const command::conversation_drop& x) {
@@ -252,7 +280,7 @@ result<void> applying::on(const command::conversation_drop& x) {
     return {};
   state_.rows().drop<conversation_row>(x.uid, x.channel);
   res_.changed = 1;
-  return {};
+  return marks_.forgotten(**found);
 }
 
 result<void> applying::on(const command::conversations_open& x) {
@@ -266,9 +294,12 @@ result<void> applying::on(const command::conversations_open& x) {
       return found.error();
     if (*found)
       continue;
-    state_.rows().put(conversation_row{uid, x.channel, x.kind, x.read_to, 0,
-                                       head_.time, head_.time});
+    const conversation_row row{uid, x.channel,  x.kind,    x.read_to,
+                               0,   head_.time, head_.time};
+    state_.rows().put(row);
     ++res_.changed;
+    if (auto ok = marks_.opened(row); !ok)
+      return ok;
   }
   return {};
 }
@@ -284,7 +315,7 @@ result<void> applying::on(const command::conversation_read& x) {
   row->updated = head_.time;
   state_.rows().put(*row);
   res_.changed = 1;
-  return {};
+  return marks_.read(*row);
 }
 
 result<void> applying::on(const command::conversations_drop& x) {
@@ -296,6 +327,8 @@ result<void> applying::on(const command::conversations_drop& x) {
       continue;
     state_.rows().drop<conversation_row>(uid, x.channel);
     ++res_.changed;
+    if (auto ok = marks_.left(**found); !ok)
+      return ok;
   }
   return {};
 }

@@ -5,6 +5,7 @@
 #include "storage/state/formats/stream_origins.hpp"
 #include "storage/state/reads/revision_reads.hpp"
 #include "storage/state/rules/apply_revisions.hpp"
+#include "storage/state/rules/finished_streams.hpp"
 
 #include <algorithm>
 
@@ -55,12 +56,14 @@ result<void> remove_messages(state& in, channel& of, message_seq to) {
 
 } // namespace
 
-result<void> drop_streamed(state& in, chan_t chan_no,
+result<void> drop_streamed(state& in, const channel_row& of,
                            const std::string& client_msg_no) {
   if (client_msg_no.empty())
     return {};
-  in.rows().drop<stream_row>(chan_no, client_msg_no);
-  return drop_stream_origin(in, chan_no, client_msg_no);
+  in.rows().drop<stream_row>(of.chan_no, client_msg_no);
+  if (auto done = drop_stream_notes(in, of.key, client_msg_no); !done)
+    return done;
+  return drop_stream_origin(in, of.chan_no, client_msg_no);
 }
 
 void request_trim(cut_row& mark, raft::log_index to) {
@@ -100,14 +103,16 @@ result<void> retention_rules::on(const command::messages_hide& x) {
     return {};
   auto& row = (*found)->row;
   auto last = static_cast<std::uint32_t>((*found)->head.last_seq);
-  if (x.to == 0)
+  if (x.to == 0) {
     state_.rows().drop<stream_row>(row.chan_no);
+    drop_stream_notes(state_, row.key);
+  }
   auto to = std::max(row.hidden_to, x.to == 0 ? last : std::min(x.to, last));
   res_.changed = to - row.hidden_to;
   row.hidden_to = to;
   state_.channels().touch(**found);
   state_.mark().hidden_at = head_.index;
-  return {};
+  return res_.changed != 0 ? marks_.extras(row.key) : result<void>{};
 }
 
 result<void> retention_rules::on(const command::messages_remove& x) {
@@ -122,7 +127,7 @@ result<void> retention_rules::on(const command::messages_remove& x) {
   if (auto gone = remove_messages(state_, **found, x.to); !gone)
     return gone;
   for (const auto& client_msg_no : x.streamed)
-    if (auto gone = drop_streamed(state_, x.chan_no, client_msg_no); !gone)
+    if (auto gone = drop_streamed(state_, row, client_msg_no); !gone)
       return gone;
   res_.changed = x.to - row.removed_to;
   row.removed_to = x.to;
@@ -155,8 +160,10 @@ result<void> retention_rules::on(const command::message_expire& x) {
     return marked;
   state_.channels().touch(**found);
   state_.removal().drop_row(*at);
-  if (auto gone = drop_streamed(state_, x.chan_no, x.client_msg_no); !gone)
+  if (auto gone = drop_streamed(state_, (*found)->row, x.client_msg_no); !gone)
     return gone;
+  if (auto marked = marks_.expiry((*found)->row.key); !marked)
+    return marked;
   res_.changed = 1;
   // Duplicates and stream events of this message lie before this entry.
   request_trim(state_.mark(), head_.index - 1);

@@ -29,7 +29,7 @@ void request_trim(cut_row& mark, raft::log_index to);
 
 /// Deletes the streams and the origin of a removed or deleted message. Does
 /// nothing if `client_msg_no` is empty.
-result<void> drop_streamed(state& in, chan_t chan_no,
+result<void> drop_streamed(state& in, const channel_row& of,
                            const std::string& client_msg_no);
 
 } // namespace jindou::storage

@@ -94,7 +94,7 @@ result<void> revision_rules::revise(channel& of, revision_row x,
   stamp_revision(x, head_.group, time);
   x.chan_no = of.row.chan_no;
   state_.rows().put(x);
-  return {};
+  return marks_.extras(of.row.key);
 }
 
 result<void> revision_rules::on(const command::message_edit& x) {
@@ -189,7 +189,7 @@ result<void> revision_rules::delete_message(channel& in,
   state_.channels().touch(in);
   if (*old)
     state_.rows().drop<edit_request_row>(in.row.chan_no, x.seq);
-  if (auto done = drop_streamed(state_, in.row.chan_no, x.streamed); !done)
+  if (auto done = drop_streamed(state_, in.row, x.streamed); !done)
     return done;
   res_.changed |= 1U << item;
   return revise(in,

@@ -2,6 +2,7 @@
 #include "storage/state/formats/expired_seqs.hpp"
 #include "storage/state/formats/stream_origins.hpp"
 #include "storage/state/rules/applying.hpp"
+#include "storage/state/rules/finished_streams.hpp"
 
 #include <algorithm>
 #include <span>
@@ -133,11 +134,11 @@ result<void> applying::on(const command::event_put& x) {
   auto lost = has_lost_owner(state_, **to, x);
   if (!lost)
     return lost.error();
-  return *lost ? refuse(errc::not_found) : add_event(x);
+  return *lost ? refuse(errc::not_found) : add_event((*to)->row, x);
 }
 
-/// Applies a stream event to the channel `res_.chan_no`.
-result<void> applying::add_event(const command::event_put& x) {
+result<void> applying::add_event(const channel_row& of,
+                                 const command::event_put& x) {
   auto stored = streams_of(state_.rows(), res_.chan_no, x.client_msg_no);
   if (!stored)
     return stored.error();
@@ -151,6 +152,8 @@ result<void> applying::add_event(const command::event_put& x) {
     if (!change_stream(x, head_.time, all))
       return refuse(errc::too_large);
     state_.rows().put(stream_row{all.own, res_.chan_no, x.client_msg_no});
+    if (auto ok = note_stream_event(state_, head_, of, x, all.own.status); !ok)
+      return ok;
   }
   res_.changed = all.own.seq;
   res_.stream = is_delta(x.effect) ? stream_status::open : all.own.status;

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "messages/log/command.hpp"
+#include "storage/state/rules/change_marks.hpp"
 #include "storage/state/state.hpp"
 
 #include <vector>
@@ -45,7 +46,7 @@ private:
   done on(const command::user_drop& x);
   done on(const command::sender_drop& x);
   done on(const command::control_drop& x);
-  done add_event(const command::event_put& x);
+  done add_event(const channel_row& of, const command::event_put& x);
   done move_in(const command::append_message& x);
   done move_in_again(channel& to, const command::append_message& x);
 
@@ -87,7 +88,7 @@ private:
   void store(channel& to, const command::append_message& x,
              const number_hashes& hash);
   void begin_stream(const command::append_message& x);
-  void drop_list(channel& of, command::list list, std::uint64_t reset_id);
+  done drop_list(channel& of, command::list list, std::uint64_t reset_id);
   void close_list_change(channel& of);
   void channel_changed(const channel_key& key);
   void user_changed(std::string_view uid);
@@ -96,6 +97,7 @@ private:
   const record::head& head_;
   position pos_;
   std::vector<slot_id>& changed_;
+  change_marks marks_{state_, head_.index};
   command::applied res_;
   message_seq stored_seq_ = 0;
 };

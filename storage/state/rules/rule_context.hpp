@@ -1,6 +1,7 @@
 #pragma once
 
 #include "messages/log/command.hpp"
+#include "storage/state/rules/change_marks.hpp"
 #include "storage/state/state.hpp"
 
 namespace jindou::storage {
@@ -23,6 +24,7 @@ protected:
   state& state_;
   const record::head& head_;
   command::applied& res_;
+  change_marks marks_{state_, head_.index};
 };
 
 } // namespace jindou::storage

@@ -298,8 +298,8 @@ TEST_F(retention_test, keeps_the_stream_of_a_number_used_again_after_a_purge) {
 }
 
 TEST_F(retention_test, leaves_no_origin_of_a_removed_streamed_message) {
-  node.replica().mark().feature_level = newest_feature_level;
-  follower->mark().feature_level = newest_feature_level;
+  node.replica().mark().feature_level = second_feature_level;
+  follower->mark().feature_level = second_feature_level;
   terms.expire = true;
   command::append_message x;
   x.channel_type = 2;

@@ -1,0 +1,49 @@
+#pragma once
+
+#include "messages/basics/ids.hpp"
+
+#include <compare>
+#include <cstdint>
+#include <string>
+#include <vector>
+
+namespace jindou {
+
+/// An applied change of a chat, of which connected devices get a notice.
+struct chat_change {
+  enum class kind : std::uint8_t {
+    /// A message was edited, deleted or purged, or its stream has finished.
+    extras,
+    /// The channel (uid, person) stands for the profile of that user.
+    profile,
+    members,
+    /// The remaining kinds concern only the user `uid`. This one says that the
+    /// user may have been removed from the subscribers.
+    removal,
+    settings,
+    /// The user has read or deleted the conversation.
+    reading,
+    /// A group has entered or left the user's conversations.
+    listing,
+  };
+
+  chat_change::kind what = kind::extras;
+  /// The stored id.
+  channel_key channel;
+  /// Empty if the change concerns all readers of the channel.
+  std::string uid = {};
+
+  friend auto operator<=>(const chat_change&, const chat_change&) = default;
+};
+
+/// Learns of the changes that this node applies, after the channel actors have
+/// been notified of them. The calls run on the applier's thread and must not
+/// block. A new message is no such change.
+class chat_change_listener {
+public:
+  virtual ~chat_change_listener() = default;
+
+  virtual void on_changes(std::vector<chat_change> all) = 0;
+};
+
+} // namespace jindou

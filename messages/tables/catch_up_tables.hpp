@@ -1,0 +1,149 @@
+#pragma once
+
+#include "messages/basics/ids.hpp"
+#include "messages/raft/feature_level.hpp"
+#include "messages/tables/declaration.hpp"
+
+#include <cstdint>
+#include <string>
+
+/// The tables that say what has changed since a device was last in sync. Only
+/// the rules of `apply` write them. A *position* is a log index of the Raft
+/// group that stores the row. See docs/adr/0015-catch-up-cursor.md.
+namespace jindou::keyed {
+
+/// The positions of the last changes of a channel, other than new messages.
+struct channel_change_row {
+  channel_key channel;
+  /// An edit, a deletion, a purge, an expiry or a finished stream.
+  std::uint64_t extras = 0;
+  std::uint64_t profile = 0;
+  std::uint64_t members = 0;
+  /// A change of the members that may have removed somebody.
+  std::uint64_t removal = 0;
+
+  static constexpr declaration declared{
+    .id = feature_table(0),
+    .name = "channel_change",
+    .key_columns = 2,
+    .owned_by = owner::channel,
+    .level = third_feature_level,
+  };
+
+  static constexpr void columns(auto& x, auto&& f) {
+    f({"channel_type"}, x.channel.type);
+    f({"channel_id", content::channel_id}, x.channel.id);
+    f({"extras"}, x.extras);
+    f({"profile"}, x.profile);
+    f({"members"}, x.members);
+    f({"removal"}, x.removal);
+  }
+};
+
+/// The position of the last change of a user's conversation or its settings.
+struct conversation_change_row {
+  std::string uid;
+  channel_key channel;
+  std::uint64_t position = 0;
+
+  static constexpr declaration declared{
+    .id = feature_table(1),
+    .name = "conversation_change",
+    .key_columns = 3,
+    .owned_by = owner::user,
+    .level = third_feature_level,
+  };
+
+  static constexpr void columns(auto& x, auto&& f) {
+    f({"uid", content::uid}, x.uid);
+    f({"channel_type"}, x.channel.type);
+    f({"channel_id", content::channel_id}, x.channel.id);
+    f({"position"}, x.position);
+  }
+};
+
+/// A conversation that a user has lost by a change of a channel's lists.
+struct left_chat_row {
+  /// A user keeps so many rows. It is a part of the log format.
+  static constexpr std::uint64_t kept_max = 1'000;
+  static constexpr std::uint64_t first_number = 1'000'000'000'000;
+
+  std::string uid;
+  /// It counts down, so that a scan begins with the newest row.
+  std::uint64_t number = 0;
+  channel_key channel;
+  std::uint64_t position = 0;
+
+  static constexpr declaration declared{
+    .id = feature_table(2),
+    .name = "left_chat",
+    .key_columns = 2,
+    .owned_by = owner::user,
+    .level = third_feature_level,
+  };
+
+  static constexpr void columns(auto& x, auto&& f) {
+    f({"uid", content::uid}, x.uid);
+    f({"number"}, x.number);
+    f({"channel_type"}, x.channel.type);
+    f({"channel_id", content::channel_id}, x.channel.id);
+    f({"position"}, x.position);
+  }
+};
+
+/// A streamed message that has finished, under its change number.
+struct finished_stream_row {
+  channel_key channel;
+  std::uint64_t change = 0;
+  message_seq seq = 0;
+  /// Units: ms since 1970.
+  std::uint64_t time = 0;
+
+  static constexpr declaration declared{
+    .id = feature_table(3),
+    .name = "finished_stream",
+    .key_columns = 3,
+    .owned_by = owner::channel,
+    .level = third_feature_level,
+  };
+
+  static constexpr void columns(auto& x, auto&& f) {
+    f({"channel_type"}, x.channel.type);
+    f({"channel_id", content::channel_id}, x.channel.id);
+    f({"change"}, x.change);
+    f({"seq"}, x.seq);
+    f({"time"}, x.time);
+  }
+};
+
+/// Facts about a streamed message that the rows of its streams lack. The row
+/// with an empty `event_key` has the key of its `finished_stream_row`. Any
+/// other row says that the content of that stream is from a private event, or
+/// partly.
+struct stream_note_row {
+  channel_key channel;
+  std::string client_msg_no;
+  std::string event_key;
+  std::uint64_t change = 0;
+
+  static constexpr declaration declared{
+    .id = feature_table(4),
+    .name = "stream_note",
+    .key_columns = 4,
+    .owned_by = owner::channel,
+    .level = third_feature_level,
+  };
+
+  static constexpr void columns(auto& x, auto&& f) {
+    constexpr std::uint64_t name_bytes = UINT16_MAX;
+    f({"channel_type"}, x.channel.type);
+    f({"channel_id", content::channel_id}, x.channel.id);
+    f({.name = "client_msg_no", .holds = content::plain, .most = name_bytes},
+      x.client_msg_no);
+    f({.name = "event_key", .holds = content::plain, .most = name_bytes},
+      x.event_key);
+    f({"change"}, x.change);
+  }
+};
+
+} // namespace jindou::keyed

@@ -1,0 +1,92 @@
+#include "storage/state/applier/group_news.hpp"
+
+#include "messages/raft/feature_level.hpp"
+#include "storage/state/reads/catch_up_reads.hpp"
+
+#include <utility>
+
+namespace jindou::storage {
+
+namespace {
+
+/// Reads the replicas for one query, and remembers the first error.
+class news_reader {
+public:
+  news_reader(const fetch_chat_news& what, served_replicas& all)
+      : what_(what), all_(all) {
+    // nop
+  }
+
+  chat_news of_chat(const channel_key& chat) {
+    const auto owner = data_owner::channel(chat);
+    auto res = read<chat_news>(owner, [&](state& of, std::uint64_t after) {
+      return channel_news_of(of, chat, after);
+    });
+    res.conversation
+      = read<bool>(data_owner::user(what_.uid), [&](state& of, auto after) {
+          return has_changed_conversation(of, what_.uid, chat, after);
+        });
+    if (const auto peer = profile_channel_of(chat, what_.uid); peer != chat)
+      res.profile
+        = read<bool>(data_owner::channel(peer), [&](state& of, auto after) {
+            return has_new_profile(of, peer, after);
+          });
+    if (res.any())
+      res.extra_version = read<change_number>(
+        owner, [&](state& of, auto) { return extra_version_of(of, chat); });
+    return res;
+  }
+
+  errc failure() const {
+    return failure_;
+  }
+
+private:
+  template <class T>
+  T read(data_owner owner, auto from_replica) {
+    if (failure_ != errc::none)
+      return {};
+    const auto index = all_.of_owner(owner);
+    if (!index) {
+      failure_ = index.error();
+      return {};
+    }
+    auto& replica = all_[*index];
+    auto res = from_replica(replica, position_in(what_.after, replica.group()));
+    if (res)
+      return *std::move(res);
+    failure_ = all_.failed(*index, res.error());
+    return {};
+  }
+
+  const fetch_chat_news& what_;
+  served_replicas& all_;
+  errc failure_ = errc::none;
+};
+
+} // namespace
+
+group_positions news_of(const fetch_positions& what, served_replicas& all) {
+  group_positions res(what.groups);
+  for (std::size_t i = 0; i < res.size(); ++i) {
+    const auto index = all.of_group(static_cast<group_id>(i + 1));
+    if (index && all[*index].mark().feature_level >= third_feature_level)
+      res[i] = all[*index].mark().applied;
+  }
+  return res;
+}
+
+jindou::result<std::vector<chat_news>> news_of(const fetch_chat_news& what,
+                                               served_replicas& all) {
+  const auto held = all.hold();
+  news_reader reader{what, all};
+  std::vector<chat_news> res;
+  res.reserve(what.channels.size());
+  for (const auto& chat : what.channels)
+    res.push_back(reader.of_chat(chat));
+  if (reader.failure() != errc::none)
+    return reader.failure();
+  return res;
+}
+
+} // namespace jindou::storage

@@ -1,0 +1,16 @@
+#pragma once
+
+#include "messages/log/catch_up_queries.hpp"
+#include "storage/state/applier/served_replicas.hpp"
+
+#include <vector>
+
+/// Answers the catch-up queries that read several Raft groups.
+namespace jindou::storage {
+
+group_positions news_of(const fetch_positions& what, served_replicas& all);
+
+jindou::result<std::vector<chat_news>> news_of(const fetch_chat_news& what,
+                                               served_replicas& all);
+
+} // namespace jindou::storage

@@ -1,0 +1,231 @@
+#include "storage/state/reads/catch_up_reads.hpp"
+
+#include "messages/wire/frame.hpp"
+#include "storage/state/formats/expired_seqs.hpp"
+#include "storage/state/reads/revision_reads.hpp"
+#include "storage/state/rules/change_marks.hpp"
+#include "storage/state/rules/finished_streams.hpp"
+
+#include <algorithm>
+#include <set>
+#include <utility>
+#include <vector>
+
+namespace jindou::storage {
+
+namespace {
+
+/// A page of extras takes no further stream beyond this size.
+constexpr std::size_t stream_page_bytes_enough = 1 << 20;
+
+result<keyed::channel_change_row> last_changes_of(state& of,
+                                                  const channel_key& channel) {
+  auto row = of.rows().find<keyed::channel_change_row>(channel);
+  if (!row)
+    return row.error();
+  return std::move(*row).value_or(keyed::channel_change_row{});
+}
+
+result<bool> is_gone(state& of, channel& in, message_seq seq) {
+  if (seq <= in.row.hidden_to)
+    return true;
+  return expired_seqs{of.rows(), in.row}.contains(seq);
+}
+
+/// Returns a position that is not before that of a channel's last message. A
+/// message stores its own log index, so a SEND needs no further row.
+/// `removed_at` is not before the removal of any of the channel's messages.
+result<std::uint64_t> last_message_position(state& of, const channel_key& key,
+                                            std::uint64_t removed_at) {
+  auto found = of.channels().find(key.type, key.id);
+  if (!found)
+    return found.error();
+  if (*found == nullptr || (*found)->head.last_seq == 0)
+    return std::uint64_t{0};
+  auto& in = **found;
+  // The cached index is not used here, so that all nodes give the same result.
+  auto gone = is_gone(of, in, in.head.last_seq);
+  if (!gone)
+    return gone.error();
+  if (*gone)
+    return removed_at;
+  if (in.last_entry == 0) {
+    auto rec = facts_record(of, in, in.head.last_seq);
+    if (!rec)
+      return rec.error();
+    const auto head = record::read(*rec);
+    if (!head)
+      return of.mark().applied;
+    in.last_entry = head->index;
+  }
+  return in.last_entry;
+}
+
+/// Returns nothing if the message or its text cannot be shown.
+result<std::optional<message_extra>>
+extra_of_stream(state& of, channel& in, const keyed::finished_stream_row& x) {
+  std::optional<message_extra> res;
+  auto gone = x.seq > in.head.last_seq ? true : is_gone(of, in, x.seq);
+  if (!gone)
+    return gone.error();
+  auto rec = *gone ? byte_vector{} : facts_record(of, in, x.seq);
+  if (!rec)
+    return rec.error();
+  revision_row row;
+  row.seq = x.seq;
+  row.updated = x.time;
+  row.record = *std::move(rec);
+  auto message = message_of(std::move(row));
+  if (!message || (message->body.setting & wire::setting::stream) == 0)
+    return res;
+  auto stream
+    = finished_stream_of(of, in.row, std::string{message->body.client_msg_no});
+  if (!stream)
+    return stream.error();
+  if (*stream)
+    res = {x.change, *std::move(message), *std::move(stream)};
+  return res;
+}
+
+/// Adds the finished streams up to `to.passed`, and lowers that number if the
+/// page cannot take all of them.
+result<void> add_finished_streams(const fetch_extras& what, state& of,
+                                  extras_page& to) {
+  auto all = of.rows().list(
+    rows_with<keyed::finished_stream_row>(what.channel).after(what.after),
+    what.limit + 1);
+  if (!all)
+    return all.error();
+  auto found = of.channels().find(what.channel.type, what.channel.id);
+  if (!found || *found == nullptr)
+    return found ? result<void>{} : found.error();
+  std::size_t bytes = 0;
+  for (std::size_t i = 0; i < all->size() && (*all)[i].change <= to.passed;
+       ++i) {
+    if (i == what.limit || bytes >= stream_page_bytes_enough) {
+      to.passed = (*all)[i - 1].change;
+      break;
+    }
+    auto extra = extra_of_stream(of, **found, (*all)[i]);
+    if (!extra)
+      return extra.error();
+    if (auto& x = *extra; x && x->stream) {
+      bytes += x->message.record.size() + x->stream->text.size();
+      to.extras.push_back(*std::move(x));
+    }
+  }
+  return {};
+}
+
+} // namespace
+
+result<chat_news> channel_news_of(state& of, const channel_key& channel,
+                                  std::uint64_t after) {
+  if (after == 0)
+    return chat_news{true, true, true, true, false, true};
+  auto last = last_changes_of(of, channel);
+  if (!last)
+    return last.error();
+  auto message = last_message_position(of, channel, last->extras);
+  if (!message)
+    return message.error();
+  return chat_news{.messages = *message > after,
+                   .extras = last->extras > after,
+                   .profile = last->profile > after,
+                   .members = last->members > after,
+                   .removal = last->removal > after};
+}
+
+result<bool> has_new_profile(state& of, const channel_key& channel,
+                             std::uint64_t after) {
+  auto last = last_changes_of(of, channel);
+  if (!last)
+    return last.error();
+  return after == 0 || last->profile > after;
+}
+
+result<bool> has_changed_conversation(state& of, const std::string& uid,
+                                      const channel_key& channel,
+                                      std::uint64_t after) {
+  auto row = of.rows().find<keyed::conversation_change_row>(uid, channel);
+  if (!row)
+    return row.error();
+  const auto& last = *row;
+  return after == 0 || (last && last->position > after);
+}
+
+/// Revisions from before feature level 3 have left no position.
+result<change_number> extra_version_of(state& of, const channel_key& channel) {
+  auto found = of.channels().find(channel.type, channel.id);
+  if (!found)
+    return found.error();
+  if (*found == nullptr)
+    return change_number{0};
+  auto newest
+    = of.rows().revisions({.by = revision_range::order::change_in_channel,
+                           .chan_no = (*found)->row.chan_no,
+                           .limit = 1,
+                           .descending = true});
+  if (!newest)
+    return newest.error();
+  auto last = last_changes_of(of, channel);
+  if (!last)
+    return last.error();
+  return std::max(change_number_of(last->extras, 0),
+                  newest->empty() ? 0 : newest->front().change);
+}
+
+result<left_chats> view_of(const fetch_left_chats& what, state& of) {
+  auto oldest = oldest_cursor_of(of, what.uid);
+  if (!oldest)
+    return oldest.error();
+  if (what.after < *oldest)
+    return left_chats{.complete = false};
+  std::set<channel_key> named;
+  auto add = [&](row_values& values) {
+    auto x = keyed::take_row<keyed::left_chat_row>(values);
+    if (x.position > what.after)
+      named.insert(std::move(x.channel));
+    return x.position > what.after;
+  };
+  if (auto done
+      = of.rows().scan(rows_with<keyed::left_chat_row>(what.uid), add);
+      !done)
+    return done.error();
+  left_chats res;
+  for (const auto& channel : named) {
+    auto is_back = of.rows().has<conversation_row>(what.uid, channel);
+    if (!is_back)
+      return is_back.error();
+    if (!*is_back)
+      res.channels.push_back(channel);
+  }
+  return res;
+}
+
+result<extras_page> view_of(const fetch_extras& what, state& of) {
+  auto latest = extra_version_of(of, what.channel);
+  if (!latest)
+    return latest.error();
+  auto revised
+    = view_of(fetch_revisions{what.channel, what.after, what.limit, {}}, of);
+  if (!revised)
+    return revised.error();
+  extras_page res{{},
+                  std::max(what.after, std::min(revised->passed, *latest)),
+                  *latest,
+                  revised->hidden_to};
+  if (auto done = add_finished_streams(what, of, res); !done)
+    return done.error();
+  for (auto& x : revised->changes)
+    if (x.change <= res.passed && x.message.seq > res.hidden_to)
+      res.extras.push_back({x.change, std::move(x.message)});
+  std::ranges::sort(res.extras, {}, &message_extra::change);
+  if (res.extras.size() > what.limit) {
+    res.extras.resize(what.limit);
+    res.passed = res.extras.back().change;
+  }
+  return res;
+}
+
+} // namespace jindou::storage

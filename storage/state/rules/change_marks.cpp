@@ -1,0 +1,174 @@
+#include "storage/state/rules/change_marks.hpp"
+
+#include "messages/basics/channel_id.hpp"
+#include "messages/basics/hash.hpp"
+#include "messages/users/read_rule.hpp"
+
+#include <charconv>
+#include <utility>
+
+namespace jindou::storage {
+
+namespace {
+
+/// Names the control row with the oldest cursor of a user. About one in 1,024
+/// users of a group share it, so it does not identify an erased user, and the
+/// number of these rows is limited.
+std::string oldest_cursor_name(std::string_view uid) {
+  return "oldest_cursor/" + std::to_string(hash_of_user(uid) >> 54);
+}
+
+} // namespace
+
+result<std::uint64_t> oldest_cursor_of(state& in, std::string_view uid) {
+  auto stored = control_value(in.rows(), oldest_cursor_name(uid));
+  if (!stored)
+    return stored.error();
+  const auto digits = stored->value_or("");
+  std::uint64_t res = 0;
+  std::from_chars(digits.data(), digits.data() + digits.size(), res);
+  return res;
+}
+
+bool change_marks::are_kept() const {
+  return state_.mark().feature_level >= third_feature_level;
+}
+
+void change_marks::report(chat_change::kind what, const channel_key& channel,
+                          std::string uid) {
+  auto* to = state_.reported_changes;
+  if (to != nullptr && are_kept() && !is_command_channel(channel.id))
+    to->push_back({what, channel, std::move(uid)});
+}
+
+// -- channels -----------------------------------------------------------------
+
+result<void> change_marks::mark(const channel_key& channel,
+                                std::uint64_t channel_row::*what) {
+  if (!are_kept() || is_command_channel(channel.id))
+    return {};
+  auto old = state_.rows().find<channel_row>(channel);
+  if (!old)
+    return old.error();
+  auto row = std::move(*old).value_or(channel_row{channel});
+  row.*what = index_;
+  state_.rows().put(row);
+  return {};
+}
+
+result<void> change_marks::extras(const channel_key& channel) {
+  report(chat_change::kind::extras, channel);
+  return mark(channel, &channel_row::extras);
+}
+
+result<void> change_marks::expiry(const channel_key& channel) {
+  return mark(channel, &channel_row::extras);
+}
+
+result<void> change_marks::profile(const channel_key& channel) {
+  report(chat_change::kind::profile, channel);
+  return mark(channel, &channel_row::profile);
+}
+
+result<void> change_marks::members(const channel_key& channel) {
+  if (has_two_ends(channel))
+    return {};
+  report(chat_change::kind::members, channel);
+  return mark(channel, &channel_row::members);
+}
+
+result<void> change_marks::removal(const channel_key& channel,
+                                   std::vector<std::string> uids) {
+  if (has_two_ends(channel))
+    return {};
+  if (auto done = members(channel); !done)
+    return done;
+  for (auto& uid : uids)
+    report(chat_change::kind::removal, channel, std::move(uid));
+  return mark(channel, &channel_row::removal);
+}
+
+// -- conversations ------------------------------------------------------------
+
+bool change_marks::marks(const conversation_row& x) const {
+  return are_kept() && x.kind == command::conversation_kind::chat;
+}
+
+void change_marks::mark(const std::string& uid, const channel_key& channel) {
+  state_.rows().put(keyed::conversation_change_row{uid, channel, index_});
+}
+
+result<void> change_marks::settings(const std::string& uid,
+                                    const channel_key& channel) {
+  if (!are_kept())
+    return {};
+  report(chat_change::kind::settings, channel, uid);
+  // A conversation that is created later gets its own position.
+  auto exists = state_.rows().has<conversation_row>(uid, channel);
+  if (!exists)
+    return exists.error();
+  if (*exists)
+    mark(uid, channel);
+  return {};
+}
+
+result<void> change_marks::opened(const conversation_row& x) {
+  if (!marks(x))
+    return {};
+  // The first message of a one-to-one chat announces it.
+  if (!has_two_ends(x.channel))
+    report(chat_change::kind::listing, x.channel, x.uid);
+  mark(x.uid, x.channel);
+  return {};
+}
+
+result<void> change_marks::read(const conversation_row& x) {
+  if (!marks(x))
+    return {};
+  report(chat_change::kind::reading, x.channel, x.uid);
+  mark(x.uid, x.channel);
+  return {};
+}
+
+result<void> change_marks::left(const conversation_row& x) {
+  using keyed::left_chat_row;
+  if (!marks(x))
+    return {};
+  report(chat_change::kind::listing, x.channel, x.uid);
+  auto& rows = state_.rows();
+  rows.drop<keyed::conversation_change_row>(x.uid, x.channel);
+  auto newest = rows.list(rows_with<left_chat_row>(x.uid), 1);
+  if (!newest)
+    return newest.error();
+  const auto number = newest->empty() ? left_chat_row::first_number
+                                      : newest->front().number - 1;
+  rows.put(left_chat_row{x.uid, number, x.channel, index_});
+  const auto oldest_number = number + left_chat_row::kept_max;
+  auto oldest = rows.find<left_chat_row>(x.uid, oldest_number);
+  if (!oldest)
+    return oldest.error();
+  const auto& dropped = *oldest;
+  if (!dropped)
+    return {};
+  rows.drop<left_chat_row>(x.uid, oldest_number);
+  return end_cursors(x.uid, dropped->position);
+}
+
+result<void> change_marks::forgotten(const conversation_row& x) {
+  if (!marks(x))
+    return {};
+  state_.rows().drop<keyed::conversation_change_row>(x.uid, x.channel);
+  return end_cursors(x.uid, index_);
+}
+
+result<void> change_marks::end_cursors(std::string_view uid,
+                                       std::uint64_t before) {
+  auto old = oldest_cursor_of(state_, uid);
+  if (!old)
+    return old.error();
+  if (before > *old)
+    put_control(state_.rows(), oldest_cursor_name(uid), std::to_string(before));
+  return {};
+}
+
+} // namespace jindou::storage

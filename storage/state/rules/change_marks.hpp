@@ -1,0 +1,81 @@
+#pragma once
+
+#include "messages/log/chat_change.hpp"
+#include "messages/tables/catch_up_tables.hpp"
+#include "storage/state/state.hpp"
+
+#include <cstdint>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace jindou::storage {
+
+/// Records that the entry which is being applied changes a chat. Each function
+/// stores the position for the catch-up, and reports the change for a notice.
+/// Its work does not depend on the number of members.
+///
+/// Below feature level 3, the functions do nothing. They find no channel, so a
+/// pointer to one stays valid.
+class change_marks {
+public:
+  change_marks(state& in, raft::log_index index) : state_(in), index_(index) {
+    // nop
+  }
+
+  /// False below feature level 3.
+  bool are_kept() const;
+
+  // -- in the group of the channel --------------------------------------------
+
+  result<void> extras(const channel_key& channel);
+
+  /// Like `extras`, but without a notice: a device knows a message's lifetime.
+  result<void> expiry(const channel_key& channel);
+
+  /// The profile of a user is that of the channel (uid, person).
+  result<void> profile(const channel_key& channel);
+
+  /// For added subscribers and changed roles.
+  result<void> members(const channel_key& channel);
+
+  /// For removed subscribers. `uids` is needed only for their notices.
+  result<void> removal(const channel_key& channel,
+                       std::vector<std::string> uids);
+
+  // -- in the group of the user -----------------------------------------------
+
+  result<void> settings(const std::string& uid, const channel_key& channel);
+
+  /// For a new conversation.
+  result<void> opened(const conversation_row& x);
+
+  /// For a conversation whose read position or deletion has changed.
+  result<void> read(const conversation_row& x);
+
+  /// For a conversation that a change of the channel's lists has deleted.
+  result<void> left(const conversation_row& x);
+
+  /// For a deleted conversation that must leave no trace, because it can name
+  /// an erased user. The older cursors of its user become too old.
+  result<void> forgotten(const conversation_row& x);
+
+private:
+  using channel_row = keyed::channel_change_row;
+
+  result<void> mark(const channel_key& channel,
+                    std::uint64_t channel_row::*what);
+  bool marks(const conversation_row& x) const;
+  void mark(const std::string& uid, const channel_key& channel);
+  result<void> end_cursors(std::string_view uid, std::uint64_t before);
+  void report(chat_change::kind what, const channel_key& channel,
+              std::string uid = {});
+
+  state& state_;
+  raft::log_index index_;
+};
+
+/// Returns the lowest position from which a cursor of `uid` can be continued.
+result<std::uint64_t> oldest_cursor_of(state& in, std::string_view uid);
+
+} // namespace jindou::storage
