@@ -36,6 +36,11 @@ void change_router::observe(std::shared_ptr<apply_observer> x) {
   observer_ = owned_observer_.get();
 }
 
+void change_router::make_notices(std::shared_ptr<chat_change_listener> x) {
+  owned_notices_ = std::move(x);
+  notices_ = owned_notices_.get();
+}
+
 void change_router::close() {
   std::lock_guard guard{mx_};
   pools_ = nullptr;

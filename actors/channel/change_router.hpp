@@ -47,6 +47,13 @@ public:
     return observer_;
   }
 
+  /// Sets the result of `notices`. Call it at most once.
+  void make_notices(std::shared_ptr<chat_change_listener> x);
+
+  chat_change_listener* notices() const override {
+    return notices_;
+  }
+
   /// Returns the latest edits and deletions, which the pushers must respect.
   const std::shared_ptr<recent_revisions>& revisions() const {
     return revisions_;
@@ -88,6 +95,8 @@ private:
   std::shared_ptr<const pools> pools_;
   std::shared_ptr<apply_observer> owned_observer_;
   std::atomic<apply_observer*> observer_{nullptr};
+  std::shared_ptr<chat_change_listener> owned_notices_;
+  std::atomic<chat_change_listener*> notices_{nullptr};
   std::vector<watcher> watchers_;
   std::vector<replacement_watcher> replacement_watchers_;
   /// For each slot, the `lists_mark_of` its version at the last replacement.

@@ -68,6 +68,8 @@ push_content& fan_out::place_for(const kind& x, channel_lists& to) {
 }
 
 void fan_out::gather(std::shared_ptr<push_content> content, channel_lists& to) {
+  if (content->is_notice)
+    return push_alone(std::move(content), to);
   auto bytes = record_bytes_of(*content);
   if (fits({content->channel, content->channel_id, content->foreign, bytes})) {
     auto& items = gathered_->items;
@@ -99,7 +101,7 @@ void fan_out::flush(channel_lists& to) {
     keep_those_here(receivers, to.subscribers(), *services_->sessions);
   auto parts = to.listeners(quiet());
   for (std::size_t i = 0; i < parts.size(); ++i)
-    if (!parts[i].uids->empty())
+    if (!parts[i].uids->empty() && !content->is_notice)
       push_in_pieces(
         {content, parts[i].uids, parts[i].sessions, first_lane_ + i});
   push_to(content, receivers);

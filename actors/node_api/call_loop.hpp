@@ -42,6 +42,11 @@ public:
     gate_->start(std::move(task));
   }
 
+  /// Returns the way from other threads to this loop.
+  const std::shared_ptr<loop_gate>& gate() const {
+    return gate_;
+  }
+
   /// Blocks until `time`. Returns false as soon as a stop is requested.
   bool idle_until(node_call::clock::time_point time,
                   const std::stop_token& stop);

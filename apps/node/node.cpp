@@ -71,6 +71,7 @@ result<void, start_error> node::impl::build() {
   if (auto ok = open_links(); !ok)
     return ok;
   open_search();
+  start_notices();
   if (auto ok = start_user_tasks(); !ok)
     return ok;
   if (auto ok = open_listeners(); !ok)
@@ -318,6 +319,7 @@ void node::impl::stop() {
   shells_ = nullptr; // its answers come from what ends now
   search_ = nullptr;
   user_tasks_ = nullptr;
+  notices_ = nullptr;
   if (sweeper_)
     caf::anon_send_exit(std::exchange(sweeper_, nullptr),
                         caf::exit_reason::user_shutdown);

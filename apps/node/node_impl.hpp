@@ -7,6 +7,7 @@
 #include "actors/inspection/node_parts.hpp"
 #include "actors/inspection/port/shell_port.hpp"
 #include "actors/inspection/port/shell_relay.hpp"
+#include "actors/notices/notice_service.hpp"
 #include "apps/node/back_end/jwt_wiring.hpp"
 #include "apps/node/back_end/token_wiring.hpp"
 #include "apps/node/back_end/webhook_wiring.hpp"
@@ -82,6 +83,7 @@ private:
   result<void, start_error> open_listeners();
   actors::gateway_options gateway_options_of();
   void open_search();
+  void start_notices();
   void open_shell_port();
   void answer_members(const actors::inspection::secrets& keys);
   result<actors::inspection::secrets, start_error> shell_secrets() const;
@@ -120,6 +122,8 @@ private:
   back_end back_end_;
   jwt_login jwt_;
   std::unique_ptr<user_tasks> user_tasks_;
+  /// Null unless the client API is on.
+  std::unique_ptr<actors::notice_service> notices_;
   /// Null if `search.on` is false.
   std::shared_ptr<search_service> search_;
   std::unique_ptr<scheduler_probe> probe_;

@@ -46,6 +46,8 @@ struct push_content {
   bool foreign = false;
   /// In place of `items`, if not null.
   std::shared_ptr<const pushed_event> event = {};
+  /// A notice is pushed alone, and not to sessions that only listen by SUB.
+  bool is_notice = false;
 };
 
 /// Messages for one part of the receivers (events PushOnline, PushBatch and

@@ -13,6 +13,20 @@ function compareSearch({ total, messages }, visible) {
     [visible.length, []]];
 }
 
+/** Catches up from the user's last cursor, and returns all chats of that device. */
+async function followCursor(w, uid, ask) {
+  const device = w.devices[uid] ??= { cursor: '', chats: new Map() };
+  for (let more = 1; more;) {
+    const res = await ask({ cursor: device.cursor, page_size: 2 });
+    if (res.reset)
+      device.chats.clear();
+    res.removed.forEach((x) => device.chats.delete(`${x.channel_type}/${x.channel_id}`));
+    res.conversations.forEach((x) => device.chats.set(`${x.channel_type}/${x.channel_id}`, x));
+    ({ more, cursor: device.cursor } = res);
+  }
+  return [...device.chats.values()];
+}
+
 /** The calls that choose the channels themselves. */
 export const listProbes = {
   async '/conversation/sync'(w, path, uid) {
@@ -21,7 +35,8 @@ export const listProbes = {
     for (let page = 1; pages.length === 2 * (page - 1); ++page)
       pages.push(...await ask({ page, page_size: 2 }));
     const expected = sorted(w.model.visible(uid));
-    return [[recentsOf(await ask()), recentsOf(pages)], [expected, expected]];
+    return [[recentsOf(await ask()), recentsOf(pages), recentsOf(await followCursor(w, uid, ask))],
+      [expected, expected, expected]];
   },
   '/conversation/channels': async (w, path, uid) => [
     (await w.must(path, { uid })).map((x) => x.channel_id).sort(),
@@ -93,6 +108,8 @@ export const channelProbes = {
     sorted(found(x, uid, x.undeleted(uid)))],
   '/channel/messageupdates': async (w, path, uid, x) => [
     (await w.post(path, named(x, uid))).status, mayFollow(x, uid) ? 200 : 403],
+  '/message/extra/sync': async (w, path, uid, x) => [
+    (await w.post(path, named(x, uid))).status, x.mayRead(uid) ? 200 : 403],
   '/message/update': async (w, path, uid, x) => [
     (await w.post(path, { ...named(x, uid), ...edit(x, mayChange(x, uid)) })).status,
     mayChange(x, uid) ? 404 : 403],

@@ -11,6 +11,8 @@ import { channelProbes, listProbes } from './probes.mjs';
 export class World {
   model = new Model();
   texts = 0;
+  /** By uid: a cursor of /conversation/sync, and the chats that it has brought. */
+  devices = {};
   /** The changes so far, for the message of a failure. */
   history = [];
 

@@ -2,6 +2,7 @@
 #include "actors/http/api/conversations/conversation_list.hpp"
 #include "actors/http/api/conversations/newest_conversations.hpp"
 #include "actors/http/api/edits/edit_requests.hpp"
+#include "actors/http/api/edits/message_extras.hpp"
 #include "actors/http/api/edits/update_feed.hpp"
 #include "actors/http/api/import/import_requests.hpp"
 #include "actors/http/api/import/imported_state.hpp"
@@ -183,6 +184,11 @@ void check(const delete_request& x) {
   require(x.wanted.seqs.size() + x.wanted.ids.size() <= deletions_max);
 }
 
+void check(const extras_request& x) {
+  check(x.login_uid);
+  require(x.limit >= 1 && x.limit <= 100);
+}
+
 void check(const feed_request& x) {
   check(x.login_uid);
   require(name_before(x.login_uid) < x.login_uid);
@@ -250,7 +256,8 @@ constexpr parser parsers[] = {parse<parse_user_token>,
                               parse<parse_imported_state>,
                               parse<parse_edit>,
                               parse<parse_delete>,
-                              parse<parse_feed>};
+                              parse<parse_feed>,
+                              parse<parse_extras>};
 
 void run(byte_span input) {
   auto [which, body] = choose(input, std::size(parsers));
@@ -269,6 +276,7 @@ inputs seeds() {
     R"({"login_uid":"a","channel_id":"b","channel_type":1,"limit":20,)"
     R"("start_message_seq":1,"end_message_seq":9,"pull_mode":1})",
     R"({"uid":"u","msg_count":5,"version":1,"last_msg_seqs":"a:1:7|v|s:3:5",)"
+    R"("cursor":"","extra_version":3,)"
     R"("exclude_channel_types":[9],"page":1,"unread":-1,"last_message_seq":4,)"
     R"("channel_id":"a","channel_type":1,)"
     R"("channels":[{"channel_id":"g","channel_type":2}]})",

@@ -1,3 +1,4 @@
+#include "actors/http/api/catch_up/sync_cursor.hpp"
 #include "actors/http/api/edits/update_feed.hpp"
 #include "actors/http/api/request_fields.hpp"
 #include "actors/http/api/search/user_search.hpp"
@@ -71,6 +72,12 @@ void read_cursors(std::string_view text) {
     const auto again = feed_cursor::parse(x->text());
     require(again && again->text() == x->text());
   }
+  if (auto x = sync_cursor::parse(text);
+      x && x->check(*x, {1, 0}) == reset_reason::none) {
+    x->begin_round({1, 0});
+    x->end_round();
+    require(sync_cursor::parse(x->text()) == x);
+  }
   if (const auto x = parse_export_cursor(text))
     require(parse_export_cursor(to_string(*x)) == x);
 }
@@ -107,6 +114,7 @@ inputs seeds() {
         "\n"
         R"({"type":1,"content":"Hi \u4e2d\ud800\u0000","name":["<",{"a":1}]})"},
     {2, feed_cursor{1, 2, 3, 4, 5}.text()},
+    {2, sync_cursor{1, 2, 3, {1, 700}, {}, {2, "g"}}.text()},
     {2, to_string(export_cursor{1, 2, 3, 4, {2, "g"}})},
     {3, job + "/17/uid\nu"},
     {3, job + "/17/g2\n" + std::string(32, '\1')},

@@ -22,7 +22,7 @@ set(decoders
     actors/gateway/json_inbox.cpp actors/net/proxy_header.cpp
     actors/net/websocket_framing.cpp
     actors/net/websocket_handshake.cpp
-    actors/http/api/conversations/conversation_list.cpp
+    actors/http/api/conversations/conversation_list.cpp actors/node_api/unread.cpp
     actors/http/webhooks/presence/session_records.cpp
     actors/http/api/messages/history_page.cpp
     actors/http/api/json/json_body.cpp
@@ -71,6 +71,7 @@ list(APPEND decoders
      storage/state/rules/apply_imported.cpp storage/state/rules/apply_streams.cpp
      storage/state/rules/apply_retention.cpp storage/state/formats/expired_seqs.cpp
      storage/state/rules/apply_revisions.cpp storage/state/rules/apply_erasure.cpp
+     storage/state/rules/change_marks.cpp storage/state/rules/finished_streams.cpp
      storage/state/formats/revision_rows.cpp storage/state/reads/revision_reads.cpp
      messages/log/retention.cpp messages/log/revision.cpp messages/wire/sha256.cpp
      storage/state/formats/erasure_row.cpp storage/state/formats/stream_origins.cpp
@@ -93,6 +94,7 @@ list(APPEND decoders
 list(APPEND decoders
      actors/channel/permission.cpp actors/http/api/edits/edit_requests.cpp
      actors/http/api/edits/update_feed.cpp actors/http/api/search/user_search.cpp
+     actors/http/api/catch_up/sync_cursor.cpp actors/http/api/edits/message_extras.cpp
      messages/search/search_payload.cpp messages/search/search_text.cpp
      messages/users/erasure_job.cpp messages/users/user_export.cpp
      messages/wire/strict_payload.cpp messages/wire/update_events.cpp)

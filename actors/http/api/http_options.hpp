@@ -97,6 +97,8 @@ struct http_options : server_options {
   node_id own_id = 1;
   /// Returns the current members of the cluster. It is null on a single node.
   std::function<std::vector<node_id>()> members;
+  /// It is the same on all members. A single node has one too.
+  std::string cluster_id;
   /// When the store was made from a backup; 0: never. Units: ns since 1970.
   std::int64_t restored_at_ns = 0;
   /// Asked of every request to the API port; empty: nobody is asked.

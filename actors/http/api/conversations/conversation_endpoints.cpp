@@ -1,9 +1,10 @@
+#include "actors/http/api/catch_up/catch_up_action.hpp"
 #include "actors/http/api/conversations/conversation_list.hpp"
+#include "actors/http/api/conversations/conversation_rows.hpp"
 #include "actors/http/api/conversations/newest_conversations.hpp"
 #include "actors/http/api/edits/epoch_header.hpp"
 #include "actors/http/api/request_fields.hpp"
 #include "actors/http/api/routes.hpp"
-#include "actors/http/api/streams/stream_calls.hpp"
 #include "actors/node_api/read_access.hpp"
 #include "actors/node_api/reads.hpp"
 #include "actors/node_api/writes.hpp"
@@ -23,12 +24,6 @@ namespace {
 /// Conversations of one look into the store: all that is to be applied waits
 /// for it, some 2 ms.
 constexpr std::size_t conversations_at_once = 500;
-
-/// Text of one answer: beyond it conversations show no messages.
-constexpr std::size_t messages_bytes_max = 64 << 20;
-
-/// Histories of messages to be shown that are read at once.
-constexpr std::size_t histories_at_once = 16;
 
 /// The conversations of a user, page by page.
 class conversation_pages {
@@ -163,76 +158,6 @@ find_conversations(http_call& call, const conversation_sync_request& by) {
   co_return found;
 }
 
-/// One conversation of an answer, and what is shown of it.
-struct element {
-  conversation_view of;
-  message_seq last = 0;
-  recent_messages show;
-};
-
-/// Reads what decides on each of them.
-waiting<result<std::vector<history>>> read_wave(http_call& call,
-                                                std::string_view uid,
-                                                std::span<const element> wave) {
-  std::vector<history_range> ranges;
-  for (const auto& x : wave)
-    ranges.push_back(deciding_range(uid, x.of, x.last, x.show.count));
-  auto found = co_await read_applied_all(call, ranges);
-  std::vector<history> out;
-  for (std::size_t i = 0; i < found.size(); ++i) {
-    if (!found[i] && found[i].error() == errc::too_large)
-      found[i] = co_await read_what_fits(call, ranges[i], read_applied);
-    if (!found[i] && !is_down(found[i].error()))
-      co_return found[i].error();
-    out.push_back(found[i] ? *std::move(found[i]) : history{});
-  }
-  co_return out;
-}
-
-waiting<errc> add_element(http_call& call, std::string_view uid,
-                          const element& x, const history& found,
-                          std::string& out) {
-  auto show = x.show;
-  if (out.size()
-      > scaled_to_memory(messages_bytes_max, call.options.memory->limit()))
-    show.count = 0;
-  auto shown = std::span{found.messages}.last(
-    std::min<std::size_t>(show.count, found.messages.size()));
-  auto streams = co_await read_streams(call, x.of.channel, shown);
-  if (!streams)
-    co_return streams.error();
-  out += out.size() > 1 ? "," : "";
-  out += conversation_json(uid, x.of, found, show, *streams);
-  co_return errc::none;
-}
-
-/// Answers with the texts of all; `also_empty`: even of channels without a
-/// message.
-waiting<result<std::string>> answer_list(http_call& call, std::string uid,
-                                         std::vector<element> all,
-                                         bool also_empty) {
-  std::string out = "[";
-  std::span<const element> left{all};
-  while (!left.empty()) {
-    auto wave = left.first(std::min(histories_at_once, left.size()));
-    left = left.subspan(wave.size());
-    call.renew_deadline();
-    auto found = co_await read_wave(call, uid, wave);
-    if (!found)
-      co_return found.error();
-    for (std::size_t i = 0; i < wave.size(); ++i) {
-      const auto& one = (*found)[i];
-      if (one.messages.empty() && one.missing.empty() && !also_empty)
-        continue; // of a group that is down
-      auto e = co_await add_element(call, uid, wave[i], one, out);
-      if (e != errc::none)
-        co_return e;
-    }
-  }
-  out += ']';
-  co_return out;
-}
-
 /// Fills in what the user has of these channels.
 waiting<errc> fill_in(http_call& call, std::string uid,
                       std::vector<conversation_view>& asked) {
@@ -294,14 +219,14 @@ waiting<result<std::string>> sync_by_channels(http_call& call,
   auto ends = co_await read_ends(call, asked);
   if (!ends)
     co_return ends.error();
-  std::vector<element> shown;
+  std::vector<shown_conversation> shown;
   for (std::size_t i = 0; i < asked.size(); ++i) {
     recent_messages show{asked[i].deleted_at, request.msg_count,
                          call.shows_peer(request.peer_channel_id)};
     shown.push_back({std::move(asked[i]), (*ends)[i].last_seq, show});
   }
-  co_return co_await answer_list(call, std::move(request.uid), std::move(shown),
-                                 true);
+  co_return co_await conversation_rows(call, std::move(request.uid),
+                                       std::move(shown), empty_rows::kept);
 }
 
 waiting<result<std::vector<conversation_view>>>
@@ -342,6 +267,13 @@ auto delete_conversation(http_call& call, const conversation_request& x) {
   });
 }
 
+waiting<http_answer> answer_sync(http_call& call) {
+  auto request = parse_body(parse_conversation_sync, call.request.body);
+  if (request && request->cursor)
+    return answer_catch_up(call, *std::move(request));
+  return run_steps(call, std::move(request), sync_conversations, as_written);
+}
+
 } // namespace
 
 waiting<result<std::string>>
@@ -353,21 +285,19 @@ sync_conversations(http_call& call, conversation_sync_request request) {
   auto found = co_await find_conversations(call, request);
   if (!found)
     co_return found.error();
-  std::vector<element> shown;
+  std::vector<shown_conversation> shown;
   for (auto& x : *found) {
     recent_messages show{x.shown_after, request.msg_count,
                          call.shows_peer(request.peer_channel_id)};
     shown.push_back({std::move(x.of), x.end.last_seq, show});
   }
-  co_return co_await answer_list(call, std::move(request.uid), std::move(shown),
-                                 false);
+  co_return co_await conversation_rows(call, std::move(request.uid),
+                                       std::move(shown), empty_rows::dropped);
 }
 
 std::span<const route> conversation_routes() {
   static constexpr route rows[]{
-    {"POST", "/conversation/sync",
-     with_epoch<
-       steps<parse_conversation_sync, sync_conversations, as_written>>},
+    {"POST", "/conversation/sync", with_epoch<answer_sync>},
     {"POST", "/conversation/syncByChannels",
      steps<parse_conversations_asked, sync_by_channels, as_written>},
     {"POST", "/conversation/channels",

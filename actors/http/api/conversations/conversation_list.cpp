@@ -1,5 +1,6 @@
 #include "actors/http/api/conversations/conversation_list.hpp"
 
+#include "actors/http/api/catch_up/sync_cursor.hpp"
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/http/api/json/message_json.hpp"
 #include "actors/http/api/request_fields.hpp"
@@ -90,18 +91,6 @@ void read_known(std::string_view text, conversation_sync_request& to) {
   }
 }
 
-/// The other end of a person channel; all others as they are stored.
-std::string_view shown_to(std::string_view uid, const channel_key& channel) {
-  if (is_foreign_chat(channel))
-    return foreign_chat_id(channel);
-  auto ends = channel.type == channel_type::person
-                ? split_channel_id(channel.id)
-                : std::nullopt;
-  if (!ends)
-    return channel.id;
-  return ends->first == uid ? ends->second : ends->first;
-}
-
 /// The last seq that the client has; 0: none.
 message_seq known_of(const conversation_sync_request& by,
                      const channel_key& channel) {
@@ -117,40 +106,18 @@ message_seq still_known(const conversation_sync_request& by,
   return known > last ? 0 : known;
 }
 
-/// How far the user has read, and what is left.
-struct reading {
-  message_seq read_to = 0;
-  message_seq unread = 0;
-};
-
-/// The last message that can be read, or where all are damaged the last one.
-message_seq newest_of(const history& found) {
-  if (!found.messages.empty())
-    return found.messages.back().seq;
-  return found.missing.empty() ? 0 : found.missing.back();
-}
-
-/// Who has answered has read what came before.
-reading reading_of(const conversation_view& of, const history& found) {
-  reading res;
-  auto last = newest_of(found);
-  res.read_to = std::max({of.read_to, of.deleted_at, found.hidden_to,
-                          std::min(found.own_seq, last)});
-  if (last <= res.read_to)
-    return res;
-  // `expired_unread` reaches up to the damaged ones behind `last`.
-  auto end = last;
-  auto passed = res.read_to + found.expired_unread;
-  for (auto seq : found.missing)
-    if (seq > last) {
-      end = seq;
-      ++passed;
-    }
-  res.unread = end > passed ? end - passed : 1;
-  return res;
-}
-
 } // namespace
+
+std::string_view shown_to(std::string_view uid, const channel_key& channel) {
+  if (is_foreign_chat(channel))
+    return foreign_chat_id(channel);
+  auto ends = channel.type == channel_type::person
+                ? split_channel_id(channel.id)
+                : std::nullopt;
+  if (!ends)
+    return channel.id;
+  return ends->first == uid ? ends->second : ends->first;
+}
 
 conversation_sync_request parse_conversation_sync(json_fields& x) {
   conversation_sync_request out;
@@ -166,6 +133,9 @@ conversation_sync_request parse_conversation_sync(json_fields& x) {
   auto size = static_cast<std::size_t>(x.number("page_size", 0, INT32_MAX));
   out.page_size = size == 0 ? page_size_usual : std::min(size, page_size_max);
   out.peer_channel_id = x.optional_flag("peer_channel_id");
+  // A longer text than any cursor gets the error of a malformed one.
+  if (!x.json("cursor", SIZE_MAX).empty())
+    out.cursor = x.text("cursor", SIZE_MAX).substr(0, sync_cursor_bytes_max);
   return out;
 }
 
@@ -211,17 +181,6 @@ message_seq read_to_leave(std::int64_t unread, message_seq last) {
   if (unread < 0 || static_cast<message_seq>(unread) > last)
     return last - 1;
   return last - static_cast<message_seq>(unread);
-}
-
-history_range deciding_range(std::string_view uid, const conversation_view& of,
-                             message_seq last, std::uint32_t shown) {
-  history_range out;
-  out.channel = of.channel;
-  out.last = last;
-  out.limit = std::max<std::uint32_t>(shown, 1);
-  out.own_of = uid;
-  out.own_above = std::max(of.read_to, of.deleted_at);
-  return out;
 }
 
 message_seq shown_after(const conversation_sync_request& by,

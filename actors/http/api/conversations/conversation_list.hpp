@@ -2,6 +2,7 @@
 
 #include "actors/http/api/json/json_body.hpp"
 #include "actors/http/api/json/message_json.hpp"
+#include "actors/node_api/unread.hpp"
 #include "messages/basics/ids.hpp"
 #include "messages/pools/history.hpp"
 #include "messages/pools/views.hpp"
@@ -42,6 +43,8 @@ struct conversation_sync_request {
   std::size_t page_size = 0;
   /// Overrides the option `http.peer-channel-id`.
   std::optional<bool> peer_channel_id = {};
+  /// If it has a value, the call is a catch-up. "" begins the first one.
+  std::optional<std::string> cursor = {};
 };
 
 conversation_sync_request parse_conversation_sync(json_fields& x);
@@ -70,11 +73,8 @@ conversation_request parse_conversation_request(json_fields& x);
 /// 0: nothing changes.
 message_seq read_to_leave(std::int64_t unread, message_seq last);
 
-/// What decides on what a client is shown: the newest `shown` messages, and the
-/// last one that the user itself sent behind what it has read.
-/// Shape: `last` is the last seq of the channel.
-history_range deciding_range(std::string_view uid, const conversation_view& of,
-                             message_seq last, std::uint32_t shown);
+/// The other end of a person channel; all others as they are stored.
+std::string_view shown_to(std::string_view uid, const channel_key& channel);
 
 /// Which messages are shown: the newest `count` behind `after`.
 struct recent_messages {

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "actors/http/api/edits/edit_requests.hpp"
+#include "actors/http/api/edits/message_extras.hpp"
 #include "actors/http/api/edits/update_feed.hpp"
 #include "actors/http/api/http_call.hpp"
 
@@ -22,5 +23,9 @@ waiting<result<std::string, edit_error>> read_feed(http_call& call,
 /// The action of /message/delete.
 waiting<result<std::string, bad_request>>
 delete_messages(http_call& call, delete_request request);
+
+/// The action of /message/extra/sync.
+waiting<result<std::string, edit_error>> read_extras(http_call& call,
+                                                     extras_request request);
 
 } // namespace jindou::actors::http

@@ -119,6 +119,8 @@ std::span<const route> edit_routes() {
      with_epoch<edit_steps<parse_edit, edit_message>>},
     {"POST", "/channel/messageupdates",
      with_epoch<edit_steps<parse_feed, read_feed>>},
+    {"POST", "/message/extra/sync",
+     with_epoch<edit_steps<parse_extras, read_extras>>},
     {"POST", "/message/delete",
      steps<parse_delete, delete_messages, as_written>},
   };

@@ -1,5 +1,7 @@
 #include "actors/http/api/edits/edit_actions.hpp"
 #include "actors/http/api/edits/epoch_header.hpp"
+#include "actors/http/api/request_fields.hpp"
+#include "actors/node_api/read_access.hpp"
 #include "actors/node_api/reads.hpp"
 #include "messages/basics/channel_id.hpp"
 #include "messages/users/read_rule.hpp"
@@ -80,6 +82,26 @@ waiting<result<std::string, edit_error>> read_feed(http_call& call,
   if (!page)
     co_return edit_error_of(page.error());
   co_return feed_json(request, *now, *page, end_of_lifetimes(call));
+}
+
+/// The read rule is checked last, so the page has nothing from after a removal.
+waiting<result<std::string, edit_error>> read_extras(http_call& call,
+                                                     extras_request request) {
+  if (is_foreign_chat(request.channel))
+    co_return not_accessible();
+  if (is_command_channel(request.channel.id))
+    co_return not_updatable();
+  fetch_extras query{request.channel, request.after, request.limit, {}};
+  auto page = co_await call.read(std::move(query));
+  if (!page)
+    co_return edit_error_of(page.error());
+  if (!request.login_uid.empty()) {
+    const auto access
+      = co_await need_read_access(call, request.login_uid, request.channel);
+    if (!access)
+      co_return edit_error_of(access.error());
+  }
+  co_return extras_json(*page, 0, end_of_lifetimes(call));
 }
 
 } // namespace jindou::actors::http

@@ -4,7 +4,6 @@
 #include "actors/http/api/json/message_json.hpp"
 #include "actors/http/api/request_fields.hpp"
 #include "messages/basics/hash.hpp"
-#include "messages/limits.hpp"
 
 #include <spdlog/fmt/fmt.h>
 
@@ -22,12 +21,12 @@ constexpr std::int64_t feed_rows_max = 200;
 constexpr std::size_t cursor_fields = 5;
 constexpr std::size_t cursor_field_digits = 16;
 
+} // namespace
+
 bool lifetime_has_ended(const stored_message& x, std::uint64_t now) {
   return x.body.expire != 0
          && x.time + std::uint64_t{x.body.expire} * 1'000 <= now;
 }
-
-} // namespace
 
 std::optional<feed_cursor> feed_cursor::parse(std::string_view text) {
   if (text.size() != cursor_fields * cursor_field_digits)
@@ -78,16 +77,6 @@ feed_request parse_feed(json_fields& x) {
   x.refuse_if(res.cursor && res.cursor->owner != res.owner(),
               "update_cursor belongs to another user or channel");
   return res;
-}
-
-std::string name_before(std::string name) {
-  // The id of a one-to-one chat has two names and a separator.
-  constexpr auto longest = 2 * limits::name_bytes_max + 1;
-  if (--name.back() == '\0')
-    name.pop_back();
-  else
-    name.append(longest, '\xff');
-  return name;
 }
 
 std::string feed_json(const feed_request& request, feed_cursor now,

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "actors/http/api/json/json_body.hpp"
+#include "actors/node_api/name_before.hpp"
 #include "messages/log/content_epoch.hpp"
 #include "messages/log/look_up.hpp"
 
@@ -54,10 +55,8 @@ struct feed_request {
 
 feed_request parse_feed(json_fields& x);
 
-/// Returns the greatest storable name that sorts before `name`. So a page of a
-/// sorted list that starts after the result starts with `name`, if it is there.
-/// Shape: `name` is not empty and has no NUL.
-std::string name_before(std::string name);
+/// Units: `now` is in ms since 1970.
+bool lifetime_has_ended(const stored_message& x, std::uint64_t now);
 
 /// Returns the response to `request`. It is a reset if the request's cursor
 /// cannot be continued.

@@ -16,13 +16,27 @@ namespace {
 
 /// The POST calls that do not change the data of a move. Any other POST call
 /// counts as a write, so a new endpoint cannot spoil a move by mistake.
-constexpr auto keep_moved_data = std::to_array<std::string_view>(
-  {"/backup", "/channel/messagesync", "/channel/messageupdates",
-   "/conversation/channels", "/conversation/sync",
-   "/conversation/syncByChannels", "/import/complete", "/import/state",
-   "/message", "/message/eventsync", "/message/sync", "/messages",
-   "/plugins/wk.plugin.search/usersearch", "/retention/get", "/tokens/remove",
-   "/tokens/set", "/user/erase_status", "/user/export", "/user/onlinestatus"});
+constexpr auto keep_moved_data
+  = std::to_array<std::string_view>({"/backup",
+                                     "/channel/messagesync",
+                                     "/channel/messageupdates",
+                                     "/conversation/channels",
+                                     "/conversation/sync",
+                                     "/conversation/syncByChannels",
+                                     "/import/complete",
+                                     "/import/state",
+                                     "/message",
+                                     "/message/eventsync",
+                                     "/message/extra/sync",
+                                     "/message/sync",
+                                     "/messages",
+                                     "/plugins/wk.plugin.search/usersearch",
+                                     "/retention/get",
+                                     "/tokens/remove",
+                                     "/tokens/set",
+                                     "/user/erase_status",
+                                     "/user/export",
+                                     "/user/onlinestatus"});
 
 bool writes_moved_data(std::string_view method, std::string_view path) {
   return method == "POST"

@@ -1,0 +1,225 @@
+#include "actors/http/api/catch_up/catch_up_action.hpp"
+
+#include "actors/http/api/catch_up/changed_chats.hpp"
+#include "actors/http/api/conversations/conversation_rows.hpp"
+#include "actors/http/api/edits/edit_requests.hpp"
+#include "actors/http/api/edits/epoch_header.hpp"
+#include "actors/node_api/read_access.hpp"
+#include "actors/node_api/reads.hpp"
+#include "messages/metrics/counter.hpp"
+
+#include <algorithm>
+#include <optional>
+#include <utility>
+#include <vector>
+
+// The order of the reads matters: first the positions, then the data. So the
+// data is at least as new as the next cursor says. In contrast to a sync
+// without a cursor, a Raft group that is down fails the call, because a chat
+// that is left out would never be named again.
+
+namespace jindou::actors::http {
+
+namespace {
+
+/// The state of one call.
+struct catch_up {
+  conversation_sync_request request;
+  sync_cursor cursor = {};
+  /// It has a value if the call begins a full list.
+  std::optional<reset_reason> reset = {};
+  std::vector<channel_key> left = {};
+};
+
+struct node_positions {
+  group_positions applied;
+  /// The same, but 0 for the groups in which the node may lag.
+  group_positions current;
+};
+
+/// A group without a leader gets no barrier here, so that it fails only the
+/// calls of users who have data in it.
+waiting<result<node_positions>> read_positions(http_call& call,
+                                               const std::string& uid) {
+  const auto own = data_owner::user(uid);
+  const auto all = call.data_groups();
+  data_owners awaited{own};
+  std::ranges::copy_if(all, std::back_inserter(awaited), [&call](auto group) {
+    return call.has_read_lease(group);
+  });
+  if (auto here = co_await call.catch_up(awaited); !here)
+    co_return here.error();
+  fetch_positions query{all.size(), {}};
+  auto applied = co_await call.read_local(std::move(query));
+  if (!applied)
+    co_return applied.error();
+  if (position_in(*applied, call.group_of(own)) == 0)
+    co_return errc::unavailable;
+  node_positions res{*applied, group_positions(all.size())};
+  for (const auto owner : awaited)
+    res.current[call.group_of(owner) - 1]
+      = position_in(*applied, call.group_of(owner));
+  co_return res;
+}
+
+/// Sets the cursor from which the page is read.
+waiting<result<void>> begin_page(http_call& call, catch_up& x,
+                                 std::optional<sync_cursor> given) {
+  const auto& uid = x.request.uid;
+  auto epoch = co_await read_epoch(call);
+  if (!epoch)
+    co_return epoch.error();
+  auto here = co_await read_positions(call, uid);
+  if (!here)
+    co_return here.error();
+  const sync_cursor first{
+    hash_of_user(uid), hash64{}.add(call.options.cluster_id).value(), *epoch};
+  auto why = given ? given->check(first, here->current) : reset_reason::none;
+  if (given && why == reset_reason::none && !given->known.empty()) {
+    const auto group = call.group_of(data_owner::user(uid));
+    fetch_left_chats query{uid, position_in(given->known, group), {}};
+    auto left = co_await call.read(std::move(query));
+    if (!left)
+      co_return left.error();
+    why = left->complete ? why : reset_reason::too_old;
+    x.left = std::move(left->channels);
+  }
+  const auto continues = given && why == reset_reason::none;
+  x.cursor = continues ? *std::move(given) : first;
+  x.cursor.begin_round(here->applied);
+  if (!continues)
+    x.reset = why;
+  co_return result<void>{};
+}
+
+/// Adds those of `some` that have changed. The read rule is checked after the
+/// read of a channel's end, so the page has no message from after a removal.
+waiting<result<void>> add_changed(http_call& call, const catch_up& x,
+                                  std::vector<conversation_view> some,
+                                  changed_chats& to) {
+  std::erase_if(some, [&x](auto& one) { return is_left_out(one, x.request); });
+  fetch_chat_news query{x.request.uid, {}, x.cursor.known, {}};
+  for (const auto& one : some)
+    query.channels.push_back(one.channel);
+  auto news = co_await call.read(std::move(query));
+  if (!news)
+    co_return news.error();
+  std::vector<conversation_view> changed;
+  std::vector<channel_key> channels;
+  for (std::size_t i = 0; i < some.size(); ++i) {
+    if ((*news)[i].any()) {
+      channels.push_back(some[i].channel);
+      changed.push_back(std::move(some[i]));
+    }
+  }
+  std::erase_if(*news, [](const chat_news& one) { return !one.any(); });
+  auto ends = co_await read_ends(call, changed);
+  if (!ends)
+    co_return ends.error();
+  auto readable = co_await readable_among(
+    call, x.request.uid, command::conversation_kind::chat, std::move(channels));
+  if (!readable)
+    co_return readable.error();
+  for (std::size_t i = 0; i < changed.size(); ++i)
+    to.add({std::move(changed[i]), (*news)[i], (*ends)[i]}, (*readable)[i]);
+  co_return result<void>{};
+}
+
+/// Reads the conversations after the cursor, until the page is full.
+waiting<result<void>> fill_page(http_call& call, const catch_up& x,
+                                changed_chats& to) {
+  constexpr auto at_once = fetch_chat_news::channels_max;
+  for (auto after = x.cursor.passed; !to.has_more();) {
+    call.renew_deadline();
+    auto some = co_await read_conversations(
+      call, x.request.uid, command::conversation_kind::chat, after, at_once);
+    if (!some)
+      co_return some.error();
+    const auto is_last = some->size() < at_once;
+    if (!is_last)
+      after = some->back().channel;
+    if (auto done = co_await add_changed(call, x, *std::move(some), to); !done)
+      co_return done;
+    if (is_last) {
+      to.finish();
+      break;
+    }
+    to.pass(after);
+  }
+  co_return result<void>{};
+}
+
+waiting<result<std::string>> rows_of(http_call& call,
+                                     const conversation_sync_request& by,
+                                     const std::vector<changed_chat>& page) {
+  std::vector<shown_conversation> shown;
+  for (const auto& x : page)
+    if (x.fate == chat_fate::listed)
+      shown.push_back({x.of,
+                       x.end.last_seq,
+                       {shown_after(by, x.of, x.end.last_seq), by.msg_count,
+                        call.shows_peer(by.peer_channel_id)},
+                       change_members_json(x.news)});
+  co_return co_await conversation_rows(call, by.uid, std::move(shown),
+                                       empty_rows::kept_or_error);
+}
+
+waiting<result<std::string>> read_page(http_call& call, catch_up x,
+                                       std::optional<sync_cursor> given) {
+  if (auto begun = co_await begin_page(call, x, std::move(given)); !begun)
+    co_return begun.error();
+  if (x.reset && *x.reset != reset_reason::none) {
+    call.options.counters->add(counter::catch_up_resets);
+    x.request.outdated = *x.reset != reset_reason::too_old;
+  }
+  std::erase_if(x.left, [&x](const channel_key& key) {
+    return is_left_out({key}, x.request);
+  });
+  changed_chats chats{x.cursor, x.request.page_size, std::move(x.left)};
+  if (auto filled = co_await fill_page(call, x, chats); !filled)
+    co_return filled.error();
+  const auto more = chats.has_more();
+  const auto page = chats.take();
+  auto rows = co_await rows_of(call, x.request, page);
+  if (!rows)
+    co_return rows.error();
+  if (more)
+    x.cursor.passed = page.back().of.channel;
+  else
+    x.cursor.end_round();
+  co_return catch_up_json(x.request.uid, *rows, page, x.cursor, x.reset);
+}
+
+/// Returns why the request is rejected, if it is.
+std::optional<edit_error>
+objection_to_catch_up(const http_call& call, const conversation_sync_request& x,
+                      const std::optional<sync_cursor>& given) {
+  if (x.only_unread || x.page > 1)
+    return invalid_request("cursor cannot be used with only_unread or page");
+  if (!given && x.cursor != "")
+    return edit_error{400, "invalid_cursor", "cursor is malformed"};
+  if (given && given->user != hash_of_user(x.uid))
+    return edit_error{400, "invalid_cursor", "cursor belongs to another user"};
+  if (!call.options.node.has_level(third_feature_level))
+    return edit_error{503, "unavailable",
+                      "cursor needs `upgrade finalize` in jindou-shell"};
+  return std::nullopt;
+}
+
+} // namespace
+
+waiting<http_answer> answer_catch_up(http_call& call,
+                                     conversation_sync_request request) {
+  auto given = sync_cursor::parse(request.cursor.value_or(""));
+  if (const auto why = objection_to_catch_up(call, request, given))
+    co_return http_answer{why->status, why->json()};
+  catch_up x{std::move(request)};
+  auto page = co_await read_page(call, std::move(x), std::move(given));
+  if (page)
+    co_return http_answer{200, *std::move(page)};
+  const edit_error why{503, "unavailable",
+                       std::string{to_string(page.error())}};
+  co_return http_answer{why.status, why.json()};
+}
+
+} // namespace jindou::actors::http

@@ -1,0 +1,114 @@
+#include "actors/http/api/catch_up/changed_chats.hpp"
+
+#include "actors/http/api/conversations/conversation_list.hpp"
+#include "actors/http/api/json/json_text.hpp"
+
+#include <algorithm>
+#include <array>
+#include <functional>
+#include <utility>
+
+namespace jindou::actors::http {
+
+namespace {
+
+/// A deleted chat returns with its next message, and goes again if that message
+/// is recalled or expires.
+bool is_deleted_chat(const changed_chat& x) {
+  return x.of.deleted_at != 0
+         && (x.end.last_at == 0 || x.end.newest() <= x.of.deleted_at);
+}
+
+} // namespace
+
+changed_chats::changed_chats(const sync_cursor& from, std::size_t page_size,
+                             std::vector<channel_key> left)
+    : is_full_list_(from.known.empty()),
+      page_size_(page_size),
+      left_(std::move(left)) {
+  std::erase_if(left_, [&from](const auto& x) { return x <= from.passed; });
+  std::ranges::sort(left_, std::greater{});
+}
+
+/// A conversation can outlive the membership. Its user must not learn of other
+/// activity in the channel than removals.
+void changed_chats::add(changed_chat x, bool readable) {
+  if (!readable && !x.news.removal && !x.news.conversation)
+    return;
+  if (!readable)
+    x.fate = chat_fate::left;
+  else if (is_deleted_chat(x))
+    x.fate = chat_fate::deleted;
+  if (x.fate != chat_fate::listed && is_full_list_)
+    return;
+  auto key = x.of.channel;
+  chats_.emplace(std::move(key), std::move(x));
+}
+
+/// If the user has returned meanwhile, the conversation takes precedence.
+void changed_chats::add_next_left() {
+  chats_.emplace(left_.back(),
+                 changed_chat{.of = {left_.back()}, .fate = chat_fate::left});
+  left_.pop_back();
+}
+
+void changed_chats::pass(const channel_key& key) {
+  while (!left_.empty() && left_.back() <= key)
+    add_next_left();
+}
+
+void changed_chats::finish() {
+  while (!left_.empty())
+    add_next_left();
+}
+
+std::vector<changed_chat> changed_chats::take() {
+  std::vector<changed_chat> res;
+  for (auto& [key, x] : chats_)
+    if (res.size() < page_size_)
+      res.push_back(std::move(x));
+  return res;
+}
+
+std::string change_members_json(const chat_news& x) {
+  const std::array<std::pair<bool, std::string_view>, 5> all{
+    {{x.messages, "messages"},
+     {x.extras, "extras"},
+     {x.profile, "profile"},
+     {x.members, "members"},
+     {x.conversation, "conversation"}}};
+  std::vector<std::string_view> names;
+  for (const auto& [changed, name] : all)
+    if (changed)
+      names.push_back(name);
+  return json_object{}
+    .array("changes", names, json_text)
+    .number("extra_version", x.extra_version)
+    .end();
+}
+
+std::string catch_up_json(std::string_view uid, std::string_view rows,
+                          const std::vector<changed_chat>& page,
+                          const sync_cursor& next,
+                          std::optional<reset_reason> reset) {
+  std::vector<std::string> removed;
+  for (const auto& x : page)
+    if (x.fate != chat_fate::listed)
+      removed.push_back(
+        json_object{}
+          .text("channel_id", shown_to(uid, x.of.channel))
+          .number("channel_type", x.of.channel.type)
+          .text("reason", x.fate == chat_fate::left ? "left" : "deleted")
+          .end());
+  json_object res;
+  res.json("conversations", rows)
+    .array("removed", removed, std::identity{})
+    .text("cursor", next.text())
+    .number("more", next.next.empty() ? 0 : 1)
+    .number("reset", reset ? 1 : 0);
+  if (reset && *reset != reset_reason::none)
+    res.text("reset_reason", name_of(*reset));
+  return res.end();
+}
+
+} // namespace jindou::actors::http

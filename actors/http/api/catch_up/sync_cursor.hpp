@@ -1,0 +1,67 @@
+#pragma once
+
+#include "messages/log/catch_up_queries.hpp"
+#include "messages/log/content_epoch.hpp"
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+
+/// The cursor of /conversation/sync. Pure.
+namespace jindou::actors::http {
+
+/// Says why a cursor cannot be continued, so that the device gets the full
+/// list.
+enum class reset_reason : std::uint8_t {
+  none,
+  content_epoch,
+  other_store,
+  too_old,
+};
+
+/// Returns the name that a response has.
+std::string_view name_of(reset_reason x);
+
+/// Says which changes a device has. Callers get it as an opaque text. It is not
+/// signed, because it gives no access that the request would not have without
+/// it.
+///
+/// A *round* lists the chats that have changed after `known`, in the order of
+/// their keys, and can take several pages. The next round begins at the
+/// positions that the groups had before the first page. So a chat that changes
+/// between two pages is named again, and nothing is lost.
+struct sync_cursor {
+  /// Hashes of the uid and of the cluster's id.
+  std::uint64_t user = 0;
+  std::uint64_t store = 0;
+  content_epoch epoch = 0;
+  /// It is empty while the device gets the full list.
+  group_positions known = {};
+  /// The value of `known` in the next round. It is empty between two rounds.
+  group_positions next = {};
+  /// The last chat that this round has named.
+  channel_key passed = {};
+
+  /// Returns no value unless `text` is an unchanged result of `text()`.
+  static std::optional<sync_cursor> parse(std::string_view text);
+
+  std::string text() const;
+
+  /// Compares this cursor with the first one of a device, `now`. `reached` has
+  /// the positions that no valid cursor can exceed, or 0 where that is unknown.
+  reset_reason check(const sync_cursor& now,
+                     const group_positions& reached) const;
+
+  /// Begins a round at the positions of this node, unless one is under way.
+  void begin_round(const group_positions& here);
+
+  void end_round();
+
+  bool operator==(const sync_cursor&) const = default;
+};
+
+/// The longest text of a cursor. It has two positions for each of 1,024 groups.
+constexpr std::size_t sync_cursor_bytes_max = 32 << 10;
+
+} // namespace jindou::actors::http

@@ -1,0 +1,34 @@
+#pragma once
+
+#include "actors/http/api/conversations/conversation_list.hpp"
+#include "actors/http/api/http_call.hpp"
+
+#include <cstdint>
+#include <string>
+#include <vector>
+
+namespace jindou::actors::http {
+
+/// One conversation of an answer, and what is shown of it.
+struct shown_conversation {
+  conversation_view of;
+  message_seq last = 0;
+  recent_messages show;
+  /// In a catch-up, a JSON object with further members of the row.
+  std::string changes = {};
+};
+
+/// Says what happens to a conversation in which no message is found.
+enum class empty_rows : std::uint8_t {
+  dropped,
+  kept,
+  /// It is kept, but the call fails if the cause is a Raft group that is down.
+  kept_or_error,
+};
+
+/// Reads the messages of `all`, and returns the JSON array of their rows.
+waiting<result<std::string>>
+conversation_rows(http_call& call, std::string uid,
+                  std::vector<shown_conversation> all, empty_rows empty);
+
+} // namespace jindou::actors::http

@@ -1,0 +1,54 @@
+#pragma once
+
+#include "messages/log/chat_change.hpp"
+
+#include <chrono>
+#include <cstddef>
+#include <deque>
+#include <map>
+#include <optional>
+
+namespace jindou::actors {
+
+/// Decides when the notice of a change is sent. The first one is due at once.
+/// Equal changes within the next second are merged into one notice at the end
+/// of that second, so a notice always follows the last change. Pure.
+class notice_schedule {
+public:
+  using clock = std::chrono::steady_clock;
+
+  static constexpr std::chrono::seconds interval{1};
+
+  /// `most` limits the different changes that wait or were sent just now.
+  explicit notice_schedule(std::size_t most) : most_(most) {
+    // nop
+  }
+
+  /// Returns false if the change is dropped because of that limit.
+  bool add(chat_change x, clock::time_point now);
+
+  /// Returns the next change whose notice must be sent now.
+  std::optional<chat_change> take(clock::time_point now);
+
+  /// Returns when `take` must be called again, after it has returned nothing.
+  std::optional<clock::time_point> next_time() const;
+
+private:
+  /// The value is true while the change needs another notice.
+  using change_map = std::map<chat_change, bool>;
+
+  struct sent_change {
+    change_map::iterator change;
+    clock::time_point quiet_until;
+  };
+
+  void end_intervals(clock::time_point now);
+
+  std::size_t most_;
+  change_map known_;
+  // Each known change is in exactly one of these two.
+  std::deque<change_map::iterator> due_;
+  std::deque<sent_change> sent_;
+};
+
+} // namespace jindou::actors

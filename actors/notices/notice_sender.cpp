@@ -1,0 +1,155 @@
+#include "actors/notices/notice_sender.hpp"
+
+#include "actors/node_api/name_before.hpp"
+#include "actors/node_api/read_access.hpp"
+#include "actors/node_api/reads.hpp"
+#include "actors/node_api/unread.hpp"
+#include "actors/notices/notice_message.hpp"
+#include "messages/basics/channel_id.hpp"
+#include "messages/metrics/counter.hpp"
+
+#include <optional>
+#include <string>
+#include <utility>
+#include <vector>
+
+namespace jindou::actors {
+
+namespace {
+
+/// The applier reads this many conversations in about 2 ms.
+constexpr std::size_t peers_at_once = 500;
+
+/// The peers beyond this number learn of a new profile by the catch-up.
+constexpr std::size_t notified_peers_max = 20'000;
+
+std::shared_ptr<push_content> next_notice(const notice_ports& to,
+                                          std::string payload) {
+  to.stats->add(counter::notices);
+  return notice_message(std::move(payload), to.next_id(),
+                        static_cast<std::uint64_t>(to.now_ms()));
+}
+
+void push_to_users(const notice_ports& to, std::vector<std::string> uids,
+                   std::string payload) {
+  std::erase_if(uids,
+                [&to](const auto& uid) { return !to.sessions->contains(uid); });
+  if (uids.empty())
+    return;
+  const auto lane = hash_of_user(uids.front());
+  push_batch batch{
+    next_notice(to, std::move(payload)),
+    std::make_shared<const std::vector<std::string>>(std::move(uids)), nullptr,
+    lane};
+  auto count_loss = [stats = to.stats](push_batch&, errc e) {
+    if (e != errc::none)
+      stats->add(counter::notices_dropped);
+  };
+  to.push(std::make_shared<push_delivery>(std::move(batch), 1, count_loss));
+}
+
+void push_to_user(const notice_ports& to, const chat_change& x,
+                  const std::string& uid,
+                  const std::optional<read_state>& read = {}) {
+  // That is the peer of a one-to-one chat.
+  const auto shown = profile_channel_of(x.channel, uid);
+  push_to_users(to, {uid}, notice_payload(x.what, shown, read));
+}
+
+void push_to_readers(const notice_ports& to, const chat_change& x) {
+  if (!has_two_ends(x.channel)) {
+    remote_push push{
+      x.channel, next_notice(to, notice_payload(x.what, x.channel)), nullptr};
+    auto count_loss = [stats = to.stats](channel_batch&, errc e) {
+      if (e != errc::none)
+        stats->add(counter::notices_dropped);
+    };
+    to.push_to_readers(std::make_shared<channel_delivery>(
+      channel_batch{std::move(push)}, 1, count_loss));
+  } else if (const auto ends = split_channel_id(x.channel.id)) {
+    push_to_user(to, x, std::string{ends->first});
+    if (ends->second != ends->first)
+      push_to_user(to, x, std::string{ends->second});
+  }
+}
+
+/// Notifies a user and the peers of the user's one-to-one chats.
+waiting<result<void>> announce_profile(node_call& call, const notice_ports& to,
+                                       const chat_change& x) {
+  const auto& uid = x.channel.id;
+  const auto payload = notice_payload(x.what, x.channel);
+  push_to_users(to, {uid}, payload);
+  fetch_conversations query{uid,
+                            command::conversation_kind::chat,
+                            {channel_type::person, {}},
+                            peers_at_once,
+                            {}};
+  for (std::size_t n = 0; n < notified_peers_max; n += peers_at_once) {
+    auto page = co_await call.read(query);
+    if (!page)
+      co_return page.error();
+    std::vector<std::string> peers;
+    for (const auto& one : *page)
+      if (auto peer = peer_channel_id(one.channel, uid);
+          !peer.empty() && peer != uid)
+        peers.push_back(std::move(peer));
+    push_to_users(to, std::move(peers), payload);
+    if (page->size() < peers_at_once
+        || page->back().channel.type != channel_type::person)
+      break;
+    query.after = page->back().channel;
+  }
+  co_return result<void>{};
+}
+
+waiting<result<void>> announce_reading(node_call& call, const notice_ports& to,
+                                       const chat_change& x) {
+  fetch_conversations query{x.uid,
+                            command::conversation_kind::chat,
+                            {x.channel.type, name_before(x.channel.id)},
+                            1,
+                            {}};
+  auto next = co_await call.read(std::move(query));
+  if (!next)
+    co_return next.error();
+  if (next->empty() || next->front().channel != x.channel)
+    co_return result<void>{};
+  const auto& of = next->front();
+  auto range = deciding_range(x.uid, of, 0, 1);
+  auto found = co_await read_applied(call, std::move(range));
+  if (!found)
+    co_return found.error();
+  const auto read = reading_of(of, *found);
+  push_to_user(to, x, x.uid,
+               read_state{read.unread, read.read_to, of.deleted_at});
+  co_return result<void>{};
+}
+
+} // namespace
+
+waiting<result<void>> send_notice(node_call& call, const notice_ports& to,
+                                  chat_change x) {
+  using kind = chat_change::kind;
+  if (x.what == kind::profile && x.channel.type == channel_type::person)
+    co_return co_await announce_profile(call, to, x);
+  if (x.uid.empty()) {
+    push_to_readers(to, x);
+    co_return result<void>{};
+  }
+  // These two say only what the user's own data has.
+  if (x.what == kind::settings || x.what == kind::listing) {
+    push_to_user(to, x, x.uid);
+    co_return result<void>{};
+  }
+  const auto access = co_await need_read_access(call, x.uid, x.channel);
+  if (!access && access.error() != errc::not_subscribed)
+    co_return access;
+  if (x.what == kind::reading && access)
+    co_return co_await announce_reading(call, to, x);
+  // A user who stays through a reset gets the notice of all members instead.
+  if (x.what == kind::removal && !access)
+    push_to_user(to, x, x.uid);
+  co_return result<void>{};
+}
+
+} // namespace jindou::actors

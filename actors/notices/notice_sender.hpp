@@ -1,0 +1,34 @@
+#pragma once
+
+#include "actors/node_api/node_call.hpp"
+#include "actors/session/session_table.hpp"
+#include "messages/log/chat_change.hpp"
+#include "messages/metrics/metrics.hpp"
+#include "messages/pools/push.hpp"
+
+#include <cstdint>
+#include <functional>
+#include <memory>
+
+namespace jindou::actors {
+
+/// What notices need from the rest of the node. Any thread may use it.
+struct notice_ports {
+  std::shared_ptr<const session_table> sessions;
+  metrics_ptr stats;
+  std::function<message_id()> next_id;
+  /// Units: ms since 1970.
+  std::function<std::int64_t()> now_ms;
+  /// Gives a push with its receivers to a pusher.
+  std::function<void(const push_delivery_ptr&)> push;
+  /// Gives a `remote_push` to its channel actor, which knows the readers.
+  std::function<void(const channel_delivery_ptr&)> push_to_readers;
+};
+
+/// Sends the notice of a change to the connections of this node whose users may
+/// read the chat now.
+/// Errors: those of a read. The notice is then lost.
+waiting<result<void>> send_notice(node_call& call, const notice_ports& to,
+                                  chat_change x);
+
+} // namespace jindou::actors

@@ -1,0 +1,49 @@
+#pragma once
+
+#include "actors/node_api/call_loop.hpp"
+#include "actors/notices/notice_schedule.hpp"
+#include "actors/notices/notice_sender.hpp"
+
+#include <atomic>
+#include <cstddef>
+#include <memory>
+#include <thread>
+#include <vector>
+
+namespace jindou::actors {
+
+/// Turns the changes that this node applies into notices for its own
+/// connections. It has a thread of its own, and reads only local data, so the
+/// applier and the other nodes never wait for it.
+class notice_service {
+public:
+  /// Limits the changes that wait for the thread, and separately those in the
+  /// schedule. Each takes about 200 bytes.
+  static constexpr std::size_t changes_max = 200'000;
+
+  notice_service(node_port& node, notice_ports ports);
+  notice_service(const notice_service&) = delete;
+
+  /// Returns the object that takes the changes. It may outlive the service.
+  std::shared_ptr<chat_change_listener> listener() const;
+
+private:
+  class inlet;
+
+  void add(std::vector<chat_change> all);
+  void start_senders();
+  waiting<void> send_due();
+  void plan_wake_up();
+
+  notice_ports ports_;
+  notice_schedule schedule_{changes_max};
+  /// The number of running calls of `send_due`.
+  std::size_t senders_ = 0;
+  bool wakes_up_ = false;
+  call_loop loop_;
+  std::shared_ptr<inlet> inlet_;
+  // The thread comes last, so that it ends first.
+  std::jthread thread_;
+};
+
+} // namespace jindou::actors

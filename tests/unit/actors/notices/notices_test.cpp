@@ -1,0 +1,85 @@
+#include "actors/notices/notice_message.hpp"
+#include "actors/notices/notice_schedule.hpp"
+#include "actors/push/recv_writer.hpp"
+
+#include <gtest/gtest.h>
+
+#include <string>
+
+namespace jindou::actors {
+
+namespace {
+
+struct notice_schedule_test : testing::Test {
+  static notice_schedule::clock::time_point at(int ms) {
+    return notice_schedule::clock::time_point{std::chrono::milliseconds{ms}};
+  }
+
+  bool add(const char* id, int ms) {
+    return schedule.add({chat_change::kind::extras, {2, id}}, at(ms));
+  }
+
+  std::string take_all(int ms) {
+    std::string res;
+    while (const auto x = schedule.take(at(ms)))
+      res += x->channel.id;
+    return res;
+  }
+
+  notice_schedule schedule{2};
+};
+
+} // namespace
+
+TEST_F(notice_schedule_test, sends_the_first_at_once_and_merges_the_next) {
+  add("a", 0);
+  add("a", 0);
+  EXPECT_EQ(take_all(0), "a");
+  add("a", 10);
+  add("b", 20);
+  add("a", 999);
+  EXPECT_EQ(take_all(999), "b");
+  EXPECT_EQ(schedule.next_time(), at(1'000));
+  EXPECT_EQ(take_all(1'000), "a");
+  add("a", 1'500);
+  EXPECT_EQ(take_all(1'999), "");
+  EXPECT_EQ(take_all(2'000), "a");
+  EXPECT_EQ(take_all(3'000), "");
+  EXPECT_FALSE(schedule.next_time());
+}
+
+TEST_F(notice_schedule_test, keeps_other_users_and_kinds_apart) {
+  notice_schedule large{9};
+  for (const auto* uid : {"ann", "ben"})
+    for (const auto what :
+         {chat_change::kind::reading, chat_change::kind::settings})
+      large.add({what, {2, "a"}, uid}, at(0));
+  auto count = 0;
+  while (large.take(at(0)))
+    ++count;
+  EXPECT_EQ(count, 4);
+}
+
+TEST_F(notice_schedule_test, rejects_only_new_changes_at_its_limit) {
+  EXPECT_TRUE(add("a", 0) && add("b", 0));
+  EXPECT_FALSE(add("c", 0));
+  EXPECT_EQ(take_all(0), "ab");
+  EXPECT_TRUE(add("a", 1));
+  EXPECT_TRUE(add("c", 1'000));
+  EXPECT_EQ(take_all(1'000), "ac");
+}
+
+TEST(notice_message_test, is_a_command_of_the_system_that_is_not_stored) {
+  const auto x = notice_message(
+    notice_payload(chat_change::kind::removal, {2, "g\""}), 7, 9'000);
+  const auto frame = recv_for(*x, x->items.at(0), "ann");
+  EXPECT_TRUE(frame.flags.no_persist);
+  EXPECT_FALSE(frame.flags.red_dot || frame.flags.sync_once);
+  EXPECT_EQ(frame.from_uid, "");
+  EXPECT_EQ(frame.client_msg_no, "7");
+  EXPECT_EQ(frame.payload,
+            R"({"type":99,"cmd":"memberUpdate","param":{"channel_id":"g\"",)"
+            R"("channel_type":2,"group_no":"g\"","removed":1}})");
+}
+
+} // namespace jindou::actors
