@@ -320,8 +320,7 @@ void channel_state::begin_order(channel_delivery_ptr x) {
   send_proposal(); // the order of the queue is the order of the log
   order_ = std::make_unique<list_change>(std::move(x), services_->steady_ms());
   order_began_ns_ = steady_ns();
-  if (services_->slots->barrier)
-    order_->name_resets([this] { return services_->next_id(); });
+  order_->name_resets([this] { return services_->next_id(); });
   advance_order();
 }
 

@@ -45,6 +45,15 @@ data_owners owner_of(const fetch_access& x) {
   return res;
 }
 
+data_owners owner_of(const fetch_reader_ranges& x) {
+  data_owners res;
+  res.reserve(x.channels.size() + 1);
+  res.push_back(data_owner::user(x.uid));
+  for (const auto& one : x.channels)
+    res.push_back(owner_of_subscribers(one));
+  return res;
+}
+
 data_owners owner_of(const fetch_named_values& x) {
   if (x.group == 0)
     return data_owner::all();

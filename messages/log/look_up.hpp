@@ -101,6 +101,31 @@ struct fetch_access {
   reply_ptr<std::vector<errc>> answer;
 };
 
+/// Which messages of a channel a user may read.
+struct reader_range {
+  /// `errc::none`, `errc::not_subscribed`, or the error of a Raft group that
+  /// cannot be read. The other members are valid only with `errc::none`.
+  errc access = errc::none;
+  /// The user has deleted the conversation up to this message.
+  message_seq deleted_at = 0;
+  /// The last message before the membership, and the time of the join. Both are
+  /// 0 for a reader who needs no subscription. Units: ms since 1970.
+  message_seq joined_after = 0;
+  std::uint64_t joined_at_ms = 0;
+};
+
+/// Like `fetch_access`, and asks also where the user's history begins. One
+/// query has both, so that a user who leaves or joins meanwhile cannot get the
+/// access of one moment with the position of another.
+/// Shape: the response follows the order of `channels`.
+struct fetch_reader_ranges {
+  std::string uid;
+  std::vector<channel_key> channels;
+  /// If false, the response has 0 for the join.
+  bool with_joins = false;
+  reply_ptr<std::vector<reader_range>> answer;
+};
+
 /// A range of sequence numbers from `first` to `last`, inclusive. Message ids
 /// increase within the range.
 struct seq_span {
@@ -278,6 +303,7 @@ data_owners owner_of(const fetch_user& x);
 data_owners owner_of(const fetch_ends& x);
 data_owners owner_of(const fetch_readable& x);
 data_owners owner_of(const fetch_access& x);
+data_owners owner_of(const fetch_reader_ranges& x);
 data_owners owner_of(const fetch_named_values& x);
 data_owners owner_of(const log_page_request& x);
 data_owners owner_of(const browse& x);
@@ -292,7 +318,7 @@ struct look_up {
                fetch_control, fetch_named_values, start_checkpoint, browse,
                fetch_user, fetch_channel, fetch_members, fetch_conversations,
                fetch_ends, history_request, log_page_request, fetch_entries,
-               fetch_rows>
+               fetch_reader_ranges, fetch_rows>
     what;
 };
 

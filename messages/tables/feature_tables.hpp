@@ -2,6 +2,7 @@
 
 #include "messages/tables/catch_up_tables.hpp"
 #include "messages/tables/declaration.hpp"
+#include "messages/tables/join_row.hpp"
 
 #include <array>
 #include <span>
@@ -53,7 +54,7 @@ struct table_list {
 /// new one above, and append its row struct here.
 using feature_tables
   = table_list<channel_change_row, conversation_change_row, left_chat_row,
-               finished_stream_row, stream_note_row>;
+               finished_stream_row, stream_note_row, join_row>;
 
 template <class Row>
 constexpr bool is_feature_table = feature_tables::contains<Row>;

@@ -4,6 +4,7 @@
 #include "messages/raft/feature_level.hpp"
 #include "messages/users/erased_chat.hpp"
 #include "storage/state/rules/applying.hpp"
+#include "storage/state/rules/join_positions.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -114,6 +115,9 @@ result<void> applying::on(const command::members_add& x) {
   if (*to == nullptr)
     return refuse(errc::unavailable);
   auto& ch = **to;
+  join_positions joins{state_, ch, x.list};
+  if (auto ok = x.reset ? joins.before_reset() : done{}; !ok)
+    return ok;
   if (auto ok = x.reset ? drop_list(ch, x.list, x.reset_id) : done{}; !ok)
     return ok;
   if (x.reset_id != 0 && x.reset_id != reset_of(ch, x.list))
@@ -126,6 +130,8 @@ result<void> applying::on(const command::members_add& x) {
       return has.error();
     if (*has)
       continue;
+    if (auto ok = joins.add(x, uid, head_.time); !ok)
+      return ok;
     state_.rows().put(member_row{{uid, head_.time}, ch.row.chan_no, x.list});
     ++count_of(ch, x.list);
     ++res_.changed;
@@ -151,6 +157,7 @@ result<void> applying::on(const command::members_remove& x) {
     if (!*has)
       continue;
     state_.rows().drop<member_row>(ch.row.chan_no, x.list, uid);
+    join_positions{state_, ch, x.list}.remove(uid);
     --count_of(ch, x.list);
     ++res_.changed;
     removed.push_back(uid);
@@ -167,6 +174,7 @@ result<void> applying::on(const command::members_clear& x) {
     return to.error();
   if (*to == nullptr)
     return {};
+  join_positions{state_, **to, x.list}.clear();
   if (auto ok = drop_list(**to, x.list, 0); !ok)
     return ok;
   close_list_change(**to);

@@ -1,0 +1,74 @@
+#include "storage/state/applier/reader_ranges.hpp"
+
+#include "messages/basics/channel_id.hpp"
+#include "messages/tables/join_row.hpp"
+#include "messages/users/read_rule.hpp"
+#include "storage/state/formats/rows.hpp"
+
+namespace jindou::storage {
+
+namespace {
+
+/// `channel` is one whose readers must be subscribers.
+result<reader_range> range_of_subscriber(const fetch_reader_ranges& by,
+                                         const channel_key& channel,
+                                         state& of) {
+  const auto found
+    = of.channels().find(channel.type, without_command_suffix(channel.id));
+  if (!found)
+    return found.error();
+  if (*found == nullptr)
+    return reader_range{errc::not_subscribed};
+  const auto member = of.rows().find<member_row>(
+    (*found)->row.chan_no, command::list::subscriber, by.uid);
+  if (!member)
+    return member.error();
+  if (!may_read(channel, by.uid, {.subscribed = member->has_value()}))
+    return reader_range{errc::not_subscribed};
+  if (!by.with_joins || of.mark().feature_level < third_feature_level)
+    return reader_range{};
+  const auto join = of.rows().find<keyed::join_row>((*found)->row.key, by.uid);
+  if (!join)
+    return join.error();
+  if (const auto& x = *join)
+    return reader_range{errc::none, 0, x->after_seq, x->joined_at_ms};
+  return reader_range{errc::none, 0, 0, (*member)->since};
+}
+
+reader_range range_of_reader(const fetch_reader_ranges& by,
+                             const channel_key& channel,
+                             served_replicas& replicas) {
+  if (!needs_reader_facts(channel, by.uid))
+    return {may_read(channel, by.uid) ? errc::none : errc::not_subscribed};
+  const auto index = replicas.of_owner(owner_of_subscribers(channel));
+  if (!index)
+    return {index.error()};
+  const auto found = range_of_subscriber(by, channel, replicas[*index]);
+  return found ? *found : reader_range{replicas.failed(*index, found.error())};
+}
+
+} // namespace
+
+jindou::result<std::vector<reader_range>>
+reader_ranges_of(const fetch_reader_ranges& what, served_replicas& replicas) {
+  const auto own = replicas.of_owner(data_owner::user(what.uid));
+  if (!own)
+    return own.error();
+  std::vector<reader_range> res;
+  res.reserve(what.channels.size());
+  const auto held = replicas.hold();
+  for (const auto& channel : what.channels) {
+    const auto chat
+      = replicas[*own].rows().find<conversation_row>(what.uid, channel);
+    if (!chat)
+      return replicas.failed(*own, chat.error());
+    const auto deleted_at = *chat ? (*chat)->deleted_at : 0;
+    res.push_back(range_of_reader(what, channel, replicas));
+    res.back().deleted_at = deleted_at;
+  }
+  if (replicas.dead())
+    return errc::disk_failed;
+  return res;
+}
+
+} // namespace jindou::storage

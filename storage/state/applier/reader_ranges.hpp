@@ -1,0 +1,15 @@
+#pragma once
+
+#include "messages/log/look_up.hpp"
+#include "storage/state/applier/served_replicas.hpp"
+
+#include <vector>
+
+namespace jindou::storage {
+
+/// Returns the response to `what`, from the replicas of the user and of the
+/// channels.
+jindou::result<std::vector<reader_range>>
+reader_ranges_of(const fetch_reader_ranges& what, served_replicas& replicas);
+
+} // namespace jindou::storage
