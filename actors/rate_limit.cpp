@@ -57,6 +57,14 @@ bool token_bucket::admit(const rate& limit, std::size_t n,
   return true;
 }
 
+void token_bucket::charge(const rate& limit, std::size_t n,
+                          std::int64_t now_ms) {
+  if (!limit.limited())
+    return;
+  fill(limit, now_ms);
+  missing_ += static_cast<std::int64_t>(n) * 1'000;
+}
+
 bool token_bucket::full(const rate& limit, std::int64_t now_ms) const {
   return filled(limit, now_ms) == 0;
 }

@@ -42,6 +42,9 @@ public:
   /// owed. For batches that are taken or refused as a whole.
   bool admit(const rate& limit, std::size_t n, std::int64_t now_ms);
 
+  /// Takes `n` tokens, and owes those that are missing.
+  void charge(const rate& limit, std::size_t n, std::int64_t now_ms);
+
   /// Says whether nothing is missing, so that forgetting it changes nothing.
   bool full(const rate& limit, std::int64_t now_ms) const;
 

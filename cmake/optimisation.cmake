@@ -6,6 +6,7 @@
 # and a folder that is in neither list is hot. An entry can also be a single source.
 set(jindou_cold_folders
     actors/http/api/channels
+    actors/http/api/client/openapi
     actors/http/api/console
     actors/http/api/demo
     actors/http/api/edits

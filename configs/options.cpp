@@ -2,6 +2,7 @@
 
 #include "configs/address.hpp"
 #include "configs/time_of_day.hpp"
+#include "messages/basics/origins.hpp"
 #include "messages/basics/visible_text.hpp"
 #include "messages/peers/peer_address.hpp"
 
@@ -33,8 +34,6 @@ verdict may_listen_at(const std::string& key, const std::string& text) {
 }
 
 verdict has_files_for_tls(const option_sections::gateway& x) {
-  if (x.tls_addr.empty() && x.wss_addr.empty())
-    return {};
   if (x.tls_cert_file.empty())
     return about("gateway.tls-cert-file", "must be given for TLS");
   if (x.tls_key_file.empty())
@@ -59,8 +58,6 @@ verdict check_section(const option_sections::gateway& x) {
     return tls;
   if (auto wss = may_listen_at("gateway.wss-addr", x.wss_addr); !wss)
     return wss;
-  if (auto files = has_files_for_tls(x); !files)
-    return files;
   if (x.first_frame_time > x.connect_timeout)
     return about("gateway.first-frame-time",
                  "must not be longer than gateway.connect-timeout");
@@ -71,6 +68,17 @@ verdict check_section(const option_sections::http& x) {
   if (x.manager_uid.empty())
     return about("http.manager-uid", "must not be empty");
   return listens_at("http.addr", x.addr);
+}
+
+verdict check_client_api(const options& x) {
+  if (auto wrong = first_invalid_origin(x.client_api.origins))
+    return about("client-api.origins",
+                 "must be * or a list of origins such as https://example.com, "
+                 "without a path, not \""
+                   + std::string{*wrong} + '"');
+  if (!x.client_api.addr.empty() && !x.auth.token_auth_on)
+    return about("client-api.addr", "needs auth.token-auth-on = true");
+  return may_listen_at("client-api.addr", x.client_api.addr);
 }
 
 verdict check_section(const option_sections::monitor& x) {
@@ -227,6 +235,7 @@ listen_addresses addresses_to_listen_at(const options& x) {
      {"gateway.tls-addr", x.gateway.tls_addr},
      {"gateway.wss-addr", x.gateway.wss_addr},
      {"http.addr", x.http.addr},
+     {"client-api.addr", x.client_api.addr},
      {"monitor.addr", x.monitor.addr},
      {x.cluster.listen_addr.empty() ? "cluster.members" : "cluster.listen-addr",
       cluster_listener(x)}}};
@@ -242,10 +251,11 @@ std::string to_string(const config_error& x) {
 result<void, config_error> validate(const options& x) {
   for (auto& found :
        {check_section(x.node), check_section(x.cluster, x.node.id),
-        check_section(x.gateway), check_section(x.http),
-        check_section(x.monitor), check_section(x.inspection),
-        check_section(x.message_retry), check_section(x.storage),
-        check_section(x.backup), check_jwt(x)})
+        check_section(x.gateway),
+        uses_gateway_certificate(x) ? has_files_for_tls(x.gateway) : verdict{},
+        check_section(x.http), check_client_api(x), check_section(x.monitor),
+        check_section(x.inspection), check_section(x.message_retry),
+        check_section(x.storage), check_section(x.backup), check_jwt(x)})
     if (!found)
       return found;
   return distinct_listeners(x);

@@ -53,12 +53,17 @@ std::optional<wk::translation> v2_settings(const sources& from,
   return std::nullopt;
 }
 
-/// A visitor needs no token, which an operator who turns JWT login on does not
-/// expect.
-void turn_visitors_off_for_jwt(configuration& x) {
-  const auto i = x.origins.find("auth.visitors-on");
-  if (uses_jwt(x.values)
-      && (i == x.origins.end() || i->second.is == origin::kind::v2_default))
+/// Changes the defaults that are unsafe with the client API or with JWT login.
+void adjust_defaults_for_clients(configuration& x) {
+  const auto is_given = [&x](const std::string& key) {
+    const auto i = x.origins.find(key);
+    return i != x.origins.end() && i->second.is != origin::kind::v2_default;
+  };
+  const auto has_client_api = !x.values.client_api.addr.empty();
+  if (has_client_api && !is_given("auth.strict-payloads"))
+    x.values.auth.strict_payloads = true;
+  // A visitor needs no token.
+  if ((has_client_api || uses_jwt(x.values)) && !is_given("auth.visitors-on"))
     x.values.auth.visitors_on = false;
 }
 
@@ -80,12 +85,12 @@ configuration load(const sources& from) {
     res.apply(v2->given);
   res.apply(assignments_of(from.variables));
   res.apply(from.flags);
-  turn_visitors_off_for_jwt(res);
   auto& warnings = res.values.warnings;
   for (auto& x : unknown_variable_warnings(from.variables))
     warnings.push_back(std::move(x));
   if (v2)
     wk::complete_mode(*v2, res);
+  adjust_defaults_for_clients(res);
   if (warnings.size() > warnings_max) {
     warnings.resize(warnings_max);
     warnings.emplace_back("further warnings are left out");

@@ -50,6 +50,12 @@ inline bool uses_jwt(const option_values& x) {
          || !x.jwt.jwks_url.empty();
 }
 
+/// True if a listener uses the certificate in `gateway.tls-cert-file`.
+inline bool uses_gateway_certificate(const option_values& x) {
+  return !x.gateway.tls_addr.empty() || !x.gateway.wss_addr.empty()
+         || (x.client_api.tls_on && !x.client_api.addr.empty());
+}
+
 /// A handle to the current options. All copies of the handle see the same
 /// values. A read such as `config->rates.user_burst` costs one atomic load and
 /// is safe on any thread. It needs no lock or reference count, because

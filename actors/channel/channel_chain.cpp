@@ -61,7 +61,8 @@ step channel_state::check_rate(distribution& x) {
   auto& services = *self.services_;
   auto limit = services.send_rate();
   // HTTP is trusted; what runs once more after a fault has paid.
-  if (!limit.limited() || !x.batch().from || x.failed)
+  if (!limit.limited() || (!x.batch().from && !x.batch().check_only)
+      || x.failed)
     return step::next();
   if (self.bucket_.admit(limit, x.size, services.steady_ms()))
     return step::next();
@@ -106,7 +107,9 @@ step channel_state::check_permission(distribution& x) {
   // Who passes without them does not wait for the group of the accounts.
   if (!sure && (who.system_account || to_system || verdict != errc::none))
     return self.follower_.reader.ask_accounts(came);
-  return verdict == errc::none ? step::next() : step::stop(verdict);
+  if (verdict != errc::none || x.batch().check_only)
+    return step::stop(verdict);
+  return step::next();
 }
 
 /// The first message of two people and of a customer does, and every command,

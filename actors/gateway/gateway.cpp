@@ -78,8 +78,11 @@ std::string gateway::open(listener_kind kind, const std::string& address) {
 }
 
 bool gateway::has_tls() const {
-  return !state_->config().tls_addr.empty()
-         || !state_->config().wss_addr.empty();
+  return uses_gateway_certificate(*state_->options.config);
+}
+
+tls_context_ptr gateway::certificate() const {
+  return state_->tls();
 }
 
 std::string gateway::reload_certificates() {

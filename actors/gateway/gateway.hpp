@@ -1,6 +1,7 @@
 #pragma once
 
 #include "actors/gateway/gateway_options.hpp"
+#include "actors/net/tls_context.hpp"
 #include "messages/wire/reason.hpp"
 
 #include <chrono>
@@ -40,6 +41,10 @@ public:
   /// Reads certificate and key again, for connections that begin from now on.
   /// Returns what is wrong, empty if nothing; then the old ones stay in use.
   std::string reload_certificates();
+
+  /// Returns the current certificate, or null without TLS. Any thread may call
+  /// this.
+  tls_context_ptr certificate() const;
 
   /// Open connections.
   std::size_t connection_count() const;

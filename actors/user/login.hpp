@@ -114,4 +114,10 @@ void acknowledge(const user_services& services, const user_delivery& from,
 /// Answers `n` PINGs, as one block.
 void answer_pings(const session_ptr& to, std::size_t n, metrics& stats);
 
+/// Returns the IP address of a session's client, without the port.
+inline std::string_view ip_of(const session& x) {
+  const std::string_view address = x.transport().remote_address;
+  return address.substr(0, address.rfind(':'));
+}
+
 } // namespace jindou::actors

@@ -229,6 +229,9 @@ void user_state::handle(const user_delivery_ptr& from,
     end_named(*which);
   } else if (auto* sub = std::get_if<sub_request>(&event)) {
     subscribe(from, *sub);
+  } else if (const auto* edit = std::get_if<charge_send>(&event)) {
+    edit->answer->answer(admitted(edit->address, 1) == 1 ? result<void>{}
+                                                         : errc::rate_limited);
   }
 }
 

@@ -208,7 +208,7 @@ step user_state::check_send_ban(sending& x) {
 
 /// How many of `n` messages the limits let pass; that of the address first: who
 /// shares it shares what is left.
-std::size_t user_state::admitted(const session_ptr& from, std::size_t n) {
+std::size_t user_state::admitted(std::string_view ip, std::size_t n) {
   auto limit = services_->send_rate();
   auto& rates = services_->config->rates;
   rate by_address{rates.ip_per_second, rates.ip_burst};
@@ -216,11 +216,8 @@ std::size_t user_state::admitted(const session_ptr& from, std::size_t n) {
     return n;
   auto now = services_->steady_ms();
   auto allowed = n;
-  if (by_address.limited()) {
-    std::string_view address = from->transport().remote_address;
-    allowed = services_->address_rates->take(
-      by_address, address.substr(0, address.rfind(':')), allowed, now);
-  }
+  if (by_address.limited())
+    allowed = services_->address_rates->take(by_address, ip, allowed, now);
   allowed = bucket_.take(limit, allowed, now);
   services_->stats->add(counter::sends_rate_limited, n - allowed);
   return allowed;
@@ -232,7 +229,7 @@ step user_state::check_rates(sending& x) {
   auto good = [](auto& item) { return item.verdict == errc::none; };
   auto wanted = static_cast<std::size_t>(
     std::count_if(x.items.begin(), x.items.end(), good));
-  auto allowed = x.self->admitted(x.from->content.from, wanted);
+  auto allowed = x.self->admitted(ip_of(*x.from->content.from), wanted);
   if (allowed == wanted)
     return step::next();
   for (auto& item : x.items) {

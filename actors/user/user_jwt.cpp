@@ -13,9 +13,7 @@ namespace jindou::actors {
 namespace {
 
 std::string_view client_ip_of(const login& x) {
-  const std::string_view address
-    = x.from->content.from->transport().remote_address;
-  return address.substr(0, address.rfind(':'));
+  return ip_of(*x.from->content.from);
 }
 
 step reject_jwt(jwt::verifier& by, const login& x, jwt::rejection why) {

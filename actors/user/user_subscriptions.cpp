@@ -56,7 +56,7 @@ void user_state::subscribe(const user_delivery_ptr& from,
   what.wanted = f.action == wire::sub_action::subscribe;
   auto verdict = verdict_on_shape(f);
   // A SUB costs the node as much as a SEND: it may make a channel.
-  if (verdict == errc::none && what.wanted && admitted(session, 1) == 0)
+  if (verdict == errc::none && what.wanted && admitted(ip_of(*session), 1) == 0)
     verdict = errc::rate_limited;
   // Only data channels keep sessions; of others a client hears whether it gets
   // their messages anyway.

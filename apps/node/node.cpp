@@ -90,6 +90,8 @@ void node::impl::look_at_resources() {
                memory_->limit() >> 20);
   auto files = raise_open_files();
   files_ = share_files(files, config_->webhook.pool_size);
+  if (!config_->client_api.addr.empty())
+    files_.add_client_api(config_->client_api.connections_max);
   if (config_->gateway.connections_max > files_.clients)
     spdlog::warn("[few-open-files] the process may open only {} files, so at "
                  "most {} clients can connect instead of {}. Raise the limit "
@@ -126,23 +128,6 @@ result<void, start_error> node::impl::open_store() {
     joining_
       = std::make_unique<member_join>(*config_, *replicas_, peers_->sender());
   return read_manager_token();
-}
-
-result<void, start_error> node::impl::read_manager_token() {
-  if (!needs_manager_token(*config_))
-    return {};
-  operation_token_ = given_manager_token(*config_);
-  if (operation_token_.empty()) {
-    auto file = manager_token_file(*config_);
-    auto token = secret_of(file);
-    if (!token)
-      return token.error();
-    token_file_ = file.path;
-    operation_token_ = *token;
-  }
-  if (config_->http.manager_token_on)
-    token_ = operation_token_;
-  return {};
 }
 
 result<void, start_error> node::impl::open_back_end() {
@@ -185,6 +170,9 @@ void node::impl::announce() const {
   x.wss = gateway_->wss_address();
   x.http = with_port(config_->http.addr, http_->api_port());
   x.monitor = with_port(config_->monitor.addr, http_->monitor_port());
+  if (client_api_)
+    x.client_api = with_port(config_->client_api.addr, client_api_->api_port());
+  x.client_api_tls = config_->client_api.tls_on;
   x.client = sibling_program("jindou-client");
   x.shell = sibling_program("jindou-shell");
   if (shells_ && shells_->port() != 0)
@@ -297,8 +285,12 @@ void node::impl::stop_serving(std::chrono::steady_clock::time_point deadline) {
     gateway_->close_in_waves(ms(deadline - std::chrono::steady_clock::now())
                                / 2,
                              [this] { return serves_with_peers(); });
+  if (client_api_)
+    client_api_->begin_stop(); // The two listeners share the time.
   if (http_)
     http_->stop();
+  if (client_api_)
+    client_api_->stop();
   auto quiet = !users_ || wait_until_quiet(deadline);
   if (!gateway_)
     return;
@@ -343,6 +335,7 @@ void node::impl::stop() {
   if (peers_)
     peers_->close(); // of a start that failed; receivers hold actors
   http_ = nullptr;
+  client_api_ = nullptr;
   user_services_ = nullptr;
   channel_services_ = nullptr;
   replicas_ = nullptr;

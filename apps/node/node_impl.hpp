@@ -133,6 +133,8 @@ private:
   std::shared_ptr<actors::inspection::shell_relay> shell_relay_;
   std::unique_ptr<actors::http::http_listener> http_;
   std::unique_ptr<actors::gateway> gateway_;
+  /// Null if the client API is off.
+  std::unique_ptr<actors::http::http_listener> client_api_;
   std::unique_ptr<actors::inspection::shell_port> shells_;
   /// Set at the end of the start, when the node has created all its secrets.
   std::atomic<bool> built_{false};

@@ -67,6 +67,9 @@ struct submit_batch {
   std::vector<submit_item> items;
   /// Part of the answer: `applied_batch::committed_us`.
   std::int64_t committed_us = 0;
+  /// If true, the channel only applies its rate limit, its flags and its lists,
+  /// as for a client. It stores and pushes nothing. Edits are checked this way.
+  bool check_only = false;
 };
 
 /// Commands that change the channel's record or lists, proposed in this order

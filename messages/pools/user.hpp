@@ -59,11 +59,19 @@ struct end_sessions {
   reply_ptr<void> answer;
 };
 
+/// Counts an edit like a SEND toward the rate limits of the user and of the
+/// client's IP address.
+/// Errors: `errc::rate_limited`.
+struct charge_send {
+  std::string address;
+  reply_ptr<void> answer;
+};
+
 /// Anything that waits in the queue of one user.
 using user_event
   = std::variant<connect_request, wire::send_frame, wire::recvack_frame,
                  wire::ping_frame, sub_request, session_closed, set_token,
-                 end_sessions>;
+                 end_sessions, charge_send>;
 
 /// Events of one uid in the order in which they came; one read makes one
 /// batch.
@@ -79,10 +87,10 @@ struct user_batch {
 /// Names what the shell shows of a batch that waits: its first event.
 inline event_type event_of(const user_batch& x) {
   // In the order of `user_event`; sessions are ended as by a new token.
-  constexpr std::array kinds{event_type::connect,   event_type::on_send,
-                             event_type::recv_ack,  event_type::ping,
-                             event_type::sub,       event_type::conn_close,
-                             event_type::set_token, event_type::set_token};
+  constexpr std::array kinds{
+    event_type::connect,   event_type::on_send,   event_type::recv_ack,
+    event_type::ping,      event_type::sub,       event_type::conn_close,
+    event_type::set_token, event_type::set_token, event_type::on_send};
   static_assert(kinds.size() == std::variant_size_v<user_event>);
   return x.events.empty() ? event_type{} : kinds[x.events.front().index()];
 }

@@ -3,19 +3,30 @@
 // JINDOU_SEED repeats a run, and JINDOU_ACCESS_ROUNDS sets its length.
 import assert from 'node:assert/strict';
 import { randomInt } from 'node:crypto';
-import { readFileSync } from 'node:fs';
-import { test } from 'node:test';
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { after, test } from 'node:test';
 
 import { description } from '../../scripts/api-reference.mjs';
+import { clientApiOn, clientCall, clientDescription, storedToken }
+  from '../e2e/support/client_api.mjs';
 import { Cluster } from '../e2e/support/cluster.mjs';
+import { nowInSeconds, secretFile, signJwt } from '../e2e/support/jwt.mjs';
 import { NodeProcess } from '../e2e/support/node_process.mjs';
 import { changes } from './changes.mjs';
+import { clientChanges, clientChannelProbes, clientListProbes } from './client_probes.mjs';
 import { channelProbes, listProbes } from './probes.mjs';
 import { World } from './world.mjs';
 
 const seed = process.env.JINDOU_SEED ?? randomInt(1e9);
 const rounds = Number(process.env.JINDOU_ACCESS_ROUNDS ?? 2);
-const options = ['--search.on=true', '--demo.on=true', '--storage.reserve-bytes=0'];
+const folder = mkdtempSync(join(tmpdir(), 'jindou-access-'));
+after(() => rmSync(folder, { recursive: true }));
+const { secret, option } = secretFile(folder);
+const jwt = (claims, key = secret) => ({ authorization: `Bearer ${signJwt(key, claims)}` });
+const options = ['--search.on=true', '--demo.on=true', '--storage.reserve-bytes=0',
+  clientApiOn, '--client-api.calls-per-second=0', option, '--jwt.failures-per-minute=0'];
 
 /** The routes that take a user and that the read rule does not concern. */
 const exempt = {
@@ -50,9 +61,52 @@ test('every route that takes a user is covered', () => {
   assert.deepEqual(covered.filter((x) => !description.paths[x] && !demo.includes(x)), []);
 });
 
-async function compare(t, nodes) {
+/** Returns the headers with which no call may work, by their description. */
+function badTokens(node) {
+  const now = nowInSeconds();
+  return {
+    'an expired JWT': jwt({ sub: 'ann', iat: now - 200, exp: now - 100 }),
+    'a JWT of another signer': jwt({ sub: 'ann' }, 'x'.repeat(64)),
+    'the JWT of another user': { ...storedToken('ann'), ...jwt({ sub: 'ben' }) },
+    'a JWT from before the logout': jwt({ sub: 'cem', iat: now - 50 }),
+    'a JWT of the system account': jwt({ sub: '____system' }),
+    'no token': {},
+    'a uid without a token': { ...storedToken('ann'), authorization: 'Bearer ' },
+    'a wrong token': storedToken('ann', 'wrong'),
+    'the token of another user': storedToken('ann', 'ben-token'),
+    'the token of another device': { ...storedToken('ann'), 'x-device-flag': '0' },
+    'a replaced token': storedToken('ann', 'former-token'),
+    'a token after the logout': storedToken('cem'),
+    'the manager token': { authorization: `Bearer ${node.token}`, token: node.token },
+    'the manager': storedToken('____manager', node.token),
+    'a visitor': storedToken('guest___vstr', 'any'),
+  };
+}
+
+test('every call of the client API has a probe, and needs the own token', async (t) => {
+  const node = await NodeProcess.startFor(t, ...options);
+  const paths = Object.keys((await clientDescription(node)).paths);
+  assert.deepEqual(paths.sort(),
+    Object.keys({ ...clientListProbes, ...clientChannelProbes, ...clientChanges }).sort());
+
+  await node.must('/user/token', { uid: 'ann', token: 'former-token', device_flag: 1 });
+  await node.addUsers('ann', 'ben', 'cem');
+  await node.must('/user/device_quit', { uid: 'cem', device_flag: 1 });
+  for (const path of paths) {
+    for (const [what, headers] of Object.entries(badTokens(node)))
+      assert.equal((await clientCall(node, headers, path)).status, 401, `${path} with ${what}`);
+    for (const field of ['uid', 'login_uid', 'UID']) {
+      const { status, body } = await clientCall(node, jwt({ sub: 'ann' }), path, { [field]: 'ben' });
+      assert.match(`${status} ${body.msg}`, /^400 field \w+ is not allowed/, path);
+    }
+  }
+});
+
+async function compare(t, nodes, sinceJoin) {
   t.diagnostic(`seed ${seed}`);
-  const w = new World(nodes, `${seed} on ${nodes.length}`);
+  const w = new World(nodes, `${seed} on ${nodes.length}`, sinceJoin);
+  // The erasure revokes the JWTs of eve, so she keeps her stored token.
+  w.headersOf = (uid) => ['ann', 'dan'].includes(uid) ? jwt({ sub: uid }) : storedToken(uid);
   await w.setUp();
   for (let round = 0; round < rounds; ++round) {
     const joins = Array(6).fill('/channel/subscriber_add');
@@ -71,13 +125,13 @@ async function compare(t, nodes) {
 }
 
 test('one node equals the model', async (t) => {
-  const node = await NodeProcess.start(...options);
+  const node = await NodeProcess.start(...options, '--client-api.history=since-join');
   t.after(() => node.discard());
-  await compare(t, [node]);
+  await compare(t, [node], true);
 });
 
 test('three nodes equal the model', async (t) => {
   const cluster = await Cluster.start(...options);
   t.after(() => cluster.discard());
-  await compare(t, cluster.nodes);
+  await compare(t, cluster.nodes, false);
 });

@@ -44,10 +44,7 @@ export const changes = {
   '/channel/whitelist_remove_all': allowListChange,
   '/conversations/clearUnread': chatChange((x, uid) => x.openChat(uid)),
   '/conversations/setUnread': chatChange((x, uid) => x.openChat(uid)),
-  '/conversations/delete': chatChange((x, uid) => {
-    if (x.chats.has(uid))
-      x.chats.set(uid, x.messages.length);
-  }),
+  '/conversations/delete': chatChange((x, uid) => x.deleteChat(uid)),
 
   async '/channel/delete'(w, path) {
     const channel = w.channel((x) => x.type === 2);
@@ -65,7 +62,7 @@ export const changes = {
   async '/tmpchannel/subscriber_set'(w, path) {
     const [channel, uids] = [w.channel((x) => x.type === 8), w.someUsers()];
     await w.must(path, { channel_id: channel.id, uids });
-    channel.subscribers = new Set(uids);
+    channel.setSubscribers(uids);
   },
 
   async '/import/conversations'(w, path) {

@@ -16,6 +16,8 @@ export class Channel {
   chats = new Map();
   /** Maps a uid to the number of commands that the user has read. */
   commandChats = new Map();
+  /** Maps a subscriber to the numbers of messages and commands before the join. */
+  joins = new Map();
 
   constructor(id, type, { ends, visitor } = {}) {
     Object.assign(this, { id, type, ends, visitor });
@@ -45,8 +47,25 @@ export class Channel {
     drop.forEach((x) => this.chats.delete(x));
   }
 
+  deleteChat(uid) {
+    if (this.chats.has(uid))
+      this.chats.set(uid, this.messages.length);
+  }
+
+  /** Only a reader who needs the subscription has a position. */
+  joinOf(uid) {
+    return this.ends || uid === this.visitor ? { messages: 0, commands: 0 } : this.joins.get(uid);
+  }
+
+  /** A subscriber who stays keeps the position of the join. */
+  setSubscribers(uids) {
+    for (const uid of uids.filter((x) => !this.subscribers.has(x)))
+      this.joins.set(uid, { messages: this.messages.length, commands: this.commands.length });
+    this.subscribers = new Set(uids);
+  }
+
   subscribe(uids, reset) {
-    this.subscribers = new Set([...reset ? [] : this.subscribers, ...uids]);
+    this.setSubscribers([...reset ? [] : this.subscribers, ...uids]);
     this.followLists({ open: uids });
   }
 
@@ -103,9 +122,10 @@ export class Model {
     return this.channels.filter((x) => x.commandChats.has(uid) && x.mayRead(uid));
   }
 
-  missedCommands(uid) {
+  missedCommands(uid, sinceJoin = false) {
     return [...this.addressed.get(uid), ...this.commandChannels(uid)
-      .flatMap((x) => x.commands.slice(x.commandChats.get(uid)))];
+      .flatMap((x) => x.commands
+        .slice(Math.max(x.commandChats.get(uid), sinceJoin ? x.joinOf(uid).commands : 0)))];
   }
 
   acknowledgeCommands(uid) {

@@ -1,14 +1,14 @@
 // The calls that read or change messages for a user. Each returns what the node
 // has responded, and what the model expects.
 
-const textOf = (x) => JSON.parse(Buffer.from(x.payload, 'base64')).content;
-const textsOf = (all) => all.map(textOf).sort();
-const sorted = (all) => [...all].sort();
-const recentsOf = (chats) => textsOf(chats.flatMap((x) => x.recents));
-const search = { payload: { content: 'text' }, limit: 50 };
+export const textOf = (x) => JSON.parse(Buffer.from(x.payload, 'base64')).content;
+export const textsOf = (all) => all.map(textOf).sort();
+export const sorted = (all) => [...all].sort();
+export const recentsOf = (chats) => textsOf(chats.flatMap((x) => x.recents));
+export const search = { payload: { content: 'text' }, limit: 50 };
 
 /** A search of the demo page has at most 50 rows, so `total` says the rest. */
-function compareSearch({ total, messages }, visible) {
+export function compareSearch({ total, messages }, visible) {
   return [[total, textsOf(messages).filter((x) => !visible.includes(x))],
     [visible.length, []]];
 }
@@ -62,16 +62,16 @@ const query = (path, fields) => `${path}?${new URLSearchParams(fields)}`;
 const mayChange = (channel, uid) => !channel.ends || channel.mayRead(uid);
 
 /** The update feed and the history of the demo page end with the channel. */
-const mayFollow = (channel, uid) => channel.mayRead(uid) && !channel.disbanded;
+export const mayFollow = (channel, uid) => channel.mayRead(uid) && !channel.disbanded;
 
 /**
  * A forbidden edit names a real message, so later probes would see its effect.
  * An allowed one names none.
  */
-const edit = (channel, allowed) => ({ expected_version: '0', request_id: 'r',
-  expected_content_epoch: '0', payload: 'e30=',
+export const edit = (channel, allowed) => ({ expected_version: '0', request_id: 'r',
+  expected_content_epoch: '0', payload: btoa('{"type":1}'),
   message_id: allowed ? '1' : channel.editableId });
-const deletion = (allowed) => ({ message_seqs: [allowed ? 1e6 : 2] });
+export const deletion = (allowed) => ({ message_seqs: [allowed ? 1e6 : 2] });
 
 const policyProbe = async (w, path, uid, channel) => [
   (await w.post(path, { ...named(channel, uid),

@@ -2,9 +2,11 @@
 import assert from 'node:assert/strict';
 
 import { Dice } from '../cluster/rig.mjs';
+import { clientCall } from '../e2e/support/client_api.mjs';
 import { httpCall } from '../e2e/support/http_call.mjs';
 import { eventually } from '../e2e/support/node_process.mjs';
 import { changes } from './changes.mjs';
+import { clientChanges, clientChannelProbes, clientListProbes } from './client_probes.mjs';
 import { Model, users } from './model.mjs';
 import { channelProbes, listProbes } from './probes.mjs';
 
@@ -15,8 +17,11 @@ export class World {
   devices = {};
   /** The changes so far, for the message of a failure. */
   history = [];
+  /** Returns the headers with which a user calls the client API. */
+  headersOf;
 
-  constructor(nodes, seed) {
+  constructor(nodes, seed, sinceJoin) {
+    this.sinceJoin = sinceJoin;
     this.nodes = nodes;
     this.dice = new Dice(seed);
     this.nodeDice = new Dice(`nodes ${seed}`);
@@ -51,6 +56,10 @@ export class World {
   }
 
   demo(path, uid, body) { return this.call(`${path}?uid=${uid}`, body, `${uid}-token`); }
+
+  client(uid, path, body) {
+    return clientCall(this.nodeDice.pick(this.nodes), this.headersOf(uid), path, body);
+  }
 
   /** The first end sends in a chat. Elsewhere the sender is none of `users`. */
   address(channel) {
@@ -120,9 +129,18 @@ export class World {
 
   askLists() { return this.ask(listProbes); }
 
+  async askClientApi() {
+    await this.ask(clientListProbes);
+    for (const x of this.model.channels)
+      await this.ask(clientChannelProbes, x);
+    for (const [path, change] of Object.entries(clientChanges))
+      await change(this, path);
+  }
+
   async askAll() {
     for (const x of this.model.channels)
       await this.ask(channelProbes, x);
+    await this.askClientApi();
     await this.askLists();
   }
 

@@ -17,6 +17,7 @@ inline const target* const all_targets[]
      &remote_pushes,   &presence_updates,  &webhook_answers,
      &raft_records,    &member_records,    &wk_yaml,
      &move_inputs,     &session_journals,  &grpc_responses,
-     &client_payloads, &jwt_inputs,        &search_and_users};
+     &client_payloads, &jwt_inputs,        &search_and_users,
+     &client_requests};
 
 } // namespace jindou::fuzz

@@ -3,6 +3,7 @@ set(targets
     link_frames link_stream shell_tables
     addresses apply_log blocks config crypto forwarded frame_stream frames
     client_payloads grpc_responses
+    client_requests
     http_body http_head http_query journal json_frames json_stream json_text log_tail
     jwt_inputs
     member_records move_inputs presence_updates raft_records session_journals wk_yaml
@@ -29,6 +30,9 @@ set(decoders
     actors/http/api/json/message_json.cpp
     actors/http/api/conversations/newest_conversations.cpp
     actors/http/api/json/json_text.cpp
+    actors/http/api/client/client_answers.cpp actors/http/api/client/client_body.cpp
+    actors/http/api/client/client_calls.cpp actors/http/api/client/client_credentials.cpp
+    messages/basics/origins.cpp storage/state/rules/join_positions.cpp
     actors/http/api/node/connection_list.cpp actors/session/session_table.cpp
     actors/http/api/streams/event_requests.cpp
     actors/http/api/json/json_member.cpp

@@ -38,6 +38,7 @@ extern const target link_stream;
 extern const target shell_tables;
 extern const target http_head;
 extern const target http_body;
+extern const target client_requests;
 extern const target http_query;
 extern const target addresses;
 extern const target forwarded;

@@ -40,6 +40,7 @@ const std::map<std::string, names> may_use{
   {"cluster/link/basp", {"caf", "openssl"}},
   {"cluster/raft", {}},
   {"actors/http", {"spdlog", "boost", "openssl", "prometheus", "curl"}},
+  {"actors/http/api/client/openapi", {"nlohmann"}}, // edits a whole document
   {"actors", {"caf", "spdlog", "boost", "openssl", "nlohmann", "prometheus"}},
 };
 

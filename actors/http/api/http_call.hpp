@@ -11,6 +11,22 @@
 
 namespace jindou::actors::http {
 
+/// The user who makes a call through the client API.
+struct client_caller {
+  std::string uid;
+  /// A JWT names no device. The flag is then that of the header
+  /// `X-Device-Flag`, or 0.
+  std::uint8_t device_flag = 0;
+  device_level level = device_level::slave;
+  /// The channel whose access was checked before the handler ran, if any, and
+  /// the last message of it that the user may not see.
+  channel_key checked = {};
+  message_seq hidden_to = 0;
+};
+
+/// The maximum number of rows in a page of the client API.
+constexpr std::uint32_t client_rows_max = 100;
+
 /// One request while it is being answered. Lives on the HTTP thread.
 struct http_call : node_call {
   const http_request& request;
@@ -24,11 +40,20 @@ struct http_call : node_call {
   /// Describes an admin request, such as "purge channel 2/g1". The node logs it
   /// at level info, with the caller. It never contains a secret.
   std::string order = {};
+  /// Has a value only for a call through the client API.
+  std::optional<client_caller> client = {};
 
   /// True if one-to-one chats are named after the reader's peer. `asked` is the
   /// request field `peer_channel_id`.
   bool shows_peer(std::optional<bool> asked) const {
-    return asked.value_or(options.config->http.peer_channel_id);
+    return client || asked.value_or(options.config->http.peer_channel_id);
+  }
+
+  /// Limits a page size to that of the client API. 0 means no limit.
+  template <class Size>
+  Size page_rows(Size asked) const {
+    return client && (asked == 0 || asked > client_rows_max) ? client_rows_max
+                                                             : asked;
   }
 };
 

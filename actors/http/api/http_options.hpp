@@ -5,6 +5,7 @@
 #include "actors/named_tokens.hpp"
 #include "actors/presence/online_users.hpp"
 #include "actors/recording/traces.hpp"
+#include "actors/user/veto.hpp"
 #include "messages/pools/session.hpp"
 #include "messages/raft/feature_level.hpp"
 
@@ -120,10 +121,17 @@ struct http_options : server_options {
   /// For `http_call`, through which endpoints read and change stored data.
   node_port* port = nullptr;
   node_functions node;
+  /// Asks the back end about the edits of clients. It may be empty.
+  veto_fun veto;
 };
 
 /// Starts a server that answers with the API; see `http_listener::start`.
 result<std::unique_ptr<http_listener>, std::string>
 serve_api(const http_options& options);
+
+/// Starts a server that responds with the client API.
+/// Shape: `options.for_clients` is true.
+result<std::unique_ptr<http_listener>, std::string>
+serve_client_api(const http_options& options);
 
 } // namespace jindou::actors::http

@@ -9,7 +9,6 @@ namespace jindou::actors::http {
 std::shared_ptr<const browser_request> http_connection::browser_part() const {
   const auto& head = parser_->get();
   error_code closed;
-  const auto peer = socket_.remote_endpoint(closed).address();
   return std::make_shared<browser_request>(browser_request{
     .host = head["Host"],
     .origin = head["Origin"],
@@ -19,7 +18,7 @@ std::shared_ptr<const browser_request> http_connection::browser_part() const {
     .authorization = head["Authorization"],
     .csrf_token = head["X-CSRF-Token"],
     .forwarded_proto = head["X-Forwarded-Proto"],
-    .client = shared_.client_of(peer, forwarded_),
+    .client = shared_.client_of(peer_, forwarded_),
     .local = socket_.local_endpoint(closed).address().to_string(),
   });
 }

@@ -2,19 +2,15 @@
 
 #include "actors/http/server/query.hpp"
 #include "actors/http/server/request_head.hpp"
-#include "actors/log.hpp"
 #include "actors/net/forwarded_client.hpp"
 #include "actors/net/parser_input.hpp"
+#include "actors/net/tls_stream.hpp"
 #include "actors/request_start.hpp"
-#include "messages/basics/visible_text.hpp"
-#include "messages/metrics/counter.hpp"
 
 #include <boost/asio/redirect_error.hpp>
 #include <boost/asio/use_awaitable.hpp>
-#include <boost/asio/write.hpp>
 #include <boost/beast/core/read_size.hpp>
 #include <boost/beast/http/message.hpp>
-#include <spdlog/fmt/fmt.h>
 
 namespace jindou::actors::http {
 
@@ -40,16 +36,6 @@ constexpr std::chrono::seconds linger_time{30};
 constexpr std::chrono::seconds part_time{2};
 constexpr std::size_t part_bytes = 16 << 10;
 
-/// What allows pages of other origins to call.
-constexpr std::string_view cors_lines
-  = "Access-Control-Allow-Origin: *\r\n"
-    "Access-Control-Allow-Credentials: true\r\n"
-    "Access-Control-Allow-Methods: POST, OPTIONS, GET, PUT, DELETE, PATCH\r\n"
-    "Access-Control-Allow-Headers: Content-Type, Content-Length, "
-    "Accept-Encoding, Authorization, Accept, Origin, Cache-Control, "
-    "X-Requested-With, X-CSRF-Token, token, appid, sign, noncestr, "
-    "timestamp\r\n";
-
 auto into(boost::system::error_code& ec) {
   return asio::redirect_error(asio::use_awaitable, ec);
 }
@@ -69,15 +55,6 @@ unsigned status_of(boost::system::error_code why) {
   return 400;
 }
 
-/// Whether the client is to blame, and not the node.
-bool is_refusal(unsigned status) {
-  return status / 100 == 4 || status == 505;
-}
-
-std::string_view phrase_of(unsigned status) {
-  return wire_http::obsolete_reason(static_cast<wire_http::status>(status));
-}
-
 } // namespace
 
 http_connection::http_connection(asio::ip::tcp::socket socket, http_port port,
@@ -87,10 +64,13 @@ http_connection::http_connection(asio::ip::tcp::socket socket, http_port port,
       port_(port),
       shared_(shared),
       buffer_(buffer_bytes_max) {
+  error_code closed;
+  peer_ = socket_.remote_endpoint(closed).address();
   ++shared_.connections;
 }
 
 http_connection::~http_connection() {
+  leave_place();
   --shared_.connections;
   if (kept_for_browser_)
     --shared_.browser_connections;
@@ -98,10 +78,16 @@ http_connection::~http_connection() {
 
 waiting<void> http_connection::run() {
   auto self = shared_from_this(); // keeps this alive while it waits
+  const auto& times = shared_.options.times;
+  auto wait = times.idle;
   auto more = true;
+  if (port_ == http_port::client) {
+    wait = times.header;
+    more = co_await begin_for_client();
+  }
   while (more && !shared_.stopping) {
     receiving_ = true;
-    more = co_await wait_for_request();
+    more = co_await wait_for_request(std::exchange(wait, times.idle));
     if (more)
       more = co_await serve_one();
     parser_.reset(); // with the body, while the next one is waited for
@@ -117,7 +103,8 @@ void http_connection::finish() {
 }
 
 void http_connection::evict() {
-  shared_.note_full_port(socket_);
+  shared_.note_full_port(peer_);
+  leave_place();
   error_code ignored;
   socket_.close(ignored);
 }
@@ -125,9 +112,10 @@ void http_connection::evict() {
 // -- one request --------------------------------------------------------------
 
 /// Waits without a buffer, and passes over empty lines.
-waiting<bool> http_connection::wait_for_request() {
+waiting<bool>
+http_connection::wait_for_request(std::chrono::milliseconds limit) {
   error_code ec;
-  watch(shared_.options.times.idle);
+  watch(limit);
   for (;;) {
     buffer_.consume(empty_lines(text_of(buffer_)));
     if (buffer_.size() > 0 && text_of(buffer_) != "\r")
@@ -144,7 +132,7 @@ waiting<bool> http_connection::wait_for_request() {
 waiting<bool> http_connection::serve_one() {
   parser_.emplace();
   parser_->header_limit(limits::http_header_bytes_max);
-  parser_->body_limit(shared_.options.config->http.body_bytes_max);
+  parser_->body_limit(shared_.body_bytes_max());
   watch(shared_.options.times.header);
   auto ec = co_await read_head();
   if (ec)
@@ -152,15 +140,27 @@ waiting<bool> http_connection::serve_one() {
   if (auto bad = fault_of_head(parser_->get()); bad != 0)
     co_return co_await write_status(bad);
   auto asked = request();
+  asked.accept = parser_->get()[wire_http::field::accept];
   if (port_ == http_port::monitor)
     asked.browser = browser_part();
+  if (port_ == http_port::client)
+    asked.client = client_part();
   auto what = shared_.service->admit(asked);
+  if (what.before_body) {
+    unwatch();
+    if (auto rejection = co_await what.before_body(asked))
+      co_return co_await write(*std::move(rejection), false);
+  }
+  co_return co_await respond(std::move(asked), std::move(what));
+}
+
+waiting<bool> http_connection::respond(http_request asked, admission what) {
   if (what.handler) {
     anonymous_ = anonymous_ && what.open;
     if (what.open && !is_small_body())
       co_return co_await write_status(413);
-    auto gated = port_ == http_port::api && !what.open;
-    ec = co_await read_body(gated);
+    auto gated = port_ != http_port::monitor && !what.open;
+    auto ec = co_await read_body(gated);
     if (ec == asio::error::no_memory)
       co_return co_await write(reject_for_memory(), false);
     if (ec)
@@ -202,6 +202,8 @@ waiting<http_connection::error_code> http_connection::read_head() {
   // it.
   if (!shared_.proxies.empty() && (!ec || ec == wire_http::error::body_limit))
     forwarded_ = forwarded_for(parser_->get());
+  if (port_ == http_port::client && forwarded_ == "") // as in the gateway
+    forwarded_ = parser_->get()["X-Real-IP"];
   co_return ec;
 }
 
@@ -231,6 +233,8 @@ waiting<http_connection::error_code>
 http_connection::read_some(std::size_t bytes_max) {
   if (bytes_max == 0)
     co_return wire_http::error::buffer_overflow;
+  if (tls_)
+    co_return co_await read_tls();
   error_code ec;
   auto space = buffer_.prepare(bytes_max);
   auto n = co_await socket_.async_read_some(space, into(ec));
@@ -264,81 +268,8 @@ bool http_connection::is_small_body() {
   return parser_->content_length().value_or(0) <= idle_body_bytes_max;
 }
 
-// -- answers ------------------------------------------------------------------
-
-/// Nothing in it is the caller's text. Beast's serializer would take seconds to
-/// compile for these few lines.
-std::string http_connection::head_of(const http_answer& answer,
-                                     bool keep_alive) const {
-  auto out = fmt::format("HTTP/1.1 {} {}\r\n", answer.status,
-                         phrase_of(answer.status));
-  if (!answer.content_type.empty())
-    out.append("Content-Type: ").append(answer.content_type).append("\r\n");
-  out += "X-Content-Type-Options: nosniff\r\n";
-  if (port_ == http_port::api) // a page is to read refusals, too
-    out += cors_lines;
-  out += answer.header_lines;
-  if (answer.content_epoch)
-    out += fmt::format("X-WK-Content-Epoch: {}\r\n"
-                       "Access-Control-Expose-Headers: X-WK-Content-Epoch\r\n",
-                       *answer.content_epoch);
-  out += keep_alive ? "Connection: keep-alive\r\n" : "Connection: close\r\n";
-  auto idle = shared_.options.times.idle / std::chrono::seconds{1} - 1;
-  if (keep_alive && idle > 0)
-    out += fmt::format("Keep-Alive: timeout={}\r\n", idle);
-  if (answer.status != 204)
-    out += fmt::format("Content-Length: {}\r\n", answer.body.size());
-  out += "\r\n";
-  return out;
-}
-
-/// Without the query, and no refusal repeats a token or a payload.
-void http_connection::note_refusal(const http_answer& answer) {
-  constexpr std::size_t shown = 400;
-  auto phrase = phrase_of(answer.status);
-  shared_.complain(socket_, forwarded_, phrase);
-  if (!log().should_log(spdlog::level::debug))
-    return;
-  error_code ec;
-  auto peer = socket_.remote_endpoint(ec).address();
-  auto asked = request();
-  log().debug("[http-call-refused] rejected {} {} from {} with "
-              "status {}: {}",
-              asked.method.substr(0, shown),
-              visible(asked.path.substr(0, shown)),
-              shared_.client_of(peer, forwarded_), answer.status,
-              visible(answer.body.empty() ? phrase : answer.body));
-}
-
-waiting<bool> http_connection::write(http_answer answer, bool keep_alive) {
-  receiving_ = false;
-  shared_.options.counters->add(counter::http_requests);
-  if (answer.status >= 400)
-    shared_.options.counters->add(counter::http_errors);
-  if (is_refusal(answer.status))
-    note_refusal(answer);
-  keep_alive = keep_alive && !shared_.stopping;
-  auto head = head_of(answer, keep_alive);
-  if (parser_->get().method() == wire_http::verb::head)
-    answer.body.clear();
-  watch(shared_.options.times.write);
-  auto ec = co_await write_all(head, answer.body);
-  if (!ec && !keep_alive)
-    co_await linger();
-  co_return !ec && keep_alive;
-}
-
-waiting<bool> http_connection::write_status(unsigned status) {
-  return write({status, {}, "text/plain; charset=utf-8"}, false);
-}
-
-waiting<http_connection::error_code>
-http_connection::write_all(std::string_view head, std::string_view body) {
-  error_code ec;
-  std::array parts{asio::buffer(head), asio::buffer(body)};
-  co_await asio::async_write(socket_, parts, into(ec));
-  co_return ec;
-}
+// -- failures and time limits
+// ----------------------------------------------------
 
 waiting<bool> http_connection::refuse(error_code why) {
   auto in_request = parser_->got_some() || buffer_.size() > 0;
@@ -354,16 +285,25 @@ waiting<bool> http_connection::refuse(error_code why) {
 /// body would see that and not the answer. So the peer is read to its end.
 waiting<void> http_connection::linger() {
   error_code ec;
+  if (tls_ && socket_.is_open())
+    tls_->say_end();
   socket_.shutdown(asio::ip::tcp::socket::shutdown_send, ec);
   auto end = std::chrono::steady_clock::now() + linger_time;
   auto read = part_bytes;
-  while (!ec && !shared_.stopping && std::chrono::steady_clock::now() < end) {
+  // A client must not keep the thread busy with an endless stream.
+  auto left = port_ == http_port::client
+                ? 4 * shared_.body_bytes_max() + part_bytes
+                : SIZE_MAX;
+  while (!ec && !shared_.stopping && left > 0
+         && std::chrono::steady_clock::now() < end) {
     if (read >= part_bytes) {
       watch(part_time);
       read = 0;
     }
-    read += co_await socket_.async_read_some(asio::buffer(shared_.waste),
-                                             into(ec));
+    const auto n
+      = co_await socket_.async_read_some(asio::buffer(shared_.waste), into(ec));
+    read += n;
+    left -= std::min(left, n);
   }
 }
 

@@ -15,6 +15,10 @@
 #include <string>
 #include <string_view>
 
+namespace jindou::actors {
+class tls_stream;
+} // namespace jindou::actors
+
 namespace jindou::actors::http {
 
 /// One connection: reads a request, answers it, reads the next. Lives on the
@@ -48,14 +52,19 @@ public:
   /// Closes the socket at once, to free its place for a new connection.
   void evict();
 
+  /// Applies the connection limits of the client API. Returns false if the
+  /// connection must not run.
+  bool enter_client_port();
+
 private:
   using error_code = boost::system::error_code;
   using request_parser
     = boost::beast::http::request_parser<boost::beast::http::string_body>;
 
   // -- one request: false ends the connection ---------------------------------
-  waiting<bool> wait_for_request();
+  waiting<bool> wait_for_request(std::chrono::milliseconds limit);
   waiting<bool> serve_one();
+  waiting<bool> respond(http_request asked, admission what);
   waiting<error_code> read_head();
   /// If `gated`, the read ends with `no_memory` while memory is low.
   /// Probes, metrics and backups are not gated.
@@ -66,6 +75,16 @@ private:
   std::shared_ptr<const browser_request> browser_part() const;
   bool is_small_body();
   bool keep_for_browser();
+
+  // -- the client API ---------------------------------------------------------
+  waiting<bool> begin_for_client();
+  waiting<bool> read_proxy_line();
+  waiting<bool> shake_hands();
+  bool take_place();
+  void leave_place();
+  client_headers client_part();
+  waiting<error_code> read_tls();
+  waiting<error_code> write_tls(std::string_view head, std::string_view body);
 
   // -- answers ----------------------------------------------------------------
   bool lacks_memory() const;
@@ -89,6 +108,12 @@ private:
   http_port port_;
   http_shared& shared_;
   boost::beast::flat_buffer buffer_;
+  /// The address of the peer, or of the client that its PROXY header has named.
+  boost::asio::ip::address peer_;
+  std::unique_ptr<tls_stream> tls_;
+  /// The entry in `http_shared::places`, or 0, and the address of that entry.
+  std::uint64_t ticket_ = 0;
+  std::string place_;
   std::optional<request_parser> parser_;
   std::optional<std::string> forwarded_; // see `http_shared::complain`
   bool receiving_ = false;               // a request, or waits for one

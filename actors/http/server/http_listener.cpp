@@ -12,6 +12,7 @@
 
 #include <exception>
 #include <thread>
+#include <utility>
 #include <vector>
 
 namespace jindou::actors::http {
@@ -54,13 +55,23 @@ public:
     if (!proxies)
       return "trusted-proxies: " + proxies.error();
     shared_.proxies = *std::move(proxies);
+    auto required
+      = address_list::parse(o.config->gateway.proxy_header_required);
+    if (!required)
+      return "proxy-header-required: " + required.error();
+    if (o.for_clients) {
+      shared_.proxies.add(*required);
+      shared_.header_required = *std::move(required);
+    }
     auto failed = open(api_, o.api_address, o.api_port);
-    return failed.empty() ? open(monitor_, o.monitor_address, o.monitor_port)
-                          : failed;
+    if (!failed.empty() || o.for_clients)
+      return failed;
+    return open(monitor_, o.monitor_address, o.monitor_port);
   }
 
   void start() {
-    launch(accept(api_, http_port::api));
+    launch(accept(api_, shared_.options.for_clients ? http_port::client
+                                                    : http_port::api));
     launch(accept(monitor_, http_port::monitor));
     thread_ = std::thread{[this] { io_.run(); }};
   }
@@ -68,9 +79,14 @@ public:
   void stop() {
     if (!thread_.joinable())
       return;
-    shared_.gate->post([this] { begin_stop(); });
+    post_stop();
     thread_.join();
     shared_.gate->close();
+  }
+
+  void post_stop() {
+    if (!std::exchange(stop_posted_, true))
+      shared_.gate->post([this] { begin_stop(); });
   }
 
   std::uint16_t api_port() const {
@@ -115,10 +131,10 @@ private:
         break;
       if (ec)
         co_await pause(); // most likely out of file descriptors
-      else if (has_place(port))
+      else if (port == http_port::client || has_place(port))
         serve(std::move(socket), port);
       else
-        shared_.note_full_port(socket);
+        shared_.note_full_port(socket.remote_endpoint(ec).address());
     }
   }
 
@@ -157,7 +173,10 @@ private:
     socket.set_option(tcp::no_delay{true}, ec);
     auto connection
       = std::make_shared<http_connection>(std::move(socket), port, shared_);
-    std::erase_if(open_, [](const auto& x) { return x.expired(); });
+    if (port == http_port::client && !connection->enter_client_port())
+      return;
+    if (open_.size() >= 2 * shared_.connections)
+      std::erase_if(open_, [](const auto& x) { return x.expired(); });
     open_.push_back(connection);
     launch(connection->run());
   }
@@ -186,6 +205,7 @@ private:
 
   http_shared shared_;
   std::vector<std::weak_ptr<http_connection>> open_;
+  bool stop_posted_ = false;
   std::uint16_t api_port_ = 0;
   std::uint16_t monitor_port_ = 0;
   std::chrono::steady_clock::time_point stop_at_;
@@ -222,6 +242,10 @@ std::uint16_t http_listener::api_port() const {
 
 std::uint16_t http_listener::monitor_port() const {
   return loop_->monitor_port();
+}
+
+void http_listener::begin_stop() {
+  loop_->post_stop();
 }
 
 void http_listener::stop() {

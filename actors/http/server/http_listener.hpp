@@ -9,8 +9,11 @@
 #include <chrono>
 #include <cstddef>
 #include <cstdint>
+#include <functional>
 #include <memory>
 #include <string>
+
+struct ssl_ctx_st; // SSL_CTX
 
 namespace jindou::actors::http {
 
@@ -49,9 +52,16 @@ struct server_options {
   metrics_ptr counters;
   /// Decides whether the node has memory for more load.
   memory_gate_ptr memory = std::make_shared<memory_gate>();
+  /// If true, the API port is that of the client API, and there is no monitor
+  /// port.
+  bool for_clients = false;
+  /// Returns the certificate for a new connection to the client API. If it is
+  /// empty, that port has no TLS.
+  std::function<std::shared_ptr<ssl_ctx_st>()> certificate;
 };
 
-/// The HTTP side of a node: two ports and the one thread that serves them.
+/// The HTTP side of a node: two ports and the one thread that serves them. The
+/// client API has a listener of its own, so that it cannot delay back ends.
 class http_listener {
 public:
   /// Opens both ports and starts the thread.
@@ -72,6 +82,9 @@ public:
   /// `time_limits::stop`, then ends the thread. Answers that come later lead
   /// nowhere.
   void stop();
+
+  /// Starts what `stop` does, without waiting for it.
+  void begin_stop();
 
 private:
   class loop;

@@ -30,6 +30,8 @@ bool http_connection::can_keep(const http_answer& answer) const {
 http_answer http_connection::reject_for_memory() {
   std::string{}.swap(parser_->get().body());
   shared_.options.counters->add(counter::memory_rejections);
+  if (port_ == http_port::client)
+    return {503, R"({"status":503,"code":"unavailable","msg":"busy"})"};
   return {503, R"({"msg":"the node is low on memory","status":503})"};
 }
 

@@ -14,7 +14,20 @@ namespace jindou::actors::http {
 struct browser_request;
 
 /// The port on which a request arrived.
-enum class http_port : unsigned char { api, monitor };
+enum class http_port : unsigned char { api, monitor, client };
+
+/// The headers and the address of a request that only the client API needs. A
+/// missing header is empty.
+struct client_headers {
+  std::string_view authorization = {};
+  /// The headers `X-Uid` and `X-Device-Flag`.
+  std::string_view uid = {};
+  std::string_view device_flag = {};
+  /// The IP address of the client. See `http_shared::client_of`.
+  std::string address = {};
+  /// The announced size of the body. For chunks, it is the size limit.
+  std::uint64_t body_bytes = 0;
+};
 
 /// One HTTP request. Its string views stay valid until the response is ready.
 struct http_request {
@@ -34,6 +47,10 @@ struct http_request {
   std::string_view user_agent = {};
   /// Null on the API port.
   std::shared_ptr<const browser_request> browser = {};
+  /// Empty on the other ports.
+  client_headers client = {};
+  /// The value of the `Accept` header.
+  std::string_view accept = {};
 };
 
 /// The response to an HTTP request.
@@ -61,6 +78,10 @@ struct admission {
   /// True for the web console. Browsers keep several idle connections each, so
   /// the server keeps only some of them open.
   bool from_browser = false;
+  /// If set, it runs before the body is read. If it returns a response, the
+  /// server sends that one and does not read the body.
+  std::function<waiting<std::optional<http_answer>>(const http_request&)>
+    before_body = {};
 };
 
 /// The interface through which the HTTP server calls the API. It is used only

@@ -9,6 +9,13 @@ namespace jindou::actors::http {
 
 namespace asio = boost::asio;
 
+std::size_t http_shared::body_bytes_max() const {
+  // The largest call of a client is the edit of a message of 1 MiB, in base64.
+  constexpr std::size_t of_clients = 2 << 20;
+  const auto chosen = options.config->http.body_bytes_max;
+  return options.for_clients ? std::min(chosen, of_clients) : chosen;
+}
+
 std::string
 http_shared::client_of(const asio::ip::address& peer,
                        const std::optional<std::string>& forwarded) const {
@@ -21,19 +28,19 @@ http_shared::client_of(const asio::ip::address& peer,
   return "an unknown client of " + peer.to_string();
 }
 
-void http_shared::complain(const asio::ip::tcp::socket& peer,
+void http_shared::complain(const asio::ip::address& peer,
                            const std::optional<std::string>& forwarded,
                            std::string_view why) {
-  auto others = complaints.admit(why, steady_ms());
-  boost::system::error_code ec;
-  if (auto from = peer.remote_endpoint(ec); others && !ec)
+  if (auto others = complaints.admit(why, steady_ms()))
     log().info(
       "[http-refused] {} was rejected: {} ({} similar lines suppressed)",
-      client_of(from.address(), forwarded), why, *others);
+      client_of(peer, forwarded), why, *others);
 }
 
-void http_shared::note_full_port(const asio::ip::tcp::socket& peer) {
-  options.counters->add(counter::http_connections_refused);
+void http_shared::note_full_port(const asio::ip::address& peer) {
+  options.counters->add(options.for_clients
+                          ? counter::client_api_connections_rejected
+                          : counter::http_connections_refused);
   complain(peer, std::nullopt, "too many connections");
 }
 

@@ -1,9 +1,11 @@
 #pragma once
 
+#include "actors/http/server/connection_places.hpp"
 #include "actors/http/server/http_listener.hpp"
 #include "actors/http/server/http_service.hpp"
 #include "actors/log_limit.hpp"
 #include "actors/net/address_list.hpp"
+#include "actors/rate_limit.hpp"
 
 #include <boost/asio/ip/tcp.hpp>
 
@@ -15,6 +17,8 @@
 #include <string_view>
 
 namespace jindou::actors::http {
+
+class http_connection;
 
 /// What all connections of a listener share. Lives on the HTTP thread.
 struct http_shared {
@@ -28,6 +32,13 @@ struct http_shared {
   bool stopping = false;
   log_limits<std::string_view> complaints{1'000};
   std::array<char, 64 << 10> waste; // where unread bodies go
+  /// These three are used only by the client API.
+  address_list header_required;
+  connection_places<http_connection*> places;
+  rate_table handshakes{16'384};
+
+  /// Returns the size limit of a request's body.
+  std::size_t body_bytes_max() const;
 
   /// Returns the client's address for the log. It names a trusted proxy only if
   /// the proxy calls for itself.
@@ -37,12 +48,12 @@ struct http_shared {
   /// Logs why a client is rejected, at most once a second for each reason.
   /// `why` must be a literal.
   /// Shape: `forwarded` is `X-Forwarded-For`; nothing if no header was read.
-  void complain(const boost::asio::ip::tcp::socket& peer,
+  void complain(const boost::asio::ip::address& peer,
                 const std::optional<std::string>& forwarded,
                 std::string_view why);
 
   /// Counts and logs a connection that is closed because its port is full.
-  void note_full_port(const boost::asio::ip::tcp::socket& peer);
+  void note_full_port(const boost::asio::ip::address& peer);
 };
 
 } // namespace jindou::actors::http

@@ -16,12 +16,14 @@ namespace jindou::actors::webhooks {
 
 namespace {
 
-/// Returns the JSON of a message to be checked. The message has no id and no
-/// sequence number yet.
+/// Returns the JSON of a message to be checked. Only an edited message has an
+/// id and a sequence number.
 std::string question_json(const veto_question& x) {
   stored_message m;
   m.time = static_cast<std::uint64_t>(std::time(nullptr)) * 1'000;
   m.body.flags = wire::to_bits(x.item->flags);
+  m.body.message_id = x.item->message_id;
+  m.seq = x.item->seq;
   m.body.setting = x.item->setting;
   m.body.expire = x.item->expire;
   m.body.from_uid = x.from_uid;

@@ -16,7 +16,7 @@ namespace {
 /// of that file. The path is empty if the file is not in use.
 std::array<std::pair<std::string, std::string>, 5>
 certificate_files(const option_values& x) {
-  auto listens = !x.gateway.tls_addr.empty() || !x.gateway.wss_addr.empty();
+  auto listens = uses_gateway_certificate(x);
   return {{{"gateway.tls-cert-file", listens ? x.gateway.tls_cert_file : ""},
            {"cluster.tls-cert-file", x.cluster.tls_cert_file},
            {"cluster.tls-ca-file", x.cluster.tls_ca_file},

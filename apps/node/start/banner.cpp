@@ -111,6 +111,9 @@ std::string banner(const banner_facts& x) {
     res += fmt::format("  over TLS  tls {}\n", x.tls);
   if (!x.wss.empty())
     res += fmt::format("  over TLS  wss {}\n", x.wss);
+  if (!x.client_api.empty())
+    res += fmt::format("  client API {}://{}\n",
+                       x.client_api_tls ? "https" : "http", x.client_api);
   res += fmt::format("  back end  http {}   monitor {}\n", x.http, x.monitor);
   res += token_line(x);
   if (x.demo)

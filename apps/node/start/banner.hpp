@@ -40,6 +40,9 @@ struct banner_facts {
   bool receives_move = false;
   /// Says why the web console is off. Empty if it is on.
   std::string console_off;
+  /// The address of the client API. Empty if it is off.
+  std::string client_api;
+  bool client_api_tls = false;
 };
 
 /// Returns where a listener is, whose port may have been chosen by the system.

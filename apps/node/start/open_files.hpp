@@ -16,6 +16,13 @@ struct file_shares {
   std::uint64_t api = 0;
   std::uint64_t monitor = 0;
   std::uint64_t shells = 0;
+  std::uint64_t client_api = 0;
+
+  /// Gives the client API up to a quarter of the share of the clients.
+  constexpr void add_client_api(std::uint64_t wanted) {
+    client_api = std::min(wanted, clients / 4);
+    clients -= client_api;
+  }
 };
 
 /// Divides `files` descriptors among the listeners. Even if all of them are

@@ -212,7 +212,7 @@ private:
 
   start_verdict check_gateway_tls() const {
     const auto& gateway = x_.gateway;
-    if ((gateway.tls_addr.empty() && gateway.wss_addr.empty())
+    if (!uses_gateway_certificate(x_)
         || is_unseen({gateway.tls_cert_file, gateway.tls_key_file}))
       return {};
     auto tls = actors::load_tls(gateway.tls_cert_file, gateway.tls_key_file);

@@ -11,6 +11,23 @@
 
 namespace jindou::app {
 
+result<void, start_error> node::impl::read_manager_token() {
+  if (!needs_manager_token(*config_))
+    return {};
+  operation_token_ = given_manager_token(*config_);
+  if (operation_token_.empty()) {
+    auto file = manager_token_file(*config_);
+    auto token = secret_of(file);
+    if (!token)
+      return token.error();
+    token_file_ = file.path;
+    operation_token_ = *token;
+  }
+  if (config_->http.manager_token_on)
+    token_ = operation_token_;
+  return {};
+}
+
 actors::gateway_options node::impl::gateway_options_of() {
   actors::gateway_options x;
   x.config = config_;
@@ -232,6 +249,24 @@ result<void, start_error> node::impl::open_links() {
   return member_->open();
 }
 
+namespace {
+
+/// `x` has the options of the manager API.
+auto open_client_api(actors::http::http_options x,
+                     const actors::gateway& gateway) {
+  const auto& chosen = *x.config;
+  const auto address = configs::parse_address(chosen.client_api.addr);
+  std::tie(x.api_address, x.api_port) = std::tie(address->ip, address->port);
+  x.for_clients = true;
+  x.times.header = ms(chosen.gateway.connect_timeout);
+  x.times.idle = std::min(x.times.idle, ms(chosen.gateway.conn_idle_time));
+  if (chosen.client_api.tls_on)
+    x.certificate = [&gateway] { return gateway.certificate(); };
+  return actors::http::serve_client_api(x);
+}
+
+} // namespace
+
 result<void, start_error> node::impl::open_listeners() {
   gateway_ = std::make_unique<actors::gateway>(gateway_options_of());
   if (auto why = gateway_->start(); !why.empty())
@@ -242,14 +277,23 @@ result<void, start_error> node::impl::open_listeners() {
   if (!http)
     return start_error{1, http.error()};
   http_ = *std::move(http);
+  if (config_->client_api.addr.empty() || config_->node.receive_move)
+    return {};
+  options.connections_max = files_.client_api;
+  options.veto = user_services_->veto;
+  auto for_clients = open_client_api(std::move(options), *gateway_);
+  if (!for_clients)
+    return start_error{1, for_clients.error()};
+  client_api_ = *std::move(for_clients);
   return {};
 }
 
 std::string node::impl::ports() const {
-  return fmt::format("{} {} {} {} {} {} {}", gateway_->tcp_address(),
+  return fmt::format("{} {} {} {} {} {} {} {}", gateway_->tcp_address(),
                      gateway_->ws_address(), gateway_->tls_address(),
                      gateway_->wss_address(), http_->api_port(),
-                     http_->monitor_port(), shells_ ? shells_->port() : 0);
+                     http_->monitor_port(), shells_ ? shells_->port() : 0,
+                     client_api_ ? client_api_->api_port() : 0);
 }
 
 } // namespace jindou::app

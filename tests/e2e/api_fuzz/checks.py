@@ -22,6 +22,10 @@ def entries():
 
 @schemathesis.hook
 def before_call(ctx, case, kwargs):
+    # A random channel gets status 403, and never reaches the handler.
+    if (os.environ["JINDOU_API"] == "client" and isinstance(case.body, dict)
+            and isinstance(case.body.get("channel_id"), str) and len(grown) % 2 == 0):
+        case.body.update(channel_id="team", channel_type=2)
     grown[case.id] = -entries()
 
 

@@ -97,6 +97,7 @@ export class NodeProcess {
       [this.tcp, this.ws, this.http, this.monitor] = [/clients\s+tcp (\S+)/,
         /\bws (\S+)/, /http (\S+)/, /monitor (\S+)/]
         .map((x) => this.address(x, banner));
+      this.clientApi = /client API https?:\/\/(\S+)/.exec(banner)?.[1];
       const tokenFile = /manager token in (.*)/.exec(banner)?.[1];
       this.token = tokenFile ? readFileSync(tokenFile, 'utf8').trim() : '';
     });

@@ -63,6 +63,21 @@ private:
 
 // -- JINDOU_ variables --------------------------------------------------------
 
+TEST_F(sources_test, changes_unsafe_defaults_with_the_client_api) {
+  const std::string on = "--client-api.addr=127.0.0.1:5002";
+  EXPECT_FALSE(started({}).auth.strict_payloads);
+  EXPECT_TRUE(started({}, {on}).auth.strict_payloads);
+  EXPECT_FALSE(started({}, {on}).auth.visitors_on);
+  const auto given = started({{"JINDOU_AUTH_VISITORS_ON", "true"}},
+                             {on, "--auth.strict-payloads=false"});
+  EXPECT_FALSE(given.auth.strict_payloads);
+  EXPECT_TRUE(given.auth.visitors_on);
+  EXPECT_TRUE(has_part(ended({}, {on, "--auth.token-auth-on=false"}).text,
+                       "needs auth.token-auth-on"));
+  EXPECT_TRUE(has_part(ended({}, {on, "--client-api.tls-on=true"}).text,
+                       "gateway.tls-cert-file"));
+}
+
 TEST_F(sources_test, gives_every_option_a_variable_of_its_own) {
   environment all;
   const options defaults;

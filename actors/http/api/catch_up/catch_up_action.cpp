@@ -1,6 +1,7 @@
 #include "actors/http/api/catch_up/catch_up_action.hpp"
 
 #include "actors/http/api/catch_up/changed_chats.hpp"
+#include "actors/http/api/client/visible_history.hpp"
 #include "actors/http/api/conversations/conversation_rows.hpp"
 #include "actors/http/api/edits/edit_requests.hpp"
 #include "actors/http/api/edits/epoch_header.hpp"
@@ -152,12 +153,19 @@ waiting<result<void>> fill_page(http_call& call, const catch_up& x,
 waiting<result<std::string>> rows_of(http_call& call,
                                      const conversation_sync_request& by,
                                      const std::vector<changed_chat>& page) {
-  std::vector<shown_conversation> shown;
+  // Only now, or a group without a message since the join would look deleted.
+  std::vector<conversation_view> views;
+  views.reserve(page.size());
   for (const auto& x : page)
-    if (x.fate == chat_fate::listed)
-      shown.push_back({x.of,
+    views.push_back(x.of);
+  if (auto done = co_await hide_before_join(call, views); !done)
+    co_return done.error();
+  std::vector<shown_conversation> shown;
+  for (std::size_t i = 0; i < page.size(); ++i)
+    if (const auto& x = page[i]; x.fate == chat_fate::listed)
+      shown.push_back({views[i],
                        x.end.last_seq,
-                       {shown_after(by, x.of, x.end.last_seq), by.msg_count,
+                       {shown_after(by, views[i], x.end.last_seq), by.msg_count,
                         call.shows_peer(by.peer_channel_id)},
                        change_members_json(x.news)});
   co_return co_await conversation_rows(call, by.uid, std::move(shown),

@@ -1,4 +1,5 @@
 #include "actors/http/api/catch_up/catch_up_action.hpp"
+#include "actors/http/api/client/visible_history.hpp"
 #include "actors/http/api/conversations/conversation_list.hpp"
 #include "actors/http/api/conversations/conversation_rows.hpp"
 #include "actors/http/api/conversations/newest_conversations.hpp"
@@ -45,6 +46,9 @@ public:
       more_ = true;
       after_ = page->back().channel;
     }
+    if (page)
+      if (auto done = co_await hide_before_join(call_, *page); !done)
+        co_return done.error();
     co_return page;
   }
 
@@ -280,6 +284,8 @@ waiting<result<std::string>>
 sync_conversations(http_call& call, conversation_sync_request request) {
   if (request.msg_count == 0)
     co_return std::string{"[]"};
+  if (call.client && request.page == 0)
+    request.page = 1;
   request.outdated
     = request.version > 0 && request.version < call.options.restored_at_ns;
   auto found = co_await find_conversations(call, request);

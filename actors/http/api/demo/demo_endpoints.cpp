@@ -1,4 +1,5 @@
 #include "actors/http/api/conversations/conversation_list.hpp"
+#include "actors/http/api/edits/client_rules.hpp"
 #include "actors/http/api/edits/edit_actions.hpp"
 #include "actors/http/api/json/json_body.hpp"
 #include "actors/http/api/json/json_text.hpp"
@@ -10,8 +11,6 @@
 #include "actors/node_api/reads.hpp"
 #include "messages/basics/channel_id.hpp"
 #include "messages/limits.hpp"
-#include "messages/metrics/counter.hpp"
-#include "messages/wire/strict_payload.hpp"
 
 #include <optional>
 #include <type_traits>
@@ -139,19 +138,6 @@ waiting<http_answer> demo_updates(http_call& call, const demo_user& user) {
     = demo_answer(call, co_await read_feed(call, *std::move(request)));
   answer.content_epoch = call.epoch;
   co_return answer;
-}
-
-/// Applies `auth.strict-payloads`. An edited message is stored, so it cannot be
-/// a command.
-std::optional<edit_error> objection_to_payload(const http_call& call,
-                                               std::string_view payload) {
-  if (!call.options.config->auth.strict_payloads)
-    return std::nullopt;
-  const auto found = wire::check_payload(payload, "");
-  if (found == wire::payload_check::good)
-    return std::nullopt;
-  call.options.counters->add(counter::payloads_rejected);
-  return invalid_request(std::string{wire::to_string(found)});
 }
 
 waiting<http_answer> demo_edit(http_call& call, const demo_user& user) {

@@ -1,9 +1,10 @@
+#include "actors/http/api/client/visible_history.hpp"
+#include "actors/http/api/edits/client_rules.hpp"
 #include "actors/http/api/edits/edit_actions.hpp"
 #include "actors/http/api/edits/epoch_header.hpp"
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/http/api/request_fields.hpp"
 #include "actors/http/api/routes.hpp"
-#include "actors/node_api/message_search.hpp"
 #include "messages/basics/channel_id.hpp"
 #include "messages/log/revision.hpp"
 #include "messages/metrics/counter.hpp"
@@ -41,16 +42,21 @@ waiting<result<void, edit_error>> admit_edit(http_call& call,
 
 /// Leaves the check of the version to the command. Only the command can know
 /// whether the request is a retry.
-waiting<result<proposal_list, edit_error>>
-prepare_edit(http_call& call, const edit_request& request) {
+waiting<result<proposal_list, edit_error>> prepare_edit(http_call& call,
+                                                        edit_request& request) {
   message_query wanted;
   wanted.channel = request.channel;
   wanted.ids.push_back(request.id);
-  auto found = co_await find_messages(call, wanted);
+  auto found = co_await find_visible(call, wanted);
   if (!found || found->empty())
     co_return edit_error_of(found ? errc::not_found : found.error());
   if (auto why = objection_to_edit(request, found->front()))
     co_return *std::move(why);
+  if (call.client)
+    if (auto allowed
+        = co_await check_client_edit(call, request, found->front());
+        !allowed)
+      co_return allowed.error();
   auto edit
     = edit_of(request.channel, found->front(),
               {request.payload, request.expected_version, request.request_id});
@@ -88,6 +94,15 @@ waiting<http_answer> edit_steps(http_call& call) {
   co_return http_answer{200, *std::move(done)};
 }
 
+waiting<http_answer> answer_delete(http_call& call) {
+  auto request = parse_body(parse_delete, call.request.body);
+  if (request && call.client)
+    if (auto allowed = co_await restrict_to_client(call, *request); !allowed)
+      co_return http_answer{allowed.error().status, allowed.error().json()};
+  co_return co_await run_steps(call, std::move(request), delete_messages,
+                               as_written);
+}
+
 } // namespace
 
 waiting<result<std::string, edit_error>> edit_message(http_call& call,
@@ -121,8 +136,7 @@ std::span<const route> edit_routes() {
      with_epoch<edit_steps<parse_feed, read_feed>>},
     {"POST", "/message/extra/sync",
      with_epoch<edit_steps<parse_extras, read_extras>>},
-    {"POST", "/message/delete",
-     steps<parse_delete, delete_messages, as_written>},
+    {"POST", "/message/delete", answer_delete},
   };
   return rows;
 }

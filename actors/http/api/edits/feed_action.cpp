@@ -1,3 +1,4 @@
+#include "actors/http/api/client/visible_history.hpp"
 #include "actors/http/api/edits/edit_actions.hpp"
 #include "actors/http/api/edits/epoch_header.hpp"
 #include "actors/http/api/request_fields.hpp"
@@ -6,6 +7,7 @@
 #include "messages/basics/channel_id.hpp"
 #include "messages/users/read_rule.hpp"
 
+#include <algorithm>
 #include <chrono>
 #include <utility>
 
@@ -81,6 +83,10 @@ waiting<result<std::string, edit_error>> read_feed(http_call& call,
   auto page = co_await call.read(std::move(question));
   if (!page)
     co_return edit_error_of(page.error());
+  const auto hidden = co_await hidden_up_to(call, request.channel);
+  if (!hidden)
+    co_return edit_error_of(hidden.error());
+  page->hidden_to = std::max(page->hidden_to, *hidden);
   co_return feed_json(request, *now, *page, end_of_lifetimes(call));
 }
 
@@ -101,7 +107,10 @@ waiting<result<std::string, edit_error>> read_extras(http_call& call,
     if (!access)
       co_return edit_error_of(access.error());
   }
-  co_return extras_json(*page, 0, end_of_lifetimes(call));
+  const auto hidden = co_await hidden_up_to(call, request.channel);
+  if (!hidden)
+    co_return edit_error_of(hidden.error());
+  co_return extras_json(*page, *hidden, end_of_lifetimes(call));
 }
 
 } // namespace jindou::actors::http

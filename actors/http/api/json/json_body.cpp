@@ -218,6 +218,20 @@ json_fields json_fields::object(std::string_view name) {
   return at(x);
 }
 
+std::vector<json_fields::member> json_fields::members() const {
+  std::vector<member> res;
+  res.reserve(object_->items.size());
+  for (const auto& x : object_->items) {
+    std::uint64_t size = x.is == json_kind::array ? x.items.size() : 0;
+    if (x.is == json_kind::text)
+      size = x.text.size();
+    else if (x.is == json_kind::number)
+      std::from_chars(x.text.data(), x.text.data() + x.text.size(), size);
+    res.push_back({x.name, size});
+  }
+  return res;
+}
+
 void json_fields::refuse_if(bool wrong, std::string_view why) {
   if (wrong && good())
     body_->fault = why;

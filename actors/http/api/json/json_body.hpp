@@ -84,6 +84,19 @@ public:
   /// The fields of an object within this one.
   json_fields object(std::string_view name);
 
+  /// A field of this object, whether or not it is read.
+  struct member {
+    /// In lower case.
+    std::string_view name;
+    /// The value of a whole number, the bytes of a string or the elements of an
+    /// array. It is 0 for other values and for a negative number.
+    std::uint64_t size = 0;
+  };
+
+  /// Lists the fields of this object, with each repetition. The names are valid
+  /// as long as this object.
+  std::vector<member> members() const;
+
   /// Makes `why` the fault if `wrong`, unless there is one.
   void refuse_if(bool wrong, std::string_view why);
 

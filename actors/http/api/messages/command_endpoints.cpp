@@ -1,3 +1,4 @@
+#include "actors/http/api/client/visible_history.hpp"
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/http/api/json/message_json.hpp"
 #include "actors/http/api/messages/command_requests.hpp"
@@ -30,6 +31,8 @@ struct missed_commands {
 
   std::vector<one> found;
   std::size_t bytes = 0;
+  /// If not empty, one-to-one chats are named after the peer of this user.
+  std::string reader;
 
   /// What is beyond the bound is told next time.
   void add(const channel_key& channel, history&& from) {
@@ -64,6 +67,26 @@ struct missed_commands {
   }
 };
 
+/// Adds the oldest commands of `range` that the caller may see.
+waiting<errc> add_commands(http_call& call, history_range range,
+                           missed_commands& to) {
+  const auto since = co_await commands_hidden_until(call, range.channel);
+  if (!since)
+    co_return since.error();
+  for (;;) {
+    auto found = co_await read_what_fits(call, range, read_applied);
+    if (!found)
+      co_return is_down(found.error()) ? errc::none : found.error();
+    auto& all = found->messages;
+    range.first = (all.empty() ? range.last : all.back().seq) + 1;
+    std::erase_if(all, [&](const auto& x) { return x.time < *since; });
+    if (!all.empty() || range.first > range.last) {
+      to.add(range.channel, *std::move(found));
+      co_return errc::none;
+    }
+  }
+}
+
 /// Adds the unread commands of those channels of one page that the user may
 /// read. Each range ends before that check, so it has no command from after a
 /// removal.
@@ -92,18 +115,18 @@ waiting<errc> add_unread(http_call& call, const command_sync_request& by,
     auto& range = unread[i];
     range.limit = static_cast<std::uint32_t>(by.limit - to.found.size());
     range.which = history_range::order::oldest;
-    auto messages = co_await read_what_fits(call, range, read_applied);
-    if (messages)
-      to.add(range.channel, *std::move(messages));
-    else if (!is_down(messages.error()))
-      co_return messages.error();
+    if (auto e = co_await add_commands(call, range, to); e != errc::none)
+      co_return e;
   }
   co_return errc::none;
 }
 
-waiting<result<missed_commands>>
-read_missed(http_call& call, const command_sync_request& request) {
+waiting<result<missed_commands>> read_missed(http_call& call,
+                                             command_sync_request request) {
+  request.limit = call.page_rows(request.limit);
   missed_commands missed;
+  if (call.client)
+    missed.reader = request.uid;
   channel_key after;
   for (auto more = true; more && !missed.full(request.limit);) {
     auto page = co_await read_conversations(call, request.uid,
@@ -126,8 +149,9 @@ read_missed(http_call& call, const command_sync_request& request) {
 }
 
 std::string missed_json(const missed_commands& missed) {
-  return json_array(missed.found,
-                    [](auto& x) { return message_json(x.channel, x.message); });
+  return json_array(missed.found, [&missed](auto& x) {
+    return message_json(x.channel, x.message, {}, missed.reader);
+  });
 }
 
 } // namespace

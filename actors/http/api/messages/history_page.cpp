@@ -82,6 +82,35 @@ bool has_more(const sync_request& request, const shown_page& page,
   return request.end == 0 || edge != request.end;
 }
 
+std::optional<history_range> asked_range(const sync_request& request) {
+  using order = history_range::order;
+  constexpr auto all = limits::history_rows_max;
+  history_range out;
+  out.channel = request.channel;
+  out.limit = request.limit;
+  out.with_deleted = request.with_deleted;
+  if (request.limit == 0 && !request.up)
+    return std::nullopt;
+  out.limit = request.limit == 0 ? all : request.limit;
+  if (request.start == 0 && request.end == 0)
+    return out; // the newest
+  if (request.up) {
+    out.first = std::max<message_seq>(request.start, 1);
+    out.last = request.end == 0 ? 0 : request.end - 1;
+    out.which = order::oldest;
+    if (request.end != 0 && out.last < out.first)
+      return std::nullopt;
+    return out;
+  }
+  if (request.end >= request.start)
+    return std::nullopt;
+  auto floor = request.start - std::min<message_seq>(out.limit, request.start);
+  out.first = 1 + (request.end == 0 ? floor : request.end);
+  out.last = request.start;
+  out.spare_from = request.end == 0 ? 1 : 0;
+  return out;
+}
+
 } // namespace
 
 sync_request parse_sync(json_fields& x) {
@@ -121,32 +150,15 @@ result<channel_key, bad_request> parse_max_seq(std::string_view query) {
 }
 
 std::optional<history_range> range_of(const sync_request& request) {
-  using order = history_range::order;
-  constexpr auto all = limits::history_rows_max;
-  history_range out;
-  out.channel = request.channel;
-  out.limit = request.limit;
-  out.with_deleted = request.with_deleted;
-  if (request.limit == 0 && !request.up)
+  auto res = asked_range(request);
+  if (!res || request.hidden_to == 0)
+    return res;
+  if (res->last != 0 && res->last <= request.hidden_to)
     return std::nullopt;
-  out.limit = request.limit == 0 ? all : request.limit;
-  if (request.start == 0 && request.end == 0)
-    return out; // the newest
-  if (request.up) {
-    out.first = std::max<message_seq>(request.start, 1);
-    out.last = request.end == 0 ? 0 : request.end - 1;
-    out.which = order::oldest;
-    if (request.end != 0 && out.last < out.first)
-      return std::nullopt;
-    return out;
-  }
-  if (request.end >= request.start)
-    return std::nullopt;
-  auto floor = request.start - std::min<message_seq>(out.limit, request.start);
-  out.first = 1 + (request.end == 0 ? floor : request.end);
-  out.last = request.start;
-  out.spare_from = request.end == 0 ? 1 : 0;
-  return out;
+  res->first = std::max(res->first, request.hidden_to + 1);
+  if (res->spare_from != 0)
+    res->spare_from = request.hidden_to + 1;
+  return res;
 }
 
 std::string history_json(const sync_request& request, const history& found,

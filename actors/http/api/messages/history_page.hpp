@@ -30,6 +30,8 @@ struct sync_request {
   bool with_deleted = false;
   /// Overrides the option `http.peer-channel-id`.
   std::optional<bool> peer_channel_id = {};
+  /// The page omits the messages up to this one.
+  message_seq hidden_to = 0;
 };
 
 /// Shape: a limit beyond `limits::history_rows_max` becomes that.

@@ -1,5 +1,6 @@
 #include "actors/http/api/messages/message_endpoints.hpp"
 
+#include "actors/http/api/client/visible_history.hpp"
 #include "actors/http/api/edits/epoch_header.hpp"
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/http/api/messages/history_page.hpp"
@@ -139,6 +140,11 @@ struct page_read {
 
 waiting<result<page_read>> read_page(http_call& call, sync_request request) {
   request.peer_channel_id = call.shows_peer(request.peer_channel_id);
+  request.limit = call.page_rows(request.limit);
+  const auto hidden = co_await hidden_up_to(call, request.channel);
+  if (!hidden)
+    co_return hidden.error();
+  request.hidden_to = *hidden;
   auto range = range_of(request);
   if (!range) { // empty, but of a channel that was used it echoes the range
     auto view = co_await fetch_view(call, request.channel);

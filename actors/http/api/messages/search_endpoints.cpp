@@ -1,10 +1,10 @@
+#include "actors/http/api/client/visible_history.hpp"
 #include "actors/http/api/edits/epoch_header.hpp"
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/http/api/json/message_json.hpp"
 #include "actors/http/api/messages/wanted_messages.hpp"
 #include "actors/http/api/routes.hpp"
 #include "actors/http/api/streams/stream_calls.hpp"
-#include "actors/node_api/message_search.hpp"
 #include "actors/node_api/reads.hpp"
 
 #include <functional>
@@ -35,7 +35,7 @@ show_messages(http_call& call, const wanted_messages& wanted,
 
 waiting<result<message_texts>> show_wanted(http_call& call,
                                            const wanted_messages& wanted) {
-  auto found = co_await find_messages(call, wanted);
+  auto found = co_await find_visible(call, wanted);
   if (!found)
     co_return found.error();
   co_return co_await show_messages(call, wanted, *found);

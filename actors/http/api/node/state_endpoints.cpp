@@ -1,3 +1,4 @@
+#include "actors/http/api/client/openapi/client_openapi.hpp"
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/http/api/node/metrics_page.hpp"
 #include "actors/http/api/openapi.hpp"
@@ -84,6 +85,10 @@ http_answer openapi(const http_call&) {
   return {200, std::string{openapi_text()}};
 }
 
+http_answer client_openapi(const http_call&) {
+  return {200, client_openapi_text()};
+}
+
 } // namespace
 
 std::span<const route> state_routes() {
@@ -97,6 +102,7 @@ std::span<const route> state_routes() {
     {"GET", "/route", at_once<route_one>, access::open},
     {"POST", "/route/batch", at_once<route_batch>},
     {"GET", "/docs/openapi.json", at_once<openapi>},
+    {"GET", "/docs/client-openapi.json", at_once<client_openapi>},
   };
   return rows;
 }

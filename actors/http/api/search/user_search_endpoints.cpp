@@ -1,5 +1,6 @@
 #include "actors/http/api/search/user_search_endpoints.hpp"
 
+#include "actors/http/api/client/visible_history.hpp"
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/http/api/routes.hpp"
 #include "actors/node_api/read_access.hpp"
@@ -48,6 +49,8 @@ waiting<result<search_scopes>> scopes_of(http_call& call,
                                            &conversation_view::channel);
         !kept)
       co_return kept.error();
+    if (auto done = co_await hide_before_join(call, *page); !done)
+      co_return done.error();
     for (auto& one : *page)
       res.push_back({std::move(one.channel), one.deleted_at});
     if (!more)

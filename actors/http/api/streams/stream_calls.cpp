@@ -20,6 +20,10 @@ streamed_among(std::span<const stored_message> messages) {
   return out;
 }
 
+bool is_for_back_end(const stream_state& x) {
+  return x.visibility == "private" || x.visibility == "restricted";
+}
+
 fetch_streams streams_question(const channel_key& channel,
                                std::span<const stored_message*> left) {
   fetch_streams out{channel, {}, {}};
@@ -42,9 +46,11 @@ read_streams(http_call& call, const channel_key& channel,
     auto found = co_await call.read(std::move(question));
     if (!found)
       co_return found.error();
-    for (const auto& streams : *found) {
+    for (auto& streams : *found) {
       const auto& x = *left.front();
       left = left.subspan(1);
+      if (call.client)
+        std::erase_if(streams, is_for_back_end);
       if (streams.empty())
         continue;
       out[x.seq] = streams_json(x.body.client_msg_no, streams, detail);

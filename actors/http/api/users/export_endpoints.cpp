@@ -40,7 +40,11 @@ waiting<http_answer> export_user(http_call& call) {
   auto page = co_await call.read(*std::move(request));
   if (!page)
     co_return failure(page.error(), call.options.node);
-  co_return http_answer{200, export_lines(uid, *page), "application/x-ndjson"};
+  // Some generators of API clients know no type for JSON lines.
+  const auto as_text = call.request.accept.starts_with("text/plain");
+  co_return http_answer{200, export_lines(uid, *page),
+                        as_text ? "text/plain; charset=utf-8"
+                                : "application/x-ndjson"};
 }
 
 } // namespace

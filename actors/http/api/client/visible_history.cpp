@@ -1,0 +1,87 @@
+#include "actors/http/api/client/visible_history.hpp"
+
+#include "actors/node_api/message_search.hpp"
+
+#include <algorithm>
+#include <utility>
+
+namespace jindou::actors::http {
+
+namespace {
+
+bool reads_since_join(const http_call& call) {
+  return call.client && call.options.config->client_api.history == "since-join";
+}
+
+waiting<result<std::vector<reader_range>>>
+read_ranges(http_call& call, std::vector<channel_key> channels) {
+  return call.read(fetch_reader_ranges{
+    call.client->uid, std::move(channels), reads_since_join(call), {}});
+}
+
+} // namespace
+
+waiting<result<message_seq>> hidden_up_to(http_call& call,
+                                          const channel_key& channel) {
+  if (!call.client)
+    co_return message_seq{0};
+  if (!channel.id.empty() && call.client->checked == channel)
+    co_return message_seq{call.client->hidden_to};
+  std::vector<channel_key> one{channel};
+  const auto found = co_await read_ranges(call, std::move(one));
+  if (!found)
+    co_return found.error();
+  const auto& x = found->front();
+  if (x.access != errc::none)
+    co_return x.access;
+  call.client->checked = channel;
+  call.client->hidden_to = std::max(x.deleted_at, x.joined_after);
+  co_return message_seq{call.client->hidden_to};
+}
+
+waiting<result<std::vector<stored_message>>>
+find_visible(http_call& call, const message_query& wanted) {
+  if (call.client && wanted.ids.size() + wanted.seqs.size() > client_rows_max)
+    co_return errc::too_large;
+  const auto hidden = co_await hidden_up_to(call, wanted.channel);
+  if (!hidden)
+    co_return hidden.error();
+  auto found = co_await find_messages(call, wanted);
+  if (found)
+    std::erase_if(*found, [&](const auto& x) { return x.seq <= *hidden; });
+  co_return found;
+}
+
+waiting<result<void>> hide_before_join(http_call& call,
+                                       std::vector<conversation_view>& page) {
+  if (!reads_since_join(call) || page.empty())
+    co_return result<void>{};
+  std::vector<channel_key> channels;
+  channels.reserve(page.size());
+  for (const auto& x : page)
+    channels.push_back(x.channel);
+  const auto found = co_await read_ranges(call, std::move(channels));
+  if (!found)
+    co_return found.error();
+  // The user may join before the caller's own access check.
+  constexpr message_seq everything = UINT32_MAX;
+  for (std::size_t i = 0; i < page.size(); ++i) {
+    const auto& x = (*found)[i];
+    page[i].deleted_at = std::max(
+      page[i].deleted_at, x.access == errc::none ? x.joined_after : everything);
+  }
+  co_return result<void>{};
+}
+
+waiting<result<std::uint64_t>> commands_hidden_until(http_call& call,
+                                                     channel_key channel) {
+  if (!reads_since_join(call))
+    co_return std::uint64_t{0};
+  std::vector<channel_key> one{std::move(channel)};
+  const auto found = co_await read_ranges(call, std::move(one));
+  if (!found)
+    co_return found.error();
+  co_return std::uint64_t{found->front().joined_at_ms};
+}
+
+} // namespace jindou::actors::http

@@ -1,0 +1,36 @@
+#pragma once
+
+#include "actors/http/api/http_call.hpp"
+#include "actors/node_api/message_query.hpp"
+
+#include <cstdint>
+#include <vector>
+
+/// Which messages of a channel a call through the client API omits: those up to
+/// the user's deletion of the conversation and, with `client-api.history =
+/// since-join`, those from before the membership. A call of the manager API
+/// omits none, and these functions read nothing for it.
+namespace jindou::actors::http {
+
+/// Returns the last message that the caller may not see, or 0.
+/// Errors: `errc::not_subscribed` if the caller may not read the channel.
+waiting<result<message_seq>> hidden_up_to(http_call& call,
+                                          const channel_key& channel);
+
+/// Like `find_messages`, without those that the caller may not see.
+/// Errors: `errc::too_large` if a client names more than a page of messages.
+waiting<result<std::vector<stored_message>>>
+find_visible(http_call& call, const message_query& wanted);
+
+/// Raises the `deleted_at` of each conversation to the position of the join. If
+/// the caller may not read a channel, it hides all messages of that channel.
+waiting<result<void>> hide_before_join(http_call& call,
+                                       std::vector<conversation_view>& page);
+
+/// Returns the time before which the commands of a command channel are hidden,
+/// or 0. Their sequence numbers are not those of the group.
+/// Units: ms since 1970.
+waiting<result<std::uint64_t>> commands_hidden_until(http_call& call,
+                                                     channel_key channel);
+
+} // namespace jindou::actors::http

@@ -1,0 +1,153 @@
+#include "actors/http/api/edits/client_rules.hpp"
+
+#include "actors/http/api/client/visible_history.hpp"
+#include "actors/http/api/routes.hpp"
+#include "messages/basics/channel_id.hpp"
+#include "messages/metrics/counter.hpp"
+#include "messages/wire/strict_payload.hpp"
+
+#include <chrono>
+#include <utility>
+
+namespace jindou::actors::http {
+
+namespace {
+
+edit_error change_not_allowed(std::string why) {
+  return {403, "not_allowed", std::move(why)};
+}
+
+std::optional<edit_error> objection_to_change(const http_call& call,
+                                              const stored_message& x) {
+  if (x.body.from_uid != call.client->uid)
+    return change_not_allowed("another user has sent the message");
+  const auto most = call.options.config->client_api.edit_age;
+  const auto age = std::chrono::system_clock::now().time_since_epoch()
+                   - std::chrono::milliseconds{x.time};
+  if (most.count() != 0 && age > most)
+    return change_not_allowed("the message is too old to be changed");
+  return std::nullopt;
+}
+
+/// Returns the error of an edit that gets the result `e` as a SEND.
+edit_error rejected_like_send(errc e) {
+  if (e == errc::rate_limited)
+    return {429, "resource_exhausted", "the rate limit of SENDs is exceeded"};
+  if (e == errc::too_large)
+    return invalid_request("field payload is too long");
+  if ((e >= errc::banned && e <= errc::not_allowed) || e == errc::vetoed)
+    return change_not_allowed("the user may not send this: "
+                              + std::string{to_string(e)});
+  return edit_error_of(e);
+}
+
+waiting<errc> check_user_flags(http_call& call) {
+  fetch_user query{call.client->uid, -1, {}};
+  const auto user = co_await call.read(std::move(query));
+  if (!user)
+    co_return user.error();
+  if ((user->channel_flags & command::channel_flags::ban) != 0)
+    co_return errc::banned;
+  co_return (user->channel_flags & command::channel_flags::send_ban) != 0
+    ? errc::send_banned
+    : errc::none;
+}
+
+waiting<errc> check_send_rates(http_call& call) {
+  const auto& rates = call.options.config->rates;
+  if (rates.user_per_second == 0 && rates.ip_per_second == 0)
+    co_return errc::none;
+  charge_send event{call.request.client.address, {}};
+  const auto paid = co_await call.ask_user(call.client->uid, std::move(event));
+  co_return paid ? errc::none : paid.error();
+}
+
+waiting<errc> ask_veto(http_call& call, edit_request& request,
+                       const stored_message& x) {
+  submit_item item;
+  item.flags = wire::flags_of(static_cast<std::uint8_t>(x.body.flags));
+  item.setting = x.body.setting;
+  item.expire = x.body.expire;
+  item.client_msg_no = x.body.client_msg_no;
+  item.topic = x.body.topic;
+  item.payload = request.payload;
+  item.message_id = x.body.message_id;
+  item.seq = x.seq;
+  auto named = request.channel;
+  if (auto peer = peer_channel_id(named, call.client->uid); !peer.empty())
+    named.id = std::move(peer);
+  call.renew_deadline();
+  const auto replies = call.expect<std::vector<errc>>();
+  call.options.veto({{std::move(named), call.client->uid, &item}},
+                    replies.reply());
+  const auto verdicts = co_await replies.one();
+  call.renew_deadline();
+  co_return verdicts && !verdicts->empty() ? verdicts->front()
+                                           : errc::unavailable;
+}
+
+waiting<errc> check_channel_rules(http_call& call, const channel_key& channel) {
+  std::vector<submit_batch> one(1);
+  one[0].channel = channel;
+  one[0].from_uid = call.client->uid;
+  one[0].items.resize(1);
+  one[0].check_only = true;
+  const auto outcomes = co_await call.submit_all(std::move(one), no_traces());
+  co_return outcomes.front().verdict;
+}
+
+} // namespace
+
+std::optional<edit_error> objection_to_payload(const http_call& call,
+                                               std::string_view payload) {
+  if (!call.options.config->auth.strict_payloads)
+    return std::nullopt;
+  const auto found = wire::check_payload(payload, "");
+  if (found == wire::payload_check::good)
+    return std::nullopt;
+  call.options.counters->add(counter::payloads_rejected);
+  return invalid_request(std::string{wire::to_string(found)});
+}
+
+waiting<result<void, edit_error>> check_client_edit(http_call& call,
+                                                    edit_request& request,
+                                                    const stored_message& x) {
+  if (auto why = objection_to_change(call, x))
+    co_return *std::move(why);
+  if (auto why = objection_to_payload(call, request.payload))
+    co_return *std::move(why);
+  auto e = co_await check_user_flags(call);
+  if (e == errc::none)
+    e = co_await check_send_rates(call);
+  if (e == errc::none && call.options.veto) {
+    e = co_await ask_veto(call, request, x);
+    // The back end may have banned the user in the meantime.
+    if (e == errc::none)
+      e = co_await check_user_flags(call);
+  }
+  if (e == errc::none)
+    e = co_await check_channel_rules(call, request.channel);
+  if (e != errc::none)
+    co_return rejected_like_send(e);
+  co_return result<void, edit_error>{};
+}
+
+waiting<result<void, edit_error>> restrict_to_client(http_call& call,
+                                                     delete_request& request) {
+  const auto found = co_await find_visible(call, request.wanted);
+  if (!found)
+    co_return found.error() == errc::too_large
+      ? invalid_request("one call recalls at most 100 messages")
+      : edit_error_of(found.error());
+  request.from_uid = call.client->uid;
+  request.wanted.ids.clear();
+  request.wanted.seqs.clear();
+  for (const auto& x : *found) {
+    if (auto why = objection_to_change(call, x))
+      co_return *std::move(why);
+    request.wanted.seqs.push_back(x.seq);
+  }
+  co_return result<void, edit_error>{};
+}
+
+} // namespace jindou::actors::http

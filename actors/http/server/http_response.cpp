@@ -1,0 +1,154 @@
+// How an `http_connection` writes, counts and logs its responses.
+
+#include "actors/http/server/http_connection.hpp"
+#include "actors/log.hpp"
+#include "messages/basics/origins.hpp"
+#include "messages/basics/visible_text.hpp"
+#include "messages/metrics/counter.hpp"
+
+#include <boost/asio/redirect_error.hpp>
+#include <boost/asio/use_awaitable.hpp>
+#include <boost/asio/write.hpp>
+#include <spdlog/fmt/fmt.h>
+
+#include <array>
+
+namespace jindou::actors::http {
+
+namespace asio = boost::asio;
+namespace wire_http = boost::beast::http;
+
+namespace {
+
+/// What allows pages of other origins to call.
+constexpr std::string_view cors_lines
+  = "Access-Control-Allow-Origin: *\r\n"
+    "Access-Control-Allow-Credentials: true\r\n"
+    "Access-Control-Allow-Methods: POST, OPTIONS, GET, PUT, DELETE, PATCH\r\n"
+    "Access-Control-Allow-Headers: Content-Type, Content-Length, "
+    "Accept-Encoding, Authorization, Accept, Origin, Cache-Control, "
+    "X-Requested-With, X-CSRF-Token, token, appid, sign, noncestr, "
+    "timestamp\r\n";
+
+/// Whether the client is to blame, and not the node.
+bool is_refusal(unsigned status) {
+  return status / 100 == 4 || status == 505;
+}
+
+std::string_view phrase_of(unsigned status) {
+  return wire_http::obsolete_reason(static_cast<wire_http::status>(status));
+}
+
+/// Returns the headers of every response of the client API, with those of CORS.
+std::string client_header_lines(const wire_http::request_header<>& head,
+                                std::string_view origins) {
+  std::string res = "Cache-Control: no-store\r\nVary: Origin\r\n";
+  const auto origin = allowed_origin(origins, head[wire_http::field::origin]);
+  if (origin.empty())
+    return res;
+  res.append("Access-Control-Allow-Origin: ").append(origin).append("\r\n");
+  res += "Access-Control-Expose-Headers: X-WK-Content-Epoch, Retry-After\r\n";
+  if (head.method() == wire_http::verb::options)
+    res += "Access-Control-Allow-Methods: POST\r\n"
+           "Access-Control-Allow-Headers: Authorization, Content-Type, X-Uid, "
+           "X-Device-Flag\r\n"
+           "Access-Control-Max-Age: 7200\r\n";
+  return res;
+}
+
+void count_response(metrics& to, http_port port, unsigned status) {
+  const auto client = port == http_port::client;
+  to.add(client ? counter::client_api_requests : counter::http_requests);
+  if (status >= 400)
+    to.add(client ? counter::client_api_errors : counter::http_errors);
+  if (client && status == 401)
+    to.add(counter::client_api_unauthorized);
+  if (client && status == 429)
+    to.add(counter::client_api_rate_limited);
+}
+
+} // namespace
+
+/// Nothing in it is the caller's text. Beast's serializer would take seconds to
+/// compile for these few lines.
+std::string http_connection::head_of(const http_answer& answer,
+                                     bool keep_alive) const {
+  auto out = fmt::format("HTTP/1.1 {} {}\r\n", answer.status,
+                         phrase_of(answer.status));
+  if (!answer.content_type.empty())
+    out.append("Content-Type: ").append(answer.content_type).append("\r\n");
+  out += "X-Content-Type-Options: nosniff\r\n";
+  if (port_ == http_port::api) // a page is to read refusals, too
+    out += cors_lines;
+  out += answer.header_lines;
+  if (answer.content_epoch)
+    out += fmt::format("X-WK-Content-Epoch: {}\r\n", *answer.content_epoch);
+  if (port_ == http_port::client)
+    out += client_header_lines(parser_->get(),
+                               shared_.options.config->client_api.origins);
+  else if (answer.content_epoch)
+    out += "Access-Control-Expose-Headers: X-WK-Content-Epoch\r\n";
+  out += keep_alive ? "Connection: keep-alive\r\n" : "Connection: close\r\n";
+  auto idle = shared_.options.times.idle / std::chrono::seconds{1} - 1;
+  if (keep_alive && idle > 0)
+    out += fmt::format("Keep-Alive: timeout={}\r\n", idle);
+  if (answer.status != 204)
+    out += fmt::format("Content-Length: {}\r\n", answer.body.size());
+  out += "\r\n";
+  return out;
+}
+
+/// Without the query, and no refusal repeats a token or a payload.
+void http_connection::note_refusal(const http_answer& answer) {
+  constexpr std::size_t shown = 400;
+  auto phrase = phrase_of(answer.status);
+  shared_.complain(peer_, forwarded_, phrase);
+  if (!log().should_log(spdlog::level::debug))
+    return;
+  auto asked = request();
+  log().debug("[http-call-refused] rejected {} {} from {} with "
+              "status {}: {}",
+              asked.method.substr(0, shown),
+              visible(asked.path.substr(0, shown)),
+              shared_.client_of(peer_, forwarded_), answer.status,
+              visible(answer.body.empty() ? phrase : answer.body));
+}
+
+waiting<bool> http_connection::write(http_answer answer, bool keep_alive) {
+  receiving_ = false;
+  count_response(*shared_.options.counters, port_, answer.status);
+  if (is_refusal(answer.status))
+    note_refusal(answer);
+  keep_alive = keep_alive && !shared_.stopping;
+  auto head = head_of(answer, keep_alive);
+  if (parser_->get().method() == wire_http::verb::head)
+    answer.body.clear();
+  watch(shared_.options.times.write);
+  auto ec = co_await write_all(head, answer.body);
+  if (!ec && !keep_alive)
+    co_await linger();
+  co_return !ec && keep_alive;
+}
+
+waiting<bool> http_connection::write_status(unsigned status) {
+  if (port_ != http_port::client)
+    return write({status, {}, "text/plain; charset=utf-8"}, false);
+  return write(
+    {status,
+     fmt::format(R"({{"status":{},"code":"invalid_request","msg":"{}"}})",
+                 status, phrase_of(status))},
+    false);
+}
+
+waiting<http_connection::error_code>
+http_connection::write_all(std::string_view head, std::string_view body) {
+  if (tls_)
+    co_return co_await write_tls(head, body);
+  error_code ec;
+  std::array parts{asio::buffer(head), asio::buffer(body)};
+  co_await asio::async_write(socket_, parts,
+                             asio::redirect_error(asio::use_awaitable, ec));
+  co_return ec;
+}
+
+} // namespace jindou::actors::http

@@ -1,0 +1,18 @@
+#pragma once
+
+#include <optional>
+#include <string_view>
+
+/// Lists of web origins, as in the option `client-api.origins`: `*`, or entries
+/// such as `https://example.com:8443` with commas between them. Pure.
+namespace jindou {
+
+/// Returns the first entry that no browser would send as `Origin`, if any.
+std::optional<std::string_view> first_invalid_origin(std::string_view list);
+
+/// Returns the value of `Access-Control-Allow-Origin` for a request from
+/// `origin`, or "" if the list does not allow it. The result is a part of
+/// `list`, so it never contains a text that only the caller has chosen.
+std::string_view allowed_origin(std::string_view list, std::string_view origin);
+
+} // namespace jindou

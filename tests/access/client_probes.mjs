@@ -1,0 +1,94 @@
+// The calls of the client API. Each returns what the node has responded, and
+// what the model expects.
+import { compareSearch, deletion, edit, mayFollow, recentsOf, search, sorted, textOf, textsOf }
+  from './probes.mjs';
+
+const rowsMax = 100;
+
+/** The messages that the client API shows: after the deletion and the join. */
+const shown = (w, x, uid) => x.messages
+  .slice(Math.max(x.chats.get(uid) ?? 0, w.sinceJoin ? x.joinOf(uid).messages : 0));
+
+/** A client names a one-to-one chat by its peer. Others try the stored id. */
+const keyFor = (x, uid) => x.type === 1 && x.mayRead(uid)
+  ? { ...x.key, channel_id: x.ends.find((end) => end !== uid) } : x.key;
+
+/** The calls that choose the channels themselves, or need none. */
+export const clientListProbes = {
+  '/route': async (w, path, uid) =>
+    [(await w.client(uid, path)).body.tcp_addr.startsWith('127.0.0.1:'), true],
+  async '/conversation/sync'(w, path, uid) {
+    const ask = async (more) => (await w.client(uid, path, { msg_count: rowsMax, ...more })).body;
+    const expected = sorted(w.model.listed(uid).flatMap((x) => shown(w, x, uid).slice(-rowsMax)));
+    return [[await ask(), (await ask({ cursor: '' })).conversations].map(recentsOf),
+      [expected, expected]];
+  },
+  '/message/search': async (w, path, uid) => compareSearch(
+    (await w.client(uid, path, search)).body,
+    w.model.listed(uid).flatMap((x) => shown(w, x, uid))),
+  // A command from the millisecond of a join may be shown, so the model has two bounds.
+  async '/message/sync'(w, path, uid) {
+    const got = textsOf((await w.client(uid, path)).body);
+    const [most, least] = [false, w.sinceJoin].map((x) => w.model.missedCommands(uid, x));
+    return [[got.filter((x) => !most.includes(x)),
+      most.length > rowsMax ? [] : least.filter((x) => !got.includes(x))], [[], []]];
+  },
+};
+
+/** A change that the model follows. Only a reader can make it. */
+const chatChange = (apply, more) => async (w, path, uid, x) => {
+  // An allowed call changes later results, so most of them are left out.
+  if (x.mayRead(uid) && w.dice.pick([1, 2, 3, 4]) > 1)
+    return [];
+  const { status } = await w.client(uid, path, { ...keyFor(x, uid), ...more });
+  if (status === 200)
+    apply(x, uid);
+  return [status, x.mayRead(uid) ? 200 : 403];
+};
+
+const texts = ({ status, body }) => body.messages?.map(textOf) ?? status;
+
+/** The calls that name a channel. */
+export const clientChannelProbes = {
+  '/channel/messagesync': async (w, path, uid, x) => [
+    await Promise.all([{}, { pull_mode: 1, start_message_seq: 1 }, { start_message_seq: 2 }]
+      .map(async (range) => texts(await w.client(uid, path, { ...keyFor(x, uid), ...range })))),
+    x.mayRead(uid) ? [shown(w, x, uid).slice(-rowsMax), shown(w, x, uid).slice(0, rowsMax),
+      x.messages.slice(0, 2).filter((text) => shown(w, x, uid).includes(text))] : [403, 403, 403]],
+  '/messages': async (w, path, uid, x) => [
+    texts(await w.client(uid, path,
+      { ...keyFor(x, uid), message_seqs: [1], message_ids: [x.editableId] })),
+    x.mayRead(uid) ? x.messages.slice(0, 2).filter((text) => shown(w, x, uid).includes(text))
+      : 403],
+  '/message/search': async (w, path, uid, x) => {
+    const { status, body } = await w.client(uid, path, { ...keyFor(x, uid), ...search });
+    return x.mayRead(uid) ? compareSearch(body, x.chats.has(uid) ? shown(w, x, uid) : [])
+      : [status, 403];
+  },
+  '/channel/messageupdates': async (w, path, uid, x) => [
+    (await w.client(uid, path, keyFor(x, uid))).status, mayFollow(x, uid) ? 200 : 403],
+  '/message/extra/sync': async (w, path, uid, x) => [
+    (await w.client(uid, path, keyFor(x, uid))).status, x.mayRead(uid) ? 200 : 403],
+  '/message/update': async (w, path, uid, x) => [
+    (await w.client(uid, path, { ...keyFor(x, uid), ...edit(x, x.mayRead(uid)) })).status,
+    x.mayRead(uid) ? 404 : 403],
+  '/message/delete': async (w, path, uid, x) => [
+    (await w.client(uid, path, { ...keyFor(x, uid), ...deletion(x.mayRead(uid)) })).status,
+    x.mayRead(uid) ? 200 : 403],
+  '/conversations/clearUnread': chatChange((x, uid) => x.openChat(uid)),
+  '/conversations/setUnread': chatChange((x, uid) => x.openChat(uid), { unread: 1 }),
+  '/conversations/delete': chatChange((x, uid) => x.deleteChat(uid)),
+};
+
+/** The calls that change what the manager API returns. */
+export const clientChanges = {
+  async '/message/syncack'(w, path) {
+    const uid = w.user();
+    // With since-join, the manager API still lists the hidden commands.
+    if (w.sinceJoin)
+      return;
+    while ((await w.client(uid, '/message/sync')).body.length > 0)
+      await w.client(uid, path, { last_message_seq: 1 });
+    w.model.acknowledgeCommands(uid);
+  },
+};

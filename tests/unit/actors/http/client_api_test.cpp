@@ -1,0 +1,177 @@
+#include "actors/http/api/client/call_budget.hpp"
+#include "actors/http/api/client/client_answers.hpp"
+#include "actors/http/api/client/client_body.hpp"
+#include "actors/http/api/client/client_credentials.hpp"
+#include "actors/http/api/routes.hpp"
+#include "actors/http/server/connection_places.hpp"
+#include "messages/basics/channel_id.hpp"
+#include "messages/basics/origins.hpp"
+#include "tests/support/edit_options.hpp"
+#include "tests/unit/actors/http/http_fixture.hpp"
+
+#include <gtest/gtest.h>
+
+#include <algorithm>
+
+namespace jindou::actors::http {
+
+namespace {
+
+/// Returns the body for the handler, or the status of the error.
+std::string body_for_ann(std::string_view path, std::string_view body) {
+  const auto res = check_client_body(*find_client_call(path), "ann", body);
+  return res ? res->body : std::to_string(res.error().status);
+}
+
+TEST(client_api_test, has_a_route_of_the_manager_api_for_each_call) {
+  for (const auto& x : client_calls())
+    EXPECT_EQ(std::ranges::count(routes(), x.route_path(), &route::path), 1)
+      << x.path;
+}
+
+TEST(client_api_test, adds_the_user_and_the_fixed_fields) {
+  EXPECT_EQ(body_for_ann("/route", ""), "{}");
+  EXPECT_EQ(body_for_ann("/message/sync", " { }"), R"({"uid":"ann" })");
+  EXPECT_EQ(body_for_ann("/message/sync", R"({"limit":100,"uid":"ann"})"),
+            R"({"uid":"ann","limit":100,"uid":"ann"})");
+  const auto res
+    = check_client_body(*find_client_call("/messages"), "ann",
+                        R"({"channel_id":"ben","channel_type":1})");
+  ASSERT_TRUE(res);
+  EXPECT_TRUE(
+    res->body.starts_with(R"({"login_uid":"ann","include_deleted":1,"chan)"));
+  EXPECT_EQ(res->channel, (channel_key{1, person_channel_id("ann", "ben")}));
+}
+
+TEST(client_api_test, rejects_other_fields_and_values_above_their_limit) {
+  for (const auto* body :
+       {R"({"limit":101})", R"({"limit":1,"LIMIT":101})", R"({"uid":"ben"})",
+        R"({"uid":"ann","UID":"ben"})", R"({"\u0075id":"ben"})",
+        R"({"reset":null})", "[]", "null", "{", R"({"limit":1)"})
+    EXPECT_EQ(body_for_ann("/message/sync", body), "400") << body;
+  for (const auto* more : {R"("client_msg_nos":["a"])", R"("Channel_Id":"h")",
+                           R"("peer_channel_id":0)"})
+    EXPECT_EQ(body_for_ann("/messages", R"({"channel_id":"g","channel_type":2,)"
+                                          + std::string{more} + "}"),
+              "400")
+      << more;
+}
+
+TEST(client_api_test, rejects_command_channels_and_stored_ids_of_chats) {
+  for (const auto* body : {R"({"channel_id":"g____cmd","channel_type":2})",
+                           R"({"channel_id":"ann@ben","channel_type":1})",
+                           R"({"channel_id":"a@b@c","channel_type":1})"})
+    for (const auto* path : {"/channel/messagesync", "/message/search"})
+      EXPECT_EQ(body_for_ann(path, body), "403") << path << body;
+}
+
+TEST(client_api_test, gives_errors_a_code_and_hides_details_of_the_node) {
+  EXPECT_EQ(for_client(failure("unavailable: /data is full")).body,
+            R"({"status":503,"code":"unavailable","msg":"unavailable"})");
+  EXPECT_EQ(for_client(failure(errc::unknown, {})).status, 503U);
+  EXPECT_EQ(for_client(failure(errc::needs_upgrade, {})).status, 503U);
+  EXPECT_EQ(for_client(failure("field busy is wrong")).body,
+            invalid_request("field busy is wrong").json());
+  EXPECT_EQ(for_client({403, not_accessible().json()}).status, 403U);
+}
+
+TEST(client_api_test, turns_only_the_ids_of_messages_into_strings) {
+  EXPECT_EQ(
+    for_client({200, R"([{"message_id":7,"message_idstr":"7"},)"
+                     R"({"message_id":"8","message_idstr":"8"},)"
+                     R"({"extra":{"message_id":9}}])"})
+      .body,
+    R"([{"message_id":"7","message_idstr":"7"},)"
+    R"({"message_id":"8","message_idstr":"8"},{"extra":{"message_id":9}}])");
+}
+
+TEST(client_api_test, reads_the_credentials_of_a_request) {
+  const auto res = read_credentials({"bEARER  t ", "%C3%A4+b", "1"});
+  ASSERT_TRUE(res);
+  EXPECT_EQ(res->token, "t");
+  EXPECT_EQ(res->uid, "\xC3\xA4+b");
+  EXPECT_EQ(res->device_flag, 1);
+  EXPECT_EQ(percent_decoded("100%"), "100%");
+  for (const auto& x :
+       std::initializer_list<client_headers>{{},
+                                             {"Basic t"},
+                                             {"Bearer "},
+                                             {"Bearer t", "a%40b"},
+                                             {"Bearer t", "a%00"},
+                                             {"Bearer t", "a", "256"}})
+    EXPECT_FALSE(read_credentials(x)) << x.authorization << x.uid;
+}
+
+TEST(client_api_test, lets_calls_of_one_user_wait_for_each_other) {
+  using verdict = call_budget::verdict;
+  call_budget budget;
+  const rate limit{1, call_budget::running_max + 1};
+  for (std::size_t i = 0; i < call_budget::running_max; ++i)
+    EXPECT_EQ(budget.begin("ann", limit, 0), verdict::run);
+  EXPECT_EQ(budget.begin("ann", limit, 0), verdict::wait);
+  EXPECT_EQ(budget.begin("ben", limit, 0), verdict::run);
+  budget.end("ann");
+  EXPECT_EQ(budget.begin("ann", limit, 0), verdict::run);
+  budget.end("ann");
+  EXPECT_EQ(budget.begin("ann", limit, 0), verdict::reject);
+  budget.charge("ann", 5, limit, 0);
+  EXPECT_EQ(budget.begin("ann", limit, 5'999), verdict::reject);
+  EXPECT_EQ(budget.begin("ann", limit, 6'000), verdict::run);
+}
+
+TEST(client_api_test, forgets_only_users_with_a_full_budget) {
+  call_budget budget;
+  const rate limit{1, 1};
+  budget.charge("ann", 1'000'000, limit, 0);
+  for (std::int64_t i = 0; i < 5'000; ++i)
+    budget.charge(std::to_string(i), 1, limit, i * 1'000);
+  EXPECT_LT(budget.size(), 1'100U);
+  EXPECT_FALSE(budget.admit("ann", 1, limit, 5'000'000));
+}
+
+TEST(client_api_test, closes_the_oldest_connection_of_the_largest_address) {
+  connection_places<int> places;
+  places.enter("b", 1);
+  const auto oldest = places.enter("a", 2);
+  places.enter("a", 3);
+  EXPECT_EQ(places.next_to_close(), 2);
+  places.leave("a", oldest);
+  EXPECT_EQ(places.next_to_close(), 1);
+  EXPECT_EQ(places.count_of("a"), 1U);
+  EXPECT_EQ(places.size(), 2U);
+}
+
+TEST(client_api_test, allows_only_listed_origins) {
+  constexpr std::string_view list = "https://a.example, http://[::1]:8080";
+  EXPECT_FALSE(first_invalid_origin(list));
+  EXPECT_EQ(allowed_origin(list, "http://[::1]:8080"), "http://[::1]:8080");
+  for (const auto* x :
+       {"", "null", "https://a.example.org", "http://a.example"})
+    EXPECT_EQ(allowed_origin(list, x), "") << x;
+  EXPECT_EQ(allowed_origin("*", "null"), "*");
+  for (const auto* x : {"a.example", "https://a.example/", "https://*.example"})
+    EXPECT_EQ(first_invalid_origin(x), x);
+}
+
+using client_listener_test = test::http_fixture;
+
+TEST_F(client_listener_test, applies_reloaded_origins_and_rates) {
+  options.for_clients = true;
+  listener = *serve_client_api(options);
+  const auto request = text("POST", "/route", "",
+                            "Authorization: Bearer x\r\nOrigin: http://a\r\n");
+  EXPECT_EQ(raw(request).head.find("Allow-Origin"), std::string::npos);
+  EXPECT_EQ(raw(request).status, 401U);
+  jindou::test::edit(options.config)->client_api.origins = "http://a";
+  jindou::test::edit(options.config)->client_api.calls_per_second = 1;
+  jindou::test::edit(options.config)->client_api.call_burst = 1;
+  EXPECT_NE(raw(request).head.find("Allow-Origin"), std::string::npos);
+  auto rejected = false;
+  for (int i = 0; i < 20 && !rejected; ++i)
+    rejected = raw(request).status == 429;
+  EXPECT_TRUE(rejected);
+}
+
+} // namespace
+
+} // namespace jindou::actors::http
