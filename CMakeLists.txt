@@ -1,5 +1,5 @@
 cmake_minimum_required(VERSION 3.25)
-# Who names no preset gets what users run.
+# A build without a preset is fully optimised.
 if(NOT CMAKE_BUILD_TYPE AND NOT DEFINED ENV{CMAKE_BUILD_TYPE})
   set(CMAKE_BUILD_TYPE Release CACHE STRING "" FORCE)
   set(CMAKE_UNITY_BUILD ON CACHE BOOL "")

@@ -56,8 +56,9 @@ foreach(folder IN LISTS jindou_cold_folders jindou_hot_folders)
   endif()
 endforeach()
 
-# Other build types compile everything with one set of flags.
-string(COMPARE EQUAL "${CMAKE_BUILD_TYPE}" Release jindou_has_cold_code)
+# Only the preset `release` turns this on. Packages and installations are fully optimised.
+option(JINDOU_COLD_CODE "Compile the cold folders without optimisation" OFF)
+set(jindou_has_cold_code ${JINDOU_COLD_CODE})
 
 # Each inlined copy of a function is optimised again. Most copies of larger functions
 # sit on paths that handle errors, where they only make the code longer. These flags

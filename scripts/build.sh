@@ -1,6 +1,6 @@
 #!/bin/bash
 # Builds programs and tests of one preset.
-# usage: scripts/build.sh [release|dev|asan|sanitize] [target...]
+# usage: scripts/build.sh [release|package|dev|asan|sanitize] [target...]
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
@@ -12,5 +12,9 @@ said=$(cmake --preset "$preset" 2>&1) || { echo "$said" >&2 && exit 1; }
 [[ $said != *'cache to be deleted'* ]] || cmake --preset "$preset" >/dev/null
 [ "$preset" = release ] && folder=build || folder=build/$preset
 scripts/clean-if-headers-changed.sh "$folder"
-[ "$preset" = asan ] && megabytes=3200 || megabytes= # for its largest units
+case $preset in # for its largest units
+  asan) megabytes=3200 ;;
+  package) megabytes=2200 ;;
+  *) megabytes= ;;
+esac
 cmake --build --preset "$preset" -j "$(scripts/jobs.sh "$megabytes")" ${1:+--target "$@"}

@@ -47,7 +47,7 @@ first=$(scripts/deb.sh 0.1.0)
 second=$(scripts/deb.sh 0.1.1)
 [ "$first" != "$second" ] || fail "one file for two versions"
 
-say "a clean Debian 12"
+say "a clean Debian"
 scripts/debian-root.sh "$root"
 mount -t proc proc "$root/proc"
 cp "$first" "$second" "$root/var/tmp/"

@@ -5,8 +5,8 @@ set -euo pipefail
 cd "$(dirname "$0")/.."
 
 scripts/install.sh package >&2
-scripts/build-with-console.sh --require-console programs >&2
-if ! (cd build && fakeroot cpack -G DEB ${1:+-D CPACK_PACKAGE_VERSION="$1"}) \
+scripts/build-with-console.sh --package programs >&2
+if ! (cd build/package && fakeroot cpack -G DEB ${1:+-D CPACK_PACKAGE_VERSION="$1"}) \
   >build/package.log 2>&1; then
   cat build/package.log >&2
   exit 1

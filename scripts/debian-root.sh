@@ -1,8 +1,9 @@
 #!/bin/bash
-# Fills an empty directory with a minimal Debian 12 and the given packages. Run it as root.
+# Fills an empty directory with a minimal Debian and the given packages. Run it as root.
 # It needs the network.
 # usage: scripts/debian-root.sh directory [package...]
 #        BASE=directory  copy this Debian root instead of running debootstrap
+#        SUITE=trixie    the release of Debian (default: that of this system)
 set -euo pipefail
 
 root=$1
@@ -12,7 +13,8 @@ if [ -n "${BASE:-}" ]; then
   chroot "$root" env DEBIAN_FRONTEND=noninteractive apt-get -o Dpkg::Use-Pty=0 \
     install -y -qq --no-install-recommends "$@" >/dev/null
 else
+  suite=${SUITE:-$(sed -n 's/^VERSION_CODENAME=//p' /etc/os-release)}
   IFS=,
-  debootstrap --variant=minbase ${1:+--include="$*"} bookworm "$root" >/dev/null
+  debootstrap --variant=minbase ${1:+--include="$*"} "$suite" "$root" >/dev/null
 fi
 chmod 0755 "$root"

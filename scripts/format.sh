@@ -5,9 +5,9 @@ set -euo pipefail
 cd "$(dirname "$0")/.."
 
 # Another major version formats differently.
-tool=clang-format-14
+tool=clang-format-19
 command -v "$tool" >/dev/null || {
-  echo "format.sh: clang-format-14 is missing: scripts/install.sh test" >&2
+  echo "format.sh: $tool is missing: scripts/install.sh test" >&2
   exit 1
 }
 options=(-i)

@@ -50,9 +50,9 @@ mkdir "$work/base" "$work/package"
 scripts/debian-root.sh "$work/base"
 rm -f "$work"/base/var/cache/apt/archives/*.deb "$work"/base/var/lib/apt/lists/*_*
 printf 'FROM scratch\nCOPY . /\n' >"$work/Dockerfile"
-build -f "$work/Dockerfile" -t debian:12 -t debian:12-slim "$work/base"
+build -f "$work/Dockerfile" -t test-base "$work/base"
 
-flags=()
+flags=(--build-arg BASE_IMAGE=test-base)
 if [ -n "${PACKAGE:-}" ]; then
   cp "$PACKAGE" "$work/package/jindou.deb"
   flags+=(--build-context "package=$work/package")

@@ -1,13 +1,41 @@
 #!/bin/bash
-# Installs what is missing, with apt, on Debian 12.
+# Installs what is missing, with apt, on Debian 12 or 13.
 # usage: scripts/install.sh build|console|test|peers|count|profile|fuzz|python|lint|package|root|images
 set -euo pipefail
 
+# A field of /etc/os-release. Tests name another file in JINDOU_OS_RELEASE.
+system_field() {
+  sed -n "s/^$1=//p" "${JINDOU_OS_RELEASE:-/etc/os-release}" 2>/dev/null | tr -d "\"'" || true
+}
+
+# Other systems have other package names, or lack CAF 0.17.6.
+require_supported_system() {
+  [[ $system != "debian 1"[23] ]] || return 0
+  local name
+  name=$(system_field PRETTY_NAME)
+  cat >&2 <<TEXT
+jindou builds on Debian 12 and 13. This system is ${name:-$(uname -s)}.
+Build and run the container image instead (docs/operate/docker.md):
+
+  docker build -t jindou .
+
+If you have installed the compiler and the libraries yourself, set JINDOU_SKIP_INSTALL=1.
+TEXT
+  exit 1
+}
+
+[ -z "${JINDOU_SKIP_INSTALL:-}" ] || exit 0
+system="$(system_field ID) $(system_field VERSION_ID)"
+# This comes first, because the bash of macOS cannot run the rest of the script.
+command -v dpkg-query >/dev/null || require_supported_system
+# The default Boost of Debian 12 is too old.
+[ "$system" = "debian 12" ] && boost=libboost1.81-dev || boost=libboost-dev
+
 build_packages="clang-19 lld-19 make cmake ninja-build ccache libcaf-dev libssl-dev
-  libsqlite3-dev libspdlog-dev libfmt-dev nlohmann-json3-dev libboost1.81-dev
+  libsqlite3-dev libspdlog-dev libfmt-dev nlohmann-json3-dev $boost
   prometheus-cpp-dev libsystemd-dev libgtest-dev libjemalloc-dev libcli11-dev
   libedit-dev libyaml-cpp-dev libcurl4-openssl-dev curl"
-test_packages="clang-format-14 libclang-rt-19-dev chromium sqlite3 python3-grpcio"
+test_packages="clang-format-19 libclang-rt-19-dev chromium sqlite3 python3-grpcio"
 # For the tests that run nodes as containers.
 test_packages+=" iproute2 wget"
 declare -A more_packages=(
@@ -74,6 +102,7 @@ main() {
   local missing
   missing=$(missing_packages "$1" | tr '\n' ' ')
   [ -n "$missing" ] || return 0
+  require_supported_system
   echo "installing: $missing"
   export DEBIAN_FRONTEND=noninteractive
   as_root apt-get update -qq

@@ -3,27 +3,52 @@
 #
 #   docker build -t jindou .
 #   docker build -t jindou:drop-in --target drop-in .
+#
+# That page also describes the arguments BASE_IMAGE, APT_MIRROR, NPM_REGISTRY and JOBS.
 
-FROM debian:12 AS build
-COPY . /src
+ARG BASE_IMAGE=debian:12-slim
+
+FROM ${BASE_IMAGE} AS base
+ARG APT_MIRROR
+# A mirror has Debian's updates in the folder `debian-security`, beside `debian`.
+RUN if [ -n "$APT_MIRROR" ]; then \
+    mirror=${APT_MIRROR%/}; \
+    find /etc/apt \( -name sources.list -o -name debian.sources \) -exec sed -i -E \
+      "s#https?://[^ ]+/(debian(-security)?)/?( |\$)#${mirror%/debian}/\\1\\3#" {} +; \
+  fi
+
+FROM base AS build
 WORKDIR /src
-RUN scripts/deb.sh
+# Only this script is copied first, so that a changed source does not repeat the installation.
+COPY scripts/install.sh scripts/
+RUN scripts/install.sh package && scripts/install.sh console
+COPY . .
+ARG NPM_REGISTRY
+ARG JOBS
+RUN env ${NPM_REGISTRY:+npm_config_registry="$NPM_REGISTRY"} JINDOU_JOBS="$JOBS" scripts/deb.sh
 
 # To use a finished package and compile nothing, add
 # `--build-context package=FOLDER`. The folder must hold exactly one package.
 FROM scratch AS package
 COPY --from=build /src/build/package/*.deb /
 
-FROM debian:12-slim AS installed
+# This list rarely changes, so the layer that installs it stays in the cache.
+FROM base AS dependencies
 COPY --from=package /*.deb /tmp/
+RUN dpkg-deb --field /tmp/*.deb Depends >/dependencies
+
+FROM base AS installed
+COPY --from=dependencies /dependencies /tmp/
 # The user is created first, so that its ids do not depend on other packages.
 # Existing volumes belong to these ids, so they must never change.
 RUN groupadd --system --gid 101 jindou \
   && useradd --system --uid 100 --gid 101 --home-dir /var/lib/jindou \
     --shell /usr/sbin/nologin jindou \
   && apt-get update \
-  && apt-get install -y --no-install-recommends /tmp/*.deb ca-certificates wget \
-  && rm -rf /tmp/*.deb /var/lib/apt/lists/*
+  && apt-get satisfy -y --no-install-recommends "$(cat /tmp/dependencies)" ca-certificates wget \
+  && rm -rf /tmp/dependencies /var/lib/apt/lists/*
+COPY --from=package /*.deb /tmp/
+RUN dpkg --install /tmp/*.deb && rm /tmp/*.deb
 
 # Replaces the image of WuKongIM v2 in an existing deployment. Like that image,
 # it runs as root and has no health check of its own.

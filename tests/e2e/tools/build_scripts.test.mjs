@@ -1,6 +1,7 @@
-// The check for replaced system headers, on a small project with a real ninja.
+// The check for replaced system headers, on a small project with a real ninja, and the choice
+// of packages for each system.
 import assert from 'node:assert/strict';
-import { execFileSync } from 'node:child_process';
+import { execFileSync, spawnSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, rmSync, utimesSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { test } from 'node:test';
@@ -41,4 +42,32 @@ build a.o: cc a.cpp
   await install('used.h', 'int two;');
   assert.equal(compiles(), true);
   assert.equal(compiles(), false);
+});
+
+/** Runs `install.sh build` on a system that has no packages, and whose apt only prints. */
+function installOn(t, release, env = {}) {
+  const root = mkdtempSync(`${tmpdir()}/jindou-install-`);
+  t.after(() => rmSync(root, { recursive: true }));
+  writeFileSync(`${root}/os-release`, release);
+  const programs = { 'dpkg-query': 'exit 1', 'apt-get': 'echo apt "$@" >&2', sudo: '"$@"' };
+  for (const [name, text] of Object.entries(programs))
+    writeFileSync(`${root}/${name}`, `#!/bin/sh\n${text}\n`, { mode: 0o755 });
+  return spawnSync(fileURLToPath(new URL('../../../scripts/install.sh', import.meta.url)),
+    ['build'], { encoding: 'utf8',
+      env: { PATH: `${root}:/usr/bin:/bin`, JINDOU_OS_RELEASE: `${root}/os-release`, ...env } });
+}
+
+test('each release of Debian gets the Boost that it has', (t) => {
+  assert.match(installOn(t, 'ID=debian\nVERSION_ID="12"\n').stderr, / libboost1\.81-dev /);
+  assert.match(installOn(t, 'ID=debian\nVERSION_ID="13"\n').stderr, / libboost-dev /);
+});
+
+test('another system is pointed to the image, and nothing is installed', (t) => {
+  const release = 'PRETTY_NAME="Ubuntu 24.04 LTS"\nID=ubuntu\nVERSION_ID="24.04"\n';
+  const { status, stderr } = installOn(t, release);
+  assert.equal(status, 1);
+  assert.match(stderr, /This system is Ubuntu 24\.04 LTS.*docker build/s);
+  assert.doesNotMatch(stderr, /^apt /m);
+  const skipped = installOn(t, release, { JINDOU_SKIP_INSTALL: '1' });
+  assert.deepEqual([skipped.status, skipped.stderr], [0, '']);
 });

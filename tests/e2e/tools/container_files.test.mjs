@@ -23,7 +23,8 @@ const flags = /(?<![\w-])--[a-z][\w-]*(\.[\w-]+)*/g;
 /** Returns the variable and the flag of every option, and all names in the help texts. */
 function knownNames() {
   const help = outputOf('jindou-node', '--help') + outputOf('jindou-move', '--help');
-  const names = [...all(help, variables), ...all(help, flags)];
+  // The build scripts read JINDOU_JOBS.
+  const names = ['JINDOU_JOBS', ...all(help, variables), ...all(help, flags)];
   let section;
   for (const [, heading, key] of outputOf('jindou-node', '--manual')
     .matchAll(/^(?:\[(.+)\]$|;? ?([a-z][\w-]*) = )/gm)) {
