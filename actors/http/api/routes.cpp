@@ -5,6 +5,7 @@
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/http/server/query.hpp"
 #include "actors/log.hpp"
+#include "actors/node_api/side_thread.hpp"
 #include "messages/basics/visible_text.hpp"
 #include "messages/log/command_traits.hpp"
 
@@ -264,6 +265,18 @@ http_answer no_such_page() {
 
 result<std::monostate, bad_request> parse_nothing(std::string_view) {
   return std::monostate{};
+}
+
+waiting<http_answer> parse_aside(http_call& call,
+                                 parsed_call (*parse)(std::string_view)) {
+  // The parser can outlast the request.
+  const auto body = std::make_shared<const std::string>(call.request.body);
+  std::function<parsed_call()> work = [parse, body] { return parse(*body); };
+  const auto rest = co_await compute_aside(call, std::move(work));
+  if (!rest)
+    co_return failure(errc::busy, call.options.node);
+  call.renew_deadline();
+  co_return co_await (*rest)(call);
 }
 
 waiting<http_answer> ready_answer(http_answer x) {

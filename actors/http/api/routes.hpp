@@ -4,6 +4,8 @@
 #include "actors/http/api/json/json_body.hpp"
 #include "messages/log/command.hpp"
 
+#include <cstddef>
+#include <functional>
 #include <span>
 #include <string>
 #include <string_view>
@@ -140,6 +142,37 @@ waiting<http_answer> run_steps(http_call& call,
     co_return http_answer{200, answer(std::move(*outcome))};
 }
 
+/// The HTTP thread parses a body of this size in at most about 25 ms.
+constexpr std::size_t small_body_bytes_max = 512 << 10;
+
+/// The rest of a handler whose body has been parsed.
+using parsed_call = std::function<waiting<http_answer>(http_call&)>;
+
+/// Parses a large body on the side thread, so that other requests need not
+/// wait. Then it runs the rest of the handler.
+waiting<http_answer> parse_aside(http_call& call,
+                                 parsed_call (*parse)(std::string_view));
+
+/// Calls `Rest` with the call and the `result` of parsing its body.
+template <auto Parse, auto Rest>
+waiting<http_answer> with_body(http_call& call) {
+  if (call.request.body.size() <= small_body_bytes_max)
+    return Rest(call, parse_body(Parse, call.request.body));
+  return parse_aside(call, [](std::string_view body) -> parsed_call {
+    return [request = parse_body(Parse, body)](http_call& x) mutable {
+      return Rest(x, std::move(request));
+    };
+  });
+}
+
+/// Runs `run_steps` as the rest of a handler.
+template <auto Action, auto Answer>
+struct rest_of_steps {
+  waiting<http_answer> operator()(http_call& call, auto request) const {
+    return run_steps(call, std::move(request), Action, Answer);
+  }
+};
+
 /// The handler of a call that asks the node. It has the same answer at every
 /// node of a cluster, and what it changes is in force on all before its 200.
 /// Shape:  `Request Parse(json_fields& body)`, or
@@ -151,8 +184,7 @@ waiting<http_answer> run_steps(http_call& call,
 template <auto Parse, auto Action, auto Answer>
 waiting<http_answer> steps(http_call& call) {
   if constexpr (std::is_invocable_v<decltype(Parse), json_fields&>)
-    return run_steps(call, parse_body(Parse, call.request.body), Action,
-                     Answer);
+    return with_body<Parse, rest_of_steps<Action, Answer>{}>(call);
   else
     return run_steps(call, Parse(call.request.query), Action, Answer);
 }

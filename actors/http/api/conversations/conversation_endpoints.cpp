@@ -1,4 +1,5 @@
 #include "actors/http/api/conversations/conversation_list.hpp"
+#include "actors/http/api/conversations/large_conversation.hpp"
 #include "actors/http/api/conversations/newest_conversations.hpp"
 #include "actors/http/api/edits/epoch_header.hpp"
 #include "actors/http/api/request_fields.hpp"
@@ -202,8 +203,13 @@ waiting<errc> add_element(http_call& call, std::string_view uid,
   if (!streams)
     co_return streams.error();
   out += out.size() > 1 ? "," : "";
-  out += conversation_json(uid, x.of, found, show, *streams);
-  co_return errc::none;
+  if (!is_large_conversation(shown)) {
+    out += conversation_json(uid, x.of, found, show, *streams);
+    co_return errc::none;
+  }
+  large_conversation all{std::string{uid}, x.of, found, show,
+                         *std::move(streams)};
+  co_return co_await append_large_conversation(call, std::move(all), out);
 }
 
 /// Answers with the texts of all; `also_empty`: even of channels without a

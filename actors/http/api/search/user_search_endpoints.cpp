@@ -4,9 +4,13 @@
 #include "actors/http/api/routes.hpp"
 #include "actors/node_api/read_access.hpp"
 #include "actors/node_api/reads.hpp"
+#include "actors/node_api/side_thread.hpp"
 
 #include <algorithm>
 #include <chrono>
+#include <functional>
+#include <memory>
+#include <optional>
 #include <utility>
 
 // Searches the text of a user's messages. The index selects the page, and the
@@ -23,6 +27,16 @@ constexpr std::size_t searched_channels_at_once = 500;
 constexpr std::size_t searched_channels_max = 200'000;
 constexpr std::size_t hits_read_at_once = 16;
 constexpr std::size_t hits_bytes_max = 32 << 20;
+
+/// The HTTP thread renders a hit of this size in less than a millisecond.
+/// Larger ones go to its side thread, so that other requests need not wait.
+constexpr std::size_t small_hit_bytes_max = 4 << 10;
+
+/// A request, with the keys that the node searches.
+struct keyed_search {
+  user_search request;
+  std::vector<std::string> keys;
+};
 
 using search_scopes = std::vector<text_query::scope>;
 
@@ -71,9 +85,8 @@ waiting<result<text_hits>> ask_index(http_call& call, const text_query& query) {
 /// search waited for the index.
 class hit_page {
 public:
-  hit_page(http_call& call, const user_search& request,
-           std::span<const std::string> keys)
-      : call_(call), request_(request), keys_(keys) {
+  hit_page(http_call& call, std::shared_ptr<const keyed_search> what)
+      : call_(call), search_(std::move(what)) {
     // nop
   }
 
@@ -81,12 +94,12 @@ public:
     std::vector<history_range> ranges;
     std::vector<channel_key> channels;
     for (const auto& x : hits) {
-      channels.push_back(request_.query.channels[x.channel].channel);
+      channels.push_back(search_->request.query.channels[x.channel].channel);
       ranges.push_back({channels.back(), x.seq, x.seq, 1});
     }
     call_.renew_deadline();
     auto found = co_await read_applied_all(call_, ranges);
-    auto readable = co_await readable_among(call_, request_.uid,
+    auto readable = co_await readable_among(call_, search_->request.uid,
                                             command::conversation_kind::chat,
                                             std::move(channels));
     if (!readable)
@@ -117,30 +130,49 @@ private:
         co_return streams.error();
       streamed = search::stream_text(streams->front());
     }
-    if (auto one = hit_json(request_, keys_, {channel, x, streamed}))
-      json.append(count++ == 0 ? "" : ",").append(*one);
+    const auto one = co_await render(channel, x, std::move(streamed));
+    if (!one)
+      co_return one.error();
+    if (*one)
+      json.append(count++ == 0 ? "" : ",").append(**one);
     auto most = scaled_to_memory(hits_bytes_max, call_.options.memory->limit());
     co_return count > 1 && json.size() > most ? errc::too_large
                                               : result<void>{};
   }
 
+  waiting<result<std::optional<std::string>>> render(const channel_key& channel,
+                                                     const stored_message& x,
+                                                     std::string streamed) {
+    const auto bytes = x.body.payload.size() + streamed.size();
+    std::function work{[by = search_, channel, x, text = std::move(streamed)] {
+      return hit_json(by->request, by->keys, {channel, x, text});
+    }};
+    if (bytes <= small_hit_bytes_max)
+      co_return work();
+    call_.renew_deadline();
+    auto res = co_await compute_aside(call_, std::move(work));
+    call_.renew_deadline();
+    co_return res;
+  }
+
   http_call& call_;
-  const user_search& request_;
-  std::span<const std::string> keys_;
+  std::shared_ptr<const keyed_search> search_;
 };
 
-waiting<result<std::string>> run_search(http_call& call, user_search request) {
+waiting<result<std::string>> run_search(http_call& call, user_search asked) {
   auto began = std::chrono::steady_clock::now();
-  auto keys = search::payload_keys(call.options.config->search.keys);
+  const auto all = std::make_shared<keyed_search>();
+  all->keys = search::payload_keys(call.options.config->search.keys);
+  auto& request = all->request = std::move(asked);
   auto scopes = co_await scopes_of(call, request);
   if (!scopes)
     co_return scopes.error();
   request.query.channels = *std::move(scopes);
-  request.query.terms = terms_by_key(request, keys);
+  request.query.terms = terms_by_key(request, all->keys);
   auto hits = co_await ask_index(call, request.query);
   if (!hits)
     co_return hits.error();
-  hit_page page{call, request, keys};
+  hit_page page{call, all};
   for (std::span left{hits->page}; !left.empty();) {
     auto wave = left.first(std::min(hits_read_at_once, left.size()));
     left = left.subspan(wave.size());
@@ -174,10 +206,10 @@ http_answer plugin_failure(unsigned http, unsigned status,
 }
 
 /// The status codes are those of v2 with and without its search plugin.
-waiting<http_answer> answer_user_search(http_call& call) {
+waiting<http_answer>
+answer_user_search(http_call& call, result<user_search, bad_request> request) {
   if (!call.options.config->search.on)
     co_return plugin_failure(400, 404, search_is_off);
-  auto request = parse_body(parse_user_search, call.request.body);
   if (!request)
     co_return failure(request.error().text);
   auto json = co_await search_messages(call, *std::move(request));
@@ -200,7 +232,8 @@ waiting<result<std::string, bad_request>> search_messages(http_call& call,
 
 std::span<const route> text_search_routes() {
   static constexpr route rows[]{
-    {"POST", "/plugins/wk.plugin.search/usersearch", answer_user_search},
+    {"POST", "/plugins/wk.plugin.search/usersearch",
+     with_body<parse_user_search, answer_user_search>},
   };
   return rows;
 }

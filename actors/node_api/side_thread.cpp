@@ -1,0 +1,50 @@
+#include "actors/node_api/side_thread.hpp"
+
+#include <boost/asio/post.hpp>
+#include <boost/asio/thread_pool.hpp>
+
+#include <exception>
+#include <optional>
+
+namespace jindou::actors {
+
+namespace {
+
+/// As a service of its loop, the thread ends before the loop is destroyed.
+class side_thread final : public boost::asio::execution_context::service {
+public:
+  static inline boost::asio::execution_context::id id;
+
+  explicit side_thread(boost::asio::execution_context& loop)
+      : service(loop), pool(std::in_place, 1) {
+    // nop
+  }
+
+  std::optional<boost::asio::thread_pool> pool;
+
+private:
+  void shutdown() override {
+    pool.reset();
+  }
+};
+
+/// The reply that the work owns reports the failure when it is destroyed.
+void run_or_drop(const std::function<void()>& work) {
+  try {
+    work();
+  } catch (const std::exception&) {
+    return;
+  }
+}
+
+} // namespace
+
+void post_to_side_thread(boost::asio::execution_context& loop,
+                         std::function<void()> work) {
+  run_or_drop([&] {
+    boost::asio::post(*boost::asio::use_service<side_thread>(loop).pool,
+                      [work = std::move(work)] { run_or_drop(work); });
+  });
+}
+
+} // namespace jindou::actors
