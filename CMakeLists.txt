@@ -28,6 +28,7 @@ find_package(spdlog REQUIRED)
 find_package(nlohmann_json REQUIRED)
 find_package(yaml-cpp REQUIRED)
 find_package(Boost 1.81 REQUIRED)
+find_library(JINDOU_UTF8PROC utf8proc REQUIRED)
 
 if(JINDOU_FUZZ) # the preset `fuzz` builds nothing else
   add_subdirectory(tests/fuzz)
@@ -42,7 +43,7 @@ include(precompiled)
 
 # Who may use what: rooms include only messages, apps see all.
 jindou_room(messages MAY_USE CAF::core OpenSSL::SSL
-                             nlohmann_json::nlohmann_json)
+                             nlohmann_json::nlohmann_json ${JINDOU_UTF8PROC})
 jindou_room(storage MAY_USE jindou_messages SQLite::SQLite3 spdlog::spdlog)
 jindou_room(cluster MAY_USE jindou_messages CAF::openssl spdlog::spdlog)
 jindou_room(actors MAY_USE jindou_messages CAF::openssl spdlog::spdlog jindou_asio

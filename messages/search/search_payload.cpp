@@ -37,10 +37,12 @@ public:
   }
 
   bool truth(bool) override {
+    found.has_other_values = true;
     return true;
   }
 
   bool number(std::string_view digits) override {
+    found.has_other_values = true;
     if (depth_ != 1 || name_ != "type")
       return true;
     std::int64_t x = 0;
@@ -59,7 +61,8 @@ public:
   }
 
   bool begin_object() override {
-    ++depth_;
+    if (++depth_ > 1)
+      found.has_other_values = true;
     return true;
   }
 

@@ -27,6 +27,8 @@ struct payload_fields {
   std::optional<std::int64_t> type;
   /// The members that are strings.
   text_members texts;
+  /// True if any member is a number, a truth value, a list or an object.
+  bool has_other_values = false;
 
   /// Returns an empty text if there is no such member.
   std::string_view text(std::string_view key) const;
@@ -55,8 +57,8 @@ std::optional<payload_fields> fields_of(const command::append_message& x,
 /// True if the streams of a message include the event `stream.finish`.
 bool is_finished(std::span<const stream_state> streams);
 
-/// Returns the text of those streams of a message that have ended and are not
-/// private, with a line break between them.
+/// Returns the text of those streams of a message that have ended and have had
+/// no private event, with a line break between them.
 std::string stream_text(std::span<const stream_state> streams);
 
 } // namespace jindou::search

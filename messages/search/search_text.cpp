@@ -1,126 +1,15 @@
 #include "messages/search/search_text.hpp"
 
+#include "messages/search/text_folder.hpp"
 #include "messages/wire/json_reader.hpp"
-#include "messages/wire/json_text.hpp"
 
 #include <algorithm>
-#include <cstdint>
 #include <cstring>
+#include <utility>
 
 namespace jindou::search {
 
 namespace {
-
-/// The capital letters from `first` to `last`, at distances of `step`. Adding
-/// `shift` gives the small letter.
-struct capital_range {
-  char32_t first;
-  char32_t last;
-  std::int32_t shift;
-  char32_t step = 1;
-};
-
-/// Sorted. A change of these rules needs a new `index_format`.
-constexpr capital_range capital_ranges[]{
-  // Latin
-  {0xc0, 0xd6, 32},
-  {0xd8, 0xde, 32},
-  {0x100, 0x12e, 1, 2},
-  {0x130, 0x130, 'i' - 0x130},
-  {0x131, 0x131, 'i' - 0x131}, // The capital of the Turkish dotless i is I.
-  {0x132, 0x136, 1, 2},
-  {0x139, 0x147, 1, 2},
-  {0x14a, 0x176, 1, 2},
-  {0x178, 0x178, 0xff - 0x178},
-  {0x179, 0x17d, 1, 2},
-  {0x18f, 0x18f, 0x259 - 0x18f},
-  {0x1a0, 0x1a4, 1, 2},
-  {0x1af, 0x1af, 1},
-  {0x1cd, 0x1db, 1, 2},
-  {0x1de, 0x1ee, 1, 2},
-  {0x1f8, 0x21e, 1, 2},
-  {0x222, 0x232, 1, 2},
-  // Greek
-  {0x386, 0x386, 38},
-  {0x388, 0x38a, 37},
-  {0x38c, 0x38c, 64},
-  {0x38e, 0x38f, 63},
-  {0x391, 0x3ab, 32},
-  {0x3c2, 0x3c2, 1}, // The final sigma.
-  // Cyrillic and Armenian
-  {0x400, 0x40f, 80},
-  {0x410, 0x42f, 32},
-  {0x460, 0x480, 1, 2},
-  {0x48a, 0x4be, 1, 2},
-  {0x4c1, 0x4cd, 1, 2},
-  {0x4d0, 0x52e, 1, 2},
-  {0x531, 0x556, 48},
-  // More Latin, with the letters of Vietnamese
-  {0x1e00, 0x1e94, 1, 2},
-  {0x1e9e, 0x1e9e, 0xdf - 0x1e9e},
-  {0x1ea0, 0x1efe, 1, 2},
-};
-
-/// Returns the character that represents `x` in normalized text.
-char32_t folded(char32_t x) {
-  if (x >= 0xff01 && x <= 0xff5e) // the full-width forms of ASCII
-    x -= 0xfee0;
-  if (x <= ' ' || (x >= 0x7f && x <= 0xa0) || x == 0x3000
-      || (x >= 0x2000 && x <= 0x200a))
-    return ' ';
-  if (x < 0x80 || x >= 0x1f00)
-    return x >= 'A' && x <= 'Z' ? x + 32 : x;
-  const auto* at
-    = std::ranges::lower_bound(capital_ranges, x, {}, &capital_range::last);
-  auto capital = at != std::end(capital_ranges) && x >= at->first
-                 && (x - at->first) % at->step == 0;
-  return capital ? x + static_cast<char32_t>(at->shift) : x;
-}
-
-/// True for a folded letter of the alphabets above, and for a combining accent.
-bool is_word_letter(char32_t x) {
-  return (x >= 'a' && x <= 'z') || (x >= 0x1e00 && x < 0x1f00)
-         || (x >= 0xc0 && x <= 0x587 && x != 0xd7 && x != 0xf7);
-}
-
-struct text_character {
-  char32_t folded = ' ';
-  std::size_t size = 1;
-};
-
-text_character first_character(std::string_view text) {
-  char32_t code = static_cast<unsigned char>(text.front());
-  if (code < 0x80)
-    return {folded(code), 1};
-  auto size = wire::utf8_size(text);
-  if (size == 0)
-    return {};
-  code &= 0xffU >> (size + 1);
-  for (auto c : text.substr(1, size - 1))
-    code = code << 6 | (static_cast<unsigned char>(c) & 0x3fU);
-  return {folded(code), size};
-}
-
-/// Also lists, for each byte of the result, where its character is in `text`.
-std::string normalize(std::string_view text,
-                      std::vector<std::uint32_t>* origins) {
-  std::string res;
-  res.reserve(text.size() + 8);
-  auto in_word = false;
-  for (std::size_t at = 0; at < text.size();) {
-    auto [code, size] = first_character(text.substr(at));
-    auto letter = is_word_letter(code);
-    if ((code == ' ' || (letter && !in_word)) && !res.ends_with(' '))
-      res += ' ';
-    if (code != ' ')
-      wire::append_utf8(res, code);
-    if (origins != nullptr)
-      origins->resize(res.size(), static_cast<std::uint32_t>(at));
-    in_word = letter;
-    at += size;
-  }
-  return res;
-}
 
 /// Unlike `string_view::find`, this takes linear time for every input.
 std::size_t find_term(std::string_view text, std::string_view term,
@@ -150,28 +39,66 @@ std::size_t chars_on(std::string_view text, std::size_t at, std::size_t n) {
   return at;
 }
 
-/// Returns 1 for each byte of `text` that belongs to an occurrence of a term.
-/// It skips occurrences that are too late for the fragment, because a long text
+/// Returns 1 if a term begins with the space before a word, which is no hit.
+std::size_t leading_space(std::string_view term) {
+  return term.front() == ' ' ? 1 : 0;
+}
+
+std::size_t first_hit(std::string_view plain,
+                      std::span<const std::string> terms) {
+  auto res = std::string_view::npos;
+  for (const auto& term : terms)
+    if (const auto at = find_term(plain, term); at != std::string_view::npos)
+      res = std::min(res, at + leading_space(term));
+  return res;
+}
+
+/// Where a cluster begins, in the original text and in the normalized one.
+struct cluster_start {
+  std::size_t text = 0;
+  std::size_t plain = 0;
+};
+
+/// Lists the clusters that a fragment can have from the normalized byte `first`
+/// on. The last element is their end.
+std::vector<cluster_start> clusters_from(std::string_view text,
+                                         std::size_t first) {
+  text_folder in{text};
+  std::vector<cluster_start> res(1);
+  for (; in.folded.size() <= first; in.next())
+    res.front() = {in.position(), in.folded.size()};
+  res.push_back({in.position(), in.folded.size()});
+  while (!in.done() && res.size() <= fragment_chars) {
+    in.next();
+    res.push_back({in.position(), in.folded.size()});
+  }
+  return res;
+}
+
+/// Returns 1 for each byte of `text` whose cluster has a part of a term. It
+/// skips occurrences that are too late for the fragment, because a long text
 /// can have millions of them.
 std::string marked_bytes(std::string_view text,
                          std::span<const std::string> terms) {
   std::string res(text.size(), '\0');
-  if (terms.empty())
+  const auto plain = terms.empty() ? std::string{} : normalized(text);
+  const auto first = first_hit(plain, terms);
+  if (first == std::string_view::npos)
     return res;
-  std::vector<std::uint32_t> origins;
-  auto plain = normalize(text, &origins);
-  origins.push_back(static_cast<std::uint32_t>(text.size()));
-  for (const auto& term : terms) {
-    const std::size_t space = term.front() == ' ' ? 1 : 0;
-    auto at = find_term(plain, term);
-    if (at == std::string_view::npos)
-      continue;
-    const auto end = chars_on(text, origins[at + space], fragment_chars);
-    for (; at != std::string_view::npos && origins[at + space] < end;
-         at = find_term(plain, term, at + term.size()))
-      std::fill(res.begin() + origins[at + space],
-                res.begin() + origins[at + term.size()], '\1');
-  }
+  const auto starts = clusters_from(text, first);
+  auto text_at = [&](auto i) {
+    return res.begin() + (i == starts.end() ? starts.back() : *i).text;
+  };
+  for (const auto& term : terms)
+    for (auto at = find_term(plain, term, first - std::min(first, 1UL));
+         at < starts.back().plain;
+         at = find_term(plain, term, at + term.size())) {
+      const auto begin = std::ranges::upper_bound(
+        starts, at + leading_space(term), {}, &cluster_start::plain);
+      const auto end = std::ranges::lower_bound(starts, at + term.size(), {},
+                                                &cluster_start::plain);
+      std::fill(text_at(begin - 1), text_at(end), '\1');
+    }
   return res;
 }
 
@@ -188,19 +115,30 @@ void append_html(std::string& to, char c) {
 } // namespace
 
 std::string normalized(std::string_view text) {
-  return normalize(text, nullptr);
+  text_folder in{text};
+  while (!in.done())
+    in.next();
+  return std::move(in.folded);
+}
+
+std::vector<std::string_view> words_of(std::string_view keyword) {
+  std::vector<std::string_view> res;
+  for (std::size_t begin = 0, at = 0; at <= keyword.size();) {
+    const auto space = at < keyword.size() ? space_size(keyword.substr(at)) : 1;
+    if (space != 0 && at > begin)
+      res.push_back(keyword.substr(begin, at - begin));
+    at += space != 0 ? space
+                     : std::max(wire::utf8_size(keyword.substr(at)), 1UL);
+    begin = space != 0 ? at : begin;
+  }
+  return res;
 }
 
 std::vector<std::string> terms_of(std::string_view keyword) {
   std::vector<std::string> res;
-  for (std::size_t begin = 0, at = 0; at <= keyword.size();) {
-    auto next = at < keyword.size() ? first_character(keyword.substr(at))
-                                    : text_character{};
-    if (next.folded == ' ' && at > begin)
-      res.push_back(normalized(keyword.substr(begin, at - begin)));
-    at += next.size;
-    begin = next.folded == ' ' ? at : begin;
-  }
+  for (const auto word : words_of(keyword))
+    if (auto term = normalized(word); !term.empty() && term != " ")
+      res.push_back(std::move(term));
   return res;
 }
 

@@ -6,17 +6,22 @@
 #include <string_view>
 #include <vector>
 
-/// The rules by which a keyword matches a text. Both are *normalized*: letters
-/// are in lower case, and one space stands before each word of an alphabet. A
-/// byte search then finds the beginning of such a word, and any part of other
-/// text, such as Chinese or digits. Pure.
+/// The rules by which a keyword matches a text. Both are *normalized*: they get
+/// the NFKC case folding of Unicode and the spellings of `text_folder.cpp`, and
+/// one space stands before each word of an alphabet. A byte search then finds
+/// the beginning of such a word, and any part of other text, such as Chinese or
+/// digits. Pure.
 namespace jindou::search {
 
 /// Returns the normalized form of `text`. It has no control characters. Invalid
 /// UTF-8 counts as white space.
 std::string normalized(std::string_view text);
 
-/// Splits a keyword at white space, and normalizes each part.
+/// Splits a keyword at white space.
+std::vector<std::string_view> words_of(std::string_view keyword);
+
+/// Normalizes the words of a keyword. It leaves out a word that has only
+/// characters which a search ignores.
 std::vector<std::string> terms_of(std::string_view keyword);
 
 /// True if there are terms, and the normalized `text` has all of them.

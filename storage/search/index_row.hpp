@@ -13,7 +13,7 @@ namespace jindou::storage {
 
 /// The version of the index's tables and of the rules in `messages/search`. An
 /// index of another version is rebuilt.
-constexpr int index_format = 1;
+constexpr int index_format = 2;
 
 /// The `type` of a payload that has none.
 constexpr std::int64_t no_payload_type = INT64_MIN;

@@ -1,6 +1,7 @@
 #include "storage/search/search_index.hpp"
 
 #include "messages/metrics/counter.hpp"
+#include "messages/search/text_folder.hpp"
 #include "storage/log.hpp"
 #include "storage/search/index_scan.hpp"
 
@@ -32,7 +33,8 @@ bool has_elapsed(std::int64_t since, std::int64_t interval, std::int64_t now) {
 }
 
 std::string index_identity(const index_options& x) {
-  auto res = std::to_string(index_format) + ' ' + x.store_id
+  auto res = std::to_string(index_format) + ' '
+             + std::string{search::unicode_version()} + ' ' + x.store_id
              + (x.rules.expire_on ? " expire" : " keep");
   for (const auto& key : x.rules.keys)
     res += ',' + key;

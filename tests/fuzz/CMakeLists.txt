@@ -15,7 +15,8 @@ target_compile_definitions(jindou_decoders
 target_link_libraries(
   jindou_decoders
   PUBLIC jindou_flags jindou_asio CAF::core OpenSSL::SSL SQLite::SQLite3
-         spdlog::spdlog nlohmann_json::nlohmann_json yaml-cpp CURL::libcurl)
+         spdlog::spdlog nlohmann_json::nlohmann_json yaml-cpp CURL::libcurl
+         ${JINDOU_UTF8PROC})
 
 foreach(target ${targets})
   add_executable(fuzz_${target} chosen_target.cpp)

@@ -90,6 +90,7 @@ list(APPEND decoders
      actors/channel/permission.cpp actors/http/api/edits/edit_requests.cpp
      actors/http/api/edits/update_feed.cpp actors/http/api/search/user_search.cpp
      messages/search/search_payload.cpp messages/search/search_text.cpp
+     messages/search/text_folder.cpp
      messages/users/erasure_job.cpp messages/users/user_export.cpp
      messages/wire/strict_payload.cpp messages/wire/update_events.cpp)
 

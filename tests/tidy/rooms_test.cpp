@@ -32,6 +32,7 @@ const names top_folders{"actors/gateway/", "actors/http/api/",
 const std::map<std::string, names> may_use{
   {"messages", {"caf"}},
   {"messages/tls", {"openssl"}},
+  {"messages/search", {"utf8proc.h"}},
   {"messages/wire", {"openssl", "nlohmann"}},
   {"configs", {"caf", "spdlog"}},
   {"storage", {"caf", "spdlog", "sqlite3.h"}},
@@ -44,8 +45,9 @@ const std::map<std::string, names> may_use{
 };
 
 /// All libraries that somebody is not allowed to use.
-const names libraries{"caf",   "openssl",    "nlohmann", "spdlog", "sqlite3.h",
-                      "boost", "prometheus", "CLI",      "curl"};
+const names libraries{"caf",       "openssl",   "nlohmann",   "spdlog",
+                      "sqlite3.h", "boost",     "prometheus", "CLI",
+                      "curl",      "utf8proc.h"};
 
 /// Decisions without actor, clock, socket or disk: std and messages only.
 const names pure_files{

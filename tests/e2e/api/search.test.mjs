@@ -100,6 +100,7 @@ test('all conditions must hold, and imported messages count', async () => {
   assert.deepEqual((await search(api, 'cid', 'plan', { limit: 3, page: 2 }))
     .messages.map((x) => x.timestamp), [1_700_000_001]);
   for (const [why, more] of [[/uid/, { uid: '' }], [/object/, { payload: [] }],
+    ...[7, ['plan'], true, {}].map((content) => [/strings/, { payload: { content } }]),
     [/1024 bytes/, { payload: { content: 'x'.repeat(1025) } }],
     [/100000/, { page: 5001 }]])
     await api.refuses(why, route, { uid: 'cid', ...more });
@@ -124,6 +125,20 @@ test('the text of a stream is found when it has ended', async () => {
   assert.deepEqual(await contents(api, 'fay', 'refund'), []);
   await api.ok(...event('close'));
   assert.deepEqual(await contents(api, 'fay', 'refund'), ['The refund is paid']);
+});
+
+test('large messages and requests give the same results', async () => {
+  const hall = await room(api, 'hall', 'ida');
+  const padding = 'x'.repeat(600_000);
+  for (const word of ['Straße', 'STRASSE'])
+    await send(api, hall, `${padding} ${word}`);
+  const found = await contents(api, 'ida', 'strasse',
+    { highlights: ['payload.content'], padding });
+  assert.deepEqual(found.map((x) => /<mark>(.*)<\/mark>$/.exec(x)[1]), ['STRASSE', 'Straße']);
+  await api.refuses(/uid/, route, { padding });
+  const [{ recents }] = await api.ok('/conversation/sync', { uid: 'ida', msg_count: 2 });
+  assert.deepEqual(recents.map((x) => plain(x.payload).slice(-5)), ['SSE"}', 'aße"}']);
+  await api.ok('/channel/purge', hall);
 });
 
 test('removed text is not found, and leaves the files', async () => {

@@ -4,6 +4,7 @@
 #include <gtest/gtest.h>
 
 #include <string>
+#include <utility>
 #include <vector>
 
 namespace jindou::search {
@@ -57,6 +58,38 @@ TEST(search_text_test, finds_words_by_their_beginning_in_any_case) {
   EXPECT_TRUE(finds("ёлк ПРИВ", "Привет, Ёлка"));
   EXPECT_TRUE(finds("ΟΔΌΣ", "οδός"));
   EXPECT_TRUE(finds("abc12", "ＡＢＣ１２"));
+}
+
+TEST(search_text_test, finds_other_spellings_in_both_directions) {
+  const std::pair<const char*, const char*> same[]{
+    {"don't", "don’t"},
+    {"résumé", "re\u0301sume\u0301"},
+    {"hợp", "ho\u0323\u031bp"},
+    {"новый", "новыи\u0306"},
+    {"회의", "\u1112\u116c\u110b\u1174"},
+    {"ガイド", "カ\u3099イト\u3099"},
+    {"ガイド", "ｶﾞｲﾄﾞ"},
+    {"straße", "STRASSE"},
+    {"ёлка", "ЕЛКА"},
+    {"οδός", "ΟΔΟΣ"},
+    {"كَتَبَ", "كتب"},
+    {"أحمد", "احمد"},
+    {"کتابی", "كتابي"},
+    {"ﬁle", "FILE"},
+  };
+  for (const auto& [one, other] : same) {
+    EXPECT_TRUE(finds(one, other)) << one;
+    EXPECT_EQ(marked(other, one).substr(0, 6), "<mark>") << one;
+    EXPECT_TRUE(marked(one, other).ends_with("</mark>")) << one;
+  }
+}
+
+TEST(search_text_test, keeps_other_accents_apart) {
+  EXPECT_FALSE(finds("resume", "re\u0301sume\u0301"));
+  EXPECT_FALSE(finds("cafe", "cafe\u0301"));
+  EXPECT_FALSE(finds("мои", "мой"));
+  EXPECT_FALSE(finds("カ", "ｶﾞ"));
+  EXPECT_FALSE(finds("\u200b", "a\u200bb"));
 }
 
 TEST(search_text_test, needs_all_words_and_has_no_query_syntax) {

@@ -24,12 +24,13 @@ search::text_members read_keywords(json_fields& x) {
   if (json.empty() || json == "null")
     return {};
   auto fields = search::read_fields(json);
-  x.refuse_if(!fields, "payload must be an object of strings");
+  x.refuse_if(!fields || fields->has_other_values,
+              "payload must be an object of strings");
   search::text_members res;
   if (!fields)
     return res;
   for (auto& [key, keyword] : fields->texts) {
-    auto terms = search::terms_of(keyword).size();
+    auto terms = search::words_of(keyword).size();
     x.refuse_if(keyword.size() > keyword_bytes_max || terms > keyword_terms_max,
                 "a keyword must have at most 1024 bytes and 32 words");
     if (terms > 0)
