@@ -59,6 +59,9 @@ void channel_lists::edit(std::span<const command::any> commands,
     auto* add = std::get_if<command::members_add>(&commands[i]);
     if (add == nullptr || add->reset || add->list != list)
       add_fresh();
+    if (const auto* drop = std::get_if<command::allowed_drop>(&commands[i]);
+        drop != nullptr && results[i].changed != 0)
+      allowed_.remove(std::vector{drop->uid});
     if (add == nullptr) {
       edit_one(commands[i], may_move);
       continue;

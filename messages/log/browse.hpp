@@ -88,7 +88,7 @@ struct browse {
     /// The user `key.id`: `users` and a page of `conversations`.
     conversations,
     /// A page of `channels` whose id begins with `key.id`. They have the type
-    /// `key.type`, unless that is 0.
+    /// `key.type`, unless that is 0. Empty chats are left out.
     channels,
     /// The channel `key`: `channels` and `retention`.
     channel,

@@ -50,6 +50,7 @@ enum class op : std::uint8_t {
   control_drop = 24,
   table_put = 25,
   table_drop = 26,
+  allowed_drop = 27,
 };
 
 /// Makes or overwrites a channel record. With `only_if_missing` an existing
@@ -280,15 +281,28 @@ struct event_put {
   bool operator==(const event_put&) const = default;
 };
 
+/// Removes a user from the allow list of a channel, unless that would leave the
+/// list empty. An empty allow list restricts nobody.
+struct allowed_drop {
+  channel_key channel;
+  std::string uid;
+
+  static void fields(auto& x, auto& f) {
+    f.channel(x.channel).name(x.uid);
+  }
+
+  bool operator==(const allowed_drop&) const = default;
+};
+
 /// One of them, in the order of `op`. A struct can be declared ahead.
 struct any
-    : std::variant<append_message, channel_put, channel_disband, members_add,
-                   members_remove, members_clear, user_put, device_put,
-                   conversation_put, conversation_drop, control_put,
-                   conversations_open, conversation_read, conversations_drop,
-                   event_put, messages_hide, messages_remove, message_expire,
-                   log_trim, message_edit, messages_delete, user_drop,
-                   sender_drop, control_drop, table_put, table_drop> {
+    : std::variant<
+        append_message, channel_put, channel_disband, members_add,
+        members_remove, members_clear, user_put, device_put, conversation_put,
+        conversation_drop, control_put, conversations_open, conversation_read,
+        conversations_drop, event_put, messages_hide, messages_remove,
+        message_expire, log_trim, message_edit, messages_delete, user_drop,
+        sender_drop, control_drop, table_put, table_drop, allowed_drop> {
   using variant::variant;
 };
 

@@ -69,6 +69,7 @@ constexpr auto all_traits = std::to_array<traits>({
   // Its rule also trims the log if it replaces a user's text.
   {op::table_put, 3, notifies::nobody, erased::if_rejected},
   {op::table_drop, 3, notifies::nobody, erased::always},
+  {op::allowed_drop, 3, notifies::channel, erased::always},
 });
 
 /// The last command of each level that a release has, from the first level on.

@@ -30,6 +30,12 @@ struct fetch_streams {
   channel_key channel;
   std::vector<std::string> client_msg_nos;
   reply_ptr<std::vector<std::vector<stream_state>>> answer;
+  /// The sequence number of each message. Without them, the response has the
+  /// streams that belong to no particular sender.
+  std::vector<message_seq> seqs = {};
+  /// If it is set, the response has the streams that an event with this
+  /// `from_uid` would change. `seqs` then has the `stream_owner::seq`.
+  std::optional<std::string> event_sender = {};
 };
 
 /// Identifies a message that was sent with `is_stream`.

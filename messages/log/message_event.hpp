@@ -53,6 +53,11 @@ constexpr bool is_delta(event_effect x) {
   return x == event_effect::append || x == event_effect::replace;
 }
 
+/// True for the visibilities that hide an event.
+constexpr bool is_private(std::string_view visibility) {
+  return visibility == "private" || visibility == "restricted";
+}
+
 /// The state of one stream after all of its events so far.
 struct stream_state {
   std::string key;
@@ -72,6 +77,19 @@ struct stream_state {
 
   std::size_t content_bytes() const {
     return snapshot.size() + text.size();
+  }
+
+  /// From feature level 3 on, this byte stands before the stored `visibility`
+  /// once any event was private. UTF-8 never has it.
+  static constexpr char private_mark = '\xff';
+
+  std::string_view last_visibility() const {
+    return std::string_view{visibility}.substr(
+      visibility.starts_with(private_mark) ? 1 : 0);
+  }
+
+  bool has_had_private_event() const {
+    return visibility.starts_with(private_mark) || is_private(visibility);
   }
 
   bool operator==(const stream_state&) const = default;

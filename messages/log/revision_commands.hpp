@@ -52,7 +52,8 @@ struct deleted_message {
   /// The sender that the tombstone shows. If it is empty, an existing tombstone
   /// loses its sender too.
   std::string from_uid;
-  /// The message's `client_msg_no`. It is set only if the message is streamed.
+  /// The message's `client_msg_no`, if it is streamed and no other message
+  /// needs the shared streams of that number.
   std::string streamed;
 
   static void fields(auto& x, auto& f) {

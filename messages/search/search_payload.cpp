@@ -247,7 +247,7 @@ std::string stream_text(std::span<const stream_state> streams) {
   auto finished = is_finished(streams);
   for (const auto& x : streams) {
     if (x.key == finish_stream || (!finished && !has_ended(x.status))
-        || x.visibility == "private" || x.visibility == "restricted")
+        || x.has_had_private_event())
       continue;
     auto text = text_of_stream(x);
     res.append(res.empty() || text.empty() ? "" : "\n").append(text);

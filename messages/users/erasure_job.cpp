@@ -77,7 +77,8 @@ void erasure_part::count(const command::any& x,
   changed_in = rounds + 1;
   if (std::holds_alternative<command::messages_delete>(x))
     counts.messages += static_cast<unsigned>(std::popcount(outcome.changed));
-  else if (std::holds_alternative<command::members_remove>(x))
+  else if (std::holds_alternative<command::members_remove>(x)
+           || std::holds_alternative<command::allowed_drop>(x))
     counts.memberships += outcome.changed;
   else if (const auto* purge = std::get_if<command::messages_hide>(&x))
     counts.chats += is_command_channel(purge->channel.id) ? 0U : 1U;

@@ -4,16 +4,11 @@
 
 namespace jindou {
 
-namespace {
-
-/// True if the channel has the form that `temp_channel_id` makes.
 bool is_for_listed_receivers(const channel_key& x) {
   return x.type == channel_type::temp && is_command_channel(x.id)
          && without_command_suffix(x.id).find_first_not_of("0123456789")
               == std::string_view::npos;
 }
-
-} // namespace
 
 bool may_read(const channel_key& channel, std::string_view uid,
               reader_facts facts) {

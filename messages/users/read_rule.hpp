@@ -34,6 +34,9 @@ bool may_read(const channel_key& channel, std::string_view uid,
 /// True if the id of the channel alone does not decide `may_read`.
 bool needs_reader_facts(const channel_key& channel, std::string_view uid);
 
+/// True if the channel has the form that `temp_channel_id` makes.
+bool is_for_listed_receivers(const channel_key& x);
+
 /// True if the members of the channel are the two uids in its id.
 inline bool has_two_ends(const channel_key& x) {
   return x.type == channel_type::person || x.type == channel_type::agent;

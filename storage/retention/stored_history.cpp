@@ -6,6 +6,7 @@
 #include "storage/schema/columns.hpp"
 #include "storage/state/formats/deletion_mark.hpp"
 #include "storage/state/formats/expired_seqs.hpp"
+#include "storage/state/formats/stream_holders.hpp"
 #include "storage/state/formats/stream_origins.hpp"
 
 #include <algorithm>
@@ -126,6 +127,10 @@ bool stored_history::has_streams(chan_t chan_no,
   return or_absent(rows_.has<stream_row>(chan_no, client_msg_no));
 }
 
+bool stored_history::is_stream_holder(chan_t chan_no, message_seq seq) {
+  return or_absent(holds_streams(rows_, chan_no, seq));
+}
+
 position_block stored_history::log_block(std::uint64_t no) {
   return or_absent(tables_.log_block(checkpoint_, no));
 }
@@ -243,6 +248,7 @@ message_facts stored_history::facts_in(byte_span rec) {
     = x->expire == 0 ? 0 : res.time + std::uint64_t{x->expire} * 1'000;
   res.id = x->message_id;
   res.client_msg_no = x->client_msg_no;
+  res.from_uid = x->from_uid;
   res.chan_no = x->chan_no;
   if (res.chan_no == 0)
     res.chan_no = or_absent(tables_.channel(checkpoint_.rep, x->channel_type,

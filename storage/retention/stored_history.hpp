@@ -30,6 +30,7 @@ struct message_facts {
   message_id id = 0;
   chan_t chan_no = 0;
   std::string client_msg_no;
+  std::string from_uid;
   /// The sequence number. It is 0 unless the facts are from a revision.
   message_seq seq = 0;
 };
@@ -89,6 +90,9 @@ public:
   /// streamed message.
   bool may_have_streams(chan_t chan_no);
   bool has_streams(chan_t chan_no, const std::string& client_msg_no);
+
+  /// True if the message has streams of its sender, and so no shared ones.
+  bool is_stream_holder(chan_t chan_no, message_seq seq);
 
   /// Returns block number `no` of the index that maps Raft log entries to table
   /// rows. Returns an empty block if that block is missing or corrupt.

@@ -45,7 +45,9 @@ public:
   hidden_to(std::span<const channel_key> channels) = 0;
 
   virtual jindou::result<std::vector<stream_state>>
-  streams(const channel_key& channel, const std::string& client_msg_no) = 0;
+  streams(const channel_key& channel, message_seq seq,
+          const std::string& client_msg_no)
+    = 0;
 };
 
 } // namespace jindou::storage

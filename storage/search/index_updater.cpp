@@ -74,7 +74,7 @@ bool index_updater::put(group_id group, const channel_key& channel,
     return true;
   auto open = false;
   if (!row->stream.empty()) {
-    auto streams = source_.streams(channel, row->stream);
+    auto streams = source_.streams(channel, x.seq, row->stream);
     if (!streams)
       return false;
     row->text = with_stream_text(row->text, search::stream_text(*streams));
@@ -207,16 +207,16 @@ bool index_updater::hide(std::span<const channel_key> channels) {
 
 bool index_updater::refresh_stream(const channel_key& channel,
                                    const std::string& number) {
-  auto rows = tables_.streamed(channel, number);
-  if (rows.empty())
-    return true;
-  auto streams = source_.streams(channel, number);
-  if (!streams)
-    return false;
-  auto text = search::stream_text(*streams);
-  file_.change(rows.size(), [&](std::size_t i) {
-    tables_.put_stream_text(rows[i], text, !search::is_finished(*streams));
-  });
+  for (const auto id : tables_.streamed(channel, number)) {
+    // Messages of different senders have different streams.
+    const auto streams = source_.streams(channel, id & UINT32_MAX, number);
+    if (!streams)
+      return false;
+    file_.change(1, [&](std::size_t) {
+      tables_.put_stream_text(id, search::stream_text(*streams),
+                              !search::is_finished(*streams));
+    });
+  }
   return true;
 }
 

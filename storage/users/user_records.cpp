@@ -2,6 +2,7 @@
 
 #include "messages/tables/feature_rows.hpp"
 #include "messages/wire/frame.hpp"
+#include "storage/state/formats/stream_holders.hpp"
 #include "storage/users/user_rows.hpp"
 
 #include <algorithm>
@@ -26,6 +27,7 @@ constexpr std::size_t exported_rows_per_query = 256;
 } // namespace
 
 result<void> user_records::step(user_scan& scan) {
+  scan.include_addressed();
   return scan.step([&] {
     if (at_.part != 0 && at_.chan_no == after_channels)
       add_feature_rows(scan);
@@ -168,8 +170,8 @@ void user_records::add_message(user_scan& scan, user_channel& in) {
   exported_message res{row.key, *std::move(x), {}};
   const auto& body = res.message.body;
   if ((body.setting & wire::setting::stream) != 0)
-    res.streams = scan.or_absent(
-      streams_of(scan.rows(), row.chan_no, body.client_msg_no));
+    res.streams = scan.or_absent(streams_of_message(
+      scan.rows(), row.chan_no, at_.seq, body.client_msg_no));
   auto bytes = res.message.record.size() + row.key.id.size();
   for (const auto& stream : res.streams)
     bytes += stream.content_bytes();

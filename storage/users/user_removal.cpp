@@ -18,7 +18,7 @@ namespace {
 constexpr std::size_t removal_rows_max = 128;
 
 void add_deletion(const channel_key& channel, const stored_message& x,
-                  removal_step& out) {
+                  bool keeps_streams, removal_step& out) {
   auto* last = out.commands.empty()
                  ? nullptr
                  : std::get_if<command::messages_delete>(&out.commands.back());
@@ -28,6 +28,8 @@ void add_deletion(const channel_key& channel, const stored_message& x,
       out.commands.emplace_back(command::messages_delete{channel, {}}));
   last->messages.push_back(deletion_of(x));
   last->messages.back().from_uid.clear();
+  if (keeps_streams)
+    last->messages.back().streamed.clear();
   ++out.rows;
 }
 
@@ -56,19 +58,27 @@ bool opens_conversations_once(const user_channel& in, std::string_view uid) {
            : key.type == channel_type::person && in.chat;
 }
 
+/// Below level 3, only the scan checks that the list keeps another entry.
+command::any leave_allow_list(const channel_key& of, const std::string& uid,
+                              feature_level level) {
+  if (level >= third_feature_level)
+    return command::allowed_drop{of, uid};
+  return command::members_remove{of, command::list::allow, {uid}};
+}
+
 std::vector<command::any> leave_lists(const user_channel& in,
-                                      const std::string& uid) {
+                                      const std::string& uid,
+                                      feature_level level) {
   using command::list;
   using command::channel_flags::lost_conversations;
   const auto& row = in.stored.row;
   std::vector<command::any> res;
   if (in.subscribed)
     res.emplace_back(command::members_remove{row.key, list::subscriber, {uid}});
-  // An empty allow list would open the channel to all of its subscribers.
-  if (in.allowed
-      && (row.key.type == channel_type::person
-          || size_of_list(row, list::allow) > 1))
-    res.emplace_back(command::members_remove{row.key, list::allow, {uid}});
+  // An empty allow list would open a group to all of its subscribers, and the
+  // agent chats of a user to everybody.
+  if (in.allowed && size_of_list(row, list::allow) > 1)
+    res.push_back(leave_allow_list(row.key, uid, level));
   if (opens_conversations_once(in, uid)
       && (row.flags & lost_conversations) == 0)
     res.emplace_back(command::channel_put{row.key, lost_conversations});
@@ -145,7 +155,7 @@ bool user_removal::delete_messages(user_channel& in, removal_step& out) {
   while (seq_ < in.last_relevant && !is_full(out))
     if (auto x = scan_.message(in, ++seq_);
         x && !(x->deleted && x->body.from_uid.empty()))
-      add_deletion(row.key, *x, out);
+      add_deletion(row.key, *x, scan_.shares_streams(in, *x), out);
   return seq_ >= in.last_relevant;
 }
 
@@ -158,7 +168,8 @@ void user_removal::leave_channel(const user_channel& in,
   // A purge also deletes the streams that belong to no stored message.
   if (in.chat && (first_round_ || row.hidden_to < in.last_seq))
     out.commands.emplace_back(command::messages_hide{row.key, 0, {}});
-  auto changes = in.own ? reset_own_channel(row) : leave_lists(in, scan_.uid());
+  auto changes = in.own ? reset_own_channel(row)
+                        : leave_lists(in, scan_.uid(), scan_.level());
   out.rows += out.commands.size() - before + changes.size();
   if (!changes.empty())
     out.changes.push_back({row.key, std::move(changes)});

@@ -1,6 +1,9 @@
 #include "storage/users/user_scan.hpp"
 
 #include "messages/basics/channel_id.hpp"
+#include "messages/users/read_rule.hpp"
+#include "messages/wire/frame.hpp"
+#include "storage/retention/stream_owner.hpp"
 #include "storage/users/user_rows.hpp"
 
 #include <algorithm>
@@ -25,6 +28,18 @@ constexpr auto user_channels_sql
     "WHERE k = c.k AND list = 2 AND uid = ?3), -1)) "
     "FROM channel c WHERE k BETWEEN ?1 AND ?2 ORDER BY k";
 
+/// The user's conversations can be in another Raft group than their channels.
+constexpr auto addressed_channels_sql
+  = "SELECT id FROM conversation WHERE rep IN (SELECT rep FROM replica) "
+    "AND uid = ? AND type = ? AND kind = ?";
+
+/// True for the channel of the commands that were sent to the list of `uid`
+/// alone. A uid with a comma gives the same id as a list of other users.
+bool is_only_for(const channel_key& x, const std::string& uid) {
+  return x.type == channel_type::temp && uid.find(',') == std::string::npos
+         && x.id == temp_channel_id({&uid, 1});
+}
+
 std::optional<std::uint64_t> number_if_present(const statement& row, int at) {
   if (row.integer(at) < 0)
     return std::nullopt;
@@ -40,7 +55,8 @@ std::pair<chan_t, message_seq> journal_order(const journal_entry& x) {
 scanned_store::scanned_store(connection db)
     : history(std::move(db)),
       tables(history.db()),
-      channels(history.db(), user_channels_sql) {
+      channels(history.db(), user_channels_sql),
+      addressed(history.db(), addressed_channels_sql) {
   // nop
 }
 
@@ -139,12 +155,13 @@ std::optional<user_channel> user_scan::examine(const statement& row) {
     sent = std::max(sent.value_or(0), i->second);
   user_channel res;
   res.own = key.type == channel_type::person && key.id == uid_;
-  res.chat = is_chat_of(key, uid_);
+  res.chat = is_chat_of(key, uid_) || is_only_for(key, uid_);
+  res.addressed = !res.chat && is_addressed(key);
   res.has_sender_row = sent.has_value();
   res.subscribed = number_if_present(row, 4);
   res.allowed = number_if_present(row, 5);
-  const auto named = res.own || res.chat || sent || res.subscribed
-                     || res.allowed
+  const auto named = res.own || res.chat || res.addressed || sent
+                     || res.subscribed || res.allowed
                      || (key.type == channel_type::customer_service
                          && visitor_of(key.id) == uid_);
   auto stored
@@ -158,14 +175,42 @@ std::optional<user_channel> user_scan::examine(const statement& row) {
     journal_, std::pair<chan_t, message_seq>{no + 1, 0}, {}, journal_order);
   if (end != journal_.begin() && std::prev(end)->chan_no == no)
     res.last_seq = std::max(res.last_seq, std::prev(end)->seq);
-  if (res.chat)
-    res.last_relevant = res.last_seq;
-  else
+  res.last_relevant = res.last_seq;
+  if (!res.chat && !res.addressed)
     res.last_relevant
       = sent ? std::min(*sent, res.last_seq) : last_unnoted(res);
-  if (!named && res.last_relevant == 0)
-    return std::nullopt;
-  return res;
+  return named || res.last_relevant != 0 ? std::optional{res} : std::nullopt;
+}
+
+/// The node does not store the list of receivers, but gives each of them a
+/// conversation.
+bool user_scan::is_addressed(const channel_key& x) {
+  if (!with_addressed_ || !is_for_listed_receivers(x))
+    return false;
+  if (!addressed_) {
+    addressed_.emplace();
+    auto& ids = store_.addressed;
+    ids.bind(std::string_view{uid_}, x.type,
+             command::conversation_kind::command);
+    while (or_absent(ids.step()))
+      addressed_->emplace(ids.text(0));
+    ids.reset();
+  }
+  return addressed_->contains(x.id);
+}
+
+bool user_scan::shares_streams(const user_channel& in,
+                               const stored_message& x) {
+  if (in.chat || (x.body.setting & wire::setting::stream) == 0)
+    return false;
+  message_facts facts;
+  facts.chan_no = in.stored.row.chan_no;
+  facts.client_msg_no = x.body.client_msg_no;
+  return store_.history.has_streams(facts.chan_no, facts.client_msg_no)
+         && is_shared_with_other(
+           store_.history, facts, x.seq,
+           [this](const auto& other) { return other.from_uid != uid_; },
+           reads_);
 }
 
 /// Returns the last message from before the store recorded senders, or 0.
@@ -224,7 +269,7 @@ std::optional<stored_message> user_scan::message(user_channel& in,
     row.record = or_absent(store_.tables.record_at(pos));
   reads_ += 1 + (row.record.size() / scanned_bytes_per_read);
   const auto body = command::decode_append(row.record);
-  if (!body || (!in.chat && body->from_uid != uid_))
+  if (!body || (!in.chat && !in.addressed && body->from_uid != uid_))
     return std::nullopt;
   if (!revised && store_.history.has_expired(in.stored, seq))
     return std::nullopt;

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "messages/pools/views.hpp"
+#include "messages/raft/feature_level.hpp"
 #include "storage/retention/stored_history.hpp"
 
 #include <array>
@@ -9,6 +10,7 @@
 #include <functional>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <utility>
 #include <vector>
@@ -26,6 +28,7 @@ struct scanned_store {
   stored_history history;
   state_tables tables;
   statement channels;
+  statement addressed;
 };
 
 /// A channel that has something of the user.
@@ -37,8 +40,12 @@ struct user_channel {
   message_seq last_relevant = 0;
   /// True for the channel (uid, person), which holds the user's own lists.
   bool own = false;
-  /// True for a one-to-one or agent chat of the user, and for its commands.
+  /// True for a one-to-one or agent chat of the user, for its commands, and for
+  /// the commands that were sent to a list with only this user.
   bool chat = false;
+  /// True for commands that were sent to a list with the user and others. Only
+  /// a scan with `include_addressed` sets it.
+  bool addressed = false;
   bool has_sender_row = false;
   /// Since when the user is on the list. Units: ms since 1970.
   std::optional<std::uint64_t> subscribed = {};
@@ -66,6 +73,12 @@ public:
     // nop
   }
 
+  /// Also finds the commands that the user has received together with others.
+  /// They belong in an export, but an erasure must leave them to the others.
+  void include_addressed() {
+    with_addressed_ = true;
+  }
+
   /// Runs `work` in one read transaction. Only `work` may call the functions
   /// below, and it must return soon after `exhausted`.
   /// Errors: errors from reading. The results of `work` are then incomplete.
@@ -90,8 +103,15 @@ public:
   }
 
   /// Returns a message or tombstone in its current state. Returns nothing if
-  /// it has expired, or if it is neither from the user nor in the user's chat.
+  /// it has expired, or if it is neither from the user nor to the user.
   std::optional<stored_message> message(user_channel& in, message_seq seq);
+
+  /// True if a message of another sender shows the same streams as `x`.
+  bool shares_streams(const user_channel& in, const stored_message& x);
+
+  feature_level level() const {
+    return store_.history.checkpoint().feature_level;
+  }
 
   const std::string& uid() const {
     return uid_;
@@ -128,6 +148,7 @@ private:
 
   void load_journal();
   std::optional<user_channel> examine(const statement& row);
+  bool is_addressed(const channel_key& x);
   message_seq last_unnoted(const user_channel& in);
   position position_of(const user_channel& in, message_seq seq);
   void load_block(const user_channel& in, message_seq seq);
@@ -136,6 +157,9 @@ private:
   group_id group_;
   std::string uid_;
   bool with_unnoted_;
+  bool with_addressed_ = false;
+  /// The ids of the user's command conversations of type 8, once they are read.
+  std::optional<std::set<std::string>> addressed_;
   /// The replica to which the next three members belong.
   rep_t rep_ = 0;
   position unnoted_to_ = 0;

@@ -63,6 +63,7 @@ std::vector<command::any> some_commands() {
     c::control_drop{"name"},
     c::table_put{22, 4, {std::byte{1}}},
     c::table_drop{22, {std::byte{1}}},
+    c::allowed_drop{group, "u1"},
     c::log_trim{3},
     c::message_expire{1, 1, 2, 77, "n1"},
     c::messages_hide{group, 0, ""},

@@ -73,6 +73,7 @@ list(APPEND decoders
      storage/state/formats/revision_rows.cpp storage/state/reads/revision_reads.cpp
      messages/log/retention.cpp messages/log/revision.cpp messages/wire/sha256.cpp
      storage/state/formats/erasure_row.cpp storage/state/formats/stream_origins.cpp
+     storage/state/formats/stream_holders.cpp
      storage/state/formats/dedupe_ring.cpp storage/state/formats/head.cpp
      storage/state/checkpoints/journal.cpp
      tests/support/memory_tables.cpp storage/sqlite.cpp storage/sqlite_pages.cpp

@@ -23,13 +23,16 @@ message_facts_of(storage::state& in, storage::channel& of, message_seq seq) {
 inline command::any random_drop(random_commands& random) {
   if (random.below(3) == 0)
     return command::user_drop{random.uid()};
-  if (random.below(2) == 0)
+  const auto kind = random.below(4);
+  if (kind == 0)
     return command::sender_drop{random.channel(), random.uid()};
+  if (kind == 2)
+    return command::allowed_drop{random.channel(), random.uid()};
   return command::control_drop{random.uid()};
 }
 
-/// Returns one of the commands of feature level 2 for the messages in `in`. It
-/// prefers the newest messages, so that edits, retries and deletions meet.
+/// Returns one of the commands above feature level 1 for the messages in `in`.
+/// It prefers the newest messages, so that edits, retries and deletions meet.
 inline command::any random_revision(storage::state& in,
                                     random_commands& random) {
   auto* of = *in.channels().find(

@@ -77,9 +77,9 @@ applier_source::hidden_to(std::span<const channel_key> channels) {
 }
 
 result<std::vector<stream_state>>
-applier_source::streams(const channel_key& channel,
+applier_source::streams(const channel_key& channel, message_seq seq,
                         const std::string& client_msg_no) {
-  auto found = read(fetch_streams{channel, {client_msg_no}, {}});
+  auto found = read(fetch_streams{channel, {client_msg_no}, {}, {seq}});
   if (!found)
     return found.error();
   return std::move(found->front());

@@ -24,7 +24,7 @@ public:
   result<std::vector<message_seq>>
   hidden_to(std::span<const channel_key> channels) override;
   result<std::vector<stream_state>>
-  streams(const channel_key& channel,
+  streams(const channel_key& channel, message_seq seq,
           const std::string& client_msg_no) override;
 
 private:

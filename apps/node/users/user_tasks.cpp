@@ -79,6 +79,15 @@ private:
     const auto now = static_cast<std::uint64_t>(wall_clock_ms());
     storage::user_records page{x.from, x.records_max,
                                options_.config->retention.expire_on ? now : 0};
+    // The user's conversations name the commands to the user in all groups. An
+    // earlier page can have come from another node.
+    if (page.cursor().part != 0) {
+      const auto call = export_loop_.call();
+      const auto own = call.group_of(data_owner::user(x.uid));
+      if (auto saved = export_loop_.run(save_applied(call, exported_, own));
+          !saved)
+        return saved.error();
+    }
     while (page.cursor().part <= options_.groups()) {
       if (auto done = read_part(x.uid, page, end); !done)
         return done.error();

@@ -1,6 +1,8 @@
 #include "storage/state/applier/browse_reads.hpp"
 
 #include "messages/basics/hash.hpp"
+#include "messages/users/erased_chat.hpp"
+#include "messages/users/read_rule.hpp"
 #include "storage/state/applier/served_replicas.hpp"
 #include "storage/state/reads/first_names.hpp"
 #include "storage/state/reads/readable_seqs.hpp"
@@ -14,6 +16,21 @@
 namespace jindou::storage {
 
 namespace {
+
+/// A list of channels skips about this many empty chats before its page ends
+/// early. That takes the applier about 20 ms.
+constexpr std::size_t skipped_chats_max = 2'000;
+
+/// True if nothing is left of a chat but its name, which contains a uid. The
+/// erasure of a user leaves such rows, because sequence numbers must continue.
+bool is_empty_chat(const browsed_channel& x) {
+  namespace flags = command::channel_flags;
+  if (x.messages != 0)
+    return false;
+  return (x.flags & flags::lost_conversations) != 0
+         || (has_two_ends(x.key) && (x.flags & ~flags::exists) == 0
+             && x.counts == decltype(x.counts){});
+}
 
 /// Returns the sequence number before the first message that is not hidden.
 message_seq before_visible(const channel& x) {
@@ -64,7 +81,8 @@ private:
 
   errc in_group(std::uint64_t hash, const group_read& f);
   errc in_channel(const channel_key& key, const channel_read& f);
-  std::vector<channel_key> page_of_names();
+  std::vector<channel_key> page_of_names(const channel_key& after,
+                                         std::size_t limit);
   errc add_user(const std::string& uid);
   errc add_channel(const channel_key& key);
   result<void> add_devices(replica_store& in);
@@ -74,6 +92,7 @@ private:
   errc read_conversations();
   errc read_channel();
   void read_users();
+  void read_channels();
   void read_name();
 
   /// In a list, a corrupt group costs only its own rows.
@@ -114,11 +133,12 @@ result<void> add_uids(keyed_tables& in, first_names& to) {
   });
 }
 
-std::vector<channel_key> state_browser::page_of_names() {
+std::vector<channel_key> state_browser::page_of_names(const channel_key& after,
+                                                      std::size_t limit) {
   const auto users = what_.what == browse::subject::users;
   const std::uint8_t type = users ? 0 : what_.key.type;
   const std::uint8_t type_max = users || type != 0 ? type : UINT8_MAX;
-  first_names page{{type, type_max, what_.key.id, what_.after.key, limit_ + 1}};
+  first_names page{{type, type_max, what_.key.id, after, limit + 1}};
   for (std::size_t i = 0; i < replicas_.size(); ++i) {
     if (!replicas_.usable(i)) {
       res.partial = true;
@@ -131,7 +151,8 @@ std::vector<channel_key> state_browser::page_of_names() {
       tolerate(replicas_.failed(i, done.error()));
   }
   std::vector<channel_key> keys{page.keys().begin(), page.keys().end()};
-  if (keys.size() > limit_) {
+  res.next.reset();
+  if (keys.size() > limit) {
     keys.pop_back();
     res.next = browse_cursor{0, keys.back()};
   }
@@ -246,7 +267,7 @@ errc state_browser::read_channel() {
 }
 
 void state_browser::read_users() {
-  for (const auto& key : page_of_names())
+  for (const auto& key : page_of_names(what_.after.key, limit_))
     tolerate(add_user(key.id));
   for (auto& x : res.users) {
     std::uint32_t flags = 0;
@@ -258,6 +279,30 @@ void state_browser::read_users() {
     tolerate(e);
     if (e == errc::none)
       x.flags = flags;
+  }
+}
+
+/// It reads up to the first channel of the next page, so that the cursor does
+/// not name a skipped chat.
+void state_browser::read_channels() {
+  auto& all = res.channels;
+  std::size_t skipped = 0;
+  res.next = what_.after;
+  while (res.next && all.size() <= limit_ && skipped < skipped_chats_max) {
+    const auto after = res.next->key;
+    for (const auto& key :
+         page_of_names(after, skipped == 0 ? limit_ + 1 : browsed_rows_max))
+      if (all.size() <= limit_) {
+        const auto before = all.size();
+        tolerate(add_channel(key));
+        if (all.size() > before && is_empty_chat(all.back()))
+          all.pop_back();
+        skipped += all.size() == before ? 1 : 0;
+      }
+  }
+  if (all.size() > limit_) {
+    all.pop_back();
+    res.next = browse_cursor{0, all.back().key};
   }
 }
 
@@ -280,8 +325,7 @@ errc state_browser::read() {
     read_users();
     break;
   case browse::subject::channels:
-    for (const auto& key : page_of_names())
-      tolerate(add_channel(key));
+    read_channels();
     break;
   case browse::subject::name:
     read_name();

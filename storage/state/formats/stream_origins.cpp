@@ -43,15 +43,26 @@ stream_origin_of(state& in, std::string_view client_msg_no) {
   return res;
 }
 
+result<std::optional<std::string>>
+origin_sender(keyed_tables& in, chan_t chan_no,
+              std::string_view client_msg_no) {
+  auto row = control_value(in, origin_row_name(client_msg_no));
+  if (!row || !*row)
+    return row;
+  le_reader fields{as_bytes(**row)};
+  if (fields.number<chan_t>() != chan_no)
+    return std::optional<std::string>{};
+  fields.number<message_id>();
+  return std::optional<std::string>{fields.text(fields.left())};
+}
+
 result<void> drop_stream_origin(state& in, chan_t chan_no,
                                 std::string_view client_msg_no) {
-  auto name = origin_row_name(client_msg_no);
-  auto row = control_value(in.rows(), name);
-  if (!row)
-    return row.error();
-  auto bytes = std::move(*row).value_or("");
-  if (le_reader{as_bytes(bytes)}.number<chan_t>() == chan_no)
-    in.rows().drop<control_row>(name);
+  const auto sender = origin_sender(in.rows(), chan_no, client_msg_no);
+  if (!sender)
+    return sender.error();
+  if (*sender)
+    in.rows().drop<control_row>(origin_row_name(client_msg_no));
   return {};
 }
 

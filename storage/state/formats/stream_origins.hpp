@@ -4,6 +4,7 @@
 #include "storage/state/state.hpp"
 
 #include <optional>
+#include <string>
 #include <string_view>
 
 /// Maps the `client_msg_no` of a streamed message to its channel, sender and
@@ -25,6 +26,10 @@ void put_stream_origin(state& in, chan_t chan_no,
 
 result<std::optional<stream_origin>>
 stream_origin_of(state& in, std::string_view client_msg_no);
+
+/// Returns the sender of the origin, if that is in the channel `chan_no`.
+result<std::optional<std::string>>
+origin_sender(keyed_tables& in, chan_t chan_no, std::string_view client_msg_no);
 
 /// Deletes the origin of `client_msg_no` if it is in the channel `chan_no`.
 result<void> drop_stream_origin(state& in, chan_t chan_no,

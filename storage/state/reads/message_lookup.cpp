@@ -3,6 +3,7 @@
 #include "messages/basics/hash.hpp"
 #include "messages/raft/feature_level.hpp"
 #include "storage/state/formats/expired_seqs.hpp"
+#include "storage/state/formats/stream_holders.hpp"
 #include "storage/state/reads/readable_seqs.hpp"
 #include "storage/state/reads/revision_reads.hpp"
 #include "storage/state/rules/apply_retention.hpp"
@@ -63,6 +64,22 @@ result<bool> may_have_number(state& in, channel& of, message_seq seq,
   return !x || x->client_msg_no == client_msg_no;
 }
 
+result<std::vector<stream_state>> wanted_streams(const fetch_streams& what,
+                                                 std::size_t i, state& in,
+                                                 const channel_row& of) {
+  const auto& number = what.client_msg_nos[i];
+  const auto seq = i < what.seqs.size() ? what.seqs[i] : 0;
+  if (!what.event_sender)
+    return streams_of_message(in.rows(), of.chan_no, seq, number);
+  const auto name
+    = streams_name_for(in, of, {number, *what.event_sender, seq, true});
+  if (!name)
+    return name.error();
+  if (!*name)
+    return std::vector<stream_state>{};
+  return streams_of(in.rows(), of.chan_no, **name);
+}
+
 } // namespace
 
 result<std::vector<std::vector<stream_state>>>
@@ -77,8 +94,8 @@ view_of(const fetch_streams& what, state& of) {
   }
   std::size_t bytes = 0;
   std::size_t rows = 0;
-  for (const auto& client_msg_no : what.client_msg_nos) {
-    auto all = streams_of(of.rows(), (*found)->row.chan_no, client_msg_no);
+  for (std::size_t i = 0; i < what.client_msg_nos.size(); ++i) {
+    auto all = wanted_streams(what, i, of, (*found)->row);
     if (!all)
       return all.error();
     for (const auto& x : *all)

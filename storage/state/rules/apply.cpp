@@ -9,6 +9,7 @@
 #include "messages/wire/frame.hpp"
 #include "storage/state/formats/deletion_mark.hpp"
 #include "storage/state/formats/expired_seqs.hpp"
+#include "storage/state/formats/stream_holders.hpp"
 #include "storage/state/rules/apply_retention.hpp"
 #include "storage/state/rules/apply_revisions.hpp"
 #include "storage/state/rules/apply_tables.hpp"
@@ -125,7 +126,7 @@ result<void> applying::on(const command::append_message& x) {
     return refuse(errc::unavailable);
   store(*to, x, hash);
   if ((x.setting & wire::setting::stream) != 0)
-    begin_stream(x);
+    return begin_stream(state_, res_.chan_no, res_.seq, x);
   return {};
 }
 

@@ -60,6 +60,19 @@ result<void> applying::on(const command::sender_drop& x) {
   return {};
 }
 
+result<void> applying::on(const command::allowed_drop& x) {
+  constexpr auto allow = command::list::allow;
+  auto found = state_.channels().find(x.channel.type, x.channel.id);
+  if (!found)
+    return found.error();
+  if (*found == nullptr)
+    return {};
+  res_.chan_no = (*found)->row.chan_no;
+  if ((*found)->row.counts[static_cast<std::size_t>(allow)] <= 1)
+    return {};
+  return on(command::members_remove{x.channel, allow, {x.uid}});
+}
+
 /// Group 0 rejects the command, because its values have copies in memory.
 result<void> applying::on(const command::control_drop& x) {
   if (head_.group == 0)

@@ -2,6 +2,7 @@
 
 #include "messages/raft/feature_level.hpp"
 #include "storage/state/formats/expired_seqs.hpp"
+#include "storage/state/formats/stream_holders.hpp"
 #include "storage/state/formats/stream_origins.hpp"
 #include "storage/state/reads/revision_reads.hpp"
 #include "storage/state/rules/apply_revisions.hpp"
@@ -49,6 +50,10 @@ result<void> remove_messages(state& in, channel& of, message_seq to) {
     if (!done)
       return done;
   }
+  if (auto held
+      = release_streams(in, of.row.chan_no, of.row.removed_to + 1, to);
+      !held)
+    return held.error();
   auto done = drop_revisions(in, of.row.chan_no, of.row.removed_to + 1, to);
   return done ? in.removal().drop_messages(of, to) : done;
 }
@@ -57,10 +62,21 @@ result<void> remove_messages(state& in, channel& of, message_seq to) {
 
 result<void> drop_streamed(state& in, chan_t chan_no,
                            const std::string& client_msg_no) {
-  if (client_msg_no.empty())
+  if (client_msg_no.empty()
+      || (in.mark().feature_level >= third_feature_level
+          && !can_name_shared_streams(client_msg_no)))
     return {};
   in.rows().drop<stream_row>(chan_no, client_msg_no);
   return drop_stream_origin(in, chan_no, client_msg_no);
+}
+
+result<void> drop_streams_of(state& in, chan_t chan_no, message_seq seq,
+                             const std::string& client_msg_no) {
+  const auto held = release_streams(in, chan_no, seq, seq);
+  if (!held)
+    return held.error();
+  return *held != 0 ? result<void>{}
+                    : drop_streamed(in, chan_no, client_msg_no);
 }
 
 void request_trim(cut_row& mark, raft::log_index to) {
@@ -155,7 +171,8 @@ result<void> retention_rules::on(const command::message_expire& x) {
     return marked;
   state_.channels().touch(**found);
   state_.removal().drop_row(*at);
-  if (auto gone = drop_streamed(state_, x.chan_no, x.client_msg_no); !gone)
+  if (auto gone = drop_streams_of(state_, x.chan_no, x.seq, x.client_msg_no);
+      !gone)
     return gone;
   res_.changed = 1;
   // Duplicates and stream events of this message lie before this entry.

@@ -32,4 +32,9 @@ void request_trim(cut_row& mark, raft::log_index to);
 result<void> drop_streamed(state& in, chan_t chan_no,
                            const std::string& client_msg_no);
 
+/// Releases the streams that the message `seq` holds. If it holds none, this
+/// deletes the shared streams of `client_msg_no`.
+result<void> drop_streams_of(state& in, chan_t chan_no, message_seq seq,
+                             const std::string& client_msg_no);
+
 } // namespace jindou::storage

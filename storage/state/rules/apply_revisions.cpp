@@ -189,7 +189,8 @@ result<void> revision_rules::delete_message(channel& in,
   state_.channels().touch(in);
   if (*old)
     state_.rows().drop<edit_request_row>(in.row.chan_no, x.seq);
-  if (auto done = drop_streamed(state_, in.row.chan_no, x.streamed); !done)
+  if (auto done = drop_streams_of(state_, in.row.chan_no, x.seq, x.streamed);
+      !done)
     return done;
   res_.changed |= 1U << item;
   return revise(in,

@@ -1,6 +1,6 @@
 #include "messages/raft/feature_level.hpp"
 #include "storage/state/formats/expired_seqs.hpp"
-#include "storage/state/formats/stream_origins.hpp"
+#include "storage/state/formats/stream_holders.hpp"
 #include "storage/state/rules/applying.hpp"
 
 #include <algorithm>
@@ -109,17 +109,16 @@ errc check_event(const command::event_put& x, const message_streams& all) {
            : errc::none;
 }
 
-} // namespace
-
-/// Records the origin of a streamed message that was just stored. Only messages
-/// from the HTTP API count, so that a client cannot take over the number of a
-/// message from the back end.
-void applying::begin_stream(const command::append_message& x) {
-  if (state_.mark().feature_level > first_feature_level
-      && (x.flags & command::append_flags::no_duplicate_check) != 0
-      && !x.client_msg_no.empty())
-    put_stream_origin(state_, res_.chan_no, x);
+/// Records that the stream has had a private event. Returns true if the mark
+/// was missing.
+bool mark_private(stream_state& x) {
+  if (x.visibility.starts_with(stream_state::private_mark))
+    return false;
+  x.visibility.insert(0, 1, stream_state::private_mark);
+  return true;
 }
+
+} // namespace
 
 result<void> applying::on(const command::event_put& x) {
   if (x.channel.id.empty() || x.client_msg_no.empty() || x.event.key.empty())
@@ -133,12 +132,21 @@ result<void> applying::on(const command::event_put& x) {
   auto lost = has_lost_owner(state_, **to, x);
   if (!lost)
     return lost.error();
-  return *lost ? refuse(errc::not_found) : add_event(x);
+  if (*lost)
+    return refuse(errc::not_found);
+  if (state_.mark().feature_level < third_feature_level)
+    return add_event(x, x.client_msg_no);
+  const auto name = streams_name_for(
+    state_, (*to)->row, {x.client_msg_no, x.from_uid, x.owner_seq});
+  if (!name)
+    return name.error();
+  return *name ? add_event(x, **name) : refuse(errc::not_found);
 }
 
-/// Applies a stream event to the channel `res_.chan_no`.
-result<void> applying::add_event(const command::event_put& x) {
-  auto stored = streams_of(state_.rows(), res_.chan_no, x.client_msg_no);
+/// Applies a stream event to the streams `name` of the channel `res_.chan_no`.
+result<void> applying::add_event(const command::event_put& x,
+                                 const std::string& name) {
+  auto stored = streams_of(state_.rows(), res_.chan_no, name);
   if (!stored)
     return stored.error();
   message_streams all{*std::move(stored), x.event.key};
@@ -147,11 +155,14 @@ result<void> applying::add_event(const command::event_put& x) {
   res_.duplicate = is_retried_delta(x, all.own);
   if (auto e = check_event(x, all); e != errc::none && !res_.duplicate)
     return refuse(e);
-  if (!res_.duplicate && changes_stream(x, all.own)) {
-    if (!change_stream(x, head_.time, all))
-      return refuse(errc::too_large);
-    state_.rows().put(stream_row{all.own, res_.chan_no, x.client_msg_no});
-  }
+  const auto hidden
+    = state_.mark().feature_level >= third_feature_level
+      && (all.own.has_had_private_event() || is_private(x.event.visibility));
+  const auto changes = !res_.duplicate && changes_stream(x, all.own);
+  if (changes && !change_stream(x, head_.time, all))
+    return refuse(errc::too_large);
+  if ((hidden && mark_private(all.own)) || changes)
+    state_.rows().put(stream_row{all.own, res_.chan_no, name});
   res_.changed = all.own.seq;
   res_.stream = is_delta(x.effect) ? stream_status::open : all.own.status;
   return {};

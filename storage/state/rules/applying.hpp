@@ -45,7 +45,8 @@ private:
   done on(const command::user_drop& x);
   done on(const command::sender_drop& x);
   done on(const command::control_drop& x);
-  done add_event(const command::event_put& x);
+  done on(const command::allowed_drop& x);
+  done add_event(const command::event_put& x, const std::string& name);
   done move_in(const command::append_message& x);
   done move_in_again(channel& to, const command::append_message& x);
 
@@ -86,7 +87,6 @@ private:
   void repeats(const channel& to, message_seq seq, message_id id);
   void store(channel& to, const command::append_message& x,
              const number_hashes& hash);
-  void begin_stream(const command::append_message& x);
   void drop_list(channel& of, command::list list, std::uint64_t reset_id);
   void close_list_change(channel& of);
   void channel_changed(const channel_key& key);

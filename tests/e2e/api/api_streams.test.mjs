@@ -20,6 +20,36 @@ after(() => node.discard());
 
 const statesOf = async (channel) => (await api.last(channel)).event_meta.events;
 
+test('deleting a message keeps the text of another sender with its number', async () => {
+  const desk = group('same-number');
+  await api.ok('/channel', { ...desk, subscribers: ['bot', 'eve'] });
+  const event = await api.stream(desk, 'twice');
+  await api.ok(...event('delta', words('one')));
+  await api.stream(desk, 'twice', 'eve');
+  assert.equal((await api.last(desk)).stream_data, undefined);
+  await api.ok('/message/delete', { ...desk, message_seqs: [2] });
+  await api.ok(...event('delta', words(' two')));
+  await api.ok(...event('delta', words(' three'), { from_uid: 'helper' }));
+  await api.refuses(/not found/, ...event('delta', words('late'), { from_uid: 'eve' }));
+  assert.equal(plain((await api.last(desk)).stream_data), 'one two three');
+});
+
+test('streams without a sender stay until their last message is deleted', async () => {
+  const desk = group('early-event');
+  const stream = { ...desk, client_msg_no: 'early' };
+  await api.ok('/channel', { ...desk, subscribers: ['bot', 'eve'] });
+  await api.ok('/message/event', { ...stream, event_id: 'e', event_type: 'stream.snapshot',
+    payload: { kind: 'text', text: 'first' } });
+  for (const sender of ['bot', 'bot', 'eve'])
+    await api.stream(desk, 'early', sender);
+  const events = async () =>
+    (await api.ok('/message/eventsync', { ...stream, from_uid: 'bot' })).data.events;
+  await api.ok('/message/delete', { ...desk, message_seqs: [2] });
+  assert.equal((await events()).length, 1);
+  await api.ok('/message/delete', { ...desk, message_seqs: [1] });
+  assert.deepEqual(await events(), []);
+});
+
 test('an answer appears word by word in the web SDK', async (t) => {
   const sdk = createRequire(import.meta.url)('wukongimjssdk5').WKSDK.shared();
   t.after(() => {

@@ -9,6 +9,7 @@ import { Client } from '../support/client5.mjs';
 import { Cluster } from '../support/cluster.mjs';
 import { failingWebhook } from '../support/failing_webhook.mjs';
 import { NodeProcess, eventually } from '../support/node_process.mjs';
+import { ask } from '../support/shell.mjs';
 
 const quick = ['--cluster.groups=3', '--retention.interval=100ms'];
 const ann = { uid: 'ann' };
@@ -151,4 +152,25 @@ describe('erasing users', { concurrency: true }, () => {
       assert.deepEqual([...secretsIn(node)], []);
     await expectHidden(apis[away - 1]);
   });
+});
+
+test('a command with subscribers is exported and erased, and no chat is listed', async (t) => {
+  const node = await NodeProcess.start(...quick);
+  t.after(() => node.discard());
+  const api = await Api.of(node);
+  const command = (text, ...subscribers) =>
+    say(api, 'shop', {}, text, { subscribers, header: { sync_once: 1 } });
+  const texts = async (uid) => (await exportOf([api], uid, 1))
+    .filter((x) => x.type === 'message').map((x) => plain(x.payload)).sort();
+  await command('alone', 'ann');
+  await command('both', 'ann', 'ben');
+  await say(api, 'ann', person('cem'), 'chat');
+  await say(api, 'ann', person('cem'), 'command', { header: { sync_once: 1 } });
+  assert.deepEqual(await texts('ann'), ['alone', 'both', 'chat', 'command']);
+  const names = async () => JSON.stringify(await ask(node, 'channels'));
+  assert.match(await names(), /ann(?!el)/);
+  await api.unchecked('/user/erase', ann);
+  assert.equal((await reaches(api, 'erasing', 'done')).messages, 3);
+  assert.deepEqual([await texts('ann'), await texts('ben')], [[], ['both']]);
+  assert.doesNotMatch(await names(), /ann(?!el)/);
 });

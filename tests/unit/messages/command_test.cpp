@@ -109,6 +109,7 @@ std::vector<golden> goldens() {
     {control_drop{"n"}, "0101006e"},
     {table_put{22, 4, {std::byte{6}}}, "0116040000000100000006"},
     {table_drop{22, {std::byte{6}}}, "01160100000006"},
+    {allowed_drop{g1, "u1"}, "01020200673102007531"},
   };
 }
 
@@ -164,7 +165,7 @@ TEST(command_test, covers_every_alternative_with_its_own_code) {
   EXPECT_EQ(command::op_of(command::conversations_drop{}),
             command::op::conversations_drop);
   EXPECT_EQ(command::op_of(command::event_put{}), command::op::event_put);
-  EXPECT_EQ(command::op_count, 26U);
+  EXPECT_EQ(command::op_count, 27U);
 }
 
 TEST(command_test, appends_the_owner_and_the_offset_of_an_event) {

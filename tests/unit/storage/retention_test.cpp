@@ -311,11 +311,12 @@ TEST_F(retention_test, leaves_no_origin_of_a_removed_streamed_message) {
     run(x);
   }
   settle();
-  EXPECT_EQ(count("control"), 3);
+  // Each message has an origin, a holder row and a count of holders.
+  EXPECT_EQ(count("control"), 9);
   purge("purged");
   terms.now += 1'000;
   settle();
-  EXPECT_EQ(count("control"), 1);
+  EXPECT_EQ(count("control"), 3);
   EXPECT_EQ(count("control WHERE name = 'origin/kept'"), 1);
 }
 

@@ -3,11 +3,14 @@
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/http/api/routes.hpp"
 #include "actors/node_api/message_search.hpp"
+#include "messages/log/revision.hpp"
 #include "messages/metrics/counter.hpp"
 
 #include <spdlog/fmt/fmt.h>
 
 #include <algorithm>
+#include <functional>
+#include <map>
 #include <span>
 #include <utility>
 
@@ -39,14 +42,18 @@ waiting<errc> add_listed(http_call& call, const message_query& wanted,
   co_return errc::none;
 }
 
-/// Searches the whole channel, because several messages can have one number.
-waiting<errc> add_numbered(http_call& call, const message_query& wanted,
-                           deletion_list& to) {
+using message_use = std::function<void(const stored_message&)>;
+
+/// Passes every message that may have one of the `numbers` to `use`. It
+/// searches the whole channel, because several messages can have one number.
+waiting<errc> visit_numbered(http_call& call, const channel_key& channel,
+                             std::vector<std::string> numbers, message_use use,
+                             const deletion_list& to) {
   fetch_candidates open;
-  open.channel = wanted.channel;
-  open.client_msg_nos = wanted.client_msg_nos;
+  open.channel = channel;
+  open.client_msg_nos = std::move(numbers);
   message_query some;
-  some.channel = wanted.channel;
+  some.channel = channel;
   while (!open.client_msg_nos.empty() && open.up_to > 0
          && to.objection().empty()) {
     call.renew_deadline();
@@ -59,7 +66,56 @@ waiting<errc> add_numbered(http_call& call, const message_query& wanted,
     if (!found)
       co_return found.error();
     for (const auto& x : *found)
-      to.add_if_numbered(x);
+      use(x);
+  }
+  co_return errc::none;
+}
+
+/// Returns the numbers of the deleted messages that have shared streams.
+waiting<result<std::vector<std::string>>>
+shared_numbers(http_call& call, const channel_key& channel,
+               const deletion_list& of) {
+  std::vector<std::string> res;
+  for (auto& number : of.streamed_numbers()) {
+    call.renew_deadline();
+    fetch_streams question{channel, {number}, {}};
+    const auto found = co_await call.read(std::move(question));
+    if (!found)
+      co_return found.error();
+    if (!found->front().empty())
+      res.push_back(std::move(number));
+  }
+  co_return res;
+}
+
+/// Shared streams, such as those from before feature level 3, have no sender.
+/// They stay while another message shows them.
+waiting<errc> keep_shared_streams(http_call& call, const channel_key& channel,
+                                  deletion_list& to) {
+  auto numbers = co_await shared_numbers(call, channel, to);
+  if (!numbers)
+    co_return numbers.error();
+  std::map<message_seq, std::string> staying;
+  const message_use note = [&](const stored_message& x) {
+    if (auto number = deletion_of(x).streamed; !to.contains(x.seq))
+      staying[x.seq] = std::move(number);
+  };
+  const auto e = co_await visit_numbered(call, channel, *numbers, note, to);
+  if (e != errc::none)
+    co_return e;
+  for (const auto& [seq, number] : staying) {
+    if (std::ranges::count(*numbers, number) == 0)
+      continue;
+    call.renew_deadline();
+    fetch_streams both{channel, {number, number}, {}, {seq, 0}};
+    const auto found = co_await call.read(std::move(both));
+    if (!found)
+      co_return found.error();
+    // The response ends after very large streams. They then count as shared.
+    if (found->front() == found->back()) {
+      to.keep_streams(number);
+      std::erase(*numbers, number);
+    }
   }
   co_return errc::none;
 }
@@ -68,11 +124,15 @@ waiting<result<std::vector<command::messages_delete>, bad_request>>
 prepare_deletion(http_call& call, const delete_request& request) {
   const auto& wanted = request.wanted;
   deletion_list all{request};
-  auto e = co_await add_numbered(call, wanted, all);
+  const message_use add = [&all](const auto& x) { all.add_if_numbered(x); };
+  auto e = co_await visit_numbered(call, wanted.channel, wanted.client_msg_nos,
+                                   add, all);
   if (e == errc::none)
     e = co_await add_listed(call, wanted, &message_query::seqs, all);
   if (e == errc::none)
     e = co_await add_listed(call, wanted, &message_query::ids, all);
+  if (e == errc::none && all.objection().empty())
+    e = co_await keep_shared_streams(call, wanted.channel, all);
   if (e != errc::none)
     co_return refusal_of(e, call.options.node);
   if (auto why = all.objection(); !why.empty())

@@ -2,6 +2,8 @@
 
 #include "messages/log/revision.hpp"
 
+#include <set>
+
 namespace jindou::actors::http {
 
 deletion_list::deletion_list(const delete_request& request)
@@ -30,6 +32,20 @@ void deletion_list::add_if_numbered(const stored_message& x) {
     sender->second = x.body.from_uid;
   ambiguous_ = ambiguous_ || sender->second != x.body.from_uid;
   add(x);
+}
+
+std::vector<std::string> deletion_list::streamed_numbers() const {
+  std::set<std::string> res;
+  for (const auto& [seq, x] : all_)
+    if (!x.streamed.empty())
+      res.insert(x.streamed);
+  return {res.begin(), res.end()};
+}
+
+void deletion_list::keep_streams(std::string_view number) {
+  for (auto& [seq, deleted] : all_)
+    if (deleted.streamed == number)
+      deleted.streamed.clear();
 }
 
 std::string_view deletion_list::objection() const {

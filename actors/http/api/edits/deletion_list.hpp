@@ -25,6 +25,16 @@ public:
   /// Adds the message if it has one of the request's client message numbers.
   void add_if_numbered(const stored_message& x);
 
+  /// Returns the client message numbers of the streamed messages, once each.
+  std::vector<std::string> streamed_numbers() const;
+
+  /// Makes the commands leave the shared streams of `number` in place.
+  void keep_streams(std::string_view number);
+
+  bool contains(message_seq seq) const {
+    return all_.contains(seq);
+  }
+
   /// Returns why the request must be rejected, or "".
   std::string_view objection() const;
 

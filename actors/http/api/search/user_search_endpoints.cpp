@@ -124,7 +124,8 @@ private:
                                 const stored_message& x) {
     std::string streamed;
     if (search::has_streams(x.body)) {
-      fetch_streams question{channel, {std::string{x.body.client_msg_no}}, {}};
+      fetch_streams question{
+        channel, {std::string{x.body.client_msg_no}}, {}, {x.seq}};
       auto streams = co_await call_.read(std::move(question));
       if (!streams)
         co_return streams.error();

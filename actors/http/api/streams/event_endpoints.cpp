@@ -85,20 +85,21 @@ waiting<result<std::string, bad_request>> put_event(http_call& call,
 
 waiting<result<std::string>> sync_events(http_call& call,
                                          const event_sync_request& request) {
-  fetch_streams question{request.channel, {request.client_msg_no}, {}};
+  const auto owner
+    = co_await find_stream_owner(call, request.channel, request.client_msg_no);
+  if (!owner)
+    co_return owner.error();
+  if (owner->may_be_removed)
+    co_return event_sync_json(request, {});
+  fetch_streams question{request.channel,
+                         {request.client_msg_no},
+                         {},
+                         {owner->seq},
+                         request.from_uid};
   auto found = co_await call.read(std::move(question));
   if (!found)
     co_return found.error();
-  auto& streams = found->front();
-  if (!streams.empty()) {
-    auto owner = co_await find_stream_owner(call, request.channel,
-                                            request.client_msg_no);
-    if (!owner)
-      co_return owner.error();
-    if (owner->may_be_removed)
-      streams.clear();
-  }
-  co_return event_sync_json(request, std::move(streams));
+  co_return event_sync_json(request, std::move(found->front()));
 }
 
 } // namespace

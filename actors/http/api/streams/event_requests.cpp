@@ -179,6 +179,7 @@ event_sync_request parse_event_sync(json_fields& x) {
     = static_cast<std::uint64_t>(x.number("from_msg_event_seq", 0, INT64_MAX));
   auto limit = x.number("limit", INT64_MIN, INT64_MAX);
   out.limit = limit > 0 ? static_cast<std::size_t>(limit) : limit_unless_given;
+  out.from_uid = std::move(from_uid);
   out.with_private = x.flag("include_private");
   return out;
 }

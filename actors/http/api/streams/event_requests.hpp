@@ -31,6 +31,8 @@ struct event_sync_request {
   std::uint64_t after = 0;
   std::size_t limit = 0;
   bool with_private = false;
+  /// Chooses among senders that have used the same number. It can be empty.
+  std::string from_uid = {};
 };
 
 event_sync_request parse_event_sync(json_fields& x);

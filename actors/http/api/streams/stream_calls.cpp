@@ -23,8 +23,10 @@ streamed_among(std::span<const stored_message> messages) {
 fetch_streams streams_question(const channel_key& channel,
                                std::span<const stored_message*> left) {
   fetch_streams out{channel, {}, {}};
-  for (const auto* x : left.first(std::min(streamed_at_once, left.size())))
+  for (const auto* x : left.first(std::min(streamed_at_once, left.size()))) {
     out.client_msg_nos.emplace_back(x->body.client_msg_no);
+    out.seqs.push_back(x->seq);
+  }
   return out;
 }
 

@@ -78,7 +78,7 @@ std::string last_event_json(const stream_state& x) {
     .number("msg_event_seq", x.seq)
     .number("occurred_at", x.occurred_at)
     .json("payload", x.content_bytes() > 0 ? snapshot_json(x) : bare.end())
-    .text("visibility", x.visibility)
+    .text("visibility", x.last_visibility())
     .end();
 }
 
@@ -107,7 +107,7 @@ std::string streams_json(std::string_view client_msg_no,
 std::string event_sync_json(const event_sync_request& request,
                             std::vector<stream_state> all) {
   std::erase_if(all, [&](const stream_state& x) {
-    auto hidden = x.visibility == "private" || x.visibility == "restricted";
+    auto hidden = is_private(x.last_visibility());
     return x.seq <= request.after || (hidden && !request.with_private)
            || (!request.key.empty() && x.key != request.key);
   });

@@ -1,4 +1,5 @@
 #include "messages/log/look_up.hpp"
+#include "messages/users/erased_chat.hpp"
 #include "tests/unit/storage/applier_world.hpp"
 
 #include <gtest/gtest.h>
@@ -91,6 +92,22 @@ TEST_F(browse_test, lists_channels_before_during_and_after_a_checkpoint) {
             (names{"g1/2", "g2/2", "g3/2", "g1/7"}));
   EXPECT_EQ(all_pages({subject::channels, {7, ""}}), (names{"a/7", "g1/7"}));
   EXPECT_EQ(ask({subject::name, {0, "g1"}}).channels.size(), 2U);
+}
+
+TEST_F(browse_test, does_not_list_the_purged_chats_of_an_erased_user) {
+  using command::channel_flags::lost_conversations;
+  start();
+  send(order_of({driver.maker(group).newest_level()}));
+  for (const auto* id : {"a@b", "b@ann", "c@ann", "d@e", "f@ann", "g@h"}) {
+    auto x = message(id, "1");
+    x.channel_type = channel_type::person;
+    const channel_key chat{x.channel_type, id};
+    run({x});
+    if (chat.id.ends_with("ann"))
+      run({command::messages_hide{chat, 0, {}},
+           command::channel_put{chat, lost_conversations}});
+  }
+  EXPECT_EQ(all_pages({subject::channels}), (names{"a@b/1", "d@e/1", "g@h/1"}));
 }
 
 TEST_F(browse_test, cuts_a_page_at_the_maximum) {

@@ -117,7 +117,7 @@ public:
   }
 
   result<std::vector<stream_state>>
-  streams(const channel_key&, const std::string& number) override {
+  streams(const channel_key&, message_seq, const std::string& number) override {
     return streams_[number];
   }
 

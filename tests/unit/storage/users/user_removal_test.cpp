@@ -1,3 +1,4 @@
+#include "messages/basics/channel_id.hpp"
 #include "messages/log/revision.hpp"
 #include "messages/users/erased_chat.hpp"
 #include "messages/users/erasure_job.hpp"
@@ -40,11 +41,11 @@ struct user_removal_test : testing::Test, test::erasure_world {
   }
 
   /// Returns the commands of one round, without applying them.
-  std::vector<command::any> plan(bool first = true) {
+  std::vector<command::any> plan(bool first = true, const char* uid = "ann") {
     node.state_checkpoint();
     scanned_store store{node.connect()};
     std::vector<command::any> res;
-    for (user_removal walk{store, 1, "ann", first}; walk.busy();) {
+    for (user_removal walk{store, 1, uid, first}; walk.busy();) {
       auto step = *walk.step();
       res.insert(res.end(), step.commands.begin(), step.commands.end());
       for (const auto& x : step.changes)
@@ -186,10 +187,33 @@ TEST_F(user_removal_test, keeps_list_entries_whose_removal_would_give_access) {
   run(command::members_add{{1, "ann"}, list::deny, false, {"cem", "dan"}});
   run(command::channel_put{{1, "ann"}, command::channel_flags::ban});
   EXPECT_EQ(exported("ann", 1).size(), 7U);
-  EXPECT_EQ(run_all(plan()).memberships, 3U);
-  EXPECT_EQ(exported("ann").size(), 1U);
-  EXPECT_EQ(count("member WHERE uid = 'ann'"), 2);
+  EXPECT_EQ(run_all(plan()).memberships, 2U);
+  EXPECT_EQ(exported("ann").size(), 2U);
+  EXPECT_EQ(count("member WHERE uid = 'ann'"), 3);
   EXPECT_EQ(count("member WHERE uid <> 'ann'"), 2);
+}
+
+TEST_F(user_removal_test, two_erasures_at_once_do_not_empty_an_allow_list) {
+  run(command::members_add{team, list::allow, false, {"ann", "ben"}});
+  const auto of_ann = plan();
+  const auto of_ben = plan(true, "ben");
+  EXPECT_EQ(run_all(of_ann).memberships, 1U);
+  EXPECT_EQ(run_all(of_ben).memberships, 0U);
+  EXPECT_TRUE(plan(false, "ben").empty());
+  EXPECT_EQ(count("member WHERE uid = 'ben'"), 1);
+}
+
+TEST_F(user_removal_test, finds_commands_that_were_sent_with_subscribers) {
+  using uids = std::vector<std::string>;
+  for (const auto& to : {uids{"ann"}, uids{"ben", "ann"}, uids{"ben"}}) {
+    const channel_key in{channel_type::temp, temp_channel_id(to)};
+    say("shop", in);
+    run(command::conversations_open{in, 1, 0, to});
+  }
+  EXPECT_EQ(seqs_of("ann").size(), 2U);
+  EXPECT_EQ(run_all(plan()).messages, 1U);
+  EXPECT_TRUE(exported("ann").empty());
+  EXPECT_EQ(seqs_of("ben").size(), 2U);
 }
 
 TEST_F(user_removal_test, erases_current_and_replaced_tokens_and_notes) {
