@@ -96,8 +96,8 @@ constexpr std::pair<std::string_view, std::string_view> all_remarks[]{
   {"plugin.*", "jindou has no plugins, and search is built in"},
   {"channel.onlinecmdchannelid", "this channel id is always systemcmdonline"},
   {"webhook.msgnotifyeventretrymaxcount",
-   "msg.notify is retried until the back end accepts it. See "
-   "webhook.refusals-max"},
+   "msg.notify is retried until the back end accepts it or a later message. "
+   "See webhook.refusals-max"},
   {"auth.* jwt.* external.manageraddr external.apiurl",
    "the web console has no users. Log in with look.secret or operate.secret, "
    "and list its host names in JINDOU_CONSOLE_HOSTS"},

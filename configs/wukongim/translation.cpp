@@ -59,6 +59,9 @@ public:
     apply_cluster_rules();
     add_default("gateway.trusted-proxies", private_networks);
     add_default("search.on", "true");
+    // v2 drops a rejected message, so back ends do not expect it to stop a
+    // channel. With the highest limit, an outage of weeks still skips nothing.
+    add_default("webhook.refusals-max", "1000000");
     // v2 has its demo page on by default, but its users cannot edit messages.
     add_default("demo.edits-on", "false");
     for (const auto& row : counterparts())

@@ -28,6 +28,7 @@ TEST(wk_yaml_test, an_empty_file_has_the_defaults_of_v2) {
   EXPECT_EQ(x.gateway.tcp_addr, "0.0.0.0:5100");
   EXPECT_FALSE(x.auth.token_auth_on);
   EXPECT_FALSE(x.http.manager_token_on);
+  EXPECT_EQ(x.webhook.refusals_max, 1'000'000U);
 }
 
 TEST(wk_yaml_test, takes_values_as_go_writes_them_and_keys_in_any_case) {

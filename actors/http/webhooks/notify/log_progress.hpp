@@ -30,6 +30,12 @@ struct held_channel {
   bool logged = false;
   /// True if the page that is being sent was read for this channel.
   bool selected = false;
+  /// The log index up to which `channel_probe` has tried later messages, and
+  /// the number of these messages.
+  record::log_index probed = 0;
+  std::size_t probes = 0;
+  /// The log index of a later message that the back end has accepted, or 0.
+  record::log_index accepted_ahead = 0;
 };
 
 /// Says which messages of one Raft group a webhook has reported: all up to the

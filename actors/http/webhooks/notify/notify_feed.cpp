@@ -15,6 +15,11 @@ notify_feed::notify_feed(const feed_services& services, hook which,
     : services_(services),
       which_(which),
       positions_(services, which, at_start),
+      probe_(services, which, positions_,
+             [this](group_id group, std::int64_t sent_ms) {
+               positions_.progress(group).accepted_ms
+                 = count_accepted(1, sent_ms);
+             }),
       skipped_(skipped) {
   // nop
 }
@@ -25,7 +30,7 @@ void notify_feed::step(bool stopping) {
   std::erase_if(unreported_,
                 [&](auto& x) { return !positions_.leads(x.first); });
   leave_out_lost_groups();
-  if (busy_)
+  if (busy_ || probe_.busy())
     return;
   if (page_) {
     filter_page();
@@ -40,6 +45,8 @@ void notify_feed::step(bool stopping) {
   }
   if (page_)
     return page_->current_count() > 0 ? send() : refresh_page();
+  if (probe_.step())
+    return;
   for (unsigned i = 0; i < purposes && !busy_; ++i) {
     turn_ = (turn_ + 1) % purposes;
     start_read(static_cast<purpose>(turn_), now);
@@ -285,6 +292,7 @@ void notify_feed::filter_page() {
     auto* held = held_of(x);
     if (page_->read_for != purpose::poll)
       return held == nullptr || !held->selected || x.index <= held->passed
+             || x.index == held->accepted_ahead
              || x.index > positions_.progress(x.group).passed;
     if (held != nullptr)
       held->last = std::max(held->last, x.index);

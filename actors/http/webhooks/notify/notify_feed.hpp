@@ -2,6 +2,7 @@
 
 #include "actors/http/webhooks/batch_size.hpp"
 #include "actors/http/webhooks/log_positions.hpp"
+#include "actors/http/webhooks/notify/channel_probe.hpp"
 #include "actors/http/webhooks/notify/skipped_list.hpp"
 
 #include <optional>
@@ -29,7 +30,8 @@ public:
   }
 
   bool drained() const override {
-    return !busy_ && !slow_retry_ && !skipped_.adding() && positions_.saved();
+    return !busy_ && !probe_.busy() && !slow_retry_ && !skipped_.adding()
+           && positions_.saved();
   }
 
   webhook_backlog backlog() const override;
@@ -116,6 +118,7 @@ private:
   void send_slow_retry(std::string body);
   void on_response(std::size_t count, const response& answer);
   void on_accepted(std::size_t count);
+  std::int64_t count_accepted(std::size_t count, std::int64_t sent_ms);
   held_channel* pass_held(group_id group, std::uint32_t chan_no,
                           record::log_index index);
   void on_failed(std::size_t count, const response& answer);
@@ -129,6 +132,7 @@ private:
   const feed_services& services_;
   hook which_;
   log_positions positions_;
+  channel_probe probe_;
   skipped_list& skipped_;
   std::map<group_id, unreported> unreported_;
   std::optional<open_page> page_;

@@ -134,13 +134,19 @@ void notify_feed::on_response(std::size_t count, const response& answer) {
     on_failed(count, answer);
 }
 
-void notify_feed::on_accepted(std::size_t count) {
+/// Records an accepted request. Returns the wall-clock time of its start.
+std::int64_t notify_feed::count_accepted(std::size_t count,
+                                         std::int64_t sent_ms) {
   services_.stats->add(counter::webhook_reports, count);
   ++accepted_;
   accepted_ms_ = services_.now_ms();
-  auto sent_at_ms = accepted_ms_ - (services_.steady_ms() - page_->sent_ms);
   singles_failed_ = 0;
   pause_ = held_pause_ = retry_pause_ = {};
+  return accepted_ms_ - (services_.steady_ms() - sent_ms);
+}
+
+void notify_feed::on_accepted(std::size_t count) {
+  const auto sent_at_ms = count_accepted(count, page_->sent_ms);
   for (const auto& x : std::span{page_->unsent}.first(count)) {
     if (!page_->covers(x.group))
       continue;
@@ -233,13 +239,14 @@ bool notify_feed::hold(const logged_message& x) {
 /// A message that follows a skipped one was not tried while the back end
 /// accepted other requests. These requests confirm its rejection too, so that a
 /// series of rejected messages ends even if the other channels are now idle.
+/// An accepted later message of the same channel also confirms the rejection.
 rejection notify_feed::first_rejection(const logged_message& x,
                                        const held_channel& in) const {
   auto follows_skip
     = in.skipped_in_a_row > 0 && in.skipped_in_a_row < series_max
       && static_cast<std::int64_t>(x.stored.time) <= accepted_ms_;
   return {page_->failed_after.value_or(accepted_), services_.steady_ms(),
-          follows_skip};
+          follows_skip || x.index < in.accepted_ahead};
 }
 
 /// Records that `x`, the first unreported message of a held channel, failed.
@@ -250,6 +257,7 @@ void notify_feed::block(const logged_message& x, const response& answer) {
     held.oldest_ms = static_cast<std::int64_t>(x.stored.time);
     held.blocked = first_rejection(x, held);
     held.logged = false;
+    held.probed = held.probes = 0;
     positions_.note_held(x.group);
   }
   held.selected = false;
@@ -264,9 +272,12 @@ void notify_feed::block(const logged_message& x, const response& answer) {
                name_of(which_), describe(x), answer.summary());
   }
   // Only retries skip, because their pauses limit what an outage can cost.
-  if (page_->read_for == purpose::retry && state.is_final(at)
-      && !skipped_.adding())
+  if (page_->read_for != purpose::retry)
+    return;
+  if (state.is_final(at) && !skipped_.adding())
     skip(x, answer.status, state);
+  else if (state.needs_probe(at))
+    probe_.begin(x.group, x.stored.body.chan_no);
 }
 
 bool notify_feed::may_log() {

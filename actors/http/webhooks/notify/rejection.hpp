@@ -94,6 +94,13 @@ public:
                || confirmed_refusals_ >= confirmed_refusals_max);
   }
 
+  /// True if only a later message of the same channel can show whether the back
+  /// end accepts anything. A short failure must not change the order.
+  bool needs_probe(const context& at) const {
+    return counted_ && at.refusals_max != 0 && !is_confirmed(at)
+           && refusals_ >= refusals_before_probe;
+  }
+
   /// True if the last failure was slow.
   bool is_slow() const {
     return slow_;
@@ -107,6 +114,8 @@ private:
   /// These retries take about 2 seconds. A back end that fails half of its
   /// requests at random fails all of them for one message in 65,536.
   static constexpr std::uint32_t confirmed_refusals_max = 16;
+  /// WuKongIM v2 drops a message after as many attempts.
+  static constexpr std::uint32_t refusals_before_probe = 5;
   static constexpr std::int64_t urgent_pause_ms = 100;
 
   std::uint64_t accepted_before_;

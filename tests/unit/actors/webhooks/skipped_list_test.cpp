@@ -47,22 +47,64 @@ protected:
 
 TEST_F(skipped_list_test, skips_within_seconds_once_others_are_accepted) {
   say("a", "bad");
-  say("a", "a2");
   pass(120'000);
-  EXPECT_EQ(delivered(), texts{}) << "the back end may reject everything";
+  EXPECT_EQ(run(action::list), texts{}) << "the back end may reject everything";
   say("b", "b1");
   pass(3'000);
-  EXPECT_EQ(delivered(), (texts{"b1", "a2"}));
+  EXPECT_EQ(delivered(), texts{"b1"});
   EXPECT_EQ(count(counter::webhook_notify_dropped), 1U);
 }
 
-TEST_F(skipped_list_test, skips_within_seconds_if_another_node_is_accepted) {
-  for (const auto* text : {"bad", "bad", "a3"})
+TEST_F(skipped_list_test, skips_once_a_later_message_of_the_channel_passes) {
+  for (const auto* text : {"bad", "a2", "a3"})
     say("a", text);
+  pass(10'000);
+  EXPECT_EQ(delivered(), (texts{"a2", "a3"}));
+  EXPECT_EQ(run(action::list), texts{"a:"});
+  EXPECT_EQ(tested->backlog().channels_held, 0U);
+}
+
+TEST_F(skipped_list_test, finds_an_accepted_message_after_many_rejected_ones) {
+  for (int i = 0; i < 40; ++i)
+    say("a", "bad");
   pass(60'000);
+  EXPECT_EQ(run(action::list), texts{});
+  say("a", "good");
+  pass(180'000);
+  EXPECT_EQ(delivered(), texts{"good"});
+  EXPECT_EQ(run(action::list).size(), 40U);
+  EXPECT_EQ(tested->backlog().channels_held, 0U);
+}
+
+TEST_F(skipped_list_test, a_back_end_that_rejects_everything_loses_nothing) {
+  status = 500;
+  const auto all = store_many(1, 30);
+  pass(600'000);
+  EXPECT_LE(requests, 1'200U);
+  status = 200;
+  pass(10'000);
+  EXPECT_EQ(delivered(), all);
+  EXPECT_EQ(count(counter::webhook_notify_dropped), 0U);
+}
+
+TEST_F(skipped_list_test, tries_no_later_message_unless_it_may_skip) {
+  allow_refusals(0);
+  say("a", "bad");
+  say("a", "a2");
+  pass(60'000);
+  allow_refusals(1'000);
+  status_of_bad = 503;
+  pass(60'000);
+  EXPECT_EQ(delivered(), texts{});
+}
+
+TEST_F(skipped_list_test, skips_within_seconds_if_another_node_is_accepted) {
+  say("a", "bad");
+  say("a", "bad");
+  pass(60'000);
+  EXPECT_EQ(count(counter::webhook_notify_dropped), 0U);
   save_elsewhere(now);
   pass(5'000);
-  EXPECT_EQ(delivered(), texts{"a3"});
   EXPECT_EQ(count(counter::webhook_notify_dropped), 2U);
 }
 
@@ -107,7 +149,7 @@ TEST_F(skipped_list_test, a_node_that_is_always_rejected_stops_quick_skips) {
 TEST_F(skipped_list_test, skips_a_series_only_up_to_the_last_accepted_request) {
   for (const auto* text : {"bad", "bad", "bad", "a4"})
     say("a", text);
-  pass(10'000);
+  pass(1'000); // Later messages of the channel are not tried yet.
   say("b", "b1");
   pass(1'000);
   status = 500;
