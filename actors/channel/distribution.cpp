@@ -35,6 +35,10 @@ command::append_message record_of(const submit_batch& batch,
   m.topic = item.topic;
   m.stream_no = item.stream_no;
   m.payload = item.payload;
+  if (item.replaced) {
+    m.flags |= command::append_flags::replaced;
+    m.sent_checksum = item.sent_checksum;
+  }
   return m;
 }
 

@@ -136,6 +136,8 @@ void acknowledge(const user_services& services, const user_delivery& from,
     ack.client_seq = item.client_seq;
     ack.message_seq = static_cast<std::uint32_t>(item.seq);
     ack.reason = static_cast<std::uint8_t>(wire::reason_of(item.verdict));
+    if (item.veto_reason != 0)
+      ack.reason = item.veto_reason;
     if (item.verdict != errc::none)
       ++refused;
     if (is_fault(item.verdict))

@@ -72,7 +72,7 @@ struct sending {
   std::vector<submit_item> items;
   mutable_block plain;
   /// Not null once the back end is asked; filled before the user is woken.
-  std::shared_ptr<std::vector<errc>> verdicts;
+  std::shared_ptr<veto_verdicts> verdicts;
   /// When the user turned to them, for `traces`.
   std::int64_t taken_us = 0;
   std::size_t at = 0;

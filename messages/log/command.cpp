@@ -146,6 +146,8 @@ bool write_body(const append_message& x, byte_vector& bytes) {
     append_text(bytes, text);
   if ((x.flags & append_flags::imported) != 0)
     out.number(x.imported_seq);
+  if ((x.flags & append_flags::replaced) != 0)
+    out.number(x.sent_checksum);
   return true;
 }
 
@@ -288,6 +290,8 @@ result<append_message> read_append(byte_span rec) {
   res.payload = texts.text(load_le<std::uint32_t>(p + 24));
   if ((res.flags & append_flags::imported) != 0)
     res.imported_seq = texts.number<std::uint32_t>();
+  if ((res.flags & append_flags::replaced) != 0)
+    res.sent_checksum = texts.number<std::uint64_t>();
   if (!texts.done() || (res.chan_no != 0 && !res.channel_id.empty()))
     return errc::corrupt;
   return res;
@@ -350,6 +354,11 @@ result<any> decode(byte_span rec) {
   if (code == 0 || code > op_count)
     return errc::corrupt;
   return body_readers[code - 1U](rec);
+}
+
+std::uint64_t payload_checksum(std::string_view payload) {
+  return std::uint64_t{payload.size()} << 32
+         | record::crc32c(as_bytes(payload));
 }
 
 result<append_message> decode_append(byte_span rec) {

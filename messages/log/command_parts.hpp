@@ -49,6 +49,8 @@ constexpr std::uint16_t no_fan_out = 64;
 /// wrote in place of an expired message. It keeps only the message id and the
 /// channel.
 constexpr std::uint16_t expired = 128;
+/// The veto webhook has replaced the payload. It needs feature level 3.
+constexpr std::uint16_t replaced = 256;
 } // namespace append_flags
 
 /// The command that stores a message in a channel and gives it a sequence
@@ -88,10 +90,18 @@ struct append_message {
   /// receivers see cannot be derived from the stored channel id.
   std::string_view sent_id;
   std::string_view payload;
+  /// `payload_checksum` of the payload as the client sent it, which identifies
+  /// a retry. It is encoded only if `append_flags::replaced` is set, as a u64
+  /// at the end.
+  std::uint64_t sent_checksum = 0;
 
   friend bool operator==(const append_message&, const append_message&)
     = default;
 };
+
+/// Returns the size of a payload in the high 32 bits and its CRC-32C in the low
+/// ones. It is written to disk, so never change it.
+std::uint64_t payload_checksum(std::string_view payload);
 
 /// Decodes a record that must hold an `append_message`. This is the hot path,
 /// so it avoids the variant of all commands.

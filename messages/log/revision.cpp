@@ -41,6 +41,8 @@ result<command::message_edit> edit_of(const channel_key& channel,
                             {}};
   auto edited = x.body;
   edited.payload = wish.payload;
+  // The checksum of the first payload must not outlive that payload.
+  edited.flags &= static_cast<std::uint16_t>(~command::append_flags::replaced);
   if (auto why = command::encode(edited, res.message); why != errc::none)
     return why;
   return res;

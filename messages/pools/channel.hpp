@@ -29,6 +29,10 @@ struct push_content;
 struct submit_item {
   wire::header_flags flags;
   std::uint8_t setting = 0;
+  /// True if the veto has replaced `payload`, and `sent_checksum` is set.
+  bool replaced = false;
+  /// The reason code that the veto has chosen for its rejection, or 0.
+  std::uint8_t veto_reason = 0;
   std::uint32_t client_seq = 0;
   std::uint32_t expire = 0;
   std::string_view client_msg_no;
@@ -36,6 +40,8 @@ struct submit_item {
   std::string_view stream_no;
   /// Plain bytes, decrypted.
   std::string_view payload;
+  /// See `command::append_message::sent_checksum`.
+  std::uint64_t sent_checksum = 0;
 
   // -- the answer
   // --------------------------------------------------------------

@@ -132,4 +132,14 @@ std::optional<std::size_t> base64_decode(std::string_view text, std::byte* to) {
   return decode_dense(dense, to);
 }
 
+std::optional<std::string> base64_decode(std::string_view text) {
+  std::string res(base64_bytes_max(text.size()), '\0');
+  const auto size
+    = base64_decode(text, reinterpret_cast<std::byte*>(res.data()));
+  if (!size)
+    return std::nullopt;
+  res.resize(*size);
+  return res;
+}
+
 } // namespace jindou::wire

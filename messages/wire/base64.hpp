@@ -31,4 +31,7 @@ std::string base64_encode(byte_span bytes);
 /// the unused low bits of the last character ignored, as the original does.
 std::optional<std::size_t> base64_decode(std::string_view text, std::byte* to);
 
+/// Returns the decoded bytes, or no value if the text is not base64.
+std::optional<std::string> base64_decode(std::string_view text);
+
 } // namespace jindou::wire

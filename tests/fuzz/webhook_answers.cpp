@@ -39,10 +39,14 @@ void run(byte_span input) {
 
 inputs seeds() {
   using namespace std::string_view_literals;
-  return {bytes_of("[true,false]"), bytes_of("\xef\xbb\xbf [true, true]\n"),
-          bytes_of("\xff\xfe[\0\"\0\xe9\0\"\0]\0"sv),
-          bytes_of("http://elsewhere/hook"),
-          bytes_of("https://me:p%40ss@[::1]:8443/hook?a=b#c")};
+  return {
+    bytes_of("[true,false]"),
+    bytes_of("\xef\xbb\xbf [true, true]\n"),
+    bytes_of("\xff\xfe[\0\"\0\xe9\0\"\0]\0"sv),
+    bytes_of(
+      R"([{"allow":false,"reason":9,"x":[{}]},{"allow":true,"payload":"aGk="}])"),
+    bytes_of("http://elsewhere/hook"),
+    bytes_of("https://me:p%40ss@[::1]:8443/hook?a=b#c")};
 }
 
 } // namespace

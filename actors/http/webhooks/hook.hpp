@@ -62,6 +62,8 @@ struct response {
   std::string location = {};
   /// Describes the result of a failed gRPC call that `status` stands for.
   std::string grpc_result = {};
+  /// True if `body` is empty because the response exceeded the size limit.
+  bool body_too_long = false;
 
   /// True if the back end accepted the request, which any 2xx status means.
   bool taken() const {

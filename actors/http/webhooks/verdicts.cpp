@@ -1,36 +1,122 @@
 #include "actors/http/webhooks/verdicts.hpp"
 
 #include "messages/basics/hex.hpp"
+#include "messages/wire/base64.hpp"
 #include "messages/wire/json_reader.hpp"
 
 #include <array>
+#include <charconv>
 #include <utility>
 
 namespace jindou::actors::webhooks {
 
 namespace {
 
-struct verdict_list final : wire::json_listener {
+/// The members of one object in the response.
+struct verdict_object {
+  std::optional<bool> allow;
+  std::uint8_t reason = 0;
+  std::optional<std::string> payload;
+  /// True if `reason` or `payload` has an invalid value.
+  bool wrong = false;
+
+  veto_verdict verdict() && {
+    // Reason 0 is the default of typed languages, and 1 means success.
+    const auto rejects = reason > 1;
+    if (allow != true)
+      return {errc::vetoed, rejects ? reason : std::uint8_t{0}};
+    if (wrong || rejects)
+      return {errc::unavailable};
+    return {errc::none, 0, std::move(payload)};
+  }
+};
+
+class verdict_list final : public wire::json_listener {
+public:
+  explicit verdict_list(std::size_t count) : count_(count) {
+    // nop
+  }
+
   bool truth(bool x) override {
-    found.push_back(x ? errc::none : errc::vetoed);
-    return open;
+    if (depth_ == in_list)
+      return add({x ? errc::none : errc::vetoed});
+    if (!is_member("allow"))
+      return other_value();
+    object_.allow = x;
+    return true;
+  }
+
+  bool number(std::string_view digits) override {
+    if (!is_member("reason"))
+      return other_value();
+    const auto* last = digits.data() + digits.size();
+    const auto got = std::from_chars(digits.data(), last, object_.reason);
+    return (got.ec == std::errc{} && got.ptr == last) || other_value();
+  }
+
+  bool text(std::string_view x) override {
+    if (!is_member("payload"))
+      return other_value();
+    object_.payload = wire::base64_decode(x);
+    return object_.payload || other_value();
+  }
+
+  bool null() override {
+    return depth_ >= in_object;
+  }
+
+  bool name(std::string_view x) override {
+    if (depth_ == in_object)
+      name_ = x;
+    return true;
+  }
+
+  bool begin_object() override {
+    return begin(in_list);
   }
 
   bool begin_array() override {
-    return !std::exchange(open, true);
+    return begin(0);
   }
 
-  // clang-format off
-  bool end() override { return true; }
-  bool null() override { return false; }
-  bool number(std::string_view) override { return false; }
-  bool text(std::string_view) override { return false; }
-  bool begin_object() override { return false; }
-  bool name(std::string_view) override { return false; }
-  // clang-format on
+  bool end() override {
+    if (depth_-- != in_object)
+      return true;
+    return object_.allow.has_value()
+           && add(std::exchange(object_, {}).verdict());
+  }
 
-  std::vector<errc> found;
-  bool open = false;
+  veto_verdicts found;
+
+private:
+  static constexpr std::size_t in_list = 1, in_object = 2;
+
+  bool is_member(std::string_view name) const {
+    return depth_ == in_object && name_ == name;
+  }
+
+  /// Unknown members of an object are ignored, with all that they contain.
+  bool other_value() {
+    if (is_member("reason") || is_member("payload"))
+      object_.wrong = true;
+    return depth_ >= in_object;
+  }
+
+  bool begin(std::size_t usual_depth) {
+    const auto valid = depth_ == usual_depth || other_value();
+    ++depth_;
+    return valid;
+  }
+
+  bool add(veto_verdict x) {
+    found.push_back(std::move(x));
+    return found.size() <= count_;
+  }
+
+  std::size_t count_;
+  std::size_t depth_ = 0;
+  std::string name_;
+  verdict_object object_;
 };
 
 /// Converts JSON from UTF-16. Other characters than ASCII are valid only in
@@ -62,9 +148,9 @@ std::string json_of_body(std::string_view body) {
   }
 }
 
-std::optional<std::vector<errc>> read_verdicts(std::string_view body,
-                                               std::size_t count) {
-  verdict_list list;
+std::optional<veto_verdicts> read_verdicts(std::string_view body,
+                                           std::size_t count) {
+  verdict_list list{count};
   if (wire::read_json(json_of_body(body), list).is
         != wire::json_extent::verdict::good
       || list.found.size() != count)

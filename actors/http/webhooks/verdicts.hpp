@@ -1,12 +1,11 @@
 #pragma once
 
-#include "messages/basics/errc.hpp"
+#include "actors/user/veto.hpp"
 
 #include <cstddef>
 #include <optional>
 #include <string>
 #include <string_view>
-#include <vector>
 
 namespace jindou::actors::webhooks {
 
@@ -16,9 +15,12 @@ namespace jindou::actors::webhooks {
 std::string json_of_body(std::string_view body);
 
 /// Parses the response to `msg.veto`. It must be a JSON array of `count`
-/// booleans, where `true` allows a message and `false` rejects it. Returns no
-/// value for any other body.
-std::optional<std::vector<errc>> read_verdicts(std::string_view body,
-                                               std::size_t count);
+/// elements. Each is a boolean, or an object with the boolean `allow` and
+/// optionally `reason` or `payload`. Returns no value for any other body.
+///
+/// A wrong `reason` or `payload` affects only its own message, and never lets
+/// it pass. If that message was allowed, it gets `errc::unavailable`.
+std::optional<veto_verdicts> read_verdicts(std::string_view body,
+                                           std::size_t count);
 
 } // namespace jindou::actors::webhooks

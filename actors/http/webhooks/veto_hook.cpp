@@ -9,7 +9,6 @@
 #include "messages/metrics/counter.hpp"
 #include "messages/wire/frame.hpp"
 
-#include <algorithm>
 #include <ctime>
 
 namespace jindou::actors::webhooks {
@@ -28,33 +27,60 @@ std::string question_json(const veto_question& x) {
   m.body.client_msg_no = x.item->client_msg_no;
   m.body.topic = x.item->topic;
   m.body.payload = x.item->payload;
-  return http::sent_message_json(x.channel, m);
+  auto message = http::sent_message_json(x.channel, m);
+  if (x.who == nullptr)
+    return message;
+  return http::json_object{}
+    .text("device_id", x.who->device_id)
+    .number("device_flag", x.who->device_flag)
+    .number("device_level", static_cast<std::uint8_t>(x.who->level))
+    .members_of(message)
+    .end();
 }
 
 struct veto_judge {
-  std::vector<errc> verdicts_of(const response& x, std::size_t count) {
+  veto_verdicts verdicts_of(const response& x, std::size_t count) {
     if (auto said = x.taken() ? read_verdicts(x.body, count) : std::nullopt) {
-      auto vetoes = std::ranges::count(*said, errc::vetoed);
-      stats->add(counter::sends_vetoed, static_cast<std::uint64_t>(vetoes));
+      for (const auto& one : *said)
+        count_verdict(one);
       return *std::move(said);
     }
-    if (x.taken() && warnings.admit(steady_ms()))
-      log().warn("[veto-wrong] the response to msg.veto is not a JSON array "
-                 "with true or false for each message. Check the service at "
-                 "webhook.veto-addr.");
+    if (x.taken())
+      warn(x.body_too_long ? "is longer than 4 MiB"
+                           : "is not a JSON array with true, false or an "
+                             "object with \"allow\" for each message");
     stats->add(counter::sends_unjudged, count);
-    std::vector<errc> res(count, without_verdict(x));
+    veto_verdicts res(count, {without_verdict(x)});
     return res;
   }
 
+  void count_verdict(const veto_verdict& x) {
+    if (x.payload) {
+      stats->add(counter::sends_replaced);
+    } else if (x.error == errc::vetoed) {
+      stats->add(counter::sends_vetoed);
+    } else if (x.error != errc::none) {
+      stats->add(counter::sends_unjudged);
+      warn("allows a message, but has a payload that is not base64 or a reason "
+           "other than 1");
+    }
+  }
+
+  void warn(std::string_view what) {
+    if (warnings.admit(steady_ms()))
+      log().warn("[veto-wrong] the response to msg.veto {}. Check the service "
+                 "at webhook.veto-addr.",
+                 what);
+  }
+
   /// Returns the result for messages on which the back end made no decision. A
-  /// full request queue and status 413 reject the messages even with
-  /// `webhook.veto-fail-open`. Otherwise a sender could bypass the check by
-  /// sending very many messages, or one that is too large for a proxy.
+  /// full request queue, status 413 and a response that is too long reject the
+  /// messages even with `webhook.veto-fail-open`. Otherwise a sender could
+  /// bypass the check by sending very many messages, or very large ones.
   errc without_verdict(const response& x) const {
     if (x.crowded)
       return errc::busy;
-    if (x.status == 413)
+    if (x.status == 413 || (x.taken() && x.body_too_long))
       return errc::too_large;
     return config->webhook.veto_fail_open ? errc::none : errc::unavailable;
   }
@@ -70,7 +96,7 @@ veto_fun make_veto(shared_options config, metrics_ptr stats, post_fun post) {
   auto judge = std::make_shared<veto_judge>(
     veto_judge{std::move(config), std::move(stats)});
   return [judge, to = std::move(post)](const std::vector<veto_question>& all,
-                                       reply_ptr<std::vector<errc>> answer) {
+                                       reply_ptr<veto_verdicts> answer) {
     to(hook::veto, http::json_array(all, question_json),
        [judge, n = all.size(), back = std::move(answer)](const response& x) {
          back->answer(judge->verdicts_of(x, n));

@@ -52,6 +52,9 @@ actors::user_services node_core::user_services_of() {
   x.node = replicas_->node();
   x.manager_token = token_;
   x.traces = traces_;
+  x.has_level = [host = replicas_->host()](feature_level level) {
+    return host->snapshot()->has_level(level);
+  };
   x.submit = [this](const channel_delivery_ptr& d) { deliver(d); };
   x.look_up = [to = replicas_->applier()](look_up_ptr query) {
     caf::anon_send(to, std::move(query));

@@ -38,6 +38,24 @@ bool is_checked(const command::append_message& x) {
          && (x.flags & command::append_flags::no_duplicate_check) == 0;
 }
 
+bool is_replaced(const command::append_message& x) {
+  return (x.flags & command::append_flags::replaced) != 0;
+}
+
+std::uint64_t sent_checksum_of(const command::append_message& x) {
+  return is_replaced(x) ? x.sent_checksum
+                        : command::payload_checksum(x.payload);
+}
+
+/// The veto can give a retry another payload than the first attempt, or give
+/// two different messages the same one.
+bool was_sent_alike(const command::append_message& x,
+                    const command::append_message& y) {
+  if (is_replaced(x) || is_replaced(y))
+    return sent_checksum_of(x) == sent_checksum_of(y);
+  return x.payload == y.payload;
+}
+
 /// True if the command exists at the level of the group. Rows of earlier
 /// versions can contain level 0.
 bool has_command(const cut_row& mark, const record::head& head) {
@@ -54,10 +72,12 @@ applying::number_hashes applying::hashes_of(const command::append_message& x,
   if (!is_checked(x))
     return res;
   res.sent = hash_of_sent_number(res.number, x.from_uid);
-  if (!by_number_alone())
+  if (!by_number_alone()) {
+    const auto sum = sent_checksum_of(x);
     res.message
-      = hash_of_sent_message(res.sent, record::crc32c(as_bytes(x.payload)),
-                             static_cast<std::uint32_t>(x.payload.size()));
+      = hash_of_sent_message(res.sent, static_cast<std::uint32_t>(sum),
+                             static_cast<std::uint32_t>(sum >> 32));
+  }
   // Few hashes, so that some meet: what else would show the missing look.
   JINDOU_MUTANT_POINT("ring-without-rows", res.message = 1 + res.message % 64);
   return res;
@@ -101,6 +121,9 @@ result<channel*> applying::find(const command::append_message& x) {
 }
 
 result<void> applying::on(const command::append_message& x) {
+  // Earlier releases cannot decode such a record, and all replicas must agree.
+  if (is_replaced(x) && state_.mark().feature_level < third_feature_level)
+    return refuse(errc::corrupt);
   if (x.imported_seq != 0)
     return move_in(x);
   auto found = find(x);
@@ -209,11 +232,11 @@ result<bool> applying::is_same_row(channel& to,
   }
   auto same = first->from_uid == x.from_uid
               && first->client_msg_no == x.client_msg_no
-              && (by_number_alone() || first->payload == x.payload);
+              && (by_number_alone() || was_sent_alike(*first, x));
   JINDOU_MUTANT_POINT("ring-without-rows", same = true);
   if (!same)
     return false;
-  res_.payload_differs = first->payload != x.payload;
+  res_.payload_differs = !was_sent_alike(*first, x);
   repeats(to, seq, first->message_id);
   return true;
 }

@@ -92,6 +92,31 @@ TEST_F(apply_test, numbers_messages_of_a_channel_from_1_without_a_gap) {
   }
 }
 
+TEST_F(apply_test, knows_a_replaced_message_by_the_payload_that_was_sent) {
+  const auto send_replaced
+    = [this](std::string_view sent, std::string_view stored) {
+        command::append_message x;
+        x.channel_type = key.type;
+        x.channel_id = key.id;
+        x.from_uid = "a";
+        x.client_msg_no = "n";
+        x.payload = stored;
+        x.flags = command::append_flags::replaced;
+        x.sent_checksum = command::payload_checksum(sent);
+        return run(x);
+      };
+  EXPECT_EQ(send_replaced("one", "x").error, errc::corrupt) << "as in 0.3.0";
+  byte_vector level;
+  append_le(level, std::uint32_t{3});
+  run(make.other(record::kind::feature_level, level));
+  EXPECT_EQ(send_replaced("one", "x").seq, 1U);
+  EXPECT_TRUE(send_replaced("one", "y").duplicate);
+  EXPECT_TRUE(send("a", "n", "one").duplicate);
+  EXPECT_EQ(send_replaced("two", "x").seq, 2U);
+  EXPECT_EQ(send("a", "n", "x").seq, 3U);
+  EXPECT_EQ(send_replaced("x", "z").seq, 3U);
+}
+
 TEST_F(apply_test, counts_channels_apart_and_numbers_them_by_first_use) {
   EXPECT_EQ(send("a", "1", "x", "g1").chan_no, 1U);
   EXPECT_EQ(send("a", "1", "x", "g2").chan_no, 2U);

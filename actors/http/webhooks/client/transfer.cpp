@@ -219,6 +219,8 @@ response transfer::finish(CURLcode code) {
   response res{static_cast<unsigned>(number_of(CURLINFO_RESPONSE_CODE))};
   if (code == CURLE_OK)
     res.body = std::move(body_);
+  // After the headers, only `on_body` ends a transfer with this code.
+  res.body_too_long = code == CURLE_WRITE_ERROR;
   char* location = nullptr;
   curl_easy_getinfo(handle_.get(), CURLINFO_REDIRECT_URL, &location);
   if (location != nullptr)

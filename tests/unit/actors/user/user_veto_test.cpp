@@ -18,7 +18,7 @@ protected:
     line = log_in("u", "t");
   }
 
-  void judge(result<std::vector<errc>> verdicts) {
+  void judge(result<veto_verdicts> verdicts) {
     open.back()->answer(std::move(verdicts));
     settle();
   }
@@ -33,7 +33,7 @@ protected:
 
   std::shared_ptr<recording_session> line;
   std::string asked;
-  std::vector<reply_ptr<std::vector<errc>>> open;
+  std::vector<reply_ptr<veto_verdicts>> open;
 };
 
 TEST_F(user_veto_test, keeps_sends_in_order_while_the_back_end_decides) {
@@ -45,12 +45,46 @@ TEST_F(user_veto_test, keeps_sends_in_order_while_the_back_end_decides) {
   settle();
   EXPECT_EQ(asked, "13") << "a rejected SEND is not sent to the back end";
   EXPECT_TRUE(submitted_to.empty());
-  judge(std::vector{errc::none, errc::vetoed});
+  judge(veto_verdicts{{errc::none}, {errc::vetoed}});
   EXPECT_EQ(asked, "134");
   judge(errc::lost);
   EXPECT_EQ(reasons(),
             (decltype(reasons()){{1, 1}, {2, 15}, {3, 11}, {4, 15}}));
   EXPECT_EQ(submitted_to.size(), 1U);
+}
+
+TEST_F(user_veto_test, checks_a_replacement_like_a_payload) {
+  edit(services->config)->auth.strict_payloads = true;
+  const std::string text = R"({"type":1})";
+  deliver("u", line,
+          {plain_send("a", text, 1), plain_send("a", text, 2),
+           plain_send("a", text, 3), plain_send("a", text, 4)});
+  settle();
+  judge(veto_verdicts{{errc::none, 0, R"({"type":99})"},
+                      {errc::none, 0, std::string(800'000, ' ') + text},
+                      {errc::vetoed, 200},
+                      {errc::none, 0, R"({"type":2})"}});
+  EXPECT_NE(reasons()[1], 1);
+  EXPECT_EQ(reasons()[2], 15);
+  EXPECT_EQ(reasons()[3], 200);
+  const auto& items = std::get<submit_batch>(submitted_to.at(0)->content).items;
+  ASSERT_EQ(items.size(), 1U);
+  EXPECT_EQ(items[0].payload, R"({"type":2})");
+}
+
+TEST_F(user_veto_test, marks_a_replacement_only_from_feature_level_3) {
+  for (const auto level : {second_feature_level, third_feature_level}) {
+    services->has_level = [level](feature_level x) { return x <= level; };
+    deliver("u", line, {plain_send("a", "sent", 1)});
+    settle();
+    judge(veto_verdicts{{errc::none, 0, "new"}});
+    const auto& item
+      = std::get<submit_batch>(submitted_to.back()->content).items.at(0);
+    EXPECT_EQ(item.payload, "new");
+    EXPECT_EQ(item.replaced, level == third_feature_level);
+    EXPECT_EQ(item.sent_checksum,
+              item.replaced ? command::payload_checksum("sent") : 0);
+  }
 }
 
 TEST_F(user_veto_test, made_api_calls_wait_for_the_back_end) {
@@ -68,9 +102,9 @@ TEST_F(user_veto_test, made_api_calls_wait_for_the_back_end) {
   EXPECT_EQ(answers, 2);
   EXPECT_EQ(line->closes.size(), 1U);
   EXPECT_EQ(asked, "1");
-  judge(std::vector{errc::vetoed});
+  judge(veto_verdicts{{errc::vetoed}});
   EXPECT_EQ(asked, "123");
-  judge(std::vector{errc::none, errc::none});
+  judge(veto_verdicts{{errc::none}, {errc::none}});
   EXPECT_EQ(reasons(), (decltype(reasons()){{1, 11}, {2, 1}, {3, 1}}));
 }
 
@@ -92,7 +126,7 @@ TEST_F(user_veto_test, passed_a_send_whose_sender_was_banned_meanwhile) {
   settle();
   script->users["u"].channel_flags = command::channel_flags::ban;
   services->slots->cache_validity->raise(slot_of(hash_of_channel(1, "u")));
-  judge(std::vector{errc::none, errc::vetoed});
+  judge(veto_verdicts{{errc::none}, {errc::vetoed}});
   EXPECT_EQ(reasons(), (decltype(reasons()){{1, 19}, {2, 11}}));
   EXPECT_TRUE(submitted_to.empty());
 }

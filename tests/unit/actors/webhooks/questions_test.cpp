@@ -42,12 +42,19 @@ class veto_hook_test : public feed_world {
 protected:
   /// Asks the veto webhook whether two messages may be sent, lets the back end
   /// respond with `x`, and returns the result for each message.
-  std::vector<errc> verdicts_after(response x) {
+  veto_verdicts results_after(response x) {
     said_ = std::move(x);
-    std::vector<errc> res;
+    veto_verdicts res;
     submit_item item;
     veto_({{{1, "b"}, "a", &item}, {{2, "g"}, "a", &item}},
-          make_reply<std::vector<errc>>([&](const auto& got) { res = *got; }));
+          make_reply<veto_verdicts>([&](const auto& got) { res = *got; }));
+    return res;
+  }
+
+  std::vector<errc> verdicts_after(response x) {
+    std::vector<errc> res;
+    for (const auto& one : results_after(std::move(x)))
+      res.push_back(one.error);
     return res;
   }
 
@@ -65,6 +72,25 @@ TEST_F(veto_hook_test, has_a_verdict_for_each_message) {
   EXPECT_EQ(count(counter::sends_unjudged), 0U);
 }
 
+TEST_F(veto_hook_test, reads_a_reason_or_a_payload_for_one_message) {
+  const std::pair<std::string, veto_verdict> cases[]{
+    {R"("allow":false,"reason":200)", {errc::vetoed, 200}},
+    {R"("allow":false,"reason":1,"payload":"aGk=")", {errc::vetoed}},
+    {R"("allow":false,"reason":256)", {errc::vetoed}},
+    {R"("allow":true,"reason":0,"payload":null)", {}},
+    {R"("x":{"allow":false,"y":[true]},"allow":true)", {}},
+    {R"("payload":"aGk=","allow":true)", {errc::none, 0, "hi"}},
+    {R"("allow":true,"payload":"not base64")", {errc::unavailable}},
+    {R"("allow":true,"payload":{"type":1})", {errc::unavailable}},
+    {R"("allow":true,"reason":11)", {errc::unavailable}}};
+  for (const auto& [members, expected] : cases)
+    EXPECT_TRUE(results_after({200, "[{" + members + "},true]"})
+                == (veto_verdicts{expected, {}}))
+      << members;
+  EXPECT_EQ(count(counter::sends_replaced), 1U);
+  EXPECT_EQ(count(counter::sends_unjudged), 3U);
+}
+
 TEST_F(veto_hook_test, does_not_pass_a_veto_that_has_a_byte_order_mark) {
   const std::string mark = "\xef\xbb\xbf";
   const auto two_marks = mark + "\r\n" + mark;
@@ -79,10 +105,14 @@ TEST_F(veto_hook_test, applies_reloaded_veto_fail_open) {
     std::vector both(2, open ? errc::none : errc::unavailable);
     EXPECT_EQ(verdicts_after({}), both);
     EXPECT_EQ(verdicts_after({500, "[false,true]"}), both);
-    for (auto wrong : {"", "true", "[false]", "[true,false,true]", "[0,1]",
-                       "[[true,false]]", "[true,false", R"({"status":200})"})
+    for (auto wrong :
+         {"", "true", "[false]", "[true,false,true]", "[0,1]", "[[true,false]]",
+          "[{},true]", "[null,true]", R"([{"allow":1},true])", "[true,false",
+          R"({"status":200})"})
       EXPECT_EQ(verdicts_after({200, wrong}), both) << wrong;
     EXPECT_EQ(verdicts_after({.crowded = true}).at(0), errc::busy);
+    EXPECT_EQ(verdicts_after({.status = 200, .body_too_long = true}).at(0),
+              errc::too_large);
     EXPECT_EQ(verdicts_after({413}).at(0), errc::too_large);
   }
 }
