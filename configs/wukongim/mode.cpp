@@ -3,6 +3,9 @@
 #include "configs/address.hpp"
 #include "configs/scalar.hpp"
 #include "configs/strict_load.hpp"
+#include "configs/wukongim/plugins.hpp"
+#include "configs/wukongim/values.hpp"
+#include "messages/basics/visible_text.hpp"
 
 #include <arpa/inet.h>
 #include <array>
@@ -13,6 +16,7 @@
 #include <net/if.h>
 #include <netdb.h>
 #include <pwd.h>
+#include <set>
 #include <unistd.h>
 
 namespace jindou::configs::wk {
@@ -207,6 +211,31 @@ void warn_of_open_defaults(configuration& to) {
                      "list your proxies in JINDOU_GATEWAY_TRUSTED_PROXIES");
 }
 
+/// Returns the file names in `plugin.install`. The rest of a URL may be secret.
+std::set<std::string> plugins_to_install(const settings& all) {
+  std::set<std::string> res;
+  if (auto i = all.find("plugin.install"); i != all.end())
+    for (auto url : items_of(i->second.text)) {
+      url = url.substr(0, url.find_first_of("?#"));
+      res.insert(url.substr(url.find_last_of("/@") + 1));
+    }
+  return res;
+}
+
+/// Names each plugin that v2 would run. A filter for messages would otherwise
+/// stop without a sign. These notes come first, so that no limit drops them.
+void note_plugins(std::set<std::string> names, translation& to) {
+  std::error_code code;
+  for (fs::directory_iterator i{to.root_dir->text + "/plugins", code};
+       !code && i != fs::directory_iterator{}; i.increment(code))
+    if (i->path().extension() == ".wkp")
+      names.insert(i->path().filename());
+  auto at = to.notes.begin();
+  for (const auto& x : names)
+    if (!is_search_plugin(x))
+      at = to.notes.insert(at, {plugin_warning(visible(x)), true}) + 1;
+}
+
 /// v2 would join the seed's cluster. A start as a single node would instead
 /// serve clients from an empty store.
 void check_seed(const setting& seed, configuration& to) {
@@ -233,8 +262,10 @@ read_installation(const wukongim_flags& flags, const environment& variables) {
   // In v2, the file and the variable win over --mode.
   if (!flags.mode.empty())
     all->try_emplace("mode", setting{flags.mode, {origin::kind::flag, "mode"}});
+  auto plugins = plugins_to_install(*all);
   auto res = translate(*std::move(all));
   choose_folders(res, variables);
+  note_plugins(std::move(plugins), res);
   for (auto& x : res.given)
     if (x.to->unit == "ip:port")
       resolve_listen_address(x.text);

@@ -123,6 +123,19 @@ describe('beside the data of v2', { concurrency: 3 }, () => {
     await refused(node, notMoved, '--wukongim', `--config=${config}`);
   });
 
+  it('the compatibility mode names each plugin but search', async (t) => {
+    const node = besideV2(t);
+    rmSync(join(node.root, 'data'), { recursive: true });
+    plant(node.root, ['plugins/words.wkp', 'plugins/wk.plugin.search-linux-amd64.wkp']);
+    const config = join(node.root, 'wk.yaml');
+    writeFileSync(config, `rootDir: ${node.root}
+plugin: {install: ["https://example.org/ai.wkp?key=s3cret"]}`);
+    const { out, err } = await verb('--check-config', '--wukongim', `--config=${config}`);
+    assert.deepEqual([...(out + err).matchAll(/the plugin (\S+) .*veto-addr/g)]
+      .map((x) => x[1]), ['ai.wkp', 'words.wkp']);
+    assert.doesNotMatch(out + err, /s3cret/);
+  });
+
   it('a receiving node serves nobody until the move is complete', async (t) => {
     const back = await BackEnd.start(t);
     const node = besideV2(t);
