@@ -121,10 +121,14 @@ void channel_copy::add(const json& message) {
 /// Returns false if a new message and all after it must wait for a later run.
 /// Its streams are imported first, because the next run continues after the
 /// last imported message.
-bool channel_copy::admit(const json& message, const std::string& why) {
+bool channel_copy::admit(const json& listed, const std::string& why) {
+  const auto whole = with_stream_fields(by_, key_, listed);
+  if (!by_.got(whole, "stream of " + message_name(key_, listed)))
+    return false;
+  const auto& message = *whole;
   if (!by_.options.last_run && is_streaming(message)) {
-    by_.log.note("a stream is open in " + name_of(key_)
-                 + "; the next run goes on from there");
+    by_.log.note_about(
+      "a stream is open in {}; the next run goes on from there", name_of(key_));
     return false;
   }
   used_.changed_streams.erase(text_in(message, "client_msg_no"));
@@ -160,10 +164,11 @@ void stop_for_own_messages(report& log, const channel_key& key) {
 
 bool copy_streams(worker& by, const channel_key& key, const json& message) {
   auto rows = streams_of(by, key, message);
-  if (rows.empty())
+  if (rows && rows->empty())
     return true;
   const auto done
-    = by.node.post("/import/events", {{"events", std::move(rows)}});
+    = rows ? by.node.post("/import/events", {{"events", *std::move(rows)}})
+           : rows;
   return done
          || (!by.log.stopped()
              && by.files.skip("streams of " + message_name(key, message),

@@ -41,7 +41,7 @@ public:
 
 private:
   void add(const json& message);
-  bool admit(const json& message, const std::string& why);
+  bool admit(const json& listed, const std::string& why);
   void send();
 
   worker& by_;

@@ -5,6 +5,7 @@
 #include "apps/move/storable.hpp"
 #include "apps/move/v2/log_entries.hpp"
 #include "apps/move/v2/old_details.hpp"
+#include "apps/move/v2/old_server.hpp"
 #include "apps/move/v2/old_tables.hpp"
 
 #include <nlohmann/json.hpp>
@@ -116,8 +117,20 @@ private:
     remove_unstorable(state_, [this](auto& name, auto& why, auto& item) {
       by_.files.skip(name, why, item);
     });
+    leave_out_omitted_chats();
     copy_channels(by_, state_);
     copy_users(by_, state_);
+  }
+
+  /// v2 does not tell its `whitelistOffOfPerson`, but jindou is set up with the
+  /// same value.
+  void leave_out_omitted_chats() {
+    const auto accounts = as_list(by_.old.get("/user/systemuids"));
+    const auto node = by_.node.post("/import/state", json::object());
+    if (by_.got(accounts, "system accounts")
+        && by_.got(node, "settings of jindou"))
+      remove_omitted_chats(state_, uids_in(*accounts),
+                           number_in(*node, "whitelist_on_of_person") == 1);
   }
 
   /// Also checks that no node of v2 went offline during the run.
@@ -215,6 +228,8 @@ void copy_all(const move_options& options, report& log) {
   const auto from = read_cluster(first);
   check_node(first);
   worker by{options, log, files};
+  check_versions(by, from);
+  note_plugins(by, from);
   if (options.messages_only) {
     old_state state;
     list_used_channels(by, from, state);

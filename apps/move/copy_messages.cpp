@@ -44,7 +44,7 @@ std::string why_left(worker& by, const channel_key& key) {
   // one-to-one chat ambiguous. No client can name such a chat.
   if (key.type == channel_type::person && !split_channel_id(key.id)) {
     std::string why = "that id does not name two users";
-    by.log.note(name + " stay behind: " + why);
+    by.log.note_about("messages of {} stay behind: " + why, name_of(key));
     return why;
   }
   auto why = why_unusable(key);
@@ -201,8 +201,9 @@ void copy_messages(worker& by, const old_cluster& from, old_state& state) {
                  [&](worker& one, std::size_t i) { copy_batch(one, all[i]); });
   for (const auto& [key, x] : state.used)
     if (x.flags_guessed)
-      by.log.detail("v2 does not tell the flags of message 1 of " + name_of(key)
-                    + "; it has the usual ones");
+      by.log.note_about(
+        "v2 does not tell the flags of message 1 of {}; it has the usual ones",
+        name_of(key));
 }
 
 } // namespace jindou::moving

@@ -107,14 +107,14 @@ void note_unlisted(report& log, const std::string& uid, const old_user& user) {
     if (x.stored)
       ++(x.listed ? listed : hidden);
     else if (!x.listed && key.id != never_shown)
-      log.detail("v2 has lost the conversation of " + shortened(uid) + " with "
-                 + name_of(key) + "; jindou shows it");
+      log.note_about("v2 has lost the conversation of {}; jindou shows it",
+                     shortened(uid) + " with " + name_of(key));
   }
   if (hidden > 0)
-    log.detail(fmt::format("v2 shows only {} of the {} conversations of {} "
-                           "(conversation.userMaxCount); jindou has all, and "
-                           "shows up to conversation.user-max-count",
-                           listed, listed + hidden, shortened(uid)));
+    log.note_about("v2 shows only {} (conversation.userMaxCount); jindou has "
+                   "all, and shows up to conversation.user-max-count",
+                   fmt::format("{} of the {} conversations of {}", listed,
+                               listed + hidden, shortened(uid)));
 }
 
 /// Adds the totals to the report, and a fault for each difference.
@@ -133,8 +133,9 @@ void conclude(report& log, const user_difference& x, const json& there) {
       log.fault("conversation of " + shortened(x.uid) + " with " + name_of(key)
                 + ": jindou shows another state than v2");
   if (x.uid.find("\ufffd") != std::string::npos)
-    log.detail("v2 has replaced bytes that are not UTF-8 in the uid "
-               + shortened(x.uid) + "; that user cannot log in to jindou");
+    log.note_about("v2 has replaced bytes that are not UTF-8 in the uid {}; "
+                   "that user cannot log in to jindou",
+                   shortened(x.uid));
   if (!x.user.stale)
     note_unlisted(log, x.uid, x.user);
 }
@@ -193,9 +194,9 @@ void limit_read_positions(report& log, old_state& state) {
         continue;
       const auto used = state.used.find(key);
       x.read_to = used == state.used.end() ? 0 : used->second.last_seq;
-      log.detail("v2 never counts unread messages in the conversation of "
-                 + shortened(uid) + " with " + name_of(key)
-                 + "; jindou counts those that arrive after the move");
+      log.note_about("v2 never counts unread messages in the conversation of "
+                     "{}; jindou counts those that arrive after the move",
+                     shortened(uid) + " with " + name_of(key));
     }
 }
 

@@ -48,12 +48,7 @@ void add_side(CLI::App& app, const std::string& name, const std::string& server,
     "File with the manager token of " + server + ", if it requires one");
 }
 
-void add_options(CLI::App& app, moving::move_options& x) {
-  add_side(app, "--from", "v2", x.from);
-  add_side(app, "--to", "jindou", x.to);
-  app.add_option("--from-node", x.from_nodes,
-                 "Id and HTTP address of a node of v2. Overrides the address "
-                 "that this node reports");
+void add_flags(CLI::App& app, moving::move_options& x) {
   auto* last = app.add_flag(
     "--final", x.last_run,
     "Last run, after writes to v2 have stopped. Also copies unfinished "
@@ -64,11 +59,23 @@ void add_options(CLI::App& app, moving::move_options& x) {
                "Continue without the items that jindou cannot store, such as "
                "a message above 1 MiB. The report names them, and they are "
                "saved in skipped.jsonl in --work-dir");
+  app.add_flag("--any-version", x.any_version,
+               "Continue if the version of v2 is not v2.2.1 to v2.2.5. Data "
+               "can then be missing without a fault");
   app
     .add_flag("--messages-only", x.messages_only,
               "Copy only messages and their streams. Skip tokens, channel "
               "records, lists and conversations")
     ->excludes(last);
+}
+
+void add_options(CLI::App& app, moving::move_options& x) {
+  add_side(app, "--from", "v2", x.from);
+  add_side(app, "--to", "jindou", x.to);
+  app.add_option("--from-node", x.from_nodes,
+                 "Id and HTTP address of a node of v2. Overrides the address "
+                 "that this node reports");
+  add_flags(app, x);
   app.option_defaults()->always_capture_default();
   app.add_option("--work-dir", x.work_dir,
                  "Folder for skipped items and for the state of v2, which "

@@ -22,6 +22,40 @@ std::string labelled(const char* label, const std::set<std::string>& lines,
   return res;
 }
 
+/// The most items that the line of a group names.
+constexpr std::size_t items_named_max = 6;
+
+std::string filled(std::string pattern, const std::string& item) {
+  return pattern.replace(pattern.find("{}"), 2, item);
+}
+
+std::string line_of_group(const std::string& pattern,
+                          const std::set<std::string>& items) {
+  auto item = items.begin();
+  auto res = filled(pattern, *item++);
+  if (items.size() == 1)
+    return res;
+  res += fmt::format(". {} such cases, also", items.size());
+  for (std::size_t i = 1; i < std::min(items_named_max, items.size()); ++i)
+    res += (i == 1 ? ": " : "; ") + *item++;
+  return item == items.end() ? res : res + "; ...";
+}
+
+std::set<std::string>
+lines_of_groups(const std::map<std::string, std::set<std::string>>& groups,
+                bool line_per_item) {
+  std::set<std::string> res;
+  for (const auto& [pattern, items] : groups) {
+    if (!line_per_item) {
+      res.insert(line_of_group(pattern, items));
+      continue;
+    }
+    for (const auto& x : items)
+      res.insert(filled(pattern, x));
+  }
+  return res;
+}
+
 } // namespace
 
 void report::count(subject what, const tally& x) {
@@ -41,6 +75,12 @@ void report::note(const std::string& text) {
   std::lock_guard guard{mx_};
   if (!stopped())
     notes_.insert(visible(text));
+}
+
+void report::note_about(const std::string& pattern, const std::string& item) {
+  const std::lock_guard guard{mx_};
+  if (!stopped())
+    groups_[pattern].insert(visible(item));
 }
 
 void report::detail(const std::string& text) {
@@ -87,13 +127,17 @@ std::string report::text(std::size_t most) const {
   for (std::size_t i = 0; i < rows_.size(); ++i)
     if (auto& x = rows_[i]; x.old + x.here + x.written > 0)
       res += line(names.at(i), x.old, x.here, x.written);
-  return res + labelled("note", notes_, most) + labelled("note", details_, most)
-         + labelled("fault", faults_, most);
+  return res + labelled("note", notes_, most)
+         + labelled("note", lines_of_groups(groups_, most == whole), most)
+         + labelled("note", details_, most) + labelled("fault", faults_, most);
 }
 
 bool report::is_long() const {
   const std::lock_guard guard{mx_};
-  return std::max({notes_.size(), details_.size(), faults_.size()}) > lines_max;
+  return std::max({notes_.size(), details_.size(), faults_.size()}) > lines_max
+         || std::ranges::any_of(groups_, [](const auto& x) {
+              return x.second.size() > items_named_max;
+            });
 }
 
 } // namespace jindou::moving

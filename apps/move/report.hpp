@@ -3,6 +3,7 @@
 #include <array>
 #include <atomic>
 #include <cstdint>
+#include <map>
 #include <mutex>
 #include <set>
 #include <string>
@@ -40,8 +41,12 @@ public:
   /// run will import. A note does not make the run fail.
   void note(const std::string& text);
 
-  /// Records a `note:` line of a kind that can occur for many users or
-  /// channels. These lines come last, so that they do not displace other notes.
+  /// Records a note that can apply to many users or channels. `pattern` has
+  /// "{}" in place of `item`. All notes with one pattern share a line.
+  void note_about(const std::string& pattern, const std::string& item);
+
+  /// Records a `note:` line about one skipped item. There can be many, so these
+  /// lines come last and do not displace other notes.
   void detail(const std::string& text);
 
   /// Records a `fault:` line about data that was not imported. The run
@@ -60,10 +65,12 @@ public:
 
   /// Returns the report: a table of totals, and a line for each note and error.
   /// For a stopped run, it returns the errors and the reason for the stop.
-  /// It has at most `most` lines of each kind.
+  /// It has at most `most` lines of each kind. With `whole`, it omits nothing,
+  /// and each item of `note_about` has its own line.
   std::string text(std::size_t most = lines_max) const;
+  static constexpr std::size_t whole = SIZE_MAX;
 
-  /// True if `text()` omits lines.
+  /// True if `text()` omits lines or items.
   bool is_long() const;
 
 private:
@@ -76,6 +83,8 @@ private:
   mutable std::mutex mx_;
   std::array<tally, static_cast<std::size_t>(subject::conversations) + 1> rows_;
   lines notes_;
+  /// The items of each pattern.
+  std::map<std::string, lines> groups_;
   lines details_;
   lines faults_;
   std::atomic<int> stop_code_{0};

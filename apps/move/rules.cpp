@@ -5,6 +5,8 @@
 #include <nlohmann/json.hpp>
 
 #include <algorithm>
+#include <array>
+#include <charconv>
 
 namespace jindou::moving {
 
@@ -62,6 +64,40 @@ void find_deleted(const std::string& uid, old_user& user, shown_chats shown,
     else
       x.deleted_at = used.at(key).last_seq;
   }
+}
+
+void remove_omitted_chats(old_state& from, const uid_set& accounts,
+                          bool allow_lists_on) {
+  const auto is_omitted = [&](const old_conversations::value_type& chat) {
+    const auto& [key, x] = chat;
+    const auto ends = split_channel_id(key.id);
+    if (x.stored || x.listed || key.type != channel_type::person || !ends)
+      return false;
+    return allow_lists_on || accounts.contains(std::string{ends->first})
+           || accounts.contains(std::string{ends->second});
+  };
+  for (auto& user : from.users)
+    std::erase_if(user.second.conversations, is_omitted);
+}
+
+version_support support_of(std::string_view version) {
+  using numbers = std::array<unsigned, 3>;
+  constexpr numbers oldest{2, 2, 1}, newest{2, 2, 5};
+  numbers found{};
+  auto separator = 'v';
+  for (auto& x : found) {
+    if (version.starts_with(separator))
+      version.remove_prefix(1);
+    separator = '.';
+    const auto got
+      = std::from_chars(version.data(), version.data() + version.size(), x);
+    if (got.ec != std::errc{})
+      return version_support::unknown;
+    version.remove_prefix(static_cast<std::size_t>(got.ptr - version.data()));
+  }
+  if (found < oldest || found > newest)
+    return version_support::none;
+  return found == newest ? version_support::full : version_support::earlier;
 }
 
 bool has_outer_space(std::string_view text) {

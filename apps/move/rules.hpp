@@ -20,6 +20,22 @@ struct shown_chats {
 void find_deleted(const std::string& uid, old_user& user, shown_chats shown,
                   const used_channels& used);
 
+/// Removes the one-to-one chats that v2 does not have because it never created
+/// them. With `allow_lists_on`, only an entry in an allow list creates a chat,
+/// and v2 stores that chat at once. System `accounts` send without an entry.
+void remove_omitted_chats(old_state& from, const uid_set& accounts,
+                          bool allow_lists_on);
+
+enum class version_support : std::uint8_t {
+  full,    ///< v2.2.5
+  earlier, ///< v2.2.1 to v2.2.4
+  none,    ///< Any other version.
+  unknown, ///< The text is no version. A self-built v2 has an empty one.
+};
+
+/// Shape: `version` is like "v2.2.5-20260422" or "2.2.5".
+version_support support_of(std::string_view version);
+
 /// True if v2 would trim `text` in a query.
 bool has_outer_space(std::string_view text);
 

@@ -84,7 +84,7 @@ bool work_folder::skip(const std::string& name, const std::string& why,
   if (!save(name, why, item))
     return false;
   if (may_skip_)
-    log_.note("skipped " + name + ": " + why + where_saved());
+    log_.detail("skipped " + name + ": " + why + where_saved());
   else
     log_.fault("cannot store " + name + ": " + why + where_saved()
                + "; to continue without it, add --skip-unstorable");
@@ -95,7 +95,7 @@ void work_folder::note_earlier_skips() const {
   for (const auto& [name, x] : saved_)
     if (!x.in_this_run
         && (name.starts_with("message ") || name.starts_with("streams ")))
-      log_.note("skipped " + name + ": " + x.why + where_saved());
+      log_.detail("skipped " + name + ": " + x.why + where_saved());
 }
 
 void work_folder::save_long_report() const {
@@ -103,7 +103,7 @@ void work_folder::save_long_report() const {
     return;
   const auto file = path_ / "report.txt";
   auto out = open_private(file);
-  out << log_.text(SIZE_MAX);
+  out << log_.text(report::whole);
   out.close();
   if (out)
     log_.note("(all lines of this report are in " + file.string() + ")");

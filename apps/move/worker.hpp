@@ -18,6 +18,7 @@ struct move_options {
   std::map<std::uint64_t, std::string> from_nodes;
   std::string work_dir = "jindou-move-files";
   bool skip_unstorable = false;
+  bool any_version = false;
   bool last_run = false;
   bool messages_only = false;
   unsigned connections = 8;

@@ -1,7 +1,7 @@
 // Starts the programs of a campaign, and ends them however the campaign ends.
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 
@@ -73,6 +73,10 @@ export class Rig {
     for (const x of [this.mover.stdout, this.mover.stderr])
       x.setEncoding('utf8').on('data', (text) => { report += text; });
     const [code] = await once(this.mover, 'close');
+    // A printed note names only the first items of its group.
+    const whole = /all lines of this report are in (.*)\)/.exec(report)?.[1];
+    if (whole)
+      report += readFileSync(resolve(to.dataFolder, whole), 'utf8');
     return { code, report };
   }
 

@@ -50,9 +50,11 @@ struct channel_reader {
       if (const auto tag = by.old.get("/tag" + query_of(key), node.second))
         for (const auto& part : field(*tag, "nodes"))
           uids.merge(uids_in(field(part, "uids")));
-    by.log.note("subscribers of " + name_of(key) + " are taken from "
-                + (uids.empty() ? "their conversations" : "its last message")
-                + "; set them again");
+    by.log.note_about(
+      std::string{"subscribers of {} are taken from "}
+        + (uids.empty() ? "their conversations" : "its last message")
+        + "; set them again",
+      name_of(key));
     if (!uids.empty())
       return;
     for (const auto& [uid, user] : state.users)
@@ -64,7 +66,7 @@ struct channel_reader {
   /// list are then those of the log.
   bool read_lists_with_slash() const {
     if (state.log.empty()) {
-      by.log.note("v2 does not tell the deny list of " + name_of(key));
+      by.log.note_about("v2 does not tell the deny list of {}", name_of(key));
       if (key.type != channel_type::person)
         guess_subscribers();
     }

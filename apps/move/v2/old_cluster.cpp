@@ -124,6 +124,8 @@ old_cluster read_cluster(worker& by) {
     url = all.size() == 1 ? by.options.from.url : text_in(x, "api_server_addr");
     if (by.options.from_nodes.contains(id))
       url = by.options.from_nodes.at(id);
+    if (const auto version = text_in(x, "app_version"); !version.empty())
+      res.versions[id] = version;
     if (number_in(x, "online") != 1)
       by.log.stop(exit_code::unhealthy,
                   fmt::format("node {} of v2 is off line", id));

@@ -19,6 +19,8 @@ namespace jindou::moving {
 struct old_cluster {
   /// Maps the id of each node to the URL of its HTTP API.
   std::map<std::uint64_t, std::string> nodes;
+  /// The version of each node for which the list of nodes has one.
+  std::map<std::uint64_t, std::string> versions;
   /// The id of the leader of each slot. A single node may not tell it.
   std::vector<std::uint64_t> leaders;
 

@@ -1,6 +1,7 @@
 #include "apps/move/v2/old_messages.hpp"
 
 #include "messages/basics/channel_id.hpp"
+#include "messages/wire/base64.hpp"
 #include "messages/wire/frame.hpp"
 
 #include <nlohmann/json.hpp>
@@ -36,8 +37,8 @@ void add_last_events(worker& by, const channel_key& channel, json& rows) {
   question["limit"] = 2'000;
   auto found = by.old.post("/message/eventsync", question);
   if (!found)
-    return by.log.note("ids and visibility of events are not known in "
-                       + name_of(channel));
+    return by.log.note_about("ids and visibility of events are not known in {}",
+                             name_of(channel));
   for (auto& event : field(field(*found, "data"), "events"))
     for (auto& row : rows)
       if (row["event_key"] == field(event, "event_key"))
@@ -46,7 +47,103 @@ void add_last_events(worker& by, const channel_key& channel, json& rows) {
           row[name] = field(event, name);
 }
 
+bool has_stream_bit(const json& message) {
+  return (number_in(message, "setting") & wire::setting::stream) != 0;
+}
+
+/// True if the message has its stream in the form of v2.2.1 to v2.2.3.
+bool has_plain_stream(const json& message) {
+  return !message.contains("event_meta")
+         && (message.contains("stream_data") || message.contains("end"));
+}
+
+/// Copies the stream fields that /channel/messagesync has for `message`.
+result<void, refusal> read_stream_fields(worker& by, const channel_key& channel,
+                                         int stream_v2, json& message) {
+  auto question = asked_as_user(channel, "login_uid");
+  const auto seq = number_in(message, "message_seq");
+  question.update({{"start_message_seq", seq},
+                   {"end_message_seq", seq + 1},
+                   {"limit", 1},
+                   {"pull_mode", 1},
+                   {"stream_v2", stream_v2}});
+  const auto found = by.old.post("/channel/messagesync", question);
+  if (!found && !found.error().no_such_route)
+    return found.error();
+  if (!found)
+    return {};
+  for (const auto& x : field(*found, "messages"))
+    for (const auto* name :
+         {"stream_data", "end", "end_reason", "error", "streams"})
+      if (x.contains(name) && number_in(x, "message_seq") == seq)
+        message[name] = x[name];
+  return {};
+}
+
+const char* status_of_plain_stream(const json& message) {
+  constexpr std::uint64_t failed = 2, cancelled = 3;
+  if (number_in(message, "end") == 0)
+    return "open";
+  const auto reason = number_in(message, "end_reason");
+  if (reason == failed)
+    return "error";
+  return reason == cancelled ? "cancelled" : "closed";
+}
+
+/// Returns the `event_meta` that v2.2.5 would have for a plain stream.
+answer meta_of_plain_stream(const json& message) {
+  const auto text = wire::base64_decode(text_in(message, "stream_data"));
+  // `text_of` replaces bytes that are not UTF-8.
+  if (!text || json::parse(text_of(*text)) != *text)
+    return refusal{"stream_data is not text in UTF-8"};
+  json event{{"event_key", "main"},
+             {"status", status_of_plain_stream(message)},
+             {"error", text_in(message, "error")},
+             {"end_reason", number_in(message, "end_reason")},
+             {"last_msg_event_seq", 1U}};
+  if (!text->empty())
+    event["snapshot"] = {{"kind", "text"}, {"text", *text}};
+  return json{{"events", json::array({std::move(event)})},
+              {"completed", number_in(message, "end") != 0},
+              {"last_msg_event_seq", 1U}};
+}
+
+json rows_of_streams(const channel_key& channel, const json& message,
+                     const json& meta) {
+  auto rows = json::array();
+  auto add = [&](const json& x, std::uint64_t seq) {
+    auto& row = rows.emplace_back(json_of(channel));
+    row["client_msg_no"] = text_in(message, "client_msg_no");
+    for (auto* name : {"event_key", "status", "error"})
+      row[name] = text_in(x, name);
+    row["end_reason"] = number_in(x, "end_reason");
+    row["msg_event_seq"] = seq;
+    row["snapshot"] = field(x, "snapshot").dump();
+  };
+  for (auto& x : field(meta, "events"))
+    add(x, number_in(x, "last_msg_event_seq"));
+  if (field(meta, "completed") == true)
+    add({{"event_key", "__finish__"}, {"status", "closed"}},
+        number_in(meta, "last_msg_event_seq") + 1);
+  return rows;
+}
+
 } // namespace
+
+answer with_stream_fields(worker& by, const channel_key& channel,
+                          json message) {
+  const auto is_missing = [&message] {
+    return !message.contains("event_meta") && !has_plain_stream(message);
+  };
+  result<void, refusal> done;
+  if (has_stream_bit(message) && is_missing())
+    done = read_stream_fields(by, channel, 1, message);
+  if (done && !text_in(message, "stream_no").empty() && is_missing())
+    done = read_stream_fields(by, channel, 0, message);
+  if (!done)
+    return done.error();
+  return message;
+}
 
 json first_header(worker& by, const channel_key& channel, const json& message) {
   auto question = asked_as_user(channel, "login_uid");
@@ -65,29 +162,23 @@ json first_header(worker& by, const channel_key& channel, const json& message) {
 bool is_streaming(const json& message) {
   using namespace std::chrono;
   auto long_ago = system_clock::to_time_t(system_clock::now() - hours{1});
-  return (number_in(message, "setting") & wire::setting::stream) != 0
-         && field(field(message, "event_meta"), "completed") != true
+  const auto has_ended
+    = has_plain_stream(message)
+        ? number_in(message, "end") != 0
+        : field(field(message, "event_meta"), "completed") == true;
+  return has_stream_bit(message) && !has_ended
          && number_in(message, "timestamp")
               > static_cast<std::uint64_t>(long_ago);
 }
 
-json streams_of(worker& by, const channel_key& channel, const json& message) {
-  auto& meta = field(message, "event_meta");
-  auto rows = json::array();
-  auto add = [&](const json& x, std::uint64_t seq) {
-    auto& row = rows.emplace_back(json_of(channel));
-    row["client_msg_no"] = text_in(message, "client_msg_no");
-    for (auto* name : {"event_key", "status", "error"})
-      row[name] = text_in(x, name);
-    row["end_reason"] = number_in(x, "end_reason");
-    row["msg_event_seq"] = seq;
-    row["snapshot"] = field(x, "snapshot").dump();
-  };
-  for (auto& x : field(meta, "events"))
-    add(x, number_in(x, "last_msg_event_seq"));
-  if (field(meta, "completed") == true)
-    add({{"event_key", "__finish__"}, {"status", "closed"}},
-        number_in(meta, "last_msg_event_seq") + 1);
+answer streams_of(worker& by, const channel_key& channel, const json& message) {
+  if (!field(message, "streams").empty())
+    return refusal{"jindou cannot store the parts of /stream/open"};
+  if (has_plain_stream(message)) {
+    const auto meta = meta_of_plain_stream(message);
+    return meta ? answer{rows_of_streams(channel, message, *meta)} : meta;
+  }
+  auto rows = rows_of_streams(channel, message, field(message, "event_meta"));
   if (!rows.empty())
     add_last_events(by, channel, rows);
   return rows;

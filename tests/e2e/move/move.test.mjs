@@ -55,7 +55,7 @@ test('a run reports both sides, and the data that v2 does not expose', async () 
   const out = await move(0, '--final');
   assert.match(out, /^messages +188 +188 +188$/m);
   assert.match(out, /^tokens +24 +24 +24$/m);
-  assert.match(out, /^note: .*deny list of tom\/1/m);
+  assert.match(out, /^note: .*deny list of .*tom\/1/m);
   assert.match(out, /^conversations: 100%$/m);
 });
 

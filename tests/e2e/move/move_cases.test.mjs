@@ -23,11 +23,12 @@ async function startV2(nodes = 1) {
   const v2 = await FakeV2.start(nodes);
   v2.folder = join(mkdtempSync(join(node.dataFolder, 'move-')), 'files');
   v2.to = node.http;
+  v2.tokenFolder = node.dataFolder;
   v2.move = async (code, ...more) => {
     v2.calls = [];
     const [error, out, err] = await new Promise((done) => {
       execFile(join(binFolder, 'jindou-move'), ['--from', v2.nodes.at(-1),
-        '--to', v2.to, '--to-token-file', join(node.dataFolder, 'manager.token'),
+        '--to', v2.to, '--to-token-file', join(v2.tokenFolder, 'manager.token'),
         '--work-dir', v2.folder, ...more], (...all) => done(all));
     });
     assert.equal(error?.code ?? 0, code, out + err);
@@ -270,6 +271,51 @@ test('the final report names the flags that an earlier run had to guess', async 
   v2.command('guess@me', [], 1);
   await v2.move(0);
   assert.match(await v2.move(0, '--final'), /^note: .* flags of message 1 of guess@me/m);
+});
+
+test('streamed answers of v2.2.1 to v2.2.3 keep their text', async () => {
+  const v2 = Object.assign(await startV2(), { version: 'v2.2.1-20250624' });
+  const streamed = (more) => v2.send('answers', '{}',
+    { setting: 2, timestamp: Math.floor(Date.now() / 1_000), ...more });
+  const data = (text) => Buffer.from(text).toString('base64');
+  streamed({ end: 1, stream_data: data('已发货') });
+  streamed({ late: { 1: { end: 1, end_reason: 2, error: 'quota', stream_data: data('half') } } });
+  streamed({ stream_data: data('open') });
+  assert.match(await v2.move(0), /^note: v2 has version v2.2.1/m);
+  assert.equal((await historyOf('answers')).length, 2);
+  await v2.move(0, '--final');
+  const { messages } = await ask('/channel/messagesync',
+    { ...group('answers'), login_uid: 'x', limit: 9, stream_v2: 1 });
+  assert.deepEqual(messages.map((x) => [x.stream_data, x.end, x.end_reason, x.error].join()),
+    [`${data('已发货')},1,,`, `${data('half')},1,2,quota`, `${data('open')},,,`]);
+});
+
+test('streamed content that jindou has no form for is a fault', async () => {
+  const v2 = await startV2();
+  v2.send('bytes', '{}', { setting: 2, end: 1, stream_data: btoa('\xff') });
+  v2.send('parts', '{}', { stream_no: 's', late: { 0: { streams: [{ payload: btoa('part') }] } } });
+  const out = await v2.move(1);
+  for (const id of ['bytes', 'parts'])
+    assert.match(out, RegExp(`^fault: cannot store streams of message 1 of ${id}`, 'm'));
+  assert.ok(readFileSync(join(v2.folder, 'skipped.jsonl'), 'utf8').includes(btoa('part')));
+});
+
+test('the report names an unsuitable version and the plugins', async () => {
+  const v2 = Object.assign(await startV2(2),
+    { version: 'v2.1.5-20250424', plugins: ['wk.plugin.search', 'wk.plugin.words'] });
+  await v2.move(1, '--final');
+  const out = await v2.move(0, '--final', '--any-version');
+  assert.match(out, /^note: v2 has version v2.1.5/m);
+  assert.match(out, /^note: the plugin wk.plugin.words .* webhook.veto-addr/m);
+  assert.doesNotMatch(out, /wk.plugin.search/);
+});
+
+test('with allow lists, a chat that v2 never created does not appear', async (t) => {
+  const to = await NodeProcess.startFor(t, '--auth.whitelist-off-of-person=false');
+  const v2 = Object.assign(await startV2(), { to: to.http, tokenFolder: to.dataFolder });
+  v2.send(v2.channel('u_10000@new', 1).id);
+  assert.doesNotMatch(await v2.move(0, '--final'), /has lost/);
+  assert.deepEqual(await to.must('/conversation/channels', { uid: 'new' }), []);
 });
 
 test('a change of v2 during the final pass fails it', async () => {

@@ -24,6 +24,9 @@ const named = (x) => ({ channel_id: x.id, channel_type: x.type });
 export class FakeV2 {
   userMaxCount = 1_000;
   hasLogs = true;
+  version = 'v2.2.5-20260422';
+  /** The ids of the plugins of the last node. */
+  plugins = [];
   /** The paths of all requests. */
   calls = [];
   /** A hook that sees the path of each request first. */
@@ -181,7 +184,8 @@ export class FakeV2 {
       '/health': () => ({ status: 'ok' }),
       '/user/systemuids': () => [],
       '/cluster/nodes': () => ({ data: this.nodes.map((url, i) =>
-        ({ id: i + 1, online: 1, api_server_addr: url })) }),
+        ({ id: i + 1, online: 1, api_server_addr: url, app_version: this.version })) }),
+      '/plugins': () => (node === this.nodes.length ? this.plugins : []).map((no) => ({ no })),
       '/cluster/allslot': () => ({ data: this.logs.map((_, id) =>
         ({ id, leader_id: id % this.nodes.length + 1 })) }),
       '/cluster/logs': () => {
@@ -209,6 +213,10 @@ export class FakeV2 {
         .filter((x) => x.recents.length),
       '/conversation/syncMessages': () => body.channels.map((x) => ({ ...x,
         messages: messages(x).slice(x.last_msg_seq - 1).slice(0, body.msg_count) })),
+      // A message's `late` has the fields that v2.2.1 gives only in this call.
+      '/channel/messagesync': () => ({ messages: messages(body)
+        .slice(body.start_message_seq - 1, body.end_message_seq - 1)
+        .map((x) => ({ ...x, ...x.late?.[body.stream_v2] })) }),
       '/messages': () => ({ messages: messages(body).slice(0, 1) }),
       '/message/eventsync': () => ({}),
       '/message/sync': () => this.of(body.uid, true)

@@ -1,3 +1,4 @@
+#include "apps/move/report.hpp"
 #include "apps/move/rules.hpp"
 #include "apps/move/storable.hpp"
 #include "apps/move/v2/log_entries.hpp"
@@ -163,6 +164,44 @@ TEST(move_test, only_the_unstorable_names_are_removed_and_no_token_is_saved) {
   EXPECT_EQ(names.size(), 5U);
   EXPECT_EQ(x.users[longest].conversations.size(), 1U);
   EXPECT_EQ(x.channel(group("g")).lists[0], uid_set{longest});
+}
+
+TEST(move_test, only_chats_that_v2_would_have_created_count_as_lost) {
+  old_state x;
+  for (const auto* id : {"ann@ben", "ann@notice", "ann@cy"})
+    x.used[{channel_type::person, id}].last_seq = 1;
+  x.discover();
+  auto& chats = x.users["ann"].conversations;
+  chats[{channel_type::person, "ann@cy"}].stored = true;
+  remove_omitted_chats(x, {"notice"}, false);
+  EXPECT_EQ(chats.size(), 2U);
+  EXPECT_TRUE(x.users["notice"].conversations.empty());
+  remove_omitted_chats(x, {}, true);
+  ASSERT_EQ(chats.size(), 1U);
+  EXPECT_EQ(chats.begin()->first.id, "ann@cy");
+}
+
+TEST(move_test, knows_the_versions_of_v2) {
+  EXPECT_EQ(support_of("v2.2.5-20260422"), version_support::full);
+  EXPECT_EQ(support_of("2.2.1"), version_support::earlier);
+  for (const auto* x : {"v2.2.0-20250426", "v2.1.5", "v2.2.10", "v3.0.0"})
+    EXPECT_EQ(support_of(x), version_support::none) << x;
+  for (const auto* x : {"", "dev", "v2.2", "20260422"})
+    EXPECT_EQ(support_of(x), version_support::unknown) << x;
+}
+
+TEST(move_test, equal_notes_share_a_line) {
+  report x;
+  x.note_about("lost {}", "a");
+  EXPECT_TRUE(x.text().ends_with("\nnote: lost a\n"));
+  x.note_about("lost {}", "b");
+  EXPECT_TRUE(x.text().ends_with("\nnote: lost a. 2 such cases, also: b\n"));
+  EXPECT_FALSE(x.is_long());
+  for (const auto* item : {"c", "d", "e", "f", "g"})
+    x.note_about("lost {}", item);
+  EXPECT_TRUE(x.text().ends_with("7 such cases, also: b; c; d; e; f; ...\n"));
+  EXPECT_TRUE(x.is_long());
+  EXPECT_TRUE(x.text(report::whole).ends_with("lost f\nnote: lost g\n"));
 }
 
 TEST(move_test, a_uid_with_outer_space_is_not_put_into_a_query) {

@@ -160,8 +160,10 @@ read_imported_state(http_call& call, imported_state_request request) {
                                  out);
   if (e != errc::none)
     co_return e;
-  out += "]}";
-  co_return out;
+  out += ']';
+  if (!call.options.config->auth.whitelist_off_of_person)
+    out += R"(,"whitelist_on_of_person":1)";
+  co_return out + '}';
 }
 
 } // namespace jindou::actors::http
