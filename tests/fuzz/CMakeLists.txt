@@ -3,10 +3,17 @@
 # seeds (tests/CMakeLists.txt).
 find_package(CURL REQUIRED)
 include(sources.cmake)
-list(TRANSFORM sources PREPEND "${CMAKE_CURRENT_SOURCE_DIR}/")
-list(TRANSFORM decoders PREPEND "${PROJECT_SOURCE_DIR}/")
+list(TRANSFORM sources PREPEND tests/fuzz/)
 
-add_library(jindou_decoders STATIC ${decoders} ${sources})
+# Each module is one unit. The linker then drops what a target does not call.
+add_library(jindou_decoders STATIC)
+set_target_properties(jindou_decoders PROPERTIES UNITY_BUILD_MODE GROUP)
+foreach(source IN LISTS decoders sources)
+  string(REGEX MATCH "^[a-z]+" module "${source}")
+  target_sources(jindou_decoders PRIVATE "${PROJECT_SOURCE_DIR}/${source}")
+  set_source_files_properties("${PROJECT_SOURCE_DIR}/${source}" PROPERTIES UNITY_GROUP ${module})
+endforeach()
+target_compile_options(jindou_decoders PUBLIC -ffunction-sections -fdata-sections)
 add_library(jindou_fuzz_main OBJECT fuzz_main.cpp)
 target_link_libraries(jindou_fuzz_main PUBLIC jindou_decoders)
 target_include_directories(jindou_decoders PUBLIC "${PROJECT_SOURCE_DIR}")
@@ -23,7 +30,7 @@ foreach(target ${targets})
   target_compile_definitions(fuzz_${target}
                              PRIVATE JINDOU_FUZZ_TARGET=jindou::fuzz::${target})
   target_link_libraries(fuzz_${target} PRIVATE jindou_fuzz_main)
-  target_link_options(fuzz_${target} PRIVATE -fsanitize=fuzzer)
+  target_link_options(fuzz_${target} PRIVATE -fsanitize=fuzzer -Wl,--gc-sections)
   set_target_properties(fuzz_${target} PROPERTIES RUNTIME_OUTPUT_DIRECTORY
                                                   "${CMAKE_BINARY_DIR}/bin")
 endforeach()

@@ -94,6 +94,11 @@ list(APPEND decoders
      messages/search/text_folder.cpp
      messages/users/erasure_job.cpp messages/users/user_export.cpp
      messages/wire/strict_payload.cpp messages/wire/update_events.cpp)
+list(APPEND decoders
+     actors/http/api/console/browser_checks.cpp apps/move/v2/old_messages.cpp
+     messages/tables/feature_rows.cpp messages/tables/feature_tables.cpp
+     messages/users/read_rule.cpp storage/state/reads/table_reads.cpp
+     storage/state/rules/apply_tables.cpp)
 
 # A whole host, which is pure.
 file(GLOB_RECURSE host RELATIVE "${PROJECT_SOURCE_DIR}" "${PROJECT_SOURCE_DIR}/cluster/raft/*.cpp"
