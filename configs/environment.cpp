@@ -106,4 +106,22 @@ std::vector<std::string> unknown_variable_warnings(const environment& all) {
   return res;
 }
 
+std::vector<std::string> quoted_variable_warnings(const environment& all,
+                                                  bool wukongim) {
+  std::vector<std::string> res;
+  for (const auto& [name, given] : all) {
+    const auto counts = name.starts_with(variable_prefix)
+                          ? is_known_variable(name)
+                          : wukongim && name.starts_with("WK_");
+    const auto value = counts ? without_white_space(given) : "";
+    if (value.size() >= 2 && value.front() == value.back()
+        && (value.front() == '"' || value.front() == '\''))
+      res.push_back(name.substr(0, 100)
+                    + " has quotes around its value, and they count as part "
+                      "of the value. Remove them. Docker keeps the quotes in "
+                      "--env-file and in a list under `environment`");
+  }
+  return res;
+}
+
 } // namespace jindou::configs

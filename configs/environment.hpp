@@ -32,4 +32,10 @@ std::vector<assignment> assignments_of(const environment& all);
 /// Returns warnings that name the `JINDOU_` variables that fit no option.
 std::vector<std::string> unknown_variable_warnings(const environment& all);
 
+/// Returns warnings that name the variables of options whose value is in
+/// quotes. With `wukongim`, the `WK_` variables count too. The warnings leave
+/// out the values, which can be secrets.
+std::vector<std::string> quoted_variable_warnings(const environment& all,
+                                                  bool wukongim);
+
 } // namespace jindou::configs

@@ -31,7 +31,9 @@ void limit_to_group(resources& x, const std::filesystem::path& group) {
   limit_cores(x, quota, period);
   limit_cores(x, numbers_in(group / "cpu.cfs_quota_us")[0],
               numbers_in(group / "cpu.cfs_period_us")[0]);
-  for (const auto* name : {"memory.max", "memory.limit_in_bytes"}) {
+  // Above `memory.high`, the kernel slows the process down almost to a halt.
+  for (const auto* name :
+       {"memory.max", "memory.high", "memory.limit_in_bytes"}) {
     auto bytes = numbers_in(group / name)[0];
     if (bytes > 0 && static_cast<std::uint64_t>(bytes) < x.memory_bytes) {
       x.memory_bytes = bytes;

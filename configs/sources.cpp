@@ -74,6 +74,8 @@ configuration load(const sources& from) {
   auto& warnings = res.values.warnings;
   for (auto& x : unknown_variable_warnings(from.variables))
     warnings.push_back(std::move(x));
+  for (auto& x : quoted_variable_warnings(from.variables, v2.has_value()))
+    warnings.push_back(std::move(x));
   if (v2)
     wk::complete_mode(*v2, res);
   if (warnings.size() > warnings_max) {

@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { createHmac } from 'node:crypto';
 import { once } from 'node:events';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { createServer as createHttp2Server } from 'node:http2';
 import { connect, createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -248,6 +249,18 @@ describe('webhooks over gRPC', { concurrency: 3 }, () => {
     const node = await nodeFor(t, [`--webhook.grpc-addr=${address}`, only(notify)]);
     await say(node, 'x'.repeat(200_000));
     await logged(node, /webhook-rejected.*too large/);
+  });
+
+  it('ask for responses without compression', async (t) => {
+    const server = createHttp2Server();
+    await once(server.listen(0, '127.0.0.1'), 'listening');
+    t.after(() => server.close());
+    const request = once(server, 'stream');
+    await say(await nodeFor(t,
+      [`--webhook.grpc-addr=127.0.0.1:${server.address().port}`, only(notify)]), 'hello');
+    const [stream, headers] = await request;
+    stream.close();
+    assert.equal(headers['grpc-accept-encoding'], 'identity');
   });
 
   it('go to a Unix socket, or through the proxy', async (t) => {

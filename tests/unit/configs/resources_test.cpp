@@ -52,6 +52,14 @@ TEST_F(resources_test, finds_the_group_of_a_container_at_the_mount_point) {
   EXPECT_EQ(x.memory_bytes, 256U << 20);
 }
 
+TEST_F(resources_test, ignored_memory_high) {
+  write("memory.max", "536870912");
+  write("memory.high", "268435456");
+  EXPECT_EQ(found_in("0::/\n").memory_bytes, 256U << 20);
+  write("memory.high", "max");
+  EXPECT_EQ(found_in("0::/\n").memory_bytes, 512U << 20);
+}
+
 TEST_F(resources_test, reads_cgroups_of_version_1) {
   write("cpu,cpuacct/cpu.cfs_quota_us", "200000");
   write("cpu,cpuacct/cpu.cfs_period_us", "100000");

@@ -122,6 +122,16 @@ TEST_F(sources_test, only_warns_of_unknown_variables_and_those_of_v2) {
   EXPECT_EQ(mentions(x, "s3cret"), 0);
 }
 
+TEST_F(sources_test, warns_of_quotes_around_the_value_of_a_variable) {
+  const auto x = started({{"JINDOU_HTTP_MANAGER_UID", "\"s3cret\""},
+                          {"JINDOU_NODE_DATA_DIR", " 'data' "},
+                          {"JINDOU_AUTH_VISITORS_SUFFIX", "'a"},
+                          {"OTHER", "'a'"}});
+  EXPECT_EQ(mentions(x, "has quotes"), 2);
+  EXPECT_EQ(mentions(x, "JINDOU_NODE_DATA_DIR has quotes"), 1);
+  EXPECT_EQ(mentions(x, "s3cret"), 0);
+}
+
 // -- --dump-config and secrets ------------------------------------------------
 
 TEST_F(sources_test, dumps_the_origin_of_each_value) {

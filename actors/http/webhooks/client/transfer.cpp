@@ -97,6 +97,8 @@ void transfer::choose_grpc(const http_request& request, long time_ms) {
                                  : long{CURL_HTTP_VERSION_2_PRIOR_KNOWLEDGE});
   // The server gets more time. Its reset would not look like a timeout.
   append(headers_, "grpc-timeout: " + std::to_string(time_ms + 100) + 'm');
+  // Without this header, some servers compress their responses.
+  append(headers_, "grpc-accept-encoding: identity");
   choose(CURLOPT_HTTPPROXYTUNNEL, 1L);
   if (!request.to.socket_path.empty())
     choose(CURLOPT_UNIX_SOCKET_PATH, request.to.socket_path.c_str());
