@@ -42,6 +42,8 @@ std::vector<std::string> verbs_of(const maintenance_options& x) {
   for (auto [verb, place] : verbs_with_directory)
     if (!(x.*place).empty())
       res.push_back(std::string{"--"} + verb);
+  if (!x.compare_stores.empty())
+    res.emplace_back("--compare-stores");
   if (x.shrink)
     res.emplace_back("--shrink");
   return res;
@@ -65,6 +67,9 @@ public:
   std::optional<ending> take(std::string_view argument) {
     if (!pending_.empty())
       return take_value(std::exchange(pending_, {}), std::string{argument});
+    if (takes_stores_ && !argument.starts_with('-'))
+      return take_store(std::string{argument});
+    takes_stores_ = false;
     if (argument.size() < 3 || argument.substr(0, 2) != "--")
       return take_short(argument);
     auto equals = argument.find('=');
@@ -85,6 +90,8 @@ public:
         "--from-wk-yaml can be combined only with --SECTION.KEY=VALUE");
     if (asked.maintenance.alone && asked.maintenance.restore_from.empty())
       return wrong_usage("--alone requires --restore-from");
+    if (asked.maintenance.accept_incomplete && !asked.maintenance.alone)
+      return wrong_usage("--accept-incomplete requires --alone");
     if (has_channel_ && asked.maintenance.export_from.empty())
       return wrong_usage("--channel requires --export");
     if (auto all = verbs_of(asked.maintenance); all.size() > 1)
@@ -109,6 +116,15 @@ private:
       if (name == verb)
         return &(asked.maintenance.*place);
     return nullptr;
+  }
+
+  /// Takes one of the directories that follow `--compare-stores`.
+  std::optional<ending> take_store(std::string dir) {
+    if (dir.empty() || dir.starts_with("--"))
+      return needs_value("compare-stores");
+    asked.maintenance.compare_stores.push_back(std::move(dir));
+    takes_stores_ = true;
+    return std::nullopt;
   }
 
   std::optional<ending> take_channel(std::string_view text) {
@@ -188,8 +204,10 @@ private:
       asked.maintenance.shrink = true;
     else if (name == "alone")
       asked.maintenance.alone = true;
+    else if (name == "accept-incomplete")
+      asked.maintenance.accept_incomplete = true;
     else if (path_of(name) != nullptr || name == "channel"
-             || is_v2_string(name))
+             || name == "compare-stores" || is_v2_string(name))
       pending_ = name; // a blank instead of '=' will do
     else
       return take_switch(name);
@@ -219,6 +237,8 @@ private:
     }
     if (name == "channel")
       return take_channel(text);
+    if (name == "compare-stores")
+      return take_store(std::move(text));
     if (auto place = path_of(name)) {
       if (text.empty() || text.starts_with("--"))
         return needs_value(name);
@@ -236,6 +256,7 @@ private:
   }
 
   bool has_channel_ = false;
+  bool takes_stores_ = false;
   std::string pending_;
 };
 

@@ -73,6 +73,11 @@ commands (each one exits instead of running a node):
   --restore-from DIR   Restore the backup in DIR into node.data-dir.
   --alone              With --restore-from: restore the backup of a cluster
                        member as a single node.
+  --accept-incomplete  With --alone: restore the backup although its member had
+                       not yet received all data of the cluster.
+  --compare-stores DIR...
+                       Compare data directories or backups of cluster members,
+                       and name the best one for a recovery.
   --check-store DIR    Check a data directory or a backup for corruption, and
                        list what is corrupt.
   --export DIR         Print the messages of a data directory or a backup, one
@@ -98,8 +103,9 @@ exit codes:
   1      The start or the command failed, the node had an internal error, or
          the shutdown took longer than node.shutdown-time.
   2      The arguments are wrong.
-  65     --backup-to made a backup that may be corrupt or incomplete, or
-         --check-store or --export found corruption.
+  65     --backup-to made a backup that may be corrupt or incomplete,
+         --check-store or --export found corruption, or --compare-stores found
+         no complete store.
   74     The disk failed, or the store or a backup is corrupt.
   78     The configuration is wrong, or the bootstrap node of a cluster has
          lost its data.

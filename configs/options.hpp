@@ -20,8 +20,10 @@ struct maintenance_options {
   std::string restore_from;
   /// What is restored becomes a new cluster of one.
   bool alone = false;
+  bool accept_incomplete = false;
   bool shrink = false;
   std::string check_store;
+  std::vector<std::string> compare_stores;
   std::string export_from;
   /// The one to export; without an id, all.
   channel_key channel;

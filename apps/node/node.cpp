@@ -107,6 +107,10 @@ result<void, start_error> node::impl::open_store() {
     config_, replicas_->lineage(), replicas_->backups(),
     [this, of = replicas_->slots()->cache_validity] {
       return built_ && of->serves();
+    },
+    [host = replicas_->host()] {
+      const auto list = host->snapshot()->list;
+      return list ? list->origin : std::string{};
     });
   watch_ = std::make_shared<actors::inspection::watch>(
     stats_,

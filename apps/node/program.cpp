@@ -5,6 +5,7 @@
 #include "actors/net/address_list.hpp"
 #include "apps/node/commands/backup_commands.hpp"
 #include "apps/node/commands/check_and_export.hpp"
+#include "apps/node/commands/compare_stores.hpp"
 #include "apps/node/move/move_check.hpp"
 #include "apps/node/node.hpp"
 #include "apps/node/start/service_notice.hpp"
@@ -194,6 +195,8 @@ std::optional<int> maintain(const configs::options& chosen) {
     return shrink_store(chosen);
   if (!chosen.maintenance.check_store.empty())
     return check_store(chosen);
+  if (!chosen.maintenance.compare_stores.empty())
+    return compare_stores(chosen);
   if (!chosen.maintenance.export_from.empty())
     return export_store(chosen);
   return std::nullopt;

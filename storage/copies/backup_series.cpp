@@ -29,6 +29,8 @@ result<store_lineage> lineage_of_copy(const std::string& dir) {
   start_report found;
   if (auto done = read_identity(*db, found); !done)
     return done.error();
+  // The oldest store formats have no table for the list.
+  static_cast<void>(read_member_list(*db, found));
   return lineage_of(found);
 }
 
@@ -150,6 +152,14 @@ std::vector<backup_series::loss> backup_series::scan(std::int64_t now) {
     }
   }
   return res;
+}
+
+void backup_series::join_cluster(const std::string& origin) {
+  if (origin.empty() || std::exchange(store_.cluster_origin, origin) == origin)
+    return;
+  for (auto& x : known_)
+    if (x.made_by == owner::foreign)
+      inspect(x);
 }
 
 void backup_series::expect(std::string path, std::int64_t begun) {

@@ -41,6 +41,10 @@ public:
   /// they were named while the clock was wrong.
   std::vector<loss> scan(std::int64_t now);
 
+  /// Tells the series that the store belongs to the cluster with this
+  /// `member_list::origin`. A new member learns that only after its start.
+  void join_cluster(const std::string& origin);
+
   /// Records a good backup that was just made, so that the next `scan` notices
   /// if it is already gone.
   void expect(std::string path, std::int64_t begun);

@@ -64,6 +64,21 @@ std::string objection_to_joining(const start_report& copy,
   return "";
 }
 
+std::string objection_to_gaps(const start_report& copy,
+                              const restore_target& to) {
+  const auto gaps
+    = std::ranges::count_if(copy.replicas, &replica_start::incomplete);
+  if (gaps == 0 || to.accept_incomplete)
+    return "";
+  return "the backup is incomplete. Node " + std::to_string(copy.node_id)
+         + " was joining or leaving its cluster, and may have only a part of "
+           "the data in "
+         + std::to_string(gaps) + " of " + std::to_string(copy.replicas.size())
+         + " Raft groups. Restore the backup of another member, or an older "
+           "one. --compare-stores names the best. If there is no other, add "
+           "--accept-incomplete";
+}
+
 std::string objection_to(const start_report& copy, const restore_target& to) {
   if (to.alone && lists_another_node_first(to))
     return "--alone creates a new cluster. Remove cluster.members, or list "
@@ -72,7 +87,7 @@ std::string objection_to(const start_report& copy, const restore_target& to) {
     return "--alone creates a new cluster. Remove cluster.id, or set it to a "
            "new id";
   if (to.alone)
-    return "";
+    return objection_to_gaps(copy, to);
   if (has_other_members(copy))
     return "the backup is from a cluster member, and a restored copy cannot "
            "replace a member. To replace one, run `member replace` in "
@@ -123,6 +138,12 @@ void forget_member_list(replica_start& x, bool stored, state_change& out) {
 
 bool store_lineage::owns(const store_lineage& backup,
                          std::int64_t begun) const {
+  // A backup from before the first member list names only the bootstrap node.
+  // A restored clone names it too, but is not part of the cluster.
+  const auto early = backup.cluster_origin.empty() && backup.restored_at == 0;
+  if (!cluster_origin.empty()
+      && cluster_origin == (early ? backup.origin_uuid : backup.cluster_origin))
+    return true;
   return backup.data_uuid == data_uuid
          || (backup.origin_uuid == origin_uuid
              && begun <= number(restored_at / 1'000));
@@ -131,7 +152,7 @@ bool store_lineage::owns(const store_lineage& backup,
 store_lineage lineage_of(const start_report& x) {
   const auto& first = x.founder_uuid.empty() ? x.data_uuid : x.founder_uuid;
   return {x.data_uuid, x.origin_uuid.empty() ? first : x.origin_uuid,
-          x.restored_at};
+          x.restored_at, x.members ? x.members->origin : ""};
 }
 
 namespace {

@@ -21,15 +21,18 @@ struct store_lineage {
   /// The time when the store was restored from a backup, or 0 if it never was.
   /// Units: ms since 1970.
   std::uint64_t restored_at = 0;
+  /// The `member_list::origin` of the store's cluster, or "" without a list.
+  std::string cluster_origin = {};
 
   /// True if this store made the backup. Also true if the backup has the same
-  /// origin and was started before this store was restored.
+  /// origin and was started before this store was restored, or if it is from
+  /// the same cluster. A replaced member has a new store with the same data.
   /// Units: `begun` is the start of the backup in seconds since 1970.
   bool owns(const store_lineage& backup, std::int64_t begun) const;
 };
 
 /// Returns the lineage of a store.
-/// Shape: `read_identity` has filled `x`.
+/// Shape: `read_identity` and `read_member_list` have filled `x`.
 store_lineage lineage_of(const start_report& x);
 
 /// Describes the node for which a backup is restored. If the backup is from
@@ -45,6 +48,9 @@ struct restore_target {
   /// True if the restored node leaves the backup's cluster and starts a new
   /// cluster (`--alone`).
   bool alone = false;
+  /// True if a backup may be restored although its member was still receiving
+  /// the cluster's data (`--accept-incomplete`).
+  bool accept_incomplete = false;
 };
 
 /// Returns the row changes that turn a copied store into the data directory

@@ -17,6 +17,14 @@ raft::membership replica_start::members() const {
   return res;
 }
 
+bool replica_start::incomplete() const {
+  return healthy()
+         && std::ranges::none_of(members().all, [this](const raft::member& x) {
+              return x.id == row.replica_id
+                     && x.role == raft::member_role::voter;
+            });
+}
+
 bool replica_start::members_are_only(node_id node) const {
   auto all = members().all;
   return all.size() == 1 && all.front().node == node;

@@ -59,6 +59,10 @@ struct replica_start {
   /// Returns the newest members of cut and tail; a guest has none.
   raft::membership members() const;
 
+  /// True if the replica is healthy, but no voter of its group. A new replica
+  /// becomes a voter only after it has received the data of the group.
+  bool incomplete() const;
+
   /// True if the group has one member, and that member is on `node`.
   bool members_are_only(node_id node) const;
 };

@@ -178,8 +178,8 @@ async function loseTheMajority() {
   ledger.host = hosts.get(1).address;
   await ledger.check();
   await install([2, 3]);
-  await follow('Recover from a lost majority', [[1], [1], () => prepare([2, 3]), [1, 2, 3],
-    [1], () => ledger.send(20), () => empty([2, 3]), [2, 3]]);
+  await follow('Recover from a lost majority', [[1], [1], [1, 2, 3], () => prepare([2, 3]),
+    [1, 2, 3], [1], () => ledger.send(20), () => empty([2, 3]), [2, 3]]);
   await check([1, 2, 3]);
 }
 

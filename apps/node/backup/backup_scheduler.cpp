@@ -38,10 +38,12 @@ std::string_view result_word(const backup_state& x) {
 backup_scheduler::backup_scheduler(shared_options config,
                                    storage::store_lineage store,
                                    backup_runner& backups,
-                                   std::function<bool()> serves)
+                                   std::function<bool()> serves,
+                                   std::function<std::string()> cluster_origin)
     : config_(std::move(config)),
       backups_(backups),
       serves_(std::move(serves)),
+      cluster_origin_(std::move(cluster_origin)),
       series_(config_->backup.dir, config_->node.id, std::move(store)) {
   thread_ = std::thread{[this] {
     while (stopped_.wait_for(step()) != std::future_status::ready)
@@ -66,8 +68,11 @@ std::chrono::milliseconds backup_scheduler::step() {
       && under_way_.wait_for(0s) == std::future_status::ready)
     end_backup(under_way_.get(), now);
   if (!under_way_.valid() && !config_->backup.dir.empty()) {
+    // Ask first: a member that serves knows its cluster, and so its backups.
+    const auto serves = serves_();
+    series_.join_cluster(cluster_origin_());
     scan(now);
-    if (plan_->due(now) && serves_())
+    if (plan_->due(now) && serves)
       begin_backup(now);
   }
   publish(now);
@@ -191,9 +196,12 @@ void backup_scheduler::begin_backup(std::int64_t now) {
 void backup_scheduler::end_backup(const backup_state& x, std::int64_t now) {
   if (!foreign_.empty())
     spdlog::error("[backup-foreign] {} is a backup of another store, so new "
-                  "backups are marked as suspect. Restore that backup, or move "
-                  "the backups of the other store to another directory.",
-                  foreign_);
+                  "backups are marked as suspect. {} the backups of the other "
+                  "store to another directory.",
+                  foreign_,
+                  config_->cluster.members.empty()
+                    ? "Restore that backup, or move"
+                    : "Check that the cluster has its data, and then move");
   if (x.at == backup_state::step::failed)
     plan_->failed(now, "the last daily backup failed: " + x.why);
   else if (!foreign_.empty())

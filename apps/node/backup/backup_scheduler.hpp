@@ -42,9 +42,11 @@ public:
   };
 
   /// A backup starts only while `serves` returns true. A cluster member that is
-  /// not serving may lag, so its backup could lack messages.
+  /// not serving may lag, so its backup could lack messages. `cluster_origin`
+  /// returns the origin of the current member list, or "" if there is none.
   backup_scheduler(shared_options config, storage::store_lineage store,
-                   backup_runner& backups, std::function<bool()> serves);
+                   backup_runner& backups, std::function<bool()> serves,
+                   std::function<std::string()> cluster_origin);
   ~backup_scheduler();
 
   /// Stops the thread. Call it before the backup runner is destroyed. `last`
@@ -76,6 +78,7 @@ private:
   shared_options config_;
   backup_runner& backups_;
   std::function<bool()> serves_;
+  std::function<std::string()> cluster_origin_;
   storage::backup_series series_;
   std::optional<backup_plan> plan_;
   std::future<backup_state> under_way_;

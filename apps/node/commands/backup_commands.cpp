@@ -245,9 +245,9 @@ int restore_from(const configs::options& chosen) {
     line.show("copying", x, all);
     return true;
   };
-  storage::restore_target to{chosen.node.id, chosen.cluster.id,
-                             peer::configured_ids(chosen),
-                             chosen.maintenance.alone};
+  storage::restore_target to{
+    chosen.node.id, chosen.cluster.id, peer::configured_ids(chosen),
+    chosen.maintenance.alone, chosen.maintenance.accept_incomplete};
   auto done = storage::restore(chosen.maintenance.restore_from, dir, show, to);
   line.end();
   if (!done) {

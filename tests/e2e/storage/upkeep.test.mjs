@@ -183,6 +183,24 @@ describe('a node', { concurrency: true }, () => {
       ['1 meanwhile']);
   });
 
+  test('keeps making good backups after `member replace`', async (t) => {
+    const { dir, list, options } = await series();
+    const cluster = await Cluster.start('--cluster.groups=1');
+    t.after(() => cluster.discard());
+    const three = cluster.node(3);
+    three.more.push(...options);
+    await cluster.restart(3);
+    await backedUp(three);
+    await three.kill();
+    renameSync(join(dir, list()[0]), join(dir, day(1, 3)));
+    for (const name of readdirSync(three.dataFolder).filter((x) => x.startsWith('store.')))
+      rmSync(join(three.dataFolder, name));
+    await eventually(() => ask(cluster.node(1), 'member replace 3').catch(() => false),
+      'the job', 30_000);
+    await three.run();
+    assert.doesNotMatch(await eventually(() => list()[1], 'a backup', 60_000), /doubtful/);
+  });
+
   test('shows size, versions and the certificate that it uses', async (t) => {
     const at = (name) => join(folder, name);
     const end = (name) =>

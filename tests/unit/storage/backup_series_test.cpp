@@ -68,6 +68,16 @@ TEST_F(backup_series_test, removed_a_sound_backup_and_kept_corrupt_ones) {
   EXPECT_EQ(rotate(2), "456") << "backup 4 may belong to another store";
 }
 
+TEST_F(backup_series_test, adopts_the_backups_of_the_cluster_that_it_joins) {
+  make(1);
+  backup_series member{folder.path(), 1, {"new", "new"}};
+  member.scan(now);
+  member.join_cluster("other");
+  EXPECT_EQ(member.look().foreign, path(1));
+  member.join_cluster("own");
+  EXPECT_EQ(member.look().foreign, "");
+}
+
 TEST_F(backup_series_test, removes_no_complete_backup_before_verification) {
   make(1);
   make(2);

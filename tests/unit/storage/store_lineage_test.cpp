@@ -15,6 +15,14 @@ TEST(store_lineage_test,
   EXPECT_FALSE(clone.owns({"c", "c", 0}, 100));
 }
 
+TEST(store_lineage_test, a_replaced_member_disowned_its_earlier_backups) {
+  const store_lineage member{"new", "first", 0, "first"};
+  EXPECT_TRUE(member.owns({"old", "first", 0, "first"}, 100));
+  EXPECT_TRUE(member.owns({"old", "first"}, 100));
+  EXPECT_FALSE(member.owns({"clone", "first", 5'000}, 100));
+  EXPECT_FALSE(member.owns({"clone", "first", 5'000, "clone"}, 100));
+}
+
 TEST(store_lineage_test, keeps_the_first_bootstrap_node_as_origin) {
   start_report x;
   x.data_uuid = "guest";

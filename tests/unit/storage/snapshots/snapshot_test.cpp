@@ -255,7 +255,8 @@ TEST_F(snapshot_test, scenario_6_survives_power_failures_on_a_restored_store) {
   copy_files(target, backup.path());
   auto go_on = [](auto, auto) { return true; };
   ASSERT_TRUE(seal_copy(backup.path(), 5, go_on));
-  auto done = restore(backup.path(), files.path(), go_on, {.alone = true});
+  auto done = restore(backup.path(), files.path(), go_on,
+                      {.alone = true, .accept_incomplete = true});
   ASSERT_TRUE(done) << done.error().context;
   source.add_messages(5);
   source.state_checkpoint();

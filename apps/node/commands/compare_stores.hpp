@@ -1,0 +1,11 @@
+#pragma once
+
+#include "configs/options.hpp"
+
+namespace jindou::app {
+
+/// Describes the stores of `--compare-stores`, and names the best one. Returns
+/// the exit code.
+int compare_stores(const configs::options& chosen);
+
+} // namespace jindou::app
