@@ -76,6 +76,7 @@ private:
 };
 
 std::string unreachable(const std::string& where, int error) {
+  // The stop hook of the Helm chart searches for the first three words.
   if (error == ECONNREFUSED)
     return "connection refused at " + where
            + ". Check that the node is running, and that its inspection.addr "

@@ -55,6 +55,13 @@ test('the default image has the version of the node', async () => {
   assert.equal((await render()).container.image, `jindou:${version}`);
 });
 
+test('a pod that fails its liveness probe does not wait for the stop check', async () => {
+  const { livenessProbe, readinessProbe } = (await render()).container;
+  assert.equal(livenessProbe.terminationGracePeriodSeconds, 10);
+  // Kubernetes rejects this field in a readiness probe.
+  assert.equal(readinessProbe.terminationGracePeriodSeconds, undefined);
+});
+
 test('every option of the node can be set, or is rejected with its name', async () => {
   const fixed = /^(node\.(id|data-dir)|cluster\.(members|listen-addr|tls-.*)|gateway\.(tcp-addr|ws-addr|external-ip)|http\.(addr|manager-token-file)|monitor\.addr|inspection\.(addr|secret-dir))$/;
   const names = [...nodeSays('--help').matchAll(/^ {2}--([a-z-]+\.[a-z.-]+)$/gm)].map((x) => x[1]);

@@ -107,7 +107,12 @@ probes:
   # The ports open after the node has checked its store. This allows an hour.
   startup: {periodSeconds: 2, timeoutSeconds: 2, failureThreshold: 1800}
   readiness: {periodSeconds: 2, timeoutSeconds: 2, failureThreshold: 2}
-  liveness: {periodSeconds: 10, timeoutSeconds: 5, failureThreshold: 6}
+  # A frozen node cannot answer the stop check, so it gets its own grace period.
+  liveness:
+    periodSeconds: 10
+    timeoutSeconds: 5
+    failureThreshold: 6
+    terminationGracePeriodSeconds: 10
 
 # "required" never puts two pods on one machine. "preferred" does so if there
 # are too few machines, and "none" sets no rule. affinity.podAntiAffinity

@@ -6,12 +6,13 @@ turn_seconds=4
 deadline=$(($(date +%s) + STOP_WAIT_SECONDS))
 
 # True if the node does not run, or if no other member responds to it. It is
-# then part of no majority that waiting could protect.
+# then part of no majority that waiting could protect. The shell also exits with
+# 3 if the node is only slow, so only a refused connection counts.
 is_alone() {
-  members=$(jindou-shell -o csv -e "member list")
-  case $? in
-    0) [ "$(echo "$members" | cut -d, -f4 | grep -cx yes)" -lt 2 ] ;;
-    3) true ;;
+  members=$(jindou-shell -o csv -e "member list" 2>&1)
+  case $?:$members in
+    0:*) [ "$(echo "$members" | cut -d, -f4 | grep -cx yes)" -lt 2 ] ;;
+    3:*"connection refused at "*) true ;;
     *) false ;;
   esac
 }
