@@ -270,6 +270,11 @@ void host::learn(const member_list_ptr& list) {
     member_->learn(list);
 }
 
+void host::advertise(const member_profile_ptr& own) {
+  if (member_)
+    member_->leads().advertise(own);
+}
+
 void host::limit_snapshots(std::uint64_t rate) {
   if (member_)
     member_->snapshots_in().limit_rate(rate);

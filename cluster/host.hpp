@@ -70,6 +70,9 @@ public:
   /// Units: bytes per second. 0 means no limit.
   void limit_snapshots(std::uint64_t rate);
 
+  /// Sets the profile that this node reports to its peers.
+  void advertise(const member_profile_ptr& own);
+
   /// A replica is damaged: refuses whatever is for its group from now on.
   void set_aside(group_id group);
 

@@ -38,6 +38,10 @@ void host_port::learn(member_list_ptr list) {
   post([newer = std::move(list)](host& to) { to.learn(newer); });
 }
 
+void host_port::advertise(member_profile_ptr own) {
+  post([profile = std::move(own)](host& to) { to.advertise(profile); });
+}
+
 std::shared_ptr<const raft_snapshot> host_port::snapshot() const {
   std::lock_guard guard{mutex_};
   if (snapshot_)

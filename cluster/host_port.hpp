@@ -45,6 +45,7 @@ public:
   void change(member_request what, reply_ptr<std::string> done);
 
   void learn(member_list_ptr list);
+  void advertise(member_profile_ptr own);
 
   /// Returns the status of the host, which is never null. It is at most a few
   /// ticks old, and is updated on every change of leaders or members. It has no

@@ -79,6 +79,18 @@ groups:
           summary: >-
             {{ $labels.pool }} on {{ $labels.instance }}: a queue holds
             {{ $value | humanize }} entries, more than 80 % of its limit
+      - alert: JindouDiskHanging
+        expr: jindou_store_hanging_seconds > 0
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }}: a write to the store does not finish"
+      - alert: JindouCertificateExpiring
+        expr: jindou_certificate_end_timestamp_seconds - time() < 14 * 86400
+        labels: {severity: warning}
+        annotations:
+          summary: >-
+            {{ $labels.instance }}: a certificate in {{ $labels.option }} expires within
+            14 days, or has expired
       - alert: JindouBackupMissing
         expr: jindou_backup_missing > 0
         labels: {severity: warning}
@@ -168,6 +180,11 @@ groups:
         annotations:
           summary: >-
             {{ $labels.instance }}: the clock is over an hour ahead of other members
+      - alert: JindouOptionsDiffer
+        expr: jindou_cluster_option_differs > 0
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }}: another member has a different {{ $labels.option }}"
       - alert: JindouClockOffset
         expr: abs(jindou_clock_offset_seconds) > 1
         labels: {severity: warning}

@@ -2,6 +2,7 @@
 
 #include "messages/basics/ids.hpp"
 #include "messages/limits.hpp"
+#include "storage/log/write_timer.hpp"
 
 #include <array>
 #include <atomic>
@@ -17,6 +18,7 @@ public:
   /// Nothing new may be taken: too little of the disk is free.
   std::atomic<bool> no_space{false};
   std::atomic<std::uint64_t> free_bytes{0};
+  write_timer writing;
   /// What keeps new messages out, in words; null: nothing does.
   std::atomic<std::shared_ptr<const std::string>> lacks{};
   /// Groups in which removing messages waits for a member or a webhook.

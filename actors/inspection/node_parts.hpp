@@ -92,6 +92,9 @@ struct node_parts {
   /// Returns the reason why the node is not ready for traffic, or an empty
   /// string if it is ready.
   std::function<std::string()> not_ready;
+  /// Returns why this node could not rejoin the cluster after a restart, or "".
+  /// Its profile says the same, but can be some seconds old.
+  std::function<std::string()> why_no_return;
   std::function<std::shared_ptr<const raft_snapshot>()> raft;
   std::function<void(group_id, node_id, reply_ptr<void>)> transfer;
   std::function<void(member_request, reply_ptr<std::string>)> change;

@@ -3,8 +3,6 @@
 #include "apps/node/start/memory_meter.hpp"
 #include "apps/node/start/secret_file.hpp"
 #include "apps/node/wiring/channel_links.hpp"
-#include "configs/logging.hpp"
-#include "configs/reload.hpp"
 #include "storage/start/damage_list.hpp"
 #include "storage/store_health.hpp"
 
@@ -50,7 +48,8 @@ using namespace std::chrono_literals;
 
 // -- start --------------------------------------------------------------------
 
-result<void, start_error> node::impl::build() {
+result<void, start_error>
+node::impl::build(const std::function<void()>& before_serving) {
   look_at_resources();
   if (auto ok = open_store(); !ok)
     return ok;
@@ -63,6 +62,7 @@ result<void, start_error> node::impl::build() {
                       *stats_);
   build_pools(*system_);
   probe_ = std::make_unique<scheduler_probe>(*system_);
+  http_probe_ = std::make_unique<scheduler_probe>(*system_);
   if (auto ok = follow_system_accounts(accounts_, *change_router_, *replicas_);
       !ok)
     return ok;
@@ -71,6 +71,7 @@ result<void, start_error> node::impl::build() {
   open_search();
   if (auto ok = start_user_tasks(); !ok)
     return ok;
+  before_serving();
   if (auto ok = open_listeners(); !ok)
     return ok;
   add_gauges();
@@ -116,13 +117,17 @@ result<void, start_error> node::impl::open_store() {
     stats_,
     [book = replicas_->damaged_messages(), of = replicas_->shared_health(),
      upkeep = backup_scheduler_] {
-      return actors::inspection::lost_messages{book->size(), book->first(),
-                                               of->retention_held,
-                                               upkeep->last().backup_fault};
+      return actors::inspection::lost_messages{
+        book->size(), book->first(), of->retention_held,
+        upkeep->last().backup_fault, of->writing.hanging_s()};
     },
     [host = replicas_->host()] {
       return actors::inspection::figures_of(*host->snapshot());
     });
+  watch_->add_rules([this] { return certificates_.alerts(); });
+  watch_->add_rules([host = replicas_->host()] {
+    return actors::inspection::differing_options(*host->snapshot());
+  });
   if (peers_)
     joining_
       = std::make_unique<member_join>(*config_, *replicas_, peers_->sender());
@@ -168,6 +173,8 @@ bool node::impl::lives() {
 std::string node::impl::not_ready() const {
   if (stopping_)
     return "stopping";
+  if (!built_)
+    return "starting";
   auto why = replicas_->condition().not_ready();
   return why.empty() || !member_ ? why : member_->with_reasons(why);
 }
@@ -208,6 +215,8 @@ void node::impl::announce() const {
 }
 
 node::request node::impl::poll() {
+  if (member_)
+    member_->advertise(back_end_);
   if (replicas_->requests().removed) {
     spdlog::warn(
       "[member-removed] node {} is no longer a member of the cluster "
@@ -223,39 +232,6 @@ node::request node::impl::poll() {
     requested_ = request::restart;
   }
   return requested_;
-}
-
-void node::impl::reload(const configs::options& given) {
-  auto fresh = configs::fitted_to_memory(given, memory_->limit());
-  for (auto& x : configs::changes(*config_, fresh)) {
-    if (x.live)
-      spdlog::info("[option-changed] node now uses {} = {}, was {}", x.name,
-                   x.after, x.before);
-    else
-      spdlog::warn("[option-needs-restart] node keeps {} = {}. Restart it to "
-                   "apply the new value {}",
-                   x.name, x.before, x.after);
-  }
-  config_.replace(configs::taken_over(*config_, fresh));
-  configs::change_levels(config_->log, config_->log_levels);
-  auto wrong = gateway_->reload_certificates();
-  if (wrong.empty())
-    certificates_.read("gateway");
-  if (member_) {
-    if (auto ok = member_->read_certificates())
-      certificates_.read("cluster");
-    else
-      wrong = ok.error().text;
-  }
-  if (auto ok = back_end_.read_files(*config_); !ok)
-    wrong = ok.error().text;
-  if (wrong.empty())
-    spdlog::info(
-      "[node-reloaded] node has reloaded its configuration and certificates");
-  else
-    spdlog::error("[node-reload-failed] cannot reload a certificate or a "
-                  "secret, the previous one is still in use: {}",
-                  wrong);
 }
 
 // -- stop ---------------------------------------------------------------------
@@ -329,6 +305,7 @@ void node::impl::stop() {
   presence_ = nullptr;
   port_ = nullptr;
   probe_ = nullptr;
+  http_probe_ = nullptr;
   if (pushers_)
     pushers_->stop();
   if (backup_scheduler_)
@@ -357,9 +334,10 @@ node::node(std::unique_ptr<impl> x) : impl_(std::move(x)) {
 node::~node() = default;
 
 result<std::unique_ptr<node>, start_error>
-node::start(const configs::options& chosen) {
+node::start(const configs::options& chosen,
+            const std::function<void()>& before_serving) {
   auto x = std::make_unique<impl>(chosen);
-  if (auto ok = x->build(); !ok)
+  if (auto ok = x->build(before_serving); !ok)
     return ok.error();
   return std::unique_ptr<node>{new node{std::move(x)}};
 }

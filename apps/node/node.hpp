@@ -6,6 +6,7 @@
 #include "messages/pools/user.hpp"
 
 #include <cstdint>
+#include <functional>
 #include <memory>
 #include <string>
 
@@ -26,9 +27,11 @@ public:
     exit,
   };
 
-  /// Opens the data directory and starts everything.
-  static result<std::unique_ptr<node>, start_error>
-  start(const configs::options& chosen);
+  /// Opens the data directory and starts everything. `before_serving` is
+  /// called before the first port for clients or HTTP is opened.
+  static result<std::unique_ptr<node>, start_error> start(
+    const configs::options& chosen,
+    const std::function<void()>& before_serving = [] {});
 
   ~node();
 

@@ -51,7 +51,7 @@ public:
     stop();
   }
 
-  result<void, start_error> build();
+  result<void, start_error> build(const std::function<void()>& before_serving);
   void stop();
   void announce() const;
   std::string ports() const;
@@ -80,8 +80,8 @@ private:
   actors::gateway_options gateway_options_of();
   void open_search();
   void open_shell_port();
-  void answer_members(const actors::inspection::secrets& keys);
-  result<actors::inspection::secrets, start_error> shell_secrets() const;
+  void answer_members();
+  result<void, start_error> reload_shell_secrets();
   actors::inspection::node_parts node_parts_of();
   std::string find_demo();
   std::string why_console_is_off() const;
@@ -119,6 +119,8 @@ private:
   /// Null if `search.on` is false.
   std::shared_ptr<search_service> search_;
   std::unique_ptr<scheduler_probe> probe_;
+  /// `/healthz` has its own, because the watchdog must not find its tick.
+  std::unique_ptr<scheduler_probe> http_probe_;
   /// These three are null on a single node.
   std::unique_ptr<member_join> joining_;
   std::unique_ptr<cluster_member> member_;

@@ -23,6 +23,7 @@
 #include <csignal>
 #include <cstdio>
 #include <cstdlib>
+#include <functional>
 #include <future>
 #include <optional>
 #include <set>
@@ -217,9 +218,15 @@ public:
     warnings_.log(chosen_);
     std::promise<void> over;
     auto start_watch = watch_start(over.get_future());
-    auto started = start();
-    over.set_value();
-    start_watch.join();
+    // A signal must cause a graceful stop as soon as a probe can succeed.
+    const auto end_watch = [&] {
+      if (!start_watch.joinable())
+        return;
+      over.set_value();
+      start_watch.join();
+    };
+    auto started = start(end_watch);
+    end_watch();
     if (!started)
       return failed(started.error());
     running_->announce();
@@ -241,10 +248,10 @@ private:
   /// A join needs one restart, or two if the secrets arrive late.
   static constexpr int restarts_max = 3;
 
-  result<void, start_error> start() {
+  result<void, start_error> start(const std::function<void()>& before_serving) {
     if (auto good = check_before_start(chosen_); !good)
       return start_error{configs::exit_config, good.error().text};
-    auto started = node::start(chosen_);
+    auto started = node::start(chosen_, before_serving);
     if (!started)
       return started.error();
     running_ = *std::move(started);
@@ -259,7 +266,7 @@ private:
       return start_error{.text = "cannot store a new boot number in "
                                  + chosen_.node.data_dir
                                  + ". Check that the disk has free space"};
-    if (auto done = start(); !done)
+    if (auto done = start([] {}); !done)
       return done;
     if (reloaded_)
       reload(argc_, argv_, *running_, warnings_);

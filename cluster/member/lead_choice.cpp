@@ -19,6 +19,9 @@ bool has_better_claim(const contender& x, const contender& leader) {
     return x.hears > leader.hears;
   if (!x.proven || leader.wished)
     return false;
+  // Only the leader of a group sends its webhooks.
+  if (x.webhooks != 0 && !x.wished)
+    return x.webhooks > 0;
   if (leader.away == distance::far && x.away == distance::near)
     return true;
   return x.wished || (x.rank == 0 && x.away >= distance::unknown);
@@ -50,14 +53,10 @@ std::optional<std::size_t> choose_successor(const contender& leader,
                                             std::span<const contender> others,
                                             bool must_go) {
   auto merit = [](const contender& x) {
-    return std::tuple{x.current,
-                      x.requested,
-                      x.ready,
-                      x.hears,
-                      x.proven,
-                      x.wished,
-                      x.away >= distance::unknown,
-                      ~x.rank};
+    return std::tuple{
+      x.current,  x.requested, x.ready,  x.hears,
+      x.webhooks, x.proven,    x.wished, x.away >= distance::unknown,
+      ~x.rank};
   };
   std::optional<std::size_t> res;
   for (std::size_t i = 0; i < others.size(); ++i) {

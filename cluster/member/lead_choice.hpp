@@ -60,6 +60,8 @@ struct contender {
   /// True if the voter has been up for long enough (see `lead_backoff`).
   bool proven = false;
   distance away = distance::unknown;
+  /// The result of `compare_webhooks` for this voter and the leader.
+  int webhooks = 0;
 };
 
 /// Returns the position in `others` of the voter that should replace `leader`,

@@ -272,7 +272,8 @@ contender lead_placement::contender_of(const hosted_replica& x,
           = group.wish.node == p.node && ticks_ < group.requested_until,
           .ready = of.ready,
           .proven = of.backoff.elapsed(),
-          .away = of.away};
+          .away = of.away,
+          .webhooks = compare_webhooks(p.profile, roster_.profile)};
 }
 
 void lead_placement::place(hosted_replica& x) {

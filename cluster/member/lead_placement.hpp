@@ -25,6 +25,11 @@ public:
   void transfer(group_id group, node_id to, reply_ptr<void> done);
   void hand_over(reply_ptr<void> done);
 
+  /// Sets the profile of this node, which says which webhooks it can deliver.
+  void advertise(const member_profile_ptr& own) {
+    roster_.profile = own;
+  }
+
   /// Learns from a peer's last heartbeat which leader an operator has chosen
   /// for each group. A newer choice replaces the one that this node knows.
   void heard(const peer_node& from);

@@ -284,6 +284,12 @@ raft_snapshot member::snapshot() const {
     x.waiting = proposals_.waiting(x.id);
   }
   explain_members(roster_, res);
+  res.profile = roster_.profile;
+  for (auto& x : res.members) {
+    auto p
+      = std::ranges::find(roster_.peers, x.listed.node(), &peer_node::node);
+    x.profile = p == roster_.peers.end() ? roster_.profile : p->profile;
+  }
   res.not_ready = bootstrap_obstacle(roster_);
   if (roster_.leaving() || removed_)
     res.not_ready = "this node is being removed from the cluster";

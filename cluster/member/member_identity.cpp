@@ -196,6 +196,8 @@ void member::send_status(peer_node& to) {
                        receiver_.progress()};
   status.rows.resize(groups_.size());
   status.target_level = roster_.target_level;
+  if (to.level >= third_feature_level)
+    status.profile = roster_.profile;
   for (auto x : roster_.replicas.all()) {
     status.votes = status.votes || !is_learner(*x);
     status.rows[x->group()] = {.replica = x->core.shared().id(),
@@ -216,6 +218,7 @@ bool member::on_status(peer_node& from, byte_span bytes) {
     return false;
   from.status = *std::move(status);
   from.has_status = true;
+  from.profile = from.status.profile;
   accept_replicas(from);
   learn_target(from.status.target_level);
   learn(member_list_ptr{from.status.list});

@@ -34,6 +34,10 @@ byte_vector encode(const member_status& x) {
     append_le(out, static_cast<std::uint8_t>(row.leads));
   }
   append_le(out, x.target_level);
+  if (x.profile) {
+    append_le(out, std::uint8_t{1}); // A later field can follow a 0.
+    encode(*x.profile, out);
+  }
   return out;
 }
 
@@ -65,6 +69,11 @@ std::optional<member_status> decode_status(byte_span bytes) {
   }
   if (in.left() > 0)
     x.target_level = in.number<feature_level>();
+  if (in.left() > 0 && in.number<std::uint8_t>() == 1) {
+    x.profile = decode_member_profile(in);
+    if (!x.profile)
+      return std::nullopt;
+  }
   if (!in.good())
     return std::nullopt;
   return x;

@@ -39,6 +39,8 @@ struct member_status {
   std::vector<row> rows = {};
   /// See `roster::target_level`. Release 0.3.0 does not send it.
   feature_level target_level = first_feature_level;
+  /// It is sent only to peers that know feature level 3.
+  member_profile_ptr profile = {};
 };
 
 byte_vector encode(const member_status& x);

@@ -38,6 +38,7 @@ struct peer_node {
   /// The values of the last link that was up.
   std::string data_uuid = {};
   feature_level level = first_feature_level;
+  member_profile_ptr profile = {};
   /// The highest boot number of all links to a node with this id.
   std::uint64_t highest_boot = 0;
   /// True if the peer has sent an invalid record on the current connection.
@@ -122,6 +123,8 @@ struct roster {
   std::vector<listed_member> members;
   member_place place = 0;
   std::vector<peer_node> peers;
+  /// The profile of this node, or null until the node has set it.
+  member_profile_ptr profile;
   /// See `member_status::majority_rtt_ms`.
   std::uint16_t majority_rtt_ms = 0;
   /// The current time, as passed to the latest `member::begin_flush`.

@@ -63,6 +63,26 @@ bool keeps_majority(const raft_snapshot& cluster,
   return false;
 }
 
+/// Returns why `node` could not rejoin the cluster after a restart, or "".
+/// Existing links keep working with a certificate that new ones would reject.
+std::string why_no_return(const raft_snapshot& cluster, node_id node) {
+  std::string res;
+  for (const auto& x : cluster.members) {
+    if (x.listed.node() == node && x.listed.state == member_state::leaving)
+      return {}; // It need not return.
+    if (!x.alive || !x.profile)
+      continue;
+    const auto& why = x.listed.node() == node ? x.profile->restart_problem
+                                              : x.profile->link_problem;
+    if (!why.empty())
+      res += ". On node " + std::to_string(x.listed.node()) + ", " + why;
+  }
+  if (res.empty())
+    return res;
+  return "node " + std::to_string(node) + " could not return after a restart"
+         + res;
+}
+
 } // namespace
 
 std::string why_not_stop(const raft_snapshot& cluster, node_id node) {
@@ -74,7 +94,7 @@ std::string why_not_stop(const raft_snapshot& cluster, node_id node) {
     return !keeps_majority(cluster, x, node, causes);
   });
   if (endangered == 0)
-    return {};
+    return why_no_return(cluster, node);
   auto res = std::to_string(endangered) + " of "
              + std::to_string(cluster.groups.size())
              + " Raft groups would have no majority without node "

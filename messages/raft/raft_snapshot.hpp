@@ -2,6 +2,7 @@
 
 #include "messages/basics/ids.hpp"
 #include "messages/peers/member_list.hpp"
+#include "messages/peers/member_profile.hpp"
 #include "messages/raft/raft.hpp"
 
 #include <cstdint>
@@ -99,6 +100,8 @@ struct raft_snapshot {
     /// How far its wall clock is ahead of `time_ms`. The value is negative for
     /// a clock that is behind, and 0 for a member that does not respond.
     std::int64_t clock_offset_ms = 0;
+    /// The last profile of the member. It stays known while the member is down.
+    member_profile_ptr profile = {};
 
     /// True if `upgrade finalize` waits for the member while it is down. The
     /// cluster does not expect members in other states to run.
@@ -139,6 +142,8 @@ struct raft_snapshot {
   feature_level target_level = first_feature_level;
   /// All members, including this node. It is empty on a single node.
   std::vector<member> members;
+  /// The profile of this node. It is null on a single node.
+  member_profile_ptr profile;
   totals total;
   /// The cluster time in ms since 1970, which is the median of the members'
   /// wall clocks. A single node does not set it.

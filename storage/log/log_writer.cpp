@@ -14,14 +14,27 @@ namespace jindou::storage {
 log_writer_actor::behavior_type
 log_writer(log_writer_actor::stateful_pointer<log_writer_state> self,
            log_writer_options options) {
+  auto health = options.health;
   self->state.start(std::move(options));
   return {
     [self](const log_order_ptr& x) { self->state.on_order(x); },
-    [self](const cut_work_ptr& x) { self->state.on_work(x); },
+    [self, health](const cut_work_ptr& x) {
+      const write_timer::step timed{health->writing};
+      self->state.on_work(x);
+    },
     [self](const quarantine_row_ptr& x) { self->state.on_quarantine(x); },
-    [self](const quarantine_order_ptr& x) { self->state.on_order(*x); },
-    [self](const snapshot_work_ptr& x) { self->state.on_snapshot(x); },
-    [self](atom::flush) { self->state.on_flush(); },
+    [self, health](const quarantine_order_ptr& x) {
+      const write_timer::step timed{health->writing};
+      self->state.on_order(*x);
+    },
+    [self, health](const snapshot_work_ptr& x) {
+      const write_timer::step timed{health->writing};
+      self->state.on_snapshot(x);
+    },
+    [self, health](atom::flush) {
+      const write_timer::step timed{health->writing};
+      self->state.on_flush();
+    },
     [self](atom::status) { return self->state.on_status(); },
   };
 }

@@ -106,7 +106,8 @@ file(GLOB_RECURSE host RELATIVE "${PROJECT_SOURCE_DIR}" "${PROJECT_SOURCE_DIR}/c
 list(APPEND decoders
      ${host} cluster/flush_queue.cpp cluster/host.cpp cluster/hosted_replica.cpp
      cluster/replica_set.cpp cluster/slot_table.cpp cluster/snapshot.cpp
-     messages/peers/member_list.cpp messages/peers/member_request.cpp
+     messages/peers/member_list.cpp messages/peers/member_profile.cpp
+     messages/peers/member_request.cpp
      messages/raft/cache_validity.cpp messages/raft/feature_level.cpp
      messages/raft/raft_snapshot.cpp messages/raft/target_level.cpp)
 

@@ -47,6 +47,8 @@ struct node_functions {
   std::function<std::string()> ready;
   /// The same for `/health`, which does not mind a full disk.
   std::function<std::string()> healthy;
+  /// True if the scheduler does not run the actors any more.
+  std::function<bool()> stalled = [] { return false; };
   /// Returns what keeps new messages out of the store, in words; empty:
   /// nothing.
   std::function<std::string()> lacks = [] { return std::string{}; };

@@ -31,6 +31,9 @@ struct feed_services {
   /// Returns true while this node copies the history of a Raft group, because
   /// it joins the cluster or rebuilds its replica.
   std::function<bool(group_id)> copies = [](group_id) { return false; };
+  /// Returns true if another member may have this webhook enabled. Its saved
+  /// positions must then stay, also if the webhook is disabled on this node.
+  std::function<bool(hook)> peers_may_send = [](hook) { return false; };
   /// Returns true if the last entry that this node has applied in a Raft group
   /// has this index. Unlike a read, it wakes no other thread.
   std::function<bool(group_id, record::log_index)> log_ends_at;

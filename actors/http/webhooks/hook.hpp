@@ -46,6 +46,14 @@ constexpr bool reports_changes(hook x) {
   return x == hook::edited || x == hook::deleted;
 }
 
+/// Returns the bit of a hook in `member_profile::webhooks`. It is 0 for the
+/// hooks that every member calls for itself. Peers exchange these bits, so
+/// never change them.
+constexpr std::uint8_t profile_bit_of(hook x) {
+  const auto by_leader = x < hook::veto && x != hook::online_status;
+  return by_leader ? static_cast<std::uint8_t>(1U << index_of(x)) : 0;
+}
+
 /// The result of a request to the back end.
 struct response {
   /// The HTTP status, or 0 if no response was received. The result of a gRPC

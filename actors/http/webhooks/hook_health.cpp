@@ -26,7 +26,8 @@ hook_health::hook_health(const destinations& all, metrics_ptr stats)
 
 void hook_health::note(hook which, const response& x, std::int64_t now_ms) {
   std::lock_guard guard{mx_};
-  auto& [shown, warnings, warned] = all_.at(which);
+  auto& [shown, warnings, warned, back_end] = all_.at(which);
+  back_end.note(x, now_ms);
   ++shown.requests;
   stats_->add(counter::webhook_requests);
   if (x.taken()) {
@@ -64,6 +65,15 @@ std::vector<webhook_state> hook_health::states() const {
   for (auto& [which, x] : all_)
     res.push_back(x.shown);
   return res;
+}
+
+void hook_health::describe(member_profile& to, std::int64_t now_ms) const {
+  const std::lock_guard guard{mx_};
+  for (const auto& [which, x] : all_) {
+    to.webhooks |= profile_bit_of(which);
+    if (x.back_end.fails(now_ms))
+      to.failing_webhooks |= profile_bit_of(which);
+  }
 }
 
 } // namespace jindou::actors::webhooks

@@ -1,9 +1,11 @@
 #pragma once
 
 #include "actors/http/webhooks/client/destinations.hpp"
+#include "actors/http/webhooks/reachability.hpp"
 #include "actors/log_limit.hpp"
 #include "actors/recording/webhook_state.hpp"
 #include "messages/metrics/metrics.hpp"
+#include "messages/peers/member_profile.hpp"
 
 #include <map>
 #include <mutex>
@@ -27,6 +29,9 @@ public:
   /// Returns the states of all enabled hooks.
   std::vector<webhook_state> states() const;
 
+  /// Fills in which webhooks are enabled, and which cannot reach the back end.
+  void describe(member_profile& to, std::int64_t now_ms) const;
+
 private:
   struct entry {
     webhook_state shown;
@@ -34,6 +39,7 @@ private:
     /// outage does not hide a redirect, which needs a change of the options.
     log_limits<unsigned> warnings{60'000};
     bool warned = false;
+    reachability back_end;
   };
 
   metrics_ptr stats_;

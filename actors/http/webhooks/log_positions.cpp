@@ -182,15 +182,17 @@ std::uint64_t log_positions::entries_behind() const {
 
 position_eraser::position_eraser(const feed_services& services, hook which,
                                  const std::vector<log_cursor>& at_start)
-    : services_(services), name_(position_name(which)) {
+    : services_(services), which_(which), name_(position_name(which)) {
   for (auto& x : at_start)
     if (!x.value.empty())
       left_.push_back(x.group);
 }
 
 void position_eraser::step(bool stopping) {
-  if (stopping || !pause_.over(services_.steady_ms()))
+  if (stopping || left_.empty() || !pause_.over(services_.steady_ms()))
     return;
+  if (services_.peers_may_send(which_))
+    return pause_.fail(services_.steady_ms(), backoff::of_report_ms);
   for (auto group : std::exchange(left_, {})) {
     ++in_flight_;
     services_.loop->start(erase(group));

@@ -143,6 +143,7 @@ private:
   waiting<void> erase(group_id group);
 
   const feed_services& services_;
+  hook which_;
   std::string name_;
   std::vector<group_id> left_;
   std::size_t in_flight_ = 0;

@@ -18,7 +18,9 @@ constexpr std::int64_t alert_delay_ms = 60'000;
 std::int64_t delay_of(const alert& x) {
   return x.rule == "JindouQueueFull" || x.rule == "JindouQueueFilling"
              || x.rule == "JindouMessagesDamaged"
-             || x.rule == "JindouBackupMissing"
+             || x.rule == "JindouBackupMissing" || x.rule == "JindouDiskHanging"
+             || x.rule == "JindouOptionsDiffer"
+             || x.rule == "JindouCertificateExpiring"
              || x.rule == "JindouReplicasDiffer"
              || x.rule == "JindouClockOffset"
              || x.rule == "JindouMemberUnstable"
@@ -106,6 +108,11 @@ std::vector<alert> broken_rules(const tally& minute, const pool_loads& loads,
                    lost.count, lost.first)});
   if (!lost.backup_fault.empty())
     res.push_back({"JindouBackupMissing", "backup", lost.backup_fault});
+  if (lost.hanging_s > 0)
+    res.push_back({"JindouDiskHanging", "store",
+                   fmt::format("a write to the store has not finished for {} "
+                               "s, so the node cannot store messages",
+                               lost.hanging_s)});
   if (lost.held_groups > 0)
     res.push_back({"JindouRetentionHeld", "store",
                    fmt::format("the removal of old messages waits for a "

@@ -62,6 +62,8 @@ struct lost_messages {
   std::size_t held_groups = 0;
   /// The problem with the daily backups, or an empty string if there is none.
   std::string backup_fault = {};
+  /// The time for which a write has been hanging, or 0 if none is.
+  std::int64_t hanging_s = 0;
 };
 
 /// Returns an alert for each rule about the pools or the store that is

@@ -62,6 +62,12 @@ public:
     hooks_ = std::move(hooks);
   }
 
+  /// Adds a function that returns further violated rules. Call this before the
+  /// first call of `look`.
+  void add_rules(std::function<std::vector<alert>()> broken) {
+    more_rules_.push_back(std::move(broken));
+  }
+
   /// Starts the history of the series. Any thread may call it.
   void measure_with(std::function<resource_use()> resources);
 
@@ -93,6 +99,7 @@ private:
   lost_fun lost_;
   cluster_fun cluster_;
   std::function<std::vector<webhook_state>()> hooks_;
+  std::vector<std::function<std::vector<alert>()>> more_rules_;
   trend trend_;
   member_trend member_trend_;
   alert_book book_;

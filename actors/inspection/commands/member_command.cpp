@@ -110,6 +110,19 @@ table list_table(const raft_snapshot& cluster) {
   return res;
 }
 
+/// Returns the status of the cluster, after a new check of this node's files.
+raft_snapshot checked_status(const node_parts& of) {
+  auto res = *of.raft();
+  for (auto& x : res.members) {
+    if (x.listed.node() != of.node || !x.profile || !of.why_no_return)
+      continue;
+    auto own = std::make_shared<member_profile>(*x.profile);
+    own->restart_problem = of.why_no_return();
+    x.profile = std::move(own);
+  }
+  return res;
+}
+
 table can_stop(const raft_snapshot& cluster, node_id node, node_id self) {
   if (node != self && member_with(cluster, node) == nullptr)
     return ended(outcome::failed,
@@ -255,7 +268,7 @@ void run_action(const node_parts& of, const request& asked,
   if (found->change)
     return request_change(of, {*found->change, node}, asked, answer);
   answer->answer(name == "list" ? list_table(*of.raft())
-                                : can_stop(*of.raft(), node, of.node));
+                                : can_stop(checked_status(of), node, of.node));
 }
 
 } // namespace

@@ -110,14 +110,23 @@ void audit(const request& x) {
 } // namespace
 
 dispatcher::dispatcher(registry commands, secrets keys)
-    : commands_(std::move(commands)), keys_(std::move(keys)) {
-  // nop
+    : commands_(std::move(commands)) {
+  replace_keys(std::move(keys));
+}
+
+secrets dispatcher::keys() const {
+  return *keys_->load();
+}
+
+void dispatcher::replace_keys(secrets keys) const {
+  keys_->store(std::make_shared<const secrets>(std::move(keys)));
 }
 
 std::optional<role> dispatcher::role_of(const std::string& secret) const {
-  if (same(secret, keys_.operate))
+  const auto current = keys_->load();
+  if (same(secret, current->operate))
     return role::operate;
-  if (same(secret, keys_.look))
+  if (same(secret, current->look))
     return role::look;
   return std::nullopt;
 }

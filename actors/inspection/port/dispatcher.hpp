@@ -4,7 +4,9 @@
 #include "actors/inspection/shell_command.hpp"
 #include "messages/basics/reply.hpp"
 
+#include <atomic>
 #include <chrono>
+#include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -37,6 +39,13 @@ public:
   void ask(std::string_view question, const request_timing& now,
            const reply_ptr<std::string>& answer) const;
 
+  /// Returns the current secrets.
+  secrets keys() const;
+
+  /// Replaces the secrets of this dispatcher and of its copies. Any thread may
+  /// call it.
+  void replace_keys(secrets keys) const;
+
   /// Returns the role that `secret` grants, if any.
   std::optional<role> role_of(const std::string& secret) const;
 
@@ -49,7 +58,8 @@ private:
            const reply_ptr<table>& answer) const;
 
   registry commands_;
-  secrets keys_;
+  std::shared_ptr<std::atomic<std::shared_ptr<const secrets>>> keys_
+    = std::make_shared<std::atomic<std::shared_ptr<const secrets>>>();
 };
 
 /// Sorts the rows as `by` specifies and drops those above its limit. Sets

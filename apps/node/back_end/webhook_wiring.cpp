@@ -40,6 +40,16 @@ bool copies_history(const raft_snapshot& x, node_id self, group_id group) {
               == 0;
 }
 
+/// True if a member has the webhook `which`, or if its profile is unknown.
+bool may_be_sent(const raft_snapshot& x, hook which) {
+  return x.members.empty()
+         || std::ranges::any_of(x.members, [which](const auto& one) {
+              return one.profile
+                       ? (one.profile->webhooks & profile_bit_of(which)) != 0
+                       : one.is_expected();
+            });
+}
+
 std::string session_file_of(const back_end::parts& of) {
   return of.config->node.data_dir + "/online-sessions";
 }
@@ -88,6 +98,10 @@ webhooks::feed_services feed_services_of(const back_end::parts& of) {
   if (of.cluster)
     x.copies = [status = of.cluster, self = x.node](group_id group) {
       return copies_history(*status(), self, group);
+    };
+  if (of.cluster)
+    x.peers_may_send = [status = of.cluster](hook which) {
+      return may_be_sent(*status(), which);
     };
   x.port = &of.node;
   x.log_ends_at = [health = of.health](group_id group, auto index) {
@@ -261,6 +275,11 @@ void back_end::attach(actors::inspection::watch& to) const {
 std::function<void(actors::skipped_request)>
 back_end::skipped_commands() const {
   return reporter_ ? reporter_->skipped_commands() : nullptr;
+}
+
+void back_end::describe(member_profile& to) const {
+  if (reporter_)
+    health_->describe(to, actors::steady_ms());
 }
 
 void back_end::drain(std::chrono::steady_clock::time_point deadline) const {

@@ -71,6 +71,9 @@ public:
   /// `msg.notify` has skipped. It is empty if that webhook is disabled.
   std::function<void(actors::skipped_request)> skipped_commands() const;
 
+  /// Fills in which webhooks this node can deliver.
+  void describe(member_profile& to) const;
+
   /// Waits up to 2 seconds for webhook requests in flight, and saves how far
   /// each webhook has got. So no event is sent twice after a graceful shutdown.
   void drain(std::chrono::steady_clock::time_point deadline) const;

@@ -5,6 +5,7 @@
 #include "apps/node/start/start_deadline.hpp"
 #include "apps/node/sudden_end.hpp"
 #include "configs/address.hpp"
+#include "configs/cluster_wide.hpp"
 #include "configs/command_line.hpp"
 #include "storage/start/damage_list.hpp"
 #include "storage/start/first_rows.hpp"
@@ -108,7 +109,38 @@ result<void, start_error> cluster_member::read_certificates() {
   if (auto warning = certificate_warning(tls->get()); !warning.empty())
     spdlog::warn("[certificate-doubtful] {}", warning);
   tls_ = *tls;
+  next_file_check_ = {};
   return {};
+}
+
+std::string cluster_member::why_no_return() const {
+  return restart_problem(*config_, tls_.load().get());
+}
+
+void cluster_member::advertise(const back_end& webhooks) {
+  auto next = profile_;
+  next.webhooks = next.failing_webhooks = 0;
+  webhooks.describe(next);
+  // Loading the files takes milliseconds, and their content rarely changes.
+  if (const auto now = std::chrono::steady_clock::now();
+      now >= next_file_check_) {
+    next_file_check_ = now + 3s;
+    next.options = configs::cluster_wide_options(*config_);
+    next.restart_problem = why_no_return();
+    const auto in_use = tls_.load();
+    next.link_problem = verification_error(in_use.get(), in_use.get());
+    if (!next.link_problem.empty())
+      next.link_problem = "the certificate in use is invalid: "
+                          + next.link_problem + ". Renew it and send SIGHUP";
+  }
+  if (next == profile_)
+    return;
+  if ((next.failing_webhooks & ~profile_.failing_webhooks) != 0)
+    spdlog::warn("[webhook-unreachable] this node cannot deliver webhooks. It "
+                 "gives its Raft groups to a member that can, and tries again "
+                 "in 5 minutes.");
+  profile_ = std::move(next);
+  replicas_.host()->advertise(std::make_shared<member_profile>(profile_));
 }
 
 cluster::link::handshake cluster_member::handshake_for(node_id to) const {

@@ -1,11 +1,13 @@
 #pragma once
 
 #include "actors/net/tls_context.hpp"
+#include "apps/node/back_end/webhook_wiring.hpp"
 #include "apps/node/replicas/local_replicas.hpp"
 #include "apps/node/start/start_error.hpp"
 #include "cluster/link/basp/network.hpp"
 
 #include <atomic>
+#include <chrono>
 #include <memory>
 #include <set>
 #include <string>
@@ -26,6 +28,14 @@ public:
 
   /// Loads or reloads the cluster's TLS certificates. Only new links use them.
   result<void, start_error> read_certificates();
+
+  /// Updates the profile that the other members get. The main thread calls it
+  /// before `open`, after a reload and about once per second.
+  void advertise(const back_end& webhooks);
+
+  /// Reads the certificate files, and returns why this node could not rejoin
+  /// the cluster after a restart, or "". Any thread may call it.
+  std::string why_no_return() const;
 
   /// Returns `text`, followed by the reason why the cluster port is not open
   /// yet, if so, and by the reason for each link that is down. Any thread may
@@ -56,6 +66,9 @@ private:
   /// The reason why the cluster port is not open yet. It is null or empty if it
   /// is open.
   std::atomic<std::shared_ptr<const std::string>> listen_delay_;
+  /// Only the main thread uses these two fields.
+  member_profile profile_;
+  std::chrono::steady_clock::time_point next_file_check_;
   std::unique_ptr<cluster::link::network> network_;
 };
 

@@ -86,6 +86,12 @@ bool member_join::prepare_restart() {
   }
 }
 
+void member_join::reload_secrets() {
+  secrets_.reload();
+  const std::lock_guard guard{mx_};
+  transfer_.offer(secrets_.values());
+}
+
 void member_join::store_secrets() {
   if (auto done = secrets_.replace(transfer_.received()); !done)
     report_missing(done.error().text);

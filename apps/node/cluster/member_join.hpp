@@ -26,6 +26,10 @@ public:
   /// and started again. The main thread calls it periodically.
   bool prepare_restart();
 
+  /// Reads the secret files again, so that no joining node gets a secret that
+  /// was replaced. The main thread calls it after a reload.
+  void reload_secrets();
+
 private:
   secret_transfer::action next_action(bool must_restart);
   void store_secrets();

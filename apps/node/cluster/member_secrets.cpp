@@ -86,6 +86,12 @@ member_secrets::member_secrets(secret_files files, const std::string& data_dir)
   }
 }
 
+void member_secrets::reload() {
+  for (std::size_t i = 1; i < files_.size(); ++i)
+    if (auto value = read_secret(files_[i]))
+      values_[i] = *std::move(value);
+}
+
 /// Reads the file again, because the operator can replace it at any time.
 bool member_secrets::is_generated(std::size_t i) const {
   auto value = read_secret(files_[i]);

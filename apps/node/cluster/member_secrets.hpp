@@ -48,6 +48,10 @@ public:
     return values_;
   }
 
+  /// Reads the files again that a reload applies, which are all except the
+  /// manager token. An unreadable file keeps its value.
+  void reload();
+
   /// Returns the paths of the generated files, separated by commas.
   std::string generated() const;
 

@@ -22,8 +22,8 @@ load_peer_tls(const option_values& x) {
   return configs::config_error{.key = key, .text = key + ": " + tls.error()};
 }
 
-std::string certificate_warning(SSL_CTX* context) {
-  if (context == nullptr)
+std::string verification_error(SSL_CTX* context, SSL_CTX* verifier) {
+  if (context == nullptr || verifier == nullptr)
     return {};
   STACK_OF(X509)* chain = nullptr;
   SSL_CTX_get0_chain_certs(context, static_cast<void*>(&chain));
@@ -33,16 +33,41 @@ std::string certificate_warning(SSL_CTX* context) {
     std::unique_ptr<X509_STORE_CTX, void (*)(X509_STORE_CTX*)> check{
       X509_STORE_CTX_new(), X509_STORE_CTX_free};
     if (check
-        && X509_STORE_CTX_init(check.get(), SSL_CTX_get_cert_store(context),
+        && X509_STORE_CTX_init(check.get(), SSL_CTX_get_cert_store(verifier),
                                SSL_CTX_get0_certificate(context), chain)
              == 1
         && X509_STORE_CTX_set_purpose(check.get(), purpose) == 1
         && X509_verify_cert(check.get()) != 1)
-      return std::string{"cluster.tls-cert-file: members that use this CA will "
-                         "reject the certificate: "}
-             + X509_verify_cert_error_string(
-               X509_STORE_CTX_get_error(check.get()));
+      return X509_verify_cert_error_string(
+        X509_STORE_CTX_get_error(check.get()));
   }
+  return {};
+}
+
+std::string certificate_warning(SSL_CTX* context) {
+  const auto why = verification_error(context, context);
+  return why.empty() ? why
+                     : "cluster.tls-cert-file: members that use this CA will "
+                       "reject the certificate: "
+                         + why;
+}
+
+std::string restart_problem(const option_values& x, SSL_CTX* in_use) {
+  if (const auto& own = x.gateway;
+      !own.tls_addr.empty() || !own.wss_addr.empty())
+    if (const auto tls = actors::load_tls(own.tls_cert_file, own.tls_key_file);
+        !tls)
+      return "gateway.tls-cert-file or gateway.tls-key-file cannot be loaded";
+  const auto files = load_peer_tls(x);
+  if (!files)
+    return files.error().text;
+  if (auto why = certificate_warning(files->get()); !why.empty())
+    return why;
+  // The peers probably use the same CA as this node does now.
+  if (auto why = verification_error(files->get(), in_use); !why.empty())
+    return "cluster.tls-cert-file: the CA that is in use rejects the new "
+           "certificate: "
+           + why + ". Rotate the CA with SIGHUP first";
   return {};
 }
 

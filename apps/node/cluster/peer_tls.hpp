@@ -17,4 +17,12 @@ load_peer_tls(const option_values& x);
 /// certificate. Returns "" if the certificate is valid or `context` is null.
 std::string certificate_warning(SSL_CTX* context);
 
+/// Returns why the CA of `verifier` rejects the certificate of `context` now.
+/// Returns "" if it accepts the certificate, or if an argument is null.
+std::string verification_error(SSL_CTX* context, SSL_CTX* verifier);
+
+/// Returns why this node could not start or rejoin with the certificate files
+/// as they are now, or "". `in_use` is what the node has loaded for its links.
+std::string restart_problem(const option_values& x, SSL_CTX* in_use);
+
 } // namespace jindou::app

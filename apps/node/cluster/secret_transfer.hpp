@@ -59,6 +59,11 @@ public:
   /// higher boot number.
   action next(const member_list* list, bool must_restart, std::int64_t now_ms);
 
+  /// Sets the secrets that joining nodes get from now on.
+  void offer(const secret_set& own) {
+    options_.own = own;
+  }
+
   /// Returns the batches to send, and forgets them.
   std::vector<peer::batch> take();
 

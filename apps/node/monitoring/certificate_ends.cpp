@@ -54,6 +54,15 @@ void certificate_ends::read(std::string_view section) {
       ends_[i] = earliest_end(all[i].second);
 }
 
+std::vector<actors::inspection::alert> certificate_ends::alerts() const {
+  const auto all = certificate_files(*config_);
+  std::vector<actors::inspection::certificate_end> known;
+  for (std::size_t i = 0; i < all.size(); ++i)
+    if (ends_[i] != 0)
+      known.push_back({all[i].first, ends_[i]});
+  return expiring_certificates(known, std::time(nullptr));
+}
+
 void certificate_ends::add_gauges(metrics& to) {
   read("");
   auto all = certificate_files(*config_);

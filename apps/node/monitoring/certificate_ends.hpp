@@ -1,5 +1,6 @@
 #pragma once
 
+#include "actors/inspection/alerts/setup_alerts.hpp"
 #include "messages/metrics/metrics.hpp"
 #include "messages/options.hpp"
 
@@ -8,6 +9,7 @@
 #include <cstdint>
 #include <string_view>
 #include <utility>
+#include <vector>
 
 namespace jindou::app {
 
@@ -27,6 +29,10 @@ public:
   /// Reads the certificate files of one option section, such as "gateway",
   /// again. Call it after the node has reloaded these files.
   void read(std::string_view section);
+
+  /// Returns the alerts about certificates that expire soon. Any thread may
+  /// call it.
+  std::vector<actors::inspection::alert> alerts() const;
 
 private:
   shared_options config_;

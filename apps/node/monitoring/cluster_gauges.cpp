@@ -1,6 +1,8 @@
 #include "apps/node/monitoring/cluster_gauges.hpp"
 
 #include "actors/inspection/alerts/cluster_figures.hpp"
+#include "actors/inspection/alerts/setup_alerts.hpp"
+#include "configs/cluster_wide.hpp"
 
 #include <spdlog/fmt/fmt.h>
 
@@ -159,6 +161,21 @@ void add_member_counts(metrics& to,
              });
 }
 
+void add_option_gauges(metrics& to,
+                       const std::shared_ptr<cluster::host_port>& host) {
+  using actors::inspection::alert;
+  for (const auto& x : configs::cluster_wide_options({}))
+    to.gauge("jindou_cluster_option_differs",
+             "1 if an option that must be equal on all members has another "
+             "value on a running member, otherwise 0. The label option is its "
+             "name.",
+             fmt::format(R"(option="{}")", x.name), [host, name = x.name] {
+               return static_cast<double>(std::ranges::count(
+                 actors::inspection::differing_options(*host->snapshot()), name,
+                 &alert::what));
+             });
+}
+
 void add_job_gauges(const gauge_source<raft_snapshot::member>& x) {
   x.add("jindou_snapshot_left_bytes",
         "Estimated bytes of snapshots that a member still has to receive. The "
@@ -269,6 +286,7 @@ void add_member_gauges(
   const std::shared_ptr<const actors::inspection::watch>& watch) {
   auto snapshot = [host] { return host->snapshot(); };
   add_member_counts(to, host);
+  add_option_gauges(to, host);
   add_for_each(to, keyed_label{"group", &raft_snapshot::group::id}, snapshot,
                &raft_snapshot::groups, add_group_gauges);
   auto node_of = [](const raft_snapshot::member& x) { return x.listed.node(); };

@@ -80,6 +80,10 @@ void add_store_gauges(metrics& to, const local_replicas* replicas) {
       "1 if the store rejects new messages, usually because its disk has too "
       "little free space. Otherwise 0.",
       "", [=] { return replicas->health().no_space ? 1.0 : 0.0; });
+  add("jindou_store_hanging_seconds",
+      "Time in seconds for which a write to the store has not finished. 0 "
+      "unless that time is at least 5 seconds.",
+      "", [=] { return as_double(replicas->health().writing.hanging_s()); });
   add("jindou_retention_held_groups",
       "Number of Raft groups led by this node in which retention cannot remove "
       "messages yet, because it waits for another member, for a webhook or "

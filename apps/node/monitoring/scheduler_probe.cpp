@@ -1,5 +1,7 @@
 #include "apps/node/monitoring/scheduler_probe.hpp"
 
+#include "actors/steady_ms.hpp"
+
 #include <caf/send.hpp>
 #include <caf/typed_event_based_actor.hpp>
 
@@ -9,17 +11,17 @@ namespace {
 
 probe_actor::behavior_type
 counting(probe_actor::pointer,
-         const std::shared_ptr<std::atomic<std::uint64_t>>& handled) {
+         const std::shared_ptr<std::atomic<std::int64_t>>& sent_ns) {
   return {
-    [handled](atom::tick) { ++*handled; },
+    [sent_ns](atom::tick) { *sent_ns = 0; },
   };
 }
 
 } // namespace
 
 scheduler_probe::scheduler_probe(caf::actor_system& system)
-    : handled_(std::make_shared<std::atomic<std::uint64_t>>(0)),
-      actor_(system.spawn<caf::hidden>(counting, handled_)) {
+    : sent_ns_(std::make_shared<std::atomic<std::int64_t>>(0)),
+      actor_(system.spawn<caf::hidden>(counting, sent_ns_)) {
   // nop
 }
 
@@ -28,11 +30,15 @@ scheduler_probe::~scheduler_probe() {
 }
 
 bool scheduler_probe::answered() {
-  if (handled_->load() != sent_)
-    return false;
-  ++sent_;
+  return !stalled({});
+}
+
+bool scheduler_probe::stalled(std::chrono::nanoseconds limit) {
+  std::int64_t sent_ns = 0;
+  if (!sent_ns_->compare_exchange_strong(sent_ns, actors::steady_ns()))
+    return actors::steady_ns() - sent_ns >= limit.count();
   caf::anon_send(actor_, atom::tick::value);
-  return true;
+  return false;
 }
 
 } // namespace jindou::app

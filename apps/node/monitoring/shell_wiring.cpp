@@ -12,6 +12,7 @@
 #include <caf/typed_event_based_actor.hpp>
 
 #include <chrono>
+#include <unistd.h>
 #include <utility>
 
 namespace jindou::app {
@@ -75,21 +76,37 @@ void add_cluster_parts(
     to.links = [peers] { return peers->status(); };
 }
 
-} // namespace
-
-result<inspection::secrets, start_error> node::impl::shell_secrets() const {
+/// Only a start may `create` a missing file. After a reload, no shell would
+/// know the new secret.
+result<inspection::secrets, start_error> shell_secrets(const option_values& x,
+                                                       bool create) {
   inspection::secrets res;
-  auto& given = config_->inspection.secret_dir;
-  for (auto& [name, to] :
+  const auto& given = x.inspection.secret_dir;
+  for (const auto& [name, to] :
        {std::pair{"look", &res.look}, std::pair{"operate", &res.operate}}) {
-    auto path = (given.empty() ? config_->node.data_dir : given) + "/" + name
-                + ".secret";
-    auto secret = secret_of({"shell secret", path});
+    auto path
+      = (given.empty() ? x.node.data_dir : given) + "/" + name + ".secret";
+    // `secret_of` also checks the permissions.
+    auto* read
+      = create || access(path.c_str(), F_OK) == 0 ? secret_of : read_secret;
+    auto secret = read({"shell secret", path});
     if (!secret)
       return secret.error();
     *to = *std::move(secret);
   }
   return res;
+}
+
+} // namespace
+
+result<void, start_error> node::impl::reload_shell_secrets() {
+  if (!shells_)
+    return {};
+  auto secrets = shell_secrets(*config_, false);
+  if (!secrets)
+    return secrets.error();
+  shells_->commands().replace_keys(*std::move(secrets));
+  return {};
 }
 
 inspection::node_parts node::impl::node_parts_of() {
@@ -126,6 +143,8 @@ inspection::node_parts node::impl::node_parts_of() {
                           pushers_->find(i).handle);
   x.relay = shell_relay_;
   add_cluster_parts(x, replicas_->host(), peers_);
+  if (member_)
+    x.why_no_return = [this] { return member_->why_no_return(); };
   x.not_ready = [this] { return not_ready(); };
   return x;
 }
@@ -141,7 +160,7 @@ void node::impl::open_shell_port() {
                  "jindou-shell cannot connect: {}",
                  config_->inspection.addr, why);
   };
-  auto secrets = shell_secrets();
+  auto secrets = shell_secrets(*config_, true);
   if (!secrets)
     return closed(secrets.error().text);
   inspection::dispatcher commands{inspection::all_commands(node_parts_of()),
@@ -164,28 +183,29 @@ void node::impl::open_shell_port() {
   if (!shells_) // The web console and other members need no inspection port.
     shells_ = *inspection::shell_port::open({}, commands);
   if (member_)
-    answer_members(*secrets);
+    answer_members();
 }
 
 /// Serves the commands that other members relay from their shells, and
 /// their requests for `/connz`. This works even if this node has no inspection
 /// port.
-void node::impl::answer_members(const inspection::secrets& keys) {
-  shell_relay_->answer_by([this, keys](inspection::shell_relay::command x,
-                                       reply_ptr<std::string> answer) {
-    if (x.line.starts_with(actors::http::connections_question)) {
-      // The scan of all sessions must not block the network thread.
-      shells_->run([all = sessions_, line = x.line, answer] {
-        answer->answer(actors::http::report_connections(*all, line));
-      });
-      return;
-    }
-    shells_->ask({.secret = x.admin ? keys.operate : keys.look,
-                  .who = x.admin.value_or("a member"),
-                  .line = std::move(x.line),
-                  .relayed = true},
-                 std::move(answer));
-  });
+void node::impl::answer_members() {
+  shell_relay_->answer_by(
+    [this](inspection::shell_relay::command x, reply_ptr<std::string> answer) {
+      if (x.line.starts_with(actors::http::connections_question)) {
+        // The scan of all sessions must not block the network thread.
+        shells_->run([all = sessions_, line = x.line, answer] {
+          answer->answer(actors::http::report_connections(*all, line));
+        });
+        return;
+      }
+      const auto keys = shells_->commands().keys();
+      shells_->ask({.secret = x.admin ? keys.operate : keys.look,
+                    .who = x.admin.value_or("a member"),
+                    .line = std::move(x.line),
+                    .relayed = true},
+                   std::move(answer));
+    });
 }
 
 } // namespace jindou::app

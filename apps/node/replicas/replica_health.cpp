@@ -31,6 +31,8 @@ std::string replica_health::not_ready() const {
 }
 
 std::string replica_health::broken() const {
+  if (store_->writing.hanging_s() > 0)
+    return "disk-hanging";
   if (!member_
       && status_->ready_groups + status_->aside_groups < running_groups_)
     return "raft: a group has no leader";

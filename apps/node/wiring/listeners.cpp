@@ -150,6 +150,9 @@ actors::http::node_functions node::impl::node_functions_of() {
     return stopping_ ? std::string{"stopping"}
                      : replicas_->condition().broken();
   };
+  x.stalled = [this] {
+    return !stopping_ && http_probe_->stalled(limits::request_deadline);
+  };
   x.lacks = [this] {
     auto words = replicas_->health().lacks.load();
     return words ? *words : std::string{};
@@ -227,6 +230,7 @@ result<void, start_error> node::impl::open_links() {
                      [relay](const peer::batch& x) { relay->on_batch(x); }});
   peers_->subscribe(peer::service::secrets, joining_->receiver());
   member_ = std::make_unique<cluster_member>(config_, *replicas_, peers_);
+  member_->advertise(back_end_);
   return member_->open();
 }
 

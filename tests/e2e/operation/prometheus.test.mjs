@@ -3,9 +3,11 @@ import assert from 'node:assert/strict';
 import { execFile, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { readFile } from 'node:fs/promises';
+import { join } from 'node:path';
 import { after, before, test } from 'node:test';
 import { promisify } from 'node:util';
 
+import { makeCertificates } from '../support/certificates.mjs';
 import { Client } from '../support/client5.mjs';
 import { Cluster } from '../support/cluster.mjs';
 import { NodeProcess, eventually } from '../support/node_process.mjs';
@@ -68,8 +70,11 @@ test('each alert rule fires at a scrape interval of one minute', async () => {
 });
 
 test('rules and dashboard ask for metrics that exist', async (t) => {
-  // Both files use metrics that only a cluster member has.
-  const cluster = await Cluster.start();
+  // The files use metrics that only a cluster member with TLS has.
+  const at = (name) => join(node.dataFolder, name);
+  makeCertificates(node.dataFolder, 'ca');
+  const cluster = await Cluster.start(`--cluster.tls-ca-file=${at('ca.pem')}`,
+    `--cluster.tls-cert-file=${at('ca-me.pem')}`, `--cluster.tls-key-file=${at('ca-me.key')}`);
   t.after(() => cluster.discard());
   const text = await eventually(async () => {
     const now = await cluster.node(1).metrics();

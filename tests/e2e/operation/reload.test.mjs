@@ -1,12 +1,15 @@
 // SIGHUP: what a running node takes over from its file.
 import assert from 'node:assert/strict';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { copyFileSync, mkdtempSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'node:test';
 
 import { Client } from '../support/client5.mjs';
+import { freeAddresses } from '../support/cluster.mjs';
+import { httpCall } from '../support/http_call.mjs';
 import { NodeProcess, eventually } from '../support/node_process.mjs';
+import { run, shellAddress } from '../support/shell.mjs';
 
 /** Has the node read its file with this text. Returns what it says of it. */
 async function hangUp(node, file, text, wanted = /node-reloaded/) {
@@ -90,4 +93,31 @@ test('SIGHUP takes over rates and limits; who is there stays', async () => {
     await node.discard();
     rmSync(folder, { recursive: true });
   }
+});
+
+test('SIGHUP replaces a shell secret, and keeps it if its file is gone', async (t) => {
+  const node = await NodeProcess.startFor(t);
+  const file = join(node.dataFolder, 'operate.secret');
+  const [before, copy] = ['before', 'copy'].map((x) => join(node.dataFolder, x));
+  const codeWith = async (secret) =>
+    (await run([shellAddress(node), '--secret-file', secret, '-e', 'help'])).code;
+  copyFileSync(file, before);
+  await hangUp(node, file, `${'7'.repeat(32)}\n`);
+  assert.deepEqual([await codeWith(before), await codeWith(file)], [4, 0]);
+  renameSync(file, copy);
+  node.child.kill('SIGHUP');
+  await eventually(() => node.output.includes('[node-reload-failed]'), 'the failure');
+  assert.equal(await codeWith(copy), 0);
+});
+
+test('a node that has said that it is ready stops gracefully', async (t) => {
+  const [monitor] = await freeAddresses(1);
+  const node = new NodeProcess([`--monitor.addr=${monitor}`]);
+  t.after(() => node.discard());
+  node.readyStatus = undefined;
+  const started = node.run();
+  while (!node.exit && (await httpCall(monitor, '/readyz').catch(() => ({}))).status !== 200)
+    continue;
+  await Promise.all([node.stop(), started]);
+  assert.match(node.output, /\[node-stopping\]/);
 });

@@ -53,6 +53,8 @@ bool strikes(int fd, const char* kind) {
 void dawdle(int fd) {
   if (ordered("slow") && concerned(fd))
     ::sleep(3);
+  while (ordered("hang") && concerned(fd))
+    ::usleep(20'000);
 }
 
 template <class F>

@@ -190,6 +190,39 @@ tests:
           - exp_labels: {severity: warning, instance: n1, member: "2"}
             exp_annotations: {summary: "n1: the clock of node 2 is off by 3s"}
 
+  - name: a hanging disk, a certificate that expires and an option that differs
+    interval: 15s
+    input_series:
+      - series: jindou_store_hanging_seconds{instance="n1"}
+        values: 7x10
+      - series: jindou_store_hanging_seconds{instance="n2"}
+        values: 0x10
+      - series: jindou_certificate_end_timestamp_seconds{instance="n1",option="soon"}
+        values: 1200000x10
+      - series: jindou_certificate_end_timestamp_seconds{instance="n1",option="later"}
+        values: 1300000x10
+      - series: jindou_cluster_option_differs{instance="n1",option="search.on"}
+        values: 1x10
+      - series: jindou_cluster_option_differs{instance="n1",option="search.keys"}
+        values: 0x10
+    alert_rule_test:
+      - alertname: JindouDiskHanging
+        eval_time: 2m
+        exp_alerts:
+          - exp_labels: {severity: critical, instance: n1}
+            exp_annotations: {summary: "n1: a write to the store does not finish"}
+      - alertname: JindouCertificateExpiring
+        eval_time: 2m
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: n1, option: soon}
+            exp_annotations:
+              summary: "n1: a certificate in soon expires within 14 days, or has expired"
+      - alertname: JindouOptionsDiffer
+        eval_time: 2m
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: n1, option: search.on}
+            exp_annotations: {summary: "n1: another member has a different search.on"}
+
   - name: an unstable member, a stuck job and an upgrade that is not finalized
     interval: 15s
     input_series:

@@ -26,6 +26,12 @@ tests:
         values: 801x20
       - series: jindou_queue_limit{instance="n1"}
         values: 1000x20
+      - series: jindou_store_hanging_seconds{instance="n1"}
+        values: 5x20
+      - series: jindou_certificate_end_timestamp_seconds{instance="n1"}
+        values: 1x20
+      - series: jindou_cluster_option_differs{instance="n1"}
+        values: 1x20
       - series: jindou_backup_missing{instance="n1"}
         values: 1x20
       - series: jindou_retention_held_groups{instance="n1"}
@@ -46,6 +52,8 @@ tests:
         values: 100001x20
       - series: jindou_raft_digests_differing_total{instance="n1"}
         values: 1x20
+      - series: jindou_clock_offset_seconds{instance="n1"}
+        values: 3x20
       - series: jindou_clock_ahead{instance="n1"}
         values: 1x20
       - series: jindou_webhook_lag_seconds{instance="n1"}
@@ -68,6 +76,9 @@ tests:
           - {labels: '{alertname="JindouHandlerErrors"}', value: 1}
           - {labels: '{alertname="JindouRateDropped"}', value: 1}
           - {labels: '{alertname="JindouQueueFilling"}', value: 1}
+          - {labels: '{alertname="JindouDiskHanging"}', value: 1}
+          - {labels: '{alertname="JindouCertificateExpiring"}', value: 1}
+          - {labels: '{alertname="JindouOptionsDiffer"}', value: 1}
           - {labels: '{alertname="JindouBackupMissing"}', value: 1}
           - {labels: '{alertname="JindouRetentionHeld"}', value: 1}
           - {labels: '{alertname="JindouMessagesDamaged"}', value: 1}
@@ -78,6 +89,7 @@ tests:
           - {labels: '{alertname="JindouGroupsLeaderless"}', value: 1}
           - {labels: '{alertname="JindouNodeLagging"}', value: 1}
           - {labels: '{alertname="JindouReplicasDiffer"}', value: 1}
+          - {labels: '{alertname="JindouClockOffset"}', value: 1}
           - {labels: '{alertname="JindouClockAhead"}', value: 1}
           - {labels: '{alertname="JindouWebhookLagging"}', value: 1}
           - {labels: '{alertname="JindouWebhookLosing"}', value: 1}

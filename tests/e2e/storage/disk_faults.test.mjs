@@ -7,7 +7,7 @@ import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import { test } from 'node:test';
 
-import { NodeProcess, binFolder } from '../support/node_process.mjs';
+import { NodeProcess, binFolder, eventually } from '../support/node_process.mjs';
 import { StoreFile } from '../support/store_file.mjs';
 
 const pageBytes = 8192;
@@ -32,6 +32,23 @@ async function readiness(node) {
   const res = await fetch(`http://${node.monitor}/readyz`);
   return { ...await res.json(), status: res.status };
 }
+
+test('a sync that hangs makes the node not ready, until it ends', async (t) => {
+  const node = new NodeProcess(['--auth.token-auth-on=false']);
+  const trigger = `${node.dataFolder}.fault`;
+  t.after(() => { rmSync(trigger, { force: true }); return node.discard(); });
+  node.obey(trigger);
+  await node.run();
+  const client = await node.login('a');
+  writeFileSync(trigger, 'hang');
+  client.socket.write(client.sendFrame('waits', 'b'));
+  await eventually(() => /alert-begins.*JindouDiskHanging/.test(node.output), 'the alert', 60_000);
+  const { status, reason } = await readiness(node);
+  assert.deepEqual([status, reason], [503, 'disk-hanging']);
+  assert.ok(await node.metric('jindou_store_hanging_seconds') >= 5);
+  rmSync(trigger);
+  await eventually(async () => (await readiness(node)).status === 200, 'the recovery');
+});
 
 // -- calls that fail ------------------------------------------------------------
 

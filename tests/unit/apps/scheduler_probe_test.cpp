@@ -38,6 +38,14 @@ TEST_F(scheduler_probe_test, fails_while_the_scheduler_is_stuck_and_recovers) {
   EXPECT_TRUE(aut->answered());
 }
 
+TEST_F(scheduler_probe_test, reports_a_stall_only_after_the_limit) {
+  EXPECT_FALSE(aut->stalled({}));
+  EXPECT_FALSE(aut->stalled(std::chrono::hours{1}));
+  EXPECT_TRUE(aut->stalled({}));
+  settle();
+  EXPECT_FALSE(aut->stalled({}));
+}
+
 TEST_F(scheduler_probe_test,
        sends_no_watchdog_notice_while_the_scheduler_is_stuck) {
   test::notify_socket manager;

@@ -45,6 +45,26 @@ TEST(lead_choice_test, stopping_leader_prefers_a_ready_voter) {
   EXPECT_EQ(choose_successor({}, others, true), 1U);
 }
 
+TEST(lead_choice_test, kept_groups_on_a_member_that_cannot_send_webhooks) {
+  contender leader{.willing = true};
+  const contender healthy{.willing = true,
+                          .current = true,
+                          .steady = true,
+                          .ready = true,
+                          .proven = true};
+  std::vector others{healthy, healthy};
+  others[0].webhooks = -1; // The default leader must not get the group back.
+  others[1].rank = 2;
+  EXPECT_FALSE(choose_successor(leader, others, false));
+  EXPECT_EQ(choose_successor({}, others, true), 1U);
+  others[1].webhooks = 1;
+  EXPECT_EQ(choose_successor(leader, others, false), 1U);
+  others[1].proven = false;
+  EXPECT_FALSE(choose_successor(leader, others, false));
+  others[1].proven = leader.wished = true;
+  EXPECT_FALSE(choose_successor(leader, others, false));
+}
+
 TEST(lead_choice_test, rounds_the_time_to_reach_a_majority) {
   EXPECT_EQ(majority_rtt({80, 0}, 3), 10);
   EXPECT_EQ(majority_rtt({200, 78, 1, 90}, 5), 80);

@@ -41,6 +41,28 @@ TEST(member_status_test, decodes_a_status_and_rejects_each_prefix_of_it) {
       << n;
 }
 
+TEST(member_status_test, appends_a_profile_and_rejects_a_truncated_one) {
+  member_status x{shared_list(list_of_two())};
+  const auto without = encode(x);
+  const member_profile own{{{"search.on", "true", 7}}, 5, 4, "file", "link"};
+  x.profile = std::make_shared<member_profile>(own);
+  const auto bytes = encode(x);
+  EXPECT_EQ(*decode_status(bytes).value().profile, own);
+  EXPECT_EQ(decode_status(without).value().profile, nullptr);
+  for (auto n = without.size() + 1; n < bytes.size(); ++n)
+    EXPECT_FALSE(decode_status(byte_span{bytes}.first(n))) << n;
+}
+
+TEST(member_status_test, ranks_working_webhooks_above_configured_ones) {
+  const auto with = [](std::uint8_t all, std::uint8_t failing) {
+    return std::make_shared<member_profile>(member_profile{{}, all, failing});
+  };
+  EXPECT_GT(compare_webhooks(with(1, 0), with(7, 7)), 0);
+  EXPECT_GT(compare_webhooks(with(1, 1), with(0, 0)), 0);
+  EXPECT_EQ(compare_webhooks(with(1, 1), with(1, 1)), 0);
+  EXPECT_EQ(compare_webhooks(with(1, 0), nullptr), 0);
+}
+
 TEST(member_status_test, rejects_a_list_whose_places_or_ids_are_invalid) {
   for (auto [node, place] : {std::pair{1U, 4}, {9U, 0}, {9U, 7}, {1'024U, 4}}) {
     auto x = list_of_two();

@@ -193,7 +193,9 @@ private:
   /// Every method except GET also needs the CSRF token of the session.
   result<console_session, http_answer> session_of(const http_request& x) const {
     const auto* found = sessions_.find(session_cookie(*x.browser), steady_ms());
-    if (found == nullptr)
+    // A reload can have replaced the secret of the session.
+    if (found == nullptr
+        || options_.console.role_of(found->secret) == console_role::none)
       return no_console_session();
     if (x.method != "GET"
         && !same_random_id(x.browser->csrf_token, found->csrf_token))

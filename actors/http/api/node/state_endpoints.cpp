@@ -26,7 +26,9 @@ http_answer health(const http_call& call) {
   return {200, R"({"status":"ok"})"};
 }
 
-http_answer healthz(const http_call&) {
+http_answer healthz(const http_call& call) {
+  if (call.options.node.stalled())
+    return {503, reason_json("error", "message", "scheduler-stalled")};
   return {200, R"({"status":"ok"})"};
 }
 

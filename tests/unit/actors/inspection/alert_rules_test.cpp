@@ -1,4 +1,5 @@
 #include "actors/inspection/alerts/alert_rules.hpp"
+#include "actors/inspection/alerts/setup_alerts.hpp"
 #include "actors/inspection/alerts/webhook_view.hpp"
 
 #include <gtest/gtest.h>
@@ -136,6 +137,7 @@ TEST(alert_rules_test, names_its_rules_as_the_file_for_prometheus_does) {
   x.loads[0].longest = 1'000;
   x.lost.count = x.lost.held_groups = 1;
   x.lost.backup_fault = "failed";
+  x.lost.hanging_s = 5;
   std::set<std::string> ours;
   x.stats.add(counter::webhook_notify_dropped);
   auto broken = x.broken();
@@ -154,12 +156,21 @@ TEST(alert_rules_test, names_its_rules_as_the_file_for_prometheus_does) {
     ours.emplace(a.rule);
   for (auto& a : broken_rules(std::vector{member_health{3, 3, 3, "blocked"}}))
     ours.emplace(a.rule);
+  ours.emplace(expiring_certificates({{"file", 1}}, 1).at(0).rule);
+  raft_snapshot unequal;
+  unequal.profile
+    = std::make_shared<member_profile>(member_profile{{{"a", "", 1}}});
+  unequal.members = {{.listed = {},
+                      .alive = true,
+                      .profile = std::make_shared<member_profile>(
+                        member_profile{{{"a", "", 2}}})}};
+  ours.emplace(differing_options(unequal).at(0).rule);
   std::set<std::string> theirs;
   std::ifstream in{JINDOU_SOURCE_DIR "/configs/alerts.rules.yml"};
   for (std::string line; std::getline(in, line);)
     if (auto at = line.find("alert: "); at != line.npos)
       theirs.insert(line.substr(at + 7));
-  EXPECT_EQ(ours.size(), 19u);
+  EXPECT_EQ(ours.size(), 22u);
   EXPECT_EQ(theirs.erase("JindouNodeDown"), 1U); // A node cannot raise it.
   EXPECT_EQ(ours, theirs);
 }

@@ -156,6 +156,20 @@ TEST_F(member_commands_test, says_whether_a_member_can_stop) {
   EXPECT_EQ(ask("member can-stop 9").end, outcome::failed);
 }
 
+TEST_F(member_commands_test, let_a_member_stop_that_could_not_return) {
+  std::string own;
+  parts.why_no_return = [&own] { return own; };
+  cluster.members[0].profile = std::make_shared<member_profile>();
+  EXPECT_EQ(ask("member can-stop").end, outcome::ok);
+  own = "the file has expired";
+  EXPECT_EQ(ask("member can-stop").end, outcome::unhealthy);
+  EXPECT_TRUE(says("On node 1, the file has expired"));
+  cluster.members[2].profile = std::make_shared<member_profile>(
+    member_profile{.link_problem = "the loaded one has expired"});
+  EXPECT_EQ(ask("member can-stop 2").end, outcome::unhealthy);
+  EXPECT_EQ(ask("member can-stop 3").end, outcome::ok) << "a restart helps";
+}
+
 TEST_F(member_commands_test, explains_a_single_node_how_to_open_its_port) {
   cluster.members.clear();
   EXPECT_EQ(ask("member can-stop").end, outcome::unhealthy);

@@ -191,6 +191,17 @@ TEST_F(notify_feed_test, leaves_agents_to_their_own_address) {
   EXPECT_EQ(delivered(), (texts{"person", "agent"}));
 }
 
+TEST_F(notify_feed_test, lost_the_backlog_when_one_member_had_no_webhook) {
+  start();
+  services.peers_may_send = [](hook) { return true; };
+  restart(std::make_unique<position_eraser>(services, hook::notify,
+                                            logs_now(hook::notify)));
+  pass(60'000);
+  store(1, "meanwhile");
+  start();
+  EXPECT_EQ(delivered(), texts{"meanwhile"});
+}
+
 TEST_F(notify_feed_test, skips_messages_stored_while_it_was_disabled) {
   start();
   store_full = true;
