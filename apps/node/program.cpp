@@ -5,6 +5,7 @@
 #include "actors/net/address_list.hpp"
 #include "apps/node/commands/backup_commands.hpp"
 #include "apps/node/commands/check_and_export.hpp"
+#include "apps/node/commands/compare_stores.hpp"
 #include "apps/node/move/move_check.hpp"
 #include "apps/node/node.hpp"
 #include "apps/node/start/service_notice.hpp"
@@ -22,6 +23,7 @@
 #include <csignal>
 #include <cstdio>
 #include <cstdlib>
+#include <functional>
 #include <future>
 #include <optional>
 #include <set>
@@ -194,6 +196,8 @@ std::optional<int> maintain(const configs::options& chosen) {
     return shrink_store(chosen);
   if (!chosen.maintenance.check_store.empty())
     return check_store(chosen);
+  if (!chosen.maintenance.compare_stores.empty())
+    return compare_stores(chosen);
   if (!chosen.maintenance.export_from.empty())
     return export_store(chosen);
   return std::nullopt;
@@ -214,9 +218,15 @@ public:
     warnings_.log(chosen_);
     std::promise<void> over;
     auto start_watch = watch_start(over.get_future());
-    auto started = start();
-    over.set_value();
-    start_watch.join();
+    // A signal must cause a graceful stop as soon as a probe can succeed.
+    const auto end_watch = [&] {
+      if (!start_watch.joinable())
+        return;
+      over.set_value();
+      start_watch.join();
+    };
+    auto started = start(end_watch);
+    end_watch();
     if (!started)
       return failed(started.error());
     running_->announce();
@@ -238,10 +248,10 @@ private:
   /// A join needs one restart, or two if the secrets arrive late.
   static constexpr int restarts_max = 3;
 
-  result<void, start_error> start() {
+  result<void, start_error> start(const std::function<void()>& before_serving) {
     if (auto good = check_before_start(chosen_); !good)
       return start_error{configs::exit_config, good.error().text};
-    auto started = node::start(chosen_);
+    auto started = node::start(chosen_, before_serving);
     if (!started)
       return started.error();
     running_ = *std::move(started);
@@ -256,7 +266,7 @@ private:
       return start_error{.text = "cannot store a new boot number in "
                                  + chosen_.node.data_dir
                                  + ". Check that the disk has free space"};
-    if (auto done = start(); !done)
+    if (auto done = start([] {}); !done)
       return done;
     if (reloaded_)
       reload(argc_, argv_, *running_, warnings_);

@@ -37,10 +37,12 @@ public:
   }
 
   bool truth(bool) override {
+    found.has_other_values = true;
     return true;
   }
 
   bool number(std::string_view digits) override {
+    found.has_other_values = true;
     if (depth_ != 1 || name_ != "type")
       return true;
     std::int64_t x = 0;
@@ -59,7 +61,8 @@ public:
   }
 
   bool begin_object() override {
-    ++depth_;
+    if (++depth_ > 1)
+      found.has_other_values = true;
     return true;
   }
 
@@ -244,7 +247,7 @@ std::string stream_text(std::span<const stream_state> streams) {
   auto finished = is_finished(streams);
   for (const auto& x : streams) {
     if (x.key == finish_stream || (!finished && !has_ended(x.status))
-        || x.visibility == "private" || x.visibility == "restricted")
+        || x.has_had_private_event())
       continue;
     auto text = text_of_stream(x);
     res.append(res.empty() || text.empty() ? "" : "\n").append(text);

@@ -116,32 +116,24 @@ struct finished_stream_row {
   }
 };
 
-/// Facts about a streamed message that the rows of its streams lack. The row
-/// with an empty `event_key` has the key of its `finished_stream_row`. Any
-/// other row says that the content of that stream is from a private event, or
-/// partly.
-struct stream_note_row {
+/// Has the key of a message's `finished_stream_row`.
+struct stream_change_row {
   channel_key channel;
-  std::string client_msg_no;
-  std::string event_key;
+  message_seq seq = 0;
   std::uint64_t change = 0;
 
   static constexpr declaration declared{
     .id = feature_table(4),
-    .name = "stream_note",
-    .key_columns = 4,
+    .name = "stream_change",
+    .key_columns = 3,
     .owned_by = owner::channel,
     .level = third_feature_level,
   };
 
   static constexpr void columns(auto& x, auto&& f) {
-    constexpr std::uint64_t name_bytes = UINT16_MAX;
     f({"channel_type"}, x.channel.type);
     f({"channel_id", content::channel_id}, x.channel.id);
-    f({.name = "client_msg_no", .holds = content::plain, .most = name_bytes},
-      x.client_msg_no);
-    f({.name = "event_key", .holds = content::plain, .most = name_bytes},
-      x.event_key);
+    f({"seq"}, x.seq);
     f({"change"}, x.change);
   }
 };

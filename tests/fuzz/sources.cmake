@@ -79,6 +79,7 @@ list(APPEND decoders
      storage/state/formats/revision_rows.cpp storage/state/reads/revision_reads.cpp
      messages/log/retention.cpp messages/log/revision.cpp messages/wire/sha256.cpp
      storage/state/formats/erasure_row.cpp storage/state/formats/stream_origins.cpp
+     storage/state/formats/stream_holders.cpp
      storage/state/formats/dedupe_ring.cpp storage/state/formats/head.cpp
      storage/state/checkpoints/journal.cpp
      tests/support/memory_tables.cpp storage/sqlite.cpp storage/sqlite_pages.cpp
@@ -100,8 +101,14 @@ list(APPEND decoders
      actors/http/api/edits/update_feed.cpp actors/http/api/search/user_search.cpp
      actors/http/api/catch_up/sync_cursor.cpp actors/http/api/edits/message_extras.cpp
      messages/search/search_payload.cpp messages/search/search_text.cpp
+     messages/search/text_folder.cpp
      messages/users/erasure_job.cpp messages/users/user_export.cpp
      messages/wire/strict_payload.cpp messages/wire/update_events.cpp)
+list(APPEND decoders
+     actors/http/api/console/browser_checks.cpp apps/move/v2/old_messages.cpp
+     messages/tables/feature_rows.cpp messages/tables/feature_tables.cpp
+     messages/users/read_rule.cpp storage/state/reads/table_reads.cpp
+     storage/state/rules/apply_tables.cpp)
 
 # A whole host, which is pure.
 file(GLOB_RECURSE host RELATIVE "${PROJECT_SOURCE_DIR}" "${PROJECT_SOURCE_DIR}/cluster/raft/*.cpp"
@@ -109,7 +116,8 @@ file(GLOB_RECURSE host RELATIVE "${PROJECT_SOURCE_DIR}" "${PROJECT_SOURCE_DIR}/c
 list(APPEND decoders
      ${host} cluster/flush_queue.cpp cluster/host.cpp cluster/hosted_replica.cpp
      cluster/replica_set.cpp cluster/slot_table.cpp cluster/snapshot.cpp
-     messages/peers/member_list.cpp messages/peers/member_request.cpp
+     messages/peers/member_list.cpp messages/peers/member_profile.cpp
+     messages/peers/member_request.cpp
      messages/raft/cache_validity.cpp messages/raft/feature_level.cpp
      messages/raft/raft_snapshot.cpp messages/raft/target_level.cpp)
 

@@ -2,6 +2,7 @@
 
 #include "messages/wire/frame.hpp"
 #include "storage/state/formats/expired_seqs.hpp"
+#include "storage/state/formats/stream_holders.hpp"
 #include "storage/state/reads/revision_reads.hpp"
 #include "storage/state/rules/change_marks.hpp"
 #include "storage/state/rules/finished_streams.hpp"
@@ -78,12 +79,16 @@ extra_of_stream(state& of, channel& in, const keyed::finished_stream_row& x) {
   auto message = message_of(std::move(row));
   if (!message || (message->body.setting & wire::setting::stream) == 0)
     return res;
-  auto stream
-    = finished_stream_of(of, in.row, std::string{message->body.client_msg_no});
-  if (!stream)
-    return stream.error();
-  if (*stream)
-    res = {x.change, *std::move(message), *std::move(stream)};
+  const auto streams = streams_of_message(of.rows(), in.row.chan_no, x.seq,
+                                          message->body.client_msg_no);
+  if (!streams)
+    return streams.error();
+  if (const auto* shown = result_among(*streams))
+    res = {x.change, *std::move(message),
+           finished_stream{shown->text.empty()
+                             ? shown->snapshot
+                             : std::string{as_text(shown->text)},
+                           shown->end_reason}};
   return res;
 }
 

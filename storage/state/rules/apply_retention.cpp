@@ -2,6 +2,7 @@
 
 #include "messages/raft/feature_level.hpp"
 #include "storage/state/formats/expired_seqs.hpp"
+#include "storage/state/formats/stream_holders.hpp"
 #include "storage/state/formats/stream_origins.hpp"
 #include "storage/state/reads/revision_reads.hpp"
 #include "storage/state/rules/apply_revisions.hpp"
@@ -50,20 +51,39 @@ result<void> remove_messages(state& in, channel& of, message_seq to) {
     if (!done)
       return done;
   }
+  if (auto held
+      = release_streams(in, of.row.chan_no, of.row.removed_to + 1, to);
+      !held)
+    return held.error();
+  if (auto gone
+      = drop_finished_streams(in, of.row.key, of.row.removed_to + 1, to);
+      !gone)
+    return gone;
   auto done = drop_revisions(in, of.row.chan_no, of.row.removed_to + 1, to);
   return done ? in.removal().drop_messages(of, to) : done;
 }
 
 } // namespace
 
-result<void> drop_streamed(state& in, const channel_row& of,
+result<void> drop_streamed(state& in, chan_t chan_no,
                            const std::string& client_msg_no) {
-  if (client_msg_no.empty())
+  if (client_msg_no.empty()
+      || (in.mark().feature_level >= third_feature_level
+          && !can_name_shared_streams(client_msg_no)))
     return {};
-  in.rows().drop<stream_row>(of.chan_no, client_msg_no);
-  if (auto done = drop_stream_notes(in, of.key, client_msg_no); !done)
+  in.rows().drop<stream_row>(chan_no, client_msg_no);
+  return drop_stream_origin(in, chan_no, client_msg_no);
+}
+
+result<void> drop_streams_of(state& in, const channel_row& of, message_seq seq,
+                             const std::string& client_msg_no) {
+  if (auto done = drop_finished_streams(in, of.key, seq, seq); !done)
     return done;
-  return drop_stream_origin(in, of.chan_no, client_msg_no);
+  const auto held = release_streams(in, of.chan_no, seq, seq);
+  if (!held)
+    return held.error();
+  return *held != 0 ? result<void>{}
+                    : drop_streamed(in, of.chan_no, client_msg_no);
 }
 
 void request_trim(cut_row& mark, raft::log_index to) {
@@ -105,7 +125,7 @@ result<void> retention_rules::on(const command::messages_hide& x) {
   auto last = static_cast<std::uint32_t>((*found)->head.last_seq);
   if (x.to == 0) {
     state_.rows().drop<stream_row>(row.chan_no);
-    drop_stream_notes(state_, row.key);
+    drop_finished_streams(state_, row.key);
   }
   auto to = std::max(row.hidden_to, x.to == 0 ? last : std::min(x.to, last));
   res_.changed = to - row.hidden_to;
@@ -127,7 +147,7 @@ result<void> retention_rules::on(const command::messages_remove& x) {
   if (auto gone = remove_messages(state_, **found, x.to); !gone)
     return gone;
   for (const auto& client_msg_no : x.streamed)
-    if (auto gone = drop_streamed(state_, row, client_msg_no); !gone)
+    if (auto gone = drop_streamed(state_, x.chan_no, client_msg_no); !gone)
       return gone;
   res_.changed = x.to - row.removed_to;
   row.removed_to = x.to;
@@ -160,7 +180,9 @@ result<void> retention_rules::on(const command::message_expire& x) {
     return marked;
   state_.channels().touch(**found);
   state_.removal().drop_row(*at);
-  if (auto gone = drop_streamed(state_, (*found)->row, x.client_msg_no); !gone)
+  if (auto gone
+      = drop_streams_of(state_, (*found)->row, x.seq, x.client_msg_no);
+      !gone)
     return gone;
   if (auto marked = marks_.expiry((*found)->row.key); !marked)
     return marked;

@@ -29,7 +29,12 @@ void request_trim(cut_row& mark, raft::log_index to);
 
 /// Deletes the streams and the origin of a removed or deleted message. Does
 /// nothing if `client_msg_no` is empty.
-result<void> drop_streamed(state& in, const channel_row& of,
+result<void> drop_streamed(state& in, chan_t chan_no,
                            const std::string& client_msg_no);
+
+/// Releases the streams that the message `seq` holds. If it holds none, this
+/// deletes the shared streams of `client_msg_no`.
+result<void> drop_streams_of(state& in, const channel_row& of, message_seq seq,
+                             const std::string& client_msg_no);
 
 } // namespace jindou::storage

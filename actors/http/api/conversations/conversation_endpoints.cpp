@@ -271,8 +271,9 @@ auto delete_conversation(http_call& call, const conversation_request& x) {
   });
 }
 
-waiting<http_answer> answer_sync(http_call& call) {
-  auto request = parse_body(parse_conversation_sync, call.request.body);
+waiting<http_answer>
+answer_sync(http_call& call,
+            result<conversation_sync_request, bad_request> request) {
   if (request && request->cursor)
     return answer_catch_up(call, *std::move(request));
   return run_steps(call, std::move(request), sync_conversations, as_written);
@@ -303,7 +304,8 @@ sync_conversations(http_call& call, conversation_sync_request request) {
 
 std::span<const route> conversation_routes() {
   static constexpr route rows[]{
-    {"POST", "/conversation/sync", with_epoch<answer_sync>},
+    {"POST", "/conversation/sync",
+     with_epoch<with_body<parse_conversation_sync, answer_sync>>},
     {"POST", "/conversation/syncByChannels",
      steps<parse_conversations_asked, sync_by_channels, as_written>},
     {"POST", "/conversation/channels",

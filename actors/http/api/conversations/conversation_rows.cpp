@@ -1,5 +1,6 @@
 #include "actors/http/api/conversations/conversation_rows.hpp"
 
+#include "actors/http/api/conversations/large_conversation.hpp"
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/http/api/streams/stream_calls.hpp"
 #include "actors/node_api/reads.hpp"
@@ -66,7 +67,16 @@ waiting<errc> add_element(http_call& call, std::string_view uid,
   if (!streams)
     co_return streams.error();
   out += out.size() > 1 ? "," : "";
-  out += conversation_json(uid, x.of, found, show, *streams);
+  if (is_large_conversation(shown)) {
+    large_conversation all{std::string{uid}, x.of, found, show,
+                           *std::move(streams)};
+    const auto e
+      = co_await append_large_conversation(call, std::move(all), out);
+    if (e != errc::none)
+      co_return e;
+  } else {
+    out += conversation_json(uid, x.of, found, show, *streams);
+  }
   if (!x.changes.empty())
     add_changes(x, found, out);
   co_return errc::none;

@@ -77,13 +77,19 @@ waiting<errc> ask_veto(http_call& call, edit_request& request,
   if (auto peer = peer_channel_id(named, call.client->uid); !peer.empty())
     named.id = std::move(peer);
   call.renew_deadline();
-  const auto replies = call.expect<std::vector<errc>>();
+  const auto replies = call.expect<veto_verdicts>();
   call.options.veto({{std::move(named), call.client->uid, &item}},
                     replies.reply());
   const auto verdicts = co_await replies.one();
   call.renew_deadline();
-  co_return verdicts && !verdicts->empty() ? verdicts->front()
-                                           : errc::unavailable;
+  if (!verdicts || verdicts->empty())
+    co_return errc::unavailable;
+  const auto& verdict = verdicts->front();
+  if (verdict.error != errc::none || !verdict.payload)
+    co_return verdict.error;
+  request.payload = *verdict.payload;
+  // Only the size can have become wrong.
+  co_return objection_to_edit(request, x) ? errc::too_large : errc::none;
 }
 
 waiting<errc> check_channel_rules(http_call& call, const channel_key& channel) {

@@ -21,14 +21,16 @@ streamed_among(std::span<const stored_message> messages) {
 }
 
 bool is_for_back_end(const stream_state& x) {
-  return x.visibility == "private" || x.visibility == "restricted";
+  return x.has_had_private_event();
 }
 
 fetch_streams streams_question(const channel_key& channel,
                                std::span<const stored_message*> left) {
   fetch_streams out{channel, {}, {}};
-  for (const auto* x : left.first(std::min(streamed_at_once, left.size())))
+  for (const auto* x : left.first(std::min(streamed_at_once, left.size()))) {
     out.client_msg_nos.emplace_back(x->body.client_msg_no);
+    out.seqs.push_back(x->seq);
+  }
   return out;
 }
 

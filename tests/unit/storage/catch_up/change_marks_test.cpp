@@ -54,12 +54,13 @@ struct marks_world : test::revision_world {
     return *view_of(fetch_left_chats{uid, after, {}}, node.replica());
   }
 
-  void send_streamed(const char* number) {
+  void send_streamed(const char* number, const char* from = "bot") {
     command::append_message x;
     x.message_id = node.make.head().index;
     x.channel_type = a.type;
     x.channel_id = a.id;
     x.client_msg_no = number;
+    x.from_uid = from;
     x.setting = wire::setting::stream;
     owner = run(x).seq;
   }
@@ -70,6 +71,7 @@ struct marks_world : test::revision_world {
     command::event_put x;
     x.channel = a;
     x.client_msg_no = at(owner).body.client_msg_no;
+    x.from_uid = at(owner).body.from_uid;
     x.owner_seq = static_cast<std::uint32_t>(owner);
     x.effect = text.empty() ? event_effect::record : event_effect::append;
     x.event.key = key;
@@ -123,7 +125,7 @@ TEST(change_marks_level_test, stores_and_reports_nothing_below_level_3) {
     EXPECT_TRUE(x.reported_by(one).empty());
   x.raise_level();
   for (const auto* table : {"channel_change", "conversation_change",
-                            "left_chat", "finished_stream", "stream_note"})
+                            "left_chat", "finished_stream", "stream_change"})
     EXPECT_EQ(x.stored(table), 0) << table;
   EXPECT_EQ(x.extras(), "1v1 ");
 }
@@ -229,7 +231,7 @@ TEST_F(change_marks_test, pages_streams_and_revisions_in_one_order) {
   EXPECT_EQ(stored("finished_stream"), 1);
   hide("a");
   EXPECT_EQ(extras(), "");
-  EXPECT_EQ(stored("finished_stream") + count("stream_note"), 0);
+  EXPECT_EQ(stored("finished_stream") + count("stream_change"), 0);
 }
 
 TEST_F(change_marks_test, shows_no_private_part_of_a_stream) {
@@ -244,13 +246,26 @@ TEST_F(change_marks_test, shows_no_private_part_of_a_stream) {
   run(event("secret", "private", "a"));
   run(event("public", "", "b"));
   run(event("", "", finish_stream));
-  send_streamed("replaced");
-  run(event("secret", "private"));
-  auto last = event("final");
-  last.effect = event_effect::replace;
-  run(last);
+  EXPECT_EQ(extras(), "public6 ");
+}
+
+TEST_F(change_marks_test, keeps_two_senders_with_one_number_apart) {
+  send_streamed("n");
+  send_streamed("n", "eve");
+  for (const auto* text : {"answer", ""}) {
+    auto of_bot = event(text);
+    of_bot.from_uid = "bot";
+    run(of_bot);
+  }
+  EXPECT_EQ(extras(), "answer4 ");
+  run(event("other"));
   run(event(""));
-  EXPECT_EQ(extras(), "public6 final7 ");
+  EXPECT_EQ(extras(), "answer4 other5 ");
+  run(deletion({5}));
+  EXPECT_EQ(extras(), "answer4 5v1x ");
+  hide("a", 4);
+  run(command::messages_remove{1, 4, {}});
+  EXPECT_EQ(stored("finished_stream") + count("stream_change"), 0);
 }
 
 } // namespace jindou::storage
