@@ -95,6 +95,12 @@ void channel_follower::edit(std::span<const command::any> commands,
   // go to the previous receivers.
   pushes.flush(lists);
   auto loaded = reader.has_lists();
+  for (std::size_t i = 0; i < commands.size() && loaded; ++i)
+    if (std::holds_alternative<command::group_create>(commands[i])
+        && results[i].error == errc::none)
+      lists.note_record();
+  std::vector<command::any> copy;
+  commands = command::as_list_commands(commands, copy);
   for (std::size_t i = 0; i < commands.size(); ++i) {
     // Trace only the uids whose membership changes. An add command often names
     // uids that are already on the list.

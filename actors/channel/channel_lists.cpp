@@ -89,6 +89,10 @@ void channel_lists::edit_one(const command::any& x, bool may_move) {
     replace_list(list_of(clear->list), {}, may_move);
 }
 
+void channel_lists::note_record() {
+  flags_ |= command::channel_flags::exists;
+}
+
 errc channel_lists::ask_as_sender(std::string_view uid) const {
   permission::group_facts facts;
   facts.denied = denied_.contains(uid);

@@ -47,6 +47,9 @@ public:
   void edit(std::span<const command::any> commands,
             std::span<const command::applied> results, bool may_move);
 
+  /// Notes that a `group_create` has stored the channel's record.
+  void note_record();
+
   /// Returns the `command::channel_flags` of the channel record.
   std::uint32_t flags() const {
     return flags_;

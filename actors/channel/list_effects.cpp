@@ -122,6 +122,8 @@ void befriend(std::vector<group_commands>& to, const std::string& owner,
 
 bool has_new_members(const channel_key& channel,
                      std::span<const command::any> commands) {
+  std::vector<command::any> copy;
+  commands = command::as_list_commands(commands, copy);
   return channel.type != channel_type::live
          && std::ranges::any_of(commands, [](const command::any& x) {
               auto* add = std::get_if<command::members_add>(&x);
@@ -148,7 +150,8 @@ std::vector<group_commands> effects_of(const channel_key& channel,
                                        const group_of_user& group_of,
                                        std::span<const std::string> muted) {
   std::vector<group_commands> res;
-  auto who = people_of(channel, commands);
+  std::vector<command::any> copy;
+  auto who = people_of(channel, command::as_list_commands(commands, copy));
   add_unmuted(muted, who);
   command::conversations_open open;
   open.channel = channel;

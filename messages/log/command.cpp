@@ -13,7 +13,7 @@
 // channel u8 type + name, names are u16 count + names. A `trailing` u64 is left
 // out where it is 0, so that bodies from before it stay valid. A trailing pair
 // is such a u64: a u32, then an optional u32 plus 1. Items are u16 count + the
-// `fields` of each.
+// `fields` of each. A `maybe` is a flag, and if that is 1, a value or a flag.
 
 namespace jindou::command {
 
@@ -74,8 +74,17 @@ public:
     return number(x.type).name(x.id);
   }
 
-  writer& names(const std::vector<std::string>& xs) {
-    if (xs.size() > limits::uids_per_command_max) {
+  writer& maybe(const std::optional<std::string>& x) {
+    return x ? flag(true).value(*x) : flag(false);
+  }
+
+  writer& maybe(std::optional<bool> x) {
+    return x ? flag(true).flag(*x) : flag(false);
+  }
+
+  writer& names(const std::vector<std::string>& xs,
+                std::size_t most = limits::uids_per_command_max) {
+    if (xs.size() > most) {
       fits_ = false;
       return *this;
     }
@@ -227,9 +236,18 @@ public:
     return number(x.type).name(x.id);
   }
 
-  body_reader& names(std::vector<std::string>& xs) {
+  body_reader& maybe(std::optional<std::string>& x) {
+    return is_present() ? value(x.emplace()) : *this;
+  }
+
+  body_reader& maybe(std::optional<bool>& x) {
+    return is_present() ? flag(x.emplace()) : *this;
+  }
+
+  body_reader& names(std::vector<std::string>& xs,
+                     std::size_t most = limits::uids_per_command_max) {
     std::size_t n = in_.number<std::uint16_t>();
-    if (n > limits::uids_per_command_max)
+    if (n > most)
       in_.refuse();
     while (xs.size() < n && in_.good())
       name(xs.emplace_back());
@@ -251,6 +269,12 @@ public:
   }
 
 private:
+  bool is_present() {
+    auto res = false;
+    flag(res);
+    return res;
+  }
+
   le_reader in_;
 };
 

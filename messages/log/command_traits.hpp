@@ -70,6 +70,12 @@ constexpr auto all_traits = std::to_array<traits>({
   {op::table_put, 3, notifies::nobody, erased::if_rejected},
   {op::table_drop, 3, notifies::nobody, erased::always},
   {op::allowed_drop, 3, notifies::channel, erased::always},
+  {op::profile_put, 3, notifies::nobody, erased::if_rejected},
+  {op::group_create, 3, notifies::channel, erased::if_rejected},
+  {op::group_add, 3, notifies::channel, erased::never},
+  {op::group_remove, 3, notifies::channel, erased::never},
+  {op::role_put, 3, notifies::nobody, erased::never},
+  {op::settings_put, 3, notifies::nobody, erased::if_rejected},
 });
 
 /// The last command of each level that a release has, from the first level on.

@@ -9,6 +9,7 @@
 #include "messages/log/message_event.hpp"
 #include "messages/log/retention.hpp"
 #include "messages/log/revision.hpp"
+#include "messages/log/social_queries.hpp"
 #include "messages/pools/reads.hpp"
 #include "messages/raft/raft_host.hpp"
 #include "messages/tables/fetch_rows.hpp"
@@ -268,10 +269,11 @@ concept listed_in = (std::same_as<T, Types> || ...);
 
 /// For `fetch_stream_origins`, the applier also reads the other groups as far
 /// as this node has applied them.
-template <listed_in<fetch_channel, fetch_members, fetch_streams,
-                    fetch_stream_origins, fetch_stream_owner, fetch_id_spans,
-                    fetch_candidates, fetch_read_to, fetch_retention>
-            Query>
+template <
+  listed_in<fetch_channel, fetch_members, fetch_streams, fetch_stream_origins,
+            fetch_stream_owner, fetch_id_spans, fetch_candidates, fetch_read_to,
+            fetch_retention, fetch_member_facts>
+    Query>
 data_owner owner_of(const Query& x) {
   return data_owner::channel(x.channel);
 }
@@ -280,7 +282,12 @@ inline data_owner owner_of(const history_request& x) {
   return data_owner::channel(x.range.channel);
 }
 
-inline data_owner owner_of(const fetch_conversations& x) {
+inline data_owner owner_of(const fetch_person& x) {
+  return data_owner::channel(channel_type::person, x.owner);
+}
+
+template <listed_in<fetch_conversations, fetch_settings> Query>
+data_owner owner_of(const Query& x) {
   return data_owner::user(x.uid);
 }
 
@@ -293,7 +300,8 @@ inline data_owner owner_of(const fetch_revisions& x) {
                               : data_owner::channel(x.channel);
 }
 
-template <listed_in<fetch_entries, start_checkpoint> Query>
+template <
+  listed_in<fetch_entries, start_checkpoint, fetch_channel_events> Query>
 data_owner owner_of(const Query& x) {
   return data_owner::group(x.group);
 }
@@ -322,9 +330,10 @@ struct look_up {
                fetch_read_to, fetch_note, fetch_retention, fetch_revisions,
                fetch_positions, fetch_chat_news, fetch_left_chats, fetch_extras,
                fetch_control, fetch_named_values, start_checkpoint, browse,
-               fetch_user, fetch_channel, fetch_members, fetch_conversations,
-               fetch_ends, history_request, log_page_request, fetch_entries,
-               fetch_reader_ranges, fetch_rows>
+               fetch_user, fetch_person, fetch_member_facts, fetch_settings,
+               fetch_channel_events, fetch_channel, fetch_members,
+               fetch_conversations, fetch_ends, history_request,
+               log_page_request, fetch_entries, fetch_reader_ranges, fetch_rows>
     what;
 };
 

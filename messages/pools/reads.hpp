@@ -23,7 +23,7 @@ struct fetch_user {
   reply_ptr<user_view> answer;
   /// Asks for the tokens of all devices, too.
   bool with_tokens = false;
-  /// Asks for `user_view::revoked_s`, which a JWT needs.
+  /// Asks for `user_view::revoked_s` and the last claims, which a JWT needs.
   bool with_revocation = false;
 };
 using fetch_user_ptr = std::shared_ptr<fetch_user>;

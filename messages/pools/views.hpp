@@ -30,6 +30,11 @@ struct user_view {
   /// The time of the last logout or erasure, if it was asked for, or 0.
   /// Units: seconds since 1970.
   std::int64_t revoked_s = 0;
+  /// The claims that have last changed the profile; see `keyed::profile_row`.
+  /// They are read together with `revoked_s`.
+  std::string claimed_name = {};
+  std::string claimed_logo = {};
+  std::uint64_t claimed_at_s = 0;
 };
 
 /// A channel as its actor needs it.

@@ -34,6 +34,8 @@ channel_key channel_in(std::span<const value> row, std::size_t i);
 template <class Row>
 constexpr std::uint8_t number_of_table() {
   static_assert(is_feature_table<Row>, "add the table to feature_tables");
+  static_assert(Row::declared.owned_by != owner::group,
+                "only the rule of a command writes the rows of a Raft group");
   return static_cast<std::uint8_t>(Row::declared.id);
 }
 

@@ -3,6 +3,7 @@
 #include "messages/tables/catch_up_tables.hpp"
 #include "messages/tables/declaration.hpp"
 #include "messages/tables/join_row.hpp"
+#include "messages/tables/social_tables.hpp"
 
 #include <array>
 #include <span>
@@ -21,8 +22,9 @@ constexpr bool is_complete() {
     return std::ranges::count_if(description_of<Row>.columns(), is);
   };
   static_assert(x.level >= 3, "feature tables exist from level 3 on");
-  static_assert(x.owned_by == owner::user || x.owned_by == owner::channel,
-                "a user or a channel must own the rows");
+  static_assert(x.owned_by == owner::user || x.owned_by == owner::channel
+                  || x.owned_by == owner::group,
+                "a user, a channel or the Raft group must own the rows");
   static_assert(count([](auto c) { return c.holds == content::uid; }) <= 1,
                 "a row is the data of one user. Use content::other_uid");
   static_assert(count([](auto c) { return c.type == column_type::blob; }) == 0,
@@ -54,7 +56,9 @@ struct table_list {
 /// new one above, and append its row struct here.
 using feature_tables
   = table_list<channel_change_row, conversation_change_row, left_chat_row,
-               finished_stream_row, stream_change_row, join_row>;
+               finished_stream_row, stream_change_row, join_row, profile_row,
+               user_group_row, role_row, created_group_row, settings_row,
+               muted_row, channel_event_row>;
 
 template <class Row>
 constexpr bool is_feature_table = feature_tables::contains<Row>;

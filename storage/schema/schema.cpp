@@ -225,7 +225,9 @@ const shape& shape_of(table t) {
 }
 
 std::string uid_index_name(const keyed::description& of) {
-  if (of.owned_by != keyed::owner::channel || !of.has(content::uid))
+  using keyed::owner;
+  if ((of.owned_by != owner::channel && of.owned_by != owner::group)
+      || !of.has(content::uid))
     return {};
   return std::string{of.name} + "_of_user";
 }

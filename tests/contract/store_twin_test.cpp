@@ -1,5 +1,6 @@
 #include "tests/contract/same_state.hpp"
 #include "tests/support/random_revisions.hpp"
+#include "tests/support/random_social.hpp"
 
 namespace jindou::test {
 
@@ -70,6 +71,8 @@ void run_random(std::uint64_t seed, duplicate_window limits,
     ASSERT_NO_FATAL_FAILURE(twin.run(some(twin, next)));
     if (i == 20)
       twin.run(std::vector<byte_vector>{twin.make.newest_level()});
+    ASSERT_NO_FATAL_FAILURE(twin.run(
+      std::vector<byte_vector>{twin.make(random_social_command(next))}));
     ASSERT_NO_FATAL_FAILURE(revise(twin, next));
     ASSERT_NO_FATAL_FAILURE(retain(twin, next));
     ASSERT_NO_FATAL_FAILURE(upkeep(twin, next.below(20)));

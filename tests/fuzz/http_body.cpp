@@ -14,6 +14,7 @@
 #include "actors/http/api/messages/wanted_messages.hpp"
 #include "actors/http/api/node/connection_list.hpp"
 #include "actors/http/api/request_fields.hpp"
+#include "actors/http/api/social/social_requests.hpp"
 #include "actors/http/api/streams/stream_json.hpp"
 #include "actors/http/api/users/user_requests.hpp"
 #include "messages/limits.hpp"
@@ -254,6 +255,13 @@ constexpr parser parsers[] = {parse<parse_user_token>,
                               parse<parse_removed_conversations>,
                               parse<parse_imported_devices>,
                               parse<parse_imported_state>,
+                              parse<parse_profile>,
+                              parse<parse_channels>,
+                              parse<parse_members>,
+                              parse<parse_group_create>,
+                              parse<parse_group_add>,
+                              parse<parse_role>,
+                              parse<parse_settings>,
                               parse<parse_edit>,
                               parse<parse_delete>,
                               parse<parse_feed>,

@@ -1,5 +1,7 @@
 #include "tests/fuzz/log_records.hpp"
 
+#include "messages/users/social_rules.hpp"
+
 #include <algorithm>
 
 namespace jindou::fuzz {
@@ -7,6 +9,7 @@ namespace jindou::fuzz {
 std::vector<command::any> some_commands() {
   namespace c = command;
   channel_key group{2, "g1"};
+  const auto made = new_user_group("u1", "r");
   c::append_message message;
   message.message_id = 77;
   message.channel_type = 2;
@@ -64,6 +67,12 @@ std::vector<command::any> some_commands() {
     c::table_put{22, 4, {std::byte{1}}},
     c::table_drop{22, {std::byte{1}}},
     c::allowed_drop{group, "u1"},
+    c::profile_put{{1, "u1"}, "u1", {"name", "logo", "{}"}, 1},
+    c::group_create{made, "u1", "u1", {"u1", "u2"}, 1, {"name"}},
+    c::group_add{made, "u1", {"u3"}, 3},
+    c::role_put{made, "u1", "u2", keyed::member_role::administrator},
+    c::group_remove{made, "u1", {"u1"}},
+    c::settings_put{"u1", group, true, false, "draft"},
     c::log_trim{3},
     c::message_expire{1, 1, 2, 77, "n1"},
     c::messages_hide{group, 0, ""},

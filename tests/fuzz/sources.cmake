@@ -102,6 +102,9 @@ list(APPEND decoders
      actors/http/api/catch_up/sync_cursor.cpp actors/http/api/edits/message_extras.cpp
      messages/search/search_payload.cpp messages/search/search_text.cpp
      messages/search/text_folder.cpp
+     actors/http/api/social/social_requests.cpp messages/log/social_commands.cpp
+     messages/users/social_rules.cpp storage/state/reads/social_reads.cpp
+     storage/state/rules/apply_social.cpp storage/state/rules/apply_profiles.cpp
      messages/users/erasure_job.cpp messages/users/user_export.cpp
      messages/wire/strict_payload.cpp messages/wire/update_events.cpp)
 list(APPEND decoders

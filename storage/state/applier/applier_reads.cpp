@@ -14,6 +14,7 @@
 #include "storage/state/reads/log_paging.hpp"
 #include "storage/state/reads/message_lookup.hpp"
 #include "storage/state/reads/revision_reads.hpp"
+#include "storage/state/reads/social_reads.hpp"
 #include "storage/state/reads/state_views.hpp"
 
 #include <caf/typed_event_based_actor.hpp>
@@ -205,6 +206,9 @@ void applier_reads::on_fetch_user(const fetch_user& what) {
     return what.answer->answer(replicas_.failed(*other, record.error()));
   if (*record != nullptr)
     view->channel_flags = (*record)->row.flags;
+  if (what.with_revocation)
+    if (auto done = add_last_claims(replicas_[*other], key, *view); !done)
+      return what.answer->answer(replicas_.failed(*other, done.error()));
   what.answer->answer(std::move(*view));
 }
 
@@ -250,7 +254,7 @@ void applier_reads::on_look_up(const look_up_ptr& x) {
 }
 
 void applier_reads::on_fetch_person(const fetch_person& what) {
-  answer_fetch(what, data_owner::channel(person(what.owner)));
+  answer_fetch(what, owner_of(what));
 }
 
 void applier_reads::on_fetch_unopened(const fetch_unopened& what) {

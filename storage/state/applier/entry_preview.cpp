@@ -1,6 +1,6 @@
 #include "storage/state/applier/entry_preview.hpp"
 
-#include "messages/log/command.hpp"
+#include "messages/log/command_traits.hpp"
 
 #include <algorithm>
 #include <iterator>
@@ -76,13 +76,14 @@ void preview_entry(state& of, group_id group, byte_span entry,
   auto code = static_cast<op>(head.op);
   if (code == op::append_message)
     return to.before_message(group, head.index);
-  if (code != op::members_add && code != op::members_remove
-      && code != op::members_clear)
+  if (command::traits_of(code).notifies != command::notifies::channel)
     return;
   auto decoded = command::decode(entry);
   if (!decoded)
     return;
-  auto change = subscriber_change_of(of, *decoded);
+  std::vector<command::any> copy;
+  const auto plain = command::as_list_commands({&*decoded, 1}, copy);
+  auto change = subscriber_change_of(of, plain.front());
   if (!change.joining.empty() || !change.leaving.empty())
     to.before_change(std::move(change));
 }

@@ -12,6 +12,7 @@
 #include "storage/state/formats/stream_holders.hpp"
 #include "storage/state/rules/apply_retention.hpp"
 #include "storage/state/rules/apply_revisions.hpp"
+#include "storage/state/rules/apply_social.hpp"
 #include "storage/state/rules/apply_tables.hpp"
 #include "storage/state/rules/applying.hpp"
 
@@ -99,17 +100,21 @@ result<applied> applying::run(byte_span rec) {
   auto x = command::decode(rec);
   if (!x)
     return finish(refuse(x.error()));
-  auto by_its_rules = [this](const auto& cmd) {
+  social_rules social{state_, head_, res_, *this};
+  auto by_its_rules = [this, &social](const auto& cmd) {
     if constexpr (requires(retention_rules rules) { rules.on(cmd); })
       return retention_rules{state_, head_, res_}.on(cmd);
     else if constexpr (requires(revision_rules rules) { rules.on(cmd); })
       return revision_rules{state_, head_, res_}.on(cmd);
     else if constexpr (requires(table_rules rules) { rules.on(cmd); })
       return table_rules{state_, head_, res_}.on(cmd);
+    else if constexpr (requires { social.on(cmd); })
+      return social.on(cmd);
     else
       return on(cmd);
   };
-  return finish(std::visit(by_its_rules, *x));
+  auto outcome = std::visit(by_its_rules, *x);
+  return finish(outcome ? social.review_roles() : outcome);
 }
 
 // -- messages -----------------------------------------------------------------

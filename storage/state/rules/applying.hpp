@@ -25,6 +25,8 @@ public:
   }
 
 private:
+  friend class social_rules;
+
   // Each returns a fault of the store; what else goes wrong is in `res_`.
   using done = result<void>;
 

@@ -110,6 +110,16 @@ std::vector<golden> goldens() {
     {table_put{22, 4, {std::byte{6}}}, "0116040000000100000006"},
     {table_drop{22, {std::byte{6}}}, "01160100000006"},
     {allowed_drop{g1, "u1"}, "01020200673102007531"},
+    {profile_put{g1, "u", {"n", {}, ""}, 9},
+     "010202006731010075090000000000000001010000006e000100000000"},
+    {group_create{g1, "", "u", {"u"}, 7, {{}, "l"}},
+     "01020200673100000100750100010075070000000001010000006c00"},
+    {group_add{g1, "u", {"v"}, 7}, "010202006731010075010001007607000000"},
+    {group_remove{g1, "u", {"v"}}, "0102020067310100750100010076"},
+    {role_put{g1, "u", "v", keyed::member_role::administrator},
+     "01020200673101007501007602"},
+    {settings_put{"u", g1, false, {}, "d"},
+     "010100750202006731010000010100000064"},
   };
 }
 
@@ -165,7 +175,7 @@ TEST(command_test, covers_every_alternative_with_its_own_code) {
   EXPECT_EQ(command::op_of(command::conversations_drop{}),
             command::op::conversations_drop);
   EXPECT_EQ(command::op_of(command::event_put{}), command::op::event_put);
-  EXPECT_EQ(command::op_count, 27U);
+  EXPECT_EQ(command::op_count, 33U);
 }
 
 TEST(command_test, appends_the_owner_and_the_offset_of_an_event) {

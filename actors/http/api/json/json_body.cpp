@@ -133,6 +133,13 @@ std::string json_fields::text(std::string_view name, std::size_t bytes_max) {
   return expect(x.text.size() <= bytes_max, name, "is too long") ? x.text : "";
 }
 
+std::optional<std::string> json_fields::optional_text(std::string_view name,
+                                                      std::size_t bytes_max) {
+  if (find(name).is == json_kind::null)
+    return std::nullopt;
+  return text(name, bytes_max);
+}
+
 std::string json_fields::name(std::string_view name) {
   auto found = text(name, limits::name_bytes_max);
   if (!expect(is_storable(found), name, "must not contain a NUL"))

@@ -40,6 +40,10 @@ public:
   /// A text of any content up to `bytes_max`.
   std::string text(std::string_view name, std::size_t bytes_max);
 
+  /// The same, but without a value if the field is absent.
+  std::optional<std::string> optional_text(std::string_view name,
+                                           std::size_t bytes_max);
+
   /// A name that will be stored: without NUL, at most
   /// `limits::name_bytes_max`.
   std::string name(std::string_view name);

@@ -1,0 +1,200 @@
+#include "actors/http/api/social/social_requests.hpp"
+
+#include "actors/http/api/request_fields.hpp"
+#include "messages/basics/channel_id.hpp"
+#include "messages/users/read_rule.hpp"
+#include "messages/users/social_rules.hpp"
+
+#include <algorithm>
+#include <iterator>
+#include <utility>
+
+namespace jindou::actors::http {
+
+namespace {
+
+using keyed::profile_row;
+
+command::profile_change read_profile(json_fields& x) {
+  command::profile_change res;
+  res.name = x.optional_text("name", profile_row::name_bytes_max);
+  res.logo = x.optional_text("logo", profile_row::logo_bytes_max);
+  if (auto extra = x.json("extra", profile_row::extra_bytes_max);
+      !extra.empty()) {
+    x.refuse_if(!extra.starts_with('{'), "field extra must be an object");
+    res.extra = extra == "{}" ? "" : std::move(extra);
+  }
+  return res;
+}
+
+/// Reads a channel under the id that the request gives it.
+channel_key read_named_channel(json_fields& x) {
+  auto res = read_channel(x);
+  x.refuse_if(is_blank(res.id), "channel_id must not be empty");
+  x.refuse_if(res.type == 0, "channel_type must not be 0");
+  return res;
+}
+
+/// True if the channel is a command channel, or names both users of a chat.
+bool cannot_have_profile(const channel_key& x) {
+  return is_command_channel(x.id)
+         || (x.type == channel_type::person
+             && x.id.find('@') != std::string::npos);
+}
+
+void need_valid_uid(json_fields& x, std::string_view uid) {
+  x.refuse_if(has_special_characters(uid) || !is_speakable(uid),
+              "a uid must not contain @, #, & or control characters, nor end "
+              "in ____cmd");
+}
+
+/// Reads `subscribers`, and returns each uid once.
+std::vector<std::string> read_group_members(json_fields& x,
+                                            const std::string& also = {}) {
+  auto res = x.names("subscribers");
+  if (!also.empty())
+    res.push_back(also);
+  std::ranges::sort(res);
+  res.erase(std::ranges::unique(res).begin(), res.end());
+  need_uids(x, res);
+  x.refuse_if(res.size() > command::group_members_max,
+              "a group has at most 500 members, including its owner");
+  return res;
+}
+
+std::optional<bool> read_setting(json_fields& x, std::string_view name) {
+  x.number(name, 0, 1);
+  return x.optional_flag(name);
+}
+
+} // namespace
+
+command::profile_put parse_profile(json_fields& x) {
+  command::profile_put res{read_named_channel(x), {}, read_profile(x)};
+  x.refuse_if(cannot_have_profile(res.channel),
+              "channel_id must name one user or channel, and must not end in "
+              "____cmd");
+  return res;
+}
+
+channels_request parse_channels(json_fields& x) {
+  channels_request res{x.name("login_uid"), {}};
+  auto all = x.objects("channels");
+  x.refuse_if(all.size() > social_rows_max,
+              "field channels has more than 100 elements");
+  for (std::size_t i = 0; i < all.size() && x.good(); ++i) {
+    auto named = read_named_channel(all[i]);
+    if (cannot_have_profile(named))
+      continue;
+    auto stored = stored_channel(named, res.uid, channel_use::read);
+    if (res.uid.empty() || !has_two_ends(stored) || may_read(stored, res.uid))
+      res.channels.push_back({std::move(named), std::move(stored)});
+  }
+  return res;
+}
+
+members_request parse_members(json_fields& x) {
+  members_request res{read_named_channel(x), x.name("after")};
+  const auto limit = x.number("limit", 0, social_rows_max);
+  res.limit = limit == 0 ? social_rows_max : static_cast<std::size_t>(limit);
+  x.refuse_if(has_two_ends(res.channel),
+              "a chat of two users has no member list");
+  return res;
+}
+
+command::group_create parse_group_create(json_fields& x) {
+  constexpr std::size_t id_bytes_max = 128;
+  command::group_create res;
+  res.owner = needed_name(x, "login_uid");
+  const auto request_id = needed_name(x, "request_id");
+  x.refuse_if(request_id.size() > id_bytes_max, "field request_id is too long");
+  res.uids = read_group_members(x, res.owner);
+  for (const auto& uid : res.uids)
+    need_valid_uid(x, uid);
+  res.profile = read_profile(x);
+  if (x.good())
+    res.channel = new_user_group(res.owner, request_id);
+  return res;
+}
+
+command::group_add parse_group_add(json_fields& x) {
+  command::group_add res{read_named_channel(x), {}, read_group_members(x)};
+  for (const auto& uid : res.uids)
+    need_valid_uid(x, uid);
+  return res;
+}
+
+command::group_remove parse_group_remove(json_fields& x) {
+  return {read_named_channel(x), {}, read_group_members(x)};
+}
+
+command::role_put parse_role(json_fields& x) {
+  command::role_put res{
+    read_named_channel(x), {}, needed_name(x, "member_uid")};
+  x.refuse_if(!x.optional_flag("role"), "field role is needed");
+  res.role = static_cast<keyed::member_role>(x.number("role", 0, 2));
+  return res;
+}
+
+command::settings_put parse_settings(json_fields& x) {
+  command::settings_put res;
+  res.uid = parse_uid(x);
+  res.channel
+    = stored_channel(read_named_channel(x), res.uid, channel_use::read);
+  need_own_chat(x, res.channel);
+  x.refuse_if(is_command_channel(res.channel.id),
+              "channel_id must not end in ____cmd");
+  x.refuse_if(!is_storable(res.channel.id), "field channel_id is too long");
+  res.mute = read_setting(x, "mute");
+  res.stick = read_setting(x, "stick");
+  res.draft = x.optional_text("draft", keyed::settings_row::draft_bytes_max);
+  return res;
+}
+
+edit_error lacks_right(std::string text) {
+  return {403, "not_allowed", std::move(text)};
+}
+
+edit_error social_error_of(errc e, std::string_view limit) {
+  switch (e) {
+  case errc::not_subscribed:
+    return not_accessible();
+  case errc::unsupported:
+    return lacks_right("the channel is not a group from /channel/create");
+  case errc::not_allowed:
+    return lacks_right("the user's role does not allow this change");
+  case errc::banned:
+    return lacks_right("the group is banned");
+  case errc::disbanded:
+    return lacks_right("the group is disbanded");
+  case errc::not_found:
+    return {404, "member_not_found", "the user is not a member of the group"};
+  case errc::invalid_argument:
+    return invalid_request("the owner keeps the role until another member "
+                           "becomes the owner");
+  case errc::needs_upgrade:
+    return {503, "unavailable",
+            "this call needs a finalized upgrade. Upgrade all nodes, and run "
+            "`upgrade finalize` in jindou-shell"};
+  default:
+    if (e == errc::too_large && !limit.empty())
+      return {409, "limit_reached", std::string{limit}};
+    return {503, "unavailable", std::string{to_string(e)}};
+  }
+}
+
+void move_to_first_part(std::vector<command::any>& commands,
+                        const std::vector<std::string>& first) {
+  std::vector<std::string*> all;
+  for (auto& x : commands)
+    if (auto* add = std::get_if<command::members_add>(&x))
+      for (auto& uid : add->uids)
+        all.push_back(&uid);
+  auto left = first;
+  auto front = all.begin();
+  for (auto* uid : all)
+    if (std::erase(left, *uid) != 0)
+      uid->swap(**front++);
+}
+
+} // namespace jindou::actors::http

@@ -1,0 +1,75 @@
+#pragma once
+
+#include "actors/http/api/edits/edit_requests.hpp"
+#include "actors/http/api/json/json_body.hpp"
+#include "messages/log/command.hpp"
+
+#include <cstddef>
+#include <string>
+#include <string_view>
+#include <vector>
+
+/// The requests and errors of the calls for profiles, user groups and
+/// conversation settings. A request that changes something is its command. The
+/// action fills in `by`, so that no field of a body can grant a right. Pure.
+namespace jindou::actors::http {
+
+/// The maximum number of channels in /channel/get, and of members in one page.
+constexpr std::size_t social_rows_max = 100;
+
+/// POST /channel/profile.
+command::profile_put parse_profile(json_fields& x);
+
+/// One channel of /channel/get.
+struct wanted_channel {
+  /// The channel as the request names it.
+  channel_key named;
+  /// The channel that stores the messages. It can be a foreign chat.
+  channel_key stored;
+};
+
+/// POST /channel/get.
+struct channels_request {
+  /// The user whose role and settings are wanted, or "".
+  std::string uid;
+  std::vector<wanted_channel> channels;
+};
+
+channels_request parse_channels(json_fields& x);
+
+/// POST /channel/members.
+struct members_request {
+  channel_key channel;
+  std::string after;
+  std::size_t limit = 0;
+};
+
+members_request parse_members(json_fields& x);
+
+/// POST /channel/create.
+command::group_create parse_group_create(json_fields& x);
+
+/// POST /channel/subscriber_add and subscriber_remove of the client API.
+command::group_add parse_group_add(json_fields& x);
+command::group_remove parse_group_remove(json_fields& x);
+
+/// POST /channel/role.
+command::role_put parse_role(json_fields& x);
+
+/// POST /conversation/settings.
+command::settings_put parse_settings(json_fields& x);
+
+/// Returns the error with status 403 and the code `not_allowed`.
+edit_error lacks_right(std::string text);
+
+/// Returns the error for a rejection of one of these commands, or a failure of
+/// the node. `limit` is the sentence for `errc::too_large`.
+edit_error social_error_of(errc e, std::string_view limit = {});
+
+/// Moves the users in `first` to the first command of a reset of subscribers.
+/// Such a reset empties the list and adds one part after the other, so a user
+/// in a later part would lose its role in between.
+void move_to_first_part(std::vector<command::any>& commands,
+                        const std::vector<std::string>& first);
+
+} // namespace jindou::actors::http

@@ -1,0 +1,37 @@
+#include "messages/log/social_commands.hpp"
+
+#include "messages/log/command.hpp"
+
+#include <utility>
+
+namespace jindou::command {
+
+namespace {
+
+std::optional<any> list_command_in(const any& x) {
+  if (const auto* made = std::get_if<group_create>(&x))
+    return members_add{made->channel, list::subscriber, false, made->uids};
+  if (const auto* add = std::get_if<group_add>(&x))
+    return members_add{add->channel, list::subscriber, false, add->uids};
+  if (const auto* remove = std::get_if<group_remove>(&x))
+    return members_remove{remove->channel, list::subscriber, remove->uids};
+  return std::nullopt;
+}
+
+} // namespace
+
+std::span<const any> as_list_commands(std::span<const any> all,
+                                      std::vector<any>& copy) {
+  copy.clear();
+  for (std::size_t i = 0; i < all.size(); ++i) {
+    auto plain = list_command_in(all[i]);
+    if (!plain)
+      continue;
+    if (copy.empty())
+      copy.assign(all.begin(), all.end());
+    copy[i] = *std::move(plain);
+  }
+  return copy.empty() ? all : copy;
+}
+
+} // namespace jindou::command

@@ -1,0 +1,55 @@
+#pragma once
+
+#include "messages/basics/errc.hpp"
+#include "messages/log/social_commands.hpp"
+#include "messages/tables/social_tables.hpp"
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+
+/// The rules for profiles and user groups that the HTTP API and the replicas
+/// share. Pure.
+namespace jindou {
+
+/// What the store knows about a channel and one user's place in it.
+struct member_facts {
+  /// `command::channel_flags`.
+  std::uint32_t flags = 0;
+  std::uint64_t member_count = 0;
+  bool user_group = false;
+  bool subscribed = false;
+  keyed::member_role role = keyed::member_role::member;
+};
+
+/// Checks whether the user may leave a channel.
+/// Errors: `not_subscribed`, or `unsupported` if it is not a user group.
+errc may_leave(const member_facts& x);
+
+/// Checks whether the user may change the profile and the members of a channel,
+/// and recall the messages of others.
+/// Errors: those of `may_leave`, `banned`, `disbanded`, and `not_allowed` for a
+///         plain member.
+errc may_manage(const member_facts& x);
+
+/// Returns the user group that `owner` creates with `request_id`. It has the
+/// slot of the owner, so that one command can count the owner's groups and
+/// create another. The result must never change, or a retry would create a
+/// second group.
+channel_key new_user_group(std::string_view owner, std::string_view request_id);
+
+/// Returns the command for the claims `name` and `picture` of a JWT. It
+/// shortens a name that is too long, and ignores such a picture.
+command::profile_put profile_from_claims(const std::string& uid,
+                                         std::optional<std::string> name,
+                                         std::optional<std::string> picture,
+                                         std::uint64_t issued_at_s);
+
+/// Returns the profile after a command. A claim counts only if it differs from
+/// that of the last token, so it does not undo what the user has set since. A
+/// token that is older than the last one changes nothing.
+keyed::profile_row changed_profile(keyed::profile_row row,
+                                   const command::profile_put& x);
+
+} // namespace jindou

@@ -1,0 +1,80 @@
+#include "messages/tables/feature_rows.hpp"
+#include "storage/state/reads/social_reads.hpp"
+#include "storage/state/rules/apply_revisions.hpp"
+#include "storage/state/rules/apply_social.hpp"
+#include "storage/state/rules/apply_tables.hpp"
+
+// Applies the commands for profiles and conversation settings. `table_rules`
+// writes their rows, and so erases a text that they replace.
+
+namespace jindou::storage {
+
+result<void> social_rules::on(const command::profile_put& x) {
+  auto rights = check_profile_rights(x);
+  if (!rights)
+    return rights.error();
+  if (*rights != errc::none)
+    return refuse(*rights);
+  auto visible = store_profile(x);
+  if (!visible)
+    return visible.error();
+  res_.changed = *visible ? 1 : 0;
+  if (!*visible)
+    return {};
+  if (auto done = marks_.profile(x.channel); !done)
+    return done;
+  return add_event(
+    {.channel = x.channel, .kind = "profile_changed", .operator_uid = x.by},
+    {});
+}
+
+result<errc> social_rules::check_profile_rights(const command::profile_put& x) {
+  if (x.by.empty())
+    return errc::none;
+  if (x.channel.type == channel_type::person)
+    return x.channel.id == x.by ? errc::none : errc::not_allowed;
+  auto facts = member_facts_of(state_, x.channel, x.by);
+  if (!facts)
+    return facts.error();
+  return may_manage(*facts);
+}
+
+/// Returns true if a field that clients see has changed.
+result<bool> social_rules::store_profile(const command::profile_put& x) {
+  auto found = state_.rows().find<keyed::profile_row>(x.channel);
+  if (!found)
+    return found.error();
+  const auto old = found->value_or(keyed::profile_row{x.channel});
+  const auto row = changed_profile(old, x);
+  if (row == old)
+    return false;
+  if (auto done = table_rules{state_, head_, res_}.on(keyed::put_row(row));
+      !done)
+    return done.error();
+  return res_.error == errc::none
+         && (row.name != old.name || row.logo != old.logo
+             || row.extra != old.extra);
+}
+
+result<void> social_rules::on(const command::settings_put& x) {
+  using keyed::settings_row;
+  if (x.channel.id.empty())
+    return refuse(errc::invalid_argument);
+  auto found = state_.rows().find<settings_row>(x.uid, x.channel);
+  if (!found)
+    return found.error();
+  const settings_row none{x.uid, x.channel};
+  auto row = found->value_or(none);
+  row.mute = x.mute.value_or(row.mute);
+  row.stick = x.stick.value_or(row.stick);
+  row.draft = x.draft.value_or(row.draft);
+  if (row == none && *found && !(*found)->draft.empty())
+    mark_deletion(state_, head_.index);
+  table_rules tables{state_, head_, res_};
+  auto done = row == none
+                ? tables.on(keyed::drop_rows<settings_row>(x.uid, x.channel))
+                : tables.on(keyed::put_row(row));
+  return done && res_.changed != 0 ? marks_.settings(x.uid, x.channel) : done;
+}
+
+} // namespace jindou::storage

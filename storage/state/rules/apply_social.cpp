@@ -1,0 +1,345 @@
+#include "storage/state/rules/apply_social.hpp"
+
+#include "messages/basics/hash.hpp"
+#include "messages/log/command_traits.hpp"
+#include "messages/tables/feature_rows.hpp"
+#include "messages/tables/join_row.hpp"
+#include "storage/state/reads/social_reads.hpp"
+#include "storage/state/rules/applying.hpp"
+
+#include <algorithm>
+#include <utility>
+
+namespace jindou::storage {
+
+namespace {
+
+using keyed::member_role;
+using keyed::role_row;
+
+bool is_disbanded(const member_facts& x) {
+  return (x.flags & command::channel_flags::disband) != 0;
+}
+
+errc check_profile(const keyed::profile_row& x) {
+  return keyed::check_limits(keyed::description_of<keyed::profile_row>,
+                             keyed::values_of(x));
+}
+
+/// True if the command changes the record or a list of a channel, in a Raft
+/// group that can have user groups.
+bool may_affect_roles(const cut_row& mark, const record::head& head) {
+  return mark.feature_level >= third_feature_level
+         && command::traits_of(command::op{head.op}).notifies
+              == command::notifies::channel;
+}
+
+/// Checks a change of a role. `by` are the facts of the user who makes it.
+errc check_role_change(const command::role_put& x, const member_facts& by,
+                       const member_facts& target) {
+  if (!x.by.empty() && !by.subscribed)
+    return errc::not_subscribed;
+  if (!by.user_group)
+    return errc::unsupported;
+  // The previous owner can retry a handover, although it has lost the role.
+  if (target.subscribed && target.role == x.role)
+    return errc::none;
+  if (is_disbanded(by))
+    return errc::disbanded;
+  if (!x.by.empty() && by.role != member_role::owner)
+    return errc::not_allowed;
+  if (auto e = may_manage(by); !x.by.empty() && e != errc::none)
+    return e;
+  if (!target.subscribed)
+    return errc::not_found;
+  return target.role == member_role::owner ? errc::invalid_argument
+                                           : errc::none;
+}
+
+} // namespace
+
+// -- creating a group ---------------------------------------------------------
+
+result<void> social_rules::on(const command::group_create& x) {
+  auto verdict = check_creation(x);
+  if (!verdict)
+    return verdict.error();
+  if (*verdict != errc::none)
+    return refuse(*verdict);
+  auto done = lists_.on(
+    command::channel_put{x.channel, command::channel_flags::exists, true});
+  if (!done || res_.error != errc::none)
+    return done;
+  done = lists_.on(
+    command::members_add{x.channel, command::list::subscriber, false, x.uids});
+  if (!done)
+    return done;
+  state_.rows().put(keyed::user_group_row{x.channel, head_.time});
+  state_.rows().put(role_row{x.channel, x.owner, member_role::owner});
+  if (x.groups_max != 0)
+    state_.rows().put(keyed::created_group_row{x.owner, x.channel});
+  if (auto stored = store_profile({x.channel, {}, x.profile}); !stored)
+    return stored.error();
+  return add_event(
+    {.channel = x.channel, .kind = "created", .operator_uid = x.by}, x.uids);
+}
+
+result<errc> social_rules::check_creation(const command::group_create& x) {
+  const auto hash = hash_of_channel(x.channel.type, x.channel.id);
+  if (x.channel.type != channel_type::group || x.owner.empty()
+      || slot_of(hash) != slot_of(hash_of_user(x.owner))
+      || std::ranges::count(x.uids, x.owner) == 0)
+    return errc::invalid_argument;
+  const auto profile = changed_profile({x.channel}, {{}, {}, x.profile});
+  if (check_profile(profile) != errc::none)
+    return errc::invalid_argument;
+  auto facts = member_facts_of(state_, x.channel, x.owner);
+  if (!facts)
+    return facts.error();
+  if (facts->user_group)
+    return errc::request_reused;
+  if (facts->flags != 0 || facts->member_count != 0)
+    return errc::not_allowed;
+  auto more = may_create_more(x);
+  if (!more)
+    return more.error();
+  return *more ? errc::none : errc::too_large;
+}
+
+/// At the limit, it stops counting the groups that are empty or disbanded.
+result<bool> social_rules::may_create_more(const command::group_create& x) {
+  using keyed::created_group_row;
+  if (x.groups_max == 0)
+    return true;
+  auto all = state_.rows().list(rows_with<created_group_row>(x.owner));
+  if (!all)
+    return all.error();
+  auto count = all->size();
+  for (auto i = all->begin(); i != all->end() && count >= x.groups_max; ++i) {
+    auto facts = member_facts_of(state_, i->channel, {});
+    if (!facts)
+      return facts.error();
+    if (facts->member_count == 0 || is_disbanded(*facts)) {
+      state_.rows().drop<created_group_row>(x.owner, i->channel);
+      --count;
+    }
+  }
+  return count < x.groups_max;
+}
+
+// -- members ------------------------------------------------------------------
+
+/// Returns those of `uids` that are members, or those that are not, each once.
+/// Shape: the channel exists.
+result<social_rules::uid_list>
+social_rules::select_members(const channel_key& of, uid_list uids,
+                             bool subscribed) {
+  auto found = state_.channels().find(of.type, of.id);
+  if (!found)
+    return found.error();
+  const auto chan_no = (*found)->row.chan_no;
+  std::ranges::sort(uids);
+  uids.erase(std::ranges::unique(uids).begin(), uids.end());
+  uid_list res;
+  for (auto& uid : uids) {
+    auto has
+      = state_.rows().has<member_row>(chan_no, command::list::subscriber, uid);
+    if (!has)
+      return has.error();
+    if (*has == subscribed && !uid.empty())
+      res.push_back(std::move(uid));
+  }
+  return res;
+}
+
+result<void> social_rules::on(const command::group_add& x) {
+  auto facts = member_facts_of(state_, x.channel, x.by);
+  if (!facts)
+    return facts.error();
+  if (auto e = may_manage(*facts); e != errc::none)
+    return refuse(e);
+  auto fresh = select_members(x.channel, x.uids, false);
+  if (!fresh)
+    return fresh.error();
+  if (fresh->empty())
+    return {};
+  if (facts->member_count + fresh->size() > x.members_max)
+    return refuse(errc::too_large);
+  if (auto done = lists_.on(command::members_add{
+        x.channel, command::list::subscriber, false, *fresh});
+      !done)
+    return done;
+  return add_event(
+    {.channel = x.channel, .kind = "members_added", .operator_uid = x.by},
+    *fresh);
+}
+
+result<void> social_rules::on(const command::group_remove& x) {
+  auto verdict = check_removal(x);
+  if (!verdict)
+    return verdict.error();
+  if (*verdict != errc::none)
+    return refuse(*verdict);
+  auto gone = select_members(x.channel, x.uids, true);
+  if (!gone)
+    return gone.error();
+  if (gone->empty())
+    return {};
+  if (auto done = lists_.on(
+        command::members_remove{x.channel, command::list::subscriber, *gone});
+      !done)
+    return done;
+  return add_event(
+    {.channel = x.channel, .kind = "members_removed", .operator_uid = x.by},
+    *gone);
+}
+
+result<errc> social_rules::check_removal(const command::group_remove& x) {
+  auto facts = member_facts_of(state_, x.channel, x.by);
+  if (!facts)
+    return facts.error();
+  auto is_self = [&x](const std::string& uid) { return uid == x.by; };
+  if (std::ranges::all_of(x.uids, is_self))
+    return may_leave(*facts);
+  if (auto e = may_manage(*facts); e != errc::none)
+    return e;
+  auto roles = state_.rows().list(rows_with<role_row>(x.channel));
+  if (!roles)
+    return roles.error();
+  auto is_protected = [&x](const role_row& one) {
+    return one.uid != x.by && std::ranges::count(x.uids, one.uid) != 0;
+  };
+  return std::ranges::any_of(*roles, is_protected) ? errc::not_allowed
+                                                   : errc::none;
+}
+
+// -- roles --------------------------------------------------------------------
+
+result<void> social_rules::on(const command::role_put& x) {
+  auto by = member_facts_of(state_, x.channel, x.by);
+  if (!by)
+    return by.error();
+  auto target = member_facts_of(state_, x.channel, x.uid);
+  if (!target)
+    return target.error();
+  if (auto e = check_role_change(x, *by, *target); e != errc::none)
+    return refuse(e);
+  return target->role == x.role ? result<void>{} : store_role(x);
+}
+
+result<void> social_rules::store_role(const command::role_put& x) {
+  auto roles = state_.rows().list(rows_with<role_row>(x.channel));
+  if (!roles)
+    return roles.error();
+  // One of the rows is that of the owner.
+  if (x.role == member_role::administrator
+      && roles->size() > role_row::administrators_max)
+    return refuse(errc::too_large);
+  for (const auto& old : *roles)
+    if (old.uid == x.uid
+        || (old.role == member_role::owner && x.role == member_role::owner))
+      state_.rows().drop<role_row>(x.channel, old.uid);
+  if (x.role != member_role::member)
+    state_.rows().put(role_row{x.channel, x.uid, x.role});
+  res_.changed = 1;
+  if (auto done = marks_.members(x.channel); !done)
+    return done;
+  return add_event({.channel = x.channel,
+                    .kind = "role_changed",
+                    .operator_uid = x.by,
+                    .role = x.role},
+                   {x.uid});
+}
+
+result<void> social_rules::review_roles() {
+  if (res_.changed == 0 || !may_affect_roles(state_.mark(), head_))
+    return {};
+  auto found = state_.channels().find(res_.chan_no);
+  if (!found)
+    return found.error();
+  if (*found == nullptr || (*found)->row.key.type != channel_type::group)
+    return {};
+  const auto key = (*found)->row.key;
+  auto marked = state_.rows().has<keyed::user_group_row>(key);
+  if (!marked || !*marked)
+    return marked ? result<void>{} : marked.error();
+  const auto open
+    = ((*found)->row.flags & command::channel_flags::disband) == 0;
+  auto roles = state_.rows().list(rows_with<role_row>(key));
+  if (!roles)
+    return roles.error();
+  auto has_owner = false;
+  for (const auto& x : *roles) {
+    auto stays = state_.rows().has<member_row>(
+      res_.chan_no, command::list::subscriber, x.uid);
+    if (!stays)
+      return stays.error();
+    if (*stays && open)
+      has_owner = has_owner || x.role == member_role::owner;
+    else
+      state_.rows().drop<role_row>(key, x.uid);
+  }
+  if (has_owner || (!open && roles->empty()))
+    return {};
+  if (auto done = marks_.members(key); !done || !open)
+    return done;
+  return choose_owner(key, res_.chan_no);
+}
+
+/// Of members who have joined at the same time, the first uid wins.
+result<void> social_rules::choose_owner(const channel_key& of, chan_t chan_no) {
+  using keyed::join_row;
+  // After a reset of the list, only these rows have the time of the join.
+  const auto joins = state_.rows().list(rows_with<join_row>(of));
+  if (!joins)
+    return joins.error();
+  list_member oldest;
+  auto compare = [&](row_values& values) {
+    auto x = keyed::take_row<member_row>(values);
+    if (auto i = std::ranges::lower_bound(*joins, x.uid, {}, &join_row::uid);
+        i != joins->end() && i->uid == x.uid)
+      x.since = i->joined_at_ms;
+    if (oldest.uid.empty() || x.since < oldest.since)
+      oldest = {std::move(x.uid), x.since};
+    return true;
+  };
+  auto done = state_.rows().scan(
+    rows_with<member_row>(chan_no, command::list::subscriber), compare);
+  if (!done || oldest.uid.empty())
+    return done;
+  state_.rows().put(role_row{of, oldest.uid, member_role::owner});
+  // The command itself can have the first event of this entry.
+  return add_event({.event = 1,
+                    .channel = of,
+                    .kind = "role_changed",
+                    .role = member_role::owner},
+                   {oldest.uid});
+}
+
+// -- events -------------------------------------------------------------------
+
+/// `x.event` is the place of the event within this entry. Each new event
+/// deletes up to two old ones, so the table shrinks after a burst.
+result<void> social_rules::add_event(keyed::channel_event_row x,
+                                     const uid_list& uids) {
+  using row = keyed::channel_event_row;
+  for (int i = 0; i < 2; ++i) {
+    auto first = state_.rows().list(rows_with<row>(), 1);
+    if (!first)
+      return first.error();
+    if (first->empty() || first->front().time + row::kept_ms > head_.log_time)
+      break;
+    state_.rows().drop<row>(first->front().event);
+  }
+  x.event = change_number_of(head_.index, x.event);
+  x.time = head_.log_time;
+  if (uids.empty())
+    state_.rows().put(x);
+  for (const auto& uid : uids) {
+    x.uid = uid;
+    state_.rows().put(x);
+  }
+  return {};
+}
+
+} // namespace jindou::storage

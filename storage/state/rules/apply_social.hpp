@@ -1,0 +1,54 @@
+#pragma once
+
+#include "storage/state/rules/rule_context.hpp"
+
+#include <span>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace jindou::storage {
+
+class applying;
+
+/// Applies the commands of `social_commands.hpp`, and keeps the roles of a user
+/// group consistent with its members.
+class social_rules : public rule_context {
+public:
+  /// `lists` applies the same entry, and changes records and lists for it.
+  social_rules(state& in, const record::head& head, command::applied& res,
+               applying& lists)
+      : rule_context(in, head, res), lists_(lists) {
+    // nop
+  }
+
+  result<void> on(const command::profile_put& x);
+  result<void> on(const command::group_create& x);
+  result<void> on(const command::group_add& x);
+  result<void> on(const command::group_remove& x);
+  result<void> on(const command::role_put& x);
+  result<void> on(const command::settings_put& x);
+
+  /// Call this after every command. If that has changed the record or the lists
+  /// of a user group, former members then lose their roles, and the oldest
+  /// member succeeds the owner. A disbanded group has no roles.
+  result<void> review_roles();
+
+private:
+  using uid_list = std::vector<std::string>;
+
+  result<errc> check_profile_rights(const command::profile_put& x);
+  result<bool> store_profile(const command::profile_put& x);
+  result<errc> check_creation(const command::group_create& x);
+  result<bool> may_create_more(const command::group_create& x);
+  result<uid_list> select_members(const channel_key& of, uid_list uids,
+                                  bool subscribed);
+  result<errc> check_removal(const command::group_remove& x);
+  result<void> store_role(const command::role_put& x);
+  result<void> choose_owner(const channel_key& of, chan_t chan_no);
+  result<void> add_event(keyed::channel_event_row x, const uid_list& uids);
+
+  applying& lists_;
+};
+
+} // namespace jindou::storage

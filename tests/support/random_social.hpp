@@ -1,0 +1,43 @@
+#pragma once
+
+#include "messages/users/social_rules.hpp"
+#include "tests/support/twin_driver.hpp"
+
+#include <string>
+
+namespace jindou::test {
+
+/// Returns a random command for a user group, a profile or a setting. Few users
+/// and groups take part, so that many commands succeed.
+inline command::any random_social_command(random_commands& from) {
+  using command::list;
+  auto uid = [&from] { return "u" + std::to_string(from.below(4)); };
+  auto text = [&from] { return std::string(from.below(3), 'x'); };
+  const auto owner = "u" + std::to_string(from.below(2));
+  const auto group = new_user_group(owner, std::to_string(from.below(2)));
+  switch (from.below(10)) {
+  case 0:
+    return command::group_create{group, owner, owner, {owner, uid()}, 1};
+  case 1:
+  case 2:
+    return command::group_add{group, uid(), {uid(), uid()}, 4};
+  case 3:
+    return command::group_remove{group, uid(), {uid()}};
+  case 4:
+  case 5:
+    return command::role_put{group, uid(), uid(),
+                             static_cast<keyed::member_role>(from.below(3))};
+  case 6:
+    return command::members_add{
+      group, list::subscriber, from.below(2) == 0, {uid(), uid()}};
+  case 7:
+    return command::channel_put{
+      group, from.below(4) == 0 ? command::channel_flags::disband : 0};
+  case 8:
+    return command::profile_put{group, uid(), {text()}, from.below(3)};
+  default:
+    return command::settings_put{uid(), group, from.below(2) == 0, {}, text()};
+  }
+}
+
+} // namespace jindou::test
