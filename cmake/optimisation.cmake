@@ -13,6 +13,7 @@ set(jindou_cold_folders
     actors/http/api/import
     actors/http/api/node
     actors/http/api/search # the store does the work
+    actors/http/api/social
     actors/http/api/users
     actors/http/webhooks/changes
     actors/http/webhooks/client # libcurl does the work

@@ -18,6 +18,7 @@ namespace {
 constexpr std::string_view cluster_wide_names[]{
   "auth.",
   "client-api.edit-age",
+  "client-api.groups-",
   "client-api.history",
   "client-api.origins",
   "datasource.addr",

@@ -49,6 +49,7 @@ const subjects = [
   { title: 'Webhooks', names: /^(webhook|sends_(vetoed|replaced|unjudged))_/ },
   { title: 'Edits, deletions and erased users',
     names: /^(messages_(edited|deleted)|user_erasures)_/ },
+  { title: 'Profiles and groups', names: /^social_/ },
   { title: 'Search', names: /^search(es)?_/ },
   { title: 'Retention', names: /^(retention|erased|rows_erased|messages_removed)_/ },
   { title: 'Storage',

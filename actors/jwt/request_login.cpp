@@ -1,5 +1,8 @@
 #include "actors/jwt/request_login.hpp"
 
+#include "actors/jwt/profile_claims.hpp"
+#include "messages/log/command.hpp"
+
 #include <utility>
 
 namespace jindou::actors::jwt {
@@ -22,7 +25,15 @@ waiting<verdict> authenticate(node_call& call, verifier& by, std::string token,
   const auto view = co_await call.read(std::move(query));
   if (!view)
     co_return by.reject(rejection::store_unavailable, ip);
-  co_return by.accept(std::move(who), *view, ip);
+  auto accepted = by.accept(who, *view, ip);
+  if (auto update = accepted ? profile_update(*who, *view) : std::nullopt) {
+    const auto owner = data_owner::channel(update->channel);
+    const std::vector<command::any> one{*std::move(update)};
+    // If this fails, the request continues, and the next one tries again.
+    static_cast<void>(co_await call.propose(owner, one));
+    call.renew_deadline();
+  }
+  co_return accepted;
 }
 
 } // namespace jindou::actors::jwt

@@ -47,6 +47,12 @@ public:
   node_call(node_port& port, std::shared_ptr<loop_gate> loop,
             clock::duration timeout = limits::request_deadline);
 
+  /// Begins another call on the same loop. Its reads also see the writes that
+  /// were acknowledged since this call began.
+  node_call next_call() const {
+    return {port_, loop_, timeout_};
+  }
+
   // -- reading ----------------------------------------------------------------
 
   /// Catches up in the groups of `owner_of(query)`, and then asks. So the

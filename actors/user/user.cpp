@@ -295,8 +295,10 @@ void user_state::close_session(const user_delivery& from) {
 /// Proposes commands to the group that keeps this user; returns the request
 /// that `applied_batch` will name.
 result<std::uint64_t>
-user_state::propose_all(const std::vector<command::any>& commands) {
-  auto group = services_->slots->group_of_hash(hash_of_user(uid_));
+user_state::propose_all(const std::vector<command::any>& commands,
+                        std::optional<data_owner> owner) {
+  auto group
+    = services_->slots->group_of_owner(owner.value_or(data_owner::user(uid_)));
   auto x = proposal_of(group, commands);
   if (!x)
     return x.error();

@@ -8,6 +8,7 @@
 #include "actors/user/subscriptions.hpp"
 #include "actors/user/user_options.hpp"
 #include "messages/actors.hpp"
+#include "messages/log/data_owner.hpp"
 
 #include <cstdint>
 #include <map>
@@ -82,7 +83,8 @@ private:
   void close_session(const user_delivery& from);
   void write_token(const user_delivery_ptr& from, const set_token& x);
   void recv_acks(const user_delivery& from, const wire::recvack_frame* first);
-  result<std::uint64_t> propose_all(const std::vector<command::any>& commands);
+  result<std::uint64_t> propose_all(const std::vector<command::any>& commands,
+                                    std::optional<data_owner> owner = {});
   std::size_t admitted(std::string_view ip, std::size_t n);
   void subscribe(const user_delivery_ptr& from, const sub_request& x);
   void unsubscribe_all(const session_ptr& who);

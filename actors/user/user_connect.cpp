@@ -1,10 +1,12 @@
 // The handlers of the Connect chain.
 
+#include "actors/jwt/profile_claims.hpp"
 #include "actors/presence/member_sessions.hpp"
 #include "actors/session/login_rules.hpp"
 #include "actors/session/session_table.hpp"
 #include "actors/user/user.hpp"
 #include "actors/user/user_slots.hpp"
+#include "messages/log/command.hpp"
 #include "messages/metrics/counter.hpp"
 
 namespace jindou::actors {
@@ -96,6 +98,12 @@ step user_state::establish(login& x) {
   // A message that is sent after the CONNACK must find the user online.
   self.services_->report(*session, true);
   welcome_when_known(*self.services_, x, std::move(connack));
+  // The login does not wait for the profile. If it fails, the next one retries.
+  if (auto update
+      = x.claims ? jwt::profile_update(*x.claims, *x.view) : std::nullopt) {
+    const auto owner = data_owner::channel(update->channel);
+    static_cast<void>(self.propose_all({*std::move(update)}, owner));
+  }
   self.services_->stats->add(counter::logins);
   self.services_->on_connect.ended(0, began);
   self.services_->logins.ended(x.from->arrived_ns(), began);

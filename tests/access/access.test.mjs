@@ -35,6 +35,7 @@ const exempt = {
     '/conn/kick', '/conn/remove'],
   'send as any user': ['/message/sendbatch', '/message/event', '/import/messages'],
   'serve the operator': ['/user/export', '/import/devices', '/import/state'],
+  'manage a group with all rights': ['/channel/create', '/channel/role'],
   'end the run': ['/user/erase'],
 };
 

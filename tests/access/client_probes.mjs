@@ -26,6 +26,9 @@ export const clientListProbes = {
   '/message/search': async (w, path, uid) => compareSearch(
     (await w.client(uid, path, search)).body,
     w.model.listed(uid).flatMap((x) => shown(w, x, uid))),
+  // Only tests/e2e/api/social.test.mjs turns `client-api.groups-on` on.
+  '/channel/create': async (w, path, uid) =>
+    [(await w.client(uid, path, { request_id: 'r' })).status, 403],
   // A command from the millisecond of a join may be shown, so the model has two bounds.
   async '/message/sync'(w, path, uid) {
     const got = textsOf((await w.client(uid, path)).body);
@@ -47,6 +50,10 @@ const chatChange = (apply, more) => async (w, path, uid, x) => {
 };
 
 const texts = ({ status, body }) => body.messages?.map(textOf) ?? status;
+
+/** No channel of the model is a user group, so not even a member can change it. */
+const groupChange = (fields) => async (w, path, uid, x) => [
+  (await w.client(uid, path, { ...keyFor(x, uid), ...fields(uid) })).status, 403];
 
 /** The calls that name a channel. */
 export const clientChannelProbes = {
@@ -75,6 +82,23 @@ export const clientChannelProbes = {
   '/message/delete': async (w, path, uid, x) => [
     (await w.client(uid, path, { ...keyFor(x, uid), ...deletion(x.mayRead(uid)) })).status,
     x.mayRead(uid) ? 200 : 403],
+  '/conversation/settings': async (w, path, uid, x) => [
+    (await w.client(uid, path, { ...keyFor(x, uid), draft: `by ${uid}` })).status,
+    x.mayRead(uid) ? 200 : 403],
+  '/channel/get': async (w, path, uid, x) => [
+    (await w.client(uid, path, { channels: [keyFor(x, uid)] })).body.channels
+      .map((one) => one.draft),
+    x.mayRead(uid) ? [`by ${uid}`] : []],
+  async '/channel/members'(w, path, uid, x) {
+    const { status, body } = await w.client(uid, path, keyFor(x, uid));
+    const members = x.ends ? 400 : sorted(x.subscribers);
+    return [body.members?.map((one) => one.uid).filter((one) => one !== 'host') ?? status,
+      x.mayRead(uid) ? members : 403];
+  },
+  '/channel/profile': groupChange(() => ({ name: 'mine' })),
+  '/channel/role': groupChange((uid) => ({ member_uid: uid, role: 1 })),
+  '/channel/subscriber_add': groupChange((uid) => ({ subscribers: [uid] })),
+  '/channel/subscriber_remove': groupChange((uid) => ({ subscribers: [uid] })),
   '/conversations/clearUnread': chatChange((x, uid) => x.openChat(uid)),
   '/conversations/setUnread': chatChange((x, uid) => x.openChat(uid), { unread: 1 }),
   '/conversations/delete': chatChange((x, uid) => x.deleteChat(uid)),

@@ -116,6 +116,14 @@ export const channelProbes = {
   '/message/delete': async (w, path, uid, x) => [
     (await w.post(path, { ...named(x, uid), ...deletion(mayChange(x, uid)) })).status,
     mayChange(x, uid) ? 200 : 400],
+  async '/conversation/settings'(w, path, uid, x) {
+    const { status } = await w.post(path, { ...x.key, uid, draft: `of ${uid}` });
+    return [status, x.isFoundFor(uid) ? 200 : 400];
+  },
+  // The stored id of a one-to-one chat names no profile.
+  '/channel/get': async (w, path, uid, x) => [
+    (await w.must(path, { login_uid: uid, channels: [x.key] })).channels.map((one) => one.draft),
+    x.type !== 1 && mayChange(x, uid) ? [`of ${uid}`] : []],
   '/retention/set': policyProbe,
   '/retention/clear': policyProbe,
   async '/retention/get'(w, path, uid, x) {

@@ -56,6 +56,7 @@ std::span<const route> message_routes();
 std::span<const route> move_routes();
 std::span<const route> retention_routes();
 std::span<const route> search_routes();
+std::span<const route> social_routes();
 std::span<const route> state_routes();
 std::span<const route> system_account_routes();
 std::span<const route> text_search_routes();

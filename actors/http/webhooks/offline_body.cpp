@@ -6,6 +6,8 @@
 
 #include <boost/beast/zlib/deflate_stream.hpp>
 
+#include <algorithm>
+
 namespace jindou::actors::webhooks {
 
 namespace {
@@ -50,6 +52,18 @@ std::string offline_body(std::string_view message,
   res.back() = ','; // Merge the two JSON objects into one.
   res.append(more.number("source_id", source).end(), 1);
   return res;
+}
+
+void add_muted_uids(std::string& body, std::vector<std::string> uids,
+                    const std::vector<std::string>& muting) {
+  std::erase_if(uids, [&muting](const std::string& uid) {
+    return !std::ranges::binary_search(muting, uid);
+  });
+  if (uids.empty())
+    return;
+  body.back() = ',';
+  body.append(
+    http::json_object{}.array("muted_uids", uids, http::json_text).end(), 1);
 }
 
 } // namespace jindou::actors::webhooks

@@ -2,6 +2,7 @@
 
 #include "actors/http/api/json/message_json.hpp"
 #include "actors/http/webhooks/offline_body.hpp"
+#include "actors/node_api/social_reads.hpp"
 #include "messages/log/sent_id.hpp"
 #include "messages/metrics/counter.hpp"
 
@@ -235,10 +236,24 @@ void offline_feed::prepare(const report_ptr& x,
   auto body = offline_body(
     x->json, uids, services_.config->channel.subscriber_compress_of_count,
     services_.node);
-  if (x->seq == 0)
-    return post(x, std::move(body));
   ++in_flight_;
-  services_.loop->start(check_and_post(x, std::move(body)));
+  services_.loop->start(
+    add_muted(x, std::move(body), {uids.begin(), uids.end()}));
+}
+
+waiting<void> offline_feed::add_muted(report_ptr x, std::string body,
+                                      std::vector<std::string> uids) {
+  auto call = services_.call();
+  const auto muting = co_await read_muting_users(call, x->channel);
+  if (muting)
+    add_muted_uids(body, std::move(uids), *muting);
+  if (muting && x->seq != 0)
+    co_return co_await check_and_post(std::move(x), std::move(body));
+  --in_flight_;
+  if (muting)
+    post(x, std::move(body));
+  else
+    on_failure(x, 0);
 }
 
 /// The check needs no read of the message, and nearly all messages pass it.

@@ -94,6 +94,8 @@ private:
                       const std::vector<list_member>& members);
   void prepare(const report_ptr& x, std::vector<std::string_view> uids,
                delivery_history::moment when);
+  waiting<void> add_muted(report_ptr x, std::string body,
+                          std::vector<std::string> uids);
   waiting<void> check_and_post(report_ptr x, std::string body);
   waiting<void> post_latest(report_ptr x, std::string body);
   void post(const report_ptr& x, std::string body);

@@ -126,7 +126,7 @@ hook_positions_of(const back_end::parts& of,
     query.page.cursors.push_back({.group = g, .wanted = false});
   webhooks::start_positions res;
   for (auto which : {hook::notify, hook::agent, hook::offline, hook::edited,
-                     hook::deleted}) {
+                     hook::deleted, hook::channel_changed}) {
     query.value_name = webhooks::position_name(which);
     auto page = loop.run(loop.call(start_step_max).read_local(query));
     if (!page)
@@ -144,8 +144,9 @@ void add_webhook_gauges(metrics& to,
                         const std::weak_ptr<webhooks::hook_health>& of) {
   using backlog = actors::webhook_backlog;
   auto add = [&](const char* name, const char* help, double (*read)(backlog)) {
-    for (auto which : {hook::notify, hook::agent, hook::offline,
-                       hook::online_status, hook::edited, hook::deleted})
+    for (auto which :
+         {hook::notify, hook::agent, hook::offline, hook::online_status,
+          hook::edited, hook::deleted, hook::channel_changed})
       to.gauge(name, help, "event=\"" + std::string{name_of(which)} + '"', [=] {
         auto x = of.lock();
         return x ? read(x->backlog_of(which)) : 0;

@@ -2,6 +2,7 @@
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/http/api/request_fields.hpp"
 #include "actors/http/api/routes.hpp"
+#include "actors/http/api/social/social_actions.hpp"
 #include "actors/http/server/query.hpp"
 #include "actors/node_api/reads.hpp"
 #include "actors/node_api/writes.hpp"
@@ -18,7 +19,7 @@ waiting<result<void>> put_channel(http_call& call, channel_order order) {
   if (order.channel.id.empty())
     co_return errc::invalid_argument; // as apply would, without an entry
   auto put = std::get<command::channel_put>(order.commands.front());
-  auto done = co_await carry_out(call, std::move(order));
+  auto done = co_await carry_out_with_roles(call, std::move(order));
   if (!done || put.channel.type != channel_type::person
       || (put.flags & command::channel_flags::ban) == 0)
     co_return done;
@@ -31,6 +32,12 @@ waiting<result<void>> carry_out_if_found(http_call& call, channel_order order) {
   if (!done && done.error() == errc::not_found)
     co_return result<void>{};
   co_return done;
+}
+
+/// A client changes only user groups, with commands that check its role.
+template <http_handler ForManager, http_handler ForClient>
+waiting<http_answer> by_caller(http_call& call) {
+  return call.client ? ForClient(call) : ForManager(call);
 }
 
 auto read_allow_list(http_call& call, channel_key channel) {
@@ -74,9 +81,11 @@ std::span<const route> channel_routes() {
     {"POST", "/channel/delete",
      steps<parse_channel_delete, carry_out_if_found, ok_json>},
     {"POST", "/channel/subscriber_add",
-     steps<parse_subscriber_add, carry_out, ok_json>},
+     by_caller<steps<parse_subscriber_add, carry_out_with_roles, ok_json>,
+               add_as_client>},
     {"POST", "/channel/subscriber_remove",
-     steps<parse_subscriber_remove, carry_out, ok_json>},
+     by_caller<steps<parse_subscriber_remove, carry_out, ok_json>,
+               remove_as_client>},
     {"POST", "/channel/subscriber_remove_all",
      steps<parse_subscriber_remove_all, carry_out, ok_json>},
     {"POST", "/channel/blacklist_add",

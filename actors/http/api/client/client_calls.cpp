@@ -57,6 +57,27 @@ constexpr client_field feed_fields[]{
 constexpr client_field extras_fields[]{
   {"channel_id"}, {"channel_type"}, {"extra_version"}, {"limit", 100}};
 
+constexpr client_field profile_fields[]{
+  {"channel_id"}, {"channel_type"}, {"name"}, {"logo"}, {"extra"}};
+
+constexpr client_field channel_list_fields[]{{"channels", 100}};
+
+constexpr client_field member_page_fields[]{
+  {"channel_id"}, {"channel_type"}, {"after"}, {"limit", 100}};
+
+constexpr client_field new_group_fields[]{
+  {"request_id"}, {"subscribers", 500}, {"name"}, {"logo"}, {"extra"}};
+
+// `reset` would remove the owner.
+constexpr client_field member_change_fields[]{
+  {"channel_id"}, {"channel_type"}, {"subscribers", 500}};
+
+constexpr client_field role_fields[]{
+  {"channel_id"}, {"channel_type"}, {"member_uid"}, {"role"}};
+
+constexpr client_field settings_fields[]{
+  {"channel_id"}, {"channel_type"}, {"mute"}, {"stick"}, {"draft"}};
+
 /// Android requests each gap in the sequence numbers again.
 constexpr std::string_view with_tombstones = R"("include_deleted":1)";
 
@@ -80,6 +101,14 @@ constexpr client_call all_client_calls[]{
   {"/message/update", named_channel, "login_uid", edit_fields},
   {"/channel/messageupdates", named_channel, "login_uid", feed_fields},
   {"/message/extra/sync", named_channel, "login_uid", extras_fields},
+  {"/channel/profile", named_channel, "", profile_fields},
+  {"/channel/get", own_data, "login_uid", channel_list_fields},
+  {"/channel/members", named_channel, "", member_page_fields},
+  {"/channel/create", own_data, "login_uid", new_group_fields},
+  {"/channel/subscriber_add", named_channel, "", member_change_fields},
+  {"/channel/subscriber_remove", named_channel, "", member_change_fields},
+  {"/channel/role", named_channel, "", role_fields},
+  {"/conversation/settings", named_channel, "uid", settings_fields},
   {"/message/delete", named_channel, "login_uid", named_messages_fields},
 };
 

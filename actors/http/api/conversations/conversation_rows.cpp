@@ -4,6 +4,7 @@
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/http/api/streams/stream_calls.hpp"
 #include "actors/node_api/reads.hpp"
+#include "actors/node_api/social_reads.hpp"
 
 #include <algorithm>
 #include <span>
@@ -54,6 +55,23 @@ void add_changes(const shown_conversation& x, const history& found,
              1);
 }
 
+/// Adds the settings that are not 0 or empty to the row with which `out` ends.
+void add_settings(const settings_by_channel& all, const channel_key& channel,
+                  std::string& out) {
+  const auto found = all.find(channel);
+  if (found == all.end())
+    return;
+  const auto& x = found->second;
+  out.pop_back();
+  if (x.mute)
+    out += R"(,"mute":1)";
+  if (x.stick)
+    out += R"(,"stick":1)";
+  if (!x.draft.empty())
+    out.append(R"(,"draft":)").append(json_text(x.draft));
+  out += '}';
+}
+
 waiting<errc> add_element(http_call& call, std::string_view uid,
                           const shown_conversation& x, const history& found,
                           std::string& out) {
@@ -87,6 +105,12 @@ waiting<errc> add_element(http_call& call, std::string_view uid,
 waiting<result<std::string>>
 conversation_rows(http_call& call, std::string uid,
                   std::vector<shown_conversation> all, empty_rows empty) {
+  std::vector<channel_key> channels(all.size());
+  std::ranges::transform(all, channels.begin(),
+                         [](const auto& x) { return x.of.channel; });
+  const auto settings = co_await read_settings(call, uid, std::move(channels));
+  if (!settings)
+    co_return settings.error();
   std::string out = "[";
   std::span<const shown_conversation> left{all};
   while (!left.empty()) {
@@ -104,6 +128,7 @@ conversation_rows(http_call& call, std::string uid,
       auto e = co_await add_element(call, uid, wave[i], one, out);
       if (e != errc::none)
         co_return e;
+      add_settings(*settings, wave[i].of.channel, out);
     }
   }
   out += ']';

@@ -2,6 +2,7 @@
 
 #include "actors/http/api/client/visible_history.hpp"
 #include "actors/http/api/routes.hpp"
+#include "actors/http/api/social/social_actions.hpp"
 #include "messages/basics/channel_id.hpp"
 #include "messages/metrics/counter.hpp"
 #include "messages/wire/strict_payload.hpp"
@@ -148,11 +149,19 @@ waiting<result<void, edit_error>> restrict_to_client(http_call& call,
   request.from_uid = call.client->uid;
   request.wanted.ids.clear();
   request.wanted.seqs.clear();
+  std::optional<edit_error> why;
   for (const auto& x : *found) {
-    if (auto why = objection_to_change(call, x))
-      co_return *std::move(why);
+    if (!why)
+      why = objection_to_change(call, x);
     request.wanted.seqs.push_back(x.seq);
   }
+  if (!why)
+    co_return result<void, edit_error>{};
+  // The owner and the administrators of a user group recall any message.
+  auto moderates = co_await need_group_rights(call, request.wanted.channel);
+  if (!moderates)
+    co_return moderates.error().status == 403 ? *why : moderates.error();
+  request.from_uid.clear();
   co_return result<void, edit_error>{};
 }
 

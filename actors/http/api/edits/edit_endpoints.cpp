@@ -1,6 +1,7 @@
 #include "actors/http/api/client/visible_history.hpp"
 #include "actors/http/api/edits/client_rules.hpp"
 #include "actors/http/api/edits/edit_actions.hpp"
+#include "actors/http/api/edits/edit_steps.hpp"
 #include "actors/http/api/edits/epoch_header.hpp"
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/http/api/request_fields.hpp"
@@ -16,9 +17,6 @@
 namespace jindou::actors::http {
 
 namespace {
-
-/// The limit of WuKongIM v3.
-constexpr std::size_t edit_body_bytes_max = 2 << 20;
 
 /// Checks what does not depend on the message.
 waiting<result<void, edit_error>> admit_edit(http_call& call,
@@ -76,22 +74,6 @@ std::string edited_json(const command::applied& x) {
                    .text("version", std::to_string(x.changed))
                    .number("updated_at_ms", x.time)
                    .end());
-}
-
-/// Like `steps`, for a call whose errors are an `edit_error`.
-template <auto Parse, auto Action>
-waiting<http_answer> edit_steps(http_call& call) {
-  result<std::string, edit_error> done
-    = invalid_request("the body is larger than 2 MiB");
-  if (call.request.body.size() <= edit_body_bytes_max) {
-    if (auto request = parse_body(Parse, call.request.body))
-      done = co_await Action(call, *std::move(request));
-    else
-      done = invalid_request(request.error().text);
-  }
-  if (!done)
-    co_return http_answer{done.error().status, done.error().json()};
-  co_return http_answer{200, *std::move(done)};
 }
 
 waiting<http_answer> answer_delete(http_call& call) {

@@ -18,6 +18,8 @@ namespace {
 /// counts as a write, so a new endpoint cannot spoil a move by mistake.
 constexpr auto keep_moved_data
   = std::to_array<std::string_view>({"/backup",
+                                     "/channel/get",
+                                     "/channel/members",
                                      "/channel/messagesync",
                                      "/channel/messageupdates",
                                      "/conversation/channels",

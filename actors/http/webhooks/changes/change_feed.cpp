@@ -1,13 +1,11 @@
 #include "actors/http/webhooks/changes/change_feed.hpp"
 
 #include "actors/http/api/json/json_text.hpp"
-#include "actors/http/api/json/message_json.hpp"
 #include "actors/log.hpp"
-#include "messages/basics/visible_text.hpp"
 #include "messages/metrics/counter.hpp"
 
 #include <algorithm>
-#include <string>
+#include <functional>
 #include <utility>
 
 namespace jindou::actors::webhooks {
@@ -21,32 +19,6 @@ constexpr std::size_t changes_per_read_min = 64;
 /// Returns the last log entry whose changes are all at or below `x`.
 record::log_index entries_passed_by(change_number x) {
   return std::max<change_number>((x + 1) / change_number_of(1, 0), 1) - 1;
-}
-
-/// Names the sender and the channel in the same way as `msg.notify`.
-std::string change_json(const message_change& x) {
-  const auto& body = x.message.body;
-  auto from = http::shown_sender(x.message);
-  http::json_object out;
-  out.number("message_id", body.message_id)
-    .text("message_idstr", std::to_string(body.message_id))
-    .number("message_seq", x.message.seq)
-    .text("from_uid", from)
-    .text("channel_id", http::shown_channel_id(x.channel, from))
-    .number("channel_type", x.channel.type)
-    .number("timestamp", x.message.time / 1'000)
-    .text("version", std::to_string(x.message.version))
-    .number("updated_at_ms", x.message.updated);
-  if (!x.message.deleted)
-    out.text("client_msg_no", body.client_msg_no)
-      .base64("payload", body.payload);
-  return out.end();
-}
-
-std::string describe_change(const message_change& x) {
-  return fmt::format("message {} (channel {}/{}, seq {})",
-                     x.message.body.message_id, visible(x.channel.id),
-                     unsigned{x.channel.type}, x.message.seq);
 }
 
 } // namespace
@@ -115,28 +87,21 @@ void change_feed::read(group_id group) {
       && services_.log_ends_at(group, positions_.progress(group).passed))
     return;
   busy_ = true;
-  services_.loop->start(
-    read_page({{},
-               x.passed,
-               std::max(request_size(x), changes_per_read_min),
-               {},
-               group}));
+  services_.loop->start(read_page(
+    {group, x.passed, std::max(request_size(x), changes_per_read_min)}));
 }
 
-waiting<void> change_feed::read_page(fetch_revisions query) {
-  auto page = co_await services_.call().read_local(query);
+waiting<void> change_feed::read_page(change_range range) {
+  auto page = co_await read_change_events(services_.call(), which_, range);
   busy_ = false;
-  if (page && !stopping_ && positions_.leads(query.group))
-    on_page(query.group, *std::move(page));
+  if (page && !stopping_ && positions_.leads(range.group))
+    on_page(range.group, *std::move(page));
 }
 
-void change_feed::on_page(group_id group, revision_page page) {
+void change_feed::on_page(group_id group, change_event_page page) {
   positions_.saw(
     {{{.group = group, .applied = entries_passed_by(page.latest)}}});
-  auto& changes = page.changes;
-  std::erase_if(changes, [this](const message_change& x) {
-    return x.message.deleted != (which_ == hook::deleted);
-  });
+  auto& changes = page.events;
   auto& in = groups_[group];
   // A further change of the failing message has replaced its event.
   if (in.blocked
@@ -153,9 +118,10 @@ void change_feed::on_page(group_id group, revision_page page) {
     return pass(x);
   changes.resize(x.count);
   x.first = changes.front();
-  in.oldest_ms = static_cast<std::int64_t>(x.first.message.updated);
+  in.oldest_ms = static_cast<std::int64_t>(x.first.time);
   busy_ = true;
-  services_.post(which_, http::json_array(changes, change_json),
+  services_.post(which_,
+                 http::json_array(changes, std::mem_fn(&change_event::json)),
                  [this, x](const response& answer) {
                    busy_ = false;
                    on_response(x, answer);
@@ -205,14 +171,13 @@ void change_feed::block(const attempt& x, const response& answer) {
     log().warn("[webhook-change-rejected] the back end did not accept {} of "
                "{}: {}. Later events of Raft group {} wait for it. Fix the "
                "back end, or set webhook.refusals-max.",
-               name_of(which_), describe_change(x.first), answer.summary(),
-               x.group);
+               name_of(which_), x.first.description, answer.summary(), x.group);
   if (!state.is_final(at))
     return;
   services_.stats->add(counter::webhook_notify_dropped);
   log().warn("[webhook-change-skipped] {} skipped {} because the back end "
              "rejected it {} times (webhook.refusals-max)",
-             name_of(which_), describe_change(x.first), state.refusals());
+             name_of(which_), x.first.description, state.refusals());
   pass(x);
 }
 

@@ -1,9 +1,9 @@
 #pragma once
 
 #include "actors/http/webhooks/batch_size.hpp"
+#include "actors/http/webhooks/changes/change_events.hpp"
 #include "actors/http/webhooks/log_positions.hpp"
 #include "actors/http/webhooks/notify/rejection.hpp"
-#include "messages/log/look_up.hpp"
 
 #include <cstddef>
 #include <cstdint>
@@ -13,15 +13,15 @@
 
 namespace jindou::actors::webhooks {
 
-/// Sends the webhook `msg.edited` or `msg.deleted`. It reads the revisions of
-/// one Raft group at a time, and has one request in flight. It reads them again
-/// for each attempt, so it never sends a replaced payload.
+/// Sends the webhook `msg.edited`, `msg.deleted` or `channel.changed`. It reads
+/// the events of one Raft group at a time, and has one request in flight. It
+/// reads them again for each attempt, so it never sends a replaced payload.
 ///
 /// A request that fails is halved until a single event fails. Later events of
 /// that Raft group then wait, and the other groups continue.
 class change_feed final : public feed {
 public:
-  /// Shape: `which` is `hook::edited` or `hook::deleted`.
+  /// Shape: `reports_changes(which)` is true.
   change_feed(const feed_services& services, hook which,
               const std::vector<log_cursor>& at_start);
 
@@ -59,8 +59,8 @@ private:
   struct attempt {
     group_id group = 0;
     std::size_t count = 0;
-    /// The first event. It names the message if the request fails.
-    message_change first = {};
+    /// The first event. The log names it if the request fails.
+    change_event first = {};
     /// The position after this request, and whether changes follow it.
     change_number end = 0;
     bool more = false;
@@ -71,8 +71,8 @@ private:
   std::size_t request_size(const group_state& x) const;
   bool is_due(group_id group, std::int64_t now_ms);
   void read(group_id group);
-  waiting<void> read_page(fetch_revisions query);
-  void on_page(group_id group, revision_page page);
+  waiting<void> read_page(change_range range);
+  void on_page(group_id group, change_event_page page);
   void pass(const attempt& x);
   void on_response(const attempt& x, const response& answer);
   void block(const attempt& x, const response& answer);

@@ -234,6 +234,14 @@ private:
     x.answer->answer(std::vector<bool>(x.messages.size(), true));
   }
 
+  void on_fetch(fetch_settings& x) {
+    x.answer->answer(std::vector<keyed::settings_row>{});
+  }
+
+  void on_fetch(fetch_rows& x) {
+    x.answer->answer(std::vector<keyed::row_values>{});
+  }
+
   void on_fetch(auto&) {
     ADD_FAILURE() << "the fake node does not know this query";
   }

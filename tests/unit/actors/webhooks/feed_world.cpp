@@ -30,6 +30,8 @@ void feed_world::ask_applier(look_up_ptr query) {
     check_readable(*check);
   else if (const auto* list = std::get_if<fetch_members>(&query->what))
     read_members(*list);
+  else if (const auto* rows = std::get_if<fetch_rows>(&query->what))
+    rows->answer->answer(muted_rows);
   else
     read_history(std::get<history_request>(query->what));
 }

@@ -82,6 +82,8 @@ protected:
   bool store_full = false;
   std::map<group_id, group_log> logs{{1, {}}, {2, {}}};
   std::map<std::string, std::set<std::string>> subscribers;
+  /// The users who have muted every channel.
+  std::vector<keyed::row_values> muted_rows;
   std::uint64_t list_version = 0;
   std::size_t list_reads = 0;
   std::size_t log_reads = 0;

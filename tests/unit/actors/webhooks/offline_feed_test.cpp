@@ -82,6 +82,21 @@ protected:
   const std::string large = std::string(offline_feed::bytes_max / 16 * 3, 'x');
 };
 
+TEST_F(offline_feed_test, lists_only_offline_receivers_as_muted) {
+  change_members({"ann", "ben", "cat", "dan"}, {});
+  deliver("nobody", team);
+  pass(100);
+  for (const auto* uid : {"ann", "ben", "cat", "stranger"})
+    muted_rows.push_back(keyed::values_of(keyed::muted_row{team, uid}));
+  phone("cat", true);
+  deliver("some", team);
+  pass(100);
+  ASSERT_EQ(taken.size(), 2U);
+  EXPECT_FALSE(taken[0].contains("muted_uids"));
+  EXPECT_EQ(named_in("some"), (texts{"ben", "dan"}));
+  EXPECT_EQ(taken[1]["muted_uids"].get<texts>(), texts{"ben"});
+}
+
 TEST_F(offline_feed_test, lists_offline_receivers_except_the_sender) {
   using namespace channel_type;
   subscribers["g"] = {"____system", "ann", "ben", "cat"};

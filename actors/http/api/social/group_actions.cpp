@@ -1,0 +1,213 @@
+#include "actors/channel/permission.hpp"
+#include "actors/http/api/json/json_text.hpp"
+#include "actors/http/api/routes.hpp"
+#include "actors/http/api/social/social_actions.hpp"
+#include "actors/node_api/reads.hpp"
+#include "actors/node_api/social_reads.hpp"
+#include "actors/node_api/writes.hpp"
+#include "messages/basics/channel_id.hpp"
+
+#include <algorithm>
+#include <utility>
+
+// Creates user groups, and changes their members and roles. The replicas check
+// the rights. The checks here only keep rejected requests out of the log.
+
+namespace jindou::actors::http {
+
+namespace {
+
+using group_check = waiting<result<void, edit_error>>;
+
+edit_error groups_are_off() {
+  return lacks_right("users cannot manage groups, because "
+                     "client-api.groups-on is off");
+}
+
+bool may_use_groups(const http_call& call) {
+  return !call.client || call.options.config->client_api.groups_on;
+}
+
+/// Returns one of `uids` to whom the client cannot send a message, or "".
+waiting<result<std::string>> find_unreachable(http_call& call,
+                                              std::vector<std::string> uids) {
+  const auto& from = call.client->uid;
+  std::vector<fetch_person> lists;
+  std::vector<fetch_channel> chats;
+  for (const auto& uid : uids) {
+    lists.push_back({uid, from, {}});
+    chats.push_back(
+      {{channel_type::person, person_channel_id(from, uid)}, {}, false});
+  }
+  const auto listed = co_await call.read_all(std::move(lists));
+  const auto records = co_await call.read_all(std::move(chats));
+  const permission::person_facts facts{
+    channel_type::person, call.options.config->auth.whitelist_off_of_person};
+  for (std::size_t i = 0; i < uids.size(); ++i) {
+    if (!listed[i] || !records[i])
+      co_return listed[i] ? records[i].error() : listed[i].error();
+    if (permission::of_channel(facts.type, records[i]->flags) != errc::none)
+      co_return uids[i];
+    if (permission::of_person(*listed[i], facts) == errc::none)
+      continue;
+    // Every user may send to a system account.
+    fetch_person account{std::string{well_known::system_uid}, uids[i], {}};
+    const auto system = co_await call.read(std::move(account));
+    if (!system)
+      co_return system.error();
+    if (!system->allowed)
+      co_return uids[i];
+  }
+  co_return std::string{};
+}
+
+/// Checks that a client could send a one-to-one message to each of `uids`.
+group_check need_reachable(http_call& call, std::vector<std::string> uids) {
+  if (call.client)
+    std::erase(uids, call.client->uid);
+  if (!call.client || uids.empty())
+    co_return result<void, edit_error>{};
+  call.catch_up_ahead();
+  const channel_key own{channel_type::person, call.client->uid};
+  const auto user = co_await fetch_view(call, own);
+  if (!user)
+    co_return social_failure(call, user.error());
+  if ((user->flags & command::channel_flags::send_ban) != 0)
+    co_return lacks_right("a user who may not send cannot add members");
+  const auto found = co_await find_unreachable(call, std::move(uids));
+  if (!found)
+    co_return social_failure(call, found.error());
+  if (!found->empty())
+    co_return lacks_right("the user may not send messages to " + *found);
+  co_return result<void, edit_error>{};
+}
+
+/// Passes a command through the channel's actor, which updates its lists and
+/// the conversations of the users.
+waiting<result<void>> change_members(http_call& call, channel_key group,
+                                     event_type event, command::any x) {
+  channel_order order{std::move(group), event, {}, {}};
+  order.commands.push_back(std::move(x));
+  if (auto done = co_await carry_out(call, std::move(order)); !done)
+    co_return done;
+  co_return co_await call.wait_until_visible();
+}
+
+/// The first attempt can have failed after it created the group. So a retry
+/// creates the missing conversations of those who are still members.
+waiting<result<void>> finish_creation(http_call& call,
+                                      const command::group_create& x) {
+  const auto members
+    = co_await read_members(call, x.channel, command::list::subscriber);
+  if (!members)
+    co_return members.error();
+  proposal_list all;
+  for (const auto& one : *members)
+    if (std::ranges::binary_search(x.uids, one.uid))
+      all.add(data_owner::user(one.uid),
+              command::conversation_put{one.uid, x.channel});
+  call.note_change(data_owner::channel(x.channel));
+  if (auto done = first_error(co_await call.propose_all(std::move(all))); !done)
+    co_return done;
+  co_return co_await call.wait_until_visible();
+}
+
+} // namespace
+
+group_check need_group_rights(http_call& call, channel_key group) {
+  if (!call.client)
+    co_return result<void, edit_error>{};
+  const auto facts
+    = co_await read_member_facts(call, std::move(group), call.client->uid);
+  if (const auto e = facts ? may_manage(*facts) : facts.error();
+      e != errc::none)
+    co_return social_failure(call, e);
+  if (!may_use_groups(call))
+    co_return groups_are_off();
+  co_return result<void, edit_error>{};
+}
+
+social_response create_group(http_call& call, command::group_create x) {
+  if (!may_use_groups(call))
+    co_return groups_are_off();
+  x.by = acting_user(call);
+  if (call.client)
+    x.groups_max = call.options.config->client_api.groups_per_user_max;
+  const auto facts = co_await read_member_facts(call, x.channel, x.owner);
+  if (!facts)
+    co_return social_failure(call, facts.error());
+  result<void> done = errc::request_reused;
+  if (!facts->user_group) {
+    if (auto allowed = co_await need_reachable(call, x.uids); !allowed)
+      co_return allowed.error();
+    done
+      = co_await change_members(call, x.channel, event_type::channel_create, x);
+  }
+  if (!done && done.error() == errc::request_reused)
+    done = co_await finish_creation(call, x);
+  if (!done && done.error() == errc::not_allowed)
+    co_return lacks_right("another channel has the id of this request_id");
+  if (!done)
+    co_return social_failure(call, done.error(),
+                             "the user has created too many groups "
+                             "(client-api.groups-per-user-max)");
+  co_return json_object{}
+    .text("channel_id", x.channel.id)
+    .number("channel_type", x.channel.type)
+    .end();
+}
+
+social_response put_role(http_call& call, command::role_put x) {
+  if (!may_use_groups(call))
+    co_return groups_are_off();
+  x.by = acting_user(call);
+  const auto owner = data_owner::channel(x.channel);
+  co_return co_await propose_change(call, owner, std::move(x),
+                                    "a group has at most 100 administrators");
+}
+
+social_response add_to_group(http_call& call, command::group_add x) {
+  x.by = acting_user(call);
+  if (auto allowed = co_await need_group_rights(call, x.channel); !allowed)
+    co_return allowed.error();
+  if (auto allowed = co_await need_reachable(call, x.uids); !allowed)
+    co_return allowed.error();
+  const auto done
+    = co_await change_members(call, x.channel, event_type::subscriber_add, x);
+  if (!done)
+    co_return social_failure(call, done.error(),
+                             "a group has at most 500 members");
+  co_return ok_json();
+}
+
+social_response remove_from_group(http_call& call, command::group_remove x) {
+  x.by = acting_user(call);
+  if (x.uids != std::vector{x.by})
+    if (auto allowed = co_await need_group_rights(call, x.channel); !allowed)
+      co_return allowed.error();
+  const auto done = co_await change_members(call, x.channel,
+                                            event_type::subscriber_remove, x);
+  if (!done)
+    co_return social_failure(call, done.error());
+  co_return ok_json();
+}
+
+waiting<result<void>> carry_out_with_roles(http_call& call,
+                                           channel_order order) {
+  // The record of the channel comes first, and then the parts of the list.
+  const auto* first = order.commands.size() > 2
+                        ? std::get_if<command::members_add>(&order.commands[1])
+                        : nullptr;
+  if (first != nullptr && first->reset) {
+    const auto roles = co_await read_roles(call, order.channel);
+    if (!roles)
+      co_return roles.error();
+    std::vector<std::string> uids;
+    for (const auto& x : *roles)
+      uids.push_back(x.uid);
+    move_to_first_part(order.commands, uids);
+  }
+  co_return co_await carry_out(call, std::move(order));
+}
+
+} // namespace jindou::actors::http

@@ -1,0 +1,157 @@
+#include "actors/http/api/json/json_text.hpp"
+#include "actors/http/api/social/social_actions.hpp"
+#include "actors/node_api/read_access.hpp"
+#include "actors/node_api/reads.hpp"
+#include "actors/node_api/social_reads.hpp"
+
+#include <algorithm>
+#include <utility>
+
+// Changes and reads profiles, and lists the members of a channel.
+
+namespace jindou::actors::http {
+
+namespace {
+
+using keyed::profile_row;
+
+/// One element of the response of /channel/get.
+struct channel_description {
+  wanted_channel of;
+  profile_row profile = {};
+  member_facts facts = {};
+  keyed::settings_row settings = {};
+};
+
+/// Returns the profiles in the order of `channels`. A missing one is empty.
+waiting<result<std::vector<profile_row>>>
+read_profiles(http_call& call, std::vector<channel_key> channels) {
+  std::vector<fetch_rows> queries;
+  queries.reserve(channels.size());
+  for (const auto& x : channels)
+    queries.push_back(keyed::query_rows(keyed::row_with<profile_row>(x)));
+  auto found = co_await call.read_all(std::move(queries));
+  std::vector<profile_row> res(found.size());
+  for (std::size_t i = 0; i < found.size(); ++i) {
+    if (!found[i])
+      co_return found[i].error();
+    if (!found[i]->empty())
+      res[i] = keyed::take_row<profile_row>(found[i]->front());
+  }
+  co_return res;
+}
+
+waiting<result<std::vector<channel_description>>>
+read_descriptions(http_call& call, const channels_request& request) {
+  std::vector<channel_key> named;
+  std::vector<channel_key> stored;
+  std::vector<fetch_member_facts> queries;
+  for (const auto& x : request.channels) {
+    named.push_back(x.named);
+    stored.push_back(x.stored);
+    queries.push_back({x.stored, request.uid, {}});
+  }
+  auto profiles = co_await read_profiles(call, std::move(named));
+  if (!profiles)
+    co_return profiles.error();
+  auto settings = co_await read_settings(call, request.uid, std::move(stored));
+  if (!settings)
+    co_return settings.error();
+  const auto facts = co_await call.read_all(std::move(queries));
+  std::vector<channel_description> res;
+  for (std::size_t i = 0; i < facts.size(); ++i) {
+    if (!facts[i])
+      co_return facts[i].error();
+    const auto& of = request.channels[i];
+    // The check follows the reads, so it returns nothing from after a removal.
+    if (!call.client
+        || may_read(of.stored, request.uid, {facts[i]->subscribed}))
+      res.push_back(
+        {of, std::move((*profiles)[i]), *facts[i], (*settings)[of.stored]});
+  }
+  co_return res;
+}
+
+std::string description_json(const channel_description& x) {
+  const auto bit = [](bool set) { return set ? 1U : 0U; };
+  const auto chat = has_two_ends(x.of.stored);
+  return json_object{}
+    .text("channel_id", x.of.named.id)
+    .number("channel_type", x.of.named.type)
+    .text("name", x.profile.name)
+    .text("logo", x.profile.logo)
+    .json("extra", x.profile.extra.empty() ? "{}" : x.profile.extra)
+    .number("member_count", chat ? 0 : x.facts.member_count)
+    .number("user_group", bit(x.facts.user_group))
+    .number("disband",
+            bit((x.facts.flags & command::channel_flags::disband) != 0))
+    .number("role", static_cast<unsigned>(x.facts.role))
+    .number("mute", bit(x.settings.mute))
+    .number("stick", bit(x.settings.stick))
+    .text("draft", x.settings.draft)
+    .end();
+}
+
+std::string member_json(const list_member& x, const profile_row& profile,
+                        const std::vector<keyed::role_row>& roles) {
+  const auto found = std::ranges::find(roles, x.uid, &keyed::role_row::uid);
+  return json_object{}
+    .text("uid", x.uid)
+    .text("name", profile.name)
+    .text("logo", profile.logo)
+    .number("role",
+            found == roles.end() ? 0U : static_cast<unsigned>(found->role))
+    .number("joined_at_ms", x.since)
+    .end();
+}
+
+} // namespace
+
+social_response put_profile(http_call& call, command::profile_put x) {
+  x.by = acting_user(call);
+  if (x.channel.type != channel_type::person) {
+    if (auto allowed = co_await need_group_rights(call, x.channel); !allowed)
+      co_return allowed.error();
+  } else if (call.client && x.channel.id != x.by) {
+    co_return lacks_right("a user can change only their own profile");
+  }
+  const auto owner = data_owner::channel(x.channel);
+  co_return co_await propose_change(call, owner, std::move(x));
+}
+
+social_response describe_channels(http_call& call, channels_request request) {
+  call.catch_up_ahead();
+  const auto all = co_await read_descriptions(call, request);
+  if (!all)
+    co_return social_failure(call, all.error());
+  co_return json_object{}.array("channels", *all, description_json).end();
+}
+
+social_response list_members(http_call& call, members_request request) {
+  call.catch_up_ahead();
+  auto members = co_await read_subscribers(call, request.channel, request.after,
+                                           request.limit + 1);
+  if (!members)
+    co_return social_failure(call, members.error());
+  const auto more = members->size() > request.limit;
+  if (more)
+    members->pop_back();
+  const auto roles = co_await read_roles(call, request.channel);
+  if (!roles)
+    co_return social_failure(call, roles.error());
+  std::vector<channel_key> users;
+  for (const auto& x : *members)
+    users.push_back({channel_type::person, x.uid});
+  const auto profiles = co_await read_profiles(call, std::move(users));
+  if (!profiles)
+    co_return social_failure(call, profiles.error());
+  auto profile = profiles->begin();
+  auto json_of
+    = [&](const list_member& x) { return member_json(x, *profile++, *roles); };
+  co_return json_object{}
+    .array("members", *members, json_of)
+    .number("more", more ? 1 : 0)
+    .end();
+}
+
+} // namespace jindou::actors::http

@@ -1,0 +1,88 @@
+#include "actors/http/webhooks/changes/change_events.hpp"
+
+#include "actors/http/api/json/json_text.hpp"
+#include "actors/http/api/json/message_json.hpp"
+#include "messages/basics/visible_text.hpp"
+
+#include <spdlog/fmt/fmt.h>
+
+#include <utility>
+
+namespace jindou::actors::webhooks {
+
+namespace {
+
+/// Names the sender and the channel in the same way as `msg.notify`.
+std::string change_json(const message_change& x) {
+  const auto& body = x.message.body;
+  auto from = http::shown_sender(x.message);
+  http::json_object out;
+  out.number("message_id", body.message_id)
+    .text("message_idstr", std::to_string(body.message_id))
+    .number("message_seq", x.message.seq)
+    .text("from_uid", from)
+    .text("channel_id", http::shown_channel_id(x.channel, from))
+    .number("channel_type", x.channel.type)
+    .number("timestamp", x.message.time / 1'000)
+    .text("version", std::to_string(x.message.version))
+    .number("updated_at_ms", x.message.updated);
+  if (!x.message.deleted)
+    out.text("client_msg_no", body.client_msg_no)
+      .base64("payload", body.payload);
+  return out.end();
+}
+
+std::string describe_change(const message_change& x) {
+  return fmt::format("message {} (channel {}/{}, seq {})",
+                     x.message.body.message_id, visible(x.channel.id),
+                     unsigned{x.channel.type}, x.message.seq);
+}
+
+change_event event_of_channel(const channel_event& x) {
+  const auto& head = x.head;
+  http::json_object out;
+  out.text("channel_id", head.channel.id)
+    .number("channel_type", head.channel.type)
+    .text("action", head.kind)
+    .text("operator_uid", head.operator_uid)
+    .array("uids", x.uids, http::json_text)
+    .text("version", std::to_string(head.event))
+    .number("updated_at_ms", head.time);
+  if (head.kind == "role_changed")
+    out.number("role", static_cast<unsigned>(head.role));
+  return {head.event, head.time, out.end(),
+          fmt::format("channel {}/{} ({})", visible(head.channel.id),
+                      unsigned{head.channel.type}, head.kind)};
+}
+
+waiting<result<change_event_page>> read_channel_events(node_call& call,
+                                                       change_range range) {
+  fetch_channel_events query{range.group, range.after, range.limit, {}};
+  const auto page = co_await call.read_local(std::move(query));
+  if (!page)
+    co_return page.error();
+  change_event_page res{{}, page->passed, page->latest};
+  for (const auto& x : page->events)
+    res.events.push_back(event_of_channel(x));
+  co_return res;
+}
+
+} // namespace
+
+waiting<result<change_event_page>>
+read_change_events(node_call call, hook which, change_range range) {
+  if (which == hook::channel_changed)
+    co_return co_await read_channel_events(call, range);
+  fetch_revisions query{{}, range.after, range.limit, {}, range.group};
+  const auto page = co_await call.read_local(std::move(query));
+  if (!page)
+    co_return page.error();
+  change_event_page res{{}, page->passed, page->latest};
+  for (const auto& x : page->changes)
+    if (x.message.deleted == (which == hook::deleted))
+      res.events.push_back(
+        {x.change, x.message.updated, change_json(x), describe_change(x)});
+  co_return res;
+}
+
+} // namespace jindou::actors::webhooks

@@ -1,0 +1,58 @@
+#include "actors/node_api/social_reads.hpp"
+
+#include <algorithm>
+#include <span>
+#include <utility>
+
+namespace jindou::actors {
+
+waiting<result<member_facts>>
+read_member_facts(node_call& call, channel_key channel, std::string uid) {
+  return call.read(fetch_member_facts{std::move(channel), std::move(uid), {}});
+}
+
+waiting<result<std::vector<keyed::role_row>>> read_roles(node_call& call,
+                                                         channel_key group) {
+  auto query = keyed::query_rows(keyed::rows_with<keyed::role_row>(group));
+  auto found = co_await call.read(std::move(query));
+  if (!found)
+    co_return found.error();
+  co_return keyed::rows_as<keyed::role_row>(*std::move(found));
+}
+
+waiting<result<settings_by_channel>>
+read_settings(node_call& call, std::string uid,
+              std::vector<channel_key> channels) {
+  settings_by_channel res;
+  for (std::span left{channels}; !left.empty() && !uid.empty();) {
+    const auto some
+      = left.first(std::min(fetch_settings::channels_max, left.size()));
+    left = left.subspan(some.size());
+    fetch_settings query{uid, {some.begin(), some.end()}, {}};
+    auto found = co_await call.read(std::move(query));
+    if (!found)
+      co_return found.error();
+    for (const auto& x : *found)
+      res.emplace(x.channel, x);
+  }
+  co_return res;
+}
+
+waiting<result<std::vector<std::string>>> read_muting_users(node_call& call,
+                                                            channel_key of) {
+  using keyed::muted_row;
+  std::vector<std::string> res;
+  for (auto more = true; more;) {
+    auto query = keyed::query_rows(
+      keyed::rows_with<muted_row>(of).after(res.empty() ? "" : res.back()));
+    auto found = co_await call.read_local(std::move(query));
+    if (!found)
+      co_return found.error();
+    more = found->size() == fetch_rows::rows_max;
+    for (auto& x : keyed::rows_as<muted_row>(*std::move(found)))
+      res.push_back(std::move(x.uid));
+  }
+  co_return res;
+}
+
+} // namespace jindou::actors

@@ -1,0 +1,33 @@
+#pragma once
+
+#include "actors/node_api/node_call.hpp"
+#include "messages/tables/feature_rows.hpp"
+
+#include <map>
+#include <string>
+#include <vector>
+
+/// The common reads of roles and conversation settings. A Raft group below
+/// feature level 3 has none.
+namespace jindou::actors {
+
+waiting<result<member_facts>>
+read_member_facts(node_call& call, channel_key channel, std::string uid);
+
+/// Reads the owner and the administrators of a user group.
+waiting<result<std::vector<keyed::role_row>>> read_roles(node_call& call,
+                                                         channel_key group);
+
+using settings_by_channel = std::map<channel_key, keyed::settings_row>;
+
+/// Reads the settings of a user for those of `channels` that have any.
+waiting<result<settings_by_channel>>
+read_settings(node_call& call, std::string uid,
+              std::vector<channel_key> channels);
+
+/// Returns the users who have muted a channel, sorted. It reads what this node
+/// has applied, without a barrier.
+waiting<result<std::vector<std::string>>> read_muting_users(node_call& call,
+                                                            channel_key of);
+
+} // namespace jindou::actors
