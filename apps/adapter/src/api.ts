@@ -2,6 +2,7 @@
 import { backoff } from './logic/backoff.js';
 import { objectIn, textOr } from './logic/payloads.js';
 import { claimsOf, lifeOf, renewalPoint, Tokens } from './logic/tokens.js';
+import type { Options } from './types.js';
 
 const responseWaitMs = 10_000;
 const attemptsMax = 4;
@@ -32,6 +33,7 @@ export type TokenSource = () => string | Promise<string>;
 
 export class ClientApi {
   uid: string;
+  readonly deviceFlag: number;
   /** The content epoch, which changes when the node is restored from a backup. */
   epoch?: string;
   onNewEpoch?: () => void;
@@ -43,8 +45,9 @@ export class ClientApi {
   private renewal?: ReturnType<typeof setTimeout>;
 
   constructor(private readonly addresses: readonly string[], private readonly source: TokenSource,
-    private readonly givenUid?: string) {
-    this.uid = givenUid ?? '';
+    private readonly options: Options = {}) {
+    this.uid = options.uid ?? '';
+    this.deviceFlag = options.deviceFlag ?? 1;
   }
 
   get address(): string {
@@ -129,7 +132,7 @@ export class ClientApi {
 
   private async fetchToken(): Promise<string> {
     const token = textOr(await this.timed('no_token', async () => this.source())).trim();
-    const uid = this.givenUid ?? textOr(claimsOf(token).sub);
+    const uid = this.options.uid ?? textOr(claimsOf(token).sub);
     if (!token || !uid)
       throw new ChatError(0, 'no_token', 'the token is empty, or has no claim "sub"');
     if (this.uid && uid !== this.uid)
@@ -149,10 +152,10 @@ export class ClientApi {
 
   private headers(token: string): Record<string, string> {
     const headers = { 'Content-Type': 'application/json' };
-    if (this.givenUid === undefined)
+    if (this.options.uid === undefined)
       return { ...headers, 'Authorization': `Bearer ${token}` };
     return { ...headers, 'Authorization': `Bearer ${encodeURIComponent(token)}`,
-      'X-Uid': encodeURIComponent(this.uid), 'X-Device-Flag': '1' };
+      'X-Uid': encodeURIComponent(this.uid), 'X-Device-Flag': String(this.deviceFlag) };
   }
 
   private async post(path: string, body: object): Promise<unknown> {
@@ -160,7 +163,8 @@ export class ClientApi {
     const { address } = this;
     const request = { method: 'POST', headers: this.headers(token), body: JSON.stringify(body) };
     const { response, text } = await this.timed('network', async (signal) => {
-      const response = await fetch(address.replace(/\/+$/, '') + path, { ...request, signal });
+      const send = this.options.fetch ?? fetch;
+      const response = await send(address.replace(/\/+$/, '') + path, { ...request, signal });
       return { response, text: await response.text() };
     }).catch((error: unknown) => {
       this.avoid(address);

@@ -209,6 +209,10 @@ export class Client implements Chat {
     return this.session.api.call(path, body);
   }
 
+  refresh(): void {
+    this.session.list.request();
+  }
+
   reconnect(): void {
     if (this.status !== 'online' && this.status !== 'closed')
       this.session.connection.start();

@@ -27,7 +27,7 @@ export function connectChat(
   // This timer of the SDK would keep a Node.js process alive for ever.
   Reflect.get(sdk.receiptManager, 'timer')?.unref?.();
   const session =
-    new Session(library, new ClientApi(addresses, token, options.uid), options.socketUrl);
+    new Session(library, new ClientApi(addresses, token, options), options.socketUrl);
   const chat = new Client(sdk, session);
   lastChatOf.set(sdk, chat);
   session.connection.start();

@@ -130,6 +130,10 @@ export interface Options {
   readonly uid?: string;
   /** The WebSocket address. By default, the adapter asks the node. */
   readonly socketUrl?: string;
+  /** The device flag of the login, for which a stored token is valid. The default is 1 (web). */
+  readonly deviceFlag?: number;
+  /** Makes the HTTP requests in place of the global `fetch`. */
+  readonly fetch?: (url: string, request: RequestInit) => Promise<Response>;
   /** The loaded `wukongimjssdk`. Each copy of it can hold one connection. */
   readonly library?: typeof Library;
 }
@@ -192,6 +196,8 @@ export interface Chat {
 
   /** Makes any call of the client API, and returns its JSON. */
   call(path: string, body: object): Promise<unknown>;
+  /** Asks the node for changes now. The adapter does that by itself after each notice. */
+  refresh(): void;
   /** Connects now, if the status is not `online` or `closed`. */
   reconnect(): void;
   /** Disconnects for good. `connectChat` can then be called again, also for another user. */

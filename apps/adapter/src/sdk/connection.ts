@@ -52,7 +52,7 @@ export class Connection {
   install(patches: Patches): void {
     const { config, connectManager: manager } = this.sdk;
     patches.replace(config, 'heartbeatInterval', heartbeatMs);
-    patches.replace(config, 'deviceFlag', 1);
+    patches.replace(config, 'deviceFlag', this.api.deviceFlag);
     patches.replace(config.provider, 'connectAddrCallback', (go) => void this.dial(go));
     patches.replace(manager, 'reConnect', () => this.lost());
     const listener = this.follow.bind(this);
