@@ -1,10 +1,10 @@
 # Thin entries; the work is done by scripts/ and CMake.
 .PHONY: build run cluster test sanitize bench bench-peers bench-cluster bench-retention bench-search bench-client-api bench-console bench-store bench-webhooks overload endurance starts full instructions vectors crash power cluster-campaign model-campaign cluster-manual helm-test upgrade-test move-live fuzz api-fuzz deb deb-test image-test year docs format lint clean
 
-build: ## programs and tests, in build/bin and build/tests, and the web console
+build: ## programs and tests, in build/bin and build/tests, the web console and the chat page
 	@scripts/build-with-console.sh
 
-run: ## a node with configs/single.conf, data in data/; ARGS=--demo.on
+run: ## a node with configs/single.conf, data in data/; ARGS=--log.level=debug
 	@scripts/run.sh $(ARGS)
 
 cluster: ## three nodes with configs/cluster-1.conf to -3; Ctrl-C ends all

@@ -24,27 +24,32 @@ endif()
 file(WRITE "${made}/jindou.conf" "u jindou - \"jindou server\" /var/lib/jindou\n")
 file(INSTALL "${made}/jindou.conf" DESTINATION "${prefix}/lib/sysusers.d")
 
-# -- web console: scripts/deb.sh has already failed if it cannot be built -------
+# -- web pages: scripts/deb.sh has already failed if they cannot be built ------
 
-set(console "${jindou_build}/share/jindou/console")
-execute_process(COMMAND "${jindou_source}/scripts/build-console.sh" "${console}"
-                RESULT_VARIABLE failed)
-if(failed)
-  message(WARNING "cannot build the web console, so it is not installed. "
-                  "It needs npm (scripts/install.sh console) and its registry.")
-else()
-  file(INSTALL "${console}" DESTINATION "${prefix}/share/jindou")
+function(install_web_pages name title)
+  set(folder "${jindou_build}/share/jindou/${name}")
+  execute_process(COMMAND "${jindou_source}/scripts/build-${name}.sh" "${folder}"
+                  RESULT_VARIABLE failed)
+  if(failed)
+    message(WARNING "cannot build the ${title}, so it is not installed. "
+                    "It needs npm (scripts/install.sh console) and its registry.")
+    return()
+  endif()
+  file(INSTALL "${folder}" DESTINATION "${prefix}/share/jindou")
   # The bundle starts with a comment that holds the licences of its libraries.
-  file(READ "${console}/app.js" text LIMIT 65536)
+  file(READ "${folder}/app.js" text LIMIT 65536)
   string(FIND "${text}" "*/" end)
   if(NOT text MATCHES "^/\\*! " OR end LESS 0)
-    message(FATAL_ERROR "${console}/app.js does not start with the licence notices")
+    message(FATAL_ERROR "${folder}/app.js does not start with the licence notices")
   endif()
   math(EXPR length "${end} - 4")
   string(SUBSTRING "${text}" 4 ${length} text)
-  file(WRITE "${made}/copyright.console" "The web console contains these libraries.\n\n${text}")
-  file(INSTALL "${made}/copyright.console" DESTINATION "${prefix}/share/doc/jindou")
-endif()
+  file(WRITE "${made}/copyright.${name}" "The ${title} contains these libraries.\n\n${text}")
+  file(INSTALL "${made}/copyright.${name}" DESTINATION "${prefix}/share/doc/jindou")
+endfunction()
+
+install_web_pages(console "web console")
+install_web_pages(demo "chat page")
 
 # -- man pages: what the programs say of themselves ----------------------------
 

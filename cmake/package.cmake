@@ -23,7 +23,6 @@ install(
         endif()")
 install(TARGETS ${programs} RUNTIME DESTINATION bin)
 install(SCRIPT cmake/install.cmake)
-install(DIRECTORY apps/demo DESTINATION share/jindou)
 install(FILES configs/node.conf configs/alerts.rules.yml configs/grafana.json
         DESTINATION share/doc/jindou)
 install(FILES configs/single.conf configs/cluster-1.conf configs/cluster-2.conf

@@ -85,6 +85,8 @@ configuration load(const sources& from) {
     res.apply(v2->given);
   res.apply(assignments_of(from.variables));
   res.apply(from.flags);
+  if (res.values.demo.signer_on && res.values.jwt.secret_file.empty())
+    res.values.jwt.secret_file = secret_dir_of(res.values) + "/jwt.secret";
   auto& warnings = res.values.warnings;
   for (auto& x : unknown_variable_warnings(from.variables))
     warnings.push_back(std::move(x));

@@ -56,6 +56,12 @@ inline bool uses_gateway_certificate(const option_values& x) {
          || (x.client_api.tls_on && !x.client_api.addr.empty());
 }
 
+/// Returns the directory of the secrets of the shell and of the chat page.
+inline const std::string& secret_dir_of(const option_values& x) {
+  return x.inspection.secret_dir.empty() ? x.node.data_dir
+                                         : x.inspection.secret_dir;
+}
+
 /// A handle to the current options. All copies of the handle see the same
 /// values. A read such as `config->rates.user_burst` costs one atomic load and
 /// is safe on any thread. It needs no lock or reference count, because

@@ -60,8 +60,7 @@ start_node() {
     base=$((20000 + RANDOM % 10000))
     data=$(mktemp -d "$work/data.XXXXXX")
     tcp=$base http=$((base + 1)) monitor=$((base + 2))
-    node_arguments=(--config-file=configs/single.conf
-      --node.data-dir="$data" --log.level=warn --search.on=false
+    node_arguments=(--node.data-dir="$data" --log.level=warn
       --gateway.tcp-addr="127.0.0.1:$tcp"
       --gateway.ws-addr="127.0.0.1:$((base + 3))"
       --gateway.connections-per-ip-max=100000

@@ -1,7 +1,7 @@
 #!/bin/bash
-# Builds release targets and the web console. The console needs npm and its registry,
-# so it is made while the C++ code compiles. If it fails, the script prints a warning.
-# With --package, it uses the preset `package`, and fails without the console.
+# Builds release targets, the web console and the chat page. Those two need npm and its
+# registry, so they are made while the C++ code compiles. If that fails, the script prints
+# a warning. With --package, it uses the preset `package`, and fails without them.
 # usage: scripts/build-with-console.sh [--package] [target...]
 set -euo pipefail
 cd "$(dirname "$0")/.."
@@ -15,17 +15,20 @@ fi
 scripts/install.sh build # first, because apt runs only once at a time
 # A prompt for the password would get lost in the output of the compiler.
 if ! command -v npm >/dev/null && [ "$(id -u)" != 0 ]; then
-  echo "The web console needs npm, which is installed with sudo."
+  echo "The web console and the chat page need npm, which is installed with sudo."
   sudo -v || true
 fi
 
 build_console() {
   scripts/install.sh console || return
-  if [ "$preset" = package ]; then
-    scripts/build-console.sh build/package/share/jindou/console
-  else # A registry that does not respond must not delay the node for minutes.
-    npm_config_fetch_retries=0 timeout 60 scripts/build-console.sh
-  fi
+  local name
+  for name in demo console; do
+    if [ "$preset" = package ]; then
+      "scripts/build-$name.sh" "build/package/share/jindou/$name" || return
+    else # A registry that does not respond must not delay the node for minutes.
+      npm_config_fetch_retries=0 timeout 60 "scripts/build-$name.sh" || return
+    fi
+  done
 }
 
 mkdir -p build
@@ -35,8 +38,8 @@ code=0
 scripts/build.sh "$preset" "$@" || code=$?
 if ! wait "$console"; then
   tail -n 20 build/console.log >&2
-  echo "Cannot build the web console. See build/console.log." >&2
+  echo "Cannot build the chat page or the web console. See build/console.log." >&2
   [ "$preset" != package ] || exit 1
-  echo "Warning: continuing without it. To try again, run scripts/build-console.sh." >&2
+  echo "Warning: continuing without it. To try again, repeat this command." >&2
 fi
 exit "$code"

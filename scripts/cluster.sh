@@ -10,7 +10,6 @@ bin=${JINDOU_BIN_DIR:-build/bin}
 if [[ -z ${JINDOU_BIN_DIR:-} ]]; then
   cd "$(dirname "$0")/.."
   scripts/build-with-console.sh jindou-node jindou-client jindou-shell
-  scripts/build-demo.sh
 fi
 
 banners=$(mktemp -d)
@@ -56,8 +55,10 @@ for n in 1 2 3; do
 done
 for n in 1 2 3; do await is_whole "$n"; done
 
-for n in 1 2 3; do sed '/^A first message/,$d' "$banners/$n"; done
+for n in 1 2 3; do sed -E '/^(Chat in|A first message)/,$d' "$banners/$n"; done
 echo "All three are ready (processes ${pids[*]}); Ctrl-C ends them."
+sed -n '/^Chat in/,/#user=alice/p' "$banners/1"
+sed -n '/#user=bob/p' "$banners/3"
 echo "A first message from node 1 to node 3, from another terminal:"
 grep '^  curl' "$banners/1"
 grep 'listen --addr' "$banners/3"

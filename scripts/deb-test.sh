@@ -80,6 +80,9 @@ zgrep -q quarantine "$root/usr/share/man/man1/jindou-shell.1.gz" \
 curl -fsS -o /dev/null "127.0.0.1:$monitor/console/app.js" || fail "no web console"
 grep -q Copyright "$root/usr/share/doc/jindou/copyright.console" \
   || fail "no licence notices of the web console"
+[ -s "$root/usr/share/jindou/demo/app.js" ] || fail "no chat page"
+grep -q Copyright "$root/usr/share/doc/jindou/copyright.demo" \
+  || fail "no licence notices of the chat page"
 stop_node
 
 say "upgrade keeps configuration and messages"

@@ -146,6 +146,7 @@ main() {
   lint_js "$files" || code=1
   lint_typescript apps/console || code=1
   lint_typescript apps/adapter || code=1
+  lint_typescript apps/demo || code=1
   lint_python "$files" || code=1
   lint_cpp "$files" || code=1
   [ "${1:-}" = --new ] || check_older_sources "$files" || code=1

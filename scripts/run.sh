@@ -6,5 +6,4 @@ set -euo pipefail
 cd "$(dirname "$0")/.."
 
 scripts/build-with-console.sh jindou-node jindou-client jindou-shell
-scripts/build-demo.sh
 exec build/bin/jindou-node --config-file=configs/single.conf "$@"

@@ -101,7 +101,6 @@ stage_clients() {
 # Real clusters through each kind of failure, once, through member changes, and
 # against models of who may read, and of edits, deletions, erasure and search.
 stage_cluster() {
-  scripts/build-demo.sh # the access test also calls the routes of the demo page
   timeout 300 node --test tests/access/access.test.mjs
   timeout 300 node --test --test-concurrency=2 tests/cluster/{campaign,failover,clock_jump}.test.mjs
   timeout 300 node --test tests/cluster/members.test.mjs

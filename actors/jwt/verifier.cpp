@@ -189,6 +189,14 @@ std::size_t verifier::key_count() const {
   return keys_->size();
 }
 
+std::string verifier::sign(std::string_view claims_json) const {
+  const std::lock_guard guard{mx_};
+  for (const auto& x : *keys_)
+    if (x.used_with == algorithm::hs256)
+      return sign_hs256(x.material, claims_json);
+  return {};
+}
+
 std::int64_t verifier::step() {
   const auto now = parts_.steady_ms();
   if (parts_.fetch_keys && schedule_.begin_if_due(now))

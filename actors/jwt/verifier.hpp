@@ -75,6 +75,9 @@ public:
 
   std::size_t key_count() const;
 
+  /// Returns a token that is signed with the first secret, or "" without one.
+  std::string sign(std::string_view claims_json) const;
+
   std::uint64_t count_of(rejection x) const {
     return rejections_[static_cast<std::size_t>(x)];
   }

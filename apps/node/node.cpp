@@ -1,5 +1,6 @@
 #include "apps/node/move/move_wiring.hpp"
 #include "apps/node/node_impl.hpp"
+#include "apps/node/start/demo_secrets.hpp"
 #include "apps/node/start/memory_meter.hpp"
 #include "apps/node/start/secret_file.hpp"
 #include "apps/node/wiring/channel_links.hpp"
@@ -193,6 +194,8 @@ void node::impl::announce() const {
   x.token_given = !token_.empty() && token_file_.empty();
   x.token_auth = config_->auth.token_auth_on;
   x.demo = demo_there_;
+  if (!demo_secret_.empty() && client_api_)
+    x.demo_secret_file = demo_secret_file(*config_).path;
   x.console_off = why_console_is_off();
   x.receives_move = config_->node.receive_move;
   x.start_ms = std::chrono::duration<double, std::milli>(

@@ -109,6 +109,7 @@ private:
     = std::chrono::steady_clock::now();
   file_shares files_;
   bool demo_there_ = false;
+  std::string demo_secret_;
   std::string token_file_;
   /// The token for `/backup`. Unlike `token_`, it can be set while
   /// `http.manager-token-on` is off.

@@ -1,4 +1,4 @@
-// ESLint's recommended rules, for Node.js and the demo page.
+// ESLint's recommended rules, for Node.js and the code that tests run in a browser.
 import js from '@eslint/js';
 import globals from 'globals';
 

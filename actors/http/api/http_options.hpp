@@ -117,6 +117,10 @@ struct http_options : server_options {
   route_addresses addresses;
   /// Folder of the demo page; empty: there is none.
   std::string demo_folder;
+  /// The secret that the signer of that page asks for. Empty turns it off.
+  std::string demo_secret;
+  /// The URL of this node's client API for that page. Empty if it is off.
+  std::string demo_client_api;
   console_parts console;
   /// Remembers what became of messages.
   traces_ptr traces = no_traces();

@@ -5,6 +5,7 @@
 #include "actors/steady_ms.hpp"
 #include "apps/node/back_end/jwt_files.hpp"
 #include "apps/node/node_impl.hpp"
+#include "apps/node/start/demo_secrets.hpp"
 #include "configs/command_line.hpp"
 
 #include <spdlog/spdlog.h>
@@ -157,6 +158,10 @@ void jwt_login::close() {
 }
 
 result<void, start_error> node::impl::open_jwt_login() {
+  auto demo_secret = prepare_demo_secrets(*config_);
+  if (!demo_secret)
+    return demo_secret.error();
+  demo_secret_ = *std::move(demo_secret);
   actors::jwt::verifier_parts x;
   x.config = config_;
   x.stats = stats_;

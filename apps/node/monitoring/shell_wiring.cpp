@@ -81,11 +81,9 @@ void add_cluster_parts(
 result<inspection::secrets, start_error> shell_secrets(const option_values& x,
                                                        bool create) {
   inspection::secrets res;
-  const auto& given = x.inspection.secret_dir;
   for (const auto& [name, to] :
        {std::pair{"look", &res.look}, std::pair{"operate", &res.operate}}) {
-    auto path
-      = (given.empty() ? x.node.data_dir : given) + "/" + name + ".secret";
+    auto path = secret_dir_of(x) + "/" + name + ".secret";
     // `secret_of` also checks the permissions.
     auto* read
       = create || access(path.c_str(), F_OK) == 0 ? secret_of : read_secret;

@@ -47,6 +47,18 @@ std::string console_lines(const banner_facts& x) {
                      x.secret_dir.empty() ? x.data_dir : x.secret_dir);
 }
 
+/// Returns the lines that say how to open the chat page as two users. They name
+/// only the file of the secret, because this output often ends up in a log.
+std::string chat_lines(const banner_facts& x) {
+  if (!x.demo || x.demo_secret_file.empty())
+    return {};
+  return fmt::format(
+    "Chat in two browser tabs. Log in with the content of {0}:\n"
+    "  http://{1}/demo/#user=alice&to=bob\n"
+    "  http://{1}/demo/#user=bob&to=alice\n",
+    x.demo_secret_file, from_here(x.http));
+}
+
 /// Returns the line that says which token the HTTP API asks for.
 std::string token_line(const banner_facts& x) {
   if (x.token_given)
@@ -116,12 +128,13 @@ std::string banner(const banner_facts& x) {
                        x.client_api_tls ? "https" : "http", x.client_api);
   res += fmt::format("  back end  http {}   monitor {}\n", x.http, x.monitor);
   res += token_line(x);
-  if (x.demo)
+  if (x.demo && x.demo_secret_file.empty())
     res += fmt::format("  demo page http://{}/demo/\n", x.http);
   res += console_lines(x);
   res += look_inside(x);
   if (x.receives_move)
     return res + copy_command(x);
+  res += chat_lines(x);
   res += "A first message, from another terminal:\n";
   for (auto* uid : {"alice", "bob"})
     res

@@ -31,6 +31,8 @@ struct banner_facts {
   /// Tokens of users are checked.
   bool token_auth = true;
   bool demo = false;
+  /// The file with the secret of the chat page. Empty if it has no signer.
+  std::string demo_secret_file;
   double start_ms = 0;
   /// Of the secrets of shells; empty: `data_dir`.
   std::string secret_dir;

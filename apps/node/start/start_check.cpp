@@ -192,7 +192,12 @@ private:
   start_verdict check_jwt() const {
     if (is_unseen({x_.jwt.secret_file, x_.jwt.jwks_file, x_.jwt.ca_file}))
       return {};
-    const auto error = read_jwt_files(x_.jwt).error;
+    auto files = x_.jwt;
+    std::error_code unreadable;
+    if (x_.demo.signer_on
+        && !std::filesystem::exists(files.secret_file, unreadable))
+      files.secret_file.clear(); // The start creates it.
+    const auto error = read_jwt_files(files).error;
     return error ? *error : start_verdict{};
   }
 

@@ -73,6 +73,13 @@ actors::http::route_addresses node::impl::addresses() const {
 
 namespace {
 
+/// Returns the URL of the client API, with the host that /route would name.
+std::string client_api_url(const option_values& x, std::uint16_t port) {
+  return (x.client_api.tls_on ? "https://" : "http://")
+         + told_address(with_port(x.client_api.addr, port),
+                        x.gateway.external_ip, machine_ip());
+}
+
 /// Returns a folder of static files that is installed with this program.
 std::string shared_folder(const std::string& name) {
   std::error_code unreadable;
@@ -125,7 +132,7 @@ actors::http::console_parts node::impl::console_parts_of() {
   return x;
 }
 
-/// Returns the folder of the demo page; empty: it was not built.
+/// Returns the folder of the demo page. Its calls also work without its files.
 std::string node::impl::find_demo() {
   std::error_code unreadable;
   auto folder = shared_folder("demo");
@@ -136,7 +143,7 @@ std::string node::impl::find_demo() {
     "[demo-missing] demo.on is set, but {} has no index.html, so the demo page "
     "is not served. Run scripts/build-demo.sh in the source tree to create it.",
     folder);
-  return {};
+  return folder;
 }
 
 namespace {
@@ -277,18 +284,22 @@ result<void, start_error> node::impl::open_listeners() {
     return start_error{1, why};
   auto options = http_options_of();
   options.console = console_parts_of();
+  // The client API comes first, because the chat page needs its port.
+  if (!config_->client_api.addr.empty() && !config_->node.receive_move) {
+    auto of_clients = options;
+    of_clients.connections_max = files_.client_api;
+    of_clients.veto = user_services_->veto;
+    auto listener = open_client_api(std::move(of_clients), *gateway_);
+    if (!listener)
+      return start_error{1, listener.error()};
+    client_api_ = *std::move(listener);
+    options.demo_client_api = client_api_url(*config_, client_api_->api_port());
+  }
+  options.demo_secret = demo_secret_;
   auto http = actors::http::serve_api(options);
   if (!http)
     return start_error{1, http.error()};
   http_ = *std::move(http);
-  if (config_->client_api.addr.empty() || config_->node.receive_move)
-    return {};
-  options.connections_max = files_.client_api;
-  options.veto = user_services_->veto;
-  auto for_clients = open_client_api(std::move(options), *gateway_);
-  if (!for_clients)
-    return start_error{1, for_clients.error()};
-  client_api_ = *std::move(for_clients);
   return {};
 }
 

@@ -40,6 +40,19 @@ TEST(banner_test, says_where_the_node_is_and_how_to_send_a_first_message) {
   EXPECT_FALSE(says(x, "over TLS"));
 }
 
+TEST(banner_test, says_how_to_open_the_chat_page_as_two_users) {
+  auto x = facts();
+  x.demo_secret_file = "/data/demo.secret";
+  EXPECT_FALSE(says(x, "demo"));
+  x.demo = true;
+  EXPECT_TRUE(says(x, "the content of /data/demo.secret:\n"
+                      "  http://127.0.0.1:5001/demo/#user=alice&to=bob\n"
+                      "  http://127.0.0.1:5001/demo/#user=bob&to=alice\n"));
+  x.demo_secret_file.clear();
+  EXPECT_TRUE(says(x, "demo page http://127.0.0.1:5001/demo/\n"));
+  EXPECT_FALSE(says(x, "#user"));
+}
+
 TEST(banner_test, asks_for_no_token_where_the_api_does_not) {
   auto x = facts();
   x.token_file.clear();

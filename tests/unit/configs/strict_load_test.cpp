@@ -181,6 +181,9 @@ TEST(strict_load_test, loads_the_file_that_make_run_uses) {
     ADD_FAILURE() << to_string(found);
   EXPECT_TRUE(validate(x));
   EXPECT_TRUE(x.search.on);
+  EXPECT_TRUE(x.demo.on && x.demo.signer_on && x.client_api.groups_on);
   x.search.on = false;
+  x.demo = {};
+  x.client_api = {};
   EXPECT_EQ(dump(x), dump(options{})) << "single.conf differs from defaults";
 }

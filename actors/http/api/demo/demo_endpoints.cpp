@@ -1,4 +1,5 @@
 #include "actors/http/api/conversations/conversation_list.hpp"
+#include "actors/http/api/demo/demo_page.hpp"
 #include "actors/http/api/edits/client_rules.hpp"
 #include "actors/http/api/edits/edit_actions.hpp"
 #include "actors/http/api/json/json_body.hpp"
@@ -212,10 +213,7 @@ waiting<http_answer> serve_demo(http_call& call) {
         {403, R"({"msg":"the option demo.edits-on is off","status":403})"});
     return as_demo_user(call, x.handler);
   }
-  const auto* file = call.demo.find(request.path);
-  if (file != nullptr && request.method == "GET")
-    return ready_answer({200, file->bytes, file->content_type});
-  return ready_answer(no_such_page());
+  return ready_answer(serve_demo_page(call));
 }
 
 } // namespace jindou::actors::http

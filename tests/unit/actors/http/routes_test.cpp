@@ -1,3 +1,4 @@
+#include "actors/http/api/demo/demo_page.hpp"
 #include "actors/http/api/routes.hpp"
 #include "tests/unit/actors/http/http_fixture.hpp"
 
@@ -250,6 +251,15 @@ TEST_F(routes_test, serves_the_demo_page_without_token) {
   }
   EXPECT_NE(get("/demo/app.js").head.find("text/javascript"),
             std::string::npos);
+}
+
+TEST_F(routes_test, lets_the_demo_page_connect_only_to_the_given_origins) {
+  const auto policy
+    = demo_policy({"https://a.example/client/?x", "../relative", "", "ws://b:1",
+                   "ws://b:1/path", "wss://[::1]:2", "http://c; script-src *"});
+  EXPECT_TRUE(
+    policy.ends_with("; connect-src 'self' https://a.example ws://b:1 wss:"))
+    << policy;
 }
 
 TEST_F(routes_test, serves_nothing_beside_the_demo_page) {

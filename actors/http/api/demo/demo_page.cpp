@@ -1,0 +1,184 @@
+#include "actors/http/api/demo/demo_page.hpp"
+
+#include "actors/http/api/json/json_body.hpp"
+#include "actors/http/api/json/json_text.hpp"
+#include "actors/http/api/routes.hpp"
+#include "actors/http/server/query.hpp"
+#include "actors/jwt/verifier.hpp"
+#include "messages/basics/channel_id.hpp"
+
+#include <algorithm>
+#include <chrono>
+#include <set>
+#include <string_view>
+#include <utility>
+
+namespace jindou::actors::http {
+
+namespace {
+
+constexpr std::chrono::seconds demo_token_life{3'600};
+
+std::vector<std::string> urls_in(std::string_view list) {
+  std::vector<std::string> res;
+  while (!list.empty()) {
+    const auto end = std::min(list.find_first_of(", \t"), list.size());
+    if (end > 0)
+      res.emplace_back(list.substr(0, end));
+    list.remove_prefix(std::min(end + 1, list.size()));
+  }
+  return res;
+}
+
+/// Returns how a policy allows `url`. A relative URL needs no entry.
+std::string policy_source_of(std::string_view url) {
+  const auto mark = url.find("://");
+  if (mark == std::string_view::npos)
+    return {};
+  auto origin = url.substr(0, url.find_first_of("/?#", mark + 3));
+  // A policy cannot name an IPv6 address, or a host with an underscore.
+  if (origin.find_first_of("[_") != std::string_view::npos)
+    origin = origin.substr(0, mark + 1);
+  const auto is_plain = origin.find_first_not_of("abcdefghijklmnopqrstuvwxyz"
+                                                 "ABCDEFGHIJKLMNOPQRSTUVWXYZ"
+                                                 "0123456789.-:/")
+                        == std::string_view::npos;
+  return std::string{is_plain ? origin : ""};
+}
+
+std::vector<std::string> client_api_urls(const http_options& x) {
+  auto res = urls_in(x.config->demo.client_api_urls);
+  if (res.empty() && !x.demo_client_api.empty())
+    res.push_back(x.demo_client_api);
+  return res;
+}
+
+bool has_signer(const http_options& x) {
+  return !x.demo_secret.empty() && x.jwt != nullptr;
+}
+
+std::string demo_setup(const http_options& x) {
+  const auto truth = [](bool value) { return value ? "true" : "false"; };
+  const auto& config = x.config;
+  const auto clients = client_api_urls(x);
+  return json_object{}
+    .json("signer_on", truth(has_signer(x) && !clients.empty()))
+    .json("signer_urls",
+          json_array(urls_in(config->demo.signer_urls), json_text))
+    .json("client_api_urls", json_array(clients, json_text))
+    .text("ws_addr", x.addresses.ws)
+    .text("wss_addr", x.addresses.wss)
+    .json("groups_on", truth(config->client_api.groups_on))
+    .json("search_on", truth(config->search.on))
+    .json("data_on", truth(config->demo.data_on))
+    .json("edits_on", truth(config->demo.edits_on))
+    .end();
+}
+
+std::string parse_demo_uid(json_fields& body) {
+  auto uid = body.name("uid");
+  body.refuse_if(is_blank(uid) || has_special_characters(uid)
+                   || !is_storable(uid),
+                 "uid must not be empty or contain @, # or &");
+  return uid;
+}
+
+std::string demo_claims(const http_options& x, const std::string& uid) {
+  const auto& rules = x.config->jwt;
+  const auto now = x.jwt->now_ms() / 1'000;
+  const auto life = std::min(
+    demo_token_life, std::chrono::floor<std::chrono::seconds>(rules.life_max));
+  json_object res;
+  res.text("sub", uid).number("iat", now).number("exp", now + life.count());
+  if (rules.uid_claim != "sub")
+    res.text(rules.uid_claim, uid);
+  if (!rules.issuer.empty())
+    res.text("iss", rules.issuer);
+  if (!rules.audience.empty())
+    res.text("aud", rules.audience);
+  return res.end();
+}
+
+/// It signs any uid. The login rejects banned users and system accounts.
+http_answer sign_demo_token(const http_call& call) {
+  const auto& options = call.options;
+  // The page URL-encodes the secret, as it does with a stored token.
+  const auto given
+    = query_value("x=" + std::string{call.request.token}, "x").value_or("");
+  if (!same_token(given, options.demo_secret))
+    return {401, R"({"msg":"the header 'token' must hold the content of )"
+                 R"(demo.secret","status":401})"};
+  const auto uid = parse_body(parse_demo_uid, call.request.body);
+  if (!uid)
+    return failure(uid.error().text);
+  const auto token = options.jwt->sign(demo_claims(options, *uid));
+  return {200, json_object{}.text("uid", *uid).text("token", token).end()};
+}
+
+/// Makes the relative links of the page work for the path without a slash.
+void link_into_folder(std::string& page) {
+  constexpr std::string_view link = "=\"./";
+  for (auto at = page.find(link); at != std::string::npos;
+       at = page.find(link, at))
+    page.replace(at, link.size(), "=\"demo/");
+}
+
+http_answer demo_page_part(const http_call& call) {
+  const auto& request = call.request;
+  if (request.method == "POST")
+    return request.path == "/demo/token" && has_signer(call.options)
+             ? sign_demo_token(call)
+             : no_such_page();
+  if (request.path == "/demo/setup")
+    return {200, demo_setup(call.options)};
+  const auto* file = call.demo.find(request.path);
+  if (file == nullptr && call.demo.find("/demo") == nullptr)
+    return {404,
+            "The chat page is not installed. Run scripts/build-demo.sh in the "
+            "source tree, and restart the node.",
+            "text/plain; charset=utf-8"};
+  if (file == nullptr)
+    return no_such_page();
+  http_answer res{200, file->bytes, file->content_type};
+  if (request.path == "/demo")
+    link_into_folder(res.body);
+  return res;
+}
+
+std::vector<std::string> demo_destinations(const http_options& x) {
+  auto res = client_api_urls(x);
+  const auto& demo = x.config->demo;
+  for (auto& url : urls_in(demo.signer_urls + ',' + demo.socket_urls))
+    res.push_back(std::move(url));
+  res.push_back(x.addresses.ws);
+  res.push_back(x.addresses.wss);
+  return res;
+}
+
+} // namespace
+
+std::string demo_policy(const std::vector<std::string>& urls) {
+  std::set<std::string> sources;
+  for (const auto& url : urls)
+    sources.insert(policy_source_of(url));
+  sources.erase("");
+  // The picture of a profile can be on any HTTPS server.
+  std::string res = "default-src 'none'; script-src 'self'; style-src 'self'; "
+                    "img-src 'self' data: https:; base-uri 'none'; "
+                    "form-action 'none'; frame-ancestors 'none'; "
+                    "require-trusted-types-for 'script'; connect-src 'self'";
+  for (const auto& source : sources)
+    res.append(" ").append(source);
+  return res;
+}
+
+http_answer serve_demo_page(const http_call& call) {
+  auto res = demo_page_part(call);
+  res.header_lines
+    = "Content-Security-Policy: " + demo_policy(demo_destinations(call.options))
+      + "\r\nReferrer-Policy: no-referrer\r\n"
+        "Cache-Control: no-store\r\n";
+  return res;
+}
+
+} // namespace jindou::actors::http

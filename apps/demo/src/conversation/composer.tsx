@@ -1,0 +1,132 @@
+import type { ChatId, ChatMessage } from 'jindou-adapter';
+import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
+
+import { route } from '../frame/route';
+import { isComposing } from '../frame/shortcuts';
+import { useSession } from '../login/session';
+import { Icon, IconButton } from '../parts/icon';
+import { showFailure } from '../parts/toast';
+import { t } from '../text/language';
+import { nameOf, previewOf } from '../text/previews';
+import type { Target } from './conversation';
+import { useDraft } from './draft';
+import { isEditable } from './message';
+
+/** On a touch screen, the focus would open the keyboard, and that has no Shift+Enter. */
+const hasKeyboard = () => !matchMedia('(pointer: coarse)').matches;
+
+interface Props {
+  id: ChatId;
+  target?: Target;
+  onTarget(x?: Target): void;
+}
+
+function TargetBar({ target: { kind, message }, onCancel }: { target: Target; onCancel(): void }) {
+  const { chat } = useSession();
+  return (
+    <div class="target">
+      <Icon name={kind} />
+      <div>
+        <b>{kind === 'edit' ? t('editing') : t('replyTo', nameOf(chat, message.from))}</b>
+        <span>{previewOf(message)}</span>
+      </div>
+      <IconButton icon="close" label={t('cancel')} onClick={onCancel} />
+    </div>
+  );
+}
+
+export function Composer({ id, target, onTarget }: Props) {
+  const { chat, can } = useSession();
+  const field = useRef<HTMLTextAreaElement>(null);
+  const [draft, setDraft] = useDraft(id);
+  const [edit, setEdit] = useState<{ of: Target; text: string }>();
+  const [saving, setSaving] = useState(false);
+  const editing = target?.kind === 'edit' ? target : undefined;
+  const text = editing ? (edit?.of === editing ? edit : editing.message).text : draft;
+  const { messages } = chat.timeline(id);
+  /** The current copy, which has the version for an edit. */
+  const targeted = target && (messages.find((x) => x.key === target.message.key) ?? target.message);
+
+  // A chat that opens at a search result leaves the focus to that message.
+  const wasShown = useRef(false);
+  useEffect(() => {
+    if (target || (hasKeyboard() && (wasShown.current || !route.value.at)))
+      field.current?.focus();
+    wasShown.current = true;
+  }, [target]);
+  useEffect(() => {
+    if (targeted?.recalled)
+      onTarget();
+  }, [targeted?.recalled]);
+  useLayoutEffect(() => {
+    const x = field.current as HTMLTextAreaElement;
+    x.style.height = '';
+    if (text && x.scrollHeight > 0)
+      x.style.height = `${x.scrollHeight}px`;
+  }, [text]);
+
+  async function saveEdit(message: ChatMessage, content: string) {
+    setSaving(true);
+    try {
+      if (content !== message.text)
+        await chat.edit(message, content);
+      onTarget();
+    } catch (error) {
+      showFailure(error);
+    }
+    setSaving(false);
+  }
+
+  function submit(event: Event) {
+    event.preventDefault();
+    const content = field.current?.value.trim();
+    if (!content || saving)
+      return;
+    if (editing && targeted) {
+      void saveEdit(targeted, content);
+      return;
+    }
+    chat.send(id, content, { replyTo: targeted });
+    setDraft('');
+    onTarget();
+  }
+
+  function onInput(value: string) {
+    if (editing) {
+      setEdit({ of: editing, text: value });
+      return;
+    }
+    setDraft(value);
+    if (value)
+      chat.sendTyping(id);
+  }
+
+  function onKeyDown(event: KeyboardEvent) {
+    if (isComposing(event) || event.altKey || event.shiftKey)
+      return;
+    if (event.key === 'Enter' && hasKeyboard()) {
+      submit(event);
+    } else if (event.key === 'Escape') {
+      onTarget();
+    } else if (event.key === 'ArrowUp' && !text && !target && can.edit) {
+      const message = messages.filter(isEditable).at(-1);
+      event.preventDefault();
+      onTarget(message && { kind: 'edit', message });
+    }
+  }
+
+  return (
+    <form class="composer" onSubmit={submit}>
+      {target && targeted
+        && <TargetBar target={{ ...target, message: targeted }} onCancel={() => onTarget()} />}
+      <div class="entry">
+        <textarea ref={field} rows={1} dir="auto" value={text} readOnly={saving}
+          placeholder={t('write')} aria-label={t('write')} onKeyDown={onKeyDown}
+          onInput={(e) => onInput(e.currentTarget.value)} />
+        <IconButton type="submit" class="send" icon={editing ? 'check' : 'send'}
+          label={t(editing ? 'save' : 'send')} disabled={!text.trim() || saving}
+          onMouseDown={(e) => e.preventDefault() /* keeps the keyboard of a phone open */} />
+      </div>
+    </form>
+  );
+}

@@ -1,0 +1,75 @@
+import type { ChatId, ChatMessage } from 'jindou-adapter';
+import { useEffect, useRef, useState } from 'preact/hooks';
+
+import { openChat } from '../frame/route';
+import { search } from '../list/search';
+import { useSession } from '../login/session';
+import { Avatar } from '../parts/avatar';
+import { IconButton } from '../parts/icon';
+import { t } from '../text/language';
+import { membersText, typingText } from '../text/previews';
+import { Composer } from './composer';
+import { Details } from './details';
+import { Timeline } from './timeline';
+
+const pollMs = 2000;
+
+/** The message that the text field answers or edits. */
+export interface Target {
+  kind: 'reply' | 'edit';
+  message: ChatMessage;
+}
+
+function Subtitle({ id }: { id: ChatId }) {
+  const { chat } = useSession();
+  const { name, memberCount } = chat.summary(id);
+  const typing = typingText(chat, id);
+  if (typing)
+    return <p class="subtitle active">{typing}</p>;
+  if (id.type !== 1)
+    return <p class="subtitle">{memberCount > 0 ? membersText(memberCount) : t('group')}</p>;
+  // Users choose their own names, so only the uid says who somebody is.
+  return name === id.id ? null : <p class="subtitle">@{id.id}</p>;
+}
+
+function usePolling(id: ChatId) {
+  const { chat, poll } = useSession();
+  useEffect(() => {
+    const timer = poll && setInterval(() => {
+      if (!document.hidden && chat.status === 'online')
+        poll(id).catch(() => undefined); // The next poll tries again.
+    }, pollMs);
+    return () => clearInterval(timer);
+  }, []);
+}
+
+export function Conversation({ id }: { id: ChatId }) {
+  const { chat, can } = useSession();
+  const [target, setTarget] = useState<Target>();
+  const [showsDetails, showDetails] = useState(false);
+  const header = useRef<HTMLElement>(null);
+  const summary = chat.summary(id);
+  usePolling(id);
+  function closeDetails() {
+    showDetails(false);
+    setTimeout(() => header.current?.querySelector<HTMLElement>('[aria-expanded]')?.focus());
+  }
+  return (
+    <>
+      <main class="conversation">
+        <header ref={header}>
+          <IconButton icon="back" class="back" label={t('back')} onClick={() => openChat()} />
+          <Avatar id={id.id} profile={summary} />
+          <div class="heading"><h2><bdi>{summary.name}</bdi></h2><Subtitle id={id} /></div>
+          {can.search && <IconButton icon="search" label={t('searchChat')}
+            onClick={() => search.set({ text: '', within: { ...id } })} />}
+          {can.profiles && <IconButton icon="info" label={t('details')}
+            aria-expanded={showsDetails} onClick={() => showDetails(!showsDetails)} />}
+        </header>
+        <Timeline id={id} onTarget={setTarget} />
+        <Composer id={id} target={target} onTarget={setTarget} />
+      </main>
+      {showsDetails && <Details id={id} onClose={closeDetails} />}
+    </>
+  );
+}

@@ -1,0 +1,73 @@
+import { type ChatId, type Member, person, type Role } from 'jindou-adapter';
+import { useState } from 'preact/hooks';
+
+import { AddMembers } from '../dialogs/people';
+import { openChat } from '../frame/route';
+import { useSession } from '../login/session';
+import { Avatar } from '../parts/avatar';
+import { confirm, dialog } from '../parts/dialog';
+import { Icon, IconButton } from '../parts/icon';
+import { attempt } from '../parts/toast';
+import { t } from '../text/language';
+
+const pageRows = 100;
+const ranks = { owner: 0, admin: 1, member: 2 };
+
+/** `role` is that of the user. It is undefined in a group that users cannot manage. */
+interface Props {
+  id: ChatId;
+  role?: Role;
+}
+
+function MemberActions({ id, role, member }: Props & { member: Member }) {
+  const { chat } = useSession();
+  const { uid, name } = member;
+  const isAdmin = member.role === 'admin';
+  const handOver = () =>
+    confirm(t('handOver'), t('handOverQuestion', name), () => chat.changeRole(id, uid, 'owner'));
+  const remove = () =>
+    confirm(t('remove'), t('removeQuestion', name), () => chat.removeMembers(id, [uid]));
+  return (
+    <span class="member-actions">
+      {role === 'owner' && <>
+        <IconButton icon="shield" label={t(isAdmin ? 'makeMember' : 'makeAdmin', name)}
+          onClick={() => attempt(chat.changeRole(id, uid, isAdmin ? 'member' : 'admin'))} />
+        <IconButton icon="crown" label={t('makeOwner', name)} onClick={handOver} />
+      </>}
+      {member.role === 'member'
+        && <IconButton icon="close" label={t('removeMember', name)} onClick={remove} />}
+    </span>
+  );
+}
+
+export function Members({ id, role }: Props) {
+  const { chat } = useSession();
+  const [rows, setRows] = useState(pageRows);
+  const manages = role === 'owner' || role === 'admin';
+  const members = [...chat.members(id)].sort((a, b) => ranks[a.role] - ranks[b.role]);
+  return (
+    <section>
+      <h3 class="caption">{t('members')}</h3>
+      {manages && <button class="item accent"
+        onClick={() => dialog.set(() => <AddMembers id={id} />)}>
+        <Icon name="plus" />{t('addMembers')}</button>}
+      <ul class="members">
+        {members.slice(0, rows).map((x) => (
+          <li key={x.uid}>
+            <button class="member" disabled={x.uid === chat.uid}
+              onClick={() => openChat(person(x.uid))}>
+              <Avatar id={x.uid} profile={x} size="small" />
+              <span class="heading">
+                <bdi class="name">{x.name}</bdi>
+                <span class="subtitle">@{x.uid}{x.role !== 'member' && ` · ${t(x.role)}`}</span>
+              </span>
+            </button>
+            {manages && x.uid !== chat.uid && <MemberActions id={id} role={role} member={x} />}
+          </li>
+        ))}
+      </ul>
+      {members.length > rows && <button class="link" onClick={() => setRows(rows + pageRows)}>
+        {t('moreMembers')}</button>}
+    </section>
+  );
+}

@@ -1,0 +1,127 @@
+import type { ChatMessage, Quote } from 'jindou-adapter';
+import { useMemo } from 'preact/hooks';
+
+import { openChat } from '../frame/route';
+import { type Session, useSession } from '../login/session';
+import { Avatar, toneOf } from '../parts/avatar';
+import { confirm } from '../parts/dialog';
+import { Icon, IconButton, type IconName } from '../parts/icon';
+import { reasonText } from '../text/failures';
+import { type Label, t } from '../text/language';
+import { isText } from '../text/previews';
+import { clockText } from '../text/times';
+import { Content } from './content';
+import type { Target } from './conversation';
+
+/** A message is rendered again only if one of these changes. */
+interface Props {
+  message: ChatMessage;
+  name: string;
+  logo: string;
+  quotedName?: string;
+  /** Is true if the message starts a run of its sender. */
+  first: boolean;
+  marked: boolean;
+  tabStop: boolean;
+  mayRecall: boolean;
+  language: string;
+  onTarget(x: Target): void;
+}
+
+interface Action {
+  label: Label;
+  icon: IconName;
+  keys: string[];
+  run(): void;
+}
+
+export const isEditable = (x: ChatMessage) =>
+  x.mine && x.state === 'sent' && !x.stream && isText(x);
+
+/** What the user can do with a message. Each action has a button and keys. */
+function actionsOf({ chat, can }: Session, { message, mayRecall, onTarget }: Props): Action[] {
+  if (message.state !== 'sent' || message.recalled)
+    return [];
+  const all: (Action | false)[] = [
+    { label: 'reply', icon: 'reply', keys: ['r'], run: () => onTarget({ kind: 'reply', message }) },
+    can.edit && isEditable(message) && { label: 'edit', icon: 'edit', keys: ['e'],
+      run: () => onTarget({ kind: 'edit', message }) },
+    mayRecall && { label: 'recall', icon: 'trash', keys: ['delete', 'backspace'],
+      run: () => confirm(t('recall'), t('recallQuestion'), () => chat.recall(message)) },
+  ];
+  return all.filter((x) => x !== false);
+}
+
+const Quoted = ({ quote, name, of }: { quote: Quote; name?: string; of: ChatMessage }) => (
+  <button class={`quote ${toneOf(quote.from)}`} onClick={() => openChat(of.chat, quote.seq)}
+    disabled={!Number.isInteger(quote.seq) || quote.seq < 1 || quote.seq >= of.seq}>
+    <bdi>{name}</bdi>
+    <span>{quote.recalled ? t('recalled') : quote.text}</span>
+  </button>
+);
+
+const streamLabels = { open: 'streamOpen', error: 'streamError', cancelled: 'streamCancelled',
+  closed: undefined } as const;
+
+/** The state and the time, at the end of a bubble. */
+function Marks({ message: x }: { message: ChatMessage }) {
+  const note = x.stream ? streamLabels[x.stream] : x.edited && 'edited';
+  return (
+    <span class="marks">
+      {note && <span>{t(note)}</span>}
+      <time>{clockText(x.time)}</time>
+      {x.state === 'sending' && <Icon name="clock" label={t('sending')} />}
+      {x.state === 'sent' && x.mine && !x.recalled && <Icon name="check" label={t('sent')} />}
+    </span>
+  );
+}
+
+function Failure({ message }: { message: ChatMessage }) {
+  const { chat } = useSession();
+  return (
+    <p class="failure" role="alert">
+      <span><Icon name="alert" /> {t('notSent')} {reasonText(message.reason)}</span>
+      <button class="link" onClick={() => chat.resend(message)}>{t('retry')}</button>
+      <button class="link" onClick={() => chat.discard(message)}>{t('discard')}</button>
+    </p>
+  );
+}
+
+function render(session: Session, props: Props) {
+  const { message: x, name, logo, first } = props;
+  const actions = actionsOf(session, props);
+  const showsSender = first && !x.mine && x.chat.type !== 1;
+  const classes = Object.entries({ message: true, mine: x.mine, first, marked: props.marked,
+    recalled: x.recalled }).filter(([, on]) => on).map(([kind]) => kind);
+
+  function onKeyDown(event: KeyboardEvent) {
+    const action = actions.find(({ keys }) => keys.includes(event.key.toLowerCase()));
+    if (action && !event.ctrlKey && !event.metaKey && !event.altKey) {
+      event.preventDefault();
+      action.run();
+    }
+  }
+
+  return (
+    <article class={classes.join(' ')} data-seq={x.seq} data-state={x.state} data-stream={x.stream}
+      tabIndex={props.tabStop ? 0 : -1} aria-label={name} onKeyDown={onKeyDown}>
+      {showsSender && <Avatar id={x.from} profile={{ name, logo }} size="small" />}
+      <div class="bubble">
+        {showsSender && <bdi class={`sender ${toneOf(x.from)}`} title={x.from}>{name}</bdi>}
+        {x.reply && <Quoted quote={x.reply} name={props.quotedName} of={x} />}
+        <Content message={x} />
+        <Marks message={x} />
+        {actions.length > 0 && <div class="actions">
+          {actions.map(({ label, icon, run }) =>
+            <IconButton key={label} icon={icon} label={t(label)} onClick={run} />)}
+        </div>}
+      </div>
+      {x.state === 'failed' && <Failure message={x} />}
+    </article>
+  );
+}
+
+export function Message(props: Props) {
+  const session = useSession();
+  return useMemo(() => render(session, props), Object.values(props));
+}

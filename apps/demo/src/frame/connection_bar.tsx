@@ -1,0 +1,38 @@
+import { useEffect, useState } from 'preact/hooks';
+
+import { logOut, useSession } from '../login/session';
+import { t } from '../text/language';
+
+/** A new token or another node needs a short reconnect, which is not worth a warning. */
+const quietMs = 1000;
+
+/** Says why the user is not online. */
+export function ConnectionBar() {
+  const { chat } = useSession();
+  const { status } = chat;
+  const online = status === 'online';
+  const [lasts, setLasts] = useState(false);
+  useEffect(() => {
+    setLasts(false);
+    const timer = setTimeout(() => setLasts(!online), quietMs);
+    return () => clearTimeout(timer);
+  }, [online]);
+  useEffect(() => {
+    const retry = () => chat.status === 'offline' && chat.reconnect();
+    addEventListener('online', retry);
+    return () => removeEventListener('online', retry);
+  }, [chat]);
+
+  const waits = status === 'connecting' || status === 'offline';
+  if (online || status === 'closed' || (waits && !lasts))
+    return null;
+  return (
+    <div class={waits ? 'connection' : 'connection stopped'} role="status">
+      {waits && <span class="spinner" />}
+      <span>{t(status)}</span>
+      {status !== 'connecting'
+        && <button class="link" onClick={() => chat.reconnect()}>{t('reconnect')}</button>}
+      {!waits && <button class="link" onClick={logOut}>{t('logOut')}</button>}
+    </div>
+  );
+}

@@ -1,0 +1,122 @@
+import { type ChatId, chatKey, type ChatMessage } from 'jindou-adapter';
+import { useEffect, useState } from 'preact/hooks';
+
+import { openChat } from '../frame/route';
+import { useSession } from '../login/session';
+import { Avatar } from '../parts/avatar';
+import { Store } from '../store';
+import { failureText } from '../text/failures';
+import { t } from '../text/language';
+import { nameOf } from '../text/previews';
+import { shortTimeText } from '../text/times';
+import { ChatRows } from './chat_rows';
+
+/** `within` limits the search to one chat. */
+export const search = new Store<{ text: string; within?: ChatId }>({ text: '' });
+
+const typingPauseMs = 250;
+const leadCharacters = 24;
+
+interface Found {
+  messages: readonly ChatMessage[];
+  total: number;
+  more: boolean;
+  page: number;
+  failure?: unknown;
+}
+
+const keyOf = (x: ChatMessage) => `${chatKey(x.chat)} ${x.seq}`;
+
+/** Searches after a pause in typing. The results follow later edits and recalls. */
+function useSearch(text: string, within?: ChatId) {
+  const { chat } = useSession();
+  const [found, setFound] = useState<Found>();
+  const [page, setPage] = useState(1);
+  useEffect(() => {
+    let current = true;
+    const timer = setTimeout(async () => {
+      const next = await chat.search(text, { chat: within, page })
+        .catch((failure: unknown) => ({ messages: [], total: 0, more: false, failure }));
+      if (current) {
+        setFound((before) => ({ ...next, page, messages: [...new Map(
+          [...before?.messages ?? [], ...next.messages].map((x) => [keyOf(x), x])).values()] }));
+      }
+    }, page === 1 ? typingPauseMs : 0);
+    return () => {
+      current = false;
+      clearTimeout(timer);
+    };
+  }, [page]);
+  useEffect(() => chat.on('update', (changed) => setFound((x) => x && { ...x,
+    messages: x.messages.map((old) => keyOf(old) === keyOf(changed) ? changed : old) })), [chat]);
+  return { found, loadMore: () => found && setPage(found.page + 1) };
+}
+
+/** Shows the part of `text` around the first of `words`, and marks them. */
+function Excerpt({ text, words }: { text: string; words: string }) {
+  const escaped = words.split(/\s+/).map((x) => x.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&'));
+  const [lead = '', ...parts] = text.split(new RegExp(`(${escaped.join('|')})`, 'iu'), 20);
+  const isLong = parts.length > 0 && lead.length > leadCharacters;
+  return (
+    <>
+      {isLong ? `…${[...lead].slice(-leadCharacters).join('')}` : lead}
+      {parts.map((x, i) => i % 2 ? x : <mark>{x}</mark>)}
+    </>
+  );
+}
+
+function Hit({ message, words }: { message: ChatMessage; words: string }) {
+  const { chat } = useSession();
+  const summary = chat.summary(message.chat);
+  function open() {
+    search.set({ text: search.value.text });
+    openChat(message.chat, message.seq);
+  }
+  return (
+    <button class="row hit" onClick={open}>
+      <Avatar id={message.chat.id} profile={summary} />
+      <span class="line">
+        <bdi class="name">{summary.name}</bdi><time>{shortTimeText(message.time)}</time>
+      </span>
+      <span class="preview">
+        <bdi>{message.mine ? t('you') : nameOf(chat, message.from)}</bdi>:{' '}
+        {message.recalled ? t('recalled') : <Excerpt text={message.text} words={words} />}
+      </span>
+    </button>
+  );
+}
+
+function MessageHits({ words, within }: { words: string; within?: ChatId }) {
+  const { found, loadMore } = useSearch(words, within);
+  if (!found)
+    return <div class="empty"><span class="spinner" role="img" aria-label={t('loading')} /></div>;
+  return (
+    <>
+      {found.total > 0 && <h2 class="caption" role="status">{t('messages')} · {found.total}</h2>}
+      <ul class="hits">
+        {found.messages.map((x) => <li key={keyOf(x)}><Hit message={x} words={words} /></li>)}
+      </ul>
+      {found.more && <button class="link" onClick={loadMore}>{t('moreResults')}</button>}
+      {found.total === 0 && <p class="empty" role="status">
+        {found.failure ? failureText(found.failure) : t('noResults')}</p>}
+    </>
+  );
+}
+
+export function SearchResults() {
+  const { chat, can } = useSession();
+  const { within } = search.value;
+  const words = search.value.text.trim();
+  if (!words)
+    return null;
+  const chats = within ? []
+    : chat.chats().filter((x) => x.name.toLowerCase().includes(words.toLowerCase()));
+  return (
+    <>
+      {chats.length > 0 && <><h2 class="caption">{t('chats')}</h2><ChatRows chats={chats} /></>}
+      {can.search
+        ? <MessageHits key={`${within && chatKey(within)} ${words}`} {...{ words, within }} />
+        : <p class="empty">{t('searchOff')}</p>}
+    </>
+  );
+}

@@ -1,0 +1,155 @@
+// Serves the adapter's calls with the calls below /demo/, for a login with a stored token.
+// They need no client API, but they have no profiles, members or settings.
+import { ChatError } from 'jindou-adapter';
+
+import { type Setup, urlOf } from './setup';
+
+interface Named {
+  channel_id: string;
+  channel_type: number;
+}
+
+interface Row {
+  message_idstr: string;
+  message_seq: number | string;
+}
+
+interface Request extends Named {
+  start_message_seq?: number;
+  extra_version?: number;
+  message_seqs?: number[];
+  message_ids?: string[];
+}
+
+interface FeedPage {
+  updates: Row[];
+  deletions: Row[];
+  next_update_cursor: string;
+  more: boolean;
+}
+
+/** The update feed of a chat. `changed` has the sequence number of each change that was read. */
+interface Feed {
+  chat: Named;
+  cursor?: string;
+  changed: number[];
+}
+
+const keyOf = (x: Named) => `${x.channel_type}:${x.channel_id}`;
+
+const namedIn = ({ channel_id, channel_type }: Named): Named => ({ channel_id, channel_type });
+
+export class DemoCalls {
+  private readonly feeds = new Map<string, Feed>();
+  private epoch = '0';
+
+  constructor(private readonly setup: Setup, private readonly uid: string,
+    private readonly token: string) {}
+
+  /** Checks the token, and returns the device flag that it is stored for. */
+  async deviceFlag(): Promise<number | undefined> {
+    return this.setup.data_on
+      ? (await this.call<{ device_flag: number }>('chats?msg_count=0')).device_flag : undefined;
+  }
+
+  /** Takes the place of `fetch` in the adapter. */
+  readonly fetch = async (path: string, request: RequestInit): Promise<Response> => {
+    try {
+      const body = await this.serve(path, JSON.parse(request.body as string) as Request);
+      return new Response(JSON.stringify(body));
+    } catch (error) {
+      if (!(error instanceof ChatError))
+        throw error;
+      const { code, message: msg, status } = error;
+      return new Response(JSON.stringify({ code, msg }), { status });
+    }
+  };
+
+  /** Reads the edits and recalls of a chat, because no notice names them. True if it has any. */
+  async poll(chat: Named): Promise<boolean> {
+    const feed = this.feeds.get(keyOf(chat));
+    const known = feed?.changed.length;
+    if (feed)
+      await this.follow(feed);
+    return feed?.changed.length !== known;
+  }
+
+  private serve(path: string, x: Request): Promise<unknown> | object {
+    switch (path) {
+      case '/route': return this.setup;
+      case '/conversation/sync': return this.conversations();
+      case '/channel/messagesync': return this.history(x);
+      case '/messages': return this.messages(x);
+      case '/message/extra/sync': return this.extras(x);
+      case '/message/update':
+        return this.call('edit', { ...x, expected_content_epoch: this.epoch });
+      case '/message/delete': return this.call('recall', x);
+      case '/message/search': return this.call('search', x);
+      case '/conversations/clearUnread': return {};
+      case '/channel/get': return { channels: [] };
+      default: throw new ChatError(403, 'not_allowed', 'this needs the client API');
+    }
+  }
+
+  private async conversations() {
+    const { chats } = this.setup.data_on
+      ? await this.call<{ chats: Named[] }>('chats') : { chats: [] };
+    const conversations = chats.map((x) =>
+      ({ ...x, changes: [], extra_version: this.feeds.get(keyOf(x))?.changed.length ?? 0 }));
+    return { conversations, removed: [], cursor: '', more: 0, reset: 0 };
+  }
+
+  private async history(x: Request): Promise<{ messages?: Row[] | null }> {
+    if (!this.setup.data_on)
+      return {};
+    // The feed starts before the first page, so that no change falls between them.
+    if (!this.feeds.has(keyOf(x))) {
+      const feed = { chat: namedIn(x), changed: [] };
+      await this.follow(feed);
+      this.feeds.set(keyOf(x), feed);
+    }
+    return this.call('history', { ...x, include_deleted: 1, event_summary_mode: 'full' });
+  }
+
+  /** The adapter asks by id only for open streams, which are among the newest messages. */
+  private async messages(x: Request) {
+    const found = new Map<number, Row>();
+    for (const seq of x.message_seqs?.slice().sort((a, b) => b - a) ?? [0]) {
+      const page = found.has(seq)
+        ? {} : await this.history({ ...namedIn(x), start_message_seq: seq });
+      page.messages?.forEach((row) => found.set(Number(row.message_seq), row));
+    }
+    return { messages: [...found.values()] };
+  }
+
+  private extras(x: Request) {
+    const changed = this.feeds.get(keyOf(x))?.changed ?? [];
+    const extras = changed.slice(x.extra_version).map((seq) => ({ message_seq: seq }));
+    return { extras, extra_version: changed.length, more: 0 };
+  }
+
+  private async follow(feed: Feed): Promise<void> {
+    for (let more = true; more;) {
+      const page = await this.call<FeedPage>('updates',
+        { ...feed.chat, update_cursor: feed.cursor, include_deleted: 1 });
+      feed.changed.push(...[...page.updates, ...page.deletions].map((x) => Number(x.message_seq)));
+      feed.cursor = page.next_update_cursor;
+      more = page.more;
+    }
+  }
+
+  private async call<Result>(path: string, body?: object): Promise<Result> {
+    const { uid } = this;
+    const url = new URL(urlOf(path));
+    url.searchParams.set('uid', uid);
+    const response = await fetch(url, {
+      headers: { token: encodeURIComponent(this.token) }, signal: AbortSignal.timeout(10_000),
+      ...body && { method: 'POST', body: JSON.stringify({ ...body, uid, login_uid: uid }) },
+    });
+    this.epoch = response.headers.get('X-WK-Content-Epoch') ?? this.epoch;
+    if (response.ok)
+      return await response.json() as Result;
+    const { code, msg } = await response.json().catch(() => ({})) as Record<string, string>;
+    throw new ChatError(response.status, code ?? 'unknown', msg ?? '');
+  }
+}

@@ -1,0 +1,34 @@
+// Gets tokens from the node's signer. A product asks its own back end instead.
+import { ChatError } from 'jindou-adapter';
+
+import { type Setup, urlOf } from './setup';
+
+/** The adapter waits 10 seconds for a token, which leaves time for three nodes. */
+const waitMs = 3000;
+
+async function ask(url: string, uid: string, secret: string): Promise<string> {
+  const response = await fetch(url, { method: 'POST', body: JSON.stringify({ uid }),
+    headers: { token: encodeURIComponent(secret) }, signal: AbortSignal.timeout(waitMs) });
+  if (!response.ok)
+    throw new ChatError(response.status, 'signer', `status ${response.status}`);
+  return (await response.json() as { token: string }).token;
+}
+
+/** Returns a function that gets a new token. It starts with the node that responded last. */
+export function signerFor(setup: Setup, uid: string, secret: string): () => Promise<string> {
+  const urls = ['token', ...setup.signer_urls].map(urlOf);
+  return async () => {
+    for (let left = urls.length; ; left -= 1) {
+      const url = urls[0] as string;
+      try {
+        return await ask(url, uid, secret);
+      } catch (error) {
+        if (error instanceof ChatError && !error.temporary)
+          throw error;
+        urls.push(urls.shift() as string);
+        if (left === 1)
+          throw error;
+      }
+    }
+  };
+}

@@ -1,0 +1,68 @@
+// Modal dialogs. The browser keeps the focus inside, and returns it afterwards.
+import type { ComponentChildren, VNode } from 'preact';
+import { useLayoutEffect, useRef, useState } from 'preact/hooks';
+
+import { Store, useStore } from '../store';
+import { failureText } from '../text/failures';
+import { t } from '../text/language';
+import { IconButton } from './icon';
+
+/** Renders the open dialog. It is a function, so that the dialog follows the chats. */
+export const dialog = new Store<(() => VNode) | undefined>(undefined);
+
+export const DialogHost = () => useStore(dialog)?.() ?? null;
+
+interface Props {
+  title: string;
+  /** The label of the main button. */
+  action: string;
+  danger?: boolean;
+  /** The dialog closes if this succeeds, and shows the reason if it fails. */
+  onSubmit(): Promise<unknown>;
+  children: ComponentChildren;
+}
+
+export function Dialog({ title, action, danger, onSubmit, children }: Props) {
+  const element = useRef<HTMLDialogElement>(null);
+  const [busy, setBusy] = useState(false);
+  const [failure, setFailure] = useState('');
+  const close = () => element.current?.close();
+  useLayoutEffect(() => {
+    element.current?.showModal();
+    element.current?.querySelector<HTMLElement>('.field input, footer button:last-child')?.focus();
+  }, []);
+
+  async function submit(event: Event) {
+    event.preventDefault();
+    if (busy)
+      return;
+    setBusy(true);
+    await onSubmit().then(close, (error: unknown) => setFailure(failureText(error)));
+    setBusy(false);
+  }
+
+  return (
+    <dialog ref={element} aria-labelledby="dialog-title" onClose={() => dialog.set(undefined)}>
+      <form onSubmit={submit}>
+        <header>
+          <h2 id="dialog-title">{title}</h2>
+          <IconButton icon="close" label={t('close')} onClick={close} />
+        </header>
+        {children}
+        {failure && <p class="problem" role="alert">{failure}</p>}
+        <footer>
+          <button type="button" class="button" onClick={close}>{t('cancel')}</button>
+          <button class={danger ? 'button danger' : 'button primary'} aria-busy={busy}>
+            {action}
+          </button>
+        </footer>
+      </form>
+    </dialog>
+  );
+}
+
+/** Asks before an action that cannot be undone. */
+export function confirm(action: string, question: string, run: () => Promise<unknown>) {
+  dialog.set(() =>
+    <Dialog title={action} action={action} danger onSubmit={run}><p>{question}</p></Dialog>);
+}

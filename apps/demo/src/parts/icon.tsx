@@ -1,0 +1,48 @@
+import type { ButtonHTMLAttributes } from 'preact';
+
+const circle = 'M12 3a9 9 0 1 0 0 18a9 9 0 0 0 0-18';
+
+/** Lines on a grid of 24 by 24. */
+const paths = {
+  alert: `${circle}M12 8v5M12 16.3v.1`,
+  back: 'M15 5l-7 7l7 7',
+  chat: 'M7 4h10a4 4 0 0 1 4 4v5a4 4 0 0 1-4 4h-6l-5 4v-4.1A4 4 0 0 1 3 13V8a4 4 0 0 1 4-4'
+    + 'M8 9h8M8 12.5h5',
+  check: 'M5 12.5l4.5 4.5L19 7.5',
+  clock: `${circle}M12 7.5V12l3 2`,
+  close: 'M6 6l12 12M18 6L6 18',
+  crown: 'M4 8l4.5 4L12 5l3.5 7L20 8l-1.5 10h-13z',
+  down: 'M12 5v14M6 13l6 6l6-6',
+  edit: 'M4 20l1-4.5L16.5 4L20 7.5L8.5 19zM14 6.5l3.5 3.5',
+  info: `${circle}M12 11v5M12 7.7v.1`,
+  leave: 'M10 4H7a2 2 0 0 0-2 2v12a2 2 0 0 0 2 2h3M11 12h9M16 8l4 4l-4 4',
+  moon: 'M20 14.5A8.5 8.5 0 0 1 9.5 4A8.5 8.5 0 1 0 20 14.5',
+  mute: 'M4 9.5h3.5L12 5.5v13l-4.5-4H4zM16 9.5l5 5M21 9.5l-5 5',
+  pin: 'M8 4h8M9.5 4v6L6.5 15h11l-3-5V4M12 15v6',
+  plus: 'M12 5v14M5 12h14',
+  reply: 'M9 6l-5 5l5 5M4 11h10a6 6 0 0 1 6 6v1',
+  search: 'M11 4.5a6.5 6.5 0 1 0 0 13a6.5 6.5 0 0 0 0-13M16 16l4.5 4.5',
+  send: 'M12 19V5M6 11l6-6l6 6',
+  shield: 'M12 3.5l7 2.5v6c0 4-3 7-7 8.5c-4-1.5-7-4.5-7-8.5V6z',
+  sun: 'M12 8a4 4 0 1 0 0 8a4 4 0 0 0 0-8M12 2.5v2M12 19.5v2M2.5 12h2M19.5 12h2'
+    + 'M5.3 5.3l1.4 1.4M17.3 17.3l1.4 1.4M5.3 18.7l1.4-1.4M17.3 6.7l1.4-1.4',
+  trash: 'M4.5 7h15M9.5 7V4.5h5V7M6.5 7l1 13h9l1-13',
+};
+
+export type IconName = keyof typeof paths;
+
+/** Without a `label`, the icon is only a decoration. */
+export const Icon = ({ name, label }: { name: IconName; label?: string }) => (
+  <svg class="icon" viewBox="0 0 24 24" role={label ? 'img' : undefined} aria-hidden={!label}>
+    {label && <title>{label}</title>}
+    <path d={paths[name]} />
+  </svg>
+);
+
+type ButtonProps = { icon: IconName; label: string; class?: string } & ButtonHTMLAttributes;
+
+export const IconButton = ({ icon, label, class: kind = '', ...rest }: ButtonProps) => (
+  <button type="button" class={`icon-button ${kind}`} aria-label={label} title={label} {...rest}>
+    <Icon name={icon} />
+  </button>
+);

@@ -1,0 +1,24 @@
+// Says why an action has failed.
+import { ChatError } from 'jindou-adapter';
+
+import { type Label, t } from './language';
+
+const ofCodes = new Map<string, Label>([
+  ['channel_not_accessible', 'notMember'], ['not_allowed', 'notAllowed'],
+  ['version_conflict', 'conflict'], ['limit_reached', 'limitReached'],
+  ['resource_exhausted', 'tooFast'], ['invalid_uid', 'invalidUid'], ['no_members', 'noMembers'],
+  ['invalid_picture', 'invalidPicture'],
+]);
+
+export function failureText(error: unknown): string {
+  if (!(error instanceof ChatError))
+    return t('failed', String(error));
+  const label = ofCodes.get(error.code) ?? (error.temporary ? 'unreachable' : undefined);
+  return label ? t(label) : t('failed', error.message);
+}
+
+const ofReasons = new Map<number, Label>([[3, 'notMember'], [4, 'blocked'], [13, 'blocked'],
+  [19, 'banned'], [22, 'tooFast'], [24, 'disbanded'], [25, 'notAllowed']]);
+
+/** Explains the reason code of a SENDACK. */
+export const reasonText = (reason = 0) => t(ofReasons.get(reason) ?? 'reason', reason);

@@ -1,0 +1,31 @@
+// One-line texts about messages and chats.
+import type { Chat, ChatId, ChatMessage } from 'jindou-adapter';
+
+import { t } from './language';
+
+/** Is true for text, for a stream, and for a payload that is plain text. */
+export const isText = (x: ChatMessage) =>
+  x.stream !== undefined || (x.text !== '' && (x.payload?.type ?? 1) === 1);
+
+export function previewOf(x: ChatMessage): string {
+  if (x.recalled)
+    return t('recalled');
+  if (!isText(x))
+    return t('unsupported');
+  const text = x.text.slice(0, 200);
+  return x.stream ? text.replace(/\*\*|`/g, '') || '…' : text;
+}
+
+export const nameOf = (chat: Chat, uid: string) => uid ? chat.profile(uid).name : t('system');
+
+/** Returns an empty text if nobody is typing. */
+export function typingText(chat: Chat, id: ChatId): string {
+  const [first, ...others] = chat.typing(id);
+  if (first === undefined)
+    return '';
+  if (id.type === 1)
+    return t('typing');
+  return others.length ? t('manyTyping', others.length + 1) : t('oneTyping', nameOf(chat, first));
+}
+
+export const membersText = (count: number) => t(count === 1 ? 'oneMember' : 'memberCount', count);

@@ -1,0 +1,203 @@
+// Three users chat on the chat page, each on one of three nodes, with no back end but the signer.
+// Tokens expire, and a node is killed. The steps build on each other.
+import assert from 'node:assert/strict';
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { test } from 'node:test';
+
+import { becomes, ChatTab, phone, sendText, signerOptions } from '../support/chat_page.mjs';
+import { Cluster, freeAddresses } from '../support/cluster.mjs';
+import { launchBrowser } from '../support/console.mjs';
+import { eventually } from '../support/eventually.mjs';
+
+const secrets = { 'demo.secret': 'the demo secret 密钥', 'jwt.secret': 'j'.repeat(32) };
+
+async function startCluster() {
+  const all = await freeAddresses(9);
+  const [pages, apis, sockets] = [0, 3, 6].map((i) => all.slice(i, i + 3));
+  const cluster = await Cluster.plan([...signerOptions, '--cluster.groups=4', '--log.level=debug',
+    '--jwt.life-max=8s', '--jwt.connection-time-min=1s', '--jwt.close-jitter=0s']);
+  cluster.nodes.forEach((node, i) => {
+    const from = (list) => [...list.slice(i), ...list.slice(0, i)];
+    node.more.push(`--http.addr=${pages[i]}`, `--client-api.addr=${apis[i]}`,
+      `--gateway.ws-addr=${sockets[i]}`,
+      `--demo.client-api-urls=${from(apis).map((x) => `http://${x}`)}`,
+      `--demo.signer-urls=${from(pages).slice(1).map((x) => `http://${x}/demo/token`)}`,
+      `--demo.socket-urls=${sockets.map((x) => `ws://${x}`)}`);
+    for (const [name, text] of Object.entries(secrets))
+      writeFileSync(join(node.dataFolder, name), text, { mode: 0o600 });
+  });
+  return cluster.run();
+}
+
+const steps = {
+  async 'names, unread counts and typing'({ alice, bob }) {
+    await alice.view('no-chats');
+    await alice.click('New chat');
+    await alice.page.keyboard.type('bob\n');
+    await alice.shows('.conversation h2', 'Bob');
+    await alice.say('Hi Bob');
+    await alice.say('Lunch at one?');
+    await bob.shows('.row', /Alice.*Lunch at one\?2/);
+    await bob.page.waitForSelector('.row .avatar img');
+    assert.match(await bob.page.title(), /^\(2\) Bob/);
+    await bob.openChat('Alice');
+    await bob.lacks('.row .badge');
+    await eventually(async () => {
+      await bob.page.keyboard.type('.');
+      return await alice.page.textContent('.conversation .subtitle') === 'typing…';
+    }, 'the typing notice', 30_000);
+    await alice.view('typing');
+    await bob.say('Yes');
+    await alice.endsWith('Hi Bob', 'Lunch at one?', 'Yes');
+  },
+
+  async 'a group with members and roles'({ alice, bob, carol }) {
+    await alice.click('New chat');
+    await alice.page.getByRole('radio', { name: 'Group' }).check();
+    await alice.page.getByLabel('Group name').fill('Launch');
+    await alice.page.getByRole('checkbox', { name: 'Bob' }).check();
+    await alice.view('new-group');
+    await alice.click('Create group');
+    await alice.shows('.conversation header', /Launch.*2 members/);
+    await alice.click('Details');
+    await alice.click('Add members');
+    await alice.page.keyboard.type('carol\n');
+    await alice.click('Make Bob an admin');
+    await alice.shows('.members', /Alice.*Owner.*Bob.*Admin.*Carol/);
+    await alice.say('Welcome, both');
+    await carol.shows('.row', /Launch.*Alice: Welcome, both/);
+    await carol.view('phone-list');
+    await Promise.all([bob.openChat('Launch'), carol.openChat('Launch')]);
+    await alice.view('group-details');
+    await alice.click('Close', '.details');
+  },
+
+  async 'replies, edits and recalls'({ alice, bob, carol }) {
+    await carol.act('Welcome', '回复');
+    await carol.say('大家好');
+    await alice.shows('.message', /Carol.*Alice.*Welcome, both.*大家好/);
+    await alice.page.press('textarea', 'ArrowUp');
+    await becomes(() => alice.page.inputValue('textarea'), 'Welcome, both');
+    await alice.page.keyboard.type(' of you');
+    await alice.view('editing');
+    await alice.page.keyboard.press('Enter');
+    await bob.shows('.message', /Welcome, both of you.*edited/);
+    await carol.say('wrong group');
+    await bob.act('wrong group', 'Recall'); // as an admin
+    await bob.view('confirm-dark');
+    await bob.click('Recall', 'dialog');
+    await carol.endsWith('Welcome, both of you', '大家好', '消息已撤回');
+    await alice.shows('.row', /Launch.*Message recalled/);
+    await carol.view('phone-chat');
+  },
+
+  async 'a streamed answer'({ bob, cluster }) {
+    const node = cluster.node(3);
+    await sendText(node, 'bot', 'bob', '', { client_msg_no: 'answer', is_stream: 1 });
+    const event = (id, type, delta) => node.must('/message/event', { from_uid: 'bot',
+      channel_id: 'bob', channel_type: 1, client_msg_no: 'answer', event_id: id,
+      event_type: `stream.${type}`, payload: delta && { kind: 'text', delta } });
+    await bob.openChat('bot');
+    await event('1', 'delta', 'Run **this**:\n```sh\nmake ');
+    await bob.shows('[data-stream=open] pre', 'make');
+    await bob.view('stream-dark');
+    await event('2', 'delta', 'run\n```\n<b>Done</b>');
+    await event('3', 'close');
+    await bob.shows('[data-stream=closed]', 'Run this:make run<b>Done</b>');
+    await bob.openChat('Launch');
+  },
+
+  async 'a killed node and an expired token'({ alice, bob, carol, cluster }) {
+    await cluster.kill(1);
+    for (const text of ['one', 'two', 'three'])
+      await alice.say(text);
+    await bob.endsWith('Message recalled', 'one', 'two', 'three');
+    // Bob's node runs, so only an expired token has closed his connection.
+    await eventually(() => bob.sockets > 1, 'a second login of bob', 30_000);
+    await eventually(() => alice.urls.includes(`http://${cluster.node(2).http}/demo/token`),
+      'a token from another signer', 30_000);
+    await bob.say('four');
+    await carol.shows('.message', 'four');
+    await carol.say('five');
+    for (const tab of [alice, bob, carol]) {
+      await tab.endsWith('one', 'two', 'three', 'four', 'five');
+      assert.equal((await tab.texts()).length, 8);
+      await tab.lacks('[data-state=sending]');
+    }
+  },
+
+  async 'search, and the same chats after a reload'({ alice, bob }) {
+    await alice.page.keyboard.press('Control+k');
+    await alice.page.keyboard.type('lunch');
+    await alice.shows('.hit mark', 'Lunch');
+    await alice.page.keyboard.press('ArrowDown');
+    await alice.page.keyboard.press('Enter');
+    await alice.shows('.message.marked:focus', 'Lunch at one?');
+    await alice.view('search');
+
+    await bob.click('Details');
+    await bob.page.getByRole('switch', { name: 'Mute' }).click();
+    await bob.shows('.row', /Launch.*Muted/);
+    await bob.page.fill('textarea', 'not yet');
+    await bob.openChat('Alice');
+    await bob.shows('.row', /Draft: not yet/);
+    await bob.page.reload();
+    await bob.endsWith('Hi Bob', 'Lunch at one?', 'Yes');
+    await bob.shows('.row', /Launch.*Muted.*Draft: not yet/);
+    assert.equal(await bob.page.locator('.badge').count(), 0);
+  },
+
+  async 'a new name, and a removed member'({ alice, bob, carol }) {
+    await bob.page.click('.self');
+    await bob.page.getByLabel('Name', { exact: true }).fill('Robert');
+    await bob.view('profile-dark');
+    await bob.click('Save');
+    await alice.shows('.conversation h2', 'Robert');
+    await carol.click('详情');
+    await carol.shows('.members', 'Alice');
+    await carol.view('phone-details');
+    await bob.openChat('Launch');
+    await bob.click('Details');
+    await bob.click('Remove Carol');
+    await bob.click('Remove', 'dialog');
+    await carol.shows('.sidebar', '还没有聊天');
+    await bob.click('Leave group');
+    await bob.click('Leave group', 'dialog');
+    await bob.lacks('.row', 'Launch');
+  },
+};
+
+test('three users chat on three nodes', async (t) => {
+  const browser = await launchBrowser();
+  const cluster = await startCluster().catch(async (error) => {
+    await browser.close();
+    throw error;
+  });
+  const users = { alice: {}, bob: { colorScheme: 'dark' }, carol: { ...phone, locale: 'zh-CN' } };
+  try {
+    const tabs = Object.fromEntries(await Promise.all(Object.entries(users).map(
+      async ([uid, options], i) => {
+        const tab = Object.assign(await ChatTab.open(t, browser, options), { sockets: 0 });
+        tab.page.on('websocket', () => { tab.sockets += 1; });
+        const url = `http://${cluster.nodes[i].http}/demo/#user=${uid}`;
+        return [uid, await tab.logIn(url, secrets['demo.secret'])];
+      })));
+    for (const [name, step] of Object.entries(steps)) {
+      const start = Date.now();
+      await step({ ...tabs, cluster }).catch(async (cause) => {
+        for (const [uid, tab] of Object.entries(tabs))
+          await tab.view(`failed-${uid}`);
+        throw new Error(`in the step "${name}": ${cause.stack}`);
+      });
+      t.diagnostic(`${name}: ${Date.now() - start} ms`);
+    }
+    assert.deepEqual(Object.values(tabs).flatMap((x) => x.problems), []);
+    const visible = [...Object.values(tabs).flatMap((x) => x.urls),
+      ...cluster.nodes.map((x) => x.output)].join('\n');
+    assert.doesNotMatch(visible, /demo(.|%20)secret(.|%20)(密|%E5)|j{32}|eyJhbGci/);
+  } finally {
+    await browser.close();
+    await cluster.discard();
+  }
+});
