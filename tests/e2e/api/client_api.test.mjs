@@ -122,7 +122,10 @@ test('a member who returns gets no command from the absence', async (t) => {
 
 test('an edit passes the checks of a SEND', async (t) => {
   const back = await BackEnd.start(t);
-  back.answer = ({ body }) => body.map((x) => textOf(x) !== 'spam');
+  const verdicts = { spam: { allow: false, reason: 200 },
+    darn: { allow: true, payload: payloadOf('second') },
+    broken: { allow: true, payload: btoa('{"type":99}') } };
+  back.answer = ({ body }) => body.map((x) => verdicts[textOf(x)] ?? true);
   const [node, say, ann, ben] = await start(t, `--webhook.veto-addr=${back.url}`,
     '--webhook.veto-timeout=4s');
   const [id, direct] = [await say('first'), await say('first', person('ben'))];
@@ -144,16 +147,19 @@ test('an edit passes the checks of a SEND', async (t) => {
   assert.equal(await edit('x', { ...person('ben'), message_id: direct }), '403 not_allowed');
   assert.equal(await edit('x', { payload: btoa('{"type":99,"cmd":"typing"}') }),
     '400 invalid_request');
-  assert.equal(await edit('spam'), '403 not_allowed');
+  assert.equal(await edit('broken'), '400 invalid_request');
+  const { body } = await ann.call('/message/update', editOf(id, 'spam'));
+  assert.deepEqual([body.status, body.code, body.reason], [403, 'not_allowed', 200]);
   const [asked] = back.requests.at(-1).body;
-  assert.deepEqual([asked.from_uid, asked.channel_id, asked.message_idstr], ['ann', 'team', id]);
+  assert.deepEqual([asked.from_uid, asked.channel_id, asked.message_idstr, asked.device_flag],
+    ['ann', 'team', id, 1]);
   assert.equal(await edit('x', { message_id: direct }), '404 message_not_found');
 
   assert.equal(await ben.outcome('/message/update', editOf(id, 'x')), '403 not_allowed');
   assert.equal(await ben.outcome('/message/delete', { ...team, message_ids: [id] }),
     '403 not_allowed');
   assert.deepEqual(await history(ben), ['first']);
-  assert.equal(await edit('second'), '200');
+  assert.equal(await edit('darn'), '200');
   assert.deepEqual(await history(ben), ['second']);
 });
 

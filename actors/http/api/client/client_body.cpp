@@ -13,6 +13,10 @@ namespace {
 
 constexpr std::string_view json_white_space = " \t\r\n";
 
+/// Each value is an allocation. With the limit of the manager API, one body
+/// would delay all clients by 25 ms.
+constexpr std::size_t client_values_max = 4'096;
+
 /// The length up to which an error repeats the name of a field.
 constexpr std::size_t shown_field_bytes_max = 64;
 
@@ -84,7 +88,7 @@ result<checked_body, edit_error> check_client_body(const client_call& call,
   if (!body.starts_with('{'))
     return invalid_request("the body must be a JSON object");
   // The handler uses the same parser, so it finds the same channel.
-  json_fields fields{body};
+  json_fields fields{body, json_fields::on_conflict::reject, client_values_max};
   check_client_fields(fields, call, uid);
   auto channel = channel_to_check(fields, call.access);
   if (!fields.good())

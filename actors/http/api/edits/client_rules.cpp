@@ -63,8 +63,8 @@ waiting<errc> check_send_rates(http_call& call) {
   co_return paid ? errc::none : paid.error();
 }
 
-waiting<errc> ask_veto(http_call& call, edit_request& request,
-                       const stored_message& x) {
+waiting<veto_verdict> ask_veto(http_call& call, const edit_request& request,
+                               const stored_message& x) {
   submit_item item;
   item.flags = wire::flags_of(static_cast<std::uint8_t>(x.body.flags));
   item.setting = x.body.setting;
@@ -77,20 +77,40 @@ waiting<errc> ask_veto(http_call& call, edit_request& request,
   auto named = request.channel;
   if (auto peer = peer_channel_id(named, call.client->uid); !peer.empty())
     named.id = std::move(peer);
+  session_identity who;
+  who.device_flag = call.client->device_flag;
+  who.level = call.client->level;
   call.renew_deadline();
   const auto replies = call.expect<veto_verdicts>();
-  call.options.veto({{std::move(named), call.client->uid, &item}},
+  call.options.veto({{std::move(named), call.client->uid, &item, &who}},
                     replies.reply());
-  const auto verdicts = co_await replies.one();
+  auto verdicts = co_await replies.one();
   call.renew_deadline();
   if (!verdicts || verdicts->empty())
-    co_return errc::unavailable;
-  const auto& verdict = verdicts->front();
-  if (verdict.error != errc::none || !verdict.payload)
-    co_return verdict.error;
-  request.payload = *verdict.payload;
-  // Only the size can have become wrong.
-  co_return objection_to_edit(request, x) ? errc::too_large : errc::none;
+    co_return veto_verdict{errc::unavailable};
+  co_return std::move(verdicts->front());
+}
+
+/// A payload from the back end passes the same checks as the user's own.
+waiting<std::optional<edit_error>>
+apply_veto(http_call& call, edit_request& request, const stored_message& x) {
+  auto verdict = co_await ask_veto(call, request, x);
+  if (verdict.error != errc::none) {
+    auto why = rejected_like_send(verdict.error);
+    why.reason = verdict.reason;
+    co_return why;
+  }
+  // The back end may have banned the user in the meantime.
+  if (const auto e = co_await check_user_flags(call); e != errc::none)
+    co_return rejected_like_send(e);
+  if (!verdict.payload)
+    co_return std::nullopt;
+  request.payload = *std::move(verdict.payload);
+  if (request.payload.empty())
+    co_return invalid_request("payload must not be empty");
+  if (auto why = objection_to_edit(request, x))
+    co_return why;
+  co_return objection_to_payload(call, request.payload);
 }
 
 waiting<errc> check_channel_rules(http_call& call, const channel_key& channel) {
@@ -126,12 +146,9 @@ waiting<result<void, edit_error>> check_client_edit(http_call& call,
   auto e = co_await check_user_flags(call);
   if (e == errc::none)
     e = co_await check_send_rates(call);
-  if (e == errc::none && call.options.veto) {
-    e = co_await ask_veto(call, request, x);
-    // The back end may have banned the user in the meantime.
-    if (e == errc::none)
-      e = co_await check_user_flags(call);
-  }
+  if (e == errc::none && call.options.veto)
+    if (auto why = co_await apply_veto(call, request, x))
+      co_return *std::move(why);
   if (e == errc::none)
     e = co_await check_channel_rules(call, request.channel);
   if (e != errc::none)

@@ -36,11 +36,11 @@ std::size_t edited_payload_bytes_max(const channel_key& channel,
 } // namespace
 
 std::string edit_error::json() const {
-  return json_object{}
-    .number("status", status)
-    .text("code", code)
-    .text("msg", text)
-    .end();
+  json_object res;
+  res.number("status", status).text("code", code).text("msg", text);
+  if (reason != 0)
+    res.number("reason", reason);
+  return res.end();
 }
 
 edit_error edit_error_of(errc e) {

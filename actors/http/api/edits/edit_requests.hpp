@@ -21,6 +21,8 @@ struct edit_error {
   unsigned status = 0;
   std::string_view code;
   std::string text;
+  /// The reason code that the veto has chosen, or 0.
+  std::uint8_t reason = 0;
 
   /// Returns the body of the response.
   std::string json() const;

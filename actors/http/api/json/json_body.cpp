@@ -42,12 +42,12 @@ using json_kind = json_value::kind;
 
 /// No field that is read lies deeper; what does is passed over.
 constexpr std::size_t depth_max = 16;
-constexpr std::size_t values_max = 250'000;
 
 /// Builds the value of a body.
 class builder final : public wire::json_listener {
 public:
-  explicit builder(json_value& root) : root_(root) {
+  builder(json_value& root, std::size_t values_max)
+      : root_(root), values_max_(values_max) {
     // nop
   }
 
@@ -99,10 +99,11 @@ private:
     }
     if (opens)
       ++depth_;
-    return ++values_ <= values_max;
+    return ++values_ <= values_max_;
   }
 
   json_value& root_;
+  std::size_t values_max_;
   std::vector<json_value*> open_;
   std::size_t depth_ = 0;
   std::string name_;
@@ -111,12 +112,13 @@ private:
 
 } // namespace
 
-json_fields::json_fields(std::string_view body, on_conflict rule)
+json_fields::json_fields(std::string_view body, on_conflict rule,
+                         std::size_t values_max)
     : body_(std::make_shared<document>()), object_(&body_->root) {
   using verdict = wire::json_extent::verdict;
   body_->text = body;
   body_->rule = rule;
-  builder to{body_->root};
+  builder to{body_->root, values_max};
   auto read = wire::read_json(body, to);
   if (read.is == verdict::stopped)
     body_->fault

@@ -32,10 +32,12 @@ public:
 
   /// Reads a body; null is an object without fields. Use `take_last` only for
   /// the content of a payload.
-  /// Shape: at most 250,000 values, and nothing of what is nested deeper than
+  /// Shape: at most `values_max` values, and nothing of what is nested deeper
+  /// than
   ///        16 levels: what a body costs in memory is bounded.
   explicit json_fields(std::string_view body,
-                       on_conflict rule = on_conflict::reject);
+                       on_conflict rule = on_conflict::reject,
+                       std::size_t values_max = 250'000);
 
   /// A text of any content up to `bytes_max`.
   std::string text(std::string_view name, std::size_t bytes_max);

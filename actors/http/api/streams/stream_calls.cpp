@@ -3,6 +3,7 @@
 #include "actors/http/api/streams/stream_json.hpp"
 
 #include <algorithm>
+#include <functional>
 
 namespace jindou::actors::http {
 
@@ -18,10 +19,6 @@ streamed_among(std::span<const stored_message> messages) {
     if ((x.body.setting & wire::setting::stream) != 0)
       out.push_back(&x);
   return out;
-}
-
-bool is_for_back_end(const stream_state& x) {
-  return x.has_had_private_event();
 }
 
 fetch_streams streams_question(const channel_key& channel,
@@ -52,7 +49,8 @@ read_streams(http_call& call, const channel_key& channel,
       const auto& x = *left.front();
       left = left.subspan(1);
       if (call.client)
-        std::erase_if(streams, is_for_back_end);
+        std::erase_if(streams,
+                      std::mem_fn(&stream_state::has_had_private_event));
       if (streams.empty())
         continue;
       out[x.seq] = streams_json(x.body.client_msg_no, streams, detail);

@@ -57,6 +57,13 @@ TEST(client_api_test, rejects_other_fields_and_values_above_their_limit) {
       << more;
 }
 
+TEST(client_api_test, rejects_a_body_with_thousands_of_values) {
+  std::string body = R"({"payload":[0)";
+  for (int i = 0; i < 5'000; ++i)
+    body += ",0";
+  EXPECT_EQ(body_for_ann("/message/search", body + "]}"), "400");
+}
+
 TEST(client_api_test, rejects_command_channels_and_stored_ids_of_chats) {
   for (const auto* body : {R"({"channel_id":"g____cmd","channel_type":2})",
                            R"({"channel_id":"ann@ben","channel_type":1})",

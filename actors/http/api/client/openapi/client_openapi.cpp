@@ -40,6 +40,7 @@ constexpr std::string_view client_frame = R"({
    "properties": {
     "status": {"type": "integer", "description": "The HTTP status."},
     "code": {"type": "string", "description": "The reason, for programs."},
+    "reason": {"type": "integer", "description": "The veto's reason code."},
     "msg": {"type": "string", "description": "The reason, for people."}}}}}})";
 
 /// Follows references, also one that is wrapped to give it a description.
