@@ -48,8 +48,8 @@ std::map<const client_call*, http_handler> client_handlers() {
 
 /// Returns a short name for the token of a request. Nobody can use up the rate
 /// of this name without knowing the token.
-std::string name_of_credentials(const client_headers& x) {
-  const salted_hash hash;
+std::string name_of_credentials(const client_headers& x,
+                                const salted_hash& hash) {
   return std::to_string(hash(x.authorization) + 31 * hash(x.uid));
 }
 
@@ -87,7 +87,7 @@ private:
 
   /// Limits the rate of a token first, because its check reads the store.
   waiting<result<void, edit_error>> identify(http_call& call) {
-    const auto name = name_of_credentials(call.request.client);
+    const auto name = name_of_credentials(call.request.client, hash_);
     if (!call.request.client.authorization.empty()
         && tokens_.take(user_rate(), name, 1, steady_ms()) == 0)
       co_return too_many_calls();
@@ -195,6 +195,7 @@ private:
   synced_commands synced_;
   std::optional<std::uint64_t> epoch_;
   call_budget budget_;
+  salted_hash hash_;
   rate_table tokens_{rated_names_max};
   rate_table unpaid_{rated_names_max};
 };
