@@ -143,12 +143,12 @@ TEST(conversation_list_test, hid_new_messages_from_who_had_seen_lost_ones) {
 TEST(conversation_list_test, reads_no_more_than_decides) {
   auto of = of_group("g", 0, 5);
   of.deleted_at = 6;
-  auto range = deciding_range("u", of, 1'000'000, 15);
+  auto range = jindou::actors::deciding_range("u", of, 1'000'000, 15);
   EXPECT_EQ(range.limit, 15U);
   EXPECT_EQ(range.last, 1'000'000U);
   EXPECT_EQ(range.own_of, "u");
   EXPECT_EQ(range.own_above, 6U);
-  EXPECT_EQ(deciding_range("u", of, 7, 0).limit, 1U);
+  EXPECT_EQ(jindou::actors::deciding_range("u", of, 7, 0).limit, 1U);
 }
 
 TEST(conversation_list_test, leaves_as_many_unread_as_it_is_told) {

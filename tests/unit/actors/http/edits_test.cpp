@@ -199,10 +199,10 @@ TEST(update_feed_test, lists_no_tombstone_of_a_purged_message) {
 }
 
 TEST(update_feed_test, finds_the_name_directly_before_another) {
-  EXPECT_LT(name_before("ben"), "ben");
-  EXPECT_GT(name_before("ben"), "bem" + std::string(2'046, '\xff'));
-  EXPECT_LT(name_before("b\x80"), "b\x80");
-  EXPECT_EQ(name_before("b\x01"), "b");
+  EXPECT_LT(actors::name_before("ben"), "ben");
+  EXPECT_GT(actors::name_before("ben"), "bem" + std::string(2'046, '\xff'));
+  EXPECT_LT(actors::name_before("b\x80"), "b\x80");
+  EXPECT_EQ(actors::name_before("b\x01"), "b");
 }
 
 TEST_F(edit_endpoints_test, names_upgrade_finalize_below_the_second_level) {
