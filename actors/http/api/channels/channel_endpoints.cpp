@@ -40,6 +40,10 @@ waiting<http_answer> by_caller(http_call& call) {
   return call.client ? ForClient(call) : ForManager(call);
 }
 
+constexpr http_handler add_subscribers
+  = by_caller<steps<parse_subscriber_add, carry_out_with_roles, ok_json>,
+              add_as_client>;
+
 auto read_allow_list(http_call& call, channel_key channel) {
   return read_members(call, std::move(channel), command::list::allow);
 }
@@ -80,9 +84,7 @@ std::span<const route> channel_routes() {
     {"POST", "/channel/info", steps<parse_channel_flags, put_channel, ok_json>},
     {"POST", "/channel/delete",
      steps<parse_channel_delete, carry_out_if_found, ok_json>},
-    {"POST", "/channel/subscriber_add",
-     by_caller<steps<parse_subscriber_add, carry_out_with_roles, ok_json>,
-               add_as_client>},
+    {"POST", "/channel/subscriber_add", add_subscribers},
     {"POST", "/channel/subscriber_remove",
      by_caller<steps<parse_subscriber_remove, carry_out, ok_json>,
                remove_as_client>},
