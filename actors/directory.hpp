@@ -205,8 +205,7 @@ private:
   static std::array<shard, shard_count> make_shards(const salted_hash& hash) {
     return [&]<std::size_t... I>(std::index_sequence<I...>) {
       return std::array<shard, shard_count>{((void)I, shard{hash})...};
-    }
-    (std::make_index_sequence<shard_count>{});
+    }(std::make_index_sequence<shard_count>{});
   }
 
   directory_options options_;

@@ -130,7 +130,7 @@ std::unique_ptr<spdlog::formatter> make_formatter(bool json, bool for_journal) {
 bool is_journal(int fd) {
   // NOLINTNEXTLINE(concurrency-mt-unsafe): nobody sets the environment
   const auto* stream = std::getenv("JOURNAL_STREAM");
-  struct stat now {};
+  struct stat now{};
   return stream != nullptr && ::fstat(fd, &now) == 0
          && stream
               == std::to_string(now.st_dev) + ":" + std::to_string(now.st_ino);

@@ -75,7 +75,7 @@ result<void> plain_file::sync() {
 }
 
 result<std::uint64_t> plain_file::size() const {
-  struct stat now {};
+  struct stat now{};
   if (::fstat(fd_, &now) != 0)
     return failed("look at ");
   return static_cast<std::uint64_t>(now.st_size);

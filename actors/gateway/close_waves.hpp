@@ -21,8 +21,8 @@ public:
   /// The last wave starts at most `time` after the first one.
   constexpr close_waves(std::size_t clients, std::chrono::milliseconds time)
       : count_(std::clamp<std::size_t>(
-        share_of(clients, clients_per_wave), 1,
-        1 + static_cast<std::size_t>(std::max(time, {}) / pause))) {
+          share_of(clients, clients_per_wave), 1,
+          1 + static_cast<std::size_t>(std::max(time, {}) / pause))) {
     // nop
   }
 

@@ -29,7 +29,7 @@ void remote_rows::begin_list(node_id node) {
 }
 
 void remote_rows::end_list(node_id node) {
-  JINDOU_MUTANT_POINT("rows-of-old-link-kept", return );
+  JINDOU_MUTANT_POINT("rows-of-old-link-kept", return);
   end_older_lists(sources_[node]);
 }
 

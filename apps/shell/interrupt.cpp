@@ -12,7 +12,7 @@ volatile std::sig_atomic_t noted = 0;
 } // namespace
 
 void catch_interrupts() {
-  struct sigaction x {};
+  struct sigaction x{};
   // SA_RESTART is not set, so the signal also interrupts a blocking read.
   x.sa_handler = [](int) { noted = 1; };
   sigaction(SIGINT, &x, nullptr);

@@ -102,7 +102,7 @@ void replica::truncate(log_index from) {
   JINDOU_ASSERT(from > commit_);
   jobs_.truncate(from);
   log_.cut(from);
-  JINDOU_MUTANT_POINT("members-not-rolled-back", return );
+  JINDOU_MUTANT_POINT("members-not-rolled-back", return);
   if (std::erase_if(memberships_, [from](auto& x) { return x.at >= from; }) > 0)
     use_newest_members();
 }

@@ -30,7 +30,8 @@ public:
     // nop
   }
 
-  result(const result& other) requires std::is_copy_constructible_v<T>
+  result(const result& other)
+    requires std::is_copy_constructible_v<T>
       : has_value_(other.has_value_) {
     if (has_value_)
       new (&value_) T(other.value_);

@@ -83,7 +83,7 @@ durations::counts handler_metric::runs() const {
 }
 
 std::uint64_t
-handler_metric::sum_of(std::atomic<std::uint64_t> shard::*which) const {
+handler_metric::sum_of(std::atomic<std::uint64_t> shard::* which) const {
   std::uint64_t sum = 0;
   for (auto& x : shards_)
     sum += (x.*which).load(std::memory_order_relaxed);

@@ -72,7 +72,7 @@ private:
     std::array<std::atomic<std::uint64_t>, durations::counts{}.size()> runs{};
   };
 
-  std::uint64_t sum_of(std::atomic<std::uint64_t> shard::*which) const;
+  std::uint64_t sum_of(std::atomic<std::uint64_t> shard::* which) const;
 
   event_type event_;
   std::string handler_;

@@ -47,7 +47,7 @@ command::table_put put_row(const Row& x) {
 
 /// Makes `x` leave a field of an existing row as it is.
 template <class Row, class T>
-void keep_field(command::table_put& x, T Row::*member) {
+void keep_field(command::table_put& x, T Row::* member) {
   x.kept |= 1U << column_index(member);
 }
 

@@ -52,7 +52,7 @@ Row take_row(row_values& from) {
 
 /// Returns the index of the column that stores a field.
 template <class Row, class T>
-std::size_t column_index(T Row::*member) {
+std::size_t column_index(T Row::* member) {
   const Row row{};
   std::size_t res = 0;
   auto found = false;
@@ -139,7 +139,7 @@ struct range_of : row_range {
   }
 
   template <class T>
-  range_of where(T Row::*member, const std::type_identity_t<T>& x) && {
+  range_of where(T Row::* member, const std::type_identity_t<T>& x) && {
     only = {column_index(member), column_value(x)};
     return std::move(*this);
   }

@@ -18,7 +18,9 @@ class basic_json_writer {
 public:
   using writer = basic_json_writer;
 
-  basic_json_writer() requires std::same_as<Buffer, std::string> : out_("{") {
+  basic_json_writer()
+    requires std::same_as<Buffer, std::string>
+      : out_("{") {
     // nop
   }
 

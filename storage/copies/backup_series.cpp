@@ -41,7 +41,7 @@ bool is_absent(const std::string& path) {
 }
 
 std::string stamp_of_file(const std::string& path) {
-  struct stat x {};
+  struct stat x{};
   if (::stat(path.c_str(), &x) != 0)
     return "error " + std::to_string(errno) + ';';
   return std::to_string(x.st_ino) + ' ' + std::to_string(x.st_size) + ' '

@@ -77,7 +77,7 @@ result<std::uint64_t> make_draft(const std::string& path,
 
 result<shrunk_store> shrink(const std::string& data_dir) {
   auto path = data_dir + "/store.db";
-  struct stat old {};
+  struct stat old{};
   if (::stat(path.c_str(), &old) != 0)
     return system_error(errno, "access " + path);
   auto folder = data_folder::open(data_dir);

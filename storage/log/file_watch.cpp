@@ -31,7 +31,7 @@ dev_t device_of(const struct statx& x) {
 
 result<void> file_watch::add(const std::string& store) {
   for (const auto& path : {store, store + "-wal"}) {
-    struct statx now {};
+    struct statx now{};
     if (!read_identity(path, now))
       return gone(path, errno);
     files_.push_back({path, device_of(now), now.stx_ino});
@@ -41,7 +41,7 @@ result<void> file_watch::add(const std::string& store) {
 
 result<void> file_watch::look() const {
   for (const auto& x : files_) {
-    struct statx now {};
+    struct statx now{};
     if (!read_identity(x.path, now))
       return gone(x.path, errno);
     if (device_of(now) != x.device || now.stx_ino != x.number)

@@ -27,7 +27,7 @@ constexpr std::uint64_t least_bite = 1 << 20;
 /// An open-file-description lock: unlike a POSIX lock it is not lost when
 /// another descriptor of the file is closed, and it guards within a process.
 bool lock_whole(int fd) {
-  struct flock range {};
+  struct flock range{};
   range.l_type = F_WRLCK;
   range.l_whence = SEEK_SET;
   return ::fcntl(fd, F_OFD_SETLK, &range) == 0;
@@ -35,7 +35,7 @@ bool lock_whole(int fd) {
 
 /// What cannot be looked at counts as there.
 bool is_there(const std::string& path) {
-  struct stat ignored {};
+  struct stat ignored{};
   return ::stat(path.c_str(), &ignored) == 0 || errno != ENOENT;
 }
 
@@ -111,7 +111,7 @@ bool data_folder::reserve(std::uint64_t bytes) {
   auto fd = ::open(name.c_str(), O_RDWR | O_CREAT | O_CLOEXEC, 0600);
   if (fd < 0)
     return false;
-  struct stat now {};
+  struct stat now{};
   auto wanted = static_cast<off_t>(bytes);
   auto there = ::fstat(fd, &now) == 0;
   if (there && now.st_size > wanted)
@@ -129,7 +129,7 @@ bool data_folder::reserve(std::uint64_t bytes) {
 }
 
 std::uint64_t data_folder::reserved() const {
-  struct stat now {};
+  struct stat now{};
   auto there = ::stat(reserve_path().c_str(), &now) == 0;
   return there ? static_cast<std::uint64_t>(now.st_size) : 0;
 }
@@ -145,7 +145,7 @@ std::uint64_t data_folder::use_reserve() {
 }
 
 result<std::uint64_t> data_folder::free_bytes() const {
-  struct statvfs now {};
+  struct statvfs now{};
   if (::statvfs(path_.c_str(), &now) != 0)
     return system_error(errno, "get the free disk space of " + path_);
   return std::uint64_t{now.f_bavail} * now.f_frsize;
@@ -154,7 +154,7 @@ result<std::uint64_t> data_folder::free_bytes() const {
 // -- the store ----------------------------------------------------------------
 
 bool data_folder::has_store() const {
-  struct stat now {};
+  struct stat now{};
   return ::stat(store_path().c_str(), &now) == 0 && now.st_size > 0;
 }
 

@@ -50,7 +50,7 @@ private:
     const char* name;
     double per_second;
     attack strike;
-    population isolation_load::*whose;
+    population isolation_load::* whose;
   };
 
   // -- before -----------------------------------------------------------------

@@ -207,9 +207,7 @@ void expect_replayed(group_store& store, rows& disk, group_life& life,
   auto& start = store.start_of(group);
   auto& tables = *store.state->find(group);
   replay other{start.row};
-  auto at = [&](raft::log_index i) -> auto& {
-    return disk[group][i - 2];
-  };
+  auto at = [&](raft::log_index i) -> auto& { return disk[group][i - 2]; };
   ASSERT_LE(start.cut.applied, life.log(group).commit);
   ASSERT_EQ(start.tail.size(), life.log(group).last() - start.cut.applied);
   for (raft::log_index i = 2; i <= start.cut.applied; ++i)

@@ -91,12 +91,12 @@ void read_rows(member& at, chat of,
                       std::stoul(std::string{one.body.payload})});
     take(std::move(rows));
   };
-  at.barrier(
-    false, on_success<void>(at, [&at, of, found] {
-      history_range all{.channel = key_of(of),
-                        .limit = limits::history_rows_max};
-      at.deliver(history_request{std::move(all), make_reply<history>(found)});
-    }));
+  at.barrier(false, on_success<void>(at, [&at, of, found] {
+               history_range all{.channel = key_of(of),
+                                 .limit = limits::history_rows_max};
+               at.deliver(
+                 history_request{std::move(all), make_reply<history>(found)});
+             }));
 }
 
 } // namespace

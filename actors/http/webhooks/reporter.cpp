@@ -116,8 +116,7 @@ reporter::~reporter() {
 
 void reporter::start(reply_ptr<void> done) {
   awaited_ = std::move(done);
-  loop_.start(
-    "webhook-feeds", [this] { return step(); }, report_exception);
+  loop_.start("webhook-feeds", [this] { return step(); }, report_exception);
 }
 
 void reporter::drain(reply_ptr<void> done) {

@@ -68,8 +68,7 @@ void answer_backups(const node_parts& of, const request& asked,
     to->answer(backup_status(of));
   };
   if (verb == "list")
-    answer_dated_page(
-      of, asked, [&of] { return stored_backups(of); }, answer);
+    answer_dated_page(of, asked, [&of] { return stored_backups(of); }, answer);
   else if (verb != "status")
     answer->answer(ended(outcome::usage, "usage: backups [status|list]"));
   else if (asked.relayed)

@@ -48,7 +48,7 @@ inspector_state::promise inspector_state::on_question(const command_runner& of,
     = make_reply<std::string>([this, number, me](result<std::string> x) {
         auto said = x ? std::move(*x)
                       : encode_failure(
-                        "the node dropped the request without a response");
+                          "the node dropped the request without a response");
         caf::anon_send(me, task([this, number, said = std::move(said)] {
                          answer(number, said);
                        }));

@@ -101,7 +101,7 @@ message_traces::message_traces(const trace_memory::view& from,
 message_traces::message_traces(const trace_memory::view& from,
                                const channel_key& channel)
     : message_traces(
-      from, 0, [&](const read_trace& x) { return is_sent_to(x, channel); }) {
+        from, 0, [&](const read_trace& x) { return is_sent_to(x, channel); }) {
   // nop
 }
 

@@ -50,8 +50,8 @@ std::uint64_t wall_clock() {
 }
 
 bool same_disk(const std::string& one, const std::string& other) {
-  struct stat a {};
-  struct stat b {};
+  struct stat a{};
+  struct stat b{};
   return stat(one.c_str(), &a) == 0 && stat(other.c_str(), &b) == 0
          && a.st_dev == b.st_dev;
 }

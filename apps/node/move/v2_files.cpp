@@ -64,7 +64,7 @@ std::vector<fs::path> entries_in(const fs::path& folder) {
 }
 
 std::int64_t modified_ms(const fs::path& file) {
-  struct stat found {};
+  struct stat found{};
   if (::stat(file.c_str(), &found) != 0)
     return 0;
   return found.st_mtim.tv_sec * 1'000 + found.st_mtim.tv_nsec / 1'000'000;

@@ -85,12 +85,8 @@ peer::receiver repair_receiver(const caf::actor& repairer) {
   auto forward = [to = repairer.address()](repair_input x) {
     caf::anon_send(caf::actor_cast<caf::actor>(to), std::move(x));
   };
-  return {[forward](const peer::link_state& x) {
-            forward({x, {}});
-          },
-          [forward](peer::batch x) {
-            forward({std::nullopt, std::move(x)});
-          }};
+  return {[forward](const peer::link_state& x) { forward({x, {}}); },
+          [forward](peer::batch x) { forward({std::nullopt, std::move(x)}); }};
 }
 
 } // namespace jindou::app

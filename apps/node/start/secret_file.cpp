@@ -98,7 +98,7 @@ result<std::string, start_error> read_secret(const secret_file& x) {
 }
 
 result<std::string, start_error> secret_of(const secret_file& x) {
-  struct stat info {};
+  struct stat info{};
   if (stat(x.path.c_str(), &info) == 0) {
     // Docker mounts an empty directory if the file is missing on the host.
     if (S_ISDIR(info.st_mode))

@@ -171,7 +171,7 @@ std::optional<std::int64_t> proposal_line::committed(std::uint64_t number,
 
 void proposal_line::skip_to(proposal_number number) {
   JINDOU_ASSERT(!awaited());
-  JINDOU_MUTANT_POINT("snapshot-keeps-proposals", return );
+  JINDOU_MUTANT_POINT("snapshot-keeps-proposals", return);
   if (number.boot != last_.boot)
     return;
   committed_ = std::max(committed_, std::min(number.count, furthest_));

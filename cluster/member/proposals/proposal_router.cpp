@@ -109,7 +109,7 @@ std::uint64_t proposal_router::highest_boot(node_id node) const {
 }
 
 void proposal_router::require_boot_above(std::uint64_t boot) {
-  JINDOU_MUTANT_POINT("boot-of-predecessor", return );
+  JINDOU_MUTANT_POINT("boot-of-predecessor", return);
   if (roster_.options.boot <= boot && !std::exchange(restarting_, true))
     roster_.replicas.out().restart_above = boot;
 }

@@ -261,9 +261,8 @@ void channel_overlay::seal_senders(cached_channel& of, journal& into,
 void channel_overlay::seal_journal(state_change& to) {
   if (pending_.empty() && lost_sender_.empty())
     return;
-  auto order = [](const journal_entry& x) {
-    return std::pair{x.chan_no, x.seq};
-  };
+  auto order
+    = [](const journal_entry& x) { return std::pair{x.chan_no, x.seq}; };
   std::ranges::sort(pending_, {}, order);
   auto changed = std::exchange(lost_sender_, {});
   for (auto& x : pending_)

@@ -44,7 +44,7 @@ void change_marks::report(chat_change::kind what, const channel_key& channel,
 // -- channels -----------------------------------------------------------------
 
 result<void> change_marks::mark(const channel_key& channel,
-                                std::uint64_t channel_row::*what) {
+                                std::uint64_t channel_row::* what) {
   if (!are_kept() || is_command_channel(channel.id))
     return {};
   auto old = state_.rows().find<channel_row>(channel);

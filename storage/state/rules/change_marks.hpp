@@ -64,7 +64,7 @@ private:
   using channel_row = keyed::channel_change_row;
 
   result<void> mark(const channel_key& channel,
-                    std::uint64_t channel_row::*what);
+                    std::uint64_t channel_row::* what);
   bool marks(const conversation_row& x) const;
   void mark(const std::string& uid, const channel_key& channel);
   result<void> end_cursors(std::string_view uid, std::uint64_t before);

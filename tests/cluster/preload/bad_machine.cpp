@@ -70,7 +70,7 @@ void remember(int undo, int fd, std::uint64_t length, off_t at) {
 }
 
 bool would_grow(int fd, off_t to) {
-  struct stat file {};
+  struct stat file{};
   return ::fstat(fd, &file) == 0 && to > file.st_size;
 }
 

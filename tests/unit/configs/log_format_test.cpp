@@ -82,7 +82,7 @@ TEST(log_format_test, gave_the_journal_one_level_for_all) {
 TEST(log_format_test, knows_the_journal_by_its_stream) {
   int ends[2];
   ASSERT_EQ(::pipe(ends), 0);
-  struct stat now {};
+  struct stat now{};
   ASSERT_EQ(::fstat(ends[1], &now), 0);
   auto stream = std::to_string(now.st_dev) + ":" + std::to_string(now.st_ino);
   EXPECT_FALSE(is_journal(ends[1]));

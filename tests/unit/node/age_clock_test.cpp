@@ -20,9 +20,8 @@ protected:
 
   void restart(std::shared_ptr<cluster::host_port> host = nullptr) {
     steady = 0;
-    ages.emplace(folder.path(), std::move(host), [this] {
-      return cluster::moment{time + error, steady};
-    });
+    ages.emplace(folder.path(), std::move(host),
+                 [this] { return cluster::moment{time + error, steady}; });
     ages->keep_file();
   }
 

@@ -103,7 +103,7 @@ inline const bool has_test_tables
 namespace jindou::keyed {
 
 template <class Row>
-requires test::test_tables::contains<Row>
+  requires test::test_tables::contains<Row>
 constexpr bool is_feature_table<Row> = true;
 
 } // namespace jindou::keyed

@@ -63,9 +63,10 @@ rejection::context change_feed::context() const {
 }
 
 std::size_t change_feed::request_size(const group_state& x) const {
-  return x.blocked ? 1
-                   : size_.value(
-                     services_.config->webhook.msg_notify_event_count_per_push);
+  return x.blocked
+           ? 1
+           : size_.value(
+               services_.config->webhook.msg_notify_event_count_per_push);
 }
 
 bool change_feed::is_due(group_id group, std::int64_t now_ms) {

@@ -16,8 +16,7 @@ http_client::http_client(shared_options config, destinations all,
       health_(std::move(health)),
       pool_([this](const url& to) { return connect(to); },
             config_->webhook.pool_size) {
-  loop_.start(
-    "webhook-http", [this] { return step(); }, report_exception);
+  loop_.start("webhook-http", [this] { return step(); }, report_exception);
 }
 
 http_client::~http_client() {

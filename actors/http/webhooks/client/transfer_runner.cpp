@@ -59,7 +59,7 @@ struct transfer_runner::parts {
 
 transfer_runner::transfer_runner(const event_loop& loop)
     : parts_(std::make_unique<parts>(
-      parts{descriptor{loop.context(), epoll_create1(EPOLL_CLOEXEC)}})) {
+        parts{descriptor{loop.context(), epoll_create1(EPOLL_CLOEXEC)}})) {
   auto* multi = parts_->multi.get();
   curl_multi_setopt(multi, CURLMOPT_SOCKETFUNCTION, watch_socket);
   curl_multi_setopt(multi, CURLMOPT_SOCKETDATA, &parts_->sockets);

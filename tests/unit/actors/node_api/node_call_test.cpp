@@ -15,9 +15,7 @@ namespace {
 namespace flag_bits = command::channel_flags;
 
 template <class Query>
-concept names_its_owner = requires(const Query& x) {
-  owner_of(x);
-};
+concept names_its_owner = requires(const Query& x) { owner_of(x); };
 
 struct query_without_owner {
   std::string uid;

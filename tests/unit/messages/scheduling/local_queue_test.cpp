@@ -213,8 +213,8 @@ TEST_F(local_queue_test, the_raft_host_does_not_wait_for_the_next_commit) {
 
 TEST_F(local_queue_test, a_busy_raft_host_leaves_the_io_thread) {
   local_queue io{on(thread_kind::client_io)};
-  local_queue::schedule(make(
-    'h', job_kind::raft_host, [] { pass(local_queue::budget / 2); }, 9));
+  local_queue::schedule(
+    make('h', job_kind::raft_host, [] { pass(local_queue::budget / 2); }, 9));
   io.run();
   EXPECT_EQ(ran, "hh");
   EXPECT_EQ(taken_from(services), "h");
@@ -223,8 +223,7 @@ TEST_F(local_queue_test, a_busy_raft_host_leaves_the_io_thread) {
 
 TEST_F(local_queue_test, a_busy_ordinary_actor_goes_to_the_end_of_the_queue) {
   local_queue worker{on(thread_kind::worker)};
-  worker.run_own(make(
-    'u', job_kind::ordinary, [] {}, 2));
+  worker.run_own(make('u', job_kind::ordinary, [] {}, 2));
   EXPECT_EQ(ran, "u");
   EXPECT_EQ(taken_from(workers), "u");
 }
