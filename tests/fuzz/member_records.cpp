@@ -5,6 +5,8 @@
 
 #include <memory>
 #include <set>
+#include <string_view>
+#include <utility>
 
 // Fuzzes the records of member changes and snapshots: member lists, statuses,
 // chunk requests and chunk responses. What a decoder accepts must be within the
@@ -28,15 +30,32 @@ void check_member_list(const member_list& x) {
   require(again && *again == x);
 }
 
+// These texts are shown in a terminal.
+void check_shown_text(std::string_view text) {
+  for (auto c : text)
+    require(static_cast<unsigned char>(c) >= ' ');
+}
+
+/// Checks the texts of `x`, and returns the profile without them.
+member_profile_ptr without_shown_texts(member_profile x) {
+  check_shown_text(std::exchange(x.restart_problem, {}));
+  check_shown_text(std::exchange(x.link_problem, {}));
+  for (auto& option : x.options) {
+    check_shown_text(std::exchange(option.name, {}));
+    check_shown_text(std::exchange(option.shown, {}));
+  }
+  return std::make_shared<const member_profile>(std::move(x));
+}
+
 void check_member_status(const cluster::member_status& x) {
   if (x.list)
     check_member_list(*x.list);
-  // The text is shown in a terminal.
-  for (auto c : x.copy.blocked)
-    require(static_cast<unsigned char>(c) >= ' ');
-  // Escaping can change the text again, so leave it out of the comparison.
+  // Escaping can make a text longer than its limit, so leave the texts out of
+  // the comparison.
   auto plain = x;
-  plain.copy.blocked.clear();
+  check_shown_text(std::exchange(plain.copy.blocked, {}));
+  if (x.profile)
+    plain.profile = without_shown_texts(*x.profile);
   auto again = cluster::decode_status(encode(plain));
   require(again && encode(*again) == encode(plain));
 }
@@ -69,11 +88,15 @@ inputs member_record_seeds() {
      {{1023, "::1", 1}, 6, member_state::lost}}});
   const cluster::member_status status{
     list, true, 3, {2, 1'000, 50, "the disk is full"}, {{1, 2, true}, {3}}};
+  auto with_profile = status;
+  with_profile.profile = std::make_shared<const member_profile>(member_profile{
+    {{"search.on", "true", 7}}, 3, 1, "the certificate expired"});
   const cluster::chunk_request request{1, 2, 3, 4'096};
   const cluster::chunk_response chunk{
     request, errc::none, 5, {90, 4, 7, 100, shared_bytes{bytes_of("rows")}}};
   return {chosen(0, encode(*list)),
           chosen(1, encode(status)),
+          chosen(1, encode(with_profile)),
           chosen(1, encode(cluster::member_status{})),
           chosen(2, encode(request)),
           chosen(3, encode(chunk)),
