@@ -21,6 +21,8 @@
 #include "messages/log/command.hpp"
 #include "tests/fuzz/target.hpp"
 
+#include <concepts>
+
 // The body of every endpoint. What is taken becomes commands that the log can
 // hold, and batches whose names are within bounds.
 
@@ -141,18 +143,6 @@ void check(const command::event_put& x) {
   require(!compact_json(shown).empty());
 }
 
-void check(const command::conversation_put& x) {
-  check_command(x);
-}
-
-void check(const command::conversation_drop& x) {
-  check_command(x);
-}
-
-void check(const command::device_put& x) {
-  check_command(x);
-}
-
 void check(const imported_state_request& x) {
   for (const auto& user : x.users) {
     const std::vector<user_view> views(user.devices.size() + 1);
@@ -192,13 +182,29 @@ void check(const extras_request& x) {
 
 void check(const feed_request& x) {
   check(x.login_uid);
-  require(name_before(x.login_uid) < x.login_uid);
-  require(name_before(x.channel.id) < x.channel.id);
+  require(actors::name_before(x.login_uid) < x.login_uid);
+  require(actors::name_before(x.channel.id) < x.channel.id);
   require(!compact_json(feed_json(x, {}, {}, 0)).empty());
 }
 
 void check(const connection_request& x) {
   check(x.uid);
+}
+
+void check(const channels_request& x) {
+  check_name(x.uid);
+  require(x.channels.size() <= social_rows_max);
+}
+
+void check(const members_request& x) {
+  check(x.channel);
+  require(x.limit >= 1 && x.limit <= social_rows_max);
+}
+
+/// A request that is its command.
+template <std::convertible_to<command::any> Command>
+void check(const Command& x) {
+  check_command(x);
 }
 
 template <class T>
@@ -260,6 +266,7 @@ constexpr parser parsers[] = {parse<parse_user_token>,
                               parse<parse_members>,
                               parse<parse_group_create>,
                               parse<parse_group_add>,
+                              parse<parse_group_remove>,
                               parse<parse_role>,
                               parse<parse_settings>,
                               parse<parse_edit>,
@@ -289,6 +296,9 @@ inputs seeds() {
     R"("channel_id":"a","channel_type":1,)"
     R"("channels":[{"channel_id":"g","channel_type":2}]})",
     R"(["a","b"])",
+    R"({"uid":"a","login_uid":"a","channel_id":"g","channel_type":2,)"
+    R"("request_id":"r","subscribers":["b"],"name":"n","logo":"l","extra":{},)"
+    R"("member_uid":"b","role":2,"mute":1,"stick":0,"draft":"d","after":"a"})",
     R"({"login_uid":"a","channel_id":"b","channel_type":1,"message_id":"7",)"
     R"("expected_version":"0","expected_content_epoch":"0","request_id":"r",)"
     R"("payload":"aGk=","message_seqs":[1],"update_cursor":""})",
