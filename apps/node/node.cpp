@@ -17,6 +17,11 @@ namespace jindou::app {
 
 namespace {
 
+void end_actor(const sweeper_actor& x) {
+  if (x)
+    caf::anon_send_exit(x, caf::exit_reason::user_shutdown);
+}
+
 /// Ends the actors of a directory and waits until they are gone, for as long as
 /// a handler may take.
 template <class Directory>
@@ -293,9 +298,7 @@ void node::impl::stop() {
   search_ = nullptr;
   user_tasks_ = nullptr;
   notices_ = nullptr;
-  if (sweeper_)
-    caf::anon_send_exit(std::exchange(sweeper_, nullptr),
-                        caf::exit_reason::user_shutdown);
+  end_actor(std::exchange(sweeper_, nullptr));
   change_router_->close();
   jwt_.close();
   end_all(users_);

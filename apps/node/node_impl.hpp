@@ -94,7 +94,6 @@ private:
   actors::http::node_functions node_functions_of();
   actors::http::http_options http_options_of();
   actors::http::route_addresses addresses() const;
-  std::vector<node_id> member_ids() const;
   void add_gauges();
   void add_known_gauges();
   void add_pool_gauges();

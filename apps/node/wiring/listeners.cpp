@@ -87,6 +87,14 @@ std::string shared_folder(const std::string& name) {
   return (self.parent_path().parent_path() / "share/jindou" / name).string();
 }
 
+std::vector<node_id> member_ids(const raft_snapshot& status) {
+  std::vector<node_id> res;
+  res.reserve(status.members.size());
+  for (const auto& x : status.members)
+    res.push_back(x.listed.node());
+  return res;
+}
+
 } // namespace
 
 std::string node::impl::why_console_is_off() const {
@@ -193,15 +201,6 @@ actors::http::node_functions node::impl::node_functions_of() {
   return x;
 }
 
-std::vector<node_id> node::impl::member_ids() const {
-  auto status = replicas_->host()->snapshot();
-  std::vector<node_id> res;
-  res.reserve(status->members.size());
-  for (const auto& x : status->members)
-    res.push_back(x.listed.node());
-  return res;
-}
-
 actors::http::http_options node::impl::http_options_of() {
   actors::http::http_options x;
   x.config = config_;
@@ -218,7 +217,7 @@ actors::http::http_options node::impl::http_options_of() {
   x.version = configs::version;
   x.own_id = replicas_->node();
   if (member_)
-    x.members = [this] { return member_ids(); };
+    x.members = [this] { return member_ids(*replicas_->host()->snapshot()); };
   x.connections_max = files_.api;
   x.monitor_connections_max = files_.monitor;
   x.manager_token = token_;
