@@ -13,11 +13,18 @@ namespace jindou::actors {
 /// Decides when the notice of a change is sent. The first one is due at once.
 /// Equal changes within the next second are merged into one notice at the end
 /// of that second, so a notice always follows the last change. Pure.
+///
+/// A removal waits until the channel's members have not changed for a second.
+/// The reset of a long list first removes everybody, and its later commands add
+/// those who stay.
 class notice_schedule {
 public:
   using clock = std::chrono::steady_clock;
 
   static constexpr std::chrono::seconds interval{1};
+
+  /// A removal waits no longer, even if the members keep changing.
+  static constexpr std::chrono::seconds removal_wait_max{10};
 
   /// `most` limits the different changes that wait or were sent just now.
   explicit notice_schedule(std::size_t most) : most_(most) {
@@ -34,21 +41,27 @@ public:
   std::optional<clock::time_point> next_time() const;
 
 private:
-  /// The value is true while the change needs another notice.
-  using change_map = std::map<chat_change, bool>;
+  struct known_change {
+    bool needs_notice = false;
+    clock::time_point last_added;
+  };
 
-  struct sent_change {
+  using change_map = std::map<chat_change, known_change>;
+
+  struct quiet_change {
     change_map::iterator change;
     clock::time_point quiet_until;
   };
 
   void end_intervals(clock::time_point now);
+  bool awaits_members(change_map::const_iterator x,
+                      clock::time_point now) const;
 
   std::size_t most_;
   change_map known_;
   // Each known change is in exactly one of these two.
   std::deque<change_map::iterator> due_;
-  std::deque<sent_change> sent_;
+  std::deque<quiet_change> quiet_;
 };
 
 } // namespace jindou::actors

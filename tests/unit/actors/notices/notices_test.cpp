@@ -5,6 +5,7 @@
 #include <gtest/gtest.h>
 
 #include <string>
+#include <vector>
 
 namespace jindou::actors {
 
@@ -23,6 +24,22 @@ struct notice_schedule_test : testing::Test {
     std::string res;
     while (const auto x = schedule.take(at(ms)))
       res += x->channel.id;
+    return res;
+  }
+
+  /// Removes a user at time 0, and changes the members until `changes_end`.
+  /// Returns the times at which the removal is due.
+  static std::vector<int> removal_times(int changes_end) {
+    using kind = chat_change::kind;
+    notice_schedule all{9};
+    all.add({kind::removal, {2, "a"}, "ann"}, at(0));
+    std::vector<int> res;
+    for (auto ms = 0; ms < 30'000; ms += 100) {
+      all.add({kind::members, {2, ms <= changes_end ? "a" : "other"}}, at(ms));
+      while (const auto x = all.take(at(ms)))
+        if (x->what == kind::removal)
+          res.push_back(ms);
+    }
     return res;
   }
 
@@ -67,6 +84,12 @@ TEST_F(notice_schedule_test, rejects_only_new_changes_at_its_limit) {
   EXPECT_TRUE(add("a", 1));
   EXPECT_TRUE(add("c", 1'000));
   EXPECT_EQ(take_all(1'000), "ac");
+}
+
+TEST_F(notice_schedule_test, lets_a_removal_wait_for_the_end_of_a_reset) {
+  EXPECT_EQ(removal_times(0), std::vector{1'000});
+  EXPECT_EQ(removal_times(2'500), std::vector{4'000});
+  EXPECT_EQ(removal_times(30'000), std::vector{10'000});
 }
 
 TEST(notice_message_test, is_a_command_of_the_system_that_is_not_stored) {
