@@ -116,7 +116,7 @@ result<void> applying::on(const command::members_add& x) {
     return refuse(errc::unavailable);
   auto& ch = **to;
   join_positions joins{state_, ch, x.list};
-  if (auto ok = x.reset ? joins.before_reset() : done{}; !ok)
+  if (auto ok = x.reset ? joins.before_reset(x) : done{}; !ok)
     return ok;
   if (auto ok = x.reset ? drop_list(ch, x.list, x.reset_id) : done{}; !ok)
     return ok;

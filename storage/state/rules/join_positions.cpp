@@ -15,10 +15,37 @@ join_positions::join_positions(state& in, const channel& of, command::list list)
   // nop
 }
 
-result<void> join_positions::before_reset() {
-  using keyed::join_row;
+result<void> join_positions::before_reset(const command::members_add& by) {
   if (!on_)
     return {};
+  return by.reset_id == 0 ? keep_only(by.uids) : keep_all();
+}
+
+/// Its work does not depend on the length of the old list.
+result<void> join_positions::keep_only(const std::vector<std::string>& uids) {
+  using keyed::join_row;
+  std::vector<join_row> kept;
+  for (const auto& uid : uids) {
+    const auto member
+      = rows_.find<member_row>(of_.row.chan_no, command::list::subscriber, uid);
+    if (!member)
+      return member.error();
+    const auto& old = *member;
+    if (!old)
+      continue;
+    const auto join = rows_.find<join_row>(of_.row.key, uid);
+    if (!join)
+      return join.error();
+    kept.push_back(join->value_or(join_row{of_.row.key, uid, 0, old->since}));
+  }
+  clear();
+  for (const auto& x : kept)
+    rows_.put(x);
+  return {};
+}
+
+result<void> join_positions::keep_all() {
+  using keyed::join_row;
   const auto members = members_after(rows_, of_.row.chan_no,
                                      command::list::subscriber, "", SIZE_MAX);
   if (!members)

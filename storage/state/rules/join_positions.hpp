@@ -5,6 +5,7 @@
 
 #include <cstdint>
 #include <string>
+#include <vector>
 
 namespace jindou::storage {
 
@@ -15,10 +16,10 @@ class join_positions {
 public:
   join_positions(state& in, const channel& of, command::list list);
 
-  /// Call it before a reset drops the list. Afterwards, exactly the current
-  /// subscribers have a row. A reset can consist of several commands, and the
-  /// later ones recognize a subscriber who stays by that row.
-  result<void> before_reset();
+  /// Call it before the reset `by` drops the list. Afterwards, exactly those
+  /// current subscribers who may stay have a row, by which `add` recognizes
+  /// them. If the reset has further commands, that is all of them.
+  result<void> before_reset(const command::members_add& by);
 
   /// Call it when `by` adds `uid` to the list. Units: `time` in ms since 1970.
   result<void> add(const command::members_add& by, const std::string& uid,
@@ -28,6 +29,9 @@ public:
   void clear();
 
 private:
+  result<void> keep_only(const std::vector<std::string>& uids);
+  result<void> keep_all();
+
   keyed_tables& rows_;
   const channel& of_;
   bool on_;

@@ -85,6 +85,16 @@ TEST_F(join_positions_test, keeps_the_join_only_of_those_who_stay) {
   EXPECT_EQ(joins(), positions{});
 }
 
+TEST_F(join_positions_test, a_short_reset_leaves_no_row_of_a_removed_user) {
+  state.mark().feature_level = third_feature_level;
+  add({"ann", "ben"});
+  send();
+  add({"cem", "dan"});
+  send();
+  add({"ann", "cem", "eve"}, true);
+  EXPECT_EQ(joins(), (positions{{"ann", 0}, {"cem", 1}, {"eve", 2}}));
+}
+
 } // namespace
 
 } // namespace jindou::storage
