@@ -93,6 +93,26 @@ waiting<result<void>> begin_page(http_call& call, catch_up& x,
   co_return result<void>{};
 }
 
+/// Returns which of `channels` the user may read, and updates `news` with the
+/// removals up to this moment. A user who was removed just now must learn of
+/// it. Otherwise the page would skip the chat, and the device would miss its
+/// news if the user returned before the next round.
+waiting<result<std::vector<bool>>>
+check_access(http_call& call, const catch_up& x,
+             std::vector<channel_key> channels, std::vector<chat_news>& news) {
+  auto readable = co_await readable_among(
+    call, x.request.uid, command::conversation_kind::chat, channels);
+  if (!readable || std::ranges::count(*readable, false) == 0)
+    co_return readable;
+  fetch_chat_news query{x.request.uid, std::move(channels), x.cursor.known, {}};
+  const auto later = co_await call.read(std::move(query));
+  if (!later)
+    co_return later.error();
+  for (std::size_t i = 0; i < news.size(); ++i)
+    news[i].removal = (*later)[i].removal;
+  co_return readable;
+}
+
 /// Adds those of `some` that have changed. The read rule is checked after the
 /// read of a channel's end, so the page has no message from after a removal.
 waiting<result<void>> add_changed(http_call& call, const catch_up& x,
@@ -117,8 +137,7 @@ waiting<result<void>> add_changed(http_call& call, const catch_up& x,
   auto ends = co_await read_ends(call, changed);
   if (!ends)
     co_return ends.error();
-  auto readable = co_await readable_among(
-    call, x.request.uid, command::conversation_kind::chat, std::move(channels));
+  auto readable = co_await check_access(call, x, std::move(channels), *news);
   if (!readable)
     co_return readable.error();
   for (std::size_t i = 0; i < changed.size(); ++i)

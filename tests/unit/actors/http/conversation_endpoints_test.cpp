@@ -192,6 +192,33 @@ TEST_F(conversation_endpoints_test, shows_the_channels_that_are_asked_for) {
   EXPECT_EQ(list[1]["recents"], nlohmann::json::array());
 }
 
+TEST_F(conversation_endpoints_test, names_a_chat_that_is_left_during_the_call) {
+  has("g", {"a"});
+  chat_news news;
+  auto removes = false;
+  node.intercept = [&](look_up& x) {
+    if (auto* positions = std::get_if<fetch_positions>(&x.what)) {
+      positions->answer->answer(group_positions(positions->groups, 1));
+    } else if (auto* left = std::get_if<fetch_left_chats>(&x.what)) {
+      left->answer->answer(left_chats{});
+    } else if (auto* chats = std::get_if<fetch_chat_news>(&x.what)) {
+      chats->answer->answer(std::vector(chats->channels.size(), news));
+      news.removal = removes;
+    } else {
+      return false;
+    }
+    return true;
+  };
+  const auto cursor
+    = R"(,"cursor":)" + sync(R"(,"cursor":"")")["cursor"].dump();
+  node.left.insert({channel_type::group, "g"});
+  news.extras = true;
+  EXPECT_EQ(ids(sync(cursor)["removed"]), names{}) << "an old removal";
+  removes = true;
+  EXPECT_EQ(ids(sync(cursor)["removed"]), names{"g"});
+  listener.reset();
+}
+
 TEST_F(conversation_endpoints_test, names_all_channels) {
   for (int i = 1'000; i < 2'600; ++i)
     has("g" + std::to_string(i), {});
