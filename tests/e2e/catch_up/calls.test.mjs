@@ -45,6 +45,31 @@ test('names what has changed, and the chats that are gone', async () => {
   assert.ok(Array.isArray(await sync('ann')), 'a call without a cursor');
 });
 
+test('names new profiles, roles and settings only to those whom they concern', async () => {
+  const trip = await node.must('/channel/create',
+    { login_uid: 'ida', request_id: 'r', subscribers: ['jon', 'kim'] });
+  await send({ channel_id: 'jon', channel_type: 1, from_uid: 'ida' });
+  const cursors = {};
+  const named = async (uid) => {
+    const res = await sync(uid, cursors[uid] ?? '');
+    cursors[uid] = res.cursor;
+    return res.conversations.map((x) => `${x.channel_type} ${x.changes}`).join();
+  };
+  const namedByAll = () => Promise.all(['ida', 'jon', 'kim'].map(named));
+  await namedByAll();
+  for (const [path, body, expected] of [
+    ['/channel/profile', { ...trip, name: 'Trip' }, Array(3).fill('2 profile')],
+    ['/channel/profile', { ...trip, name: 'Trip' }, ['', '', '']],
+    ['/channel/profile', { channel_id: 'ida', channel_type: 1, name: 'Ida' }, ['', '1 profile', '']],
+    ['/channel/role', { ...trip, member_uid: 'kim', role: 2 }, Array(3).fill('2 members')],
+    ['/conversation/settings', { ...trip, uid: 'jon', mute: 1 }, ['', '2 conversation', '']],
+    ['/conversation/settings', { ...trip, uid: 'jon', mute: 0 }, ['', '2 conversation', '']],
+    ['/channel/delete', trip, Array(3).fill('2 profile,members')]]) {
+    await node.must(path, body);
+    assert.deepEqual(await namedByAll(), expected, `${path} ${JSON.stringify(body)}`);
+  }
+});
+
 test('pages through more chats than one read takes', async () => {
   const ids = Array.from({ length: 140 }, (_, i) => `c${100 + i}`);
   await Promise.all(ids.map((x) => node.must('/channel', { ...group(x), subscribers: ['many'] })));

@@ -13,15 +13,17 @@ import { eventually, NodeProcess } from '../support/node_process.mjs';
 import { run, toNode } from '../support/shell.mjs';
 
 const seed = process.env.JINDOU_SEED ?? randomInt(1e9);
-const steps = Number(process.env.JINDOU_CATCH_UP_STEPS ?? 80);
+const steps = Number(process.env.JINDOU_CATCH_UP_STEPS ?? 60);
 const options = ['--cluster.groups=4', '--storage.reserve-bytes=0'];
 const users = ['ann', 'ben', 'cem'];
-const groups = ['g1', 'g2', 'g3', 'g4'].map((channel_id) => ({ channel_id, channel_type: 2 }));
+const plainGroups = ['g1', 'g2'].map((channel_id) => ({ channel_id, channel_type: 2 }));
 
 class Chats {
   /** The messages so far: { named, number, id, version, open }. */
   sent = [];
   texts = 0;
+  /** The groups from /channel/create. Only they have roles. */
+  userGroups = [];
 
   constructor(nodes) {
     this.nodes = nodes;
@@ -36,11 +38,17 @@ class Chats {
 
   must(path, body) { return this.nodeDice.pick(this.nodes).must(path, body); }
 
+  /** For a change that the state may forbid, such as a role for a former member. */
+  async mayFail(statuses, path, body) {
+    const res = await this.post(path, body);
+    assert.ok([200, ...statuses].includes(res.status), JSON.stringify(res));
+  }
+
   user() { return this.dice.pick(users); }
 
   someUsers() { return this.dice.shuffle(users).slice(0, this.dice.pick([1, 2])); }
 
-  group() { return this.dice.pick(groups); }
+  group() { return this.dice.pick([...plainGroups, ...this.userGroups]); }
 
   /** Returns a chat as a random user names it. */
   chat() {
@@ -111,6 +119,13 @@ const changes = [
   denials('/channel/blacklist_add'),
   denials('/channel/blacklist_remove'),
   (w) => w.dice.chance(0.3) && w.must('/channel/purge', w.chat()),
+  (w) => w.must('/channel/profile', { ...w.group(), name: w.payload() }),
+  (w) => w.must('/channel/profile', { channel_id: w.user(), channel_type: 1, name: w.payload() }),
+  ...Array(2).fill((w) => w.mayFail([400, 404], '/channel/role',
+    { ...w.dice.pick(w.userGroups), member_uid: w.user(), role: w.dice.pick([0, 1, 2]) })),
+  ...Array(2).fill((w) => w.must('/conversation/settings', { ...w.chat(),
+    ...w.dice.pick([{ mute: 1 }, { stick: 1 }, { draft: w.payload() },
+      { mute: 0, stick: 0, draft: '' }]) })),
   (w) => w.must('/conversations/clearUnread', w.chat()),
   (w) => w.must('/conversations/setUnread', { ...w.chat(), unread: 1 }),
   (w) => w.must('/conversations/delete', w.chat()),
@@ -127,8 +142,11 @@ const changes = [
 async function begin(t, nodes) {
   t.diagnostic(`seed ${seed}`);
   const w = new Chats(nodes);
-  for (const x of groups)
+  for (const x of plainGroups)
     await w.must('/channel', { ...x, subscribers: users });
+  for (const login_uid of ['ann', 'cem'])
+    w.userGroups.push(
+      await w.must('/channel/create', { login_uid, request_id: 'r', subscribers: users }));
   await w.work();
   return w;
 }

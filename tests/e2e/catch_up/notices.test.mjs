@@ -35,11 +35,14 @@ async function check(nodes) {
   const [ann, ben, cem, dan, eve] = await setUp(nodes);
   const must = (path, body) => nodes[0].must(path, body);
 
-  const begun = Date.now();
-  for (let seq = 1; seq <= 8; ++seq)
+  const begun = performance.now();
+  const recalls = () => namesOf(ben).filter((x) => x === 'syncMessageExtra team').length;
+  for (let seq = 1; seq <= 8; ++seq) {
     await must('/message/delete', { ...team, message_seqs: [seq] });
-  const most = 2 + Math.floor((Date.now() - begun + 500) / 1_000);
-  await eventually(() => namesOf(ben).length >= 2, 'the merged notice');
+    // A slow node could otherwise merge all recalls into the first notice.
+    await notice(ben, 'syncMessageExtra team');
+  }
+  await eventually(() => recalls() >= 2, 'the merged notice');
   assert.deepEqual(await notice(ann, 'syncMessageExtra team'), team);
   const { flags, fromUid, seq, keyIsRight } = noticesOf(ben)[0];
   assert.deepEqual([flags, fromUid, seq, keyIsRight], [1, '', 0, true]);
@@ -48,7 +51,11 @@ async function check(nodes) {
     { login_uid: 'ann', channel_id: 'ben', channel_type: 1, message_seqs: [1] });
   await notice(ann, 'syncMessageExtra ben');
   await notice(ben, 'syncMessageExtra ann');
-  assert.ok(namesOf(ben).length <= most + 1, namesOf(ben).join());
+  assert.ok(recalls() <= 1 + (performance.now() - begun) / 1_000, namesOf(ben).join());
+
+  await must('/channel/profile', { channel_id: 'ann', channel_type: 1, name: 'Ann' });
+  await notice(ann, 'channelUpdate ann');
+  await notice(ben, 'channelUpdate ann');
 
   await must('/conversations/setUnread', { uid: 'ann', ...team, unread: 1 });
   assert.deepEqual(await notice(ann, 'unreadClear team'),
@@ -56,6 +63,9 @@ async function check(nodes) {
   await must('/conversations/delete', { uid: 'dan', ...team });
   assert.equal((await notice(dan, 'unreadClear team')).deleted_to_seq, 12);
   await must('/conversations/setUnread', { uid: 'eve', ...team, unread: 1 });
+
+  await must('/conversation/settings', { uid: 'ann', ...team, stick: 1 });
+  await notice(ann, 'syncConversationExtra team');
 
   await must('/channel/subscriber_remove', { ...team, subscribers: ['dan', 'eve'] });
   await notice(dan, 'memberUpdate team removed');
@@ -72,7 +82,9 @@ async function check(nodes) {
     .filter((x) => !x.startsWith('conversationUpdate')), []);
   assert.ok(!namesOf(ann).includes('memberUpdate team removed'));
   assert.ok(!namesOf(ben).includes('unreadClear team'));
+  assert.ok(!namesOf(ben).includes('syncConversationExtra team'));
   assert.deepEqual(namesOf(eve).filter((x) => !x.startsWith('conversationUpdate')), []);
+  assert.ok(!namesOf(dan).includes('channelUpdate ann'));
   assert.deepEqual(ben.events, []);
 }
 

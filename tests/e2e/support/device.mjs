@@ -50,6 +50,12 @@ export class Device {
       await this.readMessages(chat, named);
     if (!chat.isNew && changes.includes('extras'))
       await this.readExtras(chat, named);
+    if (chat.isNew || changes.includes('profile'))
+      chat.name = (await this.call('/channel/get',
+        { login_uid: this.uid, channels: [named] })).channels[0].name;
+    if ((chat.isNew || changes.includes('members')) && row.channel_type !== 1)
+      chat.members = (await this.call('/channel/members', named)).members
+        .map((x) => `${x.uid} ${x.role}`);
     if (chat.isNew)
       chat.extraVersion = row.extra_version;
     chat.isNew = false;
@@ -84,6 +90,7 @@ export class Device {
   /** Returns everything that the device would show. */
   state() {
     return Object.fromEntries([...this.chats].map(([key, x]) =>
-      [key, { row: x.row, messages: Object.fromEntries(x.messages) }]));
+      [key, { row: x.row, name: x.name, members: x.members,
+        messages: Object.fromEntries(x.messages) }]));
   }
 }
