@@ -298,8 +298,10 @@ TEST_F(retention_test, keeps_the_stream_of_a_number_used_again_after_a_purge) {
 }
 
 TEST_F(retention_test, leaves_no_origin_of_a_removed_streamed_message) {
-  node.replica().mark().feature_level = second_feature_level;
-  follower->mark().feature_level = second_feature_level;
+  const auto level = node.make.newest_level();
+  node.run(level);
+  std::vector<slot_id> changed;
+  ASSERT_TRUE(apply(*follower, level, node.last_at, changed));
   terms.expire = true;
   command::append_message x;
   x.channel_type = 2;

@@ -2,6 +2,7 @@
 #include "messages/peers/member_list.hpp"
 #include "messages/raft/feature_level.hpp"
 #include "messages/raft/target_level.hpp"
+#include "messages/tables/feature_tables.hpp"
 #include "storage/schema/schema.hpp"
 #include "tests/unit/storage/member_store.hpp"
 #include "tests/unit/storage/restore_copy.hpp"
@@ -26,6 +27,8 @@ protected:
   }
 
   void set_format(int x) const {
+    for (const auto* table : keyed::all_feature_tables())
+      node.sql("DROP TABLE IF EXISTS " + std::string{table->name});
     node.sql("DROP TABLE revision; DROP TABLE edit_request; "
              "PRAGMA user_version = "
              + std::to_string(x));

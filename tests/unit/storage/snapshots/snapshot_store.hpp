@@ -117,6 +117,8 @@ public:
                         "'unused %'");
     for (const auto& x : storage::replica_tables()) {
       const auto& shape = storage::schema::shape_of(x.name);
+      if (shape.since > number("PRAGMA user_version"))
+        continue;
       res += number("SELECT count(*) FROM " + shape.name + " WHERE "
                     + std::string{shape.columns[0].name} + " >> "
                     + std::to_string(x.shift)

@@ -1,4 +1,5 @@
 #include "messages/basics/little_endian.hpp"
+#include "messages/users/social_rules.hpp"
 #include "storage/copies/restore.hpp"
 #include "storage/offline/store_check.hpp"
 #include "storage/retention/eraser.hpp"
@@ -60,6 +61,31 @@ protected:
       if (random.below(60) == 0)
         source.state_checkpoint();
     }
+  }
+
+  /// Fills the tables that random commands do not reach.
+  void add_feature_rows() {
+    const auto group = new_user_group("ann", "1");
+    command::append_message answer;
+    answer.channel_type = group.type;
+    answer.channel_id = group.id;
+    answer.from_uid = "ann";
+    answer.client_msg_no = "streamed";
+    answer.setting = wire::setting::stream;
+    source.run(source.make(
+      command::group_create{group, "ann", "ann", {"ann", "ben"}, 1, {"Team"}}));
+    source.run(source.make(command::settings_put{"ben", group, true}));
+    command::event_put end;
+    end.channel = group;
+    end.from_uid = answer.from_uid;
+    end.client_msg_no = answer.client_msg_no;
+    end.owner_seq
+      = static_cast<std::uint32_t>(source.run(source.make(answer)).seq);
+    end.effect = event_effect::record;
+    end.event.key = main_stream;
+    end.event.event_id = "1";
+    end.event.status = stream_status::closed;
+    source.run(source.make(end));
   }
 
   static command::any busy_channel(int i) {
@@ -155,12 +181,15 @@ TEST_F(snapshot_test, makes_a_copy_that_stays_equal_to_its_source) {
   test::random_commands random{33};
   source.run(source.make.newest_level());
   // Entries of another group make the positions differ from the indexes.
-  for (int i = 0; i < 6; ++i) {
+  for (int i = 0; i < 5; ++i) {
     ASSERT_TRUE(source.drv.flush({source.drv.append(0, {"a", "b", "c"})}));
     run_random(random, 150);
     if (i == 2)
       source.compact();
   }
+  add_feature_rows();
+  source.compact();
+  run_random(random, 150);
   interrupt_compaction();
   for (const auto& x : replica_tables())
     EXPECT_GT(
