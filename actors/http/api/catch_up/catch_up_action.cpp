@@ -86,7 +86,7 @@ waiting<result<void>> begin_page(http_call& call, catch_up& x,
     x.left = std::move(left->channels);
   }
   const auto continues = given && why == reset_reason::none;
-  x.cursor = continues ? *std::move(given) : first;
+  x.cursor = continues ? *given : first;
   x.cursor.begin_round(here->applied);
   if (!continues)
     x.reset = why;

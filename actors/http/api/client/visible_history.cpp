@@ -26,7 +26,7 @@ waiting<result<message_seq>> hidden_up_to(http_call& call,
   if (!call.client)
     co_return message_seq{0};
   if (!channel.id.empty() && call.client->checked == channel)
-    co_return message_seq{call.client->hidden_to};
+    co_return call.client->hidden_to;
   std::vector<channel_key> one{channel};
   const auto found = co_await read_ranges(call, std::move(one));
   if (!found)
@@ -36,7 +36,7 @@ waiting<result<message_seq>> hidden_up_to(http_call& call,
     co_return x.access;
   call.client->checked = channel;
   call.client->hidden_to = std::max(x.deleted_at, x.joined_after);
-  co_return message_seq{call.client->hidden_to};
+  co_return call.client->hidden_to;
 }
 
 waiting<result<std::vector<stored_message>>>

@@ -44,8 +44,10 @@ waiting<result<std::string>> find_unreachable(http_call& call,
   const permission::person_facts facts{
     channel_type::person, call.options.config->auth.whitelist_off_of_person};
   for (std::size_t i = 0; i < uids.size(); ++i) {
-    if (!listed[i] || !records[i])
-      co_return listed[i] ? records[i].error() : listed[i].error();
+    if (!listed[i])
+      co_return listed[i].error();
+    if (!records[i])
+      co_return records[i].error();
     if (permission::of_channel(facts.type, records[i]->flags) != errc::none)
       co_return uids[i];
     if (permission::of_person(*listed[i], facts) == errc::none)

@@ -31,6 +31,12 @@ fetch_streams streams_question(const channel_key& channel,
   return out;
 }
 
+void hide_private_streams(const http_call& call,
+                          std::vector<stream_state>& streams) {
+  if (call.client)
+    std::erase_if(streams, std::mem_fn(&stream_state::has_had_private_event));
+}
+
 } // namespace
 
 waiting<result<shown_streams>>
@@ -48,9 +54,7 @@ read_streams(http_call& call, const channel_key& channel,
     for (auto& streams : *found) {
       const auto& x = *left.front();
       left = left.subspan(1);
-      if (call.client)
-        std::erase_if(streams,
-                      std::mem_fn(&stream_state::has_had_private_event));
+      hide_private_streams(call, streams);
       if (streams.empty())
         continue;
       out[x.seq] = streams_json(x.body.client_msg_no, streams, detail);

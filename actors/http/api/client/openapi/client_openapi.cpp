@@ -48,7 +48,7 @@ const api_json& resolved_in(const api_json& all, const api_json& x) {
   if (x.contains("allOf"))
     return resolved_in(all, x["allOf"][0]);
   if (!x.contains("$ref"))
-    return x;
+    return x; // NOLINT(bugprone-return-const-ref-from-parameter): part of `all`
   const api_json::json_pointer to{x["$ref"].get<std::string>().substr(1)};
   return resolved_in(all, all.at(to));
 }
