@@ -65,6 +65,22 @@ void add_version_gauge(metrics& to) {
            [] { return 1.0; });
 }
 
+void add_corruption_gauges(metrics& to, const local_replicas* replicas) {
+  to.gauge("jindou_groups_damaged",
+           "Number of Raft groups whose replica on this node is corrupt and "
+           "out of service.",
+           "", [replicas] {
+             return static_cast<double>(
+               replicas->condition().damaged_groups().size());
+           });
+  to.gauge("jindou_messages_damaged",
+           "Number of messages in this node's store that are known to be "
+           "corrupt and cannot be read.",
+           "", [book = replicas->damaged_messages()] {
+             return static_cast<double>(book->size());
+           });
+}
+
 /// Registers the gauges of disk space, retention and corruption. `replicas`
 /// must stay alive as long as the metrics are scraped.
 void add_store_gauges(metrics& to, const local_replicas* replicas) {
@@ -97,17 +113,7 @@ void add_store_gauges(metrics& to, const local_replicas* replicas) {
       "", [=] {
         return as_double(replicas->health().erased_to_ms.load()) / 1'000;
       });
-  add("jindou_groups_damaged",
-      "Number of Raft groups whose replica on this node is corrupt and out of "
-      "service.",
-      "",
-      [=] { return as_double(replicas->condition().damaged_groups().size()); });
-  add("jindou_messages_damaged",
-      "Number of messages in this node's store that are known to be corrupt "
-      "and cannot be read.",
-      "", [=, book = replicas->damaged_messages()] {
-        return as_double(book->size());
-      });
+  add_corruption_gauges(to, replicas);
 }
 
 } // namespace
