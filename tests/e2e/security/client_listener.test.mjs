@@ -7,6 +7,7 @@ import { test } from 'node:test';
 
 import { makeCertificates } from '../support/certificates.mjs';
 import { ClientApi, clientApiOn, storedToken } from '../support/client_api.mjs';
+import { secretFile, signJwt } from '../support/jwt.mjs';
 import { NodeProcess, eventually } from '../support/node_process.mjs';
 import { RawSocket } from '../support/raw_socket.mjs';
 
@@ -101,6 +102,23 @@ test('a user above the rate gets 429, and others do not', async (t) => {
   await new ClientApi(node, 'ben').ok('/route');
   assert.ok(await node.metric('jindou_client_api_rate_limited_total') > 0);
   assert.equal(await node.metric('jindou_client_api_unauthorized_total'), 30);
+});
+
+test('an address that has guessed too often cannot use a stored token', async (t) => {
+  const folder = mkdtempSync(join(tmpdir(), 'jindou-guess-'));
+  t.after(() => rmSync(folder, { recursive: true }));
+  const { secret, option } = secretFile(folder);
+  const node = await start(t, option, '--jwt.failures-per-minute=1',
+    '--gateway.trusted-proxies=127.0.0.1');
+  const from = (address, headers) =>
+    new ClientApi(node, 'ann', { ...headers, 'x-forwarded-for': address }).outcome('/route');
+  const known = { ...storedToken('ann'), authorization: `Bearer ${signJwt(secret, { sub: 'ann' })}` };
+  assert.equal(await from('192.0.2.1', known), '200');
+  assert.equal(await from('192.0.2.1', storedToken('ann', 'guess')), '401 unauthorized');
+  for (const token of ['next-guess', 'ann-token'])
+    assert.equal(await from('192.0.2.1', storedToken('ann', token)), '429 resource_exhausted');
+  assert.equal(await from('192.0.2.1', known), '200');
+  assert.equal(await from('192.0.2.2', storedToken('ann')), '200');
 });
 
 test('large bodies need a token first, and slow clients are closed', async (t) => {

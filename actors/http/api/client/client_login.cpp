@@ -51,6 +51,21 @@ authenticate_by_jwt(http_call& call, const client_credentials& given) {
                           claims.level};
 }
 
+/// With JWT login, a wrong token counts toward the limit of its address, as it
+/// does in a CONNECT.
+edit_error reject_stored_token(const http_call& call, bool blocked) {
+  const auto& verifier = call.options.jwt;
+  const auto& ip = call.request.client.address;
+  if (blocked)
+    return error_of_jwt(
+      verifier->reject(jwt::rejection::too_many_failures, ip));
+  if (verifier)
+    verifier->note_failure(ip);
+  return unauthorized_client(
+    "the token is not valid. A stored token needs the headers X-Uid and "
+    "X-Device-Flag");
+}
+
 } // namespace
 
 waiting<result<client_caller, edit_error>>
@@ -58,7 +73,11 @@ authenticate_client(http_call& call) {
   auto given = read_credentials(call.request.client);
   if (!given)
     co_return given.error();
-  if (!given->uid.empty() && given->device_flag
+  const auto& verifier = call.options.jwt;
+  // The limit would not slow down guessing if it let a right guess pass.
+  const auto blocked
+    = verifier && verifier->is_blocked(call.request.client.address);
+  if (!blocked && !given->uid.empty() && given->device_flag
       && given->uid != call.options.config->http.manager_uid) {
     const auto user = co_await read_user(call, given->uid, *given->device_flag);
     if (!user)
@@ -70,11 +89,9 @@ authenticate_client(http_call& call) {
                               user->asked_device->level};
     }
   }
-  if (call.options.jwt && jwt::looks_like_jwt(given->token))
+  if (verifier && jwt::looks_like_jwt(given->token))
     co_return co_await authenticate_by_jwt(call, *given);
-  co_return unauthorized_client(
-    "the token is not valid. A stored token needs the headers X-Uid and "
-    "X-Device-Flag");
+  co_return reject_stored_token(call, blocked);
 }
 
 } // namespace jindou::actors::http
