@@ -146,6 +146,16 @@ waiting<bool> http_connection::serve_one() {
   if (port_ == http_port::client)
     asked.client = client_part();
   auto what = shared_.service->admit(asked);
+  // Chunks announce no size, and many clients use them for a small body too.
+  if (what.before_body && parser_->chunked()) {
+    ec = co_await read_body(false, idle_body_bytes_max);
+    if (ec)
+      co_return co_await refuse(ec);
+    if (parser_->is_done()) {
+      asked.client.body_bytes = parser_->get().body().size();
+      what = shared_.service->admit(asked);
+    }
+  }
   if (what.before_body) {
     unwatch();
     if (auto rejection = co_await what.before_body(asked))
@@ -207,7 +217,8 @@ waiting<http_connection::error_code> http_connection::read_head() {
   co_return ec;
 }
 
-waiting<http_connection::error_code> http_connection::read_body(bool gated) {
+waiting<http_connection::error_code>
+http_connection::read_body(bool gated, std::size_t enough) {
   error_code ec;
   if (gated && lacks_memory())
     co_return asio::error::no_memory;
@@ -215,11 +226,11 @@ waiting<http_connection::error_code> http_connection::read_body(bool gated) {
     co_return ec;
   watch(shared_.options.times.body);
   const auto& head = parser_->get();
-  if (head.version() > 10
+  if (head.version() > 10 && head.body().empty()
       && beast::iequals(head[wire_http::field::expect], "100-continue"))
     ec = co_await write_all("HTTP/1.1 100 Continue\r\n\r\n", "");
   parser_->eager(true);
-  while (!ec && !parser_->is_done()) {
+  while (!ec && !parser_->is_done() && head.body().size() <= enough) {
     ec = parse_buffer();
     if (ec == wire_http::error::need_more)
       ec = co_await read_some(beast::read_size(buffer_, buffer_bytes_max));

@@ -10,6 +10,7 @@
 #include <boost/beast/http/string_body.hpp>
 
 #include <chrono>
+#include <cstdint>
 #include <memory>
 #include <optional>
 #include <string>
@@ -67,8 +68,9 @@ private:
   waiting<bool> respond(http_request asked, admission what);
   waiting<error_code> read_head();
   /// If `gated`, the read ends with `no_memory` while memory is low.
-  /// Probes, metrics and backups are not gated.
-  waiting<error_code> read_body(bool gated);
+  /// Probes, metrics and backups are not gated. The read stops early when it
+  /// has more than `enough` bytes, and another call continues it.
+  waiting<error_code> read_body(bool gated, std::size_t enough = SIZE_MAX);
   waiting<error_code> read_some(std::size_t bytes_max);
   error_code parse_buffer();
   http_request request() const;

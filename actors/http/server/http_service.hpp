@@ -25,7 +25,7 @@ struct client_headers {
   std::string_view device_flag = {};
   /// The IP address of the client. See `http_shared::client_of`.
   std::string address = {};
-  /// The announced size of the body. For chunks, it is the size limit.
+  /// The size of the body. For chunks that are not all read, it is the limit.
   std::uint64_t body_bytes = 0;
 };
 

@@ -134,6 +134,21 @@ test('large bodies need a token first, and slow clients are closed', async (t) =
   assert.equal(silent, '');
 });
 
+test('a small body in chunks costs one call', async (t) => {
+  const node = await start(t, '--client-api.calls-per-second=1', '--client-api.call-burst=80');
+  const inChunks = (headers, size) => requestText('POST /route', headers)
+    .replace('content-length: 0', 'transfer-encoding: chunked')
+    + `1\r\n{\r\n${size.toString(16)}\r\n${'}'.padStart(size)}\r\n0\r\n\r\n`;
+  const statuses = async (text) => (await exchange(node, text)).match(/(?<=HTTP\/1.1 )\d+/g).join();
+  const small = inChunks(storedToken('ann'), 1);
+  assert.equal(await statuses(small.repeat(4) + inChunks({ ...storedToken('ann'), ...last }, 1)),
+    '200,200,200,200,200');
+
+  assert.equal(await statuses(inChunks({}, 200_000)), '401');
+  const large = inChunks({ ...storedToken('ben'), expect: '100-continue', ...last }, 200_000);
+  assert.equal(await statuses(large), '100,200');
+});
+
 test('one address cannot take the connections of others', async (t) => {
   const node = await start(t, '--client-api.connections-max=4', '--gateway.connect-timeout=1h',
     '--gateway.connections-per-ip-max=3', '--gateway.proxy-header-required=127.0.0.1');
