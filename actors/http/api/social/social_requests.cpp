@@ -4,8 +4,10 @@
 #include "messages/basics/channel_id.hpp"
 #include "messages/users/read_rule.hpp"
 #include "messages/users/social_rules.hpp"
+#include "messages/wire/json_reader.hpp"
 
 #include <algorithm>
+#include <charconv>
 #include <iterator>
 #include <utility>
 
@@ -15,6 +17,56 @@ namespace {
 
 using keyed::profile_row;
 
+/// Stops at JSON that common parsers reject. /channel/get embeds `extra`, so
+/// one user could otherwise make that response unreadable for all others.
+class portable_json_check final : public wire::json_listener {
+public:
+  bool null() override {
+    return true;
+  }
+
+  bool truth(bool) override {
+    return true;
+  }
+
+  bool number(std::string_view digits) override {
+    double x = 0;
+    return std::from_chars(digits.data(), digits.data() + digits.size(), x).ec
+           == std::errc{};
+  }
+
+  bool text(std::string_view) override {
+    return true;
+  }
+
+  bool name(std::string_view) override {
+    return true;
+  }
+
+  bool begin_object() override {
+    return ++depth_ <= levels_max;
+  }
+
+  bool begin_array() override {
+    return begin_object();
+  }
+
+  bool end() override {
+    --depth_;
+    return true;
+  }
+
+private:
+  static constexpr std::size_t levels_max = 32;
+
+  std::size_t depth_ = 0;
+};
+
+bool is_portable_json(std::string_view json) {
+  portable_json_check check;
+  return wire::read_json(json, check).is == wire::json_extent::verdict::good;
+}
+
 command::profile_change read_profile(json_fields& x) {
   command::profile_change res;
   res.name = x.optional_text("name", profile_row::name_bytes_max);
@@ -22,6 +74,9 @@ command::profile_change read_profile(json_fields& x) {
   if (auto extra = x.json("extra", profile_row::extra_bytes_max);
       !extra.empty()) {
     x.refuse_if(!extra.starts_with('{'), "field extra must be an object");
+    x.refuse_if(!is_portable_json(extra),
+                "field extra must have at most 32 levels, and only numbers "
+                "that fit into a double");
     res.extra = extra == "{}" ? "" : std::move(extra);
   }
   return res;

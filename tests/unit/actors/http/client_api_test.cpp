@@ -3,6 +3,7 @@
 #include "actors/http/api/client/client_body.hpp"
 #include "actors/http/api/client/client_credentials.hpp"
 #include "actors/http/api/routes.hpp"
+#include "actors/http/api/social/social_requests.hpp"
 #include "actors/http/server/connection_places.hpp"
 #include "messages/basics/channel_id.hpp"
 #include "messages/basics/origins.hpp"
@@ -55,6 +56,21 @@ TEST(client_api_test, rejects_other_fields_and_values_above_their_limit) {
                                           + std::string{more} + "}"),
               "400")
       << more;
+}
+
+TEST(client_api_test, takes_only_profiles_that_other_clients_can_parse) {
+  const auto accepts = [](const std::string& value) {
+    return static_cast<bool>(
+      parse_body(parse_profile,
+                 R"({"channel_id":"a","channel_type":1,"extra":{"a":[],"b":)"
+                   + value + "}}"));
+  };
+  EXPECT_TRUE(accepts(std::string(31, '[') + std::string(31, ']')));
+  EXPECT_FALSE(accepts(std::string(32, '[') + std::string(32, ']')));
+  EXPECT_TRUE(accepts('"' + std::string(100, '[') + '"'));
+  EXPECT_TRUE(accepts("[-1.5E+300,18446744073709551616,0,null,true]"));
+  EXPECT_FALSE(accepts("1e999"));
+  EXPECT_FALSE(accepts('-' + std::string(400, '9')));
 }
 
 TEST(client_api_test, rejects_a_body_with_thousands_of_values) {
