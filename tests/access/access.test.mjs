@@ -6,7 +6,7 @@ import { randomInt } from 'node:crypto';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { after, test } from 'node:test';
+import { after, describe, test } from 'node:test';
 
 import { description } from '../../scripts/api-reference.mjs';
 import { clientApiOn, clientCall, clientDescription, storedToken }
@@ -125,14 +125,17 @@ async function compare(t, nodes, sinceJoin) {
   assert.deepEqual((await w.must('/channel/messagesync', { ...chat.key, limit: 9 })).messages, []);
 }
 
-test('one node equals the model', async (t) => {
-  const node = await NodeProcess.start(...options, '--client-api.history=since-join');
-  t.after(() => node.discard());
-  await compare(t, [node], true);
-});
+// Both mostly wait for their nodes, so they run at the same time.
+describe('the model', { concurrency: true }, () => {
+  test('equals one node', async (t) => {
+    const node = await NodeProcess.start(...options, '--client-api.history=since-join');
+    t.after(() => node.discard());
+    await compare(t, [node], true);
+  });
 
-test('three nodes equal the model', async (t) => {
-  const cluster = await Cluster.start(...options);
-  t.after(() => cluster.discard());
-  await compare(t, cluster.nodes, false);
+  test('equals three nodes', async (t) => {
+    const cluster = await Cluster.start(...options);
+    t.after(() => cluster.discard());
+    await compare(t, cluster.nodes, false);
+  });
 });

@@ -41,7 +41,7 @@ export const clientListProbes = {
 /** A change that the model follows. Only a reader can make it. */
 const chatChange = (apply, more) => async (w, path, uid, x) => {
   // An allowed call changes later results, so most of them are left out.
-  if (x.mayRead(uid) && w.dice.pick([1, 2, 3, 4]) > 1)
+  if (x.mayRead(uid) && w.diceFor(`${path} ${uid} ${x.id}`).pick([1, 2, 3, 4]) > 1)
     return [];
   const { status } = await w.client(uid, path, { ...keyFor(x, uid), ...more });
   if (status === 200)

@@ -8,8 +8,8 @@ export const recentsOf = (chats) => textsOf(chats.flatMap((x) => x.recents));
 export const search = { payload: { content: 'text' }, limit: 50 };
 
 /** A search of the demo page has at most 50 rows, so `total` says the rest. */
-export function compareSearch({ total, messages }, visible) {
-  return [[total, textsOf(messages).filter((x) => !visible.includes(x))],
+export function compareSearch({ total, messages, msg }, visible) {
+  return [messages ? [total, textsOf(messages).filter((x) => !visible.includes(x))] : msg,
     [visible.length, []]];
 }
 

@@ -23,9 +23,13 @@ export class World {
   constructor(nodes, seed, sinceJoin) {
     this.sinceJoin = sinceJoin;
     this.nodes = nodes;
+    this.seed = seed;
     this.dice = new Dice(seed);
     this.nodeDice = new Dice(`nodes ${seed}`);
   }
+
+  /** Returns dice that do not depend on the order in which probes run. */
+  diceFor(name) { return new Dice(`${this.seed} ${this.history.length} ${name}`); }
 
   user() { return this.dice.pick(users); }
 
@@ -117,29 +121,33 @@ export class World {
     await this.sendCommand(this.channel());
   }
 
-  async ask(probes, ...channel) {
-    for (const [path, probe] of Object.entries(probes))
-      await Promise.all(users.map(async (uid) => {
-        const [got, expected] = await probe(this, path, uid, ...channel);
-        if (JSON.stringify(got) !== JSON.stringify(expected))
-          assert.fail(`${path} for ${uid} ${channel[0]?.id ?? ''}: got ${JSON.stringify(got)}, `
-            + `expected ${JSON.stringify(expected)}, after\n${this.history.join('\n')}`);
-      }));
+  /** Runs one probe as every user. */
+  askUsers([path, probe], ...channel) {
+    return Promise.all(users.map(async (uid) => {
+      const [got, expected] = await probe(this, path, uid, ...channel);
+      if (JSON.stringify(got) !== JSON.stringify(expected))
+        assert.fail(`${path} for ${uid} ${channel[0]?.id ?? ''}: got ${JSON.stringify(got)}, `
+          + `expected ${JSON.stringify(expected)}, after\n${this.history.join('\n')}`);
+    }));
   }
 
-  askLists() { return this.ask(listProbes); }
+  async ask(probes, ...channel) {
+    for (const probe of Object.entries(probes))
+      await this.askUsers(probe, ...channel);
+  }
+
+  /** These probes are independent. Run together, they share the waits of a node. */
+  askLists() { return Promise.all(Object.entries(listProbes).map((x) => this.askUsers(x))); }
 
   async askClientApi() {
     await this.ask(clientListProbes);
-    for (const x of this.model.channels)
-      await this.ask(clientChannelProbes, x);
+    await Promise.all(this.model.channels.map((x) => this.ask(clientChannelProbes, x)));
     for (const [path, change] of Object.entries(clientChanges))
       await change(this, path);
   }
 
   async askAll() {
-    for (const x of this.model.channels)
-      await this.ask(channelProbes, x);
+    await Promise.all(this.model.channels.map((x) => this.ask(channelProbes, x)));
     await this.askClientApi();
     await this.askLists();
   }
