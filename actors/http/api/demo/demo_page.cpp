@@ -77,9 +77,10 @@ std::string demo_setup(const http_options& x) {
 
 std::string parse_demo_uid(json_fields& body) {
   auto uid = body.name("uid");
-  body.refuse_if(is_blank(uid) || has_special_characters(uid)
-                   || !is_storable(uid),
-                 "uid must not be empty or contain @, # or &");
+  body.refuse_if(
+    is_blank(uid) || has_special_characters(uid) || !is_storable(uid)
+      || !is_speakable(uid),
+    "uid must not be empty or contain @, #, & or a control character");
   return uid;
 }
 
