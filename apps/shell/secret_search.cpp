@@ -22,7 +22,7 @@ void look_into(const std::string& path, secret_search& to) {
   }
   std::string text;
   std::getline(in, text);
-  while (!text.empty() && text.back() <= ' ')
+  while (!text.empty() && static_cast<unsigned char>(text.back()) <= ' ')
     text.pop_back();
   if (!text.empty())
     to.found.push_back({std::move(text), path});

@@ -27,7 +27,8 @@ std::optional<secret_set> decode_secrets(std::string_view text) {
   secret_set res;
   for (auto& one : res) {
     auto end = text.find('\n');
-    if (end > secret_bytes_max || (end > 0 && text[end - 1] <= ' '))
+    if (end > secret_bytes_max
+        || (end > 0 && static_cast<unsigned char>(text[end - 1]) <= ' '))
       return std::nullopt;
     one = text.substr(0, end);
     text.remove_prefix(end + 1);

@@ -86,7 +86,7 @@ result<std::string, start_error> read_secret(const secret_file& x) {
     return system_fault(x);
   std::string secret;
   std::getline(in, secret);
-  while (!secret.empty() && secret.back() <= ' ')
+  while (!secret.empty() && static_cast<unsigned char>(secret.back()) <= ' ')
     secret.pop_back();
   if (secret.empty())
     return content_fault(

@@ -66,6 +66,13 @@ TEST_F(secret_file_test, takes_one_that_was_written_by_hand) {
   EXPECT_EQ(*got, "a token");
 }
 
+TEST_F(secret_file_test, keeps_other_characters_than_ascii_at_the_end) {
+  write("a密钥\r\n");
+  auto got = app::secret_of({"manager token", path});
+  ASSERT_TRUE(got);
+  EXPECT_EQ(*got, "a密钥");
+}
+
 TEST_F(secret_file_test, accepts_one_that_its_group_can_access) {
   write("secret\n");
   for (auto mode : {0440, 0660}) {
