@@ -146,6 +146,15 @@ std::optional<user_channel> user_scan::next_channel(chan_t& no) {
   return res;
 }
 
+/// Returns 0 if the journal has no message of the channel.
+message_seq user_scan::last_in_journal(chan_t no) const {
+  const auto end = std::ranges::lower_bound(
+    journal_, std::pair<chan_t, message_seq>{no + 1, 0}, {}, journal_order);
+  return end != journal_.begin() && std::prev(end)->chan_no == no
+           ? std::prev(end)->seq
+           : 0;
+}
+
 std::optional<user_channel> user_scan::examine(const statement& row) {
   const auto no = static_cast<chan_t>(row.integer(0) & chan_max);
   const channel_key key{static_cast<std::uint8_t>(row.integer(1)),
@@ -170,11 +179,8 @@ std::optional<user_channel> user_scan::examine(const statement& row) {
     return std::nullopt;
   reads_ += 2;
   res.stored = *std::move(stored);
-  res.last_seq = res.stored.head.last_seq;
-  const auto end = std::ranges::lower_bound(
-    journal_, std::pair<chan_t, message_seq>{no + 1, 0}, {}, journal_order);
-  if (end != journal_.begin() && std::prev(end)->chan_no == no)
-    res.last_seq = std::max(res.last_seq, std::prev(end)->seq);
+  res.last_seq
+    = std::max<message_seq>(res.stored.head.last_seq, last_in_journal(no));
   res.last_relevant = res.last_seq;
   if (!res.chat && !res.addressed)
     res.last_relevant

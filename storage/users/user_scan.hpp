@@ -147,6 +147,7 @@ private:
   };
 
   void load_journal();
+  message_seq last_in_journal(chan_t no) const;
   std::optional<user_channel> examine(const statement& row);
   bool is_addressed(const channel_key& x);
   message_seq last_unnoted(const user_channel& in);

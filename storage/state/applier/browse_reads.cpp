@@ -92,6 +92,7 @@ private:
   errc read_conversations();
   errc read_channel();
   void read_users();
+  bool list_channel(const channel_key& key);
   void read_channels();
   void read_name();
 
@@ -282,6 +283,17 @@ void state_browser::read_users() {
   }
 }
 
+/// Adds a channel to the page, unless it is an empty chat. Returns whether it
+/// was added.
+bool state_browser::list_channel(const channel_key& key) {
+  auto& all = res.channels;
+  const auto before = all.size();
+  tolerate(add_channel(key));
+  if (all.size() > before && is_empty_chat(all.back()))
+    all.pop_back();
+  return all.size() > before;
+}
+
 /// It reads up to the first channel of the next page, so that the cursor does
 /// not name a skipped chat.
 void state_browser::read_channels() {
@@ -292,13 +304,8 @@ void state_browser::read_channels() {
     const auto after = res.next->key;
     for (const auto& key :
          page_of_names(after, skipped == 0 ? limit_ + 1 : browsed_rows_max))
-      if (all.size() <= limit_) {
-        const auto before = all.size();
-        tolerate(add_channel(key));
-        if (all.size() > before && is_empty_chat(all.back()))
-          all.pop_back();
-        skipped += all.size() == before ? 1 : 0;
-      }
+      if (all.size() <= limit_ && !list_channel(key))
+        ++skipped;
   }
   if (all.size() > limit_) {
     all.pop_back();

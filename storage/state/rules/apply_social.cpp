@@ -265,6 +265,12 @@ result<void> social_rules::review_roles() {
     return marked ? result<void>{} : marked.error();
   const auto open
     = ((*found)->row.flags & command::channel_flags::disband) == 0;
+  return drop_former_roles(key, open);
+}
+
+/// If the group is `open` and loses its owner, it gets a new one.
+result<void> social_rules::drop_former_roles(const channel_key& key,
+                                             bool open) {
   auto roles = state_.rows().list(rows_with<role_row>(key));
   if (!roles)
     return roles.error();
@@ -275,7 +281,7 @@ result<void> social_rules::review_roles() {
     if (!stays)
       return stays.error();
     if (*stays && open)
-      has_owner = has_owner || x.role == member_role::owner;
+      has_owner |= x.role == member_role::owner;
     else
       state_.rows().drop<role_row>(key, x.uid);
   }

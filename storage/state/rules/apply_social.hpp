@@ -45,6 +45,7 @@ private:
                                   bool subscribed);
   result<errc> check_removal(const command::group_remove& x);
   result<void> store_role(const command::role_put& x);
+  result<void> drop_former_roles(const channel_key& key, bool open);
   result<void> choose_owner(const channel_key& of, chan_t chan_no);
   result<void> add_event(keyed::channel_event_row x, const uid_list& uids);
 

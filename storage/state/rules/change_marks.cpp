@@ -35,7 +35,7 @@ bool change_marks::are_kept() const {
 }
 
 void change_marks::report(chat_change::kind what, const channel_key& channel,
-                          std::string uid) {
+                          std::string uid) const {
   auto* to = state_.reported_changes;
   if (to != nullptr && are_kept() && !is_command_channel(channel.id))
     to->push_back({what, channel, std::move(uid)});

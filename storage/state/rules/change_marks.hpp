@@ -69,7 +69,7 @@ private:
   void mark(const std::string& uid, const channel_key& channel);
   result<void> end_cursors(std::string_view uid, std::uint64_t before);
   void report(chat_change::kind what, const channel_key& channel,
-              std::string uid = {});
+              std::string uid = {}) const;
 
   state& state_;
   raft::log_index index_;
