@@ -130,7 +130,7 @@ export class Connection {
 
   private dialFailed(error: unknown): void {
     this.observer.onError(error);
-    if (error instanceof ChatError && error.code === 'banned')
+    if (error instanceof ChatError && error.code === 'user_banned')
       this.stop('banned');
     else if (error instanceof ChatError && error.status === 401)
       this.rejected();
