@@ -1,0 +1,43 @@
+// Tests that the adapter goes on at another node when its node is killed.
+import assert from 'node:assert/strict';
+import { it } from 'node:test';
+
+import {
+  becomes, chatOptions, numbered, online, say, textsOf,
+} from '../support/adapter.mjs';
+import { Cluster, freeAddresses } from '../support/cluster.mjs';
+
+it('loses, doubles and reorders nothing when a node of three is killed', async (t) => {
+  const cluster = await Cluster.plan();
+  const addresses = await freeAddresses(3);
+  cluster.nodes.forEach((x, i) => x.more.push(...chatOptions(addresses[i])));
+  t.after(() => cluster.discard());
+  await cluster.run();
+  const urls = addresses.map((x) => `http://${x}`);
+  const [ann, ben] = await Promise.all(
+    [online(t, urls, 'ann'), online(t, [urls[1], urls[2]], 'ben')]);
+  const team = await ann.createGroup('Team', ['ben']);
+  const doomed = await say(ben, team, 'to be recalled');
+  await Promise.all([ann.open(team), ben.open(team)]);
+  await becomes(() => ann.heard.length, 1);
+
+  const texts = { ann: numbered('ann', 60), ben: numbered('ben', 60) };
+  const killed = new Promise((done) => {
+    ann.on('message', (x) => x.text === 'ann10' && done(cluster.kill(1)));
+  });
+  texts.ann.forEach((x) => ann.send(team, x));
+  texts.ben.forEach((x) => ben.send(team, x));
+  await killed;
+  await ben.recall(doomed);
+
+  await becomes(() => [ann.heard.length, ben.heard.length], [121, 121], 90_000);
+  const stored = (await cluster.node(3).history('ann', team.id, 2))
+    .map((x) => JSON.parse(atob(x.payload)).content);
+  for (const chat of [ann, ben]) {
+    assert.deepEqual(stored.filter((x) => x.startsWith(chat.uid)), texts[chat.uid]);
+    assert.deepEqual(textsOf(chat.heard).slice(1), stored);
+    await becomes(() => textsOf(chat.timeline(team).messages), ['', ...stored]);
+  }
+  assert.deepEqual(ann.statuses.slice(0, 3), ['online', 'offline', 'online']);
+  assert.notEqual(ann.sdk.config.addr, `ws://${cluster.node(1).ws}`);
+});
