@@ -69,6 +69,9 @@ void run_at(feature_level level, byte_span input) {
     auto rec = next_record(input, h);
     state.keep(h.index, rec);
     auto done = storage::apply(state, rec, h.index, changed);
+    // A replica stops on purpose at a level that it does not know.
+    if (const auto next = level_in(rec); next && *next > newest_feature_level)
+      break;
     require(static_cast<bool>(done));
     require(state.mark().applied == h.index);
   }

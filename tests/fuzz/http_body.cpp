@@ -176,7 +176,7 @@ void check(const delete_request& x) {
 }
 
 void check(const extras_request& x) {
-  check(x.login_uid);
+  check_name(x.login_uid);
   require(x.limit >= 1 && x.limit <= 100);
 }
 

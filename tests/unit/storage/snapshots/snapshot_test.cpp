@@ -1,4 +1,5 @@
 #include "messages/basics/little_endian.hpp"
+#include "messages/tables/feature_rows.hpp"
 #include "messages/users/social_rules.hpp"
 #include "storage/copies/restore.hpp"
 #include "storage/offline/store_check.hpp"
@@ -75,6 +76,7 @@ protected:
     source.run(source.make(
       command::group_create{group, "ann", "ann", {"ann", "ben"}, 1, {"Team"}}));
     source.run(source.make(command::settings_put{"ben", group, true}));
+    source.run(source.make(keyed::put_row(keyed::muted_row{group, "ben"})));
     command::event_put end;
     end.channel = group;
     end.from_uid = answer.from_uid;
@@ -181,15 +183,13 @@ TEST_F(snapshot_test, makes_a_copy_that_stays_equal_to_its_source) {
   test::random_commands random{33};
   source.run(source.make.newest_level());
   // Entries of another group make the positions differ from the indexes.
-  for (int i = 0; i < 5; ++i) {
+  for (int i = 0; i < 6; ++i) {
     ASSERT_TRUE(source.drv.flush({source.drv.append(0, {"a", "b", "c"})}));
     run_random(random, 150);
     if (i == 2)
       source.compact();
   }
   add_feature_rows();
-  source.compact();
-  run_random(random, 150);
   interrupt_compaction();
   for (const auto& x : replica_tables())
     EXPECT_GT(
