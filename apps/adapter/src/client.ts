@@ -171,8 +171,11 @@ export class Client implements Chat {
   }
 
   async deleteChat(chat: ChatId): Promise<void> {
+    const before = this.stateOf(chat).sequencer.newest;
     await this.call('/conversations/delete', named(chat));
-    this.session.list.remove(chat, false);
+    // Only the node knows whether a message that came meanwhile is deleted too.
+    if (this.stateOf(chat).sequencer.newest === before)
+      this.session.list.remove(chat, false);
     this.session.list.request();
   }
 

@@ -137,6 +137,32 @@ it('keeps counting when an older count of the node arrives', () => {
   assert.equal(state.unread.value, 0);
 });
 
+it('does not list a chat again for a push that arrives after the user has left', () => {
+  const { state: before, heard } = chatState(2);
+  before.report(conversation(0), true);
+  before.receive(message(1));
+  const state = before.afterLeaving();
+  [1, 2].forEach((seq) => state.receive(message(seq)));
+  state.sequencer.start(state.sequencer.newest);
+  state.release();
+  assert.deepEqual([seqs(heard), state.listed], [[1, 2], false]);
+});
+
+it('keeps a new message that arrives before the deletion of its chat is reported', () => {
+  for (const [deletedTo, mustReopen] of [[1, true], [2, false]]) {
+    const { state } = chatState();
+    state.report(conversation(1), true);
+    state.window.replace([message(1)], false, 1);
+    state.receive(message(2));
+    state.unlist();
+    assert.equal(state.unread.value, 0);
+    state.report(conversation(3,
+      { deleted_to_seq: deletedTo, readed_to_msg_seq: deletedTo, unread: 3 - deletedTo }), false);
+    assert.deepEqual([state.listed, state.unread.value, state.mustReopen],
+      [true, 3 - deletedTo, mustReopen]);
+  }
+});
+
 it('drops what retention has removed', () => {
   const { state } = chatState();
   state.report(conversation(2, { recents: [row(2)] }), true);

@@ -85,6 +85,7 @@ it('pages through the history, and jumps to a search result', async (t) => {
   await Promise.all([dan.loadOlder(id), dan.loadOlder(id)]);
   assert.deepEqual(shown(dan, id), texts.slice(-60));
 
+  await becomes(async () => (await dan.search('word130')).total, 1);
   const { messages: [hit], total } = await dan.search('word17');
   assert.deepEqual([total, hit.chat, hit.seq, hit.text], [1, id, 17, 'word17']);
   await dan.open(id, hit.seq);
@@ -173,6 +174,19 @@ it('catches up on everything after a reconnect', async (t) => {
   assert.equal(lea.bySdk.length, 186);
 });
 
+it('leaves unread what has come after a chat was read offline', async (t) => {
+  const [yan, tab] = await users(t, 'yan', 'zoe');
+  const zoe = await traveller(t, 'zoe');
+  await say(yan, person('zoe'), 'seen');
+  await becomes(() => rows(zoe), [['YAN', 1, 'seen']]);
+  await zoe.cut();
+  zoe.markRead(person('yan'));
+  await say(yan, person('zoe'), 'new', '😀 新');
+  await becomes(() => rows(tab), [['YAN', 3, '😀 新']]);
+  await zoe.restore();
+  await becomes(() => [rows(zoe), rows(tab)], [[['YAN', 2, '😀 新']], [['YAN', 2, '😀 新']]]);
+});
+
 it('stores each message once and in order if SENDACKs are lost', async (t) => {
   const max = await traveller(t, 'max');
   const { Channel, MessageText } = max.library;
@@ -253,12 +267,14 @@ it('completes a streamed answer across a reconnect', async (t) => {
 });
 
 it('logs in with a new token after the old one has expired', async (t) => {
-  const tokens = new Set();
-  const token = () => [...tokens.add(sign('tom', tokens.size === 0 ? 2 : 3600))].at(-1);
-  const tom = await online(t, node.url, 'tom', { token });
-  await becomes(() => tom.statuses.slice(-2), ['offline', 'online']);
+  let loggedIn = false;
+  const lasting = sign('tom');
+  const tom = start(t, node.url, 'tom', { token: () => loggedIn ? lasting : sign('tom', 1) });
+  const { connectManager: manager } = tom.sdk;
+  manager.addConnectStatusListener(() => { loggedIn ||= manager.connected(); });
+  await becomes(() => [tom.status, tom.sdk.config.token], ['online', lasting]);
   await say(tom, person('uma'), 'still here');
-  assert.deepEqual([tokens.size, tom.sdk.config.token], [2, [...tokens][1]]);
+  assert.ok(tom.statuses.includes('offline'));
 });
 
 it('gives up on tokens that are always wrong, and after a logout or a ban', async (t) => {

@@ -47,7 +47,11 @@ export class ChatState {
   extraVersion = 0;
   /** While this is true, no message is released. */
   paused = false;
+  /** Is true if the window was dropped while it was in use, and must be loaded again. */
+  mustReopen = false;
   private newest?: ChatMessage;
+  /** Is set while the chat is removed from the list: the messages up to here were dropped. */
+  private droppedTo?: number;
   private hiddenTo = 0;
 
   /** `pending` has the own messages that are not released yet, by client message number. */
@@ -87,6 +91,12 @@ export class ChatState {
       this.extraVersion = row.extra_version;
       this.sequencer.forgetHeld();
     }
+    // A message that came after the deletion has arrived before the removal did.
+    if (this.window.loaded && hiddenTo < (this.droppedTo ?? 0)) {
+      this.window.loaded = false;
+      this.mustReopen = true;
+    }
+    this.droppedTo = undefined;
     this.listed = true;
     this.time = Math.max(this.time, Math.round(row.version / 1e6));
     this.newestExtraVersion = Math.max(this.newestExtraVersion, row.extra_version);
@@ -158,9 +168,18 @@ export class ChatState {
   unlist(): void {
     this.listed = false;
     this.newest = undefined;
-    this.unread.read(this.sequencer.newest);
+    this.droppedTo = this.sequencer.released ?? 0;
+    this.unread.forget();
     if (this.window.loaded)
-      this.window.replace([], false, this.sequencer.released ?? 0);
+      this.window.replace([], false, this.droppedTo);
+  }
+
+  /** Returns the state for a chat that the user has left. It starts again at the next join. */
+  afterLeaving(): ChatState {
+    const next = new ChatState(this.chat, this.observer);
+    next.sequencer.floor = this.sequencer.released ?? this.sequencer.floor;
+    next.unlist();
+    return next;
   }
 
   /** Announces the messages that are next in order. */
@@ -172,6 +191,8 @@ export class ChatState {
     this.window.addNewer(messages, after, this.sequencer.released ?? 0);
     for (const message of messages) {
       const sentHere = this.pending.delete(message.key);
+      // A late push must not bring a removed chat back. The node says when it has returned.
+      this.listed ||= sentHere || this.droppedTo === undefined;
       this.count(message);
       if (!message.recalled)
         this.observer.onMessage(message, sentHere);
@@ -187,7 +208,6 @@ export class ChatState {
   }
 
   private count(message: ChatMessage): void {
-    this.listed = true;
     this.preview(message);
     this.typing.stop(message.from);
     if (message.mine)

@@ -13,6 +13,8 @@ export class Sequencer {
   released: number | undefined;
   /** The highest sequence number that is known to exist. */
   newest = 0;
+  /** An earlier membership has released the messages up to here. */
+  floor = 0;
   private oldest = Infinity;
   /** The history has been read up to here, so a message that is not held does not exist. */
   private settled = 0;
@@ -20,7 +22,7 @@ export class Sequencer {
 
   /** Begins after `seq`, or earlier if an earlier message is known. Only the first call counts. */
   start(seq: number): void {
-    this.released ??= Math.min(seq, this.oldest - 1);
+    this.released ??= Math.max(this.floor, Math.min(seq, this.oldest - 1));
   }
 
   /** Drops the copies that wait, so that they are read from the history. */
@@ -36,7 +38,7 @@ export class Sequencer {
   }
 
   offer(message: ChatMessage): void {
-    if (message.seq <= (this.released ?? 0))
+    if (message.seq <= (this.released ?? this.floor))
       return;
     this.expect(message.seq);
     if (this.held.size < heldMax || this.held.has(message.seq))

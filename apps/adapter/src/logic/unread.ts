@@ -21,6 +21,12 @@ export class UnreadCount {
       this.arrivals.push(seq);
   }
 
+  /** Forgets the count, until the node reports one again. */
+  forget(): void {
+    this.counted = 0;
+    this.arrivals = [];
+  }
+
   recall(seq: number): void {
     this.arrivals = this.arrivals.filter((x) => x !== seq);
   }

@@ -38,7 +38,6 @@ export class ChatList {
   private afterLogin = false;
   /** The listed chats that a full list has not named so far. */
   private unnamed = new Set<ChatLoader>();
-  private reopen: ChatLoader[] = [];
   private waiting: { done: () => void; fail: (error: unknown) => void }[] = [];
   private stopped = false;
 
@@ -93,7 +92,7 @@ export class ChatList {
     loader.state.unlist();
     if (left) {
       loader.stop();
-      this.byKey.delete(chatKey(chat));
+      this.put(loader.state.afterLeaving());
     }
     if (wasListed)
       this.observer.onRemoved(chat);
@@ -133,7 +132,6 @@ export class ChatList {
     }
     this.first = false;
     this.all().forEach((x) => x.check());
-    this.reopen.splice(0).forEach((x) => x.open().catch((e: unknown) => this.host.failed(e)));
     this.waiting.splice(0).forEach((x) => x.done());
     this.observer.onSynced();
   }
@@ -154,8 +152,12 @@ export class ChatList {
       this.forgetMessages();
     if (page.reset)
       this.unnamed = new Set(this.all().filter((x) => x.state.listed));
-    for (const x of page.removed)
+    for (const x of page.removed) {
+      // The chat can have got a new message while this page was on its way.
+      if (this.find(chatOf(x))?.state.listed)
+        this.request();
       this.remove(chatOf(x), x.reason === 'left');
+    }
     for (const row of page.conversations) {
       const loader = this.of(chatOf(row));
       this.unnamed.delete(loader);
@@ -170,12 +172,10 @@ export class ChatList {
     this.first = true;
     for (const old of this.all()) {
       old.stop();
-      const { chat, pending, listed, window } = old.state;
+      const { chat, pending, listed, window, mustReopen } = old.state;
       const unsent = new Map([...pending].filter(([, x]) => x.state !== 'sent'));
       const loader = this.put(new ChatState(chat, this.observer, unsent));
-      loader.state.listed = listed;
-      if (window.loaded)
-        this.reopen.push(loader);
+      Object.assign(loader.state, { listed, mustReopen: mustReopen || window.loaded });
     }
   }
 }

@@ -40,12 +40,14 @@ export class ChatLoader {
   private queue: Promise<unknown> = Promise.resolve();
   private readonly repairing: Job;
   private readonly reading: Job;
+  private readonly reopening: Job;
   private mustReportReading = false;
 
   constructor(readonly state: ChatState, private readonly api: ClientApi,
     private readonly host: Host) {
     this.repairing = new Job(host, 100, () => this.inOrder(() => this.repair()));
     this.reading = new Job(host, 1000, () => this.reportReading());
+    this.reopening = new Job(host, 100, () => this.reopen());
   }
 
   /** Starts the calls that the state needs, if any. */
@@ -55,11 +57,14 @@ export class ChatLoader {
       this.repairing.request();
     if (this.mustReportReading)
       this.reading.request();
+    if (this.state.mustReopen)
+      this.reopening.request();
   }
 
   stop(): void {
     this.repairing.stop();
     this.reading.stop();
+    this.reopening.stop();
   }
 
   markRead(): void {
@@ -217,9 +222,20 @@ export class ChatLoader {
     }
   }
 
+  private async reopen(): Promise<void> {
+    this.state.mustReopen = false;
+    await this.open().catch((error: unknown) => {
+      this.state.mustReopen ||= error instanceof ChatError && error.temporary;
+      throw error;
+    });
+  }
+
+  /** The messages that have come since `markRead`, for example while offline, stay unread. */
   private async reportReading(): Promise<void> {
+    const { chat, sequencer, unread } = this.state;
     this.mustReportReading = false;
-    await this.api.call('/conversations/clearUnread', named(this.state.chat))
+    await this.api.call('/conversations/setUnread',
+      { ...named(chat), unread: Math.max(0, sequencer.newest - unread.readTo) })
       .catch((error: unknown) => {
         this.mustReportReading ||= error instanceof ChatError && error.temporary;
         throw error;
