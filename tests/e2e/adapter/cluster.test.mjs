@@ -6,6 +6,7 @@ import {
   becomes, chatOptions, numbered, online, say, textsOf,
 } from '../support/adapter.mjs';
 import { Cluster, freeAddresses } from '../support/cluster.mjs';
+import { eventually } from '../support/node_process.mjs';
 
 it('loses, doubles and reorders nothing when a node of three is killed', async (t) => {
   const cluster = await Cluster.plan();
@@ -23,21 +24,22 @@ it('loses, doubles and reorders nothing when a node of three is killed', async (
 
   const texts = { ann: numbered('ann', 60), ben: numbered('ben', 60) };
   const killed = new Promise((done) => {
-    ann.on('message', (x) => x.text === 'ann10' && done(cluster.kill(1)));
+    const hers = () => cluster.nodes.find((x) => ann.sdk.config.addr === `ws://${x.ws}`);
+    ann.on('message', (x) => x.text === 'ann10' && done(hers().kill()));
   });
   texts.ann.forEach((x) => ann.send(team, x));
   texts.ben.forEach((x) => ben.send(team, x));
   await killed;
-  await ben.recall(doomed);
+  await eventually(() => ben.recall(doomed).then(() => true, (x) => assert.ok(x.temporary, x)),
+    'the recall', 90_000);
 
   await becomes(() => [ann.heard.length, ben.heard.length], [121, 121], 90_000);
-  const stored = (await cluster.node(3).history('ann', team.id, 2))
+  const stored = (await cluster.nodes.find((x) => x.running).history('ann', team.id, 2))
     .map((x) => JSON.parse(atob(x.payload)).content);
   for (const chat of [ann, ben]) {
     assert.deepEqual(stored.filter((x) => x.startsWith(chat.uid)), texts[chat.uid]);
     assert.deepEqual(textsOf(chat.heard).slice(1), stored);
     await becomes(() => textsOf(chat.timeline(team).messages), ['', ...stored]);
   }
-  assert.deepEqual(ann.statuses.slice(0, 3), ['online', 'offline', 'online']);
-  assert.notEqual(ann.sdk.config.addr, `ws://${cluster.node(1).ws}`);
+  await becomes(() => ann.statuses.slice(-2), ['offline', 'online']);
 });

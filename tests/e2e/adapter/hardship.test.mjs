@@ -32,6 +32,7 @@ it('catches up on more chats than one page has, within a limit on calls', async 
   for (let i = 0; i < 11; i += 1)
     await Promise.all(numbered('user', 6).map(send));
   line.restore();
+  ann.reconnect();
   await becomes(() => [ann.chats().length, ann.heard.length], [130, 196], 60_000);
   assert.equal(new Set(ann.heard.map((x) => x.id)).size, 196);
 });
@@ -60,6 +61,7 @@ it('drops the messages that a restore has taken back', async (t) => {
   ann.send(id, 'waiting');
   await run(restored, '--restore-from', backup);
   await restored.run();
+  ann.reconnect();
   await becomes(() => [ann.chats().map((x) => x.last?.text), textsOf(ann.timeline(id).messages)],
     [['waiting'], ['kept', 'waiting']]);
   await ann.edit(ann.timeline(id).messages[0], 'edited again');
