@@ -17,9 +17,12 @@ const withBold = (text: string) =>
 
 const withCode = (text: string) => pieces(text, /`([^`\n]+)`/, (x) => <code>{x}</code>, withBold);
 
+const withHeadings = (text: string) =>
+  pieces(text, /^#{1,6} (.+)/m, (x) => <strong>{withCode(x)}</strong>, withCode);
+
 /** Language models write Markdown. A block of code can still be open while it streams. */
 const withMarkdown = (text: string) =>
-  pieces(text, /\n?^```.*$\n?/m, (x) => <pre>{x}</pre>, withCode);
+  pieces(text, /\n?^```.*$\n?/m, (x) => <pre>{x}</pre>, withHeadings);
 
 export function Content({ message: x }: { message: ChatMessage }) {
   if (x.recalled || !isText(x))

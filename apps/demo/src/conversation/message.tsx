@@ -81,8 +81,10 @@ function Failure({ message }: { message: ChatMessage }) {
   return (
     <p class="failure" role="alert">
       <span><Icon name="alert" /> {t('notSent')} {reasonText(message.reason)}</span>
-      <button class="link" onClick={() => chat.resend(message)}>{t('retry')}</button>
-      <button class="link" onClick={() => chat.discard(message)}>{t('discard')}</button>
+      <span class="choices">
+        <button class="link" onClick={() => chat.resend(message)}>{t('retry')}</button>
+        <button class="link" onClick={() => chat.discard(message)}>{t('discard')}</button>
+      </span>
     </p>
   );
 }

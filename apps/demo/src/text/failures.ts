@@ -17,8 +17,9 @@ export function failureText(error: unknown): string {
   return label ? t(label) : t('failed', error.message);
 }
 
-const ofReasons = new Map<number, Label>([[3, 'notMember'], [4, 'blocked'], [13, 'blocked'],
-  [19, 'banned'], [22, 'tooFast'], [24, 'disbanded'], [25, 'notAllowed']]);
+const ofReasons = new Map<number, Label>([[3, 'notMember'], [4, 'blocked'], [9, 'tooLong'],
+  [11, 'refused'], [13, 'blocked'], [19, 'blocked'], [22, 'tooFast'], [24, 'disbanded'],
+  [25, 'notAllowed']]);
 
-/** Explains the reason code of a SENDACK. */
+/** Explains the reason code of a SENDACK. The adapter uses 9 for a message that is too large. */
 export const reasonText = (reason = 0) => t(ofReasons.get(reason) ?? 'reason', reason);

@@ -139,6 +139,8 @@ export const labels = {
   notMember: ['You are not a member of this chat.', '你不是此聊天的成员。'],
   notAllowed: ['You are not allowed to do this.', '你没有权限执行此操作。'],
   blocked: ['You cannot write in this chat.', '你无法在此聊天中发言。'],
+  tooLong: ['The message is too long.', '消息太长。'],
+  refused: ['The server does not allow this message.', '服务器不允许发送这条消息。'],
   disbanded: ['This group was disbanded.', '此群聊已解散。'],
   conflict: ['The message was changed on another device.', '这条消息已在其他设备上修改。'],
   limitReached: ['A limit of the server is reached.', '已达到服务器的上限。'],

@@ -13,7 +13,7 @@ export function previewOf(x: ChatMessage): string {
   if (!isText(x))
     return t('unsupported');
   const text = x.text.slice(0, 200);
-  return x.stream ? text.replace(/\*\*|`/g, '') || '…' : text;
+  return x.stream ? text.replace(/^```.*|^#{1,6} |\*\*|`/gm, '') || '…' : text;
 }
 
 export const nameOf = (chat: Chat, uid: string) => uid ? chat.profile(uid).name : t('system');
