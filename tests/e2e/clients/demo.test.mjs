@@ -133,9 +133,9 @@ test('a message shows that it waits or has failed', async (t) => {
     link = socket;
     return away ? socket.close() : socket.connectToServer();
   });
-  await node.must('/channel', { ...group('closed'), subscribers: ['hana'] });
-  await tab.logIn(linkOf({ user: 'hana', group: 'closed' }), secret);
-  const denied = { ...group('closed'), uids: ['hana'] };
+  await sendText(node, 'ida', 'hana', 'Are you on the train?');
+  await tab.logIn(linkOf({ user: 'hana', to: 'ida' }), secret);
+  const denied = { channel_id: 'ida', channel_type: 1, uids: ['hana'] };
   await node.must('/channel/blacklist_add', denied);
   await tab.say('let me in');
   await tab.shows('[data-state=failed]', 'You cannot write in this chat');
@@ -151,6 +151,10 @@ test('a message shows that it waits or has failed', async (t) => {
   await tab.click('Try again');
   await tab.shows('[data-state=sent]', 'let me in');
   await tab.endsWith('from the tunnel', 'let me in');
+
+  await tab.say('long '.repeat(14_000));
+  await tab.shows('[data-state=failed]', 'The message is too long');
+  await tab.click('Discard');
 
   await tab.page.setViewportSize({ width: 390, height: 360 }); // The keyboard is open.
   await becomes(async () => (await tab.message('let me in').boundingBox()).y < 300, true);

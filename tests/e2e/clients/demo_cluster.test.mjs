@@ -9,14 +9,15 @@ import { becomes, ChatTab, phone, sendText, signerOptions } from '../support/cha
 import { Cluster, freeAddresses } from '../support/cluster.mjs';
 import { launchBrowser } from '../support/console.mjs';
 import { eventually } from '../support/eventually.mjs';
+import { nowInSeconds, signJwt } from '../support/jwt.mjs';
 
-const secrets = { 'demo.secret': 'the demo secret 密钥', 'jwt.secret': 'j'.repeat(32) };
+const secrets = { 'demo.secret': 'the demo secret 密钥+&', 'jwt.secret': 'j'.repeat(32) };
 
 async function startCluster() {
   const all = await freeAddresses(9);
   const [pages, apis, sockets] = [0, 3, 6].map((i) => all.slice(i, i + 3));
   const cluster = await Cluster.plan([...signerOptions, '--cluster.groups=4', '--log.level=debug',
-    '--jwt.life-max=8s', '--jwt.connection-time-min=1s', '--jwt.close-jitter=0s']);
+    '--jwt.connection-time-min=1s', '--jwt.close-jitter=0s']);
   cluster.nodes.forEach((node, i) => {
     const from = (list) => [...list.slice(i), ...list.slice(0, i)];
     node.more.push(`--http.addr=${pages[i]}`, `--client-api.addr=${apis[i]}`,
@@ -30,6 +31,18 @@ async function startCluster() {
   return cluster.run();
 }
 
+/**
+ * Logs a tab in again with tokens that last seconds. The signer's own last an hour, so that the
+ * other steps do not depend on the speed of the machine. Returns a function that ends this.
+ */
+async function shortenTokens(tab, sub) {
+  await tab.page.route('**/demo/token', (route) => route.fulfill({ json:
+    { token: signJwt(secrets['jwt.secret'], { sub, exp: nowInSeconds() + 6 }) } }));
+  await tab.page.reload();
+  await tab.is('online');
+  return () => tab.page.unrouteAll({ behavior: 'wait' });
+}
+
 const steps = {
   async 'names, unread counts and typing'({ alice, bob }) {
     await alice.view('no-chats');
@@ -40,7 +53,7 @@ const steps = {
     await alice.say('Lunch at one?');
     await bob.shows('.row', /Alice.*Lunch at one\?2/);
     await bob.page.waitForSelector('.row .avatar img');
-    assert.match(await bob.page.title(), /^\(2\) Bob/);
+    await becomes(() => bob.page.title(), '(2) Bob · jindou chat');
     await bob.openChat('Alice');
     await bob.lacks('.row .badge');
     await eventually(async () => {
@@ -84,9 +97,13 @@ const steps = {
     await alice.page.keyboard.press('Enter');
     await bob.shows('.message', /Welcome, both of you.*edited/);
     await carol.say('wrong group');
-    await bob.act('wrong group', 'Recall'); // as an admin
+    // Bob is an admin, and uses only the keyboard.
+    await bob.message('wrong group').locator('[aria-label=Recall]').waitFor({ state: 'attached' });
+    await bob.page.press('textarea', 'Shift+Tab');
+    await bob.page.keyboard.press('Delete');
+    await bob.shows('dialog button:focus', 'Recall');
     await bob.view('confirm-dark');
-    await bob.click('Recall', 'dialog');
+    await bob.page.keyboard.press('Enter');
     await carol.endsWith('Welcome, both of you', '大家好', '消息已撤回');
     await alice.shows('.row', /Launch.*Message recalled/);
     await carol.view('phone-chat');
@@ -99,22 +116,28 @@ const steps = {
       channel_id: 'bob', channel_type: 1, client_msg_no: 'answer', event_id: id,
       event_type: `stream.${type}`, payload: delta && { kind: 'text', delta } });
     await bob.openChat('bot');
-    await event('1', 'delta', 'Run **this**:\n```sh\nmake ');
+    await event('1', 'delta', '## Run this\n**Now**:\n```sh\nmake ');
     await bob.shows('[data-stream=open] pre', 'make');
     await bob.view('stream-dark');
     await event('2', 'delta', 'run\n```\n<b>Done</b>');
     await event('3', 'close');
-    await bob.shows('[data-stream=closed]', 'Run this:make run<b>Done</b>');
+    await bob.shows('[data-stream=closed]', 'Run this Now:make run<b>Done</b>');
+    await bob.page.click('.chats li:first-child .row');
+    await bob.page.keyboard.press('Alt+ArrowDown');
+    await bob.page.waitForSelector('.chats li:nth-child(2) [aria-current=true]');
     await bob.openChat('Launch');
   },
 
   async 'a killed node and an expired token'({ alice, bob, carol, cluster }) {
+    const ends = await Promise.all([shortenTokens(alice, 'alice'), shortenTokens(bob, 'bob')]);
     await cluster.kill(1);
+    bob.sockets = 0;
+    await Promise.all(ends.map((end) => end()));
     for (const text of ['one', 'two', 'three'])
       await alice.say(text);
     await bob.endsWith('Message recalled', 'one', 'two', 'three');
     // Bob's node runs, so only an expired token has closed his connection.
-    await eventually(() => bob.sockets > 1, 'a second login of bob', 30_000);
+    await eventually(() => bob.sockets > 0, 'a second login of bob', 30_000);
     await eventually(() => alice.urls.includes(`http://${cluster.node(2).http}/demo/token`),
       'a token from another signer', 30_000);
     await bob.say('four');
@@ -127,7 +150,7 @@ const steps = {
     }
   },
 
-  async 'search, and the same chats after a reload'({ alice, bob }) {
+  async 'search, and the same chats after a reload'({ alice, bob, cluster }) {
     await alice.page.keyboard.press('Control+k');
     await alice.page.keyboard.type('lunch');
     await alice.shows('.hit mark', 'Lunch');
@@ -142,6 +165,10 @@ const steps = {
     await bob.page.fill('textarea', 'not yet');
     await bob.openChat('Alice');
     await bob.shows('.row', /Draft: not yet/);
+    await eventually(async () => {
+      const rows = await cluster.node(2).must('/conversation/sync', { uid: 'bob', msg_count: 1 });
+      return rows.every((x) => x.unread === 0) && rows.some((x) => x.mute && x.draft);
+    }, 'the settings and read positions on the node', 30_000);
     await bob.page.reload();
     await bob.endsWith('Hi Bob', 'Lunch at one?', 'Yes');
     await bob.shows('.row', /Launch.*Muted.*Draft: not yet/);
