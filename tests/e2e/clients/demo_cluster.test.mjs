@@ -11,7 +11,7 @@ import { launchBrowser } from '../support/console.mjs';
 import { eventually } from '../support/eventually.mjs';
 import { nowInSeconds, signJwt } from '../support/jwt.mjs';
 
-const secrets = { 'demo.secret': 'the demo secret 密钥+&', 'jwt.secret': 'j'.repeat(32) };
+const secrets = { 'demo.secret': 'the demo secret +& 密钥', 'jwt.secret': 'j'.repeat(32) };
 
 async function startCluster() {
   const all = await freeAddresses(9);
@@ -222,7 +222,7 @@ test('three users chat on three nodes', async (t) => {
     assert.deepEqual(Object.values(tabs).flatMap((x) => x.problems), []);
     const visible = [...Object.values(tabs).flatMap((x) => x.urls),
       ...cluster.nodes.map((x) => x.output)].join('\n');
-    assert.doesNotMatch(visible, /demo(.|%20)secret(.|%20)(密|%E5)|j{32}|eyJhbGci/);
+    assert.doesNotMatch(visible, /demo(.|%20)secret(.|%20)(\+|%2B)|j{32}|eyJhbGci/);
   } finally {
     await browser.close();
     await cluster.discard();
