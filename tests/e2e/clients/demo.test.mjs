@@ -210,8 +210,16 @@ test('with demo.on alone, users chat with their stored tokens', async (t) => {
     await kim.say(text);
   await lea.endsWith('from before', 'a mistake', 'at one');
   await kim.act('at one', 'Edit');
+  // The end of a slow edit leaves the focus where the user has put it.
+  await kim.page.route('**/demo/edit?*', async (route) => {
+    await kim.message('a mistake').focus();
+    await route.continue();
+  });
   await kim.say('at two');
-  await kim.act('a mistake', 'Recall');
+  await kim.lacks('.target');
+  await lea.endsWith('at two');
+  await kim.shows('.message:focus', 'a mistake');
+  await kim.page.keyboard.press('Delete');
   await kim.click('Recall', 'dialog');
   for (const tab of [kim, lea])
     await tab.endsWith('from before', 'Message recalled', 'at two');

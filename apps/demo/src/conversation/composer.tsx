@@ -47,10 +47,15 @@ export function Composer({ id, target, onTarget }: Props) {
   /** The current copy, which has the version for an edit. */
   const targeted = target && (messages.find((x) => x.key === target.message.key) ?? target.message);
 
-  // A chat that opens at a search result leaves the focus to that message.
+  // A chat that opens at a search result leaves the focus to that message. An edit ends when the
+  // node responds, and the user may have gone elsewhere by then.
   const wasShown = useRef(false);
+  const currentTarget = useRef(target);
+  currentTarget.current = target;
   useEffect(() => {
-    if (target || (hasKeyboard() && (wasShown.current || !route.value.at)))
+    const isElsewhere = wasShown.current
+      ? !document.activeElement?.matches('body, .composer *') : route.value.at;
+    if (target || (hasKeyboard() && !isElsewhere))
       field.current?.focus();
     wasShown.current = true;
   }, [target]);
@@ -70,7 +75,8 @@ export function Composer({ id, target, onTarget }: Props) {
     try {
       if (content !== message.text)
         await chat.edit(message, content);
-      onTarget();
+      if (currentTarget.current === target)
+        onTarget();
     } catch (error) {
       showFailure(error);
     }
