@@ -71,6 +71,7 @@ list(APPEND decoders
      messages/wire/jsonrpc_scanner.cpp)
 list(APPEND decoders
      storage/state/rules/apply.cpp storage/state/rules/apply_records.cpp
+     storage/state/rules/apply_messages.cpp
      storage/state/formats/block.cpp
      storage/state/rules/apply_imported.cpp storage/state/rules/apply_streams.cpp
      storage/state/rules/apply_retention.cpp storage/state/formats/expired_seqs.cpp

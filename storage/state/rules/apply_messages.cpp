@@ -1,0 +1,230 @@
+#include "messages/basics/hash.hpp"
+#include "messages/basics/mutant.hpp"
+#include "messages/raft/feature_level.hpp"
+#include "messages/wire/frame.hpp"
+#include "storage/state/formats/expired_seqs.hpp"
+#include "storage/state/formats/stream_holders.hpp"
+#include "storage/state/rules/apply_retention.hpp"
+#include "storage/state/rules/apply_revisions.hpp"
+#include "storage/state/rules/applying.hpp"
+
+#include <algorithm>
+
+// Stores a new message, or finds the earlier message of which it is a retry.
+
+namespace jindou::storage {
+
+namespace {
+
+/// Of the client's number in its channel; 0 if there is none.
+std::uint64_t hash_in_channel(const command::append_message& x,
+                              const channel* to) {
+  if (x.client_msg_no.empty())
+    return 0;
+  auto id = to != nullptr ? std::string_view{to->row.key.id} : x.channel_id;
+  auto type = to != nullptr ? to->row.key.type : x.channel_type;
+  return hash_of_number(type, id, x.client_msg_no);
+}
+
+bool is_checked(const command::append_message& x) {
+  return !x.client_msg_no.empty()
+         && (x.flags & command::append_flags::no_duplicate_check) == 0;
+}
+
+bool is_replaced(const command::append_message& x) {
+  return (x.flags & command::append_flags::replaced) != 0;
+}
+
+std::uint64_t sent_checksum_of(const command::append_message& x) {
+  return is_replaced(x) ? x.sent_checksum
+                        : command::payload_checksum(x.payload);
+}
+
+/// The veto can give a retry another payload than the first attempt, or give
+/// two different messages the same one.
+bool was_sent_alike(const command::append_message& x,
+                    const command::append_message& y) {
+  if (is_replaced(x) || is_replaced(y))
+    return sent_checksum_of(x) == sent_checksum_of(y);
+  return x.payload == y.payload;
+}
+
+} // namespace
+
+applying::number_hashes applying::hashes_of(const command::append_message& x,
+                                            const channel* to) const {
+  number_hashes res;
+  res.number = hash_in_channel(x, to);
+  if (!is_checked(x))
+    return res;
+  res.sent = hash_of_sent_number(res.number, x.from_uid);
+  if (!by_number_alone()) {
+    const auto sum = sent_checksum_of(x);
+    res.message
+      = hash_of_sent_message(res.sent, static_cast<std::uint32_t>(sum),
+                             static_cast<std::uint32_t>(sum >> 32));
+  }
+  // Few hashes, so that some meet: what else would show the missing look.
+  JINDOU_MUTANT_POINT("ring-without-rows", res.message = 1 + res.message % 64);
+  return res;
+}
+
+result<channel*> applying::find(const command::append_message& x) {
+  if (x.chan_no != 0)
+    return state_.channels().find(x.chan_no);
+  return state_.channels().find(x.channel_type, x.channel_id);
+}
+
+result<void> applying::on(const command::append_message& x) {
+  // Earlier releases cannot decode such a record, and all replicas must agree.
+  if (is_replaced(x) && state_.mark().feature_level < third_feature_level)
+    return refuse(errc::corrupt);
+  if (x.imported_seq != 0)
+    return move_in(x);
+  auto found = find(x);
+  if (!found)
+    return found.error();
+  auto* to = *found;
+  if (to == nullptr && x.chan_no != 0)
+    return refuse(errc::corrupt); // names a channel that nobody has made
+  if (to == nullptr && x.channel_id.empty())
+    return refuse(errc::invalid_argument);
+  auto hash = hashes_of(x, to);
+  if (to != nullptr) {
+    auto dup = is_duplicate(*to, x, hash);
+    if (!dup)
+      return dup.error();
+    if (*dup)
+      return {};
+  } else if (state_.mark().next_chan <= chan_no_max) {
+    to = state_.channels().make({x.channel_type, std::string{x.channel_id}},
+                                head_.time);
+  }
+  if (to == nullptr || to->head.last_seq >= seq_max)
+    return refuse(errc::unavailable);
+  store(*to, x, hash);
+  if ((x.setting & wire::setting::stream) != 0)
+    return begin_stream(state_, res_.chan_no, res_.seq, x);
+  return {};
+}
+
+result<bool> applying::is_duplicate(channel& to,
+                                    const command::append_message& x,
+                                    const number_hashes& hash) {
+  if (hash.sent == 0)
+    return false;
+  JINDOU_MUTANT_POINT("impure-apply", if (pos_ % 2 == 0) return false);
+  auto& ring = state_.ring();
+  ring.expire(static_cast<std::uint32_t>(head_.log_time / 1'000));
+  auto look = [&](std::uint64_t what, hash_cover cover) -> result<bool> {
+    if (what == 0 || !ring.holds(cover))
+      return false;
+    return is_stored(to, x, what);
+  };
+  auto found = look(hash.message, hash_cover::payload);
+  if (found && !*found)
+    found = look(hash.sent, hash_cover::sender);
+  if (found && !*found)
+    found = look(hash.number, hash_cover::number);
+  return found;
+}
+
+result<bool> applying::is_stored(channel& to, const command::append_message& x,
+                                 std::uint64_t hash) {
+  dedupe_ring::candidates seqs;
+  auto n = state_.ring().find(hash, seqs);
+  for (std::size_t i = 0; i < n; ++i) {
+    auto same = is_same(to, x, seqs[i]);
+    if (!same || *same)
+      return same;
+  }
+  return false;
+}
+
+/// Compares with the stored row: a hash alone makes a duplicate only where that
+/// row is damaged or removed. Whoever sends again what was acknowledged means
+/// that one.
+result<bool> applying::is_same(channel& to, const command::append_message& x,
+                               message_seq seq) {
+  if (seq < to.head.first_seq || seq > to.head.last_seq)
+    return false; // of another channel with the same hash
+  auto expired = expired_seqs{state_.rows(), to.row}.contains(seq);
+  if (!expired)
+    return expired.error();
+  auto revised = state_.rows().find<revision_row>(to.row.chan_no, seq);
+  if (!revised)
+    return revised.error();
+  // Whether its row is still there differs from node to node.
+  if (*revised) {
+    mark_deletion(state_, head_.index);
+    repeats(to, seq, (*revised)->id);
+    return true;
+  }
+  if (seq <= to.row.hidden_to || *expired) {
+    request_trim(state_.mark(), head_.index);
+    repeats(to, seq, x.message_id);
+    return true;
+  }
+  return is_same_row(to, x, seq);
+}
+
+result<bool> applying::is_same_row(channel& to,
+                                   const command::append_message& x,
+                                   message_seq seq) {
+  auto at = state_.channels().locate(to, seq);
+  if (!at)
+    return at.error();
+  auto rec = state_.channels().record_at(*at);
+  if (!rec)
+    return rec.error();
+  auto first = record::read(*rec)
+                 ? command::decode_append(*rec)
+                 : jindou::result<command::append_message>{errc::corrupt};
+  if (!first) {
+    state_.channels().pass_over(to, seq, *at);
+    repeats(to, seq, x.message_id); // nobody knows the id that it had
+    return true;
+  }
+  auto same = first->from_uid == x.from_uid
+              && first->client_msg_no == x.client_msg_no
+              && (by_number_alone() || was_sent_alike(*first, x));
+  JINDOU_MUTANT_POINT("ring-without-rows", same = true);
+  if (!same)
+    return false;
+  res_.payload_differs = !was_sent_alike(*first, x);
+  repeats(to, seq, first->message_id);
+  return true;
+}
+
+void applying::repeats(const channel& to, message_seq seq, message_id id) {
+  res_.duplicate = true;
+  res_.chan_no = to.row.chan_no;
+  res_.message_id = id;
+  res_.seq = seq;
+}
+
+void applying::store(channel& to, const command::append_message& x,
+                     const number_hashes& hash) {
+  state_.channels().append(
+    to, pos_, hash.number == 0 ? std::uint16_t{0} : number_hint(hash.number),
+    x.from_uid);
+  stored_seq_ = to.head.last_seq;
+  to.last_id = x.message_id;
+  to.last_entry = head_.index;
+  if ((x.flags & command::append_flags::imported) == 0)
+    state_.mark().last_id = std::max(state_.mark().last_id, x.message_id);
+  if (hash.sent != 0) {
+    auto cover = by_number_alone() ? hash_cover::sender : hash_cover::payload;
+    state_.ring().add({by_number_alone() ? hash.sent : hash.message,
+                       static_cast<std::uint32_t>(head_.log_time / 1'000),
+                       static_cast<std::uint32_t>(stored_seq_)},
+                      cover);
+  }
+  res_.chan_no = to.row.chan_no;
+  res_.message_id = x.message_id;
+  res_.seq = stored_seq_;
+  JINDOU_MUTANT_POINT("seq-at-propose",
+                      res_.seq = proposal_number::of(head_.proposal).count);
+}
+
+} // namespace jindou::storage
