@@ -8,6 +8,7 @@
 #include "messages/log/retention_commands.hpp"
 #include "messages/log/revision_commands.hpp"
 #include "messages/log/social_commands.hpp"
+#include "messages/log/upload_command.hpp"
 #include "messages/tables/table_commands.hpp"
 
 #include <cstdint>
@@ -58,6 +59,7 @@ enum class op : std::uint8_t {
   group_remove = 31,
   role_put = 32,
   settings_put = 33,
+  upload_charge = 34,
 };
 
 /// Makes or overwrites a channel record. With `only_if_missing` an existing
@@ -311,7 +313,7 @@ struct any
                    log_trim, message_edit, messages_delete, user_drop,
                    sender_drop, control_drop, table_put, table_drop,
                    allowed_drop, profile_put, group_create, group_add,
-                   group_remove, role_put, settings_put> {
+                   group_remove, role_put, settings_put, upload_charge> {
   using variant::variant;
 };
 

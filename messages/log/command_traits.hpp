@@ -76,6 +76,7 @@ constexpr auto all_traits = std::to_array<traits>({
   {op::group_remove, 3, notifies::channel, erased::never},
   {op::role_put, 3, notifies::nobody, erased::never},
   {op::settings_put, 3, notifies::nobody, erased::if_rejected},
+  {op::upload_charge, 3, notifies::nobody, erased::never},
 });
 
 /// The last command of each level that a release has, from the first level on.

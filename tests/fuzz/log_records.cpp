@@ -67,6 +67,7 @@ std::vector<command::any> some_commands() {
     c::table_put{22, 4, {std::byte{1}}},
     c::table_drop{22, {std::byte{1}}},
     c::allowed_drop{group, "u1"},
+    c::upload_charge{"u1", 5, 9, 2},
     c::profile_put{{1, "u1"}, "u1", {"name", "logo", "{}"}, 1},
     c::group_create{made, "u1", "u1", {"u1", "u2"}, 1, {"name"}},
     c::group_add{made, "u1", {"u3"}, 3},

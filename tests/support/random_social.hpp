@@ -7,15 +7,15 @@
 
 namespace jindou::test {
 
-/// Returns a random command for a user group, a profile or a setting. Few users
-/// and groups take part, so that many commands succeed.
+/// Returns a random command for a user group, a profile, a setting or an
+/// upload. Few users and groups take part, so that many commands succeed.
 inline command::any random_social_command(random_commands& from) {
   using command::list;
   auto uid = [&from] { return "u" + std::to_string(from.below(4)); };
   auto text = [&from] { return std::string(from.below(3), 'x'); };
   const auto owner = "u" + std::to_string(from.below(2));
   const auto group = new_user_group(owner, std::to_string(from.below(2)));
-  switch (from.below(10)) {
+  switch (from.below(11)) {
   case 0:
     return command::group_create{group, owner, owner, {owner, uid()}, 1};
   case 1:
@@ -35,6 +35,8 @@ inline command::any random_social_command(random_commands& from) {
       group, from.below(4) == 0 ? command::channel_flags::disband : 0};
   case 8:
     return command::profile_put{group, uid(), {text()}, from.below(3)};
+  case 9:
+    return command::upload_charge{uid(), from.below(9), 12, 3};
   default:
     return command::settings_put{uid(), group, from.below(2) == 0, {}, text()};
   }
