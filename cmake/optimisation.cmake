@@ -10,6 +10,7 @@ set(jindou_cold_folders
     actors/http/api/console
     actors/http/api/demo
     actors/http/api/edits
+    actors/http/api/files # OpenSSL does the work
     actors/http/api/import
     actors/http/api/node
     actors/http/api/search # the store does the work

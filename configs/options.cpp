@@ -2,6 +2,7 @@
 
 #include "configs/address.hpp"
 #include "configs/time_of_day.hpp"
+#include "messages/basics/bucket_url.hpp"
 #include "messages/basics/origins.hpp"
 #include "messages/basics/visible_text.hpp"
 #include "messages/peers/peer_address.hpp"
@@ -79,6 +80,20 @@ verdict check_client_api(const options& x) {
   if (!x.client_api.addr.empty() && !x.auth.token_auth_on)
     return about("client-api.addr", "needs auth.token-auth-on = true");
   return may_listen_at("client-api.addr", x.client_api.addr);
+}
+
+verdict check_section(const option_sections::files& x) {
+  if (x.bucket_url.empty())
+    return {};
+  if (!parse_bucket_url(x.bucket_url))
+    return about("files.bucket-url",
+                 "must be a URL such as https://s3.example.com/chat, without a "
+                 "user or a query. Its path may have letters, digits and -._~");
+  if (x.access_key_id.empty() || x.secret_access_key.empty())
+    return about(x.access_key_id.empty() ? "files.access-key-id"
+                                         : "files.secret-access-key",
+                 "must be given together with files.bucket-url");
+  return {};
 }
 
 verdict check_section(const option_sections::monitor& x) {
@@ -255,7 +270,8 @@ result<void, config_error> validate(const options& x) {
         uses_gateway_certificate(x) ? has_files_for_tls(x.gateway) : verdict{},
         check_section(x.http), check_client_api(x), check_section(x.monitor),
         check_section(x.inspection), check_section(x.message_retry),
-        check_section(x.storage), check_section(x.backup), check_jwt(x)})
+        check_section(x.storage), check_section(x.backup), check_jwt(x),
+        check_section(x.files)})
     if (!found)
       return found;
   return distinct_listeners(x);

@@ -35,7 +35,8 @@ build_packages="clang-19 lld-19 make cmake ninja-build ccache libcaf-dev libssl-
   libsqlite3-dev libspdlog-dev libfmt-dev nlohmann-json3-dev $boost
   prometheus-cpp-dev libsystemd-dev libgtest-dev libjemalloc-dev libcli11-dev
   libedit-dev libutf8proc-dev libyaml-cpp-dev libcurl4-openssl-dev curl"
-test_packages="clang-format-19 libclang-rt-19-dev chromium sqlite3 python3-grpcio"
+test_packages="clang-format-19 libclang-rt-19-dev chromium sqlite3 python3-grpcio
+  python3-botocore"
 # For the tests that run nodes as containers.
 test_packages+=" iproute2 wget"
 declare -A more_packages=(

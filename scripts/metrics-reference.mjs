@@ -50,6 +50,7 @@ const subjects = [
   { title: 'Edits, deletions and erased users',
     names: /^(messages_(edited|deleted)|user_erasures)_/ },
   { title: 'Profiles and groups', names: /^social_/ },
+  { title: 'Pictures and files', names: /^file_(uploads?|limits|links|keys)_/ },
   { title: 'Search', names: /^search(es)?_/ },
   { title: 'Retention', names: /^(retention|erased|rows_erased|messages_removed)_/ },
   { title: 'Storage',

@@ -9,6 +9,7 @@ import { join } from 'node:path';
 import { after, describe, test } from 'node:test';
 
 import { description } from '../../scripts/api-reference.mjs';
+import { unusedBucket } from '../e2e/support/bucket.mjs';
 import { clientApiOn, clientCall, clientDescription, storedToken }
   from '../e2e/support/client_api.mjs';
 import { Cluster } from '../e2e/support/cluster.mjs';
@@ -26,6 +27,7 @@ after(() => rmSync(folder, { recursive: true }));
 const { secret, option } = secretFile(folder);
 const jwt = (claims, key = secret) => ({ authorization: `Bearer ${signJwt(key, claims)}` });
 const options = ['--search.on=true', '--demo.on=true', '--storage.reserve-bytes=0',
+  ...unusedBucket,
   clientApiOn, '--client-api.calls-per-second=0', option, '--jwt.failures-per-minute=0'];
 
 /** The routes that take a user and that the read rule does not concern. */

@@ -1,7 +1,7 @@
 // The calls of the client API. Each returns what the node has responded, and
 // what the model expects.
-import { compareSearch, deletion, edit, mayFollow, recentsOf, search, sorted, textOf, textsOf }
-  from './probes.mjs';
+import { compareLink, compareSearch, compareUpload, deletion, edit, mayFollow, recentsOf, search,
+  sorted, textOf, textsOf } from './probes.mjs';
 
 const rowsMax = 100;
 
@@ -26,6 +26,7 @@ export const clientListProbes = {
   '/message/search': async (w, path, uid) => compareSearch(
     (await w.client(uid, path, search)).body,
     w.model.listed(uid).flatMap((x) => shown(w, x, uid))),
+  '/file/limits': async (w, path, uid) => [(await w.client(uid, path)).body.enabled, 1],
   // Only tests/e2e/api/social.test.mjs turns `client-api.groups-on` on.
   '/channel/create': async (w, path, uid) =>
     [(await w.client(uid, path, { request_id: 'r' })).status, 403],
@@ -95,6 +96,10 @@ export const clientChannelProbes = {
     return [body.members?.map((one) => one.uid).filter((one) => one !== 'host') ?? status,
       x.mayRead(uid) ? members : 403];
   },
+  '/file/upload': (w, path, uid, x) =>
+    compareUpload(x, uid, w.client(uid, path, { ...keyFor(x, uid), size: 1 })),
+  '/file/link': (w, path, uid, x) =>
+    compareLink(w, x, uid, (keys) => w.client(uid, path, { ...keyFor(x, uid), keys })),
   '/channel/profile': groupChange(() => ({ name: 'mine' })),
   '/channel/role': groupChange((uid) => ({ member_uid: uid, role: 1 })),
   '/channel/subscriber_add': groupChange((uid) => ({ subscribers: [uid] })),

@@ -13,6 +13,19 @@ export function compareSearch({ total, messages, msg }, visible) {
     [visible.length, []]];
 }
 
+/** The model does not know who may send. tests/e2e/api/files.test.mjs checks that. */
+export async function compareUpload(x, uid, call) {
+  const { status, body } = await call;
+  return [status === 200 || body.code === 'not_allowed' ? 'reader' : body.code,
+    x.mayRead(uid) ? 'reader' : 'channel_not_accessible'];
+}
+
+/** Asks for one file of each channel. Only that of `x` may get an address. */
+export async function compareLink(w, x, uid, ask) {
+  const { status, body } = await ask(w.model.channels.map((one) => one.fileKey));
+  return [body.files?.map((one) => one.key) ?? status, x.mayRead(uid) ? [x.fileKey] : 403];
+}
+
 /** Catches up from the user's last cursor, and returns all chats of that device. */
 async function followCursor(w, uid, ask) {
   const device = w.devices[uid] ??= { cursor: '', chats: new Map() };
@@ -124,6 +137,10 @@ export const channelProbes = {
   '/channel/get': async (w, path, uid, x) => [
     (await w.must(path, { login_uid: uid, channels: [x.key] })).channels.map((one) => one.draft),
     x.type !== 1 && mayChange(x, uid) ? [`of ${uid}`] : []],
+  '/file/upload': (w, path, uid, x) =>
+    compareUpload(x, uid, w.post(path, { ...named(x, uid), size: 1 })),
+  '/file/link': (w, path, uid, x) =>
+    compareLink(w, x, uid, (keys) => w.post(path, { ...named(x, uid), keys })),
   '/retention/set': policyProbe,
   '/retention/clear': policyProbe,
   async '/retention/get'(w, path, uid, x) {

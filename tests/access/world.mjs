@@ -100,6 +100,8 @@ export class World {
       await this.send(x);
       x.editableId = (await this.must('/messages',
         { ...x.key, message_seqs: [2] })).messages[0].message_idstr;
+      x.fileKey = (await this.must('/file/upload',
+        { ...x.key, login_uid: x.ends?.[0] ?? '____system', size: 1 })).key;
       await this.sendCommand(x);
       if (x.type === 1 || x.type === 3)
         (x.ends ?? [x.visitor]).forEach((uid) => x.openChat(uid));

@@ -1,8 +1,9 @@
 #include "actors/net/address_list.hpp"
 #include "configs/address.hpp"
+#include "messages/basics/bucket_url.hpp"
 #include "tests/fuzz/target.hpp"
 
-// Addresses in the configuration: listeners and trusted proxies.
+// Addresses in the configuration: listeners, trusted proxies and the bucket.
 
 namespace jindou::fuzz {
 
@@ -14,6 +15,10 @@ void run(byte_span input) {
   if (auto x = configs::parse_address(text)) {
     auto again = configs::parse_address(configs::to_string(*x));
     require(again && again->ip == x->ip && again->port == x->port);
+  }
+  if (auto x = parse_bucket_url(text)) {
+    auto again = parse_bucket_url(x->scheme + x->host + x->path);
+    require(again && again->host == x->host && again->path == x->path);
   }
   auto list = actors::address_list::parse(text);
   if (!list)
@@ -29,7 +34,7 @@ inputs seeds() {
     bytes_of("127.0.0.1:5100"), bytes_of("[::1]:0"),
     bytes_of("::1:5"),          bytes_of("10.0.0.0/8, 192.168.1.5,fd00::/8"),
     bytes_of("0.0.0.0/0"),      bytes_of("::ffff:10.0.0.0/104"),
-    bytes_of("10.0.0.1/33")};
+    bytes_of("10.0.0.1/33"),    bytes_of("https://[::1]:443/b/c/")};
 }
 
 } // namespace

@@ -4,6 +4,8 @@
 #include "actors/http/api/edits/edit_requests.hpp"
 #include "actors/http/api/edits/message_extras.hpp"
 #include "actors/http/api/edits/update_feed.hpp"
+#include "actors/http/api/files/file_keys.hpp"
+#include "actors/http/api/files/file_requests.hpp"
 #include "actors/http/api/import/import_requests.hpp"
 #include "actors/http/api/import/imported_state.hpp"
 #include "actors/http/api/json/json_member.hpp"
@@ -157,6 +159,21 @@ void check(const imported_history& x) {
     check_command(one.command_for(x.channel));
 }
 
+void check(const upload_request& x) {
+  check(x.uid);
+  require(x.content_type.find_first_of("\r\n") == std::string::npos);
+  const byte_vector random(file_key_part_bytes);
+  const auto key = new_file_key(x.uid, x.channel, x.content_type, random);
+  require(shown_type_of(key, x.channel).has_value());
+}
+
+void check(const link_request& x) {
+  for (const auto& file : x.files)
+    if (shown_type_of(file.key, x.channel))
+      require(file.key.find_first_of("%?#") == std::string::npos
+              && std::ranges::count(file.key, '/') == 2);
+}
+
 void check(const event_sync_request& x) {
   require(!compact_json(event_sync_json(x, {})).empty());
 }
@@ -261,6 +278,8 @@ constexpr parser parsers[] = {parse<parse_user_token>,
                               parse<parse_removed_conversations>,
                               parse<parse_imported_devices>,
                               parse<parse_imported_state>,
+                              parse<parse_upload>,
+                              parse<parse_link>,
                               parse<parse_profile>,
                               parse<parse_channels>,
                               parse<parse_members>,
@@ -295,6 +314,10 @@ inputs seeds() {
     R"("exclude_channel_types":[9],"page":1,"unread":-1,"last_message_seq":4,)"
     R"("channel_id":"a","channel_type":1,)"
     R"("channels":[{"channel_id":"g","channel_type":2}]})",
+    R"({"login_uid":"a","channel_id":"team","channel_type":2,"size":5,)"
+    R"("content_type":"image/png; a=b","names":{"k":"n"},"keys":["k",")"
+    "a6e5d57cbdaac8d6eb3f29ba0a689a2e/32cee6ef5c2f09fa72789f1d768def43/"
+    R"(303132333435363738393a3b3c3d3e3f.png"]})",
     R"(["a","b"])",
     R"({"uid":"a","login_uid":"a","channel_id":"g","channel_type":2,)"
     R"("request_id":"r","subscribers":["b"],"name":"n","logo":"l","extra":{},)"

@@ -106,7 +106,8 @@ list(APPEND decoders
      actors/http/api/social/social_requests.cpp messages/log/social_commands.cpp
      messages/users/social_rules.cpp storage/state/reads/social_reads.cpp
      storage/state/rules/apply_social.cpp storage/state/rules/apply_profiles.cpp
-     storage/state/rules/apply_uploads.cpp
+     actors/http/api/files/file_keys.cpp actors/http/api/files/file_requests.cpp
+     messages/basics/bucket_url.cpp storage/state/rules/apply_uploads.cpp
      messages/users/erasure_job.cpp messages/users/user_export.cpp
      messages/wire/strict_payload.cpp messages/wire/update_events.cpp)
 list(APPEND decoders

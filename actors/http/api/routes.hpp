@@ -51,6 +51,7 @@ std::span<const route> edit_routes();
 std::span<const route> erase_routes();
 std::span<const route> event_routes();
 std::span<const route> export_routes();
+std::span<const route> file_routes();
 std::span<const route> import_routes();
 std::span<const route> message_routes();
 std::span<const route> move_routes();

@@ -8,6 +8,7 @@ import { fileURLToPath } from 'node:url';
 
 import { calls, description, examplesOf } from '../../../scripts/api-reference.mjs';
 import { Api, group, messageIdField } from '../support/api.mjs';
+import { unusedBucket } from '../support/bucket.mjs';
 import { Client } from '../support/client5.mjs';
 import { JsonClient } from '../support/json_client.mjs';
 import { eventually, NodeProcess } from '../support/node_process.mjs';
@@ -21,7 +22,7 @@ let node, api;
 
 before(async () => {
   node = await NodeProcess.start('--auth.token-auth-on=false',
-    '--log.level=debug', '--search.on=true');
+    '--log.level=debug', '--search.on=true', ...unusedBucket);
   api = await Api.of(node);
 });
 

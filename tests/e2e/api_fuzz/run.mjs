@@ -5,6 +5,7 @@ import { once } from 'node:events';
 import { resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
+import { unusedBucket } from '../support/bucket.mjs';
 import { clientApiOn, storedToken } from '../support/client_api.mjs';
 import { NodeProcess } from '../support/node_process.mjs';
 
@@ -39,7 +40,7 @@ const commands = {
     `http://${node.clientApi}`],
 };
 
-const node = await NodeProcess.start(...what === 'manager' ? []
+const node = await NodeProcess.start(...unusedBucket, ...what === 'manager' ? []
   : [clientApiOn, '--client-api.calls-per-second=0', '--search.on=true']);
 try {
   const [program, ...args] = await commands[what](node);

@@ -85,6 +85,18 @@ TEST(options_test, needs_tls_for_a_shell_from_elsewhere) {
   EXPECT_EQ(blamed(x), "inspection.addr");
 }
 
+TEST(options_test, needs_a_plain_url_and_an_access_key_for_a_bucket) {
+  options x;
+  x.files.bucket_url = "s3.example/chat";
+  EXPECT_EQ(blamed(x), "files.bucket-url");
+  x.files.bucket_url = "https://s3.example/chat";
+  EXPECT_EQ(blamed(x), "files.access-key-id");
+  x.files.access_key_id = "id";
+  EXPECT_EQ(blamed(x), "files.secret-access-key");
+  x.files.secret_access_key = "s";
+  EXPECT_EQ(blamed(x), "");
+}
+
 TEST(options_test, starts_with_the_ports_of_an_older_file) {
   options x;
   x.http.addr = x.inspection.addr;

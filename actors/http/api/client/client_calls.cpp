@@ -57,6 +57,12 @@ constexpr client_field feed_fields[]{
 constexpr client_field extras_fields[]{
   {"channel_id"}, {"channel_type"}, {"extra_version"}, {"limit", 100}};
 
+constexpr client_field upload_fields[]{
+  {"channel_id"}, {"channel_type"}, {"size"}, {"content_type"}};
+
+constexpr client_field link_fields[]{
+  {"channel_id"}, {"channel_type"}, {"keys", 100}, {"names"}};
+
 constexpr client_field profile_fields[]{
   {"channel_id"}, {"channel_type"}, {"name"}, {"logo"}, {"extra"}};
 
@@ -101,6 +107,9 @@ constexpr client_call all_client_calls[]{
   {"/message/update", named_channel, "login_uid", edit_fields},
   {"/channel/messageupdates", named_channel, "login_uid", feed_fields},
   {"/message/extra/sync", named_channel, "login_uid", extras_fields},
+  {"/file/limits", own_data, "", {}},
+  {"/file/upload", named_channel, "login_uid", upload_fields},
+  {"/file/link", named_channel, "login_uid", link_fields},
   {"/channel/profile", named_channel, "", profile_fields},
   {"/channel/get", own_data, "login_uid", channel_list_fields},
   {"/channel/members", named_channel, "", member_page_fields},

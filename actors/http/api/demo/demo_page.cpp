@@ -158,16 +158,20 @@ std::vector<std::string> demo_destinations(const http_options& x) {
 
 } // namespace
 
-std::string demo_policy(const std::vector<std::string>& urls) {
+std::string demo_policy(std::vector<std::string> urls,
+                        const std::string& bucket_url) {
+  urls.push_back(bucket_url);
   std::set<std::string> sources;
   for (const auto& url : urls)
     sources.insert(policy_source_of(url));
   sources.erase("");
   // The picture of a profile can be on any HTTPS server.
   std::string res = "default-src 'none'; script-src 'self'; style-src 'self'; "
-                    "img-src 'self' data: https:; base-uri 'none'; "
-                    "form-action 'none'; frame-ancestors 'none'; "
-                    "require-trusted-types-for 'script'; connect-src 'self'";
+                    "img-src 'self' data: https:";
+  if (const auto bucket = policy_source_of(bucket_url); !bucket.empty())
+    res += ' ' + bucket + "; media-src " + bucket;
+  res += "; base-uri 'none'; form-action 'none'; frame-ancestors 'none'; "
+         "require-trusted-types-for 'script'; connect-src 'self'";
   for (const auto& source : sources)
     res.append(" ").append(source);
   return res;
@@ -175,10 +179,11 @@ std::string demo_policy(const std::vector<std::string>& urls) {
 
 http_answer serve_demo_page(const http_call& call) {
   auto res = demo_page_part(call);
-  res.header_lines
-    = "Content-Security-Policy: " + demo_policy(demo_destinations(call.options))
-      + "\r\nReferrer-Policy: no-referrer\r\n"
-        "Cache-Control: no-store\r\n";
+  res.header_lines = "Content-Security-Policy: "
+                     + demo_policy(demo_destinations(call.options),
+                                   call.options.config->files.bucket_url)
+                     + "\r\nReferrer-Policy: no-referrer\r\n"
+                       "Cache-Control: no-store\r\n";
   return res;
 }
 

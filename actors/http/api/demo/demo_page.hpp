@@ -8,8 +8,10 @@
 namespace jindou::actors::http {
 
 /// Returns the Content-Security-Policy of the chat page. The page may connect
-/// to its own origin and to those of `urls`.
-std::string demo_policy(const std::vector<std::string>& urls);
+/// to its own origin and to those of `urls`. It may also transfer files to and
+/// from `bucket_url`, unless that is empty.
+std::string demo_policy(std::vector<std::string> urls,
+                        const std::string& bucket_url = {});
 
 /// Responds with a file of the chat page, its setup, or a token of the signer.
 http_answer serve_demo_page(const http_call& call);

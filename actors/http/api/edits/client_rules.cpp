@@ -42,8 +42,8 @@ edit_error rejected_like_send(errc e) {
   return edit_error_of(e);
 }
 
-waiting<errc> check_user_flags(http_call& call) {
-  fetch_user query{call.client->uid, -1, {}};
+waiting<errc> check_user_flags(http_call& call, const std::string& uid) {
+  fetch_user query{uid, -1, {}};
   const auto user = co_await call.read(std::move(query));
   if (!user)
     co_return user.error();
@@ -101,7 +101,8 @@ apply_veto(http_call& call, edit_request& request, const stored_message& x) {
     co_return why;
   }
   // The back end may have banned the user in the meantime.
-  if (const auto e = co_await check_user_flags(call); e != errc::none)
+  if (const auto e = co_await check_user_flags(call, call.client->uid);
+      e != errc::none)
     co_return rejected_like_send(e);
   if (!verdict.payload)
     co_return std::nullopt;
@@ -113,10 +114,11 @@ apply_veto(http_call& call, edit_request& request, const stored_message& x) {
   co_return objection_to_payload(call, request.payload);
 }
 
-waiting<errc> check_channel_rules(http_call& call, const channel_key& channel) {
+waiting<errc> check_channel_rules(http_call& call, const std::string& uid,
+                                  const channel_key& channel) {
   std::vector<submit_batch> one(1);
   one[0].channel = channel;
-  one[0].from_uid = call.client->uid;
+  one[0].from_uid = uid;
   one[0].items.resize(1);
   one[0].check_only = true;
   const auto outcomes = co_await call.submit_all(std::move(one), no_traces());
@@ -143,14 +145,24 @@ waiting<result<void, edit_error>> check_client_edit(http_call& call,
     co_return *std::move(why);
   if (auto why = objection_to_payload(call, request.payload))
     co_return *std::move(why);
-  auto e = co_await check_user_flags(call);
+  auto e = co_await check_user_flags(call, call.client->uid);
   if (e == errc::none)
     e = co_await check_send_rates(call);
   if (e == errc::none && call.options.veto)
     if (auto why = co_await apply_veto(call, request, x))
       co_return *std::move(why);
   if (e == errc::none)
-    e = co_await check_channel_rules(call, request.channel);
+    e = co_await check_channel_rules(call, call.client->uid, request.channel);
+  if (e != errc::none)
+    co_return rejected_like_send(e);
+  co_return result<void, edit_error>{};
+}
+
+waiting<result<void, edit_error>>
+need_right_to_send(http_call& call, std::string uid, channel_key channel) {
+  auto e = co_await check_user_flags(call, uid);
+  if (e == errc::none)
+    e = co_await check_channel_rules(call, uid, channel);
   if (e != errc::none)
     co_return rejected_like_send(e);
   co_return result<void, edit_error>{};

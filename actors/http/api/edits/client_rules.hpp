@@ -4,6 +4,7 @@
 #include "actors/http/api/http_call.hpp"
 
 #include <optional>
+#include <string>
 #include <string_view>
 
 /// The rules for edits and recalls that users make themselves.
@@ -20,6 +21,11 @@ std::optional<edit_error> objection_to_payload(const http_call& call,
 waiting<result<void, edit_error>> check_client_edit(http_call& call,
                                                     edit_request& request,
                                                     const stored_message& x);
+
+/// Checks the bans of `uid`, and the flags and lists of the channel, as for a
+/// SEND. The check counts toward the rate limit of the channel.
+waiting<result<void, edit_error>>
+need_right_to_send(http_call& call, std::string uid, channel_key channel);
 
 /// Restricts a deletion through the client API to the messages that the user
 /// can see, and rejects it if the user may not recall one of them.

@@ -25,6 +25,8 @@ constexpr auto keep_moved_data
                                      "/conversation/channels",
                                      "/conversation/sync",
                                      "/conversation/syncByChannels",
+                                     "/file/limits",
+                                     "/file/link",
                                      "/import/complete",
                                      "/import/state",
                                      "/message",

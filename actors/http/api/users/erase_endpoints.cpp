@@ -1,3 +1,4 @@
+#include "actors/http/api/files/file_keys.hpp"
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/http/api/request_fields.hpp"
 #include "actors/http/api/routes.hpp"
@@ -51,8 +52,8 @@ waiting<result<std::optional<erasure_job>>> read_job(http_call& call,
   co_return res;
 }
 
-json_object erasure_json(unsigned status, std::string_view state,
-                         const erasure_counts& counts,
+json_object erasure_json(std::string_view uid, unsigned status,
+                         std::string_view state, const erasure_counts& counts,
                          const std::vector<node_id>& pending) {
   json_object res;
   res.number("status", status)
@@ -61,7 +62,8 @@ json_object erasure_json(unsigned status, std::string_view state,
     .number("chats", counts.chats)
     .number("memberships", counts.memberships)
     .array("pending_nodes", pending,
-           [](node_id x) { return std::to_string(x); });
+           [](node_id x) { return std::to_string(x); })
+    .text("files_prefix", files_prefix_of(uid));
   return res;
 }
 
@@ -75,8 +77,8 @@ report_erasure(http_call& call, const std::string& uid, unsigned while_hiding) {
   if (const auto& x = *job) {
     const auto status = x->is_hiding() ? while_hiding : 200;
     auto json
-      = erasure_json(status, x->is_hiding() ? "hiding" : "erasing", x->counts(),
-                     x->pending(call.options.node.data_holders()));
+      = erasure_json(uid, status, x->is_hiding() ? "hiding" : "erasing",
+                     x->counts(), x->pending(call.options.node.data_holders()));
     co_return http_answer{status,
                           json.text("started_at", time_text(x->started)).end()};
   }
@@ -85,9 +87,9 @@ report_erasure(http_call& call, const std::string& uid, unsigned while_hiding) {
   if (!values)
     co_return values.error();
   if (values->empty())
-    co_return http_answer{200, erasure_json(200, "none", {}, {}).end()};
+    co_return http_answer{200, erasure_json(uid, 200, "none", {}, {}).end()};
   const auto done = finished_erasure_in(values->front().value);
-  co_return http_answer{200, erasure_json(200, "done", done.counts, {})
+  co_return http_answer{200, erasure_json(uid, 200, "done", done.counts, {})
                                .text("started_at", time_text(done.started))
                                .text("finished_at", time_text(done.finished))
                                .end()};

@@ -1,0 +1,178 @@
+#include "actors/http/api/edits/client_rules.hpp"
+#include "actors/http/api/edits/edit_steps.hpp"
+#include "actors/http/api/files/file_keys.hpp"
+#include "actors/http/api/files/file_requests.hpp"
+#include "actors/http/api/files/url_signer.hpp"
+#include "actors/http/api/json/json_text.hpp"
+#include "actors/http/api/request_fields.hpp"
+#include "actors/http/api/routes.hpp"
+#include "actors/http/api/social/social_actions.hpp"
+#include "actors/node_api/read_access.hpp"
+#include "messages/metrics/counter.hpp"
+
+#include <openssl/rand.h>
+
+#include <array>
+#include <utility>
+
+// The endpoints that sign addresses of the bucket. The node never connects to
+// the bucket itself.
+
+namespace jindou::actors::http {
+
+namespace {
+
+using file_options = option_sections::files;
+using file_check = waiting<result<void, edit_error>>;
+using file_response = waiting<result<std::string, edit_error>>;
+
+constexpr std::chrono::seconds upload_url_life{600};
+constexpr std::chrono::seconds link_url_life{3'600};
+
+/// The back end names no user, or the system account, for its own files.
+bool acts_for_user(std::string_view uid) {
+  return !uid.empty() && uid != well_known::system_uid;
+}
+
+file_check need_file_access(http_call& call, const file_options& files,
+                            const std::string& uid,
+                            const channel_key& channel) {
+  if (files.bucket_url.empty())
+    co_return edit_error{403, "files_off",
+                         "the server has no bucket for files"};
+  if (is_foreign_chat(channel))
+    co_return not_accessible();
+  if (acts_for_user(uid))
+    if (auto reads = co_await need_read_access(call, uid, channel); !reads)
+      co_return edit_error_of(reads.error());
+  co_return result<void, edit_error>{};
+}
+
+file_check charge_upload(http_call& call, const file_options& files,
+                         const upload_request& x) {
+  if (files.daily_bytes_max == 0 && files.daily_uploads_max == 0)
+    co_return result<void, edit_error>{};
+  std::vector<command::any> one;
+  one.emplace_back(command::upload_charge{x.uid, x.size, files.daily_bytes_max,
+                                          files.daily_uploads_max});
+  const auto done
+    = first_error(co_await call.propose(data_owner::user(x.uid), one));
+  if (done)
+    co_return result<void, edit_error>{};
+  if (done.error() != errc::too_large)
+    co_return social_failure(call, done.error());
+  call.options.counters->add(counter::file_limits_reached);
+  co_return edit_error{409, "limit_reached",
+                       "the upload exceeds the user's daily limit, which "
+                       "starts again at midnight UTC"};
+}
+
+file_check admit_upload(http_call& call, const file_options& files,
+                        const upload_request& x) {
+  if (auto ok = co_await need_file_access(call, files, x.uid, x.channel); !ok)
+    co_return ok;
+  if (x.size > files.bytes_max) {
+    call.options.counters->add(counter::file_limits_reached);
+    co_return edit_error{413, "file_too_large",
+                         "a file can have at most "
+                           + std::to_string(files.bytes_max) + " bytes"};
+  }
+  if (!acts_for_user(x.uid))
+    co_return result<void, edit_error>{};
+  if (auto ok = co_await need_right_to_send(call, x.uid, x.channel); !ok)
+    co_return ok;
+  co_return co_await charge_upload(call, files, x);
+}
+
+file_response sign_upload(http_call& call, upload_request x) {
+  const auto& files = call.options.config->files;
+  if (auto ok = co_await admit_upload(call, files, x); !ok)
+    co_return ok.error();
+  std::array<unsigned char, file_key_part_bytes> random{};
+  if (RAND_bytes(random.data(), static_cast<int>(random.size())) != 1)
+    co_return edit_error_of(errc::unavailable);
+  const auto key = new_file_key(x.uid, x.channel, x.content_type,
+                                std::as_bytes(std::span{random}));
+  const auto length = std::to_string(x.size);
+  bucket_request put{"PUT", key, upload_url_life};
+  put.headers = {{"content-length", length},
+                 {"content-type", x.content_type},
+                 {"if-none-match", "*"}};
+  const url_signer signer{files, std::chrono::system_clock::now()};
+  call.options.counters->add(counter::file_uploads);
+  call.options.counters->add(counter::file_upload_bytes, x.size);
+  co_return json_object{}
+    .text("key", key)
+    .text("url", signer.sign(std::move(put)))
+    .text("method", "PUT")
+    .json("headers", json_object{}
+                       .text("Content-Length", length)
+                       .text("Content-Type", x.content_type)
+                       .text("If-None-Match", "*")
+                       .end())
+    .number("expires_in", upload_url_life.count())
+    .end();
+}
+
+/// The address overrides the stored type. A browser would run the scripts of a
+/// file whose uploader has chosen a type such as "image/png; a=b, text/html".
+bucket_request download_of(const link_request::file& x, std::string_view type) {
+  std::string disposition = type.empty() ? "attachment" : "inline";
+  if (!x.name.empty())
+    disposition += "; filename*=UTF-8''" + percent_encoded(x.name);
+  bucket_request res{"GET", x.key, link_url_life};
+  res.query["response-content-disposition"] = disposition;
+  res.query["response-content-type"]
+    = type.empty() ? "application/octet-stream" : type;
+  return res;
+}
+
+/// Any sender can write a wrong key into a message. That must not hide the
+/// other files of the chat, so such a key does not fail the call.
+file_response sign_links(http_call& call, link_request x) {
+  const auto& files = call.options.config->files;
+  if (auto ok = co_await need_file_access(call, files, x.uid, x.channel); !ok)
+    co_return ok.error();
+  const url_signer signer{files, std::chrono::system_clock::now()};
+  std::vector<std::string> links;
+  std::vector<std::string> rejected;
+  for (const auto& file : x.files) {
+    if (const auto type = shown_type_of(file.key, x.channel))
+      links.push_back(json_object{}
+                        .text("key", file.key)
+                        .text("url", signer.sign(download_of(file, *type)))
+                        .end());
+    else
+      rejected.push_back(file.key);
+  }
+  call.options.counters->add(counter::file_links, links.size());
+  call.options.counters->add(counter::file_keys_rejected, rejected.size());
+  co_return json_object{}
+    .array("files", links, std::identity{})
+    .array("rejected_keys", rejected, json_text)
+    .number("expires_in", link_url_life.count())
+    .end();
+}
+
+http_answer describe_file_limits(const http_call& call) {
+  const auto& files = call.options.config->files;
+  return {200, json_object{}
+                 .number("enabled", files.bucket_url.empty() ? 0 : 1)
+                 .number("bytes_max", files.bytes_max)
+                 .number("daily_bytes_max", files.daily_bytes_max)
+                 .number("daily_uploads_max", files.daily_uploads_max)
+                 .end()};
+}
+
+} // namespace
+
+std::span<const route> file_routes() {
+  static constexpr route rows[]{
+    {"POST", "/file/limits", at_once<describe_file_limits>},
+    {"POST", "/file/upload", edit_steps<parse_upload, sign_upload>},
+    {"POST", "/file/link", edit_steps<parse_link, sign_links>},
+  };
+  return rows;
+}
+
+} // namespace jindou::actors::http

@@ -1,0 +1,33 @@
+#pragma once
+
+#include "messages/basics/bytes.hpp"
+#include "messages/basics/ids.hpp"
+
+#include <cstddef>
+#include <optional>
+#include <string>
+#include <string_view>
+
+/// The names of files in the bucket. A key is `USER/CHANNEL/RANDOM`, and each
+/// part has 32 hex digits. The key of a picture, audio or video also has an
+/// extension. So a key says who may read the file and how it is served, and the
+/// node stores nothing for it. Messages contain keys, so the format must never
+/// change. Pure.
+namespace jindou::actors::http {
+
+constexpr std::size_t file_key_part_bytes = 16;
+
+/// Returns the text with which the keys of all files of a user begin.
+std::string files_prefix_of(std::string_view uid);
+
+/// Returns the key of a new file.
+/// Shape: `channel` has its stored id, and `random` has `file_key_part_bytes`.
+std::string new_file_key(std::string_view uid, const channel_key& channel,
+                         std::string_view content_type, byte_span random);
+
+/// Returns the media type with which a browser may show the file, or "" for a
+/// download. Returns nothing if `key` is not the key of a file of `channel`.
+std::optional<std::string_view> shown_type_of(std::string_view key,
+                                              const channel_key& channel);
+
+} // namespace jindou::actors::http

@@ -1,0 +1,65 @@
+#include "actors/http/api/files/file_requests.hpp"
+
+#include "actors/http/api/request_fields.hpp"
+#include "messages/basics/channel_id.hpp"
+
+#include <algorithm>
+#include <utility>
+
+namespace jindou::actors::http {
+
+namespace {
+
+constexpr std::size_t content_type_bytes_max = 255;
+constexpr std::size_t linked_files_max = 100;
+
+channel_key read_channel_of_files(json_fields& x) {
+  auto res = read_channel_of_user(x);
+  x.refuse_if(is_command_channel(res.id), "channel_id must not end in ____cmd");
+  return res;
+}
+
+std::string read_content_type(json_fields& x) {
+  std::string res;
+  // The store removes these spaces before it checks the signature.
+  for (const auto c : x.text("content_type", content_type_bytes_max))
+    if (c != ' ' || (!res.empty() && res.back() != ' '))
+      res += c;
+  if (res.ends_with(' '))
+    res.pop_back();
+  // A browser has no type for a file with an unknown extension.
+  if (res.empty())
+    return "application/octet-stream";
+  x.refuse_if(
+    res.find('/') == std::string::npos
+      || std::ranges::any_of(res, [](char c) { return c < ' ' || c > '~'; }),
+    "field content_type must be a media type, such as image/png");
+  return res;
+}
+
+} // namespace
+
+upload_request parse_upload(json_fields& x) {
+  upload_request res{needed_name(x, "login_uid"), read_channel_of_files(x)};
+  x.refuse_if(!x.optional_flag("size"), "field size is needed");
+  res.size = static_cast<std::uint64_t>(x.number("size", 0, INT64_MAX));
+  res.content_type = read_content_type(x);
+  return res;
+}
+
+link_request parse_link(json_fields& x) {
+  link_request res{x.name("login_uid"), read_channel_of_files(x)};
+  auto keys = x.names("keys");
+  x.refuse_if(keys.size() > linked_files_max,
+              "field keys has more than 100 elements");
+  auto names = x.object("names");
+  x.refuse_if(names.members().size() > linked_files_max,
+              "field names has more than 100 members");
+  for (std::size_t i = 0; i < keys.size() && x.good(); ++i) {
+    auto name = names.name(keys[i]);
+    res.files.push_back({std::move(keys[i]), std::move(name)});
+  }
+  return res;
+}
+
+} // namespace jindou::actors::http

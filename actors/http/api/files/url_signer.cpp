@@ -1,0 +1,84 @@
+#include "actors/http/api/files/url_signer.hpp"
+
+#include "actors/jwt/keys.hpp"
+#include "messages/basics/hex.hpp"
+#include "messages/wire/sha256.hpp"
+
+#include <array>
+#include <ctime>
+
+namespace jindou::actors::http {
+
+namespace {
+
+constexpr std::string_view signing_algorithm = "AWS4-HMAC-SHA256";
+
+std::string signing_time_of(std::chrono::system_clock::time_point x) {
+  const auto seconds = std::chrono::system_clock::to_time_t(x);
+  std::tm parts{};
+  gmtime_r(&seconds, &parts);
+  std::array<char, 32> text{};
+  return {text.data(),
+          std::strftime(text.data(), text.size(), "%Y%m%dT%H%M%SZ", &parts)};
+}
+
+} // namespace
+
+url_signer::url_signer(const option_sections::files& files,
+                       std::chrono::system_clock::time_point now)
+    : bucket_(parse_bucket_url(files.bucket_url).value_or(bucket_url{})),
+      time_(signing_time_of(now)),
+      signing_key_("AWS4" + files.secret_access_key) {
+  for (const auto& part : std::array<std::string, 4>{
+         time_.substr(0, 8), files.region, "s3", "aws4_request"}) {
+    scope_.append(scope_.empty() ? "" : "/").append(part);
+    signing_key_ = jwt::hs256_of(signing_key_, part);
+  }
+  credential_ = files.access_key_id + '/' + scope_;
+}
+
+std::string url_signer::sign(bucket_request x) const {
+  x.headers["host"] = bucket_.host;
+  std::string names;
+  std::string headers;
+  for (const auto& [name, value] : x.headers) {
+    names.append(names.empty() ? "" : ";").append(name);
+    headers.append(name).append(":").append(value).append("\n");
+  }
+  x.query["X-Amz-Algorithm"] = signing_algorithm;
+  x.query["X-Amz-Credential"] = credential_;
+  x.query["X-Amz-Date"] = time_;
+  x.query["X-Amz-Expires"] = std::to_string(x.life.count());
+  x.query["X-Amz-SignedHeaders"] = names;
+  std::string query;
+  for (const auto& [name, value] : x.query) {
+    query.append(query.empty() ? "" : "&").append(name);
+    query.append("=").append(percent_encoded(value));
+  }
+  const auto path = bucket_.path + '/' + std::string{x.key};
+  const auto request = std::string{x.method} + '\n' + path + '\n' + query + '\n'
+                       + headers + '\n' + names + "\nUNSIGNED-PAYLOAD";
+  const auto signature = jwt::hs256_of(
+    signing_key_, std::string{signing_algorithm} + '\n' + time_ + '\n' + scope_
+                    + '\n' + hex_of(wire::sha256(as_bytes(request))));
+  return bucket_.scheme + bucket_.host + path + '?' + query
+         + "&X-Amz-Signature=" + hex_of(as_bytes(signature));
+}
+
+std::string percent_encoded(std::string_view text) {
+  constexpr std::string_view digits = "0123456789ABCDEF";
+  constexpr std::string_view unreserved
+    = "abcdefghijklmnopqrstuvwxyz-._~"
+      "ABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789";
+  std::string res;
+  for (const auto c : text) {
+    const std::size_t byte = static_cast<unsigned char>(c);
+    if (unreserved.find(c) != std::string_view::npos)
+      res += c;
+    else
+      res += {'%', digits[byte / 16], digits[byte % 16]};
+  }
+  return res;
+}
+
+} // namespace jindou::actors::http

@@ -1,0 +1,47 @@
+#pragma once
+
+#include "messages/basics/bucket_url.hpp"
+#include "messages/options.hpp"
+
+#include <chrono>
+#include <map>
+#include <string>
+#include <string_view>
+
+namespace jindou::actors::http {
+
+/// A request that a client will send to the bucket.
+struct bucket_request {
+  std::string_view method;
+  /// It must need no percent-encoding.
+  std::string_view key;
+  std::chrono::seconds life;
+  /// The headers besides Host that the client must send. The names are in lower
+  /// case, and the values have no leading, trailing or repeated spaces.
+  std::map<std::string, std::string> headers = {};
+  /// Further parameters of the query. The values are not encoded.
+  std::map<std::string, std::string> query = {};
+};
+
+/// Makes presigned URLs with AWS Signature Version 4. Pure.
+class url_signer {
+public:
+  /// Shape: `files.bucket_url` is valid.
+  url_signer(const option_sections::files& files,
+             std::chrono::system_clock::time_point now);
+
+  std::string sign(bucket_request x) const;
+
+private:
+  bucket_url bucket_;
+  /// Such as 20260101T120000Z.
+  std::string time_;
+  std::string scope_;
+  std::string credential_;
+  std::string signing_key_;
+};
+
+/// Encodes every byte except letters, digits and `-._~` (RFC 3986).
+std::string percent_encoded(std::string_view text);
+
+} // namespace jindou::actors::http

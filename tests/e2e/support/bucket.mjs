@@ -1,0 +1,82 @@
+// A small S3 bucket on loopback, for presigned PUT and GET requests. It verifies
+// their signatures, and lets pages of every origin make them.
+import { createHash, createHmac } from 'node:crypto';
+import { once } from 'node:events';
+import { createServer } from 'node:http';
+import { buffer } from 'node:stream/consumers';
+
+const keyId = 'test-key';
+const secret = 'test/secret+of-the-bucket';
+
+/** Returns the options of a node for the bucket at `url`. */
+export const bucketOptions = (url, id = keyId, key = secret) => [`--files.bucket-url=${url}`,
+  `--files.access-key-id=${id}`, `--files.secret-access-key=${key}`];
+
+/** For tests that only ask for addresses. The node never connects to a bucket. */
+export const unusedBucket = bucketOptions('http://bucket.invalid/chat');
+
+const hmac = (key, text) => createHmac('sha256', key).update(text).digest();
+const encoded = (text) => encodeURIComponent(text)
+  .replace(/[!'()*]/g, (x) => `%${x.charCodeAt(0).toString(16).toUpperCase()}`);
+
+/** True if the request has a valid AWS Signature Version 4 in its query. */
+function isSigned({ method, headers }, { pathname, searchParams }) {
+  const { 'X-Amz-Signature': signature, ...query } = Object.fromEntries(searchParams);
+  const { 'X-Amz-Credential': credential = '', 'X-Amz-Date': time = '',
+    'X-Amz-SignedHeaders': names = '', 'X-Amz-Expires': life } = query;
+  const [id, ...scope] = credential.split('/');
+  const signedAt = Date.parse(time.replace(/^(....)(..)(..T..)(..)/, '$1-$2-$3:$4:'));
+  const request = [method, pathname,
+    Object.keys(query).sort().map((x) => `${encoded(x)}=${encoded(query[x])}`).join('&'),
+    ...names.split(';').map((x) => `${x}:${headers[x]}`), '', names, 'UNSIGNED-PAYLOAD'].join('\n');
+  const text = ['AWS4-HMAC-SHA256', time, scope.join('/'),
+    createHash('sha256').update(request).digest('hex')].join('\n');
+  return id === keyId && Date.now() <= signedAt + life * 1_000
+    && [...scope, text].reduce(hmac, `AWS4${secret}`).toString('hex') === signature;
+}
+
+export class Bucket {
+  /** Maps a key to { type, body }. */
+  objects = new Map();
+  server = createServer((req, res) => this.serve(req, res).catch(() => res.destroy()));
+
+  static async start() {
+    const res = new Bucket();
+    await once(res.server.listen(0, '127.0.0.1'), 'listening');
+    res.url = `http://127.0.0.1:${res.server.address().port}/chat`;
+    return res;
+  }
+
+  get options() { return bucketOptions(this.url); }
+
+  async stop() {
+    this.server.close().closeAllConnections();
+    await once(this.server, 'close');
+  }
+
+  async serve(req, res) {
+    const body = await buffer(req);
+    const url = new URL(req.url, this.url);
+    const key = url.pathname.slice('/chat/'.length);
+    const stored = this.objects.get(key);
+    res.setHeader('access-control-allow-origin', '*');
+    if (req.method === 'OPTIONS')
+      return res.writeHead(204, { 'access-control-allow-methods': 'GET, PUT',
+        'access-control-allow-headers': 'content-type, if-none-match' }).end();
+    if (!isSigned(req, url))
+      return res.writeHead(403).end();
+    if (req.method === 'PUT') {
+      if (stored && req.headers['if-none-match'] === '*')
+        return res.writeHead(412).end();
+      this.objects.set(key, { type: req.headers['content-type'], body });
+      return res.end();
+    }
+    if (!stored)
+      return res.writeHead(404).end();
+    res.setHeader('content-type', stored.type);
+    for (const [name, value] of url.searchParams)
+      if (name.startsWith('response-'))
+        res.setHeader(name.slice('response-'.length), value);
+    return res.end(stored.body);
+  }
+}
