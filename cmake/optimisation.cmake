@@ -21,7 +21,6 @@ set(jindou_cold_folders
     actors/inspection
     actors/jwt/keys.cpp # OpenSSL does the work
     actors/net/tls_context.cpp
-    actors/notices # the channel actors and the pushers do the work
     apps/client
     apps/node
     apps/shell

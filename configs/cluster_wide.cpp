@@ -35,6 +35,7 @@ constexpr std::string_view cluster_wide_names[]{
   "jwt.life-max",
   "jwt.secret-file",
   "jwt.uid-claim",
+  "receipts.",
   "retention.expire-on",
   "retention.max-",
   "retention.member-wait",

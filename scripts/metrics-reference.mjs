@@ -49,6 +49,7 @@ const subjects = [
   { title: 'Webhooks', names: /^(webhook|sends_(vetoed|replaced|unjudged))_/ },
   { title: 'Edits, deletions and erased users',
     names: /^(messages_(edited|deleted)|user_erasures)_/ },
+  { title: 'Read and delivery marks', names: /^marks_/ },
   { title: 'Profiles and groups', names: /^social_/ },
   { title: 'Pictures and files', names: /^file_(uploads?|limits|links|keys)_/ },
   { title: 'Search', names: /^search(es)?_/ },

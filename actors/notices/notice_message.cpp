@@ -16,6 +16,8 @@ std::string_view command_name_of(chat_change::kind x) {
   switch (x) {
   case chat_change::kind::extras:
     return "syncMessageExtra";
+  case chat_change::kind::receipts:
+    return "syncReceipts";
   case chat_change::kind::profile:
     return "channelUpdate";
   case chat_change::kind::members:
@@ -34,7 +36,8 @@ std::string_view command_name_of(chat_change::kind x) {
 } // namespace
 
 std::string notice_payload(chat_change::kind what, const channel_key& shown,
-                           const std::optional<read_state>& read) {
+                           const std::optional<read_state>& read,
+                           std::span<const receipt> receipts) {
   using kind = chat_change::kind;
   wire::json_object param;
   param.text("channel_id", shown.id).number("channel_type", shown.type);
@@ -47,10 +50,20 @@ std::string notice_payload(chat_change::kind what, const channel_key& shown,
     param.number("unread", read->unread)
       .number("readed_to_msg_seq", read->read_to)
       .number("deleted_to_seq", read->deleted_to);
+  if (what == kind::receipts)
+    param.array("receipts", receipts, receipt_json);
   return wire::json_object{}
     .number("type", command_payload_type)
     .text("cmd", command_name_of(what))
     .json("param", param.end())
+    .end();
+}
+
+std::string receipt_json(const receipt& x) {
+  return wire::json_object{}
+    .text("uid", x.uid)
+    .number("read_seq", x.read_seq)
+    .number("delivered_seq", x.delivered_seq)
     .end();
 }
 

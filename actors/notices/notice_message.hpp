@@ -6,6 +6,7 @@
 #include <cstdint>
 #include <memory>
 #include <optional>
+#include <span>
 #include <string>
 
 /// The form in which clients get a notice. Pure.
@@ -21,7 +22,11 @@ struct read_state {
 /// Returns the payload of a notice. `shown` is the channel as the receivers
 /// name it.
 std::string notice_payload(chat_change::kind what, const channel_key& shown,
-                           const std::optional<read_state>& read = {});
+                           const std::optional<read_state>& read = {},
+                           std::span<const receipt> receipts = {});
+
+/// Returns a receipt as notices and /channel/receipts show it.
+std::string receipt_json(const receipt& x);
 
 /// Returns a noPersist message of the system account, without redDot.
 /// Units: `time` is in ms since 1970.

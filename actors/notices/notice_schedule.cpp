@@ -1,15 +1,33 @@
 #include "actors/notices/notice_schedule.hpp"
 
+#include <algorithm>
 #include <utility>
 
 namespace jindou::actors {
 
+namespace {
+
+void merge_receipt(raised_receipt x, std::vector<raised_receipt>& to) {
+  const auto earlier = std::ranges::find_if(
+    to, [&x](const auto& one) { return one.now.uid == x.now.uid; });
+  if (earlier != to.end())
+    earlier->now = std::move(x.now);
+  else
+    to.push_back(std::move(x));
+}
+
+} // namespace
+
 bool notice_schedule::add(chat_change x, clock::time_point now) {
   end_intervals(now);
+  auto raised = std::exchange(x.raised, {});
   if (known_.size() >= most_ && !known_.contains(x))
     return false;
-  const auto [where, is_new]
-    = known_.insert_or_assign(std::move(x), known_change{true, now});
+  const auto [where, is_new] = known_.try_emplace(std::move(x));
+  where->second.needs_notice = true;
+  where->second.last_added = now;
+  for (auto& one : raised)
+    merge_receipt(std::move(one), where->second.raised);
   if (is_new && where->first.what == chat_change::kind::removal)
     quiet_.push_back({where, now + interval});
   else if (is_new)
@@ -25,7 +43,9 @@ std::optional<chat_change> notice_schedule::take(clock::time_point now) {
   due_.pop_front();
   next->second.needs_notice = false;
   quiet_.push_back({next, now + interval});
-  return next->first;
+  auto res = next->first;
+  res.raised = std::exchange(next->second.raised, {});
+  return res;
 }
 
 std::optional<notice_schedule::clock::time_point>

@@ -7,6 +7,7 @@
 #include <deque>
 #include <map>
 #include <optional>
+#include <vector>
 
 namespace jindou::actors {
 
@@ -44,8 +45,11 @@ private:
   struct known_change {
     bool needs_notice = false;
     clock::time_point last_added;
+    /// It has each member once.
+    std::vector<raised_receipt> raised = {};
   };
 
+  /// The keys have no `raised`, so a chat has one entry for all its receipts.
   using change_map = std::map<chat_change, known_change>;
 
   struct quiet_change {

@@ -125,8 +125,6 @@ waiting<result<void>> announce_reading(node_call& call, const notice_ports& to,
   co_return result<void>{};
 }
 
-} // namespace
-
 waiting<result<void>> send_notice(node_call& call, const notice_ports& to,
                                   chat_change x) {
   using kind = chat_change::kind;
@@ -150,6 +148,72 @@ waiting<result<void>> send_notice(node_call& call, const notice_ports& to,
   if (x.what == kind::removal && !access)
     push_to_user(to, x, x.uid);
   co_return result<void>{};
+}
+
+std::vector<chat_change> take_kind(std::vector<chat_change>& from,
+                                   chat_change::kind what) {
+  const auto is_of_kind = [what](const auto& x) { return x.what == what; };
+  std::vector<chat_change> res;
+  for (auto& x : from)
+    if (is_of_kind(x))
+      res.push_back(std::move(x));
+  std::erase_if(from, is_of_kind);
+  return res;
+}
+
+/// Sends and removes the changes of the kind `receipts`.
+waiting<void> announce_receipts(node_call& call, const notice_ports& to,
+                                std::vector<chat_change>& all) {
+  const auto some = take_kind(all, chat_change::kind::receipts);
+  std::vector<fetch_receipt_senders> queries;
+  queries.reserve(some.size());
+  for (const auto& x : some)
+    queries.push_back({x.channel, x.raised, {}});
+  const auto found = co_await call.read_all(std::move(queries));
+  for (std::size_t i = 0; i < found.size(); ++i) {
+    if (!found[i]) {
+      to.stats->add(counter::notices_dropped);
+      continue;
+    }
+    for (const auto& [sender, receipts] : *found[i]) {
+      const auto shown = profile_channel_of(some[i].channel, sender);
+      push_to_users(to, {sender},
+                    notice_payload(some[i].what, shown, {}, receipts));
+    }
+  }
+}
+
+/// Sends and removes the changes of the kind `reading` that leave nothing
+/// unread. Most do, and they need no count.
+waiting<void> announce_full_reading(node_call& call, const notice_ports& to,
+                                    std::vector<chat_change>& all) {
+  auto some = take_kind(all, chat_change::kind::reading);
+  if (some.empty())
+    co_return;
+  fetch_fully_read query;
+  for (const auto& x : some)
+    query.chats.push_back({x.uid, x.channel});
+  const auto found = co_await call.read(std::move(query));
+  for (std::size_t i = 0; i < some.size(); ++i) {
+    if (const auto x = found ? (*found)[i] : std::nullopt)
+      push_to_user(to, some[i], some[i].uid,
+                   read_state{0, x->read_to, x->deleted_at});
+    else
+      all.insert(all.begin(), std::move(some[i]));
+  }
+}
+
+} // namespace
+
+waiting<void> send_notices(node_call& call, const notice_ports& to,
+                           std::vector<chat_change> all) {
+  co_await announce_receipts(call, to, all);
+  co_await announce_full_reading(call, to, all);
+  for (auto& x : all) {
+    call.renew_deadline();
+    if (const auto sent = co_await send_notice(call, to, std::move(x)); !sent)
+      to.stats->add(counter::notices_dropped);
+  }
 }
 
 } // namespace jindou::actors

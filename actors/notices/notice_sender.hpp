@@ -9,6 +9,7 @@
 #include <cstdint>
 #include <functional>
 #include <memory>
+#include <vector>
 
 namespace jindou::actors {
 
@@ -25,10 +26,16 @@ struct notice_ports {
   std::function<void(const channel_delivery_ptr&)> push_to_readers;
 };
 
-/// Sends the notice of a change to the connections of this node whose users may
-/// read the chat now.
-/// Errors: those of a read. The notice is then lost.
-waiting<result<void>> send_notice(node_call& call, const notice_ports& to,
-                                  chat_change x);
+/// True for the kinds of changes that marks cause. They are frequent, so
+/// `send_notices` reads for many of them at once.
+inline bool is_caused_by_marks(const chat_change& x) {
+  return x.what == chat_change::kind::reading
+         || x.what == chat_change::kind::receipts;
+}
+
+/// Sends the notices of changes to the connections of this node whose users may
+/// read the chats now. If a read fails, its notice is lost and counted.
+waiting<void> send_notices(node_call& call, const notice_ports& to,
+                           std::vector<chat_change> all);
 
 } // namespace jindou::actors

@@ -12,6 +12,9 @@ namespace {
 /// With several senders, a notice that needs many reads delays no other one.
 constexpr std::size_t notice_senders_max = 4;
 
+/// The applier reads for this many notices of marks in less than a millisecond.
+constexpr std::size_t notices_at_once = 32;
+
 } // namespace
 
 /// Drops the changes that have no receiver here, and passes the others to the
@@ -83,13 +86,23 @@ void notice_service::start_senders() {
   loop_.start(send_due());
 }
 
+/// A change of another kind than marks can take long, so none follows it.
+std::vector<chat_change> notice_service::take_due() {
+  std::vector<chat_change> res;
+  const auto now = notice_schedule::clock::now();
+  while (auto next = schedule_.take(now)) {
+    res.push_back(*std::move(next));
+    if (res.size() == notices_at_once || !is_caused_by_marks(res.back()))
+      break;
+  }
+  return res;
+}
+
 waiting<void> notice_service::send_due() {
-  while (auto next = schedule_.take(notice_schedule::clock::now())) {
+  for (auto some = take_due(); !some.empty(); some = take_due()) {
     auto call = loop_.call();
     call.tolerate_lag({});
-    const auto sent = co_await send_notice(call, ports_, *std::move(next));
-    if (!sent)
-      ports_.stats->add(counter::notices_dropped);
+    co_await send_notices(call, ports_, std::move(some));
   }
   --senders_;
   plan_wake_up();

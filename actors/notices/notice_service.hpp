@@ -32,6 +32,7 @@ private:
 
   void add(std::vector<chat_change> all);
   void start_senders();
+  std::vector<chat_change> take_due();
   waiting<void> send_due();
   void plan_wake_up();
 

@@ -41,11 +41,12 @@ struct chat_news {
   bool conversation = false;
   /// Somebody may have been removed from the subscribers.
   bool removal = false;
+  bool receipts = false;
   /// `extras_page::latest` of the channel. It is set only if `any` is true.
   change_number extra_version = 0;
 
   bool any() const {
-    return messages || extras || profile || members || conversation;
+    return messages || extras || profile || members || conversation || receipts;
   }
 };
 

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "messages/basics/ids.hpp"
+#include "messages/marks/receipt.hpp"
 
 #include <compare>
 #include <cstdint>
@@ -14,6 +15,8 @@ struct chat_change {
   enum class kind : std::uint8_t {
     /// A message was edited, deleted or purged, or its stream has finished.
     extras,
+    /// It concerns the senders of the messages that `raised` has passed.
+    receipts,
     /// The channel (uid, person) stands for the profile of that user.
     profile,
     members,
@@ -32,6 +35,7 @@ struct chat_change {
   channel_key channel;
   /// Empty if the change concerns all readers of the channel.
   std::string uid = {};
+  std::vector<raised_receipt> raised = {};
 
   friend auto operator<=>(const chat_change&, const chat_change&) = default;
 };

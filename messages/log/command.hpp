@@ -9,6 +9,7 @@
 #include "messages/log/revision_commands.hpp"
 #include "messages/log/social_commands.hpp"
 #include "messages/log/upload_command.hpp"
+#include "messages/marks/marks_put.hpp"
 #include "messages/tables/table_commands.hpp"
 
 #include <cstdint>
@@ -60,6 +61,7 @@ enum class op : std::uint8_t {
   role_put = 32,
   settings_put = 33,
   upload_charge = 34,
+  marks_put = 35,
 };
 
 /// Makes or overwrites a channel record. With `only_if_missing` an existing
@@ -305,15 +307,15 @@ struct allowed_drop {
 
 /// One of them, in the order of `op`. A struct can be declared ahead.
 struct any
-    : std::variant<append_message, channel_put, channel_disband, members_add,
-                   members_remove, members_clear, user_put, device_put,
-                   conversation_put, conversation_drop, control_put,
-                   conversations_open, conversation_read, conversations_drop,
-                   event_put, messages_hide, messages_remove, message_expire,
-                   log_trim, message_edit, messages_delete, user_drop,
-                   sender_drop, control_drop, table_put, table_drop,
-                   allowed_drop, profile_put, group_create, group_add,
-                   group_remove, role_put, settings_put, upload_charge> {
+    : std::variant<
+        append_message, channel_put, channel_disband, members_add,
+        members_remove, members_clear, user_put, device_put, conversation_put,
+        conversation_drop, control_put, conversations_open, conversation_read,
+        conversations_drop, event_put, messages_hide, messages_remove,
+        message_expire, log_trim, message_edit, messages_delete, user_drop,
+        sender_drop, control_drop, table_put, table_drop, allowed_drop,
+        profile_put, group_create, group_add, group_remove, role_put,
+        settings_put, upload_charge, marks_put> {
   using variant::variant;
 };
 

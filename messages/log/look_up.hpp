@@ -10,6 +10,7 @@
 #include "messages/log/retention.hpp"
 #include "messages/log/revision.hpp"
 #include "messages/log/social_queries.hpp"
+#include "messages/marks/mark_queries.hpp"
 #include "messages/pools/reads.hpp"
 #include "messages/raft/raft_host.hpp"
 #include "messages/tables/fetch_rows.hpp"
@@ -325,15 +326,16 @@ data_owners owner_of(const browse& x);
 /// Holds any one query to the applier. It is a struct and not an alias, so that
 /// other headers can forward-declare it.
 struct look_up {
-  std::variant<fetch_streams, fetch_stream_origins, fetch_stream_owner,
-               fetch_readable, fetch_access, fetch_id_spans, fetch_candidates,
-               fetch_read_to, fetch_note, fetch_retention, fetch_revisions,
-               fetch_positions, fetch_chat_news, fetch_left_chats, fetch_extras,
-               fetch_control, fetch_named_values, start_checkpoint, browse,
-               fetch_user, fetch_person, fetch_member_facts, fetch_settings,
-               fetch_channel_events, fetch_channel, fetch_members,
-               fetch_conversations, fetch_ends, history_request,
-               log_page_request, fetch_entries, fetch_reader_ranges, fetch_rows>
+  std::variant<
+    fetch_streams, fetch_stream_origins, fetch_stream_owner, fetch_readable,
+    fetch_access, fetch_id_spans, fetch_candidates, fetch_read_to, fetch_note,
+    fetch_retention, fetch_revisions, fetch_positions, fetch_chat_news,
+    fetch_left_chats, fetch_extras, fetch_mark_facts, fetch_fully_read,
+    fetch_receipts, fetch_receipt_senders, fetch_control, fetch_named_values,
+    start_checkpoint, browse, fetch_user, fetch_person, fetch_member_facts,
+    fetch_settings, fetch_channel_events, fetch_channel, fetch_members,
+    fetch_conversations, fetch_ends, history_request, log_page_request,
+    fetch_entries, fetch_reader_ranges, fetch_rows>
     what;
 };
 

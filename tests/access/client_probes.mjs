@@ -104,6 +104,14 @@ export const clientChannelProbes = {
   '/channel/role': groupChange((uid) => ({ member_uid: uid, role: 1 })),
   '/channel/subscriber_add': groupChange((uid) => ({ subscribers: [uid] })),
   '/channel/subscriber_remove': groupChange((uid) => ({ subscribers: [uid] })),
+  // A delivery mark opens no conversation, so the model needs no change.
+  '/message/readed': async (w, path, uid, x) => [
+    (await w.client(uid, path, { ...keyFor(x, uid), delivered_seq: 1 })).status,
+    x.mayRead(uid) ? 200 : 403],
+  async '/channel/receipts'(w, path, uid, x) {
+    const { status, body } = await w.client(uid, path, keyFor(x, uid));
+    return [body.receipts?.some((one) => one.uid === uid) ?? status, x.mayRead(uid) || 403];
+  },
   '/conversations/clearUnread': chatChange((x, uid) => x.openChat(uid)),
   '/conversations/setUnread': chatChange((x, uid) => x.openChat(uid), { unread: 1 }),
   '/conversations/delete': chatChange((x, uid) => x.deleteChat(uid)),

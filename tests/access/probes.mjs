@@ -141,6 +141,12 @@ export const channelProbes = {
     compareUpload(x, uid, w.post(path, { ...named(x, uid), size: 1 })),
   '/file/link': (w, path, uid, x) =>
     compareLink(w, x, uid, (keys) => w.post(path, { ...named(x, uid), keys })),
+  // The stored id of a one-to-one chat is rejected.
+  '/message/readed': async (w, path, uid, x) => [
+    (await w.post(path, { ...x.key, uid, delivered_seq: 1 })).status,
+    x.type !== 1 && x.mayRead(uid) ? 200 : 403],
+  '/channel/receipts': async (w, path, uid, x) => x.ends
+    ? [(await w.must(path, named(x, uid))).member_count, mayChange(x, uid) ? 2 : 0] : [],
   '/retention/set': policyProbe,
   '/retention/clear': policyProbe,
   async '/retention/get'(w, path, uid, x) {

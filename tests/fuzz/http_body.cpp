@@ -9,6 +9,7 @@
 #include "actors/http/api/import/import_requests.hpp"
 #include "actors/http/api/import/imported_state.hpp"
 #include "actors/http/api/json/json_member.hpp"
+#include "actors/http/api/marks/mark_requests.hpp"
 #include "actors/http/api/messages/command_requests.hpp"
 #include "actors/http/api/messages/history_page.hpp"
 #include "actors/http/api/messages/outgoing.hpp"
@@ -264,6 +265,8 @@ constexpr parser parsers[] = {parse<parse_user_token>,
                               parse<parse_conversation_sync>,
                               parse<parse_conversations_asked>,
                               parse<parse_conversation_request>,
+                              parse<parse_marks>,
+                              parse<parse_receipts>,
                               parse<parse_uid>,
                               parse<parse_names>,
                               parse<parse_event>,
@@ -318,6 +321,8 @@ inputs seeds() {
     R"("content_type":"image/png; a=b","names":{"k":"n"},"keys":["k",")"
     "a6e5d57cbdaac8d6eb3f29ba0a689a2e/32cee6ef5c2f09fa72789f1d768def43/"
     R"(303132333435363738393a3b3c3d3e3f.png"]})",
+    R"({"uid":"u","channels":[{"channel_id":"a","channel_type":1,)"
+    R"("read_seq":2,"delivered_seq":3}]})",
     R"(["a","b"])",
     R"({"uid":"a","login_uid":"a","channel_id":"g","channel_type":2,)"
     R"("request_id":"r","subscribers":["b"],"name":"n","logo":"l","extra":{},)"

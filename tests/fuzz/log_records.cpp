@@ -74,6 +74,7 @@ std::vector<command::any> some_commands() {
     c::role_put{made, "u1", "u2", keyed::member_role::administrator},
     c::group_remove{made, "u1", {"u1"}},
     c::settings_put{"u1", group, true, false, "draft"},
+    c::marks_put{{{1, "u1", 1, 2}}, {{"u1", group, 1, true}}},
     c::log_trim{3},
     c::message_expire{1, 1, 2, 77, "n1"},
     c::messages_hide{group, 0, ""},

@@ -108,6 +108,8 @@ list(APPEND decoders
      storage/state/rules/apply_social.cpp storage/state/rules/apply_profiles.cpp
      actors/http/api/files/file_keys.cpp actors/http/api/files/file_requests.cpp
      messages/basics/bucket_url.cpp storage/state/rules/apply_uploads.cpp
+     actors/http/api/marks/mark_requests.cpp storage/state/reads/mark_reads.cpp
+     storage/state/rules/apply_marks.cpp
      messages/users/erasure_job.cpp messages/users/user_export.cpp
      messages/wire/strict_payload.cpp messages/wire/update_events.cpp)
 list(APPEND decoders

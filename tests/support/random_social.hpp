@@ -7,7 +7,7 @@
 
 namespace jindou::test {
 
-/// Returns a random command for a user group, a profile, a setting or an
+/// Returns a random command for a user group, a profile, a setting, marks or an
 /// upload. Few users and groups take part, so that many commands succeed.
 inline command::any random_social_command(random_commands& from) {
   using command::list;
@@ -15,7 +15,7 @@ inline command::any random_social_command(random_commands& from) {
   auto text = [&from] { return std::string(from.below(3), 'x'); };
   const auto owner = "u" + std::to_string(from.below(2));
   const auto group = new_user_group(owner, std::to_string(from.below(2)));
-  switch (from.below(11)) {
+  switch (from.below(12)) {
   case 0:
     return command::group_create{group, owner, owner, {owner, uid()}, 1};
   case 1:
@@ -37,6 +37,11 @@ inline command::any random_social_command(random_commands& from) {
     return command::profile_put{group, uid(), {text()}, from.below(3)};
   case 9:
     return command::upload_charge{uid(), from.below(9), 12, 3};
+  case 10: {
+    auto few = [&from] { return static_cast<std::uint32_t>(from.below(9)); };
+    return command::marks_put{{{few(), uid(), few(), few()}},
+                              {{uid(), group, few(), from.below(2) == 0}}};
+  }
   default:
     return command::settings_put{uid(), group, from.below(2) == 0, {}, text()};
   }

@@ -6,10 +6,13 @@
 #include "actors/http/server/http_service.hpp"
 #include "actors/node_api/node_call.hpp"
 
+#include <memory>
 #include <optional>
 #include <string>
 
 namespace jindou::actors::http {
+
+class mark_queue;
 
 /// The user who makes a call through the client API.
 struct client_caller {
@@ -35,6 +38,8 @@ struct http_call : node_call {
   synced_commands& synced;
   /// The content epoch, once any call has read it. See `read_epoch`.
   std::optional<std::uint64_t>& epoch;
+  /// Null until the first call of this thread stores a mark.
+  std::shared_ptr<mark_queue>& marks;
   /// The name of its manager token; empty: none was asked for.
   std::string caller = {};
   /// Describes an admin request, such as "purge channel 2/g1". The node logs it

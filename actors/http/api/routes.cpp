@@ -153,7 +153,8 @@ private:
   waiting<http_answer> run(http_handler handler, const http_request& request,
                            std::string caller) {
     node_call node{*options_.port, request.gate, options_.times.request};
-    http_call call{std::move(node), request, options_, demo_, synced_, epoch_};
+    http_call call{std::move(node), request, options_, demo_,
+                   synced_,         epoch_,  marks_};
     auto named = !caller.empty() && caller != named_tokens::of_file;
     call.caller = std::move(caller);
     try {
@@ -174,6 +175,7 @@ private:
   std::unique_ptr<http_service> console_;
   synced_commands synced_;
   std::optional<std::uint64_t> epoch_;
+  std::shared_ptr<mark_queue> marks_;
 };
 
 } // namespace
@@ -181,16 +183,14 @@ private:
 std::span<const route> routes() {
   static const auto all = [] {
     std::vector<route> rows;
-    for (auto some : {channel_routes(),        command_routes(),
-                      connection_routes(),     conversation_routes(),
-                      edit_routes(),           erase_routes(),
-                      event_routes(),          export_routes(),
-                      file_routes(),           import_routes(),
-                      message_routes(),        move_routes(),
-                      retention_routes(),      search_routes(),
-                      social_routes(),         state_routes(),
-                      system_account_routes(), text_search_routes(),
-                      token_routes(),          user_routes()})
+    for (auto some :
+         {channel_routes(),      command_routes(),   connection_routes(),
+          conversation_routes(), edit_routes(),      erase_routes(),
+          event_routes(),        export_routes(),    file_routes(),
+          import_routes(),       mark_routes(),      message_routes(),
+          move_routes(),         retention_routes(), search_routes(),
+          social_routes(),       state_routes(),     system_account_routes(),
+          text_search_routes(),  token_routes(),     user_routes()})
       rows.insert(rows.end(), some.begin(), some.end());
     return rows;
   }();

@@ -7,11 +7,13 @@
 #include "storage/read_entries.hpp"
 #include "storage/state/applier/browse_reads.hpp"
 #include "storage/state/applier/group_news.hpp"
+#include "storage/state/applier/marked_chats.hpp"
 #include "storage/state/applier/reader_ranges.hpp"
 #include "storage/state/formats/stream_origins.hpp"
 #include "storage/state/reads/catch_up_reads.hpp"
 #include "storage/state/reads/entry_lookup.hpp"
 #include "storage/state/reads/log_paging.hpp"
+#include "storage/state/reads/mark_reads.hpp"
 #include "storage/state/reads/message_lookup.hpp"
 #include "storage/state/reads/revision_reads.hpp"
 #include "storage/state/reads/social_reads.hpp"
@@ -237,6 +239,8 @@ void applier_reads::on_look_up(const look_up_ptr& x) {
       on_fetch_access(what);
     else if constexpr (requires { news_of(what, replicas_); })
       what.answer->answer(news_of(what, replicas_));
+    else if constexpr (requires { marks_of(what, replicas_); })
+      what.answer->answer(marks_of(what, replicas_));
     else if constexpr (std::is_same_v<Fetch, fetch_reader_ranges>)
       what.answer->answer(reader_ranges_of(what, replicas_));
     else if constexpr (std::is_same_v<Fetch, fetch_named_values>)

@@ -2,6 +2,7 @@
 
 #include "messages/raft/feature_level.hpp"
 #include "storage/state/reads/catch_up_reads.hpp"
+#include "storage/state/reads/mark_reads.hpp"
 
 #include <utility>
 
@@ -21,6 +22,9 @@ public:
     const auto owner = data_owner::channel(chat);
     auto res = read<chat_news>(owner, [&](state& of, std::uint64_t after) {
       return channel_news_of(of, chat, after);
+    });
+    res.receipts = read<bool>(owner, [&](state& of, std::uint64_t after) {
+      return has_new_receipts(of, chat, after);
     });
     res.conversation
       = read<bool>(data_owner::user(what_.uid), [&](state& of, auto after) {

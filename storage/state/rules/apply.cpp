@@ -6,6 +6,7 @@
 #include "messages/raft/feature_level.hpp"
 #include "messages/raft/membership.hpp"
 #include "storage/state/formats/deletion_mark.hpp"
+#include "storage/state/rules/apply_marks.hpp"
 #include "storage/state/rules/apply_retention.hpp"
 #include "storage/state/rules/apply_revisions.hpp"
 #include "storage/state/rules/apply_social.hpp"
@@ -51,6 +52,8 @@ result<applied> applying::run(byte_span rec) {
       return retention_rules{state_, head_, res_}.on(cmd);
     else if constexpr (requires(revision_rules rules) { rules.on(cmd); })
       return revision_rules{state_, head_, res_}.on(cmd);
+    else if constexpr (requires(mark_rules rules) { rules.on(cmd); })
+      return mark_rules{state_, head_, res_}.on(cmd);
     else if constexpr (requires(table_rules rules) { rules.on(cmd); })
       return table_rules{state_, head_, res_}.on(cmd);
     else if constexpr (requires { social.on(cmd); })

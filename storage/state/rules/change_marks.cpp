@@ -2,6 +2,7 @@
 
 #include "messages/basics/channel_id.hpp"
 #include "messages/basics/hash.hpp"
+#include "messages/tables/receipt_tables.hpp"
 #include "messages/users/read_rule.hpp"
 
 #include <charconv>
@@ -86,6 +87,12 @@ result<void> change_marks::removal(const channel_key& channel,
   for (auto& uid : uids)
     report(chat_change::kind::removal, channel, std::move(uid));
   return mark(channel, &channel_row::removal);
+}
+
+void change_marks::receipt(const channel_key& channel, raised_receipt x) {
+  state_.rows().put(keyed::receipt_change_row{channel, index_});
+  if (auto* to = state_.reported_changes)
+    to->push_back({chat_change::kind::receipts, channel, {}, {std::move(x)}});
 }
 
 // -- conversations ------------------------------------------------------------

@@ -43,6 +43,9 @@ public:
   result<void> removal(const channel_key& channel,
                        std::vector<std::string> uids);
 
+  /// For a receipt that has risen.
+  void receipt(const channel_key& channel, raised_receipt x);
+
   // -- in the group of the user -----------------------------------------------
 
   result<void> settings(const std::string& uid, const channel_key& channel);

@@ -122,6 +122,9 @@ std::vector<golden> goldens() {
      "010100750202006731010000010100000064"},
     {upload_charge{"u", 1, 2, 3},
      "01010075010000000000000002000000000000000300000000000000"},
+    {marks_put{{{7, "u", 2, 3}}, {{"v", g1, 4, true}}},
+     "01010007000000010075020000000300000001000100760202006731"
+     "0400000001"},
   };
 }
 
@@ -177,7 +180,7 @@ TEST(command_test, covers_every_alternative_with_its_own_code) {
   EXPECT_EQ(command::op_of(command::conversations_drop{}),
             command::op::conversations_drop);
   EXPECT_EQ(command::op_of(command::event_put{}), command::op::event_put);
-  EXPECT_EQ(command::op_count, 34U);
+  EXPECT_EQ(command::op_count, 35U);
 }
 
 TEST(command_test, appends_the_owner_and_the_offset_of_an_event) {

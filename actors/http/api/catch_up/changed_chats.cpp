@@ -71,11 +71,12 @@ std::vector<changed_chat> changed_chats::take() {
 }
 
 std::string change_members_json(const chat_news& x) {
-  const std::array<std::pair<bool, std::string_view>, 5> all{
+  const std::array<std::pair<bool, std::string_view>, 6> all{
     {{x.messages, "messages"},
      {x.extras, "extras"},
      {x.profile, "profile"},
      {x.members, "members"},
+     {x.receipts, "receipts"},
      {x.conversation, "conversation"}}};
   std::vector<std::string_view> names;
   for (const auto& [changed, name] : all)

@@ -22,6 +22,12 @@ constexpr client_field conversation_sync_fields[]{
 constexpr client_field set_unread_fields[]{
   {"channel_id"}, {"channel_type"}, {"unread"}};
 
+constexpr client_field mark_fields[]{{"channel_id"},
+                                     {"channel_type"},
+                                     {"read_seq"},
+                                     {"delivered_seq"},
+                                     {"channels", 100}};
+
 constexpr client_field history_fields[]{
   {"channel_id"}, {"channel_type"}, {"start_message_seq"},  {"end_message_seq"},
   {"limit", 100}, {"pull_mode"},    {"event_summary_mode"},
@@ -96,6 +102,8 @@ constexpr client_call all_client_calls[]{
   {"/conversations/clearUnread", named_channel, "uid", channel_fields},
   {"/conversations/setUnread", named_channel, "uid", set_unread_fields},
   {"/conversations/delete", named_channel, "uid", channel_fields},
+  {"/message/readed", own_data, "uid", mark_fields},
+  {"/channel/receipts", named_channel, "login_uid", channel_fields},
   {"/channel/messagesync", named_channel, "login_uid", history_fields,
    with_tombstones},
   {"/messages", named_channel, "login_uid", named_messages_fields,

@@ -77,7 +77,8 @@ private:
             options_,
             no_files_,
             synced_,
-            epoch_};
+            epoch_,
+            marks_};
   }
 
   rate user_rate() const {
@@ -194,6 +195,7 @@ private:
   demo_files no_files_{""};
   synced_commands synced_;
   std::optional<std::uint64_t> epoch_;
+  std::shared_ptr<mark_queue> marks_;
   call_budget budget_;
   salted_hash hash_;
   rate_table tokens_{rated_names_max};

@@ -22,6 +22,7 @@ constexpr auto keep_moved_data
                                      "/channel/members",
                                      "/channel/messagesync",
                                      "/channel/messageupdates",
+                                     "/channel/receipts",
                                      "/conversation/channels",
                                      "/conversation/sync",
                                      "/conversation/syncByChannels",

@@ -77,6 +77,19 @@ TEST_F(notice_schedule_test, keeps_other_users_and_kinds_apart) {
   EXPECT_EQ(count, 4);
 }
 
+TEST_F(notice_schedule_test, merges_the_receipts_of_a_chat) {
+  using list = std::vector<raised_receipt>;
+  for (const auto& x :
+       list{{{"ann", 2, 2}, 1, 1}, {{"ben", 0, 1}}, {{"ann", 3, 4}, 2, 2}})
+    schedule.add({chat_change::kind::receipts, {2, "a"}, {}, {x}}, at(0));
+  EXPECT_EQ(schedule.take(at(0)).value_or(chat_change{}).raised,
+            (list{{{"ann", 3, 4}, 1, 1}, {{"ben", 0, 1}}}));
+  const list later{{{"ben", 1, 1}, 0, 1}};
+  schedule.add({chat_change::kind::receipts, {2, "a"}, {}, later}, at(1));
+  EXPECT_FALSE(schedule.take(at(999)));
+  EXPECT_EQ(schedule.take(at(1'000)).value_or(chat_change{}).raised, later);
+}
+
 TEST_F(notice_schedule_test, rejects_only_new_changes_at_its_limit) {
   EXPECT_TRUE(add("a", 0) && add("b", 0));
   EXPECT_FALSE(add("c", 0));

@@ -1,0 +1,143 @@
+#include "actors/http/api/edits/edit_steps.hpp"
+#include "actors/http/api/json/json_text.hpp"
+#include "actors/http/api/marks/mark_queue.hpp"
+#include "actors/http/api/marks/mark_requests.hpp"
+#include "actors/http/api/request_fields.hpp"
+#include "actors/http/api/routes.hpp"
+#include "actors/http/api/social/social_actions.hpp"
+#include "actors/notices/notice_message.hpp"
+#include "messages/metrics/counter.hpp"
+
+#include <algorithm>
+#include <memory>
+#include <utility>
+#include <vector>
+
+// Read and delivery marks. Clients send more of them than messages, so a call
+// makes one query and shares its log entries with other calls.
+
+namespace jindou::actors::http {
+
+namespace {
+
+/// True if a replica that lags would still give the right result. Positions and
+/// the last message only rise, and the read lease covers the removal of
+/// members.
+bool decides_marks(const std::vector<asked_mark>& asked,
+                   const std::vector<mark_facts>& known) {
+  return std::ranges::equal(asked, known, [](const auto& x, const auto& facts) {
+    return facts.readable && x.delivered_seq <= facts.last_seq;
+  });
+}
+
+/// A client marks messages that it has received, so this node usually has them
+/// and needs no read barrier.
+waiting<result<std::vector<mark_facts>>>
+read_mark_facts(http_call& call, const marks_request& request) {
+  fetch_mark_facts query{
+    request.uid, {}, call.options.config->receipts.members_max, {}};
+  for (const auto& x : request.marks)
+    query.channels.push_back(x.channel);
+  const auto has_lease = [&call](auto x) { return call.has_read_lease(x); };
+  if (call.in_cluster() && std::ranges::all_of(owner_of(query), has_lease)) {
+    auto local = co_await call.read_local(query);
+    if (local && decides_marks(request.marks, *local))
+      co_return local;
+  }
+  co_return co_await call.read(std::move(query));
+}
+
+/// Each of the two rows is compared by itself, so a retry repairs a call that
+/// has changed only one.
+marks_by_group changes_of_marks(const http_call& call,
+                                const marks_request& request,
+                                const std::vector<mark_facts>& facts) {
+  marks_by_group res;
+  const auto& uid = request.uid;
+  for (std::size_t i = 0; i < facts.size(); ++i) {
+    const auto& x = request.marks[i];
+    auto own = conversation_mark_of(uid, x, facts[i]);
+    auto shared = receipt_mark_of(uid, x, facts[i]);
+    if (own || shared)
+      call.options.counters->add(counter::marks);
+    if (own)
+      res[call.group_of(data_owner::user(uid))].conversations.push_back(
+        *std::move(own));
+    if (shared)
+      res[call.group_of(data_owner::channel(x.channel))].receipts.push_back(
+        *std::move(shared));
+  }
+  return res;
+}
+
+waiting<result<void>> store_marks(http_call& call, marks_by_group all) {
+  if (!call.marks)
+    call.marks = std::make_shared<mark_queue>(call, call.request.gate);
+  return call.marks->store(call, std::move(all));
+}
+
+std::string named_channel_json(const channel_key& x) {
+  return json_object{}
+    .text("channel_id", x.id)
+    .number("channel_type", x.type)
+    .end();
+}
+
+social_response put_marks(http_call& call, marks_request request) {
+  if (!call.options.node.has_level(third_feature_level))
+    co_return social_failure(call, errc::needs_upgrade);
+  std::vector<channel_key> rejected;
+  std::erase_if(request.marks, [&rejected](const asked_mark& x) {
+    if (x.channel.id.empty())
+      rejected.push_back(x.named);
+    return x.channel.id.empty();
+  });
+  const auto facts = co_await read_mark_facts(call, request);
+  if (!facts)
+    co_return social_failure(call, facts.error());
+  for (std::size_t i = 0; i < facts->size(); ++i)
+    if (!(*facts)[i].readable)
+      rejected.push_back(request.marks[i].named);
+  if (!request.is_list && !rejected.empty())
+    co_return not_accessible();
+  if (auto all = changes_of_marks(call, request, *facts); !all.empty()) {
+    if (auto done = co_await store_marks(call, std::move(all)); !done) {
+      call.options.counters->add(counter::mark_calls_failed);
+      co_return social_failure(call, done.error());
+    }
+  }
+  co_return json_object{}
+    .number("status", 200)
+    .array("rejected", rejected, named_channel_json)
+    .end();
+}
+
+social_response list_receipts(http_call& call, channel_key channel) {
+  if (!call.options.node.has_level(third_feature_level))
+    co_return social_failure(call, errc::needs_upgrade);
+  result<receipt_list> found = receipt_list{};
+  if (!is_foreign_chat(channel)) {
+    fetch_receipts query{
+      std::move(channel), call.options.config->receipts.members_max, {}};
+    found = co_await call.read(std::move(query));
+  }
+  if (!found)
+    co_return social_failure(call, found.error());
+  co_return json_object{}
+    .array("receipts", found->receipts, receipt_json)
+    .number("member_count", found->member_count)
+    .number("too_large", found->too_large ? 1 : 0)
+    .end();
+}
+
+} // namespace
+
+std::span<const route> mark_routes() {
+  static constexpr route rows[]{
+    {"POST", "/message/readed", edit_steps<parse_marks, put_marks>},
+    {"POST", "/channel/receipts", edit_steps<parse_receipts, list_receipts>},
+  };
+  return rows;
+}
+
+} // namespace jindou::actors::http

@@ -1,0 +1,54 @@
+#include "actors/http/api/marks/mark_queue.hpp"
+
+#include "messages/log/command.hpp"
+
+#include <utility>
+#include <vector>
+
+namespace jindou::actors::http {
+
+namespace {
+
+waiting<void> propose_marks(node_call call, mark_batches::batch x) {
+  std::vector<command::any> one;
+  one.emplace_back(std::move(x.marks));
+  const auto outcome
+    = first_error(co_await call.propose(data_owner::group(x.group), one));
+  for (const auto& done : x.callbacks)
+    done(outcome);
+}
+
+} // namespace
+
+mark_queue::mark_queue(const node_call& call, std::shared_ptr<loop_gate> gate)
+    : origin_(call.next_call()), gate_(std::move(gate)) {
+  // nop
+}
+
+waiting<result<void>> mark_queue::store(node_call& call, marks_by_group all) {
+  if (batches_.is_full())
+    co_return errc::busy;
+  const auto replies = call.expect<void>(all.size());
+  std::size_t i = 0;
+  for (auto& [group, marks] : all)
+    batches_.add(group, std::move(marks), replies.receiver(i++));
+  if (!pauses_)
+    run_round();
+  const auto outcomes = co_await replies.all();
+  for (const auto& done : outcomes)
+    if (!done)
+      co_return done;
+  co_return result<void>{};
+}
+
+void mark_queue::run_round() {
+  auto next = batches_.take();
+  pauses_ = !next.batches.empty();
+  for (auto& x : next.batches)
+    gate_->start(propose_marks(origin_.next_call(), std::move(x)));
+  if (pauses_)
+    gate_->post_after(next.pause,
+                      [self = shared_from_this()] { self->run_round(); });
+}
+
+} // namespace jindou::actors::http

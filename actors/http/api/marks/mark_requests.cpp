@@ -1,0 +1,84 @@
+#include "actors/http/api/marks/mark_requests.hpp"
+
+#include "actors/http/api/request_fields.hpp"
+#include "messages/basics/channel_id.hpp"
+
+#include <algorithm>
+#include <cstdint>
+
+namespace jindou::actors::http {
+
+namespace {
+
+message_seq read_marked_seq(json_fields& x, std::string_view name) {
+  return static_cast<message_seq>(x.number(name, 0, INT64_MAX));
+}
+
+asked_mark read_asked_mark(json_fields& x, const std::string& uid) {
+  asked_mark res{read_stored_channel(x), {}, read_marked_seq(x, "read_seq")};
+  res.delivered_seq
+    = std::max(res.read_seq, read_marked_seq(x, "delivered_seq"));
+  const auto& [type, id] = res.named;
+  x.refuse_if(type == 0, "channel_type must not be 0");
+  if (!is_command_channel(id)
+      && (type != channel_type::person || id.find('@') == std::string::npos))
+    res.channel = stored_channel(res.named, uid, channel_use::read);
+  return res;
+}
+
+/// Every stored sequence number has 32 bits.
+std::uint32_t up_to_last(message_seq x, const mark_facts& facts) {
+  return static_cast<std::uint32_t>(std::min(x, facts.last_seq));
+}
+
+} // namespace
+
+marks_request parse_marks(json_fields& x) {
+  marks_request res{parse_uid(x)};
+  const auto has = [all = x.members()](std::string_view name) {
+    return std::ranges::count(all, name, &json_fields::member::name) != 0;
+  };
+  auto all = x.objects("channels");
+  res.is_list = !all.empty() || (has("channels") && !has("channel_id"));
+  if (!res.is_list) {
+    res.marks.push_back(read_asked_mark(x, res.uid));
+    return res;
+  }
+  x.refuse_if(!read_channel(x).id.empty() || read_marked_seq(x, "read_seq") != 0
+                || read_marked_seq(x, "delivered_seq") != 0,
+              "give either channels, or the fields of one channel");
+  x.refuse_if(all.size() > marks_request::marks_max,
+              "field channels has more than 100 elements");
+  for (std::size_t i = 0; i < all.size() && x.good(); ++i)
+    res.marks.push_back(read_asked_mark(all[i], res.uid));
+  return res;
+}
+
+std::optional<command::conversation_mark>
+conversation_mark_of(const std::string& uid, const asked_mark& x,
+                     const mark_facts& facts) {
+  const auto seq = up_to_last(x.read_seq, facts);
+  if (facts.denied || seq <= facts.read_to.value_or(0))
+    return std::nullopt;
+  return command::conversation_mark{uid, x.channel, seq, !facts.read_to};
+}
+
+std::optional<command::receipt_mark> receipt_mark_of(const std::string& uid,
+                                                     const asked_mark& x,
+                                                     const mark_facts& facts) {
+  const auto read = up_to_last(x.read_seq, facts);
+  const auto delivered = up_to_last(x.delivered_seq, facts);
+  if (!facts.stored
+      || (read <= facts.stored->read_seq
+          && delivered <= facts.stored->delivered_seq))
+    return std::nullopt;
+  return command::receipt_mark{facts.chan_no, uid, read, delivered};
+}
+
+channel_key parse_receipts(json_fields& x) {
+  auto res = read_channel_of_user(x);
+  x.refuse_if(is_command_channel(res.id), "channel_id must not end in ____cmd");
+  return res;
+}
+
+} // namespace jindou::actors::http

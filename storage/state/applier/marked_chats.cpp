@@ -1,0 +1,67 @@
+#include "storage/state/applier/marked_chats.hpp"
+
+#include "storage/state/reads/mark_reads.hpp"
+
+#include <utility>
+
+namespace jindou::storage {
+
+namespace {
+
+/// Calls `read` with the replica of a channel, and with a user's conversation
+/// with that channel.
+template <class T>
+jindou::result<T> read_marked_chat(served_replicas& all, const std::string& uid,
+                                   const channel_key& channel, auto read) {
+  const auto own = all.of_owner(data_owner::user(uid));
+  if (!own)
+    return own.error();
+  const auto row = all[*own].rows().find<conversation_row>(uid, channel);
+  if (!row)
+    return all.failed(*own, row.error());
+  const auto other = all.of_owner(data_owner::channel(channel));
+  if (!other)
+    return other.error();
+  result<T> res = read(all[*other], *row);
+  if (!res)
+    return all.failed(*other, res.error());
+  return *std::move(res);
+}
+
+} // namespace
+
+jindou::result<std::vector<mark_facts>> marks_of(const fetch_mark_facts& what,
+                                                 served_replicas& all) {
+  const auto held = all.hold();
+  std::vector<mark_facts> res;
+  res.reserve(what.channels.size());
+  for (const auto& key : what.channels) {
+    auto one = read_marked_chat<mark_facts>(
+      all, what.uid, key, [&](state& in, const auto& row) {
+        return mark_facts_of(in, what, key,
+                             row ? std::optional{row->read_to} : std::nullopt);
+      });
+    if (!one)
+      return one.error();
+    res.push_back(*std::move(one));
+  }
+  return res;
+}
+
+std::vector<std::optional<fully_read>> marks_of(const fetch_fully_read& what,
+                                                served_replicas& all) {
+  using answer = std::optional<fully_read>;
+  const auto held = all.hold();
+  std::vector<answer> res;
+  res.reserve(what.chats.size());
+  for (const auto& x : what.chats) {
+    const auto one = read_marked_chat<answer>(
+      all, x.uid, x.channel, [](state& in, const auto& row) -> result<answer> {
+        return row ? fully_read_of(in, *row) : answer{};
+      });
+    res.push_back(one ? *one : answer{});
+  }
+  return res;
+}
+
+} // namespace jindou::storage

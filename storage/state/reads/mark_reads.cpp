@@ -1,0 +1,252 @@
+#include "storage/state/reads/mark_reads.hpp"
+
+#include "messages/basics/channel_id.hpp"
+#include "messages/tables/receipt_tables.hpp"
+#include "messages/users/read_rule.hpp"
+#include "storage/state/formats/expired_seqs.hpp"
+#include "storage/state/reads/revision_reads.hpp"
+
+#include <algorithm>
+#include <map>
+#include <set>
+#include <utility>
+
+namespace jindou::storage {
+
+namespace {
+
+std::uint64_t subscriber_count(const channel* x) {
+  constexpr auto list = static_cast<std::size_t>(command::list::subscriber);
+  return x != nullptr ? x->row.counts[list] : 0;
+}
+
+bool has_receipts(const channel_key& key, const channel* found,
+                  std::uint32_t members_max) {
+  return has_two_ends(key) || subscriber_count(found) <= members_max;
+}
+
+/// Returns those who may read a channel, sorted.
+result<std::set<std::string>> readers_of(state& in, const channel_key& key,
+                                         const channel* found) {
+  std::set<std::string> res;
+  if (has_two_ends(key)) {
+    if (const auto ends = split_channel_id(key.id))
+      res = {std::string{ends->first}, std::string{ends->second}};
+    return res;
+  }
+  if (const auto visitor = visitor_in(key.type, key.id); !visitor.empty())
+    res.emplace(visitor);
+  if (found == nullptr)
+    return res;
+  auto all
+    = uids_on_list(in.rows(), found->row.chan_no, command::list::subscriber);
+  if (!all)
+    return all.error();
+  res.insert(all->begin(), all->end());
+  return res;
+}
+
+/// Finds the senders of ranges of one channel's messages, with limited work.
+class sender_finder {
+public:
+  sender_finder(state& in, channel& of) : in_(in), of_(of) {
+    // nop
+  }
+
+  /// Adds the senders of the messages above `after` up to `last`.
+  result<void> add(message_seq after, message_seq last,
+                   std::set<std::string>& to) {
+    after = std::max(after, message_seq{of_.row.hidden_to});
+    last = std::min(last, of_.head.last_seq);
+    if (last > after + records_enough || senders_.size() >= records_enough)
+      return last > after ? add_writers_since(after, to) : result<void>{};
+    for (auto seq = after + 1; seq <= last; ++seq) {
+      const auto [known, is_new] = senders_.try_emplace(seq);
+      auto rec = is_new ? facts_record(in_, of_, seq) : byte_vector{};
+      if (!rec)
+        return rec.error();
+      if (const auto x = command::decode_append(*rec))
+        known->second = x->from_uid;
+      to.insert(known->second);
+    }
+    return {};
+  }
+
+private:
+  /// Reading this many log records takes about 0.2 ms.
+  static constexpr std::size_t records_enough = 48;
+
+  result<void> add_writers_since(message_seq after, std::set<std::string>& to) {
+    if (last_sent_.empty()) {
+      auto all = readers_of(in_, of_.row.key, &of_);
+      if (!all)
+        return all.error();
+      for (const auto& uid : *all) {
+        auto last = in_.channels().last_of(of_, uid);
+        if (!last)
+          return last.error();
+        last_sent_.emplace_back(uid, last->seq);
+      }
+    }
+    for (const auto& [uid, seq] : last_sent_)
+      if (seq > after)
+        to.insert(uid);
+    return {};
+  }
+
+  state& in_;
+  channel& of_;
+  std::map<message_seq, std::string> senders_;
+  std::vector<std::pair<std::string, message_seq>> last_sent_;
+};
+
+/// Returns the receipts of a query for each sender, who may have left.
+result<std::map<std::string, std::vector<receipt>>>
+receipts_by_sender(const fetch_receipt_senders& what, state& in, channel& of) {
+  std::map<std::string, std::vector<receipt>> res;
+  sender_finder finder{in, of};
+  for (const auto& x : what.raised) {
+    std::set<std::string> senders;
+    auto done = finder.add(x.read_before, x.now.read_seq, senders);
+    if (done)
+      done = finder.add(x.delivered_before, x.now.delivered_seq, senders);
+    if (!done)
+      return done.error();
+    senders.erase(x.now.uid);
+    for (const auto& uid : senders)
+      res[uid].push_back(x.now);
+  }
+  return res;
+}
+
+} // namespace
+
+result<bool> is_reader(state& in, const channel_key& key, const channel* found,
+                       const std::string& uid) {
+  if (found == nullptr || !needs_reader_facts(key, uid))
+    return may_read(key, uid);
+  auto subscribed = in.rows().has<member_row>(found->row.chan_no,
+                                              command::list::subscriber, uid);
+  if (!subscribed)
+    return subscribed;
+  return may_read(key, uid, {.subscribed = *subscribed});
+}
+
+message_seq last_markable(const channel& x) {
+  return x.head.last_seq > x.row.hidden_to ? x.head.last_seq : 0;
+}
+
+result<receipt> receipt_of(state& in, const channel_key& channel,
+                           const std::string& uid) {
+  auto row = in.rows().find<keyed::receipt_row>(channel, uid);
+  if (!row)
+    return row.error();
+  const auto& x = *row;
+  return x ? receipt{uid, x->read_seq, x->delivered_seq} : receipt{uid};
+}
+
+result<mark_facts> mark_facts_of(state& in, const fetch_mark_facts& what,
+                                 const channel_key& key,
+                                 std::optional<message_seq> read_to) {
+  auto found = in.channels().find(key.type, key.id);
+  if (!found)
+    return found.error();
+  auto readable = is_reader(in, key, *found, what.uid);
+  if (!readable)
+    return readable.error();
+  if (!*readable || *found == nullptr)
+    return mark_facts{*readable};
+  const auto& of = **found;
+  auto denied = read_to ? false
+                        : in.rows().has<member_row>(
+                            of.row.chan_no, command::list::deny, what.uid);
+  if (!denied)
+    return denied.error();
+  mark_facts res{true, of.row.chan_no, last_markable(of), read_to, *denied};
+  if (!has_receipts(key, &of, what.members_max))
+    return res;
+  auto stored = receipt_of(in, key, what.uid);
+  if (!stored)
+    return stored.error();
+  res.stored = *std::move(stored);
+  return res;
+}
+
+result<std::optional<fully_read>> fully_read_of(state& in,
+                                                const conversation_row& x) {
+  std::optional<fully_read> res;
+  auto found = in.channels().find(x.channel.type, x.channel.id);
+  if (!found)
+    return found.error();
+  auto readable = is_reader(in, x.channel, *found, x.uid);
+  if (!readable)
+    return readable.error();
+  if (!*readable || *found == nullptr)
+    return res;
+  const auto last = (*found)->head.last_seq;
+  if (const auto read_to = std::max(x.read_to, x.deleted_at); read_to >= last)
+    return res = {read_to, x.deleted_at};
+  // A user who has written the last message has read the chat.
+  auto own = in.channels().last_of(**found, x.uid);
+  if (!own)
+    return own.error();
+  if (!own->exact || own->seq != last)
+    return res;
+  auto expired = expired_seqs{in.rows(), (*found)->row}.contains(last);
+  if (!expired)
+    return expired.error();
+  if (!*expired)
+    res = {last, x.deleted_at};
+  return res;
+}
+
+result<bool> has_new_receipts(state& in, const channel_key& channel,
+                              std::uint64_t after) {
+  auto row = in.rows().find<keyed::receipt_change_row>(channel);
+  if (!row)
+    return row.error();
+  const auto& last = *row;
+  return last && last->position > after;
+}
+
+result<receipt_list> view_of(const fetch_receipts& what, state& of) {
+  auto found = of.channels().find(what.channel.type, what.channel.id);
+  if (!found)
+    return found.error();
+  if (!has_receipts(what.channel, *found, what.members_max))
+    return receipt_list{{}, subscriber_count(*found), true};
+  auto members = readers_of(of, what.channel, *found);
+  if (!members)
+    return members.error();
+  receipt_list res{{}, members->size()};
+  for (const auto& uid : *members) {
+    auto one = receipt_of(of, what.channel, uid);
+    if (!one)
+      return one.error();
+    res.receipts.push_back(*std::move(one));
+  }
+  return res;
+}
+
+result<std::vector<sender_receipts>> view_of(const fetch_receipt_senders& what,
+                                             state& of) {
+  std::vector<sender_receipts> res;
+  auto found = of.channels().find(what.channel.type, what.channel.id);
+  if (!found)
+    return found.error();
+  if (*found == nullptr)
+    return res;
+  auto all = receipts_by_sender(what, of, **found);
+  if (!all)
+    return all.error();
+  for (auto& [sender, receipts] : *all) {
+    auto readable = is_reader(of, what.channel, *found, sender);
+    if (!readable)
+      return readable.error();
+    if (*readable)
+      res.push_back({sender, std::move(receipts)});
+  }
+  return res;
+}
+
+} // namespace jindou::storage

@@ -1,0 +1,71 @@
+#include "storage/state/rules/apply_marks.hpp"
+
+#include "messages/tables/receipt_tables.hpp"
+#include "storage/state/reads/mark_reads.hpp"
+#include "storage/state/rules/apply_retention.hpp"
+
+#include <algorithm>
+#include <utility>
+
+namespace jindou::storage {
+
+result<void> mark_rules::on(const command::marks_put& x) {
+  for (const auto& one : x.receipts)
+    if (auto done = raise(one); !done)
+      return done;
+  for (const auto& one : x.conversations)
+    if (auto done = raise(one); !done)
+      return done;
+  // Without a trim, these entries would soon take more space than the messages.
+  if (head_.index >= state_.mark().hidden_at + entries_per_trim)
+    request_trim(state_.mark(), head_.index);
+  return {};
+}
+
+result<void> mark_rules::raise(const command::receipt_mark& x) {
+  auto found = x.chan_no != 0 && x.chan_no < state_.mark().next_chan
+                 ? state_.channels().find(x.chan_no)
+                 : nullptr;
+  if (!found || *found == nullptr)
+    return found ? result<void>{} : found.error();
+  const auto& key = (*found)->row.key;
+  auto readable = is_reader(state_, key, *found, x.uid);
+  if (!readable || !*readable)
+    return readable ? result<void>{} : readable.error();
+  auto old = receipt_of(state_, key, x.uid);
+  if (!old)
+    return old.error();
+  const auto last = last_markable(**found);
+  auto now = *old;
+  now.read_seq
+    = std::max(old->read_seq, std::min<message_seq>(x.read_seq, last));
+  now.delivered_seq = std::max({old->delivered_seq, now.read_seq,
+                                std::min<message_seq>(x.delivered_seq, last)});
+  if (now == *old)
+    return {};
+  state_.rows().put(
+    keyed::receipt_row{key, x.uid, now.read_seq, now.delivered_seq});
+  ++res_.changed;
+  marks_.receipt(key, {std::move(now), old->read_seq, old->delivered_seq});
+  return {};
+}
+
+result<void> mark_rules::raise(const command::conversation_mark& x) {
+  if (x.uid.empty() || x.channel.id.empty())
+    return {};
+  auto found = state_.rows().find<conversation_row>(x.uid, x.channel);
+  if (!found)
+    return found.error();
+  auto& row = *found;
+  if (!row && x.opens)
+    row = {.uid = x.uid, .channel = x.channel, .created = head_.time};
+  if (!row || x.read_seq <= row->read_to)
+    return {};
+  row->read_to = x.read_seq;
+  row->updated = head_.time;
+  state_.rows().put(*row);
+  ++res_.changed;
+  return marks_.read(*row);
+}
+
+} // namespace jindou::storage

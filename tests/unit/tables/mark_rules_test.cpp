@@ -1,0 +1,130 @@
+#include "storage/state/reads/mark_reads.hpp"
+#include "storage/state/rules/apply_marks.hpp"
+#include "tests/unit/storage/erasure/erasure_world.hpp"
+
+#include <string>
+#include <vector>
+
+// Tests the command and the queries for read and delivery marks.
+
+namespace jindou::test {
+
+namespace {
+
+/// Ann, ben and cat have written the messages 1, 2 and 3 of a group.
+struct mark_rules_test : testing::Test, erasure_world {
+  mark_rules_test() {
+    raise_level();
+    chan_no
+      = run(command::members_add{team, {}, false, {"ann", "ben", "cat", "dan"}})
+          .chan_no;
+    for (const auto* uid : {"ann", "ben", "cat"})
+      write(uid);
+  }
+
+  void write(const char* uid) {
+    const std::string payload(150, '.');
+    command::append_message x;
+    x.message_id = node.make.head().index;
+    x.chan_no = chan_no;
+    x.from_uid = uid;
+    x.payload = payload;
+    run(x);
+  }
+
+  std::uint32_t mark(const char* uid, std::uint32_t read,
+                     std::uint32_t delivered = 0) {
+    return run(command::marks_put{{{chan_no, uid, read, delivered}}}).changed;
+  }
+
+  static std::string text_of(const std::vector<receipt>& all) {
+    std::string res;
+    for (const auto& x : all)
+      res += x.uid + std::to_string(x.read_seq)
+             + std::to_string(x.delivered_seq) + " ";
+    return res;
+  }
+
+  std::string receipts(std::uint32_t members_max = 4) {
+    return text_of(
+      storage::view_of(fetch_receipts{team, members_max, {}}, node.replica())
+        ->receipts);
+  }
+
+  std::string notified(std::vector<raised_receipt> raised) {
+    const auto all = storage::view_of(
+      fetch_receipt_senders{team, std::move(raised), {}}, node.replica());
+    std::string res;
+    for (const auto& x : *all)
+      res += x.sender + ": " + text_of(x.receipts);
+    return res;
+  }
+
+  bool is_fully_read(const char* uid, message_seq read_to) {
+    return storage::fully_read_of(node.replica(), {uid, team, 0, read_to})
+      ->has_value();
+  }
+
+  const channel_key team{2, "team"};
+  std::uint32_t chan_no = 0;
+};
+
+} // namespace
+
+TEST_F(mark_rules_test, raises_each_position_up_to_the_last_message) {
+  EXPECT_EQ(mark("ann", 2) + mark("ben", 0, 9) + mark("cat", 9, 1), 3U);
+  EXPECT_EQ(mark("ann", 1, 1) + mark("ben", 0, 2), 0U);
+  EXPECT_EQ(mark("ben", 1), 1U);
+  EXPECT_EQ(receipts(), "ann22 ben13 cat33 dan00 ");
+  EXPECT_EQ(receipts(3), "");
+}
+
+TEST_F(mark_rules_test, skips_only_the_marks_that_it_cannot_store) {
+  const auto done = run(command::marks_put{
+    {{chan_no, "eve", 1}, {0, "ann", 1}, {99, "ann", 1}, {chan_no, "dan", 1}},
+    {{"", team, 1, true}, {"ann", team, 1, false}}});
+  EXPECT_EQ(done.error, errc::none);
+  EXPECT_EQ(done.changed, 1U);
+  hide("team");
+  EXPECT_EQ(mark("ann", 3), 0U);
+}
+
+TEST_F(mark_rules_test, hides_the_receipt_of_a_former_member) {
+  mark("dan", 2);
+  run(command::members_remove{team, {}, {"dan"}});
+  EXPECT_EQ(mark("dan", 3), 0U);
+  EXPECT_EQ(receipts(), "ann00 ben00 cat00 ");
+  run(command::members_add{team, {}, false, {"dan"}});
+  EXPECT_EQ(receipts(), "ann00 ben00 cat00 dan22 ");
+}
+
+TEST_F(mark_rules_test, never_lowers_a_conversation) {
+  const auto read = [this](std::uint32_t seq) {
+    return run(command::marks_put{{}, {{"dan", team, seq, true}}}).changed;
+  };
+  EXPECT_EQ(read(2), 1U);
+  EXPECT_EQ(read(1) + read(2), 0U);
+  EXPECT_EQ(read(3), 1U);
+}
+
+TEST_F(mark_rules_test, names_only_the_senders_of_the_passed_messages) {
+  EXPECT_EQ(notified({{{"dan", 1, 1}}}), "ann: dan11 ");
+  EXPECT_EQ(notified({{{"dan", 1, 3}, 0, 2}}), "ann: dan13 cat: dan13 ");
+  EXPECT_EQ(notified({{{"ann", 2, 2}}, {{"cat", 2, 2}, 1, 1}}),
+            "ben: ann22 cat22 ");
+  run(command::members_remove{team, {}, {"ann"}});
+  EXPECT_EQ(notified({{{"dan", 1, 1}}}), "");
+}
+
+TEST_F(mark_rules_test, finds_the_senders_of_a_long_range) {
+  for (auto i = 0; i < 60; ++i)
+    write("cat");
+  EXPECT_EQ(notified({{{"dan", 63, 63}, 1, 1}}), "ben: dan6363 cat: dan6363 ");
+}
+
+TEST_F(mark_rules_test, knows_when_nothing_is_unread) {
+  EXPECT_TRUE(is_fully_read("dan", 3) && is_fully_read("cat", 0));
+  EXPECT_FALSE(is_fully_read("ben", 2) || is_fully_read("eve", 3));
+}
+
+} // namespace jindou::test
