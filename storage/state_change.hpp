@@ -56,6 +56,9 @@ struct state_change {
   std::uint64_t number = 0;
   /// What it drops is overwritten: messages that must leave the disk.
   bool erases = false;
+  /// Last of all, the small log rows in these ranges are deleted and inserted
+  /// again. That frees the pages which the drops have left half empty.
+  std::vector<row_drop_range> packed = {};
 };
 
 /// An event that failed twice, for the table of this node.

@@ -3,6 +3,7 @@
 #include "messages/basics/assert.hpp"
 
 #include <algorithm>
+#include <vector>
 
 namespace jindou::storage {
 
@@ -48,6 +49,24 @@ result<void> row_writer::drop(const row_drop_range& rows) {
   return remove.bind(rows.first, rows.last).run();
 }
 
+/// SQLite merges pages only if they are less than a third full, and the log
+/// never adds a row to an old page. A larger row fills its pages well enough.
+result<void> row_writer::pack(const row_drop_range& rows) {
+  auto& select = prepared(small_rows_, [] {
+    return "SELECT pos, rec FROM log "
+           "WHERE pos BETWEEN ? AND ? AND length(rec) <= 2048";
+  });
+  std::vector<row_put> kept;
+  auto done = select.bind(rows.first, rows.last).each([&] {
+    kept.push_back({table::log, {select.integer(0), select.bytes(1)}});
+  });
+  for (const auto& x : kept)
+    done = done ? drop(row_drop{table::log, {x.columns.front()}}) : done;
+  for (const auto& x : kept)
+    done = done ? put(x) : done;
+  return done;
+}
+
 result<void> row_writer::write_rows(const state_change& change) {
   for (auto& x : change.drops)
     if (auto done = drop(x); !done)
@@ -57,6 +76,9 @@ result<void> row_writer::write_rows(const state_change& change) {
       return done;
   for (auto& x : change.puts)
     if (auto done = put(x); !done)
+      return done;
+  for (const auto& x : change.packed)
+    if (auto done = pack(x); !done)
       return done;
   return {};
 }

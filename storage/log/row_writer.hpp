@@ -34,6 +34,7 @@ public:
 
 private:
   result<void> write_rows(const state_change& change);
+  result<void> pack(const row_drop_range& rows);
   result<void> mark(rep_t rep, replica_state state);
 
   /// The statement at `place`, made from what `sql` returns if it is missing.
@@ -45,6 +46,7 @@ private:
   }
 
   connection* db_;
+  std::optional<statement> small_rows_;
   std::array<std::optional<statement>, schema::tables_max> puts_;
   std::array<std::optional<statement>, schema::tables_max> ranges_;
   std::map<std::pair<table, std::size_t>, std::optional<statement>> drops_;

@@ -1,5 +1,6 @@
 #include "storage/retention/eraser.hpp"
 
+#include "messages/log/command.hpp"
 #include "messages/log/record.hpp"
 #include "storage/log.hpp"
 #include "storage/log/quarantine_table.hpp"
@@ -25,6 +26,18 @@ constexpr std::size_t erasure_drop_bytes = 256;
 /// limit keeps the transaction short, so that it does not block WAL
 /// checkpoints.
 constexpr std::size_t erasure_rows_per_load = 1'024;
+
+/// Entries with marks lie between the messages, so deleting them frees no page
+/// unless the other rows are packed. With this many rows between two of them,
+/// they take too little space for that to be worth it.
+constexpr std::int64_t packed_gap_max = 32;
+
+void plan_packing(std::int64_t pos, std::vector<row_drop_range>& to) {
+  if (!to.empty() && pos - to.back().last <= packed_gap_max)
+    to.back().last = pos;
+  else
+    to.push_back({table::log, pos, pos});
+}
 
 } // namespace
 
@@ -191,6 +204,9 @@ result<void> eraser::erase(position pos, erasure_step& out) {
     return {};
   drops.push_back({table::log, {number(pos)}});
   ++out.rows;
+  if (head && head->kind == record::kind::command
+      && command::op{head->op} == command::op::marks_put)
+    plan_packing(number(pos), out.change.packed);
   // Estimate the rewritten bytes. Each row between this one and the previously
   // erased one is assumed to be as large as this one, and at least 256 bytes.
   auto between = std::min(pos - std::exchange(erased_, pos) - 1, chunk)

@@ -127,4 +127,24 @@ TEST_F(mark_rules_test, knows_when_nothing_is_unread) {
   EXPECT_FALSE(is_fully_read("ben", 2) || is_fully_read("eve", 3));
 }
 
+TEST_F(mark_rules_test, frees_the_pages_between_the_messages) {
+  constexpr auto messages = storage::mark_rules::entries_per_trim;
+  const command::marks_put nothing{{10, {chan_no, "stranger", 1}}};
+  for (std::size_t i = 0; i < messages; ++i) {
+    write("ann");
+    run(nothing);
+  }
+  const auto used_pages = [this] {
+    node.compact();
+    return *node.connect().number("PRAGMA page_count")
+           - *node.connect().number("PRAGMA freelist_count");
+  };
+  const auto before = used_pages();
+  erase();
+  EXPECT_LE(rows_with("stranger"), 1);
+  EXPECT_EQ(rows_with(std::string(150, '.')), std::int64_t{messages} + 3);
+  // The marks had 9 pages. Without packing, none of them becomes free.
+  EXPECT_LE(used_pages(), before - 6);
+}
+
 } // namespace jindou::test
