@@ -50,6 +50,7 @@ const subjects = [
   { title: 'Edits, deletions and erased users',
     names: /^(messages_(edited|deleted)|user_erasures)_/ },
   { title: 'Read and delivery marks', names: /^marks_/ },
+  { title: 'Reactions and mentions', names: /^(reactions|mentions)_/ },
   { title: 'Profiles and groups', names: /^social_/ },
   { title: 'Pictures and files', names: /^file_(uploads?|limits|links|keys)_/ },
   { title: 'Search', names: /^search(es)?_/ },

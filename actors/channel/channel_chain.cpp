@@ -62,7 +62,7 @@ step channel_state::check_rate(distribution& x) {
   auto limit = services.send_rate();
   // HTTP is trusted; what runs once more after a fault has paid.
   if (!limit.limited() || (!x.batch().from && !x.batch().check_only)
-      || x.failed)
+      || x.batch().is_free || x.failed)
     return step::next();
   if (self.bucket_.admit(limit, x.size, services.steady_ms()))
     return step::next();

@@ -38,6 +38,9 @@ struct channel_services {
   std::function<std::int64_t()> steady_ms;
   /// Says whether a uid is a system account.
   std::function<bool(std::string_view)> is_system;
+  /// True if the log can take the mentions of a message. It is empty if the
+  /// client API is off, so that a SEND does not search its payload.
+  std::function<bool()> takes_mentions;
   /// Hands a part of a fan-out to the pusher pool.
   std::function<void(const push_delivery_ptr&)> push;
   /// Those of this node. May be null.

@@ -2,8 +2,11 @@
 
 #include "actors/channel/channel_options.hpp"
 #include "actors/channel/push_items.hpp"
+#include "messages/basics/channel_id.hpp"
 #include "messages/log/command.hpp"
 #include "messages/log/sent_id.hpp"
+#include "messages/metrics/counter.hpp"
+#include "messages/reactions/mentions.hpp"
 #include "messages/wire/codec.hpp"
 
 #include <algorithm>
@@ -40,6 +43,25 @@ command::append_message record_of(const submit_batch& batch,
     m.sent_checksum = item.sent_checksum;
   }
   return m;
+}
+
+/// Like `command::encode`, and adds the mentions of a message that can be
+/// unread.
+errc encode_with_mentions(const channel_services& services,
+                          const channel_key& channel, command::append_message x,
+                          byte_vector& out) {
+  using namespace command::append_flags;
+  const auto found = (x.flags & (no_persist | sync_once | no_fan_out)) == 0
+                       ? mentions_in(x.payload)
+                       : payload_mentions{};
+  if (!found.list.empty() && !is_command_channel(channel.id)
+      && services.takes_mentions()) {
+    x.flags |= mentions;
+    x.mentions = found.list;
+    services.stats->add(counter::mentions_shortened,
+                        found.is_shortened ? 1 : 0);
+  }
+  return command::encode(x, out);
 }
 
 /// The id as it was sent; empty if the stored one tells it.
@@ -105,7 +127,11 @@ void distribution::build(const channel_services& services,
     auto stored = !item.flags.no_persist;
     item.message_id = stored ? 0 : services.next_id();
     auto& to = stored ? block : live;
-    item.verdict = command::encode(record_of(b, item, chan_no, sent_id), *to);
+    item.verdict
+      = services.takes_mentions
+          ? encode_with_mentions(services, b.channel,
+                                 record_of(b, item, chan_no, sent_id), *to)
+          : command::encode(record_of(b, item, chan_no, sent_id), *to);
     if (item.verdict != errc::none)
       stored = false; // an empty record keeps the order and is not pushed
     is_stored.push_back(stored);

@@ -44,9 +44,12 @@ struct chat_news {
   bool receipts = false;
   /// `extras_page::latest` of the channel. It is set only if `any` is true.
   change_number extra_version = 0;
+  /// In a full list, it is true if the channel has ever had a reaction.
+  bool reactions = false;
 
   bool any() const {
-    return messages || extras || profile || members || conversation || receipts;
+    return messages || extras || profile || members || conversation || receipts
+           || reactions;
   }
 };
 

@@ -20,6 +20,7 @@ struct chat_change {
     /// The channel (uid, person) stands for the profile of that user.
     profile,
     members,
+    reactions,
     /// The remaining kinds concern only the user `uid`. This one says that the
     /// user may have been removed from the subscribers.
     removal,

@@ -157,7 +157,9 @@ bool write_body(const append_message& x, byte_vector& bytes) {
     out.number(x.imported_seq);
   if ((x.flags & append_flags::replaced) != 0)
     out.number(x.sent_checksum);
-  return true;
+  if ((x.flags & append_flags::mentions) != 0)
+    out.value(x.mentions);
+  return out.fits();
 }
 
 template <class Command>
@@ -316,6 +318,8 @@ result<append_message> read_append(byte_span rec) {
     res.imported_seq = texts.number<std::uint32_t>();
   if ((res.flags & append_flags::replaced) != 0)
     res.sent_checksum = texts.number<std::uint64_t>();
+  if ((res.flags & append_flags::mentions) != 0)
+    res.mentions = texts.text(texts.number<std::uint32_t>());
   if (!texts.done() || (res.chan_no != 0 && !res.channel_id.empty()))
     return errc::corrupt;
   return res;

@@ -10,6 +10,7 @@
 #include "messages/log/social_commands.hpp"
 #include "messages/log/upload_command.hpp"
 #include "messages/marks/marks_put.hpp"
+#include "messages/reactions/reaction_commands.hpp"
 #include "messages/tables/table_commands.hpp"
 
 #include <cstdint>
@@ -62,6 +63,8 @@ enum class op : std::uint8_t {
   settings_put = 33,
   upload_charge = 34,
   marks_put = 35,
+  reaction_put = 36,
+  reaction_drop = 37,
 };
 
 /// Makes or overwrites a channel record. With `only_if_missing` an existing
@@ -315,7 +318,7 @@ struct any
         message_expire, log_trim, message_edit, messages_delete, user_drop,
         sender_drop, control_drop, table_put, table_drop, allowed_drop,
         profile_put, group_create, group_add, group_remove, role_put,
-        settings_put, upload_charge, marks_put> {
+        settings_put, upload_charge, marks_put, reaction_put, reaction_drop> {
   using variant::variant;
 };
 

@@ -51,6 +51,10 @@ constexpr std::uint16_t no_fan_out = 64;
 constexpr std::uint16_t expired = 128;
 /// The veto webhook has replaced the payload. It needs feature level 3.
 constexpr std::uint16_t replaced = 256;
+/// The record has a list of mentions. It needs feature level 3.
+constexpr std::uint16_t mentions = 512;
+/// The flags that make a record unreadable for releases below feature level 3.
+constexpr std::uint16_t of_third_level = replaced | mentions;
 } // namespace append_flags
 
 /// The command that stores a message in a channel and gives it a sequence
@@ -92,8 +96,11 @@ struct append_message {
   std::string_view payload;
   /// `payload_checksum` of the payload as the client sent it, which identifies
   /// a retry. It is encoded only if `append_flags::replaced` is set, as a u64
-  /// at the end.
+  /// after the payload.
   std::uint64_t sent_checksum = 0;
+  /// The mention list of the payload (`mentions_in`). It is encoded only if
+  /// `append_flags::mentions` is set, as a u32 size and its bytes after that.
+  std::string_view mentions = {};
 
   friend bool operator==(const append_message&, const append_message&)
     = default;

@@ -79,6 +79,8 @@ constexpr auto all_traits = std::to_array<traits>({
   {op::upload_charge, 3, notifies::nobody, erased::never},
   // Its rule asks for a trim now and then, to save disk space.
   {op::marks_put, 3, notifies::nobody, erased::never},
+  {op::reaction_put, 3, notifies::nobody, erased::if_rejected},
+  {op::reaction_drop, 3, notifies::nobody, erased::always},
 });
 
 /// The last command of each level that a release has, from the first level on.

@@ -42,7 +42,11 @@ result<command::message_edit> edit_of(const channel_key& channel,
   auto edited = x.body;
   edited.payload = wish.payload;
   // The checksum of the first payload must not outlive that payload.
-  edited.flags &= static_cast<std::uint16_t>(~command::append_flags::replaced);
+  edited.flags &= static_cast<std::uint16_t>(
+    ~(command::append_flags::replaced | command::append_flags::mentions));
+  edited.mentions = wish.mentions;
+  if (!wish.mentions.empty())
+    edited.flags |= command::append_flags::mentions;
   if (auto why = command::encode(edited, res.message); why != errc::none)
     return why;
   return res;

@@ -37,6 +37,8 @@ struct edit_wish {
   std::string_view payload;
   std::uint64_t expected_version = 0;
   std::string_view request_id;
+  /// The mention list of the payload, or "".
+  std::string_view mentions = {};
 };
 
 /// Returns the command that edits the message `x` of `channel`.

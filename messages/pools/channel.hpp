@@ -76,6 +76,9 @@ struct submit_batch {
   /// If true, the channel only applies its rate limit, its flags and its lists,
   /// as for a client. It stores and pushes nothing. Edits are checked this way.
   bool check_only = false;
+  /// If true, that check leaves out the rate limit, so it takes nothing from
+  /// the SENDs of the channel.
+  bool is_free = false;
 };
 
 /// Commands that change the channel's record or lists, proposed in this order

@@ -34,6 +34,8 @@ struct history_range {
   message_seq spare_from = 0;
   /// If true, the page also has the tombstones of deleted messages.
   bool with_deleted = false;
+  /// If true, the response has `last_reaction` and `last_mention`.
+  bool with_reaction_state = false;
 };
 
 /// The first seq that can be part of the answer.
@@ -57,6 +59,10 @@ struct history {
   /// So many have expired behind all of `own_above`, `own_seq` and `hidden_to`,
   /// up to the newest seq of the page. Only with `own_of`.
   message_seq expired_unread = 0;
+  /// The channel's last reaction number, and its last message that can mention
+  /// anybody. While they are 0, no reactions or mentions need to be read.
+  std::uint32_t last_reaction = 0;
+  message_seq last_mention = 0;
 };
 
 } // namespace jindou

@@ -85,8 +85,15 @@ std::vector<command::any> leave_lists(const user_channel& in,
   return res;
 }
 
-/// Conversations have their own command, which also works at level 2.
+/// Conversations have their own command, which also works at level 2. That of
+/// reactions also changes their count and their feed.
 command::any removal_of(const keyed::description& from, const row_values& row) {
+  if (from.id == keyed::reaction_row::declared.id) {
+    auto copy = row;
+    auto x = keyed::take_row<keyed::reaction_row>(copy);
+    return command::reaction_drop{std::move(x.channel), x.seq,
+                                  std::move(x.uid)};
+  }
   if (from.id == table::conversation)
     return command::conversation_drop{std::get<std::string>(row[0]),
                                       keyed::channel_in(row, 2)};

@@ -1,7 +1,7 @@
 // The calls of the client API. Each returns what the node has responded, and
 // what the model expects.
-import { compareLink, compareSearch, compareUpload, deletion, edit, mayFollow, recentsOf, search,
-  sorted, textOf, textsOf } from './probes.mjs';
+import { compareLink, compareSearch, compareUpload, deletion, edit, mayFollow, reaction, recentsOf,
+  search, sorted, textOf, textsOf } from './probes.mjs';
 
 const rowsMax = 100;
 
@@ -77,6 +77,11 @@ export const clientChannelProbes = {
     (await w.client(uid, path, keyFor(x, uid))).status, mayFollow(x, uid) ? 200 : 403],
   '/message/extra/sync': async (w, path, uid, x) => [
     (await w.client(uid, path, keyFor(x, uid))).status, x.mayRead(uid) ? 200 : 403],
+  '/reaction/sync': async (w, path, uid, x) => [
+    (await w.client(uid, path, keyFor(x, uid))).status, x.mayRead(uid) ? 200 : 403],
+  '/reaction/set': async (w, path, uid, x) => [
+    (await w.client(uid, path, { ...keyFor(x, uid), ...reaction(x, x.mayRead(uid)) })).status,
+    x.mayRead(uid) ? 404 : 403],
   '/message/update': async (w, path, uid, x) => [
     (await w.client(uid, path, { ...keyFor(x, uid), ...edit(x, x.mayRead(uid)) })).status,
     x.mayRead(uid) ? 404 : 403],

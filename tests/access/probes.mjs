@@ -84,6 +84,8 @@ export const mayFollow = (channel, uid) => channel.mayRead(uid) && !channel.disb
 export const edit = (channel, allowed) => ({ expected_version: '0', request_id: 'r',
   expected_content_epoch: '0', payload: btoa('{"type":1}'),
   message_id: allowed ? '1' : channel.editableId });
+export const reaction = (channel, allowed) =>
+  ({ emoji: 'x', message_id: allowed ? '1' : channel.editableId });
 export const deletion = (allowed) => ({ message_seqs: [allowed ? 1e6 : 2] });
 
 const policyProbe = async (w, path, uid, channel) => [
@@ -123,6 +125,11 @@ export const channelProbes = {
     (await w.post(path, named(x, uid))).status, mayFollow(x, uid) ? 200 : 403],
   '/message/extra/sync': async (w, path, uid, x) => [
     (await w.post(path, named(x, uid))).status, x.mayRead(uid) ? 200 : 403],
+  '/reaction/sync': async (w, path, uid, x) => [
+    (await w.post(path, named(x, uid))).status, x.mayRead(uid) ? 200 : 403],
+  '/reaction/set': async (w, path, uid, x) => [
+    (await w.post(path, { ...named(x, uid), ...reaction(x, x.mayRead(uid)) })).status,
+    x.mayRead(uid) ? 404 : 403],
   '/message/update': async (w, path, uid, x) => [
     (await w.post(path, { ...named(x, uid), ...edit(x, mayChange(x, uid)) })).status,
     mayChange(x, uid) ? 404 : 403],

@@ -32,6 +32,7 @@ void revise(twin_driver& twin, random_commands& next) {
   std::vector<byte_vector> all(3);
   for (auto& x : all)
     x = twin.make(random_revision(*twin.memory, next));
+  all.push_back(twin.make(random_reaction(*twin.memory, next)));
   twin.run(std::move(all));
 }
 

@@ -1,10 +1,12 @@
+#include "messages/reactions/mentions.hpp"
 #include "messages/wire/strict_payload.hpp"
 #include "tests/fuzz/target.hpp"
 
 #include <nlohmann/json.hpp>
 
 // The payload of a client's message. If `auth.strict-payloads` accepts it, a
-// second JSON parser must not find a forbidden command in it.
+// second JSON parser must not find a forbidden command in it. Its mentions must
+// fit into a mention list.
 
 namespace jindou::fuzz {
 
@@ -13,6 +15,11 @@ namespace {
 
 void run(byte_span input) {
   const auto text = as_text(input);
+  const auto mentions = mentions_in(text).list;
+  std::string joined;
+  for (const auto uid : split_mentions(mentions))
+    joined.append(uid).push_back('\0');
+  require(joined == mentions);
   if (wire::check_payload(text, "typing") != wire::payload_check::good)
     return;
   nlohmann::json x;

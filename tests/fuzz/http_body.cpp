@@ -16,6 +16,7 @@
 #include "actors/http/api/messages/send_requests.hpp"
 #include "actors/http/api/messages/wanted_messages.hpp"
 #include "actors/http/api/node/connection_list.hpp"
+#include "actors/http/api/reactions/reaction_requests.hpp"
 #include "actors/http/api/request_fields.hpp"
 #include "actors/http/api/social/social_requests.hpp"
 #include "actors/http/api/streams/stream_json.hpp"
@@ -285,6 +286,8 @@ constexpr parser parsers[] = {parse<parse_user_token>,
                               parse<parse_link>,
                               parse<parse_profile>,
                               parse<parse_channels>,
+                              parse<parse_reaction>,
+                              parse<parse_reaction_sync>,
                               parse<parse_members>,
                               parse<parse_group_create>,
                               parse<parse_group_add>,
@@ -309,6 +312,8 @@ inputs seeds() {
     R"({"from_uid":"a","channel_id":"b","channel_type":1,"payload":"aGk=",)"
     R"("header":{"no_persist":1,"red_dot":1,"sync_once":1},"expire":3,)"
     R"("client_msg_no":"n","stream_no":"","subscribers":[]})",
+    R"({"login_uid":"a","channel_id":"b","channel_type":1,"message_id":"7",)"
+    R"("emoji":"\ud83d\udc4d","seq":3,"limit":5})",
     R"({"from_uid":"a","subscribers":["b","c"],"payload":"aGk="})",
     R"({"login_uid":"a","channel_id":"b","channel_type":1,"limit":20,)"
     R"("start_message_seq":1,"end_message_seq":9,"pull_mode":1})",

@@ -103,6 +103,8 @@ list(APPEND decoders
      actors/http/api/catch_up/sync_cursor.cpp actors/http/api/edits/message_extras.cpp
      messages/search/search_payload.cpp messages/search/search_text.cpp
      messages/search/text_folder.cpp
+     actors/http/api/reactions/reaction_requests.cpp messages/reactions/mentions.cpp
+     storage/state/rules/apply_reactions.cpp storage/state/reads/reaction_reads.cpp
      actors/http/api/social/social_requests.cpp messages/log/social_commands.cpp
      messages/users/social_rules.cpp storage/state/reads/social_reads.cpp
      storage/state/rules/apply_social.cpp storage/state/rules/apply_profiles.cpp

@@ -31,6 +31,20 @@ inline command::any random_drop(random_commands& random) {
   return command::control_drop{random.uid()};
 }
 
+/// Returns a command for a reaction to one of the newest messages of a channel.
+inline command::any random_reaction(storage::state& in,
+                                    random_commands& random) {
+  const auto* of = *in.channels().find(
+    static_cast<storage::chan_t>(1 + random.below(in.mark().next_chan)));
+  const auto channel = of != nullptr ? of->row.key : random.channel();
+  const auto last = of != nullptr ? of->head.last_seq : 0;
+  const auto seq = last - std::min<message_seq>(last, random.below(3));
+  if (random.below(6) == 0)
+    return command::reaction_drop{channel, seq, random.uid()};
+  return command::reaction_put{channel, seq, seq, random.uid(),
+                               std::string(random.below(3), 'e')};
+}
+
 /// Returns one of the commands above feature level 1 for the messages in `in`.
 /// It prefers the newest messages, so that edits, retries and deletions meet.
 inline command::any random_revision(storage::state& in,
@@ -55,7 +69,8 @@ inline command::any random_revision(storage::state& in,
   auto version = random.below(4) != 0 && old ? old->version : random.below(2);
   auto id = "r" + std::to_string(version % 4);
   const std::string payload(random.below(2) * 9'000, 'e');
-  return *edit_of(of->row.key, *x, {payload, version, id});
+  const auto mentions = payload.empty() ? random.uid() + '\0' : "";
+  return *edit_of(of->row.key, *x, {payload, version, id, mentions});
 }
 
 } // namespace jindou::test

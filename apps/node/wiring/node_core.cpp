@@ -25,6 +25,10 @@ actors::channel_services node_core::channel_services_of() {
   x.traces = traces_;
   x.is_system
     = [of = accounts_](std::string_view uid) { return of->contains(uid); };
+  if (!config_->client_api.addr.empty())
+    x.takes_mentions = [host = replicas_->host()] {
+      return host->snapshot()->has_level(third_feature_level);
+    };
   x.push = [pool = pushers_](const push_delivery_ptr& p) { pool->push(p); };
   x.sessions = sessions_;
   if (peers_)

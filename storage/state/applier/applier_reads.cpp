@@ -15,6 +15,7 @@
 #include "storage/state/reads/log_paging.hpp"
 #include "storage/state/reads/mark_reads.hpp"
 #include "storage/state/reads/message_lookup.hpp"
+#include "storage/state/reads/reaction_reads.hpp"
 #include "storage/state/reads/revision_reads.hpp"
 #include "storage/state/reads/social_reads.hpp"
 #include "storage/state/reads/state_views.hpp"

@@ -3,6 +3,7 @@
 #include "messages/wire/frame.hpp"
 #include "storage/state/formats/expired_seqs.hpp"
 #include "storage/state/formats/stream_holders.hpp"
+#include "storage/state/reads/reaction_reads.hpp"
 #include "storage/state/reads/revision_reads.hpp"
 #include "storage/state/rules/change_marks.hpp"
 #include "storage/state/rules/finished_streams.hpp"
@@ -126,8 +127,17 @@ result<void> add_finished_streams(const fetch_extras& what, state& of,
 
 result<chat_news> channel_news_of(state& of, const channel_key& channel,
                                   std::uint64_t after) {
+  const auto reactions = reaction_state_of(of, channel);
+  if (!reactions)
+    return reactions.error();
+  const auto has_reactions = reactions->position > after;
   if (after == 0)
-    return chat_news{true, true, true, true, false, true};
+    return chat_news{.messages = true,
+                     .extras = true,
+                     .profile = true,
+                     .members = true,
+                     .removal = true,
+                     .reactions = has_reactions};
   auto last = last_changes_of(of, channel);
   if (!last)
     return last.error();
@@ -138,7 +148,8 @@ result<chat_news> channel_news_of(state& of, const channel_key& channel,
                    .extras = last->extras > after,
                    .profile = last->profile > after,
                    .members = last->members > after,
-                   .removal = last->removal > after};
+                   .removal = last->removal > after,
+                   .reactions = has_reactions};
 }
 
 result<bool> has_new_profile(state& of, const channel_key& channel,

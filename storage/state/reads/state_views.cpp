@@ -2,6 +2,7 @@
 
 #include "messages/users/revocation.hpp"
 #include "storage/state/formats/expired_seqs.hpp"
+#include "storage/state/reads/reaction_reads.hpp"
 #include "storage/state/reads/readable_seqs.hpp"
 #include "storage/state/reads/revision_reads.hpp"
 
@@ -278,6 +279,13 @@ result<read_rows_ptr> resolve(const history_request_ptr& what, state& of,
   auto& from = **found;
   res->last_seq = from.head.last_seq;
   what->so_far.hidden_to = from.row.hidden_to;
+  if (what->range.with_reaction_state) {
+    const auto row = reaction_state_of(of, key);
+    if (!row)
+      return row.error();
+    what->so_far.last_reaction = row->number;
+    what->so_far.last_mention = row->last_mention;
+  }
   readable_seqs readable{of, from, lifetimes};
   auto seqs = seqs_in(what->range, from, readable);
   if (!seqs)

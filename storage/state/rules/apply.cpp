@@ -7,6 +7,7 @@
 #include "messages/raft/membership.hpp"
 #include "storage/state/formats/deletion_mark.hpp"
 #include "storage/state/rules/apply_marks.hpp"
+#include "storage/state/rules/apply_reactions.hpp"
 #include "storage/state/rules/apply_retention.hpp"
 #include "storage/state/rules/apply_revisions.hpp"
 #include "storage/state/rules/apply_social.hpp"
@@ -54,6 +55,8 @@ result<applied> applying::run(byte_span rec) {
       return revision_rules{state_, head_, res_}.on(cmd);
     else if constexpr (requires(mark_rules rules) { rules.on(cmd); })
       return mark_rules{state_, head_, res_}.on(cmd);
+    else if constexpr (requires(reaction_rules rules) { rules.on(cmd); })
+      return reaction_rules{state_, head_, res_}.on(cmd);
     else if constexpr (requires(table_rules rules) { rules.on(cmd); })
       return table_rules{state_, head_, res_}.on(cmd);
     else if constexpr (requires { social.on(cmd); })

@@ -1,9 +1,9 @@
 #include "messages/basics/hash.hpp"
 #include "messages/basics/mutant.hpp"
-#include "messages/raft/feature_level.hpp"
 #include "messages/wire/frame.hpp"
 #include "storage/state/formats/expired_seqs.hpp"
 #include "storage/state/formats/stream_holders.hpp"
+#include "storage/state/rules/apply_reactions.hpp"
 #include "storage/state/rules/apply_retention.hpp"
 #include "storage/state/rules/apply_revisions.hpp"
 #include "storage/state/rules/applying.hpp"
@@ -49,6 +49,18 @@ bool was_sent_alike(const command::append_message& x,
   return x.payload == y.payload;
 }
 
+/// Stores the mentions of the channel's last message, and begins its streams.
+result<void> add_rows_of_message(state& in, channel& to,
+                                 const command::append_message& x) {
+  const auto seq = to.head.last_seq;
+  if (!x.mentions.empty())
+    if (auto done = add_mentions(in, to, seq, x); !done)
+      return done;
+  if ((x.setting & wire::setting::stream) != 0)
+    return begin_stream(in, to.row.chan_no, seq, x);
+  return {};
+}
+
 } // namespace
 
 applying::number_hashes applying::hashes_of(const command::append_message& x,
@@ -76,8 +88,7 @@ result<channel*> applying::find(const command::append_message& x) {
 }
 
 result<void> applying::on(const command::append_message& x) {
-  // Earlier releases cannot decode such a record, and all replicas must agree.
-  if (is_replaced(x) && state_.mark().feature_level < third_feature_level)
+  if (!fits_level(x, state_.mark()))
     return refuse(errc::corrupt);
   if (x.imported_seq != 0)
     return move_in(x);
@@ -103,9 +114,7 @@ result<void> applying::on(const command::append_message& x) {
   if (to == nullptr || to->head.last_seq >= seq_max)
     return refuse(errc::unavailable);
   store(*to, x, hash);
-  if ((x.setting & wire::setting::stream) != 0)
-    return begin_stream(state_, res_.chan_no, res_.seq, x);
-  return {};
+  return add_rows_of_message(state_, *to, x);
 }
 
 result<bool> applying::is_duplicate(channel& to,

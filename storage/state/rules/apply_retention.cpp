@@ -5,6 +5,7 @@
 #include "storage/state/formats/stream_holders.hpp"
 #include "storage/state/formats/stream_origins.hpp"
 #include "storage/state/reads/revision_reads.hpp"
+#include "storage/state/rules/apply_reactions.hpp"
 #include "storage/state/rules/apply_revisions.hpp"
 #include "storage/state/rules/finished_streams.hpp"
 
@@ -59,6 +60,10 @@ result<void> remove_messages(state& in, channel& of, message_seq to) {
       = drop_finished_streams(in, of.row.key, of.row.removed_to + 1, to);
       !gone)
     return gone;
+  if (auto gone
+      = drop_reactions_and_mentions(in, of.row.key, of.row.removed_to + 1, to);
+      !gone)
+    return gone;
   auto done = drop_revisions(in, of.row.chan_no, of.row.removed_to + 1, to);
   return done ? in.removal().drop_messages(of, to) : done;
 }
@@ -75,8 +80,10 @@ result<void> drop_streamed(state& in, chan_t chan_no,
   return drop_stream_origin(in, chan_no, client_msg_no);
 }
 
-result<void> drop_streams_of(state& in, const channel_row& of, message_seq seq,
-                             const std::string& client_msg_no) {
+result<void> drop_rows_of(state& in, const channel_row& of, message_seq seq,
+                          const std::string& client_msg_no) {
+  if (auto done = drop_reactions_and_mentions(in, of.key, seq, seq); !done)
+    return done;
   if (auto done = drop_finished_streams(in, of.key, seq, seq); !done)
     return done;
   const auto held = release_streams(in, of.chan_no, seq, seq);
@@ -126,6 +133,8 @@ result<void> retention_rules::on(const command::messages_hide& x) {
   if (x.to == 0) {
     state_.rows().drop<stream_row>(row.chan_no);
     drop_finished_streams(state_, row.key);
+    if (auto gone = drop_reactions_and_mentions(state_, row.key); !gone)
+      return gone;
   }
   auto to = std::max(row.hidden_to, x.to == 0 ? last : std::min(x.to, last));
   res_.changed = to - row.hidden_to;
@@ -180,8 +189,7 @@ result<void> retention_rules::on(const command::message_expire& x) {
     return marked;
   state_.channels().touch(**found);
   state_.removal().drop_row(*at);
-  if (auto gone
-      = drop_streams_of(state_, (*found)->row, x.seq, x.client_msg_no);
+  if (auto gone = drop_rows_of(state_, (*found)->row, x.seq, x.client_msg_no);
       !gone)
     return gone;
   if (auto marked = marks_.expiry((*found)->row.key); !marked)

@@ -2,6 +2,7 @@
 
 #include "storage/state/formats/deletion_mark.hpp"
 #include "storage/state/formats/expired_seqs.hpp"
+#include "storage/state/rules/apply_reactions.hpp"
 #include "storage/state/rules/apply_retention.hpp"
 
 #include <string>
@@ -100,7 +101,7 @@ result<void> revision_rules::revise(channel& of, revision_row x,
 result<void> revision_rules::on(const command::message_edit& x) {
   auto body = command::decode_append(x.message);
   if (!body || x.message[0] != std::byte{record::format} || !is_editable(*body)
-      || x.entry >= head_.index)
+      || x.entry >= head_.index || !fits_level(*body, state_.mark()))
     return refuse(errc::invalid_argument);
   auto found = state_.channels().find(x.channel.type, x.channel.id);
   if (!found)
@@ -120,7 +121,7 @@ result<void> revision_rules::on(const command::message_edit& x) {
     = state_.rows().find<edit_request_row>(res_.chan_no, x.seq, x.request_id);
   if (!before)
     return before.error();
-  return *before ? repeat_edit(x, **before) : edit(*in, x);
+  return *before ? repeat_edit(x, **before) : edit(*in, x, *body);
 }
 
 result<void> revision_rules::repeat_edit(const command::message_edit& x,
@@ -134,7 +135,8 @@ result<void> revision_rules::repeat_edit(const command::message_edit& x,
   return {};
 }
 
-result<void> revision_rules::edit(channel& in, const command::message_edit& x) {
+result<void> revision_rules::edit(channel& in, const command::message_edit& x,
+                                  const command::append_message& body) {
   auto old = state_.rows().find<revision_row>(in.row.chan_no, x.seq);
   if (!old)
     return old.error();
@@ -143,6 +145,8 @@ result<void> revision_rules::edit(channel& in, const command::message_edit& x) {
     return refuse(errc::version_conflict);
   if (version >= UINT32_MAX - 1) // the last version is for a deletion
     return refuse(errc::too_large);
+  if (auto done = replace_mentions(state_, in, x.seq, body); !done)
+    return done;
   res_.changed = version + 1;
   state_.rows().put(edit_request_row{in.row.chan_no, x.seq, x.request_id,
                                      x.payload_digest, res_.changed,
@@ -189,7 +193,7 @@ result<void> revision_rules::delete_message(channel& in,
   state_.channels().touch(in);
   if (*old)
     state_.rows().drop<edit_request_row>(in.row.chan_no, x.seq);
-  if (auto done = drop_streams_of(state_, in.row, x.seq, x.streamed); !done)
+  if (auto done = drop_rows_of(state_, in.row, x.seq, x.streamed); !done)
     return done;
   res_.changed |= 1U << item;
   return revise(in,

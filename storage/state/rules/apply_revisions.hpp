@@ -1,8 +1,16 @@
 #pragma once
 
+#include "messages/raft/feature_level.hpp"
 #include "storage/state/rules/rule_context.hpp"
 
 namespace jindou::storage {
+
+/// False if a new or edited message needs a higher level than its group has.
+/// Earlier releases cannot decode its record, and all replicas must agree.
+inline bool fits_level(const command::append_message& x, const cut_row& mark) {
+  return (x.flags & command::append_flags::of_third_level) == 0
+         || mark.feature_level >= third_feature_level;
+}
 
 /// Applies edits and deletions.
 class revision_rules : rule_context {
@@ -13,7 +21,8 @@ public:
   result<void> on(const command::messages_delete& x);
 
 private:
-  result<void> edit(channel& in, const command::message_edit& x);
+  result<void> edit(channel& in, const command::message_edit& x,
+                    const command::append_message& body);
   result<void> repeat_edit(const command::message_edit& x,
                            const edit_request_row& first);
   result<void> delete_message(channel& in, const command::deleted_message& x,

@@ -66,6 +66,10 @@ result<void> change_marks::expiry(const channel_key& channel) {
   return mark(channel, &channel_row::extras);
 }
 
+void change_marks::reactions(const channel_key& channel) {
+  report(chat_change::kind::reactions, channel);
+}
+
 result<void> change_marks::profile(const channel_key& channel) {
   report(chat_change::kind::profile, channel);
   return mark(channel, &channel_row::profile);

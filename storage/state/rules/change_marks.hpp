@@ -33,6 +33,9 @@ public:
   /// Like `extras`, but without a notice: a device knows a message's lifetime.
   result<void> expiry(const channel_key& channel);
 
+  /// Only makes the notice, because `reaction_state_row` has the position.
+  void reactions(const channel_key& channel);
+
   /// The profile of a user is that of the channel (uid, person).
   result<void> profile(const channel_key& channel);
 

@@ -125,6 +125,9 @@ std::vector<golden> goldens() {
     {marks_put{{{7, "u", 2, 3}}, {{"v", g1, 4, true}}},
      "01010007000000010075020000000300000001000100760202006731"
      "0400000001"},
+    {reaction_put{g1, 9, 7, "u", "e"},
+     "01020200673109000000000000000700000000000000010075010065"},
+    {reaction_drop{g1, 9, "u"}, "0102020067310900000000000000010075"},
   };
 }
 
@@ -180,7 +183,7 @@ TEST(command_test, covers_every_alternative_with_its_own_code) {
   EXPECT_EQ(command::op_of(command::conversations_drop{}),
             command::op::conversations_drop);
   EXPECT_EQ(command::op_of(command::event_put{}), command::op::event_put);
-  EXPECT_EQ(command::op_count, 35U);
+  EXPECT_EQ(command::op_count, 37U);
 }
 
 TEST(command_test, appends_the_owner_and_the_offset_of_an_event) {

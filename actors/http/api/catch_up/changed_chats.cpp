@@ -71,9 +71,10 @@ std::vector<changed_chat> changed_chats::take() {
 }
 
 std::string change_members_json(const chat_news& x) {
-  const std::array<std::pair<bool, std::string_view>, 6> all{
+  const std::array<std::pair<bool, std::string_view>, 7> all{
     {{x.messages, "messages"},
      {x.extras, "extras"},
+     {x.reactions, "reactions"},
      {x.profile, "profile"},
      {x.members, "members"},
      {x.receipts, "receipts"},

@@ -69,6 +69,12 @@ constexpr client_field upload_fields[]{
 constexpr client_field link_fields[]{
   {"channel_id"}, {"channel_type"}, {"keys", 100}, {"names"}};
 
+constexpr client_field reaction_fields[]{
+  {"channel_id"}, {"channel_type"}, {"message_id"}, {"emoji"}};
+
+constexpr client_field reaction_feed_fields[]{
+  {"channel_id"}, {"channel_type"}, {"seq"}, {"limit", 100}};
+
 constexpr client_field profile_fields[]{
   {"channel_id"}, {"channel_type"}, {"name"}, {"logo"}, {"extra"}};
 
@@ -118,6 +124,8 @@ constexpr client_call all_client_calls[]{
   {"/file/limits", own_data, "", {}},
   {"/file/upload", named_channel, "login_uid", upload_fields},
   {"/file/link", named_channel, "login_uid", link_fields},
+  {"/reaction/set", named_channel, "login_uid", reaction_fields},
+  {"/reaction/sync", named_channel, "login_uid", reaction_feed_fields},
   {"/channel/profile", named_channel, "", profile_fields},
   {"/channel/get", own_data, "login_uid", channel_list_fields},
   {"/channel/members", named_channel, "", member_page_fields},

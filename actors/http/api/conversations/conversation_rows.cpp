@@ -2,6 +2,7 @@
 
 #include "actors/http/api/conversations/large_conversation.hpp"
 #include "actors/http/api/json/json_text.hpp"
+#include "actors/http/api/reactions/shown_reactions.hpp"
 #include "actors/http/api/streams/stream_calls.hpp"
 #include "actors/node_api/reads.hpp"
 #include "actors/node_api/social_reads.hpp"
@@ -25,8 +26,10 @@ waiting<result<std::vector<history>>>
 read_wave(http_call& call, std::string_view uid,
           std::span<const shown_conversation> wave, empty_rows empty) {
   std::vector<history_range> ranges;
-  for (const auto& x : wave)
+  for (const auto& x : wave) {
     ranges.push_back(deciding_range(uid, x.of, x.last, x.show.count));
+    ranges.back().with_reaction_state = true;
+  }
   auto found = co_await read_applied_all(call, ranges);
   std::vector<history> out;
   for (std::size_t i = 0; i < found.size(); ++i) {
@@ -72,6 +75,24 @@ void add_settings(const settings_by_channel& all, const channel_key& channel,
   out += '}';
 }
 
+/// Adds `reaction_seq` and `mentions` to the row with which `out` ends.
+waiting<errc> add_reaction_state(http_call& call, std::string_view uid,
+                                 const conversation_view& of,
+                                 const history& found, std::string& out) {
+  const auto mentions
+    = co_await read_mentions(call, std::string{uid}, of, found);
+  if (!mentions)
+    co_return mentions.error();
+  out.pop_back();
+  if (found.last_reaction != 0)
+    out.append(R"(,"reaction_seq":)")
+      .append(std::to_string(found.last_reaction));
+  if (!mentions->empty())
+    out.append(R"(,"mentions":)").append(*mentions);
+  out += '}';
+  co_return errc::none;
+}
+
 waiting<errc> add_element(http_call& call, std::string_view uid,
                           const shown_conversation& x, const history& found,
                           std::string& out) {
@@ -84,6 +105,10 @@ waiting<errc> add_element(http_call& call, std::string_view uid,
   auto streams = co_await read_streams(call, x.of.channel, shown);
   if (!streams)
     co_return streams.error();
+  if (found.last_reaction != 0)
+    if (auto done = co_await add_reactions(call, x.of.channel, shown, *streams);
+        !done)
+      co_return done.error();
   out += out.size() > 1 ? "," : "";
   if (is_large_conversation(shown)) {
     large_conversation all{std::string{uid}, x.of, found, show,
@@ -97,7 +122,9 @@ waiting<errc> add_element(http_call& call, std::string_view uid,
   }
   if (!x.changes.empty())
     add_changes(x, found, out);
-  co_return errc::none;
+  if (found.last_reaction == 0 && found.last_mention == 0)
+    co_return errc::none;
+  co_return co_await add_reaction_state(call, uid, x.of, found, out);
 }
 
 } // namespace

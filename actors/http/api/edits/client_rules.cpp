@@ -115,12 +115,13 @@ apply_veto(http_call& call, edit_request& request, const stored_message& x) {
 }
 
 waiting<errc> check_channel_rules(http_call& call, const std::string& uid,
-                                  const channel_key& channel) {
+                                  const channel_key& channel, bool is_free) {
   std::vector<submit_batch> one(1);
   one[0].channel = channel;
   one[0].from_uid = uid;
   one[0].items.resize(1);
   one[0].check_only = true;
+  one[0].is_free = is_free;
   const auto outcomes = co_await call.submit_all(std::move(one), no_traces());
   co_return outcomes.front().verdict;
 }
@@ -152,7 +153,8 @@ waiting<result<void, edit_error>> check_client_edit(http_call& call,
     if (auto why = co_await apply_veto(call, request, x))
       co_return *std::move(why);
   if (e == errc::none)
-    e = co_await check_channel_rules(call, call.client->uid, request.channel);
+    e = co_await check_channel_rules(call, call.client->uid, request.channel,
+                                     false);
   if (e != errc::none)
     co_return rejected_like_send(e);
   co_return result<void, edit_error>{};
@@ -162,7 +164,7 @@ waiting<result<void, edit_error>>
 need_right_to_send(http_call& call, std::string uid, channel_key channel) {
   auto e = co_await check_user_flags(call, uid);
   if (e == errc::none)
-    e = co_await check_channel_rules(call, uid, channel);
+    e = co_await check_channel_rules(call, uid, channel, true);
   if (e != errc::none)
     co_return rejected_like_send(e);
   co_return result<void, edit_error>{};

@@ -23,7 +23,7 @@ waiting<result<void, edit_error>> check_client_edit(http_call& call,
                                                     const stored_message& x);
 
 /// Checks the bans of `uid`, and the flags and lists of the channel, as for a
-/// SEND. The check counts toward the rate limit of the channel.
+/// SEND. The check does not count toward the rate limits of SENDs.
 waiting<result<void, edit_error>>
 need_right_to_send(http_call& call, std::string uid, channel_key channel);
 

@@ -9,6 +9,7 @@
 #include "messages/basics/channel_id.hpp"
 #include "messages/log/revision.hpp"
 #include "messages/metrics/counter.hpp"
+#include "messages/reactions/mentions.hpp"
 
 #include <utility>
 
@@ -38,6 +39,17 @@ waiting<result<void, edit_error>> admit_edit(http_call& call,
   co_return result<void, edit_error>{};
 }
 
+/// Returns the mention list of a new payload, under the conditions of a SEND.
+std::string mentions_of_edit(const http_call& call, std::string_view payload) {
+  if (call.options.config->client_api.addr.empty()
+      || !call.options.node.has_level(third_feature_level))
+    return {};
+  auto found = mentions_in(payload);
+  call.options.counters->add(counter::mentions_shortened,
+                             found.is_shortened ? 1 : 0);
+  return std::move(found.list);
+}
+
 /// Leaves the check of the version to the command. Only the command can know
 /// whether the request is a retry.
 waiting<result<proposal_list, edit_error>> prepare_edit(http_call& call,
@@ -55,9 +67,10 @@ waiting<result<proposal_list, edit_error>> prepare_edit(http_call& call,
         = co_await check_client_edit(call, request, found->front());
         !allowed)
       co_return allowed.error();
-  auto edit
-    = edit_of(request.channel, found->front(),
-              {request.payload, request.expected_version, request.request_id});
+  const auto mentions = mentions_of_edit(call, request.payload);
+  auto edit = edit_of(
+    request.channel, found->front(),
+    {request.payload, request.expected_version, request.request_id, mentions});
   proposal_list res;
   const auto fits = static_cast<bool>(edit);
   if (fits)

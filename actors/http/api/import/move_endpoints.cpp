@@ -36,6 +36,7 @@ constexpr auto keep_moved_data
                                      "/message/sync",
                                      "/messages",
                                      "/plugins/wk.plugin.search/usersearch",
+                                     "/reaction/sync",
                                      "/retention/get",
                                      "/tokens/remove",
                                      "/tokens/set",

@@ -11,6 +11,7 @@
 namespace jindou::actors::http {
 
 /// By seq, what `streams_json` says of the messages that have streams.
+/// `add_reactions` adds its member to these objects.
 using shown_streams = std::map<message_seq, std::string>;
 
 /// Begins an object with `channel_id` and `channel_type`.

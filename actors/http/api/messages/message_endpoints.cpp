@@ -5,6 +5,7 @@
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/http/api/messages/history_page.hpp"
 #include "actors/http/api/messages/outgoing.hpp"
+#include "actors/http/api/reactions/shown_reactions.hpp"
 #include "actors/http/api/routes.hpp"
 #include "actors/http/api/streams/event_owner.hpp"
 #include "actors/http/api/streams/stream_calls.hpp"
@@ -154,6 +155,7 @@ waiting<result<page_read>> read_page(http_call& call, sync_request request) {
     none.last_seq = view->last_seq;
     co_return page_read{std::move(request), std::move(none)};
   }
+  range->with_reaction_state = true;
   auto wanted = range->limit;
   auto found = co_await read_what_fits(call, *range, read_history);
   if (range->limit < wanted)
@@ -164,6 +166,11 @@ waiting<result<page_read>> read_page(http_call& call, sync_request request) {
                                        request.snapshots);
   if (!streams)
     co_return streams.error();
+  if (found->last_reaction != 0)
+    if (auto done = co_await add_reactions(call, request.channel,
+                                           found->messages, *streams);
+        !done)
+      co_return done.error();
   co_return page_read{std::move(request), *std::move(found),
                       *std::move(streams)};
 }

@@ -3,6 +3,7 @@
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/http/api/json/message_json.hpp"
 #include "actors/http/api/messages/wanted_messages.hpp"
+#include "actors/http/api/reactions/shown_reactions.hpp"
 #include "actors/http/api/routes.hpp"
 #include "actors/http/api/streams/stream_calls.hpp"
 #include "actors/node_api/reads.hpp"
@@ -23,6 +24,9 @@ show_messages(http_call& call, const wanted_messages& wanted,
   auto streams = co_await read_streams(call, wanted.channel, all);
   if (!streams)
     co_return streams.error();
+  if (auto done = co_await add_reactions(call, wanted.channel, all, *streams);
+      !done)
+    co_return done.error();
   auto reader = call.shows_peer(wanted.peer_channel_id)
                   ? std::string_view{wanted.login_uid}
                   : "";

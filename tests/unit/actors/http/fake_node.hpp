@@ -234,6 +234,10 @@ private:
     x.answer->answer(std::vector<bool>(x.messages.size(), true));
   }
 
+  void on_fetch(fetch_reactions& x) {
+    x.answer->answer(message_reactions{{}, x.seqs.size()});
+  }
+
   void on_fetch(fetch_settings& x) {
     x.answer->answer(std::vector<keyed::settings_row>{});
   }

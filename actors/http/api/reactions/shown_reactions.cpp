@@ -1,0 +1,95 @@
+#include "actors/http/api/reactions/shown_reactions.hpp"
+
+#include "actors/node_api/unread.hpp"
+
+#include <algorithm>
+#include <cstddef>
+#include <utility>
+#include <vector>
+
+namespace jindou::actors::http {
+
+namespace {
+
+/// Adds the reactions of whole messages. Returns the size of their JSON.
+std::size_t add_reaction_members(std::vector<keyed::reaction_row>& rows,
+                                 shown_streams& to) {
+  std::ranges::sort(rows, {},
+                    [](const auto& x) { return std::pair{x.seq, x.number}; });
+  std::size_t bytes = 0;
+  for (auto first = rows.begin(); first != rows.end();) {
+    const auto seq = first->seq;
+    const auto last = std::find_if(
+      first, rows.end(), [seq](const auto& x) { return x.seq != seq; });
+    json_object members;
+    members.array("reactions", std::span{first, last}, reaction_json);
+    auto& shown = to[seq];
+    if (!shown.empty())
+      members.members_of(shown);
+    shown = members.end();
+    bytes += shown.size();
+    first = last;
+  }
+  return bytes;
+}
+
+std::string mention_json(const keyed::mention_row& x) {
+  return json_object{}
+    .text("message_id", std::to_string(x.message_id))
+    .number("message_seq", x.seq)
+    .end();
+}
+
+} // namespace
+
+std::string reaction_json(const keyed::reaction_row& x) {
+  return json_object{}
+    .text("message_id", std::to_string(x.message_id))
+    .number("message_seq", x.seq)
+    .text("uid", x.uid)
+    .text("emoji", x.emoji)
+    .number("seq", x.number)
+    .number("is_deleted", x.removed ? 1 : 0)
+    .number("created_at", x.time / 1'000)
+    .end();
+}
+
+waiting<result<void>> add_reactions(http_call& call, const channel_key& channel,
+                                    std::span<const stored_message> messages,
+                                    shown_streams& to) {
+  std::vector<message_seq> left;
+  for (const auto& x : messages)
+    if (!x.deleted)
+      left.push_back(x.seq);
+  std::ranges::sort(left);
+  left.erase(std::ranges::unique(left).begin(), left.end());
+  for (std::size_t bytes = 0; !left.empty();) {
+    fetch_reactions query{channel, left, {}};
+    auto found = co_await call.read(std::move(query));
+    if (!found)
+      co_return found.error();
+    bytes += add_reaction_members(found->rows, to);
+    if (bytes > limits::history_bytes_max)
+      co_return errc::too_large;
+    left.erase(left.begin(),
+               left.begin() + static_cast<std::ptrdiff_t>(found->covered));
+  }
+  co_return result<void>{};
+}
+
+waiting<result<std::string>> read_mentions(http_call& call, std::string uid,
+                                           const conversation_view& of,
+                                           const history& found) {
+  const auto read = reading_of(of, found);
+  if (read.unread == 0 || found.last_mention <= read.read_to)
+    co_return std::string{};
+  // The row must name no message that arrived after its access check.
+  fetch_mentions query{
+    of.channel, std::move(uid), read.read_to, newest_of(found), {}};
+  const auto all = co_await call.read(std::move(query));
+  if (!all)
+    co_return all.error();
+  co_return all->empty() ? std::string{} : json_array(*all, mention_json);
+}
+
+} // namespace jindou::actors::http

@@ -1,0 +1,28 @@
+#pragma once
+
+#include "actors/http/api/http_call.hpp"
+#include "actors/http/api/json/message_json.hpp"
+#include "messages/tables/reaction_tables.hpp"
+
+#include <span>
+#include <string>
+
+/// Shows reactions in messages, and mentions in conversations.
+namespace jindou::actors::http {
+
+/// Writes a reaction as the feed and a message show it.
+std::string reaction_json(const keyed::reaction_row& x);
+
+/// Adds the member `reactions` to `to`, for each message that has any.
+/// Errors: `errc::too_large` beyond `limits::history_bytes_max`.
+waiting<result<void>> add_reactions(http_call& call, const channel_key& channel,
+                                    std::span<const stored_message> messages,
+                                    shown_streams& to);
+
+/// Returns the JSON array of the user's unread mentions, or "" without any.
+/// Shape: `found` was read by `deciding_range`, with `with_reaction_state`.
+waiting<result<std::string>> read_mentions(http_call& call, std::string uid,
+                                           const conversation_view& of,
+                                           const history& found);
+
+} // namespace jindou::actors::http

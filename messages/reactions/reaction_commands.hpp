@@ -1,0 +1,45 @@
+#pragma once
+
+#include "messages/basics/ids.hpp"
+
+#include <string>
+
+/// The commands that change reactions. Mentions need no command of their own,
+/// because they are a part of `append_message`.
+namespace jindou::command {
+
+/// Sets the reaction of a user to a message. An empty `emoji` removes it. The
+/// result has the reaction number of the user's row in `changed`, or 0 without
+/// one. It is marked as `duplicate` if the row was already as requested.
+/// Errors: `not_found` if the message is not readable, `too_large` if it has
+///         too many reactions or the channel has no reaction number left.
+struct reaction_put {
+  channel_key channel;
+  message_seq seq = 0;
+  jindou::message_id message_id = 0;
+  std::string uid;
+  std::string emoji;
+
+  static void fields(auto& x, auto& f) {
+    f.channel(x.channel).number(x.seq).number(x.message_id);
+    f.name(x.uid).name(x.emoji);
+  }
+
+  bool operator==(const reaction_put&) const = default;
+};
+
+/// Deletes the reaction of a user who is being erased. In a group, the feed
+/// then gets a row for the message that names no user.
+struct reaction_drop {
+  channel_key channel;
+  message_seq seq = 0;
+  std::string uid;
+
+  static void fields(auto& x, auto& f) {
+    f.channel(x.channel).number(x.seq).name(x.uid);
+  }
+
+  bool operator==(const reaction_drop&) const = default;
+};
+
+} // namespace jindou::command

@@ -1,0 +1,77 @@
+#pragma once
+
+#include "messages/basics/ids.hpp"
+#include "messages/basics/reply.hpp"
+#include "messages/log/data_owner.hpp"
+#include "messages/tables/reaction_tables.hpp"
+
+#include <cstddef>
+#include <cstdint>
+#include <string>
+#include <vector>
+
+/// The queries for reactions and mentions.
+namespace jindou {
+
+struct message_reactions {
+  /// Sorted by message. Removed reactions are left out.
+  std::vector<keyed::reaction_row> rows = {};
+  /// The response covers so many of the first messages, and at least one.
+  std::size_t covered = 0;
+};
+
+/// Asks for the reactions to as many of some messages as can be read quickly.
+/// Shape: `seqs` is sorted.
+struct fetch_reactions {
+  channel_key channel;
+  std::vector<message_seq> seqs;
+  reply_ptr<message_reactions> answer;
+};
+
+struct reaction_page {
+  /// Ascending by reaction number.
+  std::vector<keyed::reaction_row> rows = {};
+  /// The next page continues after this number.
+  std::uint32_t passed = 0;
+  /// The last reaction number of the channel.
+  std::uint32_t latest = 0;
+};
+
+/// Asks for the reactions that have changed after a reaction number. If that is
+/// above the channel's last number, the page begins with the first reaction.
+/// Shape: `limit` is from 1 to 100.
+struct fetch_reaction_feed {
+  channel_key channel;
+  std::uint32_t after = 0;
+  std::size_t limit = 0;
+  /// The reactions to the messages up to this one are left out.
+  message_seq hidden_to = 0;
+  reply_ptr<reaction_page> answer;
+};
+
+/// Asks for the newest readable messages above `after` and up to `last` that
+/// mention `uid` or all members.
+/// Shape: the response has each message once, and the newest one first.
+struct fetch_mentions {
+  static constexpr std::size_t messages_max = 10;
+
+  channel_key channel;
+  std::string uid;
+  message_seq after = 0;
+  message_seq last = 0;
+  reply_ptr<std::vector<keyed::mention_row>> answer;
+};
+
+inline data_owner owner_of(const fetch_reactions& x) {
+  return data_owner::channel(x.channel);
+}
+
+inline data_owner owner_of(const fetch_reaction_feed& x) {
+  return data_owner::channel(x.channel);
+}
+
+inline data_owner owner_of(const fetch_mentions& x) {
+  return data_owner::channel(x.channel);
+}
+
+} // namespace jindou

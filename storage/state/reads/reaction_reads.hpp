@@ -1,0 +1,23 @@
+#pragma once
+
+#include "messages/reactions/reaction_queries.hpp"
+#include "storage/state/reads/message_lifetimes.hpp"
+#include "storage/state/state.hpp"
+
+#include <vector>
+
+/// Reads reactions and mentions.
+namespace jindou::storage {
+
+/// Returns a row with zeros if the channel has had no reaction and no mention.
+result<keyed::reaction_state_row> reaction_state_of(state& in,
+                                                    const channel_key& channel);
+
+/// Answer the queries. `lifetimes` is null if messages do not expire.
+result<message_reactions> view_of(const fetch_reactions& what, state& of);
+result<reaction_page> view_of(const fetch_reaction_feed& what, state& of,
+                              message_lifetimes* lifetimes);
+result<std::vector<keyed::mention_row>>
+view_of(const fetch_mentions& what, state& of, message_lifetimes* lifetimes);
+
+} // namespace jindou::storage

@@ -1,0 +1,49 @@
+#pragma once
+
+#include "messages/tables/reaction_tables.hpp"
+#include "storage/state/rules/rule_context.hpp"
+
+#include <optional>
+#include <string>
+
+namespace jindou::storage {
+
+/// Applies the commands that change reactions.
+class reaction_rules : public rule_context {
+public:
+  using rule_context::rule_context;
+
+  result<void> on(const command::reaction_put& x);
+  result<void> on(const command::reaction_drop& x);
+
+private:
+  using reaction = keyed::reaction_row;
+  using maybe_reaction = std::optional<reaction>;
+
+  result<bool> has_message(const command::reaction_put& x);
+  result<maybe_reaction> find(const channel_key& channel, message_seq seq,
+                              const std::string& uid);
+  result<bool> count(const reaction& of, int more);
+  result<void> replace(const maybe_reaction& old, reaction x);
+};
+
+// These functions find no channel, so a pointer to one stays valid.
+
+/// Stores the mentions of a new or edited message, for the users who may read
+/// the channel. So invented uids cost no rows, and the export of a stranger
+/// does not name the channel.
+result<void> add_mentions(state& in, channel& of, message_seq seq,
+                          const command::append_message& x);
+
+/// Replaces the mentions of an edited message.
+result<void> replace_mentions(state& in, channel& of, message_seq seq,
+                              const command::append_message& x);
+
+/// Deletes the reactions and mentions of the messages from `first` to `last`.
+result<void> drop_reactions_and_mentions(state& in, const channel_key& channel,
+                                         message_seq first, message_seq last);
+
+/// The same for all messages. The reaction numbers continue.
+result<void> drop_reactions_and_mentions(state& in, const channel_key& channel);
+
+} // namespace jindou::storage
