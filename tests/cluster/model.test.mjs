@@ -6,6 +6,7 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 
+import { clientApiOn } from '../e2e/support/client_api.mjs';
 import { Cluster } from '../e2e/support/cluster.mjs';
 import { binFolder } from '../e2e/support/node_process.mjs';
 import { groups, Run } from './model/run.mjs';
@@ -16,7 +17,8 @@ const seed = process.env.JINDOU_SEED ?? randomInt(1e9);
 const dice = new Dice(`options ${seed}`);
 // Waiting for the logs to be trimmed takes too long for the short run.
 const withSnapshots = dice.chance(0.7) && rounds > 2;
-const options = ['--search.on=true', `--cluster.groups=${groups}`,
+// Only a node with the client API notes mentions.
+const options = ['--search.on=true', clientApiOn, `--cluster.groups=${groups}`,
   '--storage.reserve-bytes=0', '--retention.interval=200ms',
   `--storage.fold-age=${dice.pick(['1s', '3s'])}`,
   `--retention.member-wait=${withSnapshots ? '1s' : '1h'}`];

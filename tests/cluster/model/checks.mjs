@@ -4,7 +4,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 
-import { keywords, markersIn, payloadOf, plain } from './texts.mjs';
+import { keywords, markersIn, mentionsIn, ownersIn, payloadOf, plain } from './texts.mjs';
 
 /** The time that the manual states for the erasure of old payloads. */
 const erasureMs = 60_000;
@@ -20,6 +20,18 @@ const seen = (x) => brief([x.message_seq, x.message_id, x.from_uid,
 const wanted = (x) => brief([x.seq, x.id, x.from, `v${x.version}`,
   x.deleted ? 'deleted' : x.number, x.deleted ? '' : payloadOf(x.text),
   x.streamed ?? ''].join(' | '));
+
+/** The same for a reaction, and for a message with its reactions. */
+const seenReaction = (x) => [x.seq, x.message_seq, x.message_id, x.uid, x.emoji, x.is_deleted].join();
+const wantedReaction = (x) =>
+  [x.seq, x.message.seq, x.message.id, x.uid, x.emoji, +!x.emoji].join();
+const seenRow = (x) => [seen(x), ...(x.reactions ?? []).map(seenReaction)].join(' | ');
+const wantedRow = (x) => [wanted(x), ...[...x.reactions.values()]
+  .filter((y) => y.emoji && !x.deleted).sort((a, b) => a.seq - b.seq).map(wantedReaction)]
+  .join(' | ');
+
+/** The types of export lines that the model predicts. */
+const modelled = ['user', 'device', 'conversation', 'membership', 'message', 'reaction', 'mention'];
 
 const storedName = (x) => x.channel_id.split('@').sort().join('@');
 
@@ -51,6 +63,9 @@ export class Checker {
         this.dice.shuffle(channel.messages).slice(0, 12));
       for (const cursor of cursors.get(channel))
         await this.feed(channel, cursor);
+      await this.reactions(channel, 0);
+      await this.reactions(channel, this.dice.pick(channel.reactions)?.seq ?? 0);
+      await this.receipts(channel);
     }
     for (const uid of [...users, ...erased.slice(-2)]) {
       await this.conversations(uid);
@@ -72,7 +87,7 @@ export class Checker {
         ...channel.as(), start_message_seq: start, limit, pull_mode: +up,
         include_deleted: +tombstones });
       const page = left.splice(0, limit);
-      this.same(messages.map(seen), (up ? page : page.toReversed()).map(wanted),
+      this.same(messages.map(seenRow), (up ? page : page.toReversed()).map(wantedRow),
         `${what} from ${start}`);
       this.same(more === 0 && left.length > 0, false, `early end of ${what}`);
       start = page.at(-1)?.seq + (up ? 1 : -1);
@@ -90,7 +105,7 @@ export class Checker {
       ['message_ids', 'id', shown], ['client_msg_nos', 'number', live]]) {
       const { messages } = await this.ask('/messages', { ...channel.as(),
         [field]: some.map((x) => x[member]), include_deleted: +tombstones });
-      this.same(messages.map(seen), expected.map(wanted),
+      this.same(messages.map(seenRow), expected.map(wantedRow),
         `${field} in ${channel.name}`);
     }
   }
@@ -116,15 +131,41 @@ export class Checker {
       deletions: all.filter((x) => x.deleted).map(wanted).sort() }, what);
   }
 
+  /** Reads the feed of reactions after the number `from`. */
+  async reactions(channel, from) {
+    const got = [];
+    const what = `reactions of ${channel.name} after ${from}`;
+    for (let page = { seq: from, more: 1 }; page.more;) {
+      page = await this.ask('/reaction/sync', { ...channel.as(), seq: page.seq,
+        limit: 2 + (channel.lastReaction >> 2) });
+      got.push(...page.reactions);
+    }
+    this.same(got.filter((x) => x.uid).map(seenReaction),
+      channel.reactions.filter((x) => x.seq > from).map(wantedReaction), what);
+    if (from === 0) {
+      this.same(got.filter((x) => !x.uid).map((x) => x.message_id).sort(),
+        channel.live.filter((x) => x.lostReaction).map((x) => x.id).sort(), `erased ${what}`);
+    }
+  }
+
+  async receipts(channel) {
+    const { receipts } = await this.ask('/channel/receipts', channel.as());
+    this.same(Object.fromEntries(receipts.map((x) =>
+      [x.uid, { read: x.read_seq, delivered: x.delivered_seq }])),
+    Object.fromEntries(channel.receipts), `receipts of ${channel.name}`);
+  }
+
   async conversations(uid) {
     const got = await this.ask('/conversation/sync', { uid, msg_count: 2 });
     this.same(Object.fromEntries(got.map((x) => [x.channel_id, {
       unread: x.unread, last: [x.last_msg_seq, x.last_client_msg_no],
-      recents: x.recents.map(seen) }])),
+      mentions: (x.mentions ?? []).map((y) => [y.message_seq, y.message_id]),
+      recents: x.recents.map(seenRow) }])),
     Object.fromEntries(this.model.channelsOf(uid)
       .filter((c) => c.live.length > 0).map((c) => [c.as(uid).channel_id, {
         unread: c.unread(uid), last: [c.live.at(-1).seq, c.live.at(-1).number],
-        recents: c.live.slice(-2).reverse().map(wanted) }])),
+        mentions: c.mentions(uid).map((x) => [x.seq, x.id]),
+        recents: c.live.slice(-2).reverse().map(wantedRow) }])),
     `conversations of ${uid}`);
   }
 
@@ -161,22 +202,37 @@ export class Checker {
       lines.push(...(await this.driver.call('/user/export',
         { uid, limit, cursor: end.cursor }, this.node)).lines);
     const line = (x) => x.type === 'message' ? seen(x)
-      : [x.type, x.channel_id && storedName(x)].join(' ').trim();
-    this.same(lines.map(line).sort(), [
+      : [x.type, x.channel_id && storedName(x), x.message_seq, x.emoji].join(' ').trim();
+    // The rows of a hidden message stay until retention has removed it.
+    const isShown = (x) => !['reaction', 'mention'].includes(x.type)
+      || x.message_seq > model.channels.find((c) => c.name === storedName(x)).hiddenTo;
+    const compared = model.users.includes(uid)
+      ? lines.filter((x) => modelled.includes(x.type) && isShown(x)) : lines;
+    this.same(compared.map(line).sort(), [
       ...model.users.includes(uid) ? ['user', 'device'] : [],
       ...model.channelsOf(uid).flatMap((c) => [`conversation ${c.name}`,
-        ...c.groupId ? [`membership ${c.name}`] : []]),
+        ...c.groupId ? [`membership ${c.name}`] : [],
+        ...c.reactions.filter((x) => x.uid === uid)
+          .map((x) => `reaction ${c.name} ${x.message.seq} ${x.emoji}`.trim()),
+        ...c.live.filter((x) => mentionsIn(x.text).includes(uid))
+          .map((x) => `mention ${c.name} ${x.seq}`)]),
       ...model.exported(uid).map(wanted)].sort(), `export of ${uid}`);
   }
 
   /** Returns the markers in the node's files whose names begin with `prefix`. */
-  markersOnDisk(prefix) {
+  markersOnDisk(prefix, findIn = markersIn) {
     const { dataFolder } = this.node;
     // Data moves from a WAL to its database, so the WAL is read first.
     return new Set(readdirSync(dataFolder, { withFileTypes: true })
       .filter((x) => x.isFile() && x.name.startsWith(prefix))
       .map((x) => x.name).sort().reverse()
-      .flatMap((x) => markersIn(readFileSync(join(dataFolder, x), 'latin1'))));
+      .flatMap((x) => findIn(readFileSync(join(dataFolder, x), 'latin1'))));
+  }
+
+  /** After the erasures, only the other users have reactions, drafts or names in a file. */
+  ownTexts() {
+    this.same([...this.markersOnDisk('', ownersIn)].sort(), this.model.users.toSorted(),
+      'the users with own texts in the files');
   }
 
   /** Waits until the store and the index have exactly the live texts. */

@@ -1,5 +1,6 @@
 // Predicts what the nodes show. It follows the manual, and does no I/O. Only
-// message ids and the times of sending come from the real nodes.
+// message ids, reaction numbers and the times of sending come from the real nodes.
+import { mentionsIn } from './texts.mjs';
 
 export class Channel {
   /** The message with sequence number n is at index n - 1. */
@@ -10,6 +11,10 @@ export class Channel {
   changes = 0;
   /** Maps each user who has a conversation to the last number read. */
   readTo = new Map();
+  /** Maps each member to the positions that /message/readed has stored. */
+  receipts = new Map();
+  /** The highest reaction number that a call has returned. */
+  lastReaction = 0;
 
   /** A channel without a `groupId` is a one-to-one chat. */
   constructor(members, groupId) {
@@ -36,13 +41,15 @@ export class Channel {
 
   join(uid) {
     this.members.push(uid);
+    this.receipts.set(uid, { read: 0, delivered: 0 });
     if (this.groupId)
       this.readTo.set(uid, this.last);
   }
 
   /** `fields` has id, from, number (the client's), text, began and ended. */
   append(fields) {
-    const x = { ...fields, seq: this.last + 1, version: 0, change: 0 };
+    const x = { ...fields, seq: this.last + 1, version: 0, change: 0,
+      reactions: new Map() };
     this.messages.push(x);
     for (const uid of this.members)
       this.readTo.set(uid, uid === x.from ? x.seq : this.readTo.get(uid) ?? 0);
@@ -70,6 +77,34 @@ export class Channel {
     return this.live.filter((x) => x.seq > this.readTo.get(uid)).length;
   }
 
+  /** Positions never fall, end at the last message, and reading implies delivery. */
+  mark(uid, read, delivered) {
+    if (this.stored.length === 0)
+      return;
+    const raise = (old, ...to) => Math.max(old, Math.min(Math.max(...to), this.last));
+    const old = this.receipts.get(uid);
+    this.readTo.set(uid, raise(this.readTo.get(uid), read));
+    this.receipts.set(uid,
+      { read: raise(old.read, read), delivered: raise(old.delivered, read, delivered) });
+  }
+
+  mentions(uid) {
+    return this.live.filter((x) => x.seq > this.readTo.get(uid)
+      && mentionsIn(x.text).some((name) => name === uid || name === 'all'))
+      .slice(-10).reverse();
+  }
+
+  /** `emoji` is empty for a removal. */
+  react(x, uid, emoji, seq) {
+    x.reactions.set(uid, { message: x, uid, emoji, seq });
+    this.lastReaction = seq;
+  }
+
+  /** Returns the rows of the feed that name a user, including removals. */
+  get reactions() {
+    return this.live.flatMap((x) => [...x.reactions.values()]).sort((a, b) => a.seq - b.seq);
+  }
+
   feed(afterChange) {
     return this.stored.filter((x) => x.change > afterChange)
       .sort((a, b) => a.change - b.change);
@@ -79,12 +114,18 @@ export class Channel {
     if (!this.groupId) {
       this.keep(0);
       this.readTo.clear();
+      this.members.forEach((x) => this.receipts.set(x, { read: 0, delivered: 0 }));
       this.closed = true;
       return;
     }
     const own = this.messages.filter((x) => x.from === uid);
     this.delete(own);
     own.forEach((x) => { x.from = ''; });
+    for (const x of this.messages.filter((y) => y.reactions.delete(uid)))
+      x.lostReaction = true;
+    // The erasure takes reaction numbers too.
+    this.mayHaveSkipped = true;
+    this.receipts.delete(uid);
     this.members = this.members.filter((x) => x !== uid);
     this.readTo.delete(uid);
   }

@@ -2,12 +2,13 @@
 // compares the response. A channel runs one at a time, so its order is known.
 import { Dice } from '../rig.mjs';
 import { Checker } from './checks.mjs';
-import { base64, keywords, payloadOf, textOf } from './texts.mjs';
+import { base64, keywords, ownText, payloadOf, textOf } from './texts.mjs';
 
 /** What a channel does in each round, in random order. */
 export const deck = ['send', 'send', 'send', 'send', 'post', 'post', 'stream',
   'resend', 'resend', 'edit', 'edit', 'edit', 'retryEdit', 'rejectedEdit',
-  'delete', 'delete', 'clearUnread', 'search'];
+  'delete', 'delete', 'clearUnread', 'search', 'mark', 'mark', 'mark',
+  'react', 'react', 'react', 'react', 'saveDraft'];
 
 const words = (delta) => ({ kind: 'text', delta });
 
@@ -24,7 +25,10 @@ export class Operations {
     this.names = index * 100_000;
   }
 
-  newText() { return textOf(++this.names, this.dice); }
+  newText() {
+    const names = [...this.channel.members, 'all'].filter(() => this.dice.chance(0.3));
+    return [textOf(++this.names, this.dice), ...names].join(' @');
+  }
 
   /** Mostly picks a recent message, and sometimes one in any state. */
   anyMessage() {
@@ -180,6 +184,50 @@ export class Operations {
     await this.driver.ok('/conversations/clearUnread',
       { ...this.channel.as(uid), uid });
     this.channel.readTo.set(uid, this.channel.last);
+  }
+
+  /** The positions can be below the stored ones, or beyond the last message. */
+  async mark() {
+    const { channel, dice } = this;
+    const uid = dice.pick(channel.members);
+    const [read, delivered] = [0, 0].map(() =>
+      Math.max(0, channel.last + dice.pick([-99, -5, -3, -2, -1, 0, 3])));
+    const { channel_id, channel_type } = channel.as(uid);
+    const one = { channel_id, channel_type, read_seq: read, delivered_seq: delivered };
+    const { rejected } = await this.driver.ok('/message/readed',
+      { uid, ...dice.chance(0.5) ? one : { channels: [one] } });
+    this.check.same(rejected, [], `the mark of ${uid} in ${channel.name}`);
+    channel.mark(uid, read, delivered);
+    await this.check.receipts(channel);
+  }
+
+  /** Often changes, repeats or removes an earlier reaction. */
+  async react() {
+    const { channel, dice } = this;
+    const earlier = dice.chance(0.5) ? dice.pick(channel.reactions.slice(-4)) : undefined;
+    const x = earlier?.message ?? this.anyMessage();
+    const uid = earlier?.uid ?? dice.pick(channel.members);
+    const emoji = dice.chance(earlier ? 0.3 : 0.1) ? '' : ownText(uid, dice.pick(['+1', '-1']));
+    const { body } = await this.driver.call('/reaction/set',
+      { ...channel.as(uid), message_id: x.id, emoji });
+    const what = `the reaction of ${uid} to ${x.number}`;
+    const old = x.reactions.get(uid) ?? { emoji: '', seq: 0 };
+    if (!channel.isLive(x))
+      return this.check.same(body.code, 'message_not_found', what);
+    if (old.emoji === emoji)
+      return this.check.same(body.seq, old.seq, what);
+    const next = channel.lastReaction + 1;
+    this.check.same(body.seq, channel.mayHaveSkipped ? Math.max(next, body.seq) : next, what);
+    channel.mayHaveSkipped = false;
+    channel.react(x, uid, emoji, body.seq);
+    return this.check.lookups(channel, [x]);
+  }
+
+  /** Only the check of the files reads it. */
+  saveDraft() {
+    const uid = this.dice.pick(this.channel.members);
+    return this.driver.ok('/conversation/settings',
+      { ...this.channel.as(uid), uid, draft: ownText(uid, ++this.names) });
   }
 
   search() {

@@ -10,7 +10,7 @@ import { Checker } from './checks.mjs';
 import { Driver } from './driver.mjs';
 import { Channel, Model } from './model.mjs';
 import { deck, Operations } from './operations.mjs';
-import { markersIn } from './texts.mjs';
+import { markersIn, ownText } from './texts.mjs';
 
 export const groups = 3;
 
@@ -99,6 +99,8 @@ export class Run {
     const others = model.users.filter((x) => x !== reader);
     await driver.ok('/user/token',
       { uid, token: `${uid}-token`, device_flag: 1, device_level: 0 });
+    await driver.ok('/channel/profile',
+      { channel_id: uid, channel_type: 1, name: ownText(uid, 'name') });
     model.users.push(uid);
     for (const group of model.channels.filter((x) => x.groupId)) {
       await driver.ok('/channel/subscriber_add',
@@ -197,6 +199,7 @@ export class Run {
     for (const uid of this.model.erased)
       await this.driver.until('/user/erase_status', { uid },
         (x) => x.state === 'done');
+    this.checkers().forEach((x) => x.ownTexts());
     await this.compare();
     for (const node of this.cluster.nodes)
       await node.stop();

@@ -7,7 +7,19 @@ export const keywords = ['lun', 'LUNCH', 'unch', 'plan', 'plane', '京', '京大
 /** A marker has only small letters, so the search index stores it as it is. */
 export const markersIn = (text) => text.match(/zq[a-j]{8}qz/g) ?? [];
 
-export const payloadOf = (content) => JSON.stringify({ type: 1, content });
+/** A text mentions a user as `@ann`, and all members as `@all`. */
+export const mentionsIn = (text) => text.match(/(?<= @)\w+/g) ?? [];
+
+export function payloadOf(content) {
+  const names = mentionsIn(content);
+  return JSON.stringify({ type: 1, content, mention: names.length === 0 ? undefined
+    : { uids: names.filter((x) => x !== 'all'), all: +names.includes('all') } });
+}
+
+/** Marks a reaction, a draft or a name as the data of a user. */
+export const ownText = (uid, text) => `<own ${uid} ${text}>`;
+export const ownersIn = (text) => text.match(/(?<=<own )\w+/g) ?? [];
+
 export const base64 = (text) => Buffer.from(text).toString('base64');
 export const plain = (coded) => Buffer.from(coded, 'base64').toString();
 

@@ -51,6 +51,16 @@ async function reaches(api, ...states) {
   return last.body;
 }
 
+/** Stores a present and a replaced value of ann's reaction, draft and profile. */
+async function fillFeatures(api, message) {
+  for (const age of ['old ', '']) {
+    await api.ok('/reaction/set', { ...message, login_uid: 'ann', emoji: `<secret ${age}reaction>` });
+    await api.ok('/conversation/settings', { ...group('team'), ...ann, draft: `<secret ${age}draft>` });
+    await api.ok('/channel/profile', { ...person('ann'), name: `<secret ${age}name>` });
+  }
+  await api.ok('/reaction/set', { ...message, login_uid: 'ben', emoji: 'kept' });
+}
+
 /** Stores 7 messages that the erasure of ann deletes, and 2 that it keeps. */
 async function fill(api) {
   for (const token of ['<secret old token>', '<secret token>'])
@@ -59,7 +69,8 @@ async function fill(api) {
     { payload: base64('<secret import>') })] });
   await api.ok('/channel', { ...group('team'), subscribers: ['ann', 'ben'] });
   await api.ok('/channel/blacklist_add', { ...person('ann'), uids: ['eve'] });
-  await say(api, 'ben', group('team'), 'kept');
+  const { data } = await say(api, 'ben', group('team'), 'kept');
+  await fillFeatures(api, { ...group('team'), message_id: data.message_idstr });
   await say(api, 'ann', group('team'), '<secret group>');
   await say(api, 'ann', group('team'), '<secret command>',
     { header: { sync_once: 1 } });
@@ -78,7 +89,7 @@ const chatsOf = async (api, uid) => (await api.ok('/conversation/sync',
 async function expectHidden(api) {
   assert.deepEqual(await exportOf([api], 'ann'), []);
   assert.deepEqual((await api.node.history('ben', 'team', 2))
-    .map((x) => x.from_uid), ['ben']);
+    .map((x) => [x.from_uid, x.reactions.map((one) => one.uid)]), [['ben', ['ben']]]);
   assert.deepEqual(await api.node.history('ben', 'ann', 1), []);
   assert.deepEqual(await chatsOf(api, 'ben'), ['cem', 'team']);
 }
@@ -99,7 +110,10 @@ describe('erasing users', { concurrency: true }, () => {
     await api.refuses(/cursor/, '/user/export', { ...ann, cursor: 'x' });
     await api.refuses(/system/, '/user/erase', { uid: '____system' });
     assert.equal((await api.ok('/user/erase_status', ann)).state, 'none');
-    assert.equal(secretsIn(node).size, 9);
+    assert.deepEqual([all('reaction')[0].emoji, all('conversation_settings')[0].draft,
+      all('profile')[0].name], ['reaction', 'draft', 'name'].map((x) => `<secret ${x}>`));
+    // A replaced value can leave the files at any time.
+    assert.equal([...secretsIn(node)].filter((x) => !x.includes('old ')).length, 11);
 
     await api.ok('/user/erase', ann);
     const { messages, chats, memberships } = await reaches(api, 'done');
