@@ -3,6 +3,7 @@
 # shellcheck disable=SC2034 # used by who sources this
 node= tcp= http= monitor= data=
 run_slowly=() # what the node runs under
+node_program=build/bin/jindou-node
 node_arguments=()
 
 # Keeps the processors from halting between two wake-ups, as long as this shell
@@ -42,7 +43,7 @@ is_ready() {
 
 # Starts a node with $node_arguments and waits until it is ready.
 launch_node() {
-  "${run_slowly[@]}" build/bin/jindou-node "${node_arguments[@]}" \
+  "${run_slowly[@]}" "$node_program" "${node_arguments[@]}" \
     >>"$data/log" 2>&1 9>&- &
   node=$!
   local begin=$SECONDS

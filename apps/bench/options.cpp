@@ -43,6 +43,29 @@ void add_plan_options(CLI::App& to, words& w) {
     ->check(CLI::Range(1, 1'000));
 }
 
+void add_feature_options(CLI::App& to, chat_options& o) {
+  auto* api = to.add_option_function<std::string>(
+    "--client-api",
+    [&o](const std::string& text) {
+      const auto address = client::parse_address(text);
+      if (!address)
+        throw CLI::ValidationError{"--client-api must be an address: " + text};
+      o.client_api = {text, *address, {}};
+    },
+    "Address of the server's client API");
+  to.add_option("--marks", o.marked_members_max,
+                "The receivers in chats of up to this many members report "
+                "reading every 2 s")
+    ->needs(api);
+  to.add_flag("--reactions", o.reactions, "One message in 20 gets a reaction")
+    ->needs(api);
+  to.add_flag("--watching", o.watching, "Every user watches 20 others")
+    ->needs(api);
+  to.add_flag("--store", o.store,
+              "Measure the growth of the store, once its log is trimmed")
+    ->needs("--monitor");
+}
+
 std::string complete(const words& w, client::endpoint& server) {
   auto found = client::parse_address(w.server);
   if (!found)

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "apps/bench/network/accounts.hpp"
+#include "apps/bench/network/chat.hpp"
 #include "apps/bench/network/conductor.hpp"
 
 #include <CLI/App.hpp>
@@ -26,6 +27,9 @@ void add_output_option(CLI::App& to, words& w);
 void add_server_options(CLI::App& to, words& w);
 void add_http_options(CLI::App& to, words& w); // part of the former
 void add_plan_options(CLI::App& to, words& w);
+
+/// Adds the options of `chat` for marks, reactions and watching.
+void add_feature_options(CLI::App& to, chat_options& o);
 
 /// Gives the words their meaning.
 /// Returns what is wrong with them, or nothing.

@@ -1,16 +1,18 @@
 #include "apps/bench/network/chat.hpp"
 
+#include "apps/bench/network/chat_accounts.hpp"
+#include "apps/bench/network/chat_features.hpp"
 #include "apps/bench/network/chat_mix.hpp"
 #include "apps/bench/network/chat_reads.hpp"
 #include "apps/bench/network/crowd.hpp"
 #include "apps/bench/network/idle.hpp"
 
 #include <algorithm>
-#include <charconv>
 #include <ctime>
 #include <numeric>
 #include <tuple>
 #include <unordered_map>
+#include <utility>
 
 namespace jindou::bench {
 
@@ -19,30 +21,7 @@ namespace {
 constexpr std::uint64_t chat_p99_max_ns = 50'000'000;
 constexpr std::int64_t heartbeat_ns = 60'000'000'000;
 constexpr std::size_t fill_window = 512;
-
-std::string chat_uid(std::uint32_t user) {
-  return "u" + std::to_string(user);
-}
-
-/// Reads the number behind the first letter.
-std::uint32_t number_in(std::string_view name) {
-  std::uint32_t x = 0;
-  if (!name.empty())
-    std::from_chars(name.data() + 1, name.data() + name.size(), x);
-  return x;
-}
-
-std::string channel_of(const chat_event& e) {
-  if (!e.room.group)
-    return chat_uid(e.peer());
-  return "g" + std::to_string(e.room.first) + "-" + std::to_string(e.room.last);
-}
-
-/// The start of a JSON object that names the channel.
-std::string channel_fields(const chat_event& e) {
-  return R"({"channel_id":")" + channel_of(e) + R"(","channel_type":)"
-         + (e.room.group ? "2" : "1");
-}
+constexpr std::uint64_t messages_per_reaction = 20;
 
 class chat_load final : public conductor::player {
 public:
@@ -50,6 +29,7 @@ public:
       : options_(options),
         mix_(options.users, options.seed),
         reads_(kit_, options, [this](const std::string& why) { fail(why); }),
+        features_(kit_, options, [this](const auto& why) { fail(why); }),
         pace_(kit_.io),
         fill_(mix_.first_messages()) {
     // nop
@@ -59,7 +39,7 @@ public:
     set_up();
     report all;
     if (fault_.empty())
-      all = measure(options_.rate, options_.when);
+      all = measure_fixed_rate();
     fault = fault_; // a later one does not spoil the figures of the fixed rate
     if (fault_.empty() && options_.steps > 0)
       search(all);
@@ -72,7 +52,9 @@ public:
                   {"refused", refused_},
                   {"failed_logins", reads_.closed},
                   {"unanswered_reads", reads_.unanswered},
-                  {"empty_reads", reads_.empty}};
+                  {"empty_reads", reads_.empty},
+                  {"unanswered_marks", features_.unfinished()},
+                  {"rejected_marks", features_.rejected()}};
     if (fault != fault_)
       all.faults.emplace_back("search ended by " + fault_, 1);
     return all;
@@ -82,6 +64,7 @@ public:
     for (auto* x : {&ack_, &recv_, &late_, &reads_.history, &reads_.login})
       x->clear();
     messages_ = 0;
+    features_.begin_run();
     server_began_ = process_seconds(options_.pid);
     own_began_ = process_seconds(0);
   }
@@ -98,6 +81,7 @@ public:
     keep("server_per_message", "us", 1e6 * server / std::max(messages_, 1.0));
     keep("memory", "MB", resident_bytes(options_.pid).value_or(0) / 1e6);
     keep("generator", "% of a core", 100 * own);
+    features_.end_run(seconds, phase_);
     std::uint64_t worst = 0;
     for (const auto& [name, x] : {std::pair{"chat.ack", &ack_},
                                   {"chat.recv", &recv_},
@@ -119,7 +103,8 @@ public:
   }
 
   bool drained() const override {
-    return flights_.empty() && reads_.unanswered == 0;
+    return flights_.empty() && reads_.unanswered == 0
+           && features_.unfinished() == 0;
   }
 
 private:
@@ -130,6 +115,8 @@ private:
     /// The sum of the missing receivers. It shows if one got two RECVs and
     /// another got none.
     std::uint32_t missing = 0;
+    /// If true, the next receiver reacts to the message.
+    bool gets_reaction = false;
   };
 
   void fail(const std::string& why) {
@@ -139,33 +126,17 @@ private:
 
   // -- the phases -------------------------------------------------------------
 
-  std::string make_accounts(std::vector<std::string>& online) const {
-    std::vector<std::string> uids;
-    for (std::uint32_t i = 0; i < mix_.users(); ++i) {
-      uids.push_back(chat_uid(i));
-      if (chat_mix::is_online(i))
-        online.push_back(uids.back());
-    }
-    std::vector<http_call> groups;
-    for (const auto& e : fill_) {
-      if (!e.room.group)
-        continue;
-      auto body = channel_fields(e) + R"(,"subscribers":[)";
-      for (auto i = e.room.first; i <= e.room.last; ++i)
-        body += '"' + uids[i] + (i < e.room.last ? "\"," : "\"]}");
-      groups.push_back({"/channel", body});
-    }
-    auto fault = allow_sockets(uids.size() + 100);
-    if (fault.empty())
-      fault = make_users(options_.http, uids, true);
-    return fault.empty() ? make_calls(options_.http, groups) : fault;
-  }
-
   /// Logs everybody in, and sends one message to every chat and group.
   void set_up() {
-    std::vector<std::string> online;
-    if (fault_ = make_accounts(online); !fault_.empty())
+    if (fault_ = make_chat_accounts(options_, mix_, fill_); !fault_.empty())
       return;
+    std::vector<std::string> online;
+    for (std::uint32_t i = 0; i < mix_.users(); ++i) {
+      if (chat_mix::is_online(i))
+        online.push_back(chat_uid(i));
+      if (chat_mix::is_online(i) && options_.watching)
+        fill_.push_back(mix_.watch_of(i));
+    }
     crowd::events events;
     events.on_ready = [this] { fill(fill_.size(), now_ns()); };
     events.on_fault = [this](const std::string& why) { fail(why); };
@@ -184,7 +155,7 @@ private:
     const auto now = now_ns();
     for (; !fill_.empty() && flights_.size() < fill_window; fill_.pop_back())
       send(fill_.back(), now);
-    const auto still = fill_.size() + flights_.size();
+    const auto still = fill_.size() + flights_.size() + features_.unfinished();
     if (still == 0)
       return kit_.io.stop();
     if (now - progress_ns > 30'000'000'000)
@@ -192,6 +163,18 @@ private:
     at_time(now + 5'000'000, [this, still, left, now, progress_ns] {
       fill(still, still < left ? now : progress_ns);
     });
+  }
+
+  report measure_fixed_rate() {
+    if (!options_.store)
+      return measure(options_.rate, options_.when);
+    const auto bytes = settled_store_bytes(options_);
+    const auto stored = stored_;
+    auto res = measure(options_.rate, options_.when);
+    res.at("chat.store_per_message", "bytes")
+      .runs.push_back((settled_store_bytes(options_) - bytes)
+                      / static_cast<double>(stored_ - stored));
+    return res;
   }
 
   report measure(std::uint64_t rate, const plan& when) {
@@ -274,30 +257,24 @@ private:
                         planned_ns);
   }
 
-  static std::string payload_of(std::string_view number, bool typing) {
-    if (typing)
-      return R"({"type":99,"cmd":"typing"})";
-    auto text = R"({"type":1,"content":")" + std::string{number};
-    text.resize(126, 'x');
-    return text + "\"}";
-  }
-
   void send(const chat_event& e, std::int64_t planned_ns) {
-    const auto typing = e.what == chat_event::kind::typing;
+    const auto stored = e.what == chat_event::kind::message;
+    const auto watch = e.what == chat_event::kind::watch;
     const auto number = "m" + std::to_string(++last_);
-    const auto channel = channel_of(e);
-    const auto payload = payload_of(number, typing);
+    const auto channel = watch ? "____system" : channel_of(e);
+    const auto payload = watch ? watch_payload(e) : payload_of(number, !stored);
     const auto to = chat_mix::receivers(e);
-    flights_[last_]
-      = {planned_ns, to.size() + 1, std::accumulate(to.begin(), to.end(), 0U)};
-    messages_ += typing ? 0 : 1;
+    flights_[last_] = {
+      planned_ns, to.size() + 1, std::accumulate(to.begin(), to.end(), 0U),
+      stored && ++stored_ % messages_per_reaction == 0 && options_.reactions};
+    messages_ += stored ? 1 : 0;
     wire::send_frame f;
-    f.flags.no_persist = typing;
-    f.flags.red_dot = !typing;
+    f.flags.no_persist = !stored;
+    f.flags.red_dot = stored;
     f.client_seq = last_;
     f.client_msg_no = number;
     f.channel_id = channel;
-    f.channel_type = e.room.group ? 2 : 1;
+    f.channel_type = e.room.group && !watch ? 2 : 1;
     f.payload = payload;
     auto& link = crowd_->link(chat_mix::seat_of(e.user));
     link.send(f);
@@ -314,6 +291,8 @@ private:
   }
 
   void on_recv(client::im_connection& link, const wire::recv_frame& f) {
+    if (f.from_uid.empty())
+      return features_.on_notice();
     // Only a sample is decrypted, so that the generator stays cheap.
     if (recv_.count() % 16 == 0) {
       const auto plain = link.open(f);
@@ -321,7 +300,13 @@ private:
           || as_text(*plain) != payload_of(f.client_msg_no, f.flags.no_persist))
         ++wrong_;
     }
-    arrive(number_in(f.client_msg_no), number_in(link.who().uid), recv_);
+    const auto number = number_in(f.client_msg_no);
+    const auto user = number_in(link.who().uid);
+    if (const auto i = flights_.find(number);
+        i != flights_.end() && !f.flags.no_persist)
+      features_.on_message(user, f,
+                           std::exchange(i->second.gets_reaction, false));
+    arrive(number, user, recv_);
   }
 
   void arrive(std::uint32_t number, std::uint32_t user, histogram& times) {
@@ -342,12 +327,14 @@ private:
   client::thread_kit kit_;
   chat_mix mix_;
   chat_reads reads_;
+  chat_features features_;
   boost::asio::steady_timer pace_;
   std::vector<chat_event> fill_;
   std::unique_ptr<crowd> crowd_;
   std::unordered_map<std::uint32_t, flight> flights_;
   std::uint32_t last_ = 0;
   std::uint32_t pings_ = 0;
+  std::uint64_t stored_ = 0;
   std::uint64_t wrong_ = 0;
   std::uint64_t refused_ = 0;
   std::string fault_;

@@ -21,6 +21,14 @@ struct chat_options {
   unsigned steps = 7;           // of the search for the highest rate
   std::uint64_t seed = 1;
   int pid = 0; // of the server
+  /// The following three features need it.
+  http_access client_api;
+  /// The receivers in chats of up to this many members report reading.
+  std::uint32_t marked_members_max = 0;
+  bool reactions = false;
+  bool watching = false;
+  /// If true, the growth of the store is measured. It needs `monitor`.
+  bool store = false;
 };
 
 /// Runs the load of a chat service at a fixed rate, and then searches for the

@@ -1,6 +1,7 @@
 #include "apps/bench/network/chat_mix.hpp"
 
 #include <algorithm>
+#include <charconv>
 #include <cmath>
 
 namespace jindou::bench {
@@ -15,6 +16,47 @@ constexpr auto all_shares = 100 + typing_share + history_share + login_share;
 
 } // namespace
 
+std::string chat_uid(std::uint32_t user) {
+  return "u" + std::to_string(user);
+}
+
+std::uint32_t number_in(std::string_view name) {
+  std::uint32_t x = 0;
+  if (!name.empty())
+    std::from_chars(name.data() + 1, name.data() + name.size(), x);
+  return x;
+}
+
+std::string channel_of(const chat_event& e) {
+  if (!e.room.group)
+    return chat_uid(e.peer());
+  return "g" + std::to_string(e.room.first) + "-" + std::to_string(e.room.last);
+}
+
+std::string channel_fields(const chat_event& e) {
+  return R"({"channel_id":")" + channel_of(e) + R"(","channel_type":)"
+         + (e.room.group ? "2" : "1");
+}
+
+std::string payload_of(std::string_view number, bool typing) {
+  if (typing)
+    return R"({"type":99,"cmd":"typing"})";
+  auto text = R"({"type":1,"content":")" + std::string{number};
+  text.resize(126, 'x');
+  return text + "\"}";
+}
+
+std::string watch_payload(const chat_event& e) {
+  const auto members = e.room.last - e.room.first + 1;
+  std::string list;
+  for (std::uint32_t i = 1; i <= std::min(20U, members - 1); ++i)
+    list += (i > 1 ? "," : "") + channel_fields(e) + R"(,"uid":")"
+            + chat_uid(e.room.first + (e.user - e.room.first + i) % members)
+            + "\"}";
+  return R"({"type":99,"cmd":"watchPresence","param":{"channels":[)" + list
+         + "]}}";
+}
+
 chat_mix::chat_mix(std::uint32_t online, std::uint64_t seed)
     : users_(online + online / 10), random_(seed), active_(online / 10) {
   for (auto& x : active_)
@@ -23,6 +65,8 @@ chat_mix::chat_mix(std::uint32_t online, std::uint64_t seed)
 
 std::vector<std::uint32_t> chat_mix::receivers(const chat_event& e) {
   std::vector<std::uint32_t> all;
+  if (e.what == chat_event::kind::watch)
+    return all;
   const auto last = e.room.group ? e.room.last : e.peer();
   for (auto x = e.room.group ? e.room.first : last; x <= last; ++x)
     if (x != e.user && is_online(x))

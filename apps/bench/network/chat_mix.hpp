@@ -2,6 +2,8 @@
 
 #include <cstdint>
 #include <random>
+#include <string>
+#include <string_view>
 #include <vector>
 
 namespace jindou::bench {
@@ -15,7 +17,7 @@ struct chat_room {
 };
 
 struct chat_event {
-  enum class kind { message, typing, history, login };
+  enum class kind { message, typing, history, login, watch };
 
   kind what = kind::message;
   std::uint32_t user = 0;
@@ -26,6 +28,23 @@ struct chat_event {
     return user == room.first ? room.last : room.first;
   }
 };
+
+std::string chat_uid(std::uint32_t user);
+
+/// Reads the number behind the first letter.
+std::uint32_t number_in(std::string_view name);
+
+/// The channel id, as the user of the event names it.
+std::string channel_of(const chat_event& e);
+
+/// The start of a JSON object that names the channel.
+std::string channel_fields(const chat_event& e);
+
+/// The payload of a typing notice, or of the message with a client number.
+std::string payload_of(std::string_view number, bool typing);
+
+/// The command with which a user watches the next 20 members of a group.
+std::string watch_payload(const chat_event& e);
 
 /// The users of a chat service and what they do. The same seed gives the same
 /// events. docs/performance.md explains the numbers.
@@ -52,6 +71,11 @@ public:
 
   /// One message for each chat and group.
   std::vector<chat_event> first_messages();
+
+  /// The event in which a user begins to watch others in its group of 100.
+  chat_event watch_of(std::uint32_t user) const {
+    return {chat_event::kind::watch, user, group_of(user, 100)};
+  }
 
   chat_event next();
 

@@ -28,6 +28,9 @@ struct http_access {
 struct http_call {
   std::string path;
   std::string body;
+  /// For a call of the client API: the user and its stored token.
+  std::string uid = {};
+  std::string token = {};
 };
 
 /// One kept-alive connection to the HTTP API that makes one call after the

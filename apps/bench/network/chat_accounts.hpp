@@ -1,0 +1,16 @@
+#pragma once
+
+#include "apps/bench/network/chat.hpp"
+#include "apps/bench/network/chat_mix.hpp"
+
+#include <string>
+#include <vector>
+
+namespace jindou::bench {
+
+/// Creates the users of the chat benchmark, and the groups among the rooms of
+/// `first`. Returns what went wrong, or nothing.
+std::string make_chat_accounts(const chat_options& options, const chat_mix& mix,
+                               const std::vector<chat_event>& first);
+
+} // namespace jindou::bench

@@ -1,0 +1,175 @@
+#include "apps/bench/network/chat_features.hpp"
+
+#include "apps/bench/network/chat_mix.hpp"
+#include "apps/bench/network/idle.hpp"
+
+#include <chrono>
+#include <thread>
+
+namespace jindou::bench {
+
+namespace {
+
+constexpr std::int64_t mark_interval_ns = 2'000'000'000;
+
+/// The members of the chat in which a message has arrived.
+std::uint32_t members_in(const wire::recv_frame& f) {
+  if (f.channel_type == 1)
+    return 2;
+  const auto last = f.channel_id.substr(f.channel_id.find('-'));
+  return number_in(last) - number_in(f.channel_id) + 1;
+}
+
+} // namespace
+
+double settled_store_bytes(const chat_options& options) {
+  using std::chrono::seconds;
+  // A trim and the sweep that follows it each begin within 5 seconds. The node
+  // measures its store every 10 seconds.
+  constexpr seconds quiet_time{12};
+  const auto end = clock::now() + seconds{120};
+  std::string page;
+  double erased = 0;
+  for (auto quiet = clock::now() + quiet_time;
+       options.monitor && clock::now() < std::min(quiet, end);) {
+    std::this_thread::sleep_for(seconds{1});
+    page = fetch_page(*options.monitor, "/metrics");
+    const auto now = metric(page, "jindou_rows_erased_total").value_or(0);
+    if (now > std::exchange(erased, now))
+      quiet = clock::now() + quiet_time;
+  }
+  return metric(page, R"(jindou_store_bytes{kind="used"})").value_or(0);
+}
+
+struct chat_features::lane final : http_lane::owner {
+  explicit lane(chat_features& all)
+      : self(all), http(all.kit_.io, all.options_.client_api, *this) {
+    // nop
+  }
+
+  void on_open() override {
+    self.free_.push_back(this);
+    self.dispatch();
+  }
+
+  void on_answer(std::string_view body) override {
+    self.finish(current, body);
+    on_open();
+  }
+
+  void on_fault(const std::string& why) override {
+    self.on_fault_(why);
+  }
+
+  chat_features& self;
+  http_lane http;
+  job current;
+};
+
+chat_features::chat_features(client::thread_kit& kit,
+                             const chat_options& options,
+                             std::function<void(const std::string&)> on_fault)
+    : kit_(kit),
+      options_(options),
+      on_fault_(std::move(on_fault)),
+      timer_(kit.io) {
+  // nop
+}
+
+chat_features::~chat_features() = default;
+
+void chat_features::on_message(std::uint32_t user, const wire::recv_frame& f,
+                               bool reacts) {
+  const auto marks = members_in(f) <= options_.marked_members_max;
+  if (!marks && !reacts)
+    return;
+  const auto chat = R"({"channel_id":")" + std::string{f.channel_id}
+                    + R"(","channel_type":)" + std::to_string(f.channel_type);
+  if (reacts) {
+    ++reactions_;
+    post(user, "/reaction/set",
+         chat + R"(,"emoji":"\ud83d\udc4d","message_id":)"
+           + std::to_string(f.message_id) + "}");
+  }
+  if (!marks)
+    return;
+  const auto [mine, is_first] = unreported_.try_emplace(user);
+  mine->second[chat] = f.message_seq;
+  if (!is_first)
+    return;
+  // Each user has its own phase, and neighbours are far apart.
+  const auto phase = std::int64_t{user} * 1'236'067'977;
+  const auto now = now_ns();
+  const auto next = now + mark_interval_ns - (now + phase) % mark_interval_ns;
+  if (const auto added = due_.emplace(next, user); added == due_.begin())
+    report_due_marks();
+}
+
+void chat_features::report_due_marks() {
+  for (; !due_.empty() && due_.begin()->first <= now_ns();
+       due_.erase(due_.begin())) {
+    const auto user = due_.begin()->second;
+    const auto mine = unreported_.extract(user);
+    std::string body = R"({"channels":[)";
+    for (const auto& [chat, seq] : mine.mapped())
+      body += chat + R"(,"read_seq":)" + std::to_string(seq) + "},";
+    body.back() = ']';
+    marks_ += static_cast<double>(mine.mapped().size());
+    post(user, "/message/readed", body + "}");
+  }
+  if (due_.empty())
+    return;
+  timer_.expires_at(
+    clock::time_point{std::chrono::nanoseconds{due_.begin()->first}});
+  timer_.async_wait([this](boost::system::error_code ec) {
+    if (!ec)
+      report_due_marks();
+  });
+}
+
+/// A connection is opened only when it is needed, because the node closes one
+/// that stays silent.
+void chat_features::post(std::uint32_t user, std::string path,
+                         std::string body) {
+  const auto uid = chat_uid(user);
+  waiting_.push_back(
+    {{std::move(path), std::move(body), uid, token_of(options_.http, uid)},
+     now_ns()});
+  if (++unanswered_ > lanes_.size() && lanes_.size() < connections_max)
+    lanes_.emplace_back(std::make_unique<lane>(*this))->http.connect();
+  dispatch();
+}
+
+void chat_features::dispatch() {
+  if (free_.empty() || waiting_.empty())
+    return;
+  auto* x = free_.front();
+  free_.pop_front();
+  x->current = std::move(waiting_.front());
+  waiting_.pop_front();
+  x->http.post(x->current.call);
+}
+
+void chat_features::finish(const job& done, std::string_view body) {
+  --unanswered_;
+  rejected_ += body.find("channel_id") == std::string_view::npos ? 0 : 1;
+  latency_.add(static_cast<std::uint64_t>(now_ns() - done.planned_ns));
+}
+
+void chat_features::begin_run() {
+  latency_.clear();
+  marks_ = reactions_ = notices_ = 0;
+}
+
+void chat_features::end_run(double seconds, report& to) const {
+  if (!options_.client_api.given())
+    return;
+  const auto calls = static_cast<double>(latency_.count());
+  to.at("chat.marks", "marks/s").runs.push_back(marks_ / seconds);
+  to.at("chat.reactions", "reactions/s").runs.push_back(reactions_ / seconds);
+  to.at("chat.notices", "RECVs/s").runs.push_back(notices_ / seconds);
+  to.at("chat.client_calls", "calls/s").runs.push_back(calls / seconds);
+  to.add_quantiles("chat.client_call", latency_);
+}
+
+} // namespace jindou::bench
