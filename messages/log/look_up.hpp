@@ -7,6 +7,7 @@
 #include "messages/log/data_owner.hpp"
 #include "messages/log/log_page.hpp"
 #include "messages/log/message_event.hpp"
+#include "messages/log/presence_queries.hpp"
 #include "messages/log/retention.hpp"
 #include "messages/log/revision.hpp"
 #include "messages/log/social_queries.hpp"
@@ -337,7 +338,7 @@ struct look_up {
     fetch_user, fetch_person, fetch_member_facts, fetch_settings,
     fetch_channel_events, fetch_channel, fetch_members, fetch_conversations,
     fetch_ends, history_request, log_page_request, fetch_entries,
-    fetch_reader_ranges, fetch_rows>
+    fetch_reader_ranges, fetch_presence, fetch_rows>
     what;
 };
 

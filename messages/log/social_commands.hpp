@@ -25,9 +25,10 @@ struct profile_change {
   std::optional<std::string> name = {};
   std::optional<std::string> logo = {};
   std::optional<std::string> extra = {};
+  std::optional<bool> hide_presence = {};
 
   static void fields(auto& x, auto& f) {
-    f.maybe(x.name).maybe(x.logo).maybe(x.extra);
+    f.maybe(x.name).maybe(x.logo).maybe(x.extra).maybe(x.hide_presence);
   }
 
   bool operator==(const profile_change&) const = default;

@@ -30,6 +30,8 @@ struct profile_row {
   std::string claimed_logo = {};
   std::uint64_t claimed_at_s = 0;
   std::uint64_t updated = 0;
+  /// True if no client may watch the presence of this user.
+  bool hide_presence = false;
 
   static constexpr declaration declared{
     .id = feature_table(6),
@@ -50,6 +52,7 @@ struct profile_row {
     f({"claimed_logo", text, 0, logo_bytes_max}, x.claimed_logo);
     f({"claimed_at_s"}, x.claimed_at_s);
     f({"updated_at", content::change_time}, x.updated);
+    f({"hide_presence"}, x.hide_presence);
   }
 
   bool operator==(const profile_row&) const = default;

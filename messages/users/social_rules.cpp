@@ -81,6 +81,7 @@ keyed::profile_row changed_profile(keyed::profile_row row,
     row.name = x.change.name.value_or(row.name);
     row.logo = x.change.logo.value_or(row.logo);
     row.extra = x.change.extra.value_or(row.extra);
+    row.hide_presence = x.change.hide_presence.value_or(row.hide_presence);
   } else if (x.claimed_at_s >= row.claimed_at_s) {
     const auto renamed = take_claim(x.change.name, row.claimed_name, row.name);
     if (take_claim(x.change.logo, row.claimed_logo, row.logo) || renamed)

@@ -53,7 +53,8 @@ result<bool> social_rules::store_profile(const command::profile_put& x) {
     return done.error();
   return res_.error == errc::none
          && (row.name != old.name || row.logo != old.logo
-             || row.extra != old.extra);
+             || row.extra != old.extra
+             || row.hide_presence != old.hide_presence);
 }
 
 result<void> social_rules::on(const command::settings_put& x) {

@@ -1,0 +1,131 @@
+#include "storage/state/applier/presence_reads.hpp"
+
+#include "messages/basics/channel_id.hpp"
+#include "messages/tables/last_seen_row.hpp"
+#include "messages/tables/social_tables.hpp"
+#include "messages/users/erasure_job.hpp"
+#include "messages/users/read_rule.hpp"
+#include "storage/state/formats/rows.hpp"
+#include "storage/state/reads/table_reads.hpp"
+
+#include <string>
+#include <string_view>
+
+namespace jindou::storage {
+
+namespace {
+
+result<bool> is_reader_of(const channel_row& in, std::string_view uid,
+                          state& of) {
+  if (!needs_reader_facts(in.key, uid))
+    return may_read(in.key, uid);
+  const auto subscribed
+    = of.rows().has<member_row>(in.chan_no, command::list::subscriber, uid);
+  if (!subscribed)
+    return subscribed.error();
+  return may_read(in.key, uid, {.subscribed = *subscribed});
+}
+
+result<void> add_facts_of_chat(const presence_question& x, state& of,
+                               presence_facts& to) {
+  const auto found = of.channels().find(x.channel.type, x.channel.id);
+  if (!found)
+    return found.error();
+  if (*found == nullptr || is_command_channel(x.channel.id))
+    return {};
+  const auto watcher = is_reader_of((*found)->row, x.watcher, of);
+  if (!watcher)
+    return watcher.error();
+  const auto user = is_reader_of((*found)->row, x.uid, of);
+  if (!user)
+    return user.error();
+  const auto sent = of.channels().last_of(**found, x.uid);
+  if (!sent)
+    return sent.error();
+  to.watcher_may_read = *watcher;
+  to.user_may_read = *user;
+  to.has_written = sent->exact && sent->seq != 0;
+  return {};
+}
+
+result<void> add_privacy_settings(const presence_question& x, state& of,
+                                  presence_facts& to) {
+  constexpr auto deny = command::list::deny;
+  const channel_key user{channel_type::person, x.uid};
+  const auto profile = of.rows().find<keyed::profile_row>(user);
+  if (!profile)
+    return profile.error();
+  to.hidden = *profile && (*profile)->hide_presence;
+  const auto lists = of.channels().find(user.type, user.id);
+  if (!lists)
+    return lists.error();
+  if (*lists == nullptr
+      || (*lists)->row.counts[static_cast<std::size_t>(deny)] == 0)
+    return {};
+  const auto denied
+    = of.rows().has<member_row>((*lists)->row.chan_no, deny, x.watcher);
+  if (!denied)
+    return denied.error();
+  to.denied = *denied;
+  return {};
+}
+
+result<void> add_presence_times(const presence_question& x, state& of,
+                                presence_facts& to) {
+  const auto seen = of.rows().find<keyed::last_seen_row>(x.uid);
+  if (!seen)
+    return seen.error();
+  to.offline_s = *seen ? (*seen)->offline_s : 0;
+  const auto key = erasure_key(x.uid);
+  const auto running
+    = control_values_with(of.rows(), std::string{running_erasure_prefix} + key);
+  if (!running)
+    return running.error();
+  const auto finished
+    = control_value(of.rows(), std::string{finished_erasure_prefix} + key);
+  if (!finished)
+    return finished.error();
+  if (!running->empty())
+    to.erased_s = INT64_MAX;
+  else if (*finished)
+    to.erased_s = static_cast<std::int64_t>(
+      finished_erasure_in(**finished).finished / 1'000);
+  return {};
+}
+
+presence_facts facts_for(const presence_question& x,
+                         served_replicas& replicas) {
+  presence_facts res;
+  const auto add_from = [&](data_owner owner, auto* add) {
+    if (res.error != errc::none)
+      return;
+    const auto index = replicas.of_owner(owner);
+    if (!index)
+      res.error = index.error();
+    else if (const auto done = add(x, replicas[*index], res); !done)
+      res.error = replicas.failed(*index, done.error());
+  };
+  add_from(data_owner::channel(channel_type::person, x.uid),
+           add_privacy_settings);
+  if (!x.watcher.empty())
+    add_from(data_owner::channel(x.channel), add_facts_of_chat);
+  if (x.with_times)
+    add_from(data_owner::user(x.uid), add_presence_times);
+  return res;
+}
+
+} // namespace
+
+jindou::result<std::vector<presence_facts>>
+presence_facts_of(const fetch_presence& what, served_replicas& replicas) {
+  std::vector<presence_facts> res;
+  res.reserve(what.questions.size());
+  const auto held = replicas.hold();
+  for (const auto& x : what.questions)
+    res.push_back(facts_for(x, replicas));
+  if (replicas.dead())
+    return errc::disk_failed;
+  return res;
+}
+
+} // namespace jindou::storage
