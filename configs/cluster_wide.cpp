@@ -20,6 +20,8 @@ constexpr std::string_view cluster_wide_names[]{
   "client-api.edit-age",
   "client-api.groups-",
   "client-api.history",
+  "client-api.node-loss-delay",
+  "client-api.offline-delay",
   "client-api.origins",
   "datasource.addr",
   "files.bucket-url",

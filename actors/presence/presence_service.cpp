@@ -29,7 +29,7 @@ presence_service::presence_service(presence_options options)
 
 void presence_service::watch(presence_watcher x) {
   const guard_type guard{mx_};
-  watcher_ = std::move(x);
+  watchers_.push_back(std::move(x));
 }
 
 void presence_service::log_in(const session& x, reply_ptr<void> known) {
@@ -70,8 +70,9 @@ void presence_service::on_link(const peer::link_state& x) {
   guard_type guard{mx_};
   auto known = epochs_.find(x.node);
   if (!x.up || !options_.send) {
-    if (epochs_.erase(x.node) > 0 && watcher_.on_link_down)
-      watcher_.on_link_down(x.node);
+    if (epochs_.erase(x.node) > 0)
+      for (const auto& one : watchers_)
+        one.on_link_down(x.node);
     state_.link_down(x.node, options_.steady_ms());
   } else if (known == epochs_.end() || known->second != x.epoch) {
     epochs_[x.node] = x.epoch;
@@ -124,8 +125,9 @@ void presence_service::stop() {
 void presence_service::on_update(node_id from, byte_span body,
                                  guard_type& guard) {
   auto update = decode_presence(body);
-  if (update && watcher_.on_update)
-    watcher_.on_update(from, *update);
+  if (update)
+    for (const auto& one : watchers_)
+      one.on_update(from, *update);
   auto applied = update ? state_.apply_update(from, *update)
                         : presence_state::outcome{{}, 1};
   // Do not hold this lock while closing sessions, which take their own locks.

@@ -14,6 +14,7 @@
 #include <map>
 #include <memory>
 #include <mutex>
+#include <vector>
 
 namespace jindou::actors {
 
@@ -49,7 +50,7 @@ public:
 
   explicit presence_service(presence_options options);
 
-  /// Sets the watcher. Call it before the first link is up.
+  /// Adds a watcher. Call it before the first link is up.
   void watch(presence_watcher x);
 
   /// Announces a new session to the other nodes. The session must already be in
@@ -96,7 +97,7 @@ private:
   presence_options options_;
   mutable std::mutex mx_;
   presence_state state_;
-  presence_watcher watcher_;
+  std::vector<presence_watcher> watchers_;
   /// For each connected node, the number (epoch) that identifies the current
   /// link. Each new link gets a new number, so data from an earlier link can be
   /// ignored.

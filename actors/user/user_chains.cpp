@@ -4,6 +4,7 @@
 #include "actors/user/user.hpp"
 #include "actors/user/user_jwt.hpp"
 #include "actors/user/user_slots.hpp"
+#include "actors/user/user_watch.hpp"
 #include "messages/basics/channel_id.hpp"
 #include "messages/limits.hpp"
 #include "messages/metrics/counter.hpp"
@@ -42,6 +43,8 @@ void user_services::build_chains() {
       .add("rates", &user_state::check_rates)
       .add("decrypt", &user_state::decrypt)
       .add("limits", &user_state::check_limits));
+  if (watch)
+    chain->add("presence", &watch_handler::run);
   if (veto)
     chain->add("webhook", &user_state::ask_back_end);
   chain->add("submit", &user_state::submit);

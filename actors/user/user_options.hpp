@@ -49,6 +49,11 @@ struct user_services {
   /// Hears of each log-in and its end, those of one uid in order; must not
   /// block. May be empty.
   std::function<void(const online_change&)> on_online;
+  /// Takes a payload that a session has sent to the system account. Returns
+  /// `errc::unsupported` if it is not the command `watchPresence`, and
+  /// otherwise the result for the SENDACK. Empty if the client API is off.
+  std::function<errc(connection_id, std::string uid, std::string_view payload)>
+    watch;
   /// Wall clock, milliseconds since 1970: for what others read.
   std::function<std::int64_t()> now_ms;
   /// Milliseconds that never step: for rates, deadlines and intervals.

@@ -68,6 +68,7 @@ node::impl::build(const std::function<void()>& before_serving) {
   tokens_ = follow_named_tokens(*change_router_, *replicas_);
   move_ = follow_move(config_->node.receive_move, *change_router_, *replicas_,
                       *stats_);
+  start_notices();
   build_pools(*system_);
   probe_ = std::make_unique<scheduler_probe>(*system_);
   http_probe_ = std::make_unique<scheduler_probe>(*system_);
@@ -77,7 +78,6 @@ node::impl::build(const std::function<void()>& before_serving) {
   if (auto ok = open_links(); !ok)
     return ok;
   open_search();
-  start_notices();
   if (auto ok = start_user_tasks(); !ok)
     return ok;
   before_serving();

@@ -7,7 +7,6 @@
 #include "actors/inspection/node_parts.hpp"
 #include "actors/inspection/port/shell_port.hpp"
 #include "actors/inspection/port/shell_relay.hpp"
-#include "actors/notices/notice_service.hpp"
 #include "apps/node/back_end/jwt_wiring.hpp"
 #include "apps/node/back_end/token_wiring.hpp"
 #include "apps/node/back_end/webhook_wiring.hpp"
@@ -22,6 +21,7 @@
 #include "apps/node/start/secret_file.hpp"
 #include "apps/node/users/user_tasks.hpp"
 #include "apps/node/wiring/node_core.hpp"
+#include "apps/node/wiring/notice_wiring.hpp"
 #include "apps/node/wiring/whole_node_port.hpp"
 #include "configs/address.hpp"
 #include "configs/node_config.hpp"
@@ -68,6 +68,8 @@ private:
     x.jwt = jwt_.verifier();
     x.move = move_;
     back_end_.attach(x);
+    if (notices_)
+      notices_->attach(x);
   }
 
   void complete(actors::channel_services& x) override {
@@ -123,7 +125,7 @@ private:
   jwt_login jwt_;
   std::unique_ptr<user_tasks> user_tasks_;
   /// Null unless the client API is on.
-  std::unique_ptr<actors::notice_service> notices_;
+  std::unique_ptr<notice_services> notices_;
   /// Null if `search.on` is false.
   std::shared_ptr<search_service> search_;
   std::unique_ptr<scheduler_probe> probe_;

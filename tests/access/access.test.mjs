@@ -34,7 +34,7 @@ const options = ['--search.on=true', '--demo.on=true', '--storage.reserve-bytes=
 const exempt = {
   'return no messages': ['/user/token', '/user/device_quit', '/user/erase_status',
     '/user/systemuids_add', '/user/systemuids_remove', '/route', '/connz', '/varz',
-    '/conn/kick', '/conn/remove'],
+    '/conn/kick', '/conn/remove', '/user/presence'],
   'send as any user': ['/message/sendbatch', '/message/event', '/import/messages'],
   'serve the operator': ['/user/export', '/import/devices', '/import/state'],
   'manage a group with all rights': ['/channel/create', '/channel/role'],

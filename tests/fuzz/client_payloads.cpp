@@ -1,3 +1,4 @@
+#include "actors/watching/watch_command.hpp"
 #include "messages/reactions/mentions.hpp"
 #include "messages/wire/strict_payload.hpp"
 #include "tests/fuzz/target.hpp"
@@ -13,8 +14,21 @@ namespace jindou::fuzz {
 namespace client_payloads_target {
 namespace {
 
+/// Any list that the parser accepts must give valid notices.
+void check_watch_list(std::string_view text) {
+  namespace watching = actors::watching;
+  const auto list = watching::parse_watch_command(text);
+  if (!list)
+    return;
+  require(list->size() <= watching::watch_entries_max);
+  for (const auto& [uid, channels] : *list)
+    require(nlohmann::json::accept(
+      watching::online_status_payload(channels.at(0), uid, {})));
+}
+
 void run(byte_span input) {
   const auto text = as_text(input);
+  check_watch_list(text);
   const auto mentions = mentions_in(text).list;
   std::string joined;
   for (const auto uid : split_mentions(mentions))
@@ -43,6 +57,8 @@ inputs seeds() {
   return {bytes_of(R"({"type":1,"content":"你好\n","mention":{"uids":["a"]}})"),
           bytes_of(R"({"type":99,"cmd":"typing","param":{"type":1.5}})"),
           bytes_of(R"({"type":9,"typ\u0065":99,"cmd":"messageEerase"})"),
+          bytes_of(R"({"type":99,"cmd":"watchPresence","param":{"channels":)"
+                   R"([{"channel_id":"g","channel_type":2,"uid":"a"}]}})"),
           bytes_of(R"({"type":98,"cmd":"x","a":[[{"type":99}],null,true]})")};
 }
 

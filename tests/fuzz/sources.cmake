@@ -90,7 +90,8 @@ list(APPEND decoders
      storage/error.cpp storage/schema/replica_rows.cpp storage/start/start_report.cpp)
 list(APPEND decoders
      actors/presence/presence_feed.cpp actors/presence/presence_state.cpp
-     actors/presence/presence_update.cpp actors/presence/remote_rows.cpp)
+     actors/presence/presence_update.cpp actors/presence/remote_rows.cpp
+     actors/watching/user_presence.cpp actors/watching/watch_command.cpp)
 list(APPEND decoders
      actors/jwt/claims.cpp actors/jwt/encoding.cpp actors/jwt/keys.cpp
      actors/jwt/rejection.cpp actors/jwt/token.cpp actors/session/login_rules.cpp)

@@ -26,6 +26,10 @@ namespace jindou::actors::jwt {
 class verifier;
 } // namespace jindou::actors::jwt
 
+namespace jindou::actors::watching {
+class watch_inlet;
+} // namespace jindou::actors::watching
+
 namespace jindou::actors::http {
 
 /// What GET /route tells clients.
@@ -46,6 +50,8 @@ struct node_functions {
   online_users online;
   /// Those of this node.
   std::shared_ptr<const session_table> sessions;
+  /// Knows the presence that watchers get. Null if the client API is off.
+  std::shared_ptr<watching::watch_inlet> watches;
   /// Sends a line to another member. It is null on a single node.
   std::function<member_response(node_id, const std::string&)> ask_member;
   /// Returns why the node may not take traffic; empty: it may.

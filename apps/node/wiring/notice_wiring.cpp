@@ -1,23 +1,62 @@
-// Connects the notices of changed chats to the rest of the node.
+#include "apps/node/wiring/notice_wiring.hpp"
 
 #include "apps/node/node_impl.hpp"
 
-#include <utility>
+#include <chrono>
+#include <functional>
 
 namespace jindou::app {
 
+notice_services::notice_services(actors::node_port& node,
+                                 const actors::notice_ports& ports,
+                                 const option_values& config, node_id self,
+                                 bool restarted)
+    : self_(self),
+      changes_(node, ports),
+      watching_(node, ports, config, restarted) {
+  // nop
+}
+
+notice_services::~notice_services() {
+  watching_.stop(self_, std::chrono::seconds{2});
+}
+
+void notice_services::attach(actors::user_services& to) const {
+  to.watch = std::bind_front(&actors::watching::watch_inlet::watch, watches());
+  to.on_online = [inlet = watches(), webhooks = to.on_online](const auto& x) {
+    inlet->on_own_change(x);
+    if (webhooks)
+      webhooks(x);
+  };
+}
+
+/// Presence must see every login, so this comes before the pools and the links.
+/// The services use the pools only when a client is connected.
 void node::impl::start_notices() {
-  if (config_->client_api.addr.empty())
-    return;
-  actors::notice_ports ports{
-    sessions_,
-    stats_,
-    [of = channel_services_] { return of->next_id(); },
-    wall_clock_ms,
-    channel_services_->push,
-    [to = change_router_](const auto& x) { to->on_push(x); }};
-  notices_ = std::make_unique<actors::notice_service>(*port_, std::move(ports));
-  change_router_->make_notices(notices_->listener());
+  std::shared_ptr<actors::watching::watch_inlet> watches;
+  if (!config_->client_api.addr.empty()) {
+    const actors::notice_ports ports{
+      sessions_,
+      stats_,
+      [this] { return channel_services_->next_id(); },
+      wall_clock_ms,
+      [this](const auto& x) { pushers_->push(x); },
+      [to = change_router_](const auto& x) { to->on_push(x); }};
+    notices_ = std::make_unique<notice_services>(
+      *port_, ports, *config_, replicas_->node(), replicas_->boot() > 1);
+    change_router_->make_notices(notices_->changes());
+    watches = notices_->watches();
+  }
+  stats_->gauge("jindou_presence_watches",
+                "Number of entries in the watch lists of this node's "
+                "connections. The option client-api.watches-max limits it.",
+                "", [watches] {
+                  return watches ? static_cast<double>(watches->weight()) : 0.0;
+                });
+  if (watches && presence_)
+    presence_->parts()->presence->watch(
+      {[watches](node_id from, const auto& x) { watches->on_update(from, x); },
+       [watches](node_id node) { watches->on_link_down(node); }});
 }
 
 } // namespace jindou::app

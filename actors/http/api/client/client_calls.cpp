@@ -75,8 +75,9 @@ constexpr client_field reaction_fields[]{
 constexpr client_field reaction_feed_fields[]{
   {"channel_id"}, {"channel_type"}, {"seq"}, {"limit", 100}};
 
-constexpr client_field profile_fields[]{
-  {"channel_id"}, {"channel_type"}, {"name"}, {"logo"}, {"extra"}};
+constexpr client_field profile_fields[]{{"channel_id"}, {"channel_type"},
+                                        {"name"},       {"logo"},
+                                        {"extra"},      {"hide_presence"}};
 
 constexpr client_field channel_list_fields[]{{"channels", 100}};
 

@@ -42,7 +42,8 @@ constexpr auto keep_moved_data
                                      "/tokens/set",
                                      "/user/erase_status",
                                      "/user/export",
-                                     "/user/onlinestatus"});
+                                     "/user/onlinestatus",
+                                     "/user/presence"});
 
 bool writes_moved_data(std::string_view method, std::string_view path) {
   return method == "POST"

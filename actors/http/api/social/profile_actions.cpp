@@ -81,6 +81,7 @@ std::string description_json(const channel_description& x) {
     .text("name", x.profile.name)
     .text("logo", x.profile.logo)
     .json("extra", x.profile.extra.empty() ? "{}" : x.profile.extra)
+    .number("hide_presence", bit(x.profile.hide_presence))
     .number("member_count", chat ? 0 : x.facts.member_count)
     .number("user_group", bit(x.facts.user_group))
     .number("disband",

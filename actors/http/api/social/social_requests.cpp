@@ -129,6 +129,10 @@ command::profile_put parse_profile(json_fields& x) {
   x.refuse_if(cannot_have_profile(res.channel),
               "channel_id must name one user or channel, and must not end in "
               "____cmd");
+  res.change.hide_presence = read_setting(x, "hide_presence");
+  x.refuse_if(res.change.hide_presence
+                && res.channel.type != channel_type::person,
+              "only the profile of a user has hide_presence");
   return res;
 }
 

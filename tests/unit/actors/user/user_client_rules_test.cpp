@@ -37,6 +37,26 @@ protected:
   }
 };
 
+TEST_F(user_client_rules_test, passes_a_watch_list_to_no_channel) {
+  services->watch = [](connection_id, const auto&, std::string_view payload) {
+    return payload == "list"  ? errc::none
+           : payload == "bad" ? errc::forbidden_payload
+                              : errc::unsupported;
+  };
+  services->build_chains();
+  const auto from = log_in("u", "t");
+  const auto system = well_known::system_uid;
+  deliver("u", from,
+          {plain_send(system, "list", 1), plain_send(system, "bad", 2),
+           plain_send(system, "text", 3), plain_send("a", "list", 4)});
+  settle();
+  std::string acks;
+  for (const auto& x : from->all<wire::sendack_frame>())
+    acks += fmt::format("{}:{}:{} ", x.client_seq, x.reason, x.message_seq);
+  EXPECT_EQ(acks, "1:1:0 2:11:0 3:1:1 4:1:1 ");
+  EXPECT_EQ(submitted_to.size(), 2U);
+}
+
 TEST_F(user_client_rules_test, hides_streams_only_from_old_binary_apps) {
   for (std::uint8_t version = 1; version < 5; ++version) {
     EXPECT_TRUE(logs_in_without_streams(version, 0)) << "app";

@@ -1,0 +1,40 @@
+#include "actors/user/user_watch.hpp"
+
+#include "actors/user/user.hpp"
+#include "messages/metrics/counter.hpp"
+
+#include <cstddef>
+#include <vector>
+
+namespace jindou::actors {
+
+step watch_handler::run(sending& x) {
+  const auto& services = *x.self->services_;
+  for (std::size_t i = 0; i < x.items.size();) {
+    const auto& frame = *x.frames[i];
+    const auto may_be_command = frame.channel_id == well_known::system_uid
+                                && frame.channel_type == channel_type::person
+                                && x.items[i].verdict == errc::none;
+    const auto verdict = may_be_command
+                           ? services.watch(x.from->content.from->id(),
+                                            x.self->uid_, x.items[i].payload)
+                           : errc::unsupported;
+    if (verdict == errc::unsupported) {
+      ++i;
+      continue;
+    }
+    auto item = x.items[i];
+    item.verdict = verdict;
+    item.message_id = services.ids->next(services.now_ms());
+    if (item.verdict != errc::none)
+      services.stats->add(counter::presence_lists_rejected);
+    x.items.erase(x.items.begin() + static_cast<std::ptrdiff_t>(i));
+    x.frames.erase(x.frames.begin() + static_cast<std::ptrdiff_t>(i));
+    if (x.frames.empty())
+      x.gone = {true}; // A failure leaves no frame to retry or to quarantine.
+    acknowledge(services, *x.from, {item});
+  }
+  return step::next();
+}
+
+} // namespace jindou::actors

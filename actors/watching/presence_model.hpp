@@ -1,0 +1,47 @@
+#pragma once
+
+#include "actors/watching/last_seen_memory.hpp"
+#include "actors/watching/online_tracker.hpp"
+#include "actors/watching/watch_table.hpp"
+
+#include <cstddef>
+#include <cstdint>
+#include <string_view>
+#include <vector>
+
+namespace jindou::actors::watching {
+
+/// Everything that a node has in memory for presence. Pure.
+/// Units: `now_ms` is of the steady clock.
+struct presence_model {
+  online_tracker sessions;
+  watch_table watches;
+  last_seen_memory last_seen = {};
+
+  /// Ends the delays that are over, and passes the changes of `sessions` on.
+  void advance(std::int64_t now_ms) {
+    sessions.advance(now_ms);
+    for (const auto& [uid, state] : sessions.take_changes()) {
+      if (!state.online)
+        last_seen.note({uid, state.offline_s}, now_ms);
+      watches.on_change(uid, now_ms);
+    }
+  }
+
+  /// Returns the state of a user, without the stored time.
+  user_presence state_of(std::string_view uid) const {
+    auto res = sessions.state_of(uid);
+    if (!res.online)
+      res.offline_s = last_seen.offline_s_of(uid);
+    return res;
+  }
+
+  /// Advances, and then calls `watch_table::take`.
+  std::vector<due_notice> take_notices(std::int64_t now_ms, std::size_t limit) {
+    advance(now_ms);
+    return watches.take(now_ms, limit,
+                        [this](std::string_view uid) { return state_of(uid); });
+  }
+};
+
+} // namespace jindou::actors::watching

@@ -1,0 +1,39 @@
+#pragma once
+
+#include "actors/notices/notice_service.hpp"
+#include "actors/user/user_options.hpp"
+#include "actors/watching/watch_service.hpp"
+
+#include <memory>
+
+namespace jindou::app {
+
+/// The services that send notices: of changed chats, and of presence.
+class notice_services {
+public:
+  /// `restarted` is true unless this is the node's first start.
+  notice_services(actors::node_port& node, const actors::notice_ports& ports,
+                  const option_values& config, node_id self, bool restarted);
+  notice_services(const notice_services&) = delete;
+
+  /// It stores the last "last seen" times, so the store must still be open.
+  ~notice_services();
+
+  std::shared_ptr<chat_change_listener> changes() const {
+    return changes_.listener();
+  }
+
+  const std::shared_ptr<actors::watching::watch_inlet>& watches() const {
+    return watching_.inlet();
+  }
+
+  /// Lets the user actors pass on logins, logouts and watch lists.
+  void attach(actors::user_services& to) const;
+
+private:
+  node_id self_;
+  actors::notice_service changes_;
+  actors::watching::watch_service watching_;
+};
+
+} // namespace jindou::app
