@@ -1,5 +1,5 @@
 # Thin entries; the work is done by scripts/ and CMake.
-.PHONY: build run cluster test sanitize bench bench-peers bench-cluster bench-retention bench-search bench-client-api bench-features bench-console bench-store bench-webhooks overload endurance starts full instructions vectors crash power cluster-campaign model-campaign cluster-manual helm-test upgrade-test move-live fuzz api-fuzz deb deb-test image-test year docs format lint clean
+.PHONY: build run cluster test sanitize bench bench-peers bench-cluster bench-retention bench-search bench-client-api bench-features bench-reconnect bench-console bench-store bench-webhooks overload endurance starts full instructions vectors crash power cluster-campaign model-campaign cluster-manual helm-test upgrade-test move-live fuzz api-fuzz deb deb-test image-test year docs format lint clean
 
 build: ## programs and tests, in build/bin and build/tests, the web console and the chat page
 	@scripts/build-with-console.sh
@@ -39,6 +39,9 @@ bench-client-api: ## processor time of history in both APIs, and latency beside 
 
 bench-features: ## the chat load with read marks, reactions and watching
 	@scripts/bench-features.sh
+
+bench-reconnect: ## presence notices while 10,000 watched users reconnect
+	@scripts/bench-reconnect.sh
 
 bench-console: ## pages of the web console with a million messages; ARGS=another number
 	@scripts/bench-console.sh $(ARGS)
