@@ -76,7 +76,18 @@ protected:
     source.run(source.make(
       command::group_create{group, "ann", "ann", {"ann", "ben"}, 1, {"Team"}}));
     source.run(source.make(command::settings_put{"ben", group, true}));
-    source.run(source.make(keyed::put_row(keyed::muted_row{group, "ben"})));
+    const auto put = [this](const auto&... rows) {
+      (source.run(source.make(keyed::put_row(rows))), ...);
+    };
+    put(keyed::muted_row{group, "ben"}, keyed::upload_row{"ann", 1, 2, 3},
+        keyed::receipt_row{group, "ben", 1, 1},
+        keyed::receipt_change_row{group, 1}, keyed::last_seen_row{"ann", 5},
+        keyed::reaction_state_row{group, 1},
+        keyed::reaction_row{group, 1, false, "ben", 1, "+", 1},
+        keyed::reaction_feed_row{group, 1, 1, false, "ben"},
+        keyed::reaction_count_row{group, 1, 1},
+        keyed::mention_row{group, "ben", 1, 1},
+        keyed::mentioned_user_row{group, 1, "ben"});
     command::event_put end;
     end.channel = group;
     end.from_uid = answer.from_uid;
