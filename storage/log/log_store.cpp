@@ -129,24 +129,38 @@ result<void> log_store::close() {
 // -- a flush ------------------------------------------------------------------
 
 result<flush_report> log_store::flush(const write_batch& batch) {
+  auto res = inner_->flush(batch);
+  if (res || !is_malformed_page(res.error()) || batch.fold == nullptr
+      || batch.fold->packed.empty())
+    return res;
+  // Packing only saves space, and it touches more pages than the erasure does.
+  // A corrupt one among them must not keep removed messages on the disk.
+  auto unpacked = *batch.fold;
+  unpacked.packed.clear();
+  auto again = batch;
+  again.fold = &unpacked;
+  return inner_->flush(again);
+}
+
+result<flush_report> log_store::inner::flush(const write_batch& batch) {
   flush_report res;
-  auto tx = transaction::begin(inner_->db, transaction::kind::flush);
+  auto tx = transaction::begin(db, transaction::kind::flush);
   if (!tx)
     return tx.error();
-  inner_->next_before = inner_->next;
-  auto done = inner_->write(batch, res);
+  next_before = next;
+  auto done = write(batch, res);
   JINDOU_MUTANT_POINT("ack-before-commit",
                       kept<transaction>().emplace(std::move(*tx));
-                      inner_->committed(batch); return res);
+                      committed(batch); return res);
   if (done)
     done = tx->commit();
   if (!done) {
-    inner_->rolled_back();
+    rolled_back();
     JINDOU_MUTANT_POINT("fsync-retried", return error{fault::full, 0, 0, ""});
     return done.error();
   }
-  inner_->committed(batch);
-  if (auto there = inner_->files.look(); !there)
+  committed(batch);
+  if (auto there = files.look(); !there)
     return there.error();
   return res;
 }

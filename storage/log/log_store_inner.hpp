@@ -41,6 +41,8 @@ struct log_store::inner {
   void take_over(const start_report& report);
   result<void> read_quarantine();
 
+  /// Writes a batch in one transaction.
+  result<flush_report> flush(const write_batch& batch);
   result<void> write(const write_batch& batch, flush_report& out);
   result<void> write_cut(const state_change& cut);
   result<void> write_batch_of(const log_batch& batch, flush_report& out);

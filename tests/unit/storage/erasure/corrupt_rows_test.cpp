@@ -72,6 +72,31 @@ TEST_F(corrupt_rows_test, finds_tombstones_of_format_5_after_a_corrupt_page) {
   EXPECT_TRUE(*(expired_seqs{node.replica().rows(), row}.contains(41)));
 }
 
+TEST_F(corrupt_rows_test, erases_although_a_corrupt_page_prevents_packing) {
+  raise_level();
+  send("b", 1);
+  command::marks_put marks;
+  marks.receipts.push_back({1, "stranger", 1});
+  for (int i = 1; i <= 70; ++i) {
+    send("a", i);
+    run(marks);
+  }
+  hide("b");
+  remove();
+  node.compact();
+  corrupt_page("<a20>");
+  ASSERT_EQ(node.open(), "");
+  // A scan of the whole log would fail at the corrupt page.
+  const auto in_first_page = [this](const std::string& text) {
+    return count("log WHERE pos < 16 AND instr(rec, CAST('" + text
+                 + "' AS BLOB))");
+  };
+  ASSERT_EQ(in_first_page("<b1>"), 1);
+  sweep();
+  EXPECT_EQ(in_first_page("<b1>"), 0);
+  EXPECT_EQ(in_first_page("<a1>"), 1);
+}
+
 TEST_F(corrupt_rows_test, erases_the_messages_of_a_corrupt_channel_block) {
   fill(1, 140);
   corrupt_block(1, 1);
