@@ -11,11 +11,14 @@ const timerMaxMs = 2 ** 31;
 /** A browser opens six connections to a host. The application needs some of them too. */
 const callsMax = 4;
 
+const urlOf = (address: string, path: string) => address.replace(/\/+$/, '') + path;
+
 /** The failure of a call. */
 export class ChatError extends Error {
   /**
    * `status` is the HTTP status, or 0 if there was no response. `code` is the code of the node,
-   * or one of `network`, `no_token`, `other_user` and `closed`.
+   * or one of `network`, `no_token`, `other_user`, `closed`, `not_watching`, `upload_failed`,
+   * `cancelled` and `unknown_file`.
    */
   constructor(readonly status: number, readonly code: string, message: string) {
     super(message);
@@ -28,6 +31,10 @@ export class ChatError extends Error {
     return code !== 'closed' && (status === 0 || status === 429 || status >= 500);
   }
 }
+
+/** Returns true if background work must not repeat the call that has failed with `error`. */
+export const isFinal = (error: unknown): boolean =>
+  !(error instanceof ChatError && (error.temporary || error.status === 401));
 
 export type TokenSource = () => string | Promise<string>;
 
@@ -87,6 +94,14 @@ export class ClientApi {
         await new Promise((done) => setTimeout(done, backoff(failures)));
       }
     }
+  }
+
+  /** Makes a call that outlives `close` and the page. Its result is ignored. */
+  callInParting(path: string, body: object): void {
+    const send = this.options.fetch ?? fetch;
+    this.token().then((token) => send(urlOf(this.address, path), { method: 'POST', keepalive: true,
+      headers: this.headers(token), body: JSON.stringify(body),
+      signal: AbortSignal.timeout(responseWaitMs) })).catch(() => undefined);
   }
 
   close(): void {
@@ -164,7 +179,7 @@ export class ClientApi {
     const request = { method: 'POST', headers: this.headers(token), body: JSON.stringify(body) };
     const { response, text } = await this.timed('network', async (signal) => {
       const send = this.options.fetch ?? fetch;
-      const response = await send(address.replace(/\/+$/, '') + path, { ...request, signal });
+      const response = await send(urlOf(address, path), { ...request, signal });
       return { response, text: await response.text() };
     }).catch((error: unknown) => {
       this.avoid(address);

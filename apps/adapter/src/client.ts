@@ -1,15 +1,18 @@
 import type * as Library from 'wukongimjssdk';
 
 import { ChatError } from './api.js';
+import { payloadOfFile } from './logic/attachments.js';
 import { chatKey, chatOf, named, type Named, person, randomId } from './logic/ids.js';
 import { messageOfRow, type MessageRow, recalled } from './logic/messages.js';
 import { typingCommand } from './logic/notices.js';
-import { commandType, replyTo, textType, toBase64, utf8 } from './logic/payloads.js';
+import { commandType, mentionField, replyTo, textType, toBase64, utf8 } from './logic/payloads.js';
 import type { Session } from './session.js';
 import { roles } from './sync/directory.js';
+import { upload } from './sync/uploads.js';
 import type {
-  Chat, ChatId, ChatMessage, ChatSummary, Events, Member, Payload, Profile, Role, SearchPage,
-  Settings, Status, Timeline,
+  Chat, ChatId, ChatMessage, ChatSummary, Events, FileOptions, Member, Payload, Presence, Profile,
+  ProfileChanges, Reaction, Receipt, Role, SearchPage, SendOptions, Settings, Status, Timeline,
+  UploadOptions, Watch,
 } from './types.js';
 
 const searchRows = 20;
@@ -64,6 +67,34 @@ export class Client implements Chat {
     return this.cached(`typing ${chatKey(chat)}`, () => this.stateOf(chat).typing.uids(Date.now()));
   }
 
+  reactions({ chat, seq }: Pick<ChatMessage, 'chat' | 'seq'>): readonly Reaction[] {
+    return this.stateOf(chat).reactions.of(seq);
+  }
+
+  receipt({ chat, seq, mine }: ChatMessage): Receipt | undefined {
+    if (!mine || seq === 0)
+      return undefined;
+    const { state: { receipts }, feedback } = this.session.list.of(chat);
+    if (!receipts.wanted) {
+      receipts.wanted = true;
+      feedback.check();
+    }
+    return this.cached(`receipt ${seq} ${chatKey(chat)}`, () => receipts.of(seq, this.uid));
+  }
+
+  presence(uid: string): Presence | undefined {
+    this.profile(uid); // It says at once when the user hides their presence.
+    return this.session.presence(uid);
+  }
+
+  fileBytesMax(): number {
+    return this.session.files.bytesMax();
+  }
+
+  fileUrl({ chat, file }: ChatMessage): string | undefined {
+    return file ? this.session.files.url({ chat, key: file.key, name: file.name }) : '';
+  }
+
   async open(chat: ChatId, around?: number): Promise<void> {
     await this.session.list.ready();
     await this.session.list.of(chat).open(around);
@@ -77,8 +108,12 @@ export class Client implements Chat {
     return this.session.list.of(chat).loadNewer();
   }
 
-  markRead(chat: ChatId): void {
-    this.session.list.find(chat)?.markRead();
+  markRead(chat: ChatId, seq?: number): void {
+    this.session.markRead(chat, seq);
+  }
+
+  watch(users: readonly Watch[]): void {
+    this.session.watcher.watch(users);
   }
 
   async search(text: string, { chat, page = 1 }: { chat?: ChatId; page?: number } = {}) {
@@ -91,12 +126,27 @@ export class Client implements Chat {
     return { messages, total: found.total, more: page * searchRows < found.total } as SearchPage;
   }
 
-  send(chat: ChatId, content: string | Payload, options: { replyTo?: ChatMessage } = {}) {
+  send(chat: ChatId, content: string | Payload, options: SendOptions = {}) {
     const quoted = options.replyTo;
     return this.sendPayload(chat, {
       ...typeof content === 'string' ? { type: textType, content } : content,
       ...quoted && { reply: replyTo(quoted, this.profile(quoted.from).name) },
+      ...options.mention && { mention: mentionField(options.mention) },
     });
+  }
+
+  async sendFile(chat: ChatId, file: Blob, options: FileOptions = {}): Promise<ChatMessage> {
+    const key = await this.upload(chat, file, options);
+    const name = options.name ?? (file as File).name;
+    return this.send(chat, payloadOfFile(key, file, { ...options, name }), options);
+  }
+
+  upload(chat: ChatId, file: Blob, options: UploadOptions = {}): Promise<string> {
+    return upload(this.session.api, chat, file, options);
+  }
+
+  link(chat: ChatId, key: string, name?: string): Promise<string> {
+    return this.session.files.freshUrl(chat, key, name);
   }
 
   resend(message: ChatMessage): void {
@@ -112,14 +162,15 @@ export class Client implements Chat {
     this.session.changed();
   }
 
-  async edit(message: ChatMessage, text: string): Promise<void> {
+  async edit(message: ChatMessage, text: string, { mention }: SendOptions = {}): Promise<void> {
     const loader = this.session.list.of(message.chat);
     try {
       await this.call('/message/update', {
         ...named(message.chat), message_id: message.id, request_id: randomId(),
         expected_version: String(message.version),
         expected_content_epoch: this.session.api.epoch ?? '0',
-        payload: toBase64(bytesOf({ type: textType, ...message.payload, content: text })),
+        payload: toBase64(bytesOf({ type: textType, ...message.payload, content: text,
+          ...mention && { mention: mentionField(mention) } })),
       });
     } catch (error) {
       if (error instanceof ChatError && error.code === 'version_conflict')
@@ -145,6 +196,14 @@ export class Client implements Chat {
     }
   }
 
+  async react(message: ChatMessage, emoji: string): Promise<void> {
+    const loader = this.session.list.of(message.chat);
+    const { seq } = await loader.inOrder(() => this.session.api.call<{ seq: number }>(
+      '/reaction/set', { ...named(message.chat), message_id: message.id, emoji }));
+    if (!loader.state.find(message.seq)?.recalled)
+      loader.state.react({ message_seq: message.seq, uid: this.uid, emoji, seq });
+  }
+
   sendTyping(chat: ChatId): void {
     if (this.status !== 'online' || !this.stateOf(chat).typing.announces(Date.now()))
       return;
@@ -164,9 +223,10 @@ export class Client implements Chat {
     this.session.changed();
   }
 
-  async changeProfile(chat: ChatId, changes: { name?: string; logo?: string; extra?: unknown }) {
-    const { name, logo, extra } = changes;
-    await this.call('/channel/profile', { ...named(chat), name, logo, extra });
+  async changeProfile(chat: ChatId, changes: ProfileChanges): Promise<void> {
+    const { name, logo, extra, hidePresence } = changes;
+    await this.call('/channel/profile',
+      { ...named(chat), name, logo, extra, hide_presence: flag(hidePresence) });
     this.session.directory.profileChanged(chat);
   }
 

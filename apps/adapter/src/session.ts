@@ -2,11 +2,12 @@ import type * as Library from 'wukongimjssdk';
 
 import type { ClientApi } from './api.js';
 import { Listeners } from './listeners.js';
-import { chatKey, chatOf, type Named, personType } from './logic/ids.js';
+import { chatKey, chatOf, type Named, person, personType } from './logic/ids.js';
+import type { ReceiptRow } from './logic/marks.js';
 import { messageOf } from './logic/messages.js';
-import { commandOf } from './logic/notices.js';
+import { commandOf, type Notice } from './logic/notices.js';
 import { success } from './logic/outbox.js';
-import { textOr } from './logic/payloads.js';
+import { textOr, utf8 } from './logic/payloads.js';
 import { typingMs } from './logic/typing.js';
 import { Connection } from './sdk/connection.js';
 import { Patches } from './sdk/patches.js';
@@ -16,8 +17,11 @@ import { Sender } from './sdk/sender.js';
 import { ChatList } from './sync/chat_list.js';
 import type { ChatLoader } from './sync/chat_loader.js';
 import { Directory } from './sync/directory.js';
+import { Files } from './sync/files.js';
 import type { Host } from './sync/job.js';
-import type { ChatId, ChatMessage, ChatSummary, Payload, Status } from './types.js';
+import { MarkReporter } from './sync/mark_reporter.js';
+import { Watcher } from './sync/watcher.js';
+import type { ChatId, ChatMessage, ChatSummary, Payload, Presence, Status } from './types.js';
 
 const chatOfPacket = (x: Library.SendPacket): ChatId => ({ id: x.channelID, type: x.channelType });
 
@@ -27,11 +31,14 @@ export class Session implements Host {
   readonly listeners = new Listeners();
   readonly list: ChatList;
   readonly directory: Directory;
+  readonly files: Files;
+  readonly watcher: Watcher;
   readonly provider: Provider;
   readonly connection: Connection;
   /** The results of the getters since the last change. */
   readonly cache = new Map<string, unknown>();
   private readonly sender: Sender;
+  private readonly marks: MarkReporter;
   private readonly patches = new Patches();
   private notifying = false;
 
@@ -42,6 +49,10 @@ export class Session implements Host {
       uid: () => api.uid,
       onMessage: (x, sentHere) => this.onReleased(x, sentHere),
       onUpdate: (x) => this.listeners.emit('update', x),
+      onReaction: (chat, seq) => {
+        this.changed();
+        this.listeners.emit('reaction', { chat, seq });
+      },
       onRow: (chat, changes) => this.onRow(chat, changes),
       onRemoved: (chat) => this.listeners.emit('removed', chat),
       onSynced: () => this.connected() && this.enter('online'),
@@ -50,9 +61,19 @@ export class Session implements Host {
       onProfile: (chat) => guard(() => this.provider.showProfile(chat)),
       onMembers: (group, members) => guard(() => this.provider.showMembers(group, members)),
     });
+    this.files = new Files(api, this);
+    this.marks = new MarkReporter(api, this, () => this.list.all().map((x) => x.state));
+    this.watcher = new Watcher(this, {
+      command: (to, payload) =>
+        this.sender.resultOf(this.provider.send(to, utf8(JSON.stringify(payload)), false)),
+      onPresence: (uid) => {
+        this.changed();
+        guard(() => this.provider.showProfile(person(uid)));
+      },
+    });
     this.provider = new Provider(library, { api, list: this.list, directory: this.directory,
-      summary: (chat) => this.summary(chat),
-      markRead: (chat) => this.list.find(chat)?.markRead() });
+      summary: (chat) => this.summary(chat), markRead: (chat, seq) => this.markRead(chat, seq),
+      presence: (uid) => this.presence(uid), onError });
     this.connection = new Connection(library, api,
       { onLogin: () => this.onLogin(), onDown: (x) => this.enter(x), onError }, socketUrl);
     this.sender = new Sender(library, this.connection,
@@ -80,6 +101,7 @@ export class Session implements Host {
     this.notifying = true;
     queueMicrotask(() => {
       this.notifying = false;
+      this.marks.check();
       if (this.status !== 'closed')
         this.listeners.guard(() => this.provider.showConversations());
       this.listeners.emitChange();
@@ -95,16 +117,33 @@ export class Session implements Host {
     const { state } = this.list.of(chat);
     const { last } = state;
     return { ...this.directory.knownProfile(chat), ...state.settings, chat: state.chat, last,
-      key: chatKey(chat), unread: state.unread.value, time: Math.max(state.time, last?.time ?? 0) };
+      key: chatKey(chat), unread: state.unread.value, time: Math.max(state.time, last?.time ?? 0),
+      mentions: state.mentions.after(state.unread.readTo) };
+  }
+
+  markRead(chat: ChatId, seq?: number): void {
+    const state = this.list.find(chat)?.state;
+    if (state?.markRead(seq))
+      this.changed();
+    else if (state?.marks.due)
+      this.marks.check();
+  }
+
+  presence(uid: string): Presence | undefined {
+    const hidden = this.directory.knownProfile(person(uid)).hidePresence;
+    return hidden || !this.connected() ? undefined : this.watcher.watches.of(uid);
   }
 
   close(): void {
     if (this.status === 'closed')
       return;
+    this.marks.stop();
     this.connection.stop('closed');
     this.api.close();
     this.list.stop();
     this.directory.stop();
+    this.files.stop();
+    this.watcher.stop();
     this.patches.undo();
   }
 
@@ -120,6 +159,8 @@ export class Session implements Host {
     this.sender.flush();
     this.list.loggedIn();
     this.directory.loggedIn((chat) => this.list.find(chat)?.state.listed ?? false);
+    this.files.loggedIn();
+    this.watcher.repeat();
   }
 
   /** Changes a chat, and starts the calls that it needs then. */
@@ -136,6 +177,7 @@ export class Session implements Host {
 
   private onReleased(message: ChatMessage, sentHere: boolean): void {
     this.changed();
+    this.watcher.onMessage(message.from, message.chat);
     // A message with the flag syncOnce was passed on when it was pushed.
     if (message.flags.syncOnce || commandOf(message).kind === 'forged')
       return;
@@ -150,18 +192,27 @@ export class Session implements Host {
     if (command.kind === 'forged')
       return;
     if (command.kind === 'notice')
-      this.onNotice(command.name, command.chat);
+      this.onNotice(command);
     if (command.kind === 'typing' && !message.mine)
       this.onTyping(message);
     this.listeners.guard(() => this.provider.announce(message));
   }
 
-  /** A notice is only a hint. The conversation sync says what has changed. */
-  private onNotice(name: string, chat?: ChatId): void {
-    if (chat && name === 'channelUpdate')
+  /** Most notices are only hints, and the conversation sync says what has changed. */
+  private onNotice({ name, chat, param }: Notice): void {
+    const state = chat && this.list.find(chat)?.state;
+    if (name === 'onlineStatus') {
+      this.watcher.onNotice(param);
+    } else if (chat && name === 'channelUpdate') {
       this.directory.profileChanged(chat);
-    else
+      this.watcher.onChatChanged(chat);
+    } else if (state?.listed && name === 'syncReceipts') {
+      this.touch(state.chat, () => state.receipts.raise(param.receipts as ReceiptRow[]));
+    } else if (state?.listed && name === 'syncMessageReaction') {
+      this.touch(state.chat, () => { state.reactions.stale = true; });
+    } else if (name !== 'unreadClear' || !state?.knowsReading(param)) {
       this.list.request();
+    }
   }
 
   private onTyping({ chat, from }: ChatMessage): void {
@@ -173,8 +224,10 @@ export class Session implements Host {
   private onRow(chat: ChatId, changes: readonly string[]): void {
     if (changes.includes('profile'))
       this.directory.profileChanged(chat);
-    if (changes.includes('members') && chat.type !== personType)
+    if (changes.includes('members') && chat.type !== personType) {
       this.directory.membersChanged(chat);
+      this.watcher.onChatChanged(chat);
+    }
     this.changed();
   }
 

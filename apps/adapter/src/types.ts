@@ -20,6 +20,71 @@ export interface Quote {
   readonly recalled: boolean;
 }
 
+/** The users that a message mentions. `all` stands for all members. */
+export interface Mention {
+  readonly uids: readonly string[];
+  readonly all: boolean;
+}
+
+/** A picture or a file in the bucket. The sender has stated all values. Unknown ones are 0. */
+export interface Attachment {
+  readonly key: string;
+  readonly name: string;
+  readonly size: number;
+  readonly picture: boolean;
+  readonly width: number;
+  readonly height: number;
+}
+
+export interface MessageRef {
+  readonly id: string;
+  readonly seq: number;
+}
+
+/** The users who have reacted to a message with the same emoji, which can be any short text. */
+export interface Reaction {
+  readonly emoji: string;
+  readonly uids: readonly string[];
+}
+
+/** The uids of the other members, by how far a message has come. Each is in one list. */
+export interface Receipt {
+  readonly read: readonly string[];
+  readonly delivered: readonly string[];
+  readonly waiting: readonly string[];
+}
+
+/** A user, and a chat in which that user has written. The default is the one-to-one chat. */
+export interface Watch {
+  readonly uid: string;
+  readonly chat?: ChatId;
+}
+
+export interface Presence {
+  readonly online: boolean;
+  /** Milliseconds since 1970. It is 0 while the user is online, and if it is not known. */
+  readonly lastSeen: number;
+}
+
+export interface SendOptions {
+  readonly replyTo?: ChatMessage;
+  readonly mention?: Partial<Mention>;
+}
+
+export interface UploadOptions {
+  /** Gets a number from 0 to 1. It is called only in browsers. */
+  readonly onProgress?: (part: number) => void;
+  readonly signal?: AbortSignal;
+}
+
+export interface FileOptions extends SendOptions, UploadOptions {
+  /** The default is the name of the `File`. */
+  readonly name?: string;
+  /** The size of a picture in pixels, with which receivers can reserve its place. */
+  readonly width?: number;
+  readonly height?: number;
+}
+
 export interface ChatMessage {
   /** Is unique in its chat, and stays the same when a message is acknowledged. */
   readonly key: string;
@@ -41,6 +106,10 @@ export interface ChatMessage {
   /** Is undefined if the message is recalled, or its payload is not a JSON object. */
   readonly payload?: Payload;
   readonly reply?: Quote;
+  readonly mention?: Mention;
+  /** Is true if another user mentions this user, or all members. */
+  readonly mentionsMe: boolean;
+  readonly file?: Attachment;
   readonly edited: boolean;
   readonly recalled: boolean;
   /** Counts the edits and the recall. */
@@ -59,7 +128,11 @@ export interface Profile {
   readonly logo: string;
   readonly memberCount: number;
   readonly extra?: unknown;
+  /** Is true if the user lets nobody see whether they are online. */
+  readonly hidePresence: boolean;
 }
+
+export type ProfileChanges = Partial<Omit<Profile, 'memberCount'>>;
 
 export interface Settings {
   readonly mute: boolean;
@@ -73,6 +146,8 @@ export interface ChatSummary extends Profile, Settings {
   /** Is unique among the chats. */
   readonly key: string;
   readonly unread: number;
+  /** The ten newest unread messages that mention the user, newest first. */
+  readonly mentions: readonly MessageRef[];
   /** The newest message, for the preview. If it is recalled, it has no text. */
   readonly last?: ChatMessage;
   /** The time of the last activity, in milliseconds since 1970. */
@@ -118,6 +193,8 @@ export interface Events {
   message: ChatMessage;
   /** A stored message was edited or recalled, or its stream has changed. */
   update: ChatMessage;
+  /** The reactions to the message `seq` have changed. Get them with `reactions`. */
+  reaction: { readonly chat: ChatId; readonly seq: number };
   /** The user has left a chat, was removed from it, or has deleted it. */
   removed: ChatId;
   status: Status;
@@ -162,30 +239,49 @@ export interface Chat {
   members(group: ChatId): readonly Member[];
   /** The uids of the other users who are typing. */
   typing(chat: ChatId): readonly string[];
+  reactions(message: Pick<ChatMessage, 'chat' | 'seq'>): readonly Reaction[];
+  /** Only own stored messages have one, and only in chats of up to `receipts.members-max`. */
+  receipt(message: ChatMessage): Receipt | undefined;
+  /** Is undefined if the user is not watched, the watch is forbidden, or this device is offline. */
+  presence(uid: string): Presence | undefined;
+  /** The size of the largest file that the user can send. It is 0 without a bucket. */
+  fileBytesMax(): number;
+  /** The address of a message's file. It is undefined while it loads, and empty if it has none. */
+  fileUrl(message: ChatMessage): string | undefined;
 
   /** Loads the newest messages, or those around the sequence number `around`. */
   open(chat: ChatId, around?: number): Promise<void>;
   loadOlder(chat: ChatId): Promise<void>;
   loadNewer(chat: ChatId): Promise<void>;
-  /** Sets the unread count to 0 on all devices. It is cheap to call this often. */
-  markRead(chat: ChatId): void;
+  /** Marks the messages that this device has, or those up to `seq`. It is cheap to call often. */
+  markRead(chat: ChatId, seq?: number): void;
+  /** Replaces the list of users whose presence is wanted. Only the first 200 count. */
+  watch(users: readonly Watch[]): void;
   search(text: string, options?: { chat?: ChatId; page?: number }): Promise<SearchPage>;
 
   /** Sends a text or another payload. While offline, the message waits in state `sending`. */
-  send(chat: ChatId, content: string | Payload, options?: { replyTo?: ChatMessage }): ChatMessage;
+  send(chat: ChatId, content: string | Payload, options?: SendOptions): ChatMessage;
+  /** Uploads a picture or a file, and then sends a message with its key. */
+  sendFile(chat: ChatId, file: Blob, options?: FileOptions): Promise<ChatMessage>;
+  /** Only uploads, for a payload of your own. Returns the key. */
+  upload(chat: ChatId, file: Blob, options?: UploadOptions): Promise<string>;
+  /** Returns an address for a key, which lasts an hour. A browser saves the file as `name`. */
+  link(chat: ChatId, key: string, name?: string): Promise<string>;
   /** Sends a failed message again. The node stores it at most once. */
   resend(message: ChatMessage): void;
   /** Removes a failed message. */
   discard(message: ChatMessage): void;
-  edit(message: ChatMessage, text: string): Promise<void>;
+  /** Without `mention`, the message keeps its mentions. */
+  edit(message: ChatMessage, text: string, options?: Pick<SendOptions, 'mention'>): Promise<void>;
+  /** Replaces the user's reaction to a message. An empty `emoji` removes it. */
+  react(message: ChatMessage, emoji: string): Promise<void>;
   recall(message: ChatMessage): Promise<void>;
   /** Call this at each key press. The adapter limits the rate. */
   sendTyping(chat: ChatId): void;
 
   changeSettings(chat: ChatId, changes: Partial<Settings>): Promise<void>;
   /** Changes the profile of a group, or the user's own with `person(uid)`. */
-  changeProfile(
-    chat: ChatId, changes: { name?: string; logo?: string; extra?: unknown }): Promise<void>;
+  changeProfile(chat: ChatId, changes: ProfileChanges): Promise<void>;
   /** Hides a chat and its messages from this user, until it gets a new message. */
   deleteChat(chat: ChatId): Promise<void>;
   createGroup(name: string, uids: readonly string[]): Promise<ChatId>;

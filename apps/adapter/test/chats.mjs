@@ -25,6 +25,7 @@ export function chatState(type = 1) {
     uid: () => 'me',
     onMessage: (x, sentHere) => heard.push({ ...x, sentHere }),
     onUpdate: (x) => updates.push(x),
+    onReaction: () => {},
   });
   return { state, heard, updates };
 }

@@ -21,9 +21,9 @@ async function viewOf(chat) {
     await chat.open(id);
     while (chat.timeline(id).hasOlder)
       await chat.loadOlder(id);
-    const { name, unread, pinned, last } = chat.summary(id);
-    view.push([name, unread, pinned, last?.seq, last?.text,
-      chat.timeline(id).messages.map((x) => `${x.seq} ${x.recalled || x.text}`)]);
+    const { name, unread, mentions, pinned, last } = chat.summary(id);
+    view.push([name, unread, mentions, pinned, last?.seq, last?.text,
+      chat.timeline(id).messages.map((x) => [x.seq, x.recalled || x.text, chat.reactions(x)])]);
   }
   return view;
 }
@@ -46,11 +46,13 @@ it(`ends with the state of the node after random changes (seed ${seed})`, async 
   const take = () => editable.splice(below(editable.length || 1), 1)[0];
   const write = async (text) =>
     editable.push(await say(ann, pick([person('ben'), team, club]), text));
+  const react = () => editable.length > 0 && ann.react(pick(editable), pick(['👍', '🎉', '']));
   const own = [];
   const changes = [write, write, write, write, write,
     (text) => own.push(ben.send(team, text).text),
     (text) => say(tab, pick(ofBen), text),
-    (text) => editable.length > 0 && ann.edit(take(), text),
+    (text) => editable.length > 0 && ann.edit(take(), text, { mention: { all: below(2) === 0 } }),
+    react, react,
     () => editable.length > 0 && ann.recall(take()),
     () => pick([ben, tab]).markRead(pick(ofBen)),
     () => tab.changeSettings(pick(ofBen), { pinned: below(2) === 0 }),

@@ -1,6 +1,9 @@
 import type { ChatId, ChatMessage, Payload, Settings, Timeline } from '../types.js';
 import { type Named, personType } from './ids.js';
+import { OwnMarks, Receipts } from './marks.js';
+import { Mentions } from './mentions.js';
 import { differs, later, messageOfRow, type MessageRow, streamTextOf } from './messages.js';
+import { type ReactionRow, Reactions } from './reactions.js';
 import { Sequencer } from './sequencer.js';
 import { Streams } from './streams.js';
 import { Typing } from './typing.js';
@@ -17,6 +20,8 @@ export interface ConversationRow extends Named {
   recents?: MessageRow[] | null;
   changes: string[];
   extra_version: number;
+  reaction_seq?: number;
+  mentions?: { message_id: string; message_seq: number }[];
   hidden_to_seq?: number;
   deleted_to_seq?: number;
   mute?: number;
@@ -29,6 +34,7 @@ export interface ChatObserver {
   /** `sentHere` is true for a message that this connection has sent. */
   onMessage(message: ChatMessage, sentHere: boolean): void;
   onUpdate(message: ChatMessage): void;
+  onReaction(chat: ChatId, seq: number): void;
 }
 
 /** All that is known of one chat. It takes pushes and responses in any order. */
@@ -38,6 +44,10 @@ export class ChatState {
   readonly unread = new UnreadCount();
   readonly streams = new Streams();
   readonly typing = new Typing();
+  readonly marks = new OwnMarks();
+  readonly receipts = new Receipts();
+  readonly reactions = new Reactions();
+  readonly mentions = new Mentions();
   settings: Settings = { mute: false, pinned: false, draft: '' };
   /** Is true if the chat is in the user's list of conversations. */
   listed = false;
@@ -74,8 +84,9 @@ export class ChatState {
       loaded: window.loaded, hasOlder: window.hasOlder, hasNewer };
   }
 
-  /** Converts a row of this chat. */
+  /** Converts a row of this chat, and takes its reactions. */
   read(row: MessageRow): ChatMessage {
+    row.reactions?.forEach((x) => this.reactions.apply(x));
     const message = messageOfRow(this.chat, row, this.observer.uid());
     return this.withOwnKey(this.streams.complete(message, streamTextOf(row)));
   }
@@ -89,6 +100,7 @@ export class ChatState {
       this.sequencer.start(Math.max(hiddenTo, first ? row.last_msg_seq : joinedAt));
       // The feed of changes starts here, so it would not correct a copy that was pushed earlier.
       this.extraVersion = row.extra_version;
+      this.reactions.position = row.reaction_seq ?? 0;
       this.sequencer.forgetHeld();
     }
     // A message that came after the deletion has arrived before the removal did.
@@ -108,7 +120,33 @@ export class ChatState {
       this.preview(message);
       this.store(message);
     }
+    this.reportFeedback(row, first);
     this.release();
+  }
+
+  /** Marks the messages as read that were released, up to `seq`. Returns true if any was unread. */
+  markRead(seq = Infinity): boolean {
+    const through = Math.min(seq, this.sequencer.released ?? 0);
+    const before = this.unread.readTo;
+    this.unread.read(through);
+    this.marks.read(through);
+    return through > before;
+  }
+
+  /** Returns true if the notice `unreadClear` only repeats what this device has reported. */
+  knowsReading({ unread, readed_to_msg_seq: readTo, deleted_to_seq: deletedTo }: Payload): boolean {
+    return unread === this.unread.value && readTo === this.unread.readTo
+      && Number(deletedTo) <= Math.min(this.hiddenTo, readTo - 1);
+  }
+
+  /** Takes a change of a reaction. */
+  react(row: ReactionRow): void {
+    if (row.message_seq > this.hiddenTo && this.reactions.apply(row))
+      this.announceReactions(row.message_seq);
+  }
+
+  announceReactions(seq: number): void {
+    this.observer.onReaction(this.chat, seq);
   }
 
   /** Takes a pushed message. */
@@ -132,8 +170,11 @@ export class ChatState {
   revise(message: ChatMessage): void {
     if (message.seq <= this.hiddenTo)
       return;
-    if (message.recalled)
+    if (message.recalled) {
       this.unread.recall(message.seq);
+      this.reactions.drop(message.seq);
+    }
+    this.mentions.revise(message);
     this.store(message);
     if (message.seq <= (this.sequencer.released ?? 0) && !message.flags.command)
       this.observer.onUpdate(this.find(message.seq) ?? message);
@@ -157,6 +198,7 @@ export class ChatState {
       return;
     this.hiddenTo = seq;
     this.window.dropThrough(seq);
+    this.reactions.dropThrough(seq);
     this.unread.read(seq);
     if (this.sequencer.released !== undefined)
       this.sequencer.settle([], seq);
@@ -170,6 +212,7 @@ export class ChatState {
     this.newest = undefined;
     this.droppedTo = this.sequencer.released ?? 0;
     this.unread.forget();
+    this.mentions.forget();
     if (this.window.loaded)
       this.window.replace([], false, this.droppedTo);
   }
@@ -194,10 +237,24 @@ export class ChatState {
       // A late push must not bring a removed chat back. The node says when it has returned.
       this.listed ||= sentHere || this.droppedTo === undefined;
       this.count(message);
+      // The node counts an answer as reading, but stores no receipt for it.
+      if (sentHere)
+        this.marks.read(message.seq);
       if (!message.recalled)
         this.observer.onMessage(message, sentHere);
     }
     this.settlePending();
+  }
+
+  private reportFeedback(row: ConversationRow, first: boolean): void {
+    this.mentions.report((row.mentions ?? []).map((x) =>
+      ({ id: x.message_id, seq: x.message_seq })), row.last_msg_seq);
+    this.reactions.stale ||= (row.reaction_seq ?? 0) > this.reactions.position;
+    this.receipts.stale ||= row.changes.includes('receipts') || row.changes.includes('members');
+    if (row.unread > 0)
+      this.marks.deliver(row.last_msg_seq);
+    else if (first)
+      this.marks.expect(row.last_msg_seq);
   }
 
   private store(message: ChatMessage): void {
@@ -210,9 +267,13 @@ export class ChatState {
   private count(message: ChatMessage): void {
     this.preview(message);
     this.typing.stop(message.from);
-    if (message.mine)
+    if (message.mine) {
       this.unread.read(message.seq);
-    else if (!message.recalled)
+      return;
+    }
+    this.marks.deliver(message.seq);
+    this.mentions.arrive(message);
+    if (!message.recalled)
       this.unread.arrive(message.seq);
   }
 

@@ -1,6 +1,7 @@
 // Makes a `ChatMessage` from a push, from a row of the client API, or from a SEND.
 import type { ChatId, ChatMessage, StreamState } from '../types.js';
 import { commandType, contentOf, fromBase64, textIn } from './payloads.js';
+import type { ReactionRow } from './reactions.js';
 
 const streamBit = 0x02;
 
@@ -17,6 +18,7 @@ export interface MessageRow {
   version?: string;
   is_deleted?: number;
   stream_data?: string;
+  reactions?: ReactionRow[];
   event_meta?: { completed?: boolean; events?: { event_key: string; status: StreamState }[] };
 }
 
@@ -37,11 +39,13 @@ export function messageOf(envelope: Envelope, bytes: Uint8Array, uid: string): C
   const { setting, redDot, syncOnce, noPersist = false, ...identity } = envelope;
   const content = contentOf(bytes);
   const command = syncOnce || content.payload?.type === commandType;
+  const { all = false, uids = [] } = content.mention ?? {};
   return {
     ...identity,
     ...content,
     key: `#${envelope.seq}`,
     mine: envelope.from === uid,
+    mentionsMe: envelope.from !== uid && !command && (all || uids.includes(uid)),
     state: 'sent',
     edited: false,
     recalled: false,
@@ -83,7 +87,7 @@ export function messageOfRow(chat: ChatId, row: MessageRow, uid: string): ChatMe
 
 export const recalled = (message: ChatMessage): ChatMessage => ({
   ...message, recalled: true, edited: false, text: '', payload: undefined, reply: undefined,
-  stream: undefined,
+  stream: undefined, mention: undefined, mentionsMe: false, file: undefined,
 });
 
 /**

@@ -1,4 +1,4 @@
-import type { ChatId, ChatMessage } from '../types.js';
+import type { ChatId, ChatMessage, Payload } from '../types.js';
 import { commandType, isObject, textOr } from './payloads.js';
 
 export const typingCommand = 'typing';
@@ -8,8 +8,15 @@ const noticeNames = new Set(['syncMessageExtra', 'channelUpdate', 'memberUpdate'
   'syncConversationExtra', 'conversationUpdate', 'syncReceipts', 'syncMessageReaction',
   'onlineStatus']);
 
+export interface Notice {
+  kind: 'notice';
+  name: string;
+  chat?: ChatId;
+  param: Payload;
+}
+
 export type Command =
-  | { kind: 'notice'; name: string; chat?: ChatId }
+  | Notice
   | { kind: 'typing' | 'forged' | 'other' };
 
 /** Says what a command means. The node shows its own sender as empty, which no client can do. */
@@ -21,8 +28,8 @@ export function commandOf({ payload, from }: Pick<ChatMessage, 'payload' | 'from
     return { kind: 'other' };
   if (from !== '')
     return { kind: 'forged' };
-  const { channel_id: id, channel_type: type } = isObject(payload?.param) ? payload.param : {} as
-    Record<string, unknown>;
+  const param: Payload = isObject(payload?.param) ? payload.param : {};
+  const { channel_id: id, channel_type: type } = param;
   const chat = typeof id === 'string' && typeof type === 'number' ? { id, type } : undefined;
-  return { kind: 'notice', name, chat };
+  return { kind: 'notice', name, chat, param };
 }

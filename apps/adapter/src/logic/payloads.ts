@@ -1,11 +1,15 @@
 // Reads and writes payloads. Another user can send any bytes, so nothing here throws on input.
-import type { ChatMessage, Payload, Quote } from '../types.js';
+import type { ChatMessage, Mention, Payload, Quote } from '../types.js';
+import { attachmentIn } from './attachments.js';
 
 export const textType = 1;
 export const commandType = 99;
 
 /** A reply carries this many characters of the message that it answers. */
 const quoteLengthMax = 200;
+
+/** The node notes this many uids of a message. */
+const mentionedMax = 50;
 
 export const isObject = (x: unknown): x is Payload =>
   typeof x === 'object' && x !== null && !Array.isArray(x);
@@ -50,13 +54,30 @@ function quoteIn(reply: unknown): Quote | undefined {
   return { seq: reply.message_seq, from: textOr(reply.from_uid), text, recalled: false };
 }
 
-export type Content = Pick<ChatMessage, 'text' | 'payload' | 'reply'>;
+function mentionIn(mention: unknown): Mention | undefined {
+  if (!isObject(mention))
+    return undefined;
+  const listed: unknown[] = Array.isArray(mention.uids) ? mention.uids : [];
+  const uids = [...new Set(listed.map((x) => textOr(x)).filter((x) => x))].slice(0, mentionedMax);
+  const all = mention.all === 1 || mention.all === true;
+  return all || uids.length > 0 ? { uids, all } : undefined;
+}
+
+/** Returns the field `mention` in the form that the WuKongIM SDKs use. */
+export const mentionField = ({ uids = [], all }: Partial<Mention>): Payload | undefined =>
+  all || uids.length > 0 ? { uids, all: Number(!!all) } : undefined;
+
+/** The text by which a reply shows a message. */
+export const quoteTextOf = (x: ChatMessage): string => x.text || (x.file?.name ?? '');
+
+export type Content = Pick<ChatMessage, 'text' | 'payload' | 'reply' | 'mention' | 'file'>;
 
 export function contentOf(bytes: Uint8Array): Content {
   const text = textIn(bytes);
   const payload = objectIn(text);
   return payload
-    ? { text: textOr(payload.content), payload, reply: quoteIn(payload.reply) }
+    ? { text: textOr(payload.content), payload, reply: quoteIn(payload.reply),
+      mention: mentionIn(payload.mention), file: attachmentIn(payload) }
     : { text, payload: undefined, reply: undefined };
 }
 
@@ -66,5 +87,6 @@ export const replyTo = (message: ChatMessage, senderName: string): Payload => ({
   message_seq: message.seq,
   from_uid: message.from,
   from_name: senderName,
-  payload: { type: textType, content: [...message.text].slice(0, quoteLengthMax).join('') },
+  payload:
+    { type: textType, content: [...quoteTextOf(message)].slice(0, quoteLengthMax).join('') },
 });

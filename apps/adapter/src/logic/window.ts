@@ -1,5 +1,6 @@
 import type { ChatMessage } from '../types.js';
 import { later } from './messages.js';
+import { quoteTextOf } from './payloads.js';
 
 /** New messages push the oldest ones out of a window of this size. */
 const messagesMax = 5000;
@@ -68,8 +69,8 @@ export class MessageWindow {
     const quoted = message.reply && this.bySeq.get(message.reply.seq);
     if (!quoted)
       return message;
-    const { seq, from, text, recalled } = quoted;
-    return { ...message, reply: { seq, from, text, recalled } };
+    const { seq, from, recalled } = quoted;
+    return { ...message, reply: { seq, from, text: quoteTextOf(quoted), recalled } };
   }
 
   private add(messages: readonly ChatMessage[]): void {

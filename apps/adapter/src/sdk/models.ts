@@ -4,7 +4,9 @@ import type * as Library from 'wukongimjssdk';
 import { contentOf, fromBase64, utf8 } from '../logic/payloads.js';
 import type { ExtraRow } from '../sync/chat_loader.js';
 import { roles } from '../sync/directory.js';
-import type { ChatId, ChatMessage, ChatSummary, Member, Payload } from '../types.js';
+import type {
+  ChatId, ChatMessage, ChatSummary, Member, Payload, Presence, Reaction, Receipt,
+} from '../types.js';
 
 export const chatOfChannel = (channel: Library.Channel): ChatId =>
   ({ id: channel.channelID, type: channel.channelType });
@@ -35,7 +37,7 @@ export class Models {
     return new UnknownContent();
   }
 
-  message(x: ChatMessage): Library.Message {
+  message(x: ChatMessage, reactions: readonly Reaction[] = [], receipt?: Receipt): Library.Message {
     const { Message, MessageStatus, MessageText, Setting } = this.library;
     const statuses =
       { sending: MessageStatus.Wait, sent: MessageStatus.Normal, failed: MessageStatus.Fail };
@@ -52,12 +54,16 @@ export class Models {
       status: statuses[x.state],
       streamText: x.stream && x.text,
       content,
+      reactions: reactions.map(({ emoji, uids }, i) => Object.assign(new this.library.Reaction(),
+        { seq: String(i), emoji, count: uids.length, users: uids.map((uid) => ({ uid })) })),
     });
     const { redDot: reddot, noPersist, syncOnce } = x.flags;
     Object.assign(message.header, { reddot, noPersist, syncOnce, dup: false });
     Object.assign(message.remoteExtra, {
       messageID: x.id, messageSeq: x.seq, channel: message.channel, revoke: x.recalled,
       isEdit: x.edited, contentEdit: x.edited ? content : undefined,
+      readedCount: receipt?.read.length ?? 0,
+      unreadCount: receipt ? receipt.delivered.length + receipt.waiting.length : 0,
     });
     return message;
   }
@@ -76,10 +82,11 @@ export class Models {
     return extra;
   }
 
-  channelInfo(x: ChatSummary): Library.ChannelInfo {
+  channelInfo(x: ChatSummary, presence?: Presence): Library.ChannelInfo {
     return Object.assign(new this.library.ChannelInfo(), {
       channel: this.channel(x.chat), title: x.name, logo: x.logo, mute: x.mute, top: x.pinned,
       orgData: { extra: x.extra, member_count: x.memberCount },
+      online: presence?.online ?? false, lastOffline: (presence?.lastSeen ?? 0) / 1000,
     });
   }
 

@@ -4,14 +4,17 @@ import type { ClientApi } from '../api.js';
 import { chatKey, named, personType } from '../logic/ids.js';
 import { messageOfRow } from '../logic/messages.js';
 import { commandType } from '../logic/payloads.js';
+import { grouped } from '../logic/reactions.js';
 import {
   type ExtrasPage, type HistoryPage, pageRowsMax, towardNewer,
 } from '../sync/chat_loader.js';
 import type { ChatList } from '../sync/chat_list.js';
 import type { Directory } from '../sync/directory.js';
-import type { Chat, ChatId, ChatMessage, ChatSummary, Member } from '../types.js';
+import type { Chat, ChatId, ChatMessage, ChatSummary, Member, Reaction } from '../types.js';
 import { chatOfChannel, Models } from './models.js';
 import type { Patches } from './patches.js';
+import { Reminders } from './reminders.js';
+import { uploadTask } from './upload_task.js';
 
 export interface Sources {
   api: ClientApi;
@@ -20,23 +23,27 @@ export interface Sources {
   /** A summary without a request for its profile. */
   summary(chat: ChatId): ChatSummary;
   markRead: Chat['markRead'];
+  presence: Chat['presence'];
+  onError(error: unknown): void;
 }
 
 /** Fills the callbacks of the SDK, keeps its caches current, and calls its listeners. */
 export class Provider {
   private readonly sdk: Library.WKSDK;
   private readonly models: Models;
+  private readonly reminders: Reminders;
   private readonly shown = new Map<string, { summary: ChatSummary; as: Library.Conversation }>();
 
   constructor(private readonly library: typeof Library, private readonly sources: Sources) {
     this.sdk = library.WKSDK.shared();
     this.models = new Models(library);
+    this.reminders = new Reminders(library, sources.markRead);
   }
 
   install(patches: Patches): void {
     const { provider } = this.sdk.config;
     const { conversationManager, channelManager } = this.sdk;
-    const { list, directory, summary } = this.sources;
+    const { api, list, directory, onError } = this.sources;
     patches.replace(provider, 'syncConversationsCallback', async () => {
       await list.ready();
       this.showConversations();
@@ -48,7 +55,7 @@ export class Provider {
     });
     patches.replace(provider, 'channelInfoCallback', async (channel) => {
       await Promise.all([list.ready(), directory.freshProfile(chatOfChannel(channel))]);
-      return this.models.channelInfo(summary(chatOfChannel(channel)));
+      return this.channelInfo(chatOfChannel(channel));
     });
     patches.replace(provider, 'syncSubscribersCallback', (x) => this.subscribers(chatOfChannel(x)));
     patches.replace(provider, 'syncMessagesCallback',
@@ -57,7 +64,11 @@ export class Provider {
       (x, version, limit) => this.extras(chatOfChannel(x), version, limit));
     // The SDK cuts the id of its first argument at a hyphen.
     patches.replace(provider, 'messageReadedCallback', async (_, messages) =>
-      messages.forEach((x) => this.sources.markRead(chatOfChannel(x.channel))));
+      messages.forEach((x) => this.sources.markRead(chatOfChannel(x.channel), x.messageSeq)));
+    // An application that has its own file server keeps it.
+    patches.replace(provider, 'messageUploadTaskCallback',
+      provider.messageUploadTaskCallback ?? ((x) => uploadTask(this.library, api, x, onError)));
+    this.reminders.install(patches);
     // The SDK would make any message the preview, and keep its text after a recall.
     patches.replace(conversationManager, 'updateOrAddConversation', () => undefined);
     patches.onUndo(() => {
@@ -102,7 +113,7 @@ export class Provider {
     const { channelManager } = this.sdk;
     if (!channelManager.getChannelInfo(this.models.channel(chat)))
       return;
-    const info = this.models.channelInfo(this.sources.summary(chat));
+    const info = this.channelInfo(chat);
     channelManager.setChannleInfoForCache(info);
     channelManager.notifyListeners(info);
   }
@@ -126,7 +137,8 @@ export class Provider {
       gone.delete(summary.key);
       const before = this.shown.get(summary.key)?.summary;
       const fields = ['last', 'unread', 'draft', 'mute', 'pinned'] as const;
-      if (before && fields.every((x) => before[x] === summary[x]))
+      if (before && fields.every((x) => before[x] === summary[x])
+        && JSON.stringify(before.mentions) === JSON.stringify(summary.mentions))
         continue;
       const conversation = this.conversation(summary);
       const isNew = !manager.conversations.includes(conversation);
@@ -138,8 +150,15 @@ export class Provider {
     }
     for (const [key, { as }] of [...this.shown].filter(([key]) => gone.has(key))) {
       this.shown.delete(key);
+      this.reminders.replace(as.channel, []);
       manager.removeConversation(as.channel);
     }
+  }
+
+  private channelInfo(chat: ChatId): Library.ChannelInfo {
+    const { summary, presence } = this.sources;
+    return this.models.channelInfo(summary(chat),
+      chat.type === personType ? presence(chat.id) : undefined);
   }
 
   private listed(): ChatSummary[] {
@@ -156,6 +175,8 @@ export class Provider {
       channel, unread: summary.unread, timestamp: Math.floor(summary.time / 1000),
       lastMessage: summary.last && this.models.message(summary.last),
       remoteExtra: this.models.conversationExtra(summary),
+      reminders: this.reminders.replace(channel, summary.mentions),
+      isMentionMe: summary.mentions.length > 0,
     });
   }
 
@@ -176,18 +197,24 @@ export class Provider {
     const { api } = this.sources;
     const step = how.pullMode === towardNewer ? 1 : -1;
     const messages: ChatMessage[] = [];
+    const reactions = new Map<number, Reaction[]>();
     for (let start = how.startMessageSeq, left = how.limit || pageRowsMax; left > 0;) {
       const page = await api.call<HistoryPage>('/channel/messagesync', {
         ...named(chat), start_message_seq: start, end_message_seq: how.endMessageSeq,
         pull_mode: how.pullMode, limit: Math.min(left, pageRowsMax) });
       const rows = (page.messages ?? []).map((x) => messageOfRow(chat, x, api.uid));
+      page.messages?.forEach((x) => reactions.set(x.message_seq, grouped(x.reactions ?? [])));
       const shown = rows.filter((x) => !x.flags.command);
       messages.push(...shown);
       const edge = rows.at(step > 0 ? -1 : 0)?.seq;
       start = edge === undefined ? 0 : edge + step;
       left = page.more && start > 0 ? left - shown.length : 0;
     }
-    return messages.sort((a, b) => a.seq - b.seq).map((x) => this.models.message(x));
+    const { feedback, state } = this.sources.list.of(chat);
+    if (messages.some((x) => x.mine))
+      await feedback.needReceipts().catch(this.sources.onError);
+    return messages.sort((a, b) => a.seq - b.seq).map((x) => this.models.message(x,
+      reactions.get(x.seq), x.mine ? state.receipts.of(x.seq, x.from) : undefined));
   }
 
   private async extras(chat: ChatId, version: number, limit: number) {

@@ -1,7 +1,7 @@
 import type * as Library from 'wukongimjssdk';
 
 import { chatKey } from '../logic/ids.js';
-import { Outbox, rateLimit } from '../logic/outbox.js';
+import { ackWaitMs, Outbox, rateLimit, systemError } from '../logic/outbox.js';
 import type { Connection } from './connection.js';
 import type { Patches } from './patches.js';
 
@@ -23,6 +23,8 @@ export class Sender {
   private readonly outbox = new Outbox<Library.SendPacket>();
   private readonly sdk: Library.WKSDK;
   private readonly transmit: (packet: Library.Packet) => void;
+  /** The commands whose SENDACK somebody waits for, by `clientSeq`. */
+  private readonly awaited = new Map<number, (reason: number) => void>();
   private timer?: ReturnType<typeof setTimeout>;
 
   constructor(private readonly library: typeof Library, private readonly connection: Connection,
@@ -44,6 +46,7 @@ export class Sender {
       x instanceof this.library.SendPacket ? this.send(x) : this.transmit(x));
     patches.onUndo(() => {
       clearTimeout(this.timer);
+      this.awaited.forEach((done) => done(systemError));
       chatManager.sendingQueues.clear();
     });
   }
@@ -64,8 +67,26 @@ export class Sender {
       queueMicrotask(() => this.reject(packet, fits ? rateLimit : payloadDecodeError));
   }
 
-  /** Returns false if the message is sent again, so that the SDK must not see this SENDACK. */
+  /** Returns the reason code for a noPersist packet that was just sent. */
+  resultOf({ clientSeq }: Library.SendPacket): Promise<number> {
+    return new Promise((resolve) => {
+      const done = (reason: number) => {
+        clearTimeout(timer);
+        this.awaited.delete(clientSeq);
+        resolve(reason);
+      };
+      const timer = setTimeout(() => done(systemError), ackWaitMs);
+      this.awaited.set(clientSeq, done);
+    });
+  }
+
+  /** Returns false if the SDK must not see this SENDACK, for example before a retry. */
   acknowledge(ack: Library.SendackPacket): boolean {
+    const done = this.awaited.get(ack.clientSeq);
+    if (done) {
+      done(ack.reasonCode);
+      return false;
+    }
     if (!this.outbox.retries(ack.clientSeq, ack.reasonCode, Date.now())) {
       this.finish(ack);
       return true;

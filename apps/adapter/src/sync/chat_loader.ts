@@ -3,6 +3,7 @@ import type { ChatState } from '../logic/chat_state.js';
 import { named } from '../logic/ids.js';
 import { differs, type MessageRow, recalled } from '../logic/messages.js';
 import type { ChatMessage } from '../types.js';
+import { FeedbackLoader } from './feedback_loader.js';
 import { type Host, Job } from './job.js';
 
 export const pageRowsMax = 100;
@@ -37,17 +38,17 @@ export interface ExtrasPage {
  * edit cannot arrive after that edit.
  */
 export class ChatLoader {
+  readonly feedback: FeedbackLoader;
   private queue: Promise<unknown> = Promise.resolve();
   private readonly repairing: Job;
-  private readonly reading: Job;
   private readonly reopening: Job;
-  private mustReportReading = false;
 
   constructor(readonly state: ChatState, private readonly api: ClientApi,
     private readonly host: Host) {
     this.repairing = new Job(host, 100, () => this.inOrder(() => this.repair()));
-    this.reading = new Job(host, 1000, () => this.reportReading());
     this.reopening = new Job(host, 100, () => this.reopen());
+    this.feedback = new FeedbackLoader(state, api, host, { inOrder: (x) => this.inOrder(x),
+      reread: (seqs) => this.reread({ message_seqs: seqs }) });
   }
 
   /** Starts the calls that the state needs, if any. */
@@ -55,25 +56,15 @@ export class ChatLoader {
     const { sequencer, streams, extraVersion, newestExtraVersion } = this.state;
     if (sequencer.hasGap || extraVersion < newestExtraVersion || streams.staleIds.length > 0)
       this.repairing.request();
-    if (this.mustReportReading)
-      this.reading.request();
+    this.feedback.check();
     if (this.state.mustReopen)
       this.reopening.request();
   }
 
   stop(): void {
     this.repairing.stop();
-    this.reading.stop();
+    this.feedback.stop();
     this.reopening.stop();
-  }
-
-  markRead(): void {
-    if (this.state.unread.value === 0)
-      return;
-    this.state.unread.read(this.state.sequencer.newest);
-    this.mustReportReading = true;
-    this.reading.request();
-    this.host.changed();
   }
 
   open(around?: number): Promise<void> {
@@ -228,17 +219,5 @@ export class ChatLoader {
       this.state.mustReopen ||= error instanceof ChatError && error.temporary;
       throw error;
     });
-  }
-
-  /** The messages that have come since `markRead`, for example while offline, stay unread. */
-  private async reportReading(): Promise<void> {
-    const { chat, sequencer, unread } = this.state;
-    this.mustReportReading = false;
-    await this.api.call('/conversations/setUnread',
-      { ...named(chat), unread: Math.max(0, sequencer.newest - unread.readTo) })
-      .catch((error: unknown) => {
-        this.mustReportReading ||= error instanceof ChatError && error.temporary;
-        throw error;
-      });
   }
 }

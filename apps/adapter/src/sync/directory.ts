@@ -15,6 +15,7 @@ interface ProfileRow extends Named {
   logo: string;
   extra?: unknown;
   member_count: number;
+  hide_presence?: number;
 }
 
 interface MembersPage {
@@ -27,7 +28,8 @@ export interface DirectoryObserver {
   onMembers(group: ChatId, members: readonly Member[]): void;
 }
 
-const unnamed = (chat: ChatId): Profile => ({ name: chat.id, logo: '', memberCount: 0 });
+const unnamed = (chat: ChatId): Profile =>
+  ({ name: chat.id, logo: '', memberCount: 0, hidePresence: false });
 
 /** The profiles and member lists that the application has asked for. */
 export class Directory {
@@ -113,7 +115,7 @@ export class Directory {
       { channels: chats.map(named) });
     for (const row of channels) {
       this.remember(chatOf(row), { name: row.name || row.channel_id, logo: row.logo,
-        memberCount: row.member_count, extra: row.extra });
+        memberCount: row.member_count, extra: row.extra, hidePresence: !!row.hide_presence });
     }
   }
 

@@ -1,4 +1,4 @@
-import { ChatError } from '../api.js';
+import { isFinal } from '../api.js';
 import { backoff } from '../logic/backoff.js';
 
 /** What the background work needs from the client. */
@@ -45,7 +45,7 @@ export class Job {
       this.failures = 0;
     } catch (error) {
       this.failures += 1;
-      this.wanted ||= error instanceof ChatError && (error.temporary || error.status === 401);
+      this.wanted ||= !isFinal(error);
       if (!this.stopped)
         this.host.failed(error);
     }

@@ -1,0 +1,40 @@
+// The payloads of pictures and files. They have the types and fields that applications on
+// WuKongIM use, with the key of the file in `url`.
+import type { Attachment, Payload } from '../types.js';
+
+const pictureType = 2;
+const fileType = 8;
+const nameLengthMax = 200;
+
+const keyForm = /^[0-9a-f]{32}\/[0-9a-f]{32}\/[0-9a-f]{32}(\.[a-z0-9]{1,4})?$/;
+
+export const isFileKey = (x: unknown): x is string => typeof x === 'string' && keyForm.test(x);
+
+/** Only the key of a file that a browser may show has an extension. */
+const isInline = (key: string) => key.includes('.');
+
+const countOr0 = (x: unknown) => Number.isSafeInteger(x) ? Math.max(0, x as number) : 0;
+
+/**
+ * Removes what the node rejects, and the characters that reverse text, with which `exe` can pose
+ * as `pdf`. A long name keeps its end, which has the extension.
+ */
+export function cleanName(name: unknown): string {
+  const text = typeof name === 'string' ? name : '';
+  return [...text.replace(/[\p{Cc}\p{Cs}\p{Bidi_Control}]/gu, '')].slice(-nameLengthMax).join('');
+}
+
+export function attachmentIn(payload: Payload): Attachment | undefined {
+  const { type, url: key, name, size, width, height } = payload;
+  if ((type !== pictureType && type !== fileType) || !isFileKey(key))
+    return undefined;
+  return { key, name: cleanName(name), size: countOr0(size), width: countOr0(width),
+    height: countOr0(height), picture: type === pictureType && isInline(key) };
+}
+
+export function payloadOfFile(key: string, file: { type: string; size: number },
+  { name, width = 0, height = 0 }: { name?: string; width?: number; height?: number }): Payload {
+  const common = { url: key, name: cleanName(name), size: file.size };
+  return file.type.startsWith('image/') && isInline(key)
+    ? { type: pictureType, ...common, width, height } : { type: fileType, ...common };
+}

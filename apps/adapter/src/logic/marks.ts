@@ -1,0 +1,87 @@
+import type { Receipt } from '../types.js';
+
+export interface Mark {
+  read_seq: number;
+  delivered_seq: number;
+}
+
+export interface ReceiptRow extends Mark {
+  uid: string;
+}
+
+const none: Mark = { read_seq: 0, delivered_seq: 0 };
+
+/** Positions never fall, and reading implies delivery. */
+function higher(a: Mark, b: Partial<Mark>): Mark {
+  const read = Math.max(a.read_seq, b.read_seq ?? 0);
+  return { read_seq: read, delivered_seq: Math.max(read, a.delivered_seq, b.delivered_seq ?? 0) };
+}
+
+/** How far this device has received and read one chat, and how much of that the node knows. */
+export class OwnMarks {
+  private current = none;
+  private reported = none;
+  private othersTo = 0;
+
+  /** Notes that other users can have written up to `seq`. */
+  expect(seq: number): void {
+    this.othersTo = Math.max(this.othersTo, seq);
+  }
+
+  deliver(seq: number): void {
+    this.expect(seq);
+    this.current = higher(this.current, { delivered_seq: seq });
+  }
+
+  /** The user's own messages need no mark. */
+  read(seq: number): void {
+    if (this.othersTo > this.current.read_seq)
+      this.current = higher(this.current, { read_seq: seq });
+  }
+
+  /** The mark that must be reported, if any. */
+  get due(): Mark | undefined {
+    const { current, reported } = this;
+    return current.read_seq > reported.read_seq || current.delivered_seq > reported.delivered_seq
+      ? current : undefined;
+  }
+
+  confirm(mark: Mark): void {
+    this.reported = higher(this.reported, mark);
+  }
+}
+
+/** The marks of the members of one chat. */
+export class Receipts {
+  /** Is true once the application has asked for them. Until then, they are not loaded. */
+  wanted = false;
+  stale = true;
+  private listed = false;
+  private byUid = new Map<string, Mark>();
+
+  /** Takes all current members. A group that is too large has none. */
+  replace(rows: readonly ReceiptRow[]): void {
+    this.byUid = new Map(rows.map((x) => [x.uid, higher(this.byUid.get(x.uid) ?? none, x)]));
+    this.listed = rows.length > 0;
+  }
+
+  /** Takes the rows of a notice, which can overtake the list. */
+  raise(rows: readonly ReceiptRow[]): void {
+    for (const x of rows) {
+      this.stale ||= !this.byUid.has(x.uid);
+      this.byUid.set(x.uid, higher(this.byUid.get(x.uid) ?? none, x));
+    }
+  }
+
+  of(seq: number, sender: string): Receipt | undefined {
+    if (!this.listed || seq === 0)
+      return undefined;
+    const result = { read: [] as string[], delivered: [] as string[], waiting: [] as string[] };
+    for (const [uid, x] of this.byUid) {
+      const step = x.read_seq >= seq ? 'read' : x.delivered_seq >= seq ? 'delivered' : 'waiting';
+      if (uid !== sender)
+        result[step].push(uid);
+    }
+    return result;
+  }
+}

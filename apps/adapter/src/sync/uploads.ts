@@ -1,0 +1,63 @@
+// Puts a file into the bucket. The node only signs the address.
+import { ChatError, type ClientApi } from '../api.js';
+import { backoff } from '../logic/backoff.js';
+import { named } from '../logic/ids.js';
+import type { ChatId, UploadOptions } from '../types.js';
+
+const attemptsMax = 3;
+const alreadyStored = 412;
+
+interface Ticket {
+  key: string;
+  url: string;
+  method: string;
+  headers: Record<string, string>;
+}
+
+/** Returns the HTTP status, or 0 if there was no response. Only this class reports progress. */
+function putWithProgress({ url, method, headers }: Ticket, file: Blob, options: UploadOptions) {
+  return new Promise<number>((done) => {
+    const request = new XMLHttpRequest();
+    const abort = () => request.abort();
+    request.open(method, url);
+    // A browser sets the length itself.
+    for (const [name, value] of Object.entries(headers).filter(([x]) => x !== 'Content-Length'))
+      request.setRequestHeader(name, value);
+    request.upload.onprogress = (x) => options.onProgress?.(x.total ? x.loaded / x.total : 0);
+    request.onloadend = () => {
+      options.signal?.removeEventListener('abort', abort);
+      done(request.status);
+    };
+    options.signal?.addEventListener('abort', abort);
+    request.send(file);
+  });
+}
+
+const put = ({ url, method, headers }: Ticket, body: Blob, { signal }: UploadOptions) =>
+  fetch(url, { method, headers, body, signal }).then((x) => x.status, () => 0);
+
+/** Returns the key of the file. */
+export async function upload(
+  api: ClientApi, chat: ChatId, file: Blob, options: UploadOptions): Promise<string> {
+  const checkSignal = () => {
+    if (options.signal?.aborted)
+      throw new ChatError(400, 'cancelled', 'the upload was cancelled');
+  };
+  checkSignal();
+  const ticket = await api.call<Ticket>('/file/upload',
+    { ...named(chat), size: file.size, content_type: file.type });
+  const send = typeof XMLHttpRequest === 'undefined' ? put : putWithProgress;
+  for (let attempt = 1; ; attempt += 1) {
+    checkSignal();
+    const status = await send(ticket, file, options);
+    checkSignal();
+    // The response to an earlier attempt can have been lost.
+    if ((status >= 200 && status < 300) || (status === alreadyStored && attempt > 1))
+      return ticket.key;
+    const error = new ChatError(status, 'upload_failed',
+      status ? `the bucket has responded with status ${status}` : 'the bucket has not responded');
+    if (!error.temporary || attempt >= attemptsMax)
+      throw error;
+    await new Promise((done) => setTimeout(done, backoff(attempt)));
+  }
+}
