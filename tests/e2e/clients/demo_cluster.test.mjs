@@ -1,35 +1,12 @@
 // Three users chat on the chat page, each on one of three nodes, with no back end but the signer.
 // Tokens expire, and a node is killed. The steps build on each other.
 import assert from 'node:assert/strict';
-import { writeFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { test } from 'node:test';
 
-import { becomes, ChatTab, phone, sendText, signerOptions } from '../support/chat_page.mjs';
-import { Cluster, freeAddresses } from '../support/cluster.mjs';
-import { launchBrowser } from '../support/console.mjs';
+import { runSteps, secrets } from '../support/chat_cluster.mjs';
+import { becomes, sendText } from '../support/chat_page.mjs';
 import { eventually } from '../support/eventually.mjs';
 import { nowInSeconds, signJwt } from '../support/jwt.mjs';
-
-const secrets = { 'demo.secret': 'the demo secret +& 密钥', 'jwt.secret': 'j'.repeat(32) };
-
-async function startCluster() {
-  const all = await freeAddresses(9);
-  const [pages, apis, sockets] = [0, 3, 6].map((i) => all.slice(i, i + 3));
-  const cluster = await Cluster.plan([...signerOptions, '--cluster.groups=4', '--log.level=debug',
-    '--jwt.connection-time-min=1s', '--jwt.close-jitter=0s']);
-  cluster.nodes.forEach((node, i) => {
-    const from = (list) => [...list.slice(i), ...list.slice(0, i)];
-    node.more.push(`--http.addr=${pages[i]}`, `--client-api.addr=${apis[i]}`,
-      `--gateway.ws-addr=${sockets[i]}`,
-      `--demo.client-api-urls=${from(apis).map((x) => `http://${x}`)}`,
-      `--demo.signer-urls=${from(pages).slice(1).map((x) => `http://${x}/demo/token`)}`,
-      `--demo.socket-urls=${sockets.map((x) => `ws://${x}`)}`);
-    for (const [name, text] of Object.entries(secrets))
-      writeFileSync(join(node.dataFolder, name), text, { mode: 0o600 });
-  });
-  return cluster.run();
-}
 
 /**
  * Logs a tab in again with tokens that last seconds. The signer's own last an hour, so that the
@@ -158,6 +135,7 @@ const steps = {
     await alice.page.keyboard.press('Enter');
     await alice.shows('.message.marked:focus', 'Lunch at one?');
     await alice.view('search');
+    assert.equal(await alice.page.locator('.attach').count(), 0, 'the nodes have no bucket');
 
     await bob.click('Details');
     await bob.page.getByRole('switch', { name: 'Mute' }).click();
@@ -195,36 +173,5 @@ const steps = {
   },
 };
 
-test('three users chat on three nodes', async (t) => {
-  const browser = await launchBrowser();
-  const cluster = await startCluster().catch(async (error) => {
-    await browser.close();
-    throw error;
-  });
-  const users = { alice: {}, bob: { colorScheme: 'dark' }, carol: { ...phone, locale: 'zh-CN' } };
-  try {
-    const tabs = Object.fromEntries(await Promise.all(Object.entries(users).map(
-      async ([uid, options], i) => {
-        const tab = Object.assign(await ChatTab.open(t, browser, options), { sockets: 0 });
-        tab.page.on('websocket', () => { tab.sockets += 1; });
-        const url = `http://${cluster.nodes[i].http}/demo/#user=${uid}`;
-        return [uid, await tab.logIn(url, secrets['demo.secret'])];
-      })));
-    for (const [name, step] of Object.entries(steps)) {
-      const start = Date.now();
-      await step({ ...tabs, cluster }).catch(async (cause) => {
-        for (const [uid, tab] of Object.entries(tabs))
-          await tab.view(`failed-${uid}`);
-        throw new Error(`in the step "${name}": ${cause.stack}`);
-      });
-      t.diagnostic(`${name}: ${Date.now() - start} ms`);
-    }
-    assert.deepEqual(Object.values(tabs).flatMap((x) => x.problems), []);
-    const visible = [...Object.values(tabs).flatMap((x) => x.urls),
-      ...cluster.nodes.map((x) => x.output)].join('\n');
-    assert.doesNotMatch(visible, /demo(.|%20)secret(.|%20)(\+|%2B)|j{32}|eyJhbGci/);
-  } finally {
-    await browser.close();
-    await cluster.discard();
-  }
-});
+test('three users chat on three nodes', (t) => runSteps(t, steps,
+  ['--jwt.connection-time-min=1s', '--jwt.close-jitter=0s']));

@@ -7,10 +7,13 @@ import { useSession } from '../login/session';
 import { Icon, IconButton } from '../parts/icon';
 import { showFailure } from '../parts/toast';
 import { t } from '../text/language';
+import { mentionIn } from '../text/mentions';
 import { nameOf, previewOf } from '../text/previews';
 import type { Target } from './conversation';
 import { useDraft } from './draft';
 import { isEditable } from './message';
+import { useSuggestions } from './suggestions';
+import { AttachButton, UploadList, useUploads } from './uploads';
 
 /** On a touch screen, the focus would open the keyboard, and that has no Shift+Enter. */
 const hasKeyboard = () => !matchMedia('(pointer: coarse)').matches;
@@ -46,6 +49,12 @@ export function Composer({ id, target, onTarget }: Props) {
   const { messages } = chat.timeline(id);
   /** The current copy, which has the version for an edit. */
   const targeted = target && (messages.find((x) => x.key === target.message.key) ?? target.message);
+  const suggestions = useSuggestions(id, field, text, onInput);
+  const { uploads, offered } = useUploads(id);
+  const hasFiles = !editing && uploads.unsent.length > 0;
+  const hasMentions = can.profiles && id.type !== 1;
+  const mentionOf = (content: string) =>
+    hasMentions ? mentionIn(content, content.includes('@') ? chat.members(id) : []) : undefined;
 
   // A chat that opens at a search result leaves the focus to that message. An edit ends when the
   // node responds, and the user may have gone elsewhere by then.
@@ -74,7 +83,7 @@ export function Composer({ id, target, onTarget }: Props) {
     setSaving(true);
     try {
       if (content !== message.text)
-        await chat.edit(message, content);
+        await chat.edit(message, content, { mention: mentionOf(content) });
       if (currentTarget.current === target)
         onTarget();
     } catch (error) {
@@ -85,14 +94,16 @@ export function Composer({ id, target, onTarget }: Props) {
 
   function submit(event: Event) {
     event.preventDefault();
-    const content = field.current?.value.trim();
-    if (!content || saving)
+    const content = field.current?.value.trim() ?? '';
+    if ((!content && !hasFiles) || saving)
       return;
     if (editing && targeted) {
       void saveEdit(targeted, content);
       return;
     }
-    chat.send(id, content, { replyTo: targeted });
+    if (content)
+      chat.send(id, content, { replyTo: targeted, mention: mentionOf(content) });
+    uploads.send(content ? undefined : targeted);
     setDraft('');
     onTarget();
   }
@@ -107,8 +118,14 @@ export function Composer({ id, target, onTarget }: Props) {
       chat.sendTyping(id);
   }
 
+  function attach(files: File[]) {
+    uploads.add(files);
+    if (hasKeyboard())
+      field.current?.focus();
+  }
+
   function onKeyDown(event: KeyboardEvent) {
-    if (isComposing(event) || event.altKey || event.shiftKey)
+    if (isComposing(event) || event.altKey || event.shiftKey || suggestions.takesKey(event))
       return;
     if (event.key === 'Enter' && hasKeyboard()) {
       submit(event);
@@ -125,12 +142,18 @@ export function Composer({ id, target, onTarget }: Props) {
     <form class="composer" onSubmit={submit}>
       {target && targeted
         && <TargetBar target={{ ...target, message: targeted }} onCancel={() => onTarget()} />}
+      <UploadList uploads={uploads} />
       <div class="entry">
+        {suggestions.list}
         <textarea ref={field} rows={1} dir="auto" value={text} readOnly={saving}
           placeholder={t('write')} aria-label={t('write')} onKeyDown={onKeyDown}
-          onInput={(e) => onInput(e.currentTarget.value)} />
+          {...suggestions.fieldProps} onInput={(e) => {
+            onInput(e.currentTarget.value);
+            suggestions.followCaret();
+          }} />
+        {offered && !editing && <AttachButton onFiles={attach} />}
         <IconButton type="submit" class="send" icon={editing ? 'check' : 'send'}
-          label={t(editing ? 'save' : 'send')} disabled={!text.trim() || saving}
+          label={t(editing ? 'save' : 'send')} disabled={(!text.trim() && !hasFiles) || saving}
           onMouseDown={(e) => e.preventDefault() /* keeps the keyboard of a phone open */} />
       </div>
     </form>

@@ -1,16 +1,20 @@
 // Shows the payload of a message. Its text only ever becomes text nodes.
 import type { ChatMessage } from 'jindou-adapter';
 
+import { useSession } from '../login/session';
+import { useChanges } from '../store';
+import { mentionPattern, wordsForAll } from '../text/mentions';
 import { isText, previewOf } from '../text/previews';
+import { Attachment } from './attachment';
 
 /** Splits `text` by a pattern with one group, and renders the matches and the rest. */
 const pieces = (text: string, pattern: RegExp, match: (x: string) => unknown,
   rest: (x: string) => unknown = (x) => x) =>
   text.split(pattern).map((x, i) => (i % 2 ? match : rest)(x));
 
-const withLinks = (text: string) =>
+const withLinks = (text: string, rest?: (x: string) => unknown) =>
   pieces(text, /(https?:\/\/[\w#$%&()*+,./:;=?@[\]~!-]{0,2000}[\w#/=-])/,
-    (x) => <a href={x} target="_blank" rel="noopener noreferrer">{x}</a>);
+    (x) => <a href={x} target="_blank" rel="noopener noreferrer">{x}</a>, rest);
 
 const withBold = (text: string) =>
   pieces(text, /\*\*([^*\n]+)\*\*/, (x) => <strong>{x}</strong>, withLinks);
@@ -24,8 +28,24 @@ const withHeadings = (text: string) =>
 const withMarkdown = (text: string) =>
   pieces(text, /\n?^```.*$\n?/m, (x) => <pre>{x}</pre>, withHeadings);
 
-export function Content({ message: x }: { message: ChatMessage }) {
+/** Marks only the names of the users that the payload mentions. It renders when names arrive. */
+function WithMentions({ message: { text, mention, mine } }: { message: ChatMessage }) {
+  const { chat } = useSession();
+  useChanges(chat);
+  const wordsOf = (uids: readonly string[] = []) =>
+    [...uids.flatMap((x) => [x, chat.profile(x).name]), ...mention?.all ? wordsForAll : []];
+  const own = mine ? [] : wordsOf(mention?.uids.filter((x) => x === chat.uid));
+  const pattern = mentionPattern(wordsOf(mention?.uids));
+  const marked = (x: string) =>
+    <span class={own.includes(x.slice(1)) ? 'mention of-me' : 'mention'}>{x}</span>;
+  return <>{withLinks(text, (x) => pieces(x, pattern, marked))}</>;
+}
+
+export function Content({ message: x, url }: { message: ChatMessage; url?: string }) {
+  if (x.file)
+    return <Attachment file={x.file} url={url} />;
   if (x.recalled || !isText(x))
     return <span class="text absent">{previewOf(x)}</span>;
-  return <span class="text" dir="auto">{x.stream ? withMarkdown(x.text) : withLinks(x.text)}</span>;
+  const plain = () => x.mention ? <WithMentions message={x} /> : withLinks(x.text);
+  return <span class="text" dir="auto">{x.stream ? withMarkdown(x.text) : plain()}</span>;
 }

@@ -4,10 +4,11 @@ import { useEffect, useRef, useState } from 'preact/hooks';
 import { openChat } from '../frame/route';
 import { search } from '../list/search';
 import { useSession } from '../login/session';
-import { Avatar } from '../parts/avatar';
+import { LiveAvatar } from '../parts/avatar';
 import { IconButton } from '../parts/icon';
 import { t } from '../text/language';
 import { membersText, typingText } from '../text/previews';
+import { presenceText } from '../text/times';
 import { Composer } from './composer';
 import { Details } from './details';
 import { Timeline } from './timeline';
@@ -28,8 +29,10 @@ function Subtitle({ id }: { id: ChatId }) {
     return <p class="subtitle active">{typing}</p>;
   if (id.type !== 1)
     return <p class="subtitle">{memberCount > 0 ? membersText(memberCount) : t('group')}</p>;
+  const presence = chat.presence(id.id);
   // Users choose their own names, so only the uid says who somebody is.
-  return name === id.id ? null : <p class="subtitle">@{id.id}</p>;
+  const parts = [name !== id.id && `@${id.id}`, presence && presenceText(presence)];
+  return <p class="subtitle">{parts.filter((x) => x).join(' · ')}</p>;
 }
 
 function usePolling(id: ChatId) {
@@ -59,7 +62,8 @@ export function Conversation({ id }: { id: ChatId }) {
       <main class="conversation">
         <header ref={header}>
           <IconButton icon="back" class="back" label={t('back')} onClick={() => openChat()} />
-          <Avatar id={id.id} profile={summary} />
+          <LiveAvatar id={id.id} profile={summary}
+            online={id.type === 1 && chat.presence(id.id)?.online} />
           <div class="heading"><h2><bdi>{summary.name}</bdi></h2><Subtitle id={id} /></div>
           {can.search && <IconButton icon="search" label={t('searchChat')}
             onClick={() => search.set({ text: '', within: { ...id } })} />}

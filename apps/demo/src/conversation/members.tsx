@@ -1,10 +1,11 @@
 import { type ChatId, type Member, person, type Role } from 'jindou-adapter';
-import { useState } from 'preact/hooks';
+import { useEffect, useState } from 'preact/hooks';
 
 import { AddMembers } from '../dialogs/people';
 import { openChat } from '../frame/route';
+import { shownGroup } from '../frame/watching';
 import { useSession } from '../login/session';
-import { Avatar } from '../parts/avatar';
+import { LiveAvatar } from '../parts/avatar';
 import { confirm, dialog } from '../parts/dialog';
 import { Icon, IconButton } from '../parts/icon';
 import { attempt } from '../parts/toast';
@@ -43,6 +44,10 @@ function MemberActions({ id, role, member }: Props & { member: Member }) {
 export function Members({ id, role }: Props) {
   const { chat } = useSession();
   const [rows, setRows] = useState(pageRows);
+  useEffect(() => {
+    shownGroup.set(id);
+    return () => shownGroup.set(undefined);
+  }, []);
   const manages = role === 'owner' || role === 'admin';
   const members = [...chat.members(id)].sort((a, b) => ranks[a.role] - ranks[b.role]);
   return (
@@ -56,7 +61,8 @@ export function Members({ id, role }: Props) {
           <li key={x.uid}>
             <button class="member" disabled={x.uid === chat.uid}
               onClick={() => openChat(person(x.uid))}>
-              <Avatar id={x.uid} profile={x} size="small" />
+              <LiveAvatar id={x.uid} profile={x} size="small"
+                online={chat.presence(x.uid)?.online} />
               <span class="heading">
                 <bdi class="name">{x.name}</bdi>
                 <span class="subtitle">@{x.uid}{x.role !== 'member' && ` · ${t(x.role)}`}</span>

@@ -1,5 +1,5 @@
-import type { ChatMessage, Quote } from 'jindou-adapter';
-import { useMemo } from 'preact/hooks';
+import type { ChatMessage, Quote, Reaction } from 'jindou-adapter';
+import { useMemo, useState } from 'preact/hooks';
 
 import { openChat } from '../frame/route';
 import { type Session, useSession } from '../login/session';
@@ -12,10 +12,15 @@ import { isText } from '../text/previews';
 import { clockText } from '../text/times';
 import { Content } from './content';
 import type { Target } from './conversation';
+import { EmojiPicker, Reactions } from './reactions';
+import { type Counts, Ticks } from './receipts';
 
 /** A message is rendered again only if one of these changes. */
-interface Props {
+interface Props extends Counts {
   message: ChatMessage;
+  reactions: readonly Reaction[];
+  /** The address of the message's file. */
+  url?: string;
   name: string;
   logo: string;
   quotedName?: string;
@@ -39,10 +44,12 @@ export const isEditable = (x: ChatMessage) =>
   x.mine && x.state === 'sent' && !x.stream && isText(x);
 
 /** What the user can do with a message. Each action has a button and keys. */
-function actionsOf({ chat, can }: Session, { message, mayRecall, onTarget }: Props): Action[] {
+function actionsOf({ chat, can }: Session, { message, mayRecall, onTarget }: Props,
+  pickEmoji: () => void): Action[] {
   if (message.state !== 'sent' || message.recalled)
     return [];
   const all: (Action | false)[] = [
+    can.profiles && { label: 'react', icon: 'smile', keys: ['+', '='], run: pickEmoji },
     { label: 'reply', icon: 'reply', keys: ['r'], run: () => onTarget({ kind: 'reply', message }) },
     can.edit && isEditable(message) && { label: 'edit', icon: 'edit', keys: ['e'],
       run: () => onTarget({ kind: 'edit', message }) },
@@ -64,14 +71,15 @@ const streamLabels = { open: 'streamOpen', error: 'streamError', cancelled: 'str
   closed: undefined } as const;
 
 /** The state and the time, at the end of a bubble. */
-function Marks({ message: x }: { message: ChatMessage }) {
+function Marks(props: Props) {
+  const { message: x } = props;
   const note = x.stream ? streamLabels[x.stream] : x.edited && 'edited';
   return (
     <span class="marks">
       {note && <span>{t(note)}</span>}
       <time>{clockText(x.time)}</time>
       {x.state === 'sending' && <Icon name="clock" label={t('sending')} />}
-      {x.state === 'sent' && x.mine && !x.recalled && <Icon name="check" label={t('sent')} />}
+      {x.state === 'sent' && x.mine && !x.recalled && <Ticks {...props} />}
     </span>
   );
 }
@@ -89,9 +97,9 @@ function Failure({ message }: { message: ChatMessage }) {
   );
 }
 
-function render(session: Session, props: Props) {
+function render(session: Session, props: Props, picking: boolean, pick: (on: boolean) => void) {
   const { message: x, name, logo, first } = props;
-  const actions = actionsOf(session, props);
+  const actions = actionsOf(session, props, () => pick(true));
   const showsSender = first && !x.mine && x.chat.type !== 1;
   const classes = Object.entries({ message: true, mine: x.mine, first, marked: props.marked,
     recalled: x.recalled }).filter(([, on]) => on).map(([kind]) => kind);
@@ -111,13 +119,15 @@ function render(session: Session, props: Props) {
       <div class="bubble">
         {showsSender && <bdi class={`sender ${toneOf(x.from)}`} title={x.from}>{name}</bdi>}
         {x.reply && <Quoted quote={x.reply} name={props.quotedName} of={x} />}
-        <Content message={x} />
-        <Marks message={x} />
-        {actions.length > 0 && <div class="actions">
+        <Content message={x} url={props.url} />
+        <Marks {...props} />
+        {picking && !x.recalled && <EmojiPicker message={x} onClose={() => pick(false)} />}
+        {!picking && actions.length > 0 && <div class="actions">
           {actions.map(({ label, icon, run }) =>
             <IconButton key={label} icon={icon} label={t(label)} onClick={run} />)}
         </div>}
       </div>
+      {props.reactions.length > 0 && !x.recalled && <Reactions message={x} />}
       {x.state === 'failed' && <Failure message={x} />}
     </article>
   );
@@ -125,5 +135,6 @@ function render(session: Session, props: Props) {
 
 export function Message(props: Props) {
   const session = useSession();
-  return useMemo(() => render(session, props), Object.values(props));
+  const [picking, pick] = useState(false);
+  return useMemo(() => render(session, props, picking, pick), [...Object.values(props), picking]);
 }

@@ -77,6 +77,8 @@ export function useScrolling(options: Options) {
     // The keyboard of a phone, and a growing text field, change the height.
     const observer = new ResizeObserver(restore);
     observer.observe(box.current as HTMLElement);
+    // So does a message that renders by itself, such as a picture that cannot be loaded.
+    observer.observe(box.current?.firstElementChild as HTMLElement);
     return () => observer.disconnect();
   }, []);
   return { box, atEnd, onScroll, toEnd, toElement };

@@ -13,6 +13,7 @@ import { nameOf } from '../text/previews';
 import { dayOf, dayText } from '../text/times';
 import type { Target } from './conversation';
 import { Message } from './message';
+import { countsOf } from './receipts';
 import { useScrolling } from './scrolling';
 
 /** Messages of one sender that are less far apart share a name and a picture. */
@@ -102,10 +103,12 @@ export function Timeline({ id, onTarget }: { id: ChatId; onTarget(x: Target): vo
       toEnd();
   }, [sending]);
 
-  const isSeen = useStore(pageIsVisible) && loaded && atEnd;
+  // A message can arrive between the render and its effect. It is not read yet.
+  const newestShown = Math.max(0, ...messages.slice(-50).map((x) => x.seq));
+  const isSeen = useStore(pageIsVisible) && loaded && !hasNewer && atEnd;
   useEffect(() => {
-    if (isSeen && unread > 0 && box.current?.clientHeight)
-      chat.markRead(id);
+    if (isSeen && box.current?.clientHeight)
+      chat.markRead(id, chat.timeline(id).messages === messages ? undefined : newestShown);
   });
 
   const role = id.type !== 1 && memberCount > 0 && memberCount <= userGroupMax
@@ -118,6 +121,8 @@ export function Timeline({ id, onTarget }: { id: ChatId; onTarget(x: Target): vo
         name={nameOf(chat, x.from)} logo={chat.profile(x.from).logo}
         quotedName={x.reply && nameOf(chat, x.reply.from)}
         first={!continues(messages[i - 1], x) || x.seq === firstUnread}
+        reactions={chat.reactions(x)} url={can.profiles ? chat.fileUrl(x) : ''}
+        {...countsOf(can.profiles ? chat.receipt(x) : undefined)}
         marked={x.seq === shown?.at} tabStop={x === last}
         mayRecall={can.edit && (x.mine || role === 'owner' || role === 'admin')} />
     </Fragment>

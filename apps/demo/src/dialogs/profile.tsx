@@ -15,11 +15,13 @@ export function ProfileDialog({ id }: { id: ChatId }) {
   const before = id.type === 1 ? chat.profile(id.id) : chat.summary(id);
   const [name, setName] = useState(before.name);
   const [logo, setLogo] = useState(before.logo);
+  const [hides, setHides] = useState<boolean>();
+  const hidePresence = hides ?? before.hidePresence;
 
   async function submit() {
     if (logo && logo !== before.logo && !isPicture(logo))
       throw new ChatError(400, 'invalid_picture', 'invalid address');
-    await chat.changeProfile(id, { name: name.trim(), logo });
+    await chat.changeProfile(id, { name: name.trim(), logo, hidePresence: hides });
   }
 
   return (
@@ -45,6 +47,10 @@ export function ProfileDialog({ id }: { id: ChatId }) {
         <input value={choices.includes(logo) ? '' : logo} placeholder="https://" maxLength={1024}
           inputMode="url" onInput={(e) => setLogo(e.currentTarget.value.trim())} />
       </label>
+      {id.type === 1 && <button type="button" class="item" role="switch"
+        aria-checked={!hidePresence} onClick={() => setHides(!hidePresence)}>
+        {t('showPresence')}<span class="toggle" />
+      </button>}
     </Dialog>
   );
 }

@@ -14,6 +14,7 @@ import { previewOf } from '../text/previews';
 import { ConnectionBar } from './connection_bar';
 import { openChat, route, showUser } from './route';
 import { Shortcuts, useShortcuts } from './shortcuts';
+import { useWatching } from './watching';
 
 /** Reads new messages to the user of a screen reader. */
 function Announcer() {
@@ -50,6 +51,7 @@ function Messenger({ current }: { current: Session }) {
   useChanges(chat);
   useTitle(current);
   useShortcuts(chat);
+  useWatching(current, open);
   useEffect(() => {
     if (chat.uid)
       showUser(chat.uid);

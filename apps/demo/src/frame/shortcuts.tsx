@@ -50,7 +50,7 @@ export function useShortcuts(chat: Chat) {
 
 const keys: [Label, ...string[]][] = [['search', 'Ctrl', 'K'], ['switchChat', 'Alt', '↑', '↓'],
   ['newLine', 'Shift', 'Enter'], ['editLast', '↑'], ['toMessages', 'Shift', 'Tab'],
-  ['messageKeys', 'R', 'E', 'Del']];
+  ['messageKeys', '+', 'R', 'E', 'Del']];
 
 export const Shortcuts = () => (
   <dl class="shortcuts">

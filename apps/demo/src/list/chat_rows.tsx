@@ -2,7 +2,7 @@ import { chatKey, type ChatSummary } from 'jindou-adapter';
 
 import { openChat, route } from '../frame/route';
 import { useSession } from '../login/session';
-import { Avatar } from '../parts/avatar';
+import { LiveAvatar } from '../parts/avatar';
 import { Icon } from '../parts/icon';
 import { t } from '../text/language';
 import { nameOf, previewOf, typingText } from '../text/previews';
@@ -29,12 +29,14 @@ function Preview({ summary, isOpen }: { summary: ChatSummary; isOpen: boolean })
 }
 
 function ChatRow({ summary, tabStop }: { summary: ChatSummary; tabStop: boolean }) {
-  const { chat: id, name, unread, mute, pinned, time } = summary;
+  const { chat } = useSession();
+  const { chat: id, name, unread, mentions, mute, pinned, time } = summary;
   const isOpen = !!route.value.chat && chatKey(route.value.chat) === summary.key;
   return (
     <button class="row" aria-current={isOpen} tabIndex={tabStop ? 0 : -1}
       onClick={() => openChat(id)}>
-      <Avatar id={id.id} profile={summary} />
+      <LiveAvatar id={id.id} profile={summary}
+        online={id.type === 1 && chat.presence(id.id)?.online} />
       <span class="line">
         <bdi class="name">{name}</bdi>
         {mute && <Icon name="mute" label={t('muted')} />}
@@ -43,6 +45,8 @@ function ChatRow({ summary, tabStop }: { summary: ChatSummary; tabStop: boolean 
       </span>
       <span class="line">
         <Preview summary={summary} isOpen={isOpen} />
+        {mentions.length > 0 && <span class="badge at" role="img" aria-label={t('mentioned')}>
+          <Icon name="at" /></span>}
         {unread > 0 && <span class={mute ? 'badge quiet' : 'badge'} role="img"
           aria-label={t('unreadCount', unread)}>{unread > 99 ? '99+' : unread}</span>}
       </span>

@@ -85,7 +85,7 @@ export class DemoCalls {
         return this.call('edit', { ...x, expected_content_epoch: this.epoch });
       case '/message/delete': return this.call('recall', x);
       case '/message/search': return this.call('search', x);
-      case '/conversations/setUnread': return {};
+      case '/message/readed': return {};
       case '/channel/get': return { channels: [] };
       default: throw new ChatError(403, 'not_allowed', 'this needs the client API');
     }

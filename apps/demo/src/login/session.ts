@@ -18,7 +18,10 @@ export interface Credentials {
 
 export interface Session {
   chat: Chat;
-  /** What the node offers to this login. `profiles` includes members and settings. */
+  /**
+   * What the node offers to this login. `profiles` stands for all that needs the client API:
+   * members, settings, receipts, reactions, mentions, presence and files.
+   */
   can: { profiles: boolean; groups: boolean; search: boolean; edit: boolean };
   /** If the login gets no notices, this must be called regularly for the open chat. */
   poll?: (chat: ChatId) => Promise<void>;

@@ -1,5 +1,6 @@
 import { useState } from 'preact/hooks';
 
+import { t } from '../text/language';
 import { hashOf } from './pictures';
 
 /** The class that gives a user or a group its colour. */
@@ -28,3 +29,11 @@ export function Avatar({ id, profile: { name, logo }, size = 'medium' }: Props) 
     </span>
   );
 }
+
+/** An avatar that has a dot while its user is online. */
+export const LiveAvatar = ({ online, ...rest }: Props & { online?: boolean }) => (
+  <span class="with-dot">
+    <Avatar {...rest} />
+    {online && <span class="dot" role="img" aria-label={t('online')} />}
+  </span>
+);

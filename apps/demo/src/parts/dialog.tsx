@@ -14,15 +14,16 @@ export const DialogHost = () => useStore(dialog)?.() ?? null;
 
 interface Props {
   title: string;
-  /** The label of the main button. */
-  action: string;
+  /** The label of the main button. Without it, the dialog only shows something. */
+  action?: string;
   danger?: boolean;
+  wide?: boolean;
   /** The dialog closes if this succeeds, and shows the reason if it fails. */
-  onSubmit(): Promise<unknown>;
+  onSubmit?(): Promise<unknown>;
   children: ComponentChildren;
 }
 
-export function Dialog({ title, action, danger, onSubmit, children }: Props) {
+export function Dialog({ title, action, danger, wide, onSubmit, children }: Props) {
   const element = useRef<HTMLDialogElement>(null);
   const [busy, setBusy] = useState(false);
   const [failure, setFailure] = useState('');
@@ -37,12 +38,13 @@ export function Dialog({ title, action, danger, onSubmit, children }: Props) {
     if (busy)
       return;
     setBusy(true);
-    await onSubmit().then(close, (error: unknown) => setFailure(failureText(error)));
+    await onSubmit?.().then(close, (error: unknown) => setFailure(failureText(error)));
     setBusy(false);
   }
 
   return (
-    <dialog ref={element} aria-labelledby="dialog-title" onClose={() => dialog.set(undefined)}>
+    <dialog ref={element} class={wide ? 'wide' : undefined} aria-labelledby="dialog-title"
+      onClose={() => dialog.set(undefined)}>
       <form onSubmit={submit}>
         <header>
           <h2 id="dialog-title">{title}</h2>
@@ -50,12 +52,12 @@ export function Dialog({ title, action, danger, onSubmit, children }: Props) {
         </header>
         {children}
         {failure && <p class="problem" role="alert">{failure}</p>}
-        <footer>
+        {action && <footer>
           <button type="button" class="button" onClick={close}>{t('cancel')}</button>
           <button class={danger ? 'button danger' : 'button primary'} aria-busy={busy}>
             {action}
           </button>
-        </footer>
+        </footer>}
       </form>
     </dialog>
   );

@@ -7,7 +7,8 @@ const ofCodes = new Map<string, Label>([
   ['channel_not_accessible', 'notMember'], ['not_allowed', 'notAllowed'],
   ['version_conflict', 'conflict'], ['limit_reached', 'limitReached'],
   ['resource_exhausted', 'tooFast'], ['invalid_uid', 'invalidUid'], ['no_members', 'noMembers'],
-  ['invalid_picture', 'invalidPicture'],
+  ['invalid_picture', 'invalidPicture'], ['file_too_large', 'fileTooLarge'],
+  ['too_many_files', 'tooManyFiles'], ['upload_failed', 'uploadFailed'],
 ]);
 
 export function failureText(error: unknown): string {

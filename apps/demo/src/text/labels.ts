@@ -11,6 +11,7 @@ export const labels = {
   yesterday: ['Yesterday', '昨天'],
   you: ['You', '我'],
   system: ['System', '系统'],
+  comma: [', ', '、'],
   loading: ['Loading', '加载中'],
 
   // Login and connection
@@ -82,12 +83,40 @@ export const labels = {
   streamError: ['The answer is incomplete', '回答不完整'],
   streamCancelled: ['The answer was stopped', '回答已停止'],
 
+  // Receipts, reactions, mentions and presence
+  delivered: ['Delivered', '已送达'],
+  notDelivered: ['Not delivered yet', '尚未送达'],
+  read: ['Read', '已读'],
+  readBy: ['Read by {0} of {1}', '{1} 人中 {0} 人已读'],
+  readers: ['Read by', '阅读情况'],
+  react: ['React', '回应'],
+  mention: ['Mention somebody', '提及成员'],
+  mentioned: ['You are mentioned', '有人提到了你'],
+  everyone: ['Everyone', '所有人'],
+  allWord: ['all', '所有人'],
+  online: ['online', '在线'],
+  away: ['offline', '离线'],
+  lastSeenToday: ['last seen at {0}', '最后在线 {0}'],
+  lastSeenYesterday: ['last seen yesterday at {0}', '最后在线 昨天 {0}'],
+  lastSeenOn: ['last seen on {0}', '最后在线 {0}'],
+  showPresence: ['Show when I am online', '显示我的在线状态'],
+
+  // Pictures and files
+  attach: ['Attach a picture or a file', '添加图片或文件'],
+  photo: ['Picture', '图片'],
+  file: ['File', '文件'],
+  openOriginal: ['Open the original', '查看原图'],
+  fileMissing: ['This file is not available', '此文件不可用'],
+  fileTooLarge: ['The file is too large.', '文件太大。'],
+  tooManyFiles: ['You can send 10 files at a time.', '一次最多发送 10 个文件。'],
+  uploadFailed: ['The upload has failed. Send it again.', '上传失败，请重新发送。'],
+
   // Keys
   switchChat: ['Previous or next chat', '上一个或下一个聊天'],
   newLine: ['New line', '换行'],
   editLast: ['Edit your last message', '编辑上一条消息'],
   toMessages: ['Go to the messages', '进入消息列表'],
-  messageKeys: ['Reply, edit or recall there', '在列表中回复、编辑或撤回'],
+  messageKeys: ['React, reply, edit or recall there', '在列表中回应、回复、编辑或撤回'],
 
   // Profiles and groups
   newChat: ['New chat', '发起聊天'],

@@ -10,6 +10,8 @@ export const isText = (x: ChatMessage) =>
 export function previewOf(x: ChatMessage): string {
   if (x.recalled)
     return t('recalled');
+  if (x.file)
+    return x.file.picture ? t('photo') : x.file.name || t('file');
   if (!isText(x))
     return t('unsupported');
   const text = x.text.slice(0, 200);
@@ -26,6 +28,12 @@ export function typingText(chat: Chat, id: ChatId): string {
   if (id.type === 1)
     return t('typing');
   return others.length ? t('manyTyping', others.length + 1) : t('oneTyping', nameOf(chat, first));
+}
+
+export function sizeText(bytes: number): string {
+  const power = Math.min(3, Math.floor(Math.log10(bytes || 1) / 3));
+  const value = bytes / 1000 ** power;
+  return `${value.toFixed(power > 0 && value < 10 ? 1 : 0)} ${['B', 'kB', 'MB', 'GB'][power]}`;
 }
 
 export const membersText = (count: number) => t(count === 1 ? 'oneMember' : 'memberCount', count);

@@ -1,4 +1,6 @@
 // Formats times, which are milliseconds since 1970.
+import type { Presence } from 'jindou-adapter';
+
 import { language, t } from './language';
 
 const styles = {
@@ -37,4 +39,12 @@ export function shortTimeText(time: number): string {
   if (days === 0)
     return clockText(time);
   return days > 1 && days < 7 ? format(time, 'weekday') : dayText(time);
+}
+
+export function presenceText({ online, lastSeen }: Presence): string {
+  if (online || !lastSeen)
+    return t(online ? 'online' : 'away');
+  const days = daysAgo(lastSeen);
+  return days > 1 ? t('lastSeenOn', dayText(lastSeen))
+    : t(days === 1 ? 'lastSeenYesterday' : 'lastSeenToday', clockText(lastSeen));
 }

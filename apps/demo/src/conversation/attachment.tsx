@@ -1,0 +1,54 @@
+// Shows the picture or the file of a message. Its address comes from the node, not the sender.
+import type { Attachment as File } from 'jindou-adapter';
+import { useState } from 'preact/hooks';
+
+import { dialog, Dialog } from '../parts/dialog';
+import { Icon } from '../parts/icon';
+import { t } from '../text/language';
+import { sizeText } from '../text/previews';
+
+/** The sender states the size of a picture, so its frame has limits in both directions. */
+const frame = { min: 96, max: 320 };
+
+interface Props {
+  file: File;
+  /** Is undefined while it loads, and empty if the node gives none. */
+  url?: string;
+}
+
+/** The frame has its size before the picture has loaded, so the messages do not jump. */
+function frameOf({ width, height }: File) {
+  const [x, y] = width && height ? [width, height] : [frame.max, frame.max * 0.75];
+  const scale = Math.min(1, frame.max / x, frame.max / y);
+  const [across, down] = [x, y].map((side) => Math.max(frame.min, Math.round(side * scale)));
+  return { width: `${across}px`, aspectRatio: `${across} / ${down}` };
+}
+
+const Viewer = ({ file, url }: Props) => (
+  <Dialog title={file.name || t('photo')} wide>
+    <img class="viewed" src={url} alt="" />
+    <a class="link" href={url} target="_blank" rel="noopener noreferrer">{t('openOriginal')}</a>
+  </Dialog>
+);
+
+export function Attachment({ file, url }: Props) {
+  const [broken, setBroken] = useState('');
+  if (file.picture && url !== '' && url !== broken) {
+    return (
+      <button class="photo" style={frameOf(file)} disabled={!url}
+        aria-label={`${t('photo')} ${file.name}`}
+        onClick={() => dialog.set(() => <Viewer file={file} url={url} />)}>
+        {url && <img src={url} alt="" loading="lazy" onError={() => setBroken(url)} />}
+      </button>
+    );
+  }
+  return (
+    <a class="file" href={url || undefined} target="_blank" rel="noopener noreferrer">
+      <span class="file-icon"><Icon name={url === '' ? 'alert' : 'download'} /></span>
+      <span class="heading">
+        <bdi class="name">{file.name || t('file')}</bdi>
+        <span class="subtitle">{url === '' ? t('fileMissing') : sizeText(file.size)}</span>
+      </span>
+    </a>
+  );
+}

@@ -1,0 +1,80 @@
+// The reactions below a message, and the row of emojis that a user chooses from.
+import type { Chat, ChatMessage } from 'jindou-adapter';
+import { useLayoutEffect, useRef } from 'preact/hooks';
+
+import { useSession } from '../login/session';
+import { attempt } from '../parts/toast';
+import { useChanges } from '../store';
+import { t } from '../text/language';
+import { nameOf } from '../text/previews';
+
+const choices = ['👍', '❤️', '😂', '😮', '😢', '🎉', '🙏'];
+
+/** Other clients can send any text as an emoji, so a message can have a thousand kinds. */
+const kindsMax = 20;
+const namesMax = 10;
+
+const ownEmoji = (chat: Chat, message: ChatMessage) =>
+  chat.reactions(message).find((x) => x.uids.includes(chat.uid))?.emoji;
+
+/** A user has one reaction per message. Choosing it again removes it. */
+const toggle = (chat: Chat, message: ChatMessage, emoji: string) =>
+  attempt(chat.react(message, emoji === ownEmoji(chat, message) ? '' : emoji));
+
+export function Reactions({ message }: { message: ChatMessage }) {
+  const { chat, can } = useSession();
+  useChanges(chat);
+  const own = ownEmoji(chat, message);
+  const shown = chat.reactions(message).filter((x, i) => i < kindsMax || x.emoji === own);
+  return (
+    <div class="reactions">
+      {shown.map(({ emoji, uids }) => {
+        const names = uids.slice(0, namesMax).map((x) => nameOf(chat, x)).join(t('comma'))
+          + (uids.length > namesMax ? '…' : '');
+        return (
+          <button key={emoji} class="reaction" aria-pressed={emoji === own} title={names}
+            aria-label={`${emoji} ${names}`} disabled={!can.profiles}
+            onClick={() => toggle(chat, message, emoji)}>
+            <bdi>{emoji}</bdi>{uids.length}
+          </button>
+        );
+      })}
+    </div>
+  );
+}
+
+export function EmojiPicker({ message, onClose }: { message: ChatMessage; onClose(): void }) {
+  const { chat } = useSession();
+  const box = useRef<HTMLDivElement>(null);
+  const buttons = () => [...box.current?.querySelectorAll('button') ?? []];
+  const own = ownEmoji(chat, message);
+  useLayoutEffect(() => buttons()[Math.max(0, choices.indexOf(own ?? ''))]?.focus(), []);
+
+  function close() {
+    box.current?.closest<HTMLElement>('.message')?.focus();
+    onClose();
+  }
+
+  function onKeyDown(event: KeyboardEvent) {
+    const step = event.key === 'ArrowRight' ? 1 : event.key === 'ArrowLeft' ? -1 : 0;
+    const at = buttons().indexOf(event.target as HTMLButtonElement);
+    if (step)
+      buttons().at((at + step) % choices.length)?.focus();
+    else if (event.key === 'Escape')
+      close();
+  }
+
+  // Safari gives a clicked button no focus, so the row would close before the click.
+  return (
+    <div class="emojis" ref={box} role="toolbar" aria-label={t('react')} onKeyDown={onKeyDown}
+      onMouseDown={(e) => e.preventDefault()}
+      onFocusOut={(e) => box.current?.contains(e.relatedTarget as Node) || onClose()}>
+      {choices.map((emoji) => (
+        <button key={emoji} aria-pressed={emoji === own} onClick={() => {
+          toggle(chat, message, emoji);
+          close();
+        }}>{emoji}</button>
+      ))}
+    </div>
+  );
+}

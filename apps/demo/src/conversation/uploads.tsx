@@ -1,0 +1,137 @@
+// The files that wait above the text field. They stay there while the user is in another chat.
+import { type Chat, ChatError, type ChatId, chatKey, type ChatMessage } from 'jindou-adapter';
+import { useEffect, useRef } from 'preact/hooks';
+
+import { useSession } from '../login/session';
+import { Icon, IconButton } from '../parts/icon';
+import { showFailure } from '../parts/toast';
+import { Store, useChanges } from '../store';
+import { failureText } from '../text/failures';
+import { t } from '../text/language';
+import { sizeText } from '../text/previews';
+
+const filesMax = 10;
+
+interface Upload {
+  file: File;
+  control: AbortController;
+  /** From 0 to 1. It is undefined until the user sends the file, and after a failure. */
+  progress?: number;
+  failure?: unknown;
+}
+
+/** Returns nothing for a file that this browser cannot show as a picture. */
+async function pixelsOf(file: File): Promise<{ width?: number; height?: number }> {
+  const bitmap = file.type.startsWith('image/')
+    ? await createImageBitmap(file).catch(() => undefined) : undefined;
+  const size = { width: bitmap?.width, height: bitmap?.height };
+  bitmap?.close();
+  return size;
+}
+
+class Uploads extends Store<readonly Upload[]> {
+  private queue = Promise.resolve();
+
+  constructor(private readonly chat: Chat, private readonly id: ChatId) {
+    super([]);
+    chat.on('status', (x) => x === 'closed' && this.value.forEach((y) => this.remove(y)));
+  }
+
+  get unsent(): Upload[] {
+    return this.value.filter((x) => x.progress === undefined);
+  }
+
+  add(files: Iterable<File>): void {
+    for (const file of files) {
+      if (file.size > this.chat.fileBytesMax())
+        showFailure(new ChatError(413, 'file_too_large', file.name));
+      else if (this.value.length >= filesMax)
+        showFailure(new ChatError(400, 'too_many_files', file.name));
+      else
+        this.set([...this.value, { file, control: new AbortController() }]);
+    }
+  }
+
+  remove(upload: Upload): void {
+    upload.control.abort();
+    this.set(this.value.filter((x) => x !== upload));
+  }
+
+  /** Uploads one file after the other, so that their messages keep that order. */
+  send(replyTo?: ChatMessage): void {
+    for (const upload of this.unsent) {
+      this.change(upload, { progress: 0, failure: undefined });
+      this.queue = this.queue.then(async () => {
+        await this.chat.sendFile(this.id, upload.file, { ...await pixelsOf(upload.file), replyTo,
+          signal: upload.control.signal, onProgress: (x) => this.change(upload, { progress: x }) });
+        this.remove(upload);
+      }).catch((failure: unknown) => this.change(upload, { progress: undefined, failure }));
+    }
+  }
+
+  private change(upload: Upload, changes: Partial<Upload>): void {
+    Object.assign(upload, changes);
+    this.set(this.value);
+  }
+}
+
+const uploadsOf = new WeakMap<Chat, Map<string, Uploads>>();
+
+/** Also takes the files that the user pastes or drops. `offered` is false without a bucket. */
+export function useUploads(id: ChatId): { uploads: Uploads; offered: boolean } {
+  const { chat, can } = useSession();
+  const all = uploadsOf.get(chat) ?? new Map<string, Uploads>();
+  const uploads = all.get(chatKey(id)) ?? new Uploads(chat, id);
+  uploadsOf.set(chat, all.set(chatKey(id), uploads));
+  const offered = can.profiles && chat.fileBytesMax() > 0;
+  useChanges(uploads);
+  useEffect(() => {
+    const control = new AbortController();
+    function take(event: Event, data: DataTransfer | null) {
+      // Text from an office program comes with a picture of itself.
+      const isText = event.type === 'paste' && data?.types.includes('text/plain');
+      if (!offered || isText || !data?.types.includes('Files'))
+        return;
+      event.preventDefault();
+      uploads.add(event.type === 'dragover' ? [] : data.files);
+    }
+    addEventListener('paste', (e) => take(e, e.clipboardData), { signal: control.signal });
+    for (const name of ['dragover', 'drop'] as const)
+      addEventListener(name, (e) => take(e, e.dataTransfer), { signal: control.signal });
+    return () => control.abort();
+  }, [offered]);
+  return { uploads, offered };
+}
+
+export function AttachButton({ onFiles }: { onFiles(files: File[]): void }) {
+  const input = useRef<HTMLInputElement>(null);
+  function onChange({ currentTarget: x }: { currentTarget: HTMLInputElement }) {
+    onFiles([...x.files ?? []]);
+    x.value = ''; // The same file can then be chosen again.
+  }
+  return (
+    <>
+      <IconButton icon="attach" class="attach" label={t('attach')}
+        onClick={() => input.current?.click()} />
+      <input ref={input} type="file" multiple hidden onChange={onChange} />
+    </>
+  );
+}
+
+export const UploadList = ({ uploads }: { uploads: Uploads }) => (
+  <ul class="uploads">
+    {uploads.value.map((x) => (
+      <li key={x.control}>
+        <Icon name={x.file.type.startsWith('image/') ? 'photo' : 'file'} />
+        <span class="heading">
+          <bdi class="name">{x.file.name}</bdi>
+          {x.progress !== undefined ? <progress value={x.progress} aria-label={t('sending')} />
+            : x.failure ? <span class="problem" role="alert">{failureText(x.failure)}</span>
+              : <span class="subtitle">{sizeText(x.file.size)}</span>}
+        </span>
+        <IconButton icon="close" label={t('removeMember', x.file.name)}
+          onClick={() => uploads.remove(x)} />
+      </li>
+    ))}
+  </ul>
+);
