@@ -3,6 +3,7 @@
 
 #include <gtest/gtest.h>
 
+#include <array>
 #include <string>
 
 namespace jindou::actors::http {
@@ -24,8 +25,9 @@ TEST(mark_requests_test, takes_one_chat_or_a_list) {
   EXPECT_FALSE(parse(one)->is_list);
   EXPECT_EQ(parse(list)->marks.at(0).delivered_seq, 5U);
   EXPECT_TRUE(parse(R"("channels":[])")->marks.empty());
-  for (const auto& wrong : {one + "," + list, list + R"(,"read_seq":1)",
-                            one + R"(,"delivered_seq":-1)"})
+  const std::array wrong_ones{one + "," + list, list + R"(,"read_seq":1)",
+                              one + R"(,"delivered_seq":-1)"};
+  for (const auto& wrong : wrong_ones)
     EXPECT_FALSE(parse(wrong)) << wrong;
 }
 

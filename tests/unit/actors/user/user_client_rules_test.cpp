@@ -4,6 +4,8 @@
 #include "tests/support/edit_options.hpp"
 #include "tests/unit/actors/user/user_fixture.hpp"
 
+#include <fmt/format.h>
+
 namespace jindou::test {
 
 class user_client_rules_test : public user_fixture {
