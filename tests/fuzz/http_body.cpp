@@ -161,6 +161,18 @@ void check(const imported_history& x) {
     check_command(one.command_for(x.channel));
 }
 
+void check(const marks_request& x) {
+  check(x.uid);
+  require(x.marks.size() <= marks_request::marks_max);
+  for (const auto& mark : x.marks)
+    require(mark.delivered_seq >= mark.read_seq);
+}
+
+void check(const reaction_sync_request& x) {
+  check_name(x.login_uid);
+  require(x.limit >= 1);
+}
+
 void check(const upload_request& x) {
   check(x.uid);
   require(x.content_type.find_first_of("\r\n") == std::string::npos);
