@@ -40,7 +40,9 @@ protected:
         in->row.key, static_cast<std::uint32_t>(1 + (seq / 2)), ""};
     if (random.below(2) == 0)
       return command::messages_remove{no, in->row.hidden_to, {}};
-    return command::message_expire{no, seq, 1, 0, ""};
+    // Retention names the real id, which matters for imported messages.
+    const message_id id = seq <= in->row.moved_to ? 9 - seq : 0;
+    return command::message_expire{no, seq, 1, id, ""};
   }
 
   /// Applies random commands to the source and to `copies`.
