@@ -14,7 +14,7 @@ const page = { channel_id: 'team', channel_type: 2, limit: Number(process.env.RO
 const readers = Array.from({ length: 50 }, (_, i) => `reader${i}`);
 const floodConnections = 64;
 
-const quantile = (all, q) => all.toSorted((a, b) => a - b)[Math.floor(q * (all.length - 1))];
+const quantile = (all, q) => [...all].sort((a, b) => a - b)[Math.floor(q * (all.length - 1))];
 
 /** Each function returns the arguments of `httpCall` for a page of history. */
 const requests = {

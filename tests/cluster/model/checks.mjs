@@ -79,7 +79,7 @@ export class Checker {
 
   async history(channel, up, tombstones) {
     const all = tombstones ? channel.stored : channel.live;
-    const left = up ? [...all] : all.toReversed();
+    const left = up ? [...all] : [...all].reverse();
     const limit = this.dice.pick([2, 3, 5]) + (all.length >> 3);
     const what = `history of ${channel.name}, ${up ? 'up' : 'down'}`;
     for (let start = up ? 1 : 0; ;) {
@@ -87,7 +87,7 @@ export class Checker {
         ...channel.as(), start_message_seq: start, limit, pull_mode: +up,
         include_deleted: +tombstones });
       const page = left.splice(0, limit);
-      this.same(messages.map(seenRow), (up ? page : page.toReversed()).map(wantedRow),
+      this.same(messages.map(seenRow), (up ? page : [...page].reverse()).map(wantedRow),
         `${what} from ${start}`);
       this.same(more === 0 && left.length > 0, false, `early end of ${what}`);
       start = page.at(-1)?.seq + (up ? 1 : -1);
@@ -231,7 +231,7 @@ export class Checker {
 
   /** After the erasures, only the other users have reactions, drafts or names in a file. */
   ownTexts() {
-    this.same([...this.markersOnDisk('', ownersIn)].sort(), this.model.users.toSorted(),
+    this.same([...this.markersOnDisk('', ownersIn)].sort(), [...this.model.users].sort(),
       'the users with own texts in the files');
   }
 

@@ -20,7 +20,7 @@ export class Channel {
   constructor(members, groupId) {
     this.members = [];
     this.groupId = groupId;
-    this.name = groupId ?? members.toSorted().join('@');
+    this.name = groupId ?? [...members].sort().join('@');
     members.forEach((x) => this.join(x));
   }
 
