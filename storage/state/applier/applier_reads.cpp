@@ -202,6 +202,8 @@ void applier_reads::on_fetch_user(const fetch_user& what) {
   auto mine = replicas_.of_hash(hash_of_user(what.uid));
   if (!mine)
     return what.answer->answer(mine.error());
+  // Every call of the client API makes these lookups.
+  const auto held = replicas_.hold();
   auto view = view_of(what, replicas_[*mine]);
   if (!view)
     return what.answer->answer(replicas_.failed(*mine, view.error()));
