@@ -108,7 +108,11 @@ main() {
   export DEBIAN_FRONTEND=noninteractive
   as_root apt-get update -qq
   # shellcheck disable=SC2086 # a list of words
-  as_root apt-get install -y -qq --no-install-recommends $missing >/dev/null
+  as_root apt-get install -y -qq --no-install-recommends $missing >/dev/null || {
+    echo "install.sh: the installation failed. On Debian 12, some packages come from" \
+      "bookworm-security, so check that the sources of apt include it." >&2
+    exit 1
+  }
 }
 
 main "$@"
