@@ -11,6 +11,7 @@ import { json } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
 
 import { group } from '../tests/e2e/support/api.mjs';
+import { closeServer } from '../tests/e2e/support/close_server.mjs';
 import { Cluster, freeAddresses } from '../tests/e2e/support/cluster.mjs';
 import {
   launchBrowser, logIn, pageOf,
@@ -238,7 +239,7 @@ async function main() {
     await browser?.close();
     await traffic.stop();
     await cluster.discard();
-    backEnd.close().closeAllConnections();
+    closeServer(backEnd);
     rmSync(backups, { recursive: true, force: true });
   }
 }

@@ -8,6 +8,7 @@ import { json } from 'node:stream/consumers';
 import { it } from 'node:test';
 
 import { becomes, chatNode, online, person, repository, say } from '../support/adapter.mjs';
+import { closeServer } from '../support/close_server.mjs';
 import { freeAddresses } from '../support/cluster.mjs';
 import { eventually } from '../support/node_process.mjs';
 
@@ -19,7 +20,7 @@ it('turns the stream of a model into a streamed answer', async (t) => {
   const model = createServer(async (request, response) => calls.push(
     { url: request.url, key: request.headers.authorization, body: await json(request), response }));
   await once(model.listen(0, '127.0.0.1'), 'listening');
-  t.after(() => model.close().closeAllConnections());
+  t.after(() => closeServer(model));
   const [address] = await freeAddresses(1);
   const node = await chatNode(`--webhook.http-addr=http://${address}/`,
     '--webhook.msg-notify-event-push-interval=20ms');

@@ -5,6 +5,8 @@ import { once } from 'node:events';
 import { createServer } from 'node:http';
 import { buffer } from 'node:stream/consumers';
 
+import { closeServer } from './close_server.mjs';
+
 const keyId = 'test-key';
 const secret = 'test/secret+of-the-bucket';
 
@@ -50,7 +52,7 @@ export class Bucket {
   get options() { return bucketOptions(this.url); }
 
   async stop() {
-    this.server.close().closeAllConnections();
+    closeServer(this.server);
     await once(this.server, 'close');
   }
 
