@@ -9,8 +9,9 @@ if [ ! -x "$folder/usr/bin/promtool" ]; then
   mkdir -p "$folder"
   work=$(mktemp -d "$folder/new.XXXXXX")
   trap 'rm -rf "$work"' EXIT
-  (cd "$work" && apt-get download prometheus >/dev/null 2>&1) || {
-    echo "promtool.sh: apt-get finds no package prometheus; try apt-get update" >&2
+  # Debian 13 has a package of its own for the tool.
+  (cd "$work" && { apt-get download promtool || apt-get download prometheus; } >/dev/null 2>&1) || {
+    echo "promtool.sh: apt-get finds no package with promtool; try apt-get update" >&2
     exit 1
   }
   dpkg-deb --fsys-tarfile "$work"/*.deb |

@@ -208,7 +208,9 @@ test('--check-config says what a start would', async () => {
   assert.equal(open.status, 0);
   assert.match(open.stderr, /http\.manager-token-on is off/);
   writeFileSync(certFile, execFileSync('openssl',
-    ['x509', '-in', certFile, '-signkey', keyFile, '-days', '-1']));
+    ['x509', '-in', certFile, '-signkey', keyFile, '-days', '0']));
+  // Newer versions of OpenSSL make no certificate that has already expired.
+  await new Promise((done) => { setTimeout(done, 1_100); });
   const over = check(listener + files);
   assert.equal(over.status, 0);
   assert.match(over.stderr, /gateway\.tls-cert-file: .* expired on/);
