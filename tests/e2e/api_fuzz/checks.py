@@ -1,6 +1,7 @@
 """Additional checks that schemathesis runs on each response."""
 import os
 import re
+import time
 import urllib.request
 
 import requests
@@ -36,12 +37,19 @@ def after_call(ctx, case, response):
 
 
 def writes_again(response):
-    """Repeats a request. The node also writes log entries in the background."""
-    before = entries()
+    """Returns whether each repetition of a request writes.
+
+    The node also writes log entries in the background, for example after an erasure.
+    """
     with requests.Session() as session:
         session.trust_env = False
-        session.send(response.request, timeout=10)
-    return entries() > before
+        for _ in range(20):
+            before = entries()
+            session.send(response.request, timeout=10)
+            if entries() == before:
+                return False
+            time.sleep(0.1)
+    return True
 
 
 @schemathesis.check
