@@ -9,7 +9,8 @@ import schemathesis
 
 # These errors are found when a command is applied, so the rejected command is
 # already in the Raft log.
-REFUSED_BY_RULE = re.compile("stream closed|256 event keys")
+REFUSED_BY_RULE = re.compile("stream closed|256 event keys|offset does not match"
+                             "|not a group from /channel/create")
 
 direct = urllib.request.build_opener(urllib.request.ProxyHandler({}))
 grown = {}
