@@ -95,6 +95,8 @@ endif()
 # The sanitizers make the simulations many times slower. Further seeds mostly repeat
 # the same code, and a search for deliberate bugs checks only the tests themselves.
 if(JINDOU_SANITIZE)
+  # The precompiled headers of the store's mutants refer to Asio.
+  target_link_libraries(test_simulation PRIVATE $<LINK_ONLY:jindou_asio>)
   set_tests_properties(
     simulation PROPERTIES COST 2 ENVIRONMENT
                           "GTEST_FILTER=-tier_?_test.*:*.detects_every_mutant_*")
