@@ -157,7 +157,10 @@ waiting<result<page_read>> read_page(http_call& call, sync_request request) {
   }
   range->with_reaction_state = true;
   auto wanted = range->limit;
-  auto found = co_await read_what_fits(call, *range, read_history);
+  // A client needs only acknowledged messages, so it need not wait in the
+  // channel's queue.
+  const auto reader = call.client ? read_applied : read_history;
+  auto found = co_await read_what_fits(call, *range, reader);
   if (range->limit < wanted)
     request.limit = range->limit; // the answer says that there are more
   if (!found)
