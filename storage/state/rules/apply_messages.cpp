@@ -150,9 +150,9 @@ result<bool> applying::is_stored(channel& to, const command::append_message& x,
   return false;
 }
 
-/// Compares with the stored row: a hash alone makes a duplicate only where that
-/// row is damaged or removed. Whoever sends again what was acknowledged means
-/// that one.
+/// Compares `x` with the stored message. If that row is damaged or removed, an
+/// equal hash is enough, because the client is probably retrying a message that
+/// was already acknowledged.
 result<bool> applying::is_same(channel& to, const command::append_message& x,
                                message_seq seq) {
   if (seq < to.head.first_seq || seq > to.head.last_seq)
