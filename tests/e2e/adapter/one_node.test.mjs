@@ -49,7 +49,8 @@ it('shows names, previews, unread counts, typing and replies', async (t) => {
   await say(ann, person('ben'), 'two');
   await becomes(() => [rows(ann), rows(ben), rows(tab)],
     [[['BEN', 0, 'two']], [['ANN', 2, 'two']], [['ANN', 2, 'two']]]);
-  assert.deepEqual(textsOf(ben.heard), ['one', 'two']);
+  // The list can show a new chat before its messages have been read from the history.
+  await becomes(() => textsOf(ben.heard), ['one', 'two']);
   ben.markRead(person('ann'));
   await becomes(() => rows(tab), [['ANN', 0, 'two']]);
 
