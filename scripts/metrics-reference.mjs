@@ -37,7 +37,7 @@ const pagePath = 'docs/reference/metrics.md';
 const subjects = [
   { title: 'Client connections',
     names: /^(connections|protocol|slow_readers|tls|json|frames|bytes|socket|turns_put_off)(_|$)/ },
-  { title: 'Logins and sessions', names: /^(logins|jwt|sessions|online|presence)(_|$)/ },
+  { title: 'Logins and sessions', names: /^(logins|jwt|sessions|online|presence|user_history)(_|$)/ },
   { title: 'Sending and delivery',
     names: /^(sends_(?!vetoed|replaced|unjudged)|payloads_|bulk_|recv|(remote_)?pushes_|deliveries_)/ },
   { title: 'Notices and catching up', names: /^(notices|catch_up_resets)_/ },

@@ -213,8 +213,10 @@ bool client_session::pass_on(client_input::batch x) {
 }
 
 void client_session::note_violation(std::string_view what) {
-  if (!what.empty())
-    loop_->complain(counter::protocol_errors, link_.transport, what);
+  if (what.empty())
+    return;
+  record_end("protocol_error");
+  loop_->complain(counter::protocol_errors, link_.transport, what);
 }
 
 // -- writing ------------------------------------------------------------------
@@ -278,6 +280,7 @@ void client_session::begin_close(std::chrono::milliseconds linger,
                                  bool serve_on) {
   if (phase_ >= phase::closing)
     return;
+  record_end("closed_by_client"); // All other causes are recorded earlier.
   begin_end(serve_on, said_close_);
   handshake_ = nullptr;
   phase_ = phase::closing;
@@ -299,6 +302,7 @@ void client_session::leave(std::chrono::milliseconds linger) {
 
 void client_session::dismiss() {
   dismissed_ = true;
+  record_end("node_stopping");
   handshake_ ? shut() : pump();
 }
 
@@ -320,6 +324,7 @@ void client_session::end_now() {
 /// Closes on a reader that is too slow. No DISCONNECT: clients take that for
 /// final, but come back after a plain close and fetch what they have missed.
 void client_session::drop_backlog() {
+  record_end("slow_reader");
   loop_->options().traces->note(trace_event::too_slow, id());
   loop_->complain(counter::slow_readers_closed, link_.transport,
                   "the client reads too slowly");

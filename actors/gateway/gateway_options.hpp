@@ -1,6 +1,7 @@
 #pragma once
 
 #include "actors/recording/traces.hpp"
+#include "actors/recording/user_history.hpp"
 #include "actors/session/light_senders.hpp"
 #include "messages/basics/errc.hpp"
 #include "messages/basics/ids.hpp"
@@ -48,6 +49,7 @@ struct gateway_options {
   std::shared_ptr<light_senders> senders = std::make_shared<light_senders>();
   /// Remembers what became of messages.
   traces_ptr traces = no_traces();
+  user_history_ptr user_events = no_user_history();
   /// Decides whether the node has memory for more load.
   memory_gate_ptr memory = std::make_shared<memory_gate>();
 };

@@ -24,6 +24,7 @@ bool client_session::holds_large_input() const {
 
 /// Closes the connection to free its memory. The client connects again.
 void client_session::shed() {
+  record_end("low_memory");
   loop_->complain(counter::memory_rejections, link_.transport,
                   "the node is low on memory");
   shut();
@@ -88,12 +89,15 @@ void client_session::watch_expiry(std::int64_t now_ms) {
 }
 
 void client_session::end_linger(std::int64_t now_ms) {
-  if (const auto end = identity()->expires_ms; end != 0 && now_ms >= end)
+  if (const auto end = identity()->expires_ms; end != 0 && now_ms >= end) {
     loop_->stats().add(counter::jwt_connections_expired);
+    record_end("jwt_expired");
+  }
   wind_up();
 }
 
 void client_session::time_out(std::string_view why) {
+  record_end("idle_timeout");
   loop_->complain(counter::connections_timed_out, link_.transport, why);
   shut();
 }

@@ -2,6 +2,7 @@
 // `session_port`.
 
 #include "actors/gateway/session_port.hpp"
+#include "actors/session/session_events.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -72,7 +73,22 @@ void session_port::begin_end(bool serve_on, bool drop_waiting) {
     outbox_.drop_waiting();
 }
 
+void session_port::record_end(std::string_view cause) {
+  const std::lock_guard guard{mx_}; // Orders it with the event of `establish`.
+  if (!std::exchange(end_recorded_, true) && has_identity_)
+    loop_->options().user_events->record(
+      session_event(*this, history_kind::disconnect, cause));
+}
+
+/// Records a CONNECT that gets no response because of its uid.
+void session_port::record_invalid_uid() {
+  auto x = session_event(*this, history_kind::login_rejected, "invalid_name");
+  x.uid = uid_;
+  loop_->options().user_events->record(x, uid_proof::none);
+}
+
 void session_port::on_closed() {
+  record_end("connection_lost");
   std::unique_lock guard{mx_};
   ending_ = true;
   outbox_ = {};

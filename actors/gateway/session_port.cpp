@@ -2,6 +2,7 @@
 
 #include "actors/session/frame_encoder.hpp"
 #include "actors/session/login_rules.hpp"
+#include "actors/session/session_events.hpp"
 #include "messages/metrics/counter.hpp"
 #include "messages/wire/reason.hpp"
 #include "messages/wire/update_events.hpp"
@@ -57,6 +58,9 @@ void session_port::establish(session_identity who) {
     return;
   identity_ = std::make_shared<const session_identity>(std::move(who));
   has_identity_.store(true, std::memory_order_release);
+  if (!end_recorded_)
+    loop_->options().user_events->record(
+      session_event(*this, history_kind::login));
 }
 
 void session_port::welcome(shared_bytes connack) {
@@ -118,6 +122,7 @@ std::string session_port::take_request(std::uint32_t number) {
 
 void session_port::close(wire::reason why, std::string_view text,
                          std::chrono::milliseconds linger) {
+  record_end(cause_of_close(why, text, linger));
   shared_bytes frame;
   if (auto who = identity(); who && why != wire::reason::unknown) {
     wire::disconnect_frame f;
@@ -227,6 +232,8 @@ bool session_port::ask_login(client_input::parsed_connect x) {
     deliver({uid_, shared_from_this(), std::move(x.bytes), {request}});
   else if (verdict == login_verdict::refuse)
     refuse_login(errc::auth_failed);
+  else
+    record_invalid_uid();
   return verdict != login_verdict::close;
 }
 
@@ -310,6 +317,8 @@ void session_port::answer_all(const user_batch& x, errc outcome) {
       auto id = loop_->options().next_message_id();
       auto ack = sendack_of(*f, id, why);
       traces.refused(id_, f->client_seq, id, outcome);
+      loop_->options().user_events->record(
+        rejected_send_event(*this, *f, id, outcome));
       append_frame(*who, ws, ack, out, request(f->client_seq));
       ++sends;
     } else if (auto* sub = std::get_if<sub_request>(&e)) {
@@ -332,6 +341,9 @@ void session_port::answer_all(const user_batch& x, errc outcome) {
 
 void session_port::refuse_login(errc why) {
   loop_->stats().add(counter::logins_refused);
+  loop_->options().user_events->record(
+    rejected_login_event(*this, uid_, why, requests_ != nullptr),
+    uid_proof::none);
   if (refused_in_silence(why, requests_ != nullptr))
     return refuse(why, {});
   wire::connack_frame f;

@@ -119,6 +119,10 @@ protected:
   /// `drop_waiting` discards the queued frames.
   void begin_end(bool serve_on, bool drop_waiting);
 
+  /// Records in the user history why the connection ends. Only the first call
+  /// counts. `cause` must be static. Any thread may call it.
+  void record_end(std::string_view cause);
+
   /// Cleans up after the socket has been closed: frees all frames, records a
   /// trace event and notifies the user actor.
   void on_closed();
@@ -132,6 +136,7 @@ private:
   void overflow(guard_type guard);
   void queue_last_frames(guard_type guard, shared_bytes frames,
                          std::chrono::milliseconds linger);
+  void record_invalid_uid();
   void acknowledge_all(const std::vector<message_id>& ids);
   void deliver(user_batch x, std::int64_t read_us = 0);
   void on_failure(const user_batch& x, errc outcome);
@@ -163,6 +168,7 @@ private:
   // True if the final frames, such as a DISCONNECT, are queued. The client can
   // still be served until the grace period before the close (`linger`) ends.
   bool queued_last_ = false;
+  bool end_recorded_ = false;
 };
 
 } // namespace jindou::actors

@@ -8,6 +8,7 @@
 #include "actors/push/pusher_pool.hpp"
 #include "actors/recording/skipped_messages.hpp"
 #include "actors/recording/traces.hpp"
+#include "actors/recording/user_history.hpp"
 #include "actors/session/session_table.hpp"
 #include "actors/user/user_directory.hpp"
 #include "messages/actors.hpp"
@@ -66,6 +67,7 @@ struct node_parts {
   std::shared_ptr<pusher_pool> pushers;
   metrics_ptr stats;
   traces_ptr traces = no_traces();
+  user_history_ptr user_events = no_user_history();
   shared_options config;
   /// For `shell_call`, through which commands read and change stored data.
   node_port* port = nullptr;

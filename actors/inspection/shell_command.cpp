@@ -11,6 +11,7 @@
 #include "actors/inspection/history/history_commands.hpp"
 #include "actors/inspection/stored/stored_commands.hpp"
 #include "actors/inspection/stored_messages/message_commands.hpp"
+#include "actors/inspection/user_events/event_commands.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -64,6 +65,7 @@ registry all_commands(const node_parts& of) {
   add_message_commands(all, of);
   add_trace_commands(all, of);
   add_user_commands(all, of);
+  add_event_commands(all, of);
   add_channel_commands(all, of);
   add_hold_commands(all, of);
   add_cluster_commands(all, of);

@@ -63,7 +63,7 @@ void evictions::on_tick(std::int64_t steady_ms) {
     return;
   std::uint64_t closed = 0;
   sessions_->for_each([&](const session_ptr& x) {
-    x->close(wire::reason::unknown, {}, {});
+    x->close(wire::reason::unknown, close_texts::node_isolated, {});
     ++closed;
   });
   if (closed == 0)

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "actors/presence/online_users.hpp"
+#include "actors/session/close_texts.hpp"
 #include "actors/user/device_policy.hpp"
 
 #include <chrono>
@@ -20,9 +21,12 @@ inline kick_request kick_for_login(const std::string& uid, connection_id old,
                                    device_policy::fate fate) {
   if (fate == device_policy::fate::replace)
     return {uid, old, {}, wire::reason::unknown, {}, kick_linger};
-  return {
-    uid,        old, {}, wire::reason::connect_kick, "login in other device",
-    kick_linger};
+  return {uid,
+          old,
+          {},
+          wire::reason::connect_kick,
+          std::string{close_texts::other_device},
+          kick_linger};
 }
 
 /// Returns the request that closes the sessions of a master device whose token
@@ -30,7 +34,7 @@ inline kick_request kick_for_login(const std::string& uid, connection_id old,
 inline kick_request kick_for_token(const std::string& uid, std::uint8_t flag) {
   return {.uid = uid,
           .flag = flag,
-          .text = "账号在其他设备上登录",
+          .text = std::string{close_texts::token_replaced},
           .linger = std::chrono::seconds{10}};
 }
 

@@ -1,13 +1,14 @@
 #include "actors/push/lost_push.hpp"
 
 #include "actors/push/presence.hpp"
+#include "actors/session/close_texts.hpp"
 
 #include <algorithm>
 
 namespace jindou::actors {
 
 void close_for_sync(session& x) {
-  x.close(wire::reason::unknown, {}, {});
+  x.close(wire::reason::unknown, close_texts::push_lost, {});
 }
 
 void close_for_sync(const session_table& sessions, const push_batch& x) {

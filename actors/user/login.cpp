@@ -3,6 +3,7 @@
 #include "actors/session/frame_encoder.hpp"
 #include "actors/session/login_rules.hpp"
 #include "actors/user/device_policy.hpp"
+#include "actors/user/user_rejections.hpp"
 #include "messages/metrics/counter.hpp"
 
 namespace jindou::actors {
@@ -104,6 +105,7 @@ shared_bytes connack_for(const user_services& services,
 
 void refuse_login(const user_services& services, const login& x, errc why) {
   services.stats->add(counter::logins_refused);
+  record_rejected_login(services, x, why);
   auto& to = *x.from->content.from;
   to.refuse(why, refused_in_silence(why, x.request->json_rpc)
                    ? shared_bytes{}

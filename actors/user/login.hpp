@@ -8,6 +8,7 @@
 
 #include <cstdint>
 #include <memory>
+#include <optional>
 #include <vector>
 
 namespace jindou::actors {
@@ -36,6 +37,7 @@ struct login {
   std::shared_ptr<jwt::verdict> verified;
   /// Null unless the client logs in with a JWT.
   jwt::claims_ptr claims;
+  std::optional<jwt::rejection> jwt_rejection;
 };
 
 /// Shape: `from` begins with a CONNECT.

@@ -3,6 +3,7 @@
 #include "actors/user/device_policy.hpp"
 #include "actors/user/user.hpp"
 #include "actors/user/user_jwt.hpp"
+#include "actors/user/user_rejections.hpp"
 #include "actors/user/user_slots.hpp"
 #include "actors/user/user_watch.hpp"
 #include "messages/basics/channel_id.hpp"
@@ -170,6 +171,7 @@ void submit_to(const user_services_ptr& services, const sending& x,
       if (item.message_id == 0)
         item.message_id = services->ids->next(services->now_ms());
     }
+    record_rejected_sends(*services, *from->content.from, done);
     answer_sends(*services, *from, done);
   };
   services->submit(std::make_shared<channel_delivery>(
@@ -304,6 +306,7 @@ step user_state::submit(sending& x) {
     for (std::size_t i = 0; i < batch_of.size(); ++i)
       x.gone[i] = x.gone[i] || batch_of[i] == batch;
   };
+  record_rejected_sends(*self.services_, x);
   mark(0);
   if (!refused.empty())
     acknowledge(*self.services_, *x.from, refused);

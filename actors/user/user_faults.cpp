@@ -1,6 +1,7 @@
 // What becomes of events whose handler threw.
 
 #include "actors/log.hpp"
+#include "actors/session/session_events.hpp"
 #include "actors/user/user.hpp"
 #include "messages/metrics/counter.hpp"
 #include "messages/wire/codec.hpp"
@@ -64,6 +65,8 @@ void user_state::set_aside(const sending& failed, std::string_view why) {
   item.client_seq = frame.client_seq;
   item.verdict = errc::quarantined;
   item.message_id = services_->ids->next(services_->now_ms());
+  services_->user_events->record(rejected_send_event(
+    *failed.from->content.from, frame, item.message_id, item.verdict));
   acknowledge(*services_, *failed.from, {item});
   if (failed.last)
     failed.answer_all_but(queue_.current());

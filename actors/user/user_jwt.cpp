@@ -16,7 +16,8 @@ std::string_view client_ip_of(const login& x) {
   return ip_of(*x.from->content.from);
 }
 
-step reject_jwt(jwt::verifier& by, const login& x, jwt::rejection why) {
+step reject_jwt(jwt::verifier& by, login& x, jwt::rejection why) {
+  x.jwt_rejection = why;
   return step::stop(errc_of(by.reject(why, client_ip_of(x))));
 }
 
@@ -51,8 +52,10 @@ step jwt_handler::run(login& x) {
   if (const auto read = user_state::fetch_login_view(x);
       read.what != step::kind::next)
     return read;
-  if (const auto res = by.accept(x.claims, *x.view, client_ip_of(x)); !res)
+  if (const auto res = by.accept(x.claims, *x.view, client_ip_of(x)); !res) {
+    x.jwt_rejection = res.error();
     return step::stop(errc_of(res.error()));
+  }
   x.who.level = x.claims->level;
   x.who.expires_ms = expiry_of(services, *x.claims);
   return step::next();

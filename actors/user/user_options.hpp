@@ -6,6 +6,7 @@
 #include "actors/presence/online_users.hpp"
 #include "actors/rate_limit.hpp"
 #include "actors/recording/traces.hpp"
+#include "actors/recording/user_history.hpp"
 #include "actors/timed_event.hpp"
 #include "actors/user/veto.hpp"
 #include "messages/actors.hpp"
@@ -84,6 +85,7 @@ struct user_services {
   std::function<void(quarantine_row)> quarantine;
   /// Remembers what became of messages.
   traces_ptr traces = no_traces();
+  user_history_ptr user_events = no_user_history();
   std::shared_ptr<const handler_chain<login>> connect;
   std::shared_ptr<const handler_chain<sending>> on_send;
   /// What the events of the pool take: of the two chains, and of those that

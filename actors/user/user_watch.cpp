@@ -1,5 +1,6 @@
 #include "actors/user/user_watch.hpp"
 
+#include "actors/session/session_events.hpp"
 #include "actors/user/user.hpp"
 #include "messages/metrics/counter.hpp"
 
@@ -26,8 +27,11 @@ step watch_handler::run(sending& x) {
     auto item = x.items[i];
     item.verdict = verdict;
     item.message_id = services.ids->next(services.now_ms());
-    if (item.verdict != errc::none)
+    if (item.verdict != errc::none) {
       services.stats->add(counter::presence_lists_rejected);
+      services.user_events->record(rejected_send_event(
+        *x.from->content.from, frame, item.message_id, verdict));
+    }
     x.items.erase(x.items.begin() + static_cast<std::ptrdiff_t>(i));
     x.frames.erase(x.frames.begin() + static_cast<std::ptrdiff_t>(i));
     if (x.frames.empty())

@@ -47,6 +47,10 @@ struct http_call : node_call {
   std::string order = {};
   /// Has a value only for a call through the client API.
   std::optional<client_caller> client = {};
+  /// For the user history: why the client's token was rejected, and whether the
+  /// store has the user that the request names.
+  std::string_view login_failure = {};
+  bool names_stored_user = false;
 
   /// True if one-to-one chats are named after the reader's peer. `asked` is the
   /// request field `peer_channel_id`.

@@ -5,6 +5,7 @@
 #include "actors/named_tokens.hpp"
 #include "actors/presence/online_users.hpp"
 #include "actors/recording/traces.hpp"
+#include "actors/recording/user_history.hpp"
 #include "actors/user/veto.hpp"
 #include "messages/pools/session.hpp"
 #include "messages/raft/feature_level.hpp"
@@ -130,6 +131,7 @@ struct http_options : server_options {
   console_parts console;
   /// Remembers what became of messages.
   traces_ptr traces = no_traces();
+  user_history_ptr user_events = no_user_history();
   /// For `http_call`, through which endpoints read and change stored data.
   node_port* port = nullptr;
   node_functions node;

@@ -53,6 +53,19 @@ table dated_page(table all, const std::string& after, std::size_t limit) {
   return all;
 }
 
+std::pair<std::int64_t, std::uint64_t> dated_bound(std::string_view after,
+                                                   node_id node) {
+  if (after.size() != at_digits + node_digits + no_digits)
+    return {INT64_MAX, 0};
+  const auto part = [after](std::size_t begin, std::size_t width) {
+    return decimal_in(after.substr(begin, width)).value_or(0);
+  };
+  const auto at = static_cast<std::int64_t>(part(0, at_digits));
+  if (const auto last = part(at_digits, node_digits); node != last)
+    return {at, node < last ? UINT64_MAX : 0};
+  return {at, part(at_digits + node_digits, no_digits)};
+}
+
 void answer_dated_page(const node_parts& of, request asked,
                        const std::function<table()>& rows,
                        const reply_ptr<table>& answer) {

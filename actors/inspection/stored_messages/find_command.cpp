@@ -1,8 +1,11 @@
 #include "actors/inspection/actor_name.hpp"
 #include "actors/inspection/figures.hpp"
 #include "actors/inspection/stored/stored_reads.hpp"
+#include "actors/inspection/stored_messages/find_sent.hpp"
+#include "actors/inspection/stored_messages/found_rows.hpp"
 #include "actors/inspection/stored_messages/message_commands.hpp"
 #include "actors/inspection/stored_messages/message_tables.hpp"
+#include "actors/inspection/user_events/event_commands.hpp"
 
 #include <spdlog/fmt/fmt.h>
 
@@ -65,8 +68,11 @@ public:
     auto e = errc::none;
     if (only_ != "message")
       e = co_await find_names();
-    if (e == errc::none && rows_.empty() && page_.next)
+    const auto is_name = !rows_.empty();
+    if (e == errc::none && !is_name && page_.next)
       e = co_await scan();
+    if (e == errc::none && !is_name && after == options.end())
+      co_await find_events();
     co_return e == errc::none ? found_table() : failed_read(e);
   }
 
@@ -92,7 +98,7 @@ private:
     const auto exists = !user->users.empty() || !user->conversations.empty()
                         || !call_.of.online.devices(text_).empty();
     if (exists && wants("user"))
-      rows_.insert(rows_.begin(), {"user", text_, "", "", "", "", ""});
+      rows_.insert(rows_.begin(), found_name("user", text_));
     // The two uids of a chat may be given in either order.
     const auto is_chat = text_.find('@') != std::string::npos;
     auto key = read_channel_name("channel:" + text_);
@@ -107,11 +113,31 @@ private:
     co_return errc::none;
   }
 
+  /// Finds rejected SENDs, and uids that only the user history knows.
+  waiting<void> find_events() {
+    if (only_ == "channel" || found_by_id_
+        || text_.size() > limits::name_bytes_max)
+      co_return;
+    request query;
+    query.options["match"] = text_;
+    query.limit = found_messages_max;
+    events_ = co_await read_events(call_, query);
+    auto is_user = false;
+    for (const auto& row : events_.rows) {
+      const auto has_uid = cell_in(events_, row, "uid") == text_;
+      is_user = is_user || has_uid;
+      if (wants("message")
+          && (!has_uid || cell_in(events_, row, "number") == text_))
+        rows_.push_back(found_rejection(events_, row));
+    }
+    if (is_user && wants("user"))
+      rows_.insert(rows_.begin(), found_name("user", text_));
+  }
+
   void add_channels(const browsed& x) {
     partial_ = partial_ || x.partial;
     for (const auto& one : x.channels) {
-      const std::vector<std::string> row{
-        "channel", spell(one.key), "", "", "", "", ""};
+      const auto row = found_name("channel", spell(one.key));
       if (wants("channel") && std::ranges::count(rows_, row) == 0)
         rows_.push_back(row);
     }
@@ -149,16 +175,14 @@ private:
     if (!by_id && x.body.client_msg_no != text_)
       return;
     if (by_id) {
+      found_by_id_ = true;
       page_.next.reset();
       page_.progress = 1;
     }
     if (call_.of.config->retention.expire_on && expires != 0
         && expires <= clock_pair::read().wall_ms)
       return;
-    rows_.push_back({"message", spell(channel), std::to_string(x.seq),
-                     std::to_string(x.body.message_id), unless_zero(x.time),
-                     std::string{x.body.from_uid},
-                     std::string{x.body.client_msg_no}});
+    rows_.push_back(found_message(channel, x));
   }
 
   table found_table() {
@@ -171,18 +195,13 @@ private:
          {"progress", with_one_decimal(page_.next ? page_.progress * 100 : 100),
           kind::percent},
          {"next", next}};
-    res.columns = {{"kind"},
-                   {"name"},
-                   {"seq", kind::number},
-                   {"message_id"},
-                   {"time", kind::time},
-                   {"from"},
-                   {"number"}};
+    res.columns = found_columns();
     res.rows = std::move(rows_);
     if (page_.next)
       res.notes.push_back("To search more messages, repeat the command with "
                           "--after "
                           + next);
+    add_silent_of_events(res, events_);
     add_stale_fact(res, call_.stale() || partial_);
     return res;
   }
@@ -195,10 +214,15 @@ private:
   message_scan_page page_;
   /// True if data of a corrupt group is missing.
   bool partial_ = false;
+  bool found_by_id_ = false;
+  table events_;
   std::vector<std::vector<std::string>> rows_;
 };
 
 waiting<table> run_find(shell_call& call) {
+  for (const auto* name : {"to", "at", "within"})
+    if (call.asked.options.contains(name))
+      co_return co_await find_sent(call);
   finder x{call};
   co_return co_await x.run();
 }
@@ -209,12 +233,19 @@ void add_find_command(registry& to, const node_parts& of) {
   shell_command x;
   x.name = "find";
   x.usage = "[user:|channel:|message:]TEXT";
-  x.sentence = "Find a user, a channel, or a message by its id or its client "
-               "message number";
+  x.sentence = "Find a user, a channel, or a message by its id, its client "
+               "message number, or its sender and receiver";
   x.example = "find u1";
   x.arguments_min = x.arguments_max = 1;
-  x.options = {{"after", option::type::text, 1, 100,
-                "Continue the search for messages from this cursor"}};
+  x.options
+    = {{"after", option::type::text, 1, 100,
+        "Continue the search for messages from this cursor"},
+       {"to", option::type::text, 1, limits::name_bytes_max,
+        "Find the messages of the sender TEXT to this uid or channel"},
+       {"at", option::type::text, 1, 40,
+        "With --to: the approximate time, as in 2026-03-01T14:30+08:00"},
+       {"within", option::type::time, 1'000'000'000, 86'400'000'000'000,
+        "The largest distance from --at. The default is 1h"}};
   x.run = as_call(of, run_find);
   to.add(std::move(x));
 }

@@ -54,6 +54,13 @@ void add_scheduler_gauge(metrics& to, caf::actor_system* system) {
            });
 }
 
+void add_user_history_gauge(metrics& to, const actors::user_history_ptr& of) {
+  to.gauge("jindou_user_history_bytes",
+           "Memory that the recent logins, disconnects and rejected requests "
+           "of users take. inspection.user-history-bytes-max limits it.",
+           "", [of] { return static_cast<double>(of->bytes()); });
+}
+
 void add_version_gauge(metrics& to) {
   to.gauge("jindou_build_info",
            "Always 1. The label version is the version of jindou, and "
@@ -193,6 +200,7 @@ void node::impl::add_gauges() {
   add_known_gauges();
   add_pool_gauges();
   add_version_gauge(*stats_);
+  add_user_history_gauge(*stats_, user_events_);
   add_scheduler_gauge(*stats_, system_.get());
   backup_scheduler_->add_gauges(*stats_);
   certificates_.add_gauges(*stats_);

@@ -118,6 +118,7 @@ inspection::node_parts node::impl::node_parts_of() {
   x.pushers = pushers_;
   x.stats = stats_;
   x.traces = traces_;
+  x.user_events = user_events_;
   x.config = config_;
   x.port = port_.get();
   x.is_system_account = [this](auto& uid) { return accounts_->contains(uid); };

@@ -85,6 +85,10 @@ void user_eraser::refresh() {
 
 user_eraser::stepped user_eraser::step(const erasure_job& job,
                                        local_work& mine) {
+  if (job.is_hiding() && mine.uid.empty()) {
+    mine.uid = job.uid;
+    erase_events(job, mine);
+  }
   if (job.is_hiding())
     return hide(job, mine);
   mine.scanning.reset();
@@ -241,7 +245,15 @@ user_eraser::stepped user_eraser::confirm(const erasure_job& job,
   if (options_.health->erased_to_ms <= mine.applied_ms
       || options_.health->search_erased_to_ms <= mine.applied_ms)
     return no_job_work;
+  erase_events(job, mine); // Closing the user's connections has added some.
   return write(job, {job.confirmation(options_.own_id)});
+}
+
+void user_eraser::erase_events(const erasure_job& job,
+                               const local_work& mine) const {
+  options_.user_events->erase([&](std::string_view uid) {
+    return mine.uid.empty() ? erasure_key(uid) == job.key : uid == mine.uid;
+  });
 }
 
 user_eraser::stepped user_eraser::finish(const erasure_job& job) {

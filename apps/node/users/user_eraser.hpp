@@ -50,6 +50,8 @@ private:
 
   /// What this node remembers of a job.
   struct local_work {
+    /// Empty if this node has not seen the job while it named the user.
+    std::string uid;
     std::optional<scan> scanning;
     /// The group that was tried last. The groups take turns, so that a corrupt
     /// one does not keep the others from being scanned.
@@ -73,6 +75,7 @@ private:
   result<void> carry_out(scan& x);
   stepped end_scan(const erasure_job& job, local_work& mine);
   stepped confirm(const erasure_job& job, local_work& mine);
+  void erase_events(const erasure_job& job, const local_work& mine) const;
   stepped finish(const erasure_job& job);
   stepped write(const erasure_job& job,
                 const std::vector<command::any>& commands);

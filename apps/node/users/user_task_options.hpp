@@ -2,6 +2,7 @@
 
 #include "actors/node_api/node_call.hpp"
 #include "actors/presence/online_users.hpp"
+#include "actors/recording/user_history.hpp"
 #include "cluster/host_port.hpp"
 #include "messages/metrics/metrics.hpp"
 #include "messages/options.hpp"
@@ -23,6 +24,7 @@ struct user_task_options {
   node_id own_id = 1;
   /// Null on a single node.
   std::shared_ptr<cluster::host_port> cluster;
+  actors::user_history_ptr user_events;
 
   /// The data groups are numbered from 1 to this.
   group_id groups() const {

@@ -1,6 +1,7 @@
 #include "apps/node/wiring/channel_links.hpp"
 
 #include "actors/channel/push_relay.hpp"
+#include "actors/session/close_texts.hpp"
 #include "apps/node/start/start_deadline.hpp"
 #include "messages/log/look_up.hpp"
 
@@ -43,7 +44,9 @@ void load_accounts(const std::shared_ptr<actors::system_accounts>& to,
 /// travels in the control lane, which flow control never blocks.
 void disconnect_at(const actors::online_users& online, node_id node,
                    std::string_view uid) {
-  actors::kick_request x{.uid = std::string{uid}, .why = wire::reason::unknown};
+  actors::kick_request x{.uid = std::string{uid},
+                         .why = wire::reason::unknown,
+                         .text = std::string{actors::close_texts::push_lost}};
   if (node == 0)
     return online.kick_here(x);
   for (auto& device : online.devices(uid))

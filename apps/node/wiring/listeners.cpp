@@ -41,6 +41,7 @@ actors::gateway_options node::impl::gateway_options_of() {
   x.stats = stats_;
   x.memory = memory_;
   x.traces = traces_;
+  x.user_events = user_events_;
   return x;
 }
 
@@ -234,6 +235,7 @@ actors::http::http_options node::impl::http_options_of() {
   x.counters = stats_;
   x.memory = memory_;
   x.traces = traces_;
+  x.user_events = user_events_;
   x.port = port_.get();
   x.node = node_functions_of();
   if (shell_relay_)

@@ -56,6 +56,7 @@ actors::user_services node_core::user_services_of() {
   x.node = replicas_->node();
   x.manager_token = token_;
   x.traces = traces_;
+  x.user_events = user_events_;
   x.has_level = [host = replicas_->host()](feature_level level) {
     return host->snapshot()->has_level(level);
   };

@@ -48,6 +48,10 @@ protected:
   memory_gate_ptr memory_ = std::make_shared<memory_gate>();
   actors::traces_ptr traces_
     = std::make_shared<actors::traces>(config_->inspection.trace_bytes_max);
+  actors::user_history_ptr user_events_
+    = std::make_shared<actors::user_history>(
+      config_->inspection.user_history_bytes_max,
+      config_->auth.visitors_on ? config_->auth.visitors_suffix : "");
   // Raises the alerts that warn the operator of problems. Null until the store
   // is open.
   std::shared_ptr<actors::inspection::watch> watch_;

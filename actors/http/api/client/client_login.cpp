@@ -4,6 +4,7 @@
 #include "actors/http/api/routes.hpp"
 #include "actors/jwt/request_login.hpp"
 #include "actors/node_api/reads.hpp"
+#include "actors/session/session_events.hpp"
 
 #include <utility>
 
@@ -23,7 +24,8 @@ bool is_stored_token(const user_view& user, std::string_view token) {
          || same_token(percent_decoded(token), stored);
 }
 
-edit_error error_of_jwt(jwt::rejection why) {
+edit_error error_of_jwt(http_call& call, jwt::rejection why) {
+  call.login_failure = cause_of_jwt(why);
   std::string text{jwt::advice_for(why)};
   switch (jwt::errc_of(why)) {
   case errc::auth_failed:
@@ -43,22 +45,23 @@ authenticate_by_jwt(http_call& call, const client_credentials& given) {
                                                 std::string{given.token},
                                                 call.request.client.address);
   if (!found)
-    co_return error_of_jwt(found.error());
+    co_return error_of_jwt(call, found.error());
   const auto& claims = **found;
   if (!given.uid.empty() && given.uid != claims.uid)
-    co_return error_of_jwt(jwt::rejection::wrong_uid);
+    co_return error_of_jwt(call, jwt::rejection::wrong_uid);
+  call.login_failure = {};
   co_return client_caller{claims.uid, given.device_flag.value_or(0),
                           claims.level};
 }
 
 /// With JWT login, a wrong token counts toward the limit of its address, as it
 /// does in a CONNECT.
-edit_error reject_stored_token(const http_call& call, bool blocked) {
+edit_error reject_stored_token(http_call& call, bool blocked) {
   const auto& verifier = call.options.jwt;
   const auto& ip = call.request.client.address;
   if (blocked)
     return error_of_jwt(
-      verifier->reject(jwt::rejection::too_many_failures, ip));
+      call, verifier->reject(jwt::rejection::too_many_failures, ip));
   if (verifier)
     verifier->note_failure(ip);
   return unauthorized_client(
@@ -82,12 +85,14 @@ authenticate_client(http_call& call) {
     const auto user = co_await read_user(call, given->uid, *given->device_flag);
     if (!user)
       co_return edit_error_of(user.error());
+    call.names_stored_user = user->exists;
     if (is_stored_token(*user, given->token)) {
       if ((user->channel_flags & command::channel_flags::ban) != 0)
         co_return banned_client();
       co_return client_caller{std::move(given->uid), *given->device_flag,
                               user->asked_device->level};
     }
+    call.login_failure = cause_of_token(*user, given->token);
   }
   if (verifier && jwt::looks_like_jwt(given->token))
     co_return co_await authenticate_by_jwt(call, *given);

@@ -5,6 +5,7 @@
 #include "actors/http/api/client/client_answers.hpp"
 #include "actors/http/api/client/client_body.hpp"
 #include "actors/http/api/client/client_login.hpp"
+#include "actors/http/api/client/rejected_calls.hpp"
 #include "actors/http/api/client/visible_history.hpp"
 #include "actors/http/api/edits/epoch_header.hpp"
 #include "actors/http/api/routes.hpp"
@@ -100,6 +101,8 @@ private:
   }
 
   waiting<http_answer> respond_unpaid(http_call& call, http_answer x) {
+    record_if_rejected(
+      call, find_client_call(without_last_slash(call.request.path)), x);
     if (unpaid_.take(unpaid_rate, call.request.client.address, 1, steady_ms())
         == 0)
       co_await call.pause(flood_delay);
@@ -164,6 +167,7 @@ private:
     budget_.charge(call.client->uid,
                    res.body.size() / call_budget::response_bytes_per_call,
                    user_rate(), steady_ms());
+    record_if_rejected(call, &row, res);
     res.content_epoch = epoch_;
     co_return res;
   }

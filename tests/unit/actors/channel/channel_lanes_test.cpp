@@ -131,7 +131,7 @@ TEST_F(channel_lanes_test,
   hold_pushes = true;
   settled(send("a", g, {message("x")}, false, event_type::distribute, all[0]));
   held_pushes.at(0)->answer(errc::busy);
-  const decltype(all[0]->closes) without_disconnect_frame{{0, ""}};
+  const decltype(all[0]->closes) without_disconnect_frame{{0, "push_lost"}};
   EXPECT_TRUE(all[0]->closes.empty()) << "it has sent the message";
   EXPECT_EQ(all[1]->closes, without_disconnect_frame);
   EXPECT_EQ(all[2]->closes, without_disconnect_frame);

@@ -231,11 +231,11 @@ TEST_F(user_member_test, closes_without_a_frame_while_not_serving) {
   services->slots->cache_validity->serve(false);
   parts.evicted->on_tick(now);
   parts.evicted->on_tick(now + 100);
-  EXPECT_EQ(s->closes, (closes{{0, ""}}));
+  EXPECT_EQ(s->closes, (closes{{0, "node_isolated"}}));
   auto late = log_in("v", "t");
   EXPECT_TRUE(late->refused && late->written.empty());
   answer_barrier(0, {});
-  EXPECT_EQ(under_way->closes, s->closes);
+  EXPECT_EQ(under_way->closes, (closes{{0, ""}}));
   EXPECT_TRUE(under_way->written.empty());
 }
 
@@ -261,7 +261,7 @@ TEST_F(user_member_test, closes_all_sessions_once_after_a_snapshot) {
   parts.evicted->on_replaced();
   parts.evicted->on_tick(1);
   parts.evicted->on_tick(10'000);
-  EXPECT_EQ(s->closes, (closes{{0, ""}}));
+  EXPECT_EQ(s->closes, (closes{{0, "node_isolated"}}));
 }
 
 TEST_F(user_member_test, reads_again_if_the_token_changes_during_login) {

@@ -1,0 +1,63 @@
+#pragma once
+
+#include "messages/basics/ids.hpp"
+
+#include <array>
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <string_view>
+
+namespace jindou::actors {
+
+enum class history_kind : std::uint8_t {
+  login,
+  disconnect,
+  login_rejected,
+  send_rejected,
+  call_rejected,
+};
+
+/// The names that the shell uses, in the order of `history_kind`.
+constexpr std::array<std::string_view, 5> history_kind_names{
+  "login", "disconnect", "login_rejected", "send_rejected", "call_rejected"};
+
+constexpr bool is_rejection(history_kind x) {
+  return x >= history_kind::login_rejected;
+}
+
+/// The history keeps this many bytes of an address, a device id or a label.
+constexpr std::size_t history_text_bytes_max = 128;
+
+/// The members of a `history_event` that have a fixed size.
+struct history_head {
+  /// A word of docs/operate/support.md. It is not copied, so it must be static.
+  std::string_view cause = {};
+  /// Units: milliseconds since 1970. With 0, the history reads the clock.
+  std::int64_t at_ms = 0;
+  /// The history sets it. It orders the events of one node.
+  std::uint64_t no = 0;
+  /// The id in the SENDACK.
+  message_id id = 0;
+  /// How often it has happened. The other members describe the last time.
+  std::uint64_t count = 1;
+  /// The reason code or the HTTP status that the client has received, or 0.
+  std::uint16_t code = 0;
+  history_kind kind = history_kind::login;
+  std::uint8_t channel_type = 0;
+  std::optional<std::uint8_t> device_flag = {};
+};
+
+/// One event in the history of a user. It never contains a payload or a token.
+struct history_event : history_head {
+  std::string_view uid = {};
+  /// The client's IP address, without the port.
+  std::string_view address = {};
+  std::string_view device_id = {};
+  /// The channel id as the sender wrote it, or the path of a call.
+  std::string_view target = {};
+  /// The client message number of a SEND, or the error text of a call.
+  std::string_view label = {};
+};
+
+} // namespace jindou::actors

@@ -1,0 +1,16 @@
+#pragma once
+
+#include <string_view>
+
+/// The texts for `session::close` from which the user history learns the cause.
+namespace jindou::actors::close_texts {
+
+/// The client gets these in its DISCONNECT. They are the same as in v2.
+constexpr std::string_view other_device = "login in other device";
+constexpr std::string_view token_replaced = "账号在其他设备上登录";
+
+/// These go with `reason::unknown`, for which the client gets no DISCONNECT.
+constexpr std::string_view node_isolated = "node_isolated";
+constexpr std::string_view push_lost = "push_lost";
+
+} // namespace jindou::actors::close_texts
