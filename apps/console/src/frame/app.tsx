@@ -14,6 +14,7 @@ import { MessagePage } from '../pages/messages/message';
 import { MessagesPage } from '../pages/messages/messages';
 import { OperationsPage } from '../pages/operations/operations';
 import { OverviewPage } from '../pages/overview/overview';
+import { RejectionsPage } from '../pages/overview/rejections';
 import { PoolsPage } from '../pages/pools/pools';
 import { SearchPage } from '../pages/search';
 import { UserPage } from '../pages/users/user';
@@ -35,6 +36,7 @@ const sections
 /** The component of each page, and the entry of the menu that it belongs to. */
 const pages: Record<PageName, [ComponentType<Params>, typeof sections[number]?]> = {
   overview: [OverviewPage, 'overview'],
+  rejections: [RejectionsPage, 'overview'],
   pools: [PoolsPage, 'pools'],
   actor: [ActorPage, 'pools'],
   users: [UsersPage, 'users'],

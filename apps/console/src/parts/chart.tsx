@@ -3,6 +3,7 @@ import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import uPlot from 'uplot';
 
 import type { Kind, Table } from '../api/table';
+import { go } from '../frame/routes';
 import { theme } from '../frame/theme';
 import { format, formatClock, formatShort } from '../text/format';
 import { language, say } from '../text/language';
@@ -69,8 +70,16 @@ function optionsOf(count: number, kind: Kind, point: (index?: number) => void): 
   };
 }
 
-/** All `series` must have the same kind. */
-export function Chart({ title, table, series }: { title: string; table: Table; series: Name[] }) {
+interface Props {
+  title: string;
+  table: Table;
+  /** They must all have the same kind. */
+  series: Name[];
+  /** The page that a click on the chart opens. */
+  details?: { address: string; label: string };
+}
+
+export function Chart({ title, table, series, details }: Props) {
   const box = useRef<HTMLDivElement>(null);
   const plot = useRef<uPlot>();
   const [pointed, setPointed] = useState<number>();
@@ -98,10 +107,11 @@ export function Chart({ title, table, series }: { title: string; table: Table; s
   const newest = table.rows.slice(-2).filter((x) => Number(x.nodes) > 0).pop();
   const row = pointed === undefined ? newest : table.rows[pointed];
   return (
-    <figure class="card chart">
+    <figure class={details ? 'card chart linked' : 'card chart'}>
       <figcaption>
         <h3>{title}</h3>
         {pointed !== undefined && row && <span class="hint">{formatClock(Number(row.at))}</span>}
+        {details && <a href={details.address}>{details.label}</a>}
       </figcaption>
       <ul class="legend">
         {series.map((name, i) => (
@@ -110,7 +120,8 @@ export function Chart({ title, table, series }: { title: string; table: Table; s
           </li>
         ))}
       </ul>
-      <div ref={box} class="plot" role="img" aria-label={title} />
+      <div ref={box} class="plot" role="img" aria-label={title}
+        onClickCapture={details && (() => go(details.address))} />
     </figure>
   );
 }

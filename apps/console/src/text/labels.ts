@@ -1,9 +1,11 @@
 // The console's own texts: titles, buttons and explanations.
 import { changes } from './changes';
 import type { Phrase } from './language';
+import { support } from './support';
 
 export const labels = {
   ...changes,
+  ...support,
 
   // The frame
   menu: ['Pages', '页面'],
@@ -173,7 +175,8 @@ export const labels = {
 
   // Search
   search: ['Search', '搜索'],
-  searchHint: ['Uid, channel, message id or number', 'UID、频道、消息 ID 或客户端编号'],
+  searchHint: ['Uid, channel, message id or number, from:ann to:bob',
+    'UID、频道、消息 ID、客户端编号或 from:ann to:bob'],
   searchAbout: ['Users, channels and messages that match exactly', '完全匹配的用户、频道和消息'],
   nothingFound: ['Nothing was found.', '没有找到结果。'],
   nothingYet: ['Nothing was found among the newer messages.', '在较新的消息中没有找到结果。'],

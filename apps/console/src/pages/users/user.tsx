@@ -1,7 +1,7 @@
 import { usePages } from '../../api/paging';
 import { every, useCommand } from '../../api/polling';
 import type { Row } from '../../api/table';
-import { userWord } from '../../api/words';
+import { option, userWord } from '../../api/words';
 import { href, type Params } from '../../frame/routes';
 import { Action } from '../../parts/action';
 import { State } from '../../parts/badge';
@@ -14,6 +14,7 @@ import { Sessions } from '../../parts/sessions';
 import { Tap } from '../../parts/tap';
 import { Text } from '../../parts/text';
 import { UidList } from '../../parts/uid_list';
+import { UserEvents } from '../../parts/user_events';
 import { Value } from '../../parts/value';
 import { t, translate } from '../../text/language';
 import { terms } from '../../text/terms';
@@ -30,6 +31,14 @@ function Connections({ user }: { user: string }) {
       {(table) => <Sessions table={table} />}
     </Panel>
   );
+}
+
+function Events({ user }: { user: string }) {
+  const filter = chosen('filter', ['', 'rejected']);
+  const tools = <Choice param="filter" value={filter} label={t('userEvents')}
+    options={[['', t('allEvents')], ['rejected', t('onlyRejections')]]} />;
+  return <UserEvents line={`events ${user}${option('event', filter)}`} title={t('userEvents')}
+    tools={tools} />;
 }
 
 function Devices({ user }: { user: string }) {
@@ -90,6 +99,7 @@ export function UserPage({ uid = '' }: Params) {
         'created', 'devices', 'ban', 'send_ban', 'allow_stranger', 'system',
       ]} />
     </>}</Panel>
+    <Events user={user} />
     <Connections user={user} />
     <Choice tabs param="tab" value={tab} label={t('user')} options={tabs.map((x) => [x, t(x)])} />
     {tab === 'conversations' ? <Conversations user={user} />
