@@ -6,7 +6,7 @@
 # figures: all: echo pairs ack fanout fanout-plain pools-user pools pools-pusher
 #          isolation idle-transports everyday, in about 25 minutes; without
 #          names, too
-#          chat history logins idle storage actor
+#          chat history logins idle storage actor user-history
 #        RUNS=5 DURATION=5s change the length; KEEP=1 keeps the reports
 #        everyday: OLD=folder compares with the jindou-node of another build;
 #          LOADS=paced,window1,window16,three,idle,fanout,flood,memory selects
@@ -26,7 +26,7 @@ for word in "$@"; do
     all) figures+=("${all[@]}") ;;
     echo | pairs | ack | pools | idle | fanout | fanout-plain | storage | \
     actor | history | logins | pools-user | pools-pusher | isolation | \
-    idle-transports | everyday | chat) figures+=("$word") ;;
+    idle-transports | everyday | chat | user-history) figures+=("$word") ;;
     *)
       sed -n '2,13s/^# //p' "$0" >&2
       exit 2
@@ -134,6 +134,7 @@ for figure in "${figures[@]}"; do
       done
       ;;
     chat) measure_chat ;;
+    user-history) scripts/bench-user-history.sh >&2 || sound=1 ;;
     everyday)
       everyday=(env TMPDIR="$PWD/$work" node scripts/bench-everyday.mjs)
       if [ -n "$json" ]; then
