@@ -33,7 +33,7 @@ client_handshake::step client_handshake::start() {
 
 client_handshake::step client_handshake::take(std::span<std::byte> bytes) {
   if (stage_ == stage::tls)
-    return shake_hands();
+    return link_.stream.tls() != nullptr ? shake_hands() : wait();
   if (stage_ == stage::connect)
     return on_connect(bytes);
   pending_.insert(pending_.end(), bytes.begin(), bytes.end());
@@ -74,6 +74,27 @@ client_handshake::step client_handshake::begin_stream() {
   if (!kind_.tls)
     return begin_frames();
   enter(stage::tls, loop_.config().tls_handshake_time);
+  // TLS starts when the client has sent its first bytes and is admitted.
+  return pending_.empty() ? step{} : wait();
+}
+
+client_handshake::step client_handshake::wait() {
+  waiting_ = true;
+  waiting_since_ms_ = steady_ms();
+  return {step::action::wait};
+}
+
+client_handshake::step client_handshake::reject() {
+  if (stage_ == stage::tls)
+    return {step::action::close};
+  return {step::action::log_in, {}, std::move(waiting_login_), errc::busy};
+}
+
+client_handshake::step client_handshake::admit() {
+  waiting_ = false;
+  if (stage_ == stage::connect)
+    return {step::action::log_in, {}, std::move(waiting_login_)};
+  deadline_ms_ += steady_ms() - waiting_since_ms_;
   // Pass a copy of the bytes received so far. If the buffer were moved, the TLS
   // stream would keep all of its memory until the connection ends.
   link_.stream.secure(loop_.state().tls(), pending_);
@@ -148,8 +169,14 @@ client_handshake::on_connect(std::span<std::byte> bytes) {
                                 || (options.config->demo.on && is_demo_));
   if (!res.login.violation.empty())
     return break_off(res.login.violation);
-  if (res.login.connect)
-    res.next = step::action::log_in;
+  if (!res.login.connect)
+    return res;
+  enter(stage::connect, loop_.config().connect_timeout);
+  // A TLS connection was admitted before its handshake.
+  res.next = kind_.tls || loop_.logins().is_free() ? step::action::log_in
+                                                   : wait().next;
+  if (waiting_)
+    waiting_login_ = std::exchange(res.login, {});
   return res;
 }
 

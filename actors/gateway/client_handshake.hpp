@@ -34,12 +34,15 @@ public:
 
   /// The next action that the session must take.
   struct step {
-    enum class action : std::uint8_t { read, write, close, log_in };
+    /// `wait` means that the session must enter the login queue.
+    enum class action : std::uint8_t { read, write, close, wait, log_in };
 
     action next = action::read;
     client_input::reaction reaction = {};
     // The parsed CONNECT. It is set if `next` is `log_in`.
     client_input::parsed_connect login = {};
+    // If this is set, the CONNECT gets this error and reaches no user actor.
+    errc rejection = errc::none;
   };
 
   client_handshake(io_loop& loop, client_link& link,
@@ -53,11 +56,23 @@ public:
   /// no bytes, because TLS reads from the socket itself.
   step take(std::span<std::byte> bytes);
 
+  /// Continues after `action::wait`.
+  step admit();
+
+  /// Ends the handshake after `action::wait`, because the node is busy.
+  step reject();
+
+  /// True between `action::wait` and `admit`. No timeout applies meanwhile.
+  bool is_waiting() const {
+    return waiting_;
+  }
+
   stage reached() const {
     return stage_;
   }
 
-  /// Returns the time at which the current stage times out.
+  /// Returns the time at which the current stage times out. After the CONNECT,
+  /// it is the deadline of the login.
   /// Units: milliseconds of the steady clock.
   std::int64_t deadline_ms() const {
     return deadline_ms_;
@@ -67,6 +82,7 @@ private:
   void enter(stage next, std::chrono::nanoseconds time);
   step on_proxy_header();
   step begin_stream();
+  step wait();
   step shake_hands();
   step begin_frames();
   step on_upgrade();
@@ -83,9 +99,12 @@ private:
   boost::asio::ip::address address_;
   // The bytes of the PROXY header or the upgrade request received so far.
   byte_vector pending_;
+  client_input::parsed_connect waiting_login_;
+  std::int64_t waiting_since_ms_ = 0;
   std::int64_t deadline_ms_ = 0;
   stage stage_ = stage::proxy_header;
   const listener_kind kind_;
+  bool waiting_ = false;
   bool is_demo_ = false; // True if the demo page opened this connection.
 };
 

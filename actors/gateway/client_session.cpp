@@ -47,6 +47,7 @@ void client_session::start() {
   if (loop_->options().memory->note(0) == memory_gate::level::critical)
     return shed();
   loop_->watch(self());
+  loop_->logins().on_accepted();
   follow(handshake_->start());
 }
 
@@ -61,7 +62,8 @@ void client_session::await(socket_poller::event what) {
 void client_session::on_ready(socket_poller::event what) {
   auto keep = self();
   if (what == socket_poller::readable)
-    return is_securing() ? loop_->put_off(std::move(keep)) : read_now();
+    return is_securing() ? loop_->logins().postpone_handshake(std::move(keep))
+                         : read_now();
   write_armed_ = false;
   if (is_securing())
     return follow(handshake_->take({}));
@@ -80,6 +82,8 @@ void client_session::arm_read() {
 void client_session::on_readable() {
   auto ending = phase_ >= phase::closing;
   if (phase_ == phase::closed || ((dismissed_ || !loop_->reading()) && !ending))
+    return;
+  if (handshake_ && handshake_->is_waiting())
     return;
   if (is_securing())
     return follow(handshake_->take({}));
@@ -125,28 +129,6 @@ void client_session::on_no_bytes(byte_stream::verdict why) {
     note_violation(tls->asked_again() ? "TLS renegotiation is not allowed"
                                       : "invalid TLS record");
   shut();
-}
-
-void client_session::follow(client_handshake::step x) {
-  switch (x.next) {
-  case client_handshake::step::action::close:
-    return shut();
-  case client_handshake::step::action::write:
-    return arm_write();
-  case client_handshake::step::action::read:
-    arm_read();
-    break;
-  case client_handshake::step::action::log_in:
-    handshake_ = nullptr;
-    phase_ = phase::connecting;
-    deadline_ms_ = steady_ms() + whole_ms(loop_->config().connect_timeout);
-    loop_->stats().add(counter::frames_in);
-    if (!ask_login(std::move(x.login))) {
-      note_violation("missing or invalid uid");
-      return shut();
-    }
-  }
-  react(std::move(x.reaction));
 }
 
 /// Comes behind the requests of the same read, which count even if it closes.
@@ -227,6 +209,7 @@ void client_session::flush() {
   auto asked = take(link_.stream.queue());
   if (asked.established && phase_ == phase::connecting) {
     phase_ = phase::open;
+    loop_->logins().end_login(std::exchange(login_ticket_, 0));
     version_ = identity()->version;
     last_input_ms_ = steady_ms();
   }
@@ -284,6 +267,7 @@ void client_session::begin_close(std::chrono::milliseconds linger,
   begin_end(serve_on, said_close_);
   handshake_ = nullptr;
   phase_ = phase::closing;
+  loop_->logins().end_login(std::exchange(login_ticket_, 0));
   deadline_ms_ = steady_ms() + linger.count();
   loop_->watch(self());
   arm_read();
@@ -358,6 +342,7 @@ void client_session::shut() {
   if (is_securing())
     loop_->stats().add(counter::tls_handshakes_failed);
   phase_ = phase::closed;
+  loop_->logins().end_login(std::exchange(login_ticket_, 0));
   handshake_ = nullptr;
   link_.stream = byte_stream{-1};
   link_.input = {};

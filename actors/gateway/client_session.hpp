@@ -32,6 +32,12 @@ public:
   /// Begins the handshake.
   void start();
 
+  /// Continues a handshake that has waited in the login queue.
+  void admit();
+
+  /// Rejects such a handshake in a way that makes the client try again.
+  void turn_away();
+
   /// Does what the port was asked for and writes what waits.
   void flush();
 
@@ -81,6 +87,7 @@ private:
   void take_input(std::span<std::byte> bytes);
   void on_no_bytes(byte_stream::verdict why);
   void follow(client_handshake::step x);
+  void log_in(client_input::parsed_connect x, errc rejection);
   void react(client_input::reaction x);
   void pump(bool my_turn = false);
   bool pass_on(client_input::batch x);
@@ -122,6 +129,7 @@ private:
   std::int64_t last_output_ms_ = 0;
   send_pace pace_;
   const std::uint32_t accepted_s_;
+  login_window::ticket login_ticket_ = 0;
   phase phase_ = phase::handshake;
   std::uint8_t version_ = 0; // of the protocol, once it is open
   bool read_armed_ = false;

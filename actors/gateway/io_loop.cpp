@@ -23,10 +23,6 @@ namespace {
 constexpr std::int64_t sweeps_per_idle_time = 8;
 constexpr std::int64_t sweeps_per_ping_time = 4;
 
-/// For TLS handshakes between two looks at all sockets: a signature costs as
-/// much as hundreds of SENDs, and clients come back by the thousand.
-constexpr std::int64_t handshakes_us = 500;
-
 /// So much of a uid that was refused, or of what is no address, is in the log.
 constexpr std::size_t named_bytes = 64;
 
@@ -184,25 +180,6 @@ void io_loop::report_later(std::shared_ptr<session_port> x) {
 
 // -- io thread ----------------------------------------------------------------
 
-void io_loop::put_off(client_session_ptr x) {
-  stats().add(counter::turns_put_off);
-  if (handshakes_.empty())
-    poller_.post([this] { shake_hands(); });
-  handshakes_.push_back(std::move(x));
-}
-
-void io_loop::shake_hands() {
-  auto end_us = steady_us() + handshakes_us;
-  while (!handshakes_.empty()) {
-    handshakes_.front()->read_now();
-    handshakes_.pop_front();
-    if (steady_us() >= end_us)
-      break;
-  }
-  if (!handshakes_.empty())
-    poller_.post([this] { shake_hands(); });
-}
-
 void io_loop::complain(const std::string& remote_address, std::string_view what,
                        errc why, std::string_view uid) {
   auto others = complaints_.admit({what, why}, steady_ms());
@@ -285,6 +262,7 @@ void io_loop::at_next_sweep(std::function<void()> f) {
 
 void io_loop::sweep() {
   auto now = steady_ms();
+  logins_.on_tick(now);
   sweep_watched(now);
   sweep_share(now);
   bulk_.protect_others(others_send(now));
@@ -335,7 +313,7 @@ void io_loop::end_all() {
     sessions_.back()->shut();
   // These hold sessions and listeners, which keep this loop alive.
   watched_.clear();
-  handshakes_.clear();
+  logins_.clear();
   at_next_sweep_.clear();
   bulk_.clear();
 }

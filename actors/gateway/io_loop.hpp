@@ -3,6 +3,7 @@
 #include "actors/gateway/bulk_line.hpp"
 #include "actors/gateway/connection_gate.hpp"
 #include "actors/gateway/gateway_options.hpp"
+#include "actors/gateway/login_scheduler.hpp"
 #include "actors/log_limit.hpp"
 #include "actors/net/address_list.hpp"
 #include "actors/net/socket_poller.hpp"
@@ -29,9 +30,7 @@
 
 namespace jindou::actors {
 
-class client_session;
 class session_port;
-using client_session_ptr = std::shared_ptr<client_session>;
 
 /// What the clients of an address speak below their frames.
 struct listener_kind {
@@ -201,8 +200,10 @@ public:
   /// a while, at once on this thread and from the next sweep on others.
   void protect_others();
 
-  /// Has `x` go on with its TLS handshake behind the sockets that are ready.
-  void put_off(client_session_ptr x);
+  /// Decides when the new connections of this thread continue.
+  login_scheduler& logins() {
+    return logins_;
+  }
 
   /// Runs `f` once, at the next periodic check for timeouts.
   void at_next_sweep(std::function<void()> f);
@@ -211,7 +212,6 @@ private:
   void run();
   void run_here() override;
   void hand_over() override;
-  void shake_hands();
   bool others_send(std::int64_t now_ms) const;
   void size_bulk_window();
   void admit_bulk();
@@ -231,7 +231,7 @@ private:
   std::unique_ptr<std::array<std::byte, 64 << 10>> read_buffer_;
   std::vector<client_session_ptr> sessions_;
   std::vector<client_session_ptr> watched_;
-  std::deque<client_session_ptr> handshakes_;
+  login_scheduler logins_{poller_, state_->options};
   std::vector<std::function<void()>> at_next_sweep_;
   bulk_line<client_session_ptr> bulk_;
   std::size_t cursor_ = 0; // next of `sessions_` to sweep

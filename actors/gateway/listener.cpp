@@ -19,7 +19,9 @@ namespace jindou::actors {
 namespace {
 
 /// The number of connections accepted before the other sockets get a turn.
-constexpr int accepts_per_turn = 16;
+/// Accepting must be faster than logging in. Otherwise clients wait in the
+/// kernel's queue, which always gives the oldest, until they have given up.
+constexpr int accepts_per_turn = 128;
 
 std::string sentence(std::string_view address, const std::string& why) {
   return "cannot listen on " + std::string{address} + ": " + why;

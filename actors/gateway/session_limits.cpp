@@ -53,11 +53,12 @@ bool client_session::sweep(std::int64_t now_ms) {
 /// Has a last look at the socket: a node that is short of processor time comes
 /// late itself, and what has arrived counts.
 void client_session::sweep_handshake(std::int64_t now_ms) {
-  if (now_ms < handshake_->deadline_ms())
+  if (now_ms < handshake_->deadline_ms() || handshake_->is_waiting())
     return;
   auto before = handshake_->reached();
   on_readable();
-  if (handshake_ && handshake_->reached() == before)
+  if (handshake_ && handshake_->reached() == before
+      && !handshake_->is_waiting())
     time_out("login timeout");
 }
 

@@ -217,7 +217,7 @@ void session_port::queue_last_frames(guard_type guard, shared_bytes frames,
 
 // -- to the user actor --------------------------------------------------------
 
-bool session_port::ask_login(client_input::parsed_connect x) {
+bool session_port::ask_login(client_input::parsed_connect x, errc rejection) {
   client_version_ = x.connect->version;
   uid_ = x.connect->uid;
   if (x.json_rpc) {
@@ -226,10 +226,12 @@ bool session_port::ask_login(client_input::parsed_connect x) {
     requests_->add({0, std::move(x.id)});
   }
   auto verdict = judge_login(*x.connect);
-  asked_user_ = verdict == login_verdict::ask;
+  asked_user_ = verdict == login_verdict::ask && rejection == errc::none;
   connect_request request{*x.connect, x.json_rpc};
   if (asked_user_)
     deliver({uid_, shared_from_this(), std::move(x.bytes), {request}});
+  else if (verdict == login_verdict::ask)
+    refuse_login(rejection);
   else if (verdict == login_verdict::refuse)
     refuse_login(errc::auth_failed);
   else

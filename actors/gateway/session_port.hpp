@@ -81,8 +81,9 @@ protected:
   // -- io thread: to the user -------------------------------------------------
 
   /// Checks the CONNECT and passes it to the user actor, or rejects it. Returns
-  /// false if the connection must be closed without a response.
-  bool ask_login(client_input::parsed_connect x);
+  /// false if the connection must be closed without a response. If `rejection`
+  /// is set, a valid CONNECT gets that error.
+  bool ask_login(client_input::parsed_connect x, errc rejection);
 
   /// Rejects the CONNECT when no response comes from the user actor.
   void refuse_login(errc why);

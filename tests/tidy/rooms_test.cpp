@@ -59,6 +59,7 @@ const names pure_files{
   "actors/gateway/bulk_line",
   "actors/gateway/inbox",
   "actors/gateway/json_inbox",
+  "actors/gateway/login_admission",
   "actors/session/login_rules",
   "actors/session/outbox",
   "actors/net/proxy_header",
