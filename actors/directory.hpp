@@ -14,6 +14,7 @@
 #include <string>
 #include <string_view>
 #include <unordered_map>
+#include <utility>
 #include <vector>
 
 namespace jindou::actors {
@@ -78,7 +79,7 @@ public:
     auto& s = at(key);
     std::lock_guard guard{s.mx};
     auto i = s.refs.find(key);
-    return i == s.refs.end() ? ref{} : i->second;
+    return i == s.refs.end() ? ref{} : ref{i->second};
   }
 
   /// Drops the actor behind `who`, unless the key has a newer one.
@@ -89,6 +90,7 @@ public:
     auto i = s.refs.find(key);
     if (i == s.refs.end() || i->second.lease.get() != who)
       return;
+    s.unlist(*i);
     dropped = std::move(i->second);
     s.refs.erase(i);
     options_.stats->add(options_.retired);
@@ -108,22 +110,42 @@ public:
   /// Calls `f(key, ref)` for every actor, shard by shard.
   template <class F>
   void for_each(F f) const {
-    for_each_if([](const lease&) { return true; }, std::move(f));
+    for (auto& s : shards_) {
+      std::unique_lock guard{s.mx};
+      std::vector<std::pair<std::string, ref>> copy{s.refs.begin(),
+                                                    s.refs.end()};
+      guard.unlock();
+      for (auto& [key, r] : copy)
+        f(key, r);
+    }
   }
 
-  /// The same for the actors whose lease `pick` accepts. That runs under the
-  /// lock, so that the other actors cost no copy.
+  /// Calls `f(key, ref)` for the actors whose lease `pick` accepts. `pick` runs
+  /// under the lock. Unless `all` is true, it sees only the recent actors.
+  /// These are the actors that got a delivery lately, or that it accepted last
+  /// time.
   template <class Pick, class F>
-  void for_each_if(Pick pick, F f) const {
+  void sweep(bool all, Pick pick, F f) {
     for (auto& s : shards_) {
-      std::vector<std::pair<std::string, ref>> copy;
-      {
-        std::lock_guard guard{s.mx};
-        for (auto& [key, r] : s.refs)
-          if (pick(*r.lease))
-            copy.emplace_back(key, r);
-      }
-      for (auto& [key, r] : copy)
+      std::vector<std::pair<std::string, ref>> picked;
+      auto visit = [&](item& x) {
+        auto touched = std::exchange(x.second.touched, false);
+        if (pick(*x.second.lease)) {
+          s.list(x);
+          picked.emplace_back(x.first, x.second);
+        } else if (!touched) {
+          s.unlist(x);
+        }
+      };
+      std::unique_lock guard{s.mx};
+      if (all)
+        for (auto& x : s.refs)
+          visit(x);
+      else // Backward, because `unlist` moves the last element.
+        for (auto i = s.recent.size(); i-- > 0;)
+          visit(*s.recent[i]);
+      guard.unlock();
+      for (auto& [key, r] : picked)
         f(key, r);
     }
   }
@@ -158,6 +180,7 @@ public:
       for (auto& kv : s.refs)
         res.push_back(std::move(kv.second));
       s.refs.clear();
+      s.recent.clear();
     }
     return res;
   }
@@ -170,15 +193,50 @@ private:
       return options_.queue_max;
   }
 
+  static constexpr std::uint32_t not_listed = UINT32_MAX;
+
+  struct entry : ref {
+    /// The index in `shard::recent`.
+    std::uint32_t place = not_listed;
+    /// True if the actor was looked up since the last sweep. The delivery may
+    /// not have entered its queue yet.
+    bool touched = false;
+  };
+
   using map
-    = std::unordered_map<std::string, ref, salted_hash, std::equal_to<>>;
+    = std::unordered_map<std::string, entry, salted_hash, std::equal_to<>>;
+  using item = typename map::value_type;
 
   struct shard {
     explicit shard(const salted_hash& hash) : refs(8, hash) {
       // nop
     }
+
+    void list(item& x) {
+      if (x.second.place != not_listed)
+        return;
+      recent.push_back(&x);
+      x.second.place = static_cast<std::uint32_t>(recent.size() - 1);
+    }
+
+    void unlist(item& x) {
+      if (x.second.place == not_listed)
+        return;
+      recent.back()->second.place = x.second.place;
+      recent[x.second.place] = recent.back();
+      recent.pop_back();
+      x.second.place = not_listed;
+    }
+
+    ref touch(item& x) {
+      list(x);
+      x.second.touched = true;
+      return x.second;
+    }
+
     mutable std::mutex mx;
     map refs;
+    std::vector<item*> recent;
   };
 
   static constexpr std::size_t shard_count = 64;
@@ -188,14 +246,13 @@ private:
     std::lock_guard guard{s.mx};
     auto i = s.refs.find(key);
     if (i != s.refs.end())
-      return i->second;
+      return s.touch(*i);
     if (closed_)
       return {};
     std::string owned{key};
     auto r = spawn_(owned); // 1 us; lazy: nothing runs under the lock
     options_.stats->add(options_.spawned);
-    s.refs.emplace(std::move(owned), r);
-    return r;
+    return s.touch(*s.refs.emplace(std::move(owned), entry{r}).first);
   }
 
   shard& at(std::string_view key) {

@@ -17,6 +17,10 @@ namespace {
 /// ask for it need not have it made anew each time.
 constexpr std::chrono::nanoseconds passing_time = std::chrono::seconds{1};
 
+/// All actors are visited this often within their idle time. So an idle actor
+/// stays in memory for up to a tenth longer than that time.
+constexpr std::int64_t full_sweeps = 10;
+
 } // namespace
 
 sweeper_actor::behavior_type
@@ -47,26 +51,44 @@ void sweeper_state::start(sweeper_options options) {
   self_->delayed_send(self_, std::chrono::seconds{1}, atom::tick::value);
 }
 
-/// Probes the actors of one directory.
+/// Probes the recent actors of one directory, or all of them if that is due.
 template <class Directory>
-void sweeper_state::sweep(const Directory& dir, std::string_view pool,
-                          std::chrono::nanoseconds idle_time, bool remind_all) {
+void sweeper_state::sweep(Directory& dir, pool_state& pool,
+                          std::chrono::nanoseconds idle_time) {
   if (options_.memory->last() != memory_gate::level::normal)
     idle_time = passing_time;
+  auto all = now_ns_ - pool.swept_all_ns >= idle_time.count() / full_sweeps;
+  if (all)
+    pool.swept_all_ns = now_ns_;
+  inspection::pool_load load;
+  load.peak = all ? 0 : pool.load.peak;
   auto is_idle = [&](const lease& x) {
     auto stays = x.passing ? passing_time : idle_time;
     return now_ns_ - x.last_active_ns.load() > stays.count();
   };
   auto needs_care = [&](const lease& x) {
-    return remind_all || x.depth() > 0 || is_idle(x) || x.running_since_ns != 0;
+    inspection::add_queue(x, load);
+    return x.depth() > 0 || x.passing || is_idle(x) || x.running_since_ns != 0;
   };
-  dir.for_each_if(needs_care, [&](const std::string& key, const auto& ref) {
-    auto waits = ref.lease->depth() > 0;
-    if (remind_all || waits)
+  dir.sweep(all, needs_care, [&](const std::string& key, const auto& ref) {
+    if (ref.lease->depth() > 0)
       caf::anon_send(ref.handle, atom::tick::value);
-    if (!waits && is_idle(*ref.lease))
+    else if (is_idle(*ref.lease))
       caf::anon_send(ref.handle, atom::idle::value);
-    watch(*ref.lease, pool, key);
+    watch(*ref.lease, pool.name, key);
+  });
+  load.actors = dir.size();
+  load.limit = dir.queue_max();
+  pool.load = load;
+}
+
+/// Wakes only the users who may have a message to deliver again.
+void sweeper_state::remind_of_retries() {
+  options_.sessions->for_each([this](const session_ptr& x) {
+    if (x->load().unacked == 0)
+      return;
+    if (auto user = options_.users->find(x->identity()->uid); user.lease)
+      caf::anon_send(user.handle, atom::tick::value);
   });
 }
 
@@ -89,23 +111,23 @@ void sweeper_state::watch(const lease& who, std::string_view pool,
 
 void sweeper_state::on_tick() {
   now_ns_ = clock_ns();
-  auto scan = now_ns_ >= next_scan_ns_;
-  if (scan)
+  if (now_ns_ >= next_scan_ns_) {
     next_scan_ns_
       = now_ns_ + options_.config->message_retry.scan_interval.count();
+    remind_of_retries();
+  }
   overdue_.clear();
   options_.memory->measure();
-  sweep(*options_.users, "user", options_.config->user.idle_time, scan);
-  sweep(*options_.channels, "channel", options_.config->channel.idle_time,
-        false);
+  sweep(*options_.users, users_, options_.config->user.idle_time);
+  sweep(*options_.channels, channels_, options_.config->channel.idle_time);
   options_.pushers->look([&](std::size_t number, const lease& lease) {
     watch(lease, "pusher", std::to_string(number));
   });
   reported_.swap(overdue_);
   if (auto* x = options_.watching.get(); x != nullptr && x->is_due(now_ns_))
-    x->look(now_ns_, wall_ms(),
-            inspection::loads_of(*options_.users, *options_.channels,
-                                 *options_.pushers));
+    x->look(
+      now_ns_, wall_ms(),
+      {users_.load, channels_.load, inspection::load_of(*options_.pushers)});
   self_->delayed_send(self_, std::chrono::seconds{1}, atom::tick::value);
 }
 

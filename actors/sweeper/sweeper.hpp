@@ -3,6 +3,7 @@
 #include "actors/channel/channel_directory.hpp"
 #include "actors/inspection/alerts/watch.hpp"
 #include "actors/push/pusher_pool.hpp"
+#include "actors/session/session_table.hpp"
 #include "actors/user/user_directory.hpp"
 #include "messages/actors.hpp"
 #include "messages/memory_gate.hpp"
@@ -25,6 +26,7 @@ struct sweeper_options {
   std::shared_ptr<user_directory> users;
   std::shared_ptr<channel_directory> channels;
   std::shared_ptr<pusher_pool> pushers;
+  std::shared_ptr<const session_table> sessions;
   shared_options config;
   metrics_ptr stats;
   /// Looks at the metrics now and then; may be null.
@@ -45,14 +47,23 @@ public:
   void on_tick();
 
 private:
+  struct pool_state {
+    std::string_view name;
+    std::int64_t swept_all_ns = 0;
+    inspection::pool_load load = {};
+  };
+
   std::int64_t clock_ns() const;
   template <class Directory>
-  void sweep(const Directory& dir, std::string_view pool,
-             std::chrono::nanoseconds idle_time, bool remind_all);
+  void sweep(Directory& dir, pool_state& pool,
+             std::chrono::nanoseconds idle_time);
+  void remind_of_retries();
   void watch(const lease& who, std::string_view pool, const std::string& key);
 
   sweeper_actor::pointer self_;
   sweeper_options options_;
+  pool_state users_{"user"};
+  pool_state channels_{"channel"};
   std::int64_t now_ns_ = 0;
   std::int64_t next_scan_ns_ = 0;
   /// Begins of the turns that were found overdue, by this sweep and the last.

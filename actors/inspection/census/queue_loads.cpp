@@ -12,16 +12,24 @@ pool_load load_of(const Directory& from) {
   pool_load res;
   res.limit = from.queue_max();
   from.look([&res](auto&, const lease& x) {
-    auto depth = x.depth();
     ++res.actors;
-    res.queue += depth;
-    res.longest = std::max(res.longest, depth);
-    res.peak = std::max(res.peak, x.most());
+    add_queue(x, res);
   });
   return res;
 }
 
 } // namespace
+
+void add_queue(const lease& x, pool_load& to) {
+  auto depth = x.depth();
+  to.queue += depth;
+  to.longest = std::max(to.longest, depth);
+  to.peak = std::max(to.peak, x.most());
+}
+
+pool_load load_of(const pusher_pool& pushers) {
+  return load_of<pusher_pool>(pushers);
+}
 
 pool_loads loads_of(const user_directory& users,
                     const channel_directory& channels,

@@ -7,6 +7,12 @@
 
 namespace jindou::actors::inspection {
 
+/// Adds the queue of one actor to the figures of its pool.
+void add_queue(const lease& x, pool_load& to);
+
+/// Returns the queue lengths of the pushers.
+pool_load load_of(const pusher_pool& pushers);
+
 /// Returns the queue lengths of the three pools. It visits every actor once.
 pool_loads loads_of(const user_directory& users,
                     const channel_directory& channels,

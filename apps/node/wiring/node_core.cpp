@@ -104,10 +104,10 @@ void node_core::build_pools(caf::actor_system& system) {
   user_services_ = std::make_shared<actors::user_services>(user_services_of());
   users_ = actors::make_user_directory(system, config_->user.queue_max, stats_,
                                        [this] { return user_services_; });
-  sweeper_
-    = spawn_detached(system, actors::sweeper,
-                     actors::sweeper_options{users_, channels_, pushers_,
-                                             config_, stats_, watch_, memory_});
+  sweeper_ = spawn_detached(system, actors::sweeper,
+                            actors::sweeper_options{users_, channels_, pushers_,
+                                                    sessions_, config_, stats_,
+                                                    watch_, memory_});
 }
 
 void node_core::deliver(const user_delivery_ptr& d) {

@@ -23,9 +23,10 @@ protected:
     times.channel.idle_time = 24h;
     times.message_retry.scan_interval = 2s;
     times.scheduler.handler_time = 1s;
-    aut = sys.spawn(sweeper, sweeper_options{users, channels, pushers,
-                                             shared_options{times}, stats,
-                                             nullptr, memory.gate()});
+    aut = sys.spawn(sweeper,
+                    sweeper_options{users, channels, pushers,
+                                    services->sessions, shared_options{times},
+                                    stats, nullptr, memory.gate()});
     settle();
   }
 
@@ -115,6 +116,34 @@ TEST_F(sweeper_test, removes_idle_actors_early_while_memory_is_low) {
     EXPECT_EQ(lease_of("bob") != nullptr, mib == 0);
   }
   EXPECT_TRUE(lease_of("ann"));
+}
+
+TEST_F(sweeper_test, visits_only_the_actors_that_were_used_lately) {
+  auto visits = [this](bool all, bool keep = false) {
+    auto n = 0;
+    users->sweep(
+      all, [&](auto&) { return ++n > 0 && keep; }, [](auto&, auto&) {});
+    return n;
+  };
+  EXPECT_EQ(visits(false), 1);
+  EXPECT_EQ(visits(false), 1) << "the delivery may have been on its way";
+  EXPECT_EQ(visits(false), 0);
+  call_bob();
+  EXPECT_EQ(visits(false), 1);
+  EXPECT_EQ(visits(true, true), 2);
+  EXPECT_EQ(visits(false, true), 2) << "an accepted actor stays recent";
+  self->send(users->find("bob").handle, atom::idle::value);
+  settle();
+  EXPECT_EQ(visits(false), 1);
+  EXPECT_EQ(visits(false), 0);
+}
+
+TEST_F(sweeper_test, does_not_wake_a_user_who_has_acknowledged_everything) {
+  lease->last_active_ns = now_ns();
+  auto busy_before = lease->busy_ns.load();
+  for (int i = 0; i < 5; ++i)
+    pass(1s);
+  EXPECT_EQ(lease->busy_ns, busy_before);
 }
 
 TEST_F(sweeper_test, watches_pushers_too) {
