@@ -12,7 +12,7 @@ const data = resolve(process.argv[2]);
 const filled = join(data, 'bench-messages');
 const count = Number(existsSync(filled) ? readFileSync(filled, 'utf8')
   : process.argv[3]);
-const { PARTS = 'search sends erase', ROUNDS = '5', SECONDS_LONG = '5' }
+const { PARTS = 'search sends erase erase-many', ROUNDS = '5', SECONDS_LONG = '5' }
   = process.env;
 
 const node = new NodeProcess();
@@ -253,11 +253,33 @@ async function measureErasure() {
     throw new Error(`${failed} runs of the load have failed during the erasure`);
 }
 
+/** Compares the erasure of one small user with that of 64 at once, until their data is hidden. */
+async function measureConcurrentErasures() {
+  await restart(false);
+  for (const users of [1, 64]) {
+    const uids = some(users, (i) => `small${Date.now()}-${i}`);
+    await Promise.all(uids.map((from_uid) => node.must('/message/sendbatch',
+      { from_uid, payload: base64(payload()), subscribers: some(5, (i) => `user${i}`) })));
+    const began = Date.now(), before = processorMs();
+    await Promise.all(uids.map((uid) => node.post('/user/erase', { uid })));
+    const allLeave = async (...states) => {
+      for (const uid of uids)
+        while (states.includes((await node.must('/user/erase_status', { uid })).state))
+          await sleep(100);
+    };
+    await allLeave('hiding');
+    console.log(`hiding ${users} small users at once: ${(Date.now() - began) / 1000} s, ${
+      (processorMs() - before) / 1000} s of processor time`);
+    await allLeave('erasing');
+  }
+}
+
 mkdirSync(data, { recursive: true, mode: 0o700 });
 try {
   if (!existsSync(filled))
     await fill();
-  const parts = { search: measureSearches, sends: measureSends, erase: measureErasure };
+  const parts = { search: measureSearches, sends: measureSends, erase: measureErasure,
+    'erase-many': measureConcurrentErasures };
   for (const name of PARTS.split(' '))
     await parts[name]();
 } finally {

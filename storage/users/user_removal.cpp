@@ -191,23 +191,34 @@ void user_removal::leave_channel(const user_channel& in,
 /// them whole. For example, a peer can have a conversation with the user
 /// although their chat has no message.
 void user_removal::drop_rows(removal_step& out) {
-  const auto features = keyed::all_feature_tables();
-  for (; tables_done_ <= features.size(); ++tables_done_, rows_left_.reset()) {
-    const auto& of = tables_done_ == 0 ? keyed::description_of<conversation_row>
-                                       : *features[tables_done_ - 1];
+  const auto tables = tables_with_users();
+  for (; tables_done_ < tables.size(); ++tables_done_, rows_left_.reset())
+    if (is_full(out) || !drop_rows_of(*tables[tables_done_], out))
+      return;
+  stage_ = stage::notes;
+}
+
+/// Returns true if the table is finished.
+bool user_removal::drop_rows_of(const keyed::description& of,
+                                removal_step& out) {
+  auto drop = [&](const row_values& row) {
+    if (names_user(of, row, scan_.uid())) {
+      out.commands.push_back(removal_of(of, row));
+      ++out.rows;
+    }
+    return !is_full(out);
+  };
+  if (!found_rows_ || !is_searched_whole(of)) {
     if (!rows_left_)
       rows_left_ = rows_to_search(of, scan_.uid());
-    auto drop = [&](const row_values& row) {
-      if (names_user(of, row, scan_.uid())) {
-        out.commands.push_back(removal_of(of, row));
-        ++out.rows;
-      }
-      return !is_full(out);
-    };
-    if (is_full(out) || !scan_.visit_rows(*rows_left_, drop))
-      return;
+    return scan_.visit_rows(*rows_left_, drop);
   }
-  stage_ = stage::notes;
+  auto [i, end] = found_rows_->equal_range(&of);
+  for (; i != end && !is_full(out); i = found_rows_->erase(i)) {
+    row_range one{&of, i->second, of.key_columns};
+    scan_.visit_rows(one, drop);
+  }
+  return i == end;
 }
 
 /// /message/send notes the origin of a streamed message as JSON, if no group

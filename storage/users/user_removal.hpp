@@ -1,7 +1,7 @@
 #pragma once
 
 #include "messages/log/command.hpp"
-#include "storage/users/user_scan.hpp"
+#include "storage/users/user_finder.hpp"
 
 #include <cstddef>
 #include <cstdint>
@@ -40,6 +40,13 @@ public:
     // nop
   }
 
+  /// Reads only the places that a `user_finder` has found.
+  /// Shape: before the first step.
+  void restrict_to(user_places x) {
+    scan_.restrict_to(std::move(x.channels));
+    found_rows_ = std::move(x.rows);
+  }
+
   bool busy() const {
     return stage_ != stage::finished;
   }
@@ -64,6 +71,7 @@ private:
   bool delete_messages(user_channel& in, removal_step& out);
   void leave_channel(const user_channel& in, removal_step& out) const;
   void drop_rows(removal_step& out);
+  bool drop_rows_of(const keyed::description& of, removal_step& out);
   void drop_notes(removal_step& out);
 
   user_scan scan_;
@@ -75,6 +83,7 @@ private:
   /// The number of tables that are finished, and what is left of the next one.
   std::size_t tables_done_ = 0;
   std::optional<row_range> rows_left_;
+  std::optional<decltype(user_places::rows)> found_rows_;
   row_range notes_left_ = rows_with<control_row>().after(stream_note_prefix);
 };
 

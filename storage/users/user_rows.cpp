@@ -32,10 +32,19 @@ bool names_user(const keyed::description& of, const row_values& row,
   return false;
 }
 
+std::vector<const keyed::description*> tables_with_users() {
+  std::vector res{&keyed::description_of<conversation_row>};
+  for (const auto* x : keyed::all_feature_tables())
+    res.push_back(x);
+  return res;
+}
+
+bool is_searched_whole(const keyed::description& of) {
+  return of.has(content::other_uid) || of.has(content::channel_id);
+}
+
 row_range rows_to_search(const keyed::description& of, std::string_view uid) {
-  if (of.has(content::other_uid) || of.has(content::channel_id))
-    return {&of};
-  return exported_rows(of, uid);
+  return is_searched_whole(of) ? row_range{&of} : exported_rows(of, uid);
 }
 
 void continue_after(row_range& range, const row_values& row) {

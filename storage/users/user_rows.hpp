@@ -4,10 +4,17 @@
 
 #include <optional>
 #include <string_view>
+#include <vector>
 
 /// Derives from the declaration of a keyed table which of its rows the export
 /// and the erasure of a user cover. Pure.
 namespace jindou::storage {
+
+/// Returns the conversations and all feature tables.
+std::vector<const keyed::description*> tables_with_users();
+
+/// True if any row of the table can name any user.
+bool is_searched_whole(const keyed::description& of);
 
 /// Returns the rows that are the user's data: those with the user in the column
 /// `content::uid`. A table without one has them in the channel (uid, person).

@@ -15,9 +15,6 @@ namespace {
 /// Copying this many bytes of a record takes about as long as finding a row.
 constexpr std::size_t scanned_bytes_per_read = 4'096;
 
-/// Reading the next row of a table is this much cheaper than finding a row.
-constexpr std::size_t table_rows_per_read = 8;
-
 /// A column is -1 if the user has no such row.
 constexpr auto user_channels_sql
   = "SELECT k, type, id, "
@@ -83,8 +80,10 @@ result<void> user_scan::step(const std::function<void()>& work) {
   outcome_ = {};
   reads_ = 0;
   block_ = {};
-  if (std::exchange(rep_, store_.history.checkpoint().rep) != rep_)
-    load_journal();
+  if (std::exchange(rep_, store_.history.checkpoint().rep) != rep_) {
+    unnoted_to_ = with_unnoted_ ? or_absent(store_.tables.unnoted_to(rep_)) : 0;
+    has_journal_ = false;
+  }
   work();
   if (!outcome_ || !store_.history.outcome())
     return outcome_ ? store_.history.outcome() : outcome_;
@@ -92,7 +91,8 @@ result<void> user_scan::step(const std::function<void()>& work) {
 }
 
 void user_scan::load_journal() {
-  unnoted_to_ = with_unnoted_ ? or_absent(store_.tables.unnoted_to(rep_)) : 0;
+  if (std::exchange(has_journal_, true))
+    return;
   journal_.clear();
   journal_sent_.clear();
   auto add = [this](const journal& x) {
@@ -113,9 +113,9 @@ bool user_scan::visit_rows(
   row_range& range, const std::function<bool(const row_values&)>& visit) {
   const auto from = range;
   auto wanted = true;
-  std::size_t n = 0;
+  ++reads_;
   auto done = rows().scan(from, [&](const row_values& row) {
-    reads_ += n++ % table_rows_per_read == 0 ? 1 : 0;
+    count_next_row();
     wanted = visit(row) && !exhausted();
     if (!wanted)
       continue_after(range, row);
@@ -127,15 +127,32 @@ bool user_scan::visit_rows(
 }
 
 std::optional<user_channel> user_scan::next_channel(chan_t& no) {
+  const auto end = store_.history.checkpoint().next_chan;
+  // Any channel can have messages from before the store recorded senders.
+  if (!only_channels_ || unnoted_to_ != 0)
+    return first_channel_before(end, no);
+  for (auto i = only_channels_->lower_bound(no); i != only_channels_->end();
+       ++i) {
+    no = *i;
+    if (auto res = first_channel_before(*i + 1, no); res || exhausted())
+      return res;
+  }
+  no = end;
+  return std::nullopt;
+}
+
+std::optional<user_channel> user_scan::first_channel_before(chan_t end,
+                                                            chan_t& no) {
   std::optional<user_channel> res;
-  if (past_channels(no))
+  if (no >= end)
     return res;
+  load_journal();
   auto& rows = store_.channels;
-  rows.bind(chan_key(rep_, no), chan_key(rep_, chan_max),
+  rows.bind(chan_key(rep_, no), chan_key(rep_, end - 1),
             std::string_view{uid_});
   while (!res && !exhausted()) {
     if (!or_absent(rows.step())) {
-      no = store_.history.checkpoint().next_chan;
+      no = end;
       break;
     }
     ++reads_;

@@ -79,6 +79,11 @@ public:
     with_addressed_ = true;
   }
 
+  /// Skips all other channels, because a `user_finder` has ruled them out.
+  void restrict_to(std::set<chan_t> channels) {
+    only_channels_ = std::move(channels);
+  }
+
   /// Runs `work` in one read transaction. Only `work` may call the functions
   /// below, and it must return soon after `exhausted`.
   /// Errors: errors from reading. The results of `work` are then incomplete.
@@ -92,6 +97,11 @@ public:
 
   void count_reads(std::size_t n) {
     reads_ += n;
+  }
+
+  /// Counts a step to the next row of a table.
+  void count_next_row() {
+    reads_ += ++table_rows_ % table_rows_per_read == 0 ? 1 : 0;
   }
 
   /// Moves `no` to the first channel from `no` on that concerns the user, and
@@ -138,6 +148,9 @@ public:
 private:
   static constexpr std::size_t reads_per_step = 512;
 
+  /// Reading the next row of a table is this much cheaper than finding a row.
+  static constexpr std::size_t table_rows_per_read = 8;
+
   /// The positions and revisions of 64 consecutive messages.
   struct cached_block {
     chan_t chan_no = 0;
@@ -147,6 +160,7 @@ private:
   };
 
   void load_journal();
+  std::optional<user_channel> first_channel_before(chan_t end, chan_t& no);
   message_seq last_in_journal(chan_t no) const;
   std::optional<user_channel> examine(const statement& row);
   bool is_addressed(const channel_key& x);
@@ -161,15 +175,18 @@ private:
   bool with_addressed_ = false;
   /// The ids of the user's command conversations of type 8, once they are read.
   std::optional<std::set<std::string>> addressed_;
-  /// The replica to which the next three members belong.
+  std::optional<std::set<chan_t>> only_channels_;
+  /// The replica to which the next four members belong.
   rep_t rep_ = 0;
   position unnoted_to_ = 0;
+  bool has_journal_ = false;
   /// The messages that journal compaction had not moved yet, sorted.
   std::vector<journal_entry> journal_;
   /// The user's last message in each channel, according to the journal.
   std::map<chan_t, message_seq> journal_sent_;
   cached_block block_;
   std::size_t reads_ = 0;
+  std::size_t table_rows_ = 0;
   result<void> outcome_;
 };
 

@@ -22,12 +22,21 @@ constexpr std::chrono::seconds job_report_interval{1};
 /// Each scan holds the journal of its group in memory.
 constexpr std::ptrdiff_t user_scans_max = 8;
 
+/// Jobs wait this long for each other after a group, so that they can share the
+/// scan of the next one. A job with more to delete does not delay them further.
+constexpr std::chrono::seconds shared_scan_wait{2};
+
 /// A deleted message writes a tombstone with three indexes. So it counts as
 /// this many rows of `retention.delete-rate`.
 constexpr std::size_t rows_per_deletion = 4;
 
 const std::optional<user_eraser::clock::duration> no_job_work;
 const std::optional no_job_pause = user_eraser::clock::duration::zero();
+
+/// Reading leaves a third of the time to WAL checkpoints and other threads.
+auto pause_after_reading(user_eraser::clock::time_point began) {
+  return (user_eraser::clock::now() - began) / 2;
+}
 
 } // namespace
 
@@ -111,41 +120,95 @@ user_eraser::stepped user_eraser::hide(const erasure_job& job,
           || job.part_of(current->group).rounds != current->part.rounds))
     current.reset();
   if (current)
-    return continue_scan(job, mine);
-  const auto round = job.round(options_.groups());
-  if (round == 0)
+    return current->walks ? continue_scan(job, mine)
+                          : begin_walk(job, *current);
+  if (job.round(options_.groups()) == 0)
     return leads(job.home) ? write(job, job.end_of_hiding()) : no_job_work;
-  auto scans = [](const auto& x) { return x.second.scanning.has_value(); };
-  if (std::ranges::count_if(work_, scans) >= user_scans_max)
+  auto ends_soon = [since = clock::now() - shared_scan_wait](const auto& x) {
+    return x.second.scanning && x.second.scanning->shared_at > since;
+  };
+  if (std::ranges::any_of(work_, ends_soon))
     return no_job_work;
   for (group_id n = 0; n < options_.groups(); ++n) {
-    mine.group = (mine.group % options_.groups()) + 1;
-    if (job.part_of(mine.group).rounds < round && leads(mine.group))
-      return begin_scan(job, mine, mine.group);
+    group_ = (group_ % options_.groups()) + 1;
+    if (leads(group_) && needs_scan(job, group_))
+      return begin_scans(job, group_);
   }
   return no_job_work;
 }
 
-user_eraser::stepped user_eraser::begin_scan(const erasure_job& job,
-                                             local_work& mine, group_id group) {
-  // With an old copy of the job, this node could erase a new user of that uid.
-  // The next turn reads the job again, before the scan proposes anything.
-  auto call = loop_.call();
-  auto ready = loop_.run(
-    call.catch_up({data_owner::group(group), data_owner::group(job.home)}));
-  refresh_at_ = {};
-  if (ready && group == job.home) {
-    const auto closed = call.expect<void>();
-    options_.online.kick({.uid = job.uid}, closed.reply());
-    ready = loop_.run(closed.one());
+bool user_eraser::needs_scan(const erasure_job& job, group_id group) const {
+  return job.is_hiding()
+         && job.part_of(group).rounds < job.round(options_.groups());
+}
+
+/// Begins the scan of a group for `first` and the other jobs that need it.
+user_eraser::stepped user_eraser::begin_scans(const erasure_job& first,
+                                              group_id group) {
+  std::vector<const erasure_job*> jobs;
+  std::vector<std::string> uids;
+  for (const auto& job : jobs_) {
+    const auto& work = work_[job.name];
+    // A job whose home has no leader would make the barrier of all jobs fail.
+    const auto can_join
+      = &job == &first
+        || options_.node.slots().cache_validity->has_read_lease(job.home);
+    if (can_join && !work.scanning && needs_scan(job, group)) {
+      jobs.push_back(&job);
+      uids.push_back(job.uid);
+    }
   }
-  if (ready)
-    ready = loop_.run(save_applied(loop_.call(), store_, group));
-  if (!ready)
+  if (auto ready = prepare_scans(jobs, group); !ready)
     return ready.error();
-  const auto part = job.part_of(group);
-  mine.scanning.emplace(
-    scan{group, part, {store_, group, job.uid, part.rounds == 0}});
+  const auto finder
+    = jobs.size() > 1
+        ? std::make_shared<storage::user_finder>(store_, group, uids)
+        : nullptr;
+  for (const auto* job : jobs) {
+    const auto part = job->part_of(group);
+    work_[job->name].scanning.emplace(
+      scan{group, part, {store_, group, job->uid, part.rounds == 0}, finder});
+  }
+  return no_job_pause;
+}
+
+result<void>
+user_eraser::prepare_scans(const std::vector<const erasure_job*>& jobs,
+                           group_id group) {
+  // With an old copy of a job, this node could erase a new user of that uid.
+  // The next turn reads the jobs again, before a scan proposes anything.
+  data_owners owners{data_owner::group(group)};
+  for (const auto* job : jobs)
+    owners.push_back(data_owner::group(job->home));
+  auto ready = loop_.run(loop_.call().catch_up(owners));
+  refresh_at_ = {};
+  for (const auto* job : jobs)
+    if (ready && group == job->home) {
+      auto call = loop_.call();
+      const auto closed = call.expect<void>();
+      options_.online.kick({.uid = job->uid}, closed.reply());
+      ready = loop_.run(closed.one());
+    }
+  return ready ? loop_.run(save_applied(loop_.call(), store_, group)) : ready;
+}
+
+/// Runs a step of the shared finder, or passes its result to the job's walk.
+user_eraser::stepped user_eraser::begin_walk(const erasure_job& job, scan& x) {
+  if (x.finder && x.finder->busy()) {
+    x.shared_at = clock::now();
+    if (auto done = x.finder->step(); !done)
+      warn(job, done.error().context);
+    return std::optional{pause_after_reading(x.shared_at)};
+  }
+  auto walks = [](const auto& y) {
+    return y.second.scanning && y.second.scanning->walks;
+  };
+  if (std::ranges::count_if(work_, walks) >= user_scans_max)
+    return no_job_work;
+  if (auto places = x.finder ? x.finder->places_of(job.uid) : std::nullopt)
+    x.walk.restrict_to(*std::move(places));
+  x.finder = nullptr;
+  x.walks = true;
   return no_job_pause;
 }
 
@@ -169,8 +232,7 @@ user_eraser::stepped user_eraser::continue_scan(const erasure_job& job,
     }
     x.step = *std::move(next);
   }
-  // Reading leaves a third of the time to WAL checkpoints and other threads.
-  const auto after_reading = (clock::now() - began) / 2;
+  const auto after_reading = pause_after_reading(began);
   if (auto done = carry_out(x); !done)
     return done.error();
   const auto rate = std::max(options_.config->retention.delete_rate,

@@ -10,6 +10,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <map>
+#include <memory>
 #include <optional>
 #include <stop_token>
 #include <string>
@@ -43,9 +44,16 @@ private:
     group_id group = 0;
     erasure_part part;
     storage::user_removal walk;
+    /// The jobs that began together share this. It is null for a job that began
+    /// alone, and once `walk` has its result.
+    std::shared_ptr<storage::user_finder> finder = {};
+    /// True from the first step of `walk` on.
+    bool walks = false;
     /// The step whose commands are not known to be applied yet.
     std::optional<storage::removal_step> step = {};
     clock::time_point reported = clock::now();
+    /// When the job began, or last waited for its finder.
+    clock::time_point shared_at = clock::now();
   };
 
   /// What this node remembers of a job.
@@ -53,9 +61,6 @@ private:
     /// Empty if this node has not seen the job while it named the user.
     std::string uid;
     std::optional<scan> scanning;
-    /// The group that was tried last. The groups take turns, so that a corrupt
-    /// one does not keep the others from being scanned.
-    group_id group = 0;
     /// When this node had applied all commands of the job, or 0.
     /// Units: ms since 1970.
     std::int64_t applied_ms = 0;
@@ -70,7 +75,11 @@ private:
   void refresh();
   stepped step(const erasure_job& job, local_work& mine);
   stepped hide(const erasure_job& job, local_work& mine);
-  stepped begin_scan(const erasure_job& job, local_work& mine, group_id group);
+  bool needs_scan(const erasure_job& job, group_id group) const;
+  stepped begin_scans(const erasure_job& first, group_id group);
+  result<void> prepare_scans(const std::vector<const erasure_job*>& jobs,
+                             group_id group);
+  stepped begin_walk(const erasure_job& job, scan& x);
   stepped continue_scan(const erasure_job& job, local_work& mine);
   result<void> carry_out(scan& x);
   stepped end_scan(const erasure_job& job, local_work& mine);
@@ -91,6 +100,9 @@ private:
   std::vector<erasure_job> jobs_;
   std::map<std::string, local_work> work_;
   std::size_t next_job_ = 0;
+  /// The group that was tried last. The groups take turns, so that a corrupt
+  /// one does not keep the others from being scanned.
+  group_id group_ = 0;
   std::atomic<std::size_t> running_{0};
   clock::time_point refresh_at_;
   /// The sum of the applied indexes of all groups at the last refresh.

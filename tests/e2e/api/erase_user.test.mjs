@@ -188,3 +188,25 @@ test('a command with subscribers is exported and erased, and no chat is listed',
   assert.deepEqual([await texts('ann'), await texts('ben')], [[], ['both']]);
   assert.doesNotMatch(await names(), /ann(?!el)/);
 });
+
+test('jobs that share their scans each erase only their own user', async (t) => {
+  const node = await NodeProcess.startFor(t, ...quick);
+  const leavers = Array.from({ length: 12 }, (_, i) => `leaver${i}`);
+  const send = (from_uid, channel) =>
+    node.must('/message/send', { ...channel, from_uid, payload: base64(from_uid) });
+  await node.must('/channel', { ...group('team'), subscribers: [...leavers, 'stayer'] });
+  for (const uid of [...leavers, 'stayer'])
+    await Promise.all([send(uid, group('team')), send(uid, person('friend'))]);
+  await Promise.all(leavers.map((uid) => node.post('/user/erase', { uid })));
+  for (const uid of leavers) {
+    const { messages, chats, memberships } = await until(async () => {
+      const status = await node.must('/user/erase_status', { uid });
+      return status.state !== 'hiding' && status;
+    }, uid);
+    assert.deepEqual([messages, chats, memberships], [2, 1, 1], uid);
+  }
+  const senders = (await node.history('stayer', 'team', 2)).map((x) => x.from_uid);
+  assert.deepEqual(senders.filter(Boolean), ['stayer']);
+  const chats = await node.must('/conversation/sync', { uid: 'friend', msg_count: 1 });
+  assert.deepEqual(chats.map((x) => x.channel_id), ['stayer']);
+});

@@ -2,6 +2,7 @@
 #include "storage/state/reads/catch_up_reads.hpp"
 #include "storage/state/reads/reaction_reads.hpp"
 #include "storage/users/user_removal.hpp"
+#include "tests/support/found_places.hpp"
 #include "tests/unit/storage/revisions/revision_world.hpp"
 
 #include <algorithm>
@@ -224,11 +225,12 @@ TEST_F(reaction_rules_test, erases_a_user_and_reports_the_message_in_the_feed) {
   node.state_checkpoint();
   storage::scanned_store store{node.connect()};
   for (const auto* uid : {"<ann>", "ann"})
-    for (storage::user_removal walk{store, 1, uid, true}; walk.busy();) {
-      const auto step = *walk.step();
-      for (const auto& x : step.commands)
-        EXPECT_EQ(run(x).error, errc::none);
-    }
+    test::expect_same_with_finder(store, uid, true);
+  for (storage::user_removal walk{store, 1, uid, true}; walk.busy();) {
+    const auto step = *walk.step();
+    for (const auto& x : step.commands)
+      EXPECT_EQ(run(x).error, errc::none);
+  }
   erase();
   EXPECT_EQ(feed(), "2:1benx 6:1- 7:2- ");
   EXPECT_EQ(mentions("ann") + mentions("ben"), "4 ");

@@ -1,6 +1,7 @@
 #include "messages/users/social_rules.hpp"
 #include "storage/state/reads/social_reads.hpp"
 #include "storage/users/user_removal.hpp"
+#include "tests/support/found_places.hpp"
 #include "tests/unit/storage/erasure/erasure_world.hpp"
 
 #include <string>
@@ -264,6 +265,7 @@ TEST_F(social_rules_test, erases_the_owner_and_keeps_the_group) {
   run(command::settings_put{"ben", {1, "ann@ben"}, {}, {}, "<draft to ann>"});
   node.state_checkpoint();
   storage::scanned_store store{node.connect()};
+  test::expect_same_with_finder(store, "ann", true);
   for (storage::user_removal walk{store, 1, "ann", true}; walk.busy();) {
     const auto step = *walk.step();
     for (const auto& x : step.commands)

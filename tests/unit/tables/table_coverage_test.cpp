@@ -1,5 +1,6 @@
 #include "storage/users/user_records.hpp"
 #include "storage/users/user_removal.hpp"
+#include "tests/support/found_places.hpp"
 #include "tests/unit/storage/erasure/erasure_world.hpp"
 #include "tests/unit/storage/snapshots/snapshot_store.hpp"
 #include "tests/unit/tables/test_tables.hpp"
@@ -76,6 +77,7 @@ struct table_coverage_test : testing::Test, erasure_world {
   void erase_user(const std::string& uid) {
     node.state_checkpoint();
     storage::scanned_store store{node.connect()};
+    test::expect_same_with_finder(store, uid, true);
     for (storage::user_removal walk{store, 1, uid, true}; walk.busy();) {
       const auto step = *walk.step();
       for (const auto& x : step.commands)

@@ -4,6 +4,7 @@
 #include "messages/users/erasure_job.hpp"
 #include "storage/users/user_records.hpp"
 #include "storage/users/user_removal.hpp"
+#include "tests/support/found_places.hpp"
 #include "tests/unit/storage/erasure/erasure_world.hpp"
 
 #include <algorithm>
@@ -44,6 +45,7 @@ struct user_removal_test : testing::Test, test::erasure_world {
   std::vector<command::any> plan(bool first = true, const char* uid = "ann") {
     node.state_checkpoint();
     scanned_store store{node.connect()};
+    test::expect_same_with_finder(store, uid, first);
     std::vector<command::any> res;
     for (user_removal walk{store, 1, uid, first}; walk.busy();) {
       auto step = *walk.step();
@@ -115,6 +117,35 @@ TEST_F(user_removal_test,
   EXPECT_EQ(run_all(plan()).messages, 4U);
   EXPECT_TRUE(plan(false).empty());
   EXPECT_EQ(seqs_of("ben").size(), 771U);
+}
+
+TEST_F(user_removal_test, finds_the_places_of_many_users_in_one_pass) {
+  constexpr std::size_t rooms = user_finder::places_max + 1;
+  std::vector<std::string> uids;
+  uids.reserve(11);
+  for (int i = 0; i < 11; ++i)
+    uids.push_back("u" + std::to_string(i));
+  for (std::size_t i = 0; i < rooms; ++i) {
+    const channel_key room{2, "room" + std::to_string(i)};
+    auto members = uids;
+    members.erase(members.begin() + static_cast<std::ptrdiff_t>(i % 11));
+    run(command::members_add{room, list::subscriber, members});
+    say("ann", room);
+  }
+  node.compact();
+  scanned_store store{node.connect()};
+  auto wanted = uids;
+  wanted.insert(wanted.end(), {"ann", "stranger"});
+  user_finder finder{store, 1, wanted};
+  auto steps = 0;
+  for (; finder.busy(); ++steps)
+    ASSERT_TRUE(finder.step());
+  EXPECT_GT(steps, 2) << "the finder continues in the middle of a table";
+  for (const auto& uid : uids)
+    EXPECT_EQ(finder.places_of(uid).value().channels.size(), rooms / 11 * 10);
+  EXPECT_TRUE(finder.places_of("stranger").value().channels.empty());
+  EXPECT_FALSE(finder.places_of("ann")) << "a large user scans alone";
+  test::expect_same_with_finder(store, "u3", true);
 }
 
 TEST_F(user_removal_test, finds_messages_from_before_senders_were_recorded) {

@@ -1,0 +1,164 @@
+#include "storage/users/user_finder.hpp"
+
+#include "messages/basics/channel_id.hpp"
+#include "messages/tables/feature_rows.hpp"
+#include "storage/users/user_rows.hpp"
+
+#include <array>
+#include <utility>
+
+namespace jindou::storage {
+
+namespace {
+
+/// Each returns the rows after a `name_cursor`, up to the channel ?4.
+constexpr std::array name_tables_sql{
+  "SELECT k, type, id FROM channel WHERE k > ?1 AND k <= ?4 ORDER BY k",
+  "SELECT k, 0, uid FROM sender WHERE (k, uid) > (?1, ?3) AND k <= ?4 "
+  "ORDER BY k, uid",
+  "SELECT k, list, uid FROM member WHERE (k, list, uid) > (?1, ?2, ?3) "
+  "AND k <= ?4 ORDER BY k, list, uid"};
+
+} // namespace
+
+user_finder::user_finder(scanned_store& store, group_id group,
+                         const std::vector<std::string>& uids)
+    : store_(store),
+      scan_(store, group, {}, false),
+      tables_left_(tables_with_users()) {
+  std::erase_if(tables_left_, [](auto* x) { return !is_searched_whole(*x); });
+  for (const auto& uid : uids) {
+    found_.try_emplace(uid);
+    by_temp_id_.emplace(temp_channel_id({&uid, 1}), uid);
+  }
+}
+
+bool user_finder::busy() const {
+  return !found_.empty() && !tables_left_.empty();
+}
+
+result<void> user_finder::step() {
+  auto res = scan_.step([this] {
+    if (rep_ == 0)
+      read_journal();
+    if (rep_ != store_.history.checkpoint().rep)
+      found_.clear(); // A snapshot has replaced the replica.
+    for (auto& i = name_tables_done_; i < name_tables_sql.size(); ++i) {
+      statement rows{store_.history.db(), name_tables_sql[i]};
+      if (!read_names(rows, i == 0))
+        return;
+    }
+    while (busy() && !scan_.exhausted() && read_table(*tables_left_.back()))
+      tables_left_.pop_back();
+  });
+  if (!res)
+    found_.clear();
+  return res;
+}
+
+std::optional<user_places>
+user_finder::places_of(const std::string& uid) const {
+  const auto i = found_.find(uid);
+  return i == found_.end() ? std::nullopt : std::optional{i->second};
+}
+
+/// This comes first, because compaction moves senders into their table.
+void user_finder::read_journal() {
+  rep_ = store_.history.checkpoint().rep;
+  auto add = [this](const journal& x) {
+    for (const auto& sender : x.senders)
+      note_channel(sender.uid, sender.chan_no);
+    return result<void>{};
+  };
+  // The scans of the single users then report the error.
+  if (!store_.tables.each_journal(rep_, state_tables::if_corrupt::fail, add))
+    found_.clear();
+}
+
+/// Returns true at the end of the table.
+bool user_finder::read_names(statement& rows, bool of_channels) {
+  const auto after = std::exchange(names_after_, {})
+                       .value_or(name_cursor{chan_key(rep_, 0), -1, {}});
+  rows.bind(after.k, after.number, std::string_view{after.name},
+            chan_key(rep_, chan_max));
+  while (scan_.or_absent(rows.step())) {
+    const auto no = static_cast<chan_t>(rows.integer(0) & chan_max);
+    if (of_channels) {
+      const channel_key key{static_cast<std::uint8_t>(rows.integer(1)),
+                            std::string{rows.text(2)}};
+      for (const auto uid : users_in(key))
+        note_channel(uid, no);
+    } else {
+      note_channel(rows.text(2), no);
+    }
+    scan_.count_next_row();
+    if (scan_.exhausted()) {
+      names_after_
+        = {rows.integer(0), rows.integer(1), std::string{rows.text(2)}};
+      return false;
+    }
+  }
+  return true;
+}
+
+/// Returns true at the end of the table.
+bool user_finder::read_table(const keyed::description& of) {
+  if (!rows_left_ || rows_left_->of != &of)
+    rows_left_ = row_range{&of};
+  return scan_.visit_rows(*rows_left_, [&](const row_values& row) {
+    note_row(of, row);
+    return true;
+  });
+}
+
+/// Returns every uid to which the id may refer. `user_scan` and `names_user`
+/// decide later whether it does.
+std::vector<std::string_view>
+user_finder::users_in(const channel_key& x) const {
+  std::vector<std::string_view> res{x.id, visitor_of(x.id)};
+  if (const auto ends = split_channel_id(without_command_suffix(x.id)))
+    res.insert(res.end(), {ends->first, ends->second});
+  for (auto [i, end] = by_temp_id_.equal_range(x.id); i != end; ++i)
+    res.emplace_back(i->second);
+  return res;
+}
+
+/// Returns null for another user, and for one who has too many places.
+user_places* user_finder::places_for(std::string_view uid) {
+  const auto i = found_.find(uid);
+  if (i == found_.end())
+    return nullptr;
+  if (i->second.channels.size() + i->second.rows.size() < places_max)
+    return &i->second;
+  found_.erase(i);
+  return nullptr;
+}
+
+void user_finder::note_channel(std::string_view uid, chan_t no) {
+  if (auto* to = places_for(uid))
+    to->channels.insert(no);
+}
+
+void user_finder::note_row(const keyed::description& of,
+                           const row_values& row) {
+  std::set<std::string> noted;
+  auto note = [&](std::string_view uid) {
+    if (auto* to = places_for(uid);
+        to != nullptr && noted.emplace(uid).second) {
+      const auto key = std::span{row}.first(of.key_columns);
+      to->rows.emplace(&of, row_values{key.begin(), key.end()});
+    }
+  };
+  for (std::size_t i = 0; i < row.size(); ++i) {
+    const auto holds = of.columns()[i].holds;
+    if (holds == content::channel_id) {
+      const auto channel = keyed::channel_in(row, i);
+      for (const auto uid : users_in(channel))
+        note(uid);
+    } else if (keyed::is_name(holds)) {
+      note(std::get<std::string>(row[i]));
+    }
+  }
+}
+
+} // namespace jindou::storage

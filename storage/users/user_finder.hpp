@@ -1,0 +1,75 @@
+#pragma once
+
+#include "storage/users/user_scan.hpp"
+
+#include <cstddef>
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace jindou::storage {
+
+/// Where a replica may have data of one user. It has none anywhere else, except
+/// in rows whose key begins with the uid.
+struct user_places {
+  std::set<chan_t> channels;
+  /// The keys of rows, for each table that must otherwise be read whole.
+  std::multimap<const keyed::description*, row_values> rows;
+};
+
+/// Reads one replica once for many users, so that their erasures need not each
+/// read it. It finds everything that was on disk at its first step.
+class user_finder {
+public:
+  /// A user with more places has so much to delete that an own scan adds
+  /// little. With 64 users, this limits the memory to about 20 MB.
+  static constexpr std::size_t places_max = 1'000;
+
+  user_finder(scanned_store& store, group_id group,
+              const std::vector<std::string>& uids);
+
+  /// True until all tables are read.
+  bool busy() const;
+
+  /// Reads for about 2 ms.
+  /// Errors: errors from reading. The finder then ends without any places.
+  result<void> step();
+
+  /// Returns nothing if the user needs a scan of the whole replica.
+  /// Shape: the finder is not `busy`.
+  std::optional<user_places> places_of(const std::string& uid) const;
+
+private:
+  /// The key of a row of the tables `channel`, `sender` and `member`.
+  struct name_cursor {
+    std::int64_t k = 0;
+    std::int64_t number = -1;
+    std::string name;
+  };
+
+  void read_journal();
+  bool read_names(statement& rows, bool of_channels);
+  bool read_table(const keyed::description& of);
+  std::vector<std::string_view> users_in(const channel_key& x) const;
+  user_places* places_for(std::string_view uid);
+  void note_channel(std::string_view uid, chan_t no);
+  void note_row(const keyed::description& of, const row_values& row);
+
+  scanned_store& store_;
+  user_scan scan_;
+  std::map<std::string, user_places, std::less<>> found_;
+  /// The uid for the id of each channel of commands to that user alone.
+  std::multimap<std::string, std::string> by_temp_id_;
+  std::vector<const keyed::description*> tables_left_;
+  /// The replica that is read. It is 0 before the first step.
+  rep_t rep_ = 0;
+  std::size_t name_tables_done_ = 0;
+  std::optional<name_cursor> names_after_;
+  std::optional<row_range> rows_left_;
+};
+
+} // namespace jindou::storage
