@@ -61,7 +61,8 @@ public:
   }
 
   void begin_run() override {
-    for (auto* x : {&ack_, &recv_, &late_, &reads_.history, &reads_.login})
+    for (auto* x :
+         {&ack_, &recv_, &direct_recv_, &late_, &reads_.history, &reads_.login})
       x->clear();
     messages_ = 0;
     features_.begin_run();
@@ -85,6 +86,7 @@ public:
     std::uint64_t worst = 0;
     for (const auto& [name, x] : {std::pair{"chat.ack", &ack_},
                                   {"chat.recv", &recv_},
+                                  {"chat.recv_one_to_one", &direct_recv_},
                                   {"chat.history", &reads_.history},
                                   {"chat.login", &reads_.login}}) {
       phase_.add_quantiles(name, *x);
@@ -249,6 +251,9 @@ private:
   void play(const chat_event& e, std::int64_t planned_ns) {
     if (e.what == chat_event::kind::login)
       return reads_.visit(chat_uid(e.user), planned_ns);
+    if (options_.without_large_groups && e.what == chat_event::kind::message
+        && e.room.group && e.room.last - e.room.first >= 100)
+      return;
     if (e.what != chat_event::kind::history)
       return send(e, planned_ns);
     reads_.read_history({"/channel/messagesync",
@@ -302,8 +307,11 @@ private:
     }
     const auto number = number_in(f.client_msg_no);
     const auto user = number_in(link.who().uid);
-    if (const auto i = flights_.find(number);
-        i != flights_.end() && !f.flags.no_persist)
+    const auto i = flights_.find(number);
+    if (i != flights_.end() && f.channel_type == 1)
+      direct_recv_.add(
+        static_cast<std::uint64_t>(now_ns() - i->second.planned_ns));
+    if (i != flights_.end() && !f.flags.no_persist)
       features_.on_message(user, f,
                            std::exchange(i->second.gets_reaction, false));
     arrive(number, user, recv_);
@@ -347,6 +355,7 @@ private:
   // of the current run
   histogram ack_;
   histogram recv_;
+  histogram direct_recv_;
   histogram late_;
   double messages_ = 0;
   double server_began_ = 0;

@@ -20,6 +20,8 @@ struct chat_options {
   std::uint64_t rate = 1'000;   // stored messages per second
   unsigned steps = 7;           // of the search for the highest rate
   std::uint64_t seed = 1;
+  /// If true, the groups of 1,000 get no messages after the set-up.
+  bool without_large_groups = false;
   int pid = 0; // of the server
   /// The following three features need it.
   http_access client_api;
