@@ -77,6 +77,8 @@ struct log_page_request {
   bool with_imported = false;
   /// If true, messages that are hidden or marked as expired are left out.
   bool only_kept = false;
+  /// If true, the page also has the tombstones that are not hidden.
+  bool with_deleted = false;
 
   /// A log row to fetch. It is internal to the store: the applier and a reader
   /// pass it to each other.

@@ -225,7 +225,9 @@ private:
       if (!more || !*more)
         return more;
       at_ = {0, number_in(0), number_in(1)};
-      const auto rec = number_in(3) == 0 ? rows.blob(4) : byte_span{};
+      // A tombstone has the id of its message, but no client message number.
+      const auto rec
+        = number_in(3) == 0 || wanted_.id != 0 ? rows.blob(4) : byte_span{};
       bytes += rec.size();
       if (auto x = match(0, rec)) {
         x->entry = {static_cast<group_id>(number_in(5)), number_in(2)};

@@ -156,7 +156,7 @@ private:
       log_page_request check;
       check.page.cursors = {{entry.group, entry.index - 1}};
       check.messages_max = 1;
-      check.with_imported = check.only_kept = true;
+      check.with_imported = check.only_kept = check.with_deleted = true;
       const auto x = co_await call_.read(std::move(check));
       if (!x)
         co_return x.error();

@@ -88,7 +88,9 @@ bool is_wanted(const command::append_message& x, const log_page_request& by) {
 /// Adds a message of the channel `in`, unless the request leaves it out.
 result<void> add_to_page(state& of, channel& in, logged_message x,
                          log_page_request& to) {
-  auto kept = to.only_kept
+  if (x.stored.deleted && x.stored.seq <= in.row.hidden_to)
+    return {};
+  auto kept = to.only_kept && !x.stored.deleted
                 ? readable_seqs{of, in, nullptr}.contains(x.stored.seq)
                 : true;
   if (!kept)
@@ -131,7 +133,7 @@ result<void> name_row(state& of, const log_page_request::row& x,
 /// already. Returns the size of what it has added.
 result<std::size_t> name_revised(state& of, const revision_key& key,
                                  group_id group, log_page_request& to) {
-  if (key.deleted)
+  if (key.deleted && !to.with_deleted)
     return std::size_t{0};
   auto row = of.rows().find<revision_row>(key.chan_no, key.seq);
   if (!row)

@@ -59,7 +59,7 @@ test('find needs no channel', async () => {
     n2: ['message team/2 2'],
     n3: [],
     [ids[3]]: ['message team/2 4'],
-    [ids[2]]: [],
+    [ids[2]]: ['message team/2 3'],
     'message:ann': [],
   };
   for (const [text, rows] of Object.entries(wanted))
