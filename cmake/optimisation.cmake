@@ -19,6 +19,8 @@ set(jindou_cold_folders
     actors/http/webhooks/changes
     actors/http/webhooks/client # libcurl does the work
     actors/inspection
+    actors/inspection/trace_queries/why.cpp # these two run once for each command
+    actors/inspection/trace_queries/why_table.cpp
     actors/jwt/keys.cpp # OpenSSL does the work
     actors/net/tls_context.cpp
     apps/client

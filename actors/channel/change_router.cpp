@@ -12,6 +12,11 @@
 
 namespace jindou::actors {
 
+change_router::change_router(traces_ptr traces)
+    : recorder_(std::make_unique<change_recorder>(std::move(traces))) {
+  // nop
+}
+
 void change_router::open(std::shared_ptr<channel_directory> channels,
                          std::shared_ptr<const session_table> sessions,
                          slot_map_ptr slots, metrics_ptr stats) {
@@ -32,8 +37,7 @@ void change_router::watch_replacements(replacement_watcher x) {
 }
 
 void change_router::observe(std::shared_ptr<apply_observer> x) {
-  owned_observer_ = std::move(x);
-  observer_ = owned_observer_.get();
+  recorder_->forward_to(std::move(x));
 }
 
 void change_router::make_notices(std::shared_ptr<chat_change_listener> x) {
@@ -54,6 +58,7 @@ std::shared_ptr<const change_router::pools> change_router::opened() {
 }
 
 void change_router::on_command(const command::any& x, bool replayed) {
+  recorder_->on_command(x);
   // The channel's actor may remember that this conversation exists.
   if (const auto* drop = std::get_if<command::conversation_drop>(&x)) {
     channel_news forget;
@@ -66,8 +71,7 @@ void change_router::on_command(const command::any& x, bool replayed) {
 }
 
 void change_router::on_replaced(group_id group) {
-  if (auto* x = observer())
-    x->on_replaced(group);
+  recorder_->on_replaced(group);
   std::unique_lock guard{mx_};
   for (auto& one : replacement_watchers_)
     one(group);

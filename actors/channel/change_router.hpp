@@ -2,6 +2,7 @@
 
 #include "actors/channel/channel_directory.hpp"
 #include "actors/push/recent_revisions.hpp"
+#include "actors/recording/change_recorder.hpp"
 #include "actors/session/session_table.hpp"
 #include "messages/log/applied_listener.hpp"
 #include "messages/metrics/metrics.hpp"
@@ -27,6 +28,8 @@ public:
   /// A callback that is informed when a snapshot has replaced a replica.
   using replacement_watcher = std::function<void(group_id)>;
 
+  explicit change_router(traces_ptr traces = no_traces());
+
   /// Connects the router to the actor pools, which are created after the
   /// applier. Notifications before this call are dropped. That is safe, because
   /// no channel actor and no session exists yet.
@@ -40,11 +43,11 @@ public:
   /// Registers `x` to be called for every later call of `on_replaced`.
   void watch_replacements(replacement_watcher x);
 
-  /// Sets the result of `observer`. Call it at most once.
+  /// Adds an observer beside the traces. Call it at most once.
   void observe(std::shared_ptr<apply_observer> x);
 
   apply_observer* observer() const override {
-    return observer_;
+    return recorder_.get();
   }
 
   /// Sets the result of `notices`. Call it at most once.
@@ -93,8 +96,7 @@ private:
     = std::make_shared<recent_revisions>();
   std::mutex mx_;
   std::shared_ptr<const pools> pools_;
-  std::shared_ptr<apply_observer> owned_observer_;
-  std::atomic<apply_observer*> observer_{nullptr};
+  const std::unique_ptr<change_recorder> recorder_;
   std::shared_ptr<chat_change_listener> owned_notices_;
   std::atomic<chat_change_listener*> notices_{nullptr};
   std::vector<watcher> watchers_;

@@ -101,15 +101,6 @@ void channel_follower::edit(std::span<const command::any> commands,
       lists.note_record();
   std::vector<command::any> copy;
   commands = command::as_list_commands(commands, copy);
-  for (std::size_t i = 0; i < commands.size(); ++i) {
-    // Trace only the uids whose membership changes. An add command often names
-    // uids that are already on the list.
-    auto adds = std::holds_alternative<command::members_add>(commands[i]);
-    if (results[i].changed > 0)
-      services_->traces->listed(hash_, commands[i], [&](auto& uid) {
-        return !loaded || lists.subscribers().contains(uid) != adds;
-      });
-  }
   if (loaded && owns_lists_)
     lists.edit(commands, results, pushes.quiet());
 }

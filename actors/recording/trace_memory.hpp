@@ -28,9 +28,10 @@ enum class trace_event : std::uint8_t {
   resent,    ///< A RECV was sent again.
   opened,    ///< A client logged in on a connection.
   closed,    ///< A connection was closed.
-  joined,    ///< Users were added to the subscribers of a channel.
-  left,      ///< Users were removed from the subscribers of a channel.
-  left_all,  ///< All subscribers of a channel were removed.
+  joined,    ///< A command adds users who are not subscribers of a channel.
+  left,      ///< A command removes users who are subscribers of a channel.
+  reset,     ///< A command replaces more subscribers than a record can name.
+  gap,       ///< The records about earlier messages are incomplete.
   late,      ///< A message was stored after its sender got an error.
 };
 

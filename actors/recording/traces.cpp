@@ -2,7 +2,6 @@
 
 #include "actors/steady_ms.hpp"
 #include "messages/basics/hash.hpp"
-#include "messages/log/command.hpp"
 
 #include <algorithm>
 #include <cstring>
@@ -176,7 +175,9 @@ void traces::answered(connection_id from, std::span<const submit_item> items,
           *++to = from != 0 ? actors::trip_of(from, x.client_seq)
                             : trip_over_http(x.client_msg_no);
           *++to = x.message_id;
-          *++to = x.seq << 16 | trace_word{x.flags.no_persist} << 8
+          const auto full = x.verdict == errc::unavailable && is_disk_full_();
+          *++to = x.seq << 16 | trace_word{full} << 10
+                  | trace_word{x.flags.no_persist} << 8
                   | trace_word{x.flags.sync_once} << 9
                   | static_cast<trace_word>(x.verdict);
         }
@@ -286,47 +287,42 @@ void traces::note(trace_event what, connection_id who) {
 void traces::note(trace_event what, connection_id who, std::string_view uid) {
   if (!memory_.is_on())
     return;
+  const auto hash = hash_of_user(uid);
   uid = clipped(uid);
   auto n = words_for(uid.size());
-  memory_.put(what, steady_us(), 2 + n, [&](trace_word* to) {
+  memory_.put(what, steady_us(), 3 + n, [&](trace_word* to) {
     to[0] = who;
     to[1] = uid.size();
-    write_texts(to + 2, n, uid);
+    to[2] = hash;
+    write_texts(to + 3, n, uid);
   });
 }
 
-void traces::listed(
-  std::uint64_t channel_hash, const command::any& x,
-  const std::function<bool(const std::string&)>& has_changed) {
-  constexpr auto mine = command::list::subscriber;
-  auto* add = std::get_if<command::members_add>(&x);
-  auto* remove = std::get_if<command::members_remove>(&x);
-  auto* clear = std::get_if<command::members_clear>(&x);
-  if (add && add->list == mine) {
-    if (add->reset)
-      note_list(trace_event::left_all, channel_hash, {}, has_changed);
-    note_list(trace_event::joined, channel_hash, add->uids, has_changed);
-  } else if (remove && remove->list == mine) {
-    note_list(trace_event::left, channel_hash, remove->uids, has_changed);
-  } else if (clear && clear->list == mine) {
-    note_list(trace_event::left_all, channel_hash, {}, has_changed);
-  }
-}
-
-void traces::note_list(
-  trace_event what, std::uint64_t channel_hash,
-  const std::vector<std::string>& uids,
-  const std::function<bool(const std::string&)>& has_changed) {
+void traces::listed(const subscriber_change& x) {
   if (!memory_.is_on())
     return;
-  std::vector<trace_word> words{channel_hash};
-  for (auto& uid : uids)
-    if (has_changed(uid))
-      words.push_back(hash_of_user(uid));
-  if (words.size() > 1 || what == trace_event::left_all)
-    memory_.put(what, steady_us(), words.size(), [&](trace_word* to) {
-      std::copy(words.begin(), words.end(), to);
-    });
+  if (x.too_many)
+    note_list(trace_event::reset, x, {});
+  in_pieces(std::span{x.joining},
+            [&](auto part) { note_list(trace_event::joined, x, part); });
+  in_pieces(std::span{x.leaving},
+            [&](auto part) { note_list(trace_event::left, x, part); });
+}
+
+void traces::note_list(trace_event what, const subscriber_change& x,
+                       std::span<const std::string> uids) {
+  memory_.put(what, steady_us(), 4 + uids.size(), [&](trace_word* to) {
+    *to++ = hash_of_channel(x.channel.type, x.channel.id);
+    *to++ = x.last_seq;
+    *to++ = x.index;
+    *to++ = x.time;
+    for (const auto& uid : uids)
+      *to++ = hash_of_user(uid);
+  });
+}
+
+void traces::note_gap() {
+  note(trace_event::gap, 0);
 }
 
 // -- decoding records ---------------------------------------------------------
@@ -365,7 +361,7 @@ answers_trace::answers_trace(const trace& x) {
     auto rest = x.words[i + 2];
     items.push_back({x.words[i], x.words[i + 1], rest >> 16,
                      static_cast<errc>(rest & 0xff), (rest >> 8 & 1) != 0,
-                     (rest >> 8 & 2) != 0});
+                     (rest >> 8 & 2) != 0, (rest >> 8 & 4) != 0});
   }
 }
 
@@ -380,7 +376,18 @@ push_trace::push_trace(const trace& x)
 }
 
 session_trace::session_trace(const trace& x)
-    : who(x.words[0]), uid(texts_in(x.words.subspan(2)).substr(0, x.words[1])) {
+    : who(x.words[0]),
+      uid(texts_in(x.words.subspan(3)).substr(0, x.words[1])),
+      user_hash(x.words[2]) {
+  // nop
+}
+
+list_trace::list_trace(const trace& x)
+    : channel_hash(x.words[0]),
+      last_seq(x.words[1]),
+      index(x.words[2]),
+      time(x.words[3]),
+      user_hashes(x.words.subspan(4)) {
   // nop
 }
 

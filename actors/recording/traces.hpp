@@ -1,6 +1,7 @@
 #pragma once
 
 #include "actors/recording/trace_memory.hpp"
+#include "messages/log/apply_observer.hpp"
 #include "messages/pools/channel.hpp"
 #include "messages/pools/push.hpp"
 #include "messages/pools/user.hpp"
@@ -11,6 +12,7 @@
 #include <memory>
 #include <span>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 namespace jindou::actors {
@@ -36,6 +38,16 @@ class traces {
 public:
   explicit traces(std::size_t bytes_max) : memory_(bytes_max) {
     // nop
+  }
+
+  bool is_on() const {
+    return memory_.is_on();
+  }
+
+  /// Lets a rejection record whether the disk was full at that moment. Call it
+  /// before the first message.
+  void watch_disk(std::function<bool()> is_full) {
+    is_disk_full_ = std::move(is_full);
   }
 
   /// Records that the SENDs in `x` enter the queue of the user actor.
@@ -103,22 +115,22 @@ public:
   /// Records an `opened` or `closed` event of a connection.
   void note(trace_event what, connection_id who, std::string_view uid);
 
-  /// Records which users became subscribers of a channel, or stopped being
-  /// subscribers, because of the command `x`. `has_changed` returns true for a
-  /// uid whose membership has really changed.
-  void listed(std::uint64_t channel_hash, const command::any& x,
-              const std::function<bool(const std::string&)>& has_changed);
+  /// Records which users were or were not subscribers before a command.
+  void listed(const subscriber_change& x);
+
+  /// Records a `gap`.
+  void note_gap();
 
   trace_memory::view look() const {
     return memory_.look();
   }
 
 private:
-  void note_list(trace_event what, std::uint64_t channel_hash,
-                 const std::vector<std::string>& uids,
-                 const std::function<bool(const std::string&)>& has_changed);
+  void note_list(trace_event what, const subscriber_change& x,
+                 std::span<const std::string> uids);
 
   trace_memory memory_;
+  std::function<bool()> is_disk_full_ = [] { return false; };
 };
 
 using traces_ptr = std::shared_ptr<traces>;
@@ -154,6 +166,7 @@ struct answer_trace {
   errc verdict = errc::none;
   bool no_persist = false;
   bool sync_once = false;
+  bool disk_full = false;
 };
 
 struct answers_trace {
@@ -180,6 +193,19 @@ struct session_trace {
 
   connection_id who = 0;
   std::string_view uid;
+  /// The hash of the whole uid, which can be longer than `uid`.
+  std::uint64_t user_hash = 0;
+};
+
+/// A decoded trace record about a `subscriber_change`.
+struct list_trace {
+  explicit list_trace(const trace& x);
+
+  std::uint64_t channel_hash = 0;
+  message_seq last_seq = 0;
+  record::log_index index = 0;
+  std::uint64_t time = 0;
+  std::span<const std::uint64_t> user_hashes;
 };
 
 } // namespace jindou::actors

@@ -2,12 +2,15 @@
 
 #include "actors/channel/channel_options.hpp"
 #include "actors/inspection/actor_name.hpp"
-#include "actors/inspection/trace_queries/slow.hpp"
-#include "actors/inspection/trace_queries/why.hpp"
+#include "actors/inspection/stored/receiver_reads.hpp"
+#include "actors/inspection/stored/stored_reads.hpp"
+#include "actors/inspection/trace_queries/why_table.hpp"
 #include "actors/node_api/message_search.hpp"
+#include "actors/node_api/reads.hpp"
 #include "actors/recording/hold.hpp"
 #include "messages/basics/channel_id.hpp"
 #include "messages/basics/hash.hpp"
+#include "messages/users/read_rule.hpp"
 
 #include <spdlog/fmt/fmt.h>
 
@@ -46,14 +49,14 @@ std::pair<std::string, std::string> condition_of(const std::string& name,
           fmt::format("{} has {} events in its queue.", name, x->depth())};
 }
 
-void explain_rejection(table& to, const message_trace& x, bool store_full) {
-  const auto disk_full = store_full && x.verdict == errc::unavailable;
-  const auto* by = x.end_of(stage::permission) != 0 ? "channel" : "user";
-  to.facts.push_back(
-    {"reason", disk_full ? "disk_full" : std::string{to_string(x.verdict)}});
-  to.facts.push_back(
-    {"rejected_by", x.end_of(stage::channel_queue) != 0 ? "log" : by});
-  to.notes.push_back(reason_of(x, store_full));
+/// Reads the steady clock and the cluster time, which stored messages have.
+clock_pair read_cluster_clock(const node_parts& of) {
+  auto res = clock_pair::read();
+  if (const auto cluster = of.raft ? of.raft() : nullptr)
+    for (const auto& x : cluster->members)
+      if (x.listed.node() == of.node)
+        res.wall_ms -= x.clock_offset_ms;
+  return res;
 }
 
 /// The state of one `why` command.
@@ -66,25 +69,30 @@ public:
 
 private:
   waiting<void> find_message();
-  waiting<void> find_stored(const message_query& wanted);
-  bool find_way();
-  waiting<void> find_receipt();
-  std::optional<bool> is_receiver(const channel_view& x) const;
+  waiting<void> find_by_seq(message_seq seq);
+  waiting<void> find_stored(message_id id, std::string number);
+  waiting<void> find_result_of_way();
+  waiting<void> check_search();
+  void keep(const stored_message& x);
+  void find_way();
+  void find_receipt();
+  std::int64_t steady_us_of(std::uint64_t cluster_ms) const;
   std::vector<connection_id> open_connections() const;
-  void explain(table& to, cause why) const;
+  void explain(table& to) const;
   std::pair<std::string, std::string> where_it_waits(cause why) const;
-  void add_links(table& to) const;
 
   shell_call& call_;
   const node_parts& of_;
   const channel_key channel_;
   const std::string message_;
   const std::string uid_;
-  const trace_memory::view traces_;
-  const clock_pair now_ = clock_pair::read();
+  const clock_pair now_;
   /// The command's message argument as a number, which may be a sequence number
   /// or a message id. It is 0 if the argument is not a number.
-  std::uint64_t number_ = 0;
+  const std::uint64_t number_;
+  /// The cluster time at which a noPersist message was accepted, or 0.
+  std::int64_t accepted_ms_;
+  std::uint64_t deleted_ms_ = 0;
   why_facts facts_;
 };
 
@@ -94,8 +102,10 @@ inquiry::inquiry(shell_call& call, channel_key channel)
       channel_(std::move(channel)),
       message_(call.asked.arguments.at(1)),
       uid_(read_uid(call.asked.arguments.at(2))),
-      traces_(of_.traces->look()),
-      number_(decimal_in(message_).value_or(0)) {
+      now_(read_cluster_clock(of_)),
+      number_(decimal_in(message_).value_or(0)),
+      accepted_ms_(call.asked.relayed ? call.asked.number("accepted", 0) : 0) {
+  facts_.command_channel = is_command_channel(channel_.id);
   facts_.now_us = now_.steady_us;
   facts_.retry_interval
     = std::chrono::milliseconds{whole_ms(of_.config->message_retry.interval)};
@@ -103,19 +113,22 @@ inquiry::inquiry(shell_call& call, channel_key channel)
 }
 
 waiting<table> inquiry::run() {
-  co_await find_message();
-  // A message that still waits or was rejected has no receivers.
-  const auto& way = facts_.way;
-  if (facts_.kept || (way && way->is_answered() && way->verdict == errc::none))
-    co_await find_receipt();
-  auto why = cause_of(facts_);
-  table res;
-  res.facts = {{"answer", std::string{to_string(why)}},
-               {"user", uid_},
-               {"channel", spell(channel_)}};
-  explain(res, why);
-  if (facts_.at)
-    add_links(res);
+  if (accepted_ms_ != 0)
+    find_way();
+  else
+    co_await find_message();
+  facts_.no_persist = accepted_ms_ != 0;
+  if (facts_.no_persist || (facts_.kept && facts_.kept->id != 0)) {
+    // The traces are read last, so that they have every change in the store.
+    facts_.user = co_await read_receiver(call_, channel_, uid_);
+    facts_.stale = facts_.stale || !facts_.user;
+    find_receipt();
+  } else if (!facts_.kept && !facts_.way) {
+    co_await check_search();
+  }
+  facts_.stale = facts_.stale || call_.stale();
+  auto res = why_table(facts_, uid_, channel_, now_);
+  explain(res);
   co_return res;
 }
 
@@ -124,98 +137,169 @@ waiting<table> inquiry::run() {
 /// A number is first taken as a sequence number. The traces come before the
 /// other searches, because they also know the messages that are not stored.
 waiting<void> inquiry::find_message() {
-  message_query by_seq{channel_};
-  auto by_id = by_seq;
-  auto by_number = by_seq;
-  if (number_ != 0) {
-    by_seq.seqs.push_back(number_);
-    by_id.ids.push_back(number_);
-  }
-  by_number.client_msg_nos.push_back(message_);
-  co_await find_stored(by_seq);
-  if (find_way())
-    co_return;
-  co_await find_stored(by_id);
-  co_await find_stored(by_number);
-}
-
-/// Does nothing if the message is already found.
-waiting<void> inquiry::find_stored(const message_query& wanted) {
+  co_await find_by_seq(number_);
+  find_way();
   if (facts_.kept)
     co_return;
+  if (facts_.way)
+    co_return co_await find_result_of_way();
+  co_await find_stored(number_, "");
+  co_await find_stored(0, message_);
+  if (facts_.kept)
+    find_way();
+}
+
+waiting<void> inquiry::find_by_seq(message_seq seq) {
+  if (seq == 0 || seq > INT64_MAX)
+    co_return;
+  history_range range{channel_, seq, seq, 1};
+  range.with_deleted = true;
+  const auto found = co_await read_applied(call_, range);
+  if (!found || !found->missing.empty()) {
+    facts_.stale = true;
+  } else if (!found->messages.empty()) {
+    keep(found->messages.front());
+  } else if (seq <= found->last_seq) {
+    facts_.kept.emplace().seq = seq;
+    facts_.gone = cause::no_longer_stored;
+  }
+}
+
+/// Searches by `id`, or by `number` if that is 0. Does nothing if the message
+/// is already found.
+waiting<void> inquiry::find_stored(message_id id, std::string number) {
+  if (facts_.kept || (id == 0 && number.empty()))
+    co_return;
+  message_query wanted{channel_};
+  wanted.with_deleted = true;
+  if (id != 0)
+    wanted.ids.push_back(id);
+  else
+    wanted.client_msg_nos.push_back(std::move(number));
   const auto found = co_await find_messages(call_, wanted);
+  facts_.stale = facts_.stale || !found;
   if (!found || found->empty())
     co_return;
   const auto& x = found->front();
+  // Another sender can have used the same client message number.
+  if (id != 0 || !facts_.way
+      || x.body.from_uid.starts_with(facts_.way->from_uid))
+    keep(x);
+}
+
+/// The store can have a message although its sender got an error: the log has
+/// committed it late, or an earlier attempt has succeeded.
+waiting<void> inquiry::find_result_of_way() {
+  const auto way = *facts_.way;
+  if (!way.is_answered())
+    co_return;
+  if (way.verdict == errc::none && way.no_persist)
+    accepted_ms_ = now_.wall_ms_of(way.end_of(stage::apply));
+  else if (way.verdict == errc::none)
+    co_await find_by_seq(way.seq);
+  else if (way.reported_id != 0)
+    co_await find_stored(way.id, "");
+  else if (way.client_msg_no == message_
+           || cause_of(facts_) == cause::outcome_unknown)
+    co_await find_stored(0, way.client_msg_no);
+  // Of several attempts, the first one that was stored has caused the push.
+  if (facts_.kept)
+    find_way();
+}
+
+/// A rejected, deleted or noPersist message leaves its name only in the traces.
+/// So they must be as old as the channel to prove that a name was never used.
+waiting<void> inquiry::check_search() {
+  if (number_ != 0 && number_ <= UINT32_MAX) {
+    facts_.search_complete = true; // The channel has not reached this number.
+    co_return;
+  }
+  const browse query{browse::subject::channel, channel_};
+  const auto found = co_await call_.read(query);
+  facts_.search_complete
+    = found && !found->channels.empty() && of_.traces->is_on()
+      && std::max(message_.size(), channel_.id.size()) < traced_name_bytes
+      && found->channels[0].messages == found->channels[0].last_seq
+      && steady_us_of(found->channels[0].created)
+           >= of_.traces->look().exact_since_us;
+}
+
+void inquiry::keep(const stored_message& x) {
   facts_.kept = {x.body.message_id,
                  x.seq,
                  std::string{x.body.from_uid},
                  std::string{x.body.client_msg_no},
                  x.time,
-                 (x.body.flags & command::append_flags::sync_once) != 0};
+                 x.body.flags,
+                 record::peek(x.record.span()).index};
+  if (x.deleted) {
+    facts_.gone = cause::deleted;
+    deleted_ms_ = x.updated;
+  }
 }
 
-/// Searches the traces for the message, and returns true if it is found. If
-/// several traces match, the newest one is used.
-bool inquiry::find_way() {
-  message_traces all{traces_, channel_};
-  auto number = std::string_view{message_}.substr(0, traced_name_bytes);
-  for (auto& x : facts_.kept ? all.with_id(facts_.kept->id) : all.all()) {
-    auto same
-      = facts_.kept || x.client_msg_no == number
+/// Searches the traces for the first SEND of a stored message, or else for the
+/// newest SEND with the given name.
+void inquiry::find_way() {
+  const auto& kept = facts_.kept;
+  auto& way = facts_.way;
+  way.reset();
+  if (kept && kept->id == 0)
+    return;
+  const auto seen = of_.traces->look();
+  const message_traces all{seen, channel_};
+  for (auto& x : kept ? all.with_id(kept->id) : all.all()) {
+    const auto same
+      = kept
+        || (x.client_msg_no == message_ && message_.size() < traced_name_bytes)
         || (number_ != 0 && (x.id == number_ || x.reported_id == number_));
-    if (same && (!facts_.way || x.began_us > facts_.way->began_us))
-      facts_.way = x;
+    // A trace that has lost its later records would seem to wait for ever.
+    if (same && x.began_us >= seen.exact_since_us
+        && (!way || (x.began_us < way->began_us) == kept.has_value()))
+      way = std::move(x);
   }
-  return facts_.way.has_value();
 }
 
 // -- finding the receivers ----------------------------------------------------
 
-waiting<void> inquiry::find_receipt() {
-  auto base = without_command_suffix(channel_.id);
-  const fetch_channel query{{channel_.type, std::string{base}}, {}};
-  if (const auto lists = co_await call_.read_local(query))
-    facts_.member = is_receiver(*lists);
-  receipt_question what;
-  what.uid = uid_;
-  what.channel_hash = hash_of_channel(channel_.type, base);
-  what.open = open_connections();
-  if (facts_.way) {
-    what.id = facts_.way->id;
-    what.sent_us = facts_.way->began_us;
-  } else {
-    what.id = facts_.kept->id;
-    auto age_ms
-      = now_.wall_ms - static_cast<std::int64_t>(facts_.kept->sent_ms);
-    what.sent_us = now_.steady_us - age_ms * 1'000;
-  }
-  facts_.remembered = what.sent_us >= traces_.exact_since_us;
-  facts_.at.emplace(traces_, what);
-  if (of_.relay)
-    facts_.push_expected
-      = std::ranges::any_of(facts_.at->links, [&](auto& link) {
-          return link.opened_us <= what.sent_us && link.closed_us == 0;
-        });
+std::int64_t inquiry::steady_us_of(std::uint64_t cluster_ms) const {
+  const auto ms = static_cast<std::int64_t>(
+    std::min(cluster_ms, static_cast<std::uint64_t>(now_.wall_ms)));
+  return now_.steady_us - ((now_.wall_ms - ms) * 1'000);
 }
 
-std::optional<bool> inquiry::is_receiver(const channel_view& x) const {
-  auto base = without_command_suffix(channel_.id);
-  if (channel_.type == channel_type::temp)
-    // In a temporary channel, each message has its own receivers.
-    return std::nullopt;
-  if (auto ends = split_channel_id(base);
-      ends
-      && (channel_.type == channel_type::person
-          || channel_.type == channel_type::agent))
-    return ends->first == uid_ || ends->second == uid_;
-  auto visitor = channel_.type == channel_type::customer_service
-                   ? visitor_of(base)
-                 : channel_.type == channel_type::visitors ? base
-                                                           : std::string_view{};
-  return uid_ == visitor
-         || std::binary_search(x.subscribers.begin(), x.subscribers.end(),
-                               uid_);
+void inquiry::find_receipt() {
+  const auto& kept = facts_.kept;
+  const auto& way = facts_.way;
+  receipt_question what;
+  what.uid = uid_;
+  what.channel_hash
+    = hash_of_channel(channel_.type, without_command_suffix(channel_.id));
+  what.open = open_connections();
+  what.id = way ? way->id : number_;
+  what.sent_ms = static_cast<std::uint64_t>(accepted_ms_);
+  if (kept) {
+    what.id = kept->id;
+    what.seq = facts_.command_channel ? 0 : kept->seq;
+    what.sent_ms = kept->sent_ms;
+  }
+  // The trace alone is not enough, because it can be that of a late retry.
+  what.sent_us = steady_us_of(what.sent_ms);
+  if (way)
+    what.sent_us = std::min(what.sent_us, way->end_of(stage::channel_queue));
+  facts_.sent_us = what.sent_us;
+  auto& at = facts_.at.emplace(of_.traces->look(), what);
+  // A single node has a trace of each message that it remembers. Under a long
+  // name, no node finds the trace that shows which connection has sent it.
+  const auto needs_way = !of_.relay
+                         || (kept && kept->from_uid == uid_
+                             && channel_.id.size() >= traced_name_bytes);
+  const auto imported
+    = kept && (kept->flags & command::append_flags::imported) != 0;
+  if (!of_.traces->is_on() || imported || (!way && needs_way))
+    at.complete = false;
+  if (is_for_listed_receivers(channel_) && facts_.user && !facts_.user->fixed)
+    facts_.user.reset(); // The receivers were named only in the request.
 }
 
 std::vector<connection_id> inquiry::open_connections() const {
@@ -230,40 +314,24 @@ std::vector<connection_id> inquiry::open_connections() const {
 
 // -- building the response ----------------------------------------------------
 
-void inquiry::explain(table& to, cause why) const {
-  auto fact = [&](const char* name, std::string text, kind is = kind::text) {
-    if (!text.empty() && text != "0")
-      to.facts.push_back({name, std::move(text), is});
-  };
-  auto& kept = facts_.kept;
-  auto& way = facts_.way;
-  auto name = [&](const auto& message) {
-    fact("from", message.from_uid);
-    fact("seq", std::to_string(message.seq));
-    fact("message_id", std::to_string(message.id));
-    fact("number", message.client_msg_no);
-  };
-  if (kept)
-    name(*kept);
-  else if (way)
-    name(*way);
-  if (way)
-    fact("sent", std::to_string(now_.wall_ms_of(way->began_us)), kind::time);
-  else if (kept)
-    fact("sent", std::to_string(kept->sent_ms), kind::time);
-  if (why == cause::refused)
-    explain_rejection(to, *way, of_.store().full);
-  if (why == cause::not_kept && of_.relay)
-    to.notes.emplace_back(
-      "This result covers only the node where the message was sent. A "
-      "noPersist message is not traced on the other nodes.");
-  if (auto [word, sentence] = where_it_waits(why); !word.empty()) {
-    fact("waits_because", word);
+void inquiry::explain(table& to) const {
+  if (deleted_ms_ != 0)
+    to.facts.push_back({"deleted", std::to_string(deleted_ms_), kind::time});
+  if (facts_.no_persist && !facts_.way)
+    to.facts.push_back({"message_id", message_});
+  if (facts_.no_persist)
+    to.facts.push_back({"accepted", std::to_string(accepted_ms_), kind::time});
+  if (auto [word, sentence] = where_it_waits(cause_of(facts_)); !word.empty()) {
+    to.facts.push_back({"waits_because", word});
     to.notes.push_back(std::move(sentence));
   }
+  add_stale_fact(to, facts_.stale);
+  const auto traced_us = now_.steady_us - of_.traces->look().exact_since_us;
   to.notes.push_back(
-    fmt::format("Message traces are available for the last {:.0f} s.",
-                seconds((now_.steady_us - traces_.exact_since_us) * 1'000)));
+    of_.traces->is_on()
+      ? fmt::format("Message traces are available for the last {:.0f} s.",
+                    seconds(traced_us * 1'000))
+      : "This node keeps no traces. See inspection.trace-bytes-max.");
 }
 
 std::pair<std::string, std::string> inquiry::where_it_waits(cause why) const {
@@ -282,27 +350,6 @@ std::pair<std::string, std::string> inquiry::where_it_waits(cause why) const {
   return {};
 }
 
-void inquiry::add_links(table& to) const {
-  to.columns = {{"connection"},
-                {"answer"},
-                {"at", kind::time},
-                {"tries", kind::number},
-                {"open"}};
-  for (auto& x : facts_.at->links) {
-    auto why = cause_at(x, facts_);
-    if (!why)
-      continue;
-    auto at_us = std::max({x.pushed_us, x.written_us, x.resent_us});
-    if (x.acked_us != 0 || x.closed_us != 0)
-      at_us = x.acked_us != 0 ? x.acked_us : x.closed_us;
-    to.rows.push_back(
-      {std::to_string(x.to), std::string{to_string(*why)},
-       at_us == 0 ? std::string{} : std::to_string(now_.wall_ms_of(at_us)),
-       x.pushed ? std::to_string(1 + x.resent) : std::string{},
-       x.closed_us == 0 ? "yes" : "no"});
-  }
-}
-
 } // namespace
 
 waiting<table> run_why(shell_call& call) {
@@ -310,8 +357,6 @@ waiting<table> run_why(shell_call& call) {
   auto channel = read_channel_name(words[0], read_uid(words[2]));
   if (!channel)
     co_return ended(outcome::usage, channel.error());
-  // Each node explains what it knows itself, so no read waits for a barrier.
-  call.tolerate_lag({});
   inquiry x{call, *std::move(channel)};
   co_return co_await x.run();
 }

@@ -152,6 +152,9 @@ void add_trace_commands(registry& to, const node_parts& of) {
                   "why g1/2 120 u9", as_call(of, run_why));
   why.usage = "CHANNEL SEQ|MESSAGE_ID|CLIENT_MSG_NO UID";
   why.arguments_min = why.arguments_max = 3;
+  why.options = {{"accepted", option::type::number, 1, INT64_MAX / 4'000,
+                  "The time at which another node has accepted this noPersist "
+                  "message. Cluster members set it for each other"}};
   to.add(std::move(why));
   auto tap = make("tap", "Print the events of a user or channel as they happen",
                   "tap user:u1 --for 60s", as_call(of, run_tap));

@@ -5,6 +5,7 @@
 #include "actors/inspection/commands/cluster_commands.hpp"
 #include "actors/inspection/port/merged_actor.hpp"
 #include "actors/inspection/port/merged_tap.hpp"
+#include "actors/inspection/port/merged_why.hpp"
 #include "actors/inspection/port/node_scope.hpp"
 #include "actors/inspection/port/survey.hpp"
 #include "actors/inspection/trace_queries/slow.hpp"
@@ -24,16 +25,37 @@ using spread_fun
   = void (*)(const node_parts&, const request&,
              const std::vector<node_id>& nodes, const reply_ptr<table>&);
 
-void spread_list(const node_parts& of, const request& asked,
-                 const std::vector<node_id>& nodes,
-                 const reply_ptr<table>& answer) {
+node_lines list_lines(const request& asked, const std::vector<node_id>& nodes) {
   auto lines = same_line(nodes, relayed_line(asked));
   // Without `--node`, a member of release 0.2.0 would query all members too.
   for (auto& [node, line] : lines)
     line.insert(asked.command.size(), " --node " + std::to_string(node));
-  survey(of, asked.later, lines, [asked, answer](answers all) {
-    answer->answer(merged(std::move(all), asked));
-  });
+  return lines;
+}
+
+void spread_why(const node_parts& of, const request& asked,
+                const std::vector<node_id>& nodes,
+                const reply_ptr<table>& answer) {
+  const auto whole = nodes.size() == current_members(of).size();
+  const auto done = [asked, answer, whole](answers all) {
+    answer->answer(merged_why(std::move(all), asked, whole));
+  };
+  survey(of, asked.later, list_lines(asked, nodes),
+         [of, asked, nodes, done](answers all) {
+           if (const auto again = request_for_unstored(all, asked))
+             survey(of, asked.later, list_lines(*again, nodes), done);
+           else
+             done(std::move(all));
+         });
+}
+
+void spread_list(const node_parts& of, const request& asked,
+                 const std::vector<node_id>& nodes,
+                 const reply_ptr<table>& answer) {
+  survey(of, asked.later, list_lines(asked, nodes),
+         [asked, answer](answers all) {
+           answer->answer(merged(std::move(all), asked));
+         });
 }
 
 void spread_actor(const node_parts& of, const request& asked,
@@ -137,8 +159,10 @@ void spread_over_nodes(registry& all, const node_parts& of) {
     auto is = [&x](std::initializer_list<std::string_view> names) {
       return std::ranges::count(names, x.name) != 0;
     };
-    if (is({"nodes", "links", "ps", "top", "slow", "why"}))
+    if (is({"nodes", "links", "ps", "top", "slow"}))
       spread(x, of, spread_list);
+    else if (is({"why"}))
+      spread(x, of, spread_why);
     else if (is({"show", "queue"}))
       spread(x, of, spread_actor);
     else if (is({"tap"}))

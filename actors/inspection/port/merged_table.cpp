@@ -1,10 +1,8 @@
 #include "actors/inspection/port/merged_table.hpp"
 
 #include "actors/inspection/port/dispatcher.hpp"
-#include "actors/inspection/trace_queries/why.hpp"
 
 #include <algorithm>
-#include <array>
 #include <cstdlib>
 #include <iterator>
 #include <utility>
@@ -12,29 +10,6 @@
 namespace jindou::actors::inspection {
 
 namespace {
-
-/// The results of the shell command `why`, from most to least informative. If
-/// nodes report different results, the earliest in this list is shown. The node
-/// to which the receiver was connected knows most about a message, followed by
-/// the node on which the message was sent.
-constexpr std::array causes_by_priority{
-  cause::acknowledged,     cause::written,          cause::connection_lost,
-  cause::tries_used_up,    cause::not_acknowledged, cause::slow_reader,
-  cause::quarantined,      cause::push_queue_full,  cause::in_push_queue,
-  cause::sent_by_itself,   cause::removed_since,    cause::not_a_member_then,
-  cause::not_remembered,   cause::not_kept,         cause::command,
-  cause::offline,          cause::refused,          cause::in_log,
-  cause::in_channel_queue, cause::in_user_queue};
-
-/// Ranks one node's response to a shell command that ran on several nodes. The
-/// response with the lowest rank supplies the named values (`facts`) and the
-/// notes of the merged table.
-std::pair<bool, std::ptrdiff_t> rank_of_response(const node_answer& x) {
-  auto at = std::ranges::find_if(causes_by_priority, [&x](cause why) {
-    return !x.said.facts.empty() && x.said.facts[0].text == to_string(why);
-  });
-  return {x.said.end != outcome::ok, at - causes_by_priority.begin()};
-}
 
 /// Fills in the default sort column and row limit of the command, so that the
 /// merged rows are arranged as on a single node.
@@ -136,7 +111,8 @@ void add_node(table& to, node_id node) {
 }
 
 table merged(std::vector<node_answer> all, request asked) {
-  auto& best = *std::ranges::min_element(all, {}, rank_of_response);
+  auto& best = *std::ranges::min_element(
+    all, {}, [](const auto& x) { return x.said.end != outcome::ok; });
   if (best.said.end != outcome::ok) {
     auto res = failure_of(all);
     if (res.end == outcome::failed)

@@ -52,8 +52,9 @@ table merged_nodes(std::vector<node_answer> all, bool facts_as_row);
 
 /// Merges the responses of several nodes to the request `asked` into one table.
 /// The rows are sorted in the order of the command. One extra row follows for
-/// each node that failed or did not respond.
-/// Shape: `all` is not empty, and the first column of each table is "node".
+/// each node that failed or did not respond. The first good response supplies
+/// the facts and the notes. Shape: `all` is not empty, and the first column of
+/// each table is "node".
 table merged(std::vector<node_answer> all, request asked);
 
 } // namespace jindou::actors::inspection

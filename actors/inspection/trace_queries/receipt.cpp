@@ -21,7 +21,8 @@ void first(std::int64_t& what, std::int64_t at_us) {
 
 } // namespace
 
-receipt::receipt(const trace_memory::view& from, const receipt_question& what) {
+receipt::receipt(const trace_memory::view& from, const receipt_question& what)
+    : complete(what.sent_us >= from.exact_since_us) {
   find_links(from, what);
   auto user = hash_of_user(what.uid);
   from.for_each([&](const trace& x) { read(x, what, user); });
@@ -40,12 +41,12 @@ void receipt::find_links(const trace_memory::view& from,
     links.emplace_back();
     links.back().to = who;
   }
-  auto uid = what.uid.substr(0, traced_name_bytes);
+  const auto user = hash_of_user(what.uid);
   from.for_each([&](const trace& x) {
     if (x.what != trace_event::opened && x.what != trace_event::closed)
       return;
     session_trace in{x};
-    if (in.uid != uid)
+    if (in.user_hash != user)
       return;
     auto* link = find(in.who);
     if (link == nullptr) {
@@ -55,6 +56,11 @@ void receipt::find_links(const trace_memory::view& from,
     (x.what == trace_event::opened ? link->opened_us : link->closed_us)
       = x.at_us;
   });
+  // The record of a close can be dropped before that of the login.
+  for (auto& x : links)
+    if (x.closed_us == 0 && x.opened_us < from.exact_since_us
+        && !holds(what.open, x.to))
+      x.closed_us = from.exact_since_us;
 }
 
 handover* receipt::find(connection_id who) {
@@ -77,8 +83,11 @@ void receipt::read(const trace& x, const receipt_question& what,
     return read_link(x, what.id);
   case trace_event::joined:
   case trace_event::left:
-  case trace_event::left_all:
+  case trace_event::reset:
     return read_list(x, what, user);
+  case trace_event::gap:
+    complete = complete && x.at_us < what.sent_us;
+    return;
   default:
     return;
   }
@@ -115,13 +124,20 @@ void receipt::read_link(const trace& x, message_id id) {
 
 void receipt::read_list(const trace& x, const receipt_question& what,
                         std::uint64_t user) {
-  if (x.words[0] != what.channel_hash || x.at_us < what.sent_us
-      || (changed_us != 0 && changed_us <= x.at_us))
+  const list_trace in{x};
+  const auto is_later
+    = what.seq != 0 ? in.last_seq >= what.seq : in.time > what.sent_ms;
+  if (in.channel_hash != what.channel_hash || !is_later
+      || (first_change != change::none && change_index <= in.index))
     return;
-  if (x.what != trace_event::left_all && !holds(x.words.subspan(1), user))
+  if (x.what == trace_event::reset)
+    first_change = change::reset;
+  else if (holds(in.user_hashes, user))
+    first_change
+      = x.what == trace_event::joined ? change::joined : change::left;
+  else
     return;
-  first_change = x.what == trace_event::joined ? change::joined : change::left;
-  changed_us = x.at_us;
+  change_index = in.index;
 }
 
 } // namespace jindou::actors::inspection

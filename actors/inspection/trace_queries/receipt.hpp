@@ -34,11 +34,15 @@ struct receipt_question {
   /// The hash of the channel whose subscriber list determines the receivers.
   std::uint64_t channel_hash = 0;
   message_id id = 0;
-  /// The time when the message was sent. Earlier changes to the subscriber list
-  /// are ignored.
+  /// The time when the message was sent, on the steady clock.
   std::int64_t sent_us = 0;
   /// The user's connections that are open now.
   std::vector<connection_id> open;
+  /// Places the message among the changes of the subscribers. It is 0 if the
+  /// message has no sequence number in the channel of that list.
+  message_seq seq = 0;
+  /// Used in place of a `seq` of 0. Units: ms of cluster time since 1970.
+  std::uint64_t sent_ms = 0;
 };
 
 /// Collects what the trace records show about the delivery of one message to
@@ -57,11 +61,14 @@ struct receipt {
   /// because its queue was full.
   bool push_full = false;
 
-  /// Specifies whether the user first joined or first left the subscribers
-  /// after the message was sent.
-  enum class change : std::uint8_t { none, joined, left };
+  /// The first change after the message that can concern the user. `joined`
+  /// and `left` show whether the user was a subscriber until then.
+  enum class change : std::uint8_t { none, joined, left, reset };
   change first_change = change::none;
-  std::int64_t changed_us = 0;
+  record::log_index change_index = 0;
+
+  /// True if no record about the message or a later change is missing.
+  bool complete = false;
 
 private:
   void find_links(const trace_memory::view& from, const receipt_question& what);

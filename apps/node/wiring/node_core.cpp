@@ -3,6 +3,7 @@
 #include "actors/steady_ms.hpp"
 #include "apps/node/spawn_detached.hpp"
 #include "apps/node/wiring/channel_links.hpp"
+#include "storage/store_health.hpp"
 
 #include <chrono>
 #include <utility>
@@ -90,6 +91,8 @@ void node_core::share_presence(caf::actor_system& system) {
 
 void node_core::build_pools(caf::actor_system& system) {
   ids_ = replicas_->ids();
+  traces_->watch_disk(
+    [of = replicas_->shared_health()] { return of->no_space.load(); });
   actors::pusher_options push{sessions_,         stats_,
                               actors::steady_ms, replicas_->quarantine(),
                               traces_,           change_router_->revisions()};

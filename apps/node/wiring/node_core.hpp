@@ -61,7 +61,7 @@ protected:
         ? nullptr
         : std::make_shared<cluster::link::transport_port>();
   std::shared_ptr<actors::change_router> change_router_
-    = std::make_shared<actors::change_router>();
+    = std::make_shared<actors::change_router>(traces_);
   std::unique_ptr<local_replicas> replicas_;
   std::shared_ptr<id_generator> ids_;
   std::shared_ptr<actors::session_table> sessions_

@@ -12,17 +12,18 @@ namespace {
 
 constexpr auto subscriber_list = command::list::subscriber;
 
-/// Returns the channel's number, or 0 if the channel does not exist.
-chan_t number_of_channel(state& of, const channel_key& key) {
+/// Returns null if the channel does not exist.
+const channel* previewed_channel(state& of, const channel_key& key) {
   auto found = of.channels().find(key.type, key.id);
-  return found && *found != nullptr ? (*found)->row.chan_no : 0;
+  return found ? *found : nullptr;
 }
 
 /// Returns those of `uids` that are subscribers, or those that are not.
 std::vector<std::string> select_subscribers(state& of, const channel_key& key,
                                             std::vector<std::string> uids,
                                             bool subscribed) {
-  auto chan_no = number_of_channel(of, key);
+  const auto* in = previewed_channel(of, key);
+  const auto chan_no = in != nullptr ? in->row.chan_no : 0;
   std::erase_if(uids, [&](const std::string& uid) {
     if (chan_no == 0)
       return subscribed;
@@ -33,11 +34,15 @@ std::vector<std::string> select_subscribers(state& of, const channel_key& key,
 }
 
 subscriber_change replacement_by(state& of, const channel_key& key,
-                                 std::vector<std::string> uids) {
+                                 std::vector<std::string> uids,
+                                 std::uint64_t old_max) {
   std::vector<std::string> old;
-  if (auto chan_no = number_of_channel(of, key); chan_no != 0)
-    if (auto list = uids_on_list(of.rows(), chan_no, subscriber_list))
+  if (const auto* in = previewed_channel(of, key)) {
+    if (in->row.counts[static_cast<std::size_t>(subscriber_list)] > old_max)
+      return {.channel = key, .too_many = true};
+    if (auto list = uids_on_list(of.rows(), in->row.chan_no, subscriber_list))
       old = *std::move(list);
+  }
   std::ranges::sort(uids);
   uids.erase(std::ranges::unique(uids).begin(), uids.end());
   subscriber_change res{key};
@@ -46,11 +51,12 @@ subscriber_change replacement_by(state& of, const channel_key& key,
   return res;
 }
 
-subscriber_change subscriber_change_of(state& of, const command::any& x) {
+subscriber_change subscriber_change_of(state& of, const command::any& x,
+                                       std::uint64_t old_max) {
   if (auto* add = std::get_if<command::members_add>(&x);
       add != nullptr && add->list == subscriber_list) {
     if (add->reset)
-      return replacement_by(of, add->channel, add->uids);
+      return replacement_by(of, add->channel, add->uids, old_max);
     return {add->channel,
             select_subscribers(of, add->channel, add->uids, false)};
   }
@@ -61,7 +67,7 @@ subscriber_change subscriber_change_of(state& of, const command::any& x) {
             select_subscribers(of, remove->channel, remove->uids, true)};
   if (auto* clear = std::get_if<command::members_clear>(&x);
       clear != nullptr && clear->list == subscriber_list)
-    return replacement_by(of, clear->channel, {});
+    return replacement_by(of, clear->channel, {}, old_max);
   return {};
 }
 
@@ -83,9 +89,14 @@ void preview_entry(state& of, group_id group, byte_span entry,
     return;
   std::vector<command::any> copy;
   const auto plain = command::as_list_commands({&*decoded, 1}, copy);
-  auto change = subscriber_change_of(of, plain.front());
-  if (!change.joining.empty() || !change.leaving.empty())
-    to.before_change(std::move(change));
+  auto change = subscriber_change_of(of, plain.front(), to.replaced_list_max());
+  if (change.joining.empty() && change.leaving.empty() && !change.too_many)
+    return;
+  if (const auto* in = previewed_channel(of, change.channel))
+    change.last_seq = in->head.last_seq;
+  change.index = head.index;
+  change.time = head.time;
+  to.before_change(std::move(change));
 }
 
 } // namespace jindou::storage

@@ -375,7 +375,7 @@ test('every alert and every answer of why has its texts', () => {
     read(`actors/inspection/alerts/${x}.cpp`).match(/(?<=\{")Jindou\w+/g));
   for (const x of alerts)
     assert.ok(read('apps/console/src/text/alerts.ts').includes(` ${x}:`), x);
-  const answers = /names\{([^}]*)\}/
+  const answers = /cause_names\[\]\{([^}]*)\}/
     .exec(read('actors/inspection/trace_queries/why.cpp'))[1].match(/".*"/g);
   const verdicts = read('apps/console/src/text/verdicts.ts');
   for (const x of answers)

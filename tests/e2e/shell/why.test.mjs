@@ -99,6 +99,56 @@ test('an offline receiver is named', async () => {
   a.close();
 });
 
+test('a purged message is not promised to the receiver', async () => {
+  await make('purged', 'a', 'b');
+  const a = await node.login('a');
+  const { seq, id } = await a.send('secret text', 'purged', group);
+  await node.must('/channel/purge',
+    { channel_id: 'purged', channel_type: group });
+  for (const name of [seq, id]) {
+    const said = await expectWhy('purged/2', name, 'b', 'no longer stored');
+    assert.equal(said.from, undefined);
+  }
+  await expectWhy('purged/2', seq + 1, 'b', 'no such message');
+  a.close();
+});
+
+test('an erased sender is not named', async () => {
+  await make('erased', 'ghost', 'b');
+  const { id } = await (await node.login('ghost')).send('x', 'erased', group);
+  await node.must('/user/erase', { uid: 'ghost' });
+  const said = await expectWhy('erased/2', id, 'b', 'deleted');
+  assert.doesNotMatch(JSON.stringify([said, await ask(node, `find ${id}`)]),
+    /ghost/);
+});
+
+test('the reset of a long list does not change past members', async () => {
+  await make('long', 'a', ...Array.from({ length: 300 }, (_, i) => `m${i}`));
+  const a = await node.login('a');
+  await a.send('secret text', 'long', group);
+  await node.must('/channel/subscriber_add', { channel_id: 'long',
+    channel_type: group, reset: 1, subscribers: ['a'] });
+  const said = await expectWhy('long/2', 1, 'm7', 'not remembered');
+  assert.equal(said.unknown_because, 'members');
+  a.close();
+});
+
+test('a command waits only for its receivers', async () => {
+  await make('orders', 'a', 'sleeper');
+  await node.must('/message/send', { header: { sync_once: 1 }, from_uid: 'a',
+    channel_id: 'orders', channel_type: group, payload: 'eA==' });
+  await expectWhy('orders____cmd/2', 1, 'sleeper', 'a command');
+  await expectWhy('orders____cmd/2', 1, 'stranger', 'not a member then');
+});
+
+test('a node without traces does not guess', async (t) => {
+  const blind = await NodeProcess.startFor(t, '--auth.token-auth-on=false',
+    '--inspection.trace-bytes-max=0');
+  await blind.login('b');
+  await (await blind.login('a')).send('secret text', 'b');
+  assert.equal((await ask(blind, 'why a/1 1 b')).answer, 'not remembered');
+});
+
 test('a held channel is named, and its full queue', async () => {
   await make('held', 'a', 'a2', 'a3', 'b');
   const a = await node.login('a');
@@ -234,7 +284,7 @@ test('a full disk is named', async () => {
     await eventually(() => a.acks.length === 1, 'the refusal');
     const said = await ask(full, `why a@b/1 ${number} b`);
     assert.equal(said.answer, 'refused');
-    assert.match(said.notes.join(), /disk of the store is full/);
+    assert.match(said.notes.join(), /disk of the store was full/);
     assert.equal((await run([...toNode(full), '-e', 'health'])).code, 5);
     a.close();
   } finally {

@@ -50,18 +50,6 @@ TEST(merged_table_test, fails_for_a_wrong_line_and_if_nobody_answers) {
             outcome::usage);
 }
 
-TEST(merged_table_test, answers_why_with_the_node_that_knows_most) {
-  for (auto [less, more] : {std::pair{"off line", "acknowledged"},
-                            {"no such message", "refused"},
-                            {"off line", "not remembered"},
-                            {"not remembered", "slow reader"}}) {
-    std::vector<node_answer> all(3);
-    all[0].said.facts = all[2].said.facts = {{"answer", less}};
-    all[1].said.facts = {{"answer", more}};
-    EXPECT_EQ(merged(all, {}).facts.at(0).text, more);
-  }
-}
-
 TEST(cluster_figures_test, sees_its_own_lag_by_what_others_have_applied) {
   raft_snapshot x;
   auto& group = x.groups.emplace_back();

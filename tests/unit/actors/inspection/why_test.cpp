@@ -1,5 +1,9 @@
+#include "actors/inspection/port/merged_table.hpp"
 #include "actors/inspection/trace_queries/why.hpp"
+#include "actors/inspection/trace_queries/why_table.hpp"
+#include "actors/recording/change_recorder.hpp"
 #include "messages/basics/hash.hpp"
+#include "messages/peers/member_list.hpp"
 #include "tests/unit/actors/inspection/message_story.hpp"
 
 #include <gtest/gtest.h>
@@ -17,6 +21,7 @@ struct why_test : testing::Test, message_story {
 
   why_test() {
     to.note(trace_event::opened, 5, "u2");
+    sent_us = actors::steady_us();
   }
 
   why_facts facts() const {
@@ -24,11 +29,16 @@ struct why_test : testing::Test, message_story {
     message_traces found{to.look(), 0, [](auto&) { return true; }};
     if (!found.all().empty())
       x.way = found.all().front();
-    if (x.way && x.way->is_answered() && x.way->verdict == errc::none)
+    if (x.way && x.way->is_answered() && x.way->verdict == errc::none) {
       x.at.emplace(to.look(),
-                   receipt_question{uid, channel, id, sent_us, open});
-    x.member = member;
-    x.remembered = true;
+                   receipt_question{uid, channel, id, sent_us, open, 1});
+      x.no_persist = flags.no_persist;
+      if (!x.no_persist)
+        x.kept = {id, 1, "u1", "n", 5'000, wire::to_bits(flags), 50};
+    }
+    x.user = user;
+    x.search_complete = true;
+    x.sent_us = sent_us;
     x.now_us = actors::steady_us() + later_us;
     x.retry_interval = 60s;
     x.retry_max = 5;
@@ -39,15 +49,29 @@ struct why_test : testing::Test, message_story {
     return to_string(cause_of(facts()));
   }
 
-  void change_list(const command::any& x) {
-    to.listed(channel, x, [](auto&) { return true; });
+  void accept_while_offline() {
+    uid = "u3";
+    open.clear();
+    accept(1, "n", id);
+    push(id, {});
   }
 
+  /// Records that the user joins or leaves after the message `last_seq`.
+  void change_list(bool joins, message_seq last_seq = 1) {
+    subscriber_change x{
+      .channel = {2, "g1"}, .last_seq = last_seq, .index = ++index};
+    (joins ? x.joining : x.leaving).push_back(uid);
+    to.listed(x);
+    user.member = joins;
+    user.joined_after = joins ? last_seq : 0;
+  }
+
+  record::log_index index = 0;
   std::string uid = "u2";
   std::uint64_t channel = hash_of_channel(2, "g1");
-  std::int64_t sent_us = actors::steady_us();
+  std::int64_t sent_us = 0;
   std::vector<connection_id> open{5};
-  std::optional<bool> member = true;
+  receiver_facts user{.member = true};
   std::int64_t later_us = 0;
 };
 
@@ -81,80 +105,145 @@ TEST_F(why_test, distinguishes_rejected_from_quarantined) {
 }
 
 TEST_F(why_test, detects_an_offline_user) {
-  open.clear();
-  to.note(trace_event::closed, 5, "u2");
-  accept(1, "n", id);
-  push(id, {});
+  accept_while_offline();
   EXPECT_EQ(why(), "off line");
 }
 
 TEST_F(why_test, detects_no_persist_for_an_offline_user) {
-  open.clear();
   flags.no_persist = true;
-  accept(1, "n", id);
-  push(id, {});
+  accept_while_offline();
   EXPECT_EQ(why(), "noPersist while off line");
 }
 
 TEST_F(why_test, knows_that_commands_wait_until_they_are_asked_for) {
-  open.clear();
   flags.sync_once = true;
-  accept(1, "n", id);
-  push(id, {});
+  accept_while_offline();
   EXPECT_EQ(why(), "a command");
 }
 
 TEST_F(why_test, detects_a_user_who_was_not_a_member) {
-  member = false;
+  user.member = false;
   accept(1, "n", id);
-  push(id, {});
   EXPECT_EQ(why(), "not a member then");
 }
 
 TEST_F(why_test, detects_a_user_who_joined_later) {
-  accept(1, "n", id);
-  push(id, {});
-  change_list(
-    command::members_add{{2, "g1"}, command::list::subscriber, false, {"u2"}});
+  accept_while_offline();
+  change_list(true);
+  user.read_to = 1;
+  EXPECT_EQ(why(), "not a member then");
+  change_list(false);
   EXPECT_EQ(why(), "not a member then");
 }
 
 TEST_F(why_test, detects_a_user_who_was_removed_later) {
-  open.clear();
-  member = false;
-  accept(1, "n", id);
-  push(id, {});
-  change_list(
-    command::members_remove{{2, "g1"}, command::list::subscriber, {"u2"}});
+  accept_while_offline();
+  change_list(false);
+  EXPECT_EQ(why(), "removed since");
+  change_list(true);
+  user.read_to = 1;
   EXPECT_EQ(why(), "removed since");
 }
 
-TEST_F(why_test, ignores_changes_to_the_deny_list) {
-  open.clear();
-  accept(1, "n", id);
-  push(id, {});
-  change_list(
-    command::members_add{{2, "g1"}, command::list::deny, false, {"u2"}});
+TEST_F(why_test, ignores_an_earlier_join_that_this_node_applied_late) {
+  accept_while_offline();
+  change_list(true, 0);
   EXPECT_EQ(why(), "off line");
+}
+
+TEST_F(why_test, does_not_deny_a_membership_that_it_has_forgotten) {
+  accept_while_offline();
+  to.note_gap();
+  EXPECT_EQ(why(), "not remembered");
+  user.member = false;
+  EXPECT_EQ(why(), "not remembered");
+  user.no_removal_after = 51;
+  EXPECT_EQ(why(), "not remembered");
+  user.no_removal_after = 49;
+  EXPECT_EQ(why(), "not a member then");
+}
+
+TEST_F(why_test, does_not_call_a_banned_user_or_a_reader_offline) {
+  accept_while_offline();
+  user.banned = true;
+  EXPECT_EQ(why(), "banned");
+  user.delivered_to = 1;
+  EXPECT_EQ(why(), "marked as delivered");
+  user.read_to = 1;
+  EXPECT_EQ(why(), "marked as read");
+  user.deleted_to = 1;
+  EXPECT_EQ(why(), "conversation deleted");
+}
+
+TEST_F(why_test, does_not_call_a_connected_user_offline) {
+  accept(1, "n", id);
+  push(id, {{9}});
+  EXPECT_EQ(why(), "waits in the push queue");
+  to.note(trace_event::closed, 5, "u2");
+  EXPECT_EQ(why(), "connection lost");
+}
+
+TEST_F(why_test, does_not_blame_the_full_queue_of_other_receivers) {
+  accept_while_offline();
+  to.push_full(content(id));
+  EXPECT_EQ(why(), "off line");
+}
+
+TEST_F(why_test, does_not_call_a_timeout_of_the_log_a_rejection) {
+  read(1, "n");
+  answer(1, id, errc::unknown);
+  EXPECT_EQ(why(), "outcome unknown");
+}
+
+TEST_F(why_test, does_not_forget_that_the_disk_was_full) {
+  auto full = true;
+  to.watch_disk([&full] { return full; });
+  read(1, "n");
+  answer(1, id, errc::unavailable);
+  full = false;
+  const auto said = why_table(facts(), uid, {2, "g1"}, {});
+  EXPECT_EQ(fact_in(said, "reason"), "disk_full");
+  EXPECT_EQ(fact_in(said, "about"), "sender");
+}
+
+TEST_F(why_test, does_not_confuse_long_uids_with_the_same_beginning) {
+  accept_while_offline();
+  uid.assign(200, 'u');
+  to.note(trace_event::opened, 6, uid + "2");
+  push(id, {{6}});
+  EXPECT_EQ(why(), "off line");
+}
+
+TEST_F(why_test, knows_that_a_removed_node_takes_its_traces_along) {
+  accept_while_offline();
+  actors::change_recorder recorder{{actors::traces_ptr{}, &to}};
+  member_list list{1, "origin", {{.address = {1, "host", 1}}}};
+  recorder.on_command(*command::decode(record_of(list)));
+  EXPECT_EQ(why(), "off line");
+  list.all[0].state = member_state::leaving;
+  recorder.on_command(*command::decode(record_of(list)));
+  EXPECT_EQ(why(), "not remembered");
 }
 
 TEST_F(why_test, knows_the_connection_that_sent_it) {
   uid = "u1";
   open = {1};
   accept(1, "n", id);
-  push(id, {{5}});
+  push(id, {{1}, {5}});
   EXPECT_EQ(why(), "sent by this connection itself");
 }
 
 TEST_F(why_test, knows_a_full_push_queue) {
   accept(1, "n", id);
   to.push_full(content(id));
+  to.note(trace_event::closed, 5, "u2");
   EXPECT_EQ(why(), "push queue was full");
 }
 
 TEST_F(why_test, follows_a_message_to_its_recvack) {
   accept(1, "n", id);
   push(id, {{5}});
+  later_us = 2'000'000;
   EXPECT_EQ(why(), "slow reader") << "nothing is written yet";
   to.note(trace_event::written, 5);
   EXPECT_EQ(why(), "written and not acknowledged");
@@ -180,7 +269,6 @@ TEST_F(why_test, counts_the_tries) {
 TEST_F(why_test, distinguishes_a_lost_connection_from_a_slow_reader) {
   accept(1, "n", id);
   push(id, {{5}});
-  to.note(trace_event::written, 5);
   to.note(trace_event::closed, 5, "u2");
   EXPECT_EQ(why(), "connection lost");
   to.note(trace_event::too_slow, 5);
@@ -208,6 +296,8 @@ TEST_F(why_test, expects_no_recvack_for_no_persist) {
   push(id, {{5}});
   to.note(trace_event::written, 5);
   EXPECT_EQ(why(), "written");
+  to.note(trace_event::closed, 5, "u2");
+  EXPECT_EQ(why(), "written");
 }
 
 TEST_F(why_test, counts_the_connection_that_got_farthest) {
@@ -222,11 +312,10 @@ TEST_F(why_test, counts_the_connection_that_got_farthest) {
 }
 
 TEST_F(why_test, reports_a_message_older_than_the_traces) {
-  auto x = facts();
-  x.kept = kept_message{id, 1, "u1", "n", 0, false};
-  x.remembered = false;
-  x.at.emplace(to.look(), receipt_question{uid, channel, id, sent_us, open});
-  EXPECT_EQ(to_string(cause_of(x)), "not remembered");
+  accept(1, "n", id);
+  push(id, {{5}});
+  sent_us = to.look().exact_since_us - 1;
+  EXPECT_EQ(why(), "not remembered") << "the RECVACK may have been dropped";
 }
 
 } // namespace

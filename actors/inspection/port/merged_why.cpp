@@ -1,0 +1,81 @@
+#include "actors/inspection/port/merged_why.hpp"
+
+#include "actors/inspection/trace_queries/why_table.hpp"
+
+#include <algorithm>
+#include <tuple>
+#include <utility>
+
+namespace jindou::actors::inspection {
+
+namespace {
+
+cause cause_in(const node_answer& x) {
+  return cause_named(fact_in(x.said, "answer"));
+}
+
+/// Releases up to 0.3.0 lack the fact `about`.
+bool is_of_old_release(const node_answer& x) {
+  return !has_failed(x) && fact_in(x.said, "about").empty();
+}
+
+/// True for the answers that older releases give without evidence.
+bool is_guessed(const node_answer& x) {
+  const auto why = cause_in(x);
+  return is_of_old_release(x)
+         && (why == cause::not_a_member_then || why == cause::removed_since
+             || fact_in(x.said, "reason") == "unknown");
+}
+
+/// A stored message counts more than an attempt that has failed on another
+/// node.
+auto rank_of_why(const node_answer& x) {
+  return std::tuple{!has_failed(x), !fact_in(x.said, "seq").empty(),
+                    cause_in(x), !is_of_old_release(x)};
+}
+
+/// Returns why `x` cannot confirm that it has not delivered the message, or "".
+std::string doubt_of(const node_answer& x, cause best) {
+  if (has_failed(x))
+    return x.said.end == outcome::usage ? "old_release" : "silent";
+  if (cause_in(x) > cause::outcome_unknown || cause_in(x) == best)
+    return "";
+  const auto because = fact_in(x.said, "unknown_because");
+  return because.empty() || because == "not_found" ? "traces" : because;
+}
+
+} // namespace
+
+table merged_why(std::vector<node_answer> all, const request& asked,
+                 bool whole) {
+  for (auto& x : all)
+    if (is_guessed(x))
+      withdraw_answer(x.said, "old_release");
+  auto& best = *std::ranges::max_element(all, {}, rank_of_why);
+  const auto why = cause_in(best);
+  if (why == cause::no_such_message
+      || (denies_delivery(why) && fact_in(best.said, "about") != "sender")) {
+    std::string doubt = whole ? "" : "one_node";
+    for (const auto& x : all)
+      if (doubt.empty())
+        doubt = doubt_of(x, why);
+    if (!doubt.empty())
+      withdraw_answer(best.said, doubt);
+  }
+  if (&best != &all.front())
+    std::swap(best, all.front());
+  return merged(std::move(all), asked);
+}
+
+std::optional<request> request_for_unstored(const std::vector<node_answer>& all,
+                                            request asked) {
+  const auto& best = std::ranges::max_element(all, {}, rank_of_why)->said;
+  const auto accepted = fact_in(best, "accepted");
+  if (accepted.empty() || asked.options.contains("accepted"))
+    return std::nullopt;
+  asked.arguments[1] = fact_in(best, "message_id");
+  asked.options["accepted"] = accepted;
+  return asked;
+}
+
+} // namespace jindou::actors::inspection

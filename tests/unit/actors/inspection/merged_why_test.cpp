@@ -1,0 +1,64 @@
+#include "actors/inspection/port/merged_why.hpp"
+
+#include <gtest/gtest.h>
+
+namespace jindou::actors::inspection {
+namespace {
+
+struct merged_why_test : testing::Test {
+  static node_answer says(const char* answer, const char* about = "receiver",
+                          const char* seq = "1") {
+    node_answer res;
+    res.said.facts = {{"answer", answer}, {"about", about}, {"seq", seq}};
+    return res;
+  }
+
+  static std::string merge(const node_answer& a, const node_answer& b,
+                           bool whole = true) {
+    const auto x = merged_why({a, b}, {}, whole);
+    EXPECT_EQ(fact_in(merged_why({b, a}, {}, whole), "answer"),
+              fact_in(x, "answer"));
+    const auto because = fact_in(x, "unknown_because");
+    return fact_in(x, "answer") + (because.empty() ? "" : ": " + because);
+  }
+
+  const node_answer silent{2, ended(outcome::failed, "not linked"), true};
+  const node_answer not_found = says("no such message", "message", "");
+};
+
+TEST_F(merged_why_test, takes_the_node_that_knows_most) {
+  EXPECT_EQ(merge(says("off line"), says("acknowledged")), "acknowledged");
+  EXPECT_EQ(merge(says("off line"), says("slow reader")), "slow reader");
+  EXPECT_EQ(merge(not_found, says("refused", "sender", "")), "refused");
+  EXPECT_EQ(merge(not_found, not_found), "no such message");
+  EXPECT_EQ(merge(says("not remembered"), says("refused", "sender", "")),
+            "not remembered");
+}
+
+TEST_F(merged_why_test, denies_no_delivery_without_every_node) {
+  for (const auto* x :
+       {"off line", "banned", "removed since", "tries used up"}) {
+    EXPECT_EQ(merge(says(x), silent), "not remembered: silent");
+    EXPECT_EQ(merge(says(x), says("not remembered")), "not remembered: traces");
+    EXPECT_EQ(merge(says(x), not_found), "not remembered: traces");
+    EXPECT_EQ(merge(says(x), says(x), false), "not remembered: one_node");
+  }
+  EXPECT_EQ(merge(not_found, silent), "not remembered: silent");
+}
+
+TEST_F(merged_why_test, keeps_what_one_node_can_prove) {
+  for (const auto* x :
+       {"acknowledged", "deleted", "marked as read", "not a member then"})
+    EXPECT_EQ(merge(says(x), silent), x);
+  EXPECT_EQ(merge(says("set aside", "sender", ""), silent), "set aside");
+}
+
+TEST_F(merged_why_test, does_not_repeat_the_guess_of_an_older_release) {
+  EXPECT_EQ(merge(says("not a member then", ""), says("not remembered")),
+            "not remembered");
+  EXPECT_EQ(merge(says("off line", ""), says("banned")), "banned");
+  EXPECT_EQ(merge(says("acknowledged", ""), says("off line")), "acknowledged");
+}
+
+} // namespace
+} // namespace jindou::actors::inspection
