@@ -152,8 +152,35 @@ test('why also explains a message that was rejected', async () => {
   await search('closed/2');
   await page.fill('[name=seq]', 'not-in');
   await button('Open message').click();
+  await sees('#why .verdict', 'The sender was not a member');
   await button('bob').click();
-  await sees('#why [data-fact=reason]', 'Not a member');
+  await sees('#why [aria-pressed=true]', 'bob');
+  await sees('#why .verdict h3', 'Sender ann · Rejected');
+});
+
+/** Sends a message of ann, and returns its id. */
+async function sentByAnn(channel, type, clientMsgNo) {
+  await clients[0].send(channel, type, {}, { clientMsgNo });
+  return (await node.must('/message', { login_uid: 'ann', channel_id: channel,
+    channel_type: type, client_msg_no: clientMsgNo })).message_idstr;
+}
+
+test('a chat message shows the verdict of its receiver first', async () => {
+  await search(await sentByAnn('cat', 1, 'for-cat'));
+  await sees('#why .verdict h3', 'cat · Offline');
+  assert.equal(await page.inputValue('[name=to]'), 'cat');
+  await page.waitForSelector('#why ~ #timeline');
+});
+
+test('the search box leads to the verdict on a deleted message', async () => {
+  await node.must('/channel', { ...group('oops'), subscribers: ['ann', 'cat'] });
+  const id = await sentByAnn('oops', 2, 'recalled');
+  await node.must('/message/delete', { ...group('oops'), message_seqs: [1] });
+  await search(id);
+  await sees('#why [data-answer=deleted]', 'deleted or recalled');
+  await search('oops/2');
+  await page.click('#messages >> text=#1');
+  await sees('#why [data-answer=deleted]', 'deleted or recalled');
 });
 
 test('a connection is kicked only after the confirmation', async () => {

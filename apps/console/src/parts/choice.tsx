@@ -39,13 +39,15 @@ interface FilterProps {
   param: Param;
   label: string;
   submit: string;
+  /** The text while the address lacks the parameter. */
+  preset?: string;
   /** Gets the text in place of the current page. */
   onText?: (text: string) => void;
 }
 
 /** A text field that sets the parameter when it is submitted. */
-export function Filter({ param, label, submit, onText }: FilterProps) {
-  const value = route.value.params[param] ?? '';
+export function Filter({ param, label, submit, preset = '', onText }: FilterProps) {
+  const value = route.value.params[param] ?? preset;
   const apply = (e: Event) => {
     e.preventDefault();
     const text = String(new FormData(e.currentTarget as HTMLFormElement).get(param));

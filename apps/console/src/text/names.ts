@@ -116,6 +116,7 @@ export const names = {
   tries: ['Tries', '尝试次数'],
   open: ['Still open', '仍然连接'],
   rejected_by: ['Rejected by', '拒绝方'],
+  deleted: ['Deleted', '删除时间'],
   waits_because: ['Cause', '等待原因'],
 
   // Cluster

@@ -31,12 +31,61 @@ export const verdicts: Record<string, Verdict> = {
       'This connection sent the message, so it gets no copy.',
       '消息由该连接发出，因此不会再推送给它。'],
   },
+  'marked as read': {
+    tone: 'good',
+    title: ['Marked as read', '已标记为已读'],
+    meaning: [
+      'The read position of the user is at or past this message.',
+      '该用户的已读位置已到达或超过这条消息。'],
+  },
+  'marked as delivered': {
+    tone: 'good',
+    title: ['Marked as delivered', '已标记为送达'],
+    meaning: [
+      'A client of the user has reported the messages up to here as delivered.',
+      '该用户的客户端已报告收到了到此为止的消息。'],
+  },
+  'conversation deleted': {
+    tone: 'info',
+    title: ['Conversation deleted', '会话已删除'],
+    meaning: [
+      'The conversation of the user was deleted after this message.',
+      '该用户的会话在这条消息之后被删除。'],
+  },
+  'deleted': {
+    tone: 'info',
+    title: ['Deleted', '已删除'],
+    meaning: [
+      'The message was deleted or recalled, so no client gets it any more.',
+      '消息已被删除或撤回，客户端不会再收到它。'],
+  },
+  'no longer stored': {
+    tone: 'info',
+    title: ['No longer stored', '已不再存储'],
+    meaning: [
+      'The message has expired, or retention or a purge has removed it.',
+      '消息已过期，或已被保留策略或清空操作移除。'],
+  },
+  'banned': {
+    tone: 'bad',
+    title: ['Banned', '已封禁'],
+    meaning: [
+      'The user had no connection, and cannot log in now because of a ban.',
+      '用户当时没有连接，现在因被封禁而无法登录。'],
+  },
+  'outcome unknown': {
+    tone: 'warn',
+    title: ['Outcome unknown', '结果未知'],
+    meaning: [
+      'The sender got an error, but the Raft log may still store the message.',
+      '发送方收到了错误，但 Raft 日志仍可能存储这条消息。'],
+  },
   'off line': {
     tone: 'info',
     title: ['Offline', '不在线'],
     meaning: [
-      'The user was offline. The client gets the message when it syncs.',
-      '用户当时不在线。客户端同步时会收到这条消息。'],
+      'The user was offline. The message is stored, so a client can sync it.',
+      '用户当时不在线。消息已存储，客户端可以同步获取。'],
   },
   'a command': {
     tone: 'info',
@@ -61,10 +110,10 @@ export const verdicts: Record<string, Verdict> = {
   },
   'removed since': {
     tone: 'warn',
-    title: ['No longer a member', '已不是成员'],
+    title: ['Removed later', '之后被移出'],
     meaning: [
-      'The user was removed from the channel after the message was sent.',
-      '消息发送后，该用户已被移出频道。'],
+      'The user was offline, and was removed from the channel after the message was sent.',
+      '用户当时不在线，并在消息发送后被移出频道。'],
   },
   "waits in the user's queue": {
     tone: 'warn',
@@ -91,8 +140,8 @@ export const verdicts: Record<string, Verdict> = {
     tone: 'warn',
     title: ['In the push queue', '在推送队列中'],
     meaning: [
-      'The message is stored and waits for a pusher.',
-      '消息已存储，正在等待推送。'],
+      'The message is accepted and waits to be pushed.',
+      '消息已被接受，正在等待推送。'],
   },
   'written and not acknowledged': {
     tone: 'warn',
@@ -154,7 +203,50 @@ export const verdicts: Record<string, Verdict> = {
     tone: 'plain',
     title: ['No longer known', '已无记录'],
     meaning: [
-      'The message is older than the traces that the nodes keep in memory.',
-      '这条消息早于各节点内存中保留的跟踪记录。'],
+      'The nodes cannot say for certain what has happened.',
+      '节点无法确定发生了什么。'],
   },
+};
+
+export const senderLabel: Phrase = ['Sender', '发送方'];
+
+/** The values of the fact `unknown_because`. */
+export const missingEvidence: Record<string, Phrase> = {
+  traces: [
+    'The traces of at least one node do not cover the message, for example after a restart.',
+    '至少一个节点的跟踪记录未覆盖这条消息，例如节点重启过。'],
+  silent: [
+    'A node does not respond, and it may know more.',
+    '有节点没有响应，它可能有更多记录。'],
+  stale: [
+    'A node lags, or cannot read this part of its store.',
+    '有节点落后，或无法读取这部分存储。'],
+  members: [
+    'The receivers at the time of the message are no longer known.',
+    '已无法确定消息发送时的接收方。'],
+  imported: [
+    'The message was imported, so its delivery was not traced.',
+    '这是导入的消息，没有投递记录。'],
+  not_found: [
+    'The name may be wrong, or the message was rejected, deleted or not stored.',
+    '标识可能有误，也可能消息已被拒绝、删除或未存储。'],
+  old_release: [
+    'A node runs an older release, whose answer is not certain.',
+    '有节点运行旧版本，其结果不可靠。'],
+};
+
+/** The reasons for a rejection whose short names do not say that they mean the sender. */
+export const rejections: Record<string, Phrase> = {
+  not_subscribed: [
+    'The sender was not a member of the channel.',
+    '发送方当时不是频道成员。'],
+  denied: [
+    'The sender was on the deny list.',
+    '发送方当时在黑名单中。'],
+  not_allowed: [
+    'The sender was not on the allow list.',
+    '发送方当时不在白名单中。'],
+  send_banned: [
+    'The sender was banned from sending.',
+    '发送方当时已被禁言。'],
 };

@@ -17,7 +17,8 @@ function Stored({ channel = '', seq = '', to }: Params) {
   const message = `${channelWord(channel)} ${word(seq)}`;
   // The command reads the traces of all nodes, so it is repeated only on request.
   const answer = useCommand(`message ${message} --limit 1000`, every.once);
-  const { state, trace } = answer.table?.facts ?? {};
+  const { state, trace, from } = answer.table?.facts ?? {};
+  const readable = state === 'stored' || state === 'edited';
   const about = <><ChannelLink name={channel} />{state && <State word={state} />}</>;
   return <>
     <Heading icon="messages" title={<Text value={t('messageN', seq)} />} about={about}>
@@ -30,12 +31,14 @@ function Stored({ channel = '', seq = '', to }: Params) {
         { name: 'message_id', wide: true }, { name: 'number', wide: true },
       ]} />}
     </Panel>
+    {(answer.table || answer.failure) && (
+      <Why channel={channel} seq={seq} to={to} from={readable ? from : undefined} />
+    )}
     {trace && (
       <Panel id="timeline" title={t('timeline')} hint={translate(traces, trace)} answer={answer}
         empty={t('noStages')}>{(table) => <Timeline rows={table.rows} />}</Panel>
     )}
-    <Why channel={channel} seq={seq} to={to} />
-    {(state === 'stored' || state === 'edited') && <Payload message={message} />}
+    {readable && <Payload message={message} />}
   </>;
 }
 

@@ -12,7 +12,7 @@ import { List } from '../../parts/list';
 import { Card, Loaded } from '../../parts/panel';
 import { Text } from '../../parts/text';
 import { lookUp, say, t } from '../../text/language';
-import { type Verdict, verdicts } from '../../text/verdicts';
+import { missingEvidence, rejections, senderLabel, type Verdict, verdicts } from '../../text/verdicts';
 
 const verdictOf = ({ answer = '' }: Row): Verdict =>
   lookUp(verdicts, answer) ?? { tone: 'plain', title: [answer, answer], meaning: ['', ''] };
@@ -21,16 +21,22 @@ const badge = (x: Row) => <Badge tone={verdictOf(x).tone}>{say(verdictOf(x).titl
 
 function Result({ table, linked }: { table: Table; linked?: boolean }) {
   const { tone, title, meaning } = verdictOf(table.facts);
+  const { about = 'receiver', user, from, reason = '', unknown_because: gap = '' } = table.facts;
+  const detail = lookUp(missingEvidence, gap) ?? lookUp(rejections, reason);
   return <>
     <div class={`verdict ${tone}`} role="status" data-answer={table.facts.answer}>
       <Icon name={tone === 'info' ? 'plain' : tone} />
       <div>
-        <h3><UserLink uid={table.facts.user} /> · {say(title)}</h3>
-        <p>{say(meaning)}</p>
+        <h3>
+          {about === 'receiver' && <><UserLink uid={user} /> · </>}
+          {about === 'sender' && <>{say(senderLabel)} <UserLink uid={from} /> · </>}
+          {say(title)}
+        </h3>
+        <p>{say(meaning)} {detail && say(detail)}</p>
       </div>
       <button type="button" class="small" onClick={refresh}>{t('refresh')}</button>
     </div>
-    <Facts table={table} items={['reason', 'rejected_by', 'waits_because']} />
+    <Facts table={table} items={['reason', 'rejected_by', 'waits_because', 'deleted', 'ban']} />
     {linked && <Facts table={table} items={['seq', 'from', { name: 'sent', title: 'time' }]} />}
     {table.rows.length > 0 && <List table={table} size={10} columns={[
       'connection', 'node', { name: 'answer', show: badge }, 'at', 'open', 'tries',
@@ -38,9 +44,17 @@ function Result({ table, linked }: { table: Table; linked?: boolean }) {
   </>;
 }
 
+const usersOfChat = (channel: string) => /^(.*?)(____cmd)?\/1$/s.exec(channel)?.[1]?.split('@');
+
+/** Returns the other user of a one-to-one chat. */
+function receiverOf(channel: string, from?: string) {
+  const users = usersOfChat(channel);
+  return from && users?.includes(from) ? users.find((x) => x !== from) ?? from : undefined;
+}
+
 /** Offers some of the receivers, so that the operator need not type a uid. */
 function Suggestions({ channel, to }: { channel: string; to?: string }) {
-  const chat = /^(.*)\/1$/s.exec(channel)?.[1]?.split('@');
+  const chat = usersOfChat(channel);
   const line = chat ? undefined : `channel ${channelWord(channel)} members --limit 12`;
   const members = useCommand(line, every.once).table?.rows.map((x) => x.uid);
   return (
@@ -58,19 +72,36 @@ interface Props {
   /** A sequence number, a message id or a client message number. */
   seq: string;
   to?: string;
+  /** The sender, if the message is known to be stored and not deleted. */
+  from?: string;
   /** If true, the result also names the message, with a link to it. */
   linked?: boolean;
 }
 
-export function Why({ channel, seq, to, linked }: Props) {
+function useWhy(channel: string, seq: string, uid?: string) {
   // A client message number can begin with `--`.
-  const line = to && `why --limit 200 -- ${channelWord(channel)} ${word(seq)} ${userWord(to)}`;
-  const answer = useCommand(line || undefined, every.once);
+  const line = uid && `why --limit 200 -- ${channelWord(channel)} ${word(seq)} ${userWord(uid)}`;
+  return useCommand(line || undefined, every.once);
+}
+
+export function Why({ channel, seq, to, from, linked }: Props) {
+  // A deletion or a rejection is the same for every receiver, so any uid shows it.
+  const general = useWhy(channel, seq, to || from ? undefined : '____system');
+  const receiver = to || receiverOf(channel, from ?? general.table?.facts.from);
+  const personal = useWhy(channel, seq, receiver);
+  const needsReceiver = from || (general.table && !['message', 'sender']
+    .includes(general.table.facts.about ?? ''));
+  const field = (
+    <Filter param="to" preset={receiver} label={t('receiverUid')} submit={t('explain')} />
+  );
   return (
-    <Card id="why" title={t('why')} hint={t('whyHint')}
-      tools={<Filter param="to" label={t('receiverUid')} submit={t('explain')} />}>
-      <Suggestions channel={channel} to={to} />
-      {to && <Loaded answer={answer}>{(table) => <Result table={table} linked={linked} />}</Loaded>}
+    <Card id="why" title={t('why')} hint={t('whyHint')} tools={field}>
+      <Suggestions channel={channel} to={receiver} />
+      {(receiver || !needsReceiver) && (
+        <Loaded answer={receiver ? personal : general}>
+          {(table) => <Result table={table} linked={linked} />}
+        </Loaded>
+      )}
     </Card>
   );
 }
