@@ -44,6 +44,13 @@ std::string doubt_of(const node_answer& x, cause best) {
   return because.empty() || because == "not_found" ? "traces" : because;
 }
 
+std::string first_doubt(const std::vector<node_answer>& all, cause best) {
+  for (const auto& x : all)
+    if (auto res = doubt_of(x, best); !res.empty())
+      return res;
+  return "";
+}
+
 } // namespace
 
 table merged_why(std::vector<node_answer> all, const request& asked,
@@ -55,10 +62,7 @@ table merged_why(std::vector<node_answer> all, const request& asked,
   const auto why = cause_in(best);
   if (why == cause::no_such_message
       || (denies_delivery(why) && fact_in(best.said, "about") != "sender")) {
-    std::string doubt = whole ? "" : "one_node";
-    for (const auto& x : all)
-      if (doubt.empty())
-        doubt = doubt_of(x, why);
+    const auto doubt = whole ? first_doubt(all, why) : "one_node";
     if (!doubt.empty())
       withdraw_answer(best.said, doubt);
   }

@@ -12,7 +12,9 @@ import { List } from '../../parts/list';
 import { Card, Loaded } from '../../parts/panel';
 import { Text } from '../../parts/text';
 import { lookUp, say, t } from '../../text/language';
-import { missingEvidence, rejections, senderLabel, type Verdict, verdicts } from '../../text/verdicts';
+import {
+  missingEvidence, rejections, senderLabel, type Verdict, verdicts,
+} from '../../text/verdicts';
 
 const verdictOf = ({ answer = '' }: Row): Verdict =>
   lookUp(verdicts, answer) ?? { tone: 'plain', title: [answer, answer], meaning: ['', ''] };
