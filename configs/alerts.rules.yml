@@ -214,3 +214,9 @@ groups:
           summary: >-
             {{ $labels.instance }}: {{ $value | humanize }} webhook events or veto
             results were lost within a minute
+      - alert: JindouWebhookSkipped
+        expr: jindou_webhook_skipped_messages > 0
+        labels: {severity: warning}
+        annotations:
+          summary: >-
+            {{ $labels.instance }}: msg.notify has skipped {{ $value }} messages

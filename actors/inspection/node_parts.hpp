@@ -6,6 +6,7 @@
 #include "actors/node_api/node_port.hpp"
 #include "actors/presence/online_users.hpp"
 #include "actors/push/pusher_pool.hpp"
+#include "actors/recording/admin_action.hpp"
 #include "actors/recording/skipped_messages.hpp"
 #include "actors/recording/traces.hpp"
 #include "actors/recording/user_history.hpp"
@@ -84,6 +85,7 @@ struct node_parts {
   std::function<std::vector<option_value>()> options;
   std::function<store_state()> store;
   std::function<backup_report()> backups;
+  std::shared_ptr<const admin_actions> actions;
   std::function<search_status()> search = [] { return search_status{}; };
   /// Lists or deletes quarantined events, which were saved for inspection
   /// because their handler failed twice.

@@ -59,6 +59,7 @@ registry all_commands(const node_parts& of) {
   add_recent_command(all, of);
   add_pools_command(all, of);
   add_top_commands(all, of);
+  add_connections_command(all, of);
   add_show_command(all, of);
   add_queue_command(all, of);
   add_find_command(all, of);

@@ -24,6 +24,8 @@ struct webhook_state {
   std::uint64_t requests = 0;
   std::uint64_t failed = 0;
   std::string last_failure = {};
+  /// The time of that failure, or 0. Units: ms since 1970.
+  std::int64_t last_failure_ms = 0;
 };
 
 } // namespace jindou::actors

@@ -1,3 +1,4 @@
+#include "apps/node/monitoring/action_file.hpp"
 #include "apps/node/move/move_wiring.hpp"
 #include "apps/node/node_impl.hpp"
 #include "apps/node/start/demo_secrets.hpp"
@@ -37,6 +38,11 @@ void end_all(const std::shared_ptr<Directory>& of) {
       std::this_thread::sleep_for(std::chrono::milliseconds{1});
 }
 
+void close_if_present(const auto& part) {
+  if (part)
+    part->close();
+}
+
 /// How to call another program that came with this one.
 std::string sibling_program(const std::string& name) {
   std::error_code ignored;
@@ -59,6 +65,7 @@ node::impl::build(const std::function<void()>& before_serving) {
   look_at_resources();
   if (auto ok = open_store(); !ok)
     return ok;
+  actions_ = open_action_file(config_->node.data_dir);
   if (peers_)
     share_presence(*system_);
   if (auto ok = open_back_end(); !ok)
@@ -297,6 +304,7 @@ void node::impl::stop() {
   shells_ = nullptr; // its answers come from what ends now
   search_ = nullptr;
   user_tasks_ = nullptr;
+  close_if_present(actions_);
   notices_ = nullptr;
   end_actor(std::exchange(sweeper_, nullptr));
   change_router_->close();
@@ -315,10 +323,8 @@ void node::impl::stop() {
     backup_scheduler_->stop();
   if (replicas_)
     replicas_->stop(*system_);
-  if (member_)
-    member_->close();
-  if (peers_)
-    peers_->close(); // of a start that failed; receivers hold actors
+  close_if_present(member_);
+  close_if_present(peers_); // of a start that failed; receivers hold actors
   http_ = nullptr;
   client_api_ = nullptr;
   user_services_ = nullptr;

@@ -121,6 +121,7 @@ private:
   std::shared_ptr<backup_scheduler> backup_scheduler_;
   certificate_ends certificates_{config_};
   std::unique_ptr<whole_node_port> port_;
+  std::shared_ptr<actors::admin_actions> actions_;
   back_end back_end_;
   jwt_login jwt_;
   std::unique_ptr<user_tasks> user_tasks_;

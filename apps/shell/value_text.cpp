@@ -1,7 +1,10 @@
 #include "apps/shell/value_text.hpp"
 
+#include "messages/wire/json_text.hpp"
+
 #include <spdlog/fmt/fmt.h>
 
+#include <algorithm>
 #include <array>
 #include <charconv>
 #include <cmath>
@@ -93,6 +96,33 @@ std::string utc(double ms) {
   return fmt::format("{}.{:03}Z", date.data(), all % 1'000);
 }
 
+/// The ranges of code points that a terminal shows as nothing or as a blank:
+/// Unicode's Default_Ignorable_Code_Point, the other spaces and separators, the
+/// annotation marks and the empty Braille pattern.
+constexpr std::pair<unsigned, unsigned> invisible_ranges[]{
+  {0xa0, 0xa0},      {0xad, 0xad},     {0x34f, 0x34f},     {0x61c, 0x61c},
+  {0x115f, 0x1160},  {0x1680, 0x1680}, {0x17b4, 0x17b5},   {0x180b, 0x180f},
+  {0x2000, 0x200f},  {0x2028, 0x202f}, {0x205f, 0x206f},   {0x2800, 0x2800},
+  {0x3000, 0x3000},  {0x3164, 0x3164}, {0xfe00, 0xfe0f},   {0xfeff, 0xfeff},
+  {0xffa0, 0xffa0},  {0xfff0, 0xfffb}, {0x1bca0, 0x1bca3}, {0x1d173, 0x1d17a},
+  {0xe0000, 0xe0fff}};
+
+/// Returns one UTF-8 character or invalid byte, or an escape sequence for it.
+std::string visible_letter(std::string_view letter) {
+  unsigned code = static_cast<unsigned char>(letter[0]);
+  if (letter.size() > 1)
+    code &= 0x7fU >> letter.size();
+  for (const auto c : letter.substr(1))
+    code = (code << 6) | (static_cast<unsigned char>(c) & 0x3fU);
+  // U+0080 to U+009F are also control characters for terminals.
+  if (code < 0x20 || (code >= 0x7f && (code < 0xa0 || letter.size() == 1)))
+    return fmt::format("\\x{:02x}", code);
+  for (const auto& [first, last] : invisible_ranges)
+    if (code >= first && code <= last)
+      return fmt::format("\\u{{{:x}}}", code);
+  return std::string{letter};
+}
+
 } // namespace
 
 std::string for_people(std::string_view text, kind is) {
@@ -133,17 +163,11 @@ std::string name_with_unit(std::string_view name, kind is) {
 
 std::string harmless(std::string_view text) {
   std::string res;
-  for (std::size_t i = 0; i < text.size(); ++i) {
-    auto c = static_cast<unsigned char>(text[i]);
-    // U+0080 to U+009F are also control characters for terminals.
-    auto wide = c == 0xc2 && i + 1 < text.size()
-                && static_cast<unsigned char>(text[i + 1]) < 0xa0;
-    if (c < 0x20 || c == 0x7f)
-      res += fmt::format("\\x{:02x}", c);
-    else if (wide)
-      res += fmt::format("\\x{:02x}", static_cast<unsigned char>(text[++i]));
-    else
-      res += text[i];
+  while (!text.empty()) {
+    const auto size = std::max<std::size_t>(wire::utf8_size(text), 1);
+    // A blank at the end would look like the padding of its column.
+    res += text == " " ? "\\x20" : visible_letter(text.substr(0, size));
+    text.remove_prefix(size);
   }
   return res;
 }

@@ -20,7 +20,8 @@ std::string for_programs(std::string_view text, actors::inspection::kind is);
 std::string name_with_unit(std::string_view name, actors::inspection::kind is);
 
 /// Replaces control characters with escapes such as `\x1b`, so that the text
-/// cannot control the terminal.
+/// cannot control the terminal. Invisible characters become escapes such as
+/// `\u{200b}`, so that different names look different.
 std::string harmless(std::string_view text);
 
 /// Returns the number of terminal columns that `text` occupies.

@@ -165,6 +165,8 @@ const std::vector<exception> exceptions{
    "the sweeper adds samples to the history, and the inspector reads it"},
   {"actors/inspection/history/recent_log.cpp", "std::mutex",
    "any thread logs warnings, and the inspector reads them"},
+  {"apps/node/monitoring/action_file.cpp", "std::mutex",
+   "HTTP and the shell add admin actions, and a thread saves them"},
   {"actors/inspection/port/shell_relay.hpp", "std::mutex",
    "the inspector asks, and the thread of the network brings the answers"},
   {"apps/node/cluster/cluster_member.cpp", "sleep_for",

@@ -51,6 +51,10 @@ struct http_call : node_call {
   /// store has the user that the request names.
   std::string_view login_failure = {};
   bool names_stored_user = false;
+  /// The users and channels that `order` names. See `admin_action::named`.
+  std::vector<channel_key> order_names = {};
+  /// If true, `order` is logged, but `recent actions` does not list it.
+  bool order_is_routine = false;
 
   /// True if one-to-one chats are named after the reader's peer. `asked` is the
   /// request field `peer_channel_id`.

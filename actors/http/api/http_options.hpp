@@ -4,6 +4,7 @@
 #include "actors/move_state.hpp"
 #include "actors/named_tokens.hpp"
 #include "actors/presence/online_users.hpp"
+#include "actors/recording/admin_action.hpp"
 #include "actors/recording/traces.hpp"
 #include "actors/recording/user_history.hpp"
 #include "actors/user/veto.hpp"
@@ -109,6 +110,8 @@ struct http_options : server_options {
   std::function<std::vector<node_id>()> members;
   /// It is the same on all members. A single node has one too.
   std::string cluster_id;
+  /// Admin requests are added to this list, unless it is null.
+  std::shared_ptr<admin_actions> actions;
   /// When the store was made from a backup; 0: never. Units: ns since 1970.
   std::int64_t restored_at_ns = 0;
   /// Asked of every request to the API port; empty: nobody is asked.

@@ -73,11 +73,17 @@ http_answer no_such_call(const http_request& head) {
 
 /// Also a refused order is told: a part of it may have been done.
 void log_call(const http_call& call, unsigned status) {
-  if (!call.order.empty())
-    log().info(
-      "[http-operates] admin request: {}, {}, status {}", visible(call.order),
-      call.caller.empty() ? "no token" : "token \"" + call.caller + '"',
-      status);
+  if (!call.order.empty()) {
+    const auto who
+      = call.caller.empty() ? "no token" : "token \"" + call.caller + '"';
+    const auto order = visible(call.order);
+    const auto end = ", status " + std::to_string(status);
+    log().info("[http-operates] admin request: {}, {}{}", order, who, end);
+    if (call.options.actions && !call.order_is_routine)
+      call.options.actions->add({"http-operates", who, order + end,
+                                 visible(call.request.path) + end,
+                                 call.order_names});
+  }
   if (!call.caller.empty() && log().should_log(spdlog::level::debug))
     log().debug("[http-call] token {} called {} {}, status {}", call.caller,
                 call.request.method, visible(call.request.path), status);

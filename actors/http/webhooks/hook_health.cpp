@@ -3,6 +3,7 @@
 #include "actors/log.hpp"
 #include "messages/metrics/counter.hpp"
 
+#include <chrono>
 #include <utility>
 
 namespace jindou::actors::webhooks {
@@ -39,6 +40,8 @@ void hook_health::note(hook which, const response& x, std::int64_t now_ms) {
   ++shown.failed;
   stats_->add(counter::webhook_requests_failed);
   shown.last_failure = failure_text(x);
+  shown.last_failure_ms = std::chrono::system_clock::now().time_since_epoch()
+                          / std::chrono::milliseconds{1};
   if (!warnings.admit(x.redirects() ? x.status : 0, now_ms))
     return;
   warned = true;

@@ -18,6 +18,15 @@ bool has_job(const raft_snapshot::member& x) {
              && x.listed.state != member_state::lost);
 }
 
+const char* job_of(const raft_snapshot::member& x) {
+  if (x.listed.state == member_state::leaving)
+    return "remove";
+  if (x.listed.state == member_state::awaited
+      || x.listed.state == member_state::joining)
+    return x.listed.replacing ? "replace" : "add";
+  return has_job(x) ? "rebuild" : "";
+}
+
 const std::string& blocker_of(const raft_snapshot::member& x) {
   return x.blocked.empty() ? x.copy.blocked : x.blocked;
 }

@@ -14,6 +14,9 @@ namespace jindou::actors::inspection {
 /// True if `x` is being added, replaced or removed, or if it needs snapshots.
 bool has_job(const raft_snapshot::member& x);
 
+/// Returns "add", "replace", "remove" or "rebuild", or "" without a job.
+const char* job_of(const raft_snapshot::member& x);
+
 /// Returns what blocks the job of `x`, or "".
 const std::string& blocker_of(const raft_snapshot::member& x);
 

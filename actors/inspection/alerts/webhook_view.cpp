@@ -35,14 +35,16 @@ table webhook_table(const std::vector<webhook_state>& hooks,
                  {"requests", kind::number},
                  {"failed", kind::number},
                  {"last_failure"},
-                 {"held", kind::number}};
+                 {"held", kind::number},
+                 {"failed_at", kind::time}};
   res.rows.reserve(hooks.size());
   for (auto& x : hooks)
     res.rows.push_back(
       {std::string{x.name}, x.origin, std::to_string(x.backlog.waiting),
        digits(std::chrono::milliseconds{x.backlog.lag_ms}),
        std::to_string(x.requests), std::to_string(x.failed), x.last_failure,
-       std::to_string(x.backlog.channels_held)});
+       std::to_string(x.backlog.channels_held),
+       x.failed == 0 ? "" : std::to_string(x.last_failure_ms)});
   return res;
 }
 
@@ -61,6 +63,15 @@ void find_webhook_faults(std::vector<alert>& to, const tally& minute,
         {"JindouWebhookLosing", name,
          fmt::format("events that the back end missed in the last minute: {}",
                      n)});
+}
+
+std::vector<alert> skipped_alerts(std::size_t skipped) {
+  if (skipped == 0)
+    return {};
+  return {
+    {"JindouWebhookSkipped", "msg.notify",
+     fmt::format("skipped messages that the back end has not accepted: {}",
+                 skipped)}};
 }
 
 void add_webhooks_command(registry& to, const node_parts& of) {

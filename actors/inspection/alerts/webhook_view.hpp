@@ -13,6 +13,9 @@ namespace jindou::actors::inspection {
 void find_webhook_faults(std::vector<alert>& to, const tally& minute,
                          const std::vector<webhook_state>& hooks);
 
+/// Returns an alert if the list of skipped messages has entries.
+std::vector<alert> skipped_alerts(std::size_t skipped);
+
 /// Adds the `webhooks` command.
 void add_webhooks_command(registry& to, const node_parts& of);
 

@@ -1,6 +1,7 @@
 // The commands `health`, `node` and `alerts`, which show the overall state of
 // the node.
 
+#include "actors/inspection/alerts/advice.hpp"
 #include "actors/inspection/commands/pool_commands.hpp"
 #include "actors/inspection/figures.hpp"
 
@@ -30,6 +31,7 @@ void add_alerts(table& to, const std::vector<alert>& from) {
   for (auto& x : from)
     to.rows.push_back(
       {std::to_string(x.since_ms), std::string{x.rule}, x.what, x.text});
+  group_alerts(to);
 }
 
 table health_of(const node_parts& of) {

@@ -82,7 +82,8 @@ std::vector<std::string> row_of(const member& x) {
           of_job(x.copy.groups_left),
           of_job(x.copy.bytes_left),
           of_job(x.copy.rate),
-          blocker_of(x)};
+          blocker_of(x),
+          job_of(x)};
 }
 
 table list_table(const raft_snapshot& cluster) {
@@ -96,7 +97,8 @@ table list_table(const raft_snapshot& cluster) {
                  {"groups_left", kind::number},
                  {"left", kind::bytes},
                  {"rate", kind::bytes},
-                 {"blocked"}};
+                 {"blocked"},
+                 {"job"}};
   res.rows.reserve(cluster.members.size());
   for (const auto& x : cluster.members)
     res.rows.push_back(row_of(x));

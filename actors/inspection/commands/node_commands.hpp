@@ -14,6 +14,9 @@ void add_config_command(registry& to, const node_parts& of);
 /// Adds the `log` command.
 void add_log_command(registry& to);
 
+/// Adds the `connections` command.
+void add_connections_command(registry& to, const node_parts& of);
+
 /// Adds the `kick` command.
 void add_kick_command(registry& to, const node_parts& of);
 

@@ -27,6 +27,11 @@ void add_backups_command(registry& to, const node_parts& of);
 table overview_of(const std::vector<node_answer>& all,
                   const std::vector<node_id>& newcomers = {});
 
+/// Adds what this node knows itself to the response of `overview`: the address
+/// and last contact of silent members, member changes and a rolling upgrade.
+void add_cluster_state(table& to, const raft_snapshot& cluster,
+                       std::int64_t wall_ms);
+
 /// Builds the response of `chart` for the series `names`.
 /// Shape: each response has one fact per series. It holds the values for the
 /// intervals of `grid`, separated by commas.

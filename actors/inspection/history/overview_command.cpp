@@ -1,10 +1,15 @@
 // The `overview` command, which lists the problems of all nodes. It asks the
 // members for `health`, so that those of release 0.2.0 respond too.
 
+#include "actors/inspection/alerts/advice.hpp"
 #include "actors/inspection/history/history_commands.hpp"
 #include "actors/inspection/port/node_scope.hpp"
+#include "messages/peers/peer_address.hpp"
+
+#include <spdlog/fmt/fmt.h>
 
 #include <algorithm>
+#include <chrono>
 #include <utility>
 
 namespace jindou::actors::inspection {
@@ -90,6 +95,21 @@ void add_warnings(table& to, const node_answer& x) {
   }
 }
 
+/// Adds the address and the last contact to the row of a silent member.
+void describe_silence(table& to, const listed_member& x,
+                      const std::string& last_contact) {
+  for (auto& row : to.rows) {
+    if (cell_in(to, row, "alert") != "NodeSilent"
+        || cell_in(to, row, "node") != std::to_string(x.node()))
+      continue;
+    for (std::size_t i = 0; i < row.size(); ++i)
+      if (to.columns[i].name == "since")
+        row[i] = last_contact;
+      else if (to.columns[i].name == "what")
+        row[i] = to_string(x.address);
+  }
+}
+
 } // namespace
 
 table overview_of(const std::vector<node_answer>& all,
@@ -113,6 +133,7 @@ table overview_of(const std::vector<node_answer>& all,
                         "it has not started yet, or is still catching up"});
   for (const auto& x : all)
     add_warnings(res, x);
+  group_alerts(res);
   const auto* state = res.rows.empty() ? "ok" : "warning";
   res.end = res.rows.empty() ? outcome::ok : outcome::unhealthy;
   res.facts = {{"state", critical ? "critical" : state},
@@ -121,6 +142,24 @@ table overview_of(const std::vector<node_answer>& all,
                {"problems", std::to_string(res.rows.size()), kind::number}};
   add_silent_fact(res, all);
   return res;
+}
+
+void add_cluster_state(table& to, const raft_snapshot& cluster,
+                       std::int64_t wall_ms) {
+  auto figures = figures_of(cluster);
+  std::string changes;
+  for (const auto& x : cluster.members) {
+    const auto age_ms = figures.peers[x.listed.node()].age_ms;
+    describe_silence(to, x.listed,
+                     age_ms < 0 ? "" : std::to_string(wall_ms - age_ms));
+    if (has_job(x))
+      changes += fmt::format("{}{} node {}", changes.empty() ? "" : ", ",
+                             job_of(x), x.listed.node());
+  }
+  if (!changes.empty())
+    to.facts.push_back({"changes", changes});
+  if (!figures.upgrade.finalized && figures.upgrade.level != 0)
+    to.facts.push_back({"upgrade", figures.upgrade.next});
 }
 
 void add_overview_command(registry& to, const node_parts& of) {
@@ -133,9 +172,14 @@ void add_overview_command(registry& to, const node_parts& of) {
     auto part = asked;
     part.command = "health";
     part.options = {{"limit", std::to_string(rows_max)}};
-    const auto merge = [newcomers = newcomers_in(*of.raft())](
+    const auto merge = [raft = of.raft, name = of.cluster_id](
                          const std::vector<node_answer>& all) {
-      return overview_of(all, newcomers);
+      const auto cluster = raft();
+      const auto now = std::chrono::system_clock::now().time_since_epoch();
+      auto res = overview_of(all, newcomers_in(*cluster));
+      res.facts.push_back({"cluster", name});
+      add_cluster_state(res, *cluster, now / std::chrono::milliseconds{1});
+      return res;
     };
     gather(of, std::move(part), health, merge, answer);
   };

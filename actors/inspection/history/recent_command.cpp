@@ -11,7 +11,7 @@ namespace jindou::actors::inspection {
 
 namespace {
 
-table recent_rows(node_id node, bool actions) {
+table recent_rows(const node_parts& of, bool actions) {
   table res;
   res.columns = {{"node", kind::number},
                  {"at", kind::time},
@@ -20,9 +20,16 @@ table recent_rows(node_id node, bool actions) {
                  {"event"},
                  {"who"},
                  {"text"}};
-  for (const auto& x : recent_lines(actions))
-    res.rows.push_back({std::to_string(node), std::to_string(x.at_ms),
-                        std::to_string(x.no), x.level, x.event, x.who, x.text});
+  const auto node = std::to_string(of.node);
+  if (!actions) {
+    for (const auto& x : recent_warnings())
+      res.rows.push_back({node, std::to_string(x.at_ms), std::to_string(x.no),
+                          x.level, x.event, "", x.text});
+  } else if (of.actions) {
+    for (const auto& x : of.actions->list())
+      res.rows.push_back({node, std::to_string(x.at_ms), std::to_string(x.no),
+                          "info", x.event, x.who, x.text});
+  }
   return res;
 }
 
@@ -47,7 +54,7 @@ void add_recent_command(registry& to, const node_parts& of) {
       return answer->answer(
         ended(outcome::usage, "usage: recent warnings|actions"));
     answer_dated_page(
-      of, asked, [&] { return recent_rows(of.node, actions); }, answer);
+      of, asked, [&] { return recent_rows(of, actions); }, answer);
   };
   to.add(std::move(x));
 }

@@ -20,25 +20,6 @@ bool quotes_configuration(std::string_view event) {
          || event == "option-doubtful";
 }
 
-/// Moves the caller of an admin action from the text to `who`.
-void extract_caller(recent_line& x) {
-  constexpr std::string_view shell = "admin command from ";
-  constexpr std::string_view http = "admin request: ";
-  if (x.text.starts_with(http)) {
-    x.text.erase(0, http.size());
-    const auto begin = x.text.rfind(", token \"");
-    const auto end = x.text.rfind(", status ");
-    if (end != x.text.npos && begin < end) {
-      x.who = x.text.substr(begin + 2, end - begin - 2);
-      x.text.erase(begin, end - begin);
-    }
-  } else if (const auto end = x.text.find(": ");
-             x.text.starts_with(shell) && end != x.text.npos) {
-    x.who = x.text.substr(shell.size(), end - shell.size());
-    x.text.erase(0, end + 2);
-  }
-}
-
 class recent_sink final : public spdlog::sinks::sink {
 public:
   void log(const spdlog::details::log_msg& x) override {
@@ -62,9 +43,9 @@ public:
     // nop
   }
 
-  std::deque<recent_line> lines(bool actions) {
+  std::deque<recent_line> lines() {
     const std::lock_guard guard{mutex_};
-    return kept_.lines(actions);
+    return kept_.lines();
   }
 
 private:
@@ -87,30 +68,24 @@ void recent_log::add(std::int64_t at_ms, std::string_view level,
     event = message.substr(1, end - 1);
     message.remove_prefix(end + 2);
   }
-  const auto is_action = event == "shell-operates" || event == "http-operates";
-  if (!is_action && level == "info")
-    return;
   if (quotes_configuration(event))
     message = "The text is only in the log, because it can quote the "
               "configuration.";
-  auto& to = is_action ? actions_ : warnings_;
-  if (to.size() == lines_max)
-    to.pop_front();
-  to.push_back({at_ms, ++last_no_, std::string{level}, std::string{event}, "",
-                std::string{message.substr(0, text_bytes_max)}});
-  if (is_action)
-    extract_caller(to.back());
+  if (lines_.size() == lines_max)
+    lines_.pop_front();
+  lines_.push_back({at_ms, ++last_no_, std::string{level}, std::string{event},
+                    std::string{message.substr(0, text_bytes_max)}});
 }
 
 void keep_recent_lines() {
-  sink_of_process()->set_level(spdlog::level::info);
+  sink_of_process()->set_level(spdlog::level::warn);
   spdlog::apply_all([](const std::shared_ptr<spdlog::logger>& x) {
     x->sinks().push_back(sink_of_process());
   });
 }
 
-std::deque<recent_line> recent_lines(bool actions) {
-  return sink_of_process()->lines(actions);
+std::deque<recent_line> recent_warnings() {
+  return sink_of_process()->lines();
 }
 
 } // namespace jindou::actors::inspection

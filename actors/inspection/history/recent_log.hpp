@@ -13,28 +13,27 @@ struct recent_line {
   std::int64_t at_ms = 0;
   /// Counts the lines that this process has kept.
   std::uint64_t no = 0;
-  std::string level, event, who, text;
+  std::string level, event, text;
 };
 
-/// Keeps the last warnings and errors, and the last admin actions. Each kind
-/// has its own list, so that many warnings do not displace an action. Pure.
+/// Keeps the last warnings and errors. Pure.
 class recent_log {
 public:
   static constexpr std::size_t lines_max = 500;
   static constexpr std::size_t text_bytes_max = 700;
 
-  /// Keeps `message` if it is an admin action, or if `level` is not "info".
+  /// Keeps `message`, and drops the oldest line beyond the limit.
   /// Shape: `message` is `[event-id] text`.
   void add(std::int64_t at_ms, std::string_view level,
            std::string_view message);
 
-  /// Returns the actions or the warnings, oldest first.
-  const std::deque<recent_line>& lines(bool actions) const {
-    return actions ? actions_ : warnings_;
+  /// Returns the lines, oldest first.
+  const std::deque<recent_line>& lines() const {
+    return lines_;
   }
 
 private:
-  std::deque<recent_line> warnings_, actions_;
+  std::deque<recent_line> lines_;
   std::uint64_t last_no_ = 0;
 };
 
@@ -43,6 +42,6 @@ private:
 void keep_recent_lines();
 
 /// Returns a copy of the lines that were kept. Any thread may call it.
-std::deque<recent_line> recent_lines(bool actions);
+std::deque<recent_line> recent_warnings();
 
 } // namespace jindou::actors::inspection

@@ -1,5 +1,6 @@
 #include "actors/inspection/port/dispatcher.hpp"
 
+#include "actors/inspection/history/action_list.hpp"
 #include "actors/log.hpp"
 
 #include <openssl/crypto.h>
@@ -100,17 +101,20 @@ std::string command_for_log(const request& x) {
 
 /// Writes an audit line for an admin command. The function uses its own copy of
 /// the logger, so that no log level setting can suppress the line.
-void audit(const request& x) {
+void audit(const request& x, admin_actions* list) {
+  const auto text = command_for_log(x);
   auto to = log().clone(log().name());
   to->set_level(spdlog::level::info);
-  to->info("[shell-operates] admin command from {}: {}", x.who,
-           command_for_log(x));
+  to->info("[shell-operates] admin command from {}: {}", x.who, text);
+  if (list != nullptr)
+    list->add({"shell-operates", x.who, text, x.command, named_in(x)});
 }
 
 } // namespace
 
-dispatcher::dispatcher(registry commands, secrets keys)
-    : commands_(std::move(commands)) {
+dispatcher::dispatcher(registry commands, secrets keys,
+                       std::shared_ptr<admin_actions> actions)
+    : commands_(std::move(commands)), actions_(std::move(actions)) {
   replace_keys(std::move(keys));
 }
 
@@ -198,7 +202,7 @@ void dispatcher::run(const question& x, role as, const request_timing& now,
   asked->later = now.later;
   asked->loop = now.loop;
   if (operates)
-    audit(*asked);
+    audit(*asked, actions_.get());
   auto back = arranged(*asked, answer);
   try {
     found->run(*asked, back);

@@ -2,6 +2,7 @@
 
 #include "actors/inspection/port/envelope.hpp"
 #include "actors/inspection/shell_command.hpp"
+#include "actors/recording/admin_action.hpp"
 #include "messages/basics/reply.hpp"
 
 #include <atomic>
@@ -32,7 +33,9 @@ struct request_timing {
 /// neither the network nor a clock.
 class dispatcher {
 public:
-  dispatcher(registry commands, secrets keys);
+  /// Admin commands are added to `actions`, unless that is null.
+  dispatcher(registry commands, secrets keys,
+             std::shared_ptr<admin_actions> actions = nullptr);
 
   /// Handles one JSON-encoded request from a shell. Replies exactly once with a
   /// JSON-encoded `table`, either immediately or later from any thread.
@@ -58,6 +61,7 @@ private:
            const reply_ptr<table>& answer) const;
 
   registry commands_;
+  std::shared_ptr<admin_actions> actions_;
   std::shared_ptr<std::atomic<std::shared_ptr<const secrets>>> keys_
     = std::make_shared<std::atomic<std::shared_ptr<const secrets>>>();
 };

@@ -14,26 +14,10 @@ bool has_pages(browse::subject x) {
   return x != browse::subject::user && x != browse::subject::channel;
 }
 
-/// Adds the facts that all responses end with.
-table with_page_facts(table x, const browsed& found, bool paged, bool stale) {
-  if (paged)
-    x.facts.push_back({"next", found.next ? cursor_text(*found.next) : ""});
-  if (found.next)
-    x.notes.emplace_back(
-      "More rows follow. Pass the value of `next` as --after to see them.");
-  add_stale_fact(x, stale || found.partial);
-  if (found.partial)
-    x.notes.emplace_back("The data of a corrupt group is missing. See `raft`.");
-  // Dropping or moving a row would make the cursor wrong.
-  x.arranged = true;
-  x.total = x.rows.size();
-  return x;
-}
-
 /// Returns an error message, or an empty string if the options are valid.
 std::string read_page_options(const request& asked, browse& to) {
   if (!asked.sort.empty())
-    return "--sort is not possible, because stored data is listed by its id";
+    return "--sort is not possible, because stored data has a fixed order";
   to.limit = asked.limit;
   const auto after = asked.options.find(after_option.name);
   if (after == asked.options.end())
@@ -54,6 +38,23 @@ void add_stale_fact(table& to, bool stale) {
                           "recent changes may be missing. See `raft`.");
 }
 
+void add_next_fact(table& to, const std::string& cursor) {
+  to.facts.push_back({"next", cursor});
+  if (!cursor.empty())
+    to.notes.emplace_back(
+      "More rows follow. Pass the value of `next` as --after to see them.");
+}
+
+table with_read_facts(table x, const browsed& found, bool stale) {
+  add_stale_fact(x, stale || found.partial);
+  if (found.partial)
+    x.notes.emplace_back("The data of a corrupt group is missing. See `raft`.");
+  // Dropping or moving a row would make the cursor wrong.
+  x.arranged = true;
+  x.total = x.rows.size();
+  return x;
+}
+
 table failed_read(errc why) {
   if (why == errc::busy)
     return ended(outcome::failed, "the node is busy. Try again later.");
@@ -70,8 +71,10 @@ waiting<table> browse_table(shell_call& call, browse query, browsed_view view) {
   const auto found = co_await call.read(query);
   if (!found)
     co_return failed_read(found.error());
-  co_return with_page_facts(view(*found), *found, has_pages(query.what),
-                            call.stale());
+  auto res = view(*found);
+  if (const auto& next = found->next; has_pages(query.what))
+    add_next_fact(res, next ? cursor_text(*next) : "");
+  co_return with_read_facts(std::move(res), *found, call.stale());
 }
 
 std::string cursor_text(const browse_cursor& x) {

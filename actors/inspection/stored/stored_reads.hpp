@@ -15,6 +15,12 @@ namespace jindou::actors::inspection {
 /// Adds the fact `stale`, and a note if it is true.
 void add_stale_fact(table& to, bool stale);
 
+/// Adds the fact `next`. `cursor` is empty on the last page.
+void add_next_fact(table& to, const std::string& cursor);
+
+/// Adds the facts that all responses end with, and fixes the order of the rows.
+table with_read_facts(table x, const browsed& found, bool stale);
+
 /// Returns the response for a read of the store that has failed.
 table failed_read(errc why);
 

@@ -2,7 +2,7 @@
 #include "actors/inspection/commands/member_commands.hpp"
 #include "actors/inspection/stored/stored_commands.hpp"
 #include "actors/inspection/stored/stored_reads.hpp"
-#include "messages/basics/channel_id.hpp"
+#include "actors/inspection/stored/user_conversations.hpp"
 
 #include <algorithm>
 #include <array>
@@ -77,32 +77,6 @@ table devices_table(const std::string& uid, const browsed& found,
   return res;
 }
 
-table conversations_table(const std::string& uid, const browsed& found) {
-  auto res = table_about_user(uid, found);
-  res.columns = {{"channel"},
-                 {"id"},
-                 {"type", kind::number},
-                 {"peer"},
-                 {"kind"},
-                 {"unread", kind::number},
-                 {"read_to", kind::number},
-                 {"deleted_to", kind::number},
-                 {"last_seq", kind::number},
-                 {"updated", kind::time}};
-  for (const auto& x : found.conversations) {
-    const auto& key = x.view.channel;
-    const auto peer = peer_channel_id(key, uid);
-    res.rows.push_back(
-      {spell(key), key.id, std::to_string(key.type),
-       std::string{without_command_suffix(peer)},
-       x.kind == command::conversation_kind::chat ? "chat" : "command",
-       std::to_string(x.unread), std::to_string(x.view.read_to),
-       std::to_string(x.view.deleted_at), std::to_string(x.last_seq),
-       unless_zero(x.view.updated)});
-  }
-  return res;
-}
-
 waiting<table> show_stored_user(shell_call& call) {
   const auto& words = call.asked.arguments;
   const std::string uid{read_uid(words[0])};
@@ -112,18 +86,16 @@ waiting<table> show_stored_user(shell_call& call) {
   if (!part.empty() && part != "devices" && part != "conversations")
     co_return ended(outcome::usage,
                     "expected `devices` or `conversations` after the uid");
+  if (part == "conversations")
+    co_return co_await list_conversations(call, uid);
   const auto view = [&](const browsed& found) {
-    if (part == "conversations")
-      return conversations_table(uid, found);
     const auto sessions = call.of.online.devices(uid);
     if (part == "devices")
       return devices_table(uid, found, sessions);
     return account_table(uid, found, call.of.is_system_account(uid),
                          sessions.size());
   };
-  const auto what = part == "conversations" ? browse::subject::conversations
-                                            : browse::subject::user;
-  const browse query{what, {0, uid}};
+  const browse query{browse::subject::user, {0, uid}};
   co_return co_await browse_table(call, query, view);
 }
 

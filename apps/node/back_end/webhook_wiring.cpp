@@ -5,6 +5,7 @@
 #include "actors/http/webhooks/log_positions.hpp"
 #include "actors/http/webhooks/reporter.hpp"
 #include "actors/http/webhooks/veto_hook.hpp"
+#include "actors/inspection/alerts/webhook_view.hpp"
 #include "actors/node_api/call_loop.hpp"
 #include "actors/presence/presence_service.hpp"
 #include "actors/steady_ms.hpp"
@@ -140,8 +141,9 @@ hook_positions_of(const back_end::parts& of,
 
 /// Registers the backlog gauges of the webhooks. `of` is a weak pointer because
 /// `hook_health` holds the metrics, so a shared pointer would form a cycle.
-void add_webhook_gauges(metrics& to,
-                        const std::weak_ptr<webhooks::hook_health>& of) {
+void add_webhook_gauges(
+  metrics& to, const std::weak_ptr<webhooks::hook_health>& of,
+  const std::shared_ptr<std::atomic<std::size_t>>& skipped) {
   using backlog = actors::webhook_backlog;
   auto add = [&](const char* name, const char* help, double (*read)(backlog)) {
     for (auto which :
@@ -167,6 +169,11 @@ void add_webhook_gauges(metrics& to,
       "end did not accept an earlier one. The label event is the webhook, "
       "such as msg.notify.",
       [](backlog x) { return static_cast<double>(x.channels_held); });
+  to.gauge(
+    "jindou_webhook_skipped_messages",
+    "Number of messages that msg.notify has skipped, and that were neither "
+    "sent again nor dropped. All nodes of a cluster report the same messages.",
+    "", [skipped] { return static_cast<double>(*skipped); });
 }
 
 } // namespace
@@ -183,7 +190,7 @@ result<void, start_error> back_end::open(const parts& of) {
     return start_error{
       .text = "timeout while reading the webhook positions from the store"};
   health_ = std::make_shared<webhooks::hook_health>(*all, of.stats);
-  add_webhook_gauges(*of.stats, health_);
+  add_webhook_gauges(*of.stats, health_, skipped_);
   if (of.config->node.receive_move)
     return {};
   if (!all->has(hook::online_status))
@@ -270,6 +277,17 @@ void back_end::attach(actors::channel_services& to) const {
 }
 
 void back_end::attach(actors::inspection::watch& to) const {
+  // The rules must not wait for the store, so each evaluation requests the list
+  // for the next one.
+  if (auto ask = skipped_commands())
+    to.add_rules([ask, count = skipped_] {
+      using report = actors::skipped_report;
+      ask({.answer = make_reply<report>([count](const result<report>& x) {
+             if (x)
+               *count = x->messages.size();
+           })});
+      return actors::inspection::skipped_alerts(*count);
+    });
   to.look_at([of = health_] { return of->states(); });
 }
 

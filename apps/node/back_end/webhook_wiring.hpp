@@ -9,6 +9,7 @@
 #include "messages/raft/raft_snapshot.hpp"
 #include "storage/store_health.hpp"
 
+#include <atomic>
 #include <chrono>
 #include <memory>
 
@@ -87,6 +88,9 @@ private:
   std::shared_ptr<actors::webhooks::hook_health> health_;
   std::unique_ptr<actors::webhooks::http_client> client_;
   std::unique_ptr<actors::webhooks::reporter> reporter_;
+  /// The length of the list of skipped messages, as it was last read.
+  std::shared_ptr<std::atomic<std::size_t>> skipped_
+    = std::make_shared<std::atomic<std::size_t>>(0);
   actors::veto_fun veto_;
   bool uses_tls_ = false;
 };

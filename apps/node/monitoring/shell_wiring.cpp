@@ -134,6 +134,7 @@ inspection::node_parts node::impl::node_parts_of() {
   if (search_)
     x.search = [this] { return search_->status(); };
   x.skipped = back_end_.skipped_commands();
+  x.actions = actions_;
   x.watching = watch_;
   x.ask_status = status_function(*system_);
   add_replica_parts(x, *replicas_);
@@ -163,7 +164,7 @@ void node::impl::open_shell_port() {
   if (!secrets)
     return closed(secrets.error().text);
   inspection::dispatcher commands{inspection::all_commands(node_parts_of()),
-                                  *secrets};
+                                  *secrets, actions_};
   if (auto to = configs::parse_address(config_->inspection.addr)) {
     auto port = inspection::shell_port::open(
       {.ip = to->ip,

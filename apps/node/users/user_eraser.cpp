@@ -307,6 +307,8 @@ user_eraser::stepped user_eraser::confirm(const erasure_job& job,
   if (options_.health->erased_to_ms <= mine.applied_ms
       || options_.health->search_erased_to_ms <= mine.applied_ms)
     return no_job_work;
+  if (options_.actions && !options_.actions->erase_user(job.key))
+    return no_job_work;
   erase_events(job, mine); // Closing the user's connections has added some.
   return write(job, {job.confirmation(options_.own_id)});
 }

@@ -3,6 +3,7 @@
 #include "actors/node_api/node_call.hpp"
 #include "actors/presence/online_users.hpp"
 #include "actors/recording/user_history.hpp"
+#include "actors/recording/admin_action.hpp"
 #include "cluster/host_port.hpp"
 #include "messages/metrics/metrics.hpp"
 #include "messages/options.hpp"
@@ -25,6 +26,8 @@ struct user_task_options {
   /// Null on a single node.
   std::shared_ptr<cluster::host_port> cluster;
   actors::user_history_ptr user_events;
+  /// It can be null.
+  std::shared_ptr<actors::admin_actions> actions = {};
 
   /// The data groups are numbered from 1 to this.
   group_id groups() const {

@@ -11,7 +11,8 @@ namespace jindou::app {
 result<void, start_error> node::impl::start_user_tasks() {
   auto tasks = user_tasks::start(
     {config_, *port_, stats_, replicas_->shared_health(), online_,
-     replicas_->node(), peers_ ? replicas_->host() : nullptr, user_events_});
+     replicas_->node(), peers_ ? replicas_->host() : nullptr, user_events_,
+     actions_});
   if (!tasks)
     return store_fault(config_->node.data_dir, tasks.error());
   user_tasks_ = *std::move(tasks);

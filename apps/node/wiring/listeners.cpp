@@ -212,6 +212,7 @@ actors::http::http_options node::impl::http_options_of() {
   std::tie(x.api_address, x.api_port) = std::tie(api->ip, api->port);
   std::tie(x.monitor_address, x.monitor_port)
     = std::tie(monitor->ip, monitor->port);
+  x.actions = actions_;
   x.cluster_id = replicas_->first_handshake().cluster_id;
   x.restored_at_ns
     = static_cast<std::int64_t>(replicas_->lineage().restored_at) * 1'000'000;

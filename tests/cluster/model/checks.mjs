@@ -225,6 +225,7 @@ export class Checker {
     // Data moves from a WAL to its database, so the WAL is read first.
     return new Set(readdirSync(dataFolder, { withFileTypes: true })
       .filter((x) => x.isFile() && x.name.startsWith(prefix))
+      .filter((x) => x.name !== 'admin-actions.new') // It is about to be renamed.
       .map((x) => x.name).sort().reverse()
       .flatMap((x) => findIn(readFileSync(join(dataFolder, x), 'latin1'))));
   }

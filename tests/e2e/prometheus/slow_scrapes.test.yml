@@ -56,6 +56,8 @@ tests:
         values: 3x20
       - series: jindou_clock_ahead{instance="n1"}
         values: 1x20
+      - series: jindou_webhook_skipped_messages{instance="n1"}
+        values: 1x20
       - series: jindou_webhook_lag_seconds{instance="n1"}
         values: 61x20
       - series: jindou_webhook_notify_dropped_total{instance="n1"}
@@ -93,3 +95,4 @@ tests:
           - {labels: '{alertname="JindouClockAhead"}', value: 1}
           - {labels: '{alertname="JindouWebhookLagging"}', value: 1}
           - {labels: '{alertname="JindouWebhookLosing"}', value: 1}
+          - {labels: '{alertname="JindouWebhookSkipped"}', value: 1}

@@ -72,6 +72,20 @@ test('shows a user and a channel, but no token', async () => {
   ann.socket.destroy();
 });
 
+test('more than 5,000 conversations are listed by channel', async () => {
+  const conversations = Array.from({ length: 5_001 }, (_, i) =>
+    ({ uid: 'busy', channel_id: `c${1_000 + i}`, channel_type: 2 }));
+  const line = 'user busy conversations --limit 1';
+  await c.node(1).must('/import/conversations', { conversations });
+  const first = await look(line);
+  const second = await look(`${line} --after ${first.next}`);
+  assert.deepEqual([first.order, first.rows[0].id, second.rows[0].id],
+    ['channel', 'c1000', 'c1001']);
+  await c.node(1).must('/import/conversations_remove',
+    { conversations: conversations.slice(-1) });
+  assert.equal((await look(line)).order, 'last_message');
+});
+
 test('a ban acts on all nodes and keeps the other flags', async () => {
   await c.node(1).must('/channel/info',
     { channel_id: 'u1', channel_type: 1, send_ban: 1 });

@@ -40,6 +40,8 @@ TEST(shell_view_test, escapes_control_characters) {
   EXPECT_EQ(for_people("a\x1b[2Jb\n", kind::text), "a\\x1b[2Jb\\x0a");
   EXPECT_EQ(harmless("\xc2\x9b"), "\\x9b");
   EXPECT_EQ(harmless("用户 é"), "用户 é");
+  EXPECT_EQ(harmless("a\u200b\u3164\U000e0041\xff "),
+            R"(a\u{200b}\u{3164}\u{e0041}\xff\x20)");
 }
 
 TEST(shell_view_test, aligns_columns_and_says_how_many_rows_there_are) {

@@ -70,6 +70,7 @@ auto put_policy(http_call& call, const policy_request& x) {
                       x.policy->age_s_max, x.policy->count_max)
         : "clear the retention policy of ";
   call.order += scope_in_words(x.of);
+  call.order_names = {x.of};
   const command::any put{
     command::control_put{policy_name(x.of), policy_value(x.policy)}};
   proposal_list all;
@@ -99,6 +100,7 @@ waiting<result<std::string>> show_policy(http_call& call, policy_request x) {
 
 auto purge_channel(http_call& call, const channel_key& x) {
   call.order = "purge " + scope_in_words(x);
+  call.order_names = {x};
   proposal_list all;
   auto purge = [&](const channel_key& channel) {
     all.add(channel, command::messages_hide{channel, 0, {}});

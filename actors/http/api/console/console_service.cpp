@@ -272,6 +272,7 @@ private:
       .text("csrf", x.csrf_token)
       .number("expires", static_cast<std::uint64_t>(expires))
       .number("node", options_.own_id)
+      .text("cluster", options_.cluster_id)
       .json("payloads", payloads ? "true" : "false");
     return console_answer(200, out.end());
   }

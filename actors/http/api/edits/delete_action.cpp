@@ -157,6 +157,7 @@ delete_messages(http_call& call, delete_request request) {
       = need_level_of(call, command::op::messages_delete, "deleting a message");
       !ready)
     co_return ready.error();
+  call.order_is_routine = true;
   call.order = fmt::format("delete messages of channel {} (type {})",
                            channel.id, channel.type);
   auto commands = co_await prepare_deletion(call, request);

@@ -29,13 +29,20 @@ std::string accounts_in_words(const account_uids& uids) {
            : first + " and " + std::to_string(uids.size() - 1) + " more";
 }
 
+void describe_account_order(http_call& call, const char* verb,
+                            const account_uids& uids) {
+  call.order = verb + accounts_in_words(uids);
+  if (!uids.empty())
+    call.order_names = {{channel_type::person, uids.front()}};
+}
+
 auto add_accounts(http_call& call, const account_uids& uids) {
-  call.order = "add " + accounts_in_words(uids);
+  describe_account_order(call, "add ", uids);
   return carry_out(call, add_order(system_accounts::kept_in(), kept_as, uids));
 }
 
 auto remove_accounts(http_call& call, const account_uids& uids) {
-  call.order = "remove " + accounts_in_words(uids);
+  describe_account_order(call, "remove ", uids);
   return carry_out(call,
                    remove_order(system_accounts::kept_in(), kept_as, uids));
 }

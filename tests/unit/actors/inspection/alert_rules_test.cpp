@@ -1,3 +1,4 @@
+#include "actors/inspection/alerts/advice.hpp"
 #include "actors/inspection/alerts/alert_rules.hpp"
 #include "actors/inspection/alerts/setup_alerts.hpp"
 #include "actors/inspection/alerts/webhook_view.hpp"
@@ -165,12 +166,16 @@ TEST(alert_rules_test, names_its_rules_as_the_file_for_prometheus_does) {
                       .profile = std::make_shared<member_profile>(
                         member_profile{{{"a", "", 2}}})}};
   ours.emplace(differing_options(unequal).at(0).rule);
+  EXPECT_TRUE(skipped_alerts(0).empty());
+  ours.emplace(skipped_alerts(1).at(0).rule);
+  std::erase_if(ours,
+                [](const auto& rule) { return advice_for(rule).empty(); });
   std::set<std::string> theirs;
   std::ifstream in{JINDOU_SOURCE_DIR "/configs/alerts.rules.yml"};
   for (std::string line; std::getline(in, line);)
     if (auto at = line.find("alert: "); at != line.npos)
       theirs.insert(line.substr(at + 7));
-  EXPECT_EQ(ours.size(), 22u);
+  EXPECT_EQ(ours.size(), 23u);
   EXPECT_EQ(theirs.erase("JindouNodeDown"), 1U); // A node cannot raise it.
   EXPECT_EQ(ours, theirs);
 }

@@ -72,9 +72,9 @@ TEST_F(member_commands_test, lists_members_with_the_progress_of_their_jobs) {
     auto rows = ask(line).rows;
     ASSERT_EQ(rows.size(), 3u);
     EXPECT_EQ(rows[0], (row{"1", "127.0.0.1:5401", "active", "yes", "2", "", "",
-                            "", ""}));
+                            "", "", ""}));
     EXPECT_EQ(rows[2], (row{"3", "127.0.0.1:5403", "joining", "yes", "2", "1",
-                            "900", "30", "the disk is full"}));
+                            "900", "30", "the disk is full", "add"}));
   }
 }
 

@@ -81,6 +81,35 @@ TEST(overview_test, only_warns_of_a_new_member_that_has_not_started) {
             "critical");
 }
 
+TEST(overview_test, groups_the_alerts_of_all_nodes_and_advises_once) {
+  std::vector all{health_at(1, "ready"), health_at(2, "ready")};
+  all[0].said.rows = all[1].said.rows
+    = {{"1", "JindouClockAhead", "", ""}, {"1", "OfANewerRelease", "", ""}};
+  const auto x = overview_of(all);
+  EXPECT_EQ(joined_cells(x, 1), (row_texts{"1", "2", "1", "2"}));
+  EXPECT_EQ(
+    x.notes,
+    row_texts{
+      "JindouClockAhead: Fix the time synchronisation of that machine."});
+}
+
+TEST(overview_test, shows_the_last_contact_a_replacement_and_an_upgrade) {
+  auto cluster = test::fake_cluster();
+  for (auto& group : cluster.groups) {
+    group.peers[0].age_ms = -1;
+    group.peers[1].age_ms = 300;
+  }
+  cluster.members[2].listed.state = member_state::awaited;
+  cluster.members[2].listed.replacing = true;
+  auto x = overview_of({unlinked(2), unlinked(3)});
+  add_cluster_state(x, cluster, 1'000);
+  EXPECT_EQ(joined_cells(x, 7),
+            (row_texts{"2 critical NodeSilent node 2  127.0.0.1:5402",
+                       "3 critical NodeSilent node 3 700 127.0.0.1:5403"}));
+  EXPECT_EQ(fact_in(x, "changes"), "replace node 3");
+  EXPECT_TRUE(fact_in(x, "upgrade").starts_with("Run `upgrade finalize`"));
+}
+
 TEST(merged_nodes_test, matches_columns_by_name_and_adds_up_counts) {
   std::vector<node_answer> all{{1, {}}, {2, {}}, unlinked(3)};
   all[0].said.facts = all[1].said.facts = {{"lost", "2", kind::number}};
@@ -159,30 +188,20 @@ TEST(dated_page_test, returns_each_row_of_all_nodes_once_and_newest_first) {
   EXPECT_EQ(dated_page(nodes[0], "x", 1).end, outcome::usage);
 }
 
-TEST(recent_log_test, keeps_actions_through_a_flood_of_warnings) {
+TEST(recent_log_test, limits_the_number_and_size_of_lines) {
   recent_log x;
-  x.add(1, "info", "[shell-operates] admin command from eve at ::1: kick a: b");
-  x.add(2, "info",
-        "[http-operates] admin request: purge, token \"ops\", status 200");
   for (std::size_t i = 0; i < 2 * recent_log::lines_max; ++i)
     x.add(3, "warning", "[odd] " + std::string(5'000, 'x'));
-  x.add(4, "info", "[node-ready] fine");
-  ASSERT_EQ(x.lines(false).size(), recent_log::lines_max);
-  EXPECT_EQ(x.lines(false).back().event, "odd");
-  EXPECT_EQ(x.lines(false).back().text.size(), recent_log::text_bytes_max);
-  const auto& actions = x.lines(true);
-  ASSERT_EQ(actions.size(), 2u);
-  EXPECT_EQ(actions[0].who, "eve at ::1");
-  EXPECT_EQ(actions[0].text, "kick a: b");
-  EXPECT_EQ(actions[1].who, "token \"ops\"");
-  EXPECT_EQ(actions[1].text, "purge, status 200");
+  ASSERT_EQ(x.lines().size(), recent_log::lines_max);
+  EXPECT_EQ(x.lines().back().event, "odd");
+  EXPECT_EQ(x.lines().back().text.size(), recent_log::text_bytes_max);
 }
 
 TEST(recent_log_test, keeps_no_text_that_can_quote_the_configuration) {
   recent_log x;
   x.add(1, "error", "[node-reload-failed] unknown key s3cret");
-  EXPECT_EQ(x.lines(false).at(0).event, "node-reload-failed");
-  EXPECT_EQ(x.lines(false).at(0).text.find("s3cret"), std::string::npos);
+  EXPECT_EQ(x.lines().at(0).event, "node-reload-failed");
+  EXPECT_EQ(x.lines().at(0).text.find("s3cret"), std::string::npos);
 }
 
 } // namespace
