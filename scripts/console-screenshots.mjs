@@ -138,6 +138,7 @@ const usualPages = (seq) => [
   ['overview', 'overview', { since: '5m' }],
   ['pools', 'pools', { pool: 'channel' }],
   ['actor', 'actor', { name: 'user:alice' }],
+  ['connections', 'connections'],
   ['users', 'users'],
   ['confirm', 'user', { uid: 'bob' }, (x) => x.click('#connections .action')],
   ['user', 'user', { uid: 'alice' }, watch],

@@ -7,6 +7,7 @@ export interface Session {
   role: 'look' | 'operate';
   csrf: string;
   node: number;
+  cluster: string;
   payloads: boolean;
 }
 

@@ -3,6 +3,7 @@ import type { ComponentType } from 'preact';
 import { useEffect, useErrorBoundary, useRef } from 'preact/hooks';
 
 import { asFailure } from '../api/http';
+import { WatchOverview } from '../api/overview';
 import { login, type Session } from '../api/session';
 import { ActorPage } from '../pages/pools/actor';
 import { ChannelPage } from '../pages/channels/channel';
@@ -10,6 +11,7 @@ import { ChannelsPage } from '../pages/channels/channels';
 import { ClusterPage } from '../pages/cluster/cluster';
 import { GroupPage } from '../pages/cluster/group';
 import { NodePage } from '../pages/cluster/node';
+import { ConnectionsPage } from '../pages/connections/connections';
 import { MessagePage } from '../pages/messages/message';
 import { MessagesPage } from '../pages/messages/messages';
 import { OperationsPage } from '../pages/operations/operations';
@@ -19,9 +21,11 @@ import { PoolsPage } from '../pages/pools/pools';
 import { SearchPage } from '../pages/search';
 import { UserPage } from '../pages/users/user';
 import { UsersPage } from '../pages/users/users';
+import { Heading } from '../parts/heading';
 import { Icon } from '../parts/icon';
-import { Empty, FailureText, Loading } from '../parts/panel';
+import { FailureText, Loading } from '../parts/panel';
 import { useStore } from '../store';
+import { zoneAt } from '../text/format';
 import { language, t } from '../text/language';
 import { Confirmation } from './confirm';
 import { LoginPage } from './login';
@@ -30,8 +34,9 @@ import { theme } from './theme';
 import { Toast } from './toast';
 import { TopBar } from './top_bar';
 
-const sections
-  = ['overview', 'pools', 'users', 'channels', 'messages', 'cluster', 'operations'] as const;
+const sections = [
+  'overview', 'pools', 'connections', 'users', 'channels', 'messages', 'cluster', 'operations',
+] as const;
 
 /** The component of each page, and the entry of the menu that it belongs to. */
 const pages: Record<PageName, [ComponentType<Params>, typeof sections[number]?]> = {
@@ -39,6 +44,7 @@ const pages: Record<PageName, [ComponentType<Params>, typeof sections[number]?]>
   rejections: [RejectionsPage, 'overview'],
   pools: [PoolsPage, 'pools'],
   actor: [ActorPage, 'pools'],
+  connections: [ConnectionsPage, 'connections'],
   users: [UsersPage, 'users'],
   user: [UserPage, 'users'],
   channels: [ChannelsPage, 'channels'],
@@ -61,7 +67,7 @@ function Page({ page, params }: Route) {
   if (error)
     return <p class="outcome bad" role="alert"><FailureText failure={asFailure(error)} /></p>;
   if (!page)
-    return <Empty text={t('noSuchPage')} />;
+    return <Heading title={t('noSuchPage')} />;
   const [Content] = pages[page];
   return <Content {...params} />;
 }
@@ -71,7 +77,7 @@ function Frame({ session }: { session: Session }) {
   const main = useRef<HTMLElement>(null);
   const subject = subjectOf(current);
   const section = current.page && pages[current.page][1];
-  const title = `${t(section ?? 'search')} · jindou`;
+  const title = `${t(section ?? 'search')} · ${session.cluster} · jindou`;
   useEffect(() => {
     document.title = title;
   }, [title]);
@@ -93,6 +99,7 @@ function Frame({ session }: { session: Session }) {
         <a class="served" href={href('node', { id: String(session.node) })}>
           <Icon name="node" />{t('servedBy', session.node)}
         </a>
+        <p class="zone">{t('timesIn', zoneAt(Date.now()))}</p>
       </aside>
       <TopBar session={session} />
       <main ref={main} tabIndex={-1}><Page key={subject} {...current} /></main>
@@ -108,5 +115,7 @@ export function App() {
   const now = useStore(login);
   if (now.state === 'checking')
     return <Loading />;
-  return now.state === 'in' ? <Frame session={now.session} /> : <LoginPage why={now.why} />;
+  return now.state === 'in'
+    ? <WatchOverview><Frame session={now.session} /></WatchOverview>
+    : <LoginPage why={now.why} />;
 }

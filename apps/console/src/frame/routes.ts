@@ -4,12 +4,12 @@ import { Store } from '../store';
 
 export const pageNames = [
   'overview', 'pools', 'actor', 'users', 'user', 'channels', 'channel', 'messages', 'message',
-  'cluster', 'node', 'group', 'operations', 'search', 'rejections',
+  'cluster', 'node', 'group', 'operations', 'search', 'rejections', 'connections',
 ] as const;
 
 const paramNames = [
   'uid', 'name', 'id', 'channel', 'seq', 'text', 'to', 'node', 'pool', 'sort', 'since', 'tab',
-  'prefix', 'type', 'filter', 'after',
+  'prefix', 'type', 'filter', 'after', 'user', 'device', 'address', 'flag', 'idle',
 ] as const;
 
 export type PageName = typeof pageNames[number];

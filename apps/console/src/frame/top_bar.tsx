@@ -1,11 +1,13 @@
-// The search box and the controls of the session.
+// The cluster's name and alerts, the search box and the controls of the session.
 import { useEffect, useRef } from 'preact/hooks';
 
 import { asFailure } from '../api/http';
+import { useOverview } from '../api/overview';
 import { logOut, type Session } from '../api/session';
 import { Badge } from '../parts/badge';
 import { Icon } from '../parts/icon';
 import { FailureText } from '../parts/panel';
+import { Text } from '../parts/text';
 import { t } from '../text/language';
 import { go, href } from './routes';
 import { Switches } from './switches';
@@ -39,10 +41,28 @@ function SearchBox() {
   );
 }
 
+function AlertBadge() {
+  const { answer, tone, count } = useOverview();
+  if (!answer.table && !answer.failure)
+    return null;
+  const known = count === 0 ? t('noAlerts') : t('problemCount', count);
+  return (
+    <a id="alerts" class={`badge ${tone}`} href={href('overview')}>
+      <Icon name={tone} />{tone === 'plain' ? t('alertsUnknown') : known}
+    </a>
+  );
+}
+
 export function TopBar({ session }: { session: Session }) {
   const leave = () => logOut().catch((e) => toast('bad', <FailureText failure={asFailure(e)} />));
   return (
     <header class="top">
+      <div class="identity">
+        <a id="cluster-name" href={href('cluster')} title={`${t('cluster')} ${session.cluster}`}>
+          <Icon name="cluster" /><Text value={session.cluster} />
+        </a>
+        <AlertBadge />
+      </div>
       <SearchBox />
       <div class="tools">
         <Badge tone={session.role === 'operate' ? 'info' : 'plain'}>{t(session.role)}</Badge>

@@ -6,6 +6,7 @@ const circle = (x: number, y: number, r: number) =>
 const paths = {
   overview: 'M4 4h6v9H4zM14 4h6v5h-6zM14 13h6v7h-6zM4 17h6v3H4z',
   pools: 'M3 12h4l3-7 4 14 3-7h4',
+  connections: 'M9 3v4M15 3v4M6 7h12v4a6 6 0 0 1-12 0zM12 17v4',
   users: `${circle(12, 8, 4)}M4.5 20.5c.6-3.5 3.5-5.5 7.5-5.5s6.9 2 7.5 5.5`,
   channels: 'M10 4 8 20M16 4l-2 16M4.5 9h16M3.5 15h16',
   messages: 'M6 4.5h12a2.5 2.5 0 0 1 2.5 2.5v7a2.5 2.5 0 0 1-2.5 2.5h-6l-5 4v-4H6'

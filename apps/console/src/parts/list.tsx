@@ -6,6 +6,7 @@ import type { Row, Table } from '../api/table';
 import { t, translate } from '../text/language';
 import { type Name, names } from '../text/names';
 import { Pager, useSlice } from './pager';
+import { useSteadyRows } from './steady_rows';
 import { isQuantity, Value } from './value';
 
 /** A column or a fact, with another title or another display than its name implies. */
@@ -40,8 +41,18 @@ function classOf(x: Custom, table: Table) {
   return kind === 'time' && !x.show ? 'time' : undefined;
 }
 
+/** The columns that say what a row is about. A refresh changes only the other ones. */
+const identifying = [
+  'node', 'peer', 'session', 'connection', 'actor', 'uid', 'flag', 'channel', 'kind', 'seq', 'name',
+  'no', 'event', 'handler', 'about', 'option', 'path', 'place',
+];
+
+const idOf = (row: Row) =>
+  JSON.stringify([row.message_id || row.at, ...identifying.map((x) => row[x])]);
+
 export function List({ table, columns, common, size = pageRows }: Props) {
-  const [rows, pages] = useSlice(table.rows, size);
+  const [page, pages] = useSlice(table.rows, size);
+  const [rows, body] = useSteadyRows<Row, HTMLTableSectionElement>(table.rows, page, idOf);
   const shown = (columns?.map(customOf) ?? Object.keys(table.columns).map((name) => ({ name })))
     .filter((x: Custom) => x.show || table.columns[x.name]);
   const cell = (x: Custom, row: Row) => (
@@ -51,19 +62,23 @@ export function List({ table, columns, common, size = pageRows }: Props) {
   );
   const truncated = table.total > table.rows.length;
   return <>
-    <div class="scroll">
+    <div class="scroll" tabIndex={0}>
       <table>
         <thead>
           <tr>
             {shown.map((x) => <th key={x.name} class={classOf(x, table)}>{titleOf(x)}</th>)}
           </tr>
         </thead>
-        <tbody>
-          {rows.map((row, i) =>
-            <tr key={i}>{shown.map((x) => cell(x, { ...common, ...row }))}</tr>)}
+        <tbody {...body}>
+          {rows.map(({ row, key, gone }) => (
+            <tr key={key} class={gone ? 'gone' : ''}>
+              {shown.map((x) => cell(x, { ...common, ...row }))}
+            </tr>
+          ))}
         </tbody>
       </table>
     </div>
+    {rows.some((x) => x.gone) && <p class="notice" role="status">{t('rowGone')}</p>}
     <Pager pages={pages}
       note={truncated ? t('firstOf', table.rows.length, table.total.toLocaleString('en')) : ''} />
   </>;

@@ -14,7 +14,7 @@ function NodeCard({ table, row }: { table: Table; row: Row }) {
   return (
     <article class={`card node ${silent ? 'silent' : ''}`} data-node={row.node}>
       <header>
-        <Icon name="node" /><h3><NodeLink id={row.node} /></h3>
+        <Icon name="node" /><h2><NodeLink id={row.node} /></h2>
         <span class="hint">{row.address}</span>
         <State word={row.state} />
       </header>

@@ -1,7 +1,10 @@
 // Shows text that comes from users.
 
 /** Characters that are invisible or that reorder other text. A joiner inside an emoji is not. */
-const hidden = /((?!\u200d\p{Extended_Pictographic})[\p{Cc}\p{Cf}\p{Zl}\p{Zp}])/u;
+const hiddenInProse = /((?!\u200d\p{Extended_Pictographic})[\p{Cc}\p{Cf}\p{Zl}\p{Zp}])/u;
+
+/** In a name, also fillers, variation selectors, and all blanks except one between two words. */
+const hiddenInName = /(^ | (?= |$)|(?! )[\p{Cc}\p{Cf}\p{Z}\p{DI}\u2800])/u;
 
 const codeOf = (x: string) =>
   `U+${x.codePointAt(0)?.toString(16).toUpperCase().padStart(4, '0')}`;
@@ -11,7 +14,7 @@ const codeOf = (x: string) =>
  * cannot reorder their surroundings. With `lines`, line breaks and tabs have their usual effect.
  */
 export function Text({ value, lines }: { value?: string; lines?: boolean }) {
-  const parts = (value ?? '').split(hidden).map((part, i) =>
+  const parts = (value ?? '').split(lines ? hiddenInProse : hiddenInName).map((part, i) =>
     i % 2 === 0 || (lines && '\n\t'.includes(part))
       ? part
       : <span class="control">{codeOf(part)}</span>);

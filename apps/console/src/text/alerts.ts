@@ -29,4 +29,15 @@ export const alerts = {
   JindouBackupMissing: ['A backup is missing', '缺少备份'],
   JindouWebhookLagging: ['A webhook is lagging', 'Webhook 延迟过高'],
   JindouWebhookLosing: ['A webhook loses events', 'Webhook 正在丢失事件'],
+  JindouWebhookSkipped: ['A webhook has skipped messages', 'Webhook 跳过了消息'],
+} satisfies Record<string, Phrase>;
+
+/** What a problem is about. */
+export const subjects = {
+  cluster: ['Cluster', '集群'],
+  store: ['Store', '存储'],
+  backup: ['Backups', '备份'],
+  user: ['User pool', '用户池'],
+  channel: ['Channel pool', '频道池'],
+  pusher: ['Pusher pool', '推送池'],
 } satisfies Record<string, Phrase>;

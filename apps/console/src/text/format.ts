@@ -42,12 +42,20 @@ function formatDuration(ns: number) {
 
 const padded = (x: number, digits = 2) => String(x).padStart(digits, '0');
 
-/** Returns the local time of day, to the minute, second or millisecond. */
+/** Returns the offset of the browser's time zone at a time, such as `UTC+8` or `UTC-3:30`. */
+export function zoneAt(ms: number) {
+  const ahead = -new Date(ms).getTimezoneOffset();
+  const [hours, minutes] = [Math.floor(Math.abs(ahead) / 60), Math.abs(ahead) % 60];
+  const offset = `${ahead < 0 ? '-' : '+'}${hours}${minutes ? `:${padded(minutes)}` : ''}`;
+  return ahead === 0 ? 'UTC' : `UTC${offset}`;
+}
+
+/** Returns the local time of day with its zone. `min` is for the axis of a chart, and has none. */
 export function formatClock(ms: number, to: 'min' | 's' | 'ms' = 's') {
   const x = new Date(ms);
-  const seconds = to === 'min' ? '' : `:${padded(x.getSeconds())}`;
+  const minute = `${padded(x.getHours())}:${padded(x.getMinutes())}`;
   const fraction = to === 'ms' ? `.${padded(x.getMilliseconds(), 3)}` : '';
-  return `${padded(x.getHours())}:${padded(x.getMinutes())}${seconds}${fraction}`;
+  return to === 'min' ? minute : `${minute}:${padded(x.getSeconds())}${fraction} ${zoneAt(ms)}`;
 }
 
 function formatTime(ms: number) {

@@ -16,6 +16,7 @@ export const labels = {
   messages: ['Messages', '消息'],
   cluster: ['Cluster', '集群'],
   operations: ['Operations', '运维'],
+  timesIn: ['Times are in {0}', '时区：{0}'],
   servedBy: ['Connected to node {0}', '已连接到节点 {0}'],
   light: ['Light colours', '浅色模式'],
   dark: ['Dark colours', '深色模式'],
@@ -52,6 +53,9 @@ export const labels = {
   next: ['Next page', '下一页'],
   pageN: ['Page {0}', '第 {0} 页'],
   firstOf: ['The first {0} of {1}', '共 {1} 项，显示前 {0} 项'],
+  rowGone: [
+    'The row with the focus is no longer in this list. It shows its last values.',
+    '当前聚焦的行已不在此列表中，显示的是它最后的数据。'],
   filter: ['Filter', '筛选'],
   asOf: ['As of {0}', '截至 {0}'],
 
@@ -76,6 +80,12 @@ export const labels = {
   stateUnknown: ['The current state is unknown', '当前状态未知'],
   nodesReady: ['{0} of {1} nodes ready', '{0} / {1} 个节点就绪'],
   noAlerts: ['No alerts', '没有告警'],
+  alertsUnknown: ['Alerts unknown', '告警状态未知'],
+  nextStep: ['Next step:', '下一步：'],
+  reportedBy: ['Reported by', '报告节点'],
+  noContact: ['None since node {0} started', '节点 {0} 启动以来没有联系'],
+  inProgress: ['In progress', '进行中的变更'],
+  severalVersions: ['The nodes run different releases: {0}', '各节点运行的版本不同：{0}'],
   problemCount: ['Alerts: {0}', '{0} 条告警'],
   sentPerSecond: ['Sent / s', '每秒发送'],
   deliveredPerSecond: ['Delivered / s', '每秒投递'],
@@ -121,6 +131,9 @@ export const labels = {
   uidPrefix: ['Uid begins with…', 'UID 前缀…'],
   noUsers: ['No users were found.', '没有找到用户。'],
   noUserRecord: ['The store has no record of this user.', '存储中没有该用户的记录。'],
+  unsortedConversations: [
+    'There are too many conversations to sort by their last message. They are listed by channel.',
+    '会话过多，无法按最新消息排序，改为按频道列出。'],
   noConnections: ['The user is not connected.', '该用户当前没有连接。'],
   conversations: ['Conversations', '会话'],
   noConversations: ['The user has no conversations.', '该用户没有会话。'],
@@ -183,6 +196,20 @@ export const labels = {
   searchedTo: ['Searched back to {0}', '已搜索至 {0}'],
   searchFurther: ['Search more messages', '继续搜索消息'],
 
+  // Connections
+  connections: ['Connections', '连接'],
+  connectionsAbout: ['The clients that are logged in now', '当前已登录的客户端'],
+  matchingOf: ['{0} of {1} connections', '{0} / {1} 个连接'],
+  noMatchingConnections: ['No connection matches.', '没有符合条件的连接。'],
+  uidPart: ['Uid contains', 'UID 包含'],
+  devicePart: ['Device id contains', '设备 ID 包含'],
+  addressPart: ['Address contains', '地址包含'],
+  allDevices: ['All devices', '全部设备'],
+  anyIdle: ['Active or idle', '不限空闲时长'],
+  idleFor: ['Idle for {0} s or more', '空闲 {0} 秒以上'],
+  newestFirst: ['Newest first', '最新的在前'],
+  sortedBy: ['Sort: {0}', '排序：{0}'],
+
   // Cluster
   clusterAbout: ['Members, leaders and replication', '成员、Leader 与复制状态'],
   singleNode: ['This is a single node.', '当前为单节点。'],
@@ -221,6 +248,9 @@ export const labels = {
   noWarnings: ['No warning was logged.', '没有警告。'],
   actions: ['Admin actions', '管理操作'],
   noActions: ['No admin action was logged.', '没有管理操作。'],
+  actionsHint: [
+    'The last 500 commands and 500 HTTP requests of each node, also from before a restart',
+    '各节点最近的 500 条命令和 500 个 HTTP 请求，重启后仍保留'],
   recentHint: ['The newest log entries since each node started', '各节点启动以来最新的日志'],
   quarantine: ['Quarantine', '隔离区'],
   quarantineHint: ['Events whose handler failed twice', '处理两次均失败的事件'],

@@ -94,3 +94,11 @@ export const upgradeSteps = {
   start_node: ['Start this node with the new release:', '请用新版本启动该节点：'],
   finalize: ['All nodes are upgraded. You can finalize now.', '所有节点均已升级，可以完成升级。'],
 } satisfies Record<string, Phrase>;
+
+/** The column `job` of `member list`. */
+export const memberJobs = {
+  add: ['Adding a member', '正在添加成员'],
+  replace: ['Replacing a member', '正在替换成员'],
+  remove: ['Removing a member', '正在移除成员'],
+  rebuild: ['Rebuilding replicas', '正在重建副本'],
+} satisfies Record<string, Phrase>;

@@ -55,13 +55,13 @@ export function ChannelPage({ name = '' }: Params) {
       <Facts figures table={table} items={['messages', 'members', 'deny', 'allow']} />
       <div class="halves">
         <section>
-          <h3>{t('flags')}</h3>
+          <h2>{t('flags')}</h2>
           <Facts table={table} items={[
             'ban', 'disband', 'send_ban', 'large', 'allow_stranger', 'created',
           ]} />
         </section>
         <section>
-          <h3>{t('retention')}</h3>
+          <h2>{t('retention')}</h2>
           <Facts table={table} items={[
             limit('max_age', 'duration'), limit('max_count', 'number'), 'retention_source',
             'first_seq', 'last_seq', 'removed_to',

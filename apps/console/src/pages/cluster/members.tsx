@@ -39,7 +39,7 @@ function Changes({ node, state }: Row) {
 }
 
 /** A member that joins gains its votes group by group, and one that leaves loses them. */
-function Progress({ row, groups }: { row: Row; groups?: string }) {
+export function Progress({ row, groups }: { row: Row; groups?: string }) {
   const tone = row.blocked ? 'warn' : row.state === 'active' ? 'good' : 'info';
   const left = [format(row.left, 'bytes'), format(row.rate, 'bytes')];
   return <>

@@ -12,23 +12,26 @@ import { Panel } from '../../parts/panel';
 import { t, translate } from '../../text/language';
 import { upgradeSteps } from '../../text/terms';
 
-function Status({ table }: { table: Table }) {
+export function UpgradeStep({ table }: { table: Table }) {
   const upgraded = table.rows.filter((x) => x.upgraded === 'yes').length;
   const all = table.rows.length;
   const { step, step_node: node } = table.facts;
-  const done = table.facts.finalized === 'yes';
   return <>
-    <div class="padded">
-      <p>{translate(upgradeSteps, step)} {node && <NodeLink id={node} />}</p>
-      {!done && all > 0 && <span class="gauge">
-        <Meter part={upgraded / all} label={t('upgrade')} />
-        {t('upgradedOf', upgraded, all)}
-      </span>}
-    </div>
+    <p>{translate(upgradeSteps, step)} {node && <NodeLink id={node} />}</p>
+    {table.facts.finalized !== 'yes' && all > 0 && <span class="gauge">
+      <Meter part={upgraded / all} label={t('upgrade')} />
+      {t('upgradedOf', upgraded, all)}
+    </span>}
+  </>;
+}
+
+function Status({ table }: { table: Table }) {
+  return <>
+    <div class="padded"><UpgradeStep table={table} /></div>
     <Facts table={table} items={[
       { name: 'level', title: 'feature_level' }, 'newest_level', 'finalized',
     ]} />
-    {!done && all > 0 && <List table={table} size={10} />}
+    {table.facts.finalized !== 'yes' && table.rows.length > 0 && <List table={table} size={10} />}
   </>;
 }
 

@@ -10,8 +10,8 @@ export function Recent({ which, node }: { which: 'warnings' | 'actions'; node?: 
   const answer = usePages(`recent ${which}${option('node', node)}`, every.normal);
   const warnings = which === 'warnings';
   return (
-    <Panel id={which} title={t(which)} hint={t('recentHint')} answer={answer}
-      empty={t(warnings ? 'noWarnings' : 'noActions')}>
+    <Panel id={which} title={t(which)} hint={t(warnings ? 'recentHint' : 'actionsHint')}
+      answer={answer} empty={t(warnings ? 'noWarnings' : 'noActions')}>
       {(table) => <List table={table} columns={[
         'at', 'node', warnings ? 'level' : 'who',
         { name: 'event', show: (x) => <code>{x.event}</code> }, { name: 'text', wide: true },

@@ -1,9 +1,12 @@
 import { every, useCommand } from '../../api/polling';
+import type { Row } from '../../api/table';
 import { option } from '../../api/words';
 import { Action } from '../../parts/action';
 import { Facts } from '../../parts/facts';
 import { List } from '../../parts/list';
 import { Panel } from '../../parts/panel';
+import { Value } from '../../parts/value';
+import { format } from '../../text/format';
 import { t } from '../../text/language';
 
 /** `id` is a message id, or `all`. */
@@ -30,6 +33,11 @@ function Skipped() {
   );
 }
 
+const lastFailure = (row: Row) => <>
+  <Value name="last_failure" row={row} />
+  {row.failed_at && <span class="detail">{format(row.failed_at, 'time')}</span>}
+</>;
+
 export function Webhooks({ node }: { node?: string }) {
   const answer = useCommand(`webhooks --limit 1000${option('node', node ?? 'all')}`, every.normal);
   return <>
@@ -40,7 +48,7 @@ export function Webhooks({ node }: { node?: string }) {
         ]} />
         <List table={table} size={10} columns={[
           'event', 'node', 'receiver', 'waiting', 'lag', 'held', 'requests', 'failed',
-          'last_failure',
+          { name: 'last_failure', wide: true, show: lastFailure },
         ]} />
       </>}
     </Panel>

@@ -3,6 +3,7 @@ import { Heading } from '../../parts/heading';
 import { History } from '../../parts/history';
 import { NodeCards } from '../../parts/node_cards';
 import { t } from '../../text/language';
+import { Changes } from './changes';
 import { Health } from './health';
 
 export function OverviewPage() {
@@ -10,6 +11,7 @@ export function OverviewPage() {
   return <>
     <Heading title={t('overview')} />
     <Health />
+    <Changes nodes={nodes.table?.rows} />
     <NodeCards answer={nodes} />
     <History />
   </>;

@@ -59,12 +59,13 @@ const newest = ({ channel, last_seq }: Row) =>
 function Conversations({ user }: { user: string }) {
   const answer = usePages(`user ${user} conversations`, every.slow);
   return (
-    <Panel id="conversations" answer={answer} empty={t('noConversations')}>{(table) => (
+    <Panel id="conversations" answer={answer} empty={t('noConversations')}>{(table) => <>
+      {table.facts.order === 'channel' && <p class="notice">{t('unsortedConversations')}</p>}
       <List table={table} columns={[
-        'channel', 'type', { name: 'peer', title: 'partner' }, 'kind', 'updated', 'unread',
+        'channel', 'type', { name: 'peer', title: 'partner' }, 'kind', 'last_message', 'unread',
         'read_to', { name: 'last_seq', show: newest },
       ]} />
-    )}</Panel>
+    </>}</Panel>
   );
 }
 
