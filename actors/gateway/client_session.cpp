@@ -80,6 +80,9 @@ void client_session::arm_read() {
 }
 
 void client_session::on_readable() {
+  // Sockets are served before wake-ups, but a SEND must not overtake a kick.
+  if (closes_at_once_ && phase_ == phase::open)
+    flush();
   auto ending = phase_ >= phase::closing;
   if (phase_ == phase::closed || ((dismissed_ || !loop_->reading()) && !ending))
     return;

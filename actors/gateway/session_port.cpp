@@ -202,6 +202,7 @@ void session_port::queue_last_frames(guard_type guard, shared_bytes frames,
   if (ending_)
     return;
   ending_ = !has_identity_ || linger.count() == 0;
+  closes_at_once_ = ending_;
   // The client is not logged in, so drop the queued frames. No frame may be
   // sent before a CONNACK.
   if (!has_identity_) {

@@ -130,6 +130,8 @@ protected:
 
   const std::shared_ptr<io_loop> loop_;
   send_window window_;
+  /// True if another thread has requested a close without a grace period.
+  std::atomic<bool> closes_at_once_{false};
 
 private:
   using guard_type = std::unique_lock<std::mutex>;

@@ -274,3 +274,31 @@ TEST_F(gateway_test, closes_at_the_header_of_a_frame_that_is_too_long) {
                           std::byte{0x40}});
   EXPECT_EQ(client.read_all(), "");
 }
+
+TEST_F(gateway_test, reads_no_send_of_a_client_that_was_just_kicked) {
+  std::optional<test_client> kicker, kicked;
+  std::atomic<bool> is_kicked = false, read_after_kick = false;
+  on_batch = [&](const user_delivery_ptr& x) {
+    auto sends = std::holds_alternative<wire::send_frame>(x->content.events[0]);
+    if (sends && x->content.uid == "starter") {
+      // The I/O thread is busy here, so its next poll finds both sockets.
+      kicker->send(send_of(1));
+      kicked->send(send_of(1));
+    } else if (sends && x->content.uid == "kicker") {
+      session_of("kicked")->close(wire::reason::unknown, {}, {});
+      is_kicked = true;
+    } else if (sends && is_kicked) {
+      read_after_kick = true;
+    }
+    answer(x);
+  };
+  start();
+  kicker.emplace(server->tcp_address()).login("kicker");
+  kicked.emplace(server->tcp_address()).login("kicked");
+  test_client starter{server->tcp_address()};
+  starter.login("starter");
+  starter.send(send_of(1));
+  kicked->read_all();
+  server.reset();
+  EXPECT_FALSE(read_after_kick);
+}
