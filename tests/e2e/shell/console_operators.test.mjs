@@ -175,7 +175,7 @@ test('every page has the badge, and axe-core finds no violation', async () => {
     ['connections', 'connections'], ['user', 'user', { uid: 'bob' }],
     ['channels', 'channels'], ['channel', 'channel', { name: 'a/2' }],
     ['message', 'message', { channel: 'a/2', seq: 1, to: 'dan' }],
-    ['slow', 'messages'], ['results', 'search', { text: 'nobody' }],
+    ['rejections', 'rejections'], ['slow', 'messages'], ['results', 'search', { text: 'nobody' }],
     ['members', 'cluster'], ['node', 'node', { id: 1 }], ['group', 'group', { id: 1 }],
     ...tabs.map((tab) => [tab, 'operations', { tab, filter: 'console' }]),
   ];
