@@ -185,8 +185,9 @@ export const causes: Record<string, [name: Phrase, advice: Phrase]> = {
 
   // Problems of the server
   busy: [['Node is overloaded', '节点过载'], [
-    'A queue or the memory was full. If this lasts, ask an operator.',
-    '队列或内存已满。如持续出现，请联系运维人员。']],
+    'Too many users were logging in, or a queue or the memory was full. If this lasts, ask an '
+      + 'operator.',
+    '同时登录的用户过多，或者队列或内存已满。如持续出现，请联系运维人员。']],
   unavailable: [['Service unavailable', '服务不可用'], [
     'The store, the cluster or the veto webhook was unavailable. The app can retry. Check the '
     + 'alerts.',
