@@ -131,8 +131,7 @@ const chart = (since, option = '') => ask('chart connections users messages_in '
   + `--since ${since} --points 120${option}`, 15);
 
 function nodePages(id) {
-  const overview = [ask('overview --limit 200', 3),
-    ask('node --node all --limit 1000', 5), ask('nodes', 5)];
+  const overview = [ask('node --node all --limit 1000', 5), ask('nodes', 5)];
   const pool = (name) => [ask('pools --limit 1000 --node=all', 5), ask('nodes'),
     expect(`top ${name} --sort rate --limit 50`, hasRows, 5),
     ask(`pools ${name} --limit 1000 --node=all`, 15)];
@@ -146,6 +145,8 @@ function nodePages(id) {
       ...['raft', 'lag', 'links', 'upgrade status --limit 1000'].map((x) => ask(x, 5))],
     'node': [ask('nodes', 5), ask(`node --node=${id}`, 5),
       ask(`links --node=${id}`, 5), chart('1h', ` --node=${id}`)],
+    'connections': [expect('connections --limit 200', hasRows, 5)],
+    'rejections': [ask('rejections', 5)],
     'group': [ask('raft 1', 3)],
     'webhooks': tab('webhooks --limit 1000 --node=all', 5),
     'backups': [...tab('backups --limit 1000', 5), ask('backups list --limit 20', 15)],
@@ -175,6 +176,7 @@ function messagePages(oldest, traced) {
 async function peoplePages(id, live) {
   const [user, channel] = [`user:${live.from}`, `channel:${live.channel}`];
   const ofUser = [ask(`show ${user} --limit 1000`, 3), ask(`user ${user}`, 5),
+    ask(`events ${live.from} --limit 20`, 5),
     expect(`user ${user} conversations --limit 20`, hasRows, 15)];
   const ofChannel = [expect(`history ${channel} --limit 20`, hasRows, 5),
     ask(`channel ${channel}`, 15)];
@@ -255,7 +257,8 @@ async function measure(oldest, generator) {
   const enough = sleep(12_000); // `tap` looks this far back
   const pages = Object.entries({ ...messagePages(oldest, traced), ...nodePages(id),
     ...await peoplePages(id, await messageOf('live')) })
-    .map(([name, requests]) => ({ name, requests }));
+    // The badge of the alerts is on every page.
+    .map(([name, requests]) => ({ name, requests: [ask('overview --limit 1000', 3), ...requests] }));
   for (const page of pages)
     page.times = await loadTimes(page.requests);
   await enough;

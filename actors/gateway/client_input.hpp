@@ -69,7 +69,15 @@ public:
     return inbox_.size();
   }
 
+  /// True if that is more than a connection may keep while memory is low.
+  bool is_large() const {
+    return size() > low_memory_bytes_max;
+  }
+
 private:
+  /// About as much as an idle user takes.
+  static constexpr std::size_t low_memory_bytes_max = 4 << 10;
+
   reaction unwrap(std::span<std::byte>& bytes, std::int64_t now_ms);
   bool is_idle_flood(std::size_t n, std::int64_t now_ms);
 

@@ -107,7 +107,7 @@ void client_session::on_readable() {
     take_input(buffer.first(x.bytes));
   if (x.bytes > local_read_bytes_max)
     scheduling::hand_over_ready_actors();
-  if (memory == memory_gate::level::critical && holds_large_input())
+  if (memory == memory_gate::level::critical && link_.input.is_large())
     shed();
 }
 
@@ -195,13 +195,6 @@ bool client_session::pass_on(client_input::batch x) {
   auto goes_on = x.cut.verdict == errc::none;
   hand_over(std::move(x), read_us_);
   return goes_on;
-}
-
-void client_session::note_violation(std::string_view what) {
-  if (what.empty())
-    return;
-  record_end("protocol_error");
-  loop_->complain(counter::protocol_errors, link_.transport, what);
 }
 
 // -- writing ------------------------------------------------------------------

@@ -32,11 +32,9 @@ public:
   /// Begins the handshake.
   void start();
 
-  /// Continues a handshake that has waited in the login queue.
-  void admit();
-
-  /// Rejects such a handshake in a way that makes the client try again.
-  void turn_away();
+  /// Continues a handshake that has waited in the login queue, or rejects it in
+  /// a way that makes the client try again.
+  void end_wait(bool admitted);
 
   /// Does what the port was asked for and writes what waits.
   void flush();
@@ -91,7 +89,6 @@ private:
   void react(client_input::reaction x);
   void pump(bool my_turn = false);
   bool pass_on(client_input::batch x);
-  void note_violation(std::string_view what);
 
   void say(byte_vector bytes);
   void write();
@@ -103,7 +100,6 @@ private:
   void wind_up();
   void end_now();
   void drop_backlog();
-  bool holds_large_input() const;
   void shed();
   void finish();
   void sweep_handshake(std::int64_t now_ms);

@@ -54,7 +54,7 @@ void login_scheduler::on_tick(std::int64_t now_ms) {
   const auto wait_ms
     = whole_ms(options_.config->gateway.connect_timeout) * 3 / 4;
   for (const auto& x : queue_.take_rejected(now_ms, wait_ms))
-    x->turn_away();
+    x->end_wait(false);
   schedule();
 }
 
@@ -80,7 +80,7 @@ void login_scheduler::run_slice() {
   const auto end_us = steady_us() + login_slice_us;
   while (has_work() && steady_us() < end_us) {
     if (handshakes_.empty()) {
-      (*queue_.pop())->admit();
+      (*queue_.pop())->end_wait(true);
     } else {
       handshakes_.front()->read_now();
       handshakes_.pop_front();

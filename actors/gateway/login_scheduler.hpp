@@ -38,7 +38,7 @@ public:
   /// Counts a new connection.
   void on_accepted();
 
-  /// Calls either `admit` or `turn_away` of the session later.
+  /// Calls `end_wait` of the session later.
   void enqueue(client_session_ptr x);
 
   /// Lets a TLS handshake continue after the sockets that are ready.

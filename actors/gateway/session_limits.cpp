@@ -9,18 +9,10 @@ namespace jindou::actors {
 
 namespace {
 
-/// The unparsed input that a connection may keep while memory is low. It is
-/// about as much as an idle user takes.
-constexpr std::size_t low_memory_input_bytes = 4 << 10;
-
 /// After this time without input, an incomplete frame counts as stalled.
 constexpr std::int64_t stalled_input_ms = 5'000;
 
 } // namespace
-
-bool client_session::holds_large_input() const {
-  return link_.input.size() > low_memory_input_bytes;
-}
 
 /// Closes the connection to free its memory. The client connects again.
 void client_session::shed() {
@@ -67,7 +59,7 @@ void client_session::sweep_open(std::int64_t now_ms) {
       && now_ms - last_input_ms_ > whole_ms(loop_->config().conn_idle_time))
     return time_out("idle timeout");
   if (loop_->options().memory->last() != memory_gate::level::normal
-      && holds_large_input() && now_ms - last_input_ms_ > stalled_input_ms)
+      && link_.input.is_large() && now_ms - last_input_ms_ > stalled_input_ms)
     return shed();
   watch_expiry(now_ms);
   auto quiet_ms = whole_ms(loop_->config().ws_ping_time);

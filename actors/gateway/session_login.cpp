@@ -1,7 +1,6 @@
 // The steps of a `client_session` from its handshake to its login.
 
 #include "actors/gateway/client_session.hpp"
-#include "actors/steady_ms.hpp"
 #include "messages/metrics/counter.hpp"
 
 #include <poll.h>
@@ -55,20 +54,16 @@ void client_session::log_in(client_input::parsed_connect x, errc rejection) {
 
 /// In a storm, a client that has closed its side has given up. Its login would
 /// waste time, and could replace the session of its next attempt.
-void client_session::admit() {
+void client_session::end_wait(bool admitted) {
   if (!handshake_)
     return;
-  const auto gave_up = loop_->logins().in_storm() && has_hung_up(socket_);
-  follow(gave_up || !loop_->reading() ? handshake_->reject()
-                                      : handshake_->admit());
-}
-
-void client_session::turn_away() {
-  if (!handshake_)
-    return;
-  loop_->complain(counter::logins_shed, link_.transport,
-                  "too many clients log in at once");
-  follow(handshake_->reject());
+  if (!admitted)
+    loop_->complain(counter::logins_shed, link_.transport,
+                    "too many clients log in at once");
+  const auto continues
+    = admitted && loop_->reading()
+      && (!loop_->logins().in_storm() || !has_hung_up(socket_));
+  follow(continues ? handshake_->admit() : handshake_->reject());
 }
 
 } // namespace jindou::actors

@@ -3,6 +3,7 @@
 
 #include "actors/gateway/session_port.hpp"
 #include "actors/session/session_events.hpp"
+#include "messages/metrics/counter.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -78,6 +79,13 @@ void session_port::record_end(std::string_view cause) {
   if (!std::exchange(end_recorded_, true) && has_identity_)
     loop_->options().user_events->record(
       session_event(*this, history_kind::disconnect, cause));
+}
+
+void session_port::note_violation(std::string_view what) {
+  if (what.empty())
+    return;
+  record_end("protocol_error");
+  loop_->complain(counter::protocol_errors, transport(), what);
 }
 
 /// Records a CONNECT that gets no response because of its uid.

@@ -124,6 +124,9 @@ protected:
   /// counts. `cause` must be static. Any thread may call it.
   void record_end(std::string_view cause);
 
+  /// Counts and logs a protocol error, unless `what` is empty.
+  void note_violation(std::string_view what);
+
   /// Cleans up after the socket has been closed: frees all frames, records a
   /// trace event and notifies the user actor.
   void on_closed();

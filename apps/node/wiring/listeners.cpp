@@ -201,6 +201,8 @@ actors::http::node_functions node::impl::node_functions_of() {
     return replicas_->backups().start(dir);
   };
   x.backup_state = [this] { return backup_json(replicas_->backups().state()); };
+  if (shell_relay_)
+    x.ask_member = std::bind_front(ask_member, shell_relay_);
   return x;
 }
 
@@ -239,8 +241,6 @@ actors::http::http_options node::impl::http_options_of() {
   x.user_events = user_events_;
   x.port = port_.get();
   x.node = node_functions_of();
-  if (shell_relay_)
-    x.node.ask_member = std::bind_front(ask_member, shell_relay_);
   if (member_)
     x.node.missing = [this] {
       return member_->with_reasons(replicas_->host()->snapshot()->missing);

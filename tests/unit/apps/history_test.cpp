@@ -33,7 +33,7 @@ protected:
     return r;
   }
 
-  test::fake_api api;
+  bench::test::fake_api api;
   client::thread_kit kit;
   history_options options;
 };
@@ -57,17 +57,17 @@ TEST_F(history_test, a_short_channel_makes_a_short_page) {
 
 TEST_F(history_test, sees_pages_that_lack_messages) {
   api.planted.hide = 1;
-  EXPECT_GT(test::faults_of(run(), "incomplete"), 0u);
+  EXPECT_GT(bench::test::faults_of(run(), "incomplete"), 0u);
 }
 
 TEST_F(history_test, sees_pages_that_are_old) {
   api.planted.older = 1;
-  EXPECT_GT(test::faults_of(run(), "wrong"), 0u);
+  EXPECT_GT(bench::test::faults_of(run(), "wrong"), 0u);
 }
 
 TEST_F(history_test, without_filling_it_finds_nothing_on_an_empty_server) {
   options.fill = false;
-  EXPECT_GT(test::faults_of(run(), "incomplete"), 0u);
+  EXPECT_GT(bench::test::faults_of(run(), "incomplete"), 0u);
 }
 
 TEST_F(history_test, ends_when_the_server_refuses_messages) {

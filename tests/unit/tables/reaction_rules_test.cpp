@@ -224,12 +224,13 @@ TEST_F(reaction_rules_test, erases_a_user_and_reports_the_message_in_the_feed) {
   react(2, "<ann>", "");
   node.state_checkpoint();
   storage::scanned_store store{node.connect()};
-  for (const auto* uid : {"<ann>", "ann"})
+  for (const auto* uid : {"<ann>", "ann"}) {
     test::expect_same_with_finder(store, uid, true);
-  for (storage::user_removal walk{store, 1, uid, true}; walk.busy();) {
-    const auto step = *walk.step();
-    for (const auto& x : step.commands)
-      EXPECT_EQ(run(x).error, errc::none);
+    for (storage::user_removal walk{store, 1, uid, true}; walk.busy();) {
+      const auto step = *walk.step();
+      for (const auto& x : step.commands)
+        EXPECT_EQ(run(x).error, errc::none);
+    }
   }
   erase();
   EXPECT_EQ(feed(), "2:1benx 6:1- 7:2- ");

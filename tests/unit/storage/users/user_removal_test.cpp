@@ -129,7 +129,7 @@ TEST_F(user_removal_test, finds_the_places_of_many_users_in_one_pass) {
     const channel_key room{2, "room" + std::to_string(i)};
     auto members = uids;
     members.erase(members.begin() + static_cast<std::ptrdiff_t>(i % 11));
-    run(command::members_add{room, list::subscriber, members});
+    run(command::members_add{room, list::subscriber, false, members});
     say("ann", room);
   }
   node.compact();
