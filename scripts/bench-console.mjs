@@ -127,7 +127,7 @@ async function tap(name) {
 
 const chart = (since, option = '') => ask('chart connections users messages_in '
   + 'messages_out stored ack_p50 ack_p99 rejected http_errors dropped memory '
-  + 'disk_free store_size cpu user_queue channel_queue pusher_queue '
+  + 'disk_free store_size cpu user_queue channel_queue pusher_queue logins_rejected '
   + `--since ${since} --points 120${option}`, 15);
 
 function nodePages(id) {

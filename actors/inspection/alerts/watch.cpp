@@ -31,7 +31,7 @@ series_values sample_of(const watch_report& x, const resource_use& now,
           ack_ns(0.5),
           ack_ns(0.99),
           rate(in.of(counter::sends_refused)),
-          rate(in.of(counter::http_errors)),
+          rate(in.of(counter::http_errors) + in.of(counter::client_api_errors)),
           rate(in.of(counter::pushes_dropped)),
           value(now.memory),
           100 * value(processor_ns) / value(in.ns),
@@ -42,7 +42,8 @@ series_values sample_of(const watch_report& x, const resource_use& now,
           value(x.loads[2].queue),
           rate(in.of(pool::user).events),
           rate(in.of(pool::channel).events),
-          rate(in.of(pool::pusher).events)};
+          rate(in.of(pool::pusher).events),
+          rate(in.of(counter::logins_refused))};
 }
 
 watch::watch(metrics_ptr stats, lost_fun lost, cluster_fun cluster)

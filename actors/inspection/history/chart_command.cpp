@@ -61,7 +61,7 @@ table packed_series(const node_parts& of, const request& asked) {
   for (const auto& x : points)
     measured += x ? "1," : "0,";
   res.facts.push_back({"nodes", std::move(measured)});
-  for (const auto& name : asked.arguments) {
+  for (const auto& name : series_that_begin("")) {
     const auto* which = series_named(name);
     const auto index = static_cast<std::size_t>(which - all_series.data());
     std::string text;
@@ -126,9 +126,11 @@ void answer_chart(const node_parts& of, request asked,
   const auto grid = grid_asked(asked, now_ms);
   asked.options["phase"] = std::to_string(grid.phase_ms);
   asked.options.erase("sort");
-  const auto merge = [names = asked.arguments, grid, now_ms](const auto& all) {
-    return merged_chart(all, names, grid, now_ms);
-  };
+  // Each member sends all series that it has, because an older one would reject
+  // the name of a newer series.
+  const auto merge
+    = [names = std::exchange(asked.arguments, {}), grid, now_ms](
+        const auto& all) { return merged_chart(all, names, grid, now_ms); };
   gather(of, std::move(asked), here, merge, answer);
 }
 

@@ -26,7 +26,7 @@ struct series {
 /// Every node stores all messages, so a sum over the nodes would count `stored`
 /// and `store_size` several times. Memory, processor and disk are exhausted per
 /// node, so the cluster shows its worst node.
-inline constexpr std::array<series, 20> all_series{{
+inline constexpr std::array<series, 21> all_series{{
   {"connections", kind::number, aggregate::max},
   {"users", kind::number, aggregate::max},
   {"messages_in"},
@@ -47,6 +47,7 @@ inline constexpr std::array<series, 20> all_series{{
   {"user_rate"},
   {"channel_rate"},
   {"pusher_rate"},
+  {"logins_rejected"},
 }};
 
 /// One value for each entry of `all_series`. NaN means that nothing was

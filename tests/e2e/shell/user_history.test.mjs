@@ -185,6 +185,7 @@ test('one search in the console explains each ticket', async () => {
     ['vera', '#events', /Reason code 200.*Veto of the back end.*word filter.*team/],
     ['bet', '#results', /Veto of the back end.*vera/],
     [`from:ann to:bob at:${inShanghai}`, '#results', /Not on the allow list/],
+    ['to：bob from：ann', '#results', /Not on the allow list/],
     [markup, '#events', /Unknown user/],
   ]) {
     await search(text);
@@ -198,6 +199,12 @@ test('one search in the console explains each ticket', async () => {
   await page.click('#sent button');
   await page.click('#results >> text="old"');
   await sees('h1', 'Message #');
+});
+
+test('a one-to-one chat leads to the lists of its users', async () => {
+  await page.goto(pageOf(one, 'channel', { name: 'ann@bob/1' }));
+  await page.click('#chat-lists >> text=bob');
+  await page.waitForURL(/uid=bob.*tab=deny/);
 });
 
 test('the error chart leads to the rejections by reason, and to their users', async () => {

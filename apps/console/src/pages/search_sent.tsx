@@ -10,9 +10,10 @@ export interface Sent {
   at?: string;
 }
 
-/** Parses `from:ann to:bob at:14:30`. The names can contain blanks. */
+/** Parses `from:ann to:bob at:14:30`, in any order. The names can contain blanks. */
 export function sentIn(text: string): Sent | undefined {
-  const [, from, to, at] = /^from: ?(.+?) +to: ?(.+?)(?: +at: ?(.+))?$/s.exec(text) ?? [];
+  const [from, to, at] = ['from', 'to', 'at'].map((key) =>
+    new RegExp(`(?:^|\\s)${key}[:：] ?(.+?)(?:\\s+(?:from|to|at)[:：]|$)`, 's').exec(text)?.[1]);
   return from && to ? { from, to, at } : undefined;
 }
 
@@ -30,7 +31,7 @@ function momentOf(text: string) {
 
 /** Returns the command for a search, or nothing if its time is invalid. */
 export function lineOfSent({ from, to, at }: Sent) {
-  const ms = at ? momentOf(at) : undefined;
+  const ms = at ? momentOf(at.replace(/：/g, ':')) : undefined;
   return Number.isNaN(ms) ? undefined
     : `find ${userWord(from)}${option('to', to)}${option('at', ms?.toString())}`;
 }

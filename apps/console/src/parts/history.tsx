@@ -12,7 +12,7 @@ const charts: [title: Label, series: Name[]][] = [
   ['chartConnections', ['connections', 'users']],
   ['chartMessages', ['messages_in', 'messages_out', 'stored']],
   ['chartLatency', ['ack_p50', 'ack_p99']],
-  ['chartErrors', ['rejected', 'http_errors', 'dropped']],
+  ['chartErrors', ['rejected', 'http_errors', 'dropped', 'logins_rejected']],
   ['chartMemory', ['memory']],
   ['chartDisk', ['disk_free']],
   ['chartStore', ['store_size']],

@@ -170,7 +170,8 @@ export const labels = {
     'To find one message, enter its id or its client message number in the search box.',
     '要查找某条消息，请在搜索框中输入消息 ID 或客户端消息编号。'],
   slowest: ['Slowest messages', '最慢的消息'],
-  noSlow: ['No message was sent in this time.', '这段时间内没有消息。'],
+  noSlow: ['The nodes remember no message of this time. A restart clears their traces.',
+    '各节点没有这段时间的消息记录。重启会清除这些记录。'],
   noSuchMessage: ['This message is not in the store.', '存储中没有这条消息。'],
   timeline: ['Timeline', '时间线'],
   noStages: ['No stages are known.', '没有阶段记录。'],
@@ -191,7 +192,10 @@ export const labels = {
   searchHint: ['Uid, channel, message id or number, from:ann to:bob',
     'UID、频道、消息 ID、客户端编号或 from:ann to:bob'],
   searchAbout: ['Users, channels and messages that match exactly', '完全匹配的用户、频道和消息'],
-  nothingFound: ['Nothing was found.', '没有找到结果。'],
+  nothingFound: [
+    'Nothing was found. The nodes keep only recent rejections, and a deleted message has no client '
+    + 'message number.',
+    '没有找到结果。节点只保留最近的拒绝记录，已删除的消息没有客户端消息编号。'],
   nothingYet: ['Nothing was found among the newer messages.', '在较新的消息中没有找到结果。'],
   searchedTo: ['Searched back to {0}', '已搜索至 {0}'],
   searchFurther: ['Search more messages', '继续搜索消息'],

@@ -37,6 +37,7 @@ export const names = {
   ack_p50: ['P50', 'P50'],
   ack_p99: ['P99', 'P99'],
   rejected: ['Rejected', '发送被拒'],
+  logins_rejected: ['Logins', '登录被拒'],
   http_errors: ['HTTP', 'HTTP'],
   dropped: ['Dropped', '推送丢弃'],
   memory: ['In use, without file cache', '已用（不含文件缓存）'],

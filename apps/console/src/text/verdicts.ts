@@ -173,7 +173,7 @@ export const verdicts: Record<string, Verdict> = {
   },
   'connection lost': {
     tone: 'bad',
-    title: ['Connection lost', '连接已断开'],
+    title: ['Connection closed', '连接已断开'],
     meaning: [
       'The connection closed before the client acknowledged the message.',
       '客户端确认之前连接已断开。'],

@@ -37,6 +37,7 @@ export function ChannelPage({ name = '' }: Params) {
   const answer = useCommand(`channel ${channelWord(name)}`, every.slow);
   const facts = answer.table?.facts;
   const tab = chosen('tab', tabs);
+  const chatUsers = facts?.type === '1' && facts.id?.includes('@') ? facts.id.split('@') : undefined;
   const about = <>
     {t('channel')}
     {facts && <Badge><Value name="type" kind="number" row={facts} /></Badge>}
@@ -52,7 +53,13 @@ export function ChannelPage({ name = '' }: Params) {
     </Heading>
     <Panel id="channel" answer={answer}>{(table) => <>
       {table.facts.exists === 'no' && <p class="notice">{t('noChannelRecord')}</p>}
-      <Facts figures table={table} items={['messages', 'members', 'deny', 'allow']} />
+      <Facts figures table={table} items={chatUsers ? ['messages'] : [...tabs]} />
+      {chatUsers && <p id="chat-lists">
+        {t('chatLists')}
+        {chatUsers.map((uid) => <span key={uid}>
+          {' '}<a class="button" href={href('user', { uid, tab: 'deny' })}><Text value={uid} /></a>
+        </span>)}
+      </p>}
       <div class="halves">
         <section>
           <h2>{t('flags')}</h2>
@@ -69,8 +76,8 @@ export function ChannelPage({ name = '' }: Params) {
         </section>
       </div>
     </>}</Panel>
-    <Choice tabs param="tab" value={tab} label={t('channel')}
-      options={tabs.map((x) => [x, t(x)])} />
+    {!chatUsers && <Choice tabs param="tab" value={tab} label={t('channel')}
+      options={tabs.map((x) => [x, t(x)])} />}
     {tab === 'messages' ? <Messages channel={name} /> : <UidList channel={name} list={tab} />}
     <Tap actor={channelWord(name)} />
   </>;

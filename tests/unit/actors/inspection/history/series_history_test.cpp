@@ -78,6 +78,8 @@ TEST(series_history_test, is_fed_by_the_watch_whatever_the_wall_clock_says) {
   x.look(5'000'000'000, one_day_ms, {});
   stats->add(counter::sends, 50);
   stats->add(counter::http_errors, 5);
+  stats->add(counter::client_api_errors, 5);
+  stats->add(counter::logins_refused, 15);
   used.processor_ns *= 2;
   x.look(10'000'000'000, 0, {{{}, {.queue = 9}, {}}});
   const auto got = x.history({5'000, 1, 0}, 10'000).at(0);
@@ -87,7 +89,8 @@ TEST(series_history_test, is_fed_by_the_watch_whatever_the_wall_clock_says) {
                                     {"store_size", 4},
                                     {"disk_free", 3},
                                     {"messages_in", 10},
-                                    {"http_errors", 1},
+                                    {"http_errors", 2},
+                                    {"logins_rejected", 3},
                                     {"cpu", 20},
                                     {"channel_queue", 9}})
     EXPECT_FLOAT_EQ(value_in(got, name), static_cast<float>(value)) << name;
