@@ -37,7 +37,8 @@ export function ChannelPage({ name = '' }: Params) {
   const answer = useCommand(`channel ${channelWord(name)}`, every.slow);
   const facts = answer.table?.facts;
   const tab = chosen('tab', tabs);
-  const chatUsers = facts?.type === '1' && facts.id?.includes('@') ? facts.id.split('@') : undefined;
+  const chatUsers
+    = facts?.type === '1' && facts.id?.includes('@') ? facts.id.split('@') : undefined;
   const about = <>
     {t('channel')}
     {facts && <Badge><Value name="type" kind="number" row={facts} /></Badge>}
