@@ -8,6 +8,7 @@
 #include <functional>
 #include <mutex>
 #include <utility>
+#include <vector>
 
 namespace jindou::actors {
 
@@ -20,16 +21,22 @@ using waiting = boost::asio::awaitable<T>;
 /// has gone, and then lead nowhere.
 class loop_gate {
 public:
+  /// This many held tasks wake the loop.
+  static constexpr std::size_t held_max = 64;
+
   explicit loop_gate(boost::asio::io_context& io) : io_(&io) {
     // nop
   }
 
   /// Runs `f` on the loop, never within this call; drops it after `close`.
-  void post(std::function<void()> f) {
-    std::lock_guard guard{mx_};
-    if (io_)
-      boost::asio::post(*io_, std::move(f));
-  }
+  void post(std::function<void()> f);
+
+  /// Like `post`, but does not wake the loop. The task is held until the next
+  /// `post` or `release_held`, so all tasks keep their order.
+  void hold(std::function<void()> f);
+
+  /// Posts the held tasks. An `event_loop` does this before each step.
+  void release_held();
 
   /// Only for what runs on the loop.
   boost::asio::io_context& context() const {
@@ -44,14 +51,14 @@ public:
   /// task leaves the function that runs the loop. Only for the loop's thread.
   void start(waiting<void> task) const;
 
-  void close() {
-    std::lock_guard guard{mx_};
-    io_ = nullptr;
-  }
+  void close();
 
 private:
+  void post_held();
+
   std::mutex mx_;
   boost::asio::io_context* io_;
+  std::vector<std::function<void()>> held_;
 };
 
 } // namespace jindou::actors

@@ -18,8 +18,11 @@ namespace jindou::actors::webhooks {
 /// and counted.
 class reporter::inlet {
 public:
-  inlet(const feed_services& of, counter dropped)
-      : run_(of.run), stats_(of.stats), dropped_(dropped) {
+  inlet(const event_loop& to, metrics_ptr stats, counter dropped)
+      : run_(to.entrance()),
+        defer_(to.deferred_entrance()),
+        stats_(std::move(stats)),
+        dropped_(dropped) {
     // nop
   }
 
@@ -27,8 +30,9 @@ public:
             std::function<void()> task) const {
     if (*held_ >= bytes_max)
       return stats_->add(dropped_, reports);
-    *held_ += bytes + task_bytes;
-    run_([held = held_, bytes, f = std::move(task)] {
+    const auto queued = *held_ += bytes + task_bytes;
+    const auto& queue = queued < deferred_bytes_max ? defer_ : run_;
+    queue([held = held_, bytes, f = std::move(task)] {
       *held -= bytes + task_bytes;
       f();
     });
@@ -37,8 +41,11 @@ public:
 private:
   static constexpr std::size_t bytes_max = 32 << 20;
   static constexpr std::size_t task_bytes = 256;
+  /// Deferred events reach their feed together, and must fit into its memory.
+  static constexpr std::size_t deferred_bytes_max = 64 << 10;
 
   executor run_;
+  executor defer_;
   metrics_ptr stats_;
   counter dropped_;
   std::shared_ptr<std::atomic<std::size_t>> held_
@@ -79,8 +86,8 @@ reporter::reporter(feed_services services, const destinations& all,
   if (all.has(hook::online_status))
     add<status_feed>(hook::online_status, &sessions_);
   if (all.has(hook::online_status) || all.has(hook::offline))
-    presence_
-      = std::make_shared<presence_inlet>(services_.run, sessions_, history_);
+    presence_ = std::make_shared<presence_inlet>(
+      services_.run, loop_.deferred_entrance(), sessions_, history_);
   if (all.has(hook::data_source)) {
     accounts_ = std::make_shared<system_accounts>();
     add<account_source>(hook::data_source, accounts_);
@@ -145,7 +152,7 @@ std::int64_t reporter::step() {
 reporter::unlogged_fun reporter::unlogged_listener() const {
   if (offline_ == nullptr)
     return nullptr;
-  inlet way{services_, counter::webhook_offline_dropped};
+  inlet way{loop_, services_.stats, counter::webhook_offline_dropped};
   return [way, to = offline_](const std::shared_ptr<const push_content>& x,
                               uid_parts receivers) {
     auto bytes = receivers.size() * sizeof(uid_parts::value_type);

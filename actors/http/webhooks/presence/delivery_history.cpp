@@ -59,6 +59,8 @@ delivery_history::delivery_of(group_id group, record::log_index index) const {
 
 std::optional<bool> delivery_history::had_master(std::string_view uid,
                                                  moment when) const {
+  if (when >= now())
+    return std::nullopt;
   auto i = changes_.lower_bound(key_view{{}, uid, when});
   if (i == changes_.end() || !std::get<0>(i->first).empty()
       || std::get<1>(i->first) != uid)

@@ -4,9 +4,13 @@
 
 namespace jindou::actors::webhooks {
 
-presence_inlet::presence_inlet(executor run, session_ledger& sessions,
+presence_inlet::presence_inlet(executor run, executor defer,
+                               session_ledger& sessions,
                                delivery_history& history)
-    : run_(std::move(run)), sessions_(&sessions), history_(&history) {
+    : run_(std::move(run)),
+      defer_(std::move(defer)),
+      sessions_(&sessions),
+      history_(&history) {
   // nop
 }
 
@@ -27,7 +31,7 @@ void presence_inlet::on_link_down(node_id node) {
 void presence_inlet::before_message(group_id group, record::log_index index) {
   auto changes = changes_.load();
   if (std::exchange(marked_at_[group], changes) != changes)
-    run_([to = history_, group, index] { to->mark(group, index); });
+    defer_([to = history_, group, index] { to->mark(group, index); });
 }
 
 void presence_inlet::before_change(subscriber_change x) {

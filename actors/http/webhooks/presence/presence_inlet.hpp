@@ -17,8 +17,9 @@ namespace jindou::actors::webhooks {
 /// end, and a change costs it less than it costs its source. Thread-safe.
 class presence_inlet final : public apply_observer {
 public:
-  /// The ledger and the history must live until `run` drops its tasks.
-  presence_inlet(executor run, session_ledger& sessions,
+  /// The ledger and the history must live until `run` drops its tasks. `defer`
+  /// must use the same queue, but need not wake its thread.
+  presence_inlet(executor run, executor defer, session_ledger& sessions,
                  delivery_history& history);
 
   void on_own_change(const online_change& x);
@@ -33,6 +34,7 @@ private:
   void post_change(std::function<void()> task);
 
   executor run_;
+  executor defer_;
   session_ledger* sessions_;
   delivery_history* history_;
   std::atomic<std::uint64_t> changes_{1};

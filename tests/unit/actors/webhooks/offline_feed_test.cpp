@@ -13,8 +13,9 @@ protected:
   void start() {
     sessions = {};
     history = delivery_history{history_bytes_max};
-    inlet = std::make_unique<presence_inlet>([](const auto& f) { f(); },
-                                             sessions, history);
+    const auto at_once = [](const auto& f) { f(); };
+    inlet
+      = std::make_unique<presence_inlet>(at_once, at_once, sessions, history);
     restart(std::make_unique<offline_feed>(services, logs_now(hook::offline),
                                            &sessions, &history));
   }
