@@ -1,12 +1,12 @@
 // The measurements of scripts/bench-client-api.sh.
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
-import { readFileSync, readdirSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Worker, isMainThread, parentPort, workerData } from 'node:worker_threads';
 
 import { httpCall } from '../tests/e2e/support/http_call.mjs';
 import { NodeProcess } from '../tests/e2e/support/node_process.mjs';
+import { processorNs } from '../tests/e2e/support/thread_files.mjs';
 
 const rounds = Number(process.env.ROUNDS ?? 5);
 const runMs = 1_000 * Number(process.env.SECONDS_LONG ?? 3);
@@ -33,13 +33,6 @@ async function start(...options) {
   for (let i = 0; i < 200; ++i)
     await node.must('/message/send', { ...page, from_uid: readers[0], payload });
   return node;
-}
-
-/** Returns the processor time of all threads of the node, in microseconds. */
-function processorTime({ child: { pid } }) {
-  return readdirSync(`/proc/${pid}/task`)
-    .map((x) => parseInt(readFileSync(`/proc/${pid}/task/${x}/schedstat`, 'utf8')))
-    .reduce((a, b) => a + b) / 1_000;
 }
 
 /** Lets each user read pages for one run. Returns the latencies in milliseconds. */
@@ -71,9 +64,9 @@ async function compareCost(node) {
   const costs = { manager: [], client: [] };
   for (let round = 0; round < rounds; ++round)
     for (const [api, all] of Object.entries(costs)) {
-      const before = processorTime(node);
+      const before = processorNs([node]) / 1e3;
       const { length } = await read(readers.slice(0, 16), (uid) => requests[api](node, uid));
-      all.push((processorTime(node) - before) / length);
+      all.push((processorNs([node]) / 1e3 - before) / length);
     }
   report(`microseconds per page of ${page.limit}, manager API and client API`,
     Object.values(costs), 1.2);

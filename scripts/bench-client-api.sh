@@ -8,8 +8,5 @@
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
-if [ -z "${JINDOU_BIN_DIR:-}" ]; then
-  scripts/install.sh test >&2 # for Node.js
-  scripts/build.sh release jindou-node >&2
-fi
+. scripts/bench-programs.sh
 exec node scripts/bench-client-api.mjs

@@ -7,8 +7,7 @@
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
-scripts/install.sh test >&2
-scripts/build.sh release jindou-node jindou-bench jindou-shell >&2
+. scripts/bench-programs.sh
 . scripts/bench-node.sh # keeps the CPUs out of idle states
 if [ "${1:-}" = replace ]; then
   node tests/cluster/bench_replace.mjs

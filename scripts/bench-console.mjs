@@ -7,6 +7,7 @@ import { promisify } from 'node:util';
 
 import { binFolder, eventually, NodeProcess }
   from '../tests/e2e/support/node_process.mjs';
+import { processorNs } from '../tests/e2e/support/thread_files.mjs';
 
 const data = resolve(process.argv[2]);
 const messages = Number(process.argv[3]);
@@ -194,17 +195,11 @@ async function peoplePages(id, live) {
 
 // -- the measurements ---------------------------------------------------------
 
-/** Returns the processor time of the node, in ms. */
-function processorMs() {
-  const fields = readFileSync(`/proc/${node.child.pid}/stat`, 'utf8').split(' ');
-  return 10 * (Number(fields[13]) + Number(fields[14]));
-}
-
 /** Returns the wall time of `work` and the node's processor time in it, in ms. */
 async function timed(work) {
-  const [began, before] = [performance.now(), processorMs()];
+  const [began, before] = [performance.now(), processorNs([node]) / 1e6];
   await work();
-  return { wall: performance.now() - began, used: processorMs() - before };
+  return { wall: performance.now() - began, used: processorNs([node]) / 1e6 - before };
 }
 
 const costs = new Map();

@@ -9,11 +9,7 @@
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
-if [ -z "${JINDOU_BIN_DIR:-}" ]; then
-  scripts/install.sh test >&2 # for Node.js
-  scripts/build.sh release jindou-node jindou-bench >&2
-fi
-bin=${JINDOU_BIN_DIR:-build/bin}
+. scripts/bench-programs.sh
 mkdir -p build/bench
 work=$(mktemp -d build/bench/run.XXXXXX) # on the disk of the project: fsync counts
 

@@ -3,7 +3,7 @@
 # shellcheck disable=SC2034 # used by who sources this
 node= tcp= http= monitor= data=
 run_slowly=() # what the node runs under
-node_program=build/bin/jindou-node
+node_program=${JINDOU_BIN_DIR:-build/bin}/jindou-node
 node_arguments=()
 
 # Keeps the processors from halting between two wake-ups, as long as this shell

@@ -22,8 +22,8 @@ case ${1:-} in
 esac
 
 scripts/install.sh peers >&2
-scripts/build.sh release jindou-node jindou-bench >&2
-bench=build/bin/jindou-bench
+. scripts/bench-programs.sh
+bench=$bin/jindou-bench
 mkdir -p build/bench
 work=$(mktemp -d build/bench/peers.XXXXXX)
 . scripts/bench-node.sh

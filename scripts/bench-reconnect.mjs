@@ -1,10 +1,10 @@
 // The measurements of scripts/bench-reconnect.sh.
-import { readFileSync, readdirSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 
 import { Cluster } from '../tests/e2e/support/cluster.mjs';
 import { JsonClient } from '../tests/e2e/support/json_client.mjs';
 import { eventually, NodeProcess } from '../tests/e2e/support/node_process.mjs';
+import { processorNs } from '../tests/e2e/support/thread_files.mjs';
 
 const setting = (name, usual) => Number(process.env[name] ?? usual);
 const groupSize = setting('WATCHED', 20) + 1;
@@ -65,13 +65,6 @@ async function forAll(all, f) {
   }));
 }
 
-/** Returns the processor time of the nodes, in seconds. */
-function processorTime(nodes) {
-  return nodes.flatMap(({ child: { pid } }) => readdirSync(`/proc/${pid}/task`)
-    .map((x) => parseInt(readFileSync(`/proc/${pid}/task/${x}/schedstat`, 'utf8'))))
-    .reduce((a, b) => a + b) / 1e9;
-}
-
 async function untilInformed(users) {
   for (const x of users)
     await eventually(() => x.client.known.size === groupSize - 1, 'all states', patienceMs);
@@ -94,7 +87,7 @@ async function setUp(nodes) {
 /** `users` have just lost their connections. `quietMs` is their offline delay. */
 async function reconnect(name, users, nodes, quietMs) {
   Object.assign(totals, { notices: 0, offline: 0, failedLogins: 0 });
-  const [began, timeBefore] = [performance.now(), processorTime(nodes)];
+  const [began, timeBefore] = [performance.now(), processorNs(nodes) / 1e9];
   const seconds = () => (performance.now() - began) / 1_000;
   let [awayMax, late] = [0, 0];
   // A step that shares no factor with the count separates the members of a group.
@@ -107,7 +100,7 @@ async function reconnect(name, users, nodes, quietMs) {
     await x.watch();
   }));
   await untilInformed(users);
-  const [informed, time] = [seconds(), processorTime(nodes) - timeBefore];
+  const [informed, time] = [seconds(), processorNs(nodes) / 1e9 - timeBefore];
   await sleep(Math.max(0, 1.5 * quietMs - 1_000 * seconds()));
   console.log(`${name}: users=${users.length} nodes=${nodes.length}`
     + ` away_max_s=${awayMax.toFixed(1)} late_users=${late} informed_s=${informed.toFixed(1)}`

@@ -8,10 +8,7 @@
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
-if [ -z "${JINDOU_BIN_DIR:-}" ]; then
-  scripts/install.sh test >&2 # for Node.js
-  scripts/build.sh release jindou-node >&2
-fi
+. scripts/bench-programs.sh
 [ -d tests/e2e/node_modules ] || (cd tests/e2e && npm ci --no-audit --no-fund >&2)
 ulimit -n "$(ulimit -Hn)"
 exec node scripts/bench-reconnect.mjs

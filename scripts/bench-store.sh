@@ -8,7 +8,7 @@ set -euo pipefail
 store=${1:+$(realpath "$1")}
 cd "$(dirname "$0")/.."
 
-scripts/build.sh release jindou-node jindou-bench >&2
+. scripts/bench-programs.sh
 mkdir -p build/bench
 work=$(mktemp -d build/bench/store.XXXXXX)
 . scripts/bench-node.sh
@@ -18,11 +18,11 @@ trap 'exit 130' INT TERM
 make_backup() {
   start_node --auth.token-auth-on=false
   until (($(metric jindou_messages_stored_total) >= ${MESSAGES:-10000000})); do
-    build/bin/jindou-bench pairs --addr "127.0.0.1:$tcp" --window 64 --runs 1 \
+    "$bin/jindou-bench" pairs --addr "127.0.0.1:$tcp" --window 64 --runs 1 \
       --warmup 0s --verify-every 1000 --prefix "fill$SECONDS" >/dev/null
   done
   store=$PWD/$work/backup
-  build/bin/jindou-node --node.data-dir="$data" \
+  "$bin/jindou-node" --node.data-dir="$data" \
     --monitor.addr="127.0.0.1:$monitor" --backup-to "$store" >&2
   stop_node
   rm -rf "$data"
@@ -42,10 +42,10 @@ timed() {
 [ -n "$store" ] || make_backup
 for _ in $(seq "${ROUNDS:-5}"); do
   timed read /dev/null dd if="$store/store.db" bs=1M status=none
-  timed check "$work/found" build/bin/jindou-node --check-store "$store"
-  timed export /dev/null build/bin/jindou-node --export "$store"
+  timed check "$work/found" "$bin/jindou-node" --check-store "$store"
+  timed export /dev/null "$bin/jindou-node" --export "$store"
   timed copy "$work/out" dd if="$store/store.db" bs=1M status=none
-  timed file "$work/out" build/bin/jindou-node --export "$store"
+  timed file "$work/out" "$bin/jindou-node" --export "$store"
 done
 tail -n 1 "$work/found"
 echo "$(du -m "$store/store.db" | cut -f1) MiB, exported $(du -m "$work/out" | cut -f1) MiB"

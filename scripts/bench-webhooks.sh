@@ -11,8 +11,7 @@
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
-scripts/install.sh test >&2 # the receiver and the summary need Node.js
-scripts/build.sh release jindou-node jindou-bench >&2
+. scripts/bench-programs.sh
 mkdir -p build/bench
 work=$(mktemp -d build/bench/webhooks.XXXXXX)
 . scripts/bench-node.sh
@@ -52,7 +51,7 @@ measure() {
   local file=$work/$1.$2.$round receiver_kind=$1 prefix=$2
   shift 2
   save_metrics "$file.before"
-  build/bin/jindou-bench pairs --addr "127.0.0.1:$tcp" --prefix "$prefix" \
+  "$bin/jindou-bench" pairs --addr "127.0.0.1:$tcp" --prefix "$prefix" \
     --http "127.0.0.1:$http" --manager-token-file "$data/manager.token" \
     --runs 1 --duration "${SECONDS_LONG:-5}s" --json "$@" >"$file.json"
   [ "$receiver_kind" != notify ] || await_notify

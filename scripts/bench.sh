@@ -6,11 +6,13 @@
 # figures: all: echo pairs ack fanout fanout-plain pools-user pools pools-pusher
 #          isolation idle-transports everyday, in about 25 minutes; without
 #          names, too
-#          chat crowd history logins idle storage actor user-history
+#          chat chat-cost large-groups user-history crowd large-store history
+#          logins idle storage actor
 #        RUNS=5 DURATION=5s change the length; KEEP=1 keeps the reports
 #        everyday: OLD=folder compares with the jindou-node of another build;
 #          LOADS=paced,window1,window16,three,idle,fanout,flood,memory selects
 #        chat: USERS=10000 RATE=1000; STEPS=7 runs search for the highest rate
+#        chat-cost: OLD=folder with the jindou-node of release 0.3.0
 #        crowd: USERS=70000 NODES=5 RATE=100 WITH=tls,jwt,sync NODE_LOSS=1
 set -euo pipefail
 cd "$(dirname "$0")/.."
@@ -27,20 +29,19 @@ for word in "$@"; do
     all) figures+=("${all[@]}") ;;
     echo | pairs | ack | pools | idle | fanout | fanout-plain | storage | \
     actor | history | logins | pools-user | pools-pusher | isolation | \
-    idle-transports | everyday | chat | crowd | user-history) figures+=("$word") ;;
+    idle-transports | everyday | chat | chat-cost | large-groups | user-history | \
+    crowd | large-store) figures+=("$word") ;;
     *)
-      sed -n '2,14s/^# //p' "$0" >&2
+      sed -n '2,16s/^# //p' "$0" >&2
       exit 2
       ;;
   esac
 done
 [ ${#figures[@]} -gt 0 ] || figures=("${all[@]}")
 
-[[ ! ${figures[*]} =~ idle-transports|everyday|chat|crowd ]] ||
-  scripts/install.sh test >&2 # Node.js
 [[ " ${figures[*]} " != *' everyday '* ]] || scripts/install.sh count >&2
-scripts/build.sh release jindou-node jindou-bench >&2
-bench=build/bin/jindou-bench
+. scripts/bench-programs.sh
+bench=$bin/jindou-bench
 mkdir -p build/bench
 work=$(mktemp -d build/bench/run.XXXXXX) # on the disk of the project: fsync counts
 
@@ -135,7 +136,7 @@ for figure in "${figures[@]}"; do
       done
       ;;
     chat) measure_chat ;;
-    user-history) scripts/bench-user-history.sh >&2 || sound=1 ;;
+    chat-cost | large-groups | user-history) scripts/bench-chat.sh "$figure" >&2 || sound=1 ;;
     crowd)
       ulimit -n "$(ulimit -Hn)"
       TMPDIR="$PWD/$work" node scripts/crowd/main.mjs >&2 || sound=1

@@ -28,9 +28,8 @@ case $kind in
     ;;
 esac
 
-scripts/install.sh test >&2 # reports are read with Node.js
-scripts/build.sh release jindou-node jindou-bench >&2
-bench=build/bin/jindou-bench
+. scripts/bench-programs.sh
+bench=$bin/jindou-bench
 mkdir -p build/bench
 work=$(mktemp -d build/bench/load.XXXXXX)
 . scripts/bench-node.sh
@@ -190,7 +189,7 @@ measure_backup() {
   other=$!
   sleep 3
   begin=$(date +%s%N)
-  build/bin/jindou-node --node.data-dir="$data" \
+  "$bin/jindou-node" --node.data-dir="$data" \
     --monitor.addr="127.0.0.1:$monitor" --backup-to "$work/copy" >&2
   copy=$((($(date +%s%N) - begin) / 1000000))
   kill -0 "$other" 2>/dev/null || echo 'the load ended before the backup' >&2

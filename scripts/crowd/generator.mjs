@@ -14,7 +14,9 @@ const retryMs = 3_000;
 
 const template = new Client('', '', { deviceFlag: 1 });
 template.keys = { clientKey: template.keys.clientKey };
-const secureContext = createSecureContext({ ca: [] });
+// Browsers and phones offer X25519. Without this setting, the system's OpenSSL configuration
+// would choose, and P-384 costs the node several times as much.
+const secureContext = createSecureContext({ ca: [], ecdhCurve: 'X25519' });
 const readBuffer = Buffer.alloc(4096);
 // The conversation syncs share their connections, as they do behind a proxy.
 const agent = new Agent({ keepAlive: true, maxSockets: 32 });

@@ -9,6 +9,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 
 import { Cluster, freeAddresses } from '../../tests/e2e/support/cluster.mjs';
 import { secretFile } from '../../tests/e2e/support/jwt.mjs';
+import { processorNs } from '../../tests/e2e/support/thread_files.mjs';
 import { startChat } from './chatters.mjs';
 
 const setting = (name, usual) => Number(process.env[name] ?? usual);
@@ -30,11 +31,6 @@ async function ask(generator, name, argument) {
   generator.send([name, argument]);
   return (await once(generator, 'message'))[0];
 }
-
-/** Returns the processor time of the processes, in seconds. */
-const processorTime = (processes) => processes
-  .flatMap(({ pid }) => readFileSync(`/proc/${pid}/stat`, 'utf8').split(' ').slice(13, 15))
-  .reduce((sum, x) => sum + x / 100, 0);
 
 function certificateOptions(folder) {
   const [cert, key] = [join(folder, 'cert.pem'), join(folder, 'key.pem')];
@@ -78,8 +74,8 @@ const logIn = (generator, nodes, atOnce) => ask(generator, 'logIn', { atOnce, pa
 /** Runs `logins` while users chat on `nodes`. Prints the figures, and returns the seconds. */
 async function measure(name, nodes, generators, logins) {
   const stopChat = await startChat(nodes, chatters, setting('RATE', 100));
-  const times = () => [performance.now() / 1_000, processorTime(nodes.map((x) => x.child)),
-    processorTime(generators)];
+  const times = () => [performance.now() / 1_000, processorNs(nodes) / 1e9,
+    processorNs(generators.map((child) => ({ child }))) / 1e9];
   const before = times();
   const results = await logins();
   const [seconds, nodeTime, clientTime] = times().map((x, i) => x - before[i]);
