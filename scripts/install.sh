@@ -35,8 +35,8 @@ build_packages="clang-19 lld-19 make cmake ninja-build ccache libcaf-dev libssl-
   libsqlite3-dev libspdlog-dev libfmt-dev nlohmann-json3-dev $boost
   prometheus-cpp-dev libsystemd-dev libgtest-dev libjemalloc-dev libcli11-dev
   libedit-dev libutf8proc-dev libyaml-cpp-dev libcurl4-openssl-dev curl"
-test_packages="clang-format-19 libclang-rt-19-dev chromium sqlite3 python3-grpcio
-  python3-botocore"
+test_packages="clang-format-19 libclang-rt-19-dev chromium-headless-shell sqlite3
+  python3-grpcio python3-botocore"
 # For the tests that run nodes as containers.
 test_packages+=" iproute2 wget"
 declare -A more_packages=(
@@ -65,11 +65,6 @@ has_node() {
   node --test-concurrency=1 --eval 0 >/dev/null 2>&1
 }
 
-# Two browser tabs talk in the tests; any Chromium serves.
-has_chromium() {
-  command -v chromium >/dev/null || command -v google-chrome >/dev/null
-}
-
 missing_packages() {
   local name
   for name in $build_packages ${more_packages[$1]}; do
@@ -78,7 +73,7 @@ missing_packages() {
   [ "$1" != console ] || command -v npm >/dev/null || echo npm
   [ "$1" = test ] || return 0
   for name in $test_packages; do
-    [ "$name" = chromium ] && has_chromium && continue
+    [ "$name" = chromium-headless-shell ] && [ -n "${JINDOU_CHROMIUM:-}" ] && continue
     is_installed "$name" || echo "$name"
   done
   has_node || { echo nodejs; command -v npm >/dev/null || echo npm; }

@@ -1,10 +1,15 @@
 // Opens the web console of a node in Chromium.
-import { readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { chromium } from 'playwright-core';
 
+// This is Chromium without its toolbars. The full browser builds them for each context even
+// when it is headless, which about doubles its processor time.
+const headlessShell = '/usr/bin/chromium-headless-shell';
+
 export const launchBrowser = () => chromium.launch({
-  executablePath: process.env.JINDOU_CHROMIUM ?? '/usr/bin/chromium',
+  executablePath: process.env.JINDOU_CHROMIUM
+    ?? (existsSync(headlessShell) ? headlessShell : '/usr/bin/chromium'),
   args: ['--no-sandbox', '--disable-gpu', '--disable-quic',
     '--no-first-run', '--disable-background-networking',
     '--disable-component-update', '--disable-sync'],
