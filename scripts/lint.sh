@@ -18,6 +18,10 @@ with_jemalloc() {
   LD_PRELOAD=libjemalloc.so.2 MALLOC_CONF=thp:always "$@"
 }
 
+# ESLint and tsc end before the optimising compiler of Node.js has paid for itself. The
+# `lint` scripts of the packages use the same options.
+short_node=(node --no-opt --max-semi-space-size=64)
+
 # Prints the files of the first release under their current names. It follows each
 # rename commit by commit: a file that was moved and then changed is still the same.
 older_files() {
@@ -59,34 +63,40 @@ alone() {
     --extra-arg=-Wshadow "$1"
 }
 
-# The checksum of a source and its header. It ignores lines that hold only a
-# comment, so that rewording one needs no new check.
-sum_of() {
-  sed '/NOLINT/b; \|^ *//|d' .clang-tidy "${1%.*}".[ch]pp | git hash-object --stdin
+# Prints "checksum file" for each file on standard input. The checksum covers a source
+# and its header. It ignores lines that hold only a comment, so that rewording one needs
+# no new check. One process reads all files, because there are more than a thousand.
+with_sums() {
+  python3 -c '
+import hashlib, pathlib, sys
+for name in sys.stdin.read().splitlines():
+    file = pathlib.Path(name)
+    parts = pathlib.Path(".clang-tidy"), file.with_suffix(".cpp"), file.with_suffix(".hpp")
+    text = b"".join(line for part in parts if part.exists() for line in part.open("rb")
+                    if b"NOLINT" in line or not line.lstrip(b" ").startswith(b"//"))
+    print(hashlib.sha1(b"blob %d\0" % len(text) + text).hexdigest(), name)'
 }
 
-# Runs check $1 on file $3, unless list $2 says that it is good as it is.
-check_once() {
-  local sum
-  sum=$(sum_of "$3")
-  if ! grep -qxF "$sum" "$2"; then
-    if [ "$(date +%s)" -ge "$deadline" ]; then
-      echo "$3: no time left; run make lint and commit $2" && return 1
-    fi
-    "$1" "$3" || { echo "$3: $1 failed" && return 1; }
-    echo "$sum" >>"$2"
+# Runs check $1 on a line of `with_sums`, which is $3. Notes a good file in list $2.
+check_one() {
+  local sum=${3%% *} file=${3#* }
+  if [ "$(date +%s)" -ge "$deadline" ]; then
+    echo "$file: no time left; run make lint and commit $2" && return 1
   fi
-  echo "$sum" >>build/lint/good
+  "$1" "$file" || { echo "$file: $1 failed" && return 1; }
+  echo "$sum" >>"$2"
 }
 
-# The same for the files on standard input; the list then knows only these.
+# Runs check $1 on the files on standard input, unless list $2 says that they are good
+# as they are. The list then knows only these files.
 check_all() {
-  local code=0
+  local code=0 sums=build/lint/sums
   touch "$2"
-  : >build/lint/good
-  xargs -r -d '\n' -n 1 -P "$(scripts/jobs.sh)" \
-    bash -c 'check_once "$@"' - "$1" "$2" || code=1
-  sort -u build/lint/good >"$2"
+  with_sums >"$sums" || return 1
+  awk 'FILENAME == ARGV[1] { good[$1]; next } !($1 in good)' "$2" "$sums" |
+    xargs -r -d '\n' -n 1 -P "$(scripts/jobs.sh)" \
+      bash -c 'check_one "$@"' - "$1" "$2" || code=1
+  cut -d ' ' -f 1 "$sums" | { grep -xFf "$2" || true; } | sort -u -o "$2"
   return "$code"
 }
 
@@ -94,7 +104,7 @@ lint_cpp() {
   deadline=$(($(date +%s) + seconds))
   lines=$(sed 's/.*/{"name":"&"}/' "$1" | paste -sd, | sed 's/.*/[&]/')
   export deadline lines
-  export -f with_jemalloc tidy alone sum_of check_once
+  export -f with_jemalloc tidy alone check_one
   cmake --preset lint >/dev/null || return 1
   sources_of "$1" | check_all tidy "$noted"
 }
@@ -109,7 +119,7 @@ lint_js() {
   local eslint=tests/e2e/node_modules/.bin/eslint
   [ -x "$eslint" ] || (cd tests/e2e && npm ci --no-audit --no-fund >/dev/null)
   { grep -E '\.m?js$' "$1" || true; } |
-    xargs -r -d '\n' "$eslint" -c tests/e2e/eslint.config.mjs --max-warnings 0
+    xargs -r -d '\n' "${short_node[@]}" "$eslint" -c tests/e2e/eslint.config.mjs --max-warnings 0
 }
 
 # A build installs only what the bundle needs, so the tools can be missing.
@@ -126,8 +136,9 @@ lint_python() {
 }
 
 lint_scripts() {
+  local file first shell='^#!.*[/ ](ba|da)?sh\b'
   while read -r file; do
-    if [ -f "$file" ] && head -n 1 "$file" | grep -qaE '^#!.*[/ ](ba|da)?sh\b'; then
+    if [ -f "$file" ] && read -r -n 200 first <"$file" && [[ $first =~ $shell ]]; then
       echo "$file"
     fi
   done <"$1" | xargs -r -d '\n' shellcheck -x
