@@ -343,10 +343,10 @@ TEST(words_test, allows_words_where_they_belong) {
 }
 
 TEST(words_test, needs_every_exception) {
+  auto all
+    = all_faults(cpp_sources(), [](auto& s) { return word_faults(s, false); });
   for (auto& x : exceptions) {
     EXPECT_FALSE(x.why.empty()) << x.path;
-    auto all = all_faults(cpp_sources(),
-                          [](auto& s) { return word_faults(s, false); });
     auto used = std::any_of(all.begin(), all.end(), [&x](auto& found) {
       return starts_with(found, x.path + ":")
              && contains(found, "'" + x.word + "'");

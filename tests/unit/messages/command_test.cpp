@@ -220,8 +220,8 @@ TEST(command_test, accepts_a_changed_byte_only_as_another_valid_command) {
           continue;
         auto again = encoded(*back); // what is accepted has exactly one form
         ASSERT_EQ(again[13], bad[13]);
-        ASSERT_EQ(hex_of(byte_span{again}.subspan(record::head_bytes)),
-                  hex_of(byte_span{bad}.subspan(record::head_bytes)));
+        std::copy_n(bad.begin(), record::head_bytes, again.begin());
+        ASSERT_TRUE(again == bad) << hex_of(again) << " from " << hex_of(bad);
       }
     }
   }

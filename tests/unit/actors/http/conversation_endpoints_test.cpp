@@ -7,6 +7,7 @@
 
 #include <nlohmann/json.hpp>
 
+#include <cstring>
 #include <string>
 #include <vector>
 
@@ -161,11 +162,27 @@ TEST_F(conversation_endpoints_test, left_out_a_chat_of_one_damaged_message) {
   EXPECT_TRUE(list[0]["recents"].empty());
 }
 
+/// Removes the Base64 characters of each payload. Under the sanitizers, the
+/// JSON parser needs 20 s for 64 MiB. Any other character still reaches it.
+std::string without_payload_texts(const std::string& json) {
+  const std::string key = R"("payload":")";
+  const auto* base64 = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz"
+                       "0123456789+/=";
+  std::string res;
+  std::size_t from = 0;
+  for (auto at = json.find(key); at != json.npos; at = json.find(key, from)) {
+    at += key.size();
+    res.append(json, from, at - from);
+    from = at + std::strspn(json.c_str() + at, base64);
+  }
+  return res.append(json, from);
+}
+
 TEST_F(conversation_endpoints_test, left_chats_out_behind_large_messages) {
   for (int i = 0; i < 60; ++i)
     has("g" + std::to_string(i), {"a", "a"}, 0, 1'000'000 / 2);
   auto got = post("/conversation/sync", R"({"uid":"u","msg_count":2})");
-  auto list = nlohmann::json::parse(got.body);
+  auto list = nlohmann::json::parse(without_payload_texts(got.body));
   ASSERT_EQ(list.size(), 60u);
   std::size_t bare = 0;
   for (auto& x : list) {
