@@ -320,6 +320,15 @@ struct any
         profile_put, group_create, group_add, group_remove, role_put,
         settings_put, upload_charge, marks_put, reaction_put, reaction_drop> {
   using variant::variant;
+
+  any() = default;
+  any& operator=(const any& other) = default;
+  any& operator=(any&& other) = default;
+
+  // Not inline, because each needs hundreds of template instances.
+  any(const any& other);
+  any(any&& other) noexcept;
+  ~any();
 };
 
 /// The codes are 1 to this.

@@ -13,6 +13,9 @@ data_owner owner_of_user_flags(std::string_view uid) {
 
 } // namespace
 
+look_up::look_up(look_up&& other) noexcept = default;
+look_up::~look_up() = default;
+
 data_owner owner_of_subscribers(const channel_key& x) {
   return data_owner::channel(x.type, without_command_suffix(x.id));
 }

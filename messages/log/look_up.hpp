@@ -328,6 +328,16 @@ data_owners owner_of(const browse& x);
 /// Holds any one query to the applier. It is a struct and not an alias, so that
 /// other headers can forward-declare it.
 struct look_up {
+  template <class Query>
+  explicit look_up(Query query)
+      : what(std::in_place_type<Query>, std::move(query)) {
+    // nop
+  }
+
+  // Not inline, because each needs hundreds of template instances.
+  look_up(look_up&& other) noexcept;
+  ~look_up();
+
   std::variant<
     fetch_streams, fetch_stream_origins, fetch_stream_owner, fetch_readable,
     fetch_access, fetch_id_spans, fetch_candidates, fetch_read_to, fetch_note,

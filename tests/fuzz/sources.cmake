@@ -68,7 +68,7 @@ list(APPEND decoders
      messages/wire/json_text.cpp
      messages/wire/jsonrpc_decode.cpp messages/wire/jsonrpc_encode.cpp
      messages/wire/jsonrpc_fields.cpp messages/wire/jsonrpc_params.cpp
-     messages/wire/jsonrpc_scanner.cpp)
+     messages/wire/jsonrpc_scanner.cpp messages/log/command_any.cpp)
 list(APPEND decoders
      storage/state/rules/apply.cpp storage/state/rules/apply_records.cpp
      storage/state/rules/apply_messages.cpp
