@@ -3,19 +3,9 @@
 #include "actors/proposals.hpp"
 #include "messages/log/command.hpp"
 
-#include <boost/asio/redirect_error.hpp>
-#include <boost/asio/use_awaitable.hpp>
-
 #include <functional>
 
 namespace jindou::actors {
-
-waiting<void> countdown::wait() {
-  boost::system::error_code ec;
-  if (left > 0)
-    co_await timer.async_wait(
-      boost::asio::redirect_error(boost::asio::use_awaitable, ec));
-}
 
 node_call::node_call(node_port& port, std::shared_ptr<loop_gate> loop,
                      clock::duration timeout)
@@ -27,7 +17,7 @@ node_call::node_call(node_port& port, std::shared_ptr<loop_gate> loop,
 }
 
 waiting<void> node_call::pause(clock::duration time) {
-  countdown never_answered{loop_, clock::now() + time, 1};
+  const reply_slots never_answered{loop_, clock::now() + time, 1};
   co_await never_answered.wait();
   renew_deadline();
 }

@@ -5,28 +5,43 @@
 
 #include <boost/asio/steady_timer.hpp>
 
+#include <any>
 #include <chrono>
 #include <memory>
-#include <optional>
+#include <span>
 #include <utility>
 #include <vector>
 
 /// Passes replies from other threads to a coroutine.
 namespace jindou::actors {
 
-/// Waits until `n` replies have arrived or the deadline has passed.
-struct countdown {
-  countdown(std::shared_ptr<loop_gate> loop,
-            std::chrono::steady_clock::time_point deadline, std::size_t n)
-      : gate(std::move(loop)), timer(gate->context(), deadline), left(n) {
-    // nop
-  }
+/// The part of `pending_replies` that does not depend on the type of the
+/// replies. There are many such types, and this part is compiled only once.
+class reply_slots {
+  struct state;
 
-  waiting<void> wait();
+public:
+  /// Stores the first value that it gets in one slot. Any thread may call it.
+  struct writer {
+    void operator()(std::any value) const;
 
-  std::shared_ptr<loop_gate> gate;
-  boost::asio::steady_timer timer;
-  std::size_t left;
+    std::shared_ptr<loop_gate> gate;
+    std::weak_ptr<state> slots;
+    std::size_t index;
+  };
+
+  reply_slots(const std::shared_ptr<loop_gate>& loop,
+              std::chrono::steady_clock::time_point deadline, std::size_t n);
+
+  writer writer_of(std::size_t i) const;
+
+  /// Waits until all slots have a value or the deadline has passed.
+  waiting<void> wait() const;
+
+  std::span<std::any> values() const;
+
+private:
+  std::shared_ptr<state> state_;
 };
 
 /// Collects the replies to `n` requests on the thread of a loop. A reply that
@@ -36,24 +51,15 @@ class pending_replies {
 public:
   pending_replies(const std::shared_ptr<loop_gate>& loop,
                   std::chrono::steady_clock::time_point deadline, std::size_t n)
-      : state_(std::make_shared<state>(loop, deadline, n)) {
-    state_->values.resize(n);
+      : slots_(loop, deadline, n) {
+    // nop
   }
 
   /// Returns a callback that stores the result of request number `i`. Any
   /// thread may call it. If it is called several times, the first result is
   /// kept.
   auto receiver(std::size_t i = 0) const {
-    return [gate = state_->gate, weak = std::weak_ptr{state_}, i](result<T> x) {
-      gate->post([weak, i, value = std::move(x)]() mutable {
-        auto here = weak.lock();
-        if (!here || here->values[i])
-          return;
-        here->values[i].emplace(std::move(value));
-        if (--here->left == 0)
-          here->timer.cancel();
-      });
-    };
+    return [write = slots_.writer_of(i)](result<T> x) { write(std::move(x)); };
   }
 
   /// Returns the reply object for request number `i`.
@@ -63,35 +69,36 @@ public:
 
   /// Waits for the only result. The coroutine may outlive this object.
   waiting<result<T>> one() const {
-    return take_one(state_);
+    return take_one(slots_);
   }
 
   /// Waits for all results, and returns them in the order of their requests.
   waiting<std::vector<result<T>>> all() const {
-    return take_all(state_);
+    return take_all(slots_);
   }
 
 private:
-  struct state : countdown {
-    using countdown::countdown;
-    std::vector<std::optional<result<T>>> values;
-  };
-
-  static waiting<result<T>> take_one(std::shared_ptr<state> from) {
-    co_await from->wait();
-    co_return std::move(from->values[0]).value_or(errc::unknown);
+  static result<T> take(std::any& slot) {
+    if (auto* value = std::any_cast<result<T>>(&slot))
+      return std::move(*value);
+    return errc::unknown;
   }
 
-  static waiting<std::vector<result<T>>> take_all(std::shared_ptr<state> from) {
-    co_await from->wait();
+  static waiting<result<T>> take_one(reply_slots from) {
+    co_await from.wait();
+    co_return take(from.values().front());
+  }
+
+  static waiting<std::vector<result<T>>> take_all(reply_slots from) {
+    co_await from.wait();
     std::vector<result<T>> res;
-    res.reserve(from->values.size());
-    for (auto& x : from->values)
-      res.push_back(std::move(x).value_or(errc::unknown));
+    res.reserve(from.values().size());
+    for (auto& x : from.values())
+      res.push_back(take(x));
     co_return res;
   }
 
-  std::shared_ptr<state> state_;
+  reply_slots slots_;
 };
 
 } // namespace jindou::actors
