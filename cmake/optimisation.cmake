@@ -16,13 +16,20 @@ set(jindou_cold_folders
     actors/http/api/search # the store does the work
     actors/http/api/social
     actors/http/api/users
+    actors/http/webhooks/account_source.cpp
     actors/http/webhooks/changes
     actors/http/webhooks/client # libcurl does the work
+    actors/http/webhooks/notify/skipped_list.cpp # only for rejected messages
     actors/inspection
     actors/inspection/trace_queries/why.cpp # these two run once for each command
     actors/inspection/trace_queries/why_table.cpp
     actors/jwt/keys.cpp # OpenSSL does the work
     actors/net/tls_context.cpp
+    apps/bench/commands.cpp # these three define the command line
+    apps/bench/options.cpp
+    apps/bench/outcome.cpp
+    apps/bench/results/figure.cpp # these two run after the measurement
+    apps/bench/results/summary.cpp
     apps/client
     apps/node
     apps/shell
@@ -49,6 +56,7 @@ set(jindou_cold_folders
     storage/start
     storage/users/user_records.cpp # user_scan.cpp walks over the rows for these two
     storage/users/user_removal.cpp
+    tests/benchmarks/in_process_commands.cpp
     tests/vectors)
 set(jindou_hot_folders
     actors/http/api/edits/epoch_header.cpp # part of each history read
@@ -69,7 +77,7 @@ set(jindou_has_cold_code ${JINDOU_COLD_CODE})
 # Each inlined copy of a function is optimised again. Most copies of larger functions
 # sit on paths that handle errors, where they only make the code longer. These flags
 # save about 15 % of the compile time of hot code and 20 % of its size.
-if(jindou_has_cold_code AND CMAKE_CXX_COMPILER_ID STREQUAL Clang)
+if((jindou_has_cold_code OR JINDOU_SANITIZE) AND CMAKE_CXX_COMPILER_ID STREQUAL Clang)
   target_compile_options(
     jindou_flags
     INTERFACE "SHELL:-mllvm -inline-threshold=40" # 225 by default, 50 with -Os

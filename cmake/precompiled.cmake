@@ -32,8 +32,9 @@ jindou_precompile(hot_headers)
 if(jindou_has_cold_code)
   jindou_precompile(cold_headers USES jindou_asio OPTIONS -O0
                     HEADERS cmake/precompiled_cold.hpp)
+  set(storage_headers cmake/precompiled_storage.hpp)
 endif()
 # Tests spend their time in the rooms, which are optimised. The mutants of the rooms
 # use these headers too. A mutant point does nothing unless a test selects it.
 jindou_precompile(test_headers USES GTest::gtest jindou_asio OPTIONS -O0 -DJINDOU_MUTANTS
-                  HEADERS cmake/precompiled_tests.hpp)
+                  HEADERS cmake/precompiled_tests.hpp ${storage_headers})

@@ -16,6 +16,14 @@ function(jindou_room name)
   jindou_library(jindou_${name} SOURCES ${sources} MAY_USE ${ROOM_MAY_USE})
 endfunction()
 
+function(jindou_use_jemalloc name)
+  if(JINDOU_JEMALLOC)
+    target_link_libraries(
+      ${name} PRIVATE -Wl,--push-state,--no-as-needed ${JINDOU_JEMALLOC}
+                      -Wl,--pop-state)
+  endif()
+endfunction()
+
 # A program of apps/<folder>, lands in bin/. All but its main.cpp is the library
 # jindou_app_<folder>, which tests and other programs use too. No main.cpp is
 # optimised. A program with a hot path needs jindou_link_hot_first. FROM names
@@ -42,11 +50,7 @@ function(jindou_program name folder)
   endif()
   set_target_properties(${name} PROPERTIES RUNTIME_OUTPUT_DIRECTORY
                                            "${CMAKE_BINARY_DIR}/bin")
-  if(JINDOU_JEMALLOC)
-    target_link_libraries(
-      ${name} PRIVATE -Wl,--push-state,--no-as-needed ${JINDOU_JEMALLOC}
-                      -Wl,--pop-state)
-  endif()
+  jindou_use_jemalloc(${name})
 endfunction()
 
 # A room again, for tests only: with JINDOU_MUTANTS (messages/basics/mutant.hpp). Its
@@ -112,15 +116,14 @@ function(jindou_test name folder)
   target_link_libraries(test_${name} PRIVATE jindou_flags ${TEST_MAY_USE}
                                              GTest::gtest GTest::gtest_main)
   target_include_directories(test_${name} PRIVATE "${PROJECT_SOURCE_DIR}")
-  if(NOT TEST_OPTIMISED)
-    jindou_reads_ahead(test_${name} test_headers)
-  endif()
   target_compile_definitions(
     test_${name} PRIVATE JINDOU_SOURCE_DIR="${PROJECT_SOURCE_DIR}"
                          JINDOU_BIN_DIR="${CMAKE_BINARY_DIR}/bin")
   if(TEST_OPTIMISED)
+    jindou_reads_ahead(test_${name} hot_headers)
     jindou_test_batches(10 ${sources})
   else()
+    jindou_reads_ahead(test_${name} test_headers)
     set_source_files_properties(${sources} PROPERTIES UNITY_GROUP all)
   endif()
   if(TEST_APART)

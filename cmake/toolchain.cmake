@@ -28,6 +28,9 @@ option(JINDOU_SANITIZE "AddressSanitizer and UndefinedBehaviorSanitizer" OFF)
 if(JINDOU_SANITIZE)
   add_compile_options(-fsanitize=address,undefined -fno-sanitize-recover=all
                       -fno-sanitize=null)
+  if(CMAKE_CXX_COMPILER_ID STREQUAL Clang)
+    add_compile_options(-fsanitize-ignorelist=${CMAKE_CURRENT_LIST_DIR}/sanitizer_ignorelist.txt)
+  endif()
   add_link_options(-fsanitize=address,undefined)
 else()
   find_library(JINDOU_JEMALLOC jemalloc) # measured: twice the message rate

@@ -74,6 +74,7 @@ set(pure ${sources})
 list(FILTER pure EXCLUDE REGEX "/(basp/.*|raft_host|host_log|[a-z]+_port)[.]cpp$")
 list(REMOVE_ITEM sources ${pure})
 jindou_mutant_objects(cluster_pure messages ${pure})
+jindou_reads_ahead(jindou_cluster_pure_mutant hot_headers)
 jindou_mutant_objects(cluster_actors cluster ${sources})
 jindou_reads_ahead(jindou_cluster_actors_mutant test_headers)
 target_sources(jindou-node-mutant PRIVATE $<TARGET_OBJECTS:jindou_cluster_pure_mutant>
@@ -82,15 +83,21 @@ target_sources(jindou-node-mutant PRIVATE $<TARGET_OBJECTS:jindou_cluster_pure_m
 set(pure presence_feed.cpp presence_state.cpp presence_update.cpp remote_rows.cpp)
 list(TRANSFORM pure PREPEND ../actors/presence/)
 jindou_mutant_objects(presence_pure messages ${pure})
+jindou_reads_ahead(jindou_presence_pure_mutant hot_headers)
 jindou_test(simulation simulation OPTIMISED MAY_USE jindou_test_stores LABELS unit)
 target_compile_definitions(test_simulation PRIVATE JINDOU_MUTANTS)
 # The store last: of an inline function the first copy counts, an optimised one.
 foreach(part cluster_pure presence_pure storage)
   target_sources(test_simulation PRIVATE $<TARGET_OBJECTS:jindou_${part}_mutant>)
 endforeach()
-if(JINDOU_JEMALLOC)
-  target_link_libraries(test_simulation PRIVATE ${JINDOU_JEMALLOC})
-endif()
+
+# These would spend a tenth of their time in the allocator of glibc.
+foreach(name contract mutants simulation storage tables whole_cluster)
+  jindou_use_jemalloc(test_${name})
+endforeach()
+
+# The longest tests start first, so that none runs alone at the end.
+set_tests_properties(simulation storage whole_cluster PROPERTIES COST 2)
 
 # The sanitizers make the simulations many times slower. Further seeds mostly repeat
 # the same code, and a search for deliberate bugs checks only the tests themselves.
@@ -98,8 +105,7 @@ if(JINDOU_SANITIZE)
   # The precompiled headers of the store's mutants refer to Asio.
   target_link_libraries(test_simulation PRIVATE $<LINK_ONLY:jindou_asio>)
   set_tests_properties(
-    simulation PROPERTIES COST 2 ENVIRONMENT
-                          "GTEST_FILTER=-tier_?_test.*:*.detects_every_mutant_*")
+    simulation PROPERTIES ENVIRONMENT "GTEST_FILTER=-tier_?_test.*:*.detects_every_mutant_*")
   set(tiers a b)
   set(tier_seeds 100 20)
   foreach(tier seeds IN ZIP_LISTS tiers tier_seeds)
