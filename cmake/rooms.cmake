@@ -120,7 +120,7 @@ function(jindou_test name folder)
     test_${name} PRIVATE JINDOU_SOURCE_DIR="${PROJECT_SOURCE_DIR}"
                          JINDOU_BIN_DIR="${CMAKE_BINARY_DIR}/bin")
   if(TEST_OPTIMISED)
-    jindou_reads_ahead(test_${name} hot_headers)
+    # It cannot use `hot_headers`, in which the mutant points are empty.
     jindou_test_batches(10 ${sources})
   else()
     jindou_reads_ahead(test_${name} test_headers)

@@ -13,7 +13,7 @@ said=$(cmake --preset "$preset" 2>&1) || { echo "$said" >&2 && exit 1; }
 [ "$preset" = release ] && folder=build || folder=build/$preset
 scripts/clean-if-headers-changed.sh "$folder"
 case $preset in # for its largest units
-  asan) megabytes=3200 ;;
+  asan) megabytes=3900 ;;
   package) megabytes=2200 ;;
   *) megabytes= ;;
 esac

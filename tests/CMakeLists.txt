@@ -74,7 +74,6 @@ set(pure ${sources})
 list(FILTER pure EXCLUDE REGEX "/(basp/.*|raft_host|host_log|[a-z]+_port)[.]cpp$")
 list(REMOVE_ITEM sources ${pure})
 jindou_mutant_objects(cluster_pure messages ${pure})
-jindou_reads_ahead(jindou_cluster_pure_mutant hot_headers)
 jindou_mutant_objects(cluster_actors cluster ${sources})
 jindou_reads_ahead(jindou_cluster_actors_mutant test_headers)
 target_sources(jindou-node-mutant PRIVATE $<TARGET_OBJECTS:jindou_cluster_pure_mutant>
@@ -83,7 +82,6 @@ target_sources(jindou-node-mutant PRIVATE $<TARGET_OBJECTS:jindou_cluster_pure_m
 set(pure presence_feed.cpp presence_state.cpp presence_update.cpp remote_rows.cpp)
 list(TRANSFORM pure PREPEND ../actors/presence/)
 jindou_mutant_objects(presence_pure messages ${pure})
-jindou_reads_ahead(jindou_presence_pure_mutant hot_headers)
 jindou_test(simulation simulation OPTIMISED MAY_USE jindou_test_stores LABELS unit)
 target_compile_definitions(test_simulation PRIVATE JINDOU_MUTANTS)
 # The store last: of an inline function the first copy counts, an optimised one.
@@ -91,8 +89,9 @@ foreach(part cluster_pure presence_pure storage)
   target_sources(test_simulation PRIVATE $<TARGET_OBJECTS:jindou_${part}_mutant>)
 endforeach()
 
-# These would spend a tenth of their time in the allocator of glibc.
-foreach(name contract mutants simulation storage tables whole_cluster)
+# These would spend a tenth of their time in the allocator of glibc. With jemalloc,
+# whole_cluster would not give the same trace for the same seed.
+foreach(name contract mutants simulation storage tables)
   jindou_use_jemalloc(test_${name})
 endforeach()
 
