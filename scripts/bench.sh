@@ -6,7 +6,7 @@
 # figures: all: echo pairs ack fanout fanout-plain pools-user pools pools-pusher
 #          isolation idle-transports everyday, in about 25 minutes; without
 #          names, too
-#          chat chat-cost large-groups user-history crowd large-store history
+#          chat chat-cost large-groups user-history crowd history
 #          logins idle storage actor
 #        RUNS=5 DURATION=5s change the length; KEEP=1 keeps the reports
 #        everyday: OLD=folder compares with the jindou-node of another build;
@@ -30,7 +30,7 @@ for word in "$@"; do
     echo | pairs | ack | pools | idle | fanout | fanout-plain | storage | \
     actor | history | logins | pools-user | pools-pusher | isolation | \
     idle-transports | everyday | chat | chat-cost | large-groups | user-history | \
-    crowd | large-store) figures+=("$word") ;;
+    crowd) figures+=("$word") ;;
     *)
       sed -n '2,16s/^# //p' "$0" >&2
       exit 2
