@@ -1,5 +1,5 @@
 // The crowd benchmark: all users of a cluster log in paced, then all at once, and then those of
-// a lost node. docs/performance.md describes the method and the variables.
+// a lost node. docs/design/benchmarks.md describes the method and the variables.
 import { execFileSync, fork } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
