@@ -21,7 +21,9 @@ constexpr std::size_t rows_max = 512;
 constexpr std::size_t messages_due = 1 << 12;
 constexpr std::size_t messages_max = 1 << 18;
 
-constexpr std::size_t journal_bytes_due = 8 << 20;
+/// A journal of this size is compacted without pauses. A start replays all
+/// journals, which takes up to 55 ms for each MiB.
+constexpr std::size_t journal_bytes_due = 512 << 10;
 
 } // namespace
 
@@ -39,7 +41,10 @@ void applier_checkpoints::changed(std::size_t i) {
 }
 
 void applier_checkpoints::schedule_compaction(std::size_t i) {
-  compactions_.waits(i, {replicas_[i].fold().waiting(), false},
+  auto& x = replicas_[i].fold();
+  compactions_.waits(i,
+                     {x.waiting() + (x.active() ? 1 : 0),
+                      x.left().journal_bytes >= journal_bytes_due},
                      self_->clock().now());
 }
 
@@ -115,12 +120,10 @@ applier_checkpoints::on_durable(const cut_work& work) {
     return i;
   if (compacted)
     compactions_.stepped(i, x.fold().active() ? x.fold().steps_left() : 0, now);
-  auto overdue = x.fold().left().journal_bytes >= journal_bytes_due;
-  auto left = x.fold().waiting() + (x.fold().active() ? 1 : 0);
-  compactions_.waits(i, {left, overdue}, now);
+  schedule_compaction(i);
   // If it is time for a journal compaction step, start it now. Waiting entries
   // may trigger the next state checkpoint at once, which would block the step.
-  compact_if_due(now);
+  compact_if_due(self_->clock().now());
   return i;
 }
 

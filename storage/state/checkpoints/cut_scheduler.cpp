@@ -59,7 +59,9 @@ fold_scheduler::fold_scheduler(std::size_t replicas, duration fold_age)
 
 void fold_scheduler::waits(std::size_t replica, load x, time_point now) {
   auto& w = waiting_[replica];
-  w.overdue = x.overdue;
+  w.overdue = x.overdue && x.channels != 0;
+  if (w.overdue)
+    next_step_ = std::min(next_step_, now);
   if (x.channels == 0)
     w.since.reset();
   else if (!w.since)
@@ -115,7 +117,9 @@ void fold_scheduler::stepped(std::size_t replica, std::size_t steps_left,
     waiting_, [](const auto& x) { return x.since.has_value(); });
   auto share = fold_age_ * 7 / 10 / std::max<std::ptrdiff_t>(all, 1);
   auto steps = static_cast<duration::rep>(steps_left);
-  next_step_ = waiting_[replica].overdue ? now : now + share / (steps + 1);
+  // An overdue replica must wait for the end of this compaction.
+  const auto hurry = std::ranges::any_of(waiting_, &waiting::overdue);
+  next_step_ = hurry ? now : now + share / (steps + 1);
 }
 
 } // namespace jindou::storage

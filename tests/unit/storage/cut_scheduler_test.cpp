@@ -104,6 +104,16 @@ TEST(fold_scheduler_test, ends_one_fold_before_it_begins_another) {
   EXPECT_EQ(aut.due(t0 + 1h), 1U);
 }
 
+TEST(fold_scheduler_test, does_not_pause_while_another_journal_is_overlong) {
+  fold_scheduler aut{2, 30s};
+  aut.waits(0, {500, false}, t0);
+  aut.stepped(0, 6, t0);
+  aut.waits(1, {500, true}, t0 + 1ms);
+  EXPECT_EQ(aut.due(t0 + 1ms), 0U);
+  aut.stepped(0, 5, t0 + 2ms);
+  EXPECT_EQ(aut.due(t0 + 2ms), 0U);
+}
+
 TEST(fold_scheduler_test, forgets_a_replica_that_was_given_up) {
   fold_scheduler aut{1, 30s};
   aut.waits(0, {500, false}, t0);
