@@ -43,17 +43,23 @@ private:
   struct scan {
     group_id group = 0;
     erasure_part part;
-    storage::user_removal walk;
+    /// Empty from when all of its commands are applied.
+    std::optional<storage::user_removal> walk;
     /// The jobs that began together share this. It is null for a job that began
     /// alone, and once `walk` has its result.
     std::shared_ptr<storage::user_finder> finder = {};
-    /// True from the first step of `walk` on.
+    /// True from the first step of `walk` to its end.
     bool walks = false;
     /// The step whose commands are not known to be applied yet.
     std::optional<storage::removal_step> step = {};
     clock::time_point reported = clock::now();
     /// When the job began, or last waited for its finder.
     clock::time_point shared_at = clock::now();
+
+    /// False if another leader has finished this round meanwhile.
+    bool is_current(const erasure_job& job) const {
+      return job.is_hiding() && job.part_of(group).rounds == part.rounds;
+    }
   };
 
   /// What this node remembers of a job.
@@ -70,6 +76,12 @@ private:
   /// The pause after a step, or nothing if the job has no work for this node.
   using stepped = result<std::optional<clock::duration>>;
 
+  static constexpr std::optional<clock::duration> no_job_work{};
+  static constexpr std::optional no_job_pause{clock::duration::zero()};
+
+  /// The interval of progress reports, and of retries after a failure.
+  static constexpr std::chrono::seconds job_report_interval{1};
+
   clock::duration turn();
   bool leads(group_id group) const;
   void refresh();
@@ -82,7 +94,11 @@ private:
   stepped begin_walk(const erasure_job& job, scan& x);
   stepped continue_scan(const erasure_job& job, local_work& mine);
   result<void> carry_out(scan& x);
-  stepped end_scan(const erasure_job& job, local_work& mine);
+  stepped end_scans(group_id group);
+  result<void> publish_changes(const std::vector<const erasure_job*>& jobs,
+                               group_id group);
+  void save_rounds(const std::vector<const erasure_job*>& jobs);
+  void retry_later(const erasure_job& job, errc why);
   stepped confirm(const erasure_job& job, local_work& mine);
   void erase_events(const erasure_job& job, const local_work& mine) const;
   stepped finish(const erasure_job& job);

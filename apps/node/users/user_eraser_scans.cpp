@@ -1,0 +1,265 @@
+// The part of `user_eraser` that scans the groups and hides the data.
+
+#include "apps/node/users/user_eraser.hpp"
+#include "apps/node/wiring/node_core.hpp"
+#include "messages/metrics/counter.hpp"
+
+#include <algorithm>
+#include <utility>
+
+namespace jindou::app {
+
+namespace {
+
+/// Each scan holds the journal of its group in memory.
+constexpr std::ptrdiff_t user_scans_max = 8;
+
+/// Jobs wait this long for each other after a group, so that they can share the
+/// scan of the next one. A job with more to delete does not delay them further.
+constexpr std::chrono::seconds shared_scan_wait{2};
+
+/// A deleted message writes a tombstone with three indexes. So it counts as
+/// this many rows of `retention.delete-rate`.
+constexpr std::size_t rows_per_deletion = 4;
+
+/// Reading leaves a third of the time to WAL checkpoints and other threads.
+auto pause_after_reading(user_eraser::clock::time_point began) {
+  return (user_eraser::clock::now() - began) / 2;
+}
+
+} // namespace
+
+user_eraser::stepped user_eraser::hide(const erasure_job& job,
+                                       local_work& mine) {
+  auto& current = mine.scanning;
+  if (current && (!leads(current->group) || !current->is_current(job)))
+    current.reset();
+  if (current && !current->walk)
+    return end_scans(current->group);
+  if (current)
+    return current->walks ? continue_scan(job, mine)
+                          : begin_walk(job, *current);
+  if (job.round(options_.groups()) == 0)
+    return leads(job.home) ? write(job, job.end_of_hiding()) : no_job_work;
+  auto ends_soon = [since = clock::now() - shared_scan_wait](const auto& x) {
+    return x.second.scanning && x.second.scanning->shared_at > since;
+  };
+  if (std::ranges::any_of(work_, ends_soon))
+    return no_job_work;
+  for (group_id n = 0; n < options_.groups(); ++n) {
+    group_ = (group_ % options_.groups()) + 1;
+    if (leads(group_) && needs_scan(job, group_))
+      return begin_scans(job, group_);
+  }
+  return no_job_work;
+}
+
+bool user_eraser::needs_scan(const erasure_job& job, group_id group) const {
+  return job.is_hiding()
+         && job.part_of(group).rounds < job.round(options_.groups());
+}
+
+/// Begins the scan of a group for `first` and the other jobs that need it.
+user_eraser::stepped user_eraser::begin_scans(const erasure_job& first,
+                                              group_id group) {
+  std::vector<const erasure_job*> jobs;
+  std::vector<std::string> uids;
+  for (const auto& job : jobs_) {
+    const auto& work = work_[job.name];
+    // A job whose home has no leader would make the barrier of all jobs fail.
+    const auto can_join
+      = &job == &first
+        || options_.node.slots().cache_validity->has_read_lease(job.home);
+    if (can_join && !work.scanning && needs_scan(job, group)) {
+      jobs.push_back(&job);
+      uids.push_back(job.uid);
+    }
+  }
+  if (auto ready = prepare_scans(jobs, group); !ready)
+    return ready.error();
+  const auto finder
+    = jobs.size() > 1
+        ? std::make_shared<storage::user_finder>(store_, group, uids)
+        : nullptr;
+  for (const auto* job : jobs) {
+    const auto part = job->part_of(group);
+    work_[job->name].scanning.emplace(
+      scan{group, part,
+           storage::user_removal{store_, group, job->uid, part.rounds == 0},
+           finder});
+  }
+  return no_job_pause;
+}
+
+result<void>
+user_eraser::prepare_scans(const std::vector<const erasure_job*>& jobs,
+                           group_id group) {
+  // With an old copy of a job, this node could erase a new user of that uid.
+  // The next turn reads the jobs again, before a scan proposes anything.
+  data_owners owners{data_owner::group(group)};
+  for (const auto* job : jobs)
+    owners.push_back(data_owner::group(job->home));
+  auto ready = loop_.run(loop_.call().catch_up(owners));
+  refresh_at_ = {};
+  for (const auto* job : jobs)
+    if (ready && group == job->home) {
+      auto call = loop_.call();
+      const auto closed = call.expect<void>();
+      options_.online.kick({.uid = job->uid}, closed.reply());
+      ready = loop_.run(closed.one());
+    }
+  return ready ? loop_.run(save_applied(loop_.call(), store_, group)) : ready;
+}
+
+/// Runs a step of the shared finder, or passes its result to the job's walk.
+user_eraser::stepped user_eraser::begin_walk(const erasure_job& job, scan& x) {
+  if (x.finder && x.finder->busy()) {
+    x.shared_at = clock::now();
+    if (auto done = x.finder->step(); !done)
+      warn(job, done.error().context);
+    return std::optional{pause_after_reading(x.shared_at)};
+  }
+  auto walks = [](const auto& y) {
+    return y.second.scanning && y.second.scanning->walks;
+  };
+  if (std::ranges::count_if(work_, walks) >= user_scans_max)
+    return no_job_work;
+  if (auto places = x.finder ? x.finder->places_of(job.uid) : std::nullopt)
+    x.walk->restrict_to(*std::move(places));
+  x.finder = nullptr;
+  x.walks = true;
+  return no_job_pause;
+}
+
+user_eraser::stepped user_eraser::continue_scan(const erasure_job& job,
+                                                local_work& mine) {
+  auto& x = *mine.scanning;
+  if (!x.step && !x.walk->busy()) {
+    x.walk.reset();
+    x.walks = false;
+    return no_job_pause;
+  }
+  const auto began = clock::now();
+  if (began >= x.reported + job_report_interval) {
+    x.reported = began;
+    if (x.part.counts != job.part_of(x.group).counts)
+      return write(job, {job.progress(x.group, x.part)});
+  }
+  if (!x.step) {
+    auto next = x.walk->step();
+    if (!next) {
+      warn(job, next.error().context);
+      mine.scanning.reset();
+      return errc::unavailable;
+    }
+    x.step = *std::move(next);
+  }
+  const auto after_reading = pause_after_reading(began);
+  if (auto done = carry_out(x); !done)
+    return done.error();
+  const auto rate = std::max(options_.config->retention.delete_rate,
+                             options_.config->retention.rate);
+  const std::chrono::microseconds after_writing{
+    std::exchange(x.step, {})->rows * rows_per_deletion * 1'000'000 / rate};
+  return std::optional{std::max<clock::duration>(after_reading, after_writing)};
+}
+
+/// Removes from `x.step` what is applied, so that a retry does only the rest.
+result<void> user_eraser::carry_out(scan& x) {
+  const auto before = x.part.counts.messages;
+  auto count = [&x](const auto& commands, const auto& results) {
+    for (std::size_t i = 0; i < std::min(commands.size(), results.size()); ++i)
+      x.part.count(commands[i], results[i]);
+  };
+  if (auto& commands = x.step->commands; !commands.empty()) {
+    auto done = propose(x.group, commands);
+    if (!done)
+      return done.error();
+    count(commands, *done);
+    commands.clear();
+  }
+  options_.counters->add(counter::messages_deleted,
+                         x.part.counts.messages - before);
+  for (auto& all = x.step->changes; !all.empty(); all.pop_back()) {
+    // The actor of the channel changes its flags and lists.
+    auto done = loop_.run(
+      loop_.call().ask_channel(channel_order{all.back().channel,
+                                             event_type::channel_update,
+                                             all.back().commands,
+                                             {}}));
+    if (!done)
+      return done.error();
+    count(all.back().commands, *done);
+  }
+  return {};
+}
+
+/// Ends the round of all jobs that have walked through a group. Together, they
+/// wait for as few disk flushes as one job.
+user_eraser::stepped user_eraser::end_scans(group_id group) {
+  const auto now = clock::now();
+  auto ends_soon = [&](const auto& x) {
+    const auto& other = x.second.scanning;
+    return other && other->walk && other->group == group
+           && other->shared_at + shared_scan_wait > now;
+  };
+  if (std::ranges::any_of(work_, ends_soon))
+    return no_job_work;
+  std::vector<const erasure_job*> jobs;
+  for (const auto& job : jobs_) {
+    const auto& work = work_[job.name];
+    if (const auto& x = work.scanning; x && !x->walk && x->group == group
+                                       && x->is_current(job)
+                                       && now >= work.retry_at)
+      jobs.push_back(&job);
+  }
+  if (auto done = publish_changes(jobs, group); !done)
+    return done.error();
+  save_rounds(jobs);
+  return no_job_pause;
+}
+
+result<void>
+user_eraser::publish_changes(const std::vector<const erasure_job*>& jobs,
+                             group_id group) {
+  auto changed = false;
+  auto first_round = false;
+  for (const auto* job : jobs) {
+    const auto& part = work_[job->name].scanning->part;
+    changed = changed || part.changed_in == part.rounds + 1;
+    first_round = first_round || part.rounds == 0;
+  }
+  // This command deletes nothing, but moves the deletion mark. Even a group
+  // without rows of the user can have log entries with its data.
+  const command::control_drop trim{std::string{running_erasure_prefix}};
+  if (changed || first_round)
+    if (auto done = propose(group, {trim}); !done)
+      return done.error();
+  auto call = loop_.call();
+  if (changed)
+    call.note_change(data_owner::group(group));
+  return loop_.run(call.wait_until_visible());
+}
+
+/// All proposals are sent before the first wait. Each can fail alone.
+void user_eraser::save_rounds(const std::vector<const erasure_job*>& jobs) {
+  refresh_at_ = {};
+  auto call = loop_.call();
+  std::vector<actors::waiting<result<actors::applied_list>>> sent;
+  sent.reserve(jobs.size());
+  for (const auto* job : jobs) {
+    const auto& x = *work_[job->name].scanning;
+    auto part = x.part;
+    ++part.rounds;
+    sent.push_back(call.propose(data_owner::group(job->home),
+                                {job->progress(x.group, part)}));
+  }
+  for (std::size_t i = 0; i < jobs.size(); ++i) {
+    if (auto done = actors::first_error(loop_.run(std::move(sent[i]))))
+      work_[jobs[i]->name].scanning.reset();
+    else
+      retry_later(*jobs[i], done.error());
+  }
+}
+
+} // namespace jindou::app
