@@ -2,22 +2,28 @@
 # Measures the latency of SENDs at a fixed rate on a filled store. Runs without
 # retention alternate with runs in which retention removes the old messages.
 # Each message of a channel is in a different database page, which is the most
-# expensive case for removal.
+# expensive case for removal. A last run measures how fast a whole store is
+# removed and erased, under the same load.
 # usage: scripts/bench-retention.sh [options of the node]
-#        ROUNDS=9, SECONDS_LONG=10 (length of each run), RATE=1000 (messages/s)
+#        ROUNDS=3, SECONDS_LONG=10 (length of each run), RATE=1000 (messages/s),
+#        MESSAGES=1500000, JINDOU_BIN_DIR (uses these programs, and builds nothing)
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
-scripts/install.sh test >&2 # the reports are parsed with Node.js
-scripts/build.sh release jindou-node jindou-bench >&2
+if [ -z "${JINDOU_BIN_DIR:-}" ]; then
+  scripts/install.sh test >&2 # the reports are parsed with Node.js
+  scripts/build.sh release jindou-node jindou-bench >&2
+fi
+bin=${JINDOU_BIN_DIR:-build/bin}
 mkdir -p build/bench
 work=$(mktemp -d build/bench/retention.XXXXXX)
 . scripts/bench-node.sh
+node_program=$bin/jindou-node
 trap 'stop_node; rm -rf "$work"' EXIT
 trap 'exit 130' INT TERM
 
 pairs() {
-  build/bin/jindou-bench pairs --addr "127.0.0.1:$tcp" --runs 1 \
+  "$bin/jindou-bench" pairs --addr "127.0.0.1:$tcp" --runs 1 \
     --http "127.0.0.1:$http" --manager-token-file "$data/manager.token" "$@"
 }
 
@@ -34,37 +40,56 @@ measure() {
     "$(($(metric jindou_rows_erased_total) - erased)) erased" >&2
 }
 
-# Restarts the node on the data directory named $1. Removal continues after a
-# restart, so the runs without retention need their own store.
-restart_on() {
+# Restarts the node on a new copy of the filled store, with more options.
+restart_on_copy() {
   stop_node
-  data=$work/$1
-  shift
+  data=$work/copy
+  rm -rf "$data"
+  cp -a "$filled" "$data"
+  sync "$data/store.db"
   node_arguments=("${arguments[@]}" --node.data-dir="$data" "$@")
   restart_node TERM
 }
 
-rounds=${ROUNDS:-9} long=${SECONDS_LONG:-10}
+# Waits until the metric $1 has reached $2.
+await_metric() {
+  local end=$((SECONDS + 900))
+  until (($(metric "$1") >= $2)); do
+    ((SECONDS < end)) || { echo "$1 has not reached $2" >&2 && exit 1; }
+    sleep 0.5
+  done
+}
+
+# The times count from the first removal. A channel keeps its last message.
+measure_whole_store() {
+  local began load removed=$((stored - 2000))
+  restart_on_copy --retention.max-count=1
+  await_metric jindou_messages_removed_total 1
+  began=$SECONDS
+  (while pairs --prefix whole --rate "${RATE:-1000}" --duration 10s &>/dev/null; do :; done) &
+  load=$!
+  await_metric jindou_messages_removed_total "$removed"
+  echo "removed $removed messages: $((removed / (SECONDS - began + 1)))/s"
+  await_metric jindou_erased_timestamp_seconds "$(date +%s)"
+  echo "removed and erased: $((removed / (SECONDS - began + 1)))/s (target 10000)"
+  stop_node
+  wait "$load"
+}
+
+rounds=${ROUNDS:-3} long=${SECONDS_LONG:-10}
 start_node --storage.fold-age=5s "$@"
 mapfile -t arguments < <(printf '%s\n' "${node_arguments[@]}" |
   grep -v -e --node.data-dir= -e --storage.fold-age=5s)
-until (($(metric jindou_messages_stored_total) > rounds * (long + 5) * 4000)); do
-  pairs --prefix "fill$SECONDS" --pairs 1000 --duration 10s >/dev/null
+until (($(metric jindou_messages_stored_total) > ${MESSAGES:-1500000})); do
+  pairs --prefix fill --pairs 1000 --duration 3s >/dev/null
 done
 sleep 10 # wait for journal compaction
-stop_node
-cp -a "$data" "$work/quiet"
-cp -a "$data" "$work/removing"
-sync -f "$work"
+filled=$data stored=$(metric jindou_messages_stored_total)
 for _ in $(seq "$rounds"); do
-  restart_on quiet
+  restart_on_copy
   measure quiet
-  restart_on removing --retention.max-count=1
-  for _ in $(seq 60); do
-    [ "$(metric jindou_messages_removed_total)" = 0 ] ||
-      [ "$(metric jindou_rows_erased_total)" = 0 ] || break
-    sleep 1
-  done
+  restart_on_copy --retention.max-count=1
+  await_metric jindou_rows_erased_total 20000
   measure removing
 done
 for part in p50 p99; do
@@ -72,4 +97,5 @@ for part in p50 p99; do
     print_spread "$kind, ack ${part^^}, ms" "$work/$kind.$part" "$work/quiet.$part"
   done
 done
+measure_whole_store
 echo "taken by the hypervisor: $(stolen_percent) %"

@@ -134,7 +134,7 @@ void removal_walk::go_on(stored_history& in, retention_step& out) {
     next_ = 0;
 }
 
-/// Adds a command that permanently removes those hidden messages of the channel
+/// Adds commands that permanently remove those hidden messages of the channel
 /// that no member or webhook still needs. Returns true if the channel is
 /// finished, and false if `out` has reached its work limit first.
 bool removal_walk::visit(stored_history& in, const channel& x,
@@ -151,6 +151,10 @@ bool removal_walk::visit(stored_history& in, const channel& x,
     auto pos = in.position_of(x, res.to + 1);
     if (!may_go(pos != 0 ? pos : later_position(in, x, res.to + 1)))
       break;
+    if (res.to - before == removed_rows_max) {
+      before = res.to;
+      out.commands.emplace_back(std::exchange(res, {res.chan_no, before, {}}));
+    }
     if (!streamed)
       continue;
     auto message = in.message_in(x, res.to + 1);

@@ -10,6 +10,10 @@ namespace {
 /// Raft round trip, so smaller ones could not reach `retention.delete-rate`.
 constexpr std::size_t deleted_entries_per_trim = 512;
 
+/// The `log_trim` commands of one proposal. The applier reads 64 position
+/// blocks for each, which takes about 0.1 ms.
+constexpr std::size_t trims_per_step = 8;
+
 } // namespace
 
 /// Returns the log index that all awaited members have applied. Nothing may be
@@ -65,6 +69,7 @@ bool group_retention::busy() const {
 result<retention_step> group_retention::step(stored_history& in,
                                              const retention_terms& by) {
   retention_step res;
+  res.work_max = by.step_rows;
   if (!in.open(group_))
     *this = group_retention{group_};
   auto held_to = check_members(in, by);
@@ -90,16 +95,21 @@ result<retention_step> group_retention::step(stored_history& in,
 
 void group_retention::trim(stored_history& in, retention_step& out) {
   constexpr auto capacity = position_block::capacity;
-  auto end = std::min(trim_to_, trimmed_ + trimmed_entries_max);
-  auto most = deleting_ ? deleted_entries_per_trim : removed_rows_max;
-  while (trimmed_ < end && out.work() < most) {
-    auto block = in.log_block(trimmed_ / capacity);
-    for (auto i = static_cast<unsigned>(trimmed_ % capacity);
-         i < capacity && trimmed_ < end && out.work() < most; ++i, ++trimmed_)
-      out.rows += i >= block.size() || block.hint(i) == 0 ? 1U : 0U;
-    ++out.reads;
-  }
-  out.commands.emplace_back(command::log_trim{trimmed_});
+  if (deleting_)
+    out.work_max = deleted_entries_per_trim;
+  do {
+    const auto end = std::min(trim_to_, trimmed_ + trimmed_entries_max);
+    while (trimmed_ < end && !out.full()) {
+      auto block = in.log_block(trimmed_ / capacity);
+      for (auto i = static_cast<unsigned>(trimmed_ % capacity);
+           i < capacity && trimmed_ < end && !out.full(); ++i, ++trimmed_)
+        out.rows
+          += static_cast<std::size_t>(i >= block.size() || block.hint(i) == 0);
+      ++out.reads;
+    }
+    out.commands.emplace_back(command::log_trim{trimmed_});
+  } while (trimmed_ < trim_to_ && !out.full()
+           && out.commands.size() < trims_per_step);
   trims_ = trimmed_ < trim_to_;
 }
 

@@ -24,6 +24,8 @@ struct retention_terms {
   /// Like `held_by_all`, but with a shorter wait for an absent member. It
   /// applies while the log is not trimmed up to the deletion mark.
   raft::log_index held_by_present = 0;
+  /// The work at which a step ends.
+  std::size_t step_rows = removed_rows_max;
 };
 
 /// The commands collected for one retention proposal, and the number of rows
@@ -35,6 +37,7 @@ struct retention_step {
   std::vector<command::any> commands;
   std::size_t rows = 0;
   std::size_t reads = 0;
+  std::size_t work_max = removed_rows_max;
 
   /// Returns the cost of the step as an equivalent number of deleted rows.
   std::size_t work() const {
@@ -42,7 +45,7 @@ struct retention_step {
   }
 
   bool full() const {
-    return work() >= removed_rows_max;
+    return work() >= work_max;
   }
 };
 

@@ -1,6 +1,7 @@
 #include "apps/node/retention/erasure_runner.hpp"
 
 #include "messages/metrics/counter.hpp"
+#include "storage/retention/work_pace.hpp"
 
 #include <caf/actor_cast.hpp>
 #include <caf/send.hpp>
@@ -11,18 +12,6 @@
 namespace jindou::app {
 
 namespace {
-
-/// The number of bytes that one erasure step rewrites. These four pages add
-/// about 0.2 ms to a disk flush that SENDs also wait for.
-constexpr std::size_t erasure_step_bytes = 32 << 10;
-
-/// The same for a sweep at `retention.delete-rate`. Each step waits for a disk
-/// flush, so smaller steps could not reach that rate.
-constexpr std::size_t urgent_step_bytes = 128 << 10;
-
-/// Converts the speed limit `retention.rate` from rows per second to bytes per
-/// second. Rewriting this many bytes counts as one row.
-constexpr std::size_t erasure_bytes_per_row = 512;
 
 /// The longest interval between two checks of the replicas' progress. It adds
 /// to the delay of `jindou_erased_timestamp_seconds`.
@@ -48,8 +37,10 @@ erasure_runner::clock::time_point erasure_runner::turn() {
     observe_at_ = now + std::min(pause_, observation_interval_max);
     observe();
   }
+  if (now >= due_ && !writing_.expired())
+    return now + std::chrono::milliseconds{1};
   if (now >= due_)
-    due_ = now + (writing_.expired() ? step() : std::chrono::milliseconds{1});
+    due_ = step(now);
   return std::min(due_, observe_at_);
 }
 
@@ -90,8 +81,8 @@ void erasure_runner::send(std::shared_ptr<storage::cut_work> work) {
                  cut_work_ptr{std::move(work)});
 }
 
-/// Runs one erasure step, and returns the time to wait before the next step.
-erasure_runner::clock::duration erasure_runner::step() {
+/// Runs one erasure step, and returns when the next step is due.
+erasure_runner::clock::time_point erasure_runner::step(clock::time_point now) {
   auto work = std::make_shared<storage::cut_work>();
   if (!sweeps_to_ms_) {
     sweeps_to_ms_ = horizon_.listed_to_ms();
@@ -103,24 +94,23 @@ erasure_runner::clock::duration erasure_runner::step() {
     work->swept_to_ms = *sweeps_to_ms_;
     sweeps_to_ms_.reset();
     send(std::move(work));
-    return pause_;
+    return now + pause_;
   }
   const auto& chosen = options_.config->retention;
   auto urgent = horizon_.is_urgent() && chosen.delete_rate > chosen.rate;
-  auto next = eraser_.step(urgent ? urgent_step_bytes : erasure_step_bytes);
+  const storage::work_pace pace{urgent ? chosen.delete_rate : chosen.rate};
+  auto next = eraser_.step(pace.erased_bytes());
   if (!next) {
     if (!passes(next.error().what))
       options_.fatal(next.error());
     sweeps_to_ms_.reset();
-    return pause_;
+    return now + pause_;
   }
   static_cast<storage::state_change&>(*work) = std::move(next->change);
   if (!work->drops.empty() || !work->puts.empty())
     send(std::move(work));
   options_.counters->add(counter::rows_erased, next->rows);
-  return std::chrono::microseconds{
-    next->bytes * 1'000'000 / erasure_bytes_per_row
-    / (urgent ? chosen.delete_rate : chosen.rate)};
+  return pace.next(due_, now, next->bytes / storage::work_pace::bytes_per_row);
 }
 
 } // namespace jindou::app

@@ -30,7 +30,7 @@ public:
   clock::time_point turn();
 
 private:
-  clock::duration step();
+  clock::time_point step(clock::time_point now);
   void observe();
   std::int64_t caught_up_to_ms();
   actors::waiting<void> pass_barrier(std::int64_t now_ms);

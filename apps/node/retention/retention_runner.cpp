@@ -6,6 +6,7 @@
 #include "messages/log/command.hpp"
 #include "messages/metrics/counter.hpp"
 #include "storage/retention/group_retention.hpp"
+#include "storage/retention/work_pace.hpp"
 
 #include <spdlog/spdlog.h>
 
@@ -44,10 +45,10 @@ public:
   void run(const std::stop_token& stop) {
     options_.ages->keep_file();
     erasure_runner erasure{store_.db(), options_, loop_, look_interval()};
-    for (auto due = turn();
+    for (auto due = turn(clock::now());
          loop_.idle_until(std::min(due, erasure.turn()), stop);)
       if (clock::now() >= due)
-        due = turn();
+        due = turn(due);
   }
 
 private:
@@ -70,7 +71,7 @@ private:
   /// Runs one retention step for the next Raft group that this node leads and
   /// that has work to do. Before that, it looks for new work if the check
   /// interval has passed. Returns the time at which to call again.
-  clock::time_point turn() {
+  clock::time_point turn(clock::time_point due) {
     auto now = clock::now();
     const auto& chosen = options_.config->retention;
     if (now >= next_look_) {
@@ -80,7 +81,7 @@ private:
         sweep_revocations(options_, loop_, next_revocations_++);
     }
     auto after_step = [&](group& x, std::uint32_t rate) {
-      return now + std::chrono::microseconds{step(x) * 1'000'000 / rate};
+      return storage::work_pace{rate}.next(due, now, step(x));
     };
     if (auto* x = next_with(&storage::group_retention::deletes))
       return after_step(*x, std::max(chosen.rate, chosen.delete_rate));
@@ -174,9 +175,12 @@ private:
                                             wait, clock::now() - started_)
                               : storage::index_max;
     };
-    return {options_.ages->confirmed(), held_after(chosen.member_wait),
-            policy_of(*options_.config), chosen.expire_on,
-            held_after(std::min(chosen.member_wait, deletion_wait_max))};
+    return {options_.ages->confirmed(),
+            held_after(chosen.member_wait),
+            policy_of(*options_.config),
+            chosen.expire_on,
+            held_after(std::min(chosen.member_wait, deletion_wait_max)),
+            storage::work_pace{chosen.rate}.removed_rows()};
   }
 
   retention_options options_;
