@@ -3,7 +3,7 @@
 # the time of searches, and its effect on SENDs. Then it erases a user.
 # usage: scripts/bench-search.sh [number of messages, default 10000000]
 #        DATA=build/bench/search (keeps this data directory, and reuses it),
-#        PARTS="search sends erase erase-many", ROUNDS=5, SECONDS_LONG=5 (of each run),
+#        PARTS="search sends erase", ROUNDS=5, SECONDS_LONG=5 (of each run),
 #        JINDOU_BIN_DIR (uses these programs, and builds nothing)
 set -euo pipefail
 cd "$(dirname "$0")/.."
