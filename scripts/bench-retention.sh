@@ -1,9 +1,8 @@
 #!/bin/bash
 # Measures the latency of SENDs at a fixed rate on a filled store. Runs without
 # retention alternate with runs in which retention removes the old messages.
-# Each message of a channel is in a different database page, which is the most
-# expensive case for removal. A last run measures how fast a whole store is
-# removed and erased, under the same load.
+# The messages of 1,000 channels are mixed in the file, at most 16 in a row. A last
+# run measures how fast the whole store is removed and erased, under the same load.
 # usage: scripts/bench-retention.sh [options of the node]
 #        ROUNDS=3, SECONDS_LONG=10 (length of each run), RATE=1000 (messages/s),
 #        MESSAGES=1500000, JINDOU_BIN_DIR (uses these programs, and builds nothing)
@@ -81,7 +80,7 @@ start_node --storage.fold-age=5s "$@"
 mapfile -t arguments < <(printf '%s\n' "${node_arguments[@]}" |
   grep -v -e --node.data-dir= -e --storage.fold-age=5s)
 until (($(metric jindou_messages_stored_total) > ${MESSAGES:-1500000})); do
-  pairs --prefix fill --pairs 1000 --duration 3s >/dev/null
+  pairs --prefix fill --pairs 1000 --window 16 --warmup 1s --duration 3s >/dev/null
 done
 sleep 10 # wait for journal compaction
 filled=$data stored=$(metric jindou_messages_stored_total)
