@@ -45,7 +45,7 @@ restart_on_copy() {
   data=$work/copy
   rm -rf "$data"
   cp -a "$filled" "$data"
-  sync "$data/store.db"
+  sync "$data"/*
   node_arguments=("${arguments[@]}" --node.data-dir="$data" "$@")
   restart_node TERM
 }

@@ -108,7 +108,8 @@ describe('retention', { concurrency: true }, () => {
   });
 
   test('a corrupt page of purged messages does not stop the node', async (t) => {
-    const node = await NodeProcess.startFor(t, ...quick);
+    // A step that meets a corrupt page erases nothing. At this rate, the rows take several.
+    const node = await NodeProcess.startFor(t, ...quick, '--retention.rate=2000');
     const messages = Array.from({ length: 200 }, (_, i) => ({
       message_seq: i + 1, message_id: i + 1, timestamp: 1,
       payload: btoa(`<${i + 1}>`.padEnd(900)) }));
