@@ -117,7 +117,7 @@ struct retention_world {
     auto res = 0;
     while (work.busy()) {
       auto step = *work.step(store, terms);
-      EXPECT_LE(step.rows, terms.step_rows);
+      EXPECT_LE(step.rows, removed_rows_max);
       for (const auto& x : step.commands) {
         EXPECT_EQ(run(x).error, errc::none);
         ++res;
@@ -210,29 +210,6 @@ TEST_F(retention_test, goes_by_the_channel_then_its_type_then_the_options) {
   ASSERT_EQ(node.open(), "");
   EXPECT_EQ(shown("a"), 10U);
   EXPECT_TRUE(node.drv.report.damaged.empty());
-}
-
-TEST_F(retention_test, splits_a_large_step_into_valid_commands) {
-  fill(1, 150);
-  purge("a");
-  purge("b");
-  round(); // trims the log
-  node.compact();
-  terms.step_rows = 200;
-  stored_history store{node.connect()};
-  ASSERT_TRUE(work.look(store, terms, false));
-  std::size_t largest = 0;
-  while (work.busy()) {
-    const auto step = *work.step(store, terms);
-    largest = std::max(largest, step.rows);
-    for (const auto& x : step.commands)
-      EXPECT_EQ(run(x).error, errc::none);
-  }
-  EXPECT_GT(largest, 150U);
-  EXPECT_LE(largest, 200U);
-  node.compact();
-  ASSERT_TRUE(erase());
-  EXPECT_EQ(on_disk("a") + on_disk("b"), 0);
 }
 
 TEST_F(retention_test, trims_more_in_one_step_than_one_command_can) {

@@ -1,4 +1,5 @@
 #include "storage/retention/work_pace.hpp"
+#include "tests/unit/storage/erasure/erasure_world.hpp"
 
 #include <gtest/gtest.h>
 
@@ -20,6 +21,31 @@ TEST(work_pace_test, makes_up_only_for_a_short_delay) {
   EXPECT_EQ(pace.next(due, due, 50), due + 50ms);
   EXPECT_EQ(pace.next(due, due + 15ms, 50), due + 50ms);
   EXPECT_EQ(pace.next(due, due + 10s, 50), due + 10s + 30ms);
+}
+
+struct large_step_test : testing::Test, test::erasure_world {};
+
+TEST_F(large_step_test, splits_a_large_step_into_valid_commands) {
+  fill(1, 150);
+  hide("a");
+  hide("b");
+  retain(); // trims the log
+  node.compact();
+  terms.step_rows = 200;
+  stored_history store{node.connect()};
+  ASSERT_TRUE(work.look(store, terms, false));
+  std::size_t largest = 0;
+  while (work.busy()) {
+    const auto step = *work.step(store, terms);
+    largest = std::max(largest, step.rows);
+    for (const auto& x : step.commands)
+      EXPECT_EQ(run(x).error, errc::none);
+  }
+  EXPECT_GT(largest, 150U);
+  EXPECT_LE(largest, 200U);
+  node.compact();
+  sweep();
+  EXPECT_EQ(rows_with("........"), 0);
 }
 
 } // namespace jindou::storage
