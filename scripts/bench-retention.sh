@@ -9,15 +9,10 @@
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
-if [ -z "${JINDOU_BIN_DIR:-}" ]; then
-  scripts/install.sh test >&2 # the reports are parsed with Node.js
-  scripts/build.sh release jindou-node jindou-bench >&2
-fi
-bin=${JINDOU_BIN_DIR:-build/bin}
+. scripts/bench-programs.sh
 mkdir -p build/bench
 work=$(mktemp -d build/bench/retention.XXXXXX)
 . scripts/bench-node.sh
-node_program=$bin/jindou-node
 trap 'stop_node; rm -rf "$work"' EXIT
 trap 'exit 130' INT TERM
 

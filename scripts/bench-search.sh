@@ -8,10 +8,7 @@
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
-if [ -z "${JINDOU_BIN_DIR:-}" ]; then
-  scripts/install.sh test >&2 # for Node.js
-  scripts/build.sh release jindou-node jindou-bench >&2
-fi
+. scripts/bench-programs.sh
 mkdir -p build/bench
 work=$(mktemp -d build/bench/search.XXXXXX)
 . scripts/bench-node.sh

@@ -6,7 +6,7 @@
 # figures: all: echo pairs ack fanout fanout-plain pools-user pools pools-pusher
 #          isolation idle-transports everyday, in about 25 minutes; without
 #          names, too
-#          chat chat-cost large-groups user-history crowd history
+#          chat chat-cost large-groups user-history crowd large-store history
 #          logins idle storage actor
 #        RUNS=5 DURATION=5s change the length; KEEP=1 keeps the reports
 #        everyday: OLD=folder compares with the jindou-node of another build;
@@ -14,6 +14,7 @@
 #        chat: USERS=10000 RATE=1000; STEPS=7 runs search for the highest rate
 #        chat-cost: OLD=folder with the jindou-node of release 0.3.0
 #        crowd: USERS=70000 NODES=5 RATE=100 WITH=tls,jwt,sync NODE_LOSS=1
+#        large-store: MILLIONS="5 50" ROUNDS=3; DATA=folder keeps the stores
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
@@ -30,9 +31,9 @@ for word in "$@"; do
     echo | pairs | ack | pools | idle | fanout | fanout-plain | storage | \
     actor | history | logins | pools-user | pools-pusher | isolation | \
     idle-transports | everyday | chat | chat-cost | large-groups | user-history | \
-    crowd) figures+=("$word") ;;
+    crowd | large-store) figures+=("$word") ;;
     *)
-      sed -n '2,16s/^# //p' "$0" >&2
+      sed -n '2,17s/^# //p' "$0" >&2
       exit 2
       ;;
   esac
@@ -141,6 +142,7 @@ for figure in "${figures[@]}"; do
       ulimit -n "$(ulimit -Hn)"
       TMPDIR="$PWD/$work" node scripts/crowd/main.mjs >&2 || sound=1
       ;;
+    large-store) TMPDIR="$PWD/$work" node scripts/large-store/main.mjs >&2 || sound=1 ;;
     everyday)
       everyday=(env TMPDIR="$PWD/$work" node scripts/bench-everyday.mjs)
       if [ -n "$json" ]; then
