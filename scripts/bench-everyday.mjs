@@ -160,17 +160,20 @@ const talk = (word) => async (nodes, first) => ({
   ...first && await counted(nodes, pairs(nodes, word)),
 });
 
+async function idle(nodes) {
+  await sleep(1_500); // wait for the state checkpoints after a start
+  const read = meter(nodes);
+  await sleep(2_000);
+  return { '% of a core': read().us / 1e4 / nodes.length };
+}
+
 const loads = {
   paced: talk('--rate=1000'),
   window1: talk('--window=1'),
   window16: talk('--window=16'),
   three: talk('--rate=1000'),
-  async idle(nodes) {
-    await sleep(1_500); // wait for the state checkpoints after a start
-    const read = meter(nodes);
-    await sleep(2_000);
-    return { '% of a core': read().us / 1e4 };
-  },
+  idle,
+  member: idle,
   fanout: (nodes) => timed(nodes, ['fanout', '--window=16',
     `--http=${nodes[0].http}`,
     `--manager-token-file=${join(nodes[0].dataFolder, 'manager.token')}`]),
@@ -190,7 +193,7 @@ async function measure(name, folder, first) {
   // Setting tokens would leave freed memory that hides the cost of a user.
   const options = ['--gateway.connections-per-ip-max=100000',
     '--auth.token-auth-on=false'];
-  const server = name === 'three'
+  const server = ['three', 'member'].includes(name)
     ? await Cluster.plan(options) : new NodeProcess(options);
   const nodes = server.nodes ?? [server];
   for (const x of nodes)
@@ -233,6 +236,7 @@ const targets = {
   'window16: processor, us': noWorse(1),
   'window16: messages/s': noWorse(-1),
   'idle: % of a core': atMost(0.5),
+  'member: % of a core': noWorse(1),
   'fanout: processor, us': noWorse(1),
   'fanout: messages/s': noWorse(-1),
   'flood: ack P99 of others, ms': noWorse(1),

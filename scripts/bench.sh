@@ -10,7 +10,7 @@
 #          logins idle storage actor
 #        RUNS=5 DURATION=5s change the length; KEEP=1 keeps the reports
 #        everyday: OLD=folder compares with the jindou-node of another build;
-#          LOADS=paced,window1,window16,three,idle,fanout,flood,memory selects
+#          LOADS=paced,window1,window16,three,idle,member,fanout,flood,memory selects
 #        chat: USERS=10000 RATE=1000; STEPS=7 runs search for the highest rate
 #        chat-cost: OLD=folder with the jindou-node of release 0.3.0
 #        crowd: USERS=70000 NODES=5 RATE=100 WITH=tls,jwt,sync NODE_LOSS=1
