@@ -26,6 +26,9 @@ const names = (prefix, count) => Array.from({ length: count }, (_, i) => `${pref
 const chatters = names('chatter', 100);
 const sumOf = (all, field) => all.reduce((sum, x) => sum + x[field], 0);
 
+const peakMegabytes = ({ child }) =>
+  Math.round(/VmHWM:\s*(\d+)/.exec(readFileSync(`/proc/${child.pid}/status`, 'utf8'))[1] * 1_024 / 1e6);
+
 /** Sends a command to a generator, and returns its result. */
 async function ask(generator, name, argument) {
   generator.send([name, argument]);
@@ -86,7 +89,8 @@ async function measure(name, nodes, generators, logins) {
     sends_rejected: chat.rejected, not_received: chat.lost };
   console.log(`crowd.${name}: seconds=${seconds.toFixed(1)} node_cpu_s=${nodeTime.toFixed(1)}`
     + ` client_cpu_s=${clientTime.toFixed(1)} failed_attempts=${sumOf(results, 'failed')}`
-    + ` sends=${chat.sent} ack_p99_ms=${chat.p99.toFixed(0)}`);
+    + ` sends=${chat.sent} ack_p99_ms=${chat.p99.toFixed(0)}`
+    + ` peak_mb_per_node=${Math.max(...nodes.map(peakMegabytes))}`);
   for (const [fault, count] of Object.entries(faults).filter(([, n]) => n > 0)) {
     console.log(`FAULT: crowd.${name}: ${fault}=${count}`);
     process.exitCode = 1;
