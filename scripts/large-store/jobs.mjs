@@ -1,7 +1,7 @@
 // The measured jobs. Each has the same size in every store, and returns its times
 // in ms by name.
 import assert from 'node:assert/strict';
-import { randomUUID } from 'node:crypto';
+import { randomInt, randomUUID } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 
 import { base64, channel, payload, some } from './messages.mjs';
@@ -75,7 +75,8 @@ export async function recall(node) {
 
 /** Erases users with five chats each, at the same time. */
 export async function erase(node, users = 1) {
-  const uids = some(users, () => randomUUID());
+  // The uids sort among those of the senders. Otherwise, a scan could skip all of these at once.
+  const uids = some(users, () => `user${randomInt(100_000)}-${randomUUID()}`);
   await Promise.all(uids.map((from_uid) => node.must('/message/sendbatch',
     { from_uid, payload: base64(payload()), subscribers: some(5, (i) => `user${i}`) })));
   const began = Date.now(), before = node.processorMs();

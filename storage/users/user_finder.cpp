@@ -5,19 +5,25 @@
 #include "storage/users/user_rows.hpp"
 
 #include <array>
-#include <utility>
+#include <tuple>
 
 namespace jindou::storage {
 
 namespace {
 
-/// Each returns the rows after a `name_cursor`, up to the channel ?4.
-constexpr std::array name_tables_sql{
-  "SELECT k, type, id FROM channel WHERE k > ?1 AND k <= ?4 ORDER BY k",
-  "SELECT k, 0, uid FROM sender WHERE (k, uid) > (?1, ?3) AND k <= ?4 "
+constexpr auto channel_names_sql
+  = "SELECT k, type, id FROM channel WHERE k BETWEEN ? AND ? ORDER BY k";
+
+/// Each returns the rows from a `name_cursor` on, up to the channel ?4. The
+/// senders of a channel count as its list 0, so its list 1 is the next channel.
+constexpr std::array uid_lists_sql{
+  "SELECT k, 0, uid FROM sender WHERE (k, uid) >= (?1 + ?2, ?3) AND k <= ?4 "
   "ORDER BY k, uid",
-  "SELECT k, list, uid FROM member WHERE (k, list, uid) > (?1, ?2, ?3) "
+  "SELECT k, list, uid FROM member WHERE (k, list, uid) >= (?1, ?2, ?3) "
   "AND k <= ?4 ORDER BY k, list, uid"};
+
+/// A seek takes about as long as reading this many rows.
+constexpr int rows_before_seek = 4;
 
 } // namespace
 
@@ -43,10 +49,10 @@ result<void> user_finder::step() {
       read_journal();
     if (rep_ != store_.history.checkpoint().rep)
       found_.clear(); // A snapshot has replaced the replica.
-    for (auto& i = name_tables_done_; i < name_tables_sql.size(); ++i) {
-      statement rows{store_.history.db(), name_tables_sql[i]};
-      if (!read_names(rows, i == 0))
+    for (auto& i = name_tables_done_; i <= uid_lists_sql.size(); ++i) {
+      if (!(i == 0 ? read_channels() : read_lists(uid_lists_sql[i - 1])))
         return;
+      next_name_ = {};
     }
     while (busy() && !scan_.exhausted() && read_table(*tables_left_.back()))
       tables_left_.pop_back();
@@ -76,28 +82,55 @@ void user_finder::read_journal() {
 }
 
 /// Returns true at the end of the table.
-bool user_finder::read_names(statement& rows, bool of_channels) {
-  const auto after = std::exchange(names_after_, {})
-                       .value_or(name_cursor{chan_key(rep_, 0), -1, {}});
-  rows.bind(after.k, after.number, std::string_view{after.name},
-            chan_key(rep_, chan_max));
+bool user_finder::read_channels() {
+  statement rows{store_.history.db(), channel_names_sql};
+  rows.bind(chan_key(rep_, next_name_.chan_no), chan_key(rep_, chan_max));
   while (scan_.or_absent(rows.step())) {
-    const auto no = static_cast<chan_t>(rows.integer(0) & chan_max);
-    if (of_channels) {
-      const channel_key key{static_cast<std::uint8_t>(rows.integer(1)),
-                            std::string{rows.text(2)}};
-      for (const auto uid : users_in(key))
-        note_channel(uid, no);
-    } else {
-      note_channel(rows.text(2), no);
-    }
-    scan_.count_next_row();
-    if (scan_.exhausted()) {
-      names_after_
-        = {rows.integer(0), rows.integer(1), std::string{rows.text(2)}};
+    next_name_.chan_no = static_cast<chan_t>(rows.integer(0) & chan_max);
+    if (scan_.exhausted())
       return false;
-    }
+    const channel_key key{static_cast<std::uint8_t>(rows.integer(1)),
+                          std::string{rows.text(2)}};
+    for (const auto uid : users_in(key))
+      note_channel(uid, next_name_.chan_no);
+    scan_.count_next_row();
   }
+  return true;
+}
+
+/// Returns true at the end of the table. It skips from one wanted user to the
+/// next, so a long list costs only a few reads for each of them.
+bool user_finder::read_lists(const char* sql) {
+  statement rows{store_.history.db(), sql};
+  while (!scan_.exhausted()) {
+    const auto from = next_name_;
+    rows.bind(chan_key(rep_, from.chan_no), from.list,
+              std::string_view{from.uid}, chan_key(rep_, chan_max));
+    scan_.count_reads(1);
+    for (int passed = 0; passed < rows_before_seek && !scan_.exhausted();) {
+      if (!scan_.or_absent(rows.step()))
+        return true;
+      scan_.count_next_row();
+      passed = note_listed(rows) ? 0 : passed + 1;
+    }
+    rows.reset();
+  }
+  return false;
+}
+
+/// Returns false for a row before `next_name_`. Otherwise, it moves that to the
+/// first key after the row that can belong to a wanted user.
+bool user_finder::note_listed(const statement& row) {
+  const auto no = static_cast<chan_t>(row.integer(0) & chan_max);
+  const auto list = row.integer(1);
+  const auto uid = row.text(2);
+  if (std::tie(no, list, uid)
+      < std::tie(next_name_.chan_no, next_name_.list, next_name_.uid))
+    return false;
+  note_channel(uid, no);
+  const auto next = found_.upper_bound(uid);
+  next_name_ = next == found_.end() ? name_cursor{no, list + 1, {}}
+                                    : name_cursor{no, list, next->first};
   return true;
 }
 

@@ -46,13 +46,15 @@ public:
 private:
   /// The key of a row of the tables `channel`, `sender` and `member`.
   struct name_cursor {
-    std::int64_t k = 0;
-    std::int64_t number = -1;
-    std::string name;
+    chan_t chan_no = 0;
+    std::int64_t list = 0;
+    std::string uid;
   };
 
   void read_journal();
-  bool read_names(statement& rows, bool of_channels);
+  bool read_channels();
+  bool read_lists(const char* sql);
+  bool note_listed(const statement& row);
   bool read_table(const keyed::description& of);
   std::vector<std::string_view> users_in(const channel_key& x) const;
   user_places* places_for(std::string_view uid);
@@ -68,7 +70,7 @@ private:
   /// The replica that is read. It is 0 before the first step.
   rep_t rep_ = 0;
   std::size_t name_tables_done_ = 0;
-  std::optional<name_cursor> names_after_;
+  name_cursor next_name_;
   std::optional<row_range> rows_left_;
 };
 

@@ -119,6 +119,37 @@ TEST_F(user_removal_test,
   EXPECT_EQ(seqs_of("ben").size(), 771U);
 }
 
+TEST_F(user_removal_test, skips_other_users_in_long_lists) {
+  const std::vector<std::string> wanted{"a", "u25", "u25x", "u26", "\u5f20"};
+  std::vector<std::string> others;
+  others.reserve(900);
+  for (int i = 100; i < 1'000; ++i)
+    others.push_back("u" + std::to_string(i));
+  // Each wanted user is a sender in one room, and on a list in two others.
+  for (std::size_t i = 0; i < 15; ++i) {
+    const channel_key room{2, "room" + std::to_string(i)};
+    for (const auto to : {list::subscriber, list::allow})
+      run(command::members_add{room, to, false, others});
+    for (std::size_t n = 0; n < others.size(); n += 20)
+      say(others[n], room);
+    if (i % 3 == 0)
+      say(wanted[i / 3], room);
+    else
+      run(command::members_add{room,
+                               i % 3 == 1 ? list::subscriber : list::allow,
+                               false,
+                               {wanted[i / 3]}});
+  }
+  node.compact();
+  scanned_store store{node.connect()};
+  user_finder finder{store, 1, wanted};
+  ASSERT_TRUE(finder.step());
+  ASSERT_FALSE(finder.busy()) << "reading all 27,000 rows takes seven steps";
+  for (const auto& uid : wanted)
+    EXPECT_EQ(finder.places_of(uid).value_or(user_places{}).channels.size(), 3U)
+      << uid;
+}
+
 TEST_F(user_removal_test, finds_the_places_of_many_users_in_one_pass) {
   constexpr std::size_t rooms = user_finder::places_max + 1;
   std::vector<std::string> uids;
