@@ -37,6 +37,12 @@ constexpr std::size_t direct_writes_max = 8;
 /// slices. This costs about 15 % of the highest fan-out throughput.
 constexpr std::size_t slice_sessions = 32;
 
+/// At first, the slices are smaller, and the thread yields after each.
+/// Otherwise the log writer can wait for this core for milliseconds. The time
+/// limit keeps the throughput on a busy machine, where each yield takes long.
+constexpr std::size_t small_slice_sessions = 8;
+constexpr std::int64_t small_slices_ms = 30;
+
 /// How long the stand-in of the thread waits for events at a time.
 constexpr int stand_in_poll_ms = 5;
 
@@ -67,6 +73,8 @@ void io_loop::run() {
   while (running_) {
     poller_.poll(-1, between);
     ready.run();
+    if (yields_.exchange(false, std::memory_order_relaxed))
+      std::this_thread::yield();
   }
 }
 
@@ -95,13 +103,17 @@ void io_loop::wake(std::vector<session_ptr> dirty) {
   std::unique_lock guard{mx_};
   if (stopped_)
     return;
-  if (in_slices)
-    std::ranges::move(dirty, std::back_inserter(fanned_out_));
-  else if (dirty_.empty())
+  if (in_slices) {
+    if (fanned_out_.empty())
+      small_slices_until_ms_ = steady_ms() + small_slices_ms;
+    for (auto& x : dirty)
+      if (!static_cast<session_port&>(*x).awaits_slice.exchange(true))
+        fanned_out_.push_back(std::move(x));
+  } else if (dirty_.empty()) {
     dirty_.swap(dirty);
-  else
-    dirty_.insert(dirty_.end(), std::make_move_iterator(dirty.begin()),
-                  std::make_move_iterator(dirty.end()));
+  } else {
+    std::ranges::move(dirty, std::back_inserter(dirty_));
+  }
   if (posted_)
     return;
   auto few = dirty_.size() + fanned_out_.size() <= direct_writes_max;
@@ -217,7 +229,11 @@ void io_loop::forget(client_session& x) {
 void io_loop::flush() {
   std::unique_lock guard{mx_};
   auto dirty = std::exchange(dirty_, {});
-  for (auto n = std::min(fanned_out_.size(), slice_sessions); n > 0; --n) {
+  auto small = !fanned_out_.empty() && steady_ms() < small_slices_until_ms_;
+  yields_.store(small, std::memory_order_relaxed);
+  auto slice = small ? small_slice_sessions : slice_sessions;
+  for (auto n = std::min(fanned_out_.size(), slice); n > 0; --n) {
+    static_cast<session_port&>(*fanned_out_.front()).awaits_slice = false;
     dirty.push_back(std::move(fanned_out_.front()));
     fanned_out_.pop_front();
   }

@@ -225,6 +225,7 @@ private:
   std::shared_ptr<gateway_state> state_;
   socket_poller poller_;
   std::atomic<bool> running_{true};
+  std::atomic<bool> yields_{false}; // After a small slice of a large push.
   std::thread thread_;
 
   // io thread only
@@ -242,6 +243,7 @@ private:
   std::mutex mx_;
   std::vector<session_ptr> dirty_;
   std::deque<session_ptr> fanned_out_; // The receivers of large pushes.
+  std::int64_t small_slices_until_ms_ = 0;
   std::vector<std::shared_ptr<session_port>> unreported_;
   bool posted_ = false;
   bool stopped_ = false;

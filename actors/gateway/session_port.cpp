@@ -101,7 +101,8 @@ session::pushed session_port::append(shared_bytes frames, frame_count count) {
     verdict = outbox_.push(std::move(frames), most);
   if (verdict != outbox::verdict::full) {
     out_.add(count.frames, size, count.recvs);
-    return verdict == outbox::verdict::wake ? pushed::wake : pushed::queued;
+    return verdict == outbox::verdict::wake || awaits_slice ? pushed::wake
+                                                            : pushed::queued;
   }
   // Closing for overflow drops all queued frames, so keep a queued DISCONNECT.
   if (!queued_last_)

@@ -64,6 +64,10 @@ public:
   /// Notifies the user actor that the connection is closed.
   void report_closed();
 
+  /// True while the I/O thread has queued this session for a slice of a large
+  /// push. Further frames then wake it again, so that they need not wait.
+  std::atomic<bool> awaits_slice{false};
+
 protected:
   /// The actions that other threads have requested since the I/O thread last
   /// called `take`.

@@ -1,3 +1,4 @@
+#include "actors/gateway/io_loop.hpp"
 #include "actors/session/recv_memory.hpp"
 #include "actors/steady_ms.hpp"
 #include "messages/metrics/counter.hpp"
@@ -200,10 +201,19 @@ TEST_F(gateway_backlog_test, writes_every_slice_of_a_push_to_many_sessions) {
     clients.emplace_back(server->tcp_address()).login(uid);
     receivers.push_back(session_of(uid));
   }
-  for (auto& x : receivers)
-    x->append(actors::encoded_frame(5, false, wire::recv_frame{}), {});
-  options.senders->here_ms = actors::steady_ms();
-  receivers.front()->io().wake(receivers);
+  auto& loop = static_cast<actors::io_loop&>(receivers.front()->io());
+  // No slice is written while this task runs.
+  loop.poller().post([this, &loop, receivers] {
+    auto frame = actors::encoded_frame(5, false, wire::recv_frame{});
+    for (auto& x : receivers)
+      x->append(frame, {});
+    options.senders->here_ms = actors::steady_ms();
+    loop.wake(receivers);
+    for (auto& x : receivers)
+      EXPECT_EQ(x->append(frame, {}), session::pushed::wake)
+        << "a small push would have to wait for the slice";
+    loop.wake(receivers);
+  });
   for (auto& x : clients)
-    ASSERT_TRUE(x.read());
+    ASSERT_TRUE(x.read() && x.read());
 }
