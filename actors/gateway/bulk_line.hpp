@@ -30,7 +30,7 @@ public:
 
   /// The bounds of one of `threads` lines. Beside others floods have a 64th of
   /// the node's window, 32 by default: fewer cost them much and spare others
-  /// nothing, more are felt (docs/performance.md).
+  /// nothing, more are felt (docs/design/performance-design.md).
   static bounds bounds_of(std::size_t node_window, std::size_t bulk_window,
                           std::size_t threads) {
     auto part

@@ -47,7 +47,7 @@ std::string payload_of(std::string_view number, bool typing);
 std::string watch_payload(const chat_event& e);
 
 /// The users of a chat service and what they do. The same seed gives the same
-/// events. docs/performance.md explains the numbers.
+/// events. docs/design/benchmarks.md explains the numbers.
 class chat_mix {
 public:
   /// `online` is a multiple of 100. One more user for every ten is offline.

@@ -54,7 +54,7 @@ bool from_json(const nlohmann::json& x, report& r);
 /// Lays out a report as a table.
 std::string to_table(const report& r);
 
-/// Lays out the figures that have a floor (docs/performance.md), with the ratio
+/// Lays out the figures that have a floor, with the ratio
 /// to the echo ceiling where one was measured too.
 std::string summary_table(const std::vector<report>& reports);
 
