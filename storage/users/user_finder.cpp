@@ -49,11 +49,8 @@ result<void> user_finder::step() {
       read_journal();
     if (rep_ != store_.history.checkpoint().rep)
       found_.clear(); // A snapshot has replaced the replica.
-    for (auto& i = name_tables_done_; i <= uid_lists_sql.size(); ++i) {
-      if (!(i == 0 ? read_channels() : read_lists(uid_lists_sql[i - 1])))
-        return;
-      next_name_ = {};
-    }
+    if (!read_names())
+      return;
     while (busy() && !scan_.exhausted() && read_table(*tables_left_.back()))
       tables_left_.pop_back();
   });
@@ -79,6 +76,16 @@ void user_finder::read_journal() {
   // The scans of the single users then report the error.
   if (!store_.tables.each_journal(rep_, state_tables::if_corrupt::fail, add))
     found_.clear();
+}
+
+/// Returns true when all channels, senders and members are read.
+bool user_finder::read_names() {
+  for (auto& i = name_tables_done_; i <= uid_lists_sql.size(); ++i) {
+    if (!(i == 0 ? read_channels() : read_lists(uid_lists_sql[i - 1])))
+      return false;
+    next_name_ = {};
+  }
+  return true;
 }
 
 /// Returns true at the end of the table.

@@ -52,6 +52,7 @@ private:
   };
 
   void read_journal();
+  bool read_names();
   bool read_channels();
   bool read_lists(const char* sql);
   bool note_listed(const statement& row);

@@ -91,6 +91,7 @@ private:
   stepped begin_scans(const erasure_job& first, group_id group);
   result<void> prepare_scans(const std::vector<const erasure_job*>& jobs,
                              group_id group);
+  stepped begin_next_group(const erasure_job& job);
   stepped begin_walk(const erasure_job& job, scan& x);
   stepped continue_scan(const erasure_job& job, local_work& mine);
   result<void> carry_out(scan& x);

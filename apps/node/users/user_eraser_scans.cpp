@@ -41,6 +41,10 @@ user_eraser::stepped user_eraser::hide(const erasure_job& job,
                           : begin_walk(job, *current);
   if (job.round(options_.groups()) == 0)
     return leads(job.home) ? write(job, job.end_of_hiding()) : no_job_work;
+  return begin_next_group(job);
+}
+
+user_eraser::stepped user_eraser::begin_next_group(const erasure_job& job) {
   auto ends_soon = [since = clock::now() - shared_scan_wait](const auto& x) {
     return x.second.scanning && x.second.scanning->shared_at > since;
   };
