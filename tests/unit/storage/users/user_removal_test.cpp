@@ -129,7 +129,8 @@ TEST_F(user_removal_test, skips_other_users_in_long_lists) {
   for (std::size_t i = 0; i < 15; ++i) {
     const channel_key room{2, "room" + std::to_string(i)};
     for (const auto to : {list::subscriber, list::allow})
-      run(command::members_add{room, to, false, others});
+      for (auto at = others.begin(); at != others.end(); at += 100)
+        run(command::members_add{room, to, false, {at, at + 100}});
     for (std::size_t n = 0; n < others.size(); n += 20)
       say(others[n], room);
     if (i % 3 == 0)
