@@ -134,7 +134,6 @@ private:
     }
     time_.pass(time_.chance.between(1, plan_.trouble_gap));
     auto calm = nemesis_.relent();
-    nemesis_.correct_distant_clocks();
     if (stays_ill())
       leave_ill();
     time_.pass(calm - std::min(calm, time_.now()));

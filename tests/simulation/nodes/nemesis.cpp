@@ -168,15 +168,6 @@ millis nemesis::relent() {
   return std::max(calm_from_, env_.time.now());
 }
 
-void nemesis::correct_distant_clocks() {
-  constexpr millis two_hours = 7'200'000;
-  const auto [slowest, fastest]
-    = std::ranges::minmax_element(machines_, {}, &machine::wall_offset);
-  if (fastest->wall_offset > slowest->wall_offset + two_hours)
-    for (auto& x : machines_)
-      x.wall_offset = machines_[0].wall_offset;
-}
-
 void nemesis::part_for_good() {
   auto one = anybody().id();
   auto other = one;

@@ -25,10 +25,6 @@ public:
   /// Stops injecting failures. Returns the time at which the last one ends.
   millis relent();
 
-  /// If three clocks are each an hour apart, only the slowest node is willing
-  /// to lead. The cluster then needs an operator, who corrects the clocks.
-  void correct_distant_clocks();
-
   /// Gives the node a permanent failure. It stays down, cannot receive, cannot
   /// send, or has a store that hangs or is full.
   void break_for_good(machine& x);
