@@ -228,12 +228,25 @@ void lead_placement::settle() {
   });
 }
 
+/// True if this node's clock is far ahead, and a healthy member has a better
+/// one. Entries get the cluster time, so a node with a wrong clock is still a
+/// better leader than one that is leaving or cannot write.
+bool lead_placement::has_worse_clock() const {
+  auto is_better = [this](const peer_node& p) {
+    const auto clock = p.heartbeats.clock(roster_.now.steady);
+    return p.heartbeats.alive() && !p.last.unfit && clock
+           && roster_.entry_of(p.node).state == member_state::active
+           && !roster_.is_ahead(static_cast<std::uint64_t>(clock->latest));
+  };
+  return roster_.clock_ahead() && std::ranges::any_of(roster_.peers, is_better);
+}
+
 void lead_placement::assess() {
   const auto& replicas = roster_.replicas;
   auto unfit = leaving_ != 0 || roster_.leaving() || replicas.store_full()
                || replicas.writer_silence() >= hanging_ticks
                || replicas.applier_silence() >= stuck_ticks
-               || roster_.clock_ahead();
+               || has_worse_clock();
   auto changed = std::exchange(unfit_, unfit) != unfit;
   auto note = [this](member_place who, int hears) {
     if (std::exchange(members_[who].hears, hears) != hears)

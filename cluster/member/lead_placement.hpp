@@ -99,6 +99,7 @@ private:
   lead_backoff::peer_state state_of(const peer_node& p) const;
   void measure_distances();
   bool is_ready(const peer_node& p) const;
+  bool has_worse_clock() const;
   void assess();
   void place(hosted_replica& x);
   contender contender_of(const hosted_replica& x, const peer_node& p) const;

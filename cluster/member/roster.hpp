@@ -102,9 +102,14 @@ struct roster {
   /// Derives `time` from `now` and from the clocks of the peers.
   void compare_clocks();
 
-  /// True if the local wall clock is more than an hour ahead of `time`.
+  /// True if a clock that shows `wall` is more than an hour ahead of `time`.
+  bool is_ahead(std::uint64_t wall) const {
+    return wall > time.now + 3'600'000;
+  }
+
+  /// The same for the local wall clock.
   bool clock_ahead() const {
-    return now.wall > time.now + 3'600'000;
+    return is_ahead(now.wall);
   }
 
   /// Counts an invalid record from a peer. Raises an alarm for the first one on

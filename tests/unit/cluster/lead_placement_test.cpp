@@ -169,6 +169,21 @@ TEST_F(lead_placement_test, wrong_clock_stays_wrong_after_another_crash) {
     EXPECT_FALSE(world[id].host->snapshot().clocks_agree);
 }
 
+TEST_F(lead_placement_test, prefers_a_wrong_clock_to_a_full_disk) {
+  world[3].clock_lead = 14'400'000;
+  world.run(200);
+  world[2].clock_lead = 7'200'000;
+  world.run(2'000);
+  ASSERT_EQ(world.leaders(), "111");
+  world[1].host->disk_space(false);
+  world.run(2'000);
+  EXPECT_EQ(world.leaders(), "223");
+  auto sent = world.propose(2, 0, {"a"});
+  world.run(2'000);
+  EXPECT_EQ(*sent, errc::none);
+  EXPECT_EQ(world.leaders(), "223");
+}
+
 TEST_F(lead_placement_test, prefers_the_node_that_reaches_both_others) {
   world.link(1, 2, false);
   auto across = world.propose(1, 1, {"a"});
