@@ -31,6 +31,7 @@ std::optional<log_batch> flush_queue::next() {
     sent.push_back({{job.group, job.job, job.vote, job.cut_from, {}},
                     job.append.empty() ? 0 : job.append.front().index,
                     static_cast<std::uint32_t>(job.append.size())});
+    sent.back().job.member_list = job.member_list;
     if (keeps_entries_)
       sent.back().job.append = job.append;
   }

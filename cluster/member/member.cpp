@@ -223,13 +223,14 @@ void member::before_take(hosted_replica& x) {
 }
 
 void member::after_take(hosted_replica& x, raft::output& got) {
-  auto changes_members = [](const raft::entry& e) {
-    return e.kind == raft::entry_kind::membership;
-  };
-  for (auto& job : got.persist)
-    if (roster_.list && std::ranges::any_of(job.append, changes_members))
-      job.member_list = shared_bytes{encode(*roster_.list)};
   auto& of = groups_[x.group()];
+  for (auto& job : got.persist) {
+    const auto& list = roster_.list;
+    if (list && !job.append.empty() && of.stored_list != list->version) {
+      job.member_list = shared_bytes{encode(*list)};
+      of.stored_list = list->version;
+    }
+  }
   for (const auto& m : got.send) {
     // Skip a repeated `append_ok`, such as the response to an append that only
     // carried a commit index. If the first one was lost, heartbeats repeat it.

@@ -98,6 +98,9 @@ private:
     std::pair<raft::term_t, raft::log_index> acknowledged = {};
     raft::term_t led_in = 0; // The last term in which a leader was known.
     unsigned quarantined_ticks = 0;
+    /// The version of the last member list that was written with entries of
+    /// this group. See `log_job::member_list`.
+    std::uint64_t stored_list = 0;
   };
 
   void before_take(hosted_replica& x) override;

@@ -25,9 +25,10 @@ struct log_job {
   /// Entries at or above this index are dropped first (conflict).
   std::optional<raft::log_index> cut_from;
   std::vector<raft::entry> append;
-  /// The newest member list that the node knows, encoded, or nothing. It comes
-  /// with each membership entry, and the store keeps it for the next start.
-  /// Otherwise a restarted node might not know how to reach its voters.
+  /// The newest member list that the node knows, encoded, or nothing. A new
+  /// list comes with the next entries, and the store keeps it for the next
+  /// start. With an older list, a restarted node might not know or not accept
+  /// the voters that have committed these entries.
   shared_bytes member_list = {};
 };
 

@@ -278,6 +278,26 @@ TEST_F(member_changes_test, a_node_does_not_exit_for_a_cancelled_replacement) {
   expect_members(3, "123");
 }
 
+TEST_F(member_changes_test, stores_a_new_list_with_the_next_entries) {
+  world.kill(3);
+  world.run(3'000);
+  ASSERT_EQ(world.change(1, {command_kind::replace, 3}), "");
+  ASSERT_EQ(world.change(1, {command_kind::cancel, 3}), "");
+  const auto cancelled = world[1].host->snapshot().list;
+  world.start(3);
+  world.run(2'000);
+  // The list must also be part of a write that is repeated.
+  world[1].disk_refuses = true;
+  world.propose(2, 1, {"a"});
+  world.run(500);
+  world[1].disk_refuses = false;
+  world.run(3'000);
+  for (const node_id id : {1U, 2U, 3U}) {
+    ASSERT_NE(world[id].list, nullptr) << id;
+    EXPECT_EQ(*world[id].list, *cancelled) << id;
+  }
+}
+
 TEST_F(member_changes_test, cancels_a_removal_that_has_begun) {
   ASSERT_EQ(world.change(1, {command_kind::remove, 3}), "");
   while (world.members(1, 0) == "123")
