@@ -12,6 +12,8 @@ set(jindou_cold_folders
     actors/http/api/edits
     actors/http/api/files # OpenSSL does the work
     actors/http/api/import
+    actors/http/api/marks # the store and the channels do the work of these two
+    actors/http/api/reactions
     actors/http/api/node
     actors/http/api/search # the store does the work
     actors/http/api/social
@@ -73,6 +75,10 @@ endforeach()
 # Only the preset `release` turns this on. Packages and installations are fully optimised.
 option(JINDOU_COLD_CODE "Compile the cold folders without optimisation" OFF)
 set(jindou_has_cold_code ${JINDOU_COLD_CODE})
+if(jindou_has_cold_code)
+  # This build is for trying jindou and for tests, where the compile time matters most.
+  set(CMAKE_CXX_FLAGS_RELEASE -O1)
+endif()
 
 # Each inlined copy of a function is optimised again. Most copies of larger functions
 # sit on paths that handle errors, where they only make the code longer. These flags
@@ -83,8 +89,7 @@ if((jindou_has_cold_code OR JINDOU_SANITIZE) AND CMAKE_CXX_COMPILER_ID STREQUAL 
     INTERFACE "SHELL:-mllvm -inline-threshold=40" # 225 by default, 50 with -Os
               "SHELL:-mllvm -inlinehint-threshold=75" # declared `inline`; 325
               "SHELL:-mllvm -inline-cold-callsite-threshold=0" # stack unwinding; 45
-              -fno-slp-vectorize # loops are still vectorised
-              -fno-unroll-loops)
+  )
 endif()
 
 # Sets `heat` to `hot` or `cold` for one source.
