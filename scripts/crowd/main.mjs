@@ -111,7 +111,10 @@ async function run(nodes) {
   const ratio = await measure('at_once', nodes, generators, all(usersPerNode)) / paced;
   console.log(`crowd.ratio: ${ratio.toFixed(2)}, target at most ${ratioMax}:`
     + ` ${ratio <= ratioMax ? 'reached' : 'MISSED'}`);
-  if (process.exitCode || !setting('NODE_LOSS', 1))
+  const hasFault = process.exitCode;
+  if (ratio > ratioMax)
+    process.exitCode = 1;
+  if (hasFault || !setting('NODE_LOSS', 1))
     return;
   const [lost, ...others] = nodes;
   await measure('node_loss', others, generators, async () => {

@@ -31,6 +31,8 @@ function printFigures(columns) {
     const ms = columns.map((runs) => jobs.median(runs.map((x) => x[name])));
     const ratio = ms.at(-1) / ms[0];
     const result = ratio <= ratioMax ? 'met' : 'MISSED';
+    if (result === 'MISSED' && !scanFigures.test(name))
+      process.exitCode = 1;
     printRow(name, [...ms.map((x) => x.toFixed(x < 100 ? 2 : 0)), ratio.toFixed(2),
       scanFigures.test(name) ? '-' : result]);
   }
