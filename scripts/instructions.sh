@@ -19,7 +19,7 @@ case ${1:-} in
 esac
 
 scripts/install.sh profile >&2
-scripts/build.sh release jindou-node jindou-bench >&2
+. scripts/bench-programs.sh
 mkdir -p build/bench
 work=$(mktemp -d build/bench/instructions.XXXXXX)
 . scripts/bench-node.sh
@@ -29,7 +29,7 @@ trap 'exit 130' INT TERM
 # One message at a time, so that every step is counted with all its calls.
 run_slowly=(valgrind --tool=callgrind --callgrind-out-file="$work/profile")
 start_node --gateway.first-frame-time=60s --gateway.connect-timeout=60s
-build/bin/jindou-bench pairs --pairs 10 --rate 100 --runs 1 --warmup 0s \
+"$bin/jindou-bench" pairs --pairs 10 --rate 100 --runs 1 --warmup 0s \
   --duration "${long}s" --drain-max 60s --addr "127.0.0.1:$tcp" \
   --http "127.0.0.1:$http" --manager-token-file "$data/manager.token" \
   >"$work/report" 2>"$work/progress" || { cat "$work/report" >&2 && exit 1; }
