@@ -60,6 +60,8 @@ export class MarkReporter {
 
   private async report(): Promise<void> {
     await new Promise((done) => setTimeout(done, collectMs));
+    if (!this.host.connected())
+      return; // The marks stay due until the next login.
     for (const due = this.due(); due.length > 0;) {
       const batch = due.splice(0, pageRowsMax);
       const confirm = () => batch.forEach((x) => x.state.marks.confirm(x.mark));
