@@ -79,6 +79,40 @@ it('shows an own message once if the history is faster than its SENDACK', () => 
   assert.deepEqual(heard.map((x) => x.sentHere), [true]);
 });
 
+/** Returns a group whose first row has arrived while the own message `n5` was in flight. */
+function startedWhileSending(first) {
+  const chat = chatState(2);
+  for (const key of ['n5', 'next'])
+    chat.state.pending.set(key, { ...message(0), key, mine: true, state: 'sending' });
+  chat.state.report(conversation(6, { readed_to_msg_seq: 5, unread: 1, recents: [row(6)] }), first);
+  chat.state.receive(message(7));
+  return chat;
+}
+
+it('announces an own message in order if the first row of the chat overtakes its SENDACK', () => {
+  for (const first of [false, true]) {
+    const { state, heard } = startedWhileSending(first);
+    state.acknowledge('next', { state: 'failed', reason: 9 });
+    assert.deepEqual([heard, state.sequencer.hasGap], [[], false]);
+    state.acknowledge('n5', { state: 'sent', seq: 5 });
+    assert.deepEqual([state.sequencer.released, state.sequencer.hasGap], [4, true]);
+    state.sequencer.settle([state.read(row(5, 'edited', { from_uid: 'me' })), message(6)], 6);
+    state.release();
+    assert.deepEqual(heard.map((x) => [x.text, x.sentHere]),
+      [['edited', true], ['text 6', false], ['text 7', false]]);
+    assert.equal(state.unread.value, 2);
+  }
+});
+
+it('keeps the start of a chat if the own message comes after it or fails', () => {
+  for (const [result, expected] of [[{ state: 'sent', seq: 8 }, [6, 7, 8]],
+    [{ state: 'failed', reason: 15 }, [6, 7]]]) {
+    const { state, heard } = startedWhileSending(false);
+    state.acknowledge('n5', result);
+    assert.deepEqual(seqs(heard), expected);
+  }
+});
+
 it('keeps an acknowledged message visible while it waits behind a gap', () => {
   const { state } = chatState();
   state.report(conversation(0), true);

@@ -209,6 +209,20 @@ it('stores each message once and in order if SENDACKs are lost', async (t) => {
   assert.deepEqual(max.bySdk.map((x) => x.content.text), texts);
 });
 
+it('announces the first messages of a new group if a response overtakes the SENDACK', async (t) => {
+  const eager = await traveller(t, 'eager');
+  eager.line.losesReplies = true;
+  await node.must('/channel', { channel_id: 'fresh', channel_type: 2, subscribers: ['eager'] });
+  const team = { id: 'fresh', type: 2 };
+  ['one', 'two'].forEach((x) => eager.send(team, x));
+  await eventually(async () => (await node.history('eager', team.id, 2)).length > 0, 'the first');
+  await eager.open(team);
+  await eager.cut();
+  await eager.restore();
+  await becomes(() => [textsOf(eager.heard), textsOf(eager.timeline(team).messages)],
+    [['one', 'two'], ['one', 'two']]);
+});
+
 it('marks a rejected message as failed, and sends it again', async (t) => {
   const [oli] = await users(t, 'oli');
   const id = person('pam');

@@ -91,13 +91,18 @@ export class ChatState {
     return this.withOwnKey(this.streams.complete(message, streamTextOf(row)));
   }
 
+  /** Begins to announce messages after `seq`, which a response has named. */
+  start(seq: number): void {
+    this.sequencer.start(seq, [...this.pending.values()].find((x) => x.state === 'sending')?.key);
+  }
+
   /** Takes a row of the conversation sync. The messages of the `first` list are not announced. */
   report(row: ConversationRow, first: boolean): void {
     const hiddenTo = Math.max(row.hidden_to_seq ?? 0, row.deleted_to_seq ?? 0);
     if (this.sequencer.released === undefined) {
       // A new member of a group starts at the end of its history.
       const joinedAt = this.chat.type === personType ? 0 : row.readed_to_msg_seq;
-      this.sequencer.start(Math.max(hiddenTo, first ? row.last_msg_seq : joinedAt));
+      this.start(Math.max(hiddenTo, first ? row.last_msg_seq : joinedAt));
       // The feed of changes starts here, so it would not correct a copy that was pushed earlier.
       this.extraVersion = row.extra_version;
       this.reactions.position = row.reaction_seq ?? 0;
@@ -163,7 +168,11 @@ export class ChatState {
     const message = { ...before, ...result, from: this.observer.uid() };
     this.pending.set(clientMsgNo, message);
     if (message.state === 'sent')
-      this.receive(message);
+      this.store(this.streams.complete(message));
+    // A copy from before the start was just ignored. It can be outdated, so the history is read.
+    if (clientMsgNo === this.sequencer.awaited)
+      this.sequencer.confirmStart(message.seq);
+    this.release();
   }
 
   /** Takes the current copy of a message that has changed. */

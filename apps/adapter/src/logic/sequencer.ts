@@ -15,14 +15,33 @@ export class Sequencer {
   newest = 0;
   /** An earlier membership has released the messages up to here. */
   floor = 0;
+  /** The key of the own message whose result can still move the start back. See `start`. */
+  awaited: string | undefined;
   private oldest = Infinity;
   /** The history has been read up to here, so a message that is not held does not exist. */
   private settled = 0;
   private readonly held = new Map<number, ChatMessage>();
 
-  /** Begins after `seq`, or earlier if an earlier message is known. Only the first call counts. */
-  start(seq: number): void {
-    this.released ??= Math.max(this.floor, Math.min(seq, this.oldest - 1));
+  /**
+   * Begins after `seq`, or earlier if an earlier message is known. Only the first call counts.
+   * The own message `inFlight` can be an earlier one, because an HTTP response can overtake its
+   * SENDACK. So nothing is released until `confirmStart`.
+   */
+  start(seq: number, inFlight?: string): void {
+    if (this.released !== undefined)
+      return;
+    this.released = Math.max(this.floor, Math.min(seq, this.oldest - 1));
+    if (this.released > this.floor)
+      this.awaited = inFlight;
+  }
+
+  /** Takes the sequence number of the awaited message, or 0 if it was rejected. */
+  confirmStart(seq: number): void {
+    this.awaited = undefined;
+    if (seq > this.floor && seq <= (this.released ?? 0)) {
+      this.expect(this.released ?? 0);
+      this.released = seq - 1;
+    }
   }
 
   /** Drops the copies that wait, so that they are read from the history. */
@@ -58,7 +77,7 @@ export class Sequencer {
   /** Returns the messages that are next in order. */
   release(): ChatMessage[] {
     const result: ChatMessage[] = [];
-    if (this.released === undefined)
+    if (this.released === undefined || this.awaited)
       return result;
     for (const [seq, message] of [...this.held].sort((a, b) => a[0] - b[0])) {
       if (seq > Math.max(this.released, this.settled) + 1)
@@ -73,7 +92,7 @@ export class Sequencer {
 
   /** Is true after `release` if the history must be read. */
   get hasGap(): boolean {
-    return this.released !== undefined && this.newest > this.released;
+    return this.released !== undefined && !this.awaited && this.newest > this.released;
   }
 
   private hold(message: ChatMessage): void {

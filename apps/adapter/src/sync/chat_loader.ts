@@ -75,7 +75,7 @@ export class ChatLoader {
       const start = around ? around + screenRows / 2 : 0;
       const { messages, more } = await this.page(start, towardOlder, screenRows);
       const last = messages.at(-1)?.seq ?? 0;
-      sequencer.start(last);
+      this.state.start(last);
       const end = Math.max(last, Math.min(start || Infinity, sequencer.released ?? 0));
       window.replace(messages, more, end);
       messages.forEach((x) => sequencer.offer(x));
