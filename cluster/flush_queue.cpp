@@ -27,13 +27,14 @@ std::optional<log_batch> flush_queue::next() {
     return {};
   notes sent;
   sent.reserve(waiting_.front().jobs.size());
-  for (const auto& job : waiting_.front().jobs) {
-    sent.push_back({{job.group, job.job, job.vote, job.cut_from, {}},
-                    job.append.empty() ? 0 : job.append.front().index,
-                    static_cast<std::uint32_t>(job.append.size())});
-    sent.back().job.member_list = job.member_list;
+  for (auto& job : waiting_.front().jobs) {
+    // The entries are taken out, so that they are copied only where needed.
+    auto entries = std::exchange(job.append, {});
+    sent.push_back({job, entries.empty() ? 0 : entries.front().index,
+                    static_cast<std::uint32_t>(entries.size())});
     if (keeps_entries_)
-      sent.back().job.append = job.append;
+      sent.back().job.append = entries;
+    job.append = std::move(entries);
   }
   in_flight_.push_back(std::move(sent));
   auto batch = std::move(waiting_.front());

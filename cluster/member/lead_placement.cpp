@@ -41,6 +41,10 @@ constexpr unsigned stuck_ticks = 40;
 constexpr std::uint64_t transfer_retry_ticks = 80;
 constexpr std::int64_t hand_over_ms = 2'000;
 
+bool can_lead(const peer_node& p) {
+  return p.heartbeats.alive() && !p.last.unfit;
+}
+
 } // namespace
 
 lead_placement::lead_placement(roster& all, const catch_up& old_entries)
@@ -64,7 +68,7 @@ void lead_placement::transfer(group_id group, node_id to,
   if (std::ranges::none_of(x->core.shared().quorum().members(), is_target))
     return refuse(errc::invalid_argument);
   auto p = roster_.peer_of(to);
-  if (p != nullptr ? !p->heartbeats.alive() || p->last.unfit : unfit_)
+  if (p != nullptr ? !can_lead(*p) : unfit_)
     return refuse(errc::unavailable);
   wish(group, to);
   requests_.push_back({std::move(done), group, to});
@@ -96,8 +100,6 @@ std::optional<errc> lead_placement::outcome_of(request& x) {
     x.deadline = now + (x.to == 0 ? hand_over_ms : request_deadline_ms);
   if (x.to == 0 ? handed_over() : transferred(x))
     return errc::none;
-  auto can_lead
-    = [](const peer_node& p) { return p.heartbeats.alive() && !p.last.unfit; };
   if (now < *x.deadline
       && (x.to != 0 || std::ranges::any_of(roster_.peers, can_lead)))
     return std::nullopt;
@@ -234,7 +236,7 @@ void lead_placement::settle() {
 bool lead_placement::has_worse_clock() const {
   auto is_better = [this](const peer_node& p) {
     const auto clock = p.heartbeats.clock(roster_.now.steady);
-    return p.heartbeats.alive() && !p.last.unfit && clock
+    return can_lead(p) && clock
            && roster_.entry_of(p.node).state == member_state::active
            && !roster_.is_ahead(static_cast<std::uint64_t>(clock->latest));
   };
@@ -254,7 +256,7 @@ void lead_placement::assess() {
   };
   note(roster_.place, roster_.hears());
   for (auto& p : roster_.peers) {
-    note(p.place, p.heartbeats.alive() && !p.last.unfit ? p.last.hears : -1);
+    note(p.place, can_lead(p) ? p.last.hears : -1);
     members_[p.place].ready = is_ready(p);
     if (changed)
       p.heartbeats.ask();
@@ -272,21 +274,20 @@ contender lead_placement::contender_of(const hosted_replica& x,
     for (const auto& other : roster_.peers)
       wait = std::clamp(members_[other.place].backoff.wait_ticks(), wait,
                         steady_ticks_max);
-  return {.rank = roster_.rank(p.place, x.group()),
-          .hears = p.last.hears,
-          .willing = p.heartbeats.alive() && !p.last.unfit && !row.declines
-                     && votes(x, p.replicas[x.group()])
-                     && p.last.hears >= voter_count(x) / 2
-                     && row.raft.leader == x.core.leader_id(),
-          .wished = group.wish.node == p.node,
-          .current = row.has_read_lease,
-          .steady = ticks_ - since >= wait,
-          .requested
-          = group.wish.node == p.node && ticks_ < group.requested_until,
-          .ready = of.ready,
-          .proven = of.backoff.elapsed(),
-          .away = of.away,
-          .webhooks = compare_webhooks(p.profile, roster_.profile)};
+  return {
+    .rank = roster_.rank(p.place, x.group()),
+    .hears = p.last.hears,
+    .willing = can_lead(p) && !row.declines && votes(x, p.replicas[x.group()])
+               && p.last.hears >= voter_count(x) / 2
+               && row.raft.leader == x.core.leader_id(),
+    .wished = group.wish.node == p.node,
+    .current = row.has_read_lease,
+    .steady = ticks_ - since >= wait,
+    .requested = group.wish.node == p.node && ticks_ < group.requested_until,
+    .ready = of.ready,
+    .proven = of.backoff.elapsed(),
+    .away = of.away,
+    .webhooks = compare_webhooks(p.profile, roster_.profile)};
 }
 
 void lead_placement::place(hosted_replica& x) {
