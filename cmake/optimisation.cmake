@@ -81,8 +81,8 @@ if(jindou_has_cold_code)
 endif()
 
 # Each inlined copy of a function is optimised again. Most copies of larger functions
-# sit on paths that handle errors, where they only make the code longer. These flags
-# save about 15 % of the compile time of hot code and 20 % of its size.
+# sit on paths that handle errors, where they only make the code longer. With -O2,
+# these flags save about 15 % of the compile time of hot code and 20 % of its size.
 if((jindou_has_cold_code OR JINDOU_SANITIZE) AND CMAKE_CXX_COMPILER_ID STREQUAL Clang)
   target_compile_options(
     jindou_flags
