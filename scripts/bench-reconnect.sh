@@ -9,6 +9,6 @@ set -euo pipefail
 cd "$(dirname "$0")/.."
 
 . scripts/bench-programs.sh
-[ -d tests/e2e/node_modules ] || (cd tests/e2e && npm ci --no-audit --no-fund >&2)
+scripts/npm-install.sh tests/e2e
 ulimit -n "$(ulimit -Hn)"
 exec node scripts/bench-reconnect.mjs

@@ -12,8 +12,7 @@ command -v helm >/dev/null || fail "this test needs Helm 3 or 4 on the PATH, as 
 [ "$(id -u)" = 0 ] || fail "run as root"
 [ $# -gt 0 ] || set -- templates pods
 command -v node >/dev/null || scripts/install.sh test
-[ -d tests/e2e/node_modules/js-yaml ] ||
-  (cd tests/e2e && npm ci --no-audit --no-fund >/dev/null)
+scripts/npm-install.sh tests/e2e
 [ -n "${JINDOU_BIN_DIR:-}" ] || scripts/build.sh release jindou-node jindou-shell
 
 # shellcheck disable=SC2016 # the inner shell expands the variables

@@ -117,18 +117,13 @@ check_older_sources() {
 
 lint_js() {
   local eslint=tests/e2e/node_modules/.bin/eslint
-  [ -x "$eslint" ] || (cd tests/e2e && npm ci --no-audit --no-fund >/dev/null)
+  scripts/npm-install.sh tests/e2e || return 1
   { grep -E '\.m?js$' "$1" || true; } |
     xargs -r -d '\n' "${short_node[@]}" "$eslint" -c tests/e2e/eslint.config.mjs --max-warnings 0
 }
 
-# A build installs only what the bundle needs, so the tools can be missing.
 lint_typescript() (
-  cd "$1"
-  if [ ! -x node_modules/.bin/tsc ] || [ package-lock.json -nt node_modules/.package-lock.json ]; then
-    npm ci --ignore-scripts --no-audit --no-fund >/dev/null || exit 1
-  fi
-  npm run --silent lint
+  scripts/npm-install.sh "$1" && cd "$1" && npm run --silent lint
 )
 
 lint_python() {

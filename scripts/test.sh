@@ -51,8 +51,10 @@ stage_asan() {
 run_clients() {
   scripts/build-demo.sh "$1/share/jindou/demo"
   scripts/build-console.sh "$1/share/jindou/console"
-  (cd apps/adapter && npm ci --ignore-scripts --no-audit --no-fund && npm test)
-  (cd tests/e2e && npm ci --no-audit --no-fund && timeout "$2" npm test)
+  scripts/npm-install.sh apps/adapter
+  (cd apps/adapter && npm test)
+  scripts/npm-install.sh tests/e2e
+  (cd tests/e2e && timeout "$2" npm test)
 }
 
 # All suites with the sanitizers, beyond the gate. Each part is also a stage, and
