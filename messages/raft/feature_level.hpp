@@ -22,12 +22,16 @@ constexpr feature_level first_feature_level = 1;
 /// deletions and the erasure of users.
 constexpr feature_level second_feature_level = 2;
 
-/// The level that all work after release 0.3.0 shares, until the next release.
+/// The level of release 0.4.0. It adds the target level and the first feature
+/// tables: the catch-up, profiles, user groups, marks and reactions.
 constexpr feature_level third_feature_level = 3;
+
+/// The level that all work after release 0.4.0 shares, until the next release.
+constexpr feature_level fourth_feature_level = 4;
 
 /// The highest level that this program knows. A feature asks for its own level
 /// and never for this one, which rises after each release.
-constexpr feature_level newest_feature_level = third_feature_level;
+constexpr feature_level newest_feature_level = fourth_feature_level;
 
 /// Returns the sentences that tell an operator why the node stops at `level`,
 /// which is above `newest_feature_level`. There is no final full stop.

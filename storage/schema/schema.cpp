@@ -36,6 +36,8 @@ constexpr std::array all_migrations{
   migration{7},
   // Feature level 3. This step also runs while the node serves requests.
   migration{8},
+  // Feature level 4. This step also runs while the node serves requests.
+  migration{9},
 };
 
 static_assert(std::ssize(all_migrations) == version);

@@ -20,7 +20,7 @@ const [older, newer] = [process.env.JINDOU_OLD_BIN_DIR, binFolder]
 const releases = { '0.2.0': { level: 1, format: 6 }, '0.3.0': { level: 2, format: 8 } };
 const old = releases[execFileSync(older, ['--version']).toString().split(' ')[1]];
 assert.ok(old, `${older} is not of release ${Object.keys(releases).join(' or ')}`);
-const newestFormat = 9;
+const newestFormat = 10;
 
 // Release 0.2.0 ignores this variable.
 process.env.JINDOU_SEARCH_ON = 'true';

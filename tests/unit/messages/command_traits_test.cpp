@@ -3,17 +3,21 @@
 
 #include <gtest/gtest.h>
 
+#include <set>
+
 namespace jindou::command {
 
-// Releases 0.2.0 and 0.3.0 decide by these ranges of codes. A row that differs
-// would let the replicas of a cluster diverge during an upgrade.
+// The releases decide by these codes. A row that differs would let the replicas
+// of a cluster diverge during an upgrade.
 TEST(command_traits_test, keeps_the_level_and_erasure_of_released_commands) {
-  for (std::uint8_t code = 1; code <= 24; ++code) {
+  const std::set always{20, 21, 22, 23, 24, 26, 27, 37};
+  const std::set if_rejected{1, 15, 25, 28, 29, 33, 36};
+  for (std::uint8_t code = 1; code <= 37; ++code) {
+    SCOPED_TRACE(int{code});
     auto x = traits_of(op{code});
-    EXPECT_EQ(x.level, code <= 19 ? 1U : 2U) << int{code};
-    EXPECT_EQ(x.erased == erased::always, code >= 20) << int{code};
-    EXPECT_EQ(x.erased == erased::if_rejected, code == 1 || code == 15)
-      << int{code};
+    EXPECT_EQ(x.level, code <= 19 ? 1U : code <= 24 ? 2U : 3U);
+    EXPECT_EQ(x.erased == erased::always, always.contains(code));
+    EXPECT_EQ(x.erased == erased::if_rejected, if_rejected.contains(code));
   }
 }
 

@@ -1,0 +1,77 @@
+// Pins the feature tables of each release at compile time. During an upgrade,
+// nodes of two releases apply the same log. A new table at a released level, or
+// another limit in a released table, would let their replicas diverge.
+
+#include "messages/raft/feature_level.hpp"
+#include "messages/tables/feature_tables.hpp"
+
+namespace jindou::keyed {
+
+namespace {
+
+/// Hashes everything that the declarations of one feature level say (FNV-1a).
+class level_fingerprint {
+public:
+  explicit constexpr level_fingerprint(feature_level level) {
+    for (const auto* x : feature_tables::all)
+      if (x->level == level)
+        add_table(*x);
+  }
+
+  constexpr std::uint64_t value() const {
+    return value_;
+  }
+
+private:
+  template <class... Numbers>
+  constexpr void add(std::string_view name, Numbers... numbers) {
+    const auto mix = [this](auto x) {
+      value_ = (value_ ^ static_cast<std::uint64_t>(x)) * 0x100000001b3;
+    };
+    std::ranges::for_each(name, mix);
+    (mix(numbers), ...);
+  }
+
+  constexpr void add_table(const description& of) {
+    add(of.name, of.id, of.key_columns, of.owned_by, of.rows_per_owner_max);
+    for (const auto& x : of.columns())
+      add(x.name, x.holds, x.least, x.most, x.type);
+  }
+
+  std::uint64_t value_ = 0xcbf29ce484222325;
+};
+
+struct released_level {
+  feature_level level;
+  std::ptrdiff_t table_count;
+  std::uint64_t fingerprint;
+};
+
+/// One row for each released level that has feature tables. A row never
+/// changes.
+constexpr auto released_tables = std::to_array<released_level>({
+  {third_feature_level, 23, 0x9b0e3199d2545578},
+});
+
+static_assert(released_tables.back().level + 1 >= newest_feature_level,
+              "a new level begins with a row for the released one");
+
+static_assert(std::ranges::all_of(released_tables,
+                                  [](released_level x) {
+                                    return std::ranges::count(
+                                             feature_tables::all, x.level,
+                                             &description::level)
+                                           == x.table_count;
+                                  }),
+              "a new table needs a feature level that no release has");
+
+static_assert(std::ranges::all_of(released_tables,
+                                  [](released_level x) {
+                                    return level_fingerprint{x.level}.value()
+                                           == x.fingerprint;
+                                  }),
+              "a released table keeps its declaration. Add another table");
+
+} // namespace
+
+} // namespace jindou::keyed
