@@ -1,12 +1,12 @@
 #!/bin/bash
 # Compares two variants of the chat load, in turn, and prints the ratio beside its target.
-# usage: scripts/bench-chat.sh chat-cost|large-groups|user-history
+# usage: scripts/bench/chat.sh chat-cost|large-groups|user-history
 #   chat-cost     processor time against the jindou-node in the folder OLD
 #   large-groups  P99 of one-to-one RECVs, with and without the groups of 1,000
 #   user-history  processor time with the user history on and off, and its memory
 #        RUNS=5 DURATION=10s USERS=1000 RATE="300 1000"
 set -euo pipefail
-cd "$(dirname "$0")/.."
+cd "$(dirname "$0")/../.."
 
 comparison=${1:-}
 case $comparison in
@@ -15,12 +15,12 @@ case $comparison in
   *) sed -n '2,7s/^# //p' "$0" >&2 && exit 2 ;;
 esac
 
-. scripts/bench-programs.sh
+. scripts/bench/programs.sh
 mkdir -p build/bench
 work=$(mktemp -d build/bench/run.XXXXXX) # on the disk of the project: fsync counts
-. scripts/bench-node.sh
+. scripts/bench/node.sh
 
-exec 8< <(exec nice -n 19 node scripts/bench-webhooks.mjs receive 9>&-)
+exec 8< <(exec nice -n 19 node scripts/bench/webhooks.mjs receive 9>&-)
 receiver=$!
 trap 'stop_node; kill "$receiver"; rm -rf "$work"' EXIT
 trap 'exit 130' INT TERM

@@ -1,12 +1,12 @@
-// The measurements of scripts/bench-client-api.sh.
+// The measurements of scripts/bench/client-api.sh.
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Worker, isMainThread, parentPort, workerData } from 'node:worker_threads';
 
-import { httpCall } from '../tests/e2e/support/http_call.mjs';
-import { NodeProcess } from '../tests/e2e/support/node_process.mjs';
-import { processorNs } from '../tests/e2e/support/thread_files.mjs';
+import { httpCall } from '../../tests/e2e/support/http_call.mjs';
+import { NodeProcess } from '../../tests/e2e/support/node_process.mjs';
+import { processorNs } from '../../tests/e2e/support/thread_files.mjs';
 
 const rounds = Number(process.env.ROUNDS ?? 5);
 const runMs = 1_000 * Number(process.env.SECONDS_LONG ?? 3);

@@ -7,9 +7,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 
-import { Cluster } from '../e2e/support/cluster.mjs';
-import { binFolder } from '../e2e/support/node_process.mjs';
-import { ask } from '../e2e/support/shell.mjs';
+import { Cluster } from '../../tests/e2e/support/cluster.mjs';
+import { binFolder } from '../../tests/e2e/support/node_process.mjs';
+import { ask } from '../../tests/e2e/support/shell.mjs';
 
 const messages = Number(process.env.MESSAGES ?? 10_000_000);
 const hour = 3_600_000;

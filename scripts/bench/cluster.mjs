@@ -9,9 +9,9 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { promisify } from 'node:util';
 
-import { Cluster } from '../e2e/support/cluster.mjs';
-import { binFolder, NodeProcess } from '../e2e/support/node_process.mjs';
-import { processorNs } from '../e2e/support/thread_files.mjs';
+import { Cluster } from '../../tests/e2e/support/cluster.mjs';
+import { binFolder, NodeProcess } from '../../tests/e2e/support/node_process.mjs';
+import { processorNs } from '../../tests/e2e/support/thread_files.mjs';
 
 // Token authentication is off. Setting tokens would leave freed memory that the
 // users then reuse, which would hide part of their memory cost.

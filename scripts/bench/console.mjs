@@ -1,4 +1,4 @@
-// The work of bench-console.sh. Arguments: a data directory and a message count.
+// The work of console.sh. Arguments: a data directory and a message count.
 import { execFile } from 'node:child_process';
 import { mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { join, resolve } from 'node:path';
@@ -6,8 +6,8 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { promisify } from 'node:util';
 
 import { binFolder, eventually, NodeProcess }
-  from '../tests/e2e/support/node_process.mjs';
-import { processorNs } from '../tests/e2e/support/thread_files.mjs';
+  from '../../tests/e2e/support/node_process.mjs';
+import { processorNs } from '../../tests/e2e/support/thread_files.mjs';
 
 const data = resolve(process.argv[2]);
 const messages = Number(process.argv[3]);

@@ -1,6 +1,6 @@
-// The benchmark `everyday` of bench.sh: what one message costs the server in
+// The benchmark `everyday` of figures.sh: what one message costs the server in
 // processor time, context switches and system calls. Each load gets new nodes.
-// usage: node scripts/bench-everyday.mjs [--json]
+// usage: node scripts/bench/everyday.mjs [--json]
 //        OLD=folder   also measures the jindou-node there, in turn
 //        LOADS=a,b    selects from `loads` below
 //        RUNS=5, DURATION=5s, and TMPDIR for the stores
@@ -12,9 +12,9 @@ import { createInterface } from 'node:readline';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { promisify } from 'node:util';
 
-import { Cluster } from '../tests/e2e/support/cluster.mjs';
-import { binFolder, NodeProcess } from '../tests/e2e/support/node_process.mjs';
-import { processorNs, threadFiles } from '../tests/e2e/support/thread_files.mjs';
+import { Cluster } from '../../tests/e2e/support/cluster.mjs';
+import { binFolder, NodeProcess } from '../../tests/e2e/support/node_process.mjs';
+import { processorNs, threadFiles } from '../../tests/e2e/support/thread_files.mjs';
 
 const { OLD, LOADS, RUNS = 5, DURATION = '5s' } = process.env;
 const warmupMs = 500;

@@ -1,21 +1,21 @@
 #!/bin/bash
 # Runs the chat load without and with read marks, reactions and watching, in
 # turn. It fails if a figure misses its target.
-# usage: scripts/bench-features.sh
+# usage: scripts/bench/features.sh
 #        ROUNDS=3 DURATION=30s WARMUP=5s USERS=10000 RATE=1000
 #        MARKED=100 (the receivers in chats of up to so many members send marks)
 #        OLD=folder compares the load without the client API with another build
 #        JINDOU_BIN_DIR (uses these programs, and builds nothing)
 set -euo pipefail
-cd "$(dirname "$0")/.."
+cd "$(dirname "$0")/../.."
 
-. scripts/bench-programs.sh
+. scripts/bench/programs.sh
 mkdir -p build/bench
 work=$(mktemp -d build/bench/run.XXXXXX) # on the disk of the project: fsync counts
 
-. scripts/bench-node.sh
+. scripts/bench/node.sh
 
-exec 8< <(exec nice -n 19 node scripts/bench-webhooks.mjs receive 9>&-)
+exec 8< <(exec nice -n 19 node scripts/bench/webhooks.mjs receive 9>&-)
 receiver=$!
 trap 'stop_node; kill "$receiver"; rm -rf "$work"' EXIT
 trap 'exit 130' INT TERM

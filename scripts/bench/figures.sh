@@ -2,12 +2,8 @@
 # Measures every figure that has a floor or a target on an empty store: starts a
 # node of its own on free ports for each, loads it, and lays the medians beside
 # them in one table.
-# usage: scripts/bench.sh [--json] [FIGURE ...]
-# figures: all: echo pairs ack fanout fanout-plain pools-user pools pools-pusher
-#          isolation idle-transports everyday, in about 25 minutes; without
-#          names, too
-#          chat chat-cost large-groups user-history crowd large-store history
-#          logins idle storage actor
+# usage: scripts/bench/figures.sh [--json] [FIGURE ...]
+#        `make bench ARGS=help` lists the figures; the default is all
 #        RUNS=5 DURATION=5s change the length; KEEP=1 keeps the reports
 #        everyday: OLD=folder compares with the jindou-node of another build;
 #          LOADS=paced,window1,window16,three,idle,member,fanout,flood,memory selects
@@ -16,7 +12,7 @@
 #        crowd: USERS=70000 NODES=5 RATE=100 WITH=tls,jwt,sync NODE_LOSS=1
 #        large-store: MILLIONS="5 50" ROUNDS=3; DATA=folder keeps the stores
 set -euo pipefail
-cd "$(dirname "$0")/.."
+cd "$(dirname "$0")/../.."
 
 runs=${RUNS:-5}
 duration=${DURATION:-5s}
@@ -28,25 +24,18 @@ for word in "$@"; do
   case $word in
     --json) json=--json ;;
     all) figures+=("${all[@]}") ;;
-    echo | pairs | ack | pools | idle | fanout | fanout-plain | storage | \
-    actor | history | logins | pools-user | pools-pusher | isolation | \
-    idle-transports | everyday | chat | chat-cost | large-groups | user-history | \
-    crowd | large-store) figures+=("$word") ;;
-    *)
-      sed -n '2,17s/^# //p' "$0" >&2
-      exit 2
-      ;;
+    *) figures+=("$word") ;;
   esac
 done
 [ ${#figures[@]} -gt 0 ] || figures=("${all[@]}")
 
 [[ " ${figures[*]} " != *' everyday '* ]] || scripts/install.sh count >&2
-. scripts/bench-programs.sh
+. scripts/bench/programs.sh
 bench=$bin/jindou-bench
 mkdir -p build/bench
 work=$(mktemp -d build/bench/run.XXXXXX) # on the disk of the project: fsync counts
 
-. scripts/bench-node.sh
+. scripts/bench/node.sh
 
 receiver=
 finish() {
@@ -89,7 +78,7 @@ measure() {
 # lowest priority.
 measure_chat() {
   local port
-  exec 8< <(exec nice -n 19 node scripts/bench-webhooks.mjs receive 9>&-)
+  exec 8< <(exec nice -n 19 node scripts/bench/webhooks.mjs receive 9>&-)
   receiver=$!
   read -r port <&8
   start_node --webhook.http-addr="http://127.0.0.1:$port/good"
@@ -132,19 +121,19 @@ for figure in "${figures[@]}"; do
     idle-transports) # with clients in Node.js; TLS has no floor
       for kind in tcp websocket tls wss; do
         for _ in $(seq "$runs"); do
-          keep node tests/e2e/operation/idle_memory.mjs "$kind"
+          keep node scripts/bench/idle-memory.mjs "$kind"
         done
       done
       ;;
     chat) measure_chat ;;
-    chat-cost | large-groups | user-history) scripts/bench-chat.sh "$figure" >&2 || sound=1 ;;
+    chat-cost | large-groups | user-history) scripts/bench/chat.sh "$figure" >&2 || sound=1 ;;
     crowd)
       ulimit -n "$(ulimit -Hn)"
-      TMPDIR="$PWD/$work" node scripts/crowd/main.mjs >&2 || sound=1
+      TMPDIR="$PWD/$work" node scripts/bench/crowd/main.mjs >&2 || sound=1
       ;;
-    large-store) TMPDIR="$PWD/$work" node scripts/large-store/main.mjs >&2 || sound=1 ;;
+    large-store) TMPDIR="$PWD/$work" node scripts/bench/large-store/main.mjs >&2 || sound=1 ;;
     everyday)
-      everyday=(env TMPDIR="$PWD/$work" node scripts/bench-everyday.mjs)
+      everyday=(env TMPDIR="$PWD/$work" node scripts/bench/everyday.mjs)
       if [ -n "$json" ]; then
         keep "${everyday[@]}" --json
       else
@@ -194,6 +183,7 @@ for figure in "${figures[@]}"; do
       done
       stop_node
       ;;
+    *) echo "figures.sh: unknown figure $figure" >&2 && exit 2 ;;
   esac
 done
 

@@ -1,7 +1,7 @@
 // Memory of a node per idle user, by transport: a report that
 // `jindou-bench summary` reads. Part of `make bench`, no test. Fails if two who
 // come last cannot write to each other.
-// usage: node idle_memory.mjs tcp|websocket|tls|wss [users]
+// usage: node idle-memory.mjs tcp|websocket|tls|wss [users]
 import { execFileSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { connect } from 'node:net';
@@ -9,8 +9,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { connect as connectTls } from 'node:tls';
 
-import { Client } from '../support/client5.mjs';
-import { eventually, NodeProcess } from '../support/node_process.mjs';
+import { Client } from '../../tests/e2e/support/client5.mjs';
+import { eventually, NodeProcess } from '../../tests/e2e/support/node_process.mjs';
 
 const before = 500; // their share of what is allocated once is not counted
 const atOnce = 64;
@@ -20,7 +20,7 @@ const overWebsocket = kind === 'websocket' || kind === 'wss';
 const listeners = { tcp: /clients\s+tcp (\S+)/, websocket: /\sws (\S+)/,
   tls: /over TLS\s+tls (\S+)/, wss: /\swss (\S+)/ };
 if (!listeners[kind]) {
-  console.error('usage: node idle_memory.mjs tcp|websocket|tls|wss [users]');
+  console.error('usage: node idle-memory.mjs tcp|websocket|tls|wss [users]');
   process.exit(2);
 }
 

@@ -2,11 +2,11 @@
 # Counts the instructions that a node needs for one message, step by step, and
 # lays them beside those of docs/instructions.tsv. A count does not depend on
 # what else the machine does.
-# usage: scripts/instructions.sh [--save]
+# usage: scripts/bench/instructions.sh [--save]
 #        --save writes what was counted to docs/instructions.tsv
 #        SECONDS_LONG=20 messages are sent for so long, 100 per second
 set -euo pipefail
-cd "$(dirname "$0")/.."
+cd "$(dirname "$0")/../.."
 
 long=${SECONDS_LONG:-20}
 kept=docs/instructions.tsv
@@ -19,10 +19,10 @@ case ${1:-} in
 esac
 
 scripts/install.sh profile >&2
-. scripts/bench-programs.sh
+. scripts/bench/programs.sh
 mkdir -p build/bench
 work=$(mktemp -d build/bench/instructions.XXXXXX)
-. scripts/bench-node.sh
+. scripts/bench/node.sh
 trap 'stop_node; rm -rf "$work"' EXIT
 trap 'exit 130' INT TERM
 

@@ -1,6 +1,6 @@
 #!/bin/bash
 # Loads a node for longer than a benchmark does, and checks what it promises.
-# usage: scripts/load.sh overload|endurance|starts|full
+# usage: scripts/bench/load.sh overload|endurance|starts|full
 #   overload   three times what the node can do, from senders that wait for no
 #              answer, for 60 s: memory, answers, losses, and what other
 #              channels notice
@@ -15,7 +15,7 @@
 #        measured before), CHANNELS=n those of the full store (ten messages
 #        each), BACKUP_SECONDS=n how long acks beside its backup are measured
 set -euo pipefail
-cd "$(dirname "$0")/.."
+cd "$(dirname "$0")/../.."
 
 kind=${1:-}
 case $kind in
@@ -28,11 +28,11 @@ case $kind in
     ;;
 esac
 
-. scripts/bench-programs.sh
+. scripts/bench/programs.sh
 bench=$bin/jindou-bench
 mkdir -p build/bench
 work=$(mktemp -d build/bench/load.XXXXXX)
-. scripts/bench-node.sh
+. scripts/bench/node.sh
 
 other=
 finish() {

@@ -2,11 +2,11 @@
 # The same load on jindou and on servers of other protocols from Debian, by the
 # same generator, in one run: 1:1 and fan-out to 1,000, windows 1 and 16, each
 # with the server's processor time per message that arrives.
-# usage: scripts/bench-peers.sh [--json]
+# usage: scripts/bench/peers.sh [--json]
 #        RUNS=5 DURATION=5s change the length; PEERS="mosquitto nats" the peers
 # Installs mosquitto and nats-server when they are missing.
 set -euo pipefail
-cd "$(dirname "$0")/.."
+cd "$(dirname "$0")/../.."
 
 runs=${RUNS:-5}
 duration=${DURATION:-5s}
@@ -22,11 +22,11 @@ case ${1:-} in
 esac
 
 scripts/install.sh peers >&2
-. scripts/bench-programs.sh
+. scripts/bench/programs.sh
 bench=$bin/jindou-bench
 mkdir -p build/bench
 work=$(mktemp -d build/bench/peers.XXXXXX)
-. scripts/bench-node.sh
+. scripts/bench/node.sh
 server=
 
 stop_server() {
@@ -49,7 +49,7 @@ await() {
     sleep 0.1
   done
   tail -n 5 "$work/log" >&2
-  echo "bench-peers.sh: no server on port $1" >&2
+  echo "peers.sh: no server on port $1" >&2
   exit 1
 }
 
@@ -117,7 +117,7 @@ for peer in $peers; do
     mosquitto) start_mosquitto && load mosquitto mqtt ;;
     nats) start_nats && load nats nats ;;
     *)
-      echo "bench-peers.sh: unknown peer $peer" >&2
+      echo "peers.sh: unknown peer $peer" >&2
       exit 2
       ;;
   esac

@@ -1,10 +1,10 @@
-// The measurements of scripts/bench-reconnect.sh.
+// The measurements of scripts/bench/reconnect.sh.
 import { setTimeout as sleep } from 'node:timers/promises';
 
-import { Cluster } from '../tests/e2e/support/cluster.mjs';
-import { JsonClient } from '../tests/e2e/support/json_client.mjs';
-import { eventually, NodeProcess } from '../tests/e2e/support/node_process.mjs';
-import { processorNs } from '../tests/e2e/support/thread_files.mjs';
+import { Cluster } from '../../tests/e2e/support/cluster.mjs';
+import { JsonClient } from '../../tests/e2e/support/json_client.mjs';
+import { eventually, NodeProcess } from '../../tests/e2e/support/node_process.mjs';
+import { processorNs } from '../../tests/e2e/support/thread_files.mjs';
 
 const setting = (name, usual) => Number(process.env[name] ?? usual);
 const groupSize = setting('WATCHED', 20) + 1;

@@ -3,16 +3,16 @@
 # retention alternate with runs in which retention removes the old messages.
 # The messages of 1,000 channels are mixed in the file, at most 16 in a row. A last
 # run measures how fast the whole store is removed and erased, under the same load.
-# usage: scripts/bench-retention.sh [options of the node]
+# usage: scripts/bench/retention.sh [options of the node]
 #        ROUNDS=3, SECONDS_LONG=10 (length of each run), RATE=1000 (messages/s),
 #        MESSAGES=1500000, JINDOU_BIN_DIR (uses these programs, and builds nothing)
 set -euo pipefail
-cd "$(dirname "$0")/.."
+cd "$(dirname "$0")/../.."
 
-. scripts/bench-programs.sh
+. scripts/bench/programs.sh
 mkdir -p build/bench
 work=$(mktemp -d build/bench/retention.XXXXXX)
-. scripts/bench-node.sh
+. scripts/bench/node.sh
 trap 'stop_node; rm -rf "$work"' EXIT
 trap 'exit 130' INT TERM
 

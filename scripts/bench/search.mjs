@@ -1,4 +1,4 @@
-// The work of bench-search.sh. Arguments: a data directory and a message count.
+// The work of search.sh. Arguments: a data directory and a message count.
 import { statSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 

@@ -2,16 +2,16 @@
 # Measures the time of --check-store and --export on a backup. For comparison,
 # it also measures a plain read and a plain copy of the file. The commands run
 # in turn, each with the file removed from the page cache.
-# usage: scripts/bench-store.sh [backup or stopped data directory]
+# usage: scripts/bench/store.sh [backup or stopped data directory]
 #        ROUNDS=5, MESSAGES=10000000 (size of the new store if none is given)
 set -euo pipefail
 store=${1:+$(realpath "$1")}
-cd "$(dirname "$0")/.."
+cd "$(dirname "$0")/../.."
 
-. scripts/bench-programs.sh
+. scripts/bench/programs.sh
 mkdir -p build/bench
 work=$(mktemp -d build/bench/store.XXXXXX)
-. scripts/bench-node.sh
+. scripts/bench/node.sh
 trap 'stop_node; rm -rf "$work"' EXIT
 trap 'exit 130' INT TERM
 

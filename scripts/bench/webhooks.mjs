@@ -1,5 +1,5 @@
 // @ts-check
-// Helper for bench-webhooks.sh. It runs the webhook receiver or prints the
+// Helper for webhooks.sh. It runs the webhook receiver or prints the
 // summary.
 import { readFileSync } from 'node:fs';
 import { createServer } from 'node:http';

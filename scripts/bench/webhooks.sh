@@ -4,21 +4,21 @@
 # users have no master device, so in the last two setups each message also
 # causes one msg.offline request. The setups alternate, each on a new store, so
 # that changes in the machine's speed affect all of them equally.
-# usage: scripts/bench-webhooks.sh
+# usage: scripts/bench/webhooks.sh
 #        ROUNDS=5, SECONDS_LONG=5 (length of each run), RATE=1000 (messages/s
 #        of the fixed-rate load), EVENTS=msg.notify (sets
 #        webhook.focus-events, default: all events)
 set -euo pipefail
-cd "$(dirname "$0")/.."
+cd "$(dirname "$0")/../.."
 
-. scripts/bench-programs.sh
+. scripts/bench/programs.sh
 mkdir -p build/bench
 work=$(mktemp -d build/bench/webhooks.XXXXXX)
-. scripts/bench-node.sh
+. scripts/bench/node.sh
 
 # In production the receiver runs on another machine. Here it gets the lowest
 # priority, so that it takes no CPU time from the node.
-nice -n 19 node scripts/bench-webhooks.mjs receive >"$work/port" 9>&- &
+nice -n 19 node scripts/bench/webhooks.mjs receive >"$work/port" 9>&- &
 receiver=$!
 finish() {
   stop_node
@@ -72,5 +72,5 @@ for round in $(seq "${ROUNDS:-5}"); do
     rm -rf "$data"
   done
 done
-node scripts/bench-webhooks.mjs compare "$work" "${ROUNDS:-5}"
+node scripts/bench/webhooks.mjs compare "$work" "${ROUNDS:-5}"
 echo "taken by the hypervisor: $(stolen_percent) %"

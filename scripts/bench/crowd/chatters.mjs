@@ -1,6 +1,6 @@
 // The users of the crowd benchmark who stay connected and chat during the storm.
-import { Client, type } from '../../tests/e2e/support/client5.mjs';
-import { eventually } from '../../tests/e2e/support/eventually.mjs';
+import { Client, type } from '../../../tests/e2e/support/client5.mjs';
+import { eventually } from '../../../tests/e2e/support/eventually.mjs';
 
 /** Counts its responses instead of keeping them. */
 class Chatter extends Client {

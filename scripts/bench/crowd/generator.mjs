@@ -5,8 +5,8 @@ import { connect } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { connect as connectTls, createSecureContext } from 'node:tls';
 
-import { Client, type } from '../../tests/e2e/support/client5.mjs';
-import { signJwt } from '../../tests/e2e/support/jwt.mjs';
+import { Client, type } from '../../../tests/e2e/support/client5.mjs';
+import { signJwt } from '../../../tests/e2e/support/jwt.mjs';
 
 // The behaviour of the SDKs.
 const connackMs = 5_000;

@@ -7,9 +7,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 
-import { Cluster, freeAddresses } from '../../tests/e2e/support/cluster.mjs';
-import { secretFile } from '../../tests/e2e/support/jwt.mjs';
-import { processorNs } from '../../tests/e2e/support/thread_files.mjs';
+import { Cluster, freeAddresses } from '../../../tests/e2e/support/cluster.mjs';
+import { secretFile } from '../../../tests/e2e/support/jwt.mjs';
+import { processorNs } from '../../../tests/e2e/support/thread_files.mjs';
 import { startChat } from './chatters.mjs';
 
 const setting = (name, usual) => Number(process.env[name] ?? usual);

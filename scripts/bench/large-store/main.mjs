@@ -1,5 +1,5 @@
 // Compares the time of the same jobs in a small and a large store, with search on.
-// usage: node scripts/large-store/main.mjs
+// usage: node scripts/bench/large-store/main.mjs
 //        MILLIONS="5 50" (messages), ROUNDS=3 (of the short jobs), JINDOU_BIN_DIR,
 //        DATA=folder (keeps the stores there as m5 and m50, and reuses them),
 //        PARTS="start ack history sync search recall erase erase-many"

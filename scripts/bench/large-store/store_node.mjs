@@ -4,7 +4,7 @@ import { join, resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { promisify } from 'node:util';
 
-import { binFolder, eventually, NodeProcess } from '../../tests/e2e/support/node_process.mjs';
+import { binFolder, eventually, NodeProcess } from '../../../tests/e2e/support/node_process.mjs';
 import { channelSizes, imports, sum } from './messages.mjs';
 
 /** A node on a large store, whose data directory can be kept for later runs. */

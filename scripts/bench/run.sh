@@ -1,0 +1,95 @@
+#!/bin/bash
+# Starts benchmarks by name. `make bench` calls this script.
+# usage: scripts/bench/run.sh [--json] [FIGURE ...]
+#        scripts/bench/run.sh NAME [ARGUMENT ...]
+#        scripts/bench/run.sh help
+set -euo pipefail
+folder=$(dirname "$0")
+
+# Each row has a name, its script and a description.
+table='all             figures.sh       The default: echo to everyday, in about 25 minutes
+echo            figures.sh       An echo server, which shows the limit of the machine
+pairs           figures.sh       Throughput and latency of one-to-one messages
+ack             figures.sh       Ack latency at 1,000 messages per second
+fanout          figures.sh       Messages to a group with 1,000 online members
+fanout-plain    figures.sh       The same group without encryption
+pools-user      figures.sh       The user pool alone
+pools           figures.sh       A whole node without sockets
+pools-pusher    figures.sh       The pusher pool alone
+isolation       figures.sh       Latency of normal users beside four disturbances
+idle-transports figures.sh       Memory per idle user over TCP, WebSocket, TLS and WSS
+everyday        figures.sh       Processor time and system calls per message
+chat            figures.sh       The mixed load of a chat service with 10,000 users
+chat-cost       figures.sh       Processor time of that load, compared with OLD=FOLDER
+large-groups    figures.sh       Latency of that load with and without groups of 1,000
+user-history    figures.sh       Processor time of that load with and without user history
+crowd           figures.sh       70,000 users log in to a cluster at once
+large-store     figures.sh       The same jobs with 5 and with 50 million messages
+history         figures.sh       History reads over HTTP
+logins          figures.sh       Processor time of logins with JWTs and with stored tokens
+idle            figures.sh       Memory per idle user over TCP
+storage         figures.sh       The log writer of the store alone
+actor           figures.sh       The overhead of the actor base class
+client-api      client-api.sh    History reads in the client API and in the manager API
+cluster         cluster.sh       One node and three nodes. Argument: sizing or replace
+console         console.sh       Pages of the web console. Argument: number of messages
+features        features.sh      The chat load with read marks, reactions and watching
+instructions    instructions.sh  Instructions per message. Argument: --save
+peers           peers.sh         The same load on mosquitto and nats-server. Argument: --json
+reconnect       reconnect.sh     Presence notices while 10,000 watched users reconnect
+retention       retention.sh     SENDs while old messages are removed. Arguments: node options
+search          search.sh        Search and user erasure. Argument: number of messages
+store           store.sh         Check and export of a large store. Argument: a backup
+webhooks        webhooks.sh      SENDs with no webhook receiver, a working one and a failing one
+overload        load.sh          Three times the capacity of a node, for 60 s
+endurance       load.sh          80 % of the capacity of a node, for ten minutes
+starts          load.sh          The time that a node needs to start with a million messages
+full            load.sh          A store with ten million messages, compared with an empty one'
+
+print_help() {
+  cat <<END
+usage: make bench ARGS="[--json] NAME ..."     for the names of figures.sh
+       make bench ARGS="NAME [ARGUMENT ...]"   for one of the other names
+
+The comment at the top of each script in scripts/bench lists its variables.
+
+$table
+END
+}
+
+reject() {
+  { print_help && echo && echo "make bench: $1"; } >&2
+  exit 2
+}
+
+# Prints the script of the benchmark $1, or nothing if there is no such benchmark.
+script_of() {
+  awk -v name="$1" '$1 == name { print $2 }' <<<"$table"
+}
+
+case ${1:-} in
+  help | --help) print_help && exit ;;
+esac
+
+# A wrong word is rejected now, because a build and a benchmark take minutes.
+script=$(script_of "${1:-}")
+if [ "${script:=figures.sh}" = figures.sh ]; then
+  for word in "$@"; do
+    [ "$word" != --json ] || continue
+    case $(script_of "$word") in
+      figures.sh) ;;
+      '') reject "there is no benchmark \"$word\"" ;;
+      *) reject "\"$word\" runs alone, and must be the first word" ;;
+    esac
+  done
+else
+  for word in "${@:2}"; do
+    [ -z "$(script_of "$word")" ] || reject "\"$1\" runs alone, so \"$word\" cannot follow it"
+  done
+fi
+
+case $script in
+  figures.sh | load.sh) ;; # These have several benchmarks, so they need the name.
+  *) shift ;;
+esac
+exec "$folder/$script" "$@"
