@@ -22,7 +22,7 @@ bool has_new_members(const channel_key& channel,
 
 /// True if the commands clear or replace a deny list that has removed
 /// conversations. The caller then needs the users on the old list, because the
-/// commands do not name those whose mute ends.
+/// commands do not name the members who are no longer silenced.
 bool replaces_deny_list(const channel_key& channel,
                         std::span<const command::any> commands);
 

@@ -25,9 +25,9 @@ channel_key key_of(chat x);
 /// The access settings that the back end keeps changing during a run. Each has
 /// a counter that a change increases by 1. The first four stop the user "dan"
 /// from sending while their counter is odd. `denied`, `removed` and `blocked`
-/// apply to the chats `team`, `club` and `talk` in this order, and `muted`
-/// applies to all chats. The counter of `token` is the login token of the user
-/// "cat".
+/// apply to the chats `team`, `club` and `talk` in this order, and `muted`, a
+/// send ban, applies to all chats. The counter of `token` is the login token of
+/// the user "cat".
 enum class rule : std::uint8_t { denied, removed, blocked, muted, token };
 constexpr std::size_t rule_count = 5;
 

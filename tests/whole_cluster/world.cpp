@@ -55,7 +55,7 @@ private:
   void change_a_rule() {
     auto which = static_cast<rule>(time_.below(rule_count));
     if (book_.writes[rule::muted].back().value % 2 == 1)
-      // Unmute first. A muted user cannot send at all, so the other settings
+      // End the send ban first. It stops every SEND, so the other settings
       // would not be tested.
       which = rule::muted;
     back_end_.change(nodes_.any_node(), which, [this] {

@@ -108,7 +108,7 @@ export const causes: Record<string, [name: Phrase, advice: Phrase]> = {
     'Your back end has rejected the message, for example with a word filter. Look for the reason '
     + 'in its log.',
     '后端拒绝了该消息，例如触发了敏感词过滤。请在后端日志中查找原因。']],
-  send_banned: [['User may not send', '用户已被禁言'], [
+  send_banned: [['User may not send', '用户已被全局禁言'], [
     'The back end has set send_ban for this user.',
     '后端为该用户设置了 send_ban。']],
   channel_banned: [['Channel is banned', '频道已被封禁'], [

@@ -82,7 +82,7 @@ export const names = {
   unacked: ['Unacknowledged', '未确认'],
   token: ['Has a token', '已设置 Token'],
   ban: ['Banned', '已封禁'],
-  send_ban: ['Sending banned', '已禁言'],
+  send_ban: ['Sending banned', '已全局禁言'],
   allow_stranger: ['Allows strangers', '允许陌生人'],
   system: ['System account', '系统账号'],
   partner: ['With', '对方'],

@@ -61,7 +61,7 @@ export const states = {
   bad_client_key: ['Invalid client key', '客户端密钥无效', 'bad'],
   auth_failed: ['Authentication failed', '认证失败', 'bad'],
   banned: ['Banned', '已封禁', 'bad'],
-  send_banned: ['Sending banned', '已禁言', 'bad'],
+  send_banned: ['Sending banned', '已全局禁言', 'bad'],
   disbanded: ['Disbanded', '已解散', 'bad'],
   denied: ['On the deny list', '在黑名单中', 'bad'],
   not_allowed: ['Not on the allow list', '不在白名单中', 'bad'],

@@ -248,5 +248,5 @@ export const rejections: Record<string, Phrase> = {
     '发送方当时不在白名单中。'],
   send_banned: [
     'The sender was banned from sending.',
-    '发送方当时已被禁言。'],
+    '发送方当时已被全局禁言。'],
 };

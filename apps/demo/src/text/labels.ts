@@ -45,7 +45,7 @@ export const labels = {
   unreadCount: ['{0} unread', '{0} 条未读'],
   draft: ['Draft', '草稿'],
   pinned: ['Pinned', '已置顶'],
-  muted: ['Muted', '已静音'],
+  muted: ['Muted', '已开启免打扰'],
   search: ['Search', '搜索'],
   searchChat: ['Search in this chat', '在此聊天中搜索'],
   searchAll: ['Search all chats', '搜索全部聊天'],
