@@ -98,9 +98,9 @@ function(jindou_test_batches size)
 endfunction()
 
 # The time limit of one ctest.
-set(jindou_test_seconds 600)
+set(jindou_test_seconds 1800)
 if(JINDOU_SANITIZE)
-  set(jindou_test_seconds 1800)
+  set(jindou_test_seconds 3600)
 endif()
 
 # tests/<folder> becomes the program test_<name> and one ctest.

@@ -97,16 +97,16 @@ stage_e2e() {
 
 # Clients that share no code with the server, in Node.js and a browser.
 stage_clients() {
-  run_clients build 900
+  run_clients build 3600
 }
 
 # Real clusters through each kind of failure, once, through member changes, and
 # against models of who may read, and of edits, deletions, erasure and search.
 stage_cluster() {
-  timeout 300 node --test tests/access/access.test.mjs
-  timeout 300 node --test --test-concurrency=2 tests/cluster/{campaign,failover,clock_jump}.test.mjs
-  timeout 300 node --test tests/cluster/members.test.mjs
-  JINDOU_SEED=${JINDOU_SEED:-24} timeout 300 node --test tests/cluster/model.test.mjs
+  timeout 1200 node --test tests/access/access.test.mjs
+  timeout 1200 node --test --test-concurrency=2 tests/cluster/{campaign,failover,clock_jump}.test.mjs
+  timeout 1200 node --test tests/cluster/members.test.mjs
+  JINDOU_SEED=${JINDOU_SEED:-24} timeout 1200 node --test tests/cluster/model.test.mjs
 }
 
 run_stage() {

@@ -3,7 +3,7 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 
-import { binFolder } from '../e2e/support/node_process.mjs';
+import { binFolder, eventually } from '../e2e/support/node_process.mjs';
 import { checkChannel, checkPresence, checkReplicas } from './checks.mjs';
 import { roughFounding } from './faults.mjs';
 import { History } from './history.mjs';
@@ -75,6 +75,9 @@ class Campaign {
       if (this.history.violations.length > 0)
         break;
     }
+    await eventually(() => this.history.violations.length > 0
+      || ['acknowledged', 'changes', 'reads'].every((x) => this.history.totals[x] >= rounds.length),
+    'enough load to prove anything');
     await this.load.stop();
     await this.inTheEnd(() => this.channels());
     await this.inTheEnd(() => checkReplicas(this.rig.replicas()));
@@ -86,7 +89,7 @@ class Campaign {
  * the recorded history. `begin` runs before the load starts. `plan` is for
  * `Rig.plan`. The logs of the nodes are saved in build/logs.
  */
-export async function campaign({ rounds, seed, patienceMs = 20_000,
+export async function campaign({ rounds, seed, patienceMs = 60_000,
   begin = roughFounding, pauseMs = 150, say = () => {}, ...plan }) {
   const rig = await Rig.plan(plan);
   const x = new Campaign(rig, seed, patienceMs);

@@ -166,14 +166,14 @@ export class Workload {
         if (!this.unanswered.has(x))
           open.delete(x);
       return open.size === 0;
-    }, 'L2: all SENDs are answered', 30_000);
+    }, 'L2: all SENDs are answered');
   }
 
   async stop() {
     this.stopping = true;
     let ended = false;
     Promise.all(this.loops).then(() => { ended = true; });
-    await eventually(() => ended, 'L2: all calls are answered', 30_000);
+    await eventually(() => ended, 'L2: all calls are answered');
     await this.settle();
   }
 

@@ -81,7 +81,7 @@ describe('the adapter', { concurrency: true }, () => {
 
     await gil.react(plain, '👀');
     await becomes(() => eve.reactions(plain).length, 2);
-    await node.must('/user/erase', { uid: 'gil' });
+    await node.erase('gil');
     await becomes(() => eve.refresh() ?? eve.reactions(plain).map((x) => x.emoji), ['🎉']);
   });
 

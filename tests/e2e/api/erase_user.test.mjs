@@ -127,7 +127,7 @@ describe('erasing users', { concurrency: true }, () => {
     assert.equal((await api.ok('/message/sync', { ...ann, limit: 9 })).length, 1);
     await say(api, 'ben', person('ann'), 'new');
     assert.deepEqual(await chatsOf(api, 'ann'), ['ben']);
-    await api.ok('/user/erase', { uid: 'cem' });
+    await node.erase('cem');
     assert.equal((await login(t, node, 'ann', 'new')).reason, 1);
     assert.equal((await node.history('ann', 'ben', 1)).length, 1);
   });

@@ -148,7 +148,7 @@ describe('files on three nodes', () => {
       { method: 'POST', headers: { token: cluster.nodes[0].token }, body: '{"uid":"dan"}' })
       .then((x) => x.text())).match(/"daily_uploads".*"bytes":(\d+)/)?.[1];
     // The limit starts again at midnight.
-    await eventually(() => Date.now() % 86_400_000 < 86_380_000, 'a new day', 30_000);
+    await eventually(() => Date.now() % 86_400_000 < 86_340_000, 'a new day', 90_000);
     assert.equal(await upload(101), '413 file_too_large');
     assert.deepEqual((await Promise.all(Array(6).fill(100).map(upload))).sort(),
       [...Array(4).fill('200'), ...Array(2).fill('409 limit_reached')]);

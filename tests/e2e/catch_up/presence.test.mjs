@@ -30,7 +30,7 @@ const statesOf = (client) => noticesOf(client).map((x) => `${x.uid} ${x.online}`
 const state = (client, uid, online) => eventually(() => {
   const last = noticesOf(client).findLast((x) => x.uid === uid);
   return last?.online === online && last;
-}, `${uid} ${online} for ${client.uid}`, 20_000);
+}, `${uid} ${online} for ${client.uid}`);
 
 const presence = async (node, uid) => (await node.must('/user/presence', { uids: [uid] })).users[0];
 
@@ -67,7 +67,7 @@ async function checkPrivacy([first, second, third]) {
   await third.must('/channel/blacklist_add', { ...user('denies'), uids: ['ann'] });
   await new ClientApi(third, 'hides').ok('/channel/profile', { ...user('hides'), hide_presence: 1 });
   await third.must('/channel/subscriber_remove', { ...team, subscribers: ['left'] });
-  assert.ok((await third.post('/user/erase', { uid: 'erased' })).status < 300);
+  await third.erase('erased');
   watched.reverse().forEach((x) => x.close());
   const began = nowInSeconds();
   const { last_offline } = await state(ann, 'ben', 0);
@@ -100,7 +100,7 @@ test('three nodes apply the privacy rule, and outlast the loss of a node', async
   const killed = Date.now();
   await second.kill();
   await eventually(async () => (await third.post('/user/presence', { uids: ['silent'] }))
-    .body.users?.[0].online === 0, 'the end of the delay', 20_000);
+    .body.users?.[0].online === 0, 'the end of the delay');
   assert.ok(Date.now() - killed >= 2_000);
   assert.ok((await state(ann, 'silent', 0)).last_offline >= Math.floor(killed / 1_000));
 });

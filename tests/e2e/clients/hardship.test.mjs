@@ -4,25 +4,31 @@ import { connect, createServer } from 'node:net';
 import { after, before, test } from 'node:test';
 
 import { Client } from '../support/client5.mjs';
-import { NodeProcess, eventually } from '../support/node_process.mjs';
+import { NodeProcess, eventually, retryIfLate } from '../support/node_process.mjs';
 
 let node;
+/** A node with short timeouts. Only their tests use it. */
+let hasty;
 
-/** Has a client ping, so that it is never idle; returns what to clear. */
-const pinging = (c) =>
-  setInterval(() => c.socket.write(Buffer.from([0x70])), 500);
+/** Has a client ping until the end of the test `t`, so that it is never idle. */
+function keepPinging(t, c) {
+  const pings = setInterval(() => c.socket.write(Buffer.from([0x70])), 250);
+  t.after(() => clearInterval(pings));
+  return c;
+}
 
 const seconds = (from) => (Date.now() - from) / 1_000;
 
+const hastyLogin = (...all) => retryIfLate(900, () => hasty.login(...all));
+
 before(async () => {
-  node = await NodeProcess.start('--gateway.outbox-bytes-max=1048576',
-    '--gateway.first-frame-time=1s', '--gateway.conn-idle-time=3s',
-    '--rates.user-per-second=20', '--rates.user-burst=40');
+  [node, hasty] = await Promise.all([
+    NodeProcess.start('--gateway.outbox-bytes-max=1048576',
+      '--rates.user-per-second=20', '--rates.user-burst=40'),
+    NodeProcess.start('--gateway.first-frame-time=1s', '--gateway.conn-idle-time=3s')]);
 });
 
-after(async () => {
-  await node.discard();
-});
+after(() => Promise.all([node.discard(), hasty.discard()]));
 
 test('an older login of the same device is closed without a DISCONNECT', async () => {
   await node.addUsers('d1');
@@ -37,36 +43,31 @@ test('an older login of the same device is closed without a DISCONNECT', async (
 });
 
 test('a client that sends a byte a second is closed in time', async () => {
-  await node.addUsers('s1');
   const slow = new Client('s1', 's1-token');
-  node.clients.push(slow);
-  await slow.open(node.tcp);
-  const begin = Date.now();
+  hasty.clients.push(slow);
+  await slow.open(hasty.tcp);
   const bytes = slow.connectFrame();
   const drip = setInterval(() => {
     slow.socket.write(bytes.subarray(slow.dripped ?? 0,
       slow.dripped = (slow.dripped ?? 0) + 1));
   }, 200);
-  await eventually(() => slow.closed, 'the close', 5_000);
-  clearInterval(drip);
-  assert.ok(seconds(begin) < 3);
-  assert.equal(slow.frames.length, 0);
+  await eventually(() => slow.closed, 'the close').finally(() => clearInterval(drip));
+  assert.equal(slow.frames.length, 0, 'it was closed before its CONNECT was complete');
 });
 
-test('a peer that falls silent is closed, one that pings stays', async () => {
-  await node.addUsers('q1', 'q2');
-  const silent = await node.login('q1');
-  const lively = await node.login('q2');
-  const pings = pinging(lively);
-  await eventually(() => silent.closed, 'the close', 8_000);
-  clearInterval(pings);
-  assert.ok(!lively.closed);
-  assert.ok(lively.pongs >= 4);
-});
+test('a peer that falls silent is closed, one that pings stays', (t) =>
+  retryIfLate(3_000, async () => {
+    await hasty.addUsers('q1', 'q2');
+    const lively = keepPinging(t, await hastyLogin('q2'));
+    const silent = await hastyLogin('q1');
+    // So many PINGs take longer than the idle time.
+    await eventually(() => silent.closed && (lively.pongs > 14 || lively.closed), 'the close');
+    assert.ok(!lively.closed);
+  }));
 
 /** A relay to the node; `hold` has it forward nothing and close nothing. */
 async function relay() {
-  const [host, port] = node.tcp.split(':');
+  const [host, port] = hasty.tcp.split(':');
   const sockets = [];
   const server = createServer((near) => {
     const far = connect(Number(port), host);
@@ -87,34 +88,36 @@ async function relay() {
   };
 }
 
-test('a peer that is cut off is closed, its messages stay in the history', async () => {
-  await node.addUsers('h1', 'h2');
+test('a peer that is cut off is closed, its messages stay in the history', async (t) => {
+  await hasty.addUsers('h1');
   const way = await relay();
-  const online = () => node.metric('app_online_user_count');
-  node.clients.forEach((c) => c.close());
+  t.after(way.end);
+  const online = () => hasty.metric('app_online_user_count');
+  const send = (text) => hasty.must('/message/send',
+    { from_uid: 'h2', channel_id: 'h1', channel_type: 1, payload: btoa(text) });
+  const receives = async (c, text) => {
+    await send(text);
+    await eventually(() => c.recvs.some((x) => x.text === text), `the RECV of ${text}`);
+  };
+  hasty.clients.forEach((c) => c.close());
   await eventually(async () => await online() === 0, 'all others gone');
-  const peer = await node.login('h1', { via: way.address });
-  const sender = await node.login('h2');
-  assert.equal((await sender.send('before', 'h1')).reason, 1);
-  await eventually(() => peer.recvs.length === 1, 'the RECV');
-  assert.equal(await online(), 2);
-  way.hold();
   const begin = Date.now();
+  const peer = keepPinging(t, await hastyLogin('h1', { via: way.address }));
+  await receives(peer, 'before');
+  assert.equal(await online(), 1);
+  way.hold();
   let sent = 0;
-  while (await online() > 1) {
-    assert.equal((await sender.send(`after ${sent++}`, 'h1')).reason, 1);
-    assert.ok(seconds(begin) < 8, 'it is still on line');
+  await eventually(async () => {
+    await send(`after ${sent++}`);
     await new Promise((done) => setTimeout(done, 100));
-  }
-  assert.ok(seconds(begin) > 2, 'it has its idle time');
+    return await online() === 0;
+  }, 'the idle timeout');
+  assert.ok(seconds(begin) > 2.9, 'it has its idle time');
   assert.ok(!peer.closed, 'nobody told it');
-  const again = await node.login('h1');
-  const stored = await node.history('h1', 'h2', 1);
-  assert.equal(stored.length, 1 + sent);
-  assert.equal((await sender.send('back', 'h1')).reason, 1);
-  await eventually(() => again.recvs.length === 1, 'the RECV of the new one');
+  const again = keepPinging(t, await hastyLogin('h1'));
+  assert.equal((await hasty.history('h1', 'h2', 1)).length, 1 + sent);
+  await receives(again, 'back');
   assert.equal(peer.recvs.length, 1);
-  way.end();
 });
 
 test('a client that ends its side behind a SEND hears its SENDACK', async () => {
@@ -126,7 +129,7 @@ test('a client that ends its side behind a SEND hears its SENDACK', async () => 
     let ended = false;
     c.socket.on('end', () => { ended = true; });
     c.socket.end(Buffer.concat(frames));
-    await eventually(() => c.closed, 'the close', 3_000);
+    await eventually(() => c.closed, 'the close');
     assert.deepEqual(c.acks.map((x) => x.reason), Array(10).fill(1));
     assert.ok(ended && !c.failed, 'its end is clean');
   }
@@ -137,7 +140,6 @@ test('a reader that stays slow is closed, its messages stay in the history', asy
   const reader = await node.login('r1', { acknowledges: false });
   const before = await node.metric('jindou_slow_readers_closed_total');
   reader.socket.pause();
-  const pings = pinging(reader);
   const payload = Buffer.alloc(60_000, 'x').toString('base64');
   const pushed = 200; // 16 MB: more than socket buffers and outbox hold
   for (let i = 0; i < pushed; ++i)
@@ -145,7 +147,6 @@ test('a reader that stays slow is closed, its messages stay in the history', asy
       channel_type: 1, payload });
   await eventually(async () =>
     await node.metric('jindou_slow_readers_closed_total') === before + 1, 'the close');
-  clearInterval(pings);
   const stored = await node.history('r1', 'r2', 1);
   assert.equal(stored[stored.length - 1].message_seq, pushed);
   reader.socket.resume();
@@ -173,7 +174,7 @@ test('a user who sends too fast hears 22, another one does not', async () => {
 });
 
 test('a thousand connections that say nothing end, a client gets in', async () => {
-  const [host, port] = node.tcp.split(':');
+  const [host, port] = hasty.tcp.split(':');
   const sockets = [];
   let closed = 0;
   for (let i = 0; i < 1_000; ++i) {
@@ -183,7 +184,7 @@ test('a thousand connections that say nothing end, a client gets in', async () =
     s.resume();
     sockets.push(s);
   }
-  await node.addUsers('t1');
-  await node.login('t1');
-  await eventually(() => closed === sockets.length, 'all closed', 10_000);
+  await hasty.addUsers('t1');
+  await hastyLogin('t1');
+  await eventually(() => closed === sockets.length, 'all closed');
 });

@@ -6,16 +6,16 @@ import { after, before, test } from 'node:test';
 import { Client } from '../support/client5.mjs';
 import { JsonClient } from '../support/json_client.mjs';
 import { NodeProcess, eventually } from '../support/node_process.mjs';
+import { retryingNode } from '../support/retries.mjs';
 
 let node;
 const clients = [];
 
-const url = (kind) =>
-  kind === 'tcp' ? `tcp://${node.tcp}` : `ws://${node.ws}/any?path`;
+const url = (kind, at = node) => kind === 'tcp' ? `tcp://${at.tcp}` : `ws://${at.ws}/any?path`;
 
-async function login(kind, uid) {
-  await node.addUsers(uid);
-  const c = new JsonClient(url(kind), uid, `${uid}-token`);
+async function login(kind, uid, at = node) {
+  await at.addUsers(uid);
+  const c = new JsonClient(url(kind, at), uid, `${uid}-token`);
   clients.push(c);
   const ack = await c.connect();
   assert.equal(ack.reasonCode, 1);
@@ -26,8 +26,7 @@ async function login(kind, uid) {
 }
 
 before(async () => {
-  node = await NodeProcess.start('--message-retry.interval=1s',
-    '--message-retry.scan-interval=1s');
+  node = await NodeProcess.start();
 });
 
 after(async () => {
@@ -37,7 +36,7 @@ after(async () => {
 });
 
 for (const kind of ['tcp', 'ws']) {
-  test(`${kind}: messages both ways, answered by id and acknowledged`,
+  test(`${kind}: messages both ways, answered by id`,
     async () => {
       const a = await login(kind, `a-${kind}`);
       const b = await login(kind, `b-${kind}`);
@@ -59,17 +58,23 @@ for (const kind of ['tcp', 'ws']) {
       });
       assert.equal((await b.send(`a-${kind}`, 1, 'back')).messageSeq, 101);
       await eventually(() => a.recvs.length === 1, 'the answer');
-      await new Promise((done) => setTimeout(done, 2_500));
-      assert.equal(b.recvs.length, 100); // none was pushed again
     });
 
-  test(`${kind}: a RECV without RECVACK comes again`, async () => {
-    const a = await login(kind, `c-${kind}`);
-    const b = await login(kind, `d-${kind}`);
+  test(`${kind}: only a RECV without RECVACK comes again`, async (t) => {
+    const at = await retryingNode(t);
+    const [a, b] = [await login(kind, 'c', at), await login(kind, 'd', at)];
+    const recvs = (text) => b.recvs.filter((x) => x.content === text);
+    await a.send('d', 1, 'acknowledged');
+    await eventually(() => recvs('acknowledged').length > 0, 'the RECV');
+    await b.ping(); // The node has now read the RECVACK.
     b.acknowledges = false;
-    await a.send(`d-${kind}`, 1, 'x');
-    await eventually(() => b.recvs.length >= 2, 'the repetition');
-    assert.equal(b.recvs[0].messageId, b.recvs[1].messageId);
+    await a.send('d', 1, 'x');
+    await eventually(() => recvs('x').length > 0, 'the second RECV');
+    const count = recvs('acknowledged').length;
+    await eventually(() => recvs('x').length > 1, 'the repetition');
+    await b.ping();
+    assert.equal(recvs('x')[0].messageId, recvs('x')[1].messageId);
+    assert.equal(recvs('acknowledged').length, count);
   });
 
   test(`${kind}: a refused login is an error, then the end`, async () => {

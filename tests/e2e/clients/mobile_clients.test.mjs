@@ -82,7 +82,7 @@ test('a listener of a data channel gets no streams', async (t) => {
 
 test('a retry has no stream bits, also after an edit', async (t) => {
   const node = await start(t, '--message-retry.interval=1s',
-    '--message-retry.scan-interval=1s');
+    '--message-retry.scan-interval=1s', '--message-retry.max-count=1000');
   const phone = await login(node, 'phone',
     { version: 4, acknowledges: false });
   const ann = await login(node, 'ann');

@@ -4,6 +4,7 @@ import { after, before, test } from 'node:test';
 
 import { Client } from '../support/client5.mjs';
 import { NodeProcess, eventually } from '../support/node_process.mjs';
+import { retryingNode } from '../support/retries.mjs';
 
 let node;
 
@@ -16,8 +17,7 @@ async function users(...uids) {
 }
 
 before(async () => {
-  node = await NodeProcess.start('--message-retry.interval=1s',
-    '--message-retry.scan-interval=1s');
+  node = await NodeProcess.start();
 });
 
 after(async () => {
@@ -26,12 +26,13 @@ after(async () => {
 
 test('CONNACK of version 5 carries version, keys and node', async () => {
   await users('u0');
+  const begin = Date.now();
   const c = await login('u0');
   assert.equal(c.connack.serverVersion, 5);
   assert.equal(c.connack.nodeId, 1n);
   assert.equal(c.connack.salt.length, 16);
   assert.equal(Buffer.from(c.connack.serverKey, 'base64').length, 32);
-  assert.ok(c.connack.timeDiff >= -1000n && c.connack.timeDiff <= 5000n);
+  assert.ok(c.connack.timeDiff >= -1000n && c.connack.timeDiff <= Date.now() - begin);
 });
 
 test('messages arrive signed, in order, with dense seqs', async () => {
@@ -152,18 +153,24 @@ test('versions 1 to 5 talk in one group', async () => {
   }
 });
 
-test('a RECV that stays unacknowledged comes again', async () => {
-  await users('a8', 'b8');
-  const a = await login('a8');
-  const b = await login('b8', { acknowledges: false });
+test('a RECV comes again until it is acknowledged', async (t) => {
+  const at = await retryingNode(t);
+  await at.addUsers('a8', 'b8');
+  const [a, b] = [await at.login('a8'), await at.login('b8', { acknowledges: false })];
+  const count = (text) => b.recvs.filter((x) => x.text === text).length;
   await a.send('once', 'b8');
-  await eventually(() => b.recvs.length >= 2, 'the second push');
+  await eventually(() => count('once') >= 2, 'the second push');
   assert.equal(b.recvs[1].id, b.recvs[0].id);
-  assert.equal(b.recvs[1].text, 'once');
   b.acknowledges = true;
-  const before = b.recvs.length;
-  await eventually(() => b.recvs.length > before, 'one more push');
-  const quiet = b.recvs.length;
-  await new Promise((done) => setTimeout(done, 3_000));
-  assert.ok(b.recvs.length <= quiet + 1, 'acknowledged: it stops');
+  const before = count('once');
+  await eventually(() => count('once') > before, 'one more push');
+  b.acknowledges = false;
+  b.socket.write(Buffer.from([0x70]));
+  await eventually(() => b.pongs === 1, 'the PONG behind the RECVACK');
+  // The repetitions of a later message show that the interval has passed.
+  await a.send('later', 'b8');
+  await eventually(() => count('later') > 0, 'the later message');
+  const quiet = count('once');
+  await eventually(() => count('later') > 2, 'its repetitions');
+  assert.equal(count('once'), quiet, 'acknowledged: it stops');
 });

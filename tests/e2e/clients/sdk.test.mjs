@@ -169,7 +169,7 @@ test('sends of a lost connection are stored once', async () => {
       a.sdk.connectManager.ws.ws.terminate();
   }
   await eventually(() => a.acks.filter((x) => x.reason === 1).length >= 20,
-    'all acknowledged after the reconnect', 20_000);
+    'all acknowledged after the reconnect');
   const stored = await node.history('a6', 'b6', 1);
   assert.equal(stored.length, 20);
   assert.equal(new Set(stored.map((m) => m.client_msg_no)).size, 20);
@@ -200,12 +200,13 @@ test('a RECV whose RECVACK never comes is pushed again', async () => {
     b.sdk.chatManager.sendRecvackPacket = () => {};
     const times = [];
     b.sdk.chatManager.addMessageListener(() => times.push(Date.now()));
+    const sent = Date.now();
     await a.sendAndWait('again', 'b');
-    await eventually(() => b.received.length === 3, 'two repetitions', 8_000);
+    await eventually(() => b.received.length === 3, 'two repetitions');
     const ids = new Set(b.received.map((m) => String(m.messageID)));
     assert.equal(ids.size, 1);
-    for (const i of [1, 2]) // 50 ms for the first one's way here
-      assert.ok(times[i] - times[i - 1] > 950, `${times[i] - times[i - 1]} ms`);
+    for (const i of [1, 2])
+      assert.ok(times[i] - sent > i * 990, `${times[i] - sent} ms`);
     await new Promise((done) => setTimeout(done, 1_500));
     assert.equal(b.received.length, 3, 'no third repetition');
     assert.equal(b.last.status, 1);

@@ -4,6 +4,7 @@ import { after, before, test } from 'node:test';
 
 import { JsonClient } from '../support/json_client.mjs';
 import { NodeProcess, eventually } from '../support/node_process.mjs';
+import { retryingNode } from '../support/retries.mjs';
 
 let node;
 
@@ -25,8 +26,7 @@ async function publish(channelId, text, more = {}) {
 const texts = (c) => c.recvs.map((m) => m.text);
 
 before(async () => {
-  node = await NodeProcess.start('--gateway.subscriptions-max=3',
-    '--message-retry.interval=1s', '--message-retry.scan-interval=1s');
+  node = await NodeProcess.start('--gateway.subscriptions-max=3');
 });
 
 after(async () => {
@@ -77,11 +77,12 @@ test('a subscription ends with its session', async () => {
   assert.equal(again.recvs.length, 0);
 });
 
-test('a RECV of a subscription is repeated until it is acknowledged',
-  async () => {
-    const c = await login('e', { acknowledges: false });
-    await c.subscribe('again');
-    await publish('again', 'x');
+test('a RECV of a subscription is repeated until it is acknowledged', async (t) => {
+  const at = await retryingNode(t);
+  await at.addUsers('e');
+  const c = await at.login('e', { acknowledges: false });
+  await c.subscribe('again');
+  await at.must('/message/send', { channel_id: 'again', channel_type: 7, payload: btoa('x') });
     await eventually(() => c.recvs.length >= 2, 'the repetition');
     assert.equal(c.recvs[1].id, c.recvs[0].id);
   });

@@ -4,7 +4,8 @@ import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 
 import { Cluster } from '../support/cluster.mjs';
-import { eventually } from '../support/node_process.mjs';
+import { eventually, retryIfLate } from '../support/node_process.mjs';
+import { ask, makeLeader } from '../support/shell.mjs';
 
 const noPersist = { flags: 1 };
 const everybody = ['ann', 'ben', 'cy'];
@@ -44,9 +45,9 @@ async function metric(node, name) {
 }
 
 /** Queries all running nodes, asserts equal results and returns the result. */
-async function atAll(ask) {
+async function atAll(query) {
   const all = await Promise.all(
-    cluster.nodes.filter((x) => x.running).map(ask));
+    cluster.nodes.filter((x) => x.running).map(query));
   for (const x of all)
     assert.deepEqual(x, all[0]);
   return all[0];
@@ -175,23 +176,28 @@ test('senders at all nodes receive the messages in the same order', async () => 
   await talk([ann, ben, cy], 'all', 200);
 });
 
-test('killing the bootstrap node only delays messages and calls', async () => {
-  await one.must('/channel', { ...named('rest'), subscribers: everybody });
-  let change;
-  await talk([ben, cy], 'rest', 100, async () => {
-    await cluster.kill(1);
-    change = two.post('/user/systemuids_add', { uids: ['ann'] });
-  });
-  assert.equal((await change).status, 200);
-  assert.equal((await atAll((x) => x.history('cy', 'rest', 2))).length, 200);
-});
+// A request waits for the election, and fails only at its deadline of 5 s.
+test('killing the bootstrap node only delays messages and calls', () =>
+  retryIfLate(4_000, async () => {
+    const id = `rest${Date.now()}`;
+    await cluster.run();
+    await one.must('/channel', { ...named(id), subscribers: everybody });
+    await makeLeader(one, (await ask(one, `show channel:${id}/2`)).group);
+    let change;
+    await talk([ben, cy], id, 100, async () => {
+      await cluster.kill(1);
+      change = two.post('/user/systemuids_add', { uids: ['ann'] });
+    });
+    assert.equal((await change).status, 200);
+    assert.equal((await atAll((x) => x.history('cy', id, 2))).length, 200);
+  }));
 
 test('a node that is back knows what it missed and pushes none of it',
   async () => {
     await cluster.restart(1);
     ann = await one.login('ann');
     assert.equal(await reason(ann, 'long'), 1, 'a system account by now');
-    await ben.send('welcome back', 'rest', 2);
+    await ben.send('welcome back', 'all', 2);
     await heard(ann, 'welcome back');
     assert.equal(ann.recvs.length, 1);
   });

@@ -86,6 +86,7 @@ test('no node delivers a purged message again', async (t) => {
   await next().ok('/channel', { ...g, subscribers: all.map((_, i) => `mute${i}`) });
   const send = () => next().ok('/message/send', { ...g, payload: 'aGk=' });
   await send();
+  await eventually(() => all.every((x) => x.recvs.length > 0), 'the first RECVs');
   await next().ok('/channel/purge', g);
   await send();
   for (const { recvs } of all) {

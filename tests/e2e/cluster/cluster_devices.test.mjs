@@ -4,7 +4,8 @@ import { after, before, test } from 'node:test';
 
 import { Client } from '../support/client5.mjs';
 import { Cluster } from '../support/cluster.mjs';
-import { eventually } from '../support/node_process.mjs';
+import { eventually, retryIfLate } from '../support/node_process.mjs';
+import { makeLeader } from '../support/shell.mjs';
 
 let cluster;
 const clients = [];
@@ -77,12 +78,17 @@ test('a log-out reaches a session that has no device record', async () => {
 test('SENDs succeed after a node dies, and its users are offline', async () => {
   await giveToken(1, 'cat', 't');
   await giveToken(1, 'dan', 't');
-  await logIn(1, 'cat', 't');
   const dan = await logIn(2, 'dan', 't');
-  await seeOnLine(2, 'cat', [0]);
-  await cluster.kill(1);
-  const acks = await Promise.all([...'abcdefgh'].map((x) => dan.send('hi', x)));
-  assert.deepEqual(acks.map((x) => x.reason), Array(8).fill(1));
+  // A SEND waits for the election, and fails only at its deadline of 5 s.
+  await retryIfLate(4_000, async () => {
+    await cluster.run();
+    await logIn(1, 'cat', 't');
+    await seeOnLine(2, 'cat', [0]);
+    await makeLeader(cluster.node(1), 1);
+    await cluster.kill(1);
+    const acks = await Promise.all([...'abcdefgh'].map((x) => dan.send('hi', x)));
+    assert.deepEqual(acks.map((x) => x.reason), Array(8).fill(1));
+  });
   await seeOnLine(2, 'cat', []);
 });
 

@@ -49,10 +49,8 @@ bool strikes(int fd, const char* kind) {
   return res;
 }
 
-/// A sync that takes its time, so that a stop does, too.
+/// A sync that lasts until the test removes the trigger.
 void dawdle(int fd) {
-  if (ordered("slow") && concerned(fd))
-    ::sleep(3);
   while (ordered("hang") && concerned(fd))
     ::usleep(20'000);
 }
@@ -75,8 +73,8 @@ int EVP_DecryptInit_ex2(EVP_CIPHER_CTX* to, const EVP_CIPHER* cipher,
                         const unsigned char* key, const unsigned char* iv,
                         const OSSL_PARAM params[]) {
   static const auto real = original<cipher_call>("EVP_DecryptInit_ex2");
-  if (ordered("cipher"))
-    ::sleep(3);
+  while (ordered("cipher"))
+    ::usleep(20'000);
   return real(to, cipher, key, iv, params);
 }
 

@@ -8,7 +8,7 @@ import { test } from 'node:test';
 import { makeCertificates } from '../support/certificates.mjs';
 import { ClientApi, clientApiOn, storedToken } from '../support/client_api.mjs';
 import { secretFile, signJwt } from '../support/jwt.mjs';
-import { NodeProcess, eventually } from '../support/node_process.mjs';
+import { NodeProcess, eventually, retryIfLate } from '../support/node_process.mjs';
 import { RawSocket } from '../support/raw_socket.mjs';
 
 async function start(t, ...options) {
@@ -121,16 +121,21 @@ test('an address that has guessed too often cannot use a stored token', async (t
   assert.equal(await from('192.0.2.2', storedToken('ann')), '200');
 });
 
-test('large bodies need a token first, and slow clients are closed', async (t) => {
-  const node = await start(t, '--gateway.first-frame-time=500ms', '--gateway.connect-timeout=500ms');
+test('large bodies need a token first', async (t) => {
+  const node = await start(t);
   const announced = (size, headers) => exchange(node,
     requestText('POST /message/update', { ...headers, 'content-length': size }));
-  const [anonymous, huge, slow, silent] = await Promise.all([announced(1e6),
-    announced(3e6, storedToken('ann')), exchange(node, 'POST /route HTTP/1.1\r\n'),
-    exchange(node, '')]);
+  const [anonymous, huge] = await Promise.all([announced(1e6), announced(3e6, storedToken('ann'))]);
   assert.match(anonymous, /^HTTP\/1.1 401/);
   assert.match(huge, /^HTTP\/1.1 413[^]*"code":"invalid_request"/);
-  assert.match(slow, /^HTTP\/1.1 408/);
+});
+
+test('slow clients are closed', async (t) => {
+  const node = await start(t, '--gateway.first-frame-time=500ms',
+    '--gateway.connect-timeout=500ms');
+  // A client whose first bytes come too late counts as silent.
+  const [silent] = await Promise.all([exchange(node, ''), retryIfLate(400, async () =>
+    assert.match(await exchange(node, 'POST /route HTTP/1.1\r\n'), /^HTTP\/1.1 408/))]);
   assert.equal(silent, '');
 });
 

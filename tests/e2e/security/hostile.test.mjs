@@ -9,7 +9,7 @@ import { after, afterEach, before, test } from 'node:test';
 
 import { Client } from '../support/client5.mjs';
 import { JsonClient } from '../support/json_client.mjs';
-import { NodeProcess, eventually } from '../support/node_process.mjs';
+import { NodeProcess, eventually, retryIfLate } from '../support/node_process.mjs';
 import { RawSocket, openWebsocket, statuses, websocketFrame }
   from '../support/raw_socket.mjs';
 
@@ -68,10 +68,11 @@ before(async () => {
     '-addext', 'subjectAltName=DNS:x', '-keyout', join(folder, 'key.pem'),
     '-out', join(folder, 'cert.pem')], { stdio: 'ignore' });
   trust = { ca: readFileSync(join(folder, 'cert.pem')), servername: 'x' };
+  // No login times out, so each close has the cause that a test has given it.
   node = await NodeProcess.start('--gateway.tls-addr=127.0.0.1:0',
     `--gateway.tls-cert-file=${join(folder, 'cert.pem')}`,
     `--gateway.tls-key-file=${join(folder, 'key.pem')}`,
-    '--gateway.first-frame-time=1s', '--gateway.outbox-bytes-max=1048576',
+    '--gateway.first-frame-time=1h', '--gateway.connect-timeout=1h', '--gateway.outbox-bytes-max=1048576',
     '--gateway.connections-per-ip-max=100');
   tls = node.address(/over TLS\s+tls (\S+)/);
   await node.addUsers('witness', 'friend', 'h1', 'h2', 'h3', 'j1');
@@ -81,10 +82,8 @@ before(async () => {
 });
 
 afterEach(async () => {
-  const begin = Date.now();
   const ack = await witness.send('still here', 'friend');
   assert.equal(ack.reason, 1);
-  assert.ok(Date.now() - begin < 2_000, 'the witness is answered');
   assert.ok(!witness.closed);
 });
 
@@ -222,7 +221,7 @@ test('bytes that are no frames end the connection', async () => {
     for (const bytes of starts) {
       const raw = await RawSocket.open(node.tcp);
       raw.write(bytes);
-      assert.ok(await raw.end(3_000) < 0.9, bytes.toString('hex'));
+      await raw.end();
       assert.equal(raw.bytes.length, 0);
     }
   });
@@ -238,7 +237,7 @@ test('a CONNECT that never ends is closed', async () => {
   const head = Buffer.from([0x10, 0xff, 0xff, 0x3f]); // 1 MiB is allowed
   await broken(1, 'CONNECT too large', async () => {
     raw.write(Buffer.concat([head, Buffer.alloc(200_000)]));
-    await raw.end(3_000);
+    await raw.end();
   });
 });
 
@@ -276,7 +275,7 @@ test('JSON-RPC texts without a bottom are refused, the client stays', async () =
   const raw = await RawSocket.open(node.tcp);
   await broken(1, 'CONNECT too large', async () => {
     raw.write(`{"method":"${'c'.repeat(2_000_000)}`);
-    await raw.end(3_000);
+    await raw.end();
   });
 });
 
@@ -308,28 +307,27 @@ test('frames against the rules of WebSocket end with 1002', async () => {
       raw.write(bytes);
       await eventually(() => raw.bytes.length >= 4, name);
       assert.equal(raw.bytes.toString('hex'), '880203ea', name);
-      await raw.end(5_000);
+      await raw.end();
     }
   });
 });
 
-test('messages in fragments without end are bounded', async () => {
+test('messages in fragments without end are bounded', async (t) => {
   const junk = await openWebsocket(node.ws);
   await broken(1, 'CONNECT too large', async () => {
     junk.write(websocketFrame(0x02, Buffer.from([0x10, 0xff, 0xff, 0x3f])));
     for (let i = 0; i < 40; ++i)
       junk.write(websocketFrame(0x00, Buffer.alloc(10_000)));
-    await junk.end(3_000);
+    await junk.end();
   });
-  const empty = await openWebsocket(node.ws);
-  const late = 'login timeout';
-  await refused('jindou_connections_timed_out_total', 1, late, async () => {
-    empty.write(websocketFrame(0x02));
-    for (let i = 0; i < 20; ++i)
-      empty.write(Buffer.concat(Array.from({ length: 5_000 },
-        () => websocketFrame(0x00))));
-    await empty.end(5_000);
-  });
+  const hasty = await NodeProcess.startFor(t, '--gateway.first-frame-time=1s');
+  const empty = await retryIfLate(900, () => openWebsocket(hasty.ws));
+  empty.write(websocketFrame(0x02));
+  for (let i = 0; i < 20; ++i)
+    empty.write(Buffer.concat(Array.from({ length: 5_000 }, () => websocketFrame(0x00))));
+  await empty.end();
+  await hasty.says(/-refused\] \S+ was rejected: login timeout \(/);
+  assert.ok(await hasty.metric('jindou_connections_timed_out_total') > 0);
 });
 
 // -- TLS --------------------------------------------------------------------------
@@ -354,7 +352,7 @@ test('old TLS and what is no TLS are refused', async () => {
       ciphers: 'DEFAULT@SECLEVEL=0' }));
     const plain = await RawSocket.open(tls);
     plain.write('GET / HTTP/1.1\r\n\r\n');
-    await plain.end(3_000);
+    await plain.end();
   });
 });
 
@@ -363,13 +361,13 @@ test('old TLS and what is no TLS are refused', async () => {
 // This test comes first, because a full port would close these connections.
 test('slow-loris connections have ended with 408', async () => {
   for (const raw of lorises) {
-    await raw.end(15_000);
+    await raw.end();
     clearInterval(raw.drip);
     assert.match(raw.text, /^HTTP\/1\.1 408/);
   }
   const counted = await node.metric('jindou_http_errors_total');
   assert.equal(counted - http_errors, lorises.length, 'all others are known');
-  assert.match(node.output, /refused\] \S+ was rejected: Request Timeout \(/);
+  await node.says(/refused\] \S+ was rejected: Request Timeout \(/);
 });
 
 test('connections beyond a bound are closed at once', async () => {

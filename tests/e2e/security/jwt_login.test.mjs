@@ -93,7 +93,7 @@ test('forged tokens get reason 2', async () => {
   await rejects('too_large', 'ann', sign(hs, 'ann', { roles: 'x'.repeat(6_200) }));
   await rejects('wrong_audience', 'ann', sign(rs, 'ann', { aud: 'mail' }));
   await rejects('wrong_uid', 'ann', sign(rs, 'bob'));
-  assert.match(node.output, /\[jwt-rejected\] a login from 127.0.0.1 .* wrong_audience/);
+  await node.says(/\[jwt-rejected\] a login from 127.0.0.1 .* wrong_audience/);
 });
 
 test('visitors, the manager, system accounts and banned users cannot log in', async () => {
@@ -143,7 +143,7 @@ test('a logout and an erasure revoke earlier tokens, also after a restart', asyn
     assert.equal(await outcomeOf(node, uid, tokens[uid]), 1);
   }
   await node.must('/user/device_quit', { uid: 'fay', device_flag: 2 });
-  assert.ok([200, 202].includes((await node.post('/user/erase', { uid: 'gus' })).status));
+  await node.erase('gus');
   for (const restarts of [false, true]) {
     if (restarts)
       await node.kill().then(() => node.run());
@@ -220,7 +220,7 @@ test('risky options cause warnings', async (t) => {
   chmodSync(readable, 0o644);
   const at = await NodeProcess.startFor(t, `--jwt.secret-file=${readable}`, '--auth.visitors-on');
   await eventually(() => /may read jwt.secret-file/.test(at.output), 'the warning');
-  assert.match(at.output, /auth.visitors-on is set/);
+  await at.says(/auth.visitors-on is set/);
   assert.equal(await outcomeOf(at, 'guest___vstr', ''), 1);
 });
 

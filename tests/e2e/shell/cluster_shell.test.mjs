@@ -72,7 +72,7 @@ function shell() {
     await assert.rejects(rows('step user:ann'), /Node 1 has its own actor/);
     for (const name of ['user:ben', 'channel:ann@ben/1']) {
       const tap = start([...toNode(c.node(2)), '-o', 'csv', '-e',
-        `tap ${name} --for 20s`]);
+        `tap ${name} --for 10m`]);
       await eventually(() => tap.out, 'the header');
       await ann.send('hi', 'ben');
       await eventually(() => /^3,.*,pushed,/m.test(tap.out), 'the push')

@@ -34,7 +34,7 @@ const faults = [];
 async function newPage(on) {
   const context = await browser.newContext({ locale: 'en-US',
     reducedMotion: 'reduce' });
-  context.setDefaultTimeout(20_000);
+  context.setDefaultTimeout(60_000);
   const res = await context.newPage();
   res.on('pageerror', (e) => faults.push(e.message));
   res.on('console', (x) => {

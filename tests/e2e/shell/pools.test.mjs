@@ -99,26 +99,29 @@ test('tap shows what happens, and ends by its count or its time', async () => {
   assert.equal(tapped.code, 0);
   assert.equal(tapped.out.trim().split('\n').length, 1 + 3, tapped.out);
   assert.doesNotMatch(tapped.out, /secret text/);
-  const quiet = await run([...toNode(node), '-e', 'tap user:nobody --for 1s']);
+  let quiet;
+  run([...toNode(node), '-e', 'tap user:nobody --for 1s']).then((x) => { quiet = x; });
+  await eventually(() => quiet, 'an end before the default time of a minute', 50_000);
   assert.equal(quiet.code, 0);
-  assert.ok(quiet.ms >= 1_000 && quiet.ms < 10_000);
+  assert.ok(quiet.ms >= 1_000);
 });
 
 test('a disk that hangs shows in top, queue, show and alerts', async () => {
-  writeFileSync(slow, 'slow');
-  // All 90 fit. A batch that does not fit into the queue is rejected whole.
-  for (const c of clients)
-    pour(c, 30);
+  writeFileSync(slow, 'hang');
   await eventually(async () => {
-    const [first] = (await ask(node, 'top channel')).rows;
+    // All 90 fit. A batch that does not fit into the queue is rejected whole. They leave the queue
+    // at their deadline, so a slow machine needs new ones.
+    if (clients.every((c) => c.acks.length === c.lastSeq))
+      clients.forEach((c) => pour(c, 30));
+    const [top, queue, shown] = await Promise.all(
+      ['top channel', `queue ${group} --head 2`, `show ${group}`].map((x) => ask(node, x)));
+    const [[first], [head]] = [top.rows, queue.rows];
+    assert.ok(queue.rows.length <= 2);
     return first.actor === group && first.queue > 0.8 * queueMax
-      && first.age_ms > 500 && first.state === 'waiting';
+      && first.age_ms > 500 && first.state === 'waiting'
+      && head?.event === 'Distribute' && head.age_ms > 500
+      && fact(shown, 'waits_for') === 'the log';
   }, 'the channel at the top');
-  const queue = await ask(node, `queue ${group} --head 2`);
-  assert.ok(queue.rows.length >= 1 && queue.rows.length <= 2);
-  assert.equal(queue.rows[0].event, 'Distribute');
-  assert.ok(queue.rows[0].age_ms > 500);
-  assert.equal(fact(await ask(node, `show ${group}`), 'waits_for'), 'the log');
   await eventually(async () => {
     pour(clients[0], 15);
     const got = await run([...toNode(node), '--json', '-e', 'alerts']);
@@ -126,11 +129,14 @@ test('a disk that hangs shows in top, queue, show and alerts', async () => {
     return got.code === 5 && rules.includes('JindouQueueFilling')
       && rules.includes('JindouQueueFull');
   }, 'the alerts', 30_000);
-  assert.match(node.output, /\[alert-begins\] JindouQueueFull channel: /);
+  await node.says(/\[alert-begins\] JindouQueueFull channel: /);
   const channels = (await ask(node, 'pools')).rows[1];
   assert.ok(channels.peak > 0.8 * queueMax && channels.full > 0);
-  assert.match((await ask(node, `queue ${group} --head 1`)).notes.join(),
-    /showing \d+ of \d+ events/);
+  await eventually(async () => {
+    pour(clients[0], 15);
+    const { notes = [] } = await ask(node, `queue ${group} --head 1`);
+    return /showing \d+ of \d+ events/.test(notes.join());
+  }, 'the note');
   rmSync(slow);
   await eventually(async () =>
     (await ask(node, `queue ${group}`)).rows.length === 0, 'an empty queue');
@@ -143,8 +149,11 @@ test('lists are limited and show the total number of rows', async () => {
   const sessions = await ask(node, 'ps session');
   assert.equal(sessions.rows.length, 3);
   assert.equal((await ask(node, 'top session --sort queue')).rows.length, 3);
-  const rates = (await ask(node, 'top --sort rate')).rows.map((x) => x.rate);
-  assert.ok(rates[0] > 0);
+  const rates = await eventually(async () => {
+    await clients[0].send('more', 'g', 2);
+    const all = (await ask(node, 'top --sort rate')).rows.map((x) => x.rate);
+    return all[0] > 0 && all;
+  }, 'a rate');
   assert.deepEqual(rates, [...rates].sort((x, y) => y - x));
   for (const line of ['top cat', 'pools cat', 'show cat', 'queue user:',
     'top --sort cat', 'hold user:a --for 11m'])

@@ -7,14 +7,14 @@ import { after, before, test } from 'node:test';
 import { Client } from '../support/client5.mjs';
 import { Cluster } from '../support/cluster.mjs';
 import { NodeProcess, eventually } from '../support/node_process.mjs';
-import { ask } from '../support/shell.mjs';
+import { ask, askFresh } from '../support/shell.mjs';
 
 const group = { channel_id: 'team', channel_type: 2 };
 const binary = Buffer.concat([Buffer.from([0]), randomBytes(300_000)]);
 const base64 = (x) => Buffer.from(x).toString('base64');
 let c;
 
-const look = (line, id = 2) => ask(c.node(id), line, 'look');
+const look = (line, id = 2) => askFresh(c.node(id), line);
 const cells = ({ rows }, ...names) =>
   rows.map((x) => names.map((name) => x[name]).join(' '));
 const found = async (text) =>
@@ -117,7 +117,7 @@ test('an option turns payloads off', async (t) => {
 test('a node without a majority answers from its own state', async () => {
   await Promise.all([c.kill(1), c.kill(3)]);
   const said = await eventually(async () => {
-    const x = await look('message team/2 1');
+    const x = await ask(c.node(2), 'message team/2 1', 'look');
     return x.stale === 'yes' && x;
   }, 'a stale response');
   assert.deepEqual([said.state, said.silent], ['stored', '1,3']);

@@ -5,7 +5,7 @@ import { after, before, test } from 'node:test';
 import { Client } from '../support/client5.mjs';
 import { Cluster } from '../support/cluster.mjs';
 import { eventually } from '../support/node_process.mjs';
-import { ask } from '../support/shell.mjs';
+import { ask, askFresh } from '../support/shell.mjs';
 
 const odd = '--a "b\' \\c/张';
 const uids = [odd, 'ann', 'bob', 'u1', 'u2', 'u3', 'u4'];
@@ -14,14 +14,14 @@ const client = (uid) => new Client(uid, `${uid}-token`, { deviceFlag: 1 });
 const pick = (x, ...names) => names.map((name) => x[name]);
 
 let c;
-const look = (line) => ask(c.node(2), line, 'look');
+const look = (line) => askFresh(c.node(2), line);
 
 /** Follows the cursor, and asks another node for each page. */
 async function allPages(line, column) {
   const res = [];
   for (let next = '', i = 0; next || i === 0; ++i) {
-    const page = await ask(c.node(1 + (i % 3)),
-      `${line} --limit 3 ${next ? `--after ${next}` : ''}`, 'look');
+    const page = await askFresh(c.node(1 + (i % 3)),
+      `${line} --limit 3 ${next ? `--after ${next}` : ''}`);
     res.push(...page.rows.map((x) => x[column]));
     ({ next } = page);
   }
@@ -121,7 +121,7 @@ test('a ban does not undo a simultaneous /channel/info', async () => {
 
 test('without a majority, reads are stale and a ban fails', async () => {
   await Promise.all([c.kill(1), c.kill(3)]);
-  const [page] = await Promise.all([look('users'),
+  const [page] = await Promise.all([ask(c.node(2), 'users', 'look'),
     assert.rejects(ask(c.node(2), 'ban bob'), /nothing was changed/)]);
   assert.deepEqual([page.stale, page.rows.length], ['yes', uids.length]);
 });

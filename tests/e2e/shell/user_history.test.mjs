@@ -12,7 +12,7 @@ import { Cluster } from '../support/cluster.mjs';
 import { launchBrowser, logIn, pageOf } from '../support/console.mjs';
 import { nowInSeconds, outcomeOf, secretFile, signJwt } from '../support/jwt.mjs';
 import { eventually, NodeProcess } from '../support/node_process.mjs';
-import { ask } from '../support/shell.mjs';
+import { ask, askFresh } from '../support/shell.mjs';
 
 const markup = '<img src=x onerror="window.run=1">';
 const group = { channel_id: 'team', channel_type: 2 };
@@ -21,7 +21,7 @@ const parties = { iss: 'us', aud: 'chat' };
 const cleanUps = [];
 let one, two, three, page, secret;
 
-const look = (line) => ask(one, line, 'look');
+const look = (line) => askFresh(one, line);
 const cells = async (line, ...names) =>
   (await look(line)).rows.map((x) => names.map((name) => x[name]).join(' ').trim());
 const expired = (sub) =>
@@ -235,7 +235,7 @@ test('an erasure removes the events of a user on all nodes', async () => {
 test('a node that is down is named', async () => {
   await three.kill();
   for (const line of ['events nina', 'rejections'])
-    assert.equal((await look(line)).silent, '3', line);
+    assert.equal((await ask(one, line, 'look')).silent, '3', line);
 });
 
 test('a limit of 0 turns the history off', async (t) => {

@@ -32,10 +32,9 @@ const backup = (dir, ...more) => run(`--node.data-dir=${node.dataFolder}`,
 const restore = (from, to) =>
   run('--restore-from', from, `--node.data-dir=${to}`);
 
-/** Sends to one receiver, and notes what was acknowledged and how fast. */
+/** Sends to one receiver, and notes what was acknowledged. */
 class Sender {
   acked = [];
-  slowest = 0;
 
   constructor(n) { this.names = [`from${n}`, `to${n}`]; }
 
@@ -50,9 +49,7 @@ class Sender {
   async run() {
     for (let n = 0; this.on; ++n) {
       const text = `${this.names[0]} says ${n} ${'.'.repeat(300)}`;
-      const begin = Date.now();
       const ack = await this.client.send(text, this.names[1]);
-      this.slowest = Math.max(this.slowest, Date.now() - begin);
       this.client.acks = [];
       assert.equal(ack.reason, 1);
       this.acked.push({ text, seq: ack.seq, id: String(ack.id) });
@@ -68,7 +65,9 @@ class Sender {
 
 before(async () => {
   folder = mkdtempSync(join(tmpdir(), 'jindou-backup-'));
-  node = await NodeProcess.start();
+  node = new NodeProcess();
+  node.obey(join(folder, 'fault'), join(folder, 'load'));
+  await node.run();
   for (let n = 0; n < pairs; ++n)
     await node.addUsers(`from${n}`, `to${n}`);
 });
@@ -84,14 +83,23 @@ test('a backup under load restores all that was acknowledged', async () => {
   await Promise.all(senders.map((x) => x.start()));
   await eventually(() => senders.every((x) => x.acked.length > 150), 'load');
   const known = senders.map((x) => [...x.acked]);
-  for (const x of senders)
-    x.slowest = 0;
-  const made = await backup(dir);
-  const slowest = Math.max(...senders.map((x) => x.slowest));
+  // SENDs are acknowledged while the backup cannot end, because its sync hangs.
+  writeFileSync(join(folder, 'fault'), 'hang');
+  let made;
+  const backedUp = backup(dir).then((x) => { made = x; });
+  try {
+    await eventually(() => existsSync(dir) && readdirSync(dir).length > 0, 'the copy');
+    const counts = senders.map((x) => x.acked.length);
+    await eventually(() => senders.every((x, i) => x.acked.length > counts[i] + 20),
+      'SENDACKs during the backup');
+    assert.equal(made, undefined);
+  } finally {
+    rmSync(join(folder, 'fault'));
+  }
+  await backedUp;
   await Promise.all(senders.map((x) => x.stop()));
   assert.equal(made.code, 0, made.text);
   assert.match(made.text, /backup of \d+ bytes in .*load/);
-  assert.ok(slowest < 1_000, `a send took ${slowest} ms`);
 
   const other = new NodeProcess();
   try {

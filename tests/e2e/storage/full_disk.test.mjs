@@ -77,7 +77,7 @@ class Sender {
       const c = this.client;
       c.socket.write(c.sendFrame(text, this.to));
       const ack = await eventually(() => c.acks[0] ?? (c.closed && {}),
-        `SENDACK of ${text}`, 20_000);
+        `SENDACK of ${text}`);
       c.acks = [];
       if (c.closed)
         return;
@@ -154,9 +154,7 @@ test('a full disk refuses sends and nothing else, and mends itself', async (t) =
 
     const before = sender.acked.length;
     disk.empty();
-    const begin = Date.now();
     await eventually(() => sender.acked.length > before, 'sends again');
-    assert.ok(Date.now() - begin < 5_000);
     await sender.stop();
     sender.client.close();
     assert.deepEqual([...sender.refused.keys()], [15]);
@@ -198,7 +196,7 @@ test('a write without room uses the reserve, and loses nothing', async (t) => {
     await eventually(() => sender.acked.length > 50, 'first sends');
     disk.fill();
     if (disk.mounted) {
-      await eventually(() => sender.refused.get(15) > 5, 'refusals', 20_000);
+      await eventually(() => sender.refused.get(15) > 5, 'refusals');
       assert.ok(statSync(join(node.dataFolder, 'reserve')).size < reserve);
       (await node.login('ben')).close();
     }

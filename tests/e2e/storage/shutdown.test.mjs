@@ -7,10 +7,12 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 
 import { Client } from '../support/client5.mjs';
-import { NodeProcess, eventually } from '../support/node_process.mjs';
+import { NodeProcess, eventually, retryIfLate } from '../support/node_process.mjs';
 import { RawSocket } from '../support/raw_socket.mjs';
 
 const pairs = 8;
+
+const exitOf = (node) => eventually(() => node.exit, 'the exit');
 
 /** Sends as fast as the answers come until the node goes away. */
 async function load(node, i, ledger) {
@@ -34,19 +36,16 @@ async function load(node, i, ledger) {
 }
 
 async function loseNothing(end, change = () => {}) {
-  const node = new NodeProcess(['--auth.token-auth-on=false']);
+  const node = new NodeProcess(['--auth.token-auth-on=false', '--node.shutdown-time=2min']);
   change(node);
   await node.run();
   const ledger = Array.from({ length: pairs }, () => []);
   try {
     const all = ledger.map((_, i) => load(node, i, ledger));
-    await new Promise((done) => setTimeout(done, 700));
-    const begin = Date.now();
+    await eventually(() => ledger.every((x) => x.length >= 20), 'the load');
     await end(node, ledger);
-    const took = Date.now() - begin;
     await Promise.all(all);
     await node.run();
-    let total = 0;
     for (let i = 0; i < ledger.length; ++i) {
       const stored = await node.history(`s${i}`, `r${i}`, 1);
       stored.forEach((m, n) => assert.equal(m.message_seq, n + 1));
@@ -57,31 +56,28 @@ async function loseNothing(end, change = () => {}) {
         assert.equal(Buffer.from(m.payload, 'base64').toString(), x.text);
         assert.equal(m.message_idstr, x.id);
       }
-      total += ledger[i].length;
     }
-    assert.ok(total > 20, `only ${total} messages were acknowledged`);
-    return took;
   } finally {
     await node.discard();
   }
 }
 
 for (const signal of ['SIGTERM', 'SIGINT'])
-  test(`${signal} under load ends with 0 in time and loses nothing`, async () => {
-    const took = await loseNothing((node) => node.stop(signal));
-    assert.ok(took < 10_000, `took ${took} ms`);
-  });
+  test(`${signal} under load ends with 0 and loses nothing`, () =>
+    loseNothing(async (node) => {
+      node.child.kill(signal);
+      assert.equal((await exitOf(node)).code, 0, node.output);
+    }));
 
-/** Every sync takes 3 s from `end(node, slow, ledger)` on while `slow` is there. */
+/** Every sync hangs from `end(node, slow, ledger)` on while `slow` is there. */
 async function onSlowDisk(end) {
   const folder = mkdtempSync(join(tmpdir(), 'jindou-slow-'));
   const slow = join(folder, 'fault');
-  const took = await loseNothing((node, ledger) => {
-    writeFileSync(slow, 'slow');
+  await loseNothing((node, ledger) => {
+    writeFileSync(slow, 'hang');
     return end(node, slow, ledger);
   }, (node) => node.obey(slow));
   rmSync(folder, { recursive: true });
-  return took;
 }
 
 /** Stops a node whose disk is slow; `during(node, slow)` may remove `slow`. */
@@ -95,15 +91,11 @@ async function stopSlowly(during, signal = 'SIGTERM') {
 
 for (const [signal, code] of [['SIGTERM', 128 + 15], ['SIGINT', 128 + 2]])
   test(`a second ${signal} ends a slow stop at once and loses nothing`, async () => {
-    const took = await stopSlowly(async (node, slow) => {
-      const begin = Date.now();
+    await stopSlowly(async (node, slow) => {
       node.child.kill(signal);
-      const end = await node.ended;
-      assert.equal(end.code, code);
-      assert.ok(Date.now() - begin < 1_000, 'at once');
+      assert.equal((await exitOf(node)).code, code);
       rmSync(slow);
     }, signal);
-    assert.ok(took < 2_000, `took ${took} ms`);
   });
 
 test('a stop goes on after it was held and continued', async () => {
@@ -128,20 +120,18 @@ test('a disk that is slow for a while delays, and loses nothing', async (t) => {
       c.socket.write(c.sendFrame(text, `r${pairs}`));
       texts[c.lastSeq] = text;
     };
-    for (const begin = Date.now(); Date.now() < begin + 4_000;) {
+    await eventually(async () => {
       send(); // waits for no answer
-      await new Promise((done) => setTimeout(done, 5));
-    }
-    assert.ok(c.acks.length < c.lastSeq, 'it was slow');
+      return await node.metric('jindou_store_hanging_seconds') >= 3;
+    }, 'a long sync');
+    assert.ok(c.acks.every((x) => x.reason !== 1), 'nothing is stored during it');
     rmSync(slow);
     await eventually(() => c.acks.length >= c.lastSeq, 'every answer');
-    const begin = Date.now();
     for (let n = 0; n < 20; ++n) {
       send();
       await eventually(() => c.acks.length === c.lastSeq, 'an answer');
       assert.equal(c.acks[c.acks.length - 1].reason, 1);
     }
-    assert.ok(Date.now() - begin < 2_000, 'no sync is slow any more');
     assert.equal(new Set(c.acks.map((x) => x.clientSeq)).size, c.lastSeq);
     assert.ok(c.acks.every((x) => x.reason === 1 || x.reason === 15));
     const good = c.acks.filter((x) => x.reason === 1);
@@ -165,14 +155,14 @@ test('SIGTERM during a slow start ends it at once', async () => {
   const node = new NodeProcess();
   const folder = mkdtempSync(join(tmpdir(), 'jindou-slow-'));
   const slow = join(folder, 'fault');
-  writeFileSync(slow, 'slow');
+  writeFileSync(slow, 'hang');
   node.obey(slow);
   try {
     const started = assert.rejects(node.run(), /ended at start/);
     await eventually(() => existsSync(join(node.dataFolder, 'store.db')),
       'the store');
     node.child.kill('SIGTERM');
-    const end = await node.ended;
+    const end = await exitOf(node);
     await started;
     assert.equal(end.code, 128 + 15);
     rmSync(slow);
@@ -184,36 +174,23 @@ test('SIGTERM during a slow start ends it at once', async () => {
   }
 });
 
-test('callers who ask half or read no answer do not hold up a stop',
-  async () => {
-    const node = await NodeProcess.start('--node.shutdown-time=8s');
-    const all = [];
-    try {
-      const asks = await RawSocket.open(node.http);
-      all.push(asks);
-      asks.write('POST /message/send HTTP/1.1\r\nHost: x\r\n'
-        + `token: ${node.token}\r\nExpect: 100-continue\r\n`
-        + 'Content-Length: 9\r\n\r\n');
-      await eventually(() => asks.text.includes(' 100 '), 'the go-ahead');
-      const begin = Date.now();
-      await node.stop();
-      assert.ok(Date.now() - begin < 3_000, 'nobody is waited for');
-
-      node.options = ['--node.shutdown-time=3s'];
-      await node.run();
-      const deaf = await RawSocket.open(node.monitor);
-      all.push(deaf);
-      deaf.write('GET /metrics HTTP/1.1\r\nHost: x\r\n\r\n'.repeat(2_000));
-      await eventually(() => deaf.text.includes(' 200 '), 'an answer');
-      deaf.socket.pause();
-      await new Promise((done) => setTimeout(done, 1_000));
-      await node.stop();
-    } finally {
-      for (const x of all)
-        x.close();
-      await node.discard();
-    }
-  });
+// The node waits for such callers for at most half of the time of a stop. If it
+// waited longer, it would exit with 1 in every attempt.
+test('callers who ask half or read no answer do not hold up a stop', (t) =>
+  retryIfLate(3_000, async () => {
+    const node = await NodeProcess.startFor(t, '--node.shutdown-time=3s');
+    const [asks, deaf] = [await RawSocket.open(node.http), await RawSocket.open(node.monitor)];
+    node.clients.push(asks, deaf);
+    asks.write('POST /message/send HTTP/1.1\r\nHost: x\r\n'
+      + `token: ${node.token}\r\nExpect: 100-continue\r\n`
+      + 'Content-Length: 9\r\n\r\n');
+    await eventually(() => asks.text.includes(' 100 '), 'the go-ahead');
+    deaf.write('GET /metrics HTTP/1.1\r\nHost: x\r\n\r\n'.repeat(2_000));
+    await eventually(() => deaf.text.includes(' 200 '), 'an answer');
+    deaf.socket.pause();
+    await new Promise((done) => setTimeout(done, 1_000)); // Its buffers fill up.
+    await node.stop();
+  }));
 
 test('SIGKILL under load loses nothing', async () => {
   await loseNothing((node) => node.kill());

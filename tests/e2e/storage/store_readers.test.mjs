@@ -36,22 +36,16 @@ class Visitor {
   }
 }
 
-/**
- * Sends messages one at a time. Returns their distinct reason codes and the
- * longest latency in ms.
- */
+/** Sends messages one at a time. Returns their distinct reason codes. */
 async function sendMany(client, count, text, to = 'b') {
   const reasons = new Set();
-  let longest = 0;
-  for (let n = 0; n < count; ++n) {
-    const begin = performance.now();
+  for (let n = 0; n < count; ++n)
     reasons.add((await client.send(`${n} ${text}`, to)).reason);
-    longest = Math.max(longest, performance.now() - begin);
-  }
-  return { reasons: [...reasons], longest };
+  return [...reasons];
 }
 
-test('another reader of the store delays neither a start nor a SEND', async (t) => {
+// store_readers_test.cpp checks how long a WAL checkpoint waits for the reader.
+test('another reader of the store blocks neither a start nor a SEND', async () => {
   const node = await NodeProcess.start('--auth.token-auth-on=false');
   const dump = new Visitor(node, '-readonly');
   try {
@@ -62,18 +56,13 @@ test('another reader of the store delays neither a start nor a SEND', async (t) 
     const c = await node.login('a');
     const wal = join(node.dataFolder, 'store.db-wal');
     const some = 'x'.repeat(30_000);
-    let longest = 0;
     // Grow the WAL to a size at which a WAL checkpoint would wait for readers.
-    while (statSync(wal).size < 70 << 20) {
-      const sent = await sendMany(c, 50, some);
-      assert.deepEqual(sent.reasons, [1]);
-      longest = Math.max(longest, sent.longest);
-    }
+    while (statSync(wal).size < 70 << 20)
+      assert.deepEqual(await sendMany(c, 50, some), [1]);
+    await node.says(/\[log-held\]/);
+    assert.deepEqual(await sendMany(c, 1, some), [1]);
     await dump.leave();
-    const after = await sendMany(c, 50, some);
-    t.diagnostic(`longest SEND ${longest.toFixed(0)} ms, when the reader has `
-      + `left ${after.longest.toFixed(0)} ms`);
-    assert.ok(longest < 500, 'it did not wait for the reader');
+    await sendMany(c, 50, some);
     await eventually(() => statSync(wal).size < 8 << 20, 'a short log');
   } finally {
     await dump.leave();
@@ -87,23 +76,26 @@ test('another writer makes the node reject SENDs, but not exit', async () => {
   try {
     const c = await node.login('a');
     const d = await node.login('d');
-    assert.deepEqual((await sendMany(c, 3, 'before')).reasons, [1]);
-    assert.deepEqual((await sendMany(d, 3, 'before', 'e')).reasons, [1]);
-    await other.run('BEGIN IMMEDIATE;');
+    assert.deepEqual(await sendMany(c, 3, 'before'), [1]);
+    assert.deepEqual(await sendMany(d, 3, 'before', 'e'), [1]);
+    await other.run('.timeout 60000\nBEGIN IMMEDIATE;');
     // This SEND is already being written, so it is kept for the next flush.
     const underWay = sendMany(c, 1, 'meanwhile');
     await eventually(() => /\[store-locked\]/.test(node.output), 'a warning');
     // Until the Raft host knows of the lock, it accepts a SEND, and the later
     // SENDs of that chat wait behind it. So each probe uses another chat.
+    const rejections = () => node.metric('jindou_proposals_refused_total');
     let probes = 0;
-    await eventually(async () =>
-      (await sendMany(d, 1, 'probe', `probe${++probes}`)).longest < 500, 'a rejection');
-    const refused = await sendMany(d, 10, 'meanwhile', 'e');
-    assert.deepEqual(refused.reasons, [15]);
-    assert.ok(refused.longest < 500);
+    await eventually(() => {
+      d.socket.write(d.sendFrame('probe', `probe${++probes}`));
+      return rejections();
+    }, 'a rejection');
+    const before = await rejections();
+    assert.deepEqual(await sendMany(d, 10, 'meanwhile', 'e'), [15]);
+    assert.ok(await rejections() >= before + 10, 'they were rejected, and did not time out');
     await other.run('ROLLBACK;');
-    assert.deepEqual((await underWay).reasons, [1]);
-    assert.deepEqual((await sendMany(d, 3, 'afterwards', 'e')).reasons, [1]);
+    assert.deepEqual(await underWay, [1]);
+    assert.deepEqual(await sendMany(d, 3, 'afterwards', 'e'), [1]);
     assert.equal((await node.history('a', 'b', 1)).length, 4);
     assert.equal((await node.history('d', 'e', 1)).length, 6);
   } finally {
@@ -118,7 +110,7 @@ test('no erasure is reported while state checkpoints are blocked', async (t) => 
   const other = new Visitor(node);
   t.after(() => other.leave().then(() => node.discard()));
   const c = await node.login('a');
-  await other.run('.timeout 5000\nBEGIN IMMEDIATE;');
+  await other.run('.timeout 60000\nBEGIN IMMEDIATE;');
   const underWay = sendMany(c, 1, 'meanwhile');
   await eventually(() => /\[store-locked\]/.test(node.output), 'a warning');
   const swept = erased(node);

@@ -194,7 +194,9 @@ export class Client {
   async login(address) {
     await this.open(address);
     this.socket.write(this.connectFrame());
-    await eventually(() => this.connack, 'CONNACK');
+    await eventually(() => this.connack ?? this.closed, 'CONNACK');
+    if (!this.connack)
+      throw new Error(`the connection of ${this.uid} was closed without a CONNACK`);
     return this.connack;
   }
 

@@ -70,12 +70,6 @@ export class Member extends NodeProcess {
     return this.child !== undefined && this.exit === undefined;
   }
 
-  /** Waits until the node's log matches `pattern`. */
-  async says(pattern) {
-    await eventually(() => pattern.test(this.output), pattern, 30_000)
-      .catch((cause) => { throw new Error(this.output, { cause }); });
-  }
-
   /** Returns { status, text } of /readyz. */
   async readiness() {
     const { status, text } = await httpCall(this.monitor, '/readyz');

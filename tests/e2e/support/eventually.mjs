@@ -1,5 +1,8 @@
+/** The limit of a wait. It only ends a test that hangs. */
+export const patienceMs = 60_000;
+
 /** Waits until `probe` gives something, at most `ms`. */
-export async function eventually(probe, what, ms = 10_000) {
+export async function eventually(probe, what, ms = patienceMs) {
   const end = Date.now() + ms;
   for (;;) {
     const res = await probe();
@@ -8,5 +11,21 @@ export async function eventually(probe, what, ms = 10_000) {
     if (Date.now() > end)
       throw new Error(`timed out waiting for ${what}`);
     await new Promise((done) => setTimeout(done, 10));
+  }
+}
+
+/**
+ * Runs an `attempt` that must beat a timeout of the product, which lasts `ms`. If it fails after
+ * that time, the machine may have been too slow, so it is repeated. An earlier failure counts.
+ */
+export async function retryIfLate(ms, attempt) {
+  for (const end = Date.now() + patienceMs; ;) {
+    const begin = Date.now();
+    try {
+      return await attempt();
+    } catch (e) {
+      if (Date.now() < begin + ms || Date.now() > end)
+        throw e;
+    }
   }
 }

@@ -8,7 +8,7 @@ import { connect as connectTls } from 'node:tls';
 
 import { WebSocket } from 'ws';
 
-import { eventually } from './node_process.mjs';
+import { eventually, patienceMs } from './node_process.mjs';
 
 /** Cuts whole objects off the front of `text`. Returns [objects, rest]. */
 function cutObjects(text) {
@@ -151,14 +151,14 @@ export class JsonClient {
       uid: this.uid, token: this.token, deviceFlag: 1,
       deviceId: `web_${randomBytes(4).toString('hex')}_${Date.now()}`,
       clientTimestamp: Date.now(),
-    }, 5_000);
+    });
   }
 
-  request(method, params, limit = 15_000) {
+  request(method, params) {
     const id = randomUUID();
     const answer = new Promise((done, fail) => {
       const timer = setTimeout(() => fail(new Error(`${method}: no answer`)),
-        limit);
+        patienceMs);
       this.waiting.set(id, { done, fail, timer });
     });
     this.link.write(JSON.stringify({ method, params, id }));
@@ -173,7 +173,7 @@ export class JsonClient {
     });
   }
 
-  ping() { return this.request('ping', {}, 10_000); }
+  ping() { return this.request('ping', {}); }
 
   take(x) {
     if ('id' in x || 'error' in x)

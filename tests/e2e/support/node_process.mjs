@@ -7,14 +7,14 @@ import { dirname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 import { Client } from './client5.mjs';
-import { eventually } from './eventually.mjs';
+import { eventually, patienceMs, retryIfLate } from './eventually.mjs';
 import { httpCall } from './http_call.mjs';
 
 const here = dirname(fileURLToPath(import.meta.url));
 export const binFolder = resolve(process.env.JINDOU_BIN_DIR
   ?? join(here, '../../../build/bin'));
 
-export { eventually };
+export { eventually, patienceMs, retryIfLate };
 
 export class NodeProcess {
   constructor(options = []) {
@@ -71,7 +71,7 @@ export class NodeProcess {
       if (this.exit)
         throw new Error(`node ended at start: ${this.output}`);
       return this.banner;
-    }, 'the banner', 30_000);
+    }, 'the banner');
     if (this.readyStatus === undefined)
       return;
     await eventually(async () =>
@@ -105,12 +105,12 @@ export class NodeProcess {
 
   /**
    * Has the disk of the node do what the file `trigger` says, as long as it is
-   * there (see preload). Before `run`.
+   * there (see preload). It affects the files below `folder`. Before `run`.
    */
-  obey(trigger) {
+  obey(trigger, folder = this.dataFolder) {
     this.env = {
       LD_PRELOAD: join(binFolder, '../tests/failing_disk.so'),
-      JINDOU_TEST_FAULT: trigger, JINDOU_TEST_FOLDER: this.dataFolder,
+      JINDOU_TEST_FAULT: trigger, JINDOU_TEST_FOLDER: folder,
       ASAN_OPTIONS:
         `verify_asan_link_order=0:${process.env.ASAN_OPTIONS ?? ''}`,
     };
@@ -121,6 +121,12 @@ export class NodeProcess {
     if (!found)
       throw new Error(`no ${pattern} in: ${text}`);
     return found[1];
+  }
+
+  /** Waits until the node's log matches `pattern`. */
+  async says(pattern) {
+    await eventually(() => pattern.test(this.output), pattern)
+      .catch((cause) => { throw new Error(`no ${pattern} in: ${this.output}`, { cause }); });
   }
 
   /** Ordered stop; the exit code must be 0. */
@@ -181,6 +187,13 @@ export class NodeProcess {
     if (res.status !== 200)
       throw new Error(`${path}: ${res.status} ${JSON.stringify(res.body)}`);
     return res.body;
+  }
+
+  /** Erases a user, and waits until no read shows the data. The call itself waits only 3 s. */
+  async erase(uid) {
+    assert.ok([200, 202].includes((await this.post('/user/erase', { uid })).status));
+    await eventually(async () => (await this.must('/user/erase_status', { uid })).state !== 'hiding',
+      `the erasure of ${uid}`);
   }
 
   /** Makes users with the token `<uid>-token`. */

@@ -28,11 +28,9 @@ export class RawSocket {
 
   write(bytes) { this.socket.write(bytes); }
 
-  /** Waits for the end; returns how long it took in seconds. */
-  async end(ms = 10_000) {
-    const begin = Date.now();
-    await eventually(() => this.closed, 'the end of a connection', ms);
-    return (Date.now() - begin) / 1_000;
+  /** Waits until the connection is closed. */
+  async end() {
+    await eventually(() => this.closed, 'the end of a connection');
   }
 
   close() { this.socket.destroy(); }
@@ -42,7 +40,7 @@ export class RawSocket {
 export async function statuses(address, bytes) {
   const raw = await RawSocket.open(address);
   raw.write(bytes);
-  await raw.end(20_000);
+  await raw.end();
   return raw.text.match(/^HTTP\/1\.1 \d+/gm)?.map((x) => Number(x.slice(9)))
     ?? [];
 }
@@ -65,7 +63,7 @@ export async function openWebsocket(address) {
   raw.write('GET / HTTP/1.1\r\nHost: x\r\nUpgrade: websocket\r\n'
     + 'Connection: Upgrade\r\nSec-WebSocket-Version: 13\r\n'
     + 'Sec-WebSocket-Key: dGhlIHNhbXBsZSBub25jZQ==\r\n\r\n');
-  await eventually(() => raw.text.includes('\r\n\r\n'), 'the upgrade');
+  await eventually(() => raw.text.includes('\r\n\r\n') || raw.closed, 'the upgrade');
   if (!raw.text.startsWith('HTTP/1.1 101'))
     throw new Error(raw.text);
   raw.bytes = raw.bytes.subarray(raw.text.indexOf('\r\n\r\n') + 4);

@@ -2,7 +2,7 @@
 import { spawn } from 'node:child_process';
 import { join } from 'node:path';
 
-import { binFolder } from './node_process.mjs';
+import { binFolder, eventually } from './node_process.mjs';
 
 const program = join(binFolder, 'jindou-shell');
 
@@ -46,6 +46,23 @@ export async function ask(node, line, role) {
     throw new Error(`${line}: ${got.code} ${got.err}`);
   return JSON.parse(got.out);
 }
+
+/**
+ * Asks with the look role until the response is current and complete. A node waits only briefly
+ * for the other members, and then responds with what it has.
+ */
+export const askFresh = (node, line) => eventually(async () => {
+  const res = await ask(node, line, 'look');
+  return res.stale !== 'yes' && !res.silent && res;
+}, `a complete response to ${line}`);
+
+/** Makes `node` the leader of a Raft group. */
+export const makeLeader = (node, group) => eventually(async () => {
+  if (await node.metric(`jindou_raft_leader{group="${group}"}`) === node.id)
+    return true;
+  await run([...toNode(node), '-e', `transfer ${group} ${node.id}`]);
+  return false;
+}, `node ${node.id} to lead group ${group}`);
 
 /** Starts a shell on a pseudo-terminal. The result's `type` sends it input. */
 export function onTerminal(node, env = {}) {

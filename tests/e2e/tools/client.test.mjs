@@ -41,7 +41,7 @@ test('names and texts of others can do nothing to the terminal', async () => {
   });
   for (const more of [[], ['--json']]) {
     const heard = await run(['listen', '--uid', 'bob', '--token', 'bob-token',
-      '--device-flag', '1', '--count', '1', '--timeout', '10s', ...more], send);
+      '--device-flag', '1', '--count', '1', '--timeout', '60s', ...more], send);
     assert.equal(heard.code, 0, heard.stderr);
     assert.match(heard.stdout, /^[^\p{Cc}\p{Cf}]+\n$/u);
     assert.match(heard.stdout, /\\u202eeve/);

@@ -4,7 +4,7 @@ import { execFile } from 'node:child_process';
 import { test } from 'node:test';
 import { promisify } from 'node:util';
 
-import { NodeProcess } from '../support/node_process.mjs';
+import { NodeProcess, eventually } from '../support/node_process.mjs';
 
 const run = promisify(execFile);
 
@@ -14,8 +14,12 @@ test('the commands of the banner send a first message', async () => {
     const commands = node.output.split('\n')
       .filter((line) => /^ {2}(curl|sleep|\S*jindou-client) /.test(line));
     assert.equal(commands.length, 5);
-    const script = `set -e\n${commands.join('\n')}\nwait\n`;
-    const { stdout } = await run('bash', ['-c', script], { timeout: 20_000 });
+    // Here `sleep` waits until the test has seen bob online.
+    const script = `set -e\nsleep() { read -r; }\n${commands.join('\n')}\nwait\n`;
+    const job = run('bash', ['-c', script], { timeout: 120_000 });
+    await eventually(async () => (await node.must('/user/onlinestatus', ['bob'])).length === 1,
+      'bob online').finally(() => job.child.stdin.end('\n'));
+    const { stdout } = await job;
     assert.equal(stdout.match(/\{"status":200\}/g)?.length, 2, stdout);
     assert.match(stdout, /alice.*hello/);
     assert.match(stdout, /reason 1/);

@@ -76,7 +76,8 @@ describe('webhooks over gRPC', { concurrency: 3 }, () => {
     const node = await nodeFor(t, [...back.options,
       `--webhook.http-addr=${web.url}`, `--webhook.agent-http-addr=${web.url}`,
       `--webhook.veto-addr=${web.url}`, `--datasource.addr=${web.url}`,
-      `--webhook.secret-file=${secretFile}`]);
+      `--webhook.secret-file=${secretFile}`,
+      '--webhook.veto-timeout=4s']);
     await (await logIn(t, node, 'ann')).send('hello', 'ben');
     await say(node, 'for the agent', 'bot', 11);
     assert.equal((await back.hears(notify, 'hello'))[0].from_uid, 'ann');
