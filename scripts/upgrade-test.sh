@@ -7,11 +7,12 @@
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
-case "${FROM:-0.3.0}" in
+case "${FROM:-0.4.0}" in
   0.2.0) released=0be1a0b ;;
   0.3.0) released=423dee83 ;;
+  0.4.0) released=2c3c2eb2 ;;
   *)
-    echo "FROM must be 0.2.0 or 0.3.0" >&2
+    echo "FROM must be 0.2.0, 0.3.0 or 0.4.0" >&2
     exit 2
     ;;
 esac

@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 
 import { Cluster } from '../e2e/support/cluster.mjs';
+import { readSocial, useSocial } from '../e2e/support/golden_social.mjs';
 import { formatOf } from '../e2e/support/golden_stores.mjs';
 import { nowInSeconds, outcomeOf, secretFile, signJwt } from '../e2e/support/jwt.mjs';
 import { binFolder } from '../e2e/support/node_process.mjs';
@@ -17,7 +18,8 @@ assert.ok(process.env.JINDOU_OLD_BIN_DIR, 'run `make upgrade-test`');
 const [older, newer] = [process.env.JINDOU_OLD_BIN_DIR, binFolder]
   .map((x) => join(x, 'jindou-node'));
 
-const releases = { '0.2.0': { level: 1, format: 6 }, '0.3.0': { level: 2, format: 8 } };
+const releases = { '0.2.0': { level: 1, format: 6 }, '0.3.0': { level: 2, format: 8 },
+  '0.4.0': { level: 3, format: 9 } };
 const old = releases[execFileSync(older, ['--version']).toString().split(' ')[1]];
 assert.ok(old, `${older} is not of release ${Object.keys(releases).join(' or ')}`);
 const newestFormat = 10;
@@ -102,6 +104,21 @@ async function useLevelTwo(rig, node, uid) {
     await expectRevised(x, uid);
 }
 
+/** Uses the features of level 3 at `node`, and checks that all nodes show the result. */
+async function useLevelThree(rig, node, uid) {
+  await useSocial(node, uid);
+  const [first, ...others] = await Promise.all(rig.nodes.map((x) => readSocial(x, uid)));
+  assert.deepEqual(first.members, [[uid, 1], [`${uid}-ben`, 2], [`${uid}-dan`, 0]]);
+  others.forEach((x) => assert.deepEqual(x, first));
+}
+
+/** Uses all features of the cluster's level. */
+async function useLevel(level, rig, node, uid) {
+  await useLevelTwo(rig, node, uid);
+  if (level >= 3)
+    await useLevelThree(rig, node, uid);
+}
+
 /** Replaces the disk of the last node, which then runs `program`. */
 async function copyToLastNode(rig, program) {
   const node = rig.nodes.at(-1);
@@ -123,8 +140,8 @@ test('scenario 10: nodes go forward and back in any order until finalized', () =
         /node 3 still runs an older version/);
       if (old.level === 1)
         return onlySearchWorks(rig.nodes);
-      await useLevelTwo(rig, rig.nodes[0], 'atnew');
-      return useLevelTwo(rig, rig.nodes[2], 'atold');
+      await useLevel(old.level, rig, rig.nodes[0], 'atnew');
+      return useLevel(old.level, rig, rig.nodes[2], 'atold');
     },
     'rolling forward, the last node': roll(newer, 3),
     'rolling back': roll(older, 2, 1, 3),
@@ -136,7 +153,7 @@ test('scenario 10: nodes go forward and back in any order until finalized', () =
       await ask(rig.nodes[1], 'upgrade finalize');
       await membersAgree(rig);
       await retry(() => expectFormat(rig, newestFormat));
-      await useLevelTwo(rig, rig.nodes[0], 'late');
+      await useLevel(4, rig, rig.nodes[0], 'late');
     },
     async 'rolling back too late'(rig) {
       const [node] = rig.nodes;
@@ -175,7 +192,7 @@ if (old.level > 1) {
     scenario('upgrade-snapshots', { begin }, {
       async fill(rig) {
         await lengthenDataLogs(rig.nodes[0]);
-        await useLevelTwo(rig, rig.nodes[0], 'one');
+        await useLevel(old.level, rig, rig.nodes[0], 'one');
       },
       async 'from the old release to the new one'(rig) {
         await copyToLastNode(rig, newer);
@@ -184,7 +201,7 @@ if (old.level > 1) {
       'rolling back the new member': roll(older, 3),
       'rolling forward, the other nodes': roll(newer, 1, 2),
       async 'from the new release to the old one'(rig) {
-        await useLevelTwo(rig, rig.nodes[0], 'two');
+        await useLevel(old.level, rig, rig.nodes[0], 'two');
         await copyToLastNode(rig, older);
         await expectRevised(rig.nodes[2], 'one');
         await expectRevised(rig.nodes[2], 'two');
@@ -200,7 +217,8 @@ if (old.level > 1) {
         await three.stop();
         await order(one, 'upgrade finalize --without 3');
         await rig.start(three);
-        await three.says(/node 3 has 2, and node \d needs 3. Upgrade jindou on node 3/);
+        await three.says(new RegExp(
+          `node 3 has ${old.level}, and node \\d needs 4. Upgrade jindou on node 3`));
         assert.equal((await three.readiness()).status, 503);
         await three.stop();
         assert.equal(formatOf(three), old.format);
@@ -211,7 +229,7 @@ if (old.level > 1) {
     }));
 }
 
-test('JWT login begins with finalize, and respects earlier logouts', async (t) => {
+test('JWT login begins with level 3, and respects earlier logouts', async (t) => {
   const cluster = await Cluster.plan(['--cluster.groups=2']);
   t.after(() => cluster.discard());
   begin(cluster);
@@ -224,7 +242,8 @@ test('JWT login begins with finalize, and respects earlier logouts', async (t) =
     node.program = newer;
     node.more.push(option);
     await cluster.restart(node.id);
-    assert.equal(await logIn(node, 'bob'), 'closed');
+    await retry(async () =>
+      assert.equal(await logIn(node, 'bob'), old.level < 3 ? 'closed' : 1));
     if (node === first)
       await retry(() => first.must('/user/device_quit', { uid: 'ann', device_flag: 0 }));
   }

@@ -5,7 +5,9 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
+import { clientApiOn } from '../e2e/support/client_api.mjs';
 import { Cluster } from '../e2e/support/cluster.mjs';
+import { readSocial, useSocial } from '../e2e/support/golden_social.mjs';
 import { keepStore, loadStore } from '../e2e/support/golden_stores.mjs';
 import { lastWords, readAll, revise, talk } from '../e2e/support/golden_talk.mjs';
 import { NodeProcess } from '../e2e/support/node_process.mjs';
@@ -14,13 +16,15 @@ const folder = process.argv[2];
 // Fails if the folder exists, because released data must not change.
 mkdirSync(folder);
 
+// Only a node with the client API stores mentions. `talk` sends plain texts.
+const mentionsOn = [clientApiOn, '--auth.strict-payloads=false'];
+
 const keep = (node, name) => keepStore(node, join(folder, name));
 
 async function fill(node) {
   const acks = await talk(node);
-  // Earlier releases cannot edit, delete or erase.
-  if (!/^jindou 0\.[12]\./.test(node.banner))
-    await revise(node);
+  await revise(node);
+  await useSocial(node, 'olga');
   return acks;
 }
 
@@ -37,7 +41,7 @@ function mendUnread({ chats, messages }) {
   }
 }
 
-const node = await NodeProcess.start('--cluster.groups=4');
+const node = await NodeProcess.start('--cluster.groups=4', ...mentionsOn);
 const answers = { stopped: await fill(node) };
 await node.stop();
 keep(node, 'stopped');
@@ -46,24 +50,27 @@ answers.killed = await lastWords(node);
 keep(node, 'killed');
 
 const read = {};
+const social = {};
 for (const name of ['stopped', 'killed']) {
   const copy = new NodeProcess();
   loadStore(join(folder, name), copy);
   await copy.run();
   read[name] = await readAll(copy);
   mendUnread(read[name]);
+  social[name] = await readSocial(copy, 'olga');
   await copy.discard();
 }
 
-const cluster = await Cluster.start('--cluster.groups=2');
+const cluster = await Cluster.start('--cluster.groups=2', ...mentionsOn);
 answers.cluster = await fill(cluster.node(1));
 read.cluster = await readAll(cluster.node(2));
+social.cluster = await readSocial(cluster.node(2), 'olga');
 for (const x of cluster.nodes) {
   await x.stop();
   keep(x, `member-${x.id}`);
 }
 await cluster.discard();
 
-const text = JSON.stringify({ answers, read }, undefined, 1);
+const text = JSON.stringify({ answers, read, social }, undefined, 1);
 writeFileSync(join(folder, 'read.json'), `${text.replace(/\n {4,}/g, ' ')}\n`);
 await node.discard();

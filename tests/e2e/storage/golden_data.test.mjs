@@ -9,6 +9,7 @@ import { fileURLToPath } from 'node:url';
 
 import { Client } from '../support/client5.mjs';
 import { Cluster } from '../support/cluster.mjs';
+import { readSocial } from '../support/golden_social.mjs';
 import { formatOf, loadStore } from '../support/golden_stores.mjs';
 import { readAll } from '../support/golden_talk.mjs';
 import { eventually, NodeProcess } from '../support/node_process.mjs';
@@ -22,7 +23,7 @@ function goldenOf(format) {
 }
 
 function describeSingleNode(format, name) {
-  const { golden, read } = goldenOf(format);
+  const { golden, read, social } = goldenOf(format);
   describe(`the data of a ${name} node of store format ${format}`, () => {
     let node;
 
@@ -36,6 +37,8 @@ function describeSingleNode(format, name) {
 
     test('is read as it was', async () => {
       assert.deepEqual(await readAll(node), read[name]);
+      if (social)
+        assert.deepEqual(await readSocial(node, 'olga'), social[name]);
     });
 
     test('gets the newest format at the start', async () => {
@@ -59,13 +62,13 @@ function describeSingleNode(format, name) {
   });
 }
 
-for (const format of [3, 6, 8])
+for (const format of [3, 6, 8, 9])
   for (const name of ['stopped', 'killed'])
     describeSingleNode(format, name);
 
-for (const [format, level] of [[6, 1], [8, 2]])
+for (const [format, level] of [[6, 1], [8, 2], [9, 3]])
   test(`a cluster keeps store format ${format} until it is finalized`, async (t) => {
-    const { golden, read } = goldenOf(format);
+    const { golden, read, social } = goldenOf(format);
     const cluster = await Cluster.plan(['--cluster.groups=2']);
     t.after(() => cluster.discard());
     for (const x of cluster.nodes)
@@ -79,6 +82,8 @@ for (const [format, level] of [[6, 1], [8, 2]])
     await ask(cluster.node(1), 'upgrade finalize');
     await eventually(() => formats().every((x) => x === newestFormat), 'the migration');
     assert.deepEqual(await readAll(cluster.node(2)), read.cluster);
+    if (social)
+      assert.deepEqual(await readSocial(cluster.node(2), 'olga'), social.cluster);
   });
 
 test('a member exits at a target level that it does not know', async (t) => {
