@@ -126,10 +126,14 @@ void host::flush(std::uint64_t wall, std::int64_t steady) {
   if (member_)
     member_->begin_flush({wall, steady});
   for (const auto& x : inbox_) {
-    if (auto why = admit(x, wall); why != errc::none)
+    if (x->deadline <= steady) {
+      ++replicas_->out().late;
+      refuse(*x, errc::unavailable);
+    } else if (auto why = admit(x, wall); why != errc::none) {
       refuse(*x, why);
-    else
+    } else {
       replicas_->out().proposals += x->ends.size();
+    }
   }
   inbox_.clear();
   if (member_)

@@ -121,6 +121,8 @@ struct host_output {
   std::vector<host_alarm> alarms;
   std::size_t proposals = 0; // The number of accepted commands.
   std::size_t refused = 0;
+  /// The number of proposals that have missed their write deadline.
+  std::size_t late = 0;
 
   /// Responds to a proposal with the error `why`. Use this for a proposal that
   /// fails before it is applied, because the applier responds only to applied

@@ -198,7 +198,7 @@ void raft_host_state::take_inputs() {
 
 void raft_host_state::flush() {
   host_->disk_space(options_.has_space());
-  host_->flush(options_.now(), has_peers() ? options_.steady() : 0);
+  host_->flush(options_.now(), options_.steady());
   dispatch();
 }
 
@@ -301,6 +301,8 @@ void raft_host_state::report(const host::output& out) {
     options_.metrics->add(counter::proposals, out.proposals);
   if (out.refused != 0)
     options_.metrics->add(counter::proposals_refused, out.refused);
+  if (out.late != 0)
+    options_.metrics->add(counter::proposals_late, out.late);
 }
 
 } // namespace jindou::cluster

@@ -164,16 +164,20 @@ step channel_state::open_conversations(distribution& x) {
 }
 
 /// Beside the records of other batches, if all together stay within one round
-/// of the log.
+/// of the log. A proposal has the earliest deadline of its batches, so a late
+/// HTTP call must not share one with SENDs or with fresh calls.
 step channel_state::build_records(distribution& x) {
+  constexpr std::int64_t deadline_spread_ms = 1'000;
   auto& self = *x.self;
   auto& to = self.proposal_;
+  const auto deadline = x.batch().deadline;
   if (to.block) {
     auto bytes = to.block->size();
     for (auto& item : x.batch().items)
       bytes += item.payload.size();
     if (bytes > limits::proposal_batch_bytes_max / 2
-        || to.ends.size() + x.size > limits::proposal_batch_entries_max)
+        || to.ends.size() + x.size > limits::proposal_batch_entries_max
+        || std::abs(to.deadline - deadline) > deadline_spread_ms)
       self.send_proposal();
   }
   if (!to.block) {
@@ -181,6 +185,7 @@ step channel_state::build_records(distribution& x) {
     to.request = ++self.last_request_;
     to.block = std::make_shared<byte_vector>();
   }
+  to.deadline = to.ends.empty() ? deadline : std::min(to.deadline, deadline);
   x.build(*self.services_, self.follower_.chan_no(), to.block);
   return step::next();
 }

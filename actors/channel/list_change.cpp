@@ -17,6 +17,7 @@ errc list_change::propose_part(group_id group, const propose_fun& send) {
   if (!part)
     return part.error();
   proposed_ += (*part)->ends.size();
+  (*part)->deadline = change().deadline;
   request_ = send(*std::move(part));
   return errc::none;
 }

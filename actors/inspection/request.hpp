@@ -1,6 +1,7 @@
 #pragma once
 
 #include "messages/basics/result.hpp"
+#include "messages/raft/write_deadline.hpp"
 
 #include <chrono>
 #include <cstddef>
@@ -73,6 +74,7 @@ struct request {
   /// The deadline of the command. After this time, the shell gets a timeout
   /// error, and a later response of the command is dropped.
   std::chrono::steady_clock::time_point deadline;
+  write_deadline writes_until = no_write_deadline;
   /// Runs a function after a delay, on the thread that runs the shell commands.
   /// Call `later` only from that thread.
   later_fun later;

@@ -24,7 +24,10 @@ waiting<void> run_call(shell_call call, shell_task task,
 } // namespace
 
 shell_call::shell_call(const node_parts& parts, request line)
-    : node_call(*parts.port, line.loop), of(parts), asked(std::move(line)) {
+    : node_call(*parts.port, line.loop, limits::request_deadline,
+                line.writes_until),
+      of(parts),
+      asked(std::move(line)) {
   tolerate_lag(shell_lag_max);
 }
 

@@ -8,11 +8,12 @@
 namespace jindou::actors {
 
 node_call::node_call(node_port& port, std::shared_ptr<loop_gate> loop,
-                     clock::duration timeout)
+                     clock::duration timeout, write_deadline writes_until)
     : port_(port),
       loop_(std::move(loop)),
       timeout_(timeout),
-      deadline_(clock::now() + timeout) {
+      deadline_(clock::now() + timeout),
+      writes_until_(writes_until) {
   // nop
 }
 
@@ -188,10 +189,12 @@ waiting<result<applied_list>>
 node_call::propose(data_owner owner,
                    const std::vector<command::any>& commands) {
   const auto replies = expect<applied_list>();
-  if (auto records = proposal_of(group_of(owner), commands))
+  if (auto records = proposal_of(group_of(owner), commands)) {
+    limit_write(**records);
     port_.propose(*std::move(records), replies.reply());
-  else
+  } else {
     replies.receiver()(records.error());
+  }
   return replies.one();
 }
 
@@ -211,6 +214,7 @@ waiting<result<applied_list>> node_call::propose_all(proposal_list all) {
       x->group = group_of(wave[i].owner);
       x->block = std::make_shared<byte_vector>(std::move(wave[i].block));
       x->ends = std::move(wave[i].ends);
+      limit_write(*x);
       port_.propose(std::move(x), replies.reply(i));
     }
     const auto outcomes = co_await replies.all();
@@ -240,6 +244,7 @@ node_call::submit_all(std::vector<submit_batch> all, traces_ptr traces) {
   const auto replies = expect<submit_outcome>(all.size());
   for (std::size_t i = 0; i < all.size(); ++i) {
     traces->read_over_http(all[i]);
+    limit_write(all[i]);
     auto answered
       = [to = replies.receiver(i), traces](channel_batch& x, errc e) {
           auto* back = std::get_if<submit_batch>(&x);

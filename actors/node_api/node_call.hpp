@@ -43,14 +43,17 @@ class node_call {
 public:
   using clock = std::chrono::steady_clock;
 
-  /// The first deadline is `timeout` from now.
+  /// The first deadline of a wait is `timeout` from now. No write of the call
+  /// enters a log after `writes_until`, which is never renewed. A later write
+  /// fails with `errc::unavailable` or `errc::unknown`.
   node_call(node_port& port, std::shared_ptr<loop_gate> loop,
-            clock::duration timeout = limits::request_deadline);
+            clock::duration timeout = limits::request_deadline,
+            write_deadline writes_until = no_write_deadline);
 
   /// Begins another call on the same loop. Its reads also see the writes that
   /// were acknowledged since this call began.
-  node_call next_call() const {
-    return {port_, loop_, timeout_};
+  node_call next_call(write_deadline writes_until = no_write_deadline) const {
+    return {port_, loop_, timeout_, writes_until};
   }
 
   // -- reading ----------------------------------------------------------------
@@ -130,6 +133,16 @@ public:
   /// submitted.
   waiting<result<applied_list>> propose_all(proposal_list all);
 
+  write_deadline writes_until() const {
+    return writes_until_;
+  }
+
+  /// Exempts the following writes from the write deadline. Use it only for a
+  /// step that completes a committed change and cannot undo a later call.
+  void lift_write_deadline() {
+    writes_until_ = no_write_deadline;
+  }
+
   /// Records that the call changes data of `owner` that actors cache.
   void note_change(data_owner owner);
 
@@ -147,6 +160,7 @@ public:
   waiting<result<answer_of<Event>>> ask_channel(Event event) {
     const auto replies = expect<answer_of<Event>>();
     event.answer = replies.reply();
+    limit_write(event);
     port_.deliver_channel(std::make_shared<channel_delivery>(
       channel_batch{std::move(event)}, 1, failure_to(replies)));
     return replies.one();
@@ -157,6 +171,7 @@ public:
   waiting<result<answer_of<Event>>> ask_user(std::string uid, Event event) {
     const auto replies = expect<answer_of<Event>>();
     event.answer = replies.reply();
+    limit_write(event);
     user_batch batch;
     batch.uid = std::move(uid);
     batch.events.emplace_back(std::move(event));
@@ -240,6 +255,12 @@ private:
       port_.ask_applier(std::make_shared<look_up>(look_up{std::move(query)}));
   }
 
+  template <class Event>
+  void limit_write(Event& x) const {
+    if constexpr (requires { x.deadline; })
+      x.deadline = writes_until_;
+  }
+
   /// Passes a failed delivery on as the answer; a good one answers otherwise.
   template <class T>
   static auto failure_to(const pending_replies<T>& replies) {
@@ -262,6 +283,7 @@ private:
   std::shared_ptr<loop_gate> loop_;
   clock::duration timeout_;
   clock::time_point deadline_;
+  write_deadline writes_until_;
   /// The argument of `tolerate_lag`.
   std::optional<clock::duration> lag_max_;
   bool stale_ = false;

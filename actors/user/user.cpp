@@ -296,7 +296,8 @@ void user_state::close_session(const user_delivery& from) {
 /// that `applied_batch` will name.
 result<std::uint64_t>
 user_state::propose_all(const std::vector<command::any>& commands,
-                        std::optional<data_owner> owner) {
+                        std::optional<data_owner> owner,
+                        write_deadline deadline) {
   auto group
     = services_->slots->group_of_owner(owner.value_or(data_owner::user(uid_)));
   auto x = proposal_of(group, commands);
@@ -304,6 +305,7 @@ user_state::propose_all(const std::vector<command::any>& commands,
     return x.error();
   (*x)->request = ++last_request_;
   (*x)->from = user_actor{self_};
+  (*x)->deadline = deadline;
   self_->send(services_->slots->groups[group].host, *std::move(x));
   return last_request_;
 }
@@ -311,7 +313,8 @@ user_state::propose_all(const std::vector<command::any>& commands,
 void user_state::write_token(const user_delivery_ptr& from,
                              const set_token& x) {
   auto request
-    = propose_all({command::device_put{uid_, x.device_flag, x.level, x.token}});
+    = propose_all({command::device_put{uid_, x.device_flag, x.level, x.token}},
+                  std::nullopt, x.deadline);
   if (!request)
     return x.answer->answer(request.error());
   tokens_[*request] = {from, &x, services_->steady_ms(), steady_ns()};

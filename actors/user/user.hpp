@@ -85,7 +85,9 @@ private:
   void write_token(const user_delivery_ptr& from, const set_token& x);
   void recv_acks(const user_delivery& from, const wire::recvack_frame* first);
   result<std::uint64_t> propose_all(const std::vector<command::any>& commands,
-                                    std::optional<data_owner> owner = {});
+                                    std::optional<data_owner> owner = {},
+                                    write_deadline deadline
+                                    = no_write_deadline);
   std::size_t admitted(std::string_view ip, std::size_t n);
   void subscribe(const user_delivery_ptr& from, const sub_request& x);
   void unsubscribe_all(const session_ptr& who);

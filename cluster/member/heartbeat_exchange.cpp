@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cstddef>
+#include <iterator>
 
 namespace jindou::cluster {
 
@@ -19,6 +20,11 @@ constexpr std::size_t unanswered_heartbeats_max = 1'024;
 
 /// A heartbeat that can be older than this says too little about a clock.
 constexpr std::int64_t clock_delay_ms_max = 5'000;
+
+/// The send times of heartbeats are kept with this precision, for longer than a
+/// proposal waits in its queue.
+constexpr std::int64_t milestone_interval_ms = 100;
+constexpr std::size_t milestones_max = 64;
 
 } // namespace
 
@@ -53,6 +59,30 @@ void heartbeat_exchange::send(heartbeat& x, std::int64_t now) {
   if (unanswered_.size() == unanswered_heartbeats_max)
     unanswered_.pop_front();
   unanswered_.emplace_back(x.number, now);
+  if (milestones_.empty()
+      || now >= milestones_.back().second + milestone_interval_ms)
+    milestones_.emplace_back(x.number, now);
+  if (milestones_.size() > milestones_max)
+    milestones_.pop_front();
+}
+
+forwarded_deadline heartbeat_exchange::forward(write_deadline deadline) const {
+  if (deadline == no_write_deadline)
+    return {};
+  // If no heartbeat has come yet, 1 is below all numbers that the peer knows.
+  return {std::max<std::uint64_t>(heard_, 1),
+          static_cast<std::uint32_t>(
+            std::clamp<std::int64_t>(deadline - heard_at_, 0, UINT32_MAX))};
+}
+
+bool heartbeat_exchange::has_passed(forwarded_deadline deadline,
+                                    std::int64_t now) const {
+  if (deadline.heartbeat == 0)
+    return false;
+  const auto after = std::ranges::partition_point(
+    milestones_, [&](auto x) { return x.first <= deadline.heartbeat; });
+  return after == milestones_.begin()
+         || std::prev(after)->second + deadline.ms <= now;
 }
 
 bool heartbeat_exchange::take(const heartbeat& x) {

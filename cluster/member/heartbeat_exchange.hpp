@@ -4,6 +4,7 @@
 #include "cluster/member/cluster_time.hpp"
 #include "cluster/member/peer_codec.hpp"
 #include "cluster/member/reads/read_lease.hpp"
+#include "messages/raft/write_deadline.hpp"
 
 #include <cstdint>
 #include <deque>
@@ -75,6 +76,13 @@ public:
     return heard_at_;
   }
 
+  /// Converts a write deadline of this node for the peer.
+  /// Shape: the peer's last heartbeat has been dated.
+  forwarded_deadline forward(write_deadline deadline) const;
+
+  /// True if a deadline that the peer has forwarded can have passed at `now`.
+  bool has_passed(forwarded_deadline deadline, std::int64_t now) const;
+
   /// True if the peer has confirmed a new heartbeat within the last half
   /// second.
   bool alive() const {
@@ -94,6 +102,8 @@ private:
   void note_round_trip(std::int64_t ms);
 
   std::deque<std::pair<std::uint64_t, std::int64_t>> unanswered_;
+  // The numbers and send times of some recent heartbeats, oldest first.
+  std::deque<std::pair<std::uint64_t, std::int64_t>> milestones_;
   std::uint64_t sent_ = 0, asked_ = 0, echoed_ = 0, heard_ = 0;
   std::uint64_t heard_wall_ = 0;
   std::int64_t echoed_at_ = long_ago, heard_at_ = long_ago;

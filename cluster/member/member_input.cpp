@@ -32,7 +32,8 @@ bool member::on_record(peer_node& from, const peer::record& x) {
   case raft_record::messages:
     return on_messages(from, x.body.span());
   case raft_record::proposals:
-    proposals_.receive(from.node, x.body);
+  case raft_record::timed_proposals:
+    proposals_.receive(from.node, x);
     return true;
   case raft_record::status:
     return on_status(from, x.body.span());

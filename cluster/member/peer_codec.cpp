@@ -146,6 +146,15 @@ bool decode(le_reader& in, group_message& x) {
          || (m.kind == what::append && take_entries(entries, x.group, m));
 }
 
+void encode(forwarded_deadline x, byte_vector& out) {
+  put_fields(out, std::tie(x.heartbeat, x.ms));
+}
+
+bool decode(le_reader& in, forwarded_deadline& x) {
+  take_fields(in, std::tie(x.heartbeat, x.ms));
+  return in.good();
+}
+
 void encode(group_id group, std::span<const byte_span> proposals,
             byte_vector& out) {
   append_le(out, group);

@@ -23,6 +23,9 @@ enum class raft_record : std::uint8_t {
   status = 4,
   chunk_request = 5,
   chunk_response = 6,
+  /// Like `proposals`, with a `forwarded_deadline` in front of each item. Only
+  /// for peers of feature level 4.
+  timed_proposals = 7,
 };
 
 /// An operator's choice of the leader of a group. If two nodes have different
@@ -108,8 +111,19 @@ struct group_proposals {
   std::vector<byte_span> records;
 };
 
+/// The write deadline of forwarded proposals, in a form that needs no common
+/// clock. The leader knows when it has sent a heartbeat, and the follower
+/// received it later. So a delay can only make the deadline earlier.
+struct forwarded_deadline {
+  /// The number of a heartbeat of the leader, or 0 if there is no deadline.
+  std::uint64_t heartbeat = 0;
+  /// The time from the arrival of that heartbeat to the deadline.
+  std::uint32_t ms = 0;
+};
+
 /// Each overload encodes one item and appends it to `out`.
 void encode(const heartbeat& x, byte_vector& out);
+void encode(forwarded_deadline x, byte_vector& out);
 void encode(group_id group, const raft::message& x, byte_vector& out);
 void encode(group_id group, std::span<const byte_span> proposals,
             byte_vector& out);
@@ -122,6 +136,9 @@ bool decode(byte_span bytes, heartbeat& x);
 /// entries are copied, because the entry cache of an idle group would otherwise
 /// keep whole network frames in memory.
 bool decode(le_reader& in, group_message& x);
+
+/// Decodes the next deadline. Returns false if the input is too short.
+bool decode(le_reader& in, forwarded_deadline& x);
 
 /// Decodes the next list of proposals. Returns false if a record is corrupt or
 /// was not numbered by node `from`. The decoded records point into the input

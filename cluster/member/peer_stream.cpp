@@ -37,8 +37,12 @@ void peer_stream::send(group_id group, const raft::message& x) {
          buffer_of(appends ? peer::lane::append : peer::lane::control));
 }
 
-void peer_stream::send(group_id group, std::span<const byte_span> proposals) {
-  encode(group, proposals, buffer_of(peer::lane::request));
+void peer_stream::send(group_id group, std::span<const byte_span> proposals,
+                       forwarded_deadline deadline) {
+  auto& out = buffer_of(peer::lane::request);
+  if (knows_deadlines())
+    encode(deadline, out);
+  encode(group, proposals, out);
 }
 
 void peer_stream::send(heartbeat& x) {
@@ -70,8 +74,9 @@ void peer_stream::close(peer::lane lane) {
     return;
   x.last_size = x.open.size();
   x.sent += x.open.size();
-  auto kind = lane == peer::lane::request ? raft_record::proposals
-                                          : raft_record::messages;
+  auto kind = lane != peer::lane::request ? raft_record::messages
+              : knows_deadlines()         ? raft_record::timed_proposals
+                                          : raft_record::proposals;
   records_.push_back({static_cast<std::uint8_t>(kind), lane,
                       shared_bytes{std::exchange(x.open, {})}});
 }

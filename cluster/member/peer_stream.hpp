@@ -38,7 +38,10 @@ public:
   bool open(peer::lane lane) const;
 
   void send(group_id group, const raft::message& x);
-  void send(group_id group, std::span<const byte_span> proposals);
+
+  /// A leader of an earlier release does not get the deadline.
+  void send(group_id group, std::span<const byte_span> proposals,
+            forwarded_deadline deadline = {});
 
   /// Adds a complete record to the batch, after the control messages so far.
   void send(raft_record kind, peer::lane lane, byte_vector body);
@@ -73,6 +76,10 @@ private:
 
   of_lane& at(peer::lane lane) {
     return lanes_[static_cast<std::size_t>(lane)];
+  }
+
+  bool knows_deadlines() const {
+    return link_.level >= fourth_feature_level;
   }
 
   byte_vector& buffer_of(peer::lane lane);

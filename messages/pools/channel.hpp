@@ -10,6 +10,7 @@
 #include "messages/pools/history.hpp"
 #include "messages/pools/session.hpp"
 #include "messages/pools/views.hpp"
+#include "messages/raft/write_deadline.hpp"
 
 #include <cstdint>
 #include <memory>
@@ -79,6 +80,7 @@ struct submit_batch {
   /// If true, that check leaves out the rate limit, so it takes nothing from
   /// the SENDs of the channel.
   bool is_free = false;
+  write_deadline deadline = no_write_deadline;
 };
 
 /// Commands that change the channel's record or lists, proposed in this order
@@ -89,6 +91,8 @@ struct channel_order {
   event_type event = event_type::channel_update;
   command::sequence commands;
   reply_ptr<std::vector<command::applied>> answer;
+  /// Applies to `commands`, and not to the conversations that follow from them.
+  write_deadline deadline = no_write_deadline;
 };
 
 /// Asks for history (event Sync).

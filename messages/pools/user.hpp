@@ -5,6 +5,7 @@
 #include "messages/pools/delivery.hpp"
 #include "messages/pools/event.hpp"
 #include "messages/pools/session.hpp"
+#include "messages/raft/write_deadline.hpp"
 #include "messages/wire/frame.hpp"
 
 #include <array>
@@ -45,6 +46,7 @@ struct set_token {
   std::string token;
   /// A value says that the record is written.
   reply_ptr<void> answer;
+  write_deadline deadline = no_write_deadline;
 };
 
 /// Ends the sessions that are there, whether or not a device record belongs to

@@ -4,6 +4,7 @@
 #include "messages/log/command_parts.hpp"
 #include "messages/log/store.hpp"
 #include "messages/raft/raft.hpp"
+#include "messages/raft/write_deadline.hpp"
 
 #include <caf/fwd.hpp>
 #include <caf/replies_to.hpp>
@@ -38,6 +39,8 @@ struct propose {
   proposer_actor from;
   mutable_block block;
   std::vector<std::uint32_t> ends;
+  /// No record enters a log after this time.
+  write_deadline deadline = no_write_deadline;
 };
 using propose_ptr = std::shared_ptr<propose>;
 

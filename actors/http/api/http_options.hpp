@@ -82,6 +82,7 @@ struct console_command {
   std::string secret;
   std::string who;
   std::string line;
+  write_deadline writes_until = no_write_deadline;
 };
 
 enum class console_role : unsigned char { none, look, operate };

@@ -158,7 +158,8 @@ private:
 
   waiting<http_answer> run(http_handler handler, const http_request& request,
                            std::string caller) {
-    node_call node{*options_.port, request.gate, options_.times.request};
+    node_call node{*options_.port, request.gate, options_.times.request,
+                   request.writes_until};
     http_call call{std::move(node), request, options_, demo_,
                    synced_,         epoch_,  marks_};
     auto named = !caller.empty() && caller != named_tokens::of_file;

@@ -6,6 +6,7 @@
 #include "actors/net/tls_stream.hpp"
 #include "actors/steady_ms.hpp"
 #include "messages/metrics/counter.hpp"
+#include "messages/raft/cache_validity.hpp"
 
 #include <boost/asio/redirect_error.hpp>
 #include <boost/asio/use_awaitable.hpp>
@@ -120,6 +121,7 @@ waiting<bool> http_connection::shake_hands() {
   }
   watch(std::chrono::milliseconds{
     whole_ms(options.config->gateway.tls_handshake_time)});
+  arrived_ms_ = boot_clock_ms(); // No request precedes the handshake.
   const auto early = bytes_in(buffer_);
   tls_ = std::make_unique<tls_stream>(options.certificate(),
                                       socket_.native_handle(),

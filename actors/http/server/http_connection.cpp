@@ -6,6 +6,7 @@
 #include "actors/net/parser_input.hpp"
 #include "actors/net/tls_stream.hpp"
 #include "actors/request_start.hpp"
+#include "messages/raft/cache_validity.hpp"
 
 #include <boost/asio/redirect_error.hpp>
 #include <boost/asio/use_awaitable.hpp>
@@ -58,12 +59,13 @@ unsigned status_of(boost::system::error_code why) {
 } // namespace
 
 http_connection::http_connection(asio::ip::tcp::socket socket, http_port port,
-                                 http_shared& shared)
+                                 http_shared& shared, std::int64_t arrived_ms)
     : socket_(std::move(socket)),
       watchdog_(socket_.get_executor()),
       port_(port),
       shared_(shared),
-      buffer_(buffer_bytes_max) {
+      buffer_(buffer_bytes_max),
+      arrived_ms_(arrived_ms) {
   error_code closed;
   peer_ = socket_.remote_endpoint(closed).address();
   ++shared_.connections;
@@ -120,9 +122,11 @@ http_connection::wait_for_request(std::chrono::milliseconds limit) {
     buffer_.consume(empty_lines(text_of(buffer_)));
     if (buffer_.size() > 0 && text_of(buffer_) != "\r")
       co_return true;
+    const auto since = boot_clock_ms();
     co_await socket_.async_wait(asio::ip::tcp::socket::wait_read, into(ec));
     if (ec)
       co_return false;
+    arrived_ms_ = shared_.arrivals.arrival(arrived_ms_, since);
     ec = co_await read_some(read_bytes);
     if (ec)
       co_return false;
@@ -170,7 +174,10 @@ waiting<bool> http_connection::respond(http_request asked, admission what) {
     if (what.open && !is_small_body())
       co_return co_await write_status(413);
     auto gated = port_ != http_port::monitor && !what.open;
+    const auto began = shared_.arrivals.running_time(boot_clock_ms());
     auto ec = co_await read_body(gated);
+    // A slow upload does not count toward the deadline, but a stall does.
+    arrived_ms_ += shared_.arrivals.running_time(boot_clock_ms()) - began;
     if (ec == asio::error::no_memory)
       co_return co_await write(reject_for_memory(), false);
     if (ec)
@@ -178,6 +185,7 @@ waiting<bool> http_connection::respond(http_request asked, admission what) {
     unwatch();
     receiving_ = false;
     asked.body = parser_->get().body();
+    asked.writes_until = write_deadline_of(arrived_ms_, asked.body.size());
     what.answer = co_await what.handler(asked);
     if (gated && !can_keep(what.answer))
       what.answer = reject_for_memory();
@@ -185,7 +193,18 @@ waiting<bool> http_connection::respond(http_request asked, admission what) {
   // An unread body would be taken for the next request.
   auto keep = parser_->keep_alive() && parser_->is_done()
               && (!what.from_browser || keep_for_browser());
+  date_next_request();
   co_return co_await write(std::move(what.answer), keep);
+}
+
+/// A busy connection may never wait long enough for `arrival_clock` to date its
+/// requests. A pipelined request keeps the time of the one before it.
+void http_connection::date_next_request() {
+  const auto now = boot_clock_ms();
+  error_code closed;
+  if (now - arrived_ms_ > arrival_clock::period_ms && buffer_.size() == 0
+      && socket_.available(closed) == 0)
+    arrived_ms_ = now;
 }
 
 /// Looks at the whole header before it is parsed: the parser joins folded
@@ -266,9 +285,15 @@ http_request http_connection::request() const {
   if (head.method() == wire_http::verb::head)
     method = "GET";
   auto [path, query] = split_target(head.target());
-  return {
-    port_,         method, path,         query,
-    head["token"], {},     shared_.gate, head[wire_http::field::user_agent]};
+  return {.port = port_,
+          .method = method,
+          .path = path,
+          .query = query,
+          .token = head["token"],
+          .body = {},
+          .gate = shared_.gate,
+          .user_agent = head[wire_http::field::user_agent],
+          .writes_until = write_deadline_of(arrived_ms_, 0)};
 }
 
 /// Of a body in chunks the parser sees to the bound.

@@ -26,8 +26,9 @@ namespace jindou::actors::http {
 /// HTTP thread, kept alive by whatever it waits for.
 class http_connection : public std::enable_shared_from_this<http_connection> {
 public:
+  /// No data has arrived before `arrived_ms`. See `arrival_clock`.
   http_connection(boost::asio::ip::tcp::socket socket, http_port port,
-                  http_shared& shared);
+                  http_shared& shared, std::int64_t arrived_ms);
   ~http_connection();
 
   http_connection(const http_connection&) = delete;
@@ -72,6 +73,7 @@ private:
   /// has more than `enough` bytes, and another call continues it.
   waiting<error_code> read_body(bool gated, std::size_t enough = SIZE_MAX);
   waiting<error_code> read_some(std::size_t bytes_max);
+  void date_next_request();
   error_code parse_buffer();
   http_request request() const;
   std::shared_ptr<const browser_request> browser_part() const;
@@ -110,6 +112,8 @@ private:
   http_port port_;
   http_shared& shared_;
   boost::beast::flat_buffer buffer_;
+  /// The current request, or the next one, has not arrived before this time.
+  std::int64_t arrived_ms_;
   /// The address of the peer, or of the client that its PROXY header has named.
   boost::asio::ip::address peer_;
   std::unique_ptr<tls_stream> tls_;

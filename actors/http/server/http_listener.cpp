@@ -3,10 +3,12 @@
 #include "actors/http/server/http_connection.hpp"
 #include "actors/log.hpp"
 #include "actors/net/loop_gate.hpp"
+#include "messages/raft/cache_validity.hpp"
 
 #include <boost/asio/co_spawn.hpp>
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/ip/tcp.hpp>
+#include <boost/asio/post.hpp>
 #include <boost/asio/redirect_error.hpp>
 #include <boost/asio/use_awaitable.hpp>
 
@@ -39,10 +41,11 @@ void report(const std::exception_ptr& thrown) {
 class http_listener::loop {
 public:
   loop(const server_options& options, std::unique_ptr<http_service> service)
-      : api_(io_), monitor_(io_), tick_(io_) {
+      : api_(io_), monitor_(io_), tick_(io_), arrival_timer_(io_) {
     shared_.options = options;
     shared_.service = std::move(service);
     shared_.gate = std::make_shared<loop_gate>(io_);
+    shared_.arrivals = arrival_clock{boot_clock_ms()};
   }
 
   ~loop() {
@@ -73,6 +76,7 @@ public:
     launch(accept(api_, shared_.options.for_clients ? http_port::client
                                                     : http_port::api));
     launch(accept(monitor_, http_port::monitor));
+    tick_arrivals();
     thread_ = std::thread{[this] { io_.run(); }};
   }
 
@@ -111,6 +115,10 @@ private:
       at.bind(where, ec);
     if (!ec)
       at.listen(asio::socket_base::max_listen_connections, ec);
+    if (!ec)
+      at.non_blocking(true, ec);
+    if (!ec) // Otherwise `accept` would block after an aborted connection.
+      at.set_option(tcp::acceptor::enable_connection_aborted{true}, ec);
     if (ec)
       return "cannot listen on " + address + ":" + std::to_string(port) + ": "
              + ec.message();
@@ -122,19 +130,44 @@ private:
     asio::co_spawn(io_, std::move(x), report);
   }
 
+  void tick_arrivals() {
+    shared_.arrivals.tick(boot_clock_ms());
+    arrival_timer_.expires_after(
+      std::chrono::milliseconds{arrival_clock::period_ms});
+    arrival_timer_.async_wait([this](boost::system::error_code ec) {
+      if (!ec)
+        tick_arrivals();
+    });
+  }
+
+  /// A request also waits in the queue of connections that are not accepted.
+  /// The queue is at most `max_listen_connections` long. After that many
+  /// connections, or an empty queue, all further ones are younger than `mark`.
   asio::awaitable<void> accept(tcp::acceptor& at, http_port port) {
-    while (at.is_open()) {
+    auto arrived = boot_clock_ms();
+    auto mark = arrived;
+    for (int count = 0; at.is_open();) {
       boost::system::error_code ec;
-      auto socket = co_await at.async_accept(
-        asio::redirect_error(asio::use_awaitable, ec));
-      if (ec == asio::error::operation_aborted)
-        break;
-      if (ec)
+      const auto now = boot_clock_ms();
+      auto socket = at.accept(ec);
+      if (ec == asio::error::would_block) {
+        co_await at.async_wait(tcp::acceptor::wait_read,
+                               asio::redirect_error(asio::use_awaitable, ec));
+        arrived = mark = shared_.arrivals.arrival(now, now);
+        count = 0;
+      } else if (ec) {
         co_await pause(); // most likely out of file descriptors
-      else if (port == http_port::client || has_place(port))
-        serve(std::move(socket), port);
-      else
-        shared_.note_full_port(socket.remote_endpoint(ec).address());
+      } else {
+        if (port == http_port::client || has_place(port))
+          serve(std::move(socket), port, arrived);
+        else
+          shared_.note_full_port(socket.remote_endpoint(ec).address());
+        if (++count > asio::socket_base::max_listen_connections) {
+          arrived = std::exchange(mark, now);
+          count = 0;
+        }
+        co_await asio::post(io_, asio::use_awaitable);
+      }
     }
   }
 
@@ -168,11 +201,11 @@ private:
     return count < most || oldest;
   }
 
-  void serve(tcp::socket socket, http_port port) {
+  void serve(tcp::socket socket, http_port port, std::int64_t arrived_ms) {
     boost::system::error_code ec;
     socket.set_option(tcp::no_delay{true}, ec);
-    auto connection
-      = std::make_shared<http_connection>(std::move(socket), port, shared_);
+    auto connection = std::make_shared<http_connection>(std::move(socket), port,
+                                                        shared_, arrived_ms);
     if (port == http_port::client && !connection->enter_client_port())
       return;
     if (open_.size() >= 2 * shared_.connections)
@@ -214,6 +247,7 @@ private:
   tcp::acceptor api_;
   tcp::acceptor monitor_;
   asio::steady_timer tick_;
+  asio::steady_timer arrival_timer_;
   std::thread thread_;
 };
 

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "actors/net/loop_gate.hpp"
+#include "messages/raft/write_deadline.hpp"
 
 #include <cstdint>
 #include <functional>
@@ -51,6 +52,8 @@ struct http_request {
   client_headers client = {};
   /// The value of the `Accept` header.
   std::string_view accept = {};
+  /// Counts from the arrival of the request at this machine.
+  write_deadline writes_until = no_write_deadline;
 };
 
 /// The response to an HTTP request.

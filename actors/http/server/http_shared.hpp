@@ -1,5 +1,6 @@
 #pragma once
 
+#include "actors/http/server/arrival_clock.hpp"
 #include "actors/http/server/connection_places.hpp"
 #include "actors/http/server/http_listener.hpp"
 #include "actors/http/server/http_service.hpp"
@@ -26,6 +27,7 @@ struct http_shared {
   std::unique_ptr<http_service> service;
   address_list proxies;
   std::shared_ptr<loop_gate> gate;
+  arrival_clock arrivals;
   std::size_t connections = 0;
   /// The connections that are kept open for the web console.
   std::size_t browser_connections = 0;

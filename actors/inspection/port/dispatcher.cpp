@@ -199,6 +199,7 @@ void dispatcher::run(const question& x, role as, const request_timing& now,
   asked->relayed = x.relayed;
   asked->who = caller_for_log(x.who);
   asked->deadline = now.deadline;
+  asked->writes_until = now.writes_until;
   asked->later = now.later;
   asked->loop = now.loop;
   if (operates)

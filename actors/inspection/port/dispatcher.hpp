@@ -4,6 +4,7 @@
 #include "actors/inspection/shell_command.hpp"
 #include "actors/recording/admin_action.hpp"
 #include "messages/basics/reply.hpp"
+#include "messages/raft/write_deadline.hpp"
 
 #include <atomic>
 #include <chrono>
@@ -26,6 +27,7 @@ struct request_timing {
   std::chrono::steady_clock::time_point deadline;
   later_fun later;
   std::shared_ptr<loop_gate> loop;
+  write_deadline writes_until = no_write_deadline;
 };
 
 /// Handles the requests of shells. It checks the secret and the command line,

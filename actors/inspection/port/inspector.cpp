@@ -1,5 +1,7 @@
 #include "actors/inspection/port/inspector.hpp"
 
+#include "messages/raft/cache_validity.hpp"
+
 #include <caf/send.hpp>
 
 #include <utility>
@@ -14,11 +16,11 @@ task_ptr task(std::function<void()> what) {
 
 } // namespace
 
-void command_runner::ask(std::string text,
-                         reply_ptr<std::string> answer) const {
-  const request_timing now{std::chrono::steady_clock::now()
-                             + inspector_state::answer_time,
-                           std::bind_front(&loop_gate::post_after, loop), loop};
+void command_runner::ask(std::string text, reply_ptr<std::string> answer,
+                         write_deadline writes_until) const {
+  const request_timing now{
+    std::chrono::steady_clock::now() + inspector_state::answer_time,
+    std::bind_front(&loop_gate::post_after, loop), loop, writes_until};
   loop->post([of = commands, now, line = std::move(text),
               to = std::move(answer)] { of->ask(line, now, to); });
 }
@@ -53,7 +55,7 @@ inspector_state::promise inspector_state::on_question(const command_runner& of,
                          answer(number, said);
                        }));
       });
-  of.ask(text, back);
+  of.ask(text, back, write_deadline_of(boot_clock_ms(), 0));
   return res;
 }
 

@@ -39,7 +39,8 @@ struct command_runner {
   std::shared_ptr<loop_gate> loop;
 
   /// Any thread may call this function. It applies no timeout.
-  void ask(std::string text, reply_ptr<std::string> answer) const;
+  void ask(std::string text, reply_ptr<std::string> answer,
+           write_deadline writes_until) const;
 };
 
 class inspector_state;

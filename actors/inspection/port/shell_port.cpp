@@ -85,8 +85,9 @@ shell_port::shell_port(std::unique_ptr<inner> x) : inner_(std::move(x)) {
   // nop
 }
 
-void shell_port::ask(const question& x, reply_ptr<std::string> answer) const {
-  inner_->runner.ask(encode(x), std::move(answer));
+void shell_port::ask(const question& x, reply_ptr<std::string> answer,
+                     write_deadline writes_until) const {
+  inner_->runner.ask(encode(x), std::move(answer), writes_until);
 }
 
 void shell_port::run(std::function<void()> what) const {

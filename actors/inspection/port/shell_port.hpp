@@ -55,7 +55,8 @@ public:
 
   /// Handles a request as if a shell had sent it. Any thread may call this. The
   /// reply always comes asynchronously.
-  void ask(const question& x, reply_ptr<std::string> answer) const;
+  void ask(const question& x, reply_ptr<std::string> answer,
+           write_deadline writes_until = no_write_deadline) const;
 
   /// Runs `what` later, on the thread that runs the shell commands. Any thread
   /// may call this.

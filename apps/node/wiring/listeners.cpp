@@ -129,7 +129,7 @@ actors::http::console_parts node::impl::console_parts_of() {
                  reply_ptr<std::string> answer) {
     shells_->ask(
       {.secret = command.secret, .who = command.who, .line = command.line},
-      std::move(answer));
+      std::move(answer), command.writes_until);
   };
   std::error_code unreadable;
   if (x.why_off.empty()

@@ -61,9 +61,21 @@ void proposal_line::number(propose& what, std::uint64_t first,
 std::shared_ptr<const propose> proposal_line::expire(std::int64_t now) {
   if (!awaited() || items_[expired_].deadline > now)
     return nullptr;
-  auto& x = items_[expired_++];
+  return replace_with_noops(items_[expired_++]);
+}
+
+std::shared_ptr<const propose> proposal_line::withdraw_late(std::int64_t now) {
+  if (!has_unsent())
+    return nullptr;
+  auto& x = items_[first_unsent()];
+  return x.what->deadline <= now ? replace_with_noops(x) : nullptr;
+}
+
+/// Returns the proposal that was replaced. Nobody waits for the no-ops.
+std::shared_ptr<const propose> proposal_line::replace_with_noops(item& x) {
   auto noops = std::make_shared<propose>();
   noops->group = x.what->group;
+  noops->request = own_request;
   noops->ends.resize(x.what->ends.size());
   std::uint32_t size = 0;
   for (auto& end : noops->ends)
@@ -83,24 +95,34 @@ void proposal_line::aim(route to) {
   stalled_ = 0;
 }
 
-void proposal_line::peek(std::size_t entries_max, std::size_t bytes_max,
-                         std::vector<byte_span>& out) const {
+/// Returns the place in `items_` of the proposal with the next unsent record.
+std::size_t proposal_line::first_unsent() const {
+  auto x = std::partition_point(items_.begin(), items_.end(), [&](auto& y) {
+    return y.first + y.what->ends.size() <= sent_ + 1;
+  });
+  return static_cast<std::size_t>(x - items_.begin());
+}
+
+write_deadline proposal_line::peek(std::size_t entries_max,
+                                   std::size_t bytes_max,
+                                   std::vector<byte_span>& out) const {
   JINDOU_MUTANT_POINT("resend-first-only",
                       entries_max = sent_ < furthest_ ? 1 : entries_max);
   out.clear();
   auto next = sent_ + 1;
-  auto x = std::partition_point(items_.begin(), items_.end(), [&](auto& y) {
-    return y.first + y.what->ends.size() <= next;
-  });
-  for (std::size_t bytes = 0; x != items_.end();) {
+  auto x = items_.begin() + first_unsent();
+  auto deadline = x == items_.end() ? no_write_deadline : x->what->deadline;
+  for (std::size_t bytes = 0;
+       x != items_.end() && x->what->deadline == deadline;) {
     auto rec = record_at(*x->what, next - x->first);
     bytes += rec.size();
     if (!out.empty() && (out.size() >= entries_max || bytes > bytes_max))
-      return;
+      break;
     out.emplace_back(rec);
     if (++next == x->first + x->what->ends.size())
       ++x;
   }
+  return deadline;
 }
 
 void proposal_line::sent(std::size_t count) {

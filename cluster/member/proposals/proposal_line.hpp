@@ -51,14 +51,20 @@ public:
   /// numbers, so a record that has not reached a log yet is never applied.
   std::shared_ptr<const propose> expire(std::int64_t now);
 
+  /// Withdraws the next unsent proposal if its write deadline has passed, and
+  /// returns it, or returns null. Its records become no-ops, as in `expire`,
+  /// but the queue goes on accepting proposals.
+  std::shared_ptr<const propose> withdraw_late(std::int64_t now);
+
   /// Sets the leader and the connection to which proposals are sent. If either
   /// has changed, all uncommitted records are sent again.
   void aim(route to);
 
   /// Fills `out` with the next unsent records. The first record is always
-  /// included, and further ones as far as the limits allow.
-  void peek(std::size_t entries_max, std::size_t bytes_max,
-            std::vector<byte_span>& out) const;
+  /// included, and further ones as far as the limits allow. They all have the
+  /// same write deadline, which is returned.
+  write_deadline peek(std::size_t entries_max, std::size_t bytes_max,
+                      std::vector<byte_span>& out) const;
 
   /// Records that the first `count` records from `peek` were sent.
   void sent(std::size_t count);
@@ -125,6 +131,8 @@ private:
     std::int64_t deadline = 0;
   };
 
+  std::size_t first_unsent() const;
+  std::shared_ptr<const propose> replace_with_noops(item& x);
   void number(propose& what, std::uint64_t first, record::kind kind) const;
 
   std::deque<item> items_;

@@ -153,22 +153,25 @@ void proposal_router::committed(apply_order& request) {
 
 // -- forwarding and appending -------------------------------------------------
 
-void proposal_router::route() {
-  for (const auto& [node, body] : received_) {
-    auto* from = roster_.peer_of(node);
-    if (from == nullptr || !roster_.admits(*from))
-      continue;
-    for (le_reader in{body.span()}; in.left() > 0;) {
-      if (!decode(in, from->node, scratch_)) {
-        roster_.blame(*from);
-        break;
-      }
-      // Records that cannot be appended are dropped. Their sender sees this in
-      // the heartbeats and sends them again.
-      if (auto to = roster_.replicas.find(scratch_.group); to != nullptr)
-        append(*to, scratch_.records);
-    }
+/// Records that cannot be appended are dropped. Their sender sees this in the
+/// heartbeats. It sends them again, or no-ops if their deadline has passed.
+void proposal_router::append_received(peer_node& from, const peer::record& x) {
+  const auto timed = raft_record{x.kind} == raft_record::timed_proposals;
+  for (le_reader in{x.body.span()}; in.left() > 0;) {
+    forwarded_deadline deadline;
+    if ((timed && !decode(in, deadline)) || !decode(in, from.node, scratch_))
+      return roster_.blame(from);
+    if (auto to = roster_.replicas.find(scratch_.group);
+        to != nullptr
+        && !from.heartbeats.has_passed(deadline, roster_.now.steady))
+      append(*to, scratch_.records);
   }
+}
+
+void proposal_router::route() {
+  for (const auto& [node, x] : received_)
+    if (auto* from = roster_.peer_of(node); from && roster_.admits(*from))
+      append_received(*from, x);
   received_.clear();
   if (entries_ == 0)
     return;
@@ -193,13 +196,25 @@ void proposal_router::route(hosted_replica& x) {
           ? !leader->stream.open(peer::lane::request)
           : x.core.admits(x.core.term(), 0) != raft::refused::no)
       return;
-    line.peek(max.round_entries_max, max.round_bytes_max, scratch_.records);
+    withdraw_late(groups_[x.group()]);
+    auto deadline
+      = line.peek(max.round_entries_max, max.round_bytes_max, scratch_.records);
     auto count = scratch_.records.size();
     if (leader != nullptr)
-      leader->stream.send(x.group(), scratch_.records);
+      leader->stream.send(x.group(), scratch_.records,
+                          leader->heartbeats.forward(deadline));
     else if (!append(x, scratch_.records))
       return;
     line.sent(count);
+  }
+}
+
+/// The result is `unknown`, because an earlier leader may have the records.
+void proposal_router::withdraw_late(of_group& x) {
+  if (auto late = x.line.withdraw_late(roster_.now.steady)) {
+    roster_.replicas.out().fail(late->from, late->request, errc::unknown);
+    ++roster_.replicas.out().late;
+    count(x);
   }
 }
 

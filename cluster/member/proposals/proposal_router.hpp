@@ -29,8 +29,8 @@ public:
   errc add(const propose_ptr& what);
 
   /// Stores proposals received from a peer until the next call of `route`.
-  void receive(node_id from, shared_bytes body) {
-    received_.emplace_back(from, std::move(body));
+  void receive(node_id from, const peer::record& x) {
+    received_.emplace_back(from, x);
   }
 
   /// Reads from the leader's last heartbeat which of this node's proposals for
@@ -90,7 +90,9 @@ private:
     std::size_t entries = 0, bytes = 0;
   };
 
+  void append_received(peer_node& from, const peer::record& x);
   void route(hosted_replica& x);
+  void withdraw_late(of_group& x);
   bool append(hosted_replica& to, std::vector<byte_span>& records);
   proposal_marks& appended(const hosted_replica& x);
   void count(of_group& x);
@@ -100,7 +102,7 @@ private:
   roster& roster_;
   id_follower other_ids_;
   std::vector<of_group> groups_;
-  std::vector<std::pair<node_id, shared_bytes>> received_;
+  std::vector<std::pair<node_id, peer::record>> received_;
   group_proposals scratch_; // A temporary buffer, reused to avoid allocations.
   // A temporary buffer for record offsets, reused to avoid allocations.
   std::vector<std::uint32_t> ends_;

@@ -229,6 +229,12 @@ bool member_world::turn(node_id id) {
 
 void member_world::deliver(node_id from, peer::batch what) {
   auto to = std::exchange(what.node, from);
+  if (nodes_[from].requests_stall) {
+    auto is_request = [](auto& x) { return x.lane == peer::lane::request; };
+    auto& held = delayed_.emplace_back(to, what).second;
+    std::erase_if(held.records, std::not_fn(is_request));
+    std::erase_if(what.records, is_request);
+  }
   if (nodes_[from].far || nodes_[to].far)
     delayed_.emplace_back(to, std::move(what));
   else if (auto& host = nodes_[to].host)
@@ -363,7 +369,9 @@ void member_world::run(std::int64_t ms) {
   for (auto end = now_ + ms; now_ < end; settle()) {
     now_ += 50;
     for (const auto& [to, batch] : std::exchange(delayed_, {}))
-      if (auto& host = nodes_[to].host)
+      if (nodes_[batch.node].requests_stall)
+        delayed_.emplace_back(to, batch);
+      else if (auto& host = nodes_[to].host)
         host->receive(batch);
     for (auto& [id, x] : nodes_)
       if (x.host)
@@ -373,9 +381,11 @@ void member_world::run(std::int64_t ms) {
 
 member_world::outcome
 member_world::propose(node_id at, group_id group,
-                      const std::vector<std::string>& bodies,
-                      command::op code) {
-  nodes_[at].host->enqueue(proposal(group, requests_.size(), bodies, code));
+                      const std::vector<std::string>& bodies, command::op code,
+                      write_deadline deadline) {
+  auto what = proposal(group, requests_.size(), bodies, code);
+  what->deadline = deadline;
+  nodes_[at].host->enqueue(std::move(what));
   return requests_.emplace_back(open_outcome());
 }
 

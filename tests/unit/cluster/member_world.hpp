@@ -39,6 +39,8 @@ struct model_member {
   bool unreadable = false;
   /// Delays the batches from and to this node until the next tick.
   bool far = false;
+  /// While true, the proposals that this node forwards stay in transit.
+  bool requests_stall = false;
   std::string data_uuid;
   /// The highest feature level of the node's program. It only changes the
   /// handshake.
@@ -115,11 +117,16 @@ public:
   void settle();
   void run(std::int64_t ms);
 
+  std::int64_t now() const {
+    return now_;
+  }
+
   /// The next four functions only submit a request. Call `settle` or `run` to
   /// process it.
   outcome propose(node_id at, group_id group,
                   const std::vector<std::string>& bodies,
-                  command::op code = command::op::append_message);
+                  command::op code = command::op::append_message,
+                  write_deadline deadline = no_write_deadline);
   outcome await(node_id at, std::vector<group_id> groups, bool until_visible);
   outcome transfer(node_id at, group_id group, node_id to);
   outcome hand_over(node_id at);

@@ -73,13 +73,14 @@ public:
 
 private:
   http_call call_for(const http_request& x) {
-    return {node_call{*options_.port, x.gate, options_.times.request},
-            x,
-            options_,
-            no_files_,
-            synced_,
-            epoch_,
-            marks_};
+    return {
+      node_call{*options_.port, x.gate, options_.times.request, x.writes_until},
+      x,
+      options_,
+      no_files_,
+      synced_,
+      epoch_,
+      marks_};
   }
 
   rate user_rate() const {

@@ -286,6 +286,7 @@ private:
     json_fields body{x.body};
     console_command res;
     res.secret = caller->secret;
+    res.writes_until = x.writes_until;
     res.who = console_caller(*x.browser, caller->name);
     res.line = body.text("line", console_line_bytes_max);
     const auto confirmed = body.json("confirm", x.body.size()) == "true";

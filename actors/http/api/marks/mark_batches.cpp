@@ -19,7 +19,8 @@ constexpr std::size_t rounds_max = 4;
 
 } // namespace
 
-void mark_batches::add(group_id group, command::marks_put x, callback done) {
+void mark_batches::add(group_id group, command::marks_put x, callback done,
+                       write_deadline deadline) {
   auto*& to = open_[group];
   if (to == nullptr
       || to->marks.size() + x.size() > command::marks_put::marks_max)
@@ -29,6 +30,7 @@ void mark_batches::add(group_id group, command::marks_put x, callback done) {
   std::ranges::move(x.conversations,
                     std::back_inserter(to->marks.conversations));
   to->callbacks.push_back(std::move(done));
+  to->deadline = std::min(to->deadline, deadline);
 }
 
 mark_batches::round mark_batches::take() {

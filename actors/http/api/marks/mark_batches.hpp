@@ -2,6 +2,7 @@
 
 #include "messages/basics/result.hpp"
 #include "messages/marks/marks_put.hpp"
+#include "messages/raft/write_deadline.hpp"
 
 #include <chrono>
 #include <cstddef>
@@ -28,6 +29,8 @@ public:
     group_id group = 0;
     command::marks_put marks = {};
     std::vector<callback> callbacks = {};
+    /// The earliest deadline of the calls.
+    write_deadline deadline = no_write_deadline;
   };
 
   /// The entries to propose together, and the time until the next round.
@@ -41,7 +44,8 @@ public:
   }
 
   /// Shape: `x` is within the limits of one command.
-  void add(group_id group, command::marks_put x, callback done);
+  void add(group_id group, command::marks_put x, callback done,
+           write_deadline deadline = no_write_deadline);
 
   /// Returns the oldest entries. The round is empty if no mark waits.
   round take();

@@ -1,6 +1,7 @@
 #include "actors/http/api/marks/mark_queue.hpp"
 
 #include "messages/log/command.hpp"
+#include "messages/raft/cache_validity.hpp"
 
 #include <utility>
 #include <vector>
@@ -28,10 +29,14 @@ mark_queue::mark_queue(const node_call& call, std::shared_ptr<loop_gate> gate)
 waiting<result<void>> mark_queue::store(node_call& call, marks_by_group all) {
   if (batches_.is_full())
     co_return errc::busy;
+  // It would make the other calls of its log entry fail.
+  if (call.writes_until() <= boot_clock_ms())
+    co_return errc::unavailable;
   const auto replies = call.expect<void>(all.size());
   std::size_t i = 0;
   for (auto& [group, marks] : all)
-    batches_.add(group, std::move(marks), replies.receiver(i++));
+    batches_.add(group, std::move(marks), replies.receiver(i++),
+                 call.writes_until());
   if (!pauses_)
     run_round();
   const auto outcomes = co_await replies.all();
@@ -44,8 +49,10 @@ waiting<result<void>> mark_queue::store(node_call& call, marks_by_group all) {
 void mark_queue::run_round() {
   auto next = batches_.take();
   pauses_ = !next.batches.empty();
-  for (auto& x : next.batches)
-    gate_->start(propose_marks(origin_.next_call(), std::move(x)));
+  for (auto& x : next.batches) {
+    auto call = origin_.next_call(x.deadline);
+    gate_->start(propose_marks(std::move(call), std::move(x)));
+  }
   if (pauses_)
     gate_->post_after(next.pause,
                       [self = shared_from_this()] { self->run_round(); });

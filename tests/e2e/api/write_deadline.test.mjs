@@ -1,0 +1,103 @@
+// A node that was frozen must not execute the calls that waited in its sockets.
+// Time that a request spends at its sender must not count.
+import assert from 'node:assert/strict';
+import { once } from 'node:events';
+import { readFileSync } from 'node:fs';
+import { connect } from 'node:net';
+import { join } from 'node:path';
+import { describe, test } from 'node:test';
+import { setTimeout as sleep } from 'node:timers/promises';
+
+import { clientApiOn, storedToken } from '../support/client_api.mjs';
+import { eventually, NodeProcess } from '../support/node_process.mjs';
+
+const beyondDeadlineMs = 6_000;
+const team = { channel_id: 'team', channel_type: 2 };
+
+function requestText(path, headers, body) {
+  const text = JSON.stringify(body);
+  const lines = Object.entries({ 'host': 'localhost', 'content-type': 'application/json',
+    'content-length': text.length, ...headers }).map(([name, value]) => `${name}: ${value}\r\n`);
+  return `POST ${path} HTTP/1.1\r\n${lines.join('')}\r\n${text}`;
+}
+
+const adding = (node, uid) =>
+  requestText('/channel/subscriber_add', { token: node.token }, { ...team, subscribers: [uid] });
+
+/** Opens a connection. `statuses(n)` resolves to the statuses of its first `n` responses. */
+async function open(t, address) {
+  const { hostname, port } = new URL(`http://${address}`);
+  const socket = connect(port, hostname);
+  t.after(() => socket.destroy());
+  let text = '';
+  socket.on('data', (more) => { text += more; });
+  await once(socket, 'connect');
+  const seen = () => [...text.matchAll(/HTTP\/1\.1 (\d+)/g)].map((x) => Number(x[1]));
+  return { write: (x) => socket.write(x),
+    statuses: (n) => eventually(() => seen().length >= n && seen(), 'a response', 60_000) };
+}
+
+async function start(t) {
+  const node = await NodeProcess.startFor(t, clientApiOn);
+  await node.addUsers('ann');
+  await node.must('/channel', { ...team, subscribers: ['ann'] });
+  return node;
+}
+
+const membersOf = async (node) =>
+  (await node.must('/channel/members', team)).members.map((x) => x.uid).sort();
+
+describe('the write deadline', { concurrency: true }, () => {
+  test('counts the time in which a node was frozen', async (t) => {
+    const node = await start(t);
+    const manager = { token: node.token };
+    const secret = readFileSync(join(node.dataFolder, 'operate.secret'), 'utf8').trim();
+    const [kept, halfSent] = [await open(t, node.http), await open(t, node.http)];
+    kept.write(requestText('/channel/members', manager, team));
+    halfSent.write(adding(node, 'half').slice(0, -1));
+    await kept.statuses(1);
+
+    node.child.kill('SIGSTOP');
+    t.after(() => node.child.kill('SIGCONT'));
+    kept.write(adding(node, 'kept') + adding(node, 'pipelined'));
+    halfSent.write('}');
+    const fresh = await Promise.all([
+      [node.http, adding(node, 'fresh')],
+      [node.http, requestText('/user/token', manager, { uid: 'ann', token: 'x', device_flag: 1 })],
+      [node.http, requestText('/message/send', manager, { ...team, payload: 'e30=' })],
+      [node.clientApi,
+        requestText('/conversation/settings', storedToken('ann'), { ...team, draft: 'old' })],
+      [node.monitor, requestText('/console/api/shell', { authorization: `Bearer ${secret}` },
+        { line: 'ban user:ann', confirm: true })],
+    ].map(async ([address, text]) => {
+      const connection = await open(t, address);
+      connection.write(text);
+      return connection;
+    }));
+    await sleep(beyondDeadlineMs);
+    node.child.kill('SIGCONT');
+
+    assert.deepEqual(await kept.statuses(3), [200, 400, 400]);
+    assert.deepEqual(await halfSent.statuses(1), [400]);
+    assert.deepEqual((await Promise.all(fresh.map((x) => x.statuses(1)))).flat().slice(0, 4),
+      [400, 400, 400, 503]);
+    assert.equal(await node.metric('jindou_proposals_late_total'), 8);
+    assert.deepEqual(await membersOf(node), ['ann']);
+    assert.deepEqual(await node.history('ann', 'team', 2), []);
+    (await node.login('ann')).close();
+    await eventually(async () =>
+      (await node.post('/channel/subscriber_add', { ...team, subscribers: ['ben'] })).status === 200,
+    'a write after the freeze');
+  });
+
+  test('does not count an idle connection or a slow upload', async (t) => {
+    const node = await start(t);
+    const [idle, slow] = [await open(t, node.http), await open(t, node.http)];
+    slow.write(adding(node, 'slow').slice(0, -1));
+    await sleep(beyondDeadlineMs);
+    idle.write(adding(node, 'idle'));
+    slow.write('}');
+    assert.deepEqual([await idle.statuses(1), await slow.statuses(1)], [[200], [200]]);
+    assert.deepEqual(await membersOf(node), ['ann', 'idle', 'slow']);
+  });
+});

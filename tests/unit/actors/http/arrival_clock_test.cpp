@@ -1,0 +1,51 @@
+#include "actors/http/server/arrival_clock.hpp"
+#include "messages/raft/write_deadline.hpp"
+
+#include <gtest/gtest.h>
+
+namespace jindou::actors::http {
+
+namespace {
+
+/// Returns the clock of a loop that has run without a stall from 0 to `now`.
+arrival_clock healthy_until(std::int64_t now) {
+  arrival_clock res;
+  for (std::int64_t at = 0; at <= now; at += arrival_clock::period_ms)
+    res.tick(at);
+  return res;
+}
+
+} // namespace
+
+TEST(arrival_clock_test, does_not_count_the_idle_time_of_a_connection) {
+  EXPECT_EQ(healthy_until(60'100).arrival(0, 10), 60'000);
+}
+
+TEST(arrival_clock_test, dates_a_request_before_the_freeze_that_it_waited_in) {
+  auto clock = healthy_until(1'000);
+  EXPECT_EQ(clock.arrival(0, 10), 1'000);
+  // The timer can run before the socket's handler, when the process continues.
+  clock.tick(20'000);
+  EXPECT_EQ(clock.arrival(0, 10), 1'250);
+  clock.tick(20'250);
+  EXPECT_EQ(clock.arrival(0, 10), 20'250);
+}
+
+TEST(arrival_clock_test, keeps_the_time_of_data_that_was_there_before_a_wait) {
+  EXPECT_EQ(healthy_until(9'000).arrival(100, 9'001), 100);
+}
+
+TEST(arrival_clock_test, stops_the_running_time_during_a_stall) {
+  auto clock = healthy_until(1'000);
+  EXPECT_EQ(clock.running_time(1'100), 1'100);
+  EXPECT_EQ(clock.running_time(20'000), 1'250);
+  clock.tick(20'000);
+  EXPECT_EQ(clock.running_time(20'100), 1'350);
+}
+
+TEST(write_deadline_test, is_five_seconds_and_grows_with_a_large_body) {
+  EXPECT_EQ(write_deadline_of(100, 16'383), 5'100);
+  EXPECT_EQ(write_deadline_of(100, 1 << 20), 69'100);
+}
+
+} // namespace jindou::actors::http
