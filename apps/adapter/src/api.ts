@@ -2,6 +2,7 @@
 import { backoff } from './logic/backoff.js';
 import { objectIn, textOr } from './logic/payloads.js';
 import { claimsOf, lifeOf, renewalPoint, Tokens } from './logic/tokens.js';
+import { WriteOrder } from './logic/write_order.js';
 import type { Options } from './types.js';
 
 const responseWaitMs = 10_000;
@@ -46,6 +47,7 @@ export class ClientApi {
   onNewEpoch?: () => void;
   private readonly tokens = new Tokens(() => this.fetchToken(), Date.now);
   private readonly closing = new AbortController();
+  private readonly writes = new WriteOrder(() => performance.now(), (ms) => this.sleep(ms));
   private readonly waiting: (() => void)[] = [];
   private running = 0;
   private current = 0;
@@ -75,25 +77,13 @@ export class ClientApi {
     this.tokens.reject(token);
   }
 
-  /** Retries temporary failures. Every call of the client API is safe to repeat. */
-  async call<Result>(path: string, body: object, attempts = attemptsMax): Promise<Result> {
-    let renewed = false;
-    for (let failures = 0; ;) {
-      try {
-        return await this.limited(() => this.post(path, body)) as Result;
-      } catch (error) {
-        if (!(error instanceof ChatError))
-          throw error;
-        if (error.status === 401 && !renewed) {
-          renewed = true;
-          continue;
-        }
-        failures += 1;
-        if (!error.temporary || failures >= attempts)
-          throw error;
-        await new Promise((done) => setTimeout(done, backoff(failures)));
-      }
-    }
+  /**
+   * Retries temporary failures. Every call of the client API is safe to repeat. A write waits
+   * while a node can still execute an earlier write to the same thing.
+   */
+  call<Result>(path: string, body: object, attempts = attemptsMax): Promise<Result> {
+    return this.writes.run(path, body,
+      (onUnanswered) => this.attempt<Result>(path, body, attempts, onUnanswered));
   }
 
   /** Makes a call that outlives `close` and the page. Its result is ignored. */
@@ -107,6 +97,43 @@ export class ClientApi {
   close(): void {
     this.closing.abort();
     clearTimeout(this.renewal);
+  }
+
+  private async attempt<Result>(path: string, body: object, attempts: number,
+    onUnanswered: () => void): Promise<Result> {
+    let renewed = false;
+    for (let failures = 0; ;) {
+      try {
+        return await this.limited(() => this.post(path, body)) as Result;
+      } catch (error) {
+        if (!(error instanceof ChatError))
+          throw error;
+        if (error.code === 'network' || error.status >= 500)
+          onUnanswered();
+        if (error.status === 401 && !renewed) {
+          renewed = true;
+          continue;
+        }
+        failures += 1;
+        if (!error.temporary || failures >= attempts)
+          throw error;
+        await this.sleep(backoff(failures));
+      }
+    }
+  }
+
+  /** Ends early if the adapter is closed. */
+  private sleep(ms: number): Promise<void> {
+    const { signal } = this.closing;
+    return new Promise((done) => {
+      const end = () => {
+        clearTimeout(timer);
+        signal.removeEventListener('abort', end);
+        done();
+      };
+      const timer = setTimeout(end, signal.aborted ? 0 : ms);
+      signal.addEventListener('abort', end);
+    });
   }
 
   private async limited<Result>(work: () => Promise<Result>): Promise<Result> {
