@@ -40,6 +40,8 @@ test(`three nodes equal the model in ${rounds} rounds`, async (t) => {
     await run.round(round);
     if (round % 3 === 1)
       await run.eraseUser();
+    if (round % 2 === 0)
+      await run.loseResponses();
   }
   say('waiting for the files');
   await run.finish();

@@ -6,8 +6,10 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { eventually } from '../../e2e/support/node_process.mjs';
 import { ask } from '../../e2e/support/shell.mjs';
 import { Dice } from '../rig.mjs';
+import { AbandonedCalls } from './abandoned_calls.mjs';
 import { Checker } from './checks.mjs';
 import { Driver } from './driver.mjs';
+import { InterruptedCalls } from './interrupted_calls.mjs';
 import { Channel, Model } from './model.mjs';
 import { deck, Operations } from './operations.mjs';
 import { markersIn, ownText } from './texts.mjs';
@@ -73,6 +75,8 @@ export class Run {
     Object.assign(this, { cluster, seed, withSnapshots, say });
     this.dice = new Dice(`run ${seed}`);
     this.driver = new Driver(cluster, seed);
+    this.abandoned = new AbandonedCalls(this);
+    this.interrupted = new InterruptedCalls(this);
   }
 
   async restart(node) {
@@ -91,6 +95,7 @@ export class Run {
     }
     for (const uid of ['ann', 'ben', 'cem'])
       await this.addUser(uid);
+    await this.abandoned.setUp();
   }
 
   /** Adds a user to the groups, and opens a chat with each earlier user. */
@@ -156,6 +161,16 @@ export class Run {
       this.done >= start || this.driver.stopped, 'the operations', 120_000));
   }
 
+  /** Lets calls end without a response, by a freeze and by a crash. */
+  async loseResponses() {
+    this.say('abandoned calls: freeze one node');
+    await this.abandoned.round();
+    await this.abandoned.compare();
+    this.say('interrupted calls: kill nodes');
+    await this.interrupted.round();
+    await this.compare();
+  }
+
   /** Erases a user and adds another one. */
   async eraseUser() {
     const { model, driver, dice } = this;
@@ -187,6 +202,7 @@ export class Run {
       assert.deepEqual(pages, first, 'the nodes order search hits differently');
     for (const [channel, cursors] of this.cursors)
       cursors[1] = await this.cursorOf(channel);
+    await this.abandoned.compare();
   }
 
   /** Checks that removed texts leave all files, and that nothing else does. */
