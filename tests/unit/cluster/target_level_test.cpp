@@ -72,7 +72,7 @@ TEST_F(target_level_test, stays_at_level_2_until_the_upgrade_is_finalized) {
   EXPECT_FALSE(world[1].host->snapshot().has_level(third_feature_level));
   EXPECT_EQ(world.change(2, {finalize}), "");
   world.run(200);
-  EXPECT_EQ(levels(1) + levels(3), "333333");
+  EXPECT_EQ(levels(1) + levels(3), "444444");
   EXPECT_EQ(world[1].host->snapshot().list->version, 1U);
   EXPECT_EQ(world.change(3, {finalize}), "");
 }
@@ -107,10 +107,10 @@ TEST_F(target_level_test, takes_back_a_left_out_member_only_when_upgraded) {
   world.start(3);
   auto last = world[3].host->core_of(1)->last();
   world.run(5'000);
-  EXPECT_EQ(levels(1), "333");
+  EXPECT_EQ(levels(1), "444");
   EXPECT_EQ(world[3].host->core_of(1)->last(), last);
   restart(3, newest_feature_level);
-  EXPECT_EQ(levels(3), "333");
+  EXPECT_EQ(levels(3), "444");
 }
 
 TEST_F(target_level_test, does_not_wait_for_a_member_that_is_being_added) {
@@ -127,7 +127,7 @@ TEST_F(target_level_test, continues_after_all_nodes_have_restarted) {
   for (node_id id : {1U, 2U, 3U})
     world.kill(id);
   world.form_cluster();
-  EXPECT_EQ(levels(2), "333");
+  EXPECT_EQ(levels(2), "444");
 }
 
 TEST_F(target_level_test, migrates_for_a_snapshot_only_to_the_target_level) {
