@@ -159,6 +159,8 @@ raft_snapshot snapshot_of(const roster& all, const raft_snapshot::copy& copy) {
   res.target_level = all.target_level;
   res.total = all.total;
   res.time_ms = all.time.now;
+  res.time_steady_ms = all.now.steady;
+  res.time_has_majority = all.time.has_majority;
   res.clocks_agree = all.time.agreed;
   res.clock_ahead = all.clock_ahead();
   for (auto& to : res.groups) {

@@ -105,6 +105,7 @@ stage_clients() {
 stage_cluster() {
   timeout 1200 node --test tests/access/access.test.mjs
   timeout 1200 node --test --test-concurrency=2 tests/cluster/{campaign,failover,clock_jump}.test.mjs
+  timeout 1200 node --test tests/cluster/clocks.test.mjs
   timeout 1200 node --test tests/cluster/members.test.mjs
   JINDOU_SEED=${JINDOU_SEED:-24} timeout 1200 node --test tests/cluster/model.test.mjs
 }

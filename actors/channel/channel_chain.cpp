@@ -238,7 +238,9 @@ step channel_state::post_process(distribution& x) {
       self.services_->stats->add(counter::sends_duplicate_other_payload);
   }
   x.answer(*self.services_);
-  auto content = x.pushed ? x.content(self.services_->now_ms()) : nullptr;
+  // Stored messages already have their time.
+  const auto now = x.live_ends.empty() ? 0 : self.services_->now_ms();
+  auto content = x.pushed ? x.content(now) : nullptr;
   if (content) {
     if (x.relayed) // It may have waited for a long time.
       self.relay_senders_.add(x.from_uid, self.services_->steady_ms());

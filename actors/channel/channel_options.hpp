@@ -32,7 +32,7 @@ struct channel_services {
   slot_map_ptr slots;
   metrics_ptr stats;
   std::shared_ptr<id_generator> ids;
-  /// Wall clock, milliseconds since 1970: for what others read.
+  /// The cluster time, in milliseconds since 1970: for what others read.
   std::function<std::int64_t()> now_ms;
   /// Milliseconds that never step: for rates, deadlines and intervals.
   std::function<std::int64_t()> steady_ms;

@@ -2,6 +2,7 @@
 
 #include "actors/log.hpp"
 #include "messages/metrics/counter.hpp"
+#include "messages/users/revocation.hpp"
 #include "messages/wire/sha256.hpp"
 
 #include <algorithm>
@@ -64,8 +65,11 @@ void verifier::verify(std::string token, std::string ip,
 
 verdict verifier::accept(claims_ptr x, const user_view& view,
                          std::string_view ip) {
-  if (const auto wrong = check_user(*x, view))
+  if (const auto wrong = check_user(*x, view)) {
+    if (is_future_revocation(view.revoked_s, parts_.now_ms()))
+      warn_of_future_revocation();
     return reject(*wrong, ip);
+  }
   parts_.stats->add(counter::jwt_accepted);
   return x;
 }
@@ -82,6 +86,16 @@ rejection verifier::reject(rejection why, std::string_view ip) {
                "{}. {} more such logins were not logged.",
                ip, name_of(why), advice_for(why), *others);
   return why;
+}
+
+void verifier::warn_of_future_revocation() {
+  std::unique_lock guard{mx_};
+  const auto is_due = future_warnings_.admit(parts_.steady_ms());
+  guard.unlock();
+  if (is_due)
+    log().warn("[jwt-revoked-ahead] a user cannot log in, because the time of "
+               "a logout or a restore is in the future. Correct the clocks, "
+               "and then run `revocations lift` in jindou-shell.");
 }
 
 bool verifier::is_blocked(std::string_view ip) const {

@@ -67,7 +67,7 @@ public:
   void use_secrets(key_list all);
   void use_public_keys(key_list all);
 
-  /// Returns the time by which tokens and logouts are compared.
+  /// Returns the time against which tokens are checked.
   /// Units: ms since 1970.
   std::int64_t now_ms() const {
     return parts_.now_ms();
@@ -106,6 +106,7 @@ private:
     bool caused_fetch = false;
   };
 
+  void warn_of_future_revocation();
   verdict check_now(claims_ptr x) const;
   verdict check(std::string_view token);
   verdict without_key(const token_parts& x) const;
@@ -123,6 +124,7 @@ private:
   claims_cache cache_;
   failure_limit failures_;
   log_limits<rejection> lines_{10'000};
+  log_limit future_warnings_{60'000};
 
   // Only the worker thread uses these.
   fetch_schedule schedule_;

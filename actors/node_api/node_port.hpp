@@ -6,6 +6,8 @@
 #include "messages/search/search_port.hpp"
 #include "messages/users/user_export.hpp"
 
+#include <chrono>
+#include <cstdint>
 #include <utility>
 #include <vector>
 
@@ -55,6 +57,24 @@ public:
 
   virtual void scan_messages(message_scan&&) {
     // nop
+  }
+
+  // -- the time, in ms since 1970; see docs/reference/clocks.md ---------------
+
+  /// Returns the cluster time. Stored times come from it.
+  virtual std::int64_t cluster_ms() const {
+    return std::chrono::system_clock::now().time_since_epoch()
+           / std::chrono::milliseconds{1};
+  }
+
+  /// Returns the time for tokens and signatures that other systems share.
+  virtual std::int64_t external_ms() const {
+    return cluster_ms();
+  }
+
+  /// Returns the time by which messages expire.
+  virtual std::int64_t expiry_ms() const {
+    return cluster_ms();
   }
 
 private:

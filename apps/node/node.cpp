@@ -154,7 +154,7 @@ result<void, start_error> node::impl::open_store() {
 
 result<void, start_error> node::impl::open_back_end() {
   back_end::parts of{config_, stats_,         replicas_->slots(),
-                     *port_,  change_router_, wall_clock_ms,
+                     *port_,  change_router_, cluster_clock(),
                      nullptr};
   if (peers_) {
     of.cluster = [host = replicas_->host()] { return host->snapshot(); };

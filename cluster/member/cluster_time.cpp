@@ -44,7 +44,7 @@ cluster_time cluster_time_of(std::int64_t own,
     time = at != all.end() ? at->time : all.back().time;
   }
   return {std::min(static_cast<std::uint64_t>(time), log_time_max),
-          confirming > members / 2};
+          confirming > members / 2, agreeing > members / 2};
 }
 
 } // namespace jindou::cluster

@@ -29,6 +29,8 @@ struct cluster_time {
   /// True if a majority of the members responds, and their clocks agree with
   /// `now`. Only then may messages be removed by age.
   bool agreed = false;
+  /// The same, but the last known clocks of members that are down count too.
+  bool has_majority = false;
 };
 
 /// Returns the median of the clocks. That is exactly `own` if this node's clock

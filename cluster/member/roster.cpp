@@ -140,7 +140,7 @@ void roster::compare_clocks() {
   time = cluster_time_of(static_cast<std::int64_t>(now.wall),
                          std::span{clocks}.first(known), size(),
                          static_cast<std::int64_t>(log_time));
-  JINDOU_MUTANT_POINT("own-clock-trusted", (time = {now.wall, true}));
+  JINDOU_MUTANT_POINT("own-clock-trusted", (time = {now.wall, true, true}));
   replicas.ids().limit_clock(static_cast<std::int64_t>(time.now));
 }
 

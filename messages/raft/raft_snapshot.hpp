@@ -148,6 +148,10 @@ struct raft_snapshot {
   /// The cluster time in ms since 1970, which is the median of the members'
   /// wall clocks. A single node does not set it.
   std::uint64_t time_ms = 0;
+  /// The value of `boot_clock_ms` at `time_ms`.
+  std::int64_t time_steady_ms = 0;
+  /// True if `time_ms` fits the last known clocks of a majority of the members.
+  bool time_has_majority = false;
   /// True if a majority of the members responds and confirms `time_ms`.
   bool clocks_agree = false;
   /// True if this node's wall clock is more than an hour ahead of `time_ms`.

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <charconv>
+#include <utility>
 
 namespace jindou {
 
@@ -22,6 +23,10 @@ std::int64_t seconds_of_life(std::chrono::nanoseconds x) {
   return std::chrono::ceil<std::chrono::seconds>(x).count();
 }
 
+std::string revocation_name(std::string_view prefix, std::int64_t time_s) {
+  return std::string{prefix} + std::to_string(countdown_start - time_s);
+}
+
 } // namespace
 
 std::string revocations_of(std::string_view uid) {
@@ -30,9 +35,23 @@ std::string revocations_of(std::string_view uid) {
 
 command::control_put revoke_tokens(std::string_view uid, std::int64_t now_ms,
                                    std::chrono::nanoseconds life_max) {
-  return {revocations_of(uid)
-            + std::to_string(countdown_start - (now_ms / 1'000)),
+  return {revocation_name(revocations_of(uid), now_ms / 1'000),
           std::to_string(seconds_of_life(life_max))};
+}
+
+command::control_put revoke_all_tokens(std::int64_t time_s) {
+  // With the value 0, the current `jwt.life-max` decides how long it is kept.
+  return {revocation_name(revocations_of_all, time_s), "0"};
+}
+
+bool is_future_revocation(std::int64_t revoked_s, std::int64_t now_ms) {
+  return revoked_s > (now_ms / 1'000) + jwt_leeway.count();
+}
+
+command::control_put moved_revocation(std::string_view name, std::string value,
+                                      std::int64_t now_ms) {
+  const auto prefix = name.substr(0, name.rfind('/') + 1);
+  return {revocation_name(prefix, now_ms / 1'000), std::move(value)};
 }
 
 std::int64_t revoked_at(std::string_view name) {

@@ -178,7 +178,7 @@ bool search_index::end_round() {
   auto done = *std::exchange(round_, std::nullopt);
   auto now = options_.now();
   auto purged = updater_->purge(
-    std::min(static_cast<std::uint64_t>(now), options_.confirmed_time()));
+    std::min(options_.expiry_time(), options_.confirmed_time()));
   if (file_->has_removed() && has_elapsed(erased_, index_erase_interval, now)) {
     file_->erase_removed();
     erased_ = committed_ = now;
@@ -243,8 +243,7 @@ jindou::result<text_hits> search_index::search(const text_query& query,
   // The second attempt uses a new file, if the first has found corruption.
   for (int attempt = 0; attempt < 2 && is_usable() && read_ends(); ++attempt) {
     auto complete = catch_up(query, until.catch_up);
-    auto res = scan_index(
-      *file_, query, static_cast<std::uint64_t>(options_.now()), until.scan);
+    auto res = scan_index(*file_, query, options_.expiry_time(), until.scan);
     if (file_->failure())
       continue;
     if (!res)

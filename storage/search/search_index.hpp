@@ -22,11 +22,13 @@ struct index_options {
   index_rules rules;
   /// The index takes no new messages while the disk has less free space.
   std::uint64_t free_bytes_min = 0;
-  /// Units: ms since 1970.
+  /// Returns the node's wall clock. Units: ms since 1970.
   std::function<std::int64_t()> now;
   /// Returns a time that has certainly been reached. The index keeps the
-  /// messages that expire later, whatever `now` returns.
+  /// messages that expire later, whatever `expiry_time` returns.
   std::function<std::uint64_t()> confirmed_time = [] { return UINT64_MAX; };
+  /// Returns the time by which a search skips expired messages.
+  std::function<std::uint64_t()> expiry_time = now;
 };
 
 /// Ends the two parts of a search. Each function returns true when time is up.

@@ -21,7 +21,7 @@ struct feed_services {
   node_port* port = nullptr;
   /// The loop of the thread that sends the webhooks.
   std::shared_ptr<loop_gate> loop;
-  /// Returns the wall-clock time in milliseconds since 1970. It is used to
+  /// Returns the cluster time in milliseconds since 1970. It is used to
   /// compute the age of a message.
   std::function<std::int64_t()> now_ms;
   std::function<std::int64_t()> steady_ms;

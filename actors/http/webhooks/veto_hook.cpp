@@ -9,7 +9,7 @@
 #include "messages/metrics/counter.hpp"
 #include "messages/wire/frame.hpp"
 
-#include <ctime>
+#include <functional>
 
 namespace jindou::actors::webhooks {
 
@@ -17,9 +17,9 @@ namespace {
 
 /// Returns the JSON of a message to be checked. Only an edited message has an
 /// id and a sequence number.
-std::string question_json(const veto_question& x) {
+std::string question_json(std::int64_t now_ms, const veto_question& x) {
   stored_message m;
-  m.time = static_cast<std::uint64_t>(std::time(nullptr)) * 1'000;
+  m.time = static_cast<std::uint64_t>(now_ms);
   m.body.flags = wire::to_bits(x.item->flags);
   m.body.message_id = x.item->message_id;
   m.seq = x.item->seq;
@@ -94,12 +94,14 @@ struct veto_judge {
 
 } // namespace
 
-veto_fun make_veto(shared_options config, metrics_ptr stats, post_fun post) {
+veto_fun make_veto(shared_options config, metrics_ptr stats, post_fun post,
+                   std::function<std::int64_t()> now_ms) {
   auto judge = std::make_shared<veto_judge>(
     veto_judge{std::move(config), std::move(stats)});
-  return [judge, to = std::move(post)](const std::vector<veto_question>& all,
-                                       reply_ptr<veto_verdicts> answer) {
-    to(hook::veto, http::json_array(all, question_json),
+  return [judge, to = std::move(post),
+          now = std::move(now_ms)](const std::vector<veto_question>& all,
+                                   reply_ptr<veto_verdicts> answer) {
+    to(hook::veto, http::json_array(all, std::bind_front(question_json, now())),
        [judge, n = all.size(), back = std::move(answer)](const response& x) {
          back->answer(judge->verdicts_of(x, n));
        });

@@ -1,5 +1,7 @@
 #include "actors/inspection/alerts/alert_rules.hpp"
 
+#include "actors/inspection/alerts/clock_offsets.hpp"
+
 #include <spdlog/fmt/fmt.h>
 
 #include <algorithm>
@@ -85,14 +87,19 @@ void find_queues(std::vector<alert>& to, const tally& minute,
 
 void find_clock_offsets(std::vector<alert>& to,
                         const std::vector<raft_snapshot::member>& members) {
-  for (const auto& x : members)
-    if (const auto ms = std::abs(x.clock_offset_ms); ms > 1'000)
-      to.push_back(
-        {"JindouClockOffset", fmt::format("node {}", x.listed.node()),
-         fmt::format(
-           "its clock is {:.1f} s {} the cluster time (threshold: 1 s)",
-           static_cast<double>(ms) / 1e3,
-           x.clock_offset_ms > 0 ? "ahead of" : "behind")});
+  for (const auto& x : members) {
+    const auto [ms, from] = clock_offset_among(members, x);
+    if (std::abs(ms) <= clock_offset_ms_max)
+      continue;
+    to.push_back(
+      {"JindouClockOffset", fmt::format("node {}", x.listed.node()),
+       fmt::format("its clock is {:.1f} s {} {} (threshold: 1 s){}",
+                   static_cast<double>(std::abs(ms)) / 1e3,
+                   ms > 0 ? "ahead of" : "behind",
+                   from == 0 ? "the cluster time"
+                             : fmt::format("that of node {}", from),
+                   from == 0 ? "" : ". Either clock can be the wrong one")});
+  }
 }
 
 } // namespace

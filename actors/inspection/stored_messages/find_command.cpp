@@ -180,7 +180,7 @@ private:
       page_.progress = 1;
     }
     if (call_.of.config->retention.expire_on && expires != 0
-        && expires <= clock_pair::read().wall_ms)
+        && expires <= call_.of.port->expiry_ms())
       return;
     rows_.push_back(found_message(channel, x));
   }

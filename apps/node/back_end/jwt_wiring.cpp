@@ -165,7 +165,7 @@ result<void, start_error> node::impl::open_jwt_login() {
   actors::jwt::verifier_parts x;
   x.config = config_;
   x.stats = stats_;
-  x.now_ms = wall_clock_ms;
+  x.now_ms = [clock = replicas_->ages()] { return clock->external_ms(); };
   x.steady_ms = actors::steady_ms;
   // The pools exist before the first login, and until the last one has ended.
   x.is_system = [this](std::string_view uid) {
@@ -173,10 +173,6 @@ result<void, start_error> node::impl::open_jwt_login() {
   };
   x.is_upgraded = [] { return true; };
   if (peers_) {
-    // One member with a wrong clock must not lock users out.
-    x.now_ms = [clock = replicas_->ages()] {
-      return static_cast<std::int64_t>(clock->now());
-    };
     x.is_upgraded = [host = replicas_->host()] {
       return host->snapshot()->has_level(third_feature_level);
     };

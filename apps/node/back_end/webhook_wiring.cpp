@@ -204,7 +204,7 @@ result<void, start_error> back_end::open(const parts& of) {
     services.post = client_->poster();
   }
   if (all->has(hook::veto))
-    veto_ = webhooks::make_veto(of.config, of.stats, services.post);
+    veto_ = webhooks::make_veto(of.config, of.stats, services.post, of.now_ms);
   reporter_ = std::make_unique<webhooks::reporter>(std::move(services), *all,
                                                    *positions, health_);
   connect_presence(of, reporter_->presence(), all->has(hook::offline));
@@ -232,7 +232,8 @@ back_end::open_client(const parts& of, const webhooks::destinations& all) {
       return secret.error();
   uses_tls_
     = std::ranges::any_of(all.urls, [](auto& x) { return x && x->tls; });
-  client_ = std::make_unique<webhooks::http_client>(of.config, all, health_);
+  client_ = std::make_unique<webhooks::http_client>(
+    of.config, all, health_, [&node = of.node] { return node.external_ms(); });
   return read_files(*of.config);
 }
 

@@ -1,5 +1,6 @@
 #include "apps/node/monitoring/cluster_gauges.hpp"
 
+#include "actors/inspection/alerts/clock_offsets.hpp"
 #include "actors/inspection/alerts/cluster_figures.hpp"
 #include "actors/inspection/alerts/setup_alerts.hpp"
 #include "configs/cluster_wide.hpp"
@@ -176,6 +177,16 @@ void add_option_gauges(metrics& to,
              });
 }
 
+/// Returns the members with the clock offsets that the alerts use.
+std::vector<raft_snapshot::member>
+reported_members(const std::shared_ptr<const raft_snapshot>& of) {
+  auto res = of->members;
+  for (auto& x : res)
+    x.clock_offset_ms
+      = actors::inspection::clock_offset_among(of->members, x).ms;
+  return res;
+}
+
 void add_job_gauges(const gauge_source<raft_snapshot::member>& x) {
   x.add("jindou_snapshot_left_bytes",
         "Estimated bytes of snapshots that a member still has to receive. The "
@@ -184,8 +195,9 @@ void add_job_gauges(const gauge_source<raft_snapshot::member>& x) {
   x.to.gauge("jindou_clock_offset_seconds",
              "How far the wall clock of a member is ahead of the cluster time, "
              "which is the median of all clocks. It is negative for a clock "
-             "that is behind, and 0 for a member that does not respond. The "
-             "label member is its node id.",
+             "that is behind, and 0 for a member that does not respond. If at "
+             "least half of the clocks are off, it is the largest difference "
+             "from another member. The label member is its node id.",
              x.labels, [look = x.look] {
                const auto of = look();
                return of ? static_cast<double>(of->clock_offset_ms) / 1e3
@@ -290,8 +302,8 @@ void add_member_gauges(
   add_for_each(to, keyed_label{"group", &raft_snapshot::group::id}, snapshot,
                &raft_snapshot::groups, add_group_gauges);
   auto node_of = [](const raft_snapshot::member& x) { return x.listed.node(); };
-  add_for_each(to, keyed_label{"member", node_of}, snapshot,
-               &raft_snapshot::members, add_job_gauges);
+  add_for_each(to, keyed_label{"member", node_of}, snapshot, reported_members,
+               add_job_gauges);
   // The watch owns the metrics, so a strong reference would form a cycle.
   auto last_report = [weak = std::weak_ptr{watch}] {
     auto strong = weak.lock();

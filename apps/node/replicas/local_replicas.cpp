@@ -214,7 +214,7 @@ void local_replicas::introduce(caf::actor_system& system,
   map->groups.assign(report_->replicas.size(), {host_, applier_});
   actors::add_barrier_port(system, *map);
   slots_ = std::move(map);
-  port_ = std::make_unique<replica_port>(system, slots_, applier_);
+  port_ = std::make_unique<replica_port>(system, slots_, applier_, ages_);
 }
 
 bool local_replicas::wait_until_ready() const {

@@ -1,11 +1,11 @@
 #include "apps/node/retention/age_clock.hpp"
 
+#include "cluster/member/cluster_time.hpp"
 #include "messages/log/log_time.hpp"
 #include "messages/raft/cache_validity.hpp"
 
 #include <spdlog/fmt/fmt.h>
 
-#include <algorithm>
 #include <chrono>
 #include <cstdlib>
 #include <filesystem>
@@ -18,9 +18,6 @@ namespace {
 
 /// The file is rewritten when its time is off by an hour.
 constexpr std::int64_t time_file_interval_ms = 3'600'000;
-
-/// The status of a cluster is younger than this.
-constexpr std::uint64_t status_age_ms_max = 500;
 
 /// Shape: the time, a space, and 1 after a jump or else 0.
 std::optional<jump_guard::memory> read_time_file(const std::string& path) {
@@ -79,11 +76,33 @@ jump_guard::memory age_clock::check() {
   return guard_.check(static_cast<std::int64_t>(now.wall), now.steady);
 }
 
+/// The monotonic clock advances the time of `status`. So neither an old status
+/// nor a jump of the wall clock since then affects the result.
+std::int64_t age_clock::time_in(const raft_snapshot* status) const {
+  const auto now = clocks_();
+  const auto wall = static_cast<std::int64_t>(now.wall);
+  if (status == nullptr || status->time_ms == 0)
+    return wall;
+  const auto time = static_cast<std::int64_t>(status->time_ms) + now.steady
+                    - status->time_steady_ms;
+  return cluster::peer_clock{time, time}.compared_with(wall);
+}
+
+std::int64_t age_clock::cluster_ms() const {
+  return time_in(cluster_status().get());
+}
+
+std::int64_t age_clock::external_ms() const {
+  const auto status = cluster_status();
+  return time_in(status && status->time_has_majority ? status.get() : nullptr);
+}
+
 std::uint64_t age_clock::now() {
-  if (const auto status = cluster_status())
-    return std::clamp(clocks_().wall, status->time_ms,
-                      status->time_ms + status_age_ms_max);
-  return static_cast<std::uint64_t>(check().time);
+  const auto status = cluster_status();
+  if (status && status->time_ms == 0)
+    return 0; // Nothing expires before the Raft host has started.
+  return static_cast<std::uint64_t>(status ? time_in(status.get())
+                                           : check().time);
 }
 
 std::uint64_t age_clock::confirmed() {

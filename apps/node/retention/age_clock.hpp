@@ -13,9 +13,8 @@
 
 namespace jindou::app {
 
-/// The clock by which messages age and expire. In a cluster, it shows the time
-/// of a majority of the members. On a single node, it ignores a jump of the
-/// wall clock far ahead. Any thread may read it.
+/// The times of a node that must withstand a wrong wall clock. The reference
+/// page `clocks.md` says which is used for what. Any thread may read them.
 /// Units: ms since 1970.
 class age_clock {
 public:
@@ -30,7 +29,16 @@ public:
             std::shared_ptr<const cluster::host_port> host,
             source clocks = machine_time);
 
-  /// Returns the best known time. Reads use it to skip expired messages.
+  /// Returns the time that stored messages get. Without other members, that is
+  /// the wall clock.
+  std::int64_t cluster_ms() const;
+
+  /// Returns the time to compare with the clocks of other systems. That is the
+  /// cluster time if it has a majority, and otherwise the wall clock.
+  std::int64_t external_ms() const;
+
+  /// Returns the time by which messages expire. That is the cluster time, but a
+  /// node without other members ignores a jump of its wall clock far ahead.
   std::uint64_t now();
 
   /// Returns the time for decisions that cannot be undone, or 0 while the clock
@@ -47,6 +55,7 @@ public:
 private:
   /// Returns the status of the cluster, or null if there is no other member.
   std::shared_ptr<const raft_snapshot> cluster_status() const;
+  std::int64_t time_in(const raft_snapshot* status) const;
   jump_guard::memory check();
 
   std::string path_;

@@ -37,7 +37,8 @@ storage::index_options index_options_of(const option_values& config,
     {search::payload_keys(config.search.keys), config.retention.expire_on},
     free_min + std::max<std::uint64_t>(free_min / 4, 64 << 20),
     now,
-    [of = replicas.ages()] { return of->confirmed(); }};
+    [of = replicas.ages()] { return of->confirmed(); },
+    [of = replicas.ages()] { return of->now(); }};
 }
 
 } // namespace

@@ -124,8 +124,9 @@ user_eraser::stepped user_eraser::finish(const erasure_job& job) {
   auto results = read_values(finished_erasure_prefix, job.home);
   if (!results)
     return results.error();
-  auto res = write(
-    job, job.end(static_cast<std::uint64_t>(wall_clock_ms()), *results));
+  auto res
+    = write(job, job.end(static_cast<std::uint64_t>(options_.node.cluster_ms()),
+                         *results));
   if (res)
     spdlog::info("[user-erased] all nodes have erased the user with the hash "
                  "{}, including {} messages",

@@ -76,7 +76,7 @@ private:
 
   result<export_page> read_page(const export_request& x,
                                 clock::time_point end) {
-    const auto now = static_cast<std::uint64_t>(wall_clock_ms());
+    const auto now = static_cast<std::uint64_t>(options_.node.expiry_ms());
     storage::user_records page{x.from, x.records_max,
                                options_.config->retention.expire_on ? now : 0};
     // The user's conversations name the commands to the user in all groups. An

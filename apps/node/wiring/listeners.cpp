@@ -37,7 +37,8 @@ actors::gateway_options node::impl::gateway_options_of() {
   x.senders = senders_;
   x.deliver = [this](const user_delivery_ptr& d) { deliver(d); };
   x.ready_actors = scheduling::client_io_options(*system_);
-  x.next_message_id = [this] { return ids_->next(wall_clock_ms()); };
+  x.next_message_id
+    = [this, now = cluster_clock()] { return ids_->next(now()); };
   x.stats = stats_;
   x.memory = memory_;
   x.traces = traces_;

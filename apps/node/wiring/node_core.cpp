@@ -15,13 +15,17 @@ std::int64_t wall_clock_ms() {
   return std::chrono::duration_cast<std::chrono::milliseconds>(now).count();
 }
 
+std::function<std::int64_t()> node_core::cluster_clock() const {
+  return [clock = replicas_->ages()] { return clock->cluster_ms(); };
+}
+
 actors::channel_services node_core::channel_services_of() {
   actors::channel_services x;
   x.config = config_;
   x.slots = replicas_->slots();
   x.stats = stats_;
   x.ids = ids_;
-  x.now_ms = wall_clock_ms;
+  x.now_ms = cluster_clock();
   x.steady_ms = actors::steady_ms;
   x.traces = traces_;
   x.is_system
@@ -52,7 +56,7 @@ actors::user_services node_core::user_services_of() {
   x.sessions = sessions_;
   x.online = online_;
   x.member = presence_ ? presence_->parts() : nullptr;
-  x.now_ms = wall_clock_ms;
+  x.now_ms = cluster_clock();
   x.steady_ms = actors::steady_ms;
   x.node = replicas_->node();
   x.manager_token = token_;

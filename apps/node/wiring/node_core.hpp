@@ -15,6 +15,7 @@
 #include "messages/peers/peer_address.hpp"
 
 #include <cstdint>
+#include <functional>
 #include <memory>
 #include <string>
 
@@ -40,6 +41,9 @@ protected:
   /// replaces `online_`, so call it before any code copies `online_`.
   void share_presence(caf::actor_system& system);
   void build_pools(caf::actor_system& system);
+
+  /// Returns a function that reads the cluster time. Units: ms since 1970.
+  std::function<std::int64_t()> cluster_clock() const;
 
   shared_options config_;
   std::string token_;

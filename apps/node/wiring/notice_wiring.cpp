@@ -39,7 +39,7 @@ void node::impl::start_notices() {
       sessions_,
       stats_,
       [this] { return channel_services_->next_id(); },
-      wall_clock_ms,
+      cluster_clock(),
       [this](const auto& x) { pushers_->push(x); },
       [to = change_router_](const auto& x) { to->on_push(x); }};
     notices_ = std::make_unique<notice_services>(

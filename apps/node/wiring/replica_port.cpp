@@ -62,8 +62,10 @@ proposing(http_proposer_actor::stateful_pointer<proposer_state> self,
 } // namespace
 
 replica_port::replica_port(caf::actor_system& system, const slot_map_ptr& slots,
-                           applier_actor applier)
+                           applier_actor applier,
+                           std::shared_ptr<age_clock> clock)
     : node_port(slots),
+      clock_(std::move(clock)),
       applier_(std::move(applier)),
       proposer_(system.spawn<caf::hidden>(proposing, slots)) {
   // nop

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "actors/node_api/node_port.hpp"
+#include "apps/node/retention/age_clock.hpp"
 #include "messages/actors.hpp"
 
 #include <caf/actor_system.hpp>
@@ -18,7 +19,7 @@ struct proposal_order {
 class replica_port : public actors::node_port {
 public:
   replica_port(caf::actor_system& system, const slot_map_ptr& slots,
-               applier_actor applier);
+               applier_actor applier, std::shared_ptr<age_clock> clock);
   replica_port(const replica_port&) = delete;
   ~replica_port() override;
 
@@ -26,7 +27,20 @@ public:
   void propose(propose_ptr records,
                reply_ptr<actors::applied_list> answer) override;
 
+  std::int64_t cluster_ms() const override {
+    return clock_->cluster_ms();
+  }
+
+  std::int64_t external_ms() const override {
+    return clock_->external_ms();
+  }
+
+  std::int64_t expiry_ms() const override {
+    return static_cast<std::int64_t>(clock_->now());
+  }
+
 private:
+  std::shared_ptr<age_clock> clock_;
   applier_actor applier_;
   http_proposer_actor proposer_;
 };

@@ -19,7 +19,8 @@ class whole_node_port final : public replica_port {
 public:
   whole_node_port(caf::actor_system& system, const local_replicas& replicas,
                   node_core& pools, std::string data_dir)
-      : replica_port(system, replicas.slots(), replicas.applier()),
+      : replica_port(system, replicas.slots(), replicas.applier(),
+                     replicas.ages()),
         pools_(pools),
         scans_(std::move(data_dir)) {
     // nop

@@ -5,6 +5,7 @@
 
 #include <filesystem>
 #include <fstream>
+#include <utility>
 
 namespace jindou::app {
 
@@ -105,6 +106,34 @@ TEST_F(age_clock_test, needs_the_clocks_of_a_majority_in_a_cluster) {
   status.clocks_agree = true;
   host->publish(std::make_shared<raft_snapshot>(status));
   EXPECT_EQ(ages->confirmed(), time);
+}
+
+TEST_F(age_clock_test, gives_a_sole_member_its_wall_clock_after_a_long_stop) {
+  const auto host = std::make_shared<cluster::host_port>();
+  raft_snapshot status;
+  status.members.resize(1);
+  host->publish(std::make_shared<raft_snapshot>(status));
+  time += 10 * day;
+  restart(host);
+  EXPECT_EQ(ages->confirmed(), 0U);
+  EXPECT_TRUE(std::cmp_equal(ages->external_ms(), time));
+  EXPECT_TRUE(std::cmp_equal(ages->cluster_ms(), time));
+}
+
+TEST_F(age_clock_test, checks_tokens_by_its_own_clock_without_a_majority) {
+  const auto host = std::make_shared<cluster::host_port>();
+  restart(host);
+  raft_snapshot status;
+  status.members.resize(2);
+  status.time_ms = time;
+  host->publish(std::make_shared<raft_snapshot>(status));
+  error = 2 * day;
+  pass(minute); // The status is old now.
+  EXPECT_TRUE(std::cmp_equal(ages->cluster_ms(), time));
+  EXPECT_TRUE(std::cmp_equal(ages->external_ms(), time + error));
+  status.time_has_majority = true;
+  host->publish(std::make_shared<raft_snapshot>(status));
+  EXPECT_TRUE(std::cmp_equal(ages->external_ms(), time));
 }
 
 } // namespace jindou::app

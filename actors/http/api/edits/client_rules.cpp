@@ -23,8 +23,8 @@ std::optional<edit_error> objection_to_change(const http_call& call,
   if (x.body.from_uid != call.client->uid)
     return change_not_allowed("another user has sent the message");
   const auto most = call.options.config->client_api.edit_age;
-  const auto age = std::chrono::system_clock::now().time_since_epoch()
-                   - std::chrono::milliseconds{x.time};
+  const auto age = std::chrono::milliseconds{
+    call.options.port->cluster_ms() - static_cast<std::int64_t>(x.time)};
   if (most.count() != 0 && age > most)
     return change_not_allowed("the message is too old to be changed");
   return std::nullopt;

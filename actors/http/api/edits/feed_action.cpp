@@ -61,8 +61,7 @@ waiting<result<feed_cursor>> read_conditions(http_call& call,
 std::uint64_t end_of_lifetimes(const http_call& call) {
   if (!call.options.config->retention.expire_on)
     return 0;
-  auto now = std::chrono::system_clock::now().time_since_epoch();
-  return static_cast<std::uint64_t>(now / std::chrono::milliseconds{1});
+  return static_cast<std::uint64_t>(call.options.port->expiry_ms());
 }
 
 } // namespace

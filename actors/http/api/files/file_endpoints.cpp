@@ -84,6 +84,12 @@ file_check admit_upload(http_call& call, const file_options& files,
   co_return co_await charge_upload(call, files, x);
 }
 
+url_signer signer_for(const http_call& call) {
+  const std::chrono::milliseconds now{call.options.port->external_ms()};
+  return {call.options.config->files,
+          std::chrono::system_clock::time_point{now}};
+}
+
 file_response sign_upload(http_call& call, upload_request x) {
   const auto& files = call.options.config->files;
   if (auto ok = co_await admit_upload(call, files, x); !ok)
@@ -98,7 +104,7 @@ file_response sign_upload(http_call& call, upload_request x) {
   put.headers = {{"content-length", length},
                  {"content-type", x.content_type},
                  {"if-none-match", "*"}};
-  const url_signer signer{files, std::chrono::system_clock::now()};
+  const auto signer = signer_for(call);
   call.options.counters->add(counter::file_uploads);
   call.options.counters->add(counter::file_upload_bytes, x.size);
   co_return json_object{}
@@ -133,7 +139,7 @@ file_response sign_links(http_call& call, link_request x) {
   const auto& files = call.options.config->files;
   if (auto ok = co_await need_file_access(call, files, x.uid, x.channel); !ok)
     co_return ok.error();
-  const url_signer signer{files, std::chrono::system_clock::now()};
+  const auto signer = signer_for(call);
   std::vector<std::string> links;
   std::vector<std::string> rejected;
   for (const auto& file : x.files) {

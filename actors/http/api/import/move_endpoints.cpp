@@ -93,9 +93,8 @@ std::monostate parse_any_object(json_fields&) {
 
 auto complete_move(http_call& call, std::monostate) {
   call.order = "mark the move as complete";
-  auto now = std::chrono::system_clock::now().time_since_epoch();
   return store_mark(call,
-                    {move_phase::complete, now / std::chrono::milliseconds{1}});
+                    {move_phase::complete, call.options.port->cluster_ms()});
 }
 
 } // namespace

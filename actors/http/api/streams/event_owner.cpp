@@ -23,11 +23,12 @@ using stream_origins = std::vector<stream_origin>;
 /// `client_msg_no` in a different channel.
 constexpr std::chrono::minutes number_tied_for{10};
 
-bool is_recent(const stream_origin& x) {
-  using namespace std::chrono;
-  sys_time<milliseconds> made{
-    milliseconds{id_generator::milliseconds_of(x.id)}};
-  return system_clock::now() - made < number_tied_for;
+bool has_recent(const stream_origins& all, std::int64_t now_ms) {
+  return std::ranges::any_of(all, [now_ms](const stream_origin& x) {
+    const auto made
+      = static_cast<std::int64_t>(id_generator::milliseconds_of(x.id));
+    return std::chrono::milliseconds{now_ms - made} < number_tied_for;
+  });
 }
 
 std::string origin_note(const std::string& client_msg_no) {
@@ -154,7 +155,7 @@ waiting<result<stream_origin>> origin_of(http_call& call,
   if (!found->empty()) {
     out.from_uid = found->front().body.from_uid;
     out.id = found->front().body.message_id;
-  } else if (std::ranges::any_of(*all, is_recent)) {
+  } else if (has_recent(*all, call.options.port->cluster_ms())) {
     co_return errc::not_found;
   }
   co_return out;

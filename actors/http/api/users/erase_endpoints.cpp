@@ -119,8 +119,8 @@ waiting<result<void>> start_erasure(http_call& call, const std::string& uid) {
       co_return all.error();
     if (erasure_jobs_in(*all).size() >= running_erasures_max)
       co_return errc::too_large;
-    const auto now = std::chrono::system_clock::now().time_since_epoch();
-    commands = start_of_erasure(uid, static_cast<std::uint64_t>(whole_ms(now)));
+    const auto now = call.options.port->cluster_ms();
+    commands = start_of_erasure(uid, static_cast<std::uint64_t>(now));
   }
   add_jwt_revocation(call, uid, commands);
   co_return co_await propose_for(call, uid, std::move(commands));

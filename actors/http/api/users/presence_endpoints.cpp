@@ -42,7 +42,6 @@ current_presence(http_call& call, std::vector<std::string> uids) {
 
 social_response describe_presence(http_call& call,
                                   std::vector<std::string> uids) {
-  using namespace std::chrono;
   const auto states = co_await current_presence(call, uids);
   if (!states)
     co_return social_failure(call, states.error());
@@ -52,15 +51,14 @@ social_response describe_presence(http_call& call,
     questions.push_back({.uid = uid, .with_times = true});
   const auto facts
     = co_await watching::read_presence_facts(call, std::move(questions));
-  const auto now = floor<seconds>(system_clock::now()).time_since_epoch();
+  const auto now = call.options.port->cluster_ms() / 1'000;
   std::vector<std::string> users;
   for (std::size_t i = 0; i < uids.size(); ++i) {
     if (facts[i].error != errc::none)
       co_return social_failure(call, facts[i].error);
     json_object user;
     watching::add_presence(
-      user, uids[i],
-      watching::with_stored_time((*states)[i], facts[i], now.count()));
+      user, uids[i], watching::with_stored_time((*states)[i], facts[i], now));
     users.push_back(
       user.number("hide_presence", facts[i].hidden ? 1 : 0).end());
   }

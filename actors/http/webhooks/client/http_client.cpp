@@ -5,15 +5,16 @@
 #include "actors/steady_ms.hpp"
 
 #include <algorithm>
-#include <ctime>
 
 namespace jindou::actors::webhooks {
 
 http_client::http_client(shared_options config, destinations all,
-                         std::shared_ptr<hook_health> health)
+                         std::shared_ptr<hook_health> health,
+                         std::function<std::int64_t()> now_ms)
     : config_(std::move(config)),
       all_(std::move(all)),
       health_(std::move(health)),
+      now_ms_(std::move(now_ms)),
       pool_([this](const url& to) { return connect(to); },
             config_->webhook.pool_size) {
   loop_.start("webhook-http", [this] { return step(); }, report_exception);
@@ -45,7 +46,7 @@ void http_client::verify_with(tls_context_ptr trust) {
 
 void http_client::post(hook which, std::string body, response_fun done) {
   auto request = std::make_shared<http_request>(
-    all_.request_for(which, std::move(body), std::time(nullptr)));
+    all_.request_for(which, std::move(body), now_ms_() / 1'000));
   // The feed sends smaller requests instead. The back end has not failed, so
   // the health of the hook does not change.
   if (request->to.grpc && request->body

@@ -11,8 +11,10 @@ namespace jindou::actors::webhooks {
 /// wait for its `msg.veto` responses.
 class http_client {
 public:
+  /// `now_ms` returns the time for signatures, in ms since 1970.
   http_client(shared_options config, destinations all,
-              std::shared_ptr<hook_health> health);
+              std::shared_ptr<hook_health> health,
+              std::function<std::int64_t()> now_ms);
   ~http_client();
 
   /// Returns a function that posts requests from any thread. The callbacks run
@@ -39,6 +41,7 @@ private:
   destinations all_;
   tls_context_ptr trust_;
   std::shared_ptr<hook_health> health_;
+  std::function<std::int64_t()> now_ms_;
   /// The key is the origin of a configured URL.
   std::map<std::string, host_memory> hosts_;
   // Each of these uses the previous one until it is destroyed.

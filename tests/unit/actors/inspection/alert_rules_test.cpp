@@ -180,6 +180,24 @@ TEST(alert_rules_test, names_its_rules_as_the_file_for_prometheus_does) {
   EXPECT_EQ(ours, theirs);
 }
 
+TEST(alert_rules_test, blames_no_single_clock_without_a_majority) {
+  cluster_figures cluster;
+  cluster.members
+    = {{.listed = {{1, "", 0}}, .alive = true},
+       {.listed = {{2, "", 0}}, .alive = true, .clock_offset_ms = 3'200},
+       {.listed = {{3, "", 0}}}};
+  const auto both = broken_rules(cluster);
+  ASSERT_EQ(both.size(), 2U);
+  EXPECT_EQ(both[0].what, "node 1");
+  EXPECT_TRUE(
+    both[0].text.starts_with("its clock is 3.2 s behind that of node 2"));
+  EXPECT_EQ(both[1].what, "node 2");
+  cluster.members[2].alive = true;
+  const auto one = broken_rules(cluster);
+  ASSERT_EQ(one.size(), 1U);
+  EXPECT_EQ(one[0].what, "node 2");
+}
+
 TEST(alert_rules_test, names_the_member_and_the_offset_of_a_wrong_clock) {
   cluster_figures cluster;
   cluster.members = {{.listed = {{1, "", 0}}, .clock_offset_ms = 1'000},

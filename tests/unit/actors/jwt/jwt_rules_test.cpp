@@ -97,6 +97,17 @@ TEST(jwt_rules_test, revokes_only_tokens_of_an_earlier_second) {
   EXPECT_FALSE(check_user({.uid = "ann", .issued_s = 1'000}, view));
 }
 
+TEST(jwt_rules_test, moves_a_future_revocation_to_the_present) {
+  EXPECT_FALSE(is_future_revocation(1'060, 1'000'999));
+  EXPECT_TRUE(is_future_revocation(1'061, 1'000'999));
+  const auto x = revoke_tokens("ann", 9'000'000, hours{2});
+  EXPECT_EQ(moved_revocation(x.name, x.value, 1'000'000),
+            revoke_tokens("ann", 1'000'000, hours{2}));
+  const auto all = revoke_all_tokens(9'000);
+  EXPECT_EQ(moved_revocation(all.name, all.value, 1'000'000),
+            revoke_all_tokens(1'000));
+}
+
 TEST(jwt_rules_test, keeps_a_revocation_while_a_token_can_be_valid) {
   const auto x = revoke_tokens("ann", 1'000'000, hours{2});
   EXPECT_EQ(x.name.find("ann"), std::string::npos);

@@ -60,9 +60,10 @@ protected:
 
 private:
   response said_;
-  veto_fun veto_
-    = make_veto(services.config, services.stats,
-                [this](hook, const auto&, const auto& done) { done(said_); });
+  veto_fun veto_ = make_veto(
+    services.config, services.stats,
+    [this](hook, const auto&, const auto& done) { done(said_); },
+    [] { return 0; });
 };
 
 TEST_F(veto_hook_test, has_a_verdict_for_each_message) {
