@@ -5,6 +5,7 @@
 #include "actors/session/session_table.hpp"
 #include "messages/basics/hash.hpp"
 #include "messages/metrics/counter.hpp"
+#include "messages/users/logout.hpp"
 
 #include <optional>
 #include <utility>
@@ -26,6 +27,11 @@ std::optional<kick_request> kick_for_command(const command::any& x) {
                                                 .flag = device->flag,
                                                 .linger = kick_linger}
                                  : kick_for_token(device->uid, device->flag);
+  const auto* user = std::get_if<command::user_put>(&x);
+  if (user != nullptr && logs_out_all_flags(*user))
+    return kick_request{.uid = user->uid, .linger = kick_linger};
+  if (const auto* erased = std::get_if<command::user_drop>(&x))
+    return kick_request{.uid = erased->uid};
   auto* put = std::get_if<command::channel_put>(&x);
   if (put != nullptr && put->channel.type == channel_type::person
       && (put->flags & command::channel_flags::ban) != 0)

@@ -16,10 +16,10 @@ class session_table;
 
 /// Closes the client sessions that a cluster member must not keep. A Raft
 /// command can revoke a user's access: a new token for a master device, a
-/// logout or a ban. Each node closes the affected sessions when it applies the
-/// command. So it does not matter which node got the request or which links are
-/// up. The class also closes all sessions while this node does not serve
-/// clients.
+/// logout, an erasure or a ban. Each node closes the affected sessions when it
+/// applies the command. So it does not matter which node got the request or
+/// which links are up. The class also closes all sessions while this node does
+/// not serve clients.
 class evictions {
 public:
   evictions(std::shared_ptr<const session_table> sessions,

@@ -37,8 +37,7 @@ struct sub_request {
 struct session_closed {};
 
 /// Writes the device record and, for a master device, ends the sessions of
-/// that flag, unless the token is empty: who logs out is ended by
-/// `end_sessions` (event SetToken; POST /user/token and /user/device_quit).
+/// that flag, unless the token is empty (event SetToken; POST /user/token).
 struct set_token {
   std::uint8_t device_flag = 0;
   device_level level = device_level::slave;

@@ -27,7 +27,8 @@ struct user_view {
   std::optional<device> asked_device;
   /// Of all devices, if they were asked for; emptied ones count as none.
   std::vector<std::string> tokens;
-  /// The time of the last logout or erasure, if it was asked for, or 0.
+  /// The time of the last logout, erasure or restore, if it was asked for,
+  /// or 0.
   /// Units: seconds since 1970.
   std::int64_t revoked_s = 0;
   /// The claims that have last changed the profile; see `keyed::profile_row`.
@@ -35,6 +36,8 @@ struct user_view {
   std::string claimed_name = {};
   std::string claimed_logo = {};
   std::uint64_t claimed_at_s = 0;
+  /// The device flag of each element of `tokens`.
+  std::vector<std::uint8_t> token_flags = {};
 };
 
 /// A channel as its actor needs it.

@@ -110,7 +110,6 @@ void check(const std::string& x) {
 
 void check(const device_quit_request& x) {
   check(x.uid);
-  require(!x.device_flags.empty());
 }
 
 void check(const command_sync_request& x) {

@@ -85,14 +85,18 @@ result<void> add_places(state& of, channel& in, read_rows& to) {
   return add_revisions(of, in, to);
 }
 
-/// Returns the time of the user's latest revocation, or 0.
+/// Returns the time of the latest revocation that applies to the user, or 0.
 result<std::int64_t> revocation_time(keyed_tables& in, std::string_view uid) {
-  const auto prefix = revocations_of(uid);
-  const auto first = in.list(rows_with<control_row>().from(prefix), 1);
-  if (!first)
-    return first.error();
-  const auto found = !first->empty() && first->front().name.starts_with(prefix);
-  return found ? revoked_at(first->front().name) : 0;
+  std::int64_t res = 0;
+  for (const auto& prefix :
+       {revocations_of(uid), std::string{revocations_of_all}}) {
+    const auto first = in.list(rows_with<control_row>().from(prefix), 1);
+    if (!first)
+      return first.error();
+    if (!first->empty() && first->front().name.starts_with(prefix))
+      res = std::max(res, revoked_at(first->front().name));
+  }
+  return res;
 }
 
 } // namespace
@@ -121,9 +125,12 @@ result<user_view> view_of(const fetch_user& what, replica_store& mine) {
   auto devices = mine.rows().list(rows_with<device_row>(what.uid));
   if (!devices)
     return devices.error();
-  for (auto& x : *devices)
-    if (!x.token.empty())
-      res.tokens.push_back(std::move(x.token));
+  for (auto& x : *devices) {
+    if (x.token.empty())
+      continue;
+    res.tokens.push_back(std::move(x.token));
+    res.token_flags.push_back(x.flag);
+  }
   return res;
 }
 

@@ -6,6 +6,7 @@
 #include "actors/node_api/reads.hpp"
 #include "actors/node_api/writes.hpp"
 #include "actors/presence/kick_rules.hpp"
+#include "messages/users/logout.hpp"
 #include "messages/wire/reason.hpp"
 
 #include <functional>
@@ -41,34 +42,31 @@ std::string status_json(unsigned status) {
   return json_object{}.number("status", status).end();
 }
 
+/// One proposal has all changes, so no crash can leave a part of them undone.
 waiting<result<void>> quit_devices(http_call& call,
                                    const device_quit_request& request) {
+  const auto& uid = request.uid;
+  fetch_user query;
+  query.uid = uid;
+  query.with_tokens = true;
+  const auto view = co_await call.read(std::move(query));
+  if (!view)
+    co_return view.error();
   // This comes first, so that no closed client can return with its JWT.
-  if (auto revoked = co_await revoke_jwts(call, request.uid); !revoked)
-    co_return revoked;
-  for (auto flag : request.device_flags) {
-    auto view = co_await read_user(call, request.uid, flag);
-    if (!view)
-      co_return view.error();
-    result<void> done;
-    // A user of JWTs needs a record too. Applying it ends the logins that are
-    // in progress on other nodes. Otherwise no record is made for a logout.
-    if (view->asked_device || call.options.jwt) {
-      set_token event;
-      event.device_flag = flag;
-      event.level = device_level::master;
-      done = co_await write_token(call, request.uid, std::move(event));
-    }
-    if (done) {
-      end_sessions event;
-      event.device_flag = flag;
-      event.linger = kick_linger;
-      done = co_await call.ask_user(request.uid, std::move(event));
-    }
-    if (!done)
+  std::vector<command::any> commands;
+  add_jwt_revocation(call, uid, commands);
+  for (auto& x : logout_commands(uid, request.device_flag, view->token_flags,
+                                 call.options.jwt != nullptr))
+    commands.push_back(std::move(x));
+  // An earlier attempt may have failed before its change was visible.
+  call.note_change(data_owner::user(uid));
+  if (!commands.empty())
+    if (auto done = co_await propose_for(call, uid, std::move(commands)); !done)
       co_return done;
-  }
-  co_return result<void>{};
+  end_sessions event;
+  event.device_flag = request.device_flag;
+  event.linger = kick_linger;
+  co_return co_await call.ask_user(uid, std::move(event));
 }
 
 /// One element per connection.

@@ -29,10 +29,8 @@ device_quit_request parse_device_quit(json_fields& x) {
   device_quit_request out;
   out.uid = parse_uid(x);
   auto flag = x.number("device_flag", -1, UINT8_MAX);
-  if (flag < 0)
-    out.device_flags = {0, 1, 2};
-  else
-    out.device_flags = {static_cast<std::uint8_t>(flag)};
+  if (flag >= 0)
+    out.device_flag = static_cast<std::uint8_t>(flag);
   return out;
 }
 

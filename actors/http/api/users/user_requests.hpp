@@ -4,8 +4,8 @@
 #include "messages/basics/ids.hpp"
 
 #include <cstdint>
+#include <optional>
 #include <string>
-#include <vector>
 
 /// Parsers of the requests about users, with the checks of WuKongIM v2. Pure.
 namespace jindou::actors::http {
@@ -23,10 +23,11 @@ user_token_request parse_user_token(json_fields& x);
 /// Whose devices are logged out.
 struct device_quit_request {
   std::string uid;
-  std::vector<std::uint8_t> device_flags;
+  /// No value stands for all flags.
+  std::optional<std::uint8_t> device_flag;
 };
 
-/// POST /user/device_quit: the flag -1 stands for 0, 1 and 2.
+/// POST /user/device_quit: the flag -1 stands for all flags.
 device_quit_request parse_device_quit(json_fields& x);
 
 } // namespace jindou::actors::http

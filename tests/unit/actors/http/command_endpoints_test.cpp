@@ -161,20 +161,20 @@ TEST_F(command_endpoints_test, says_when_the_store_cannot_be_read) {
 }
 
 TEST_F(command_endpoints_test, devices_quit_where_there_is_a_record) {
-  node.devices = {{"u", 0}, {"u", 2}, {"v", 1}};
+  node.devices = {{"u", 0}, {"u", 200}, {"v", 1}};
   EXPECT_EQ(post("/user/device_quit", R"({"uid":"u","device_flag":-1})").body,
             done_text);
-  ASSERT_EQ(node.users.size(), 5u)
-    << "two records, the sessions of three flags";
-  auto& token = std::get<set_token>(node.users[3]->content.events[0]);
-  EXPECT_EQ(token.device_flag, 2);
-  EXPECT_EQ(token.level, device_level::master);
-  EXPECT_EQ(token.token, "");
-  auto& last = std::get<end_sessions>(node.users[4]->content.events[0]);
-  EXPECT_EQ(last.device_flag, 2);
+  ASSERT_EQ(node.proposals.size(), 3u) << "two records, and the mark";
+  EXPECT_EQ(node.longest_proposal, 3u);
+  EXPECT_EQ(std::get<command::device_put>(node.proposals[1].second),
+            (command::device_put{"u", 200, device_level::master, ""}));
+  ASSERT_EQ(node.users.size(), 1u);
+  auto& last = std::get<end_sessions>(node.users[0]->content.events[0]);
+  EXPECT_EQ(last.device_flag, std::nullopt);
   EXPECT_EQ(last.linger, std::chrono::seconds{2});
   EXPECT_EQ(post("/user/device_quit", R"({"uid":"v"})").body, done_text);
-  ASSERT_EQ(node.users.size(), 6u) << "without a record, too";
+  EXPECT_EQ(node.proposals.size(), 3u);
+  ASSERT_EQ(node.users.size(), 2u) << "without a record, too";
   EXPECT_EQ(post("/user/device_quit", R"({"device_flag":1})").status, 400u);
 }
 

@@ -217,6 +217,9 @@ private:
     user_view view;
     if (devices.contains({x.uid, x.device_flag}))
       view.asked_device = user_view::device{};
+    for (const auto& [uid, flag] : devices)
+      if (x.with_tokens && uid == x.uid)
+        view.token_flags.push_back(static_cast<std::uint8_t>(flag));
     x.answer->answer(view);
   }
 

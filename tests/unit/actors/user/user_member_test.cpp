@@ -1,5 +1,6 @@
 #include "actors/presence/member_sessions.hpp"
 #include "messages/metrics/counter.hpp"
+#include "messages/users/logout.hpp"
 #include "tests/support/edit_options.hpp"
 #include "tests/unit/actors/user/user_fixture.hpp"
 
@@ -252,6 +253,18 @@ TEST_F(user_member_test, closes_sessions_when_commands_are_applied) {
   aut.on_applied(command::channel_put{{1, "u"}, command::channel_flags::ban});
   EXPECT_EQ(s->closes,
             (closes{{12, "账号在其他设备上登录"}, {12, ""}, {19, ""}}));
+}
+
+TEST_F(user_member_test, keeps_no_flag_after_a_logout_of_all_or_an_erasure) {
+  auto s = log_in("u", "t");
+  const std::vector<std::uint8_t> stored{7};
+  for (const auto& x : logout_commands("u", 7, stored, true))
+    parts.evicted->on_applied(x);
+  EXPECT_TRUE(s->closes.empty());
+  for (const auto& x : logout_commands("u", std::nullopt, stored, false))
+    parts.evicted->on_applied(x);
+  parts.evicted->on_applied(command::user_drop{"u"});
+  EXPECT_EQ(s->closes, (closes{{12, ""}, {12, ""}}));
 }
 
 TEST_F(user_member_test, closes_all_sessions_once_after_a_snapshot) {
