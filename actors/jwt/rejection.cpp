@@ -29,7 +29,7 @@ constexpr auto rejection_rows = std::to_array<rejection_row>({
   {"invalid_uid", "the claim jwt.uid-claim is not a valid uid"},
   {"wrong_uid", "the token belongs to another uid"},
   {"reserved_uid", "the manager and system accounts cannot use a JWT"},
-  {"revoked", "the token was issued before a logout or an erasure"},
+  {"revoked", "the token was issued before a logout, an erasure or a restore"},
   {"banned", "the user is banned", errc::banned},
   {"keys_unavailable", "the node must first fetch the key set again",
    errc::unavailable},

@@ -3,6 +3,7 @@
 #include "messages/log/command.hpp"
 #include "messages/log/command_parts.hpp"
 #include "messages/log/content_epoch.hpp"
+#include "messages/users/revocation.hpp"
 #include "storage/schema/columns.hpp"
 #include "storage/start/first_rows.hpp"
 
@@ -157,29 +158,36 @@ store_lineage lineage_of(const start_report& x) {
 
 namespace {
 
-/// Appends the entry that sets the content epoch to the log of group 0. So
-/// every node that follows this log has the epoch before any later entry.
-void append_epoch(const start_report& copy, content_epoch epoch,
-                  state_change& out) {
-  auto x = std::ranges::find_if(copy.replicas, [](const replica_start& one) {
-    return one.row.group == 0 && one.healthy();
-  });
-  if (x == copy.replicas.end())
-    return;
-  const auto* last = x->tail.empty() ? nullptr : &x->tail.back();
+/// Appends `what` to the log of a replica, in the row `pos`. So every node that
+/// follows this log applies it before any later entry.
+void append_value(const replica_start& x, const command::control_put& what,
+                  position pos, std::uint64_t time, state_change& out) {
+  const auto* last = x.tail.empty() ? nullptr : &x.tail.back();
   byte_vector rec;
-  command::encode(command::control_put{std::string{content_epoch_name},
-                                       std::to_string(epoch)},
-                  rec); // a number always fits
+  command::encode(what, rec); // a number always fits
   auto head = record::peek(rec);
-  head.rep = x->row.rep;
-  head.index = x->last() + 1;
-  head.term = last != nullptr ? last->entry.term : x->cut.applied_term;
-  head.log_time = last != nullptr ? last->log_time : x->cut.log_time;
-  head.time = epoch;
+  head.rep = x.row.rep;
+  head.group = x.row.group;
+  head.index = x.last() + 1;
+  head.term = last != nullptr ? last->entry.term : x.cut.applied_term;
+  head.log_time = last != nullptr ? last->log_time : x.cut.log_time;
+  head.time = time;
   record::stamp(rec, head);
-  out.puts.push_back(
-    {table::log, {number(copy.next_position), std::move(rec)}});
+  out.puts.push_back({table::log, {number(pos), std::move(rec)}});
+}
+
+/// Appends the content epoch to group 0, and the revocation of JWTs to each
+/// data group. So a login needs no further group.
+void append_restore_values(const start_report& copy, const restore_target& to,
+                           content_epoch epoch, state_change& out) {
+  const command::control_put new_epoch{std::string{content_epoch_name},
+                                       std::to_string(epoch)};
+  const auto revocation = revoke_all_tokens(to.revokes_before_s);
+  auto pos = copy.next_position;
+  for (const auto& x : copy.replicas)
+    if (x.healthy() && (x.row.group == 0 || to.revokes_before_s != 0))
+      append_value(x, x.row.group == 0 ? new_epoch : revocation, pos++, epoch,
+                   out);
 }
 
 void rename_replicas(const start_report& copy, const replica_origin& as,
@@ -224,7 +232,7 @@ result<state_change> new_identity(const start_report& copy,
     auto at
       = std::max(static_cast<std::uint64_t>(now_ms), copy.restored_at + 1);
     put("restored_at", number(at));
-    append_epoch(copy, at, res);
+    append_restore_values(copy, to, at, res);
     res.drops.push_back({table::store_meta, {member_list_row_name}});
   }
   if (to.alone)

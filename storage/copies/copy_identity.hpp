@@ -51,6 +51,9 @@ struct restore_target {
   /// True if a backup may be restored although its member was still receiving
   /// the cluster's data (`--accept-incomplete`).
   bool accept_incomplete = false;
+  /// The restore revokes the JWTs that were issued before this time, unless it
+  /// is 0. Units: seconds since 1970.
+  std::int64_t revokes_before_s = 0;
 };
 
 /// Returns the row changes that turn a copied store into the data directory

@@ -248,12 +248,19 @@ int restore_from(const configs::options& chosen) {
   storage::restore_target to{
     chosen.node.id, chosen.cluster.id, peer::configured_ids(chosen),
     chosen.maintenance.alone, chosen.maintenance.accept_incomplete};
+  // A JWT has whole seconds. So the restore revokes all of the current second,
+  // and ends after it. Tokens from after the restore then work at once.
+  const auto now = std::chrono::system_clock::now().time_since_epoch();
+  const auto next_second = std::chrono::floor<std::chrono::seconds>(now) + 1s;
+  const auto end = std::chrono::steady_clock::now() + (next_second - now);
+  to.revokes_before_s = next_second.count();
   auto done = storage::restore(chosen.maintenance.restore_from, dir, show, to);
   line.end();
   if (!done) {
     complain(words_of(done.error()));
     return store_fault(dir, done.error()).code;
   }
+  std::this_thread::sleep_until(end);
   std::printf("restored %llu bytes into %s as %s\n",
               static_cast<unsigned long long>(done->bytes), dir.c_str(),
               done->data_uuid.c_str());

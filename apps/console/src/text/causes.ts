@@ -44,8 +44,8 @@ export const causes: Record<string, [name: Phrase, advice: Phrase]> = {
     'The signer and the node use different keys, or the token was changed.',
     '签发方与节点使用的密钥不同，或令牌被修改过。']],
   jwt_revoked: [['Revoked JWT', 'JWT 已吊销'], [
-    'The token was issued before a logout or an erasure. The app needs a new one.',
-    '令牌签发于退出登录或数据擦除之前。应用需要新令牌。']],
+    'The token was issued before a logout, an erasure or a restore. The app needs a new one.',
+    '令牌签发于退出登录、数据擦除或备份恢复之前。应用需要新令牌。']],
   jwt_not_yet_valid: [['JWT is not valid yet', 'JWT 尚未生效'], [
     'The claim iat or nbf is in the future. Both count seconds.',
     'iat 或 nbf 是未来的时间。两者的单位都是秒。']],
