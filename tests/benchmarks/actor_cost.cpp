@@ -116,7 +116,8 @@ private:
       return resident_ref<pusher_actor>{make_resident().handle, {}};
     });
     hire(crews[2], "door", [this] { return make_resident(); });
-    for (auto until = now_ns() + duration.count(); now_ns() < until;)
+    const auto until = now_ns() + duration.count();
+    while (crews[0].messages == 0 || now_ns() < until)
       for (auto& x : crews)
         load(x);
     for (auto& x : crews) {

@@ -52,13 +52,14 @@ std::uint64_t pool_driver::under_way() const {
   return sent_ > ended ? sent_ - ended : 0;
 }
 
-/// Returns how many events ended per second.
+/// Returns how many events ended per second. It runs until at least one has
+/// ended, because `keep_pace` divides by the rate.
 double pool_driver::saturate(std::chrono::nanoseconds time) {
   auto began = now_ns();
   auto before = pool_.ended();
   auto until = began + time.count();
   auto now = began;
-  for (; now < until; now = now_ns()) {
+  for (; now < until || pool_.ended() == before; now = now_ns()) {
     // Many at once: neither clock nor counters shall be the load.
     for (auto goal = sent_ + window_ / 16 + 1; sent_ < goal;)
       sent_ += pool_.send(now);

@@ -30,6 +30,7 @@ void insist(const storage::result<void>& x) {
       if (::write(acks, "a", 1) != 1)
         ::_exit(3);
     }));
+  ::sleep(600); // On a fast disk, the kill can come after the last write.
   ::_exit(0);
 }
 

@@ -34,9 +34,9 @@ public:
     close(fd_);
   }
 
-  /// The next message; empty if none comes within 5 s.
+  /// The next message; empty if none comes within a minute.
   std::string next() const {
-    return within(5'000);
+    return within(60'000);
   }
 
   /// The next message that is there already.

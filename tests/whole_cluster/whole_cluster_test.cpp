@@ -44,7 +44,7 @@ struct run_report {
 /// exception cannot make the child continue with the parent's tests.
 [[noreturn]] void be_child(std::uint64_t seed, defect broken, member_job job,
                            const test::temp_folder& in) noexcept {
-  ::alarm(120);
+  ::alarm(600);
   if (std::freopen((in / "output").c_str(), "a", stdout) == nullptr)
     std::abort();
   ::dup2(STDOUT_FILENO, STDERR_FILENO);

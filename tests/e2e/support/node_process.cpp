@@ -22,9 +22,10 @@ std::string make_folder() {
   return mkdtemp(pattern.data());
 }
 
-bool readable(int fd, int ms) {
+/// Waits for input. The limit only ends a test that hangs.
+bool readable(int fd) {
   pollfd p{fd, POLLIN, 0};
-  return poll(&p, 1, ms) > 0;
+  return poll(&p, 1, 60'000) > 0;
 }
 
 } // namespace
@@ -82,7 +83,7 @@ void node_process::read_banner() {
   std::string text;
   char buffer[4'096];
   while (text.find("--to bob") == std::string::npos) {
-    ASSERT_TRUE(readable(out_, 10'000)) << "no banner: " << text;
+    ASSERT_TRUE(readable(out_)) << "no banner: " << text;
     auto n = ::read(out_, buffer, sizeof(buffer));
     ASSERT_GT(n, 0) << "the node ended: " << text;
     text.append(buffer, static_cast<std::size_t>(n));
@@ -117,7 +118,7 @@ void raw_client::write(const std::string& bytes) const {
 std::string raw_client::read(std::size_t size) const {
   std::string res;
   char buffer[65'536];
-  while (res.size() < size && readable(fd_, 3'000)) {
+  while (res.size() < size && readable(fd_)) {
     auto n = recv(fd_, buffer, sizeof(buffer), 0);
     if (n <= 0)
       break;
@@ -128,7 +129,7 @@ std::string raw_client::read(std::size_t size) const {
 
 bool raw_client::closed_by_peer() const {
   char buffer[4'096];
-  while (readable(fd_, 6'000))
+  while (readable(fd_))
     if (recv(fd_, buffer, sizeof(buffer), 0) <= 0)
       return true;
   return false;

@@ -5,6 +5,7 @@
 #include <gtest/gtest.h>
 #include <nlohmann/json.hpp>
 
+#include <algorithm>
 #include <array>
 #include <cstdio>
 #include <cstdlib>
@@ -50,9 +51,9 @@ constexpr bool sanitized = false;
 #endif
 
 /// A short run; progress is thrown away.
-outcome short_run(const std::string& arguments) {
-  return bench(arguments + " --warmup 20ms --duration 60ms --runs 2 --json"
-               + " 2>/dev/null");
+outcome short_run(const std::string& arguments, int ms = 60) {
+  return bench(arguments + " --warmup 20ms --drain-max 60s --runs 2 --json"
+               + " --duration " + std::to_string(ms) + "ms 2>/dev/null");
 }
 
 /// The median of a figure that has a value for every run; else -1.
@@ -61,6 +62,28 @@ double median(const json& report, const std::string& name) {
     if (f.at("name") == name && f.at("runs").size() == 2)
       return f.at("median").get<double>();
   return -1;
+}
+
+/// Expects that a benchmark has no fault, and measures all `figures`. A slow
+/// machine can complete nothing in a short run, so the runs get longer until
+/// each figure is positive. Returns the last report.
+json expect_figures(const std::string& arguments,
+                    const std::vector<std::string>& figures) {
+  for (auto ms = 60;; ms *= 4) {
+    const auto x = short_run(arguments, ms);
+    EXPECT_EQ(x.code, 0) << arguments << ": " << x.text;
+    if (x.code != 0)
+      return {};
+    const auto lacking = std::ranges::find_if(figures, [&x](const auto& name) {
+      return median(x.report(), name) <= 0;
+    });
+    if (lacking == figures.end())
+      return x.report();
+    if (ms > 10'000) {
+      ADD_FAILURE() << "no " << *lacking << " in " << x.text;
+      return {};
+    }
+  }
 }
 
 } // namespace
@@ -74,15 +97,14 @@ TEST(bench_test, every_in_process_benchmark_shows_an_example) {
 }
 
 TEST(bench_test, an_actor_of_the_base_class_costs_time_and_memory) {
-  auto x = short_run("actor --actors 100");
-  ASSERT_EQ(x.code, 0) << x.text;
-  auto r = x.report();
+  std::vector<std::string> figures;
   std::vector<std::string> costs{"time", "processor"};
   if (!sanitized) // jemalloc counts bytes, and is not there then
     costs.emplace_back("bytes");
   for (std::string kind : {"plain", "resident", "door"})
     for (auto& of : costs)
-      EXPECT_GT(median(r, "actor." + kind + "." + of), 0) << kind << of;
+      figures.push_back("actor." + kind + "." + of);
+  expect_figures("actor --actors 100", figures);
 }
 
 TEST(bench_test, a_whole_node_runs_on_the_store_of_a_run_before) {
@@ -90,49 +112,40 @@ TEST(bench_test, a_whole_node_runs_on_the_store_of_a_run_before) {
   ASSERT_NE(::mkdtemp(folder.data()), nullptr);
   auto words = "pools --channels 50 --rate 500 --data-dir " + folder;
   EXPECT_EQ(short_run(words).code, 1); // is not there to be removed
-  for (auto run = 1; run <= 2; ++run) {
-    auto x = short_run(words + " --filled");
-    EXPECT_EQ(x.code, 0) << x.text; // sound: none was found as sent before
-    EXPECT_GT(median(x.report(), "pools.rate_500.filled.rate"), 0);
-  }
+  for (auto run = 1; run <= 2; ++run)  // sound: none was found as sent before
+    expect_figures(words + " --filled", {"pools.rate_500.filled.rate"});
   std::filesystem::remove_all(folder);
   EXPECT_EQ(short_run(words + " --filled").code, 1);
 }
 
 TEST(bench_test, the_pool_of_users_answers_every_event) {
   for (std::string event : {"send", "recvack"}) {
-    auto x = short_run("pools-user --users 500 --window 100 --batch 2 --event "
-                       + event);
-    ASSERT_EQ(x.code, 0) << x.text; // sound: all answered, none refused
-    auto r = x.report();
     auto name = "pools_user." + event + "_2";
-    EXPECT_GT(median(r, name + ".rate"), 0);
-    EXPECT_GT(median(r, name + ".half.p99"), 0);
+    // sound: all answered, none refused
+    expect_figures("pools-user --users 500 --window 100 --batch 2 --event "
+                     + event,
+                   {name + ".rate", name + ".half.p99"});
   }
 }
 
 TEST(bench_test, the_pool_of_pushers_delivers_to_every_receiver) {
   for (std::string kind : {"plain", "encrypted"}) {
     auto flag = kind == "plain" ? "" : " --encrypted";
-    auto x = short_run("pools-pusher --receivers 256 --window 5000"
-                       + std::string{flag});
-    ASSERT_EQ(x.code, 0) << x.text; // sound: what readers got is what left
-    auto r = x.report();
-    EXPECT_GT(median(r, "pools_pusher." + kind + "_1.rate"), 0);
-    EXPECT_GT(median(r, "pools_pusher." + kind + "_1.half.p99"), 0);
+    auto name = "pools_pusher." + kind + "_1";
+    // sound: what readers got is what left
+    expect_figures("pools-pusher --receivers 256 --window 5000"
+                     + std::string{flag},
+                   {name + ".rate", name + ".half.p99"});
   }
 }
 
 TEST(bench_test, the_chat_load_is_acknowledged_and_delivered) {
   const jindou::test::node_process node{{"--log.level=warn"}};
-  auto x = bench("chat --users 100 --rate 300 --steps 1 --warmup 20ms --runs 2"
-                 " --duration 200ms --drain-max 30s --json 2>/dev/null"
-                 + node.bench_options());
-  ASSERT_EQ(x.code, 0) << x.text; // nothing was lost, and no read was empty
-  auto r = x.report();
-  for (const std::string name : {"sent", "server", "memory"})
-    EXPECT_GT(median(r, "chat." + name), 0) << name;
-  EXPECT_TRUE(r.at("options").contains("limited_by"));
+  // Without a fault, nothing was lost, and no read was empty.
+  auto r = expect_figures("chat --users 100 --rate 300 --steps 1"
+                            + node.bench_options(),
+                          {"chat.sent", "chat.server", "chat.memory"});
+  EXPECT_TRUE(r["options"].contains("limited_by"));
 }
 
 TEST(bench_test, refuses_what_it_does_not_know) {

@@ -54,11 +54,11 @@ struct user final : im_connection::listener {
 
 class im_connection_test : public testing::Test {
 protected:
-  /// Runs until `done` or for ten seconds.
+  /// Runs until `done` or for a minute.
   bool run(std::function<bool()> done) {
     a.done = b.done = done;
     kit.io.restart();
-    kit.io.run_for(std::chrono::seconds{10});
+    kit.io.run_for(std::chrono::seconds{60});
     return done();
   }
 
@@ -105,7 +105,7 @@ TEST_F(im_connection_test, talks_encrypted_at_every_version) {
     x.done = y.done
       = [&] { return x.login_reason == 1 && y.login_reason == 1; };
     kit.io.restart();
-    kit.io.run_for(std::chrono::seconds{10});
+    kit.io.run_for(std::chrono::seconds{60});
     ASSERT_TRUE(x.link.encrypted());
     wire::send_frame f;
     f.client_seq = 7;
@@ -116,7 +116,7 @@ TEST_F(im_connection_test, talks_encrypted_at_every_version) {
     x.link.flush();
     x.done = y.done = [&] { return x.acks.size() == 1 && y.texts.size() == 1; };
     kit.io.restart();
-    kit.io.run_for(std::chrono::seconds{10});
+    kit.io.run_for(std::chrono::seconds{60});
     ASSERT_EQ(y.texts, std::vector<std::string>{"hello"}) << int{v};
     EXPECT_EQ(x.acks.front().client_seq, 7u);
     EXPECT_EQ(x.acks.front().reason, 1);

@@ -4,6 +4,7 @@
 #include "tests/support/temp_folder.hpp"
 
 #include <gtest/gtest.h>
+#include <sqlite3.h>
 
 // Tests the store while other programs read or write it.
 
@@ -84,6 +85,35 @@ TEST_F(store_readers_test, counts_frames_of_a_blocked_wal_checkpoint) {
   ASSERT_TRUE(done);
   EXPECT_TRUE(done->complete);
   EXPECT_EQ(done->log_frames, 0);
+}
+
+// Flushes wait behind a WAL checkpoint. The clock of the simulated disk
+// advances only when SQLite sleeps or reads it.
+TEST_F(store_readers_test, waits_only_briefly_for_a_reader) {
+  test::sim_disk disk{1};
+  auto vfs = test::register_vfs(disk);
+  const auto now_ms = [of = sqlite3_vfs_find(disk.vfs().c_str())] {
+    sqlite3_int64 res = 0;
+    of->xCurrentTimeInt64(of, &res);
+    return res;
+  };
+  drv.options.vfs = disk.vfs();
+  drv.options.long_log_pages = 0;
+  test::edit(drv.options.config)->storage.checkpoint_bytes = 256 << 10;
+  drv.open();
+  auto dump = reader();
+  const auto begin_ms = now_ms();
+  auto waited = false;
+  for (auto i = 0; i < 100 && !waited; ++i) {
+    ASSERT_TRUE(drv.flush({drv.append(1, {std::string(100'000, 'x')})}));
+    const auto done = drv.store->checkpoint_if_due();
+    ASSERT_TRUE(done);
+    waited = *done && (*done)->waited;
+  }
+  EXPECT_TRUE(waited);
+  EXPECT_GT(now_ms() - begin_ms, 10) << "the reader was not in the way";
+  EXPECT_LT(now_ms() - begin_ms, 100);
+  drv.store.reset();
 }
 
 TEST_F(store_readers_test, refuses_a_flush_while_another_program_writes) {

@@ -1,6 +1,5 @@
 #include "actors/gateway/io_loop.hpp"
 #include "actors/session/recv_memory.hpp"
-#include "actors/steady_ms.hpp"
 #include "messages/metrics/counter.hpp"
 #include "messages/wire/reason.hpp"
 #include "tests/support/edit_options.hpp"
@@ -50,7 +49,7 @@ TEST_F(gateway_backlog_test, closes_on_a_slow_reader_without_a_disconnect) {
   // The limit is above the size of the kernel's socket buffers. Otherwise one
   // write could take the whole outbox, and no frame would be left to drop.
   test::edit(options.config)->gateway.outbox_bytes_max = 32 << 20;
-  options.close_grace = 10s; // the client reads on in time
+  options.close_grace = patience; // the client reads on in time
   start();
   test_client client{server->tcp_address()};
   auto from = log_in_deaf(client);
@@ -139,7 +138,7 @@ TEST_F(gateway_backlog_test,
 TEST_F(gateway_backlog_test, a_kicked_slow_reader_gets_its_last_words) {
   test::edit(options.config)->gateway.outbox_bytes_max
     = 64 << 20; // more than all sockets take
-  options.close_grace = 10s;
+  options.close_grace = patience;
   start();
   test_client client{server->tcp_address()};
   auto from = log_in_deaf(client);
@@ -207,7 +206,7 @@ TEST_F(gateway_backlog_test, writes_every_slice_of_a_push_to_many_sessions) {
     auto frame = actors::encoded_frame(5, false, wire::recv_frame{});
     for (auto& x : receivers)
       x->append(frame, {});
-    options.senders->here_ms = actors::steady_ms();
+    options.senders->here_ms = INT64_MAX; // Others keep sending.
     loop.wake(receivers);
     for (auto& x : receivers)
       EXPECT_EQ(x->append(frame, {}), session::pushed::wake)

@@ -121,9 +121,10 @@ TEST_F(gateway_bulk_test, takes_over_the_window_of_a_flood_that_is_alone) {
   test::edit(options.config)->gateway.node_window = 100;
   test_client one{server->tcp_address()};
   one.login("one");
+  const auto begin = std::chrono::steady_clock::now();
   flood(one, 60); // its first SEND is that of one who sends now and then
-  see_waits(1);
-  wait_until([&] { return sends_of("one") == 61; }); // a second later
+  wait_until([&] { return sends_of("one") == 61; });
+  EXPECT_GE(std::chrono::steady_clock::now() - begin, std::chrono::seconds{1});
 }
 
 TEST_F(gateway_bulk_test, takes_for_a_flood_who_sends_all_the_time) {

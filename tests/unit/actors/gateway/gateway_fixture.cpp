@@ -72,12 +72,7 @@ void test_client::send_message(unsigned first_byte, byte_span payload) {
 
 void test_client::upgrade(const std::string& more_headers,
                           const std::string& target) {
-  send(as_bytes("GET " + target
-                + " HTTP/1.1\r\nHost: nowhere\r\n"
-                  "Upgrade: websocket\r\nConnection: keep-alive, Upgrade\r\n"
-                  "Sec-WebSocket-Key: dGhlIHNhbXBsZSBub25jZQ==\r\n"
-                  "Sec-WebSocket-Version: 13\r\n"
-                + more_headers + "\r\n"));
+  send(as_bytes(upgrade_request(more_headers, target)));
   std::string_view end{"\r\n\r\n"};
   while (as_text(input_.bytes).find(end) == std::string_view::npos)
     ASSERT_TRUE(fill());
@@ -193,6 +188,16 @@ bool test_client::fill_to(std::size_t n) {
 
 // -- frames -------------------------------------------------------------------
 
+std::string upgrade_request(const std::string& more_headers,
+                            const std::string& target) {
+  return "GET " + target
+         + " HTTP/1.1\r\nHost: nowhere\r\n"
+           "Upgrade: websocket\r\nConnection: keep-alive, Upgrade\r\n"
+           "Sec-WebSocket-Key: dGhlIHNhbXBsZSBub25jZQ==\r\n"
+           "Sec-WebSocket-Version: 13\r\n"
+         + more_headers + "\r\n";
+}
+
 wire::connect_frame connect_of(std::string_view uid) {
   wire::connect_frame f;
   f.version = wire::latest_version;
@@ -229,6 +234,10 @@ gateway_fixture::gateway_fixture() {
   on_batch = [this](const user_delivery_ptr& x) { answer(x); };
   test::edit(options.config)->gateway.tcp_addr = "127.0.0.1:0";
   test::edit(options.config)->gateway.ws_addr = "ws://127.0.0.1:0";
+  // No test has to beat these timeouts. A test of one of them shortens it.
+  auto& limits = test::edit(options.config)->gateway;
+  limits.first_frame_time = limits.connect_timeout = limits.tls_handshake_time
+    = std::chrono::hours{1};
   options.sweep_interval = std::chrono::milliseconds{10};
   options.stats = std::make_shared<metrics>();
   options.next_message_id = [] { return message_id{4'711}; };

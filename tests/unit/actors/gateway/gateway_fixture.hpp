@@ -22,7 +22,7 @@
 namespace jindou::test {
 
 /// Longest wait for something that is going to happen.
-constexpr std::chrono::seconds patience{10};
+constexpr std::chrono::seconds patience{60};
 
 /// A client with a blocking socket. Plain TCP, or WebSocket after `upgrade`.
 class test_client {
@@ -74,6 +74,8 @@ private:
   bool websocket_ = false;
 };
 
+std::string upgrade_request(const std::string& more_headers = {},
+                            const std::string& target = "/");
 wire::connect_frame connect_of(std::string_view uid);
 wire::send_frame send_of(std::uint32_t seq, std::string_view payload = "hi");
 byte_vector bytes_of(const wire::frame& f);

@@ -5,9 +5,10 @@
 
 #include <gtest/gtest.h>
 
-#include <atomic>
 #include <chrono>
+#include <deque>
 #include <memory>
+#include <semaphore>
 #include <string>
 #include <thread>
 #include <vector>
@@ -22,11 +23,25 @@ using clock_type = std::chrono::steady_clock;
 
 class gateway_limits_test : public gateway_fixture {
 protected:
-  /// Returns how long the server takes to close `client`.
-  static clock_type::duration life_of(test_client& client) {
-    auto start = clock_type::now();
+  /// Waits until the server closes `client`. Returns the time since `begin`,
+  /// which must not be later than the start of the server's timer.
+  static clock_type::duration life_of(test_client& client,
+                                      clock_type::time_point begin) {
     client.read_all();
-    return clock_type::now() - start;
+    return clock_type::now() - begin;
+  }
+
+  static void pass_time(clock_type::duration time) {
+    for (auto end = clock_type::now() + time; clock_type::now() < end;)
+      std::this_thread::yield();
+  }
+
+  /// For a test that must act within a timeout, and also wait for its end.
+  /// Doubles the timeout until `attempt` returns that the test was in time.
+  template <class F>
+  static void with_enough_time(F attempt) {
+    for (std::chrono::milliseconds time = 200ms; !attempt(time); time *= 2)
+      ASSERT_LT(4 * time, patience) << "no attempt was in time";
   }
 
   static std::size_t sends_in(const user_delivery_ptr& x) {
@@ -43,6 +58,9 @@ protected:
       n += sends_in(x);
     return n;
   }
+
+  std::binary_semaphore stands{0}; // the io thread waits for `go_on`
+  std::binary_semaphore go_on{0};
 };
 
 bool is_login(const user_delivery_ptr& x) {
@@ -60,32 +78,39 @@ bool is_end(const user_delivery_ptr& x) {
 TEST_F(gateway_limits_test, closes_who_says_nothing) {
   test::edit(options.config)->gateway.first_frame_time = 60ms;
   start();
+  auto begin = clock_type::now();
   test_client tcp{server->tcp_address()};
-  EXPECT_GE(life_of(tcp), 50ms);
+  EXPECT_GE(life_of(tcp, begin), 50ms);
+  begin = clock_type::now();
   test_client ws{server->ws_address()};
   ws.send(as_bytes("GET / HT"));
-  EXPECT_GE(life_of(ws), 50ms);
+  EXPECT_GE(life_of(ws, begin), 50ms);
   EXPECT_TRUE(batches.empty());
 }
 
 TEST_F(gateway_limits_test, gives_the_connect_its_time_after_a_slow_upgrade) {
-  test::edit(options.config)->gateway.first_frame_time = 500ms;
   start();
-  auto begin = clock_type::now();
-  test_client client{server->ws_address()};
-  while (clock_type::now() < begin + 300ms)
-    std::this_thread::yield();
-  client.upgrade();
-  EXPECT_GE(life_of(client), 490ms);
+  with_enough_time([this](auto time) {
+    test::edit(options.config)->gateway.first_frame_time = time;
+    test_client client{server->ws_address()};
+    pass_time(time / 2);
+    const auto begin = clock_type::now();
+    client.send(as_bytes(upgrade_request()));
+    if (!client.read_all().starts_with("HTTP/1.1 101 "))
+      return false;
+    EXPECT_GE(clock_type::now() - begin, time - 10ms);
+    return true;
+  });
 }
 
 TEST_F(gateway_limits_test, gives_an_upgrade_no_more_time_than_a_login_has) {
   test::edit(options.config)->gateway.first_frame_time = 1h;
   test::edit(options.config)->gateway.connect_timeout = 60ms;
   start();
+  const auto begin = clock_type::now();
   test_client client{server->ws_address()};
   client.upgrade();
-  EXPECT_GE(life_of(client), 50ms);
+  EXPECT_GE(life_of(client, begin), 50ms);
 }
 
 TEST_F(gateway_limits_test, closes_on_a_login_that_is_not_judged_in_time) {
@@ -112,43 +137,44 @@ TEST_F(gateway_limits_test, closes_on_a_login_that_is_not_judged_in_time) {
 }
 
 TEST_F(gateway_limits_test, takes_what_came_in_time_though_it_looks_late) {
-  test::edit(options.config)->gateway.first_frame_time = 2s;
-  start();
-  std::atomic<bool> busy{false};
-  on_batch = [&](const user_delivery_ptr& x) {
-    if (std::holds_alternative<wire::send_frame>(x->content.events.front())) {
-      busy = true; // the io thread has no time for anybody
-      auto end
-        = clock_type::now() + options.config->gateway.first_frame_time + 100ms;
-      while (clock_type::now() < end)
-        std::this_thread::yield();
+  on_batch = [this](const user_delivery_ptr& x) {
+    if (sends_in(x) > 0) {
+      stands.release();
+      EXPECT_TRUE(go_on.try_acquire_for(patience));
     }
     answer(x);
   };
+  start();
   test_client busy_one{server->tcp_address()};
   busy_one.login("busy");
-  // More than the io thread hears of at once.
-  std::vector<std::unique_ptr<test_client>> clients;
-  for (int i = 0; i < 300; ++i)
-    clients.push_back(std::make_unique<test_client>(server->tcp_address()));
-  while (count(counter::connections_accepted) < 301)
-    std::this_thread::yield();
-  busy_one.send(wire::ping_frame{});
-  ASSERT_TRUE(busy_one.read()); // behind the start of all others
-  busy_one.send(send_of(1));
-  while (!busy)
-    std::this_thread::yield();
-  auto soon = clock_type::now() + 2 * options.sweep_interval;
-  while (clock_type::now() < soon) // its timer goes off first
-    std::this_thread::yield();
-  for (auto& x : clients)
-    x->send(connect_of("u"));
-  auto accepted = 0;
-  for (auto& x : clients) {
-    auto f = x->read();
-    accepted += f && std::get<wire::connack_frame>(*f).reason == 1 ? 1 : 0;
-  }
-  EXPECT_EQ(accepted, 300);
+  with_enough_time([&](auto time) {
+    test::edit(options.config)->gateway.first_frame_time = time;
+    const auto begin = clock_type::now();
+    const auto all = count(counter::connections_accepted) + 300;
+    // More than the io thread hears of at once.
+    std::deque<test_client> clients;
+    for (int i = 0; i < 300; ++i)
+      clients.emplace_back(server->tcp_address());
+    while (count(counter::connections_accepted) < all)
+      std::this_thread::yield();
+    busy_one.send(wire::ping_frame{});
+    EXPECT_TRUE(busy_one.read()); // behind the start of all others
+    busy_one.send(send_of(1));
+    EXPECT_TRUE(stands.try_acquire_for(patience));
+    const auto in_time = clock_type::now() < begin + time - 10ms;
+    pass_time(time + 2 * options.sweep_interval); // its timer goes off first
+    for (auto& x : clients)
+      x.send(connect_of("u"));
+    go_on.release();
+    EXPECT_TRUE(busy_one.read());
+    auto accepted = 0;
+    for (auto& x : clients) {
+      auto f = x.read();
+      accepted += f && std::get<wire::connack_frame>(*f).reason == 1 ? 1 : 0;
+    }
+    EXPECT_TRUE(accepted == 300 || !in_time) << accepted;
+    return in_time;
+  });
 }
 
 TEST_F(gateway_limits_test, ends_who_pings_without_end_behind_its_answers) {
@@ -186,27 +212,28 @@ TEST_F(gateway_limits_test, ends_who_pings_without_end_over_websocket) {
 }
 
 TEST_F(gateway_limits_test, closes_an_idle_client_and_keeps_a_busy_one) {
-  test::edit(options.config)->gateway.conn_idle_time = 200ms;
   start();
-  test_client idle{server->tcp_address()};
-  test_client busy{server->ws_address()};
-  busy.upgrade();
-  busy.login("busy");
-  auto start = clock_type::now();
-  idle.login("idle");
-  bool gone = false;
-  while (!gone) { // pings faster than the limit as long as the other lives
-    busy.send_message(0x89, {});
-    EXPECT_EQ(busy.read_message().first, 0x8au);
-    std::lock_guard guard{mx};
-    gone = closed_count == 1;
-    ASSERT_LT(clock_type::now() - start, 5s);
-    for (auto next = clock_type::now() + 2ms; clock_type::now() < next;)
-      std::this_thread::yield(); // more would be a flood
-  }
-  EXPECT_GE(clock_type::now() - start, 190ms);
-  busy.send(wire::ping_frame{});
-  EXPECT_TRUE(busy.read());
+  with_enough_time([this](auto time) {
+    test::edit(options.config)->gateway.conn_idle_time = time;
+    test_client idle{server->tcp_address()};
+    test_client busy{server->ws_address()};
+    const auto uid = "idle" + std::to_string(time.count());
+    const auto begin = clock_type::now();
+    idle.login(uid);
+    busy.upgrade();
+    busy.login("busy");
+    const auto busy_end = clock_type::now() + time * 3 / 2;
+    for (auto gone = false; !gone || clock_type::now() < busy_end;) {
+      busy.send_message(0x89, {});
+      if (busy.read_message().first != 0x8aU
+          || clock_type::now() > begin + patience)
+        return false;
+      gone = session_of(uid) == nullptr;
+      EXPECT_TRUE(!gone || clock_type::now() > begin + time - 10ms);
+      pass_time(2ms); // more would be a flood
+    }
+    return true;
+  });
 }
 
 // -- connections --------------------------------------------------------------
@@ -355,7 +382,7 @@ TEST_F(gateway_limits_test, reports_an_end_until_it_is_taken) {
   client.close();
   wait_until([this] { return closed_count == 5; });
   EXPECT_EQ(table.session_count(), 0u);
-  EXPECT_TRUE(server->join(5s));
+  EXPECT_TRUE(server->join(patience));
   EXPECT_EQ(tries, 5);
 }
 
@@ -402,11 +429,11 @@ TEST_F(gateway_limits_test, serves_a_kicked_client_until_its_end_comes) {
   server->close_all(wire::reason::unknown, "", 0ms); // the node stops
   EXPECT_EQ(client.read_all(), "");
   client.close();
-  EXPECT_TRUE(server->join(5s));
+  EXPECT_TRUE(server->join(patience));
 }
 
 TEST_F(gateway_limits_test, answers_what_a_kicked_client_had_sent_in_time) {
-  options.close_grace = 10s;
+  options.close_grace = patience;
   start();
   on_batch = [&](const user_delivery_ptr& x) {
     if (sends_in(x) == 0) // SENDs are answered later
@@ -461,7 +488,7 @@ TEST_F(gateway_limits_test, ends_in_order) {
     EXPECT_FALSE(client->read());
     client->close();
   }
-  EXPECT_TRUE(server->join(5s));
+  EXPECT_TRUE(server->join(patience));
   EXPECT_EQ(closed_count, 2u);
 }
 

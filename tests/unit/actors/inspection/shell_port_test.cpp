@@ -55,13 +55,13 @@ struct small_shell {
       node = *got;
   }
 
-  table ask(const std::string& line) {
+  table ask(const std::string& line, std::chrono::seconds limit = 60s) {
     question x;
     x.secret = "look-secret";
     x.line = line;
     caf::scoped_actor self{system};
     auto res = ended(outcome::failed, "no answer");
-    self->request(node, 10s, encode(x))
+    self->request(node, limit, encode(x))
       .receive([&](const std::string& text) { res = *decode_table(text); },
                [&](const caf::error& e) {
                  res = ended(outcome::failed, system.render(e));
@@ -195,7 +195,9 @@ TEST_F(shell_port_test, answers_others_while_a_command_takes_its_time) {
 
 TEST_F(shell_port_test, ends_before_a_command_has_answered) {
   small_shell shell{options};
-  auto late = std::async(std::launch::async, [&] { return shell.ask("late"); });
+  // No response ever comes, so the test waits for the whole limit.
+  auto late
+    = std::async(std::launch::async, [&] { return shell.ask("late", 1s); });
   while (!held)
     std::this_thread::yield();
   aut = nullptr;
