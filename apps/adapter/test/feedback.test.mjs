@@ -61,6 +61,13 @@ it('keeps the higher receipt, and only current members', () => {
   assert.equal(x.of(5, 'me'), undefined);
 });
 
+it('counts a newcomer only for the messages after the join', () => {
+  const x = new Receipts();
+  x.replace([{ ...mark(0, 0, 'ann'), joined_after_seq: 4 }]);
+  x.raise([{ ...mark(5, 5, 'ann'), joined_after_seq: 4 }]);
+  assert.deepEqual([x.of(4, 'me'), x.of(5, 'me').read], [{ read: [], delivered: [], waiting: [] }, ['ann']]);
+});
+
 it('takes reactions in any order, and drops them with their message', () => {
   const reaction = (uid, emoji, seq) => ({ message_seq: 1, uid, emoji, seq });
   const { state } = chatState();

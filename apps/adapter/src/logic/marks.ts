@@ -7,6 +7,8 @@ export interface Mark {
 
 export interface ReceiptRow extends Mark {
   uid: string;
+  /** The member cannot see the messages up to this one. */
+  joined_after_seq?: number;
 }
 
 const none: Mark = { read_seq: 0, delivered_seq: 0 };
@@ -57,11 +59,11 @@ export class Receipts {
   wanted = false;
   stale = true;
   private listed = false;
-  private byUid = new Map<string, Mark>();
+  private byUid = new Map<string, ReceiptRow>();
 
   /** Takes all current members. A group that is too large has none. */
   replace(rows: readonly ReceiptRow[]): void {
-    this.byUid = new Map(rows.map((x) => [x.uid, higher(this.byUid.get(x.uid) ?? none, x)]));
+    this.byUid = new Map(rows.map((x) => [x.uid, this.merged(x)]));
     this.listed = rows.length > 0;
   }
 
@@ -69,7 +71,7 @@ export class Receipts {
   raise(rows: readonly ReceiptRow[]): void {
     for (const x of rows) {
       this.stale ||= !this.byUid.has(x.uid);
-      this.byUid.set(x.uid, higher(this.byUid.get(x.uid) ?? none, x));
+      this.byUid.set(x.uid, this.merged(x));
     }
   }
 
@@ -79,9 +81,13 @@ export class Receipts {
     const result = { read: [] as string[], delivered: [] as string[], waiting: [] as string[] };
     for (const [uid, x] of this.byUid) {
       const step = x.read_seq >= seq ? 'read' : x.delivered_seq >= seq ? 'delivered' : 'waiting';
-      if (uid !== sender)
+      if (uid !== sender && seq > (x.joined_after_seq ?? 0))
         result[step].push(uid);
     }
     return result;
+  }
+
+  private merged(x: ReceiptRow): ReceiptRow {
+    return { ...x, ...higher(this.byUid.get(x.uid) ?? none, x) };
   }
 }
