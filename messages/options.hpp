@@ -56,6 +56,11 @@ inline bool uses_gateway_certificate(const option_values& x) {
          || (x.client_api.tls_on && !x.client_api.addr.empty());
 }
 
+/// True if members see no messages from before their membership.
+inline bool is_since_join(const option_values& x) {
+  return x.client_api.history == "since-join";
+}
+
 /// Returns the directory of the secrets of the shell and of the chat page.
 inline const std::string& secret_dir_of(const option_values& x) {
   return x.inspection.secret_dir.empty() ? x.node.data_dir

@@ -7,6 +7,7 @@
 #include "messages/limits.hpp"
 #include "messages/metrics/counter.hpp"
 #include "messages/users/erased_chat.hpp"
+#include "messages/users/read_rule.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -186,7 +187,11 @@ step channel_state::build_records(distribution& x) {
     to.block = std::make_shared<byte_vector>();
   }
   to.deadline = to.ends.empty() ? deadline : std::min(to.deadline, deadline);
-  x.build(*self.services_, self.follower_.chan_no(), to.block);
+  const auto& of = self.follower_;
+  const auto has_version = !of.owns_lists() && !has_two_ends(of.key())
+                           && self.services_->takes_list_versions();
+  x.build(*self.services_, of.chan_no(),
+          has_version ? of.lists.assigned_version() : 0, to.block);
   return step::next();
 }
 

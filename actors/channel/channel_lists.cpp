@@ -29,6 +29,7 @@ void replace_list(subscriber_set& list, std::vector<std::string> uids,
 
 void channel_lists::assign(const channel_view& x, bool may_move) {
   flags_ = x.flags;
+  assigned_version_ = x.list_version;
   replace_list(subscribers_, x.subscribers, may_move);
   denied_.assign(x.denied);
   allowed_.assign(x.allowed);

@@ -55,6 +55,12 @@ public:
     return flags_;
   }
 
+  /// Returns the version of the lists at the last `assign`. A command channel
+  /// gets every change that way.
+  std::uint64_t assigned_version() const {
+    return assigned_version_;
+  }
+
   const subscriber_set& subscribers() const {
     return subscribers_;
   }
@@ -93,6 +99,7 @@ private:
   bool is_receiver(std::string_view uid) const;
 
   std::uint32_t flags_ = 0;
+  std::uint64_t assigned_version_ = 0;
   subscriber_set subscribers_;
   subscriber_set denied_;
   subscriber_set allowed_;

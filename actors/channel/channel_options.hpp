@@ -41,6 +41,8 @@ struct channel_services {
   /// True if the log can take the mentions of a message. It is empty if the
   /// client API is off, so that a SEND does not search its payload.
   std::function<bool()> takes_mentions;
+  /// True if the log can take the `list_version` of a command.
+  std::function<bool()> takes_list_versions = [] { return false; };
   /// Hands a part of a fan-out to the pusher pool.
   std::function<void(const push_delivery_ptr&)> push;
   /// Those of this node. May be null.

@@ -113,7 +113,8 @@ bool distribution::has_relayed_items() {
 }
 
 void distribution::build(const channel_services& services,
-                         std::uint32_t chan_no, const mutable_block& shared) {
+                         std::uint32_t chan_no, std::uint64_t list_version,
+                         const mutable_block& shared) {
   auto& b = batch();
   block = shared;
   begin = static_cast<std::uint32_t>(block->size());
@@ -127,11 +128,14 @@ void distribution::build(const channel_services& services,
     auto stored = !item.flags.no_persist;
     item.message_id = stored ? 0 : services.next_id();
     auto& to = stored ? block : live;
-    item.verdict
-      = services.takes_mentions
-          ? encode_with_mentions(services, b.channel,
-                                 record_of(b, item, chan_no, sent_id), *to)
-          : command::encode(record_of(b, item, chan_no, sent_id), *to);
+    auto record = record_of(b, item, chan_no, sent_id);
+    if (stored && list_version != 0) {
+      record.flags |= command::append_flags::list_version;
+      record.list_version = list_version;
+    }
+    item.verdict = services.takes_mentions
+                     ? encode_with_mentions(services, b.channel, record, *to)
+                     : command::encode(record, *to);
     if (item.verdict != errc::none)
       stored = false; // an empty record keeps the order and is not pushed
     is_stored.push_back(stored);

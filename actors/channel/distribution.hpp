@@ -44,7 +44,7 @@ struct distribution {
   /// Builds the records: those to be stored at the end of `shared`, where the
   /// host gives them their ids, the others in `live`.
   void build(const channel_services& services, std::uint32_t chan_no,
-             const mutable_block& shared);
+             std::uint64_t list_version, const mutable_block& shared);
 
   /// Answers the sender once, with the verdicts as they stand.
   void answer(const channel_services& services);

@@ -62,11 +62,13 @@ std::string notice_payload(chat_change::kind what, const channel_key& shown,
 }
 
 std::string receipt_json(const receipt& x) {
-  return wire::json_object{}
-    .text("uid", x.uid)
+  wire::json_object res;
+  res.text("uid", x.uid)
     .number("read_seq", x.read_seq)
-    .number("delivered_seq", x.delivered_seq)
-    .end();
+    .number("delivered_seq", x.delivered_seq);
+  if (x.joined_after != 0)
+    res.number("joined_after_seq", x.joined_after);
+  return res.end();
 }
 
 std::shared_ptr<push_content> notice_message(std::string payload, message_id id,

@@ -24,6 +24,8 @@ struct notice_ports {
   std::function<void(const push_delivery_ptr&)> push;
   /// Gives a `remote_push` to its channel actor, which knows the readers.
   std::function<void(const channel_delivery_ptr&)> push_to_readers;
+  /// True if `client-api.history` is `since-join`.
+  bool since_join = false;
 };
 
 /// True for the kinds of changes that marks cause. They are frequent, so

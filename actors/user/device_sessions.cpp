@@ -3,12 +3,14 @@
 #include "actors/presence/kick_rules.hpp"
 #include "actors/push/recv_writer.hpp"
 #include "actors/user/device_policy.hpp"
+#include "actors/user/subscriptions.hpp"
 #include "actors/user/user_options.hpp"
 #include "messages/basics/hash.hpp"
 #include "messages/log/look_up.hpp"
 #include "messages/log/sent_id.hpp"
 #include "messages/metrics/counter.hpp"
 
+#include <functional>
 #include <utility>
 
 namespace jindou::actors {
@@ -18,11 +20,14 @@ namespace {
 /// Limits the history reads that one round of retries causes for one session.
 constexpr std::size_t revised_retries_max = 32;
 
+using retry_verdicts = std::vector<retry_verdict>;
+
 /// Sends RECVs to one session again.
 struct recv_resender {
   session_ptr to;
   metrics_ptr stats;
   traces_ptr trace;
+  std::function<void(look_up_ptr)> ask;
 
   void send(const unacked_recv& x, shared_bytes frame) const {
     stats->add(counter::recvs_resent);
@@ -30,13 +35,11 @@ struct recv_resender {
     to->send(std::move(frame), to, {.recvs = true});
   }
 
-  /// Sends the current state of `x`, if the history still has that message.
-  void send_latest(const unacked_recv& x, const result<history>& found) const {
+  /// Sends `message`, which is the current state of `x`.
+  void send_latest(const unacked_recv& x, const stored_message& message) const {
     auto who = to->identity();
-    if (!who || !found || found->messages.empty()
-        || found->messages[0].body.message_id != x.id)
+    if (!who)
       return;
-    const auto& message = found->messages[0];
     auto content = std::make_shared<push_content>();
     content->channel = {x.channel_type, std::string{x.channel_id}};
     content->channel_id = sent_id_of(content->channel, message.body);
@@ -46,41 +49,62 @@ struct recv_resender {
     send(x, writer.write(who->uid, *to, *who).bytes);
   }
 
-  history_request query_for(const unacked_recv& x) const {
-    return {{{x.channel_type, std::string{x.channel_id}}, x.seq, x.seq, 1},
-            make_reply<history>([*this, x](const result<history>& found) {
-              send_latest(x, found);
-            })};
+  /// Checks the membership again, because `message` may have an edit from after
+  /// a removal.
+  void send_if_member(const unacked_recv& x,
+                      const fetch_retries::message& asked,
+                      const stored_message& message) const {
+    auto then = [*this, x, message](const result<retry_verdicts>& found) {
+      if (found && found->front() != retry_verdict::skip)
+        send_latest(x, message);
+    };
+    ask(std::make_shared<look_up>(
+      fetch_retries{{asked}, make_reply<retry_verdicts>(std::move(then))}));
+  }
+
+  history_request query_for(const unacked_recv& x,
+                            const fetch_retries::message& asked) const {
+    return {
+      {asked.channel, x.seq, x.seq, 1},
+      make_reply<history>([*this, x, asked](const result<history>& found) {
+        if (found && !found->messages.empty()
+            && found->messages[0].body.message_id == x.id)
+          send_if_member(x, asked, found->messages[0]);
+      })};
   }
 };
 
 /// Sends the RECVs of `due` again whose messages are still readable. It sends
 /// them from the applier's thread, so that no purge can come between the check
 /// and the retry. The other messages may be edited, so it reads them.
-void resend_readable(const user_services& services, const session_ptr& to,
-                     std::vector<unacked_recv> due) {
-  // Without a read lease, this node may have missed a purge.
+void resend_readable(const user_services& services, const subscriptions& subs,
+                     const session_ptr& to, std::vector<unacked_recv> due) {
+  // Without a read lease, this node may have missed a purge or a removal.
   std::erase_if(due, [&slots = *services.slots](const unacked_recv& x) {
     return !slots.cache_validity->has_read_lease(
       slots.group_of_hash(hash_of_channel(x.channel_type, x.channel_id)));
   });
-  if (due.empty())
+  const auto who = due.empty() ? nullptr : to->identity();
+  if (!who)
     return;
-  fetch_readable query;
+  fetch_retries query;
   query.messages.reserve(due.size());
-  for (const auto& x : due)
+  for (const auto& x : due) {
+    const channel_key channel{x.channel_type, std::string{x.channel_id}};
     query.messages.push_back(
-      {{x.channel_type, std::string{x.channel_id}}, x.seq});
-  query.answer = make_reply<std::vector<bool>>(
-    [by = recv_resender{to, services.stats, services.traces},
-     due = std::move(due),
-     read = services.read_history](const result<std::vector<bool>>& readable) {
+      {channel, x.seq, who->uid, subs.has(to->id(), channel)});
+  }
+  query.answer = make_reply<retry_verdicts>(
+    [by = recv_resender{to, services.stats, services.traces, services.look_up},
+     due = std::move(due), asked = query.messages,
+     read = services.read_history](const result<retry_verdicts>& found) {
       std::size_t reads = 0;
-      for (std::size_t i = 0; readable && i < due.size(); ++i)
-        if ((*readable)[i])
+      for (std::size_t i = 0; found && i < due.size(); ++i)
+        if ((*found)[i] == retry_verdict::as_sent)
           by.send(due[i], due[i].frame);
-        else if (reads++ < revised_retries_max)
-          read(by.query_for(due[i]));
+        else if ((*found)[i] == retry_verdict::changed
+                 && reads++ < revised_retries_max)
+          read(by.query_for(due[i], asked[i]));
     });
   services.look_up(std::make_shared<look_up>(look_up{std::move(query)}));
 }
@@ -103,12 +127,13 @@ void device_sessions::end(const kick_request& which) {
     which.apply_to(*one);
 }
 
-void device_sessions::push_again(const user_services& services) {
+void device_sessions::push_again(const user_services& services,
+                                 const subscriptions& subs) {
   auto now = services.steady_ms();
   const auto& retry = services.config->message_retry;
   for (auto& to : all_)
     resend_readable(
-      services, to,
+      services, subs, to,
       to->take_due(now - whole_ms(retry.interval), now, retry.max_count));
 }
 

@@ -6,6 +6,7 @@
 
 namespace jindou::actors {
 
+class subscriptions;
 struct kick_request;
 struct user_services;
 
@@ -33,8 +34,9 @@ public:
 
   /// Sends a message (RECV) again if the client has not acknowledged it in
   /// time, unless it has been deleted, purged, hidden or has expired since. An
-  /// edited message is sent with its latest payload.
-  void push_again(const user_services& services);
+  /// edited message is sent with its latest payload. The retries of a channel's
+  /// messages end with the user's membership.
+  void push_again(const user_services& services, const subscriptions& subs);
 
 private:
   std::vector<session_ptr> all_;

@@ -159,6 +159,8 @@ bool write_body(const append_message& x, byte_vector& bytes) {
     out.number(x.sent_checksum);
   if ((x.flags & append_flags::mentions) != 0)
     out.value(x.mentions);
+  if ((x.flags & append_flags::list_version) != 0)
+    out.number(x.list_version);
   return out.fits();
 }
 
@@ -320,6 +322,8 @@ result<append_message> read_append(byte_span rec) {
     res.sent_checksum = texts.number<std::uint64_t>();
   if ((res.flags & append_flags::mentions) != 0)
     res.mentions = texts.text(texts.number<std::uint32_t>());
+  if ((res.flags & append_flags::list_version) != 0)
+    res.list_version = texts.number<std::uint64_t>();
   if (!texts.done() || (res.chan_no != 0 && !res.channel_id.empty()))
     return errc::corrupt;
   return res;
@@ -345,17 +349,6 @@ bool is_command(byte_span rec) {
 }
 
 } // namespace
-
-sequence::sequence() = default;
-sequence::sequence(const sequence&) = default;
-sequence::sequence(sequence&&) noexcept = default;
-sequence& sequence::operator=(const sequence&) = default;
-sequence& sequence::operator=(sequence&&) noexcept = default;
-sequence::~sequence() = default;
-
-sequence::sequence(std::vector<any> xs) : vector(std::move(xs)) {
-  // nop
-}
 
 op op_of(const any& x) {
   return static_cast<op>(x.index() + 1); // the variant stands in their order

@@ -55,6 +55,8 @@ constexpr std::uint16_t replaced = 256;
 constexpr std::uint16_t mentions = 512;
 /// The flags that make a record unreadable for releases below feature level 3.
 constexpr std::uint16_t of_third_level = replaced | mentions;
+/// The record has a `list_version`. It needs feature level 4.
+constexpr std::uint16_t list_version = 1'024;
 } // namespace append_flags
 
 /// The command that stores a message in a channel and gives it a sequence
@@ -101,6 +103,9 @@ struct append_message {
   /// The mention list of the payload (`mentions_in`). It is encoded only if
   /// `append_flags::mentions` is set, as a u32 size and its bytes after that.
   std::string_view mentions = {};
+  /// For a command: the version of the lists whose subscribers get it, or 0. It
+  /// is encoded only if `append_flags::list_version` is set, as the last u64.
+  std::uint64_t list_version = 0;
 
   friend bool operator==(const append_message&, const append_message&)
     = default;

@@ -11,6 +11,14 @@ data_owner owner_of_user_flags(std::string_view uid) {
   return data_owner::channel(channel_type::person, uid);
 }
 
+data_owners owners_of_messages(const auto& messages) {
+  data_owners res;
+  res.reserve(messages.size());
+  for (const auto& one : messages)
+    res.push_back(data_owner::channel(one.channel));
+  return res;
+}
+
 } // namespace
 
 look_up::look_up(look_up&& other) noexcept = default;
@@ -33,11 +41,11 @@ data_owners owner_of(const fetch_ends& x) {
 }
 
 data_owners owner_of(const fetch_readable& x) {
-  data_owners res;
-  res.reserve(x.messages.size());
-  for (const auto& one : x.messages)
-    res.push_back(data_owner::channel(one.channel));
-  return res;
+  return owners_of_messages(x.messages);
+}
+
+data_owners owner_of(const fetch_retries& x) {
+  return owners_of_messages(x.messages);
 }
 
 data_owners owner_of(const fetch_access& x) {

@@ -97,6 +97,30 @@ struct fetch_readable {
   reply_ptr<std::vector<bool>> answer;
 };
 
+/// What happens with a RECV that the client has not acknowledged.
+enum class retry_verdict : std::uint8_t {
+  /// The receiver's membership has ended, or the group cannot be read.
+  skip,
+  as_sent,
+  /// The message is edited or no longer readable.
+  changed,
+};
+
+/// Asks whether RECVs may be sent again.
+/// Shape: the response follows the order of `messages`.
+struct fetch_retries {
+  struct message {
+    channel_key channel;
+    message_seq seq = 0;
+    std::string uid;
+    /// True if the connection has subscribed to the channel with SUB.
+    bool listens = false;
+  };
+
+  std::vector<message> messages;
+  reply_ptr<std::vector<retry_verdict>> answer;
+};
+
 /// Asks whether a user may read channels of any groups (`may_read`).
 /// Shape: the response follows the order of `channels`. It has `errc::none`,
 /// `errc::not_subscribed`, or the error of a group that cannot be read.
@@ -319,6 +343,7 @@ data_owner owner_of_subscribers(const channel_key& x);
 data_owners owner_of(const fetch_user& x);
 data_owners owner_of(const fetch_ends& x);
 data_owners owner_of(const fetch_readable& x);
+data_owners owner_of(const fetch_retries& x);
 data_owners owner_of(const fetch_access& x);
 data_owners owner_of(const fetch_reader_ranges& x);
 data_owners owner_of(const fetch_named_values& x);
@@ -348,7 +373,7 @@ struct look_up {
     fetch_user, fetch_person, fetch_member_facts, fetch_settings,
     fetch_channel_events, fetch_channel, fetch_members, fetch_conversations,
     fetch_ends, history_request, log_page_request, fetch_entries,
-    fetch_reader_ranges, fetch_presence, fetch_rows>
+    fetch_reader_ranges, fetch_retries, fetch_presence, fetch_rows>
     what;
 };
 

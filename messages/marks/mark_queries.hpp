@@ -12,7 +12,8 @@
 #include <vector>
 
 /// The queries for read and delivery marks. In each of them, `members_max` is
-/// the size up to which a group has receipts.
+/// the size up to which a group has receipts. With `since_join`, a receipt
+/// does not count for the messages from before the membership.
 namespace jindou {
 
 /// What decides on the effect of a user's mark in one chat.
@@ -70,6 +71,7 @@ struct fetch_receipts {
   channel_key channel;
   std::uint32_t members_max = 0;
   reply_ptr<receipt_list> answer;
+  bool since_join = false;
 };
 
 /// The receipts that have newly passed messages of one sender.
@@ -85,6 +87,7 @@ struct fetch_receipt_senders {
   channel_key channel;
   std::vector<raised_receipt> raised;
   reply_ptr<std::vector<sender_receipts>> answer;
+  bool since_join = false;
 };
 
 data_owners owner_of(const fetch_mark_facts& x);

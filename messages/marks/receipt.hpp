@@ -13,6 +13,9 @@ struct receipt {
   std::string uid;
   message_seq read_seq = 0;
   message_seq delivered_seq = 0;
+  /// The positions say nothing about the messages up to this one, because the
+  /// member cannot see them. Only the responses to queries have it.
+  message_seq joined_after = 0;
 
   friend auto operator<=>(const receipt&, const receipt&) = default;
 };

@@ -49,6 +49,8 @@ struct channel_view {
   std::vector<std::string> subscribers;
   std::vector<std::string> denied;
   std::vector<std::string> allowed;
+  /// It rises with each change of a list.
+  std::uint64_t list_version = 0;
 };
 
 /// What a user has of one channel: how far it has read.

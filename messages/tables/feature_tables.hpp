@@ -1,6 +1,7 @@
 #pragma once
 
 #include "messages/tables/catch_up_tables.hpp"
+#include "messages/tables/command_tables.hpp"
 #include "messages/tables/declaration.hpp"
 #include "messages/tables/join_row.hpp"
 #include "messages/tables/last_seen_row.hpp"
@@ -58,14 +59,13 @@ struct table_list {
 
 /// All feature tables, in the order of their numbers. Include the header of a
 /// new one above, and append its row struct here.
-using feature_tables
-  = table_list<channel_change_row, conversation_change_row, left_chat_row,
-               finished_stream_row, stream_change_row, join_row, profile_row,
-               user_group_row, role_row, created_group_row, settings_row,
-               muted_row, channel_event_row, upload_row, receipt_row,
-               receipt_change_row, reaction_state_row, reaction_row,
-               reaction_feed_row, reaction_count_row, mention_row,
-               mentioned_user_row, last_seen_row>;
+using feature_tables = table_list<
+  channel_change_row, conversation_change_row, left_chat_row,
+  finished_stream_row, stream_change_row, join_row, profile_row, user_group_row,
+  role_row, created_group_row, settings_row, muted_row, channel_event_row,
+  upload_row, receipt_row, receipt_change_row, reaction_state_row, reaction_row,
+  reaction_feed_row, reaction_count_row, mention_row, mentioned_user_row,
+  last_seen_row, membership_row, acknowledged_row>;
 
 template <class Row>
 constexpr bool is_feature_table = feature_tables::contains<Row>;

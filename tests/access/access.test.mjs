@@ -17,7 +17,7 @@ import { nowInSeconds, secretFile, signJwt } from '../e2e/support/jwt.mjs';
 import { NodeProcess } from '../e2e/support/node_process.mjs';
 import { changes } from './changes.mjs';
 import { clientChanges, clientChannelProbes, clientListProbes } from './client_probes.mjs';
-import { channelProbes, listProbes } from './probes.mjs';
+import { channelProbes, listProbes, readRuleProbes } from './probes.mjs';
 import { World } from './world.mjs';
 
 const seed = process.env.JINDOU_SEED ?? randomInt(1e9);
@@ -64,6 +64,14 @@ test('every route that takes a user is covered', () => {
   assert.deepEqual(covered.filter((x) => !description.paths[x] && !demo.includes(x)), []);
 });
 
+test('http.read-rule-on covers every route with a login_uid', () => {
+  const checkedElsewhere = ['/channel/create', '/channel/get', '/channel/messageupdates',
+    '/file/link', '/file/upload', '/message/extra/sync', '/reaction/set', '/reaction/sync'];
+  const described = Object.keys(description.paths).filter((x) => Object.values(description.paths[x])
+    .some(({ parameters, requestBody }) => fieldsIn([parameters, requestBody]).includes('login_uid')));
+  assert.deepEqual(described.sort(), [...Object.keys(readRuleProbes), ...checkedElsewhere].sort());
+});
+
 /** Returns the headers with which no call may work, by their description. */
 function badTokens(node) {
   const now = nowInSeconds();
@@ -105,9 +113,9 @@ test('every call of the client API has a probe, and needs the own token', async 
   }
 });
 
-async function compare(t, nodes, sinceJoin) {
+async function compare(t, nodes, rules) {
   t.diagnostic(`seed ${seed}`);
-  const w = new World(nodes, `${seed} on ${nodes.length}`, sinceJoin);
+  const w = new World(nodes, `${seed} on ${nodes.length}`, rules);
   // The erasure revokes the JWTs of eve, so she keeps her stored token.
   w.headersOf = (uid) => ['ann', 'dan'].includes(uid) ? jwt({ sub: uid }) : storedToken(uid);
   await w.setUp();
@@ -127,17 +135,22 @@ async function compare(t, nodes, sinceJoin) {
   assert.deepEqual((await w.must('/channel/messagesync', { ...chat.key, limit: 9 })).messages, []);
 }
 
-// Both mostly wait for their nodes, so they run at the same time.
+// They mostly wait for their nodes, so they run at the same time.
 describe('the model', { concurrency: true }, () => {
   test('equals one node', async (t) => {
     const node = await NodeProcess.start(...options, '--client-api.history=since-join');
     t.after(() => node.discard());
-    await compare(t, [node], true);
+    await compare(t, [node], { sinceJoin: true });
+  });
+
+  test('equals one node with the read rule for login_uid', async (t) => {
+    const node = await NodeProcess.startFor(t, ...options, '--http.read-rule-on=true');
+    await compare(t, [node], { readRule: true });
   });
 
   test('equals three nodes', async (t) => {
     const cluster = await Cluster.start(...options);
     t.after(() => cluster.discard());
-    await compare(t, cluster.nodes, false);
+    await compare(t, cluster.nodes, {});
   });
 });

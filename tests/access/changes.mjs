@@ -33,7 +33,7 @@ export const changes = {
   '/channel/subscriber_remove':
     listChange('subscribers', (x, uids) => x.unsubscribe(uids)),
   '/channel/subscriber_remove_all':
-    listChange('unused', (x) => x.subscribers.clear()),
+    listChange('unused', (x) => x.setSubscribers([])),
   '/channel/blacklist_add': listChange('uids', (x, uids) => x.mute(uids)),
   '/channel/blacklist_set': listChange('uids', (x, uids) => x.mute(uids, true)),
   '/channel/blacklist_remove': listChange('uids', (x, uids) => x.unmute(uids)),

@@ -1,13 +1,9 @@
 // The calls of the client API. Each returns what the node has responded, and
 // what the model expects.
-import { compareLink, compareSearch, compareUpload, deletion, edit, mayFollow, reaction, recentsOf,
-  search, sorted, textOf, textsOf } from './probes.mjs';
+import { compareLink, compareSearch, compareUpload, deletion, edit, hiddenBy, mayFollow, reaction,
+  recentsOf, search, shown, sorted, textOf, textsOf } from './probes.mjs';
 
 const rowsMax = 100;
-
-/** The messages that the client API shows: after the deletion and the join. */
-const shown = (w, x, uid) => x.messages
-  .slice(Math.max(x.chats.get(uid) ?? 0, w.sinceJoin ? x.joinOf(uid).messages : 0));
 
 /** A client names a one-to-one chat by its peer. Others try the stored id. */
 const keyFor = (x, uid) => x.type === 1 && x.mayRead(uid)
@@ -115,7 +111,8 @@ export const clientChannelProbes = {
     x.mayRead(uid) ? 200 : 403],
   async '/channel/receipts'(w, path, uid, x) {
     const { status, body } = await w.client(uid, path, keyFor(x, uid));
-    return [body.receipts?.some((one) => one.uid === uid) ?? status, x.mayRead(uid) || 403];
+    const own = body.receipts?.find((one) => one.uid === uid);
+    return [own ? own.joined_after_seq ?? 0 : status, x.mayRead(uid) ? hiddenBy(w, x, uid) : 403];
   },
   '/conversations/clearUnread': chatChange((x, uid) => x.openChat(uid)),
   '/conversations/setUnread': chatChange((x, uid) => x.openChat(uid), { unread: 1 }),

@@ -18,6 +18,10 @@ export class Channel {
   commandChats = new Map();
   /** Maps a subscriber to the numbers of messages and commands before the join. */
   joins = new Map();
+  /** Maps each user who has ever left to the number of commands before the first join. */
+  leavers = new Map();
+  /** For each command: the users who had left when it was sent. */
+  absent = [];
 
   constructor(id, type, { ends, visitor } = {}) {
     Object.assign(this, { id, type, ends, visitor });
@@ -61,6 +65,9 @@ export class Channel {
   setSubscribers(uids) {
     for (const uid of uids.filter((x) => !this.subscribers.has(x)))
       this.joins.set(uid, { messages: this.messages.length, commands: this.commands.length });
+    for (const uid of this.subscribers)
+      if (!uids.includes(uid) && !this.leavers.has(uid) && this.type !== live)
+        this.leavers.set(uid, this.joinOf(uid).commands);
     this.subscribers = new Set(uids);
   }
 
@@ -70,7 +77,7 @@ export class Channel {
   }
 
   unsubscribe(uids) {
-    uids.forEach((x) => this.subscribers.delete(x));
+    this.setSubscribers([...this.subscribers].filter((x) => !uids.includes(x)));
     this.followLists({ drop: uids });
   }
 
@@ -91,6 +98,13 @@ export class Channel {
       if (this.type !== live && this.mayRead(uid) && !this.commandChats.has(uid))
         this.commandChats.set(uid, this.commands.length);
     this.commands.push(text);
+    this.absent.push([...this.leavers.keys()].filter((x) => !this.mayRead(x)));
+  }
+
+  missedCommands(uid, sinceJoin) {
+    const first = Math.max(this.commandChats.get(uid),
+      sinceJoin ? this.leavers.get(uid) ?? this.joinOf(uid).commands : 0);
+    return this.commands.filter((_, i) => i >= first && !this.absent[i].includes(uid));
   }
 
   /** The messages after the user's deletion of the chat. */
@@ -119,13 +133,13 @@ export class Model {
   }
 
   commandChannels(uid) {
-    return this.channels.filter((x) => x.commandChats.has(uid) && x.mayRead(uid));
+    return this.channels
+      .filter((x) => x.commandChats.has(uid) && (x.mayRead(uid) || x.leavers.has(uid)));
   }
 
   missedCommands(uid, sinceJoin = false) {
     return [...this.addressed.get(uid), ...this.commandChannels(uid)
-      .flatMap((x) => x.commands
-        .slice(Math.max(x.commandChats.get(uid), sinceJoin ? x.joinOf(uid).commands : 0)))];
+      .flatMap((x) => x.missedCommands(uid, sinceJoin))];
   }
 
   acknowledgeCommands(uid) {
@@ -137,7 +151,7 @@ export class Model {
   erase(uid) {
     this.addressed.set(uid, []);
     for (const x of this.channels)
-      for (const all of [x.subscribers, x.chats, x.commandChats])
+      for (const all of [x.subscribers, x.chats, x.commandChats, x.leavers])
         all.delete(uid);
   }
 }

@@ -1,11 +1,19 @@
 // The calls that read or change messages for a user. Each returns what the node
 // has responded, and what the model expects.
+import { description } from '../../scripts/api-reference.mjs';
 
 export const textOf = (x) => JSON.parse(Buffer.from(x.payload, 'base64')).content;
 export const textsOf = (all) => all.map(textOf).sort();
 export const sorted = (all) => [...all].sort();
 export const recentsOf = (chats) => textsOf(chats.flatMap((x) => x.recents));
 export const search = { payload: { content: 'text' }, limit: 50 };
+
+/** The number of messages that since-join hides from a reader. */
+export const hiddenBy = (w, x, uid) => w.sinceJoin ? x.joinOf(uid).messages : 0;
+
+/** The messages that a user's own token shows: after the deletion and the join. */
+export const shown = (w, x, uid) =>
+  x.messages.slice(Math.max(x.chats.get(uid) ?? 0, hiddenBy(w, x, uid)));
 
 /** A search of the demo page has at most 50 rows, so `total` says the rest. */
 export function compareSearch({ total, messages, msg }, visible) {
@@ -60,10 +68,11 @@ export const listProbes = {
   '/plugins/wk.plugin.search/usersearch': async (w, path, uid) =>
     compareSearch(await w.must(path, { uid, ...search }), w.model.visible(uid)),
   '/demo/search': async (w, path, uid) => compareSearch(
-    (await w.demo(path, uid, { uid: 'ann', ...search })).body, w.model.visible(uid)),
+    (await w.demo(path, uid, { uid: 'ann', ...search })).body,
+    w.model.listed(uid).flatMap((x) => shown(w, x, uid))),
   '/demo/chats': async (w, path, uid) => [
     recentsOf((await w.demo(path, uid)).body.chats),
-    sorted(w.model.listed(uid).flatMap((x) => x.undeleted(uid).slice(-50)))],
+    sorted(w.model.listed(uid).flatMap((x) => shown(w, x, uid).slice(-50)))],
 };
 
 const named = (channel, uid) => ({ ...channel.key, login_uid: uid });
@@ -92,6 +101,28 @@ const policyProbe = async (w, path, uid, channel) => [
   (await w.post(path, { ...named(channel, uid),
     max_count: mayChange(channel, uid) ? 0 : 1 })).status,
   mayChange(channel, uid) ? 200 : 400];
+
+/** With `http.read-rule-on`, these calls reject the users who may not read. */
+export const readRuleProbes = Object.fromEntries(Object.entries({
+  '/channel/messagesync': () => ({ limit: 9 }),
+  '/messages': () => ({ message_seqs: [1] }),
+  '/message': (x) => ({ message_id: x.editableId }),
+  '/message/byclientmsgno': (x) => ({ client_msg_no: x.id }),
+  '/channel/last_message': () => ({}),
+  '/channel/max_message_seq': () => ({}),
+  '/channel/receipts': () => ({}),
+  '/message/update': (x) => edit(x, false),
+  '/message/delete': () => deletion(false),
+  '/retention/set': () => ({ max_count: 1 }),
+  '/retention/clear': () => ({}),
+  '/retention/get': () => ({}),
+  '/channel/purge': () => ({}),
+}).map(([call, more]) => [call, async (w, path, uid, x) => {
+  const fields = { ...named(x, uid), ...more(x) };
+  const { status, body } = await (description.paths[path].get
+    ? w.post(query(path, fields)) : w.post(path, fields));
+  return [`${status} ${body.code}`, '403 channel_not_accessible'];
+}]));
 
 /** The calls that name a channel. The demo calls claim to be from an end. */
 export const channelProbes = {
@@ -143,7 +174,7 @@ export const channelProbes = {
   // The stored id of a one-to-one chat names no profile.
   '/channel/get': async (w, path, uid, x) => [
     (await w.must(path, { login_uid: uid, channels: [x.key] })).channels.map((one) => one.draft),
-    x.type !== 1 && mayChange(x, uid) ? [`of ${uid}`] : []],
+    x.type !== 1 && (w.readRule ? x.mayRead(uid) : mayChange(x, uid)) ? [`of ${uid}`] : []],
   '/file/upload': (w, path, uid, x) =>
     compareUpload(x, uid, w.post(path, { ...named(x, uid), size: 1 })),
   '/file/link': (w, path, uid, x) =>
@@ -167,7 +198,7 @@ export const channelProbes = {
   async '/demo/history'(w, path, uid, x) {
     const { status, body } = await w.demo(path, uid, named(x, 'ann'));
     return [body.messages?.map(textOf) ?? status,
-      mayFollow(x, uid) ? x.messages.slice(-50) : 403];
+      mayFollow(x, uid) ? x.messages.slice(hiddenBy(w, x, uid)).slice(-50) : 403];
   },
   '/demo/updates': async (w, path, uid, x) => [
     (await w.demo(path, uid, named(x, 'ann'))).status, mayFollow(x, uid) ? 200 : 403],

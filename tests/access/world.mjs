@@ -8,7 +8,7 @@ import { eventually } from '../e2e/support/node_process.mjs';
 import { changes } from './changes.mjs';
 import { clientChanges, clientChannelProbes, clientListProbes } from './client_probes.mjs';
 import { Model, users } from './model.mjs';
-import { channelProbes, listProbes } from './probes.mjs';
+import { channelProbes, listProbes, readRuleProbes } from './probes.mjs';
 
 export class World {
   model = new Model();
@@ -20,8 +20,9 @@ export class World {
   /** Returns the headers with which a user calls the client API. */
   headersOf;
 
-  constructor(nodes, seed, sinceJoin) {
+  constructor(nodes, seed, { sinceJoin, readRule }) {
     this.sinceJoin = sinceJoin;
+    this.readRule = readRule;
     this.nodes = nodes;
     this.seed = seed;
     this.dice = new Dice(seed);
@@ -126,7 +127,9 @@ export class World {
   /** Runs one probe as every user. */
   askUsers([path, probe], ...channel) {
     return Promise.all(users.map(async (uid) => {
-      const [got, expected] = await probe(this, path, uid, ...channel);
+      const isStranger = this.readRule && channel.some((x) => x.type !== 1 && !x.mayRead(uid));
+      const ask = isStranger && probe === channelProbes[path] ? readRuleProbes[path] ?? probe : probe;
+      const [got, expected] = await ask(this, path, uid, ...channel);
       if (JSON.stringify(got) !== JSON.stringify(expected))
         assert.fail(`${path} for ${uid} ${channel[0]?.id ?? ''}: got ${JSON.stringify(got)}, `
           + `expected ${JSON.stringify(expected)}, after\n${this.history.join('\n')}`);

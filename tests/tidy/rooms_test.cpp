@@ -70,6 +70,7 @@ const names pure_files{
   "actors/http/server/query",
   "actors/http/api/channels/channel_requests",
   "actors/http/api/messages/command_requests",
+  "actors/http/api/messages/due_commands",
   "actors/http/api/messages/send_requests",
   "actors/http/api/users/user_requests",
   "actors/presence/presence_feed",

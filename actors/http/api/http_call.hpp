@@ -55,6 +55,13 @@ struct http_call : node_call {
   std::vector<channel_key> order_names = {};
   /// If true, `order` is logged, but `recent actions` does not list it.
   bool order_is_routine = false;
+  /// The user of a call below /demo/, once the token has been checked.
+  std::string demo_uid = {};
+
+  /// Returns the user whose own token the call has, or "" for a manager call.
+  const std::string& token_user() const {
+    return client ? client->uid : demo_uid;
+  }
 
   /// True if one-to-one chats are named after the reader's peer. `asked` is the
   /// request field `peer_channel_id`.

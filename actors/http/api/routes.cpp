@@ -3,6 +3,7 @@
 #include "actors/http/api/absent_routes.hpp"
 #include "actors/http/api/console/console_service.hpp"
 #include "actors/http/api/json/json_text.hpp"
+#include "actors/http/api/login_uid_rule.hpp"
 #include "actors/http/server/query.hpp"
 #include "actors/log.hpp"
 #include "actors/node_api/side_thread.hpp"
@@ -143,7 +144,7 @@ private:
   waiting<http_answer> dispatch(http_handler handler, http_call& call) const {
     if (options_.move && options_.move->only_receives())
       return answer_during_move(handler, call);
-    return handler(call);
+    return run_with_read_rule(handler, call);
   }
 
   /// Its token may have been removed while the body came, or at another node.

@@ -34,6 +34,9 @@ actors::channel_services node_core::channel_services_of() {
     x.takes_mentions = [host = replicas_->host()] {
       return host->snapshot()->has_level(third_feature_level);
     };
+  x.takes_list_versions = [host = replicas_->host()] {
+    return host->snapshot()->has_level(fourth_feature_level);
+  };
   x.push = [pool = pushers_](const push_delivery_ptr& p) { pool->push(p); };
   x.sessions = sessions_;
   if (peers_)

@@ -17,6 +17,7 @@
 #include "storage/state/reads/mark_reads.hpp"
 #include "storage/state/reads/message_lookup.hpp"
 #include "storage/state/reads/reaction_reads.hpp"
+#include "storage/state/reads/retry_reads.hpp"
 #include "storage/state/reads/revision_reads.hpp"
 #include "storage/state/reads/social_reads.hpp"
 #include "storage/state/reads/state_views.hpp"
@@ -99,8 +100,9 @@ void applier_reads::answer_in_steps(const Fetch& what) {
   what.answer->answer(std::move(*view));
 }
 
-void applier_reads::on_fetch_readable(const fetch_readable& what) {
-  std::vector<bool> res(what.messages.size());
+template <class Verdict, class Fetch>
+void applier_reads::check_messages(const Fetch& what) {
+  std::vector<Verdict> res(what.messages.size());
   auto* lifetimes = begin_step();
   for (std::size_t i = 0; i < res.size(); ++i) {
     auto index = replicas_.of_hash(hash_of(what.messages[i].channel));
@@ -108,7 +110,7 @@ void applier_reads::on_fetch_readable(const fetch_readable& what) {
       continue;
     auto readable = view_of(what.messages[i], replicas_[*index], lifetimes);
     if (lifetimes_.exhausted())
-      return pause([this, what] { on_fetch_readable(what); });
+      return pause([this, what] { check_messages<Verdict>(what); });
     if (readable)
       res[i] = *readable;
     else
@@ -238,7 +240,9 @@ void applier_reads::on_look_up(const look_up_ptr& x) {
     else if constexpr (std::is_same_v<Fetch, fetch_stream_origins>)
       on_fetch_origins(what);
     else if constexpr (std::is_same_v<Fetch, fetch_readable>)
-      on_fetch_readable(what);
+      check_messages<bool>(what);
+    else if constexpr (std::is_same_v<Fetch, fetch_retries>)
+      check_messages<retry_verdict>(what);
     else if constexpr (std::is_same_v<Fetch, fetch_access>)
       on_fetch_access(what);
     else if constexpr (requires { news_of(what, replicas_); })

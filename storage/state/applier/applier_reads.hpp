@@ -57,7 +57,8 @@ private:
   void pause(std::function<void()> repeat);
   void on_fetch_ends(const fetch_ends& what);
   void on_fetch_origins(const fetch_stream_origins& what);
-  void on_fetch_readable(const fetch_readable& what);
+  template <class Verdict, class Fetch>
+  void check_messages(const Fetch& what);
   void on_fetch_access(const fetch_access& what);
   errc access_to(const channel_key& channel, const fetch_access& by);
   void on_fetch_named_values(const fetch_named_values& what);

@@ -1,6 +1,7 @@
 #include "storage/state/reads/mark_reads.hpp"
 
 #include "messages/basics/channel_id.hpp"
+#include "messages/tables/join_row.hpp"
 #include "messages/tables/receipt_tables.hpp"
 #include "messages/users/read_rule.hpp"
 #include "storage/state/formats/expired_seqs.hpp"
@@ -44,6 +45,19 @@ result<std::set<std::string>> readers_of(state& in, const channel_key& key,
     return all.error();
   res.insert(all->begin(), all->end());
   return res;
+}
+
+/// Returns `x` as it is shown if members see nothing from before their join. A
+/// position that covers only such messages becomes 0.
+result<receipt> since_join(state& in, const channel_key& key, receipt x) {
+  const auto joined = joined_after(in, key, x.uid);
+  if (!joined)
+    return joined.error();
+  x.joined_after = *joined;
+  for (auto* seq : {&x.read_seq, &x.delivered_seq})
+    if (*seq <= x.joined_after)
+      *seq = 0;
+  return x;
 }
 
 /// Finds the senders of ranges of one channel's messages, with limited work.
@@ -106,15 +120,21 @@ receipts_by_sender(const fetch_receipt_senders& what, state& in, channel& of) {
   std::map<std::string, std::vector<receipt>> res;
   sender_finder finder{in, of};
   for (const auto& x : what.raised) {
+    const auto now = what.since_join ? since_join(in, what.channel, x.now)
+                                     : result<receipt>{x.now};
+    if (!now)
+      return now.error();
     std::set<std::string> senders;
-    auto done = finder.add(x.read_before, x.now.read_seq, senders);
+    auto done = finder.add(std::max(x.read_before, now->joined_after),
+                           now->read_seq, senders);
     if (done)
-      done = finder.add(x.delivered_before, x.now.delivered_seq, senders);
+      done = finder.add(std::max(x.delivered_before, now->joined_after),
+                        now->delivered_seq, senders);
     if (!done)
       return done.error();
     senders.erase(x.now.uid);
     for (const auto& uid : senders)
-      res[uid].push_back(x.now);
+      res[uid].push_back(*now);
   }
   return res;
 }
@@ -130,6 +150,18 @@ result<bool> is_reader(state& in, const channel_key& key, const channel* found,
   if (!subscribed)
     return subscribed;
   return may_read(key, uid, {.subscribed = *subscribed});
+}
+
+result<message_seq> joined_after(state& in, const channel_key& key,
+                                 const std::string& uid) {
+  if (in.mark().feature_level < third_feature_level
+      || !needs_reader_facts(key, uid))
+    return message_seq{0};
+  const auto row = in.rows().find<keyed::join_row>(key, uid);
+  if (!row)
+    return row.error();
+  const auto& x = *row;
+  return x ? x->after_seq : 0;
 }
 
 message_seq last_markable(const channel& x) {
@@ -221,6 +253,8 @@ result<receipt_list> view_of(const fetch_receipts& what, state& of) {
   receipt_list res{{}, members->size()};
   for (const auto& uid : *members) {
     auto one = receipt_of(of, what.channel, uid);
+    if (one && what.since_join)
+      one = since_join(of, what.channel, *std::move(one));
     if (!one)
       return one.error();
     res.receipts.push_back(*std::move(one));

@@ -16,6 +16,11 @@ namespace jindou::storage {
 result<bool> is_reader(state& in, const channel_key& key, const channel* found,
                        const std::string& uid);
 
+/// Returns the last message before the membership of a reader. It is 0 for a
+/// reader who needs no subscription.
+result<message_seq> joined_after(state& in, const channel_key& key,
+                                 const std::string& uid);
+
 /// Returns the last message of a channel, or 0 if all are hidden. So no mark
 /// adds a row to the purged chat of an erased user.
 message_seq last_markable(const channel& x);

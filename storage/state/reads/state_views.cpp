@@ -145,6 +145,7 @@ result<channel_view> view_of(const fetch_channel& what, state& of) {
   res.flags = row.flags;
   res.chan_no = row.chan_no;
   res.last_seq = (*found)->head.last_seq;
+  res.list_version = row.list_version;
   if (!what.with_lists)
     return res;
   auto counts = row.counts;

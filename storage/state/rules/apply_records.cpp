@@ -5,6 +5,7 @@
 #include "messages/users/erased_chat.hpp"
 #include "storage/state/rules/applying.hpp"
 #include "storage/state/rules/join_positions.hpp"
+#include "storage/state/rules/membership_periods.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -116,6 +117,9 @@ result<void> applying::on(const command::members_add& x) {
     return refuse(errc::unavailable);
   auto& ch = **to;
   join_positions joins{state_, ch, x.list};
+  membership_periods periods{state_, ch, x.list, head_.time};
+  if (auto ok = x.reset ? periods.end_all(x.uids, x.reset_id) : done{}; !ok)
+    return ok;
   if (auto ok = x.reset ? joins.before_reset(x) : done{}; !ok)
     return ok;
   if (auto ok = x.reset ? drop_list(ch, x.list, x.reset_id) : done{}; !ok)
@@ -130,6 +134,8 @@ result<void> applying::on(const command::members_add& x) {
       return has.error();
     if (*has)
       continue;
+    if (auto ok = periods.begin(x, uid); !ok)
+      return ok;
     if (auto ok = joins.add(x, uid, head_.time); !ok)
       return ok;
     state_.rows().put(member_row{{uid, head_.time}, ch.row.chan_no, x.list});
@@ -149,13 +155,17 @@ result<void> applying::on(const command::members_remove& x) {
   if (*to == nullptr)
     return {};
   auto& ch = **to;
+  membership_periods periods{state_, ch, x.list, head_.time};
   std::vector<std::string> removed;
   for (auto& uid : x.uids) {
-    auto has = state_.rows().has<member_row>(ch.row.chan_no, x.list, uid);
-    if (!has)
-      return has.error();
-    if (!*has)
+    auto found = state_.rows().find<member_row>(ch.row.chan_no, x.list, uid);
+    if (!found)
+      return found.error();
+    const auto& member = *found;
+    if (!member)
       continue;
+    if (auto ok = periods.end(*member); !ok)
+      return ok;
     state_.rows().drop<member_row>(ch.row.chan_no, x.list, uid);
     join_positions{state_, ch, x.list}.remove(uid);
     --count_of(ch, x.list);
@@ -174,6 +184,9 @@ result<void> applying::on(const command::members_clear& x) {
     return to.error();
   if (*to == nullptr)
     return {};
+  if (auto ok = membership_periods{state_, **to, x.list, head_.time}.end_all();
+      !ok)
+    return ok;
   join_positions{state_, **to, x.list}.clear();
   if (auto ok = drop_list(**to, x.list, 0); !ok)
     return ok;
@@ -317,9 +330,12 @@ result<void> applying::on(const command::conversation_read& x) {
   if (!found)
     return found.error();
   auto& row = *found;
-  if (!row || x.last <= row->read_to || x.first > row->read_to + 1)
+  if (!row || x.last <= row->read_to)
     return {};
-  row->read_to = x.last;
+  const auto read_to = acknowledge_commands(state_, x, row->read_to);
+  if (!read_to || *read_to == row->read_to)
+    return read_to ? done{} : read_to.error();
+  row->read_to = *read_to;
   row->updated = head_.time;
   state_.rows().put(*row);
   res_.changed = 1;

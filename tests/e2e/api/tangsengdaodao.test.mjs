@@ -22,6 +22,7 @@ test('TangSengDaoDao, with its webhooks over HTTP', async (t) => {
   back.answer = (x) => x.url === '/v1/datasource' ? ['u_10000'] : { status: 200 };
   const node = await nodeFor(t, [...back.options,
     '--http.manager-token-on=false', '--auth.whitelist-off-of-person=false',
+    '--http.read-rule-on=true',
     `--datasource.addr=http://${back.address}/v1/datasource`]);
   const api = await Api.of(node);
   const ann = await logIn(t, node, 'ann', 1);
@@ -82,6 +83,12 @@ test('TangSengDaoDao, with its webhooks over HTTP', async (t) => {
     assert.deepEqual(
       await api.ok('/channel/max_message_seq?channel_id=team&channel_type=2'),
       { message_seq: 3 });
+  });
+
+  await t.test('cannot show pinned messages to a former member or a stranger', async () => {
+    for (const login_uid of ['ann', 'eve'])
+      assert.equal((await api.unchecked('/messages',
+        { ...team, login_uid, message_seqs: [1] })).status, 403);
   });
 
   await t.test('reads and deletes chats', async () => {

@@ -41,19 +41,23 @@ struct mark_rules_test : testing::Test, erasure_world {
     std::string res;
     for (const auto& x : all)
       res += x.uid + std::to_string(x.read_seq)
-             + std::to_string(x.delivered_seq) + " ";
+             + std::to_string(x.delivered_seq)
+             + (x.joined_after == 0 ? "" : ">" + std::to_string(x.joined_after))
+             + " ";
     return res;
   }
 
   std::string receipts(std::uint32_t members_max = 4) {
     return text_of(
-      storage::view_of(fetch_receipts{team, members_max, {}}, node.replica())
+      storage::view_of(fetch_receipts{team, members_max, {}, since_join},
+                       node.replica())
         ->receipts);
   }
 
   std::string notified(std::vector<raised_receipt> raised) {
     const auto all = storage::view_of(
-      fetch_receipt_senders{team, std::move(raised), {}}, node.replica());
+      fetch_receipt_senders{team, std::move(raised), {}, since_join},
+      node.replica());
     std::string res;
     for (const auto& x : *all)
       res += x.sender + ": " + text_of(x.receipts);
@@ -67,6 +71,7 @@ struct mark_rules_test : testing::Test, erasure_world {
 
   const channel_key team{2, "team"};
   std::uint32_t chan_no = 0;
+  bool since_join = false;
 };
 
 } // namespace
@@ -114,6 +119,17 @@ TEST_F(mark_rules_test, names_only_the_senders_of_the_passed_messages) {
             "ben: ann22 cat22 ");
   run(command::members_remove{team, {}, {"ann"}});
   EXPECT_EQ(notified({{{"dan", 1, 1}}}), "");
+}
+
+TEST_F(mark_rules_test, showed_a_newcomer_as_a_reader_of_hidden_messages) {
+  run(command::members_add{team, {}, false, {"eve"}});
+  write("dan");
+  mark("eve", 3, 4);
+  EXPECT_EQ(receipts(5), "ann00 ben00 cat00 dan00 eve34 ");
+  since_join = true;
+  EXPECT_EQ(receipts(5), "ann00 ben00 cat00 dan00 eve04>3 ");
+  EXPECT_EQ(notified({{{"eve", 3, 3}}}), "");
+  EXPECT_EQ(notified({{{"eve", 4, 4}}}), "dan: eve44>3 ");
 }
 
 TEST_F(mark_rules_test, finds_the_senders_of_a_long_range) {

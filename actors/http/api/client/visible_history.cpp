@@ -10,22 +10,22 @@ namespace jindou::actors::http {
 namespace {
 
 bool reads_since_join(const http_call& call) {
-  return call.client && call.options.config->client_api.history == "since-join";
+  return !call.token_user().empty() && is_since_join(*call.options.config);
 }
 
 waiting<result<std::vector<reader_range>>>
 read_ranges(http_call& call, std::vector<channel_key> channels) {
   return call.read(fetch_reader_ranges{
-    call.client->uid, std::move(channels), reads_since_join(call), {}});
+    call.token_user(), std::move(channels), reads_since_join(call), {}});
 }
 
 } // namespace
 
 waiting<result<message_seq>> hidden_up_to(http_call& call,
                                           const channel_key& channel) {
-  if (!call.client)
+  if (!call.client && !reads_since_join(call))
     co_return message_seq{0};
-  if (!channel.id.empty() && call.client->checked == channel)
+  if (call.client && !channel.id.empty() && call.client->checked == channel)
     co_return call.client->hidden_to;
   std::vector<channel_key> one{channel};
   const auto found = co_await read_ranges(call, std::move(one));
@@ -34,6 +34,8 @@ waiting<result<message_seq>> hidden_up_to(http_call& call,
   const auto& x = found->front();
   if (x.access != errc::none)
     co_return x.access;
+  if (!call.client)
+    co_return x.joined_after;
   call.client->checked = channel;
   call.client->hidden_to = std::max(x.deleted_at, x.joined_after);
   co_return call.client->hidden_to;
@@ -73,10 +75,13 @@ waiting<result<void>> hide_before_join(http_call& call,
   co_return result<void>{};
 }
 
-waiting<result<std::uint64_t>> commands_hidden_until(http_call& call,
-                                                     channel_key channel) {
+waiting<result<std::uint64_t>>
+commands_hidden_until(http_call& call, channel_key channel,
+                      std::span<const keyed::membership_row> periods) {
   if (!reads_since_join(call))
     co_return std::uint64_t{0};
+  if (!periods.empty())
+    co_return periods[0].from_version == 0 ? periods[0].joined_at_ms : 0;
   std::vector<channel_key> one{std::move(channel)};
   const auto found = co_await read_ranges(call, std::move(one));
   if (!found)

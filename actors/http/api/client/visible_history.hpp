@@ -2,14 +2,17 @@
 
 #include "actors/http/api/http_call.hpp"
 #include "actors/node_api/message_query.hpp"
+#include "messages/tables/command_tables.hpp"
 
 #include <cstdint>
+#include <span>
 #include <vector>
 
 /// Which messages of a channel a call through the client API omits: those up to
 /// the user's deletion of the conversation and, with `client-api.history =
-/// since-join`, those from before the membership. A call of the manager API
-/// omits none, and these functions read nothing for it.
+/// since-join`, those from before the membership. A call below /demo/ omits
+/// only the latter. A call of the manager API omits none, and these functions
+/// read nothing for it.
 namespace jindou::actors::http {
 
 /// Returns the last message that the caller may not see, or 0.
@@ -28,9 +31,11 @@ waiting<result<void>> hide_before_join(http_call& call,
                                        std::vector<conversation_view>& page);
 
 /// Returns the time before which the commands of a command channel are hidden,
-/// or 0. Their sequence numbers are not those of the group.
+/// or 0. Their sequence numbers are not those of the group. `periods` are the
+/// caller's memberships, of which only the first has no exact beginning.
 /// Units: ms since 1970.
-waiting<result<std::uint64_t>> commands_hidden_until(http_call& call,
-                                                     channel_key channel);
+waiting<result<std::uint64_t>>
+commands_hidden_until(http_call& call, channel_key channel,
+                      std::span<const keyed::membership_row> periods);
 
 } // namespace jindou::actors::http

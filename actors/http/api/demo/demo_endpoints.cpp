@@ -85,6 +85,7 @@ waiting<http_answer> as_demo_user(http_call& call, demo_handler handler) {
     co_return failure(device.error(), call.options.node);
   if (!*device)
     co_return http_answer{401, R"({"msg":"this is no token of this user"})"};
+  call.demo_uid = uid;
   const demo_user user{std::move(uid), **device};
   co_return co_await handler(call, user);
 }
@@ -166,7 +167,8 @@ waiting<http_answer> demo_recall(http_call& call, const demo_user& user) {
       = co_await need_read_access(call, user.uid, request->wanted.channel);
       !member)
     co_return demo_answer<edit_error>(call, edit_error_of(member.error()));
-  request->from_uid = user.uid;
+  if (auto allowed = co_await restrict_to_demo_user(call, *request); !allowed)
+    co_return demo_answer<edit_error>(call, allowed.error());
   co_return demo_answer(call,
                         co_await delete_messages(call, *std::move(request)));
 }

@@ -18,18 +18,6 @@ edit_error change_not_allowed(std::string why) {
   return {403, "not_allowed", std::move(why)};
 }
 
-std::optional<edit_error> objection_to_change(const http_call& call,
-                                              const stored_message& x) {
-  if (x.body.from_uid != call.client->uid)
-    return change_not_allowed("another user has sent the message");
-  const auto most = call.options.config->client_api.edit_age;
-  const auto age = std::chrono::milliseconds{
-    call.options.port->cluster_ms() - static_cast<std::int64_t>(x.time)};
-  if (most.count() != 0 && age > most)
-    return change_not_allowed("the message is too old to be changed");
-  return std::nullopt;
-}
-
 /// Returns the error of an edit that gets the result `e` as a SEND.
 edit_error rejected_like_send(errc e) {
   if (e == errc::rate_limited)
@@ -126,7 +114,36 @@ waiting<errc> check_channel_rules(http_call& call, const std::string& uid,
   co_return outcomes.front().verdict;
 }
 
+/// Makes `request` name only the messages that the user can see, and returns
+/// them.
+waiting<result<std::vector<stored_message>, edit_error>>
+keep_visible(http_call& call, delete_request& request) {
+  auto found = co_await find_visible(call, request.wanted);
+  if (!found)
+    co_return found.error() == errc::too_large
+      ? invalid_request("one call recalls at most 100 messages")
+      : edit_error_of(found.error());
+  request.from_uid = call.token_user();
+  request.wanted.ids.clear();
+  request.wanted.seqs.clear();
+  for (const auto& x : *found)
+    request.wanted.seqs.push_back(x.seq);
+  co_return *std::move(found);
+}
+
 } // namespace
+
+std::optional<edit_error> objection_to_change(const http_call& call,
+                                              const stored_message& x) {
+  if (x.body.from_uid != call.token_user())
+    return change_not_allowed("another user has sent the message");
+  const auto most = call.options.config->client_api.edit_age;
+  const auto age = std::chrono::milliseconds{
+    call.options.port->cluster_ms() - static_cast<std::int64_t>(x.time)};
+  if (most.count() != 0 && age > most)
+    return change_not_allowed("the message is too old to be changed");
+  return std::nullopt;
+}
 
 std::optional<edit_error> objection_to_payload(const http_call& call,
                                                std::string_view payload) {
@@ -172,20 +189,13 @@ need_right_to_send(http_call& call, std::string uid, channel_key channel) {
 
 waiting<result<void, edit_error>> restrict_to_client(http_call& call,
                                                      delete_request& request) {
-  const auto found = co_await find_visible(call, request.wanted);
+  const auto found = co_await keep_visible(call, request);
   if (!found)
-    co_return found.error() == errc::too_large
-      ? invalid_request("one call recalls at most 100 messages")
-      : edit_error_of(found.error());
-  request.from_uid = call.client->uid;
-  request.wanted.ids.clear();
-  request.wanted.seqs.clear();
+    co_return found.error();
   std::optional<edit_error> why;
-  for (const auto& x : *found) {
+  for (const auto& x : *found)
     if (!why)
       why = objection_to_change(call, x);
-    request.wanted.seqs.push_back(x.seq);
-  }
   if (!why)
     co_return result<void, edit_error>{};
   // The owner and the administrators of a user group recall any message.
@@ -193,6 +203,19 @@ waiting<result<void, edit_error>> restrict_to_client(http_call& call,
   if (!moderates)
     co_return moderates.error().status == 403 ? *why : moderates.error();
   request.from_uid.clear();
+  co_return result<void, edit_error>{};
+}
+
+waiting<result<void, edit_error>>
+restrict_to_demo_user(http_call& call, delete_request& request) {
+  const auto found = co_await keep_visible(call, request);
+  if (!found)
+    co_return found.error();
+  // The deletion itself rejects the message of another sender.
+  for (const auto& x : *found)
+    if (auto why = objection_to_change(call, x);
+        why && x.body.from_uid == call.demo_uid)
+      co_return *std::move(why);
   co_return result<void, edit_error>{};
 }
 

@@ -10,6 +10,11 @@
 /// The rules for edits and recalls that users make themselves.
 namespace jindou::actors::http {
 
+/// Rejects a change of `x` unless the user of the call's token has sent it
+/// within `client-api.edit-age`.
+std::optional<edit_error> objection_to_change(const http_call& call,
+                                              const stored_message& x);
+
 /// Applies `auth.strict-payloads` to the payload of an edit. An edited message
 /// is stored, so it cannot be a command.
 std::optional<edit_error> objection_to_payload(const http_call& call,
@@ -31,5 +36,9 @@ need_right_to_send(http_call& call, std::string uid, channel_key channel);
 /// can see, and rejects it if the user may not recall one of them.
 waiting<result<void, edit_error>> restrict_to_client(http_call& call,
                                                      delete_request& request);
+
+/// The same below /demo/, where nobody is a moderator.
+waiting<result<void, edit_error>>
+restrict_to_demo_user(http_call& call, delete_request& request);
 
 } // namespace jindou::actors::http

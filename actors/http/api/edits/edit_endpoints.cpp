@@ -67,6 +67,9 @@ waiting<result<proposal_list, edit_error>> prepare_edit(http_call& call,
         = co_await check_client_edit(call, request, found->front());
         !allowed)
       co_return allowed.error();
+  if (!call.demo_uid.empty())
+    if (auto why = objection_to_change(call, found->front()))
+      co_return *std::move(why);
   const auto mentions = mentions_of_edit(call, request.payload);
   auto edit = edit_of(
     request.channel, found->front(),

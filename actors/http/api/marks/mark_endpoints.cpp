@@ -117,8 +117,11 @@ social_response list_receipts(http_call& call, channel_key channel) {
     co_return social_failure(call, errc::needs_upgrade);
   result<receipt_list> found = receipt_list{};
   if (!is_foreign_chat(channel)) {
-    fetch_receipts query{
-      std::move(channel), call.options.config->receipts.members_max, {}};
+    const auto& config = *call.options.config;
+    fetch_receipts query{std::move(channel),
+                         config.receipts.members_max,
+                         {},
+                         is_since_join(config)};
     found = co_await call.read(std::move(query));
   }
   if (!found)

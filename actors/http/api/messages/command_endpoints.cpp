@@ -2,10 +2,14 @@
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/http/api/json/message_json.hpp"
 #include "actors/http/api/messages/command_requests.hpp"
+#include "actors/http/api/messages/due_commands.hpp"
 #include "actors/http/api/messages/synced_marks.hpp"
 #include "actors/http/api/routes.hpp"
 #include "actors/node_api/read_access.hpp"
 #include "actors/node_api/reads.hpp"
+#include "actors/node_api/writes.hpp"
+#include "messages/basics/channel_id.hpp"
+#include "messages/tables/feature_rows.hpp"
 
 #include <algorithm>
 #include <map>
@@ -18,6 +22,9 @@ namespace {
 
 /// Conversations that are looked at together.
 constexpr std::size_t command_page_max = 256;
+
+/// The smallest page with which a call passes commands that are not due.
+constexpr std::uint32_t passed_commands_min = 256;
 
 /// Records of one answer.
 constexpr std::size_t command_bytes_max = 16 << 20;
@@ -35,9 +42,9 @@ struct missed_commands {
   std::string reader;
 
   /// What is beyond the bound is told next time.
-  void add(const channel_key& channel, history&& from) {
+  void add(const channel_key& channel, history&& from, std::size_t limit) {
     for (auto& x : from.messages) {
-      if (bytes >= command_bytes_max)
+      if (full(limit))
         return;
       bytes += x.record.size();
       found.push_back({channel, std::move(x)});
@@ -67,29 +74,85 @@ struct missed_commands {
   }
 };
 
-/// Adds the oldest commands of `range` that the caller may see.
-waiting<errc> add_commands(http_call& call, history_range range,
+/// Returns for each command channel which of its commands are due for `uid`.
+waiting<result<std::vector<due_commands>>>
+read_due(http_call& call, const std::string& uid,
+         const std::vector<channel_key>& channels) {
+  using namespace keyed;
+  const auto readable = co_await readable_among(
+    call, uid, command::conversation_kind::command, channels);
+  if (!readable)
+    co_return readable.error();
+  std::vector<due_commands> res;
+  std::vector<std::size_t> asked;
+  std::vector<fetch_rows> queries;
+  for (const auto& x : channels) {
+    if (needs_reader_facts(x, uid)) {
+      const channel_key base{x.type, std::string{without_command_suffix(x.id)}};
+      queries.push_back(query_rows(rows_with<membership_row>(base, uid)));
+      queries.push_back(query_rows(rows_with<acknowledged_row>(uid, x)));
+      asked.push_back(res.size());
+    }
+    res.push_back({(*readable)[res.size()]});
+  }
+  if (asked.empty())
+    co_return res;
+  auto rows = co_await call.read_all(std::move(queries));
+  for (std::size_t i = 0; i < asked.size(); ++i) {
+    auto& periods = rows[2 * i];
+    auto& runs = rows[(2 * i) + 1];
+    auto& to = res[asked[i]];
+    if (periods && runs)
+      to = {to.may_read, rows_as<membership_row>(*std::move(periods)),
+            rows_as<acknowledged_row>(*std::move(runs))};
+    else if (const auto e = periods ? runs.error() : periods.error();
+             is_down(e))
+      to = {};
+    else
+      co_return e;
+  }
+  co_return res;
+}
+
+/// Adds the oldest commands of `range` that are due and that the caller may
+/// see.
+waiting<errc> add_commands(http_call& call, const command_sync_request& by,
+                           history_range range, const due_commands& due,
                            missed_commands& to) {
-  const auto since = co_await commands_hidden_until(call, range.channel);
+  const auto since
+    = co_await commands_hidden_until(call, range.channel, due.periods);
   if (!since)
     co_return since.error();
-  for (;;) {
+  auto passes = !due.has_left();
+  // Usually the first command already shows that a former member has none.
+  range.limit
+    = passes ? static_cast<std::uint32_t>(by.limit - to.found.size()) : 1;
+  while (range.first <= range.last && !to.full(by.limit)) {
     auto found = co_await read_what_fits(call, range, read_applied);
     if (!found)
       co_return is_down(found.error()) ? errc::none : found.error();
     auto& all = found->messages;
-    range.first = (all.empty() ? range.last : all.back().seq) + 1;
-    std::erase_if(all, [&](const auto& x) { return x.time < *since; });
-    if (!all.empty() || range.first > range.last) {
-      to.add(range.channel, *std::move(found));
-      co_return errc::none;
+    if (all.empty())
+      break;
+    range.first
+      = (due.is_after_end(all.back()) ? range.last : all.back().seq) + 1;
+    range.limit = std::max(range.limit, passed_commands_min);
+    std::erase_if(all, [&](const auto& x) { return !due.contains(x); });
+    passes = passes && all.empty();
+    // Otherwise each call would read the commands of an absence again. After a
+    // failure, the next call does so.
+    if (passes) {
+      const std::vector passed{read_mark{range.channel, range.first - 1}};
+      passes = static_cast<bool>(co_await note_read(call, by.uid, passed));
     }
+    std::erase_if(all, [&](const auto& x) { return x.time < *since; });
+    to.add(range.channel, *std::move(found), by.limit);
   }
+  co_return errc::none;
 }
 
-/// Adds the unread commands of those channels of one page that the user may
-/// read. Each range ends before that check, so it has no command from after a
-/// removal.
+/// Adds the due commands of the channels of one page. Each range ends before
+/// the memberships are read, so it has no command from after a later removal.
 waiting<errc> add_unread(http_call& call, const command_sync_request& by,
                          const std::vector<conversation_view>& page,
                          missed_commands& to) {
@@ -105,17 +168,15 @@ waiting<errc> add_unread(http_call& call, const command_sync_request& by,
       {page[i].channel, page[i].read_to + 1, (*ends)[i].last_seq});
     channels.push_back(page[i].channel);
   }
-  auto readable = co_await readable_among(
-    call, by.uid, command::conversation_kind::command, std::move(channels));
-  if (!readable)
-    co_return readable.error();
+  const auto due = co_await read_due(call, by.uid, channels);
+  if (!due)
+    co_return due.error();
   for (std::size_t i = 0; i < unread.size() && !to.full(by.limit); ++i) {
-    if (!(*readable)[i])
+    if (!(*due)[i].has_any())
       continue;
-    auto& range = unread[i];
-    range.limit = static_cast<std::uint32_t>(by.limit - to.found.size());
-    range.which = history_range::order::oldest;
-    if (auto e = co_await add_commands(call, range, to); e != errc::none)
+    unread[i].which = history_range::order::oldest;
+    if (auto e = co_await add_commands(call, by, unread[i], (*due)[i], to);
+        e != errc::none)
       co_return e;
   }
   co_return errc::none;

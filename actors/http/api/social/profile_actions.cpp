@@ -1,4 +1,5 @@
 #include "actors/http/api/json/json_text.hpp"
+#include "actors/http/api/login_uid_rule.hpp"
 #include "actors/http/api/social/social_actions.hpp"
 #include "actors/node_api/read_access.hpp"
 #include "actors/node_api/reads.hpp"
@@ -64,7 +65,7 @@ read_descriptions(http_call& call, const channels_request& request) {
       co_return facts[i].error();
     const auto& of = request.channels[i];
     // The check follows the reads, so it returns nothing from after a removal.
-    if (!call.client
+    if ((!call.client && !checks_login_uid(call, request.uid))
         || may_read(of.stored, request.uid, {facts[i]->subscribed}))
       res.push_back(
         {of, std::move((*profiles)[i]), *facts[i], (*settings)[of.stored]});

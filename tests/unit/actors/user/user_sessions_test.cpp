@@ -237,7 +237,8 @@ TEST_F(user_sessions_test, pushes_again_what_is_due_with_the_first_bytes) {
   EXPECT_EQ(s->due_before_ms, now - 7'000);
   EXPECT_EQ(s->due_attempts_max, 3u);
   ASSERT_EQ(look_ups.size(), 1U);
-  std::get<fetch_readable>(look_ups[0]->what).answer->answer(std::vector{true});
+  std::get<fetch_retries>(look_ups[0]->what)
+    .answer->answer(std::vector{retry_verdict::as_sent});
   auto again = s->all<wire::recv_frame>();
   ASSERT_EQ(again.size(), 1u);
   EXPECT_EQ(again[0].message_id, 5);
@@ -264,10 +265,12 @@ TEST_F(user_sessions_test, does_not_push_a_purged_message_again) {
   auto due = s->due;
   remind();
   ASSERT_EQ(look_ups.size(), 1U);
-  const auto& query = std::get<fetch_readable>(look_ups[0]->what);
+  const auto& query = std::get<fetch_retries>(look_ups[0]->what);
   EXPECT_EQ(query.messages.at(0).channel, (channel_key{2, "g"}));
   EXPECT_EQ(query.messages.at(0).seq, 3U);
-  query.answer->answer(std::vector{false, true});
+  EXPECT_EQ(query.messages.at(0).uid, "u");
+  query.answer->answer(
+    std::vector{retry_verdict::changed, retry_verdict::as_sent});
   ASSERT_EQ(s->all<wire::recv_frame>().size(), 1U);
   EXPECT_EQ(s->all<wire::recv_frame>()[0].message_seq, 4U);
   s->due = due;
@@ -280,21 +283,30 @@ TEST_F(user_sessions_test, does_not_push_a_purged_message_again) {
 TEST_F(user_sessions_test, retries_an_edited_message_from_the_history) {
   know("u", "t");
   auto s = log_in("u", "t");
-  for (const std::uint32_t seq : {3U, 4U})
+  for (const std::uint32_t seq : {3U, 4U, 5U, 6U})
     s->due.push_back({.id = seq,
                       .frame = {},
                       .seq = seq,
                       .channel_type = 2,
                       .channel_id = "g"});
   remind();
-  std::get<fetch_readable>(look_ups.at(0)->what)
-    .answer->answer(std::vector{false, false});
-  ASSERT_EQ(history_reads.size(), 2U);
+  using enum retry_verdict;
+  const auto decide = [this](std::size_t i, std::vector<retry_verdict> all) {
+    std::get<fetch_retries>(look_ups.at(i)->what)
+      .answer->answer(std::move(all));
+  };
+  decide(0, {changed, changed, changed, skip});
+  ASSERT_EQ(history_reads.size(), 3U);
   EXPECT_EQ(history_reads[1].range.first, 4U);
   history_reads[0].answer->answer(history{});
   stored_message latest;
   latest.seq = latest.body.message_id = 4;
   history_reads[1].answer->answer(history{{latest}});
+  decide(1, {changed});
+  // The user is removed while the node reads this one.
+  latest.seq = latest.body.message_id = 5;
+  history_reads[2].answer->answer(history{{latest}});
+  decide(2, {skip});
   ASSERT_EQ(s->all<wire::recv_frame>().size(), 1U);
   EXPECT_EQ(s->all<wire::recv_frame>()[0].message_seq, 4U);
   EXPECT_EQ(s->all<wire::recv_frame>()[0].channel_id, "g");

@@ -251,6 +251,8 @@ TEST_F(user_removal_test, keeps_list_entries_whose_removal_would_give_access) {
   run(command::channel_put{{1, "ann"}, command::channel_flags::ban});
   EXPECT_EQ(exported("ann", 1).size(), 7U);
   EXPECT_EQ(run_all(plan()).memberships, 2U);
+  // The second round deletes the record of the membership that has just ended.
+  run_all(plan(false));
   EXPECT_EQ(exported("ann").size(), 2U);
   EXPECT_EQ(count("member WHERE uid = 'ann'"), 3);
   EXPECT_EQ(count("member WHERE uid <> 'ann'"), 2);

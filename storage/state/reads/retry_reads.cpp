@@ -1,0 +1,62 @@
+#include "storage/state/reads/retry_reads.hpp"
+
+#include "messages/basics/channel_id.hpp"
+#include "messages/users/read_rule.hpp"
+#include "storage/state/reads/mark_reads.hpp"
+#include "storage/state/reads/message_lookup.hpp"
+
+namespace jindou::storage {
+
+namespace {
+
+/// True if the lists of a data channel allow the user's SUB.
+result<bool> may_listen(state& in, const channel_row& of,
+                        const std::string& uid) {
+  using command::list;
+  const auto denied = in.rows().has<member_row>(of.chan_no, list::deny, uid);
+  if (!denied || *denied)
+    return denied ? result<bool>{false} : denied.error();
+  if (of.counts[static_cast<std::size_t>(list::allow)] == 0)
+    return true;
+  return in.rows().has<member_row>(of.chan_no, list::allow, uid);
+}
+
+/// True if the membership in which the user got the message still lasts. A
+/// command is due until it is acknowledged, and nobody can edit it.
+result<bool> still_receives(const fetch_retries::message& x, state& in) {
+  if (has_two_ends(x.channel) || is_command_channel(x.channel.id) || x.seq == 0)
+    return true;
+  const auto found = in.channels().find(x.channel.type, x.channel.id);
+  if (!found)
+    return found.error();
+  if (*found == nullptr
+      || ((*found)->row.flags & command::channel_flags::disband) != 0)
+    return false;
+  if (x.listens)
+    if (auto may = may_listen(in, (*found)->row, x.uid); !may || *may)
+      return may;
+  if (auto reads = is_reader(in, x.channel, *found, x.uid); !reads || !*reads)
+    return reads;
+  const auto joined = joined_after(in, x.channel, x.uid);
+  if (!joined)
+    return joined.error();
+  return x.seq > *joined;
+}
+
+} // namespace
+
+result<retry_verdict> view_of(const fetch_retries::message& what, state& of,
+                              message_lifetimes* lifetimes) {
+  const auto receives = still_receives(what, of);
+  if (!receives)
+    return receives.error();
+  if (!*receives)
+    return retry_verdict::skip;
+  const auto same
+    = view_of(fetch_readable::message{what.channel, what.seq}, of, lifetimes);
+  if (!same)
+    return same.error();
+  return *same ? retry_verdict::as_sent : retry_verdict::changed;
+}
+
+} // namespace jindou::storage

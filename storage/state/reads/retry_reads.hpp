@@ -1,0 +1,13 @@
+#pragma once
+
+#include "messages/log/look_up.hpp"
+#include "storage/state/reads/message_lifetimes.hpp"
+#include "storage/state/state.hpp"
+
+namespace jindou::storage {
+
+/// Decides on the retry of one RECV. `of` is the replica of its channel.
+result<retry_verdict> view_of(const fetch_retries::message& what, state& of,
+                              message_lifetimes* lifetimes = nullptr);
+
+} // namespace jindou::storage
