@@ -1,6 +1,8 @@
 #include "actors/jwt/keys.hpp"
 
 #include "actors/jwt/encoding.hpp"
+#include "messages/basics/secret_text.hpp"
+#include "messages/basics/text_encoding.hpp"
 
 #include <openssl/core_names.h>
 #include <openssl/ec.h>
@@ -148,16 +150,14 @@ std::optional<key> usable_key(const json_node& jwk) {
   return res;
 }
 
-/// Anybody can read a public key, and could sign with it as a secret.
-bool is_public_key_text(std::string_view line) {
-  return line.starts_with("-----BEGIN") || line.starts_with("ssh-")
-         || line.find("\"kty\"") != std::string_view::npos;
-}
-
-std::string_view without_blanks(std::string_view x) {
-  constexpr std::string_view blanks{" \t\r"};
-  x.remove_prefix(std::min(x.find_first_not_of(blanks), x.size()));
-  return x.substr(0, x.find_last_not_of(blanks) + 1);
+/// Returns why a line cannot be a secret for HS256, or "".
+std::string objection_to_secret(const secret_line& x) {
+  if (x.problem != secret_problem::none)
+    return x.problem_text();
+  if (x.trimmed().size() < secret_bytes_min)
+    return "the secret in line " + std::to_string(x.number)
+           + " is shorter than 32 bytes. Make one with `openssl rand -hex 32`";
+  return {};
 }
 
 } // namespace
@@ -193,47 +193,53 @@ bool key::verifies(std::string_view text, std::string_view signature) const {
 
 result<key_list, std::string> parse_secrets(std::string_view text) {
   key_list res;
-  for (std::size_t number = 1; !text.empty(); ++number) {
-    const auto end = std::min(text.find('\n'), text.size());
-    const auto line = without_blanks(text.substr(0, end));
-    text.remove_prefix(std::min(end + 1, text.size()));
-    if (line.empty())
-      continue;
-    if (is_public_key_text(line))
-      return "line " + std::to_string(number)
-             + " belongs to a key pair. Put public keys into jwt.jwks-file";
-    // Others can guess a comment, so it must not become a secret.
-    if (line.starts_with("# "))
-      return "line " + std::to_string(number)
-             + " is a comment. The file may contain only secrets";
-    if (line.size() < secret_bytes_min)
-      return "the secret in line " + std::to_string(number)
-             + " is shorter than 32 bytes. Make one with `openssl rand -hex "
-               "32`";
-    res.push_back({.material = std::string{line}});
+  for (const auto& line : secret_lines(text)) {
+    if (auto why = objection_to_secret(line); !why.empty())
+      return why;
+    res.push_back({.material = line.trimmed()});
   }
   if (res.empty() || res.size() > keys_max)
     return "it must contain 1 to " + std::to_string(keys_max) + " secrets";
   return res;
 }
 
+std::optional<key_list> remaining_secrets(std::string_view text) {
+  key_list res;
+  auto has_comment = false;
+  for (const auto& line : secret_lines(text)) {
+    has_comment = has_comment || line.problem == secret_problem::comment;
+    if (objection_to_secret(line).empty())
+      res.push_back({.material = line.trimmed()});
+  }
+  if (res.empty() && !has_comment)
+    return std::nullopt;
+  return res;
+}
+
 result<key_list, std::string> parse_key_set(std::string_view text) {
   if (text.size() > key_text_bytes_max)
     return std::string{"it is larger than 256 KiB"};
-  const auto set = parse_object(text);
+  const auto set = parse_object(as_utf8(text));
   const auto* all = set ? set->find("keys") : nullptr;
+  if (!set && text.find('\0') != std::string_view::npos)
+    return std::string{"it has zero bytes, as in UTF-16 without a byte order "
+                       "mark. Save it as UTF-8"};
   if (all == nullptr || all->is != json_node::kind::array)
     return std::string{"it is not a JSON object with the array \"keys\""};
-  if (all->items.size() > keys_max)
-    return "it has more than " + std::to_string(keys_max) + " keys";
   key_list res;
   for (const auto& jwk : all->items)
     if (auto x = usable_key(jwk))
       res.push_back(*std::move(x));
-  if (res.empty())
-    return std::string{"it has no signing key for ES256, and none for RS256 "
-                       "with 2,048 to 8,192 bits"};
   return res;
+}
+
+std::string problem_of_key_set(const key_list& x) {
+  if (x.size() > keys_max)
+    return "it has more than " + std::to_string(keys_max)
+           + " usable keys, and the later ones are ignored";
+  return x.empty() ? "it has no signing key for ES256, and none for RS256 with "
+                     "2,048 to 8,192 bits"
+                   : "";
 }
 
 } // namespace jindou::actors::jwt

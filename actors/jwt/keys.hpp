@@ -53,9 +53,18 @@ std::string hs256_of(std::string_view secret, std::string_view text);
 /// Errors: a description of the problem, which never quotes `text`.
 result<key_list, std::string> parse_secrets(std::string_view text);
 
+/// Returns the valid secrets of a text that `parse_secrets` rejects, so that a
+/// reload ends a secret that was commented out. Returns no value if the text
+/// has neither a valid secret nor a comment.
+std::optional<key_list> remaining_secrets(std::string_view text);
+
 /// Parses a JSON Web Key Set (RFC 7517). It skips keys that it cannot use,
 /// because providers also publish keys for other algorithms and purposes.
-/// Errors: likewise. A set without a usable key is an error.
+/// Errors: as for `parse_secrets`. A set without a usable key is no error,
+/// because it withdraws the earlier keys.
 result<key_list, std::string> parse_key_set(std::string_view text);
+
+/// Describes a parsed set that is empty or too large. Returns "" for others.
+std::string problem_of_key_set(const key_list& x);
 
 } // namespace jindou::actors::jwt

@@ -186,6 +186,7 @@ void verifier::use_public_keys(key_list all) {
 
 /// Replaces either the secrets or the public keys. Returns true if they differ.
 bool verifier::replace_keys(key_list fresh, bool secrets) {
+  fresh.resize(std::min(fresh.size(), keys_max));
   const std::lock_guard guard{mx_};
   auto removed = false;
   for (const auto& old : *keys_)
@@ -228,6 +229,20 @@ std::int64_t verifier::step() {
   return waiting_for_keys_.empty() ? idle_step_ms : waiting_step_ms;
 }
 
+void verifier::use_fetched(key_list set, bool failed_before) {
+  const auto count = set.size();
+  const auto problem = problem_of_key_set(set);
+  const auto changed = replace_keys(std::move(set), false);
+  if (!problem.empty())
+    log().warn("[jwt-keys-unusable] the key set at jwt.jwks-url has replaced "
+               "the earlier keys, but {}. Check the provider.",
+               problem);
+  else if (changed || failed_before)
+    log().info("[jwt-keys-fetched] the key set at jwt.jwks-url has {} usable "
+               "keys",
+               count);
+}
+
 void verifier::on_fetched(result<key_list, std::string> set) {
   const auto good = static_cast<bool>(set);
   const auto failed_before = std::exchange(fetch_failed_, !good);
@@ -238,11 +253,8 @@ void verifier::on_fetched(result<key_list, std::string> set) {
     log().warn("[jwt-keys-failed] cannot fetch the key set from jwt.jwks-url: "
                "{}. The node keeps its keys, and retries in 30 seconds.",
                set.error());
-  } else if (const auto count = set->size();
-             replace_keys(*std::move(set), false) || failed_before) {
-    log().info("[jwt-keys-fetched] the key set at jwt.jwks-url has {} usable "
-               "keys",
-               count);
+  } else {
+    use_fetched(*std::move(set), failed_before);
   }
   for (const auto& x : std::exchange(waiting_for_keys_, {})) {
     auto res = check(x.token);

@@ -113,6 +113,7 @@ private:
   void work_on(request x);
   void finish(const request& x, verdict res);
   bool replace_keys(key_list fresh, bool secrets);
+  void use_fetched(key_list set, bool failed_before);
 
   const verifier_parts parts_;
   std::atomic<bool> upgraded_{false};

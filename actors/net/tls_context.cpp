@@ -6,6 +6,8 @@
 
 #include <array>
 #include <cstdio>
+#include <filesystem>
+#include <fstream>
 
 namespace jindou::actors {
 
@@ -35,8 +37,21 @@ std::string last_error() {
   return reason != nullptr ? reason : "unknown error";
 }
 
+/// For a file in UTF-16, OpenSSL says only that it has found no PEM.
+std::string encoding_advice(const std::string& file) {
+  std::error_code unreadable;
+  if (!std::filesystem::is_regular_file(file, unreadable))
+    return {};
+  std::string start(4, ' ');
+  std::ifstream{file, std::ios::binary}.read(start.data(), std::ssize(start));
+  return start.find('\0') != std::string::npos && start[0] != '0'
+           ? ". The file is in UTF-16. Save it as UTF-8"
+           : "";
+}
+
 std::string fault(const char* what, const std::string& file) {
-  return std::string{what} + " '" + file + "': " + last_error();
+  return std::string{what} + " '" + file + "': " + last_error()
+         + encoding_advice(file);
 }
 
 /// What OpenSSL says of a file that is not there is hard to read.
@@ -88,7 +103,8 @@ load_mutual_tls(const std::string& cert_file, const std::string& key_file,
                 const std::string& ca_file) {
   auto x = load_tls(cert_file, key_file);
   if (x && SSL_CTX_load_verify_file(x->get(), ca_file.c_str()) != 1)
-    return "CA file '" + ca_file + "' cannot be used";
+    return "CA file '" + ca_file + "' cannot be used"
+           + encoding_advice(ca_file);
   return x;
 }
 

@@ -5,8 +5,6 @@
 #include <CLI/Config.hpp>
 #include <CLI/Formatter.hpp>
 
-#include <fstream>
-
 namespace jindou::bench {
 
 void add_output_option(CLI::App& to, words& w) {
@@ -84,8 +82,8 @@ std::string complete(const words& w, http_access& access) {
   access.server = *found;
   if (w.token_file.empty())
     return {};
-  std::ifstream in{w.token_file};
-  if (!(in >> access.manager_token))
+  access.manager_token = client::read_token(w.token_file).value_or("");
+  if (access.manager_token.empty())
     return "cannot read a token from " + w.token_file;
   return {};
 }

@@ -1,5 +1,6 @@
 #include "apps/client/words.hpp"
 
+#include "messages/basics/secret_text.hpp"
 #include "messages/wire/reason.hpp"
 
 #include <boost/asio/ip/tcp.hpp>
@@ -9,6 +10,7 @@
 #include <fstream>
 #include <iostream>
 #include <random>
+#include <sstream>
 
 namespace asio = boost::asio;
 
@@ -47,16 +49,22 @@ std::optional<endpoint> parse_address(const std::string& text) {
 }
 
 std::optional<std::string> read_token(const std::string& path) {
+  // Standard input can continue with other data.
+  std::string typed;
+  if (path == "-")
+    std::getline(std::cin, typed);
+  std::istringstream input{typed};
   std::ifstream file;
   if (path != "-")
     file.open(path);
-  std::string line;
-  std::getline(path == "-" ? std::cin : file, line);
-  constexpr std::string_view blanks{" \t\r"};
-  auto first = line.find_first_not_of(blanks);
-  if (first == line.npos)
+  const auto line
+    = path == "-" ? first_secret_line(input) : first_secret_line(file);
+  if (!line)
     return std::nullopt;
-  return line.substr(first, line.find_last_not_of(blanks) - first + 1);
+  // Only the server knows whether such a line is its token.
+  if (line->problem != secret_problem::none)
+    std::cerr << "warning: " << path << ": " << line->problem_text() << '\n';
+  return line->trimmed();
 }
 
 std::string_view reason_name(std::uint8_t code) {

@@ -18,7 +18,8 @@ std::optional<std::chrono::milliseconds> parse_duration(std::string_view text);
 std::optional<endpoint> parse_address(const std::string& text);
 
 /// Reads the token that is the first line of a file, without the blanks around
-/// it; `-` is standard input. Nothing if there is none.
+/// it; `-` is standard input. Nothing if there is none. It prints a warning
+/// if the line has a `secret_problem`.
 std::optional<std::string> read_token(const std::string& path);
 
 /// Returns the name of a reason code of the protocol.

@@ -103,7 +103,8 @@ int conversation::choose_secret(const secret_search& all) {
                          + harmless(f.text);
       return exit_code::ok;
     }
-    refused.push_back(x.path);
+    refused.push_back(x.problem.empty() ? x.path
+                                        : x.path + " (" + x.problem + ")");
   }
   if (!refused.empty())
     return complain(exit_code::refused,

@@ -2,6 +2,7 @@
 
 #include "configs/address.hpp"
 #include "configs/sources.hpp"
+#include "messages/basics/secret_text.hpp"
 
 #include <algorithm>
 #include <cerrno>
@@ -20,12 +21,8 @@ void look_into(const std::string& path, secret_search& to) {
       to.closed.push_back(path);
     return;
   }
-  std::string text;
-  std::getline(in, text);
-  while (!text.empty() && static_cast<unsigned char>(text.back()) <= ' ')
-    text.pop_back();
-  if (!text.empty())
-    to.found.push_back({std::move(text), path});
+  if (auto line = first_secret_line(in))
+    to.found.push_back({line->secret, path, line->problem_text()});
 }
 
 std::string secret_folder(const option_values& x) {

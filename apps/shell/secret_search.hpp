@@ -11,6 +11,8 @@ namespace jindou::shell {
 struct found_secret {
   std::string text;
   std::string path;
+  /// Why the line may not be the intended secret, or "".
+  std::string problem = {};
 };
 
 /// The result of a search for secret files. In `found`, admin secrets come

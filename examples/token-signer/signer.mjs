@@ -8,7 +8,8 @@ import { basename } from 'node:path';
 const userOfSession = async () => undefined;
 
 export function sign(uid) {
-  const secret = readFileSync(process.env.JWT_SECRET_FILE, 'utf8').trim().split('\n')[0].trim();
+  const line = readFileSync(process.env.JWT_SECRET_FILE, 'utf8').trim().split('\n')[0].trim();
+  const secret = line.replace(/^literal:\s*/, '');
   const now = Math.floor(Date.now() / 1000);
   const text = [{ alg: 'HS256', typ: 'JWT' }, { sub: uid, iat: now, exp: now + 3600 }]
     .map((x) => Buffer.from(JSON.stringify(x)).toString('base64url')).join('.');

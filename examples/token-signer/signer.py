@@ -4,8 +4,8 @@ import base64, hmac, json, os, pathlib, sys, time, wsgiref.simple_server as serv
 
 def sign(uid):
     def encode(data): return base64.urlsafe_b64encode(data).rstrip(b"=")  # noqa: E704
-    secret = pathlib.Path(os.environ["JWT_SECRET_FILE"]).read_bytes().strip().split(b"\n")[0]
-    now = int(time.time())
+    file = pathlib.Path(os.environ["JWT_SECRET_FILE"]).read_bytes().removeprefix(b"\xef\xbb\xbf")
+    secret, now = file.strip().split(b"\n")[0].removeprefix(b"literal:"), int(time.time())
     parts = [{"alg": "HS256", "typ": "JWT"}, {"sub": uid, "iat": now, "exp": now + 3600}]
     text = b".".join(encode(json.dumps(x).encode()) for x in parts)
     return (text + b"." + encode(hmac.digest(secret.strip(), text, "sha256"))).decode()

@@ -77,7 +77,7 @@ void check_header(std::string_view header) {
 void check_keys(const result<jwt::key_list, std::string>& all, bool secrets) {
   if (!all)
     return require(!all.error().empty());
-  require(!all->empty() && all->size() <= jwt::keys_max);
+  require(!secrets || (!all->empty() && all->size() <= jwt::keys_max));
   for (const auto& x : *all)
     require((x.used_with == jwt::algorithm::hs256) == secrets
             && (x.public_key == nullptr) == secrets

@@ -8,34 +8,42 @@ namespace jindou::app {
 
 namespace {
 
-using key_parser
-  = result<actors::jwt::key_list, std::string> (*)(std::string_view);
-
 void note_problem(jwt_files& to, const std::string& option,
                   std::string_view text) {
   to.error = {.key = option, .text = option + ": " + std::string{text}};
 }
 
-actors::jwt::key_list read_keys(jwt_files& to, const std::string& option,
-                                const std::string& path, key_parser parse) {
-  if (path.empty())
-    return {};
+void read_jwt_secrets(jwt_files& to, const std::string& path) {
   const auto text = configs::read_file(path);
-  auto keys = text ? parse(*text) : text.error().text;
+  auto keys = text ? actors::jwt::parse_secrets(*text) : text.error().text;
+  if (keys) {
+    to.secrets = *std::move(keys);
+    return;
+  }
+  note_problem(to, "jwt.secret-file", path + ": " + keys.error());
+  if (text)
+    to.secrets = actors::jwt::remaining_secrets(*text);
+}
+
+void read_key_set(jwt_files& to, const std::string& path) {
+  const auto text = configs::read_file(path);
+  auto keys = text ? actors::jwt::parse_key_set(*text) : text.error().text;
+  const auto problem
+    = keys ? actors::jwt::problem_of_key_set(*keys) : keys.error();
+  if (!problem.empty())
+    note_problem(to, "jwt.jwks-file", path + ": " + problem);
   if (keys)
-    return *std::move(keys);
-  note_problem(to, option, path + ": " + keys.error());
-  return {};
+    to.public_keys = *std::move(keys);
 }
 
 } // namespace
 
 jwt_files read_jwt_files(const option_sections::jwt& x) {
   jwt_files res;
-  res.secrets = read_keys(res, "jwt.secret-file", x.secret_file,
-                          actors::jwt::parse_secrets);
-  res.public_keys
-    = read_keys(res, "jwt.jwks-file", x.jwks_file, actors::jwt::parse_key_set);
+  if (!x.secret_file.empty())
+    read_jwt_secrets(res, x.secret_file);
+  if (!x.jwks_file.empty())
+    read_key_set(res, x.jwks_file);
   if (x.jwks_url.empty())
     return res;
   if (auto url = actors::webhooks::parse_url(x.jwks_url))

@@ -12,8 +12,9 @@ namespace jindou::app {
 
 /// What the options of `[jwt]` name. A member is empty if its option is.
 struct jwt_files {
-  actors::jwt::key_list secrets;
-  actors::jwt::key_list public_keys;
+  /// If one of these two has a value, it replaces the keys that are in use.
+  std::optional<actors::jwt::key_list> secrets;
+  std::optional<actors::jwt::key_list> public_keys;
   std::optional<actors::webhooks::url> key_set_url;
   /// The CA certificates for that URL, if it uses TLS.
   actors::tls_context_ptr trust;

@@ -36,6 +36,13 @@ key_set_in(const actors::webhooks::response& x) {
   return res;
 }
 
+void use_key_files(actors::jwt::verifier& to, const jwt_files& files) {
+  if (files.secrets)
+    to.use_secrets(*files.secrets);
+  if (files.public_keys)
+    to.use_public_keys(*files.public_keys);
+}
+
 /// `of` is a weak pointer, because the verifier holds the metrics.
 void add_jwt_gauges(metrics& to,
                     const std::weak_ptr<actors::jwt::verifier>& of) {
@@ -132,8 +139,7 @@ result<void, start_error> jwt_login::open(actors::jwt::verifier_parts parts) {
   if (files.key_set_url)
     parts.fetch_keys = [by = worker_.get()] { by->fetch(); };
   verifier_ = std::make_shared<actors::jwt::verifier>(std::move(parts));
-  verifier_->use_secrets(files.secrets);
-  verifier_->use_public_keys(files.public_keys);
+  use_key_files(*verifier_, files);
   worker_->start(*verifier_, files);
   return {};
 }
@@ -142,10 +148,7 @@ result<void, start_error> jwt_login::reload(const option_values& chosen) const {
   if (!worker_)
     return {};
   auto files = read_jwt_files(chosen.jwt);
-  if (!files.secrets.empty())
-    verifier_->use_secrets(std::move(files.secrets));
-  if (!files.public_keys.empty())
-    verifier_->use_public_keys(std::move(files.public_keys));
+  use_key_files(*verifier_, files);
   worker_->fetch_again(std::move(files.trust));
   if (files.error)
     return start_error{configs::exit_config, files.error->text};

@@ -2,6 +2,7 @@
 
 #include "configs/address.hpp"
 #include "messages/basics/hash.hpp"
+#include "messages/basics/secret_text.hpp"
 
 #include <algorithm>
 #include <fstream>
@@ -132,7 +133,7 @@ result<void, start_error> member_secrets::replace(const secret_set& from) {
   for (std::size_t i = 0; i < files_.size(); ++i) {
     if (from[i].empty() || !is_generated(i))
       continue;
-    if (auto done = write_secret(files_[i], from[i]); !done)
+    if (auto done = write_secret(files_[i], line_for_secret(from[i])); !done)
       return done;
     hashes_[i] = 0;
   }

@@ -77,22 +77,29 @@ void add_cluster_parts(
 }
 
 /// Only a start may `create` a missing file. After a reload, no shell would
-/// know the new secret.
-result<inspection::secrets, start_error> shell_secrets(const option_values& x,
-                                                       bool create) {
-  inspection::secrets res;
+/// know the new secret. After an error, `res` keeps the previous secret of that
+/// file, unless the file has commented it out.
+result<void, start_error> read_shell_secrets(const option_values& x,
+                                             bool create,
+                                             inspection::secrets& res) {
+  result<void, start_error> outcome;
   for (const auto& [name, to] :
        {std::pair{"look", &res.look}, std::pair{"operate", &res.operate}}) {
     auto path = secret_dir_of(x) + "/" + name + ".secret";
     // `secret_of` also checks the permissions.
     auto* read
       = create || access(path.c_str(), F_OK) == 0 ? secret_of : read_secret;
-    auto secret = read({"shell secret", path});
-    if (!secret)
-      return secret.error();
-    *to = *std::move(secret);
+    const secret_file file{"shell secret", path};
+    auto secret = read(file);
+    if (secret) {
+      *to = *std::move(secret);
+      continue;
+    }
+    outcome = secret.error();
+    if (!create && is_commented_out(file))
+      *to = random_secret();
   }
-  return res;
+  return outcome;
 }
 
 } // namespace
@@ -100,11 +107,10 @@ result<inspection::secrets, start_error> shell_secrets(const option_values& x,
 result<void, start_error> node::impl::reload_shell_secrets() {
   if (!shells_)
     return {};
-  auto secrets = shell_secrets(*config_, false);
-  if (!secrets)
-    return secrets.error();
-  shells_->commands().replace_keys(*std::move(secrets));
-  return {};
+  auto secrets = shells_->commands().keys();
+  auto res = read_shell_secrets(*config_, false, secrets);
+  shells_->commands().replace_keys(std::move(secrets));
+  return res;
 }
 
 inspection::node_parts node::impl::node_parts_of() {
@@ -160,11 +166,11 @@ void node::impl::open_shell_port() {
                  "jindou-shell cannot connect: {}",
                  config_->inspection.addr, why);
   };
-  auto secrets = shell_secrets(*config_, true);
-  if (!secrets)
-    return closed(secrets.error().text);
+  inspection::secrets secrets;
+  if (auto read = read_shell_secrets(*config_, true, secrets); !read)
+    return closed(read.error().text);
   inspection::dispatcher commands{inspection::all_commands(node_parts_of()),
-                                  *secrets, actions_};
+                                  secrets, actions_};
   if (auto to = configs::parse_address(config_->inspection.addr)) {
     auto port = inspection::shell_port::open(
       {.ip = to->ip,

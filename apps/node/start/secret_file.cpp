@@ -1,6 +1,7 @@
 #include "apps/node/start/secret_file.hpp"
 
 #include "messages/basics/hex.hpp"
+#include "messages/basics/secret_text.hpp"
 
 #include <openssl/rand.h>
 
@@ -84,17 +85,22 @@ result<std::string, start_error> read_secret(const secret_file& x) {
   std::ifstream in{x.path};
   if (!in)
     return system_fault(x);
-  std::string secret;
-  std::getline(in, secret);
-  while (!secret.empty() && static_cast<unsigned char>(secret.back()) <= ' ')
-    secret.pop_back();
-  if (secret.empty())
+  const auto line = first_secret_line(in);
+  if (!line)
     return content_fault(
       x,
       "the file is empty. Remove it, and the next start creates a new secret");
-  if (secret.size() > secret_bytes_max)
+  if (line->problem != secret_problem::none)
+    return content_fault(x, line->problem_text());
+  if (line->secret.size() > secret_bytes_max)
     return content_fault(x, "the secret is too long (more than 1024 bytes)");
-  return secret;
+  return line->secret;
+}
+
+bool is_commented_out(const secret_file& x) {
+  std::ifstream in{x.path};
+  const auto line = first_secret_line(in);
+  return line && line->problem == secret_problem::comment;
 }
 
 result<std::string, start_error> secret_of(const secret_file& x) {

@@ -34,4 +34,7 @@ result<void, start_error> write_secret(const secret_file& x,
 /// Returns the secret from an existing file. It never creates the file.
 result<std::string, start_error> read_secret(const secret_file& x);
 
+/// True if the file has a comment in the place of its secret.
+bool is_commented_out(const secret_file& x);
+
 } // namespace jindou::app

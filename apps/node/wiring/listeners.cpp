@@ -21,7 +21,8 @@ result<void, start_error> node::impl::read_manager_token() {
     if (!token)
       return token.error();
     token_file_ = file.path;
-    operation_token_ = *token;
+    // An HTTP header cannot carry leading blanks.
+    operation_token_ = token->substr(token->find_first_not_of(" \t"));
   }
   if (config_->http.manager_token_on)
     token_ = operation_token_;

@@ -43,9 +43,11 @@ void node::impl::reload(const configs::options& given) {
     spdlog::info(
       "[node-reloaded] node has reloaded its configuration and certificates");
   else
-    spdlog::error("[node-reload-failed] cannot reload a certificate or a "
-                  "secret, the previous one is still in use: {}",
-                  wrong);
+    spdlog::error(
+      "[node-reload-failed] cannot reload a certificate or a "
+      "secret: {}. The previous one is still in use, unless the file "
+      "has replaced it or has commented it out.",
+      wrong);
 }
 
 } // namespace jindou::app

@@ -135,6 +135,24 @@ TEST(jwt_rules_test, takes_only_long_secrets) {
     EXPECT_FALSE(parse_secrets(text)) << text;
 }
 
+TEST(jwt_rules_test, a_reload_kept_a_secret_that_was_commented_out) {
+  const std::string line(32, 's');
+  EXPECT_FALSE(parse_secrets(line + "\n;" + line));
+  EXPECT_EQ(remaining_secrets(line + "\n;" + line)->size(), 1U);
+  EXPECT_EQ(remaining_secrets('#' + line)->size(), 0U);
+  EXPECT_FALSE(remaining_secrets("short"));
+}
+
+TEST(jwt_rules_test, a_key_set_without_usable_keys_is_well_formed) {
+  for (const auto* text : {R"({"keys":[]})", R"({"keys":[{"kty":"OKP"}]})",
+                           "\xef\xbb\xbf{\"keys\":[]}"}) {
+    const auto set = parse_key_set(text);
+    ASSERT_TRUE(set) << text;
+    EXPECT_NE(problem_of_key_set(*set), "");
+  }
+  EXPECT_FALSE(parse_key_set(R"({"error":"busy"})"));
+}
+
 TEST(jwt_rules_test, skips_weak_keys_and_those_for_other_uses) {
   EXPECT_EQ(usable_keys(rsa_members(256)), 1U);
   EXPECT_EQ(usable_keys(rsa_members(255)), 0U);
