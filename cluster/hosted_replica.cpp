@@ -48,6 +48,13 @@ std::uint64_t covering(std::uint64_t log_time, std::uint64_t id_time) {
                                           : std::max(log_time, id_time);
 }
 
+/// Returns the index up to which a record trims the log, or 0.
+raft::log_index trim_target_in(byte_span rec) {
+  const auto x = command::decode(rec);
+  const auto* trim = x ? std::get_if<command::log_trim>(&*x) : nullptr;
+  return trim != nullptr ? trim->to : 0;
+}
+
 } // namespace
 
 hosted_replica::hosted_replica(const raft::config& cfg, restored_group from)
@@ -96,6 +103,10 @@ void hosted_replica::await(const propose& what) {
   origins_.push_back({what.from, what.request, core.last() + 1 - count, count});
 }
 
+void hosted_replica::applied(raft::log_index index) {
+  core.applied(index, trimmed_);
+}
+
 void hosted_replica::abandon(host_output& out) {
   for (const auto& who : std::exchange(origins_, {}))
     out.fail(who.from, who.request, errc::unknown);
@@ -125,7 +136,11 @@ hosted_replica::apply_request(raft::apply_range range) {
   for (auto i = range.first; i <= range.last; ++i) {
     const auto& rec = core.entry_at(i).bytes;
     res->items.push_back({rec, position_of(i)});
-    window = window_in(rec.span()).value_or(window);
+    const command::op op{record::peek(rec.span()).op};
+    if (op == command::op::control_put)
+      window = window_in(rec.span()).value_or(window);
+    if (op == command::op::log_trim)
+      trimmed_ = std::max(trimmed_, std::min(trim_target_in(rec.span()), i));
     if (core.entry_at(i).kind == raft::entry_kind::feature_level)
       level = std::max(level, level_in(rec.span()).value_or(level));
   }

@@ -42,6 +42,11 @@ public:
   /// entries.
   std::shared_ptr<apply_order> apply_request(raft::apply_range range);
 
+  /// Records that the applier has reached `index`. Entries that the log has
+  /// trimmed leave the memory, because they can hold erased text. A peer that
+  /// lacks them gets a snapshot.
+  void applied(raft::log_index index);
+
   /// Fails each proposal that was registered with `await` and has not been
   /// passed to the applier yet. The error is `unknown`, because the proposal
   /// may still be applied.
@@ -99,6 +104,8 @@ private:
   // A temporary buffer, reused to avoid allocations.
   std::vector<shared_bytes> stamped_;
   raft::log_index apply_requested_ = 0;
+  // The highest target of the trims that were passed to the applier.
+  raft::log_index trimmed_ = 0;
 };
 
 } // namespace jindou::cluster

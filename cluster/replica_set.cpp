@@ -159,7 +159,7 @@ void replica_set::applied(group_id group, raft::log_index index) {
   auto x = find(group);
   JINDOU_ASSERT(x != nullptr);
   applier_silence_ = 0;
-  x->core.applied(index);
+  x->applied(index);
   if (slots_[group].led != x->core.term() && !x->quarantined
       && x->core.read_index())
     begin_lead(*x);

@@ -62,6 +62,8 @@ bool member::on_messages(const peer_node& from, byte_span bytes) {
     auto x = roster_.replicas.find(item.group);
     if (x == nullptr || !takes_part(*x) || from.replicas[item.group] == 0)
       continue;
+    if (receiver_.replaces_replay(from, *x, item.message))
+      continue;
     item.message.from = from.replicas[item.group];
     item.message.to = x->core.shared().id();
     if (x->core.plausible(item.message)) {

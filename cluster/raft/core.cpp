@@ -89,10 +89,10 @@ void core::persisted(std::uint64_t job) {
     tally();
 }
 
-void core::applied(log_index index) {
+void core::applied(log_index index, log_index trimmed) {
   auto lead = std::get_if<leader>(&role_);
   auto waited = lead != nullptr && !lead->ready(self_);
-  self_.applied(index);
+  self_.applied(index, trimmed);
   if (waited && lead->ready(self_))
     self_.announce(event::what::ready);
 }

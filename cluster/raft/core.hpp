@@ -78,8 +78,9 @@ public:
   /// Job `job` and all before it are durable.
   void persisted(std::uint64_t job);
 
-  /// Everything up to `index` is applied.
-  void applied(log_index index);
+  /// Everything up to `index` is applied. The entries up to `trimmed` leave the
+  /// memory, so a peer that lacks them causes a `fetch_need`.
+  void applied(log_index index, log_index trimmed = 0);
 
   /// Answers a `fetch_need`; without entries if they could not be read.
   /// Shape:  `before` is the term of the entry in front of the first.

@@ -116,6 +116,13 @@ void log::applied(log_index index) {
   evict();
 }
 
+void log::forget(log_index index) {
+  index = std::min(index, applied_);
+  for (; !entries_.empty() && entries_.front().index <= index;
+       entries_.pop_front())
+    cache_bytes_ -= entries_.front().bytes.size();
+}
+
 void log::evict() {
   while (cache_bytes_ > cache_bytes_max_) {
     cache_bytes_ -= entries_.front().bytes.size();

@@ -81,6 +81,9 @@ public:
   /// Notes that everything up to `index` is applied; bodies may go.
   void applied(log_index index);
 
+  /// Drops the bodies of the applied entries up to `index`.
+  void forget(log_index index);
+
   /// See `core::state`.
   auto state() const {
     return std::tie(runs_, entries_, shares_, last_, durable_, applied_);

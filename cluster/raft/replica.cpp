@@ -152,10 +152,11 @@ void replica::persisted(std::uint64_t job) {
   std::erase_if(held_, [job](const auto& x) { return x.first <= job; });
 }
 
-void replica::applied(log_index index) {
+void replica::applied(log_index index, log_index trimmed) {
   JINDOU_ASSERT(index >= applied_ && index <= apply_requested_);
   applied_ = index;
   log_.applied(index);
+  log_.forget(trimmed);
   while (memberships_.size() > 1 && memberships_[1].at <= index)
     memberships_.erase(memberships_.begin());
 }

@@ -78,7 +78,7 @@ public:
   }
 
   void persisted(std::uint64_t job);
-  void applied(log_index index);
+  void applied(log_index index, log_index trimmed);
   output take();
 
   // -- accessors --------------------------------------------------------------
