@@ -31,6 +31,8 @@ public:
   std::atomic<std::int64_t> search_erased_to_ms{INT64_MAX};
   /// The last log index that the applier has applied since the start, by group.
   std::array<std::atomic<std::uint64_t>, limits::slots + 1> applied{};
+  /// The index up to which these entries have trimmed the log, by group.
+  std::array<std::atomic<std::uint64_t>, limits::slots + 1> trimmed{};
 
   bool damaged(group_id group) const {
     return group < groups_.size() && groups_[group];

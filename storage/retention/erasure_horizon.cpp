@@ -1,6 +1,7 @@
 #include "storage/retention/erasure_horizon.hpp"
 
 #include "storage/schema/replica_rows.hpp"
+#include "storage/snapshots/unused_reps.hpp"
 #include "storage/state/formats/deletion_mark.hpp"
 
 #include <algorithm>
@@ -69,6 +70,23 @@ result<erasure_horizon::replicas> read_progress(connection& db,
   if (!done)
     return done.error();
   return res;
+}
+
+result<bool> has_released_rows(connection& db, const store_health& health) {
+  // The trims come first: a state checkpoint moves their rows to the list.
+  const auto all = read_progress(db, health);
+  if (!all)
+    return all.error();
+  for (const auto& [group, x] : *all)
+    if (health.trimmed[group] > x.trimmed)
+      return true;
+  const auto listed = db.number("SELECT EXISTS (SELECT 1 FROM erasure)");
+  if (!listed)
+    return listed.error();
+  const auto replaced = read_unused_reps(db);
+  if (!replaced)
+    return replaced.error();
+  return *listed != 0 || !replaced->empty();
 }
 
 } // namespace jindou::storage

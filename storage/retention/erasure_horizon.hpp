@@ -79,4 +79,8 @@ private:
 result<erasure_horizon::replicas> read_progress(connection& db,
                                                 const store_health& health);
 
+/// True if the store still has rows that a trim, a removal or a snapshot has
+/// released. They can hold text that other members have already erased.
+result<bool> has_released_rows(connection& db, const store_health& health);
+
 } // namespace jindou::storage

@@ -23,6 +23,10 @@ using namespace std::chrono_literals;
 
 constexpr std::uint64_t page_bytes = 8'192;
 
+/// An erasure takes 10 to 20 seconds. A large backlog of retention can take
+/// hours, and must not prevent backups.
+constexpr auto erasure_wait_max = 60s;
+
 constexpr std::string_view behind_words
   = "this member could not catch up with a majority: the backup may lack "
     "acknowledged messages";
@@ -113,6 +117,7 @@ void backup_runner::stop() {
     std::lock_guard guard{mutex_};
     stopping_ = true;
   }
+  stopped_.notify_all();
   if (thread_.joinable())
     thread_.join();
 }
@@ -160,6 +165,7 @@ storage::result<void> backup_runner::make(const std::string& dir) {
   if (auto done = check_space(dir); !done)
     return done;
   catch_up();
+  await_erasure();
   if (auto done = copy(dir); !done)
     return done;
   if (auto done = storage::save_secrets(data_dir_, secrets_, dir); !done)
@@ -189,6 +195,24 @@ void backup_runner::catch_up() {
   spdlog::warn("[backup-behind] {}", behind_words);
   std::lock_guard guard{mutex_};
   state_.behind = true;
+}
+
+/// A member that was absent still has text that the others have erased. Its
+/// missed daily backup is due at once, and would keep that text.
+void backup_runner::await_erasure() {
+  if (!is_erased_ || state().behind)
+    return;
+  const auto began = static_cast<std::int64_t>(wall_clock());
+  const auto deadline = std::chrono::steady_clock::now() + erasure_wait_max;
+  while (!is_erased_(began)) {
+    if (std::chrono::steady_clock::now() >= deadline)
+      return spdlog::info(
+        "[backup-before-erasure] the node is still erasing "
+        "removed data, so this backup can contain some of it");
+    std::unique_lock guard{mutex_};
+    if (stopped_.wait_for(guard, 100ms, [this] { return stopping_; }))
+      return;
+  }
 }
 
 /// The copy is as good as the store, which an older one may be better than.

@@ -4,6 +4,7 @@
 #include "messages/actors.hpp"
 #include "storage/copies/copy_queue.hpp"
 
+#include <condition_variable>
 #include <functional>
 #include <mutex>
 #include <optional>
@@ -64,6 +65,13 @@ public:
     loop_.emplace(node);
   }
 
+  /// Has each backup of a member wait until the node has erased what was
+  /// removed before. `done` gets the start of the backup in ms since 1970.
+  /// Call it before the first backup.
+  void wait_for_erasure(std::function<bool(std::int64_t)> done) {
+    is_erased_ = std::move(done);
+  }
+
   /// Names the secret files. A backup holds those that lie in the data
   /// directory. Call it before the first backup.
   void include_secrets(std::vector<std::string> paths) {
@@ -95,6 +103,7 @@ private:
   storage::result<void> make(const std::string& dir);
   storage::result<void> await(storage::copy_order& order);
   void catch_up();
+  void await_erasure();
   void tell_damage(const std::string& dir);
   void show(backup_state::step at, std::uint64_t done, std::uint64_t total);
 
@@ -103,6 +112,7 @@ private:
   log_writer_actor writer_;
   std::shared_ptr<storage::copy_queue> copies_;
   std::function<std::string()> damage_;
+  std::function<bool(std::int64_t)> is_erased_;
   std::optional<actors::call_loop> loop_;
   std::vector<std::string> secrets_;
   mutable std::mutex mutex_;
@@ -113,6 +123,7 @@ private:
   std::function<void(const backup_state&)> then_;
   std::thread thread_;
   bool stopping_ = false;
+  std::condition_variable stopped_;
 };
 
 } // namespace jindou::app

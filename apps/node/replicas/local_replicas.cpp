@@ -2,6 +2,7 @@
 
 #include "actors/barrier_port.hpp"
 #include "actors/proposals.hpp"
+#include "apps/node/backup/erasure_check.hpp"
 #include "apps/node/cluster/member_secrets.hpp"
 #include "apps/node/cluster/member_wiring.hpp"
 #include "apps/node/repair/repairer.hpp"
@@ -149,6 +150,7 @@ storage::result<void> local_replicas::start_upkeep(caf::actor_system& system,
   if (!peers_)
     return {};
   backups_->wait_behind(*port_);
+  backups_->wait_for_erasure(erasure_check(config->node.data_dir, health_));
   auto repairer = start_repairer(
     system, {config->node.data_dir + "/store.db", damage_, std::move(stats),
              peers_->sender(), writer_, store_failed});

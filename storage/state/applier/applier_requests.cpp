@@ -118,6 +118,8 @@ bool applier_requests::apply_items(std::size_t i, pending_request& order) {
   options_.counters->add(counter::messages_stored, stored);
   if (x.next() != before)
     checkpoints_.changed(i);
+  options_.health->trimmed[to.group()].store(to.mark().keep_from,
+                                             std::memory_order_release);
   options_.health->applied[to.group()].store(to.mark().applied,
                                              std::memory_order_release);
   return x.done();

@@ -70,6 +70,16 @@ TEST_F(backup_runner_test, took_a_copy_whose_sync_failed_for_a_good_one) {
   EXPECT_EQ(end_of_it().at, backup_state::step::failed);
 }
 
+TEST_F(backup_runner_test, copied_text_that_the_node_was_about_to_erase) {
+  auto checks = 0;
+  runner->wait_for_erasure([&checks](std::int64_t) { return ++checks == 2; });
+  ASSERT_EQ(runner->start(folder / "copy"), "");
+  auto order = next_order();
+  EXPECT_EQ(checks, 2);
+  order->done.set_value({});
+  end_of_it();
+}
+
 TEST_F(backup_runner_test, copies_behind_a_barrier_and_says_if_that_failed) {
   auto majority = false;
   auto map = std::make_shared<slot_map>();
