@@ -31,6 +31,16 @@ struct fetch_positions {
   reply_ptr<group_positions> answer;
 };
 
+/// One Raft term for each of the groups in `group_positions`. 0 means unknown.
+using group_terms = std::vector<std::uint64_t>;
+
+/// Asks for the terms of the entries at `positions`. A node knows them only for
+/// applied entries of the most recent terms.
+struct fetch_terms {
+  group_positions positions;
+  reply_ptr<group_terms> answer;
+};
+
 /// What has changed in one chat of a user.
 struct chat_news {
   bool messages = false;
@@ -120,6 +130,10 @@ struct fetch_extras {
 channel_key profile_channel_of(const channel_key& chat, std::string_view uid);
 
 inline data_owners owner_of(const fetch_positions&) {
+  return data_owner::all();
+}
+
+inline data_owners owner_of(const fetch_terms&) {
   return data_owner::all();
 }
 

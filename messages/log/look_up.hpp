@@ -363,17 +363,18 @@ struct look_up {
   look_up(look_up&& other) noexcept;
   ~look_up();
 
-  std::variant<
-    fetch_streams, fetch_stream_origins, fetch_stream_owner, fetch_readable,
-    fetch_access, fetch_id_spans, fetch_candidates, fetch_read_to, fetch_note,
-    fetch_retention, fetch_revisions, fetch_positions, fetch_chat_news,
-    fetch_left_chats, fetch_extras, fetch_mark_facts, fetch_fully_read,
-    fetch_receipts, fetch_receipt_senders, fetch_reactions, fetch_reaction_feed,
-    fetch_mentions, fetch_control, fetch_named_values, start_checkpoint, browse,
-    fetch_user, fetch_person, fetch_member_facts, fetch_settings,
-    fetch_channel_events, fetch_channel, fetch_members, fetch_conversations,
-    fetch_ends, history_request, log_page_request, fetch_entries,
-    fetch_reader_ranges, fetch_retries, fetch_presence, fetch_rows>
+  std::variant<fetch_streams, fetch_stream_origins, fetch_stream_owner,
+               fetch_readable, fetch_access, fetch_id_spans, fetch_candidates,
+               fetch_read_to, fetch_note, fetch_retention, fetch_revisions,
+               fetch_positions, fetch_terms, fetch_chat_news, fetch_left_chats,
+               fetch_extras, fetch_mark_facts, fetch_fully_read, fetch_receipts,
+               fetch_receipt_senders, fetch_reactions, fetch_reaction_feed,
+               fetch_mentions, fetch_control, fetch_named_values,
+               start_checkpoint, browse, fetch_user, fetch_person,
+               fetch_member_facts, fetch_settings, fetch_channel_events,
+               fetch_channel, fetch_members, fetch_conversations, fetch_ends,
+               history_request, log_page_request, fetch_entries,
+               fetch_reader_ranges, fetch_retries, fetch_presence, fetch_rows>
     what;
 };
 

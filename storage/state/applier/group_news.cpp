@@ -2,6 +2,7 @@
 
 #include "messages/raft/feature_level.hpp"
 #include "storage/state/reads/catch_up_reads.hpp"
+#include "storage/state/reads/entry_lookup.hpp"
 #include "storage/state/reads/mark_reads.hpp"
 
 #include <utility>
@@ -76,6 +77,16 @@ group_positions news_of(const fetch_positions& what, served_replicas& all) {
     const auto index = all.of_group(static_cast<group_id>(i + 1));
     if (index && all[*index].mark().feature_level >= third_feature_level)
       res[i] = all[*index].mark().applied;
+  }
+  return res;
+}
+
+group_terms news_of(const fetch_terms& what, served_replicas& all) {
+  group_terms res(what.positions.size());
+  for (std::size_t i = 0; i < res.size(); ++i) {
+    const auto index = all.of_group(static_cast<group_id>(i + 1));
+    if (index && what.positions[i] <= all[*index].mark().applied)
+      res[i] = known_term(all[*index].mark(), what.positions[i]);
   }
   return res;
 }

@@ -10,6 +10,8 @@ namespace jindou::storage {
 
 group_positions news_of(const fetch_positions& what, served_replicas& all);
 
+group_terms news_of(const fetch_terms& what, served_replicas& all);
+
 jindou::result<std::vector<chat_news>> news_of(const fetch_chat_news& what,
                                                served_replicas& all);
 

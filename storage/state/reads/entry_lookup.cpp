@@ -15,18 +15,6 @@ unsigned place_in_block(raft::log_index index) {
   return static_cast<unsigned>((index - 1) % position_block::capacity);
 }
 
-/// Returns the term of the entry `index` according to the state checkpoint. A
-/// state checkpoint keeps only the most recent terms, so the result is 0 for
-/// older entries.
-raft::term_t known_term(const cut_row& mark, raft::log_index index) {
-  // Every log starts with index 1 in term 1, and that entry has no row.
-  raft::term_t res = index == 1 ? 1 : 0;
-  for (const auto& run : mark.terms)
-    if (run.first <= index)
-      res = run.term;
-  return res;
-}
-
 result<void> locate_term_before(replica_store& of, entry_places& to) {
   auto index = to.first - 1;
   to.term_before = known_term(of.mark(), index);
@@ -42,6 +30,15 @@ result<void> locate_term_before(replica_store& of, entry_places& to) {
 }
 
 } // namespace
+
+raft::term_t known_term(const cut_row& mark, raft::log_index index) {
+  // Every log starts with index 1 in term 1, and that entry has no row.
+  raft::term_t res = index == 1 ? 1 : 0;
+  for (const auto& run : mark.terms)
+    if (run.first <= index)
+      res = run.term;
+  return res;
+}
 
 result<entry_places> locate_entries(replica_store& of, raft::log_index first,
                                     raft::log_index last) {

@@ -5,6 +5,11 @@
 
 namespace jindou::storage {
 
+/// Returns the term of the entry `index` according to the state checkpoint. A
+/// state checkpoint keeps only the most recent terms, so the result is 0 for
+/// older entries.
+raft::term_t known_term(const cut_row& mark, raft::log_index index);
+
 /// Finds where the Raft log entries from index `first` on are stored in this
 /// node's store. The result ends at index `last` or earlier.
 /// Errors: `fault::not_found` if `first` is not applied or was trimmed, or if

@@ -1,6 +1,7 @@
 #include "actors/http/api/catch_up/catch_up_action.hpp"
 
 #include "actors/http/api/catch_up/changed_chats.hpp"
+#include "actors/http/api/catch_up/rollback_check.hpp"
 #include "actors/http/api/client/visible_history.hpp"
 #include "actors/http/api/conversations/conversation_rows.hpp"
 #include "actors/http/api/edits/edit_requests.hpp"
@@ -76,8 +77,15 @@ waiting<result<void>> begin_page(http_call& call, catch_up& x,
   const sync_cursor first{
     hash_of_user(uid), hash64{}.add(call.options.cluster_id).value(), *epoch};
   auto why = given ? given->check(first, here->current) : reset_reason::none;
+  const auto home = data_owner::user(uid);
+  if (given && why == reset_reason::none) {
+    const auto lost = co_await is_rolled_back(call, home, *given);
+    if (!lost)
+      co_return lost.error();
+    why = *lost ? reset_reason::other_store : why;
+  }
   if (given && why == reset_reason::none && !given->known.empty()) {
-    const auto group = call.group_of(data_owner::user(uid));
+    const auto group = call.group_of(home);
     fetch_left_chats query{uid, position_in(given->known, group), {}};
     auto left = co_await call.read(std::move(query));
     if (!left)
@@ -90,7 +98,7 @@ waiting<result<void>> begin_page(http_call& call, catch_up& x,
   x.cursor.begin_round(here->applied);
   if (!continues)
     x.reset = why;
-  co_return result<void>{};
+  co_return co_await mark_cursor(call, home, x.cursor);
 }
 
 /// Returns which of `channels` the user may read, and updates `news` with the

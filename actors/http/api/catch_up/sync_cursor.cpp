@@ -12,13 +12,15 @@
 // The text is the base64 of: a crc32c (u32) of the rest, the format (u8), user,
 // store and epoch (u64 each), two lists of positions, and the type (u8) and id
 // of `passed`. A list has its length (u16), the bytes per position (u8), and
-// the positions. Devices store cursors, so keep reading this format.
+// the positions. Format 2 has a list of terms and the three numbers of `issuer`
+// (u64 each) before `passed`. Devices store cursors, so keep reading both.
 
 namespace jindou::actors::http {
 
 namespace {
 
-constexpr std::uint8_t sync_cursor_format = 1;
+constexpr std::uint8_t cursor_without_terms = 1;
+constexpr std::uint8_t cursor_with_terms = 2;
 
 void append_positions(byte_vector& out, const group_positions& all) {
   const auto highest = all.empty() ? 0 : std::ranges::max(all);
@@ -64,12 +66,19 @@ std::optional<sync_cursor> sync_cursor::parse(std::string_view text) {
   byte_vector bytes(wire::base64_bytes_max(text.size()));
   bytes.resize(wire::base64_decode(text, bytes.data()).value_or(0));
   le_reader in{bytes};
-  in.take(sizeof(std::uint32_t) + sizeof(sync_cursor_format));
+  in.take(sizeof(std::uint32_t));
+  const auto format = in.number<std::uint8_t>();
   sync_cursor res;
   for (auto* field : {&res.user, &res.store, &res.epoch})
     *field = in.number<std::uint64_t>();
   res.known = read_positions(in);
   res.next = read_positions(in);
+  if (format == cursor_with_terms) {
+    res.terms = read_positions(in);
+    res.issuer.node = static_cast<node_id>(in.number<std::uint64_t>());
+    res.issuer.number = in.number<std::uint64_t>();
+    res.issuer.process = in.number<std::uint64_t>();
+  }
   res.passed.type = in.number<std::uint8_t>();
   res.passed.id = in.text(in.left());
   // The comparison also checks the format and the checksum.
@@ -80,11 +89,17 @@ std::optional<sync_cursor> sync_cursor::parse(std::string_view text) {
 
 std::string sync_cursor::text() const {
   byte_vector bytes(sizeof(std::uint32_t));
-  append_le(bytes, sync_cursor_format);
+  append_le(bytes, terms.empty() ? cursor_without_terms : cursor_with_terms);
   for (const auto field : {user, store, epoch})
     append_le(bytes, field);
   append_positions(bytes, known);
   append_positions(bytes, next);
+  if (!terms.empty()) {
+    append_positions(bytes, terms);
+    for (const auto field :
+         {std::uint64_t{issuer.node}, issuer.number, issuer.process})
+      append_le(bytes, field);
+  }
   append_le(bytes, passed.type);
   jindou::append_text(bytes, passed.id);
   store_le(bytes.data(),
@@ -100,6 +115,20 @@ reset_reason sync_cursor::check(const sync_cursor& now,
       || !fits_store(next, reached))
     return reset_reason::other_store;
   return reset_reason::none;
+}
+
+bool sync_cursor::has_other_terms(const group_terms& here) const {
+  for (std::size_t i = 0; i < std::min(terms.size(), here.size()); ++i)
+    if (terms[i] != 0 && here[i] != 0 && terms[i] != here[i])
+      return true;
+  return false;
+}
+
+void sync_cursor::note_terms(group_terms here) {
+  for (std::size_t i = 0; i < std::min(terms.size(), here.size()); ++i)
+    if (here[i] == 0)
+      here[i] = terms[i];
+  terms = std::move(here);
 }
 
 /// This node can lag in a group whose barrier it has not waited for.

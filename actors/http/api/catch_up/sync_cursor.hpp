@@ -1,5 +1,6 @@
 #pragma once
 
+#include "actors/http/api/catch_up/start_marks.hpp"
 #include "messages/log/catch_up_queries.hpp"
 #include "messages/log/content_epoch.hpp"
 
@@ -42,6 +43,11 @@ struct sync_cursor {
   group_positions next = {};
   /// The last chat that this round has named.
   channel_key passed = {};
+  /// The next two show whether the log is still the one from which the device
+  /// has its data. They are empty below feature level 4. The terms are those of
+  /// the entries at `furthest()`.
+  group_terms terms = {};
+  start_mark issuer = {};
 
   /// Returns no value unless `text` is an unchanged result of `text()`.
   static std::optional<sync_cursor> parse(std::string_view text);
@@ -53,6 +59,18 @@ struct sync_cursor {
   reset_reason check(const sync_cursor& now,
                      const group_positions& reached) const;
 
+  const group_positions& furthest() const {
+    return next.empty() ? known : next;
+  }
+
+  /// True if the log has other entries at `furthest()` than it had before.
+  /// `here` has their terms on this node.
+  bool has_other_terms(const group_terms& here) const;
+
+  /// Takes the terms at `furthest()`. It keeps those that this node does not
+  /// know.
+  void note_terms(group_terms here);
+
   /// Begins a round at the positions of this node, unless one is under way.
   void begin_round(const group_positions& here);
 
@@ -61,7 +79,8 @@ struct sync_cursor {
   bool operator==(const sync_cursor&) const = default;
 };
 
-/// The longest text of a cursor. It has two positions for each of 1,024 groups.
-constexpr std::size_t sync_cursor_bytes_max = 32 << 10;
+/// The longest text of a cursor. It has two positions and a term for each of
+/// 1,024 groups.
+constexpr std::size_t sync_cursor_bytes_max = 40 << 10;
 
 } // namespace jindou::actors::http

@@ -216,6 +216,10 @@ TEST_F(conversation_endpoints_test, names_a_chat_that_is_left_during_the_call) {
   node.intercept = [&](look_up& x) {
     if (auto* positions = std::get_if<fetch_positions>(&x.what)) {
       positions->answer->answer(group_positions(positions->groups, 1));
+    } else if (auto* terms = std::get_if<fetch_terms>(&x.what)) {
+      terms->answer->answer(group_terms{});
+    } else if (auto* marks = std::get_if<fetch_named_values>(&x.what)) {
+      marks->answer->answer(std::vector<named_value>{});
     } else if (auto* left = std::get_if<fetch_left_chats>(&x.what)) {
       left->answer->answer(left_chats{});
     } else if (auto* chats = std::get_if<fetch_chat_news>(&x.what)) {
