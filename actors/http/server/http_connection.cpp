@@ -56,6 +56,17 @@ unsigned status_of(boost::system::error_code why) {
   return 400;
 }
 
+/// A busy connection may never wait long enough for `arrival_clock` to date its
+/// requests. A pipelined request keeps the time of the one before it.
+void date_next_request(const asio::ip::tcp::socket& socket,
+                       std::int64_t& arrived_ms) {
+  const auto now = boot_clock_ms();
+  boost::system::error_code closed;
+  if (now - arrived_ms > arrival_clock::period_ms
+      && socket.available(closed) == 0)
+    arrived_ms = now;
+}
+
 } // namespace
 
 http_connection::http_connection(asio::ip::tcp::socket socket, http_port port,
@@ -193,18 +204,9 @@ waiting<bool> http_connection::respond(http_request asked, admission what) {
   // An unread body would be taken for the next request.
   auto keep = parser_->keep_alive() && parser_->is_done()
               && (!what.from_browser || keep_for_browser());
-  date_next_request();
+  if (buffer_.size() == 0)
+    date_next_request(socket_, arrived_ms_);
   co_return co_await write(std::move(what.answer), keep);
-}
-
-/// A busy connection may never wait long enough for `arrival_clock` to date its
-/// requests. A pipelined request keeps the time of the one before it.
-void http_connection::date_next_request() {
-  const auto now = boot_clock_ms();
-  error_code closed;
-  if (now - arrived_ms_ > arrival_clock::period_ms && buffer_.size() == 0
-      && socket_.available(closed) == 0)
-    arrived_ms_ = now;
 }
 
 /// Looks at the whole header before it is parsed: the parser joins folded

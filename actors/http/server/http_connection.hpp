@@ -73,7 +73,6 @@ private:
   /// has more than `enough` bytes, and another call continues it.
   waiting<error_code> read_body(bool gated, std::size_t enough = SIZE_MAX);
   waiting<error_code> read_some(std::size_t bytes_max);
-  void date_next_request();
   error_code parse_buffer();
   http_request request() const;
   std::shared_ptr<const browser_request> browser_part() const;
