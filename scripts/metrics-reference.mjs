@@ -51,7 +51,7 @@ const subjects = [
     names: /^(messages_(edited|deleted)|user_erasures)_/ },
   { title: 'Read and delivery marks', names: /^marks_/ },
   { title: 'Reactions and mentions', names: /^(reactions|mentions)_/ },
-  { title: 'Profiles and groups', names: /^social_/ },
+  { title: 'Profiles and groups', names: /^(social|changes_repaired)_/ },
   { title: 'Pictures and files', names: /^file_(uploads?|limits|links|keys)_/ },
   { title: 'Search', names: /^search(es)?_/ },
   { title: 'Retention', names: /^(retention|erased|rows_erased|messages_removed)_/ },

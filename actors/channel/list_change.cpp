@@ -58,8 +58,17 @@ void list_change::plan_effects(message_seq last_seq,
       effects_.add(std::move(x));
 }
 
+/// A late conversation change could undo that of a later call, so it has the
+/// deadline too. The leader then finishes the change from the current lists.
+/// A long list is exempt, because it must succeed on a slow machine too.
 bool list_change::propose_effects(const propose_fun& send) {
-  if (!effects_.fill(send))
+  constexpr std::size_t short_commands_max = 2; // the record and one list
+  const auto is_long = change().commands.size() > short_commands_max;
+  const auto send_in_time = [&](propose_ptr x) {
+    x->deadline = is_long ? no_write_deadline : change().deadline;
+    return send(std::move(x));
+  };
+  if (!effects_.fill(send_in_time))
     outcome_ = errc::too_large;
   return !effects_.empty();
 }

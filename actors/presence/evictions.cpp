@@ -32,6 +32,8 @@ std::optional<kick_request> kick_for_command(const command::any& x) {
     return kick_request{.uid = user->uid, .linger = kick_linger};
   if (const auto* erased = std::get_if<command::user_drop>(&x))
     return kick_request{.uid = erased->uid};
+  if (const auto* flag = std::get_if<command::flag_put>(&x))
+    return kick_for_command(flag->applied_to(0));
   auto* put = std::get_if<command::channel_put>(&x);
   if (put != nullptr && put->channel.type == channel_type::person
       && (put->flags & command::channel_flags::ban) != 0)

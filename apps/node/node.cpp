@@ -1,6 +1,7 @@
 #include "apps/node/monitoring/action_file.hpp"
 #include "apps/node/move/move_wiring.hpp"
 #include "apps/node/node_impl.hpp"
+#include "apps/node/repair/change_finisher.hpp"
 #include "apps/node/start/demo_secrets.hpp"
 #include "apps/node/start/memory_meter.hpp"
 #include "apps/node/start/secret_file.hpp"
@@ -87,6 +88,7 @@ node::impl::build(const std::function<void()>& before_serving) {
   open_search();
   if (auto ok = start_user_tasks(); !ok)
     return ok;
+  change_finisher_ = start_change_finisher(*port_, stats_);
   before_serving();
   if (auto ok = open_listeners(); !ok)
     return ok;
@@ -262,6 +264,7 @@ bool node::impl::serves_with_peers() const {
 
 void node::impl::stop_serving(std::chrono::steady_clock::time_point deadline) {
   stopping_ = true;
+  change_finisher_.request_stop();
   spdlog::info("[node-stopping] node is shutting down and finishing the "
                "requests in progress");
   auto in_waves = gateway_ && serves_with_peers();
@@ -304,6 +307,7 @@ void node::impl::stop() {
   shells_ = nullptr; // its answers come from what ends now
   search_ = nullptr;
   user_tasks_ = nullptr;
+  change_finisher_ = {};
   close_if_present(actions_);
   notices_ = nullptr;
   end_actor(std::exchange(sweeper_, nullptr));

@@ -35,6 +35,7 @@
 
 #include <atomic>
 #include <chrono>
+#include <thread>
 
 namespace jindou::app {
 
@@ -125,6 +126,7 @@ private:
   back_end back_end_;
   jwt_login jwt_;
   std::unique_ptr<user_tasks> user_tasks_;
+  std::jthread change_finisher_;
   /// Null unless the client API is on.
   std::unique_ptr<notice_services> notices_;
   /// Null if `search.on` is false.

@@ -4,6 +4,7 @@
 #include "messages/basics/ids.hpp"
 #include "messages/basics/result.hpp"
 #include "messages/log/command_parts.hpp"
+#include "messages/log/pending_commands.hpp"
 #include "messages/log/record.hpp"
 #include "messages/log/retention_commands.hpp"
 #include "messages/log/revision_commands.hpp"
@@ -65,6 +66,9 @@ enum class op : std::uint8_t {
   marks_put = 35,
   reaction_put = 36,
   reaction_drop = 37,
+  flag_put = 38,
+  pending_put = 39,
+  pending_drop = 40,
 };
 
 /// Makes or overwrites a channel record. With `only_if_missing` an existing
@@ -79,6 +83,25 @@ struct channel_put {
   }
 
   bool operator==(const channel_put&) const = default;
+};
+
+/// Like `channel_put`, but sets or clears only the bits of `flag`.
+struct flag_put {
+  channel_key channel;
+  std::uint32_t flag = 0;
+  bool on = false;
+
+  /// Returns the command that has the same effect on a record with `flags`.
+  channel_put applied_to(std::uint32_t flags) const {
+    return {channel,
+            (on ? flags | flag : flags & ~flag) | channel_flags::exists};
+  }
+
+  static void fields(auto& x, auto& f) {
+    f.channel(x.channel).number(x.flag).flag(x.on);
+  }
+
+  bool operator==(const flag_put&) const = default;
 };
 
 /// Sets the disband flag if a record exists.
@@ -318,7 +341,8 @@ struct any
         message_expire, log_trim, message_edit, messages_delete, user_drop,
         sender_drop, control_drop, table_put, table_drop, allowed_drop,
         profile_put, group_create, group_add, group_remove, role_put,
-        settings_put, upload_charge, marks_put, reaction_put, reaction_drop> {
+        settings_put, upload_charge, marks_put, reaction_put, reaction_drop,
+        flag_put, pending_put, pending_drop> {
   using variant::variant;
 
   any() = default;

@@ -81,6 +81,9 @@ constexpr auto all_traits = std::to_array<traits>({
   {op::marks_put, 3, notifies::nobody, erased::never},
   {op::reaction_put, 3, notifies::nobody, erased::if_rejected},
   {op::reaction_drop, 3, notifies::nobody, erased::always},
+  {op::flag_put, 4, notifies::channel, erased::never},
+  {op::pending_put, 4, notifies::nobody, erased::never},
+  {op::pending_drop, 4, notifies::nobody, erased::never},
 });
 
 /// The last command of each level that a release has, from the first level on.

@@ -8,6 +8,7 @@
 #include "messages/log/log_page.hpp"
 #include "messages/log/message_event.hpp"
 #include "messages/log/presence_queries.hpp"
+#include "messages/log/repair_query.hpp"
 #include "messages/log/retention.hpp"
 #include "messages/log/revision.hpp"
 #include "messages/log/social_queries.hpp"
@@ -327,8 +328,9 @@ inline data_owner owner_of(const fetch_revisions& x) {
                               : data_owner::channel(x.channel);
 }
 
-template <
-  listed_in<fetch_entries, start_checkpoint, fetch_channel_events> Query>
+template <listed_in<fetch_entries, start_checkpoint, fetch_channel_events,
+                    fetch_repairs>
+            Query>
 data_owner owner_of(const Query& x) {
   return data_owner::group(x.group);
 }
@@ -363,18 +365,18 @@ struct look_up {
   look_up(look_up&& other) noexcept;
   ~look_up();
 
-  std::variant<fetch_streams, fetch_stream_origins, fetch_stream_owner,
-               fetch_readable, fetch_access, fetch_id_spans, fetch_candidates,
-               fetch_read_to, fetch_note, fetch_retention, fetch_revisions,
-               fetch_positions, fetch_terms, fetch_chat_news, fetch_left_chats,
-               fetch_extras, fetch_mark_facts, fetch_fully_read, fetch_receipts,
-               fetch_receipt_senders, fetch_reactions, fetch_reaction_feed,
-               fetch_mentions, fetch_control, fetch_named_values,
-               start_checkpoint, browse, fetch_user, fetch_person,
-               fetch_member_facts, fetch_settings, fetch_channel_events,
-               fetch_channel, fetch_members, fetch_conversations, fetch_ends,
-               history_request, log_page_request, fetch_entries,
-               fetch_reader_ranges, fetch_retries, fetch_presence, fetch_rows>
+  std::variant<
+    fetch_streams, fetch_stream_origins, fetch_stream_owner, fetch_readable,
+    fetch_access, fetch_id_spans, fetch_candidates, fetch_read_to, fetch_note,
+    fetch_retention, fetch_revisions, fetch_positions, fetch_terms,
+    fetch_chat_news, fetch_left_chats, fetch_extras, fetch_mark_facts,
+    fetch_fully_read, fetch_receipts, fetch_receipt_senders, fetch_reactions,
+    fetch_reaction_feed, fetch_mentions, fetch_control, fetch_named_values,
+    start_checkpoint, browse, fetch_user, fetch_person, fetch_member_facts,
+    fetch_settings, fetch_channel_events, fetch_channel, fetch_members,
+    fetch_conversations, fetch_ends, history_request, log_page_request,
+    fetch_entries, fetch_reader_ranges, fetch_retries, fetch_presence,
+    fetch_rows, fetch_repairs>
     what;
 };
 

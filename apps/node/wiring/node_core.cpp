@@ -1,5 +1,6 @@
 #include "apps/node/wiring/node_core.hpp"
 
+#include "actors/presence/evictions.hpp"
 #include "actors/steady_ms.hpp"
 #include "apps/node/spawn_detached.hpp"
 #include "apps/node/wiring/channel_links.hpp"
@@ -98,6 +99,13 @@ void node_core::share_presence(caf::actor_system& system) {
 
 void node_core::build_pools(caf::actor_system& system) {
   ids_ = replicas_->ids();
+  // As in a cluster, a ban or a logout closes the sessions when it is applied,
+  // even if the next step of its call fails.
+  if (!presence_)
+    change_router_->watch(
+      [to = std::make_shared<actors::evictions>(
+         sessions_, replicas_->slots()->cache_validity, stats_)](
+        const command::any& x, bool) { to->on_applied(x); });
   traces_->watch_disk(
     [of = replicas_->shared_health()] { return of->no_space.load(); });
   actors::pusher_options push{sessions_,         stats_,

@@ -4,6 +4,7 @@
 #include "storage/state/reads/catch_up_reads.hpp"
 #include "storage/state/reads/entry_lookup.hpp"
 #include "storage/state/reads/mark_reads.hpp"
+#include "storage/state/reads/repair_reads.hpp"
 
 #include <utility>
 
@@ -102,6 +103,31 @@ jindou::result<std::vector<chat_news>> news_of(const fetch_chat_news& what,
   if (reader.failure() != errc::none)
     return reader.failure();
   return res;
+}
+
+jindou::result<repair_page> news_of(const fetch_repairs& what,
+                                    served_replicas& all) {
+  const auto own = all.of_group(what.group);
+  if (!own)
+    return own.error();
+  const auto held = all.hold();
+  auto last_read = *own;
+  const auto find = [&](data_owner x) -> state* {
+    const auto index = all.of_owner(x);
+    if (!index)
+      return nullptr;
+    auto& replica = all[*index];
+    // A group below this level would reject a part of the repair.
+    if (replica.group() >= what.current.size() || !what.current[replica.group()]
+        || replica.mark().feature_level < fourth_feature_level)
+      return nullptr;
+    last_read = *index;
+    return &replica;
+  };
+  auto res = find_repairs(what, all[*own], find);
+  if (!res)
+    return all.failed(last_read, res.error());
+  return *std::move(res);
 }
 
 } // namespace jindou::storage

@@ -1,11 +1,13 @@
 #pragma once
 
 #include "messages/log/catch_up_queries.hpp"
+#include "messages/log/repair_query.hpp"
 #include "storage/state/applier/served_replicas.hpp"
 
 #include <vector>
 
-/// Answers the catch-up queries that read several Raft groups.
+/// Answers the queries of the catch-up and of repairs, which read several Raft
+/// groups.
 namespace jindou::storage {
 
 group_positions news_of(const fetch_positions& what, served_replicas& all);
@@ -14,5 +16,8 @@ group_terms news_of(const fetch_terms& what, served_replicas& all);
 
 jindou::result<std::vector<chat_news>> news_of(const fetch_chat_news& what,
                                                served_replicas& all);
+
+jindou::result<repair_page> news_of(const fetch_repairs& what,
+                                    served_replicas& all);
 
 } // namespace jindou::storage

@@ -59,6 +59,8 @@ result<applied> applying::run(byte_span rec) {
       return reaction_rules{state_, head_, res_}.on(cmd);
     else if constexpr (requires(table_rules rules) { rules.on(cmd); })
       return table_rules{state_, head_, res_}.on(cmd);
+    else if constexpr (requires(pending_changes rules) { rules.on(cmd); })
+      return pending_.on(cmd);
     else if constexpr (requires { social.on(cmd); })
       return social.on(cmd);
     else
@@ -112,8 +114,8 @@ void note(cut_row& mark, const record::head& head, applied x) {
 }
 
 /// Entries that are no commands: of the consensus itself.
-result<void> apply_other(cut_row& mark, const record::head& head,
-                         byte_span rec) {
+result<void> apply_other(state& s, const record::head& head, byte_span rec) {
+  auto& mark = s.mark();
   auto body = record::body_of(rec);
   if (head.kind == record::kind::membership) {
     if (auto members = raft::decode_membership(body))
@@ -121,7 +123,10 @@ result<void> apply_other(cut_row& mark, const record::head& head,
   } else if (auto level = level_in(rec)) {
     if (*level > newest_feature_level)
       return error{fault::newer_schema, 0, 0, unknown_level_text(*level)};
-    mark.feature_level = std::max(mark.feature_level, *level);
+    const auto before = mark.feature_level;
+    mark.feature_level = std::max(before, *level);
+    if (before < fourth_feature_level && *level >= fourth_feature_level)
+      return pending_changes{s, head}.request_sweep();
   }
   return {};
 }
@@ -175,7 +180,7 @@ result<applied> apply(state& s, byte_span record, position pos,
     res = *done;
     stored = step.stored_seq();
   } else {
-    if (auto done = apply_other(s.mark(), head, record); !done)
+    if (auto done = apply_other(s, head, record); !done)
       return done.error();
     res.time = head.time;
   }

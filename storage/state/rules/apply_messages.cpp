@@ -114,6 +114,8 @@ result<void> applying::on(const command::append_message& x) {
   if (to == nullptr || to->head.last_seq >= seq_max)
     return refuse(errc::unavailable);
   store(*to, x, hash);
+  if (stored_seq_ == 1)
+    pending_.first_message(to->row.key);
   return add_rows_of_message(state_, *to, x);
 }
 

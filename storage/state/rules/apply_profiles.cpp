@@ -3,6 +3,7 @@
 #include "storage/state/rules/apply_revisions.hpp"
 #include "storage/state/rules/apply_social.hpp"
 #include "storage/state/rules/apply_tables.hpp"
+#include "storage/state/rules/pending_changes.hpp"
 
 // Applies the commands for profiles and conversation settings. `table_rules`
 // writes their rows, and so erases a text that they replace.
@@ -75,6 +76,8 @@ result<void> social_rules::on(const command::settings_put& x) {
   auto done = row == none
                 ? tables.on(keyed::drop_rows<settings_row>(x.uid, x.channel))
                 : tables.on(keyed::put_row(row));
+  if (res_.changed != 0 && row.mute != found->value_or(none).mute)
+    pending_changes{state_, head_}.muted(x.channel, x.uid);
   return done && res_.changed != 0 ? marks_.settings(x.uid, x.channel) : done;
 }
 

@@ -139,6 +139,7 @@ result<void> applying::on(const command::members_add& x) {
     if (auto ok = joins.add(x, uid, head_.time); !ok)
       return ok;
     state_.rows().put(member_row{{uid, head_.time}, ch.row.chan_no, x.list});
+    pending_.added(x, uid);
     ++count_of(ch, x.list);
     ++res_.changed;
   }
@@ -168,6 +169,7 @@ result<void> applying::on(const command::members_remove& x) {
       return ok;
     state_.rows().drop<member_row>(ch.row.chan_no, x.list, uid);
     join_positions{state_, ch, x.list}.remove(uid);
+    pending_.removed(x.channel, x.list, uid);
     --count_of(ch, x.list);
     ++res_.changed;
     removed.push_back(uid);
@@ -211,6 +213,8 @@ result<void> applying::drop_list(channel& of, command::list list,
     if (auto ok = marks_.removal(of.row.key, *std::move(uids)); !ok)
       return ok;
   }
+  if (auto ok = pending_.before_clear(of.row, list); !ok)
+    return ok;
   state_.rows().drop<member_row>(of.row.chan_no, list);
   res_.changed += static_cast<std::uint32_t>(count);
   count = 0;
@@ -350,6 +354,7 @@ result<void> applying::on(const command::conversations_drop& x) {
     if (!*found)
       continue;
     state_.rows().drop<conversation_row>(uid, x.channel);
+    pending_.unlisted(x.channel, uid);
     ++res_.changed;
     if (auto ok = marks_.left(**found); !ok)
       return ok;

@@ -213,6 +213,15 @@ result<errc> social_rules::check_removal(const command::group_remove& x) {
                                                    : errc::none;
 }
 
+// -- flags --------------------------------------------------------------------
+
+result<void> social_rules::on(const command::flag_put& x) {
+  auto found = state_.channels().find(x.channel.type, x.channel.id);
+  if (!found)
+    return found.error();
+  return lists_.on(x.applied_to(*found != nullptr ? (*found)->row.flags : 0));
+}
+
 // -- roles --------------------------------------------------------------------
 
 result<void> social_rules::on(const command::role_put& x) {

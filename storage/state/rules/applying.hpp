@@ -2,6 +2,7 @@
 
 #include "messages/log/command.hpp"
 #include "storage/state/rules/change_marks.hpp"
+#include "storage/state/rules/pending_changes.hpp"
 #include "storage/state/state.hpp"
 
 #include <vector>
@@ -101,6 +102,7 @@ private:
   position pos_;
   std::vector<slot_id>& changed_;
   change_marks marks_{state_, head_.index};
+  pending_changes pending_{state_, head_};
   command::applied res_;
   message_seq stored_seq_ = 0;
 };

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { NodeProcess } from '../support/node_process.mjs';
+import { eventually, NodeProcess } from '../support/node_process.mjs';
 
 const groups = Array.from({ length: 6 }, (_, i) => `crew${i}`);
 const members = (group) =>
@@ -55,6 +55,28 @@ test('an acknowledged list change is complete after a kill', async () => {
       if (left[i] !== 200)
         assert.equal(await leave(node, group), 200);
       assert.equal(await chats(node, group), 0, `${group}: ${left[i]}`);
+    }
+  } finally {
+    await node.discard();
+  }
+});
+
+test('a kill during a list change left members without the group', async () => {
+  const node = await NodeProcess.start();
+  const isMember = async (group) => (await node.post('/channel/members',
+    { channel_id: group, channel_type: 2, limit: 1 })).body.members?.length > 0;
+  try {
+    // The conversations take much longer than the list, so the kill usually
+    // comes between the two steps.
+    const calls = groups.map((group) => join(node, group));
+    await eventually(() => isMember(groups[0]), 'the first members', 60_000);
+    await node.kill();
+    await Promise.all(calls);
+    await node.run();
+    for (const group of groups) {
+      const wanted = await isMember(group) ? 20 : 0;
+      await eventually(async () => await chats(node, group) === wanted,
+        `${wanted} lists with ${group}`, 120_000);
     }
   } finally {
     await node.discard();

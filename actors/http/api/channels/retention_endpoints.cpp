@@ -63,6 +63,18 @@ std::string scope_in_words(const channel_key& x) {
                       : "channel " + x.id + " (type " + type + ')';
 }
 
+/// Proposes `last` only after all of `first` is applied. A caller who sees the
+/// effect of `last` then knows that an interrupted call was complete.
+waiting<result<applied_list>>
+propose_in_order(http_call& call, proposal_list first, proposal_list last) {
+  // A group without a leader must not leave the other groups changed.
+  if (auto here = co_await call.catch_up(last.owners()); !here)
+    co_return here.error();
+  if (auto done = co_await call.propose_all(std::move(first)); !done)
+    co_return done;
+  co_return co_await call.propose_all(std::move(last));
+}
+
 auto put_policy(http_call& call, const policy_request& x) {
   call.order
     = x.policy
@@ -73,13 +85,15 @@ auto put_policy(http_call& call, const policy_request& x) {
   call.order_names = {x.of};
   const command::any put{
     command::control_put{policy_name(x.of), policy_value(x.policy)}};
-  proposal_list all;
-  if (x.of.id.empty())
-    for (const auto group : call.data_groups())
-      all.add(group, put);
-  else
-    all.add(x.of, put);
-  return call.propose_all(std::move(all));
+  // /retention/get reads this group, also for a whole channel type.
+  const auto shown = data_owner::channel(x.of);
+  proposal_list others;
+  proposal_list last;
+  for (const auto group : x.of.id.empty() ? call.data_groups() : data_owners{})
+    if (call.group_of(group) != call.group_of(shown))
+      others.add(group, put);
+  last.add(shown, put);
+  return propose_in_order(call, std::move(others), std::move(last));
 }
 
 waiting<result<std::string>> show_policy(http_call& call, policy_request x) {
@@ -101,16 +115,17 @@ waiting<result<std::string>> show_policy(http_call& call, policy_request x) {
 auto purge_channel(http_call& call, const channel_key& x) {
   call.order = "purge " + scope_in_words(x);
   call.order_names = {x};
-  proposal_list all;
-  auto purge = [&](const channel_key& channel) {
-    all.add(channel, command::messages_hide{channel, 0, {}});
+  auto purge = [&call](const channel_key& channel, proposal_list& to) {
+    to.add(channel, command::messages_hide{channel, 0, {}});
     // Each node checks its own replica before it retries a RECV.
     call.note_change(data_owner::channel(channel));
   };
-  purge(x);
+  proposal_list commands;
+  proposal_list messages;
   if (!is_command_channel(x.id))
-    purge({x.type, command_channel_id(x.id)});
-  return call.propose_all(std::move(all));
+    purge({x.type, command_channel_id(x.id)}, commands);
+  purge(x, messages);
+  return propose_in_order(call, std::move(commands), std::move(messages));
 }
 
 } // namespace

@@ -4,7 +4,9 @@
 #include "actors/http/api/routes.hpp"
 #include "actors/http/api/streams/event_requests.hpp"
 #include "actors/node_api/reads.hpp"
+#include "actors/node_api/repair_pass.hpp"
 #include "actors/node_api/writes.hpp"
+#include "messages/basics/channel_id.hpp"
 
 #include <algorithm>
 
@@ -71,12 +73,22 @@ auto import_conversations(http_call& call,
   return call.propose_all(std::move(rows));
 }
 
-auto remove_conversations(http_call& call,
-                          const std::vector<command::conversation_drop>& all) {
+waiting<result<import_outcome>>
+remove_conversations(http_call& call,
+                     std::vector<command::conversation_drop> all) {
   proposal_list rows;
-  for (const auto& x : all)
+  data_owners owners;
+  for (const auto& x : all) {
     rows.add(data_owner::user(x.uid), x);
-  return call.propose_all(std::move(rows));
+    owners.push_back(data_owner::user(x.uid));
+    owners.push_back(data_owner::channel(x.channel));
+    // An allow list creates the conversation of a one-to-one chat.
+    if (const auto peer = peer_channel_id(x.channel, x.uid); !peer.empty())
+      owners.push_back(data_owner::channel(channel_type::person, peer));
+  }
+  if (auto done = co_await finish_changes(call, std::move(owners)); !done)
+    co_return done.error();
+  co_return co_await call.propose_all(std::move(rows));
 }
 
 /// The writes go through the user actors, which cache the devices. Unlike

@@ -63,11 +63,16 @@ protected:
   }
 
   void deliver_channel(const channel_delivery_ptr& x) override {
+    const auto& order = std::get<channel_order>(x->content);
+    // It plays a group below feature level 4.
+    if (std::holds_alternative<command::flag_put>(order.commands.at(0))) {
+      order.answer->answer(errc::needs_upgrade);
+      return x->answer(errc::none);
+    }
     if (!simultaneous.empty()) {
       flags = flag_bits::after_put(flags, simultaneous.front());
       simultaneous.pop_front();
     }
-    const auto& order = std::get<channel_order>(x->content);
     const auto& put = std::get<command::channel_put>(order.commands.at(0));
     applied_list done(1);
     done[0].replaced_flags

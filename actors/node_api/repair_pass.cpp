@@ -1,0 +1,120 @@
+#include "actors/node_api/repair_pass.hpp"
+
+#include "messages/log/command.hpp"
+
+#include <algorithm>
+#include <set>
+#include <utility>
+
+namespace jindou::actors {
+
+namespace {
+
+/// Makes one proposal for each Raft group.
+waiting<result<void>> propose_repairs(node_call& call,
+                                      std::vector<repair>& all) {
+  const auto group_of
+    = [&call](const repair& x) { return call.group_of(x.owner); };
+  std::ranges::sort(all, {}, group_of);
+  proposal_list proposals;
+  for (const auto& x : all)
+    for (const auto& one : x.commands)
+      proposals.add(data_owner::group(group_of(x)), one);
+  co_return first_error(co_await call.propose_all(std::move(proposals)));
+}
+
+} // namespace
+
+repair_pass repair_pass::sweep(group_id group) {
+  repair_pass res{group, 0};
+  res.at_ = {repair_cursor::stage::members, 1};
+  return res;
+}
+
+/// Most groups have no rows, and then need no barrier. A group without a read
+/// lease is left out, so that it does not delay the repairs for other groups.
+waiting<result<repair_page>> repair_pass::read_page(node_call& call) {
+  fetch_repairs query{group_, at_, up_to_};
+  call.renew_deadline();
+  auto page = co_await call.read_local(query);
+  if (!page || page->rows == 0)
+    co_return page;
+  if (page->more)
+    query.up_to = up_to_ = std::min(up_to_, many_up_to_);
+  auto groups = call.data_groups();
+  query.current.resize(groups.size() + 1);
+  std::erase_if(groups, [&call](auto x) { return !call.has_read_lease(x); });
+  for (const auto x : groups)
+    query.current[call.group_of(x)] = true;
+  if (auto here = co_await call.catch_up(groups); !here)
+    co_return here.error();
+  co_return co_await call.read_local(std::move(query));
+}
+
+/// The next page can have further rows of this page's last position.
+waiting<result<void>> repair_pass::drop_checked(node_call& call,
+                                                const repair_page& page) {
+  command::pending_drop drop{drop_from_,
+                             page.next.number - (page.more ? 1 : 0)};
+  if (sweeps()) {
+    if (page.more)
+      co_return result<void>{};
+    drop.first = drop.last = keyed::pending_change_row::sweep_position;
+  } else if (page.skipped) {
+    drop_from_ = page.next.number + 1;
+    co_return result<void>{};
+  }
+  if (drop.first > drop.last)
+    co_return result<void>{};
+  const std::vector<command::any> one{drop};
+  auto done
+    = first_error(co_await call.propose(data_owner::group(group_), one));
+  if (done)
+    drop_from_ = drop.last + 1;
+  co_return done;
+}
+
+waiting<result<void>> repair_pass::step(node_call& call) {
+  auto page = co_await read_page(call);
+  if (!page)
+    co_return page.error();
+  needs_sweep_ = page->needs_sweep;
+  if (auto done = co_await propose_repairs(call, page->repairs); !done)
+    co_return done;
+  repaired_ += page->repairs.size();
+  if (page->skipped && sweeps())
+    co_return errc::unavailable;
+  if (auto done = co_await drop_checked(call, *page); !done)
+    co_return done;
+  skipped_ = skipped_ || page->skipped;
+  ended_ = !page->more;
+  at_ = std::move(page->next);
+  co_return result<void>{};
+}
+
+waiting<result<group_positions>> applied_positions(node_call& call) {
+  return call.read_local(fetch_positions{call.data_groups().size(), {}});
+}
+
+waiting<result<void>> finish_changes(node_call& call, data_owners owners) {
+  if (auto here = co_await call.catch_up(owners); !here)
+    co_return here;
+  const auto positions = co_await applied_positions(call);
+  if (!positions)
+    co_return positions.error();
+  std::set<group_id> groups;
+  for (const auto x : owners)
+    groups.insert(call.group_of(x));
+  auto later = call.next_call();
+  for (const auto group : groups) {
+    repair_pass pass{group, position_in(*positions, group)};
+    while (!pass.ended())
+      if (auto done = co_await pass.step(later); !done)
+        co_return done;
+    if (pass.skipped())
+      co_return errc::unavailable;
+  }
+  co_return result<void>{};
+}
+
+} // namespace jindou::actors

@@ -1,0 +1,242 @@
+#include "storage/state/reads/repair_reads.hpp"
+
+#include "messages/basics/channel_id.hpp"
+#include "messages/log/command.hpp"
+#include "messages/tables/feature_rows.hpp"
+#include "messages/users/read_rule.hpp"
+#include "storage/state/rules/pending_changes.hpp"
+
+#include <utility>
+
+namespace jindou::storage {
+
+namespace {
+
+using keyed::pending_change_row;
+using keyed::pending_check;
+using change_list = std::vector<pending_change_row>;
+
+// -- the rows of a page -------------------------------------------------------
+
+result<change_list> next_pending(const fetch_repairs& what, state& in,
+                                 repair_page& to) {
+  const auto sweep
+    = in.rows().has<pending_change_row>(pending_change_row::sweep_position);
+  if (!sweep)
+    return sweep.error();
+  to.needs_sweep = *sweep;
+  auto res = in.rows().list(
+    rows_with<pending_change_row>().after(what.after.number, what.after.uid),
+    fetch_repairs::rows_max);
+  if (!res)
+    return res;
+  std::erase_if(*res, [&](const auto& x) { return x.position > what.up_to; });
+  to.more = res->size() == fetch_repairs::rows_max;
+  if (!res->empty())
+    to.next = {what.after.in, res->back().position, res->back().uid};
+  return res;
+}
+
+/// Each channel counts as a row, because most have no subscribers.
+result<change_list> next_subscribers(state& in, repair_cursor& at) {
+  change_list res;
+  for (std::size_t n = 0; n + res.size() < fetch_repairs::rows_max; ++n) {
+    if (at.number >= in.mark().next_chan) {
+      at = {repair_cursor::stage::settings};
+      break;
+    }
+    const auto chan_no = static_cast<chan_t>(at.number);
+    const auto limit = fetch_repairs::rows_max - res.size();
+    const auto some = members_after(in.rows(), chan_no,
+                                    command::list::subscriber, at.uid, limit);
+    if (!some)
+      return some.error();
+    const auto found
+      = some->empty() ? result<channel*>{nullptr} : in.channels().find(chan_no);
+    if (!found)
+      return found.error();
+    const auto wanted = *found && lists_all_subscribers((*found)->row.key);
+    for (std::size_t i = 0; wanted && i < some->size(); ++i)
+      res.push_back({pending_change_row::sweep_position, (*some)[i].uid,
+                     (*found)->row.key, pending_check::subscriber_listed});
+    if (wanted && some->size() == limit)
+      at.uid = some->back().uid;
+    else
+      at = {at.in, at.number + 1};
+  }
+  return res;
+}
+
+template <class Row>
+result<change_list> mute_checks_of(const result<std::vector<Row>>& rows,
+                                   repair_cursor& at) {
+  if (!rows)
+    return rows.error();
+  change_list res;
+  for (const auto& x : *rows)
+    res.push_back({pending_change_row::sweep_position, x.uid, x.channel,
+                   pending_check::mute_copied});
+  if (!res.empty())
+    at = {at.in, 0, res.back().uid, res.back().channel};
+  return res;
+}
+
+result<change_list> next_changes(const fetch_repairs& what, state& in,
+                                 repair_page& to) {
+  using stage = repair_cursor::stage;
+  constexpr auto most = fetch_repairs::rows_max;
+  auto& at = to.next = what.after;
+  if (at.in == stage::pending)
+    return next_pending(what, in, to);
+  to.more = true;
+  if (at.in == stage::members)
+    return next_subscribers(in, at);
+  if (at.in == stage::settings) {
+    const auto rest
+      = rows_with<keyed::settings_row>().after(at.uid, at.channel);
+    auto res = mute_checks_of(in.rows().list(rest, most), at);
+    if (res && res->size() < most)
+      at = {stage::mute_copies};
+    return res;
+  }
+  const auto rest = rows_with<keyed::muted_row>().after(at.channel, at.uid);
+  auto res = mute_checks_of(in.rows().list(rest, most), at);
+  to.more = res && res->size() == most;
+  return res;
+}
+
+// -- the check of one row -----------------------------------------------------
+
+/// Compares the two Raft groups of one change.
+class change_check {
+public:
+  change_check(const pending_change_row& x, const state_of_owner& find)
+      : x_(x), find_(find) {
+    // nop
+  }
+
+  bool is_possible() const {
+    return find_(user_) != nullptr && find_(channel_) != nullptr;
+  }
+
+  result<void> add_repair(std::vector<repair>& to) {
+    if (x_.check == pending_check::mute_copied)
+      return copy_mute(to);
+    const auto old
+      = find_(user_)->rows().find<conversation_row>(x_.uid, chat());
+    if (!old)
+      return old.error();
+    if (x_.check != pending_check::unlisted)
+      return *old ? result<void>{} : open_conversation(to);
+    // A later call can have created the conversation on purpose.
+    if (!*old || (*old)->created >= x_.time)
+      return {};
+    const auto stays = should_list();
+    if (stays && !*stays)
+      to.push_back(
+        {user_, {command::conversations_drop{x_.channel, {x_.uid}}}});
+    return stays ? result<void>{} : stays.error();
+  }
+
+private:
+  channel_key chat() const {
+    if (x_.check != pending_check::friend_listed)
+      return x_.channel;
+    return {channel_type::person, person_channel_id(x_.uid, x_.channel.id)};
+  }
+
+  /// Also sets `chan_no_` and `last_seq_`.
+  result<bool> should_list() {
+    using command::list;
+    auto& in = *find_(channel_);
+    const auto found = in.channels().find(x_.channel.type, x_.channel.id);
+    if (!found || *found == nullptr)
+      return found ? result<bool>{false} : found.error();
+    chan_no_ = (*found)->row.chan_no;
+    last_seq_ = (*found)->head.last_seq;
+    if (x_.check == pending_check::friend_listed)
+      return in.rows().has<member_row>(chan_no_, list::allow, x_.uid);
+    const auto denied = in.rows().has<member_row>(chan_no_, list::deny, x_.uid);
+    if (!denied || *denied)
+      return denied ? result<bool>{false} : denied;
+    auto member = in.rows().has<member_row>(chan_no_, list::subscriber, x_.uid);
+    if (!member || x_.check == pending_check::subscriber_listed)
+      return member;
+    return may_read(x_.channel, x_.uid, {.subscribed = *member});
+  }
+
+  result<void> open_conversation(std::vector<repair>& to) {
+    const auto wanted = should_list();
+    if (!wanted || !*wanted)
+      return wanted ? result<void>{} : wanted.error();
+    command::conversation_put put{x_.uid, chat()};
+    if (x_.check == pending_check::friend_listed) {
+      to.push_back({user_, {put}});
+      return {};
+    }
+    auto& rows = find_(channel_)->rows();
+    const auto join = rows.find<keyed::join_row>(x_.channel, x_.uid);
+    const auto imported = rows.has<moved_row>(chan_no_);
+    if (!join || !imported)
+      return join ? imported.error() : join.error();
+    put.read_to = join->value_or(keyed::join_row{}).after_seq;
+    // The user may have deleted the conversation on the other server. It then
+    // returns only with the next message, like any deleted conversation.
+    if (*imported && x_.position == pending_change_row::sweep_position)
+      put.read_to = put.deleted_at = last_seq_;
+    const command::pending_put again{x_.channel, x_.uid,
+                                     pending_check::unlisted};
+    to.push_back({user_, {put, again}});
+    return {};
+  }
+
+  result<void> copy_mute(std::vector<repair>& to) {
+    using keyed::muted_row;
+    const auto settings
+      = find_(user_)->rows().find<keyed::settings_row>(x_.uid, x_.channel);
+    if (!settings)
+      return settings.error();
+    const auto copy
+      = find_(channel_)->rows().has<muted_row>(x_.channel, x_.uid);
+    if (!copy)
+      return copy.error();
+    if (*copy == settings->value_or(keyed::settings_row{}).mute)
+      return {};
+    const command::pending_put again{x_.channel, x_.uid, x_.check};
+    if (*copy)
+      to.push_back(
+        {channel_, {keyed::drop_rows<muted_row>(x_.channel, x_.uid), again}});
+    else
+      to.push_back(
+        {channel_, {keyed::put_row(muted_row{x_.channel, x_.uid}), again}});
+    return {};
+  }
+
+  const pending_change_row& x_;
+  const state_of_owner& find_;
+  data_owner user_ = data_owner::user(x_.uid);
+  data_owner channel_ = data_owner::channel(x_.channel);
+  chan_t chan_no_ = 0;
+  message_seq last_seq_ = 0;
+};
+
+} // namespace
+
+result<repair_page> find_repairs(const fetch_repairs& what, state& own,
+                                 const state_of_owner& find) {
+  repair_page res;
+  const auto changes = next_changes(what, own, res);
+  if (!changes)
+    return changes.error();
+  res.rows = changes->size();
+  for (const auto& x : *changes) {
+    change_check check{x, find};
+    if (!check.is_possible())
+      res.skipped = true;
+    else if (auto done = check.add_repair(res.repairs); !done)
+      return done.error();
+  }
+  return res;
+}
+
+} // namespace jindou::storage

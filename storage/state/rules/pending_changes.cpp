@@ -1,0 +1,137 @@
+#include "storage/state/rules/pending_changes.hpp"
+
+#include "messages/basics/channel_id.hpp"
+#include "messages/tables/social_tables.hpp"
+#include "messages/users/read_rule.hpp"
+
+#include <vector>
+
+namespace jindou::storage {
+
+using keyed::pending_change_row;
+using keyed::pending_check;
+
+namespace {
+
+/// True if the subscribers and the deny list of the channel change
+/// conversations.
+bool lists_decide_conversations(const channel_key& x) {
+  return x.type != channel_type::live && x.type != channel_type::person
+         && !is_command_channel(x.id);
+}
+
+} // namespace
+
+bool lists_all_subscribers(const channel_key& x) {
+  return lists_decide_conversations(x) && x.type != channel_type::temp;
+}
+
+bool pending_changes::are_kept() const {
+  return state_.mark().feature_level >= fourth_feature_level;
+}
+
+void pending_changes::add(pending_check check, const channel_key& channel,
+                          const std::string& uid) {
+  if (are_kept())
+    state_.rows().put(
+      pending_change_row{head_.index, uid, channel, check, head_.time});
+}
+
+/// The repair before it has a conversation of about the same time, so the row
+/// has the highest time.
+result<void> pending_changes::on(const command::pending_put& x) {
+  state_.rows().put(
+    pending_change_row{head_.index, x.uid, x.channel, x.check, INT64_MAX});
+  return {};
+}
+
+result<void> pending_changes::on(const command::pending_drop& x) {
+  std::vector<std::uint64_t> positions;
+  const auto collect = [&](row_values& row) {
+    const auto at = static_cast<std::uint64_t>(std::get<std::int64_t>(row[0]));
+    if (at > x.last)
+      return false;
+    if (positions.empty() || positions.back() != at)
+      positions.push_back(at);
+    return true;
+  };
+  const auto range
+    = rows_with<pending_change_row>().from(x.first, std::string_view{});
+  if (auto done = state_.rows().scan(range, collect); !done)
+    return done;
+  for (const auto at : positions)
+    state_.rows().drop<pending_change_row>(at);
+  return {};
+}
+
+void pending_changes::added(const command::members_add& by,
+                            const std::string& uid) {
+  using command::list;
+  const auto& to = by.channel;
+  const auto in_reset = by.reset || by.reset_id != 0;
+  if (!lists_decide_conversations(to)) {
+    if (to.type == channel_type::person && by.list == list::allow && !in_reset
+        && uid != to.id)
+      add(pending_check::friend_listed, to, uid);
+  } else if (by.list == list::deny) {
+    add(pending_check::unlisted, to, uid);
+  } else if (by.list == list::subscriber
+             && (lists_all_subscribers(to) || !in_reset)) {
+    // A reset of a temporary channel can just name the next receivers.
+    add(pending_check::subscriber_listed, to, uid);
+  }
+}
+
+/// A removed subscriber needs no row, because reads skip the conversation.
+void pending_changes::removed(const channel_key& from, command::list list,
+                              const std::string& uid) {
+  if (list == command::list::deny && lists_decide_conversations(from))
+    add(pending_check::reader_listed, from, uid);
+}
+
+result<void> pending_changes::before_clear(const channel_row& of,
+                                           command::list list) {
+  if (list != command::list::deny || !are_kept())
+    return {};
+  const auto uids = uids_on_list(state_.rows(), of.chan_no, list);
+  if (!uids)
+    return uids.error();
+  for (const auto& uid : *uids)
+    removed(of.key, list, uid);
+  return {};
+}
+
+void pending_changes::unlisted(const channel_key& channel,
+                               const std::string& uid) {
+  if (lists_all_subscribers(channel))
+    add(pending_check::subscriber_listed, channel, uid);
+}
+
+/// The message is stored even if the group of the visitor has rejected the
+/// conversation.
+void pending_changes::first_message(const channel_key& channel) {
+  if (channel.type != channel_type::customer_service
+      || is_command_channel(channel.id))
+    return;
+  if (const auto uid = visitor_in(channel.type, channel.id); !uid.empty())
+    add(pending_check::reader_listed, channel, std::string{uid});
+}
+
+void pending_changes::muted(const channel_key& channel,
+                            const std::string& uid) {
+  add(pending_check::mute_copied, channel, uid);
+}
+
+/// A new group has nothing to check.
+result<void> pending_changes::request_sweep() {
+  auto& rows = state_.rows();
+  const auto settings = rows.has<keyed::settings_row>();
+  const auto copies = rows.has<keyed::muted_row>();
+  if (!settings || !copies)
+    return settings ? copies.error() : settings.error();
+  if (*settings || *copies || state_.mark().next_chan > 1)
+    rows.put(pending_change_row{pending_change_row::sweep_position});
+  return {};
+}
+
+} // namespace jindou::storage

@@ -1,0 +1,62 @@
+#pragma once
+
+#include "messages/log/command.hpp"
+#include "messages/tables/pending_change_row.hpp"
+#include "storage/state/state.hpp"
+
+#include <cstdint>
+#include <string>
+
+namespace jindou::storage {
+
+/// Writes the `pending_change_row`s of the entry that is being applied. The
+/// rows follow the second steps in `actors/channel/list_effects.cpp`.
+///
+/// Below feature level 4, the functions do nothing. They find no channel, so a
+/// pointer to one stays valid.
+class pending_changes {
+public:
+  pending_changes(state& in, const record::head& head)
+      : state_(in), head_(head) {
+    // nop
+  }
+
+  result<void> on(const command::pending_put& x);
+  result<void> on(const command::pending_drop& x);
+
+  /// Call it when `by` puts `uid` on a list.
+  void added(const command::members_add& by, const std::string& uid);
+
+  /// Call it when `uid` leaves a list.
+  void removed(const channel_key& from, command::list list,
+               const std::string& uid);
+
+  /// Call it before a list is emptied.
+  result<void> before_clear(const channel_row& of, command::list list);
+
+  /// Call it when a list change deletes a conversation. That step can arrive
+  /// after another node has made the user a member again.
+  void unlisted(const channel_key& channel, const std::string& uid);
+
+  /// Call it for the first message of a channel.
+  void first_message(const channel_key& channel);
+
+  /// Call it when the setting `mute` changes.
+  void muted(const channel_key& channel, const std::string& uid);
+
+  /// Call it when the group has reached feature level 4.
+  result<void> request_sweep();
+
+private:
+  bool are_kept() const;
+  void add(keyed::pending_check check, const channel_key& channel,
+           const std::string& uid);
+
+  state& state_;
+  const record::head& head_;
+};
+
+/// True if every subscriber of such a channel gets a conversation.
+bool lists_all_subscribers(const channel_key& x);
+
+} // namespace jindou::storage
