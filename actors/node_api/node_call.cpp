@@ -4,8 +4,24 @@
 #include "messages/log/command.hpp"
 
 #include <functional>
+#include <map>
 
 namespace jindou::actors {
+
+std::vector<std::vector<std::size_t>>
+places_by_group(const std::vector<group_id>& groups, std::size_t most) {
+  std::vector<std::vector<std::size_t>> res;
+  std::map<group_id, std::size_t> open;
+  for (std::size_t i = 0; i < groups.size(); ++i) {
+    const auto [at, is_new] = open.try_emplace(groups[i]);
+    if (is_new || res[at->second].size() == most) {
+      at->second = res.size();
+      res.emplace_back();
+    }
+    res[at->second].push_back(i);
+  }
+  return res;
+}
 
 node_call::node_call(node_port& port, std::shared_ptr<loop_gate> loop,
                      clock::duration timeout, write_deadline writes_until)

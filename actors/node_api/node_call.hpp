@@ -16,18 +16,16 @@
 
 namespace jindou::actors {
 
-template <class T>
-T value_of_reply(const reply_ptr<T>&);
-
-/// The type of the response to a request that has a member `answer`.
-template <class Request>
-using answer_of = decltype(value_of_reply(std::declval<Request>().answer));
-
 /// What became of a message.
 struct submit_outcome {
   errc verdict = errc::none;
   jindou::message_id message_id = 0;
 };
+
+/// Returns the indexes of `groups` in lists of at most `most`. All indexes of a
+/// list have the same group. Pure.
+std::vector<std::vector<std::size_t>>
+places_by_group(const std::vector<group_id>& groups, std::size_t most);
 
 /// The node API: how everything outside the pools reads and changes stored
 /// data. One object serves one piece of work, such as an HTTP request or a
@@ -88,6 +86,34 @@ public:
       send(std::move(all[i]));
     }
     co_return co_await replies.all();
+  }
+
+  /// Like `read_all`, for many small queries, such as one row each for many
+  /// users. The applier gets one `fetch_each` for each Raft group.
+  /// Shape: the result follows the order of `all`.
+  template <class Query>
+  waiting<result<std::vector<answer_of<Query>>>>
+  read_each(std::vector<Query> all) {
+    std::vector<group_id> groups;
+    groups.reserve(all.size());
+    for (const auto& x : all)
+      groups.push_back(group_of(owner_of(x)));
+    const auto places = places_by_group(groups, fetch_each<Query>::queries_max);
+    std::vector<fetch_each<Query>> parts(places.size());
+    for (std::size_t n = 0; n < parts.size(); ++n) {
+      parts[n].group = groups[places[n].front()];
+      for (const auto i : places[n])
+        parts[n].queries.push_back(std::move(all[i]));
+    }
+    auto found = co_await read_all(std::move(parts));
+    std::vector<answer_of<Query>> res(groups.size());
+    for (std::size_t n = 0; n < found.size(); ++n) {
+      if (!found[n])
+        co_return found[n].error();
+      for (std::size_t k = 0; k < places[n].size(); ++k)
+        res[places[n][k]] = std::move((*found[n])[k]);
+    }
+    co_return res;
   }
 
   /// Reads what this node has applied so far, without a barrier.

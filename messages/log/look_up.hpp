@@ -5,6 +5,7 @@
 #include "messages/log/browse.hpp"
 #include "messages/log/catch_up_queries.hpp"
 #include "messages/log/data_owner.hpp"
+#include "messages/log/fetch_each.hpp"
 #include "messages/log/log_page.hpp"
 #include "messages/log/message_event.hpp"
 #include "messages/log/presence_queries.hpp"
@@ -300,7 +301,7 @@ concept listed_in = (std::same_as<T, Types> || ...);
 template <
   listed_in<fetch_channel, fetch_members, fetch_streams, fetch_stream_origins,
             fetch_stream_owner, fetch_id_spans, fetch_candidates, fetch_read_to,
-            fetch_retention, fetch_member_facts>
+            fetch_retention, fetch_member_facts, fetch_sender_facts>
     Query>
 data_owner owner_of(const Query& x) {
   return data_owner::channel(x.channel);
@@ -376,7 +377,8 @@ struct look_up {
     fetch_settings, fetch_channel_events, fetch_channel, fetch_members,
     fetch_conversations, fetch_ends, history_request, log_page_request,
     fetch_entries, fetch_reader_ranges, fetch_retries, fetch_presence,
-    fetch_rows, fetch_repairs>
+    fetch_rows, fetch_repairs, fetch_each<fetch_rows>,
+    fetch_each<fetch_member_facts>, fetch_each<fetch_sender_facts>>
     what;
 };
 

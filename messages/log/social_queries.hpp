@@ -3,6 +3,7 @@
 #include "messages/basics/ids.hpp"
 #include "messages/basics/reply.hpp"
 #include "messages/log/revision.hpp"
+#include "messages/pools/views.hpp"
 #include "messages/tables/social_tables.hpp"
 #include "messages/users/social_rules.hpp"
 
@@ -19,6 +20,22 @@ struct fetch_member_facts {
   channel_key channel;
   std::string uid;
   reply_ptr<member_facts> answer;
+};
+
+/// What the record and the lists of a channel say of one sender.
+struct sender_facts {
+  /// `command::channel_flags`.
+  std::uint32_t flags = 0;
+  bool subscribed = false;
+  person_view lists = {};
+};
+
+/// Asks what decides whether `uid` may write in a channel. The deny list of the
+/// channel (uid, person) has those whom that user has blocked.
+struct fetch_sender_facts {
+  channel_key channel;
+  std::string uid;
+  reply_ptr<sender_facts> answer;
 };
 
 /// Asks for the settings of a user.

@@ -40,6 +40,20 @@ channel_key person(const std::string& uid) {
   return {channel_type::person, uid};
 }
 
+template <class Query>
+result<std::vector<answer_of<Query>>> view_of(const fetch_each<Query>& what,
+                                              state& of) {
+  std::vector<answer_of<Query>> res;
+  res.reserve(what.queries.size());
+  for (const auto& x : what.queries) {
+    auto view = storage::view_of(x, of);
+    if (!view)
+      return view.error();
+    res.push_back(*std::move(view));
+  }
+  return res;
+}
+
 } // namespace
 
 template <class Fetch>

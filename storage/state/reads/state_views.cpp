@@ -163,25 +163,47 @@ result<channel_view> view_of(const fetch_channel& what, state& of) {
   return res;
 }
 
+namespace {
+
+result<person_view> lists_about(std::string_view uid, const channel_row& in,
+                                state& of) {
+  using command::list;
+  auto denied = of.rows().has<member_row>(in.chan_no, list::deny, uid);
+  if (!denied)
+    return denied.error();
+  auto allowed = of.rows().has<member_row>(in.chan_no, list::allow, uid);
+  if (!allowed)
+    return allowed.error();
+  return person_view{*denied, *allowed,
+                     in.counts[static_cast<std::size_t>(list::allow)] > 0};
+}
+
+} // namespace
+
 result<person_view> view_of(const fetch_person& what, state& of) {
-  person_view res;
   auto found = of.channels().find(channel_type::person, what.owner);
   if (!found)
     return found.error();
   if (*found == nullptr)
-    return res;
-  auto chan_no = (*found)->row.chan_no;
-  auto denied
-    = of.rows().has<member_row>(chan_no, command::list::deny, what.sender);
-  if (!denied)
-    return denied.error();
-  auto allowed
-    = of.rows().has<member_row>(chan_no, command::list::allow, what.sender);
-  if (!allowed)
-    return allowed.error();
-  auto size
-    = (*found)->row.counts[static_cast<std::size_t>(command::list::allow)];
-  return person_view{*denied, *allowed, size > 0};
+    return person_view{};
+  return lists_about(what.sender, (*found)->row, of);
+}
+
+result<sender_facts> view_of(const fetch_sender_facts& what, state& of) {
+  auto found = of.channels().find(what.channel.type, what.channel.id);
+  if (!found)
+    return found.error();
+  if (*found == nullptr)
+    return sender_facts{};
+  const auto& row = (*found)->row;
+  auto lists = lists_about(what.uid, row, of);
+  if (!lists)
+    return lists.error();
+  auto subscribed
+    = of.rows().has<member_row>(row.chan_no, command::list::subscriber, what.uid);
+  if (!subscribed)
+    return subscribed.error();
+  return sender_facts{row.flags, *subscribed, *lists};
 }
 
 result<std::vector<conversation_view>> view_of(const fetch_conversations& what,

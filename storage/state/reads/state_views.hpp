@@ -16,6 +16,7 @@ class message_lifetimes;
 result<user_view> view_of(const fetch_user& what, replica_store& mine);
 result<channel_view> view_of(const fetch_channel& what, state& of);
 result<person_view> view_of(const fetch_person& what, state& of);
+result<sender_facts> view_of(const fetch_sender_facts& what, state& of);
 result<std::vector<conversation_view>> view_of(const fetch_conversations& what,
                                                state& of);
 result<std::vector<list_member>> view_of(const fetch_members& what, state& of);

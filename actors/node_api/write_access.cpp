@@ -1,0 +1,118 @@
+#include "actors/node_api/write_access.hpp"
+
+#include "actors/channel/permission.hpp"
+#include "actors/system_accounts.hpp"
+#include "messages/basics/channel_id.hpp"
+
+#include <algorithm>
+#include <cstddef>
+#include <utility>
+
+namespace jindou::actors {
+
+namespace {
+
+/// One channel, with what its lists and those of its person say of the user.
+struct write_case {
+  channel_key channel;
+  /// The user whose own lists decide too, or "".
+  std::string person;
+  sender_facts of_channel = {};
+  sender_facts of_person = {};
+
+  errc verdict(const permission::sender& who, bool allow_list_off) const {
+    auto res = permission::of_channel(channel.type, of_channel.flags);
+    if (res == errc::none && !person.empty() && !who.system_account)
+      res = permission::of_person(
+        of_person.lists, {channel.type, allow_list_off, of_channel.subscribed});
+    if (res != errc::none
+        || !permission::asks_channel(who, channel.type, channel.id))
+      return res;
+    const auto& lists = of_channel.lists;
+    return permission::of_group(
+      {lists.denied, of_channel.subscribed, !lists.allows_some, lists.allowed});
+  }
+};
+
+waiting<result<std::vector<write_case>>>
+read_write_cases(node_call& call, const std::string& uid,
+                 std::vector<channel_key> channels) {
+  std::vector<write_case> res;
+  std::vector<fetch_sender_facts> queries;
+  for (auto& x : channels) {
+    std::string person{permission::person_to_ask({uid}, x.type, x.id)};
+    queries.push_back({x, uid, {}});
+    if (!person.empty())
+      queries.push_back({{channel_type::person, person}, uid, {}});
+    res.push_back({std::move(x), std::move(person)});
+  }
+  const auto found = co_await call.read_each(std::move(queries));
+  if (!found)
+    co_return found.error();
+  auto next = found->begin();
+  for (auto& x : res) {
+    x.of_channel = *next++;
+    if (!x.person.empty())
+      x.of_person = *next++;
+  }
+  co_return res;
+}
+
+/// Lists do not apply to a system account, and every user may write to one.
+waiting<result<std::vector<errc>>>
+excuse_system_accounts(node_call& call, const std::string& uid,
+                       std::vector<write_case> all, bool allow_list_off) {
+  std::vector<fetch_sender_facts> queries;
+  queries.reserve(all.size() + 1);
+  for (const auto& x : all)
+    queries.push_back({system_accounts::kept_in(), x.person, {}});
+  queries.push_back({system_accounts::kept_in(), uid, {}});
+  const auto found = co_await call.read_each(std::move(queries));
+  if (!found)
+    co_return found.error();
+  const permission::sender who{
+    uid, false, found->back().lists.allowed || uid == well_known::system_uid};
+  std::vector<errc> res;
+  for (std::size_t i = 0; i < all.size(); ++i) {
+    if ((*found)[i].lists.allowed || all[i].person == well_known::system_uid)
+      all[i].person.clear();
+    res.push_back(all[i].verdict(who, allow_list_off));
+  }
+  co_return res;
+}
+
+} // namespace
+
+waiting<errc> check_bans(node_call& call, std::string uid) {
+  fetch_user query{std::move(uid), -1, {}};
+  const auto user = co_await call.read(std::move(query));
+  if (!user)
+    co_return user.error();
+  if ((user->channel_flags & command::channel_flags::ban) != 0)
+    co_return errc::banned;
+  co_return (user->channel_flags & command::channel_flags::send_ban) != 0
+    ? errc::send_banned
+    : errc::none;
+}
+
+waiting<result<std::vector<errc>>> may_write(node_call& call, std::string uid,
+                                             std::vector<channel_key> channels,
+                                             bool allow_list_off) {
+  const auto ban = co_await check_bans(call, uid);
+  if (ban == errc::banned || ban == errc::send_banned)
+    co_return std::vector<errc>(channels.size(), ban);
+  if (ban != errc::none)
+    co_return ban;
+  auto all = co_await read_write_cases(call, uid, std::move(channels));
+  if (!all)
+    co_return all.error();
+  // A user who passes does not wait for the Raft group of the system accounts.
+  if (std::ranges::all_of(*all, [&](const write_case& x) {
+        return x.verdict({uid}, allow_list_off) == errc::none;
+      }))
+    co_return std::vector<errc>(all->size(), errc::none);
+  co_return co_await excuse_system_accounts(call, uid, *std::move(all),
+                                            allow_list_off);
+}
+
+} // namespace jindou::actors
