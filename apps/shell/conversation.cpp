@@ -65,6 +65,14 @@ std::string listed(const std::vector<std::string>& all) {
   return res;
 }
 
+/// Returns one line about a node from its response to `version`.
+std::string summary_of_node(const actors::inspection::table& version) {
+  std::string res = "jindou";
+  for (auto& x : version.facts)
+    res += (x.name == "version" ? " " : ", " + x.name + " ") + harmless(x.text);
+  return res;
+}
+
 } // namespace
 
 conversation::conversation(settings x)
@@ -97,10 +105,7 @@ int conversation::choose_secret(const secret_search& all) {
     if (!said)
       return complain(exit_code::failed, said.error());
     if (said->end != outcome::refused) {
-      node_summary_ = "jindou";
-      for (auto& f : said->facts)
-        node_summary_ += (f.name == "version" ? " " : ", " + f.name + " ")
-                         + harmless(f.text);
+      node_summary_ = summary_of_node(*said);
       return exit_code::ok;
     }
     refused.push_back(x.problem.empty() ? x.path

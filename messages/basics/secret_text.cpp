@@ -57,7 +57,7 @@ bool names_public_key(std::string_view x) {
   return starts_with_any(x, {"ssh-"})
          || contains_any(x, {"-----BEGIN", "-----END", "ssh-rsa ",
                              "ssh-ed25519 ", "ecdsa-sha2-", "\"kty\"",
-                             "\\\"kty\\\"", "'kty'", "<RSAKeyValue>"});
+                             R"(\"kty\")", "'kty'", "<RSAKeyValue>"});
 }
 
 /// True if `hex` is the beginning of a key or a certificate in DER.

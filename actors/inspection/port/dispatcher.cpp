@@ -110,6 +110,13 @@ void audit(const request& x, admin_actions* list) {
     list->add({"shell-operates", x.who, text, x.command, named_in(x)});
 }
 
+void set_timing(request& x, const request_timing& now) {
+  x.deadline = now.deadline;
+  x.writes_until = now.writes_until;
+  x.later = now.later;
+  x.loop = now.loop;
+}
+
 } // namespace
 
 dispatcher::dispatcher(registry commands, secrets keys,
@@ -198,10 +205,7 @@ void dispatcher::run(const question& x, role as, const request_timing& now,
   asked->as = as;
   asked->relayed = x.relayed;
   asked->who = caller_for_log(x.who);
-  asked->deadline = now.deadline;
-  asked->writes_until = now.writes_until;
-  asked->later = now.later;
-  asked->loop = now.loop;
+  set_timing(*asked, now);
   if (operates)
     audit(*asked, actions_.get());
   auto back = arranged(*asked, answer);

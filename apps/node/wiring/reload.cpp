@@ -7,9 +7,10 @@
 
 namespace jindou::app {
 
-void node::impl::reload(const configs::options& given) {
-  auto fresh = configs::fitted_to_memory(given, memory_->limit());
-  for (auto& x : configs::changes(*config_, fresh)) {
+namespace {
+
+void log_changes(const option_values& before, const option_values& after) {
+  for (auto& x : configs::changes(before, after)) {
     if (x.live)
       spdlog::info("[option-changed] node now uses {} = {}, was {}", x.name,
                    x.after, x.before);
@@ -18,6 +19,13 @@ void node::impl::reload(const configs::options& given) {
                    "apply the new value {}",
                    x.name, x.before, x.after);
   }
+}
+
+} // namespace
+
+void node::impl::reload(const configs::options& given) {
+  auto fresh = configs::fitted_to_memory(given, memory_->limit());
+  log_changes(*config_, fresh);
   config_.replace(configs::taken_over(*config_, fresh));
   configs::change_levels(config_->log, config_->log_levels);
   auto wrong = gateway_->reload_certificates();

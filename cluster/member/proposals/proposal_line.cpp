@@ -110,7 +110,7 @@ write_deadline proposal_line::peek(std::size_t entries_max,
                       entries_max = sent_ < furthest_ ? 1 : entries_max);
   out.clear();
   auto next = sent_ + 1;
-  auto x = items_.begin() + first_unsent();
+  auto x = items_.begin() + static_cast<std::ptrdiff_t>(first_unsent());
   auto deadline = x == items_.end() ? no_write_deadline : x->what->deadline;
   for (std::size_t bytes = 0;
        x != items_.end() && x->what->deadline == deadline;) {

@@ -37,6 +37,23 @@ result<change_list> next_pending(const fetch_repairs& what, state& in,
   return res;
 }
 
+/// Returns false if the subscribers of this channel need no check.
+template <class Rows>
+result<bool> add_subscriber_checks(state& in, chan_t chan_no,
+                                   const Rows& subscribers, change_list& to) {
+  if (subscribers.empty())
+    return false;
+  const auto found = in.channels().find(chan_no);
+  if (!found)
+    return found.error();
+  if (!*found || !lists_all_subscribers((*found)->row.key))
+    return false;
+  for (const auto& x : subscribers)
+    to.push_back({pending_change_row::sweep_position, x.uid, (*found)->row.key,
+                  pending_check::subscriber_listed});
+  return true;
+}
+
 /// Each channel counts as a row, because most have no subscribers.
 result<change_list> next_subscribers(state& in, repair_cursor& at) {
   change_list res;
@@ -51,15 +68,10 @@ result<change_list> next_subscribers(state& in, repair_cursor& at) {
                                     command::list::subscriber, at.uid, limit);
     if (!some)
       return some.error();
-    const auto found
-      = some->empty() ? result<channel*>{nullptr} : in.channels().find(chan_no);
-    if (!found)
-      return found.error();
-    const auto wanted = *found && lists_all_subscribers((*found)->row.key);
-    for (std::size_t i = 0; wanted && i < some->size(); ++i)
-      res.push_back({pending_change_row::sweep_position, (*some)[i].uid,
-                     (*found)->row.key, pending_check::subscriber_listed});
-    if (wanted && some->size() == limit)
+    const auto wanted = add_subscriber_checks(in, chan_no, *some, res);
+    if (!wanted)
+      return wanted.error();
+    if (*wanted && some->size() == limit)
       at.uid = some->back().uid;
     else
       at = {at.in, at.number + 1};

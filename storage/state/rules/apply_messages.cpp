@@ -61,6 +61,13 @@ result<void> add_rows_of_message(state& in, channel& to,
   return {};
 }
 
+/// Returns why `x` cannot be the message that creates its channel.
+errc why_not_created(const command::append_message& x) {
+  if (x.chan_no != 0)
+    return errc::corrupt; // names a channel that nobody has made
+  return x.channel_id.empty() ? errc::invalid_argument : errc::none;
+}
+
 } // namespace
 
 applying::number_hashes applying::hashes_of(const command::append_message& x,
@@ -96,10 +103,8 @@ result<void> applying::on(const command::append_message& x) {
   if (!found)
     return found.error();
   auto* to = *found;
-  if (to == nullptr && x.chan_no != 0)
-    return refuse(errc::corrupt); // names a channel that nobody has made
-  if (to == nullptr && x.channel_id.empty())
-    return refuse(errc::invalid_argument);
+  if (const auto why = why_not_created(x); to == nullptr && why != errc::none)
+    return refuse(why);
   auto hash = hashes_of(x, to);
   if (to != nullptr) {
     auto dup = is_duplicate(*to, x, hash);
