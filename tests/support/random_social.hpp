@@ -7,6 +7,21 @@
 
 namespace jindou::test {
 
+/// Returns a random command that a change in several steps uses.
+inline command::any random_step_command(random_commands& from,
+                                        const channel_key& group,
+                                        const std::string& uid) {
+  switch (from.below(3)) {
+  case 0:
+    return command::flag_put{group, command::channel_flags::ban,
+                             from.below(4) == 0};
+  case 1:
+    return command::pending_put{group, uid};
+  default:
+    return command::pending_drop{from.below(50), from.below(500)};
+  }
+}
+
 /// Returns a random command for a user group, a profile, a setting, marks or an
 /// upload. Few users and groups take part, so that many commands succeed.
 inline command::any random_social_command(random_commands& from) {
@@ -15,7 +30,7 @@ inline command::any random_social_command(random_commands& from) {
   auto text = [&from] { return std::string(from.below(3), 'x'); };
   const auto owner = "u" + std::to_string(from.below(2));
   const auto group = new_user_group(owner, std::to_string(from.below(2)));
-  switch (from.below(12)) {
+  switch (from.below(15)) {
   case 0:
     return command::group_create{group, owner, owner, {owner, uid()}, 1};
   case 1:
@@ -42,6 +57,10 @@ inline command::any random_social_command(random_commands& from) {
     return command::marks_put{{{few(), uid(), few(), few()}},
                               {{uid(), group, few(), from.below(2) == 0}}};
   }
+  case 11:
+  case 12:
+  case 13:
+    return random_step_command(from, group, uid());
   default:
     return command::settings_put{uid(), group, from.below(2) == 0, {}, text()};
   }

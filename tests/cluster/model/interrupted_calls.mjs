@@ -25,7 +25,7 @@ const kinds = {
       const { channels } = await driver.ok('/channel/get', { login_uid: uid, channels: [group] });
       const { lines } = await driver.call('/user/export', { uid });
       return [Boolean(channels[0].mute),
-        lines.some((x) => x.type === 'muted' && x.channel_id === group.channel_id)];
+        lines.some((x) => x.type === 'muted_chat' && x.channel_id === group.channel_id)];
     },
   },
 };

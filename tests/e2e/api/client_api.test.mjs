@@ -115,8 +115,10 @@ test('a member who returns gets no command from the absence', async (t) => {
   await eventually(() => Date.now() > sent + 1, 'the next millisecond');
   await node.must('/channel/subscriber_add', { ...team, subscribers: ['ben'] });
   await command('back');
-  assert.deepEqual((await ben.ok('/message/sync', { limit: 1 })).map(textOf), ['back']);
-  await ben.ok('/message/syncack', { last_message_seq: 1 });
+  for (const text of ['before', 'back']) {
+    assert.deepEqual((await ben.ok('/message/sync', { limit: 1 })).map(textOf), [text]);
+    await ben.ok('/message/syncack', { last_message_seq: 1 });
+  }
   assert.deepEqual(await ben.ok('/message/sync'), []);
 });
 

@@ -141,6 +141,7 @@ TEST_F(user_removal_test, skips_other_users_in_long_lists) {
                                false,
                                {wanted[i / 3]}});
   }
+  run(command::pending_drop{0, UINT32_MAX}); // as the leader does
   node.compact();
   scanned_store store{node.connect()};
   user_finder finder{store, 1, wanted};
@@ -164,6 +165,7 @@ TEST_F(user_removal_test, finds_the_places_of_many_users_in_one_pass) {
     run(command::members_add{room, list::subscriber, false, members});
     say("ann", room);
   }
+  run(command::pending_drop{0, UINT32_MAX}); // as the leader does
   node.compact();
   scanned_store store{node.connect()};
   auto wanted = uids;
