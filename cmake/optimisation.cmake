@@ -61,7 +61,6 @@ set(jindou_cold_folders
     tests/benchmarks/in_process_commands.cpp
     tests/vectors)
 set(jindou_hot_folders
-    actors/http/api/edits/epoch_header.cpp # part of each history read
     actors/inspection/census
     actors/inspection/trace_queries
     apps/client/connection # the load generator uses it

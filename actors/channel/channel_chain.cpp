@@ -62,11 +62,10 @@ step channel_state::check_rate(distribution& x) {
   auto& services = *self.services_;
   auto limit = services.send_rate();
   // HTTP is trusted; what runs once more after a fault has paid.
-  if (!limit.limited() || (!x.batch().from && !x.batch().check_only)
-      || x.batch().is_free || x.failed)
-    return step::next();
-  if (self.bucket_.admit(limit, x.size, services.steady_ms()))
-    return step::next();
+  const auto charge_only = x.batch().charge_only;
+  if (!limit.limited() || (!x.batch().from && !charge_only) || x.failed
+      || self.bucket_.admit(limit, x.size, services.steady_ms()))
+    return charge_only ? step::stop(errc::none) : step::next();
   services.stats->add(counter::sends_rate_limited, x.size);
   return step::stop(errc::rate_limited);
 }
@@ -108,7 +107,7 @@ step channel_state::check_permission(distribution& x) {
   // Who passes without them does not wait for the group of the accounts.
   if (!sure && (who.system_account || to_system || verdict != errc::none))
     return self.follower_.reader.ask_accounts(came);
-  if (verdict != errc::none || x.batch().check_only)
+  if (verdict != errc::none)
     return step::stop(verdict);
   return step::next();
 }

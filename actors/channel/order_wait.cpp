@@ -54,7 +54,7 @@ bool still_waits(distribution& x, recent_senders& covered,
 /// A batch without messages announces a stream event, which the HTTP API
 /// proposes after the response.
 step channel_state::keep_order(distribution& x) {
-  if (!services_->confirm_relayed || x.in_order || x.batch().check_only)
+  if (!services_->confirm_relayed || x.in_order)
     return step::next();
   auto is_event = x.size == 0;
   x.relayed = x.has_relayed_items();

@@ -7,33 +7,36 @@
 
 namespace jindou::actors::jwt {
 
-waiting<verdict> authenticate(node_call& call, verifier& by, std::string token,
-                              std::string ip) {
-  auto res = by.recall(token, ip);
-  if (!res) {
+waiting<verdict> authenticate(node_call& call, verifier& by,
+                              credentials given) {
+  using needs = login_check::needs;
+  login_check check;
+  auto next = check.advance(by, given);
+  if (next == needs::signature) {
     const auto replies = call.expect<verdict>();
-    by.verify(std::move(token), ip, replies.reply());
+    by.verify(std::string{given.token}, std::string{given.ip}, replies.reply());
     auto verified = co_await replies.one();
-    res = verified ? *std::move(verified) : rejection::busy;
+    check.verified = verified ? *std::move(verified) : rejection::busy;
+    next = check.advance(by, given);
   }
-  if (!*res)
-    co_return by.reject(res->error(), ip);
-  auto who = **std::move(res);
+  if (next == needs::nothing)
+    co_return check.outcome;
   fetch_user query;
-  query.uid = who->uid;
+  query.uid = check.claims()->uid;
   query.with_revocation = true;
   const auto view = co_await call.read(std::move(query));
   if (!view)
-    co_return by.reject(rejection::store_unavailable, ip);
-  auto accepted = by.accept(who, *view, ip);
-  if (auto update = accepted ? profile_update(*who, *view) : std::nullopt) {
+    co_return by.reject(rejection::store_unavailable, given.ip);
+  check.advance(by, given, &*view);
+  if (auto update
+      = check.outcome ? profile_update(**check.outcome, *view) : std::nullopt) {
     const auto owner = data_owner::channel(update->channel);
     const std::vector<command::any> one{*std::move(update)};
     // If this fails, the request continues, and the next one tries again.
     static_cast<void>(co_await call.propose(owner, one));
     call.renew_deadline();
   }
-  co_return accepted;
+  co_return check.outcome;
 }
 
 } // namespace jindou::actors::jwt

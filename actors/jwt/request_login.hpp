@@ -1,15 +1,13 @@
 #pragma once
 
+#include "actors/jwt/login_check.hpp"
 #include "actors/jwt/verifier.hpp"
 #include "actors/node_api/node_call.hpp"
 
-#include <string>
-
 namespace jindou::actors::jwt {
 
-/// Makes all checks of a login for the JWT of one HTTP request, and counts the
-/// result. `ip` is the client's address without a port.
-waiting<verdict> authenticate(node_call& call, verifier& by, std::string token,
-                              std::string ip);
+/// Runs a `login_check` for the JWT of one HTTP request.
+/// Shape: the texts of `given` live until the end.
+waiting<verdict> authenticate(node_call& call, verifier& by, credentials given);
 
 } // namespace jindou::actors::jwt

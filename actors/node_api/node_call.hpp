@@ -163,12 +163,6 @@ public:
     return writes_until_;
   }
 
-  /// Exempts the following writes from the write deadline. Use it only for a
-  /// step that completes a committed change and cannot undo a later call.
-  void lift_write_deadline() {
-    writes_until_ = no_write_deadline;
-  }
-
   /// Records that the call changes data of `owner` that actors cache.
   void note_change(data_owner owner);
 

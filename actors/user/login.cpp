@@ -2,6 +2,7 @@
 
 #include "actors/session/frame_encoder.hpp"
 #include "actors/session/login_rules.hpp"
+#include "actors/session/stored_token.hpp"
 #include "actors/user/device_policy.hpp"
 #include "actors/user/user_rejections.hpp"
 #include "messages/metrics/counter.hpp"
@@ -58,7 +59,6 @@ static errc authenticate_manager(const user_services& services,
 errc authenticate(const user_services& services,
                   const wire::connect_frame& frame, const user_view& view,
                   session_identity& who) {
-  using device_policy::same_secret;
   who.level = device_level::slave;
   if (frame.uid == services.config->http.manager_uid) {
     if (auto e = authenticate_manager(services, frame.token); e != errc::none)
@@ -69,10 +69,10 @@ errc authenticate(const user_services& services,
     if (!view.tokens.empty() && !holds_one(view.tokens, frame.token))
       return errc::auth_failed;
   } else if (services.config->auth.token_auth_on) {
-    if (frame.token.empty() || !view.asked_device
-        || !same_secret(frame.token, view.asked_device->token))
-      return errc::auth_failed;
-    who.level = view.asked_device->level;
+    const auto level = check_stored_token(view, frame.token);
+    if (!level)
+      return level.error();
+    who.level = *level;
   }
   if ((view.channel_flags & command::channel_flags::ban) != 0)
     return errc::banned;

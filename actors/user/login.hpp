@@ -1,7 +1,7 @@
 #pragma once
 
 #include "actors/handler_chain.hpp"
-#include "actors/jwt/claims.hpp"
+#include "actors/jwt/login_check.hpp"
 #include "actors/user/user_options.hpp"
 #include "messages/pools/user.hpp"
 #include "messages/pools/views.hpp"
@@ -33,6 +33,7 @@ struct login {
   wire::key_agreement keys;
   /// True if no stored token matches, so only a JWT can help.
   bool needs_jwt = false;
+  jwt::login_check check;
   /// Not null once the verifier is asked. It is filled before the user wakes.
   std::shared_ptr<jwt::verdict> verified;
   /// Null unless the client logs in with a JWT.

@@ -39,38 +39,34 @@ step jwt_handler::run(login& x) {
     return by.is_blocked(client_ip_of(x))
              ? reject_jwt(by, x, jwt::rejection::too_many_failures)
              : step::next();
-  if (!x.claims) {
-    const auto verdict = verdict_on(x);
-    if (!verdict)
-      return step::retry();
-    if (!*verdict)
-      return reject_jwt(by, x, verdict->error());
-    x.claims = **verdict;
-    if (x.claims->uid != x.who.uid)
-      return reject_jwt(by, x, jwt::rejection::wrong_uid);
+  using needs = jwt::login_check::needs;
+  if (x.verified && !x.check.verified) {
+    x.check.verified = *x.verified;
+    x.asked = false; // The user's data may have changed, so it is read again.
   }
-  if (const auto read = user_state::fetch_login_view(x);
-      read.what != step::kind::next)
-    return read;
-  if (const auto res = by.accept(x.claims, *x.view, client_ip_of(x)); !res) {
-    x.jwt_rejection = res.error();
-    return step::stop(errc_of(res.error()));
+  const jwt::credentials given{x.request->frame.token, x.who.uid,
+                               client_ip_of(x)};
+  const auto next = x.check.advance(by, given);
+  x.claims = x.check.claims();
+  if (next == needs::signature)
+    return ask_verifier(x);
+  if (next == needs::user) {
+    if (const auto read = user_state::fetch_login_view(x);
+        read.what != step::kind::next)
+      return read;
+    x.check.advance(by, given, &*x.view);
+  }
+  if (!x.check.outcome) {
+    x.jwt_rejection = x.check.outcome.error();
+    return step::stop(errc_of(x.check.outcome.error()));
   }
   x.who.level = x.claims->level;
   x.who.expires_ms = expiry_of(services, *x.claims);
   return step::next();
 }
 
-std::optional<jwt::verdict> jwt_handler::verdict_on(login& x) {
-  if (x.verified) {
-    x.asked = false; // The user's data may have changed, so it is read again.
-    return *x.verified;
-  }
+step jwt_handler::ask_verifier(login& x) {
   auto& self = *x.self;
-  auto& by = *self.services_->jwt;
-  const auto token = x.request->frame.token;
-  if (auto known = by.recall(token, client_ip_of(x)))
-    return known;
   x.verified = std::make_shared<jwt::verdict>(jwt::rejection::busy);
   self.awaited_ = ++self.last_request_;
   auto resume = [me = user_actor{self.self_}, request = self.awaited_,
@@ -79,9 +75,10 @@ std::optional<jwt::verdict> jwt_handler::verdict_on(login& x) {
       *to = *std::move(got);
     caf::anon_send(me, user_fetched{request, 0, errc::none, nullptr});
   };
-  by.verify(std::string{token}, std::string{client_ip_of(x)},
-            make_reply<jwt::verdict>(std::move(resume)));
-  return std::nullopt;
+  self.services_->jwt->verify(std::string{x.request->frame.token},
+                              std::string{client_ip_of(x)},
+                              make_reply<jwt::verdict>(std::move(resume)));
+  return step::retry();
 }
 
 } // namespace jindou::actors

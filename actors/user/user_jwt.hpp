@@ -2,8 +2,6 @@
 
 #include "actors/user/login.hpp"
 
-#include <optional>
-
 namespace jindou::actors {
 
 /// The handler of the Connect chain that accepts a JWT if no stored token
@@ -13,8 +11,8 @@ public:
   static step run(login& x);
 
 private:
-  /// Returns nothing if the verifier needs time. It then wakes the user actor.
-  static std::optional<jwt::verdict> verdict_on(login& x);
+  /// The verifier wakes the user actor when it has checked the signature.
+  static step ask_verifier(login& x);
 };
 
 } // namespace jindou::actors

@@ -74,12 +74,9 @@ struct submit_batch {
   std::vector<submit_item> items;
   /// Part of the answer: `applied_batch::committed_us`.
   std::int64_t committed_us = 0;
-  /// If true, the channel only applies its rate limit, its flags and its lists,
-  /// as for a client. It stores and pushes nothing. Edits are checked this way.
-  bool check_only = false;
-  /// If true, that check leaves out the rate limit, so it takes nothing from
-  /// the SENDs of the channel.
-  bool is_free = false;
+  /// If true, the channel only counts the batch toward its rate limit, as for a
+  /// client. It stores and pushes nothing. Edits pay this way.
+  bool charge_only = false;
   write_deadline deadline = no_write_deadline;
 };
 

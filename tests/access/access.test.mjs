@@ -56,8 +56,8 @@ test('every route that takes a user is covered', () => {
     fieldsIn([parameters, requestBody]).some((x) => /uids?$|^subscribers$/.test(x));
   const described = Object.keys(description.paths)
     .filter((x) => Object.values(description.paths[x]).some(takesUser));
-  const demo = readFileSync(new URL('../../actors/http/api/demo/demo_endpoints.cpp',
-    import.meta.url), 'utf8').match(/(?<=", ")\/demo\/\w+/g);
+  const demo = readFileSync(new URL('../../actors/http/api/demo/demo_service.cpp',
+    import.meta.url), 'utf8').match(/(?<=\{")\/demo\/\w+/g);
   const covered = [...Object.keys({ ...changes, ...listProbes, ...channelProbes }),
     ...Object.values(exempt).flat()];
   assert.deepEqual([...described, ...demo].filter((x) => !covered.includes(x)), []);

@@ -22,6 +22,10 @@ export const clientListProbes = {
   '/message/search': async (w, path, uid) => compareSearch(
     (await w.client(uid, path, search)).body,
     w.model.listed(uid).flatMap((x) => shown(w, x, uid))),
+  '/features': async (w, path, uid) => {
+    const { files, groups, history } = (await w.client(uid, path)).body;
+    return [[files, groups, history], [1, 0, w.sinceJoin ? 'since-join' : 'all']];
+  },
   '/file/limits': async (w, path, uid) => [(await w.client(uid, path)).body.enabled, 1],
   // Only tests/e2e/api/social.test.mjs turns `client-api.groups-on` on.
   '/channel/create': async (w, path, uid) =>

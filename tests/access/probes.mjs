@@ -198,7 +198,7 @@ export const channelProbes = {
   async '/demo/history'(w, path, uid, x) {
     const { status, body } = await w.demo(path, uid, named(x, 'ann'));
     return [body.messages?.map(textOf) ?? status,
-      mayFollow(x, uid) ? x.messages.slice(hiddenBy(w, x, uid)).slice(-50) : 403];
+      mayFollow(x, uid) ? shown(w, x, uid).slice(-50) : 403];
   },
   '/demo/updates': async (w, path, uid, x) => [
     (await w.demo(path, uid, named(x, 'ann'))).status, mayFollow(x, uid) ? 200 : 403],

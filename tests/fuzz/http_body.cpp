@@ -49,7 +49,7 @@ void check_names(const std::vector<std::string>& all) {
   }
 }
 
-void check(const bad_request& x) {
+void check(const api_error& x) {
   require(!x.text.empty() && x.text.size() < 1'024);
 }
 
@@ -244,7 +244,7 @@ void check(const std::vector<T>& all) {
 }
 
 template <class T>
-void check(const result<T, bad_request>& x) {
+void check(const result<T, api_error>& x) {
   if (x)
     check(*x);
   else

@@ -15,7 +15,7 @@ namespace {
 
 using namespace actors::http;
 
-void check_key(const result<channel_key, bad_request>& x) {
+void check_key(const result<channel_key, api_error>& x) {
   if (!x)
     return require(!x.error().text.empty());
   require(x->id.find('\0') == std::string::npos);

@@ -30,8 +30,8 @@ set(decoders
     actors/http/api/json/message_json.cpp
     actors/http/api/conversations/newest_conversations.cpp
     actors/http/api/json/json_text.cpp
-    actors/http/api/client/client_answers.cpp actors/http/api/client/client_body.cpp
-    actors/http/api/client/client_calls.cpp actors/http/api/client/client_credentials.cpp
+    actors/http/api/api_error.cpp actors/http/api/user_rule.cpp
+    actors/http/api/client/client_credentials.cpp
     messages/basics/origins.cpp storage/state/rules/join_positions.cpp
     actors/http/api/node/connection_list.cpp actors/session/session_table.cpp
     actors/http/api/streams/event_requests.cpp

@@ -1,7 +1,10 @@
 #pragma once
 
-#include "actors/http/api/demo/demo_files.hpp"
+#include "actors/http/api/api_error.hpp"
+#include "actors/http/api/caller.hpp"
 #include "actors/http/api/http_options.hpp"
+#include "actors/http/api/json/json_body.hpp"
+#include "actors/http/api/json/message_json.hpp"
 #include "actors/http/api/messages/synced_commands.hpp"
 #include "actors/http/server/http_service.hpp"
 #include "actors/node_api/node_call.hpp"
@@ -14,66 +17,86 @@ namespace jindou::actors::http {
 
 class mark_queue;
 
-/// The user who makes a call through the client API.
-struct client_caller {
-  std::string uid;
-  /// A JWT names no device. The flag is then that of the header
-  /// `X-Device-Flag`, or 0.
-  std::uint8_t device_flag = 0;
-  device_level level = device_level::slave;
-  /// The channel whose access was checked before the handler ran, if any, and
-  /// the last message of it that the user may not see.
-  channel_key checked = {};
-  message_seq hidden_to = 0;
+/// A request whose caller is not known, or does not matter. It gives no access
+/// to stored data.
+struct http_context {
+  const http_request& request;
+  const http_options& options;
+
+  /// Begins the work of the node API for this request.
+  node_call begin_call() const {
+    return {*options.port, request.gate, options.times.request,
+            request.writes_until};
+  }
 };
+
+/// What the calls of one listener share. Only its thread uses this.
+struct listener_state {
+  synced_commands synced;
+  /// The content epoch, once any call has read it. See `read_epoch`.
+  std::optional<std::uint64_t> epoch;
+  /// Null until the first call of this thread stores a mark.
+  std::shared_ptr<mark_queue> marks;
+};
+
+/// The API through which a call has come. It decides the form of a response,
+/// and never a right.
+enum class api_dialect : std::uint8_t { manager, client, demo };
 
 /// The maximum number of rows in a page of the client API.
 constexpr std::uint32_t client_rows_max = 100;
 
-/// One request while it is being answered. Lives on the HTTP thread.
-struct http_call : node_call {
-  const http_request& request;
-  const http_options& options;
-  const demo_files& demo;
-  synced_commands& synced;
-  /// The content epoch, once any call has read it. See `read_epoch`.
-  std::optional<std::uint64_t>& epoch;
-  /// Null until the first call of this thread stores a mark.
-  std::shared_ptr<mark_queue>& marks;
-  /// The name of its manager token; empty: none was asked for.
-  std::string caller = {};
+/// The number of rows in a page of the history below /demo/.
+constexpr std::uint32_t demo_rows_max = 50;
+
+/// One request of a known caller while it is being answered. Lives on the
+/// thread of its listener.
+struct http_call : node_call, http_context {
+  listener_state& shared;
+  const api_caller caller;
+  const api_dialect dialect;
+  /// The body, if the checks for a user have already parsed it.
+  std::optional<json_fields> fields = {};
+  /// Begins as that of the call's row. An action can choose another one.
+  error_form errors = error_form::v2;
+  /// The channel whose access was last checked for a user, and the last message
+  /// of it that the user may not see. See `hidden_up_to`.
+  channel_key checked = {};
+  message_seq hidden_to = 0;
   /// Describes an admin request, such as "purge channel 2/g1". The node logs it
   /// at level info, with the caller. It never contains a secret.
   std::string order = {};
-  /// Has a value only for a call through the client API.
-  std::optional<client_caller> client = {};
-  /// For the user history: why the client's token was rejected, and whether the
-  /// store has the user that the request names.
-  std::string_view login_failure = {};
-  bool names_stored_user = false;
   /// The users and channels that `order` names. See `admin_action::named`.
   std::vector<channel_key> order_names = {};
   /// If true, `order` is logged, but `recent actions` does not list it.
   bool order_is_routine = false;
-  /// The user of a call below /demo/, once the token has been checked.
-  std::string demo_uid = {};
-
-  /// Returns the user whose own token the call has, or "" for a manager call.
-  const std::string& token_user() const {
-    return client ? client->uid : demo_uid;
-  }
 
   /// True if one-to-one chats are named after the reader's peer. `asked` is the
   /// request field `peer_channel_id`.
   bool shows_peer(std::optional<bool> asked) const {
-    return client || asked.value_or(options.config->http.peer_channel_id);
+    return dialect == api_dialect::client
+           || asked.value_or(options.config->http.peer_channel_id);
   }
 
-  /// Limits a page size to that of the client API. 0 means no limit.
+  /// True if messages come with the tombstones between them. The client API
+  /// always has them, because Android requests each gap again.
+  bool shows_tombstones(bool asked) const {
+    return asked || dialect == api_dialect::client;
+  }
+
+  /// JavaScript would round a message id that is a number.
+  id_form ids() const {
+    return dialect == api_dialect::client ? id_form::text : id_form::number;
+  }
+
+  /// Limits a page size to that of a user. 0 means no limit.
   template <class Size>
   Size page_rows(Size asked) const {
-    return client && (asked == 0 || asked > client_rows_max) ? client_rows_max
-                                                             : asked;
+    if (dialect == api_dialect::demo)
+      return demo_rows_max;
+    return caller.is_user() && (asked == 0 || asked > client_rows_max)
+             ? client_rows_max
+             : asked;
   }
 };
 

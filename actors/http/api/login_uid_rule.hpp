@@ -12,8 +12,8 @@ namespace jindou::actors::http {
 /// names no user, or the system account, to act for itself.
 bool checks_login_uid(const http_call& call, std::string_view login_uid);
 
-/// Runs `handler`, or responds with 403 if the call's user may not read its
-/// channel.
-waiting<http_answer> run_with_read_rule(http_handler handler, http_call& call);
+/// Runs the handler of `row` for the manager.
+/// Errors: status 403 if the call's user may not read its channel.
+waiting<api_result> run_with_read_rule(const route& row, http_call& call);
 
 } // namespace jindou::actors::http

@@ -23,13 +23,21 @@ channel_key chat_for(std::string_view uid, channel_key chat) {
   return chat;
 }
 
-} // namespace
-
-std::string needed_name(json_fields& x, std::string_view name) {
-  auto found = x.name(name);
+std::string not_blank(json_fields& x, std::string_view name,
+                      std::string found) {
   if (is_blank(found))
     x.refuse_if(true, std::string{name} + " must not be empty");
   return found;
+}
+
+} // namespace
+
+std::string needed_name(json_fields& x, std::string_view name) {
+  return not_blank(x, name, x.name(name));
+}
+
+std::string needed_user(json_fields& x, std::string_view name) {
+  return not_blank(x, name, x.user(name));
 }
 
 channel_key read_stored_channel(json_fields& x) {
@@ -75,19 +83,19 @@ channel_key read_channel(json_fields& x) {
   return key;
 }
 
-result<channel_key, bad_request> parse_channel_query(std::string_view query) {
+result<channel_key, api_error> parse_channel_query(std::string_view query) {
   for (const std::string name : {"channel_id", "channel_type", "login_uid"})
     if (is_ambiguous(query, name))
-      return bad_request{name + " must have one value, with valid escapes"};
+      return invalid_request(name + " must have one value, with valid escapes");
   channel_key key;
   key.id = query_value(query, "channel_id").value_or("");
   auto type = query_value(query, "channel_type").value_or("0");
   auto end = type.data() + type.size();
   auto read = std::from_chars(type.data(), end, key.type);
   if (read.ec != std::errc{} || read.ptr != end)
-    return bad_request{"channel_type must be a whole number up to 255"};
+    return invalid_request("channel_type must be a whole number up to 255");
   if (is_blank(key.id) || !is_storable(key.id))
-    return bad_request{"channel_id must be a name that can be stored"};
+    return invalid_request("channel_id must be a name that can be stored");
   return key;
 }
 
@@ -121,7 +129,7 @@ void need_own_chat(json_fields& x, const channel_key& channel) {
 
 channel_key read_channel_of_user(json_fields& x) {
   auto named = read_stored_channel(x);
-  auto uid = x.name("login_uid");
+  auto uid = x.user("login_uid");
   x.refuse_if(named.type == 0, "channel_type must not be 0");
   if (!has_two_ends(named))
     return named;
@@ -152,7 +160,7 @@ std::optional<std::uint64_t> decimal_in(std::string_view text) {
 }
 
 std::string parse_uid(json_fields& x) {
-  return needed_name(x, "uid");
+  return needed_user(x, "uid");
 }
 
 std::vector<std::string> parse_names(json_fields& x) {

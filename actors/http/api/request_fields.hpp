@@ -18,6 +18,9 @@ namespace jindou::actors::http {
 /// blank.
 std::string needed_name(json_fields& x, std::string_view name);
 
+/// The same for `json_fields::user`.
+std::string needed_user(json_fields& x, std::string_view name);
+
 /// Reads `channel_id` and `channel_type`. The id must not be blank. It may be
 /// as long as a stored id, which can consist of two uids and the command
 /// suffix.
@@ -37,7 +40,7 @@ channel_key read_channel(json_fields& x);
 /// Reads `channel_id` and `channel_type` from a URL query. The id must be
 /// storable and not blank. Rejects a query in which one of them, or
 /// `login_uid`, has two values or a broken escape.
-result<channel_key, bad_request> parse_channel_query(std::string_view query);
+result<channel_key, api_error> parse_channel_query(std::string_view query);
 
 /// Whether a request reads from a channel or sends to it.
 enum class channel_use : std::uint8_t { read, send };
@@ -76,7 +79,7 @@ channel_key read_changed_channel(json_fields& x);
 /// Parses a number that has only digits and no leading zeros.
 std::optional<std::uint64_t> decimal_in(std::string_view text);
 
-/// Reads the field `uid`, which must not be blank.
+/// Reads the user `uid`, which must not be blank.
 std::string parse_uid(json_fields& x);
 
 /// Parses a body that is a JSON array of uids.

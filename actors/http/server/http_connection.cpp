@@ -182,6 +182,8 @@ waiting<bool> http_connection::serve_one() {
 waiting<bool> http_connection::respond(http_request asked, admission what) {
   if (what.handler) {
     anonymous_ = anonymous_ && what.open;
+    if (what.open && port_ == http_port::api)
+      asked.client.address = shared_.client_of(peer_, forwarded_);
     if (what.open && !is_small_body())
       co_return co_await write_status(413);
     auto gated = port_ != http_port::monitor && !what.open;

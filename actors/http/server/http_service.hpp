@@ -1,5 +1,6 @@
 #pragma once
 
+#include "actors/http/server/http_answer.hpp"
 #include "actors/net/loop_gate.hpp"
 #include "messages/raft/write_deadline.hpp"
 
@@ -48,24 +49,12 @@ struct http_request {
   std::string_view user_agent = {};
   /// Null on the API port.
   std::shared_ptr<const browser_request> browser = {};
-  /// Empty on the other ports.
+  /// On the API port, only a call without the manager token has the address.
   client_headers client = {};
   /// The value of the `Accept` header.
   std::string_view accept = {};
   /// Counts from the arrival of the request at this machine.
   write_deadline writes_until = no_write_deadline;
-};
-
-/// The response to an HTTP request.
-struct http_answer {
-  unsigned status = 200;
-  std::string body;
-  std::string_view content_type = "application/json; charset=utf-8";
-  /// The value of the header `X-WK-Content-Epoch`.
-  std::optional<std::uint64_t> content_epoch = {};
-  /// Further header lines, each with its CR LF. They never contain text of the
-  /// caller, except for digits.
-  std::string header_lines = {};
 };
 
 /// The decision on how to handle a request, made from its headers before the

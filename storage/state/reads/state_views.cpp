@@ -199,8 +199,8 @@ result<sender_facts> view_of(const fetch_sender_facts& what, state& of) {
   auto lists = lists_about(what.uid, row, of);
   if (!lists)
     return lists.error();
-  auto subscribed
-    = of.rows().has<member_row>(row.chan_no, command::list::subscriber, what.uid);
+  auto subscribed = of.rows().has<member_row>(
+    row.chan_no, command::list::subscriber, what.uid);
   if (!subscribed)
     return subscribed.error();
   return sender_facts{row.flags, *subscribed, *lists};

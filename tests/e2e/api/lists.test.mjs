@@ -47,13 +47,13 @@ test('an acknowledged list change is complete after a kill', async () => {
     const joined = await changeAndKill(node, join);
     for (const [i, group] of groups.entries()) {
       if (joined[i] !== 200) // retry, as a back end would
-        assert.equal(await join(node, group), 200);
+        await eventually(async () => await join(node, group) === 200, 'the join');
       assert.equal(await chats(node, group), 20, `${group}: ${joined[i]}`);
     }
     const left = await changeAndKill(node, leave);
     for (const [i, group] of groups.entries()) {
       if (left[i] !== 200)
-        assert.equal(await leave(node, group), 200);
+        await eventually(async () => await leave(node, group) === 200, 'the removal');
       assert.equal(await chats(node, group), 0, `${group}: ${left[i]}`);
     }
   } finally {

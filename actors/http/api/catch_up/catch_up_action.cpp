@@ -3,9 +3,8 @@
 #include "actors/http/api/catch_up/changed_chats.hpp"
 #include "actors/http/api/catch_up/rollback_check.hpp"
 #include "actors/http/api/client/visible_history.hpp"
+#include "actors/http/api/content_epoch.hpp"
 #include "actors/http/api/conversations/conversation_rows.hpp"
-#include "actors/http/api/edits/edit_requests.hpp"
-#include "actors/http/api/edits/epoch_header.hpp"
 #include "actors/node_api/read_access.hpp"
 #include "actors/node_api/reads.hpp"
 #include "messages/metrics/counter.hpp"
@@ -64,6 +63,27 @@ waiting<result<node_positions>> read_positions(http_call& call,
   co_return res;
 }
 
+/// Returns why the store cannot continue `given`, and reads the chats that the
+/// user has left since.
+waiting<result<reset_reason>> check_in_store(http_call& call, catch_up& x,
+                                             const sync_cursor& given) {
+  const auto home = data_owner::user(x.request.uid);
+  const auto lost = co_await is_rolled_back(call, home, given);
+  if (!lost)
+    co_return lost.error();
+  if (*lost)
+    co_return reset_reason::other_store;
+  if (given.known.empty())
+    co_return reset_reason::none;
+  fetch_left_chats query{
+    x.request.uid, position_in(given.known, call.group_of(home)), {}};
+  auto left = co_await call.read(std::move(query));
+  if (!left)
+    co_return left.error();
+  x.left = std::move(left->channels);
+  co_return left->complete ? reset_reason::none : reset_reason::too_old;
+}
+
 /// Sets the cursor from which the page is read.
 waiting<result<void>> begin_page(http_call& call, catch_up& x,
                                  std::optional<sync_cursor> given) {
@@ -77,28 +97,18 @@ waiting<result<void>> begin_page(http_call& call, catch_up& x,
   const sync_cursor first{
     hash_of_user(uid), hash64{}.add(call.options.cluster_id).value(), *epoch};
   auto why = given ? given->check(first, here->current) : reset_reason::none;
-  const auto home = data_owner::user(uid);
   if (given && why == reset_reason::none) {
-    const auto lost = co_await is_rolled_back(call, home, *given);
-    if (!lost)
-      co_return lost.error();
-    why = *lost ? reset_reason::other_store : why;
-  }
-  if (given && why == reset_reason::none && !given->known.empty()) {
-    const auto group = call.group_of(home);
-    fetch_left_chats query{uid, position_in(given->known, group), {}};
-    auto left = co_await call.read(std::move(query));
-    if (!left)
-      co_return left.error();
-    why = left->complete ? why : reset_reason::too_old;
-    x.left = std::move(left->channels);
+    const auto found = co_await check_in_store(call, x, *given);
+    if (!found)
+      co_return found.error();
+    why = *found;
   }
   const auto continues = given && why == reset_reason::none;
   x.cursor = continues ? *given : first;
   x.cursor.begin_round(here->applied);
   if (!continues)
     x.reset = why;
-  co_return co_await mark_cursor(call, home, x.cursor);
+  co_return co_await mark_cursor(call, data_owner::user(uid), x.cursor);
 }
 
 /// Returns which of `channels` the user may read, and updates `news` with the
@@ -193,7 +203,7 @@ waiting<result<std::string>> rows_of(http_call& call,
       shown.push_back({views[i],
                        x.end.last_seq,
                        {shown_after(by, views[i], x.end.last_seq), by.msg_count,
-                        call.shows_peer(by.peer_channel_id)},
+                        call.shows_peer(by.peer_channel_id), call.ids()},
                        change_members_json(x.news)});
   co_return co_await conversation_rows(call, by.uid, std::move(shown),
                                        empty_rows::kept_or_error);
@@ -226,35 +236,33 @@ waiting<result<std::string>> read_page(http_call& call, catch_up x,
 }
 
 /// Returns why the request is rejected, if it is.
-std::optional<edit_error>
+std::optional<api_error>
 objection_to_catch_up(const http_call& call, const conversation_sync_request& x,
                       const std::optional<sync_cursor>& given) {
   if (x.only_unread || x.page > 1)
     return invalid_request("cursor cannot be used with only_unread or page");
   if (!given && x.cursor != "")
-    return edit_error{400, "invalid_cursor", "cursor is malformed"};
+    return api_error{400, "invalid_cursor", "cursor is malformed"};
   if (given && given->user != hash_of_user(x.uid))
-    return edit_error{400, "invalid_cursor", "cursor belongs to another user"};
+    return api_error{400, "invalid_cursor", "cursor belongs to another user"};
   if (!call.options.node.has_level(third_feature_level))
-    return edit_error{503, "unavailable",
-                      "cursor needs `upgrade finalize` in jindou-shell"};
+    return needs_finalize("cursor");
   return std::nullopt;
 }
 
 } // namespace
 
-waiting<http_answer> answer_catch_up(http_call& call,
-                                     conversation_sync_request request) {
+json_response answer_catch_up(http_call& call,
+                              conversation_sync_request request) {
+  call.errors = error_form::coded; // WuKongIM v2 has no cursor.
   auto given = sync_cursor::parse(request.cursor.value_or(""));
-  if (const auto why = objection_to_catch_up(call, request, given))
-    co_return http_answer{why->status, why->json()};
+  if (auto why = objection_to_catch_up(call, request, given))
+    co_return *std::move(why);
   catch_up x{std::move(request)};
   auto page = co_await read_page(call, std::move(x), std::move(given));
-  if (page)
-    co_return http_answer{200, *std::move(page)};
-  const edit_error why{503, "unavailable",
-                       std::string{to_string(page.error())}};
-  co_return http_answer{why.status, why.json()};
+  if (!page)
+    co_return unavailable(std::string{to_string(page.error())});
+  co_return *std::move(page);
 }
 
 } // namespace jindou::actors::http

@@ -34,21 +34,11 @@ waiting<result<void>> carry_out_if_found(http_call& call, channel_order order) {
   co_return done;
 }
 
-/// A client changes only user groups, with commands that check its role.
-template <http_handler ForManager, http_handler ForClient>
-waiting<http_answer> by_caller(http_call& call) {
-  return call.client ? ForClient(call) : ForManager(call);
-}
-
-constexpr http_handler add_subscribers
-  = by_caller<steps<parse_subscriber_add, carry_out_with_roles, ok_json>,
-              add_as_client>;
-
 auto read_allow_list(http_call& call, channel_key channel) {
   return read_members(call, std::move(channel), command::list::allow);
 }
 
-waiting<result<std::vector<list_member>, bad_request>>
+waiting<result<std::vector<list_member>, api_error>>
 read_list_in_path(http_call& call, std::monostate) {
   auto path = call.request.path;
   auto key = parse_channel_query("channel_id=" + path_value(path, 2)
@@ -60,7 +50,7 @@ read_list_in_path(http_call& call, std::monostate) {
   auto found = co_await read_members(
     call, *key, name == "subscribers" ? command::list::subscriber : list);
   if (!found)
-    co_return refusal_of(found.error(), call.options.node);
+    co_return error_of(found.error(), call.options.node);
   co_return *std::move(found);
 }
 
@@ -76,48 +66,59 @@ std::string members_json(const std::vector<list_member>& members) {
   });
 }
 
+// A user changes only user groups, with commands that check the role. The
+// field `reset` would remove the owner.
+constexpr user_field member_change_fields[]{
+  {"channel_id"}, {"channel_type"}, {"subscribers", 500}};
+
+constexpr route channel_rows[]{
+  route::write("/channel", steps<parse_channel, put_channel, ok_json>),
+  route::write("/channel/info",
+               steps<parse_channel_flags, put_channel, ok_json>),
+  route::write("/channel/delete",
+               steps<parse_channel_delete, carry_out_if_found, ok_json>),
+  route::write("/channel/subscriber_add",
+               steps<parse_subscriber_add, carry_out_with_roles, ok_json>)
+    .for_users(user_access::named_channel, member_change_fields)
+    .with_user_handler(steps<parse_group_add, add_to_group>),
+  route::write("/channel/subscriber_remove",
+               steps<parse_subscriber_remove, carry_out, ok_json>)
+    .for_users(user_access::named_channel, member_change_fields)
+    .with_user_handler(steps<parse_group_remove, remove_from_group>),
+  route::write("/channel/subscriber_remove_all",
+               steps<parse_subscriber_remove_all, carry_out, ok_json>),
+  route::write("/channel/blacklist_add",
+               steps<deny_list<parse_list_add>, carry_out, ok_json>),
+  route::write("/channel/blacklist_set",
+               steps<deny_list<parse_list_set>, carry_out, ok_json>),
+  route::write("/channel/blacklist_remove",
+               steps<deny_list<parse_list_remove>, carry_out, ok_json>),
+  route::write("/channel/blacklist_remove_all",
+               steps<deny_list<parse_list_clear>, carry_out, ok_json>),
+  route::write("/channel/whitelist_add",
+               steps<allow_list<parse_list_add>, carry_out, ok_json>),
+  route::write("/channel/whitelist_set",
+               steps<allow_list<parse_list_set>, carry_out, ok_json>),
+  route::write("/channel/whitelist_remove",
+               steps<allow_list<parse_list_remove>, carry_out, ok_json>),
+  route::write("/channel/whitelist_remove_all",
+               steps<allow_list<parse_list_clear>, carry_out, ok_json>),
+  route::get("/channel/whitelist",
+             steps<parse_channel_query, read_allow_list, members_json>),
+  route::write("/tmpchannel/subscriber_set",
+               steps<parse_temp_subscribers, carry_out, ok_json>),
+  route::get("/cluster/channels/{channel_id}/{channel_type}/subscribers",
+             steps<parse_nothing, read_list_in_path, uids_json>),
+  route::get("/cluster/channels/{channel_id}/{channel_type}/denylist",
+             steps<parse_nothing, read_list_in_path, uids_json>),
+  route::get("/cluster/channels/{channel_id}/{channel_type}/allowlist",
+             steps<parse_nothing, read_list_in_path, uids_json>),
+};
+
 } // namespace
 
 std::span<const route> channel_routes() {
-  static constexpr route rows[]{
-    {"POST", "/channel", steps<parse_channel, put_channel, ok_json>},
-    {"POST", "/channel/info", steps<parse_channel_flags, put_channel, ok_json>},
-    {"POST", "/channel/delete",
-     steps<parse_channel_delete, carry_out_if_found, ok_json>},
-    {"POST", "/channel/subscriber_add", add_subscribers},
-    {"POST", "/channel/subscriber_remove",
-     by_caller<steps<parse_subscriber_remove, carry_out, ok_json>,
-               remove_as_client>},
-    {"POST", "/channel/subscriber_remove_all",
-     steps<parse_subscriber_remove_all, carry_out, ok_json>},
-    {"POST", "/channel/blacklist_add",
-     steps<deny_list<parse_list_add>, carry_out, ok_json>},
-    {"POST", "/channel/blacklist_set",
-     steps<deny_list<parse_list_set>, carry_out, ok_json>},
-    {"POST", "/channel/blacklist_remove",
-     steps<deny_list<parse_list_remove>, carry_out, ok_json>},
-    {"POST", "/channel/blacklist_remove_all",
-     steps<deny_list<parse_list_clear>, carry_out, ok_json>},
-    {"POST", "/channel/whitelist_add",
-     steps<allow_list<parse_list_add>, carry_out, ok_json>},
-    {"POST", "/channel/whitelist_set",
-     steps<allow_list<parse_list_set>, carry_out, ok_json>},
-    {"POST", "/channel/whitelist_remove",
-     steps<allow_list<parse_list_remove>, carry_out, ok_json>},
-    {"POST", "/channel/whitelist_remove_all",
-     steps<allow_list<parse_list_clear>, carry_out, ok_json>},
-    {"GET", "/channel/whitelist",
-     steps<parse_channel_query, read_allow_list, members_json>},
-    {"POST", "/tmpchannel/subscriber_set",
-     steps<parse_temp_subscribers, carry_out, ok_json>},
-    {"GET", "/cluster/channels/{channel_id}/{channel_type}/subscribers",
-     steps<parse_nothing, read_list_in_path, uids_json>},
-    {"GET", "/cluster/channels/{channel_id}/{channel_type}/denylist",
-     steps<parse_nothing, read_list_in_path, uids_json>},
-    {"GET", "/cluster/channels/{channel_id}/{channel_type}/allowlist",
-     steps<parse_nothing, read_list_in_path, uids_json>},
-  };
-  return rows;
+  return channel_rows;
 }
 
 } // namespace jindou::actors::http

@@ -132,13 +132,16 @@ auto purge_channel(http_call& call, const channel_key& x) {
 
 std::span<const route> retention_routes() {
   static constexpr route rows[]{
-    {"POST", "/retention/set", steps<parse_policy, put_policy, ok_json>},
-    {"POST", "/retention/clear",
-     steps<parse_changed_scope, put_policy, ok_json>},
-    {"POST", "/retention/get",
-     steps<parse_policy_scope, show_policy, as_written>},
-    {"POST", "/channel/purge",
-     steps<read_changed_channel, purge_channel, ok_json>},
+    route::write("/retention/set", steps<parse_policy, put_policy, ok_json>)
+      .with_reader(),
+    route::write("/retention/clear",
+                 steps<parse_changed_scope, put_policy, ok_json>)
+      .with_reader(),
+    route::read("/retention/get", steps<parse_policy_scope, show_policy>)
+      .with_reader(),
+    route::write("/channel/purge",
+                 steps<read_changed_channel, purge_channel, ok_json>)
+      .with_reader(),
   };
   return rows;
 }

@@ -10,7 +10,7 @@
 
 namespace jindou::actors::http {
 
-result<client_credentials, edit_error>
+result<client_credentials, api_error>
 read_credentials(const client_headers& x) {
   constexpr std::string_view scheme = "bearer ";
   client_credentials res;
@@ -48,7 +48,7 @@ std::string percent_decoded(std::string_view text) {
   return query_value(query, "x").value_or(std::string{text});
 }
 
-edit_error unauthorized_client(std::string why) {
+api_error unauthorized_client(std::string why) {
   return {401, "unauthorized", std::move(why)};
 }
 

@@ -1,7 +1,8 @@
 #pragma once
 
-#include "actors/http/api/edits/edit_requests.hpp"
+#include "actors/http/api/api_error.hpp"
 #include "actors/http/server/http_service.hpp"
+#include "messages/basics/result.hpp"
 
 #include <cstdint>
 #include <optional>
@@ -20,14 +21,13 @@ struct client_credentials {
 
 /// Parses the headers. The token is a view of `x.authorization`. Pure.
 /// Errors: status 401.
-result<client_credentials, edit_error>
-read_credentials(const client_headers& x);
+result<client_credentials, api_error> read_credentials(const client_headers& x);
 
 /// Decodes `%XX`, with which a browser sends other characters than ASCII in a
 /// header. Returns `text` itself if it has an invalid escape.
 std::string percent_decoded(std::string_view text);
 
 /// Returns the error with status 401.
-edit_error unauthorized_client(std::string why);
+api_error unauthorized_client(std::string why);
 
 } // namespace jindou::actors::http

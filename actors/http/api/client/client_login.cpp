@@ -1,10 +1,11 @@
 #include "actors/http/api/client/client_login.hpp"
 
 #include "actors/http/api/client/client_credentials.hpp"
-#include "actors/http/api/routes.hpp"
+#include "actors/http/api/steps.hpp"
 #include "actors/jwt/request_login.hpp"
 #include "actors/node_api/reads.hpp"
 #include "actors/session/session_events.hpp"
+#include "actors/session/stored_token.hpp"
 
 #include <utility>
 
@@ -12,20 +13,16 @@ namespace jindou::actors::http {
 
 namespace {
 
-edit_error banned_client() {
+/// Flag 1 (web) comes first, because a web login does not disconnect the user's
+/// app sessions.
+constexpr std::uint8_t flags_tried[]{1, 0, 2};
+
+api_error banned_client() {
   return {403, "user_banned", "the user is banned"};
 }
 
-bool is_stored_token(const user_view& user, std::string_view token) {
-  if (!user.asked_device || user.asked_device->token.empty())
-    return false;
-  const auto& stored = user.asked_device->token;
-  return same_token(token, stored)
-         || same_token(percent_decoded(token), stored);
-}
-
-edit_error error_of_jwt(http_call& call, jwt::rejection why) {
-  call.login_failure = cause_of_jwt(why);
+api_error error_of_jwt(jwt::rejection why, login_facts& found) {
+  found.failure = cause_of_jwt(why);
   std::string text{jwt::advice_for(why)};
   switch (jwt::errc_of(why)) {
   case errc::auth_failed:
@@ -35,33 +32,38 @@ edit_error error_of_jwt(http_call& call, jwt::rejection why) {
   case errc::rate_limited:
     return {429, "resource_exhausted", std::move(text)};
   default:
-    return {503, "unavailable", std::move(text)};
+    return unavailable(std::move(text));
   }
 }
 
-waiting<result<client_caller, edit_error>>
-authenticate_by_jwt(http_call& call, const client_credentials& given) {
-  const auto found = co_await jwt::authenticate(call, *call.options.jwt,
-                                                std::string{given.token},
-                                                call.request.client.address);
-  if (!found)
-    co_return error_of_jwt(call, found.error());
-  const auto& claims = **found;
-  if (!given.uid.empty() && given.uid != claims.uid)
-    co_return error_of_jwt(call, jwt::rejection::wrong_uid);
-  call.login_failure = {};
-  co_return client_caller{claims.uid, given.device_flag.value_or(0),
-                          claims.level};
+waiting<result<user_caller, api_error>>
+authenticate_by_jwt(node_call& call, http_context x,
+                    const client_credentials& given, login_facts& found) {
+  jwt::credentials token{given.token, std::nullopt, x.request.client.address};
+  if (!given.uid.empty())
+    token.uid = given.uid;
+  const auto claims = co_await jwt::authenticate(call, *x.options.jwt, token);
+  if (!claims)
+    co_return error_of_jwt(claims.error(), found);
+  found.failure = {};
+  co_return user_caller{(*claims)->uid, given.device_flag.value_or(0),
+                        (*claims)->level};
+}
+
+/// The limit would not slow down guessing if it let a right guess pass.
+bool has_guessed_too_often(http_context x) {
+  return x.options.jwt && x.options.jwt->is_blocked(x.request.client.address);
 }
 
 /// With JWT login, a wrong token counts toward the limit of its address, as it
 /// does in a CONNECT.
-edit_error reject_stored_token(http_call& call, bool blocked) {
-  const auto& verifier = call.options.jwt;
-  const auto& ip = call.request.client.address;
+api_error reject_stored_token(http_context x, bool blocked,
+                              login_facts& found) {
+  const auto& verifier = x.options.jwt;
+  const auto& ip = x.request.client.address;
   if (blocked)
-    return error_of_jwt(
-      call, verifier->reject(jwt::rejection::too_many_failures, ip));
+    return error_of_jwt(verifier->reject(jwt::rejection::too_many_failures, ip),
+                        found);
   if (verifier)
     verifier->note_failure(ip);
   return unauthorized_client(
@@ -71,32 +73,54 @@ edit_error reject_stored_token(http_call& call, bool blocked) {
 
 } // namespace
 
-waiting<result<client_caller, edit_error>>
-authenticate_client(http_call& call) {
-  auto given = read_credentials(call.request.client);
+waiting<result<user_caller, api_error>>
+authenticate_client(node_call& call, http_context x, login_facts& found) {
+  auto given = read_credentials(x.request.client);
   if (!given)
     co_return given.error();
-  const auto& verifier = call.options.jwt;
-  // The limit would not slow down guessing if it let a right guess pass.
-  const auto blocked
-    = verifier && verifier->is_blocked(call.request.client.address);
+  const auto blocked = has_guessed_too_often(x);
   if (!blocked && !given->uid.empty() && given->device_flag
-      && given->uid != call.options.config->http.manager_uid) {
+      && given->uid != x.options.config->http.manager_uid) {
     const auto user = co_await read_user(call, given->uid, *given->device_flag);
     if (!user)
-      co_return edit_error_of(user.error());
-    call.names_stored_user = user->exists;
-    if (is_stored_token(*user, given->token)) {
-      if ((user->channel_flags & command::channel_flags::ban) != 0)
-        co_return banned_client();
-      co_return client_caller{std::move(given->uid), *given->device_flag,
-                              user->asked_device->level};
-    }
-    call.login_failure = cause_of_token(*user, given->token);
+      co_return message_error_of(user.error());
+    found.names_stored_user = user->exists;
+    auto level = check_stored_token(*user, given->token);
+    if (!level && level.error() == errc::auth_failed)
+      level = check_stored_token(*user, percent_decoded(given->token));
+    if (level)
+      co_return user_caller{std::move(given->uid), *given->device_flag, *level};
+    if (level.error() == errc::banned)
+      co_return banned_client();
+    found.failure = cause_of_token(*user, given->token);
   }
-  if (verifier && jwt::looks_like_jwt(given->token))
-    co_return co_await authenticate_by_jwt(call, *given);
-  co_return reject_stored_token(call, blocked);
+  if (x.options.jwt && jwt::looks_like_jwt(given->token))
+    co_return co_await authenticate_by_jwt(call, x, *given, found);
+  co_return reject_stored_token(x, blocked, found);
+}
+
+waiting<result<user_caller, api_error>>
+authenticate_any_device(node_call& call, http_context x, std::string uid,
+                        std::string token) {
+  login_facts unused;
+  if (has_guessed_too_often(x))
+    co_return reject_stored_token(x, true, unused);
+  for (const auto flag : flags_tried) {
+    const auto user = co_await read_user(call, uid, flag);
+    if (!user)
+      co_return error_of(user.error(), x.options.node);
+    const auto level = check_stored_token(*user, token);
+    if (level)
+      co_return user_caller{std::move(uid), flag, *level};
+    if (level.error() == errc::banned)
+      co_return banned_client();
+  }
+  co_return reject_stored_token(x, false, unused);
+}
+
+rate call_rate_of(const http_options& options) {
+  const auto& x = options.config->client_api;
+  return {x.calls_per_second, x.call_burst};
 }
 
 } // namespace jindou::actors::http

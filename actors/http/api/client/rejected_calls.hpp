@@ -1,13 +1,13 @@
 #pragma once
 
-#include "actors/http/api/client/client_calls.hpp"
-#include "actors/http/api/http_call.hpp"
+#include "actors/http/api/client/client_login.hpp"
+#include "actors/http/api/route.hpp"
 
 namespace jindou::actors::http {
 
-/// Records a call of the client API in the user history, if `answer` is an
-/// error. `row` is null for a path that the API does not have.
-void record_if_rejected(const http_call& call, const client_call* row,
-                        const http_answer& answer);
+/// Adds a rejected call to the history of its user. `row` is null for a path
+/// that the client API does not have.
+void record_rejected_call(http_context call, const route* row,
+                          const login_facts& login, const api_error& why);
 
 } // namespace jindou::actors::http

@@ -10,23 +10,23 @@ namespace jindou::actors::http {
 namespace {
 
 bool reads_since_join(const http_call& call) {
-  return !call.token_user().empty() && is_since_join(*call.options.config);
+  return call.caller.is_user() && is_since_join(*call.options.config);
 }
 
 waiting<result<std::vector<reader_range>>>
 read_ranges(http_call& call, std::vector<channel_key> channels) {
   return call.read(fetch_reader_ranges{
-    call.token_user(), std::move(channels), reads_since_join(call), {}});
+    call.caller.user().uid, std::move(channels), reads_since_join(call), {}});
 }
 
 } // namespace
 
 waiting<result<message_seq>> hidden_up_to(http_call& call,
                                           const channel_key& channel) {
-  if (!call.client && !reads_since_join(call))
+  if (call.caller.is_manager())
     co_return message_seq{0};
-  if (call.client && !channel.id.empty() && call.client->checked == channel)
-    co_return call.client->hidden_to;
+  if (!channel.id.empty() && call.checked == channel)
+    co_return call.hidden_to;
   std::vector<channel_key> one{channel};
   const auto found = co_await read_ranges(call, std::move(one));
   if (!found)
@@ -34,16 +34,15 @@ waiting<result<message_seq>> hidden_up_to(http_call& call,
   const auto& x = found->front();
   if (x.access != errc::none)
     co_return x.access;
-  if (!call.client)
-    co_return x.joined_after;
-  call.client->checked = channel;
-  call.client->hidden_to = std::max(x.deleted_at, x.joined_after);
-  co_return call.client->hidden_to;
+  call.checked = channel;
+  call.hidden_to = std::max(x.deleted_at, x.joined_after);
+  co_return call.hidden_to;
 }
 
 waiting<result<std::vector<stored_message>>>
 find_visible(http_call& call, const message_query& wanted) {
-  if (call.client && wanted.ids.size() + wanted.seqs.size() > client_rows_max)
+  if (call.caller.is_user()
+      && wanted.ids.size() + wanted.seqs.size() > client_rows_max)
     co_return errc::too_large;
   const auto hidden = co_await hidden_up_to(call, wanted.channel);
   if (!hidden)

@@ -8,10 +8,9 @@
 #include <span>
 #include <vector>
 
-/// Which messages of a channel a call through the client API omits: those up to
-/// the user's deletion of the conversation and, with `client-api.history =
-/// since-join`, those from before the membership. A call below /demo/ omits
-/// only the latter. A call of the manager API omits none, and these functions
+/// Which messages of a channel a user does not get: those up to the user's
+/// deletion of the conversation and, with `client-api.history = since-join`,
+/// those from before the membership. The manager gets all, and these functions
 /// read nothing for it.
 namespace jindou::actors::http {
 

@@ -1,9 +1,9 @@
+#include "actors/http/api/conversations/conversation_endpoints.hpp"
+
 #include "actors/http/api/catch_up/catch_up_action.hpp"
 #include "actors/http/api/client/visible_history.hpp"
-#include "actors/http/api/conversations/conversation_list.hpp"
 #include "actors/http/api/conversations/conversation_rows.hpp"
 #include "actors/http/api/conversations/newest_conversations.hpp"
-#include "actors/http/api/edits/epoch_header.hpp"
 #include "actors/http/api/request_fields.hpp"
 #include "actors/http/api/routes.hpp"
 #include "actors/node_api/read_access.hpp"
@@ -226,7 +226,7 @@ waiting<result<std::string>> sync_by_channels(http_call& call,
   std::vector<shown_conversation> shown;
   for (std::size_t i = 0; i < asked.size(); ++i) {
     recent_messages show{asked[i].deleted_at, request.msg_count,
-                         call.shows_peer(request.peer_channel_id)};
+                         call.shows_peer(request.peer_channel_id), call.ids()};
     shown.push_back({std::move(asked[i]), (*ends)[i].last_seq, show});
   }
   co_return co_await conversation_rows(call, std::move(request.uid),
@@ -271,12 +271,13 @@ auto delete_conversation(http_call& call, const conversation_request& x) {
   });
 }
 
-waiting<http_answer>
-answer_sync(http_call& call,
-            result<conversation_sync_request, bad_request> request) {
-  if (request && request->cursor)
-    return answer_catch_up(call, *std::move(request));
-  return run_steps(call, std::move(request), sync_conversations, as_written);
+json_response answer_sync(http_call& call, conversation_sync_request request) {
+  if (request.cursor)
+    co_return co_await answer_catch_up(call, std::move(request));
+  auto rows = co_await sync_conversations(call, std::move(request));
+  if (!rows)
+    co_return error_of(rows.error(), call.options.node);
+  co_return *std::move(rows);
 }
 
 } // namespace
@@ -285,7 +286,7 @@ waiting<result<std::string>>
 sync_conversations(http_call& call, conversation_sync_request request) {
   if (request.msg_count == 0)
     co_return std::string{"[]"};
-  if (call.client && request.page == 0)
+  if (call.caller.is_user() && request.page == 0)
     request.page = 1;
   request.outdated
     = request.version > 0 && request.version < call.options.restored_at_ns;
@@ -295,7 +296,7 @@ sync_conversations(http_call& call, conversation_sync_request request) {
   std::vector<shown_conversation> shown;
   for (auto& x : *found) {
     recent_messages show{x.shown_after, request.msg_count,
-                         call.shows_peer(request.peer_channel_id)};
+                         call.shows_peer(request.peer_channel_id), call.ids()};
     shown.push_back({std::move(x.of), x.end.last_seq, show});
   }
   co_return co_await conversation_rows(call, std::move(request.uid),
@@ -303,19 +304,37 @@ sync_conversations(http_call& call, conversation_sync_request request) {
 }
 
 std::span<const route> conversation_routes() {
+  static constexpr user_field conversation_sync_fields[]{
+    {"version"},
+    {"last_msg_seqs", 256 << 10},
+    {"msg_count", 100},
+    {"only_unread"},
+    {"exclude_channel_types", 256},
+    {"page"},
+    {"page_size", 100},
+    {"cursor"},
+  };
+  static constexpr user_field set_unread_fields[]{
+    {"channel_id"}, {"channel_type"}, {"unread"}};
   static constexpr route rows[]{
-    {"POST", "/conversation/sync",
-     with_epoch<with_body<parse_conversation_sync, answer_sync>>},
-    {"POST", "/conversation/syncByChannels",
-     steps<parse_conversations_asked, sync_by_channels, as_written>},
-    {"POST", "/conversation/channels",
-     steps<parse_uid, all_conversations, channels_json>},
-    {"POST", "/conversations/clearUnread",
-     steps<parse_conversation_request, clear_unread, ok_json>},
-    {"POST", "/conversations/setUnread",
-     steps<parse_conversation_request, leave_unread, ok_json>},
-    {"POST", "/conversations/delete",
-     steps<parse_conversation_request, delete_conversation, ok_json>},
+    route::read("/conversation/sync",
+                steps<parse_conversation_sync, answer_sync>)
+      .with_epoch()
+      .for_users(user_access::own_data, conversation_sync_fields),
+    route::read("/conversation/syncByChannels",
+                steps<parse_conversations_asked, sync_by_channels>),
+    route::read("/conversation/channels",
+                steps<parse_uid, all_conversations, channels_json>),
+    route::write("/conversations/clearUnread",
+                 steps<parse_conversation_request, clear_unread, ok_json>)
+      .for_users(user_access::named_channel, channel_fields),
+    route::write("/conversations/setUnread",
+                 steps<parse_conversation_request, leave_unread, ok_json>)
+      .for_users(user_access::named_channel, set_unread_fields),
+    route::write(
+      "/conversations/delete",
+      steps<parse_conversation_request, delete_conversation, ok_json>)
+      .for_users(user_access::named_channel, channel_fields),
   };
   return rows;
 }

@@ -219,9 +219,10 @@ std::string conversation_json(std::string_view uid, const conversation_view& of,
     .number("offset_msg_seq", 0)
     .number("readed_to_msg_seq", read.read_to)
     .number("version", none ? of.updated * 1'000'000 : seconds * 1'000'000'000)
-    .array(
-      "recents", recents,
-      [&](auto* x) { return message_json(of.channel, *x, streams, reader); })
+    .array("recents", recents,
+           [&](auto* x) {
+             return message_json(of.channel, *x, streams, reader, show.ids);
+           })
     .end();
 }
 

@@ -82,6 +82,7 @@ struct recent_messages {
   std::uint32_t count = 0;
   /// If true, a one-to-one chat is named after the user's peer in them.
   bool peer_channel_id = false;
+  id_form ids = id_form::number;
 };
 
 /// Says whether a client is told nothing of this conversation.

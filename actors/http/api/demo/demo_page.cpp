@@ -5,6 +5,7 @@
 #include "actors/http/api/routes.hpp"
 #include "actors/http/server/query.hpp"
 #include "actors/jwt/verifier.hpp"
+#include "actors/session/stored_token.hpp"
 #include "messages/basics/channel_id.hpp"
 
 #include <algorithm>
@@ -101,7 +102,7 @@ std::string demo_claims(const http_options& x, const std::string& uid) {
 }
 
 /// It signs any uid. The login rejects banned users and system accounts.
-http_answer sign_demo_token(const http_call& call) {
+http_answer sign_demo_token(const http_context& call) {
   const auto& options = call.options;
   // The page URL-encodes the secret, as it does with a stored token.
   const auto given
@@ -111,7 +112,7 @@ http_answer sign_demo_token(const http_call& call) {
                  R"(demo.secret","status":401})"};
   const auto uid = parse_body(parse_demo_uid, call.request.body);
   if (!uid)
-    return failure(uid.error().text);
+    return response_for_manager(uid.error());
   const auto token = options.jwt->sign(demo_claims(options, *uid));
   return {200, json_object{}.text("uid", *uid).text("token", token).end()};
 }
@@ -124,7 +125,7 @@ void link_into_folder(std::string& page) {
     page.replace(at, link.size(), "=\"demo/");
 }
 
-http_answer demo_page_part(const http_call& call) {
+http_answer demo_page_part(const http_context& call, const demo_files& files) {
   const auto& request = call.request;
   if (request.method == "POST")
     return request.path == "/demo/token" && has_signer(call.options)
@@ -132,8 +133,8 @@ http_answer demo_page_part(const http_call& call) {
              : no_such_page();
   if (request.path == "/demo/setup")
     return {200, demo_setup(call.options)};
-  const auto* file = call.demo.find(request.path);
-  if (file == nullptr && call.demo.find("/demo") == nullptr)
+  const auto* file = files.find(request.path);
+  if (file == nullptr && files.find("/demo") == nullptr)
     return {404,
             "The chat page is not installed. Run scripts/build-demo.sh in the "
             "source tree, and restart the node.",
@@ -177,8 +178,8 @@ std::string demo_policy(std::vector<std::string> urls,
   return res;
 }
 
-http_answer serve_demo_page(const http_call& call) {
-  auto res = demo_page_part(call);
+http_answer serve_demo_page(const http_context& call, const demo_files& files) {
+  auto res = demo_page_part(call, files);
   res.header_lines = "Content-Security-Policy: "
                      + demo_policy(demo_destinations(call.options),
                                    call.options.config->files.bucket_url)

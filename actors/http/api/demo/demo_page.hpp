@@ -1,5 +1,6 @@
 #pragma once
 
+#include "actors/http/api/demo/demo_files.hpp"
 #include "actors/http/api/http_call.hpp"
 
 #include <string>
@@ -14,6 +15,6 @@ std::string demo_policy(std::vector<std::string> urls,
                         const std::string& bucket_url = {});
 
 /// Responds with a file of the chat page, its setup, or a token of the signer.
-http_answer serve_demo_page(const http_call& call);
+http_answer serve_demo_page(const http_context& call, const demo_files& files);
 
 } // namespace jindou::actors::http

@@ -3,6 +3,8 @@
 #include "actors/http/api/client/visible_history.hpp"
 #include "actors/http/api/routes.hpp"
 #include "actors/http/api/social/social_actions.hpp"
+#include "actors/http/api/write_rights.hpp"
+#include "actors/node_api/write_access.hpp"
 #include "messages/basics/channel_id.hpp"
 #include "messages/metrics/counter.hpp"
 #include "messages/wire/strict_payload.hpp"
@@ -14,32 +16,29 @@ namespace jindou::actors::http {
 
 namespace {
 
-edit_error change_not_allowed(std::string why) {
-  return {403, "not_allowed", std::move(why)};
+std::optional<api_error> objection_to_change(const http_call& call,
+                                             const stored_message& x) {
+  if (x.body.from_uid != call.caller.user().uid)
+    return not_allowed("another user has sent the message");
+  const auto most = call.options.config->client_api.edit_age;
+  const auto age = std::chrono::milliseconds{
+    call.options.port->cluster_ms() - static_cast<std::int64_t>(x.time)};
+  if (most.count() != 0 && age > most)
+    return not_allowed("the message is too old to be changed");
+  return std::nullopt;
 }
 
-/// Returns the error of an edit that gets the result `e` as a SEND.
-edit_error rejected_like_send(errc e) {
-  if (e == errc::rate_limited)
-    return {429, "resource_exhausted", "the rate limit of SENDs is exceeded"};
-  if (e == errc::too_large)
-    return invalid_request("field payload is too long");
-  if ((e >= errc::banned && e <= errc::not_allowed) || e == errc::vetoed)
-    return change_not_allowed("the user may not send this: "
-                              + std::string{to_string(e)});
-  return edit_error_of(e);
-}
-
-waiting<errc> check_user_flags(http_call& call, const std::string& uid) {
-  fetch_user query{uid, -1, {}};
-  const auto user = co_await call.read(std::move(query));
-  if (!user)
-    co_return user.error();
-  if ((user->channel_flags & command::channel_flags::ban) != 0)
-    co_return errc::banned;
-  co_return (user->channel_flags & command::channel_flags::send_ban) != 0
-    ? errc::send_banned
-    : errc::none;
+/// Applies `auth.strict-payloads`. An edited message is stored, so it cannot be
+/// a command.
+std::optional<api_error> objection_to_payload(const http_call& call,
+                                              std::string_view payload) {
+  if (!call.options.config->auth.strict_payloads)
+    return std::nullopt;
+  const auto found = wire::check_payload(payload, "");
+  if (found == wire::payload_check::good)
+    return std::nullopt;
+  call.options.counters->add(counter::payloads_rejected);
+  return invalid_request(std::string{wire::to_string(found)});
 }
 
 waiting<errc> check_send_rates(http_call& call) {
@@ -47,7 +46,8 @@ waiting<errc> check_send_rates(http_call& call) {
   if (rates.user_per_second == 0 && rates.ip_per_second == 0)
     co_return errc::none;
   charge_send event{call.request.client.address, {}};
-  const auto paid = co_await call.ask_user(call.client->uid, std::move(event));
+  const auto paid
+    = co_await call.ask_user(call.caller.user().uid, std::move(event));
   co_return paid ? errc::none : paid.error();
 }
 
@@ -63,14 +63,14 @@ waiting<veto_verdict> ask_veto(http_call& call, const edit_request& request,
   item.message_id = x.body.message_id;
   item.seq = x.seq;
   auto named = request.channel;
-  if (auto peer = peer_channel_id(named, call.client->uid); !peer.empty())
+  if (auto peer = peer_channel_id(named, call.caller.user().uid); !peer.empty())
     named.id = std::move(peer);
   session_identity who;
-  who.device_flag = call.client->device_flag;
-  who.level = call.client->level;
+  who.device_flag = call.caller.user().device_flag;
+  who.level = call.caller.user().level;
   call.renew_deadline();
   const auto replies = call.expect<veto_verdicts>();
-  call.options.veto({{std::move(named), call.client->uid, &item, &who}},
+  call.options.veto({{std::move(named), call.caller.user().uid, &item, &who}},
                     replies.reply());
   auto verdicts = co_await replies.one();
   call.renew_deadline();
@@ -80,7 +80,7 @@ waiting<veto_verdict> ask_veto(http_call& call, const edit_request& request,
 }
 
 /// A payload from the back end passes the same checks as the user's own.
-waiting<std::optional<edit_error>>
+waiting<std::optional<api_error>>
 apply_veto(http_call& call, edit_request& request, const stored_message& x) {
   auto verdict = co_await ask_veto(call, request, x);
   if (verdict.error != errc::none) {
@@ -88,10 +88,6 @@ apply_veto(http_call& call, edit_request& request, const stored_message& x) {
     why.reason = verdict.reason;
     co_return why;
   }
-  // The back end may have banned the user in the meantime.
-  if (const auto e = co_await check_user_flags(call, call.client->uid);
-      e != errc::none)
-    co_return rejected_like_send(e);
   if (!verdict.payload)
     co_return std::nullopt;
   request.payload = *std::move(verdict.payload);
@@ -102,121 +98,72 @@ apply_veto(http_call& call, edit_request& request, const stored_message& x) {
   co_return objection_to_payload(call, request.payload);
 }
 
-waiting<errc> check_channel_rules(http_call& call, const std::string& uid,
-                                  const channel_key& channel, bool is_free) {
+waiting<errc> check_channel_rate(http_call& call, const channel_key& channel) {
+  if (call.options.config->rates.channel_per_second == 0)
+    co_return errc::none;
   std::vector<submit_batch> one(1);
   one[0].channel = channel;
-  one[0].from_uid = uid;
+  one[0].from_uid = call.caller.user().uid;
   one[0].items.resize(1);
-  one[0].check_only = true;
-  one[0].is_free = is_free;
+  one[0].charge_only = true;
   const auto outcomes = co_await call.submit_all(std::move(one), no_traces());
   co_return outcomes.front().verdict;
 }
 
-/// Makes `request` name only the messages that the user can see, and returns
-/// them.
-waiting<result<std::vector<stored_message>, edit_error>>
-keep_visible(http_call& call, delete_request& request) {
-  auto found = co_await find_visible(call, request.wanted);
-  if (!found)
-    co_return found.error() == errc::too_large
-      ? invalid_request("one call recalls at most 100 messages")
-      : edit_error_of(found.error());
-  request.from_uid = call.token_user();
-  request.wanted.ids.clear();
-  request.wanted.seqs.clear();
-  for (const auto& x : *found)
-    request.wanted.seqs.push_back(x.seq);
-  co_return *std::move(found);
-}
-
 } // namespace
 
-std::optional<edit_error> objection_to_change(const http_call& call,
-                                              const stored_message& x) {
-  if (x.body.from_uid != call.token_user())
-    return change_not_allowed("another user has sent the message");
-  const auto most = call.options.config->client_api.edit_age;
-  const auto age = std::chrono::milliseconds{
-    call.options.port->cluster_ms() - static_cast<std::int64_t>(x.time)};
-  if (most.count() != 0 && age > most)
-    return change_not_allowed("the message is too old to be changed");
-  return std::nullopt;
-}
-
-std::optional<edit_error> objection_to_payload(const http_call& call,
-                                               std::string_view payload) {
-  if (!call.options.config->auth.strict_payloads)
-    return std::nullopt;
-  const auto found = wire::check_payload(payload, "");
-  if (found == wire::payload_check::good)
-    return std::nullopt;
-  call.options.counters->add(counter::payloads_rejected);
-  return invalid_request(std::string{wire::to_string(found)});
-}
-
-waiting<result<void, edit_error>> check_client_edit(http_call& call,
-                                                    edit_request& request,
-                                                    const stored_message& x) {
+waiting<result<void, api_error>> check_user_edit(http_call& call,
+                                                 edit_request& request,
+                                                 const stored_message& x) {
   if (auto why = objection_to_change(call, x))
     co_return *std::move(why);
   if (auto why = objection_to_payload(call, request.payload))
     co_return *std::move(why);
-  auto e = co_await check_user_flags(call, call.client->uid);
+  const auto& uid = call.caller.user().uid;
+  // The edits of a banned user must not reach the veto.
+  auto e = co_await check_bans(call, uid);
   if (e == errc::none)
     e = co_await check_send_rates(call);
   if (e == errc::none && call.options.veto)
     if (auto why = co_await apply_veto(call, request, x))
       co_return *std::move(why);
   if (e == errc::none)
-    e = co_await check_channel_rules(call, call.client->uid, request.channel,
-                                     false);
+    e = co_await check_channel_rate(call, request.channel);
   if (e != errc::none)
     co_return rejected_like_send(e);
-  co_return result<void, edit_error>{};
+  co_return co_await need_right_to_write(call, uid, request.channel);
 }
 
-waiting<result<void, edit_error>>
-need_right_to_send(http_call& call, std::string uid, channel_key channel) {
-  auto e = co_await check_user_flags(call, uid);
-  if (e == errc::none)
-    e = co_await check_channel_rules(call, uid, channel, true);
-  if (e != errc::none)
-    co_return rejected_like_send(e);
-  co_return result<void, edit_error>{};
-}
-
-waiting<result<void, edit_error>> restrict_to_client(http_call& call,
-                                                     delete_request& request) {
-  const auto found = co_await keep_visible(call, request);
+waiting<result<void, api_error>> restrict_to_user(http_call& call,
+                                                  delete_request& request) {
+  const auto found = co_await find_visible(call, request.wanted);
   if (!found)
-    co_return found.error();
-  std::optional<edit_error> why;
-  for (const auto& x : *found)
+    co_return found.error() == errc::too_large
+      ? invalid_request("one call recalls at most 100 messages")
+      : message_error_of(found.error());
+  request.from_uid = call.caller.user().uid;
+  request.wanted.ids.clear();
+  request.wanted.seqs.clear();
+  std::optional<api_error> why;
+  auto has_foreign = false;
+  for (const auto& x : *found) {
     if (!why)
       why = objection_to_change(call, x);
+    has_foreign = has_foreign || x.body.from_uid != request.from_uid;
+    request.wanted.seqs.push_back(x.seq);
+  }
   if (!why)
-    co_return result<void, edit_error>{};
+    co_return result<void, api_error>{};
   // The owner and the administrators of a user group recall any message.
   auto moderates = co_await need_group_rights(call, request.wanted.channel);
-  if (!moderates)
-    co_return moderates.error().status == 403 ? *why : moderates.error();
-  request.from_uid.clear();
-  co_return result<void, edit_error>{};
-}
-
-waiting<result<void, edit_error>>
-restrict_to_demo_user(http_call& call, delete_request& request) {
-  const auto found = co_await keep_visible(call, request);
-  if (!found)
-    co_return found.error();
-  // The deletion itself rejects the message of another sender.
-  for (const auto& x : *found)
-    if (auto why = objection_to_change(call, x);
-        why && x.body.from_uid == call.demo_uid)
-      co_return *std::move(why);
-  co_return result<void, edit_error>{};
+  if (moderates)
+    request.from_uid.clear();
+  else if (moderates.error().status != 403)
+    co_return moderates.error();
+  // Below /demo/, the deletion itself rejects the message of another sender.
+  else if (call.dialect != api_dialect::demo || !has_foreign)
+    co_return *std::move(why);
+  co_return result<void, api_error>{};
 }
 
 } // namespace jindou::actors::http

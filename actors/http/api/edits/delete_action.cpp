@@ -1,3 +1,4 @@
+#include "actors/http/api/edits/client_rules.hpp"
 #include "actors/http/api/edits/deletion_list.hpp"
 #include "actors/http/api/edits/edit_actions.hpp"
 #include "actors/http/api/json/json_text.hpp"
@@ -120,7 +121,7 @@ waiting<errc> keep_shared_streams(http_call& call, const channel_key& channel,
   co_return errc::none;
 }
 
-waiting<result<std::vector<command::messages_delete>, bad_request>>
+waiting<result<std::vector<command::messages_delete>, api_error>>
 prepare_deletion(http_call& call, const delete_request& request) {
   const auto& wanted = request.wanted;
   deletion_list all{request};
@@ -134,24 +135,28 @@ prepare_deletion(http_call& call, const delete_request& request) {
   if (e == errc::none && all.objection().empty())
     e = co_await keep_shared_streams(call, wanted.channel, all);
   if (e != errc::none)
-    co_return refusal_of(e, call.options.node);
+    co_return error_of(e, call.options.node);
   if (auto why = all.objection(); !why.empty())
-    co_return bad_request{std::string{why}};
+    co_return invalid_request(std::string{why});
   co_return all.commands();
 }
 
-std::string deleted_json(const command::deleted_message& x) {
-  return json_object{}
-    .number("message_id", x.message_id)
-    .text("message_idstr", std::to_string(x.message_id))
-    .number("message_seq", x.seq)
-    .end();
+std::string deleted_json(const std::vector<command::deleted_message>& all,
+                         id_form ids) {
+  const auto json_of = [ids](const command::deleted_message& x) {
+    json_object out;
+    add_message_id(out, x.message_id, ids);
+    return out.number("message_seq", x.seq).end();
+  };
+  return ok_with(json_object{}.array("deleted", all, json_of).end());
 }
 
 } // namespace
 
-waiting<result<std::string, bad_request>>
-delete_messages(http_call& call, delete_request request) {
+json_response delete_messages(http_call& call, delete_request request) {
+  if (call.caller.is_user())
+    if (auto allowed = co_await restrict_to_user(call, request); !allowed)
+      co_return allowed.error();
   const auto& channel = request.wanted.channel;
   if (auto ready
       = need_level_of(call, command::op::messages_delete, "deleting a message");
@@ -170,14 +175,13 @@ delete_messages(http_call& call, delete_request request) {
   call.note_change(data_owner::channel(channel));
   auto done = co_await call.propose_all(std::move(all));
   if (!done)
-    co_return refusal_of(done.error(), call.options.node);
+    co_return error_of(done.error(), call.options.node);
   auto deleted = deleted_by(*commands, *done);
   call.options.counters->add(counter::messages_deleted, deleted.size());
   call.order += fmt::format(", {} deleted", deleted.size());
   if (auto everywhere = co_await call.wait_until_visible(); !everywhere)
-    co_return refusal_of(everywhere.error(), call.options.node);
-  co_return ok_with(
-    json_object{}.array("deleted", deleted, deleted_json).end());
+    co_return error_of(everywhere.error(), call.options.node);
+  co_return deleted_json(deleted, call.ids());
 }
 
 } // namespace jindou::actors::http

@@ -1,8 +1,7 @@
 #include "actors/http/api/client/visible_history.hpp"
+#include "actors/http/api/content_epoch.hpp"
 #include "actors/http/api/edits/client_rules.hpp"
 #include "actors/http/api/edits/edit_actions.hpp"
-#include "actors/http/api/edits/edit_steps.hpp"
-#include "actors/http/api/edits/epoch_header.hpp"
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/http/api/request_fields.hpp"
 #include "actors/http/api/routes.hpp"
@@ -20,8 +19,8 @@ namespace jindou::actors::http {
 namespace {
 
 /// Checks what does not depend on the message.
-waiting<result<void, edit_error>> admit_edit(http_call& call,
-                                             const edit_request& request) {
+waiting<result<void, api_error>> admit_edit(http_call& call,
+                                            const edit_request& request) {
   if (is_foreign_chat(request.channel))
     co_return not_accessible();
   if (is_command_channel(request.channel.id))
@@ -29,14 +28,14 @@ waiting<result<void, edit_error>> admit_edit(http_call& call,
   if (auto ready
       = need_level_of(call, command::op::message_edit, "editing a message");
       !ready)
-    co_return edit_error{503, "unavailable", ready.error().text};
+    co_return ready.error();
   auto epoch = co_await read_epoch(call);
   if (!epoch)
-    co_return edit_error_of(epoch.error());
+    co_return message_error_of(epoch.error());
   if (*epoch != request.expected_epoch)
-    co_return edit_error{409, "content_epoch_conflict",
-                         "the store has another content epoch"};
-  co_return result<void, edit_error>{};
+    co_return api_error{409, "content_epoch_conflict",
+                        "the store has another content epoch"};
+  co_return result<void, api_error>{};
 }
 
 /// Returns the mention list of a new payload, under the conditions of a SEND.
@@ -52,24 +51,23 @@ std::string mentions_of_edit(const http_call& call, std::string_view payload) {
 
 /// Leaves the check of the version to the command. Only the command can know
 /// whether the request is a retry.
-waiting<result<proposal_list, edit_error>> prepare_edit(http_call& call,
-                                                        edit_request& request) {
+waiting<result<proposal_list, api_error>> prepare_edit(http_call& call,
+                                                       edit_request& request) {
+  // Below /demo/, the message of another sender counts as not found.
+  if (call.dialect == api_dialect::demo)
+    request.from_uid = call.caller.user().uid;
   message_query wanted;
   wanted.channel = request.channel;
   wanted.ids.push_back(request.id);
   auto found = co_await find_visible(call, wanted);
   if (!found || found->empty())
-    co_return edit_error_of(found ? errc::not_found : found.error());
+    co_return message_error_of(found ? errc::not_found : found.error());
   if (auto why = objection_to_edit(request, found->front()))
     co_return *std::move(why);
-  if (call.client)
-    if (auto allowed
-        = co_await check_client_edit(call, request, found->front());
+  if (call.caller.is_user())
+    if (auto allowed = co_await check_user_edit(call, request, found->front());
         !allowed)
       co_return allowed.error();
-  if (!call.demo_uid.empty())
-    if (auto why = objection_to_change(call, found->front()))
-      co_return *std::move(why);
   const auto mentions = mentions_of_edit(call, request.payload);
   auto edit = edit_of(
     request.channel, found->front(),
@@ -92,19 +90,9 @@ std::string edited_json(const command::applied& x) {
                    .end());
 }
 
-waiting<http_answer> answer_delete(http_call& call) {
-  auto request = parse_body(parse_delete, call.request.body);
-  if (request && call.client)
-    if (auto allowed = co_await restrict_to_client(call, *request); !allowed)
-      co_return http_answer{allowed.error().status, allowed.error().json()};
-  co_return co_await run_steps(call, std::move(request), delete_messages,
-                               as_written);
-}
-
 } // namespace
 
-waiting<result<std::string, edit_error>> edit_message(http_call& call,
-                                                      edit_request request) {
+json_response edit_message(http_call& call, edit_request request) {
   if (auto admitted = co_await admit_edit(call, request); !admitted)
     co_return admitted.error();
   auto edit = co_await prepare_edit(call, request);
@@ -113,28 +101,51 @@ waiting<result<std::string, edit_error>> edit_message(http_call& call,
   // Each node checks its own replica before it retries a RECV.
   call.note_change(data_owner::channel(request.channel));
   auto done = co_await call.propose_all(*std::move(edit));
-  if (!done) {
-    auto why = edit_error_of(done.error());
-    if (done.error() == errc::unavailable)
-      why.text = refusal_of(done.error(), call.options.node).text;
-    co_return why;
-  }
+  if (!done)
+    co_return done.error() == errc::unavailable
+      ? error_of(done.error(), call.options.node)
+      : message_error_of(done.error());
   if (!done->front().duplicate)
     call.options.counters->add(counter::messages_edited);
   if (auto everywhere = co_await call.wait_until_visible(); !everywhere)
-    co_return edit_error_of(everywhere.error());
+    co_return message_error_of(everywhere.error());
   co_return edited_json(done->front());
 }
 
 std::span<const route> edit_routes() {
+  static constexpr user_field edit_fields[]{
+    {"channel_id"},       {"channel_type"},           {"message_id"},
+    {"expected_version"}, {"expected_content_epoch"}, {"request_id"},
+    {"payload"},
+  };
+  static constexpr user_field feed_fields[]{
+    {"channel_id"}, {"channel_type"},    {"update_cursor"},
+    {"limit", 100}, {"include_deleted"},
+  };
+  static constexpr user_field extras_fields[]{
+    {"channel_id"}, {"channel_type"}, {"extra_version"}, {"limit", 100}};
+  // A search for `client_msg_nos` would read the whole channel.
+  static constexpr user_field named_messages_fields[]{{"channel_id"},
+                                                      {"channel_type"},
+                                                      {"message_ids", 100},
+                                                      {"message_seqs", 100}};
   static constexpr route rows[]{
-    {"POST", "/message/update",
-     with_epoch<edit_steps<parse_edit, edit_message>>},
-    {"POST", "/channel/messageupdates",
-     with_epoch<edit_steps<parse_feed, read_feed>>},
-    {"POST", "/message/extra/sync",
-     with_epoch<edit_steps<parse_extras, read_extras>>},
-    {"POST", "/message/delete", answer_delete},
+    route::write("/message/update", steps<parse_edit, edit_message>)
+      .coded()
+      .with_epoch()
+      .with_reader()
+      .for_users(user_access::named_channel, edit_fields),
+    route::read("/channel/messageupdates", steps<parse_feed, read_feed>)
+      .coded()
+      .with_epoch()
+      .for_users(user_access::named_channel, feed_fields),
+    route::read("/message/extra/sync", steps<parse_extras, read_extras>)
+      .coded()
+      .with_epoch()
+      .for_users(user_access::named_channel, extras_fields),
+    route::write("/message/delete", steps<parse_delete, delete_messages>)
+      .with_reader()
+      .for_users(user_access::named_channel, named_messages_fields),
   };
   return rows;
 }

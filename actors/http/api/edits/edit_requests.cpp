@@ -1,6 +1,5 @@
 #include "actors/http/api/edits/edit_requests.hpp"
 
-#include "actors/http/api/json/json_text.hpp"
 #include "actors/http/api/json/message_json.hpp"
 #include "actors/http/api/request_fields.hpp"
 #include "messages/limits.hpp"
@@ -35,42 +34,7 @@ std::size_t edited_payload_bytes_max(const channel_key& channel,
 
 } // namespace
 
-std::string edit_error::json() const {
-  json_object res;
-  res.number("status", status).text("code", code).text("msg", text);
-  if (reason != 0)
-    res.number("reason", reason);
-  return res.end();
-}
-
-edit_error edit_error_of(errc e) {
-  switch (e) {
-  case errc::not_found:
-    return {404, "message_not_found", "the channel has no such message"};
-  case errc::not_subscribed:
-    return not_accessible();
-  case errc::version_conflict:
-    return {409, "version_conflict", "the message has another version"};
-  case errc::request_reused:
-    return {409, "idempotency_conflict",
-            "the request_id was used with another version or payload"};
-  case errc::too_large:
-    return {429, "resource_exhausted", "the message has no version left"};
-  default:
-    return {503, "unavailable", std::string{to_string(e)}};
-  }
-}
-
-edit_error invalid_request(std::string text) {
-  return {400, "invalid_request", std::move(text)};
-}
-
-edit_error not_accessible() {
-  return {403, "channel_not_accessible",
-          "the user is not a member, or the channel is disbanded"};
-}
-
-edit_error not_updatable() {
+api_error not_updatable() {
   return {422, "message_not_updatable",
           "commands and streamed messages cannot be edited"};
 }
@@ -91,10 +55,10 @@ edit_request parse_edit(json_fields& x) {
   return res;
 }
 
-std::optional<edit_error> objection_to_edit(const edit_request& request,
-                                            const stored_message& x) {
+std::optional<api_error> objection_to_edit(const edit_request& request,
+                                           const stored_message& x) {
   if (!request.from_uid.empty() && request.from_uid != x.body.from_uid)
-    return edit_error_of(errc::not_found);
+    return message_error_of(errc::not_found);
   if (!is_editable(x.body))
     return not_updatable();
   if (request.payload.size()

@@ -11,36 +11,11 @@
 #include <string>
 #include <string_view>
 
-/// The requests and errors of the calls that edit and delete messages. Pure.
+/// The requests of the calls that edit and delete messages. Pure.
 namespace jindou::actors::http {
 
-/// An error of `/message/update` or `/channel/messageupdates`. Unlike other
-/// calls, these have the statuses and codes of WuKongIM v3, because the SDK
-/// decides by them whether to retry.
-struct edit_error {
-  unsigned status = 0;
-  std::string_view code;
-  std::string text;
-  /// The reason code that the veto has chosen, or 0.
-  std::uint8_t reason = 0;
-
-  /// Returns the body of the response.
-  std::string json() const;
-};
-
-/// Returns the error for a failure of the node or of an edit command. An
-/// unknown outcome has status 503, because the SDK keeps its request id only
-/// then.
-edit_error edit_error_of(errc e);
-
-/// Returns the error with status 400.
-edit_error invalid_request(std::string text);
-
-/// Returns the error with status 403.
-edit_error not_accessible();
-
 /// Returns the error with status 422.
-edit_error not_updatable();
+api_error not_updatable();
 
 /// POST /message/update.
 struct edit_request {
@@ -58,8 +33,8 @@ struct edit_request {
 edit_request parse_edit(json_fields& x);
 
 /// Returns why `request` cannot edit the message `x`, if there is a reason.
-std::optional<edit_error> objection_to_edit(const edit_request& request,
-                                            const stored_message& x);
+std::optional<api_error> objection_to_edit(const edit_request& request,
+                                           const stored_message& x);
 
 /// The maximum number of messages that one request deletes.
 constexpr std::size_t deletions_max = 1'000;

@@ -1,6 +1,6 @@
 #include "actors/http/api/client/visible_history.hpp"
+#include "actors/http/api/content_epoch.hpp"
 #include "actors/http/api/edits/edit_actions.hpp"
-#include "actors/http/api/edits/epoch_header.hpp"
 #include "actors/http/api/request_fields.hpp"
 #include "actors/node_api/read_access.hpp"
 #include "actors/node_api/reads.hpp"
@@ -66,13 +66,12 @@ std::uint64_t end_of_lifetimes(const http_call& call) {
 
 } // namespace
 
-waiting<result<std::string, edit_error>> read_feed(http_call& call,
-                                                   feed_request request) {
+json_response read_feed(http_call& call, feed_request request) {
   if (is_command_channel(request.channel.id))
     co_return not_updatable();
   auto now = co_await read_conditions(call, request);
   if (!now)
-    co_return edit_error_of(now.error());
+    co_return message_error_of(now.error());
   fetch_revisions question;
   question.channel = request.channel;
   if (request.cursor && request.cursor->continues_in(*now)) {
@@ -81,17 +80,16 @@ waiting<result<std::string, edit_error>> read_feed(http_call& call,
   }
   auto page = co_await call.read(std::move(question));
   if (!page)
-    co_return edit_error_of(page.error());
+    co_return message_error_of(page.error());
   const auto hidden = co_await hidden_up_to(call, request.channel);
   if (!hidden)
-    co_return edit_error_of(hidden.error());
+    co_return message_error_of(hidden.error());
   page->hidden_to = std::max(page->hidden_to, *hidden);
   co_return feed_json(request, *now, *page, end_of_lifetimes(call));
 }
 
 /// The read rule is checked last, so the page has nothing from after a removal.
-waiting<result<std::string, edit_error>> read_extras(http_call& call,
-                                                     extras_request request) {
+json_response read_extras(http_call& call, extras_request request) {
   if (is_foreign_chat(request.channel))
     co_return not_accessible();
   if (is_command_channel(request.channel.id))
@@ -99,16 +97,16 @@ waiting<result<std::string, edit_error>> read_extras(http_call& call,
   fetch_extras query{request.channel, request.after, request.limit, {}};
   auto page = co_await call.read(std::move(query));
   if (!page)
-    co_return edit_error_of(page.error());
+    co_return message_error_of(page.error());
   if (!request.login_uid.empty()) {
     const auto access
       = co_await need_read_access(call, request.login_uid, request.channel);
     if (!access)
-      co_return edit_error_of(access.error());
+      co_return message_error_of(access.error());
   }
   const auto hidden = co_await hidden_up_to(call, request.channel);
   if (!hidden)
-    co_return edit_error_of(hidden.error());
+    co_return message_error_of(hidden.error());
   co_return extras_json(*page, *hidden, end_of_lifetimes(call));
 }
 

@@ -39,7 +39,7 @@ std::string extra_json(const message_extra* x) {
 
 extras_request parse_extras(json_fields& x) {
   extras_request res;
-  res.login_uid = x.name("login_uid");
+  res.login_uid = x.user("login_uid");
   res.channel = read_channel_of_user(x);
   res.after
     = static_cast<change_number>(x.number("extra_version", 0, INT64_MAX));

@@ -63,7 +63,7 @@ std::uint64_t feed_request::owner() const {
 
 feed_request parse_feed(json_fields& x) {
   feed_request res;
-  res.login_uid = needed_name(x, "login_uid");
+  res.login_uid = needed_user(x, "login_uid");
   res.named_id = read_stored_channel(x).id;
   res.channel = read_channel_of_user(x);
   auto limit = static_cast<std::size_t>(x.number("limit", 0, feed_rows_max));

@@ -1,5 +1,3 @@
-#include "actors/http/api/edits/client_rules.hpp"
-#include "actors/http/api/edits/edit_steps.hpp"
 #include "actors/http/api/files/file_keys.hpp"
 #include "actors/http/api/files/file_requests.hpp"
 #include "actors/http/api/files/url_signer.hpp"
@@ -7,6 +5,7 @@
 #include "actors/http/api/request_fields.hpp"
 #include "actors/http/api/routes.hpp"
 #include "actors/http/api/social/social_actions.hpp"
+#include "actors/http/api/write_rights.hpp"
 #include "actors/node_api/read_access.hpp"
 #include "messages/metrics/counter.hpp"
 
@@ -23,9 +22,7 @@ namespace jindou::actors::http {
 namespace {
 
 using file_options = option_sections::files;
-using file_check = waiting<result<void, edit_error>>;
-using file_response = waiting<result<std::string, edit_error>>;
-
+using file_check = waiting<result<void, api_error>>;
 constexpr std::chrono::seconds upload_url_life{600};
 constexpr std::chrono::seconds link_url_life{3'600};
 
@@ -38,33 +35,32 @@ file_check need_file_access(http_call& call, const file_options& files,
                             const std::string& uid,
                             const channel_key& channel) {
   if (files.bucket_url.empty())
-    co_return edit_error{403, "files_off",
-                         "the server has no bucket for files"};
+    co_return api_error{403, "files_off", "the server has no bucket for files"};
   if (is_foreign_chat(channel))
     co_return not_accessible();
   if (acts_for_user(uid))
     if (auto reads = co_await need_read_access(call, uid, channel); !reads)
-      co_return edit_error_of(reads.error());
-  co_return result<void, edit_error>{};
+      co_return message_error_of(reads.error());
+  co_return result<void, api_error>{};
 }
 
 file_check charge_upload(http_call& call, const file_options& files,
                          const upload_request& x) {
   if (files.daily_bytes_max == 0 && files.daily_uploads_max == 0)
-    co_return result<void, edit_error>{};
+    co_return result<void, api_error>{};
   std::vector<command::any> one;
   one.emplace_back(command::upload_charge{x.uid, x.size, files.daily_bytes_max,
                                           files.daily_uploads_max});
   const auto done
     = first_error(co_await call.propose(data_owner::user(x.uid), one));
   if (done)
-    co_return result<void, edit_error>{};
+    co_return result<void, api_error>{};
   if (done.error() != errc::too_large)
     co_return social_failure(call, done.error());
   call.options.counters->add(counter::file_limits_reached);
-  co_return edit_error{409, "limit_reached",
-                       "the upload exceeds the user's daily limit, which "
-                       "starts again at midnight UTC"};
+  co_return api_error{409, "limit_reached",
+                      "the upload exceeds the user's daily limit, which "
+                      "starts again at midnight UTC"};
 }
 
 file_check admit_upload(http_call& call, const file_options& files,
@@ -73,13 +69,13 @@ file_check admit_upload(http_call& call, const file_options& files,
     co_return ok;
   if (x.size > files.bytes_max) {
     call.options.counters->add(counter::file_limits_reached);
-    co_return edit_error{413, "file_too_large",
-                         "a file can have at most "
-                           + std::to_string(files.bytes_max) + " bytes"};
+    co_return api_error{413, "file_too_large",
+                        "a file can have at most "
+                          + std::to_string(files.bytes_max) + " bytes"};
   }
   if (!acts_for_user(x.uid))
-    co_return result<void, edit_error>{};
-  if (auto ok = co_await need_right_to_send(call, x.uid, x.channel); !ok)
+    co_return result<void, api_error>{};
+  if (auto ok = co_await need_right_to_write(call, x.uid, x.channel); !ok)
     co_return ok;
   co_return co_await charge_upload(call, files, x);
 }
@@ -90,13 +86,13 @@ url_signer signer_for(const http_call& call) {
           std::chrono::system_clock::time_point{now}};
 }
 
-file_response sign_upload(http_call& call, upload_request x) {
+json_response sign_upload(http_call& call, upload_request x) {
   const auto& files = call.options.config->files;
   if (auto ok = co_await admit_upload(call, files, x); !ok)
     co_return ok.error();
   std::array<unsigned char, file_key_part_bytes> random{};
   if (RAND_bytes(random.data(), static_cast<int>(random.size())) != 1)
-    co_return edit_error_of(errc::unavailable);
+    co_return message_error_of(errc::unavailable);
   const auto key = new_file_key(x.uid, x.channel, x.content_type,
                                 std::as_bytes(std::span{random}));
   const auto length = std::to_string(x.size);
@@ -135,7 +131,7 @@ bucket_request download_of(const link_request::file& x, std::string_view type) {
 
 /// Any sender can write a wrong key into a message. That must not hide the
 /// other files of the chat, so such a key does not fail the call.
-file_response sign_links(http_call& call, link_request x) {
+json_response sign_links(http_call& call, link_request x) {
   const auto& files = call.options.config->files;
   if (auto ok = co_await need_file_access(call, files, x.uid, x.channel); !ok)
     co_return ok.error();
@@ -160,7 +156,7 @@ file_response sign_links(http_call& call, link_request x) {
     .end();
 }
 
-http_answer describe_file_limits(const http_call& call) {
+http_answer describe_file_limits(const http_context& call) {
   const auto& files = call.options.config->files;
   return {200, json_object{}
                  .number("enabled", files.bucket_url.empty() ? 0 : 1)
@@ -173,10 +169,19 @@ http_answer describe_file_limits(const http_call& call) {
 } // namespace
 
 std::span<const route> file_routes() {
+  static constexpr user_field upload_fields[]{
+    {"channel_id"}, {"channel_type"}, {"size"}, {"content_type"}};
+  static constexpr user_field link_fields[]{
+    {"channel_id"}, {"channel_type"}, {"keys", 100}, {"names"}};
   static constexpr route rows[]{
-    {"POST", "/file/limits", at_once<describe_file_limits>},
-    {"POST", "/file/upload", edit_steps<parse_upload, sign_upload>},
-    {"POST", "/file/link", edit_steps<parse_link, sign_links>},
+    route::read("/file/limits", describe_file_limits)
+      .for_users(user_access::own_data),
+    route::write("/file/upload", steps<parse_upload, sign_upload>)
+      .coded()
+      .for_users(user_access::named_channel, upload_fields),
+    route::read("/file/link", steps<parse_link, sign_links>)
+      .coded()
+      .for_users(user_access::named_channel, link_fields),
   };
   return rows;
 }

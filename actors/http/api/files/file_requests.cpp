@@ -40,7 +40,7 @@ std::string read_content_type(json_fields& x) {
 } // namespace
 
 upload_request parse_upload(json_fields& x) {
-  upload_request res{needed_name(x, "login_uid"), read_channel_of_files(x)};
+  upload_request res{needed_user(x, "login_uid"), read_channel_of_files(x)};
   x.refuse_if(!x.optional_flag("size"), "field size is needed");
   res.size = static_cast<std::uint64_t>(x.number("size", 0, INT64_MAX));
   res.content_type = read_content_type(x);
@@ -48,7 +48,7 @@ upload_request parse_upload(json_fields& x) {
 }
 
 link_request parse_link(json_fields& x) {
-  link_request res{x.name("login_uid"), read_channel_of_files(x)};
+  link_request res{x.user("login_uid"), read_channel_of_files(x)};
   auto keys = x.names("keys");
   x.refuse_if(keys.size() > linked_files_max,
               "field keys has more than 100 elements");

@@ -23,7 +23,7 @@ using import_outcome = std::vector<command::applied>;
 constexpr std::size_t overlaps_at_once = 16;
 constexpr std::size_t devices_at_once = 64;
 
-waiting<result<void, bad_request>>
+waiting<result<void, api_error>>
 drop_all_stored(http_call& call, std::span<imported_history> wave) {
   std::vector<history_range> ranges;
   ranges.reserve(wave.size());
@@ -31,10 +31,10 @@ drop_all_stored(http_call& call, std::span<imported_history> wave) {
     ranges.push_back(x.overlap());
   call.renew_deadline();
   auto stored = co_await read_applied_all(call, ranges);
-  result<void, bad_request> fits;
+  result<void, api_error> fits;
   for (std::size_t i = 0; fits && i < wave.size(); ++i) {
     if (!stored[i])
-      co_return refusal_of(stored[i].error(), call.options.node);
+      co_return error_of(stored[i].error(), call.options.node);
     fits = wave[i].drop_stored(*stored[i]);
   }
   co_return fits;
@@ -43,7 +43,7 @@ drop_all_stored(http_call& call, std::span<imported_history> wave) {
 /// Imports the messages that are not stored yet. It checks all channels before
 /// it writes, so a request that fails the check changes nothing and a retry
 /// adds nothing to the log.
-waiting<result<import_outcome, bad_request>>
+waiting<result<import_outcome, api_error>>
 import_messages(http_call& call, std::vector<imported_history> all) {
   call.catch_up_ahead();
   for (std::span left{all}; !left.empty();) {
@@ -61,8 +61,8 @@ import_messages(http_call& call, std::vector<imported_history> all) {
   if (done)
     co_return *std::move(done);
   if (done.error() == errc::not_allowed)
-    co_return bad_request{"a channel was written to during this call"};
-  co_return refusal_of(done.error(), call.options.node);
+    co_return invalid_request("a channel was written to during this call");
+  co_return error_of(done.error(), call.options.node);
 }
 
 auto import_conversations(http_call& call,
@@ -129,18 +129,21 @@ std::string imported_json(const import_outcome& all) {
 
 std::span<const route> import_routes() {
   static constexpr route rows[]{
-    {"POST", "/import/messages",
-     steps<parse_imported_histories, import_messages, imported_json>},
-    {"POST", "/import/conversations",
-     steps<parse_imported_conversations, import_conversations, imported_json>},
-    {"POST", "/import/conversations_remove",
-     steps<parse_removed_conversations, remove_conversations, ok_json>},
-    {"POST", "/import/devices",
-     steps<parse_imported_devices, import_devices, imported_json>},
-    {"POST", "/import/state",
-     steps<parse_imported_state, read_imported_state, as_written>},
-    {"POST", "/import/events",
-     steps<parse_imported_streams, import_streams, imported_json>},
+    route::write(
+      "/import/messages",
+      steps<parse_imported_histories, import_messages, imported_json>),
+    route::write(
+      "/import/conversations",
+      steps<parse_imported_conversations, import_conversations, imported_json>),
+    route::write(
+      "/import/conversations_remove",
+      steps<parse_removed_conversations, remove_conversations, ok_json>),
+    route::write("/import/devices",
+                 steps<parse_imported_devices, import_devices, imported_json>),
+    route::read("/import/state",
+                steps<parse_imported_state, read_imported_state>),
+    route::write("/import/events",
+                 steps<parse_imported_streams, import_streams, imported_json>),
   };
   return rows;
 }

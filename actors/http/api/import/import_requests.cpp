@@ -56,13 +56,13 @@ imported_message read_imported_message(json_fields& x) {
   return out;
 }
 
-bad_request fault_in(const channel_key& channel, std::string_view what) {
-  return {fmt::format("channel {}/{}: {}", channel.type,
-                      channel.id.substr(0, 200), what)};
+api_error fault_in(const channel_key& channel, std::string_view what) {
+  return invalid_request(fmt::format("channel {}/{}: {}", channel.type,
+                                     channel.id.substr(0, 200), what));
 }
 
-bad_request gap_in(const channel_key& channel, message_seq before,
-                   message_seq seq) {
+api_error gap_in(const channel_key& channel, message_seq before,
+                 message_seq seq) {
   return fault_in(channel,
                   fmt::format("message {} does not follow {}", seq, before));
 }
@@ -104,7 +104,7 @@ history_range imported_history::overlap() const {
           messages.back().numbers.imported_seq, limits::history_rows_max};
 }
 
-result<void, bad_request> imported_history::drop_stored(const history& stored) {
+result<void, api_error> imported_history::drop_stored(const history& stored) {
   message_seq first = messages.front().numbers.imported_seq;
   if (first > stored.last_seq + 1)
     return gap_in(channel, stored.last_seq, first);

@@ -43,7 +43,7 @@ struct imported_history {
   /// Errors: the import would leave a gap, a message differs from the stored
   /// one, or the range contains a message that was sent to this server instead
   /// of being imported.
-  result<void, bad_request> drop_stored(const history& stored);
+  result<void, api_error> drop_stored(const history& stored);
 };
 
 /// Parses the body of POST /import/messages.

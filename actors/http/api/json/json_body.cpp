@@ -33,6 +33,7 @@ struct json_fields::document {
   json_value root;
   json_value absent;
   std::string fault;
+  std::optional<std::string> user;
   on_conflict rule = on_conflict::reject;
 };
 
@@ -149,6 +150,14 @@ std::string json_fields::name(std::string_view name) {
   return found;
 }
 
+void json_fields::act_for(std::string uid) {
+  body_->user = std::move(uid);
+}
+
+std::string json_fields::user(std::string_view name) {
+  return body_->user ? *body_->user : this->name(name);
+}
+
 std::int64_t json_fields::number(std::string_view name, std::int64_t min,
                                  std::int64_t max) {
   return number_of(find(name), name, min, max);
@@ -250,8 +259,8 @@ bool json_fields::good() const {
   return body_->fault.empty();
 }
 
-bad_request json_fields::error() const {
-  return {body_->fault};
+api_error json_fields::error() const {
+  return invalid_request(body_->fault);
 }
 
 json_fields json_fields::at(const json_value& x) const {

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "actors/http/api/api_error.hpp"
 #include "messages/basics/result.hpp"
 
 #include <cstdint>
@@ -15,11 +16,6 @@
 /// values of a field that is read. Otherwise a client could override a field
 /// that a back end adds to the client's body. Pure.
 namespace jindou::actors::http {
-
-/// Why a request is refused, in words for its caller.
-struct bad_request {
-  std::string text;
-};
 
 struct json_value;
 
@@ -49,6 +45,13 @@ public:
   /// A name that will be stored: without NUL, at most
   /// `limits::name_bytes_max`.
   std::string name(std::string_view name);
+
+  /// Makes `user` return `uid`, for the body of a user's own request.
+  void act_for(std::string uid);
+
+  /// The user for whom the call acts. That is the caller if it is a user.
+  /// The manager names it in the field `name`.
+  std::string user(std::string_view name);
 
   /// A whole number in `min`...`max`.
   std::int64_t number(std::string_view name, std::int64_t min,
@@ -107,7 +110,7 @@ public:
   void refuse_if(bool wrong, std::string_view why);
 
   bool good() const;
-  bad_request error() const;
+  api_error error() const;
 
 private:
   struct document;
@@ -129,13 +132,19 @@ private:
 
 /// Returns what a parser makes of a body, or the first fault.
 template <class T>
-result<T, bad_request> parse_body(T (*parser)(json_fields&),
-                                  std::string_view body) {
-  json_fields fields{body};
+result<T, api_error> parse_fields(T (*parser)(json_fields&),
+                                  json_fields& fields) {
   auto request = parser(fields);
   if (!fields.good())
     return fields.error();
   return request;
+}
+
+template <class T>
+result<T, api_error> parse_body(T (*parser)(json_fields&),
+                                std::string_view body) {
+  json_fields fields{body};
+  return parse_fields(parser, fields);
 }
 
 /// Says whether a name is without NUL and within `limits::name_bytes_max`.

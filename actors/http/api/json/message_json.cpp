@@ -21,7 +21,8 @@ struct message_form {
   std::string_view from;
   std::string_view channel_id;
   std::uint8_t channel_type = 0;
-  bool numbers_as_text = false;
+  id_form ids = id_form::number;
+  bool seq_as_text = false;
 };
 
 void add_revision_fields(const stored_message& x, json_object& to) {
@@ -35,17 +36,14 @@ void add_revision_fields(const stored_message& x, json_object& to) {
 std::string message_object(const stored_message& x, const message_form& form,
                            const shown_streams& streams) {
   const auto& body = x.body;
-  auto id = std::to_string(body.message_id);
   auto seq = std::to_string(x.seq);
   json_object out;
-  out.json("header", header_json(body.flags))
-    .number("setting", body.setting)
-    .json("message_id", form.numbers_as_text ? json_text(id) : id)
-    .text("message_idstr", id)
-    .text("client_msg_no", body.client_msg_no);
+  out.json("header", header_json(body.flags)).number("setting", body.setting);
+  add_message_id(out, body.message_id, form.ids);
+  out.text("client_msg_no", body.client_msg_no);
   if (auto i = streams.find(x.seq); i != streams.end())
     out.members_of(i->second);
-  out.json("message_seq", form.numbers_as_text ? json_text(seq) : seq)
+  out.json("message_seq", form.seq_as_text ? json_text(seq) : seq)
     .text("from_uid", form.from)
     .text("channel_id", form.channel_id)
     .number("channel_type", form.channel_type);
@@ -78,21 +76,31 @@ std::string_view shown_channel_id(const channel_key& channel,
                                                             : ends->first;
 }
 
+void add_message_id(json_object& to, message_id id, id_form form) {
+  const auto digits = std::to_string(id);
+  if (form == id_form::text)
+    to.text("message_id", digits);
+  else
+    to.json("message_id", digits);
+  to.text("message_idstr", digits);
+}
+
 json_object channel_json(const channel_key& x) {
   return json_object{}.text("channel_id", x.id).number("channel_type", x.type);
 }
 
 std::string message_json(const channel_key& channel, const stored_message& x,
-                         const shown_streams& streams,
-                         std::string_view reader) {
+                         const shown_streams& streams, std::string_view reader,
+                         id_form ids) {
   auto from = shown_sender(x);
   auto peer = peer_channel_id(channel, reader);
   auto id = peer.empty() ? shown_channel_id(channel, from) : peer;
-  return message_object(x, {from, id, channel.type}, streams);
+  return message_object(x, {from, id, channel.type, ids}, streams);
 }
 
 std::string feed_row_json(const channel_key& named, const stored_message& x) {
-  return message_object(x, {shown_sender(x), named.id, named.type, true}, {});
+  return message_object(
+    x, {shown_sender(x), named.id, named.type, id_form::text, true}, {});
 }
 
 std::string sent_message_json(const channel_key& as_sent,

@@ -14,6 +14,12 @@ namespace jindou::actors::http {
 /// `add_reactions` adds its member to these objects.
 using shown_streams = std::map<message_seq, std::string>;
 
+/// How the member `message_id` is written.
+enum class id_form : std::uint8_t { number, text };
+
+/// Adds `message_id` and `message_idstr`.
+void add_message_id(json_object& to, message_id id, id_form form);
+
 /// Begins an object with `channel_id` and `channel_type`.
 json_object channel_json(const channel_key& x);
 
@@ -22,7 +28,8 @@ json_object channel_json(const channel_key& x);
 /// a one-to-one chat, the channel is named after the other one instead.
 std::string message_json(const channel_key& channel, const stored_message& x,
                          const shown_streams& streams = {},
-                         std::string_view reader = {});
+                         std::string_view reader = {},
+                         id_form ids = id_form::number);
 
 /// Writes a row of the update feed. It has the channel as given, and the id and
 /// the sequence number as strings.

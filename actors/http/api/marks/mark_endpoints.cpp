@@ -1,4 +1,3 @@
-#include "actors/http/api/edits/edit_steps.hpp"
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/http/api/marks/mark_queue.hpp"
 #include "actors/http/api/marks/mark_requests.hpp"
@@ -71,9 +70,9 @@ marks_by_group changes_of_marks(const http_call& call,
 }
 
 waiting<result<void>> store_marks(http_call& call, marks_by_group all) {
-  if (!call.marks)
-    call.marks = std::make_shared<mark_queue>(call, call.request.gate);
-  return call.marks->store(call, std::move(all));
+  if (!call.shared.marks)
+    call.shared.marks = std::make_shared<mark_queue>(call, call.request.gate);
+  return call.shared.marks->store(call, std::move(all));
 }
 
 std::string named_channel_json(const channel_key& x) {
@@ -83,7 +82,7 @@ std::string named_channel_json(const channel_key& x) {
     .end();
 }
 
-social_response put_marks(http_call& call, marks_request request) {
+json_response put_marks(http_call& call, marks_request request) {
   if (!call.options.node.has_level(third_feature_level))
     co_return social_failure(call, errc::needs_upgrade);
   std::vector<channel_key> rejected;
@@ -112,7 +111,7 @@ social_response put_marks(http_call& call, marks_request request) {
     .end();
 }
 
-social_response list_receipts(http_call& call, channel_key channel) {
+json_response list_receipts(http_call& call, channel_key channel) {
   if (!call.options.node.has_level(third_feature_level))
     co_return social_failure(call, errc::needs_upgrade);
   result<receipt_list> found = receipt_list{};
@@ -136,9 +135,19 @@ social_response list_receipts(http_call& call, channel_key channel) {
 } // namespace
 
 std::span<const route> mark_routes() {
+  static constexpr user_field mark_fields[]{{"channel_id"},
+                                            {"channel_type"},
+                                            {"read_seq"},
+                                            {"delivered_seq"},
+                                            {"channels", 100}};
   static constexpr route rows[]{
-    {"POST", "/message/readed", edit_steps<parse_marks, put_marks>},
-    {"POST", "/channel/receipts", edit_steps<parse_receipts, list_receipts>},
+    route::write("/message/readed", steps<parse_marks, put_marks>)
+      .coded()
+      .for_users(user_access::own_data, mark_fields),
+    route::read("/channel/receipts", steps<parse_receipts, list_receipts>)
+      .coded()
+      .with_reader()
+      .for_users(user_access::named_channel, channel_fields),
   };
   return rows;
 }

@@ -40,6 +40,7 @@ struct missed_commands {
   std::size_t bytes = 0;
   /// If not empty, one-to-one chats are named after the peer of this user.
   std::string reader;
+  id_form ids = id_form::number;
 
   /// What is beyond the bound is told next time.
   void add(const channel_key& channel, history&& from, std::size_t limit) {
@@ -186,7 +187,8 @@ waiting<result<missed_commands>> read_missed(http_call& call,
                                              command_sync_request request) {
   request.limit = call.page_rows(request.limit);
   missed_commands missed;
-  if (call.client)
+  missed.ids = call.ids();
+  if (call.shows_peer(false))
     missed.reader = request.uid;
   channel_key after;
   for (auto more = true; more && !missed.full(request.limit);) {
@@ -211,18 +213,23 @@ waiting<result<missed_commands>> read_missed(http_call& call,
 
 std::string missed_json(const missed_commands& missed) {
   return json_array(missed.found, [&missed](auto& x) {
-    return message_json(x.channel, x.message, {}, missed.reader);
+    return message_json(x.channel, x.message, {}, missed.reader, missed.ids);
   });
 }
 
 } // namespace
 
 std::span<const route> command_routes() {
+  static constexpr user_field command_sync_fields[]{{"limit", 100}};
+  static constexpr user_field command_ack_fields[]{{"last_message_seq"}};
   static constexpr route rows[]{
-    {"POST", "/message/sync",
-     steps<parse_command_sync, read_missed, missed_json>},
-    {"POST", "/message/syncack",
-     steps<parse_command_ack, acknowledge_synced, ok_json>},
+    route::write("/message/sync",
+                 steps<parse_command_sync, read_missed, missed_json>)
+      .also_during_move()
+      .for_users(user_access::own_data, command_sync_fields),
+    route::write("/message/syncack",
+                 steps<parse_command_ack, acknowledge_synced, ok_json>)
+      .for_users(user_access::own_data, command_ack_fields),
   };
   return rows;
 }

@@ -11,7 +11,7 @@ namespace jindou::actors::http {
 command_sync_request parse_command_sync(json_fields& x) {
   constexpr std::size_t limit_unless_given = 200;
   command_sync_request out;
-  out.uid = x.name("uid");
+  out.uid = x.user("uid");
   out.limit = static_cast<std::size_t>(std::min<std::int64_t>(
     x.number("limit", 0, INT64_MAX), limits::history_rows_max));
   if (out.limit == 0)

@@ -115,7 +115,7 @@ std::optional<history_range> asked_range(const sync_request& request) {
 
 sync_request parse_sync(json_fields& x) {
   sync_request out;
-  out.login_uid = x.name("login_uid");
+  out.login_uid = x.user("login_uid");
   auto named = read_stored_channel(x);
   out.start
     = static_cast<message_seq>(x.number("start_message_seq", 0, INT64_MAX));
@@ -137,15 +137,15 @@ sync_request parse_sync(json_fields& x) {
   return out;
 }
 
-result<channel_key, bad_request> parse_max_seq(std::string_view query) {
+result<channel_key, api_error> parse_max_seq(std::string_view query) {
   auto key = parse_channel_query(query);
   if (!key || key->type != channel_type::person)
     return key;
   auto login_uid = query_value(query, "login_uid").value_or("");
   if (login_uid.empty() && !split_channel_id(key->id))
-    return bad_request{"login_uid must not be empty"};
+    return invalid_request("login_uid must not be empty");
   if (!is_storable(login_uid))
-    return bad_request{"login_uid must be a name that can be stored"};
+    return invalid_request("login_uid must be a name that can be stored");
   return stored_channel(*std::move(key), login_uid, channel_use::read);
 }
 
@@ -176,7 +176,7 @@ std::string history_json(const sync_request& request, const history& found,
                   ? std::string_view{request.login_uid}
                   : "";
   auto json_of = [&](auto& x) {
-    return message_json(request.channel, x, streams, reader);
+    return message_json(request.channel, x, streams, reader, request.ids);
   };
   return out.array("messages", page.messages, json_of).end();
 }

@@ -32,13 +32,14 @@ struct sync_request {
   std::optional<bool> peer_channel_id = {};
   /// The page omits the messages up to this one.
   message_seq hidden_to = 0;
+  id_form ids = id_form::number;
 };
 
 /// Shape: a limit beyond `limits::history_rows_max` becomes that.
 sync_request parse_sync(json_fields& x);
 
 /// Query of GET /channel/max_message_seq: the stored channel.
-result<channel_key, bad_request> parse_max_seq(std::string_view query);
+result<channel_key, api_error> parse_max_seq(std::string_view query);
 
 /// The range to be read; nothing if the answer is empty whatever is stored.
 std::optional<history_range> range_of(const sync_request& request);

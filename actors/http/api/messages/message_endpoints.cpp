@@ -1,7 +1,4 @@
-#include "actors/http/api/messages/message_endpoints.hpp"
-
 #include "actors/http/api/client/visible_history.hpp"
-#include "actors/http/api/edits/epoch_header.hpp"
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/http/api/messages/history_page.hpp"
 #include "actors/http/api/messages/outgoing.hpp"
@@ -141,6 +138,8 @@ struct page_read {
 
 waiting<result<page_read>> read_page(http_call& call, sync_request request) {
   request.peer_channel_id = call.shows_peer(request.peer_channel_id);
+  request.with_deleted = call.shows_tombstones(request.with_deleted);
+  request.ids = call.ids();
   request.limit = call.page_rows(request.limit);
   const auto hidden = co_await hidden_up_to(call, request.channel);
   if (!hidden)
@@ -159,7 +158,7 @@ waiting<result<page_read>> read_page(http_call& call, sync_request request) {
   auto wanted = range->limit;
   // A client needs only acknowledged messages, so it need not wait in the
   // channel's queue.
-  const auto reader = call.client ? read_applied : read_history;
+  const auto reader = call.caller.is_user() ? read_applied : read_history;
   auto found = co_await read_what_fits(call, *range, reader);
   if (range->limit < wanted)
     request.limit = range->limit; // the answer says that there are more
@@ -182,8 +181,6 @@ std::string max_seq_json(const channel_view& x) {
   return json_object{}.number("message_seq", x.last_seq).end();
 }
 
-} // namespace
-
 waiting<result<std::string>> sync_messages(http_call& call,
                                            sync_request request) {
   auto x = co_await read_page(call, std::move(request));
@@ -192,15 +189,26 @@ waiting<result<std::string>> sync_messages(http_call& call,
   co_return history_json(x->request, x->found, history_bytes_max, x->streams);
 }
 
+} // namespace
+
 std::span<const route> message_routes() {
+  static constexpr user_field history_fields[]{
+    {"channel_id"},         {"channel_type"}, {"start_message_seq"},
+    {"end_message_seq"},    {"limit", 100},   {"pull_mode"},
+    {"event_summary_mode"},
+  };
   static constexpr route rows[]{
-    {"POST", "/message/send", steps<parse_send, send_message, accepted_json>},
-    {"POST", "/message/sendbatch",
-     steps<parse_send_batch, send_to_each, failed_json>},
-    {"POST", "/channel/messagesync",
-     with_epoch<steps<parse_sync, sync_messages, as_written>>},
-    {"GET", "/channel/max_message_seq",
-     steps<parse_max_seq, fetch_view, max_seq_json>},
+    route::write("/message/send",
+                 steps<parse_send, send_message, accepted_json>),
+    route::write("/message/sendbatch",
+                 steps<parse_send_batch, send_to_each, failed_json>),
+    route::read("/channel/messagesync", steps<parse_sync, sync_messages>)
+      .with_epoch()
+      .with_reader()
+      .for_users(user_access::named_channel, history_fields),
+    route::get("/channel/max_message_seq",
+               steps<parse_max_seq, fetch_view, max_seq_json>)
+      .with_reader(),
   };
   return rows;
 }

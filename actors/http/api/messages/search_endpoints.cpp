@@ -1,5 +1,4 @@
 #include "actors/http/api/client/visible_history.hpp"
-#include "actors/http/api/edits/epoch_header.hpp"
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/http/api/json/message_json.hpp"
 #include "actors/http/api/messages/wanted_messages.hpp"
@@ -33,12 +32,14 @@ show_messages(http_call& call, const wanted_messages& wanted,
   message_texts out;
   out.reserve(all.size());
   for (const auto& x : all)
-    out.push_back(message_json(wanted.channel, x, *streams, reader));
+    out.push_back(
+      message_json(wanted.channel, x, *streams, reader, call.ids()));
   co_return out;
 }
 
 waiting<result<message_texts>> show_wanted(http_call& call,
-                                           const wanted_messages& wanted) {
+                                           wanted_messages wanted) {
+  wanted.with_deleted = call.shows_tombstones(wanted.with_deleted);
   auto found = co_await find_visible(call, wanted);
   if (!found)
     co_return found.error();
@@ -72,15 +73,26 @@ std::string one_found_json(const message_texts& all) {
 } // namespace
 
 std::span<const route> search_routes() {
+  // A search for `client_msg_nos` would read the whole channel.
+  static constexpr user_field named_messages_fields[]{{"channel_id"},
+                                                      {"channel_type"},
+                                                      {"message_ids", 100},
+                                                      {"message_seqs", 100}};
   static constexpr route rows[]{
-    {"POST", "/messages",
-     with_epoch<steps<parse_wanted_messages, show_wanted, all_found_json>>},
-    {"POST", "/message",
-     steps<parse_wanted_message, show_wanted, one_found_json>},
-    {"GET", "/message/byclientmsgno",
-     steps<parse_wanted_number, show_wanted, one_found_json>},
-    {"GET", "/channel/last_message",
-     steps<parse_wanted_last, show_last, one_found_json>},
+    route::read("/messages",
+                steps<parse_wanted_messages, show_wanted, all_found_json>)
+      .with_epoch()
+      .with_reader()
+      .for_users(user_access::named_channel, named_messages_fields),
+    route::read("/message",
+                steps<parse_wanted_message, show_wanted, one_found_json>)
+      .with_reader(),
+    route::get("/message/byclientmsgno",
+               steps<parse_wanted_number, show_wanted, one_found_json>)
+      .with_reader(),
+    route::get("/channel/last_message",
+               steps<parse_wanted_last, show_last, one_found_json>)
+      .with_reader(),
   };
   return rows;
 }

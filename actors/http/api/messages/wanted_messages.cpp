@@ -27,7 +27,7 @@ positive_numbers(const std::vector<std::int64_t>& all) {
 
 void read_shown_form(json_fields& x, wanted_messages& to) {
   to.with_deleted = x.flag("include_deleted");
-  to.login_uid = x.name("login_uid");
+  to.login_uid = x.user("login_uid");
   to.peer_channel_id = x.optional_flag("peer_channel_id");
 }
 
@@ -50,7 +50,7 @@ void read_wanted_lists(json_fields& x, wanted_messages& to) {
 
 wanted_messages parse_wanted_messages(json_fields& x) {
   wanted_messages out;
-  auto uid = x.name("login_uid");
+  auto uid = x.user("login_uid");
   out.channel = stored_channel(read_stored_channel(x), uid, channel_use::read);
   read_wanted_lists(x, out);
   read_shown_form(x, out);
@@ -67,7 +67,7 @@ wanted_messages parse_wanted_message(json_fields& x) {
   x.refuse_if(named.type == 0, "channel_type must not be 0");
   auto of_peer
     = named.type == channel_type::person && !split_channel_id(named.id);
-  auto uid = of_peer ? needed_name(x, "login_uid") : x.name("login_uid");
+  auto uid = of_peer ? needed_user(x, "login_uid") : x.user("login_uid");
   out.channel = stored_channel(std::move(named), uid, channel_use::read);
   read_shown_form(x, out);
   auto id = x.id("message_id");
@@ -81,16 +81,15 @@ wanted_messages parse_wanted_message(json_fields& x) {
   return out;
 }
 
-result<wanted_messages, bad_request>
-parse_wanted_number(std::string_view query) {
+result<wanted_messages, api_error> parse_wanted_number(std::string_view query) {
   auto key = parse_channel_query(query);
   if (!key)
     return key.error();
   if (key->type == 0)
-    return bad_request{"channel_type must not be 0"};
+    return invalid_request("channel_type must not be 0");
   auto number = query_value(query, "client_msg_no").value_or("");
   if (is_blank(number))
-    return bad_request{"client_msg_no must not be empty"};
+    return invalid_request("client_msg_no must not be empty");
   auto out = wanted_in(*std::move(key), query);
   // As in v2, this call knows a one-to-one chat only by its stored id.
   if (split_channel_id(out.channel.id))
@@ -99,7 +98,7 @@ parse_wanted_number(std::string_view query) {
   return out;
 }
 
-result<wanted_messages, bad_request> parse_wanted_last(std::string_view query) {
+result<wanted_messages, api_error> parse_wanted_last(std::string_view query) {
   auto key = parse_max_seq(query);
   if (!key)
     return key.error();

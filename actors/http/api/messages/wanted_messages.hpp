@@ -26,10 +26,9 @@ wanted_messages parse_wanted_messages(json_fields& x);
 wanted_messages parse_wanted_message(json_fields& x);
 
 /// Parses the query of GET /message/byclientmsgno.
-result<wanted_messages, bad_request>
-parse_wanted_number(std::string_view query);
+result<wanted_messages, api_error> parse_wanted_number(std::string_view query);
 
 /// Parses the query of GET /channel/last_message. The result names no message.
-result<wanted_messages, bad_request> parse_wanted_last(std::string_view query);
+result<wanted_messages, api_error> parse_wanted_last(std::string_view query);
 
 } // namespace jindou::actors::http

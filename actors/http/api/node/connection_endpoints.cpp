@@ -79,11 +79,11 @@ void add_others(connection_list& to, const online_users& online,
         to.add_plain(x);
 }
 
-waiting<http_answer> connz(http_call& call) {
+waiting<api_result> connz(http_call& call, std::monostate) {
   const auto& of = call.options;
   auto request = parse_connections(call.request.query, "limit");
   if (!is_known_node(of, request.node))
-    co_return failure("node_id names no node");
+    co_return invalid_request("node_id names no node");
   auto reports = co_await ask_members(call, request);
   connection_list all{request};
   all.add_own(*of.node.sessions);
@@ -120,11 +120,11 @@ void add_figures(const http_options& of, json_object& to) {
     .number("retry_queue", 0);
 }
 
-http_answer varz(const http_call& call) {
+json_response varz(http_call& call, std::monostate) {
   const auto& of = call.options;
   auto request = parse_connections(call.request.query, "conn_limit");
   if (request.node != 0 && request.node != of.own_id)
-    return failure("node_id names another node: ask that one");
+    co_return invalid_request("node_id names another node: ask that one");
   request.node = of.own_id;
   json_object out;
   out.text("server_id", std::to_string(of.own_id))
@@ -147,12 +147,12 @@ http_answer varz(const http_call& call) {
     own.add_own(*of.node.sessions);
     out.json("conns", own.page_json(unix_ms(), of.own_id));
   }
-  return {200, out.number("conversation_cache_count", 0).end()};
+  co_return out.number("conversation_cache_count", 0).end();
 }
 
 /// Reports all optional features as disabled. The v2 web console requests this
 /// before it offers them.
-http_answer varz_setting(const http_call&) {
+http_answer varz_setting(const http_context&) {
   return {200, R"({"logger":{"trace_on":0,"loki_on":0},)"
                R"("prometheus_on":0,"stress_on":0})"};
 }
@@ -160,10 +160,10 @@ http_answer varz_setting(const http_call&) {
 /// Closes one connection of a user, and succeeds if it does not exist. If the
 /// request names no node, the id is searched on this node first and then on the
 /// others.
-waiting<result<void, bad_request>>
+waiting<result<void, api_error>>
 end_connection(http_call& call, const connection_request& x, kick_request how) {
   if (!is_known_node(call.options, x.by_node))
-    co_return bad_request{"op_node_id names no node"};
+    co_return invalid_request("op_node_id names no node");
   const auto& node = call.options.node;
   auto devices = node.online.devices(x.uid);
   auto named = std::ranges::find_if(devices, [&x](const online_device& one) {
@@ -177,9 +177,9 @@ end_connection(http_call& call, const connection_request& x, kick_request how) {
     node.online.kick(std::move(how), closed.reply());
     auto done = co_await closed.one();
     if (!done)
-      co_return refusal_of(done.error(), node);
+      co_return error_of(done.error(), node);
   }
-  co_return result<void, bad_request>{};
+  co_return result<void, api_error>{};
 }
 
 auto kick_connection(http_call& call, const connection_request& x) {
@@ -196,12 +196,13 @@ auto remove_connection(http_call& call, const connection_request& x) {
 
 std::span<const route> connection_routes() {
   static constexpr route rows[]{
-    {"GET", "/varz", at_once<varz>},
-    {"GET", "/varz/setting", at_once<varz_setting>},
-    {"GET", "/connz", connz},
-    {"POST", "/conn/kick", steps<parse_connection, kick_connection, ok_json>},
-    {"POST", "/conn/remove",
-     steps<parse_connection, remove_connection, ok_json>},
+    route::get("/varz", steps<parse_nothing, varz>),
+    route::get("/varz/setting", varz_setting),
+    route::get("/connz", steps<parse_nothing, connz>),
+    route::write("/conn/kick",
+                 steps<parse_connection, kick_connection, ok_json>),
+    route::write("/conn/remove",
+                 steps<parse_connection, remove_connection, ok_json>),
   };
   return rows;
 }

@@ -20,20 +20,20 @@ std::string reason_json(std::string_view status, std::string_view name,
   return x.end();
 }
 
-http_answer health(const http_call& call) {
+http_answer health(const http_context& call) {
   auto reason = call.options.node.healthy();
   if (!reason.empty())
     return {500, reason_json("error", "message", reason)};
   return {200, R"({"status":"ok"})"};
 }
 
-http_answer healthz(const http_call& call) {
+http_answer healthz(const http_context& call) {
   if (call.options.node.stalled())
     return {503, reason_json("error", "message", "scheduler-stalled")};
   return {200, R"({"status":"ok"})"};
 }
 
-http_answer readyz(const http_call& call) {
+http_answer readyz(const http_context& call) {
   auto reason = call.options.node.ready();
   if (!reason.empty())
     return {503, reason_json("not ready", "reason", reason,
@@ -43,26 +43,27 @@ http_answer readyz(const http_call& call) {
   return {200, R"({"status":"ready"})"};
 }
 
-http_answer metrics_text(const http_call& call) {
+http_answer metrics_text(const http_context& call) {
   return {200, metrics_page(*call.options.counters),
           "text/plain; version=0.0.4; charset=utf-8"};
 }
 
-waiting<http_answer> backup_begin(http_call& call) {
-  json_fields fields{call.request.body};
-  auto dir = fields.text("dir", 4'095); // PATH_MAX
-  if (!fields.good())
-    return ready_answer(failure(fields.error().text));
-  call.order = "back up to " + dir;
-  auto why = call.options.node.begin_backup(dir);
-  return ready_answer(why.empty() ? http_answer{200, ok_json()} : failure(why));
+std::string parse_backup_dir(json_fields& x) {
+  return x.text("dir", 4'095); // PATH_MAX
 }
 
-http_answer backup_state(const http_call& call) {
+json_response backup_begin(http_call& call, std::string dir) {
+  call.order = "back up to " + dir;
+  if (auto why = call.options.node.begin_backup(dir); !why.empty())
+    co_return invalid_request(std::move(why));
+  co_return ok_json();
+}
+
+http_answer backup_state(const http_context& call) {
   return {200, call.options.node.backup_state()};
 }
 
-json_object addresses_json(const http_call& call) {
+json_object addresses_json(const http_context& call) {
   const auto& here = call.options.addresses;
   auto intranet = query_value(call.request.query, "intranet") == "1";
   return json_object{}
@@ -71,23 +72,20 @@ json_object addresses_json(const http_call& call) {
     .text("wss_addr", intranet ? "" : here.wss);
 }
 
-http_answer route_one(const http_call& call) {
+http_answer route_one(const http_context& call) {
   return {200, addresses_json(call).end()};
 }
 
-http_answer route_batch(const http_call& call) {
-  auto uids = parse_body(parse_names, call.request.body);
-  if (!uids)
-    return failure(uids.error().text);
-  auto all = addresses_json(call).array("uids", *uids, json_text).end();
-  return {200, "[" + all + "]"};
+json_response route_batch(http_call& call, std::vector<std::string> uids) {
+  co_return "[" + addresses_json(call).array("uids", uids, json_text).end()
+    + "]";
 }
 
-http_answer openapi(const http_call&) {
+http_answer openapi(const http_context&) {
   return {200, std::string{openapi_text()}};
 }
 
-http_answer client_openapi(const http_call&) {
+http_answer client_openapi(const http_context&) {
   return {200, client_openapi_text()};
 }
 
@@ -95,16 +93,19 @@ http_answer client_openapi(const http_call&) {
 
 std::span<const route> state_routes() {
   static constexpr route rows[]{
-    {"GET", "/health", at_once<health>, access::open},
-    {"GET", "/healthz", at_once<healthz>, access::open_monitor},
-    {"GET", "/readyz", at_once<readyz>, access::open_monitor},
-    {"GET", "/metrics", at_once<metrics_text>, access::monitor},
-    {"POST", "/backup", backup_begin, access::operation},
-    {"GET", "/backup", at_once<backup_state>, access::operation},
-    {"GET", "/route", at_once<route_one>, access::open},
-    {"POST", "/route/batch", at_once<route_batch>},
-    {"GET", "/docs/openapi.json", at_once<openapi>},
-    {"GET", "/docs/client-openapi.json", at_once<client_openapi>},
+    route::get("/health", health).open_to(access::open),
+    route::get("/healthz", healthz).open_to(access::open_monitor),
+    route::get("/readyz", readyz).open_to(access::open_monitor),
+    route::get("/metrics", metrics_text).open_to(access::monitor),
+    route::read("/backup", steps<parse_backup_dir, backup_begin>)
+      .open_to(access::operation),
+    route::get("/backup", backup_state).open_to(access::operation),
+    route::get("/route", route_one)
+      .open_to(access::open)
+      .for_users(user_access::own_data),
+    route::read("/route/batch", steps<parse_names, route_batch>),
+    route::get("/docs/openapi.json", openapi),
+    route::get("/docs/client-openapi.json", client_openapi),
   };
   return rows;
 }

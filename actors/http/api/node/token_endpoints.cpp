@@ -31,14 +31,15 @@ std::string parse_token_name(json_fields& x) {
 /// Returns the names of all tokens. The caller must use the node's own
 /// manager token. Otherwise an attacker with a stolen named token
 /// could create another one, and keep access after the stolen one is removed.
-waiting<result<std::vector<std::string>, bad_request>>
+waiting<result<std::vector<std::string>, api_error>>
 token_names(http_call& call, std::monostate) {
-  if (call.caller != named_tokens::of_file)
-    co_return bad_request{"tokens are managed with that of "
-                          "http.manager-token or http.manager-token-file only"};
+  if (call.caller.manager().token_name != named_tokens::of_file)
+    co_return invalid_request(
+      "tokens are managed with that of "
+      "http.manager-token or http.manager-token-file only");
   auto here = co_await call.catch_up(data_owner::cluster());
   if (!here)
-    co_return refusal_of(here.error(), call.options.node);
+    co_return error_of(here.error(), call.options.node);
   co_return call.options.tokens->names();
 }
 
@@ -55,7 +56,7 @@ void end_manager_sessions(const http_options& of) {
     make_reply<void>([](result<void>) {}));
 }
 
-waiting<result<void, bad_request>>
+waiting<result<void, api_error>>
 change_token(http_call& call, const std::string& name, std::string token) {
   call.order
     = (token.empty() ? "remove manager token " : "set manager token ") + name;
@@ -65,7 +66,7 @@ change_token(http_call& call, const std::string& name, std::string token) {
   auto known = std::ranges::binary_search(*names, name);
   auto adds = !token.empty() && !known;
   if (adds && names->size() >= named_tokens_max)
-    co_return bad_request{"there are 100 tokens already"};
+    co_return invalid_request("there are 100 tokens already");
   // Removing an unknown name is either a typo or the retry of a removal that
   // may not be visible on all nodes yet. Wait for that before returning the
   // error.
@@ -74,19 +75,18 @@ change_token(http_call& call, const std::string& name, std::string token) {
   auto work = absent ? call.wait_until_visible() : put_token(call, name, token);
   auto done = co_await std::move(work);
   if (!done)
-    co_return refusal_of(done.error(), call.options.node);
+    co_return error_of(done.error(), call.options.node);
   if (!adds)
     end_manager_sessions(call.options);
   if (absent)
-    co_return bad_request{"no token has that name; GET /tokens lists them"};
-  co_return result<void, bad_request>{};
+    co_return invalid_request("no token has that name; GET /tokens lists them");
+  co_return result<void, api_error>{};
 }
 
-waiting<result<std::string, bad_request>> make_token(http_call& call,
-                                                     const std::string& name) {
+json_response make_token(http_call& call, const std::string& name) {
   auto token = random_number_text(); // The token has 128 random bits.
   if (token.empty())
-    co_return bad_request{"there is no randomness"};
+    co_return invalid_request("there is no randomness");
   auto done = co_await change_token(call, name, token);
   if (!done)
     co_return done.error();
@@ -105,9 +105,12 @@ std::string token_names_json(const std::vector<std::string>& all) {
 
 std::span<const route> token_routes() {
   static constexpr route rows[]{
-    {"POST", "/tokens/set", steps<parse_token_name, make_token, ok_with>},
-    {"POST", "/tokens/remove", steps<parse_token_name, remove_token, ok_json>},
-    {"GET", "/tokens", steps<parse_nothing, token_names, token_names_json>},
+    route::write("/tokens/set", steps<parse_token_name, make_token, ok_with>)
+      .also_during_move(),
+    route::write("/tokens/remove",
+                 steps<parse_token_name, remove_token, ok_json>)
+      .also_during_move(),
+    route::get("/tokens", steps<parse_nothing, token_names, token_names_json>),
   };
   return rows;
 }

@@ -1,11 +1,9 @@
 #include "actors/http/api/client/visible_history.hpp"
-#include "actors/http/api/edits/client_rules.hpp"
-#include "actors/http/api/edits/edit_steps.hpp"
-#include "actors/http/api/edits/epoch_header.hpp"
 #include "actors/http/api/reactions/reaction_requests.hpp"
 #include "actors/http/api/reactions/shown_reactions.hpp"
 #include "actors/http/api/request_fields.hpp"
 #include "actors/http/api/routes.hpp"
+#include "actors/http/api/write_rights.hpp"
 #include "actors/node_api/read_access.hpp"
 #include "messages/metrics/counter.hpp"
 
@@ -18,44 +16,40 @@ namespace jindou::actors::http {
 
 namespace {
 
-using reaction_response = waiting<result<std::string, edit_error>>;
-
 /// Checks the user's rights, and returns the sequence number of the message.
-waiting<result<message_seq, edit_error>>
+waiting<result<message_seq, api_error>>
 admit_reaction(http_call& call, const command::reaction_put& x) {
   if (is_foreign_chat(x.channel))
     co_return not_accessible();
   if (auto ready = need_level_of(call, command::op::reaction_put, "a reaction");
       !ready)
-    co_return edit_error{503, "unavailable", ready.error().text};
-  // For a client, the filter has done this.
-  if (!call.client)
+    co_return ready.error();
+  // For a user, the rule of the row has checked this.
+  if (call.caller.is_manager())
     if (auto access = co_await need_read_access(call, x.uid, x.channel);
         !access)
-      co_return edit_error_of(access.error());
+      co_return message_error_of(access.error());
   message_query wanted;
   wanted.channel = x.channel;
   wanted.ids.push_back(x.message_id);
   const auto found = co_await find_visible(call, wanted);
   if (!found || found->empty())
-    co_return edit_error_of(found ? errc::not_found : found.error());
-  if (auto right = co_await need_right_to_send(call, x.uid, x.channel); !right)
+    co_return message_error_of(found ? errc::not_found : found.error());
+  if (auto right = co_await need_right_to_write(call, x.uid, x.channel); !right)
     co_return right.error();
   co_return message_seq{found->front().seq};
 }
 
-edit_error reaction_failure(http_call& call, errc e) {
+api_error reaction_failure(http_call& call, errc e) {
   if (e == errc::too_large) {
     call.options.counters->add(counter::reactions_rejected);
     return {409, "limit_reached", "at most 1000 users can react to a message"};
   }
-  auto res = edit_error_of(e);
-  if (e == errc::unavailable)
-    res.text = refusal_of(e, call.options.node).text;
-  return res;
+  return e == errc::unavailable ? error_of(e, call.options.node)
+                                : message_error_of(e);
 }
 
-reaction_response set_reaction(http_call& call, command::reaction_put x) {
+json_response set_reaction(http_call& call, command::reaction_put x) {
   const auto seq = co_await admit_reaction(call, x);
   if (!seq)
     co_return seq.error();
@@ -75,23 +69,22 @@ reaction_response set_reaction(http_call& call, command::reaction_put x) {
 }
 
 /// The read rule is checked last, so the page has nothing from after a removal.
-reaction_response sync_reactions(http_call& call,
-                                 reaction_sync_request request) {
+json_response sync_reactions(http_call& call, reaction_sync_request request) {
   if (is_foreign_chat(request.channel))
     co_return not_accessible();
   const auto hidden = co_await hidden_up_to(call, request.channel);
   if (!hidden)
-    co_return edit_error_of(hidden.error());
+    co_return message_error_of(hidden.error());
   fetch_reaction_feed query{
     request.channel, request.after, request.limit, *hidden, {}};
   const auto page = co_await call.read(std::move(query));
   if (!page)
-    co_return edit_error_of(page.error());
+    co_return message_error_of(page.error());
   if (!request.login_uid.empty()) {
     const auto access
       = co_await need_read_access(call, request.login_uid, request.channel);
     if (!access)
-      co_return edit_error_of(access.error());
+      co_return message_error_of(access.error());
   }
   co_return json_object{}
     .array("reactions", page->rows, reaction_json)
@@ -104,10 +97,18 @@ reaction_response sync_reactions(http_call& call,
 } // namespace
 
 std::span<const route> reaction_routes() {
+  static constexpr user_field reaction_fields[]{
+    {"channel_id"}, {"channel_type"}, {"message_id"}, {"emoji"}};
+  static constexpr user_field reaction_feed_fields[]{
+    {"channel_id"}, {"channel_type"}, {"seq"}, {"limit", 100}};
   static constexpr route rows[]{
-    {"POST", "/reaction/set", edit_steps<parse_reaction, set_reaction>},
-    {"POST", "/reaction/sync",
-     with_epoch<edit_steps<parse_reaction_sync, sync_reactions>>},
+    route::write("/reaction/set", steps<parse_reaction, set_reaction>)
+      .coded()
+      .for_users(user_access::named_channel, reaction_fields),
+    route::read("/reaction/sync", steps<parse_reaction_sync, sync_reactions>)
+      .coded()
+      .with_epoch()
+      .for_users(user_access::named_channel, reaction_feed_fields),
   };
   return rows;
 }

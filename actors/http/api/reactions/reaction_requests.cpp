@@ -22,7 +22,7 @@ channel_key read_channel_of_reactions(json_fields& x) {
 
 command::reaction_put parse_reaction(json_fields& x) {
   command::reaction_put res;
-  res.uid = needed_name(x, "login_uid");
+  res.uid = needed_user(x, "login_uid");
   res.channel = read_channel_of_reactions(x);
   res.message_id = static_cast<message_id>(x.id("message_id"));
   x.refuse_if(res.message_id == 0, "message_id must not be 0");
@@ -37,7 +37,7 @@ command::reaction_put parse_reaction(json_fields& x) {
 }
 
 reaction_sync_request parse_reaction_sync(json_fields& x) {
-  reaction_sync_request res{x.name("login_uid"), read_channel_of_reactions(x)};
+  reaction_sync_request res{x.user("login_uid"), read_channel_of_reactions(x)};
   res.after = static_cast<std::uint32_t>(
     x.number("seq", 0, keyed::reaction_state_row::number_max));
   const auto limit = x.number("limit", 0, reactions_per_page_max);

@@ -1,6 +1,7 @@
 #include "actors/http/api/search/user_search.hpp"
 
 #include "actors/http/api/json/json_text.hpp"
+#include "actors/http/api/json/message_json.hpp"
 #include "actors/http/api/request_fields.hpp"
 #include "messages/basics/channel_id.hpp"
 #include "messages/search/search_text.hpp"
@@ -172,9 +173,8 @@ std::optional<std::string> hit_json(const user_search& x,
   if (!fields || !still_matches(x.query, keys, found.stored, *fields))
     return std::nullopt;
   json_object out;
-  out.number("message_id", body.message_id)
-    .text("message_idstr", std::to_string(body.message_id))
-    .number("message_seq", found.stored.seq);
+  add_message_id(out, body.message_id, x.ids);
+  out.number("message_seq", found.stored.seq);
   text_unless_empty(out, "client_msg_no", body.client_msg_no);
   out.text("from_uid", body.from_uid)
     .text("channel_id", id_for_user(found.channel, x.uid))

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "actors/http/api/json/json_body.hpp"
+#include "actors/http/api/json/message_json.hpp"
 #include "messages/pools/views.hpp"
 #include "messages/search/search_payload.hpp"
 #include "messages/search/search_port.hpp"
@@ -33,6 +34,7 @@ struct user_search {
   std::size_t page = 1;
   /// It has no channels and no terms yet.
   text_query query;
+  id_form ids = id_form::number;
 };
 
 user_search parse_user_search(json_fields& x);

@@ -1,8 +1,7 @@
-#include "actors/http/api/search/user_search_endpoints.hpp"
-
 #include "actors/http/api/client/visible_history.hpp"
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/http/api/routes.hpp"
+#include "actors/http/api/search/user_search.hpp"
 #include "actors/node_api/read_access.hpp"
 #include "actors/node_api/reads.hpp"
 #include "actors/node_api/side_thread.hpp"
@@ -194,50 +193,46 @@ waiting<result<std::string>> run_search(http_call& call, user_search asked) {
   co_return out.json("messages", page.json += ']').end();
 }
 
-bad_request search_failure(errc e, const node_functions& node) {
+api_error search_failure(errc e, const node_functions& node) {
   if (e == errc::busy)
-    return {"busy: too many searches are waiting"};
+    return unavailable("busy", "too many searches are waiting");
   if (e == errc::unknown)
-    return {"the search has timed out: see search.time-max"};
+    return unavailable("the search has timed out", "see search.time-max");
   if (e == errc::too_large)
-    return {"too_large: lower the limit, or search in one channel"};
-  return refusal_of(e, node);
+    return invalid_request(
+      "too_large: lower the limit, or search in one channel");
+  auto why = error_of(e, node);
+  return unavailable(std::move(why.text), std::move(why.detail));
 }
 
-http_answer plugin_failure(unsigned http, unsigned status,
-                           std::string_view text) {
-  return {http, json_object{}.text("msg", text).number("status", status).end()};
-}
-
-/// The status codes are those of v2 with and without its search plugin.
-waiting<http_answer>
-answer_user_search(http_call& call, result<user_search, bad_request> request) {
-  if (!call.options.config->search.on)
-    co_return plugin_failure(400, 404, search_is_off);
-  if (!request)
-    co_return failure(request.error().text);
-  auto json = co_await search_messages(call, *std::move(request));
-  if (!json)
-    co_return plugin_failure(502, 502, json.error().text);
-  co_return http_answer{200, *std::move(json)};
-}
-
-} // namespace
-
-waiting<result<std::string, bad_request>> search_messages(http_call& call,
-                                                          user_search request) {
-  if (!call.options.config->search.on)
-    co_return bad_request{std::string{search_is_off}};
+json_response search_messages(http_call& call, user_search request) {
+  call.errors = error_form::plugin_failed;
+  request.ids = call.ids();
   auto json = co_await run_search(call, std::move(request));
   if (!json)
     co_return search_failure(json.error(), call.options.node);
   co_return *std::move(json);
 }
 
+waiting<api_result> answer_user_search(http_call& call) {
+  if (call.options.config->search.on)
+    co_return co_await steps<parse_user_search, search_messages>(call);
+  call.errors = error_form::plugin_missing;
+  co_return invalid_request(std::string{search_is_off});
+}
+
+} // namespace
+
 std::span<const route> text_search_routes() {
+  static constexpr user_field text_search_fields[]{
+    {"channel_id"},      {"channel_type"}, {"payload"}, {"payload_types", 100},
+    {"highlights", 100}, {"from_uid"},     {"topic"},   {"start_time"},
+    {"end_time"},        {"limit", 100},   {"page"},
+  };
   static constexpr route rows[]{
-    {"POST", "/plugins/wk.plugin.search/usersearch",
-     with_body<parse_user_search, answer_user_search>},
+    route::read("/plugins/wk.plugin.search/usersearch", answer_user_search)
+      .for_users(user_access::optional_channel, text_search_fields)
+      .at_user_path("/message/search"),
   };
   return rows;
 }

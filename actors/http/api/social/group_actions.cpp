@@ -1,9 +1,9 @@
-#include "actors/channel/permission.hpp"
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/http/api/routes.hpp"
 #include "actors/http/api/social/social_actions.hpp"
 #include "actors/node_api/reads.hpp"
 #include "actors/node_api/social_reads.hpp"
+#include "actors/node_api/write_access.hpp"
 #include "actors/node_api/writes.hpp"
 #include "messages/basics/channel_id.hpp"
 
@@ -17,71 +17,44 @@ namespace jindou::actors::http {
 
 namespace {
 
-using group_check = waiting<result<void, edit_error>>;
+using group_check = waiting<result<void, api_error>>;
 
-edit_error groups_are_off() {
-  return lacks_right("users cannot manage groups, because "
+api_error groups_are_off() {
+  return not_allowed("users cannot manage groups, because "
                      "client-api.groups-on is off");
 }
 
 bool may_use_groups(const http_call& call) {
-  return !call.client || call.options.config->client_api.groups_on;
-}
-
-/// Returns one of `uids` to whom the client cannot send a message, or "".
-waiting<result<std::string>> find_unreachable(http_call& call,
-                                              std::vector<std::string> uids) {
-  const auto& from = call.client->uid;
-  std::vector<fetch_person> lists;
-  std::vector<fetch_channel> chats;
-  for (const auto& uid : uids) {
-    lists.push_back({uid, from, {}});
-    chats.push_back(
-      {{channel_type::person, person_channel_id(from, uid)}, {}, false});
-  }
-  const auto listed = co_await call.read_all(std::move(lists));
-  const auto records = co_await call.read_all(std::move(chats));
-  const permission::person_facts facts{
-    channel_type::person, call.options.config->auth.whitelist_off_of_person};
-  for (std::size_t i = 0; i < uids.size(); ++i) {
-    if (!listed[i])
-      co_return listed[i].error();
-    if (!records[i])
-      co_return records[i].error();
-    if (permission::of_channel(facts.type, records[i]->flags) != errc::none)
-      co_return uids[i];
-    if (permission::of_person(*listed[i], facts) == errc::none)
-      continue;
-    // Every user may send to a system account.
-    fetch_person account{std::string{well_known::system_uid}, uids[i], {}};
-    const auto system = co_await call.read(std::move(account));
-    if (!system)
-      co_return system.error();
-    if (!system->allowed)
-      co_return uids[i];
-  }
-  co_return std::string{};
+  return call.caller.is_manager() || call.options.config->client_api.groups_on;
 }
 
 /// Checks that a client could send a one-to-one message to each of `uids`.
 group_check need_reachable(http_call& call, std::vector<std::string> uids) {
-  if (call.client)
-    std::erase(uids, call.client->uid);
-  if (!call.client || uids.empty())
-    co_return result<void, edit_error>{};
+  if (call.caller.is_user())
+    std::erase(uids, call.caller.user().uid);
+  if (call.caller.is_manager() || uids.empty())
+    co_return result<void, api_error>{};
   call.catch_up_ahead();
-  const channel_key own{channel_type::person, call.client->uid};
-  const auto user = co_await fetch_view(call, own);
-  if (!user)
-    co_return social_failure(call, user.error());
-  if ((user->flags & command::channel_flags::send_ban) != 0)
-    co_return lacks_right("a user who may not send cannot add members");
-  const auto found = co_await find_unreachable(call, std::move(uids));
+  const auto& from = call.caller.user().uid;
+  std::vector<channel_key> chats;
+  chats.reserve(uids.size());
+  for (const auto& uid : uids)
+    chats.push_back({channel_type::person, person_channel_id(from, uid)});
+  const auto found
+    = co_await may_write(call, from, std::move(chats),
+                         call.options.config->auth.whitelist_off_of_person);
   if (!found)
     co_return social_failure(call, found.error());
-  if (!found->empty())
-    co_return lacks_right("the user may not send messages to " + *found);
-  co_return result<void, edit_error>{};
+  for (std::size_t i = 0; i < uids.size(); ++i) {
+    if ((*found)[i] == errc::send_banned)
+      co_return not_allowed("a user who may not send cannot add members");
+    if ((*found)[i] == errc::none)
+      continue;
+    auto why = not_allowed("the user may not send messages to " + uids[i]);
+    why.summary = "the user may not send messages to a new member";
+    co_return why;
+  }
+  co_return result<void, api_error>{};
 }
 
 /// Passes a command through the channel's actor, which updates its lists and
@@ -117,23 +90,23 @@ waiting<result<void>> finish_creation(http_call& call,
 } // namespace
 
 group_check need_group_rights(http_call& call, channel_key group) {
-  if (!call.client)
-    co_return result<void, edit_error>{};
-  const auto facts
-    = co_await read_member_facts(call, std::move(group), call.client->uid);
+  if (call.caller.is_manager())
+    co_return result<void, api_error>{};
+  const auto facts = co_await read_member_facts(call, std::move(group),
+                                                call.caller.user().uid);
   if (const auto e = facts ? may_manage(*facts) : facts.error();
       e != errc::none)
     co_return social_failure(call, e);
   if (!may_use_groups(call))
     co_return groups_are_off();
-  co_return result<void, edit_error>{};
+  co_return result<void, api_error>{};
 }
 
-social_response create_group(http_call& call, command::group_create x) {
+json_response create_group(http_call& call, command::group_create x) {
   if (!may_use_groups(call))
     co_return groups_are_off();
   x.by = acting_user(call);
-  if (call.client)
+  if (call.caller.is_user())
     x.groups_max = call.options.config->client_api.groups_per_user_max;
   const auto facts = co_await read_member_facts(call, x.channel, x.owner);
   if (!facts)
@@ -148,7 +121,7 @@ social_response create_group(http_call& call, command::group_create x) {
   if (!done && done.error() == errc::request_reused)
     done = co_await finish_creation(call, x);
   if (!done && done.error() == errc::not_allowed)
-    co_return lacks_right("another channel has the id of this request_id");
+    co_return not_allowed("another channel has the id of this request_id");
   if (!done)
     co_return social_failure(call, done.error(),
                              "the user has created too many groups "
@@ -159,7 +132,7 @@ social_response create_group(http_call& call, command::group_create x) {
     .end();
 }
 
-social_response put_role(http_call& call, command::role_put x) {
+json_response put_role(http_call& call, command::role_put x) {
   if (!may_use_groups(call))
     co_return groups_are_off();
   x.by = acting_user(call);
@@ -168,7 +141,7 @@ social_response put_role(http_call& call, command::role_put x) {
                                     "a group has at most 100 administrators");
 }
 
-social_response add_to_group(http_call& call, command::group_add x) {
+json_response add_to_group(http_call& call, command::group_add x) {
   x.by = acting_user(call);
   if (auto allowed = co_await need_group_rights(call, x.channel); !allowed)
     co_return allowed.error();
@@ -182,7 +155,7 @@ social_response add_to_group(http_call& call, command::group_add x) {
   co_return ok_json();
 }
 
-social_response remove_from_group(http_call& call, command::group_remove x) {
+json_response remove_from_group(http_call& call, command::group_remove x) {
   x.by = acting_user(call);
   if (x.uids != std::vector{x.by})
     if (auto allowed = co_await need_group_rights(call, x.channel); !allowed)

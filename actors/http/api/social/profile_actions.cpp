@@ -31,14 +31,14 @@ read_profiles(http_call& call, std::vector<channel_key> channels) {
   queries.reserve(channels.size());
   for (const auto& x : channels)
     queries.push_back(keyed::query_rows(keyed::row_with<profile_row>(x)));
-  auto found = co_await call.read_all(std::move(queries));
-  std::vector<profile_row> res(found.size());
-  for (std::size_t i = 0; i < found.size(); ++i) {
-    if (!found[i])
-      co_return found[i].error();
-    if (!found[i]->empty())
-      res[i] = keyed::take_row<profile_row>(found[i]->front());
-  }
+  auto found = co_await call.read_each(std::move(queries));
+  if (!found)
+    co_return found.error();
+  std::vector<profile_row> res;
+  res.reserve(found->size());
+  for (auto& rows : *found)
+    res.push_back(rows.empty() ? profile_row{}
+                               : keyed::take_row<profile_row>(rows.front()));
   co_return res;
 }
 
@@ -58,17 +58,17 @@ read_descriptions(http_call& call, const channels_request& request) {
   auto settings = co_await read_settings(call, request.uid, std::move(stored));
   if (!settings)
     co_return settings.error();
-  const auto facts = co_await call.read_all(std::move(queries));
+  const auto facts = co_await call.read_each(std::move(queries));
+  if (!facts)
+    co_return facts.error();
   std::vector<channel_description> res;
-  for (std::size_t i = 0; i < facts.size(); ++i) {
-    if (!facts[i])
-      co_return facts[i].error();
+  for (std::size_t i = 0; i < facts->size(); ++i) {
     const auto& of = request.channels[i];
     // The check follows the reads, so it returns nothing from after a removal.
-    if ((!call.client && !checks_login_uid(call, request.uid))
-        || may_read(of.stored, request.uid, {facts[i]->subscribed}))
+    if ((call.caller.is_manager() && !checks_login_uid(call, request.uid))
+        || may_read(of.stored, request.uid, {(*facts)[i].subscribed}))
       res.push_back(
-        {of, std::move((*profiles)[i]), *facts[i], (*settings)[of.stored]});
+        {of, std::move((*profiles)[i]), (*facts)[i], (*settings)[of.stored]});
   }
   co_return res;
 }
@@ -109,19 +109,19 @@ std::string member_json(const list_member& x, const profile_row& profile,
 
 } // namespace
 
-social_response put_profile(http_call& call, command::profile_put x) {
+json_response put_profile(http_call& call, command::profile_put x) {
   x.by = acting_user(call);
   if (x.channel.type != channel_type::person) {
     if (auto allowed = co_await need_group_rights(call, x.channel); !allowed)
       co_return allowed.error();
-  } else if (call.client && x.channel.id != x.by) {
-    co_return lacks_right("a user can change only their own profile");
+  } else if (call.caller.is_user() && x.channel.id != x.by) {
+    co_return not_allowed("a user can change only their own profile");
   }
   const auto owner = data_owner::channel(x.channel);
   co_return co_await propose_change(call, owner, std::move(x));
 }
 
-social_response describe_channels(http_call& call, channels_request request) {
+json_response describe_channels(http_call& call, channels_request request) {
   call.catch_up_ahead();
   const auto all = co_await read_descriptions(call, request);
   if (!all)
@@ -129,7 +129,7 @@ social_response describe_channels(http_call& call, channels_request request) {
   co_return json_object{}.array("channels", *all, description_json).end();
 }
 
-social_response list_members(http_call& call, members_request request) {
+json_response list_members(http_call& call, members_request request) {
   call.catch_up_ahead();
   auto members = co_await read_subscribers(call, request.channel, request.after,
                                            request.limit + 1);

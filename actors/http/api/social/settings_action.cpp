@@ -18,7 +18,7 @@ command::any copy_of_mute(const command::settings_put& x, bool muted) {
 
 /// Copies the setting `mute` to the channel's Raft group. Another device can
 /// change it meanwhile, so the copy is repeated until it matches the setting.
-social_response copy_mute(http_call& call, const command::settings_put& x) {
+json_response copy_mute(http_call& call, const command::settings_put& x) {
   // Each further round needs another simultaneous change.
   constexpr int rounds_max = 4;
   const std::vector channels{x.channel};
@@ -41,7 +41,7 @@ social_response copy_mute(http_call& call, const command::settings_put& x) {
 
 } // namespace
 
-social_response put_settings(http_call& call, command::settings_put x) {
+json_response put_settings(http_call& call, command::settings_put x) {
   auto done = co_await propose_change(
     call, data_owner::user(x.uid), x,
     "a user has settings for at most 2000 chats. Clear those of another chat");

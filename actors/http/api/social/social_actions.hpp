@@ -1,7 +1,7 @@
 #pragma once
 
-#include "actors/http/api/http_call.hpp"
 #include "actors/http/api/social/social_requests.hpp"
+#include "actors/http/api/steps.hpp"
 
 #include <string>
 #include <string_view>
@@ -12,28 +12,26 @@
 /// the manager has all rights.
 namespace jindou::actors::http {
 
-using social_response = waiting<result<std::string, edit_error>>;
-
 /// The actions of /channel/profile, /channel/get and /channel/members.
-social_response put_profile(http_call& call, command::profile_put x);
-social_response describe_channels(http_call& call, channels_request request);
-social_response list_members(http_call& call, members_request request);
+json_response put_profile(http_call& call, command::profile_put x);
+json_response describe_channels(http_call& call, channels_request request);
+json_response list_members(http_call& call, members_request request);
 
 /// The actions of /channel/create and /channel/role.
-social_response create_group(http_call& call, command::group_create x);
-social_response put_role(http_call& call, command::role_put x);
+json_response create_group(http_call& call, command::group_create x);
+json_response put_role(http_call& call, command::role_put x);
 
 /// The actions of /channel/subscriber_add and subscriber_remove for a client.
-social_response add_to_group(http_call& call, command::group_add x);
-social_response remove_from_group(http_call& call, command::group_remove x);
+json_response add_to_group(http_call& call, command::group_add x);
+json_response remove_from_group(http_call& call, command::group_remove x);
 
 /// The action of /conversation/settings.
-social_response put_settings(http_call& call, command::settings_put x);
+json_response put_settings(http_call& call, command::settings_put x);
 
 /// Checks that the client may manage a group, which also allows it to recall
 /// the messages of others. The manager always may.
-waiting<result<void, edit_error>> need_group_rights(http_call& call,
-                                                    channel_key group);
+waiting<result<void, api_error>> need_group_rights(http_call& call,
+                                                   channel_key group);
 
 /// Carries out an order of the manager API that can reset the subscribers.
 /// Members who stay keep their roles.
@@ -42,19 +40,15 @@ waiting<result<void>> carry_out_with_roles(http_call& call,
 
 /// Proposes one command that no actor needs to know, and responds with
 /// `{"status":200}`. `limit` is as in `social_error_of`.
-social_response propose_change(http_call& call, data_owner owner,
-                               command::any x, std::string_view limit = {});
+json_response propose_change(http_call& call, data_owner owner, command::any x,
+                             std::string_view limit = {});
 
 /// Returns `social_error_of`, and counts a limit that was reached.
-edit_error social_failure(http_call& call, errc e, std::string_view limit = {});
+api_error social_failure(http_call& call, errc e, std::string_view limit = {});
 
 /// Returns the client's uid, or "" for the manager.
 inline std::string acting_user(const http_call& call) {
-  return call.client ? call.client->uid : std::string{};
+  return call.caller.is_user() ? call.caller.user().uid : std::string{};
 }
-
-/// The handlers of /channel/subscriber_add and subscriber_remove for a client.
-waiting<http_answer> add_as_client(http_call& call);
-waiting<http_answer> remove_as_client(http_call& call);
 
 } // namespace jindou::actors::http

@@ -1,4 +1,3 @@
-#include "actors/http/api/edits/edit_steps.hpp"
 #include "actors/http/api/routes.hpp"
 #include "actors/http/api/social/social_actions.hpp"
 #include "messages/metrics/counter.hpp"
@@ -9,17 +8,17 @@
 
 namespace jindou::actors::http {
 
-edit_error social_failure(http_call& call, errc e, std::string_view limit) {
+api_error social_failure(http_call& call, errc e, std::string_view limit) {
   auto res = social_error_of(e, limit);
   if (res.code == "limit_reached")
     call.options.counters->add(counter::social_limits_reached);
   if (e == errc::unavailable)
-    res.text = refusal_of(e, call.options.node).text;
+    return error_of(e, call.options.node);
   return res;
 }
 
-social_response propose_change(http_call& call, data_owner owner,
-                               command::any x, std::string_view limit) {
+json_response propose_change(http_call& call, data_owner owner, command::any x,
+                             std::string_view limit) {
   std::vector<command::any> one;
   one.push_back(std::move(x));
   if (auto done = first_error(co_await call.propose(owner, one)); !done)
@@ -27,23 +26,38 @@ social_response propose_change(http_call& call, data_owner owner,
   co_return ok_json();
 }
 
-waiting<http_answer> add_as_client(http_call& call) {
-  return edit_steps<parse_group_add, add_to_group>(call);
-}
-
-waiting<http_answer> remove_as_client(http_call& call) {
-  return edit_steps<parse_group_remove, remove_from_group>(call);
-}
-
 std::span<const route> social_routes() {
+  static constexpr user_field profile_fields[]{
+    {"channel_id"}, {"channel_type"}, {"name"},
+    {"logo"},       {"extra"},        {"hide_presence"}};
+  static constexpr user_field channel_list_fields[]{{"channels", 100}};
+  static constexpr user_field member_page_fields[]{
+    {"channel_id"}, {"channel_type"}, {"after"}, {"limit", 100}};
+  static constexpr user_field new_group_fields[]{
+    {"request_id"}, {"subscribers", 500}, {"name"}, {"logo"}, {"extra"}};
+  static constexpr user_field role_fields[]{
+    {"channel_id"}, {"channel_type"}, {"member_uid"}, {"role"}};
+  static constexpr user_field settings_fields[]{
+    {"channel_id"}, {"channel_type"}, {"mute"}, {"stick"}, {"draft"}};
   static constexpr route rows[]{
-    {"POST", "/channel/profile", edit_steps<parse_profile, put_profile>},
-    {"POST", "/channel/get", edit_steps<parse_channels, describe_channels>},
-    {"POST", "/channel/members", edit_steps<parse_members, list_members>},
-    {"POST", "/channel/create", edit_steps<parse_group_create, create_group>},
-    {"POST", "/channel/role", edit_steps<parse_role, put_role>},
-    {"POST", "/conversation/settings",
-     edit_steps<parse_settings, put_settings>},
+    route::write("/channel/profile", steps<parse_profile, put_profile>)
+      .coded()
+      .for_users(user_access::named_channel, profile_fields),
+    route::read("/channel/get", steps<parse_channels, describe_channels>)
+      .coded()
+      .for_users(user_access::own_data, channel_list_fields),
+    route::read("/channel/members", steps<parse_members, list_members>)
+      .coded()
+      .for_users(user_access::named_channel, member_page_fields),
+    route::write("/channel/create", steps<parse_group_create, create_group>)
+      .coded()
+      .for_users(user_access::own_data, new_group_fields),
+    route::write("/channel/role", steps<parse_role, put_role>)
+      .coded()
+      .for_users(user_access::named_channel, role_fields),
+    route::write("/conversation/settings", steps<parse_settings, put_settings>)
+      .coded()
+      .for_users(user_access::named_channel, settings_fields),
   };
   return rows;
 }

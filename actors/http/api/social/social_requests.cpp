@@ -137,7 +137,7 @@ command::profile_put parse_profile(json_fields& x) {
 }
 
 channels_request parse_channels(json_fields& x) {
-  channels_request res{x.name("login_uid"), {}};
+  channels_request res{x.user("login_uid"), {}};
   auto all = x.objects("channels");
   x.refuse_if(all.size() > social_rows_max,
               "field channels has more than 100 elements");
@@ -164,7 +164,7 @@ members_request parse_members(json_fields& x) {
 command::group_create parse_group_create(json_fields& x) {
   constexpr std::size_t id_bytes_max = 128;
   command::group_create res;
-  res.owner = needed_name(x, "login_uid");
+  res.owner = needed_user(x, "login_uid");
   const auto request_id = needed_name(x, "request_id");
   x.refuse_if(request_id.size() > id_bytes_max, "field request_id is too long");
   res.uids = read_group_members(x, res.owner);
@@ -210,22 +210,18 @@ command::settings_put parse_settings(json_fields& x) {
   return res;
 }
 
-edit_error lacks_right(std::string text) {
-  return {403, "not_allowed", std::move(text)};
-}
-
-edit_error social_error_of(errc e, std::string_view limit) {
+api_error social_error_of(errc e, std::string_view limit) {
   switch (e) {
   case errc::not_subscribed:
     return not_accessible();
   case errc::unsupported:
-    return lacks_right("the channel is not a group from /channel/create");
+    return not_allowed("the channel is not a group from /channel/create");
   case errc::not_allowed:
-    return lacks_right("the user's role does not allow this change");
+    return not_allowed("the user's role does not allow this change");
   case errc::banned:
-    return lacks_right("the group is banned");
+    return not_allowed("the group is banned");
   case errc::disbanded:
-    return lacks_right("the group is disbanded");
+    return not_allowed("the group is disbanded");
   case errc::not_found:
     return {404, "member_not_found", "the user is not a member of the group"};
   case errc::invalid_argument:

@@ -1,6 +1,5 @@
 #pragma once
 
-#include "actors/http/api/edits/edit_requests.hpp"
 #include "actors/http/api/json/json_body.hpp"
 #include "messages/log/command.hpp"
 
@@ -59,12 +58,9 @@ command::role_put parse_role(json_fields& x);
 /// POST /conversation/settings.
 command::settings_put parse_settings(json_fields& x);
 
-/// Returns the error with status 403 and the code `not_allowed`.
-edit_error lacks_right(std::string text);
-
 /// Returns the error for a rejection of one of these commands, or a failure of
 /// the node. `limit` is the sentence for `errc::too_large`.
-edit_error social_error_of(errc e, std::string_view limit = {});
+api_error social_error_of(errc e, std::string_view limit = {});
 
 /// Moves the users in `first` to the first command of a reset of subscribers.
 /// Such a reset empties the list and adds one part after the other, so a user

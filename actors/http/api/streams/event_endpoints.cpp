@@ -13,29 +13,30 @@ namespace jindou::actors::http {
 
 namespace {
 
-bad_request event_refusal(const http_call& call, errc e) {
+api_error event_refusal(const http_call& call, errc e) {
   switch (e) {
   case errc::not_found:
-    return {"message not found"};
+    return invalid_request("message not found");
   case errc::not_allowed:
-    return {"stream closed"};
+    return invalid_request("stream closed");
   case errc::invalid_argument:
-    return {"offset does not match the text of the stream"};
+    return invalid_request("offset does not match the text of the stream");
   case errc::too_large:
-    return {"a message holds at most 256 event keys and 2 MiB of content"};
+    return invalid_request(
+      "a message holds at most 256 event keys and 2 MiB of content");
   default:
-    return refusal_of(e, call.options.node);
+    return error_of(e, call.options.node);
   }
 }
 
 /// Completes `x` with the channel, sender, id and sequence number of its
 /// message. Rejects the event if that message may have been removed, because
 /// nothing would remove the event later.
-waiting<result<void, bad_request>> attach_event(http_call& call,
-                                                command::event_put& x) {
+waiting<result<void, api_error>> attach_event(http_call& call,
+                                              command::event_put& x) {
   auto origin = co_await origin_of(call, x);
   if (!origin && origin.error() == errc::not_found)
-    co_return bad_request{"message event channel mismatch"};
+    co_return invalid_request("message event channel mismatch");
   if (!origin)
     co_return event_refusal(call, origin.error());
   auto owner
@@ -50,7 +51,7 @@ waiting<result<void, bad_request>> attach_event(http_call& call,
   if (owner->may_be_removed || chat_unknown)
     co_return event_refusal(call, errc::not_found);
   if (x.offset && !owner->checks_events)
-    co_return bad_request{"offset needs `upgrade finalize` in jindou-shell"};
+    co_return needs_finalize("offset");
   if (owner->checks_events)
     x.owner_seq = static_cast<std::uint32_t>(owner->seq);
   x.channel = origin->channel;
@@ -58,11 +59,10 @@ waiting<result<void, bad_request>> attach_event(http_call& call,
     x.from_uid = origin->from_uid;
   if (x.message_id == 0)
     x.message_id = origin->id;
-  co_return result<void, bad_request>{};
+  co_return result<void, api_error>{};
 }
 
-waiting<result<std::string, bad_request>> put_event(http_call& call,
-                                                    command::event_put x) {
+json_response put_event(http_call& call, command::event_put x) {
   if (auto attached = co_await attach_event(call, x); !attached)
     co_return attached.error();
   co_await announce_event(call, x.channel, x.from_uid);
@@ -106,9 +106,9 @@ waiting<result<std::string>> sync_events(http_call& call,
 
 std::span<const route> event_routes() {
   static constexpr route rows[]{
-    {"POST", "/message/event", steps<parse_event, put_event, ok_with>},
-    {"POST", "/message/eventsync",
-     steps<parse_event_sync, sync_events, ok_with>},
+    route::write("/message/event", steps<parse_event, put_event, ok_with>),
+    route::read("/message/eventsync",
+                steps<parse_event_sync, sync_events, ok_with>),
   };
   return rows;
 }

@@ -33,7 +33,7 @@ fetch_streams streams_question(const channel_key& channel,
 
 void hide_private_streams(const http_call& call,
                           std::vector<stream_state>& streams) {
-  if (call.client)
+  if (call.caller.is_user())
     std::erase_if(streams, std::mem_fn(&stream_state::has_had_private_event));
 }
 

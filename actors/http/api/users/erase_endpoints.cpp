@@ -148,28 +148,26 @@ waiting<void> wait_until_hidden(http_call& call, const std::string& uid) {
 
 /// As for a deletion, status 200 says that no node shows the data any more.
 /// Until then, the status is 202 (Accepted).
-waiting<http_answer> erase_user(http_call& call) {
-  auto uid = parse_body(parse_erased_uid, call.request.body);
-  if (!uid)
-    co_return failure(uid.error().text);
+waiting<api_result> erase_user(http_call& call, std::string uid) {
   // The log outlasts the erasure, so it must not name the user.
-  call.order = "erase the user with the hash " + erasure_key(*uid);
+  call.order = "erase the user with the hash " + erasure_key(uid);
   if (auto allowed
       = need_level_of(call, command::op::user_drop, "erasing a user");
       !allowed)
-    co_return failure(allowed.error().text);
-  auto done = co_await start_erasure(call, *uid);
+    co_return allowed.error();
+  auto done = co_await start_erasure(call, uid);
   if (!done && done.error() == errc::too_large)
-    co_return failure(std::to_string(running_erasures_max)
-                      + " users are being erased. Retry when one is done");
+    co_return invalid_request(
+      std::to_string(running_erasures_max)
+      + " users are being erased. Retry when one is done");
   if (done)
-    done = co_await close_erased_sessions(call, *uid);
+    done = co_await close_erased_sessions(call, uid);
   if (!done)
-    co_return failure(done.error(), call.options.node);
-  co_await wait_until_hidden(call, *uid);
-  auto res = co_await report_erasure(call, *uid, 202);
+    co_return error_of(done.error(), call.options.node);
+  co_await wait_until_hidden(call, uid);
+  auto res = co_await report_erasure(call, uid, 202);
   if (!res)
-    co_return failure(res.error(), call.options.node);
+    co_return error_of(res.error(), call.options.node);
   co_return *std::move(res);
 }
 
@@ -177,9 +175,8 @@ waiting<http_answer> erase_user(http_call& call) {
 
 std::span<const route> erase_routes() {
   static constexpr route rows[]{
-    {"POST", "/user/erase", erase_user},
-    {"POST", "/user/erase_status",
-     steps<parse_uid, erasure_status, as_written>},
+    route::write("/user/erase", steps<parse_erased_uid, erase_user>),
+    route::read("/user/erase_status", steps<parse_uid, erasure_status>),
   };
   return rows;
 }

@@ -31,15 +31,13 @@ export_request parse_export(json_fields& x) {
   return res;
 }
 
-waiting<http_answer> export_user(http_call& call) {
-  auto request = parse_body(parse_export, call.request.body);
-  if (!request)
-    co_return failure(request.error().text);
-  const auto uid = request->uid;
+waiting<result<http_answer>> export_user(http_call& call,
+                                         export_request request) {
+  const auto uid = request.uid;
   call.order = "export a page of the user with the hash " + erasure_key(uid);
-  auto page = co_await call.read(*std::move(request));
+  auto page = co_await call.read(std::move(request));
   if (!page)
-    co_return failure(page.error(), call.options.node);
+    co_return page.error();
   // Some generators of API clients know no type for JSON lines.
   const auto as_text = call.request.accept.starts_with("text/plain");
   co_return http_answer{200, export_lines(uid, *page),
@@ -51,7 +49,7 @@ waiting<http_answer> export_user(http_call& call) {
 
 std::span<const route> export_routes() {
   static constexpr route rows[]{
-    {"POST", "/user/export", export_user},
+    route::read("/user/export", steps<parse_export, export_user>),
   };
   return rows;
 }

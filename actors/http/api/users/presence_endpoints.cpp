@@ -1,6 +1,5 @@
 // POST /user/presence: the state that watchers get, for the back end.
 
-#include "actors/http/api/edits/edit_steps.hpp"
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/http/api/routes.hpp"
 #include "actors/http/api/social/social_actions.hpp"
@@ -40,8 +39,8 @@ current_presence(http_call& call, std::vector<std::string> uids) {
   co_return res;
 }
 
-social_response describe_presence(http_call& call,
-                                  std::vector<std::string> uids) {
+json_response describe_presence(http_call& call,
+                                std::vector<std::string> uids) {
   const auto states = co_await current_presence(call, uids);
   if (!states)
     co_return social_failure(call, states.error());
@@ -69,8 +68,8 @@ social_response describe_presence(http_call& call,
 
 std::span<const route> presence_routes() {
   static constexpr route rows[]{
-    {"POST", "/user/presence",
-     edit_steps<parse_presence_uids, describe_presence>},
+    route::read("/user/presence", steps<parse_presence_uids, describe_presence>)
+      .coded(),
   };
   return rows;
 }

@@ -55,11 +55,12 @@ auto read_accounts(http_call& call, std::monostate) {
 
 std::span<const route> system_account_routes() {
   static constexpr route rows[]{
-    {"POST", "/user/systemuids_add",
-     steps<parse_accounts, add_accounts, ok_json>},
-    {"POST", "/user/systemuids_remove",
-     steps<parse_accounts, remove_accounts, ok_json>},
-    {"GET", "/user/systemuids", steps<parse_nothing, read_accounts, uids_json>},
+    route::write("/user/systemuids_add",
+                 steps<parse_accounts, add_accounts, ok_json>),
+    route::write("/user/systemuids_remove",
+                 steps<parse_accounts, remove_accounts, ok_json>),
+    route::get("/user/systemuids",
+               steps<parse_nothing, read_accounts, uids_json>),
   };
   return rows;
 }

@@ -70,16 +70,13 @@ waiting<result<void>> quit_devices(http_call& call,
 }
 
 /// One element per connection.
-http_answer online_status(const http_call& call) {
-  auto uids = parse_body(parse_names, call.request.body);
-  if (!uids)
-    return failure(uids.error().text);
-  if (uids->empty())
-    return {200, ok_json()};
+json_response online_status(http_call& call, std::vector<std::string> uids) {
+  if (uids.empty())
+    co_return ok_json();
   // Each uid once, so that the answer has at most the sessions there are.
   std::unordered_set<std::string_view> seen;
   std::vector<std::string> devices;
-  for (const auto& uid : *uids) {
+  for (const auto& uid : uids) {
     if (!seen.insert(uid).second)
       continue;
     for (auto x : call.options.node.online.devices(uid))
@@ -89,17 +86,18 @@ http_answer online_status(const http_call& call) {
                           .number("online", 1)
                           .end());
   }
-  return {200, json_array(devices, std::identity{})};
+  co_return json_array(devices, std::identity{});
 }
 
 } // namespace
 
 std::span<const route> user_routes() {
   static constexpr route rows[]{
-    {"POST", "/user/token", steps<parse_user_token, store_token, status_json>},
-    {"POST", "/user/device_quit",
-     steps<parse_device_quit, quit_devices, ok_json>},
-    {"POST", "/user/onlinestatus", at_once<online_status>},
+    route::write("/user/token",
+                 steps<parse_user_token, store_token, status_json>),
+    route::write("/user/device_quit",
+                 steps<parse_device_quit, quit_devices, ok_json>),
+    route::read("/user/onlinestatus", steps<parse_names, online_status>),
   };
   return rows;
 }

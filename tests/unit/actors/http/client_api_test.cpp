@@ -1,7 +1,6 @@
 #include "actors/http/api/client/call_budget.hpp"
-#include "actors/http/api/client/client_answers.hpp"
-#include "actors/http/api/client/client_body.hpp"
 #include "actors/http/api/client/client_credentials.hpp"
+#include "actors/http/api/json/message_json.hpp"
 #include "actors/http/api/routes.hpp"
 #include "actors/http/api/social/social_requests.hpp"
 #include "actors/http/server/connection_places.hpp"
@@ -18,29 +17,33 @@ namespace jindou::actors::http {
 
 namespace {
 
-/// Returns the body for the handler, or the status of the error.
+auto check_for_ann(std::string_view path, std::string_view body) {
+  return check_user_body(*find_user_route(path)->users, "ann", body);
+}
+
+/// Returns the status of the error, or "200".
 std::string body_for_ann(std::string_view path, std::string_view body) {
-  const auto res = check_client_body(*find_client_call(path), "ann", body);
-  return res ? res->body : std::to_string(res.error().status);
+  const auto res = check_for_ann(path, body);
+  return std::to_string(res ? 200 : res.error().status);
 }
 
-TEST(client_api_test, has_a_route_of_the_manager_api_for_each_call) {
-  for (const auto& x : client_calls())
-    EXPECT_EQ(std::ranges::count(routes(), x.route_path(), &route::path), 1)
-      << x.path;
+TEST(client_api_test, has_only_the_calls_whose_rows_name_users) {
+  EXPECT_EQ(find_user_route("/user/token"), nullptr);
+  EXPECT_EQ(find_user_route("/plugins/wk.plugin.search/usersearch"), nullptr);
+  EXPECT_NE(find_user_route("/message/search"), nullptr);
+  static_assert(!std::is_default_constructible_v<api_caller>);
 }
 
-TEST(client_api_test, adds_the_user_and_the_fixed_fields) {
-  EXPECT_EQ(body_for_ann("/route", ""), "{}");
-  EXPECT_EQ(body_for_ann("/message/sync", " { }"), R"({"uid":"ann" })");
-  EXPECT_EQ(body_for_ann("/message/sync", R"({"limit":100,"uid":"ann"})"),
-            R"({"uid":"ann","limit":100,"uid":"ann"})");
-  const auto res
-    = check_client_body(*find_client_call("/messages"), "ann",
-                        R"({"channel_id":"ben","channel_type":1})");
+TEST(client_api_test, gives_the_user_to_the_parser) {
+  for (const auto* body : {"", " { }", R"({"limit":100,"uid":"ann"})"}) {
+    auto res = check_for_ann("/message/sync", body);
+    ASSERT_TRUE(res) << body;
+    EXPECT_EQ(res->fields.user("uid"), "ann");
+  }
+  auto res
+    = check_for_ann("/messages", R"({"channel_id":"ben","channel_type":1})");
   ASSERT_TRUE(res);
-  EXPECT_TRUE(
-    res->body.starts_with(R"({"login_uid":"ann","include_deleted":1,"chan)"));
+  EXPECT_EQ(res->fields.user("login_uid"), "ann");
   EXPECT_EQ(res->channel, (channel_key{1, person_channel_id("ann", "ben")}));
 }
 
@@ -89,23 +92,30 @@ TEST(client_api_test, rejects_command_channels_and_stored_ids_of_chats) {
 }
 
 TEST(client_api_test, gives_errors_a_code_and_hides_details_of_the_node) {
-  EXPECT_EQ(for_client(failure("unavailable: /data is full")).body,
+  const auto full = unavailable("unavailable", "/data is full");
+  EXPECT_EQ(response_for_user(full).body,
             R"({"status":503,"code":"unavailable","msg":"unavailable"})");
-  EXPECT_EQ(for_client(failure(errc::unknown, {})).status, 503U);
-  EXPECT_EQ(for_client(failure(errc::needs_upgrade, {})).status, 503U);
-  EXPECT_EQ(for_client(failure("field busy is wrong")).body,
-            invalid_request("field busy is wrong").json());
-  EXPECT_EQ(for_client({403, not_accessible().json()}).status, 403U);
+  EXPECT_EQ(response_for_manager(full).body,
+            R"({"msg":"unavailable: /data is full","status":400})");
+  for (const auto e :
+       {errc::busy, errc::lost, errc::quarantined, errc::stopping,
+        errc::not_leader, errc::unavailable, errc::unknown, errc::corrupt,
+        errc::disk_failed, errc::needs_upgrade})
+    EXPECT_EQ(error_of(e).status, 503U) << to_string(e);
+  EXPECT_EQ(error_of(errc::too_large).status, 400U);
+  EXPECT_EQ(response_for_user(invalid_request("busy: a name")).status, 400U);
 }
 
-TEST(client_api_test, turns_only_the_ids_of_messages_into_strings) {
-  EXPECT_EQ(
-    for_client({200, R"([{"message_id":7,"message_idstr":"7"},)"
-                     R"({"message_id":"8","message_idstr":"8"},)"
-                     R"({"extra":{"message_id":9}}])"})
-      .body,
-    R"([{"message_id":"7","message_idstr":"7"},)"
-    R"({"message_id":"8","message_idstr":"8"},{"extra":{"message_id":9}}])");
+TEST(client_api_test, writes_the_id_of_a_message_in_either_form) {
+  const auto json_of = [](id_form form) {
+    json_object out;
+    add_message_id(out, 7, form);
+    return out.end();
+  };
+  EXPECT_EQ(json_of(id_form::number),
+            R"({"message_id":7,"message_idstr":"7"})");
+  EXPECT_EQ(json_of(id_form::text),
+            R"({"message_id":"7","message_idstr":"7"})");
 }
 
 TEST(client_api_test, reads_the_credentials_of_a_request) {

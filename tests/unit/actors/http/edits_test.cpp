@@ -112,8 +112,8 @@ TEST(edit_requests_test, rejects_missing_and_long_fields) {
 TEST(edit_requests_test, lets_the_sdk_retry_every_failure_of_the_node) {
   for (auto e : {errc::unknown, errc::unavailable, errc::busy, errc::lost,
                  errc::not_leader, errc::stopping})
-    EXPECT_EQ(edit_error_of(e).status, 503U) << to_string(e);
-  EXPECT_EQ(edit_error_of(errc::too_large).status, 429U);
+    EXPECT_EQ(message_error_of(e).status, 503U) << to_string(e);
+  EXPECT_EQ(message_error_of(errc::too_large).status, 429U);
 }
 
 TEST(deletion_list_test, splits_messages_into_commands_and_reads_the_results) {

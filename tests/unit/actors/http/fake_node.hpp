@@ -249,6 +249,11 @@ private:
     x.answer->answer(std::vector<keyed::row_values>{});
   }
 
+  template <class Query>
+  void on_fetch(fetch_each<Query>& x) {
+    x.answer->answer(std::vector<answer_of<Query>>(x.queries.size()));
+  }
+
   void on_fetch(auto&) {
     ADD_FAILURE() << "the fake node does not know this query";
   }

@@ -14,7 +14,7 @@ using namespace jindou::actors::http;
 namespace {
 
 template <class T>
-std::string fault_text(const result<T, bad_request>& x) {
+std::string fault_text(const result<T, api_error>& x) {
   return x ? "" : x.error().text;
 }
 

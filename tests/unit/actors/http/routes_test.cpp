@@ -48,7 +48,7 @@ TEST_F(routes_test, lists_every_endpoint_once) {
   std::set<std::pair<std::string_view, std::string_view>> seen;
   for (const auto& x : routes()) {
     EXPECT_TRUE(seen.emplace(x.method, x.path).second) << x.path;
-    EXPECT_NE(x.handler, nullptr) << x.path;
+    EXPECT_TRUE(x.handler.with_caller || x.handler.plain) << x.path;
   }
 }
 
@@ -68,6 +68,28 @@ TEST_F(routes_test, describes_the_endpoints_of_the_api_port_and_no_others) {
   }
   for (const auto& left : paths)
     EXPECT_TRUE(left.empty()) << left.dump();
+}
+
+TEST_F(routes_test, describes_the_calls_and_fields_that_users_have) {
+  using nlohmann::json;
+  auto paths = json::parse(get("/docs/client-openapi.json").body)["paths"];
+  for (const auto& x : routes()) {
+    if (!x.users)
+      continue;
+    const std::string path{x.user_path};
+    ASSERT_TRUE(paths.contains(path)) << path;
+    const auto fields = paths[path]["post"]["requestBody"]["content"]
+                             ["application/json"]["schema"]["properties"];
+    EXPECT_EQ(fields.size(), x.users->fields.size()) << path;
+    for (const auto& field : x.users->fields)
+      EXPECT_TRUE(fields.contains(field.name)) << path << ' ' << field.name;
+    // A row that lets a user name a channel must say how it is checked.
+    EXPECT_EQ(fields.contains("channel_id") && path != "/message/readed",
+              x.users->access != user_access::own_data)
+      << path;
+    paths.erase(path);
+  }
+  EXPECT_TRUE(paths.empty()) << paths.dump();
 }
 
 TEST_F(routes_test, asks_for_the_token_everywhere_but_where_it_is_open) {

@@ -1,7 +1,7 @@
 #include "actors/http/api/client/openapi/client_openapi.hpp"
 
-#include "actors/http/api/client/client_calls.hpp"
 #include "actors/http/api/openapi.hpp"
+#include "actors/http/api/routes.hpp"
 
 #include <nlohmann/json.hpp>
 
@@ -71,7 +71,7 @@ api_json limited_schema(const api_json& all, const api_json& schema,
 }
 
 api_json client_request_schema(const api_json& all, const api_json& operation,
-                               const client_call& call) {
+                               const user_rule& call) {
   api_json res{{"type", "object"},
                {"additionalProperties", false},
                {"properties", api_json::object()}};
@@ -89,14 +89,14 @@ api_json client_request_schema(const api_json& all, const api_json& operation,
   return res;
 }
 
-api_json client_operation(const api_json& all, const client_call& call) {
-  const auto& from = all.at("paths").at(std::string{call.route_path()}).front();
+api_json client_operation(const api_json& all, const route& call) {
+  const auto& from = all.at("paths").at(std::string{call.path}).front();
   api_json res;
   for (const auto* name : {"operationId", "tags", "summary", "description"})
     res[name] = from.at(name);
   res["requestBody"]["required"] = true;
   res["requestBody"]["content"]["application/json"]["schema"]
-    = client_request_schema(all, from, call);
+    = client_request_schema(all, from, *call.users);
   auto& responses = res["responses"];
   responses["200"] = resolved_in(all, from.at("responses").at("200"));
   responses["200"]["headers"]["X-WK-Content-Epoch"]["schema"]["type"]
@@ -106,8 +106,8 @@ api_json client_operation(const api_json& all, const client_call& call) {
   return res;
 }
 
-/// Describes what `for_client` does to message ids, and collects the schemas
-/// that `x` refers to.
+/// Describes message ids as strings (`http_call::ids`), and collects the
+/// schemas that `x` refers to.
 void adapt_to_clients(api_json& x, std::set<std::string>& schemas) {
   constexpr std::string_view prefix = "#/components/schemas/";
   if (x.contains("message_id") && x.contains("message_idstr"))
@@ -123,8 +123,10 @@ void adapt_to_clients(api_json& x, std::set<std::string>& schemas) {
 std::string derive_client_openapi() {
   const auto all = api_json::parse(openapi_text());
   auto res = api_json::parse(client_frame);
-  for (const auto& call : client_calls())
-    res["paths"][std::string{call.path}]["post"] = client_operation(all, call);
+  for (const auto& call : routes())
+    if (call.users)
+      res["paths"][std::string{call.user_path}]["post"]
+        = client_operation(all, call);
   std::set<std::string> needed;
   adapt_to_clients(res["paths"], needed);
   auto& schemas = res["components"]["schemas"];

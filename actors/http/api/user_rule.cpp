@@ -1,6 +1,5 @@
-#include "actors/http/api/client/client_body.hpp"
+#include "actors/http/api/user_rule.hpp"
 
-#include "actors/http/api/json/json_text.hpp"
 #include "actors/http/api/request_fields.hpp"
 #include "messages/basics/channel_id.hpp"
 
@@ -27,14 +26,13 @@ bool names_caller(json_fields& x, std::string_view name, std::string_view uid) {
          && x.name(name) == uid;
 }
 
-void check_client_fields(json_fields& x, const client_call& call,
-                         std::string_view uid) {
+void check_user_fields(json_fields& x, const user_rule& rule,
+                       std::string_view uid) {
   for (const auto& [name, size] : x.members()) {
-    const auto field
-      = std::ranges::find(call.fields, name, &client_field::name);
+    const auto field = std::ranges::find(rule.fields, name, &user_field::name);
     if (!x.good())
       return;
-    if (field == call.fields.end()) {
+    if (field == rule.fields.end()) {
       if (!names_caller(x, name, uid))
         x.refuse_if(true, "field "
                             + std::string{name.substr(0, shown_field_bytes_max)}
@@ -48,10 +46,10 @@ void check_client_fields(json_fields& x, const client_call& call,
 
 /// Returns the channel as the request names it, if it must be checked.
 std::optional<channel_key> channel_to_check(json_fields& x,
-                                            client_access access) {
-  if (access == client_access::own_data)
+                                            user_access access) {
+  if (access == user_access::own_data)
     return std::nullopt;
-  if (access == client_access::optional_channel) {
+  if (access == user_access::optional_channel) {
     auto named = read_channel(x);
     if (named.id.empty() || named.type == 0)
       return std::nullopt;
@@ -61,36 +59,18 @@ std::optional<channel_key> channel_to_check(json_fields& x,
   return named;
 }
 
-/// `members` is the text of an object after its opening brace.
-std::string with_node_fields(const client_call& call, std::string_view uid,
-                             std::string_view members) {
-  std::string res = "{";
-  if (!call.user_field.empty())
-    res.append("\"")
-      .append(call.user_field)
-      .append("\":")
-      .append(json_text(uid));
-  if (!call.fixed.empty())
-    res.append(res.size() > 1 ? "," : "").append(call.fixed);
-  if (res.size() > 1
-      && members[members.find_first_not_of(json_white_space)] != '}')
-    res += ',';
-  return res.append(members);
-}
-
 } // namespace
 
-result<checked_body, edit_error> check_client_body(const client_call& call,
-                                                   std::string_view uid,
-                                                   std::string_view body) {
+result<checked_body, api_error> check_user_body(const user_rule& rule,
+                                                std::string_view uid,
+                                                std::string_view body) {
   const auto begin = body.find_first_not_of(json_white_space);
   body = begin == std::string_view::npos ? "{}" : body.substr(begin);
   if (!body.starts_with('{'))
     return invalid_request("the body must be a JSON object");
-  // The handler uses the same parser, so it finds the same channel.
   json_fields fields{body, json_fields::on_conflict::reject, client_values_max};
-  check_client_fields(fields, call, uid);
-  auto channel = channel_to_check(fields, call.access);
+  check_user_fields(fields, rule, uid);
+  auto channel = channel_to_check(fields, rule.access);
   if (!fields.good())
     return invalid_request(fields.error().text);
   if (channel) {
@@ -100,8 +80,8 @@ result<checked_body, edit_error> check_client_body(const client_call& call,
       return not_accessible();
     channel = stored_channel(*std::move(channel), uid, channel_use::read);
   }
-  return checked_body{with_node_fields(call, uid, body.substr(1)),
-                      std::move(channel)};
+  fields.act_for(std::string{uid});
+  return checked_body{std::move(fields), std::move(channel)};
 }
 
 } // namespace jindou::actors::http

@@ -1,0 +1,109 @@
+#include "actors/http/api/api_error.hpp"
+
+#include "actors/http/api/json/json_text.hpp"
+
+#include <utility>
+
+namespace jindou::actors::http {
+
+namespace {
+
+std::string coded_error_json(const api_error& x, std::string_view text) {
+  json_object res;
+  res.number("status", x.status).text("code", x.code).text("msg", text);
+  if (x.reason != 0)
+    res.number("reason", x.reason);
+  return res.end();
+}
+
+std::string_view header_lines_for(unsigned status) {
+  if (status == 401)
+    return "WWW-Authenticate: Bearer\r\n";
+  if (status == 405)
+    return "Allow: POST, OPTIONS\r\n";
+  return status == 429 || status == 503 ? "Retry-After: 1\r\n" : "";
+}
+
+} // namespace
+
+http_answer response_for_manager(const api_error& x, error_form form) {
+  const auto text = x.detail.empty() ? x.text : x.text + ": " + x.detail;
+  switch (form) {
+  case error_form::coded:
+    return {x.status, coded_error_json(x, text)};
+  case error_form::plugin_failed:
+    return plain_rejection(502, text);
+  case error_form::plugin_missing:
+    return {400, plain_rejection(404, text).body};
+  case error_form::v2:
+    break;
+  }
+  return plain_rejection(400, text);
+}
+
+http_answer response_for_user(const api_error& x) {
+  http_answer res{x.status, coded_error_json(x, x.text)};
+  res.header_lines = header_lines_for(x.status);
+  return res;
+}
+
+http_answer plain_rejection(unsigned status, std::string_view text) {
+  return {status,
+          json_object{}.text("msg", text).number("status", status).end()};
+}
+
+api_error invalid_request(std::string text) {
+  return {400, "invalid_request", std::move(text)};
+}
+
+api_error not_accessible() {
+  return {403, "channel_not_accessible",
+          "the user is not a member, or the channel is disbanded"};
+}
+
+api_error not_allowed(std::string text) {
+  return {403, "not_allowed", std::move(text)};
+}
+
+api_error too_many_calls() {
+  return {429, "resource_exhausted", "too many calls: wait, then try again"};
+}
+
+api_error unavailable(std::string text, std::string detail) {
+  return {503, "unavailable", std::move(text), 0, std::move(detail)};
+}
+
+api_error needs_finalize(std::string_view action) {
+  return unavailable(std::string{action}
+                     + " needs `upgrade finalize` in jindou-shell");
+}
+
+api_error error_of(errc e) {
+  if (e == errc::needs_upgrade)
+    return needs_finalize("this call");
+  const auto is_temporary
+    = is_fault(e) || (retryable(e) && e != errc::rate_limited);
+  std::string name{to_string(e)};
+  return is_temporary ? unavailable(std::move(name))
+                      : invalid_request(std::move(name));
+}
+
+api_error message_error_of(errc e) {
+  switch (e) {
+  case errc::not_found:
+    return {404, "message_not_found", "the channel has no such message"};
+  case errc::not_subscribed:
+    return not_accessible();
+  case errc::version_conflict:
+    return {409, "version_conflict", "the message has another version"};
+  case errc::request_reused:
+    return {409, "idempotency_conflict",
+            "the request_id was used with another version or payload"};
+  case errc::too_large:
+    return {429, "resource_exhausted", "the message has no version left"};
+  default:
+    return unavailable(std::string{to_string(e)});
+  }
+}
+
+} // namespace jindou::actors::http

@@ -1,0 +1,74 @@
+#pragma once
+
+#include "actors/http/server/http_answer.hpp"
+#include "messages/basics/errc.hpp"
+
+#include <cstdint>
+#include <string>
+#include <string_view>
+
+/// The one error type of all calls, and its responses. Pure.
+namespace jindou::actors::http {
+
+/// Why a call has failed. Code decides by `status` and `code`. The texts are
+/// only for people.
+struct api_error {
+  unsigned status = 0;
+  /// It must be a literal, because the user history keeps it.
+  std::string_view code;
+  std::string text;
+  /// The reason code that the veto has chosen, or 0.
+  std::uint8_t reason = 0;
+  /// Follows the text for the manager. A user does not get it, because it can
+  /// name the state of the node.
+  std::string detail = {};
+  /// Replaces a text that names another user in the user history, where an
+  /// erasure would not find that name.
+  std::string_view summary = {};
+};
+
+/// How the manager API shows the errors of a call.
+enum class error_form : std::uint8_t {
+  /// As in WuKongIM v2: status 400 for everything, and no code.
+  v2,
+  /// The status and the code of the error. New calls use this form.
+  coded,
+  /// As v2 reports a failure of its search plugin: status 502.
+  plugin_failed,
+  /// As v2 reports that the plugin is missing: 400, and 404 in the body.
+  plugin_missing,
+};
+
+http_answer response_for_manager(const api_error& x,
+                                 error_form form = error_form::v2);
+http_answer response_for_user(const api_error& x);
+
+/// Returns `{"msg":...,"status":...}`, for a rejection before a handler runs.
+http_answer plain_rejection(unsigned status, std::string_view text);
+
+/// Returns the error with status 400.
+api_error invalid_request(std::string text);
+
+/// These two return errors with status 403.
+api_error not_accessible();
+api_error not_allowed(std::string text);
+
+/// Returns the error with status 429 for the limit on a user's calls.
+api_error too_many_calls();
+
+/// Returns the error with status 503.
+api_error unavailable(std::string text, std::string detail = {});
+
+/// Returns the error for `action`, such as "deleting a message", in a cluster
+/// whose upgrade is not finalized.
+api_error needs_finalize(std::string_view action);
+
+/// Returns status 503 if the same request can succeed later, and otherwise 400.
+api_error error_of(errc e);
+
+/// The same for a call that reads or changes messages. It has the statuses and
+/// codes of WuKongIM v3, by which the SDK decides whether to retry. An unknown
+/// outcome has status 503, because the SDK keeps its request id only then.
+api_error message_error_of(errc e);
+
+} // namespace jindou::actors::http

@@ -1,0 +1,33 @@
+#include "actors/http/api/content_epoch.hpp"
+
+#include "actors/http/api/request_fields.hpp"
+
+#include <string>
+
+namespace jindou::actors::http {
+
+waiting<result<content_epoch>> read_epoch(http_call& call) {
+  if (call.shared.epoch)
+    co_return content_epoch{*call.shared.epoch};
+  // A member that has just joined may not have applied the restore's entry.
+  const fetch_control query;
+  auto all = co_await call.read(query);
+  if (!all)
+    co_return all.error();
+  auto stored = all->find(std::string{content_epoch_name});
+  call.shared.epoch = stored == all->end() ? 0 : decimal_in(stored->second);
+  if (!call.shared.epoch)
+    co_return errc::corrupt;
+  co_return content_epoch{*call.shared.epoch};
+}
+
+bool lacks_epoch(const http_call& call) {
+  return !call.shared.epoch && call.has_read_lease(data_owner::cluster());
+}
+
+waiting<void> learn_epoch(http_call& call) {
+  static_cast<void>(co_await read_epoch(call));
+  call.renew_deadline();
+}
+
+} // namespace jindou::actors::http

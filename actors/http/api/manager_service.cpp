@@ -1,0 +1,226 @@
+// The service of the manager API: it finds the row of a request, checks the
+// manager token, and runs the call as the manager.
+
+#include "actors/http/api/absent_routes.hpp"
+#include "actors/http/api/console/console_service.hpp"
+#include "actors/http/api/content_epoch.hpp"
+#include "actors/http/api/demo/demo_service.hpp"
+#include "actors/http/api/import/move_gate.hpp"
+#include "actors/http/api/login_uid_rule.hpp"
+#include "actors/http/api/routes.hpp"
+#include "actors/http/server/query.hpp"
+#include "actors/log.hpp"
+#include "actors/session/stored_token.hpp"
+#include "messages/basics/visible_text.hpp"
+
+#include <exception>
+#include <memory>
+#include <utility>
+
+namespace jindou::actors::http {
+
+namespace {
+
+/// The limit of WuKongIM v3, whose errors these calls have.
+constexpr std::size_t coded_body_bytes_max = 2 << 20;
+
+constexpr bool open_to_all(access who, http_port port) {
+  if (who == access::operation)
+    return false;
+  return port == http_port::monitor || who == access::open
+         || who == access::open_monitor;
+}
+
+constexpr bool listens_on(access who, http_port port) {
+  if (who == access::operation)
+    return port == http_port::monitor;
+  return port == http_port::api || who == access::monitor
+         || who == access::open_monitor;
+}
+
+bool is_demo(const http_request& x) {
+  return x.port == http_port::api && (x.method == "GET" || x.method == "POST")
+         && (x.path == "/demo" || x.path.starts_with("/demo/"));
+}
+
+const route* route_of(const http_request& head) {
+  auto path = without_last_slash(head.path);
+  for (const auto& x : routes())
+    if (x.method == head.method && matches_path(x.path, path)
+        && listens_on(x.who, head.port))
+      return &x;
+  return nullptr;
+}
+
+http_answer unauthorized(const http_request& head) {
+  return plain_rejection(
+    401, head.token.empty()
+           ? "the header 'token' is missing: it must hold the manager token"
+           : "the header 'token' does not hold the manager token");
+}
+
+http_answer no_such_call(const http_request& head) {
+  auto advice = advice_for_absent(head.path);
+  return advice.empty() ? no_such_page() : plain_rejection(404, advice);
+}
+
+/// Also a refused order is told: a part of it may have been done.
+void log_call(const http_call& call, unsigned status) {
+  const auto& name = call.caller.manager().token_name;
+  if (!call.order.empty()) {
+    const auto who = name.empty() ? "no token" : "token \"" + name + '"';
+    const auto order = visible(call.order);
+    const auto end = ", status " + std::to_string(status);
+    log().info("[http-operates] admin request: {}, {}{}", order, who, end);
+    if (call.options.actions && !call.order_is_routine)
+      call.options.actions->add({"http-operates", who, order + end,
+                                 visible(call.request.path) + end,
+                                 call.order_names});
+  }
+  if (!name.empty() && log().should_log(spdlog::level::debug))
+    log().debug("[http-call] token {} called {} {}, status {}", name,
+                call.request.method, visible(call.request.path), status);
+}
+
+waiting<api_result> run_handler(const route& row, http_call& call) {
+  if (row.errors == error_form::coded
+      && call.request.body.size() > coded_body_bytes_max)
+    co_return invalid_request("the body is larger than 2 MiB");
+  if (row.handler.plain != nullptr)
+    co_return row.handler.plain(call);
+  co_return co_await run_with_read_rule(row, call);
+}
+
+/// Returns why a named token is not valid. It may have been removed while the
+/// body came, or at another node.
+waiting<std::optional<http_answer>> objection_to_token(http_call& call) {
+  const auto& tokens = *call.options.tokens;
+  if (!tokens.current())
+    if (auto here = co_await call.catch_up(data_owner::cluster()); !here)
+      co_return response_for_manager(error_of(here.error(), call.options.node));
+  if (tokens.name_of(call.request.token).empty())
+    co_return unauthorized(call.request);
+  co_return std::nullopt;
+}
+
+waiting<http_answer> run_for_manager(const route& row, http_call& call) {
+  if (const auto& name = call.caller.manager().token_name;
+      !name.empty() && name != named_tokens::of_file)
+    if (auto why = co_await objection_to_token(call))
+      co_return *std::move(why);
+  const auto moves = row.writes && !row.runs_during_move;
+  if (auto why = objection_of_move(call, moves))
+    co_return *std::move(why);
+  if (moves)
+    if (auto noted = co_await note_write_of_move(call); !noted)
+      co_return response_for_manager(noted.error());
+  if (row.has_epoch && lacks_epoch(call))
+    co_await learn_epoch(call);
+  call.errors = row.errors;
+  auto done = co_await run_handler(row, call);
+  auto res
+    = done ? *std::move(done) : response_for_manager(done.error(), call.errors);
+  if (row.has_epoch)
+    res.content_epoch = call.shared.epoch;
+  co_return res;
+}
+
+class api_service final : public http_service {
+public:
+  explicit api_service(http_options options)
+      : options_(std::move(options)),
+        demo_(options_, shared_),
+        console_(make_console(options_)) {
+    // nop
+  }
+
+  /// A missing token is told before a missing path, as v2 does.
+  admission admit(const http_request& head) override {
+    if (head.method == "OPTIONS" && head.port == http_port::api)
+      return {.answer = {204, "", {}}}; // browsers ask without the token
+    if (is_console_request(head))
+      return console_->admit(head);
+    if (is_demo(head) && !options_.demo_folder.empty())
+      return admit_to(true, [this](auto& x) { return demo_.serve(x); });
+    auto found = route_of(head);
+    auto open = found ? open_to_all(found->who, head.port)
+                      : head.port == http_port::monitor;
+    const auto& wanted = token_for(found);
+    auto asks = !open && !wanted.empty();
+    auto caller = asks ? caller_of(head, wanted) : "";
+    if (asks && caller.empty())
+      return {.answer = unauthorized(head)};
+    if (!found)
+      return {.answer = no_such_call(head)};
+    if (open)
+      return admit_to(true,
+                      [this, found](auto& x) { return run_open(*found, x); });
+    return admit_to(false, [this, found, who = std::move(caller)](auto& x) {
+      return run(*found, x, {who});
+    });
+  }
+
+private:
+  const std::string& token_for(const route* x) const {
+    auto operates = x != nullptr && x->who == access::operation;
+    return operates && options_.manager_token.empty() ? options_.operation_token
+                                                      : options_.manager_token;
+  }
+
+  std::string caller_of(const http_request& x, std::string_view wanted) const {
+    if (same_token(x.token, wanted))
+      return std::string{named_tokens::of_file};
+    return options_.tokens ? options_.tokens->name_of(x.token) : "";
+  }
+
+  static admission admit_to(bool open, auto serve) {
+    auto guarded = [run = std::move(serve)](const http_request& x) {
+      return report_exception(run(x), x);
+    };
+    return {std::move(guarded), {}, open};
+  }
+
+  static waiting<http_answer> report_exception(waiting<http_answer> work,
+                                               const http_request& request) {
+    try {
+      co_return co_await std::move(work);
+    } catch (const std::exception& e) {
+      log().error("[http-endpoint-threw] the handler of {} threw an "
+                  "exception: {}",
+                  request.path, e.what());
+    }
+    co_return plain_rejection(400, "internal error");
+  }
+
+  waiting<http_answer> run_open(const route& row,
+                                const http_request& request) const {
+    const http_context context{request, options_};
+    if (auto why = objection_of_move(context, false))
+      co_return *std::move(why);
+    co_return row.handler.plain(context);
+  }
+
+  waiting<http_answer> run(const route& row, const http_request& request,
+                           manager_caller who) {
+    const http_context context{request, options_};
+    http_call call{context.begin_call(), context, shared_,
+                   api_caller{std::move(who)}, api_dialect::manager};
+    auto answer = co_await run_for_manager(row, call);
+    log_call(call, answer.status);
+    co_return answer;
+  }
+
+  http_options options_;
+  listener_state shared_;
+  demo_service demo_;
+  std::unique_ptr<http_service> console_;
+};
+
+} // namespace
+
+result<std::unique_ptr<http_listener>, std::string>
+serve_api(const http_options& options) {
+  return http_listener::start(options, std::make_unique<api_service>(options));
+}
+
+} // namespace jindou::actors::http

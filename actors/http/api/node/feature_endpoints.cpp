@@ -1,0 +1,45 @@
+#include "actors/http/api/json/json_text.hpp"
+#include "actors/http/api/routes.hpp"
+
+#include <chrono>
+
+// Lets an app learn which features are on, so that it need not try them.
+
+namespace jindou::actors::http {
+
+namespace {
+
+http_answer describe_features(const http_context& call) {
+  const auto& config = call.options.config;
+  const auto& level = call.options.node.has_level;
+  const auto bit = [](bool on) { return on ? 1U : 0U; };
+  const auto social = level(third_feature_level);
+  const auto edit_age
+    = std::chrono::ceil<std::chrono::seconds>(config->client_api.edit_age);
+  return {200, json_object{}
+                 .number("catch_up", bit(social))
+                 .number("edits", bit(level(second_feature_level)))
+                 .number("edit_age_seconds", edit_age.count())
+                 .number("files", bit(!config->files.bucket_url.empty()))
+                 .number("groups", bit(social && config->client_api.groups_on))
+                 .text("history", config->client_api.history)
+                 .number("marks", bit(social))
+                 .number("presence",
+                         bit(social && config->client_api.watches_max != 0))
+                 .number("profiles", bit(social))
+                 .number("reactions", bit(social))
+                 .number("search", bit(config->search.on))
+                 .end()};
+}
+
+} // namespace
+
+std::span<const route> feature_routes() {
+  static constexpr route rows[]{
+    route::read("/features", describe_features)
+      .for_users(user_access::own_data),
+  };
+  return rows;
+}
+
+} // namespace jindou::actors::http

@@ -1,0 +1,133 @@
+#pragma once
+
+#include "actors/http/api/http_call.hpp"
+#include "actors/http/api/user_rule.hpp"
+
+#include <optional>
+#include <span>
+#include <string_view>
+
+namespace jindou::actors::http {
+
+using api_result = result<http_answer, api_error>;
+
+/// Answers one call. `steps` makes such a function.
+using http_handler = waiting<api_result> (*)(http_call&);
+
+/// Answers a call that reads no stored data and cannot fail.
+using plain_handler = http_answer (*)(const http_context&);
+
+/// Holds either kind of handler.
+struct any_handler {
+  // NOLINTNEXTLINE(google-explicit-constructor): rows name a function
+  constexpr any_handler(http_handler x) : with_caller(x) {
+    // nop
+  }
+
+  // NOLINTNEXTLINE(google-explicit-constructor): rows name a function
+  constexpr any_handler(plain_handler x) : plain(x) {
+    // nop
+  }
+
+  http_handler with_caller = nullptr;
+  plain_handler plain = nullptr;
+};
+
+/// Who may make a call on the ports of the manager API.
+enum class access : unsigned char {
+  /// Callers with the manager token, on the API port.
+  token,
+  /// Everybody, on the API port.
+  open,
+  /// Callers with the manager token on the API port; everybody on the other.
+  monitor,
+  /// Everybody, on both ports.
+  open_monitor,
+  /// Callers with the manager token, on the monitor port. If that port listens
+  /// beyond loopback, `http.manager-token-on` cannot turn this check off.
+  operation,
+};
+
+/// The one declaration of a call. The routing of both APIs, the checks for
+/// users and the OpenAPI description of the client API follow from it. Begin a
+/// row with `get`, `read` or `write`. It is then only for the manager.
+struct route {
+  std::string_view method;
+  /// `{name}` stands for one segment.
+  std::string_view path;
+  any_handler handler;
+  /// True if the call changes stored data.
+  bool writes = false;
+  access who = access::token;
+  error_form errors = error_form::v2;
+  /// True if the manager gets the header `X-WK-Content-Epoch`. Users always do.
+  bool has_epoch = false;
+  /// True if `http.read-rule-on` must check the user `login_uid`.
+  bool names_reader = false;
+  /// True if it writes, but nothing that a move from WuKongIM v2 copies.
+  bool runs_during_move = false;
+  /// Has a value if the client API has the call.
+  std::optional<user_rule> users = {};
+  /// The path and the handler in the client API.
+  std::string_view user_path = path;
+  any_handler user_handler = handler;
+
+  static constexpr route get(std::string_view at, any_handler by) {
+    return {"GET", at, by};
+  }
+
+  /// A POST that changes nothing.
+  static constexpr route read(std::string_view at, any_handler by) {
+    return {"POST", at, by};
+  }
+
+  static constexpr route write(std::string_view at, http_handler by) {
+    return {"POST", at, by, true};
+  }
+
+  /// Returns a copy with one other member. The following functions use it.
+  template <class Member, class Value>
+  constexpr route with(Member route::* member, Value value) const {
+    auto res = *this;
+    res.*member = Member{value};
+    return res;
+  }
+
+  /// Adds the call to the client API, with only these fields.
+  constexpr route for_users(user_access checked,
+                            std::span<const user_field> fields = {}) const {
+    return with(&route::users, user_rule{checked, fields});
+  }
+
+  constexpr route at_user_path(std::string_view x) const {
+    return with(&route::user_path, x);
+  }
+
+  constexpr route with_user_handler(http_handler x) const {
+    return with(&route::user_handler, x);
+  }
+
+  /// Only a `plain_handler` can run without a caller.
+  constexpr route open_to(access x) const {
+    JINDOU_ASSERT(x == access::operation || handler.plain != nullptr);
+    return with(&route::who, x);
+  }
+
+  constexpr route coded() const {
+    return with(&route::errors, error_form::coded);
+  }
+
+  constexpr route with_epoch() const {
+    return with(&route::has_epoch, true);
+  }
+
+  constexpr route with_reader() const {
+    return with(&route::names_reader, true);
+  }
+
+  constexpr route also_during_move() const {
+    return with(&route::runs_during_move, true);
+  }
+};
+
+} // namespace jindou::actors::http

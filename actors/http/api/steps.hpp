@@ -1,0 +1,106 @@
+#pragma once
+
+#include "actors/http/api/route.hpp"
+#include "messages/log/command.hpp"
+
+#include <cstddef>
+#include <functional>
+#include <string>
+#include <string_view>
+#include <type_traits>
+#include <utility>
+#include <variant>
+
+/// Makes the handler of a call from a parser, an action and a writer.
+namespace jindou::actors::http {
+
+/// The result of an action that returns the JSON of its response.
+using json_response = waiting<result<std::string, api_error>>;
+
+/// Like `error_of(e)`. If the node takes no writes, the detail says why.
+api_error error_of(errc e, const node_functions& node);
+
+inline api_error error_of(api_error x, const node_functions&) {
+  return x;
+}
+
+/// The parser of a call that takes nothing.
+result<std::monostate, api_error> parse_nothing(std::string_view query);
+
+/// The coroutine of `steps`. Rows whose types are the same share it.
+template <class Request, class Action, class Answer>
+waiting<api_result> run_steps(http_call& call,
+                              result<Request, api_error> request, Action action,
+                              Answer answer) {
+  if (!request)
+    co_return request.error();
+  auto outcome = co_await action(call, std::move(*request));
+  if (!outcome)
+    co_return error_of(outcome.error(), call.options.node);
+  if (call.has_changes())
+    if (auto everywhere = co_await call.wait_until_visible(); !everywhere)
+      co_return error_of(everywhere.error(), call.options.node);
+  if constexpr (std::is_invocable_v<Answer>)
+    co_return http_answer{200, answer()};
+  else if constexpr (!std::is_null_pointer_v<Answer>)
+    co_return http_answer{200, answer(std::move(*outcome))};
+  else if constexpr (std::is_same_v<decltype(*outcome), http_answer&>)
+    co_return std::move(*outcome);
+  else
+    co_return http_answer{200, std::move(*outcome)};
+}
+
+/// The HTTP thread parses a body of this size in at most about 25 ms.
+constexpr std::size_t small_body_bytes_max = 512 << 10;
+
+/// The rest of a handler whose body has been parsed.
+using parsed_call = std::function<waiting<api_result>(http_call&)>;
+
+/// Parses a large body on the side thread, so that other requests need not
+/// wait. Then it runs the rest of the handler.
+waiting<api_result> parse_aside(http_call& call,
+                                parsed_call (*parse)(std::string_view));
+
+/// The handler of a call. It has the same response at every node of a cluster,
+/// and its changes are visible on all nodes before its status 200.
+/// Shape: `Request Parse(json_fields& body)`, or
+/// `result<Request, api_error> Parse(std::string_view query)`.
+/// `waiting<result<Outcome>> Action(http_call&, Request)`, whose error can also
+/// be an `api_error`. `std::string Answer(Outcome)` returns the JSON of the
+/// response. Without it, the outcome is that JSON or the whole `http_answer`.
+template <auto Parse, auto Action, auto Answer = nullptr>
+waiting<api_result> steps(http_call& call) {
+  if constexpr (std::is_invocable_v<decltype(Parse), json_fields&>) {
+    if (!call.fields && call.request.body.size() <= small_body_bytes_max)
+      call.fields.emplace(call.request.body);
+    if (auto fields = std::exchange(call.fields, {}))
+      return run_steps(call, parse_fields(Parse, *fields), Action, Answer);
+    return parse_aside(call, [](std::string_view body) -> parsed_call {
+      return [request = parse_body(Parse, body)](http_call& x) mutable {
+        return run_steps(x, std::move(request), Action, Answer);
+      };
+    });
+  } else {
+    return run_steps(call, Parse(call.request.query), Action, Answer);
+  }
+}
+
+/// Rejects `action`, such as "deleting a message", in a cluster whose upgrade
+/// is not finalized to the level of `command`. The Raft host rejects such a
+/// command anyway, so only a call that does other work first needs this check.
+result<void, api_error> need_level_of(const http_call& call,
+                                      command::op command,
+                                      std::string_view action);
+
+// -- writers that many calls share --------------------------------------------
+
+/// Returns `{"status":200}`.
+std::string ok_json();
+
+/// Returns `{"status":200,"data":...}`.
+std::string ok_with(const std::string& json);
+
+/// Returns `["uid",...]`.
+std::string uids_json(const std::vector<list_member>& members);
+
+} // namespace jindou::actors::http
