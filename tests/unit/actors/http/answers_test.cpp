@@ -1,6 +1,6 @@
 
 #include "actors/http/api/json/json_text.hpp"
-#include "actors/http/api/routes.hpp"
+#include "actors/http/api/steps.hpp"
 
 #include <gtest/gtest.h>
 #include <nlohmann/json.hpp>
@@ -9,7 +9,8 @@ namespace jindou::actors::http {
 
 TEST(answers_test, say_what_keeps_messages_out_of_the_store) {
   node_functions node;
-  auto body = [&](errc e) { return failure(e, node).body; };
+  auto body
+    = [&](errc e) { return response_for_manager(error_of(e, node)).body; };
   EXPECT_EQ(body(errc::unavailable), R"({"msg":"unavailable","status":400})");
   node.lacks = [] { return std::string{"5 MiB are missing"}; };
   EXPECT_EQ(body(errc::unavailable),
