@@ -96,6 +96,8 @@ Object.entries(cases).forEach(([name, [channelOf, allowed, change]], i) =>
 
 it('hides a deleted chat below /demo/, and keeps the form of its responses', async () => {
   await node.addUsers('dan');
+  await list('whitelist', peer('dan'), 'eve');
+  await list('whitelist', peer('eve'), 'dan');
   await post('eve', peer('dan'));
   await eventually(async () =>
     (await node.must('/conversation/sync', { uid: 'dan', msg_count: 1 })).length === 1, 'the chat');
