@@ -235,9 +235,10 @@ gateway_fixture::gateway_fixture() {
   test::edit(options.config)->gateway.tcp_addr = "127.0.0.1:0";
   test::edit(options.config)->gateway.ws_addr = "ws://127.0.0.1:0";
   // No test has to beat these timeouts. A test of one of them shortens it.
-  auto& limits = test::edit(options.config)->gateway;
-  limits.first_frame_time = limits.connect_timeout = limits.tls_handshake_time
-    = std::chrono::hours{1};
+  constexpr std::chrono::hours never{1};
+  test::edit(options.config)->gateway.first_frame_time = never;
+  test::edit(options.config)->gateway.connect_timeout = never;
+  test::edit(options.config)->gateway.tls_handshake_time = never;
   options.sweep_interval = std::chrono::milliseconds{10};
   options.stats = std::make_shared<metrics>();
   options.next_message_id = [] { return message_id{4'711}; };
