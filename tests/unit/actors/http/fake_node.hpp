@@ -249,6 +249,16 @@ private:
     x.answer->answer(std::vector<keyed::row_values>{});
   }
 
+  /// A user who may read a channel is its subscriber, and is on no list.
+  void on_fetch(fetch_each<fetch_sender_facts>& x) {
+    std::lock_guard guard{mx};
+    std::vector<sender_facts> res(x.queries.size());
+    for (std::size_t i = 0; i < res.size(); ++i)
+      res[i].subscribed
+        = access_to(std::vector{x.queries[i].channel})[0] == errc::none;
+    x.answer->answer(res);
+  }
+
   template <class Query>
   void on_fetch(fetch_each<Query>& x) {
     x.answer->answer(std::vector<answer_of<Query>>(x.queries.size()));
