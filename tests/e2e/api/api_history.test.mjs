@@ -108,42 +108,41 @@ test('an import may be repeated, also while it runs', async () => {
   const g = group('again');
   const counts = await Promise.all([1, 2, 3].map(() => move(moved(g, 1, 20))));
   assert.equal(counts[0] + counts[1] + counts[2], 20);
-  const entries = await api.counter('entries_appended');
-  assert.equal(await move(moved(g, 11, 15), moved(group('empty'), 1, 0)), 5);
-  assert.equal(await api.counter('entries_appended'), entries + 5);
+  await api.appends(5, async (attempt) => assert.equal(
+    await move(moved(g, 11 + 5 * attempt, 15), moved(group('empty'), 1, 0)), 5));
 });
 
 test('a rejected import names the bad item and changes no channel', async () => {
   const [g, used] = [group('strict'), group('used')];
   await move(moved(g, 1, 2));
   await send(used);
-  const entries = await api.counter('entries_appended');
-  for (const [why, channel] of [
-    [/2\/strict: message 4 does not follow 2/, moved(g, 4, 1)],
-    [/message 3 does not follow 3/, moved(g, 3, 2, { message_seq: 3 })],
-    [/message 2 is another one/, moved(g, 2, 2, { message_id: 9 })],
-    [/message 1 is another one/, moved(g, 1, 1, { payload: '' })],
-    [/message 1 was sent to this server/, moved(used, 2, 1)],
-    [/twice/, moved(group('fine'), 2, 1)],
-    [/message_seq/, moved(g, 0, 1)],
-    [/message_id/, moved(g, 3, 1, { message_idstr: '1x' })],
-    [/timestamp/, moved(g, 3, 1, { timestamp: 0 })],
-    [/too long/, moved(g, 3, 1, { payload: base64('x'.repeat(1_048_449)) })],
-    [/payload and the names/, moved(g, 3, 1,
-      { topic: 't'.repeat(500), payload: base64('x'.repeat(1_048_000)) })],
-    [/10000 messages/, { ...g, messages: Array(10_001).fill({}) }]])
-    await api.refuses(why, '/import/messages',
-      { channels: [moved(group('fine'), 1, 1), channel] });
-  for (const [what, good, wrongs] of [
-    ['conversations', { ...g, uid: 'u' }, [{ uid: '' }, { type: 2 }]],
-    ['events', { ...g, client_msg_no: 'n' }, [{ status: 'x' }, { snapshot: '{' },
-      { snapshot: '1'.repeat(481 << 10) }]]]) {
-    for (const x of wrongs)
-      await api.refuses(RegExp(Object.keys(x)[0]), `/import/${what}`,
-        { [what]: [good, { ...good, ...x }] });
-    await api.refuses(/10000/, `/import/${what}`, { [what]: Array(10_001).fill({}) });
-  }
-  assert.equal(await api.counter('entries_appended'), entries);
+  await api.appends(0, async () => {
+    for (const [why, channel] of [
+      [/2\/strict: message 4 does not follow 2/, moved(g, 4, 1)],
+      [/message 3 does not follow 3/, moved(g, 3, 2, { message_seq: 3 })],
+      [/message 2 is another one/, moved(g, 2, 2, { message_id: 9 })],
+      [/message 1 is another one/, moved(g, 1, 1, { payload: '' })],
+      [/message 1 was sent to this server/, moved(used, 2, 1)],
+      [/twice/, moved(group('fine'), 2, 1)],
+      [/message_seq/, moved(g, 0, 1)],
+      [/message_id/, moved(g, 3, 1, { message_idstr: '1x' })],
+      [/timestamp/, moved(g, 3, 1, { timestamp: 0 })],
+      [/too long/, moved(g, 3, 1, { payload: base64('x'.repeat(1_048_449)) })],
+      [/payload and the names/, moved(g, 3, 1,
+        { topic: 't'.repeat(500), payload: base64('x'.repeat(1_048_000)) })],
+      [/10000 messages/, { ...g, messages: Array(10_001).fill({}) }]])
+      await api.refuses(why, '/import/messages',
+        { channels: [moved(group('fine'), 1, 1), channel] });
+    for (const [what, good, wrongs] of [
+      ['conversations', { ...g, uid: 'u' }, [{ uid: '' }, { type: 2 }]],
+      ['events', { ...g, client_msg_no: 'n' }, [{ status: 'x' }, { snapshot: '{' },
+        { snapshot: '1'.repeat(481 << 10) }]]]) {
+      for (const x of wrongs)
+        await api.refuses(RegExp(Object.keys(x)[0]), `/import/${what}`,
+          { [what]: [good, { ...good, ...x }] });
+      await api.refuses(/10000/, `/import/${what}`, { [what]: Array(10_001).fill({}) });
+    }
+  });
 });
 
 test('imported chats and commands keep their order and read positions', async () => {

@@ -300,9 +300,7 @@ test('lists are read whatever their names and lengths', async () => {
 });
 
 test('flags for a channel without an id are rejected before the log', async () => {
-  const entries = await api.counter('entries_appended');
-  await api.refuses(/invalid_argument/, '/channel/info', {});
-  assert.equal(await api.counter('entries_appended'), entries);
+  await api.appends(0, () => api.refuses(/invalid_argument/, '/channel/info', {}));
 });
 
 test('what is left out of v2 says what to use', async () => {

@@ -148,9 +148,7 @@ test('/message/eventsync filters and pages', async () => {
 test('an invalid event is rejected and stores nothing', async () => {
   const event = await api.stream(group('wrong'), 'twice');
   await api.stream(group('other'), 'twice', 'ann');
-  // The node still writes the conversations of earlier messages, so one quiet pass is enough.
-  await eventually(async () => {
-    const entries = await api.counter('entries_appended');
+  await api.appends(0, async () => {
     for (const more of [{ channel_id: '' }, { client_msg_no: ' ' }, { event_id: '' },
       { event_type: '' }, { visibility: 'all' }, { event_key: 'k'.repeat(1_025) },
       { from_uid: 'a@b', channel_type: 1 }, { payload: 'x'.repeat(320 << 10) }])
@@ -159,8 +157,7 @@ test('an invalid event is rejected and stores nothing', async () => {
       await api.refuses(/offset/, ...event('delta', words('x'), { offset }));
     await api.refuses(/^message event channel mismatch$/,
       ...event('close', {}, group('third')));
-    return await api.counter('entries_appended') === entries;
-  }, 'rejections that append no entry');
+  });
   assert.equal((await api.ok(...event('close'))).data.from_uid, 'bot');
 });
 

@@ -4,6 +4,7 @@ import Ajv from 'ajv';
 import assert from 'node:assert/strict';
 
 import { description } from '../../../scripts/api-reference.mjs';
+import { eventually } from './eventually.mjs';
 import { httpCall } from './http_call.mjs';
 
 export const base64 = (text) => Buffer.from(text).toString('base64');
@@ -100,6 +101,20 @@ export class Api {
   async counter(name) {
     return Number(new RegExp(`^jindou_${name}_total (\\S+)`, 'm')
       .exec(await this.ok('/metrics'))[1]);
+  }
+
+  /**
+   * Asserts that `action` appends exactly `count` log entries. The node also
+   * writes by itself, for example to finish an earlier change. So `action` is
+   * repeated, with the number of the attempt, until it has run alone.
+   */
+  async appends(count, action) {
+    let attempt = 0;
+    await eventually(async () => {
+      const before = await this.counter('entries_appended');
+      await action(attempt++);
+      return await this.counter('entries_appended') === before + count;
+    }, `calls that append ${count} log entries`);
   }
 
   last(channel) {
