@@ -256,7 +256,7 @@ function requestBlocks({ parameters, requestBody }) {
   const schema = mediaOf(requestBody)?.schema;
   if (schema)
     blocks.push(fieldTable('Request field', schema, true)
-      || prose(`**Request body:** ${typeOf(schema)}. ${requestBody?.description}`));
+      || prose(`**Request body:** ${typeOf(schema)}. ${requestBody.description ?? ''}`.trim()));
   return blocks;
 }
 
