@@ -2,6 +2,7 @@
 
 #include "configs/scalar.hpp"
 #include "configs/value.hpp"
+#include "messages/basics/text_encoding.hpp"
 
 #include <algorithm>
 #include <cctype>

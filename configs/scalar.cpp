@@ -1,5 +1,7 @@
 #include "configs/scalar.hpp"
 
+#include "messages/basics/text_encoding.hpp"
+
 #include <algorithm>
 #include <array>
 #include <charconv>
@@ -97,14 +99,6 @@ int take_base(std::string_view& text) {
 }
 
 } // namespace
-
-std::string lower_case(std::string_view text) {
-  std::string out{text};
-  for (auto& c : out)
-    if (c >= 'A' && c <= 'Z')
-      c = static_cast<char>(c - 'A' + 'a');
-  return out;
-}
 
 std::string without_white_space(std::string_view text) {
   constexpr auto white = " \t\r\n";

@@ -9,9 +9,6 @@
 /// for invalid text. Pure.
 namespace jindou::configs {
 
-/// Returns `text` with ASCII letters in lower case. Other bytes are unchanged.
-std::string lower_case(std::string_view text);
-
 /// Returns `text` without the spaces, tabs and line breaks at its ends.
 std::string without_white_space(std::string_view text);
 

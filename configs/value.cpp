@@ -1,6 +1,7 @@
 #include "configs/value.hpp"
 
 #include "configs/scalar.hpp"
+#include "messages/basics/text_encoding.hpp"
 
 #include <algorithm>
 #include <array>

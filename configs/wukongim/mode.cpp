@@ -5,6 +5,7 @@
 #include "configs/strict_load.hpp"
 #include "configs/wukongim/plugins.hpp"
 #include "configs/wukongim/values.hpp"
+#include "messages/basics/text_encoding.hpp"
 #include "messages/basics/visible_text.hpp"
 
 #include <arpa/inet.h>

@@ -2,6 +2,7 @@
 
 #include "configs/ini_reader.hpp"
 #include "configs/scalar.hpp"
+#include "messages/basics/text_encoding.hpp"
 
 #include <algorithm>
 #include <yaml-cpp/yaml.h>

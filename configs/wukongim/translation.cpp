@@ -4,6 +4,7 @@
 #include "configs/value.hpp"
 #include "configs/wukongim/table.hpp"
 #include "configs/wukongim/values.hpp"
+#include "messages/basics/text_encoding.hpp"
 #include "messages/peers/peer_address.hpp"
 
 #include <algorithm>

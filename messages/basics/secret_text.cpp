@@ -39,13 +39,6 @@ std::string_view without_leading_blanks(std::string_view x) {
   return x.substr(std::min(x.find_first_not_of(" \t\r"), x.size()));
 }
 
-std::string in_small_letters(std::string_view x) {
-  std::string res{x};
-  for (auto& c : res)
-    c = static_cast<char>(std::tolower(static_cast<unsigned char>(c)));
-  return res;
-}
-
 /// A secret in base64 can begin with two slashes.
 bool is_comment_line(std::string_view x) {
   return starts_with_any(x, {"#", ";", "＃", "；", "/* ", "-- ", "<!--"})
@@ -77,7 +70,7 @@ bool begins_der_key(std::string_view hex) {
 
 /// Anybody can read a public key, and could use it as a secret.
 bool is_public_key_line(std::string_view x) {
-  if (names_public_key(x) || begins_der_key(in_small_letters(x)))
+  if (names_public_key(x) || begins_der_key(lower_case(x)))
     return true;
   std::string base64;
   for (const auto c : x)
@@ -108,7 +101,7 @@ bool is_assignment_line(std::string_view x) {
       || x.find_first_not_of('=', sign + 1) == std::string_view::npos)
     return false;
   const auto name = x.substr(0, sign);
-  const auto small = in_small_letters(name);
+  const auto small = lower_case(name);
   if (small.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789_-. \"")
       != std::string::npos)
     return false;

@@ -37,4 +37,12 @@ std::string as_utf8(std::string_view text) {
   return std::string{text.substr(text.starts_with("\xef\xbb\xbf") ? 3 : 0)};
 }
 
+std::string lower_case(std::string_view text) {
+  std::string out{text};
+  for (auto& c : out)
+    if (c >= 'A' && c <= 'Z')
+      c = static_cast<char>(c - 'A' + 'a');
+  return out;
+}
+
 } // namespace jindou

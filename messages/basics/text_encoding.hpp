@@ -9,4 +9,7 @@ namespace jindou {
 /// says UTF-16, it converts the text to UTF-8. Other bytes are unchanged.
 std::string as_utf8(std::string_view text);
 
+/// Returns `text` with ASCII letters in lower case. Other bytes are unchanged.
+std::string lower_case(std::string_view text);
+
 } // namespace jindou

@@ -64,7 +64,7 @@ http_answer no_such_call(const http_request& head) {
   return advice.empty() ? no_such_page() : plain_rejection(404, advice);
 }
 
-/// Also a refused order is told: a part of it may have been done.
+/// It also logs a rejected admin request, because a part of it may be done.
 void log_call(const http_call& call, unsigned status) {
   const auto& name = call.caller.manager().token_name;
   if (!call.order.empty()) {
@@ -134,7 +134,7 @@ public:
     // nop
   }
 
-  /// A missing token is told before a missing path, as v2 does.
+  /// Like v2, it reports a missing token before an unknown path.
   admission admit(const http_request& head) override {
     if (head.method == "OPTIONS" && head.port == http_port::api)
       return {.answer = {204, "", {}}}; // browsers ask without the token

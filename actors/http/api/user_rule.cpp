@@ -72,7 +72,7 @@ result<checked_body, api_error> check_user_body(const user_rule& rule,
   check_user_fields(fields, rule, uid);
   auto channel = channel_to_check(fields, rule.access);
   if (!fields.good())
-    return invalid_request(fields.error().text);
+    return fields.error();
   if (channel) {
     if (is_command_channel(channel->id)
         || (channel->type == channel_type::person

@@ -22,6 +22,12 @@ struct user_field {
 
 constexpr user_field channel_fields[]{{"channel_id"}, {"channel_type"}};
 
+/// It lacks `client_msg_nos`, because that search reads the whole channel.
+constexpr user_field named_messages_fields[]{{"channel_id"},
+                                             {"channel_type"},
+                                             {"message_ids", 100},
+                                             {"message_seqs", 100}};
+
 /// What the node checks before the handler runs for a user.
 enum class user_access : std::uint8_t {
   /// No channel is checked. The handler uses only the user's own data, or it

@@ -2,7 +2,7 @@
 // Time that a request spends at its sender must not count.
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { connect } from 'node:net';
 import { join } from 'node:path';
 import { describe, test } from 'node:test';
@@ -57,12 +57,8 @@ describe('the write deadline', { concurrency: true }, () => {
     halfSent.write(adding(node, 'half').slice(0, -1));
     await kept.statuses(1);
 
-    node.child.kill('SIGSTOP');
     t.after(() => node.child.kill('SIGCONT'));
-    // The signal arrives later. Until then, the node would execute a call in time.
-    const threads = `/proc/${node.child.pid}/task`;
-    await eventually(() => readdirSync(threads).every(
-      (x) => readFileSync(join(threads, x, 'stat'), 'utf8').includes(') T ')), 'the freeze');
+    await node.freeze();
     kept.write(adding(node, 'kept') + adding(node, 'pipelined'));
     halfSent.write('}');
     const fresh = await Promise.all([

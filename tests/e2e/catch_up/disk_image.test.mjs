@@ -1,17 +1,16 @@
 // A cursor after the data directory was replaced with an older copy of itself.
 import assert from 'node:assert/strict';
-import { cpSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { cpSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'node:test';
 
-import { eventually, NodeProcess } from '../support/node_process.mjs';
+import { NodeProcess } from '../support/node_process.mjs';
 import { say } from '../support/verbs.mjs';
 
 /** Runs `copy` while the node is frozen, as for a snapshot of a running machine. */
 async function whileFrozen(node, copy) {
-  node.child.kill('SIGSTOP');
-  await eventually(() => /\) T /.test(readFileSync(`/proc/${node.child.pid}/stat`, 'utf8')), 'the stop');
+  await node.freeze();
   copy();
   node.child.kill('SIGCONT');
 }

@@ -1,7 +1,7 @@
 // Starts real jindou-node processes on free ports and temporary data.
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -143,6 +143,14 @@ export class NodeProcess {
   async kill() {
     this.child.kill('SIGKILL');
     await this.ended;
+  }
+
+  /** Sends SIGSTOP, and waits until all threads have stopped, because the signal arrives later. */
+  async freeze() {
+    this.child.kill('SIGSTOP');
+    const threads = `/proc/${this.child.pid}/task`;
+    await eventually(() => readdirSync(threads).every(
+      (x) => readFileSync(join(threads, x, 'stat'), 'utf8').includes(') T ')), 'the freeze');
   }
 
   /** Stops if need be and removes the data. */

@@ -5,6 +5,7 @@
 #include "actors/http/server/query.hpp"
 #include "actors/net/trimmed.hpp"
 #include "messages/basics/channel_id.hpp"
+#include "messages/basics/text_encoding.hpp"
 
 #include <utility>
 

@@ -3,6 +3,7 @@
 #include "actors/http/api/json/json_member.hpp"
 #include "actors/net/address_list.hpp"
 #include "actors/net/trimmed.hpp"
+#include "messages/basics/text_encoding.hpp"
 
 #include <boost/asio/ip/address.hpp>
 

@@ -124,11 +124,6 @@ std::span<const route> edit_routes() {
   };
   static constexpr user_field extras_fields[]{
     {"channel_id"}, {"channel_type"}, {"extra_version"}, {"limit", 100}};
-  // A search for `client_msg_nos` would read the whole channel.
-  static constexpr user_field named_messages_fields[]{{"channel_id"},
-                                                      {"channel_type"},
-                                                      {"message_ids", 100},
-                                                      {"message_seqs", 100}};
   static constexpr route rows[]{
     route::write("/message/update", steps<parse_edit, edit_message>)
       .coded()

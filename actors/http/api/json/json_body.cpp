@@ -1,6 +1,7 @@
 #include "actors/http/api/json/json_body.hpp"
 
 #include "actors/http/api/json/json_member.hpp"
+#include "messages/basics/text_encoding.hpp"
 #include "messages/limits.hpp"
 #include "messages/wire/base64.hpp"
 #include "messages/wire/json_reader.hpp"

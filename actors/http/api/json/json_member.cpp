@@ -1,6 +1,7 @@
 #include "actors/http/api/json/json_member.hpp"
 
 #include "actors/http/api/json/json_text.hpp"
+#include "messages/basics/text_encoding.hpp"
 #include "messages/wire/json_reader.hpp"
 
 #include <utility>
@@ -101,14 +102,6 @@ std::string compact_json(std::string_view json) {
 
 std::string json_member(std::string_view object, std::string_view name) {
   return json_copier{name}.copy_of(object);
-}
-
-std::string lower_case(std::string_view text) {
-  std::string out{text};
-  for (auto& c : out)
-    if (c >= 'A' && c <= 'Z')
-      c = static_cast<char>(c - 'A' + 'a');
-  return out;
 }
 
 } // namespace jindou::actors::http

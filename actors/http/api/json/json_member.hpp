@@ -18,7 +18,4 @@ std::string compact_json(std::string_view json);
 /// Shape: `name` is in lower case.
 std::string json_member(std::string_view object, std::string_view name);
 
-/// Returns `text` with ASCII letters in lower case. Other bytes are unchanged.
-std::string lower_case(std::string_view text);
-
 } // namespace jindou::actors::http

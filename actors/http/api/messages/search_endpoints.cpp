@@ -73,11 +73,6 @@ std::string one_found_json(const message_texts& all) {
 } // namespace
 
 std::span<const route> search_routes() {
-  // A search for `client_msg_nos` would read the whole channel.
-  static constexpr user_field named_messages_fields[]{{"channel_id"},
-                                                      {"channel_type"},
-                                                      {"message_ids", 100},
-                                                      {"message_seqs", 100}};
   static constexpr route rows[]{
     route::read("/messages",
                 steps<parse_wanted_messages, show_wanted, all_found_json>)

@@ -4,6 +4,7 @@
 #include "actors/http/api/request_fields.hpp"
 #include "actors/net/trimmed.hpp"
 #include "messages/basics/channel_id.hpp"
+#include "messages/basics/text_encoding.hpp"
 
 #include <algorithm>
 #include <charconv>

@@ -151,7 +151,7 @@ TEST_F(gateway_limits_test, takes_what_came_in_time_though_it_looks_late) {
     test::edit(options.config)->gateway.first_frame_time = time;
     const auto begin = clock_type::now();
     const auto all = count(counter::connections_accepted) + 300;
-    // More than the io thread hears of at once.
+    // These are more sockets than one poll of the I/O thread reports.
     std::deque<test_client> clients;
     for (int i = 0; i < 300; ++i)
       clients.emplace_back(server->tcp_address());
