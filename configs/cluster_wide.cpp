@@ -37,6 +37,7 @@ constexpr std::string_view cluster_wide_names[]{
   "jwt.life-max",
   "jwt.secret-file",
   "jwt.uid-claim",
+  "moderation.",
   "receipts.",
   "retention.expire-on",
   "retention.max-",

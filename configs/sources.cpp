@@ -2,7 +2,10 @@
 
 #include "configs/scalar.hpp"
 #include "configs/strict_load.hpp"
+#include "configs/value.hpp"
 #include "configs/wukongim/mode.hpp"
+
+#include <utility>
 
 namespace jindou::configs {
 
@@ -53,18 +56,55 @@ std::optional<wk::translation> v2_settings(const sources& from,
   return std::nullopt;
 }
 
+bool is_given(const configuration& x, const std::string& key) {
+  const auto i = x.origins.find(key);
+  return i != x.origins.end() && i->second.is != origin::kind::v2_default;
+}
+
 /// Changes the defaults that are unsafe with the client API or with JWT login.
 void adjust_defaults_for_clients(configuration& x) {
-  const auto is_given = [&x](const std::string& key) {
-    const auto i = x.origins.find(key);
-    return i != x.origins.end() && i->second.is != origin::kind::v2_default;
-  };
   const auto has_client_api = !x.values.client_api.addr.empty();
-  if (has_client_api && !is_given("auth.strict-payloads"))
+  if (has_client_api && !is_given(x, "auth.strict-payloads"))
     x.values.auth.strict_payloads = true;
   // A visitor needs no token.
-  if ((has_client_api || uses_jwt(x.values)) && !is_given("auth.visitors-on"))
+  if ((has_client_api || uses_jwt(x.values))
+      && !is_given(x, "auth.visitors-on"))
     x.values.auth.visitors_on = false;
+}
+
+/// The defaults that `moderation.on` changes, each as its option and its value.
+constexpr std::pair<const char*, const char*> moderation_defaults[]{
+  {"auth.strict-payloads", "true"},
+  {"moderation.channel-types", "1,2"},
+  {"moderation.mention-all-members-max", "20"},
+  {"moderation.payload-bytes-max", "65536"},
+  {"moderation.reserved-types", "1000-2000"},
+  {"moderation.shapes-on", "true"},
+  {"moderation.user-connections-max", "20"},
+  {"rates.user-burst", "30"},
+  {"rates.user-per-second", "5"},
+};
+
+/// Applies `moderation_defaults`. A copy of the manual or of a dump sets every
+/// option, which would leave the switch without effect and not say so.
+void adjust_defaults_for_moderation(configuration& x) {
+  if (!x.values.moderation.on)
+    return;
+  const option_values plain;
+  std::string kept;
+  for (const auto& [key, text] : moderation_defaults) {
+    const auto& one = *find_option(key);
+    if (!is_given(x, key)) {
+      if (auto done = assign_text(one, text, x.values); !done)
+        x.errors.push_back(done.error());
+    } else if (render(one, x.values) == render(one, plain)) {
+      kept += (kept.empty() ? "" : ", ") + std::string{key};
+    }
+  }
+  if (!kept.empty())
+    x.values.warnings.push_back(
+      "moderation.on does not change these options, because they are set: "
+      + kept + ". Remove a setting to get its stricter default");
 }
 
 } // namespace
@@ -95,6 +135,7 @@ configuration load(const sources& from) {
   if (v2)
     wk::complete_mode(*v2, res);
   adjust_defaults_for_clients(res);
+  adjust_defaults_for_moderation(res);
   if (warnings.size() > warnings_max) {
     warnings.resize(warnings_max);
     warnings.emplace_back("further warnings are left out");

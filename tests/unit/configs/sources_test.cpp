@@ -78,6 +78,24 @@ TEST_F(sources_test, changes_unsafe_defaults_with_the_client_api) {
                        "gateway.tls-cert-file"));
 }
 
+TEST_F(sources_test, changes_defaults_with_moderation_on) {
+  const std::string on = "--moderation.on=true";
+  EXPECT_EQ(started({}).moderation.channel_types, "");
+  const auto strict = started({}, {on});
+  EXPECT_TRUE(strict.auth.strict_payloads);
+  EXPECT_EQ(strict.moderation.channel_types, "1,2");
+  EXPECT_EQ(strict.moderation.payload_bytes_max, 65'536u);
+  EXPECT_EQ(strict.rates.user_per_second, 5u);
+  EXPECT_EQ(strict.rates.user_burst, 30u);
+  EXPECT_TRUE(strict.warnings.empty());
+  const auto given = started({{"JINDOU_RATES_USER_PER_SECOND", "0"}},
+                             {on, "--moderation.channel-types=1,2,3"});
+  EXPECT_EQ(given.rates.user_per_second, 0u);
+  EXPECT_EQ(given.moderation.channel_types, "1,2,3");
+  ASSERT_EQ(given.warnings.size(), 1u);
+  EXPECT_TRUE(has_part(given.warnings[0], "set: rates.user-per-second. "));
+}
+
 TEST_F(sources_test, gives_every_option_a_variable_of_its_own) {
   environment all;
   const options defaults;
