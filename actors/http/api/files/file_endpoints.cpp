@@ -1,3 +1,4 @@
+#include "actors/http/api/files/download_request.hpp"
 #include "actors/http/api/files/file_keys.hpp"
 #include "actors/http/api/files/file_requests.hpp"
 #include "actors/http/api/files/url_signer.hpp"
@@ -7,6 +8,7 @@
 #include "actors/http/api/social/social_actions.hpp"
 #include "actors/http/api/write_rights.hpp"
 #include "actors/node_api/read_access.hpp"
+#include "actors/node_api/write_access.hpp"
 #include "messages/metrics/counter.hpp"
 
 #include <openssl/rand.h>
@@ -24,7 +26,6 @@ namespace {
 using file_options = option_sections::files;
 using file_check = waiting<result<void, api_error>>;
 constexpr std::chrono::seconds upload_url_life{600};
-constexpr std::chrono::seconds link_url_life{3'600};
 
 /// The back end names no user, or the system account, for its own files.
 bool acts_for_user(std::string_view uid) {
@@ -75,8 +76,13 @@ file_check admit_upload(http_call& call, const file_options& files,
   }
   if (!acts_for_user(x.uid))
     co_return result<void, api_error>{};
-  if (auto ok = co_await need_right_to_write(call, x.uid, x.channel); !ok)
+  // An allow list must not keep its owner from uploading a profile picture.
+  if (x.channel == files_channel_of({channel_type::person, x.uid})) {
+    if (const auto ban = co_await check_bans(call, x.uid); ban != errc::none)
+      co_return rejected_like_send(ban);
+  } else if (auto ok = co_await need_right_to_write(call, x.uid, x.channel); !ok) {
     co_return ok;
+  }
   co_return co_await charge_upload(call, files, x);
 }
 
@@ -116,19 +122,6 @@ json_response sign_upload(http_call& call, upload_request x) {
     .end();
 }
 
-/// The address overrides the stored type. A browser would run the scripts of a
-/// file whose uploader has chosen a type such as "image/png; a=b, text/html".
-bucket_request download_of(const link_request::file& x, std::string_view type) {
-  std::string disposition = type.empty() ? "attachment" : "inline";
-  if (!x.name.empty())
-    disposition += "; filename*=UTF-8''" + percent_encoded(x.name);
-  bucket_request res{"GET", x.key, link_url_life};
-  res.query["response-content-disposition"] = disposition;
-  res.query["response-content-type"]
-    = type.empty() ? "application/octet-stream" : type;
-  return res;
-}
-
 /// Any sender can write a wrong key into a message. That must not hide the
 /// other files of the chat, so such a key does not fail the call.
 json_response sign_links(http_call& call, link_request x) {
@@ -142,7 +135,7 @@ json_response sign_links(http_call& call, link_request x) {
     if (const auto type = shown_type_of(file.key, x.channel))
       links.push_back(json_object{}
                         .text("key", file.key)
-                        .text("url", signer.sign(download_of(file, *type)))
+                        .text("url", signer.sign(download_of(file.key, *type, file.name)))
                         .end());
     else
       rejected.push_back(file.key);

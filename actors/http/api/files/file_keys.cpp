@@ -1,5 +1,6 @@
 #include "actors/http/api/files/file_keys.hpp"
 
+#include "messages/basics/channel_id.hpp"
 #include "messages/basics/hex.hpp"
 #include "messages/wire/sha256.hpp"
 
@@ -71,6 +72,12 @@ std::string_view extension_for(std::string_view content_type) {
 
 std::string files_prefix_of(std::string_view uid) {
   return hashed_key_part("user/" + std::string{uid});
+}
+
+channel_key files_channel_of(channel_key profile) {
+  if (profile.type == channel_type::person)
+    profile.id = person_channel_id(profile.id, profile.id);
+  return profile;
 }
 
 std::string new_file_key(std::string_view uid, const channel_key& channel,

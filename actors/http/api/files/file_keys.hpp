@@ -20,6 +20,10 @@ constexpr std::size_t file_key_part_bytes = 16;
 /// Returns the text with which the keys of all files of a user begin.
 std::string files_prefix_of(std::string_view uid);
 
+/// Returns the channel to which the picture of a profile is uploaded. For a
+/// user, that is the user's chat with the own uid.
+channel_key files_channel_of(channel_key profile);
+
 /// Returns the key of a new file.
 /// Shape: `channel` has its stored id, and `random` has `file_key_part_bytes`.
 std::string new_file_key(std::string_view uid, const channel_key& channel,

@@ -1,3 +1,4 @@
+#include "actors/http/api/files/logo_links.hpp"
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/http/api/login_uid_rule.hpp"
 #include "actors/http/api/social/social_actions.hpp"
@@ -6,6 +7,7 @@
 #include "actors/node_api/social_reads.hpp"
 
 #include <algorithm>
+#include <functional>
 #include <utility>
 
 // Changes and reads profiles, and lists the members of a channel.
@@ -73,14 +75,20 @@ read_descriptions(http_call& call, const channels_request& request) {
   co_return res;
 }
 
-std::string description_json(const channel_description& x) {
+logo_links logo_links_of(const http_call& call) {
+  return {call.options.config->files, call.options.port->external_ms()};
+}
+
+std::string description_json(const logo_links& links, const channel_description& x) {
   const auto bit = [](bool set) { return set ? 1U : 0U; };
   const auto chat = has_two_ends(x.of.stored);
-  return json_object{}
-    .text("channel_id", x.of.named.id)
+  json_object res;
+  res.text("channel_id", x.of.named.id)
     .number("channel_type", x.of.named.type)
     .text("name", x.profile.name)
-    .text("logo", x.profile.logo)
+    .text("logo", x.profile.logo);
+  links.add_to(res, x.of.named, x.profile.logo);
+  return res
     .json("extra", x.profile.extra.empty() ? "{}" : x.profile.extra)
     .number("hide_presence", bit(x.profile.hide_presence))
     .number("member_count", chat ? 0 : x.facts.member_count)
@@ -95,12 +103,12 @@ std::string description_json(const channel_description& x) {
 }
 
 std::string member_json(const list_member& x, const profile_row& profile,
-                        const std::vector<keyed::role_row>& roles) {
+                        const std::vector<keyed::role_row>& roles, const logo_links& links) {
   const auto found = std::ranges::find(roles, x.uid, &keyed::role_row::uid);
-  return json_object{}
-    .text("uid", x.uid)
-    .text("name", profile.name)
-    .text("logo", profile.logo)
+  json_object res;
+  res.text("uid", x.uid).text("name", profile.name).text("logo", profile.logo);
+  links.add_to(res, {channel_type::person, x.uid}, profile.logo);
+  return res
     .number("role",
             found == roles.end() ? 0U : static_cast<unsigned>(found->role))
     .number("joined_at_ms", x.since)
@@ -126,7 +134,8 @@ json_response describe_channels(http_call& call, channels_request request) {
   const auto all = co_await read_descriptions(call, request);
   if (!all)
     co_return social_failure(call, all.error());
-  co_return json_object{}.array("channels", *all, description_json).end();
+  const auto json_of = std::bind_front(description_json, logo_links_of(call));
+  co_return json_object{}.array("channels", *all, json_of).end();
 }
 
 json_response list_members(http_call& call, members_request request) {
@@ -148,8 +157,9 @@ json_response list_members(http_call& call, members_request request) {
   if (!profiles)
     co_return social_failure(call, profiles.error());
   auto profile = profiles->begin();
+  const auto links = logo_links_of(call);
   auto json_of
-    = [&](const list_member& x) { return member_json(x, *profile++, *roles); };
+    = [&](const list_member& x) { return member_json(x, *profile++, *roles, links); };
   co_return json_object{}
     .array("members", *members, json_of)
     .number("more", more ? 1 : 0)
