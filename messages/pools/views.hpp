@@ -18,7 +18,8 @@ namespace jindou {
 /// and, if a flag was asked for, the device record.
 struct user_view {
   bool exists = false;
-  /// `command::channel_flags` of the channel (uid, person).
+  /// `command::channel_flags` of the channel (uid, person). A kept ban
+  /// (`kept_ban.hpp`) also sets `ban`.
   std::uint32_t channel_flags = 0;
   struct device {
     device_level level = device_level::slave;

@@ -2,6 +2,7 @@
 #include "actors/inspection/commands/member_commands.hpp"
 #include "actors/inspection/shell_call.hpp"
 #include "actors/inspection/stored/stored_commands.hpp"
+#include "actors/node_api/kept_bans.hpp"
 #include "actors/node_api/reads.hpp"
 #include "actors/node_api/writes.hpp"
 #include "messages/basics/channel_id.hpp"
@@ -18,6 +19,24 @@ table unfinished_ban(errc why) {
   return ended(outcome::failed, "the change may not have taken effect ("
                                   + std::string{to_string(why)}
                                   + "). Run the command again.");
+}
+
+/// Returns true if this has changed the ban. `flags` are those of `record`.
+waiting<result<bool>> store_ban(shell_call& call, channel_key record,
+                                std::uint32_t flags, bool ban) {
+  result<bool> lifted = false;
+  if (!ban)
+    lifted = co_await lift_kept_ban(call, record.id);
+  if (call.stale())
+    co_return errc::unavailable;
+  // After a kept ban, the write of the flag makes the user actors read again.
+  if (!lifted || (!*lifted && ((flags & command::channel_flags::ban) != 0) == ban))
+    co_return lifted;
+  const auto done = co_await change_flag(call, std::move(record), flags,
+                                         command::channel_flags::ban, ban);
+  if (!done)
+    co_return done.error();
+  co_return true;
 }
 
 waiting<table> change_ban(bool ban, shell_call& call) {
@@ -40,15 +59,13 @@ waiting<table> change_ban(bool ban, shell_call& call) {
                     "has no leader or this node lags");
   if (!before)
     co_return unfinished_ban(before.error());
-  const auto changed
-    = ((before->flags & command::channel_flags::ban) != 0) != ban;
+  const auto changed = co_await store_ban(call, record, before->flags, ban);
+  if (!changed)
+    co_return unfinished_ban(changed.error());
   result<void> done;
-  if (changed)
-    done = co_await change_flag(call, record, before->flags,
-                                command::channel_flags::ban, ban);
   // An earlier attempt may have failed after its write, so the other steps run
   // in any case.
-  if (done && ban)
+  if (ban)
     done = co_await end_banned_sessions(call, uid);
   call.note_change(data_owner::channel(record));
   if (done)
@@ -57,7 +74,7 @@ waiting<table> change_ban(bool ban, shell_call& call) {
     co_return unfinished_ban(done.error());
   table res;
   res.facts
-    = {{"uid", uid}, {"ban", yes_or_no(ban)}, {"changed", yes_or_no(changed)}};
+    = {{"uid", uid}, {"ban", yes_or_no(ban)}, {"changed", yes_or_no(*changed)}};
   co_return res;
 }
 

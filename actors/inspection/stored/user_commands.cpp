@@ -3,6 +3,7 @@
 #include "actors/inspection/stored/stored_commands.hpp"
 #include "actors/inspection/stored/stored_reads.hpp"
 #include "actors/inspection/stored/user_conversations.hpp"
+#include "actors/node_api/kept_bans.hpp"
 
 #include <algorithm>
 #include <array>
@@ -88,10 +89,14 @@ waiting<table> show_stored_user(shell_call& call) {
                     "expected `devices` or `conversations` after the uid");
   if (part == "conversations")
     co_return co_await list_conversations(call, uid);
-  const auto view = [&](const browsed& found) {
+  // The other facts are useful even if this read fails.
+  const auto kept_ban = co_await has_kept_ban(call, uid);
+  const auto view = [&](browsed found) {
     const auto sessions = call.of.online.devices(uid);
     if (part == "devices")
       return devices_table(uid, found, sessions);
+    if (kept_ban && *kept_ban && !found.channels.empty())
+      found.channels.front().flags |= command::channel_flags::ban;
     return account_table(uid, found, call.of.is_system_account(uid),
                          sessions.size());
   };

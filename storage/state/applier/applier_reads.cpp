@@ -4,6 +4,7 @@
 #include "messages/basics/hash.hpp"
 #include "messages/limits.hpp"
 #include "messages/metrics/counter.hpp"
+#include "messages/users/kept_ban.hpp"
 #include "storage/read_entries.hpp"
 #include "storage/state/applier/browse_reads.hpp"
 #include "storage/state/applier/group_news.hpp"
@@ -226,8 +227,15 @@ void applier_reads::on_fetch_user(const fetch_user& what) {
   auto record = replicas_[*other].channels().find(key.type, key.id);
   if (!record)
     return what.answer->answer(replicas_.failed(*other, record.error()));
-  if (*record != nullptr)
+  // A ban creates the record, and an erasure leaves it. So users without one
+  // need no further lookup.
+  if (*record != nullptr) {
     view->channel_flags = (*record)->row.flags;
+    auto kept = replicas_[*mine].rows().has<control_row>(kept_ban_name(what.uid));
+    if (!kept)
+      return what.answer->answer(replicas_.failed(*mine, kept.error()));
+    view->channel_flags |= *kept ? command::channel_flags::ban : 0;
+  }
   if (what.with_revocation)
     if (auto done = add_last_claims(replicas_[*other], key, *view); !done)
       return what.answer->answer(replicas_.failed(*other, done.error()));

@@ -3,8 +3,11 @@
 #include "actors/http/api/request_fields.hpp"
 #include "actors/http/api/routes.hpp"
 #include "actors/http/api/users/token_revocation.hpp"
+#include "actors/node_api/write_access.hpp"
 #include "actors/node_api/writes.hpp"
+#include "messages/metrics/counter.hpp"
 #include "messages/users/erasure_job.hpp"
+#include "messages/users/kept_ban.hpp"
 
 #include <algorithm>
 #include <chrono>
@@ -23,11 +26,16 @@ namespace {
 constexpr std::chrono::seconds hiding_wait_max{3};
 constexpr std::chrono::milliseconds hiding_poll_interval{25};
 
-std::string parse_erased_uid(json_fields& x) {
-  auto uid = parse_uid(x);
-  x.refuse_if(uid == well_known::system_uid,
+struct erase_request {
+  std::string uid;
+  bool keeps_ban = false;
+};
+
+erase_request parse_erase_request(json_fields& x) {
+  erase_request res{parse_uid(x), x.flag("keep_ban")};
+  x.refuse_if(res.uid == well_known::system_uid,
               "the system account cannot be erased");
-  return uid;
+  return res;
 }
 
 /// Reads the values that the group of a user stores about the user's erasure.
@@ -126,6 +134,25 @@ waiting<result<void>> start_erasure(http_call& call, const std::string& uid) {
   co_return co_await propose_for(call, uid, std::move(commands));
 }
 
+/// Stores the user's ban under a hash, before the job clears the flag. Does
+/// nothing for a user who is not banned.
+waiting<result<void, api_error>> keep_ban(http_call& call, std::string uid) {
+  const auto ban = co_await check_bans(call, uid);
+  if (ban == errc::none || ban == errc::send_banned)
+    co_return result<void, api_error>{};
+  if (ban != errc::banned)
+    co_return error_of(ban, call.options.node);
+  if (auto allowed = need_level_of(call, command::op::flag_put, "keeping a ban");
+      !allowed)
+    co_return allowed;
+  std::vector<command::any> put;
+  put.emplace_back(command::control_put{kept_ban_name(uid), "1"});
+  if (auto done = co_await propose_for(call, uid, std::move(put)); !done)
+    co_return error_of(done.error(), call.options.node);
+  call.options.counters->add(counter::bans_kept);
+  co_return result<void, api_error>{};
+}
+
 /// The tokens must be gone on all nodes first, or a client could log in again.
 waiting<result<void>> close_erased_sessions(http_call& call,
                                             const std::string& uid) {
@@ -148,13 +175,17 @@ waiting<void> wait_until_hidden(http_call& call, const std::string& uid) {
 
 /// As for a deletion, status 200 says that no node shows the data any more.
 /// Until then, the status is 202 (Accepted).
-waiting<api_result> erase_user(http_call& call, std::string uid) {
+waiting<api_result> erase_user(http_call& call, erase_request request) {
+  const auto& uid = request.uid;
   // The log outlasts the erasure, so it must not name the user.
   call.order = "erase the user with the hash " + erasure_key(uid);
   if (auto allowed
       = need_level_of(call, command::op::user_drop, "erasing a user");
       !allowed)
     co_return allowed.error();
+  if (request.keeps_ban)
+    if (auto kept = co_await keep_ban(call, uid); !kept)
+      co_return kept.error();
   auto done = co_await start_erasure(call, uid);
   if (!done && done.error() == errc::too_large)
     co_return invalid_request(
@@ -175,7 +206,7 @@ waiting<api_result> erase_user(http_call& call, std::string uid) {
 
 std::span<const route> erase_routes() {
   static constexpr route rows[]{
-    route::write("/user/erase", steps<parse_erased_uid, erase_user>),
+    route::write("/user/erase", steps<parse_erase_request, erase_user>),
     route::read("/user/erase_status", steps<parse_uid, erasure_status>),
   };
   return rows;

@@ -3,6 +3,7 @@
 #include "actors/http/api/routes.hpp"
 #include "actors/http/api/users/token_revocation.hpp"
 #include "actors/http/api/users/user_requests.hpp"
+#include "actors/node_api/kept_bans.hpp"
 #include "actors/node_api/reads.hpp"
 #include "actors/node_api/writes.hpp"
 #include "actors/presence/kick_rules.hpp"
@@ -28,6 +29,14 @@ waiting<result<unsigned>> store_token(http_call& call,
     co_return static_cast<unsigned>(wire::reason::ban);
   if ((view->flags & command::channel_flags::disband) != 0)
     co_return static_cast<unsigned>(wire::reason::disband);
+  // Only a user with a record can have been banned.
+  if ((view->flags & command::channel_flags::exists) != 0) {
+    const auto kept = co_await has_kept_ban(call, request.uid);
+    if (!kept)
+      co_return kept.error();
+    if (*kept)
+      co_return static_cast<unsigned>(wire::reason::ban);
+  }
   set_token event;
   event.device_flag = request.device_flag;
   event.level = request.level;

@@ -228,6 +228,10 @@ private:
     x.answer->answer(control);
   }
 
+  void on_fetch(fetch_named_values& x) {
+    x.answer->answer(std::vector<named_value>{});
+  }
+
   void on_fetch(fetch_access& x) {
     std::lock_guard guard{mx};
     x.answer->answer(access_to(x.channels));
