@@ -22,8 +22,8 @@ class loop_gate;
 namespace jindou::actors::inspection {
 
 /// The access level that a secret grants. `look` allows read-only commands, and
-/// `operate` allows all commands.
-enum class role : std::uint8_t { look, operate };
+/// `operate` allows all commands. `moderate` allows only those for reports.
+enum class role : std::uint8_t { look, operate, moderate };
 
 /// Describes an option of a shell command, such as `--for 60s`. Commands need
 /// not declare `--limit` and `--sort`.

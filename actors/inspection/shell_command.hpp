@@ -27,6 +27,8 @@ struct shell_command {
   /// The command name. It is a single word, such as `top`.
   std::string_view name;
   role needs = role::look;
+  /// True if `role::moderate` may run the command, whatever `needs` says.
+  bool for_moderators = false;
   /// The first arguments that require `role::operate` although the command is
   /// otherwise read-only, such as `drop` in `quarantine drop`.
   std::vector<std::string_view> admin_arguments;
@@ -63,7 +65,7 @@ struct shell_command {
   /// Returns `forms`, or the only form of a command without actions.
   std::vector<command_form> all_forms() const;
 
-  /// True if the command needs `role::operate` with these arguments.
+  /// True if the command is an admin command with these arguments.
   bool operates(const request& asked) const;
 };
 

@@ -104,7 +104,8 @@ int conversation::choose_secret(const secret_search& all) {
     auto said = ask("version", false);
     if (!said)
       return complain(exit_code::failed, said.error());
-    if (said->end != outcome::refused) {
+    // The node rejects `version` for a moderator, and then names that role.
+    if (said->end != outcome::refused || !said->facts.empty()) {
       node_summary_ = summary_of_node(*said);
       return exit_code::ok;
     }

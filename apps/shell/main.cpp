@@ -75,7 +75,8 @@ void add_options(CLI::App& app, arguments& to) {
                  "Repeat the command at this interval, such as 1s");
   app.add_option(
     "--secret-file", to.all.secret_file,
-    "Path of the node's operate.secret or look.secret (default: "
+    "Path of the node's operate.secret, look.secret or moderate.secret "
+    "(default: "
     "search the directory that the node's environment variables name, then ., "
     "data, /var/lib/jindou and $HOME/wukongim/jindou)");
   auto* cert

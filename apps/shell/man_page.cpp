@@ -49,9 +49,10 @@ std::string man_page(const CLI::App& app, std::string_view notes) {
     }
   res += ".SH NOTES\n.nf\n" + plain(notes) + ".fi\n";
   res += ".SH FILES\n";
-  append_item(res, "operate.secret, look.secret",
+  append_item(res, "operate.secret, look.secret, moderate.secret",
               "The secrets in the node's data directory. operate.secret allows "
-              "all commands. look.secret allows only commands that read.");
+              "all commands. look.secret allows only commands that read. "
+              "moderate.secret allows only the commands for reports.");
   append_item(res, "~/.jindou_shell", "The history of interactive sessions.");
   return res;
 }

@@ -54,7 +54,7 @@ local_node find_local_node(const configs::environment& variables) {
 
 secret_search search_secrets(const std::vector<std::string>& folders) {
   secret_search res;
-  for (auto* role : {"operate", "look"})
+  for (auto* role : {"operate", "look", "moderate"})
     for (auto& folder : folders)
       look_into(folder + "/" + role + ".secret", res);
   return res;

@@ -35,7 +35,8 @@ struct local_node {
 /// container. Errors in that configuration are ignored.
 local_node find_local_node(const configs::environment& variables);
 
-/// Searches `folders` for `operate.secret` and `look.secret`.
+/// Searches `folders` for `operate.secret`, `look.secret` and
+/// `moderate.secret`.
 secret_search search_secrets(const std::vector<std::string>& folders);
 
 /// Reads the secret from the file that `--secret-file` names.

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "actors/http/api/console/console_role.hpp"
 #include "actors/http/server/http_listener.hpp"
 #include "actors/move_state.hpp"
 #include "actors/named_tokens.hpp"
@@ -85,8 +86,6 @@ struct console_command {
   write_deadline writes_until = no_write_deadline;
 };
 
-enum class console_role : unsigned char { none, look, operate };
-
 /// What the web console needs besides the options of `[console]`.
 struct console_parts {
   /// Says why the console is off and how to turn it on. Empty if it is on.
@@ -96,8 +95,9 @@ struct console_parts {
   /// Must return true before the functions below are called.
   std::function<bool()> has_shell;
   std::function<console_role(const std::string& secret)> role_of;
-  /// True if the command line needs the role `operate`.
-  std::function<bool(std::string_view line)> operates;
+  /// True if the command line is an admin command that the secret allows.
+  std::function<bool(const std::string& secret, std::string_view line)>
+    operates;
   /// Replies from any thread with the shell's table as JSON.
   std::function<void(const console_command&, reply_ptr<std::string>)> run;
 };

@@ -29,7 +29,9 @@ table about(const shell_command& x) {
   std::string admin;
   for (auto word : x.admin_arguments)
     admin += (admin.empty() ? "`" : ", `") + std::string{word} + "`";
-  if (x.needs == role::operate)
+  if (x.for_moderators && x.needs != role::look)
+    res.facts.push_back({"needs", "operate.secret or moderate.secret"});
+  else if (x.needs == role::operate)
     res.facts.push_back({"needs", "operate.secret"});
   else if (!admin.empty())
     res.facts.push_back({"needs", "operate.secret for " + admin});

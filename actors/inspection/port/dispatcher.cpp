@@ -117,6 +117,24 @@ void set_timing(request& x, const request_timing& now) {
   x.loop = now.loop;
 }
 
+/// The fact tells the shell that its secret is right.
+table not_for_moderators() {
+  auto res = ended(outcome::refused,
+                   "moderate.secret allows only the commands `reports`, "
+                   "`report` and `resolve`. See jindou-shell --help.");
+  res.facts = {{"role", "moderate"}};
+  return res;
+}
+
+/// Returns why the role `look` may not run a command, or "" if it may.
+std::string why_not_for_look(const shell_command& x, const request& asked) {
+  if (x.needs == role::look && !x.operates(asked))
+    return {};
+  return std::string{"this command needs operate.secret"}
+         + (x.for_moderators ? " or moderate.secret" : "")
+         + ", but the shell uses the read-only look.secret";
+}
+
 } // namespace
 
 dispatcher::dispatcher(registry commands, secrets keys,
@@ -139,10 +157,16 @@ std::optional<role> dispatcher::role_of(const std::string& secret) const {
     return role::operate;
   if (same(secret, current->look))
     return role::look;
+  if (same(secret, current->moderate))
+    return role::moderate;
   return std::nullopt;
 }
 
-bool dispatcher::operates(std::string_view line) const {
+bool dispatcher::operates(const std::string& secret,
+                          std::string_view line) const {
+  const auto as = role_of(secret);
+  if (as != role::operate && (as != role::moderate || !is_for_moderators(line)))
+    return false;
   const auto words = words_of(line);
   if (!words || words->empty())
     return false;
@@ -151,6 +175,13 @@ bool dispatcher::operates(std::string_view line) const {
     return false;
   const auto asked = read_request(std::span{*words}.subspan(1), found->options);
   return asked && found->operates(*asked);
+}
+
+bool dispatcher::is_for_moderators(std::string_view line) const {
+  const auto words = words_of(line);
+  const auto* found
+    = words && !words->empty() ? commands_.find(words->front()) : nullptr;
+  return found != nullptr && found->for_moderators;
 }
 
 void dispatcher::ask(std::string_view text, const request_timing& now,
@@ -170,6 +201,9 @@ void dispatcher::ask(std::string_view text, const request_timing& now,
                x->who.substr(0, 100));
     return back->answer(ended(outcome::refused, "the secret is wrong"));
   }
+  // Completions name users and channels, so a moderator gets none.
+  if (*as == role::moderate && (x->complete || !is_for_moderators(x->line)))
+    return back->answer(not_for_moderators());
   if (x->complete)
     return back->answer(complete(*x));
   run(*x, *as, now, back);
@@ -194,10 +228,9 @@ void dispatcher::run(const question& x, role as, const request_timing& now,
   auto count = asked->arguments.size();
   if (count < found->arguments_min || count > found->arguments_max)
     return refuse(outcome::usage, usage_of(*found));
-  auto operates = found->operates(*asked);
-  if (operates && as != role::operate)
-    return refuse(outcome::refused, "this command needs operate.secret, but "
-                                    "the shell uses the read-only look.secret");
+  if (auto why = why_not_for_look(*found, *asked);
+      as == role::look && !why.empty())
+    return refuse(outcome::refused, std::move(why));
   asked->line = x.line;
   asked->command = found->name;
   if (!asked->options.contains("limit"))
@@ -206,7 +239,7 @@ void dispatcher::run(const question& x, role as, const request_timing& now,
   asked->relayed = x.relayed;
   asked->who = caller_for_log(x.who);
   set_timing(*asked, now);
-  if (operates)
+  if (found->operates(*asked))
     audit(*asked, actions_.get());
   auto back = arranged(*asked, answer);
   try {

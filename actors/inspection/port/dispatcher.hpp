@@ -15,10 +15,12 @@
 
 namespace jindou::actors::inspection {
 
-/// The secrets for read-only access (`look`) and for admin access (`operate`).
+/// The secrets for read-only access (`look`), for admin access (`operate`) and
+/// for reports (`moderate`). An empty one grants nothing.
 struct secrets {
   std::string look;
   std::string operate;
+  std::string moderate = {};
 };
 
 /// The deadline of one shell request, and the means with which its command
@@ -54,10 +56,12 @@ public:
   /// Returns the role that `secret` grants, if any.
   std::optional<role> role_of(const std::string& secret) const;
 
-  /// True if `line` is a valid command line that needs `role::operate`.
-  bool operates(std::string_view line) const;
+  /// True if `line` is a valid command line of an admin command, and `secret`
+  /// allows it.
+  bool operates(const std::string& secret, std::string_view line) const;
 
 private:
+  bool is_for_moderators(std::string_view line) const;
   table complete(const question& x) const;
   void run(const question& x, role as, const request_timing& now,
            const reply_ptr<table>& answer) const;

@@ -30,7 +30,8 @@ waiting<result<bool>> store_ban(shell_call& call, channel_key record,
   if (call.stale())
     co_return errc::unavailable;
   // After a kept ban, the write of the flag makes the user actors read again.
-  if (!lifted || (!*lifted && ((flags & command::channel_flags::ban) != 0) == ban))
+  if (!lifted
+      || (!*lifted && ((flags & command::channel_flags::ban) != 0) == ban))
     co_return lifted;
   const auto done = co_await change_flag(call, std::move(record), flags,
                                          command::channel_flags::ban, ban);

@@ -49,7 +49,8 @@ secret_files secret_files_of(const option_values& x) {
   return {{std::move(token),
            {"shell secret", folder + "/look.secret"},
            {"shell secret", folder + "/operate.secret"},
-           {"webhook secret", x.webhook.secret_file}}};
+           {"webhook secret", x.webhook.secret_file},
+           {"shell secret", folder + "/moderate.secret"}}};
 }
 
 std::vector<std::string> secret_paths_of(const option_values& x) {
@@ -109,8 +110,8 @@ std::string member_secrets::generated_among(
 }
 
 std::string member_secrets::generated() const {
-  static_assert(std::tuple_size_v<secret_files> == 4);
-  return generated_among({0, 1, 2, 3});
+  static_assert(std::tuple_size_v<secret_files> == 5);
+  return generated_among({0, 1, 2, 3, 4});
 }
 
 std::string member_secrets::generated_for_back_end() const {

@@ -12,10 +12,10 @@
 
 namespace jindou::app {
 
-/// The manager token, the shell's look and operate secrets, and the webhook
-/// secret. An empty string means that the node has no such secret. The order is
-/// part of the protocol between nodes.
-using secret_set = std::array<std::string, 4>;
+/// The manager token, the shell's look and operate secrets, the webhook
+/// secret and the moderators' secret. An empty string means that the node has
+/// no such secret. The order is part of the protocol between nodes.
+using secret_set = std::array<std::string, 5>;
 
 /// Passes the secrets of a cluster to a node that joins it, and decides when
 /// that node restarts. Every member runs both sides. Pure.

@@ -77,27 +77,50 @@ void add_cluster_parts(
 }
 
 /// Only a start may `create` a missing file. After a reload, no shell would
-/// know the new secret. After an error, `res` keeps the previous secret of that
-/// file, unless the file has commented it out.
+/// know the new secret. After an error, `to` keeps the previous secret, unless
+/// the file has commented it out.
+result<void, start_error> read_shell_secret(const std::string& path,
+                                            bool create, std::string& to) {
+  // `secret_of` also checks the permissions.
+  auto* read
+    = create || access(path.c_str(), F_OK) == 0 ? secret_of : read_secret;
+  const secret_file file{"shell secret", path};
+  auto secret = read(file);
+  if (secret) {
+    to = *std::move(secret);
+    return {};
+  }
+  if (!create && is_commented_out(file))
+    to = random_secret();
+  return secret.error();
+}
+
+/// A node works without this secret, because a read-only directory that was
+/// filled for an earlier release lacks it.
+result<void, start_error> read_moderate_secret(const option_values& x,
+                                               bool create, std::string& to) {
+  const auto path = secret_dir_of(x) + "/moderate.secret";
+  if (!create && to.empty() && access(path.c_str(), F_OK) != 0)
+    return {};
+  auto res = read_shell_secret(path, create, to);
+  if (res || !create)
+    return res;
+  spdlog::warn(
+    "[moderate-secret-missing] moderators cannot log in: {}. Provide "
+    "the file, and reload the node.",
+    res.error().text);
+  return {};
+}
+
 result<void, start_error> read_shell_secrets(const option_values& x,
                                              bool create,
                                              inspection::secrets& res) {
-  result<void, start_error> outcome;
+  auto outcome = read_moderate_secret(x, create, res.moderate);
   for (const auto& [name, to] :
        {std::pair{"look", &res.look}, std::pair{"operate", &res.operate}}) {
-    auto path = secret_dir_of(x) + "/" + name + ".secret";
-    // `secret_of` also checks the permissions.
-    auto* read
-      = create || access(path.c_str(), F_OK) == 0 ? secret_of : read_secret;
-    const secret_file file{"shell secret", path};
-    auto secret = read(file);
-    if (secret) {
-      *to = *std::move(secret);
-      continue;
-    }
-    outcome = secret.error();
-    if (!create && is_commented_out(file))
-      *to = random_secret();
+    const auto path = secret_dir_of(x) + "/" + name + ".secret";
+    if (auto read = read_shell_secret(path, create, *to); !read)
+      outcome = read;
   }
   return outcome;
 }

@@ -121,11 +121,13 @@ actors::http::console_parts node::impl::console_parts_of() {
     const auto role = shells_->commands().role_of(secret);
     if (!role)
       return console_role::none;
+    if (role == actors::inspection::role::moderate)
+      return console_role::moderate;
     return role == actors::inspection::role::operate ? console_role::operate
                                                      : console_role::look;
   };
-  x.operates = [this](std::string_view line) {
-    return shells_->commands().operates(line);
+  x.operates = [this](const std::string& secret, std::string_view line) {
+    return shells_->commands().operates(secret, line);
   };
   x.run = [this](const actors::http::console_command& command,
                  reply_ptr<std::string> answer) {

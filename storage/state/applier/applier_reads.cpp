@@ -231,7 +231,8 @@ void applier_reads::on_fetch_user(const fetch_user& what) {
   // need no further lookup.
   if (*record != nullptr) {
     view->channel_flags = (*record)->row.flags;
-    auto kept = replicas_[*mine].rows().has<control_row>(kept_ban_name(what.uid));
+    auto kept
+      = replicas_[*mine].rows().has<control_row>(kept_ban_name(what.uid));
     if (!kept)
       return what.answer->answer(replicas_.failed(*mine, kept.error()));
     view->channel_flags |= *kept ? command::channel_flags::ban : 0;

@@ -135,11 +135,12 @@ TEST(member_secrets_test, replaces_only_generated_files_after_a_restart) {
   member_secrets aut{files, folder.path()};
   EXPECT_TRUE(aut.due());
   ASSERT_TRUE(write_secret(files[2], "given later"));
-  EXPECT_EQ(aut.generated(), files[0].path + ", " + files[3].path);
-  ASSERT_TRUE(aut.replace({"token", "look", "operate", "hook"}));
+  EXPECT_EQ(aut.generated(),
+            files[0].path + ", " + files[3].path + ", " + files[4].path);
+  ASSERT_TRUE(aut.replace({"token", "look", "operate", "hook", "mod"}));
   const member_secrets after{files, folder.path()};
-  EXPECT_EQ(after.values(),
-            (secret_set{"token", "given before", "given later", "hook"}));
+  EXPECT_EQ(after.values(), (secret_set{"token", "given before", "given later",
+                                        "hook", "mod"}));
   EXPECT_FALSE(after.due());
   using std::filesystem::perms;
   EXPECT_EQ(std::filesystem::status(files[0].path).permissions(),

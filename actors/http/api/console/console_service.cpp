@@ -195,7 +195,7 @@ private:
     const auto* found = sessions_.find(session_cookie(*x.browser), steady_ms());
     // A reload can have replaced the secret of the session.
     if (found == nullptr
-        || options_.console.role_of(found->secret) == console_role::none)
+        || options_.console.role_of(found->secret) != found->role)
       return no_console_session();
     if (x.method != "GET"
         && !same_random_id(x.browser->csrf_token, found->csrf_token))
@@ -221,8 +221,7 @@ private:
     const auto role = options_.console.role_of(secret);
     if (role != console_role::none) {
       logins_.note_success(x.client);
-      return console_session{.secret = std::move(secret),
-                             .operates = role == console_role::operate};
+      return console_session{.secret = std::move(secret), .role = role};
     }
     logins_.note_failure(x.client, now);
     options_.counters->add(counter::console_logins_failed);
@@ -231,7 +230,8 @@ private:
                  "console from {} ({} similar lines suppressed)",
                  x.client, *others);
     return console_error(401, "wrong_secret",
-                         "this is neither look.secret nor operate.secret");
+                         "this is not look.secret, operate.secret or "
+                         "moderate.secret");
   }
 
   http_answer log_in(const http_request& x) {
@@ -254,8 +254,7 @@ private:
     sessions_.remove(session_cookie(*x.browser));
     sessions_.add(*session);
     log().info("[console-login] login from {} with the role {}",
-               console_caller(*x.browser, name),
-               session->operates ? "operate" : "look");
+               console_caller(*x.browser, name), name_of_role(session->role));
     auto res = describe(*session);
     res.header_lines
       += cookie_line(*x.browser, session->id, (time_ms + 999) / 1'000);
@@ -266,9 +265,10 @@ private:
     const auto now_ms = std::chrono::system_clock::now().time_since_epoch()
                         / std::chrono::milliseconds{1};
     const auto expires = now_ms + x.ends_ms - steady_ms();
-    const auto payloads = x.operates && options_.config->inspection.payloads_on;
+    const auto payloads
+      = x.role != console_role::look && options_.config->inspection.payloads_on;
     json_object out;
-    out.text("role", x.operates ? "operate" : "look")
+    out.text("role", name_of_role(x.role))
       .text("csrf", x.csrf_token)
       .number("expires", static_cast<std::uint64_t>(expires))
       .number("node", options_.own_id)
@@ -292,7 +292,7 @@ private:
     const auto confirmed = body.json("confirm", x.body.size()) == "true";
     if (!body.good())
       return console_error(400, "bad_request", body.error().text);
-    if (caller->operates && !confirmed && options_.console.operates(res.line))
+    if (!confirmed && options_.console.operates(res.secret, res.line))
       return console_error(428, "confirmation_needed",
                            R"(this command needs "confirm": true)");
     if (commands_ >= console_commands_max)

@@ -8,8 +8,7 @@
 namespace jindou::actors::http {
 
 void console_sessions::add(console_session x) {
-  const auto same_role
-    = [&x](const auto& y) { return y.operates == x.operates; };
+  const auto same_role = [&x](const auto& y) { return y.role == x.role; };
   const auto count = std::count_if(all_.begin(), all_.end(), same_role);
   if (static_cast<std::size_t>(count) >= per_role_max)
     all_.erase(std::find_if(all_.begin(), all_.end(), same_role));

@@ -1,5 +1,7 @@
 #pragma once
 
+#include "actors/http/api/console/console_role.hpp"
+
 #include <cstddef>
 #include <cstdint>
 #include <string>
@@ -17,8 +19,7 @@ struct console_session {
   std::string secret = {};
   /// The name that the user gave for the log. It is not verified.
   std::string name = {};
-  /// True for the role `operate`, and false for `look`.
-  bool operates = false;
+  console_role role = console_role::look;
   /// The end of the session on the steady clock.
   std::int64_t ends_ms = 0;
 };

@@ -80,7 +80,8 @@ file_check admit_upload(http_call& call, const file_options& files,
   if (x.channel == files_channel_of({channel_type::person, x.uid})) {
     if (const auto ban = co_await check_bans(call, x.uid); ban != errc::none)
       co_return rejected_like_send(ban);
-  } else if (auto ok = co_await need_right_to_write(call, x.uid, x.channel); !ok) {
+  } else if (auto ok = co_await need_right_to_write(call, x.uid, x.channel);
+             !ok) {
     co_return ok;
   }
   co_return co_await charge_upload(call, files, x);
@@ -133,10 +134,11 @@ json_response sign_links(http_call& call, link_request x) {
   std::vector<std::string> rejected;
   for (const auto& file : x.files) {
     if (const auto type = shown_type_of(file.key, x.channel))
-      links.push_back(json_object{}
-                        .text("key", file.key)
-                        .text("url", signer.sign(download_of(file.key, *type, file.name)))
-                        .end());
+      links.push_back(
+        json_object{}
+          .text("key", file.key)
+          .text("url", signer.sign(download_of(file.key, *type, file.name)))
+          .end());
     else
       rejected.push_back(file.key);
   }

@@ -7,7 +7,8 @@
 
 namespace jindou::actors::http {
 
-logo_links::logo_links(const option_sections::files& files, std::int64_t now_ms) {
+logo_links::logo_links(const option_sections::files& files,
+                       std::int64_t now_ms) {
   const std::chrono::milliseconds now{now_ms};
   if (!files.bucket_url.empty())
     signer_.emplace(files, std::chrono::system_clock::time_point{now});

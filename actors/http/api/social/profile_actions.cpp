@@ -79,7 +79,8 @@ logo_links logo_links_of(const http_call& call) {
   return {call.options.config->files, call.options.port->external_ms()};
 }
 
-std::string description_json(const logo_links& links, const channel_description& x) {
+std::string description_json(const logo_links& links,
+                             const channel_description& x) {
   const auto bit = [](bool set) { return set ? 1U : 0U; };
   const auto chat = has_two_ends(x.of.stored);
   json_object res;
@@ -88,8 +89,7 @@ std::string description_json(const logo_links& links, const channel_description&
     .text("name", x.profile.name)
     .text("logo", x.profile.logo);
   links.add_to(res, x.of.named, x.profile.logo);
-  return res
-    .json("extra", x.profile.extra.empty() ? "{}" : x.profile.extra)
+  return res.json("extra", x.profile.extra.empty() ? "{}" : x.profile.extra)
     .number("hide_presence", bit(x.profile.hide_presence))
     .number("member_count", chat ? 0 : x.facts.member_count)
     .number("user_group", bit(x.facts.user_group))
@@ -103,7 +103,8 @@ std::string description_json(const logo_links& links, const channel_description&
 }
 
 std::string member_json(const list_member& x, const profile_row& profile,
-                        const std::vector<keyed::role_row>& roles, const logo_links& links) {
+                        const std::vector<keyed::role_row>& roles,
+                        const logo_links& links) {
   const auto found = std::ranges::find(roles, x.uid, &keyed::role_row::uid);
   json_object res;
   res.text("uid", x.uid).text("name", profile.name).text("logo", profile.logo);
@@ -158,8 +159,9 @@ json_response list_members(http_call& call, members_request request) {
     co_return social_failure(call, profiles.error());
   auto profile = profiles->begin();
   const auto links = logo_links_of(call);
-  auto json_of
-    = [&](const list_member& x) { return member_json(x, *profile++, *roles, links); };
+  auto json_of = [&](const list_member& x) {
+    return member_json(x, *profile++, *roles, links);
+  };
   co_return json_object{}
     .array("members", *members, json_of)
     .number("more", more ? 1 : 0)

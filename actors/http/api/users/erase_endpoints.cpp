@@ -142,7 +142,8 @@ waiting<result<void, api_error>> keep_ban(http_call& call, std::string uid) {
     co_return result<void, api_error>{};
   if (ban != errc::banned)
     co_return error_of(ban, call.options.node);
-  if (auto allowed = need_level_of(call, command::op::flag_put, "keeping a ban");
+  if (auto allowed
+      = need_level_of(call, command::op::flag_put, "keeping a ban");
       !allowed)
     co_return allowed;
   std::vector<command::any> put;

@@ -121,7 +121,7 @@ TEST(console_sessions_test, ends_a_session_at_its_time_or_its_logout) {
 
 TEST(console_sessions_test, replaces_the_oldest_session_of_the_same_role) {
   console_sessions all;
-  all.add({.id = "operator", .operates = true, .ends_ms = 1});
+  all.add({.id = "operator", .role = console_role::operate, .ends_ms = 1});
   for (std::size_t i = 0; i <= console_sessions::per_role_max; ++i)
     all.add({.id = std::to_string(i), .ends_ms = 1});
   EXPECT_NE(all.find("operator", 0), nullptr);
