@@ -81,6 +81,7 @@ constexpr std::pair<const char*, const char*> moderation_defaults[]{
   {"moderation.reserved-types", "1000-2000"},
   {"moderation.shapes-on", "true"},
   {"moderation.user-connections-max", "20"},
+  {"rates.new-contacts-per-day", "200"},
   {"rates.user-burst", "30"},
   {"rates.user-per-second", "5"},
 };

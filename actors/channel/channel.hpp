@@ -50,6 +50,7 @@ public:
   static step check_rate(distribution& x);
   static step check_view(distribution& x);
   static step check_permission(distribution& x);
+  static step count_contact(distribution& x);
   static step open_conversations(distribution& x);
   static step build_records(distribution& x);
   static step replicate(distribution& x);
@@ -77,6 +78,7 @@ private:
 
   void advance(std::unique_ptr<distribution> x);
   bool makes_conversations() const;
+  bool settle_contact(const applied_batch& x);
   void send_proposal();
   void settle_submits(const applied_ptr& x);
   void try_again_or_set_aside(std::unique_ptr<distribution> x,

@@ -21,6 +21,7 @@ void channel_services::build_chains() {
     res->add("rates", &channel_state::check_rate)
       .add("view", &channel_state::check_view)
       .add("permission", &channel_state::check_permission)
+      .add("contacts", &channel_state::count_contact)
       .add("conversations", &channel_state::open_conversations)
       .add("store", &channel_state::build_records)
       .add("replicate", &channel_state::replicate)

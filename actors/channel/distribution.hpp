@@ -9,6 +9,7 @@
 
 #include <cstdint>
 #include <memory>
+#include <optional>
 #include <span>
 #include <string>
 #include <string_view>
@@ -93,6 +94,10 @@ struct distribution {
   std::shared_ptr<order_wait> wait;
   /// True once it no longer has to wait for them.
   bool in_order = false;
+
+  /// The proposal that counts a new contact of the sender, and its result.
+  std::uint64_t contact_request = 0;
+  std::optional<errc> contact_verdict;
 
   bool asked_for_conversations = false;
   std::uint64_t request = 0;

@@ -41,6 +41,10 @@ session_load client_session::load() const {
   return res;
 }
 
+std::uint32_t client_session::silent_s() const {
+  return timed_out_ ? load().idle_s : 0;
+}
+
 void client_session::start() {
   const int on = 1; // a socket that is gone shows at its first read
   ::setsockopt(socket_.get(), IPPROTO_TCP, TCP_NODELAY, &on, sizeof on);

@@ -28,6 +28,7 @@ public:
 
   /// Any thread.
   session_load load() const override;
+  std::uint32_t silent_s() const override;
 
   /// Begins the handshake.
   void start();
@@ -121,6 +122,7 @@ private:
   std::unique_ptr<client_handshake> handshake_; // in that phase only
   std::int64_t deadline_ms_ = 0; // of a later phase, if it has one
   std::atomic<std::int64_t> last_input_ms_{0};
+  std::atomic<bool> timed_out_{false};
   std::int64_t read_us_ = 0; // the same by a finer clock
   std::int64_t last_output_ms_ = 0;
   send_pace pace_;

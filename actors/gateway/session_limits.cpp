@@ -91,6 +91,7 @@ void client_session::end_linger(std::int64_t now_ms) {
 
 void client_session::time_out(std::string_view why) {
   record_end("idle_timeout");
+  timed_out_ = true;
   loop_->complain(counter::connections_timed_out, link_.transport, why);
   shut();
 }

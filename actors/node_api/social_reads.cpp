@@ -20,6 +20,24 @@ waiting<result<std::vector<keyed::role_row>>> read_roles(node_call& call,
   co_return keyed::rows_as<keyed::role_row>(*std::move(found));
 }
 
+waiting<result<std::vector<keyed::profile_row>>>
+read_profiles(node_call& call, std::vector<channel_key> channels) {
+  using keyed::profile_row;
+  std::vector<fetch_rows> queries;
+  queries.reserve(channels.size());
+  for (const auto& x : channels)
+    queries.push_back(keyed::query_rows(keyed::row_with<profile_row>(x)));
+  auto found = co_await call.read_each(std::move(queries));
+  if (!found)
+    co_return found.error();
+  std::vector<profile_row> res;
+  res.reserve(found->size());
+  for (auto& rows : *found)
+    res.push_back(rows.empty() ? profile_row{}
+                               : keyed::take_row<profile_row>(rows.front()));
+  co_return res;
+}
+
 waiting<result<settings_by_channel>>
 read_settings(node_call& call, std::string uid,
               std::vector<channel_key> channels) {

@@ -31,6 +31,8 @@ std::string_view command_name_of(chat_change::kind x) {
     return "unreadClear";
   case chat_change::kind::listing:
     return "conversationUpdate";
+  case chat_change::kind::blocks:
+    return "blocksUpdate";
   }
   return {};
 }

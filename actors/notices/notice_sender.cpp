@@ -73,6 +73,26 @@ void push_to_readers(const notice_ports& to, const chat_change& x) {
   }
 }
 
+/// Returns those of the peers in `chats` who have a connection to this node and
+/// whom `uid` has not blocked.
+waiting<result<std::vector<std::string>>>
+peers_to_notify(node_call& call, const notice_ports& to, const std::string& uid,
+                const std::vector<conversation_view>& chats) {
+  std::vector<fetch_sender_facts> queries;
+  for (const auto& one : chats)
+    if (auto peer = peer_channel_id(one.channel, uid);
+        !peer.empty() && peer != uid && to.sessions->contains(peer))
+      queries.push_back({{channel_type::person, uid}, std::move(peer), {}});
+  const auto found = co_await call.read_each(queries);
+  if (!found)
+    co_return found.error();
+  std::vector<std::string> res;
+  for (std::size_t i = 0; i < queries.size(); ++i)
+    if (!(*found)[i].lists.denied)
+      res.push_back(std::move(queries[i].uid));
+  co_return res;
+}
+
 /// Notifies a user and the peers of the user's one-to-one chats.
 waiting<result<void>> announce_profile(node_call& call, const notice_ports& to,
                                        const chat_change& x) {
@@ -88,12 +108,10 @@ waiting<result<void>> announce_profile(node_call& call, const notice_ports& to,
     auto page = co_await call.read(query);
     if (!page)
       co_return page.error();
-    std::vector<std::string> peers;
-    for (const auto& one : *page)
-      if (auto peer = peer_channel_id(one.channel, uid);
-          !peer.empty() && peer != uid)
-        peers.push_back(std::move(peer));
-    push_to_users(to, std::move(peers), payload);
+    auto peers = co_await peers_to_notify(call, to, uid, *page);
+    if (!peers)
+      co_return peers.error();
+    push_to_users(to, *std::move(peers), payload);
     if (page->size() < peers_at_once
         || page->back().channel.type != channel_type::person)
       break;
@@ -132,6 +150,11 @@ waiting<result<void>> send_notice(node_call& call, const notice_ports& to,
     co_return co_await announce_profile(call, to, x);
   if (x.uid.empty()) {
     push_to_readers(to, x);
+    co_return result<void>{};
+  }
+  if (x.what == kind::blocks) {
+    if (to.has_blocks)
+      push_to_users(to, {x.uid}, notice_payload(x.what, x.channel));
     co_return result<void>{};
   }
   // These two say only what the user's own data has.

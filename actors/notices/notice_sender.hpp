@@ -26,6 +26,8 @@ struct notice_ports {
   std::function<void(const channel_delivery_ptr&)> push_to_readers;
   /// True if `client-api.history` is `since-join`.
   bool since_join = false;
+  /// True if users can manage their deny lists, which needs `moderation.on`.
+  bool has_blocks = false;
 };
 
 /// True for the kinds of changes that marks cause. They are frequent, so

@@ -44,6 +44,8 @@ struct online_change {
   std::string_view uid;
   online_device device;
   bool online = false;
+  /// `session::silent_s` of a session that has ended.
+  std::uint32_t silent_s = 0;
 };
 
 /// A request to close some sessions of a user. `session::close` explains `why`,

@@ -44,7 +44,7 @@ void presence_service::log_in(const session& x, reply_ptr<void> known) {
 
 void presence_service::log_out(const session& x) {
   guard_type guard{mx_};
-  state_.log_out({x.identity()->uid, x.id()});
+  state_.log_out({x.identity()->uid, x.id(), x.silent_s()});
   flush(std::move(guard));
 }
 
@@ -76,6 +76,7 @@ void presence_service::on_link(const peer::link_state& x) {
     state_.link_down(x.node, options_.steady_ms());
   } else if (known == epochs_.end() || known->second != x.epoch) {
     epochs_[x.node] = x.epoch;
+    levels_[x.node] = x.level;
     // A node that returns with an empty data directory can repeat a boot
     // number, but none of its former sessions exists.
     state_.link_up(x.node, x.boot + hash64{}.add(x.data_uuid).value());
@@ -159,9 +160,14 @@ void presence_service::send(node_id to, presence_kind kind, byte_vector body) {
 /// each waiting login or kick if all connected nodes have confirmed it, or if
 /// it has timed out.
 void presence_service::flush(guard_type guard) {
-  for (auto& [node, epoch] : epochs_)
-    if (auto update = state_.take(node))
-      send(node, presence_kind::update, encode_presence(*update));
+  for (auto& [node, epoch] : epochs_) {
+    auto update = state_.take(node);
+    if (!update)
+      continue;
+    if (levels_[node] < fourth_feature_level)
+      drop_silent_times(*update);
+    send(node, presence_kind::update, encode_presence(*update));
+  }
   auto confirmed = state_.confirmed();
   auto now = options_.steady_ms();
   std::vector<reply_ptr<void>> due;

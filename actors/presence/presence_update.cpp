@@ -14,6 +14,17 @@ namespace {
 /// The encoded device flag of a kick that matches every flag.
 constexpr std::uint16_t any_device_flag = 256;
 
+/// The tag of a `presence_gone` with `silent_s`. The other tags are the indexes
+/// in `presence_change`.
+constexpr std::uint8_t silent_gone_tag = 3;
+
+std::uint8_t tag_of(const presence_change& x) {
+  const auto* gone = std::get_if<presence_gone>(&x);
+  return gone != nullptr && gone->silent_s != 0
+           ? silent_gone_tag
+           : static_cast<std::uint8_t>(x.index());
+}
+
 struct change_writer {
   void name(std::string_view x) const {
     x = x.substr(0, limits::name_bytes_max);
@@ -33,6 +44,8 @@ struct change_writer {
   void operator()(const presence_gone& x) const {
     name(x.uid);
     append_le(out, x.connection);
+    if (x.silent_s != 0)
+      append_le(out, x.silent_s);
   }
 
   void operator()(const presence_kick& x) const {
@@ -89,12 +102,22 @@ struct change_reader {
     return x;
   }
 
+  presence_gone silent_gone() {
+    presence_gone x{name(), in.number<connection_id>(),
+                    in.number<std::uint32_t>()};
+    if (x.silent_s == 0)
+      in.refuse();
+    return x;
+  }
+
   presence_change change() {
-    switch (up_to<std::uint8_t>(2)) {
+    switch (up_to(silent_gone_tag)) {
     case 0:
       return row();
     case 1:
       return presence_gone{name(), in.number<connection_id>()};
+    case silent_gone_tag:
+      return silent_gone();
     default:
       return kick();
     }
@@ -120,10 +143,16 @@ byte_vector encode_presence(const presence_update& x) {
   append_le<std::uint8_t>(out, x.ends_list ? 1 : 0);
   append_le(out, x.stamp);
   for (auto& change : x.changes) {
-    append_le(out, static_cast<std::uint8_t>(change.index()));
+    append_le(out, tag_of(change));
     std::visit(change_writer{out}, change);
   }
   return out;
+}
+
+void drop_silent_times(presence_update& x) {
+  for (auto& change : x.changes)
+    if (auto* gone = std::get_if<presence_gone>(&change))
+      gone->silent_s = 0;
 }
 
 std::optional<presence_update> decode_presence(byte_span bytes) {

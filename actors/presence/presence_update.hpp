@@ -49,6 +49,8 @@ struct presence_row {
 struct presence_gone {
   std::string uid;
   connection_id connection = 0;
+  /// See `session::silent_s`. Peers below feature level 4 can decode only 0.
+  std::uint32_t silent_s = 0;
 
   auto state() const {
     return std::tie(uid, connection);
@@ -106,6 +108,9 @@ std::size_t encoded_size_of(const presence_change& x);
 /// `limits::name_bytes_max` bytes. The delay before a kicked connection is
 /// closed is limited to about 65 s.
 byte_vector encode_presence(const presence_update& x);
+
+/// Removes what peers below feature level 4 cannot decode.
+void drop_silent_times(presence_update& x);
 
 /// Decodes an update. Returns nothing if it is malformed or larger than any
 /// update that a node can produce.

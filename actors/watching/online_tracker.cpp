@@ -42,7 +42,7 @@ void online_tracker::apply_update(node_id from, const presence_update& x,
         log_in(row->uid, row->device);
     } else if (const auto* gone = std::get_if<presence_gone>(&change)) {
       if (online_device{gone->connection}.node() == from)
-        log_out(gone->uid, gone->connection, now);
+        log_out(gone->uid, gone->connection, now.after_silence(gone->silent_s));
     }
   }
 }
@@ -68,6 +68,15 @@ bool online_tracker::is_connected(std::string_view uid,
   return found != sessions_.end() && found->second.until_ms == never;
 }
 
+std::vector<connection_id>
+online_tracker::connections_of(std::string_view uid) const {
+  std::vector<connection_id> res;
+  for (auto i = sessions_.lower_bound(session_key_view{uid, 0});
+       i != sessions_.end() && i->first.first == uid; ++i)
+    res.push_back(i->first.second);
+  return res;
+}
+
 user_presence online_tracker::state_of(std::string_view uid) const {
   std::vector<online_device> devices;
   for (auto i = sessions_.lower_bound(session_key_view{uid, 0});
@@ -81,7 +90,7 @@ void online_tracker::end_session(iterator x, moment now,
   if (x->second.until_ms != never)
     return;
   x->second.until_ms = now.steady_ms + delay_ms;
-  x->second.ended_s = now.wall_s;
+  x->second.ended_s = std::max(x->second.ended_s, now.wall_s);
   deadlines_.emplace(x->second.until_ms, x->first);
 }
 

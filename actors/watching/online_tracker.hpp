@@ -18,6 +18,12 @@ struct moment {
   std::int64_t steady_ms = 0;
   /// Units: seconds since 1970.
   std::int64_t wall_s = 0;
+
+  /// Returns the moment at which a session counts as ended, if its client had
+  /// been silent for `seconds`. Only "last seen" changes, and no delay.
+  moment after_silence(std::uint32_t seconds) const {
+    return {steady_ms, wall_s - seconds};
+  }
 };
 
 /// Decides which users count as online. A session still counts for a delay
@@ -52,6 +58,9 @@ public:
 
   /// True if the session has logged in and has not ended.
   bool is_connected(std::string_view uid, connection_id connection) const;
+
+  /// Returns the connections of a user on all nodes.
+  std::vector<connection_id> connections_of(std::string_view uid) const;
 
   /// Returns the state without a time.
   user_presence state_of(std::string_view uid) const;

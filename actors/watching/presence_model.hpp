@@ -3,6 +3,7 @@
 #include "actors/watching/last_seen_memory.hpp"
 #include "actors/watching/online_tracker.hpp"
 #include "actors/watching/watch_table.hpp"
+#include "messages/log/chat_change.hpp"
 
 #include <cstddef>
 #include <cstdint>
@@ -10,6 +11,13 @@
 #include <vector>
 
 namespace jindou::actors::watching {
+
+/// True if the change can give or take the right to watch a user.
+inline bool can_change_watch_rights(const chat_change& x) {
+  using kind = chat_change::kind;
+  return x.what == kind::removal || x.what == kind::blocks
+         || (x.what == kind::profile && x.channel.type == channel_type::person);
+}
 
 /// Everything that a node has in memory for presence. Pure.
 /// Units: `now_ms` is of the steady clock.
@@ -26,6 +34,17 @@ struct presence_model {
         last_seen.note({uid, state.offline_s}, now_ms);
       watches.on_change(uid, now_ms);
     }
+  }
+
+  /// Makes the watches due whose rights may have changed. A removed member can
+  /// be the watcher or the watched user.
+  /// Shape: `can_change_watch_rights(x)` is true.
+  void recheck(const chat_change& x, std::int64_t now_ms) {
+    if (x.what != chat_change::kind::removal)
+      return watches.recheck_user(x.channel.id, now_ms);
+    watches.recheck_user(x.uid, now_ms);
+    for (const auto connection : sessions.connections_of(x.uid))
+      watches.recheck_list(connection, now_ms);
   }
 
   /// Returns the state of a user, without the stored time.

@@ -1,5 +1,7 @@
 #include "actors/watching/watch_inlet.hpp"
 
+#include <algorithm>
+#include <iterator>
 #include <utility>
 
 namespace jindou::actors::watching {
@@ -15,12 +17,12 @@ watch_inlet::watch_inlet(std::shared_ptr<loop_gate> gate, presence_model& model,
 
 void watch_inlet::on_own_change(const online_change& x) {
   gate_->post([self = shared_from_this(), uid = std::string{x.uid},
-               device = x.device, online = x.online] {
+               device = x.device, online = x.online, silent_s = x.silent_s] {
     auto& model = self->model_;
     if (online)
       return model.sessions.log_in(uid, device);
     const auto now = self->now_();
-    model.sessions.log_out(uid, device.connection, now);
+    model.sessions.log_out(uid, device.connection, now.after_silence(silent_s));
     self->weight_
       -= model.watches.replace(device.connection, {}, {}, now.steady_ms);
   });
@@ -36,6 +38,19 @@ void watch_inlet::on_link_down(node_id node) {
   gate_->post([self = shared_from_this(), node] {
     self->model_.sessions.lose_node(node, self->now_());
   });
+}
+
+void watch_inlet::on_changes(const std::vector<chat_change>& all) {
+  if (weight() == 0)
+    return;
+  std::vector<chat_change> some;
+  std::ranges::copy_if(all, std::back_inserter(some), can_change_watch_rights);
+  if (!some.empty())
+    gate_->post([self = shared_from_this(), changes = std::move(some)] {
+      const auto now_ms = self->now_().steady_ms;
+      for (const auto& x : changes)
+        self->model_.recheck(x, now_ms);
+    });
 }
 
 errc watch_inlet::watch(connection_id connection, std::string watcher,

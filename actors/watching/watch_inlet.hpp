@@ -32,6 +32,9 @@ public:
   void on_update(node_id from, const presence_update& x);
   void on_link_down(node_id node);
 
+  /// Checks the watches again whose privacy rule depends on these changes.
+  void on_changes(const std::vector<chat_change>& all);
+
   /// Replaces the list of a connection with that in a command.
   /// Errors: those of `parse_watch_command`, `errc::rate_limited`, and
   ///         `errc::busy` if the node has too many watches.

@@ -145,11 +145,11 @@ std::string watch_service::decide(const due_notice& x,
     return online_status_payload(
       x.channels[i], x.uid, with_stored_time(x.state, facts[i], time.wall_s));
   }
-  if (std::ranges::all_of(facts,
-                          [](auto& one) { return one.error == errc::none; }))
-    model_.watches.forbid(x);
-  else
+  if (std::ranges::any_of(facts,
+                          [](auto& one) { return one.error != errc::none; }))
     model_.watches.retry(x, time.steady_ms + check_retry_ms);
+  else if (model_.watches.forbid(x)) // It says offline, and has no time.
+    return online_status_payload(x.channels.front(), x.uid, {});
   return {};
 }
 
@@ -178,7 +178,7 @@ void watch_service::push(std::span<allowed_notice> of_one_connection) {
         if (e != errc::none)
           gate->post([this, all] {
             for (const auto& x : all)
-              model_.watches.retry(x, steady_ms() + check_retry_ms);
+              model_.watches.resend(x, steady_ms() + check_retry_ms);
           });
       };
   ports_.push(

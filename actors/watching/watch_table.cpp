@@ -35,6 +35,23 @@ void watch_table::on_change(std::string_view uid, std::int64_t now_ms) {
     enqueue(i, now_ms);
 }
 
+void watch_table::recheck_user(std::string_view uid, std::int64_t now_ms) {
+  for (auto i = watches_.lower_bound(session_key_view{uid, 0});
+       i != watches_.end() && i->first.first == uid; ++i)
+    recheck(i, now_ms);
+}
+
+void watch_table::recheck_list(connection_id connection, std::int64_t now_ms) {
+  if (const auto list = lists_.find(connection); list != lists_.end())
+    for (const auto& x : list->second.watches)
+      recheck(x, now_ms);
+}
+
+void watch_table::recheck(iterator x, std::int64_t now_ms) {
+  x->second.needs_recheck = true;
+  enqueue(x, std::max(now_ms, x->second.next_recheck_ms));
+}
+
 std::vector<due_notice> watch_table::take(
   std::int64_t now_ms, std::size_t limit,
   const std::function<user_presence(std::string_view)>& state_of) {
@@ -49,27 +66,35 @@ std::vector<due_notice> watch_table::take(
     const auto state = state_of(uid);
     const auto earliest
       = std::max(watch.quiet_until_ms, state.online ? now_ms : settled_ms_);
-    if (earliest > now_ms)
+    if (earliest > now_ms) {
       enqueue(x, earliest);
-    else if (watch.sent != state)
+      continue;
+    }
+    if (watch.needs_recheck)
+      watch.next_recheck_ms = now_ms + interval_ms_;
+    if (std::exchange(watch.needs_recheck, false) || watch.sent != state)
       res.push_back({connection, lists_.at(connection).watcher, uid,
-                     watch.channels, state});
+                     watch.channels, state, watch.sent == state});
   }
   return res;
 }
 
 bool watch_table::confirm(const due_notice& x, std::int64_t now_ms) {
   const auto found = find(x);
-  if (found == watches_.end())
+  if (found == watches_.end() || x.is_known)
     return false;
+  found->second.is_shown = true;
   found->second.sent = x.state;
   found->second.quiet_until_ms = now_ms + interval_ms_;
   return true;
 }
 
-void watch_table::forbid(const due_notice& x) {
-  if (const auto found = find(x); found != watches_.end())
-    found->second.sent.reset();
+bool watch_table::forbid(const due_notice& x) {
+  const auto found = find(x);
+  if (found == watches_.end())
+    return false;
+  found->second.sent.reset();
+  return std::exchange(found->second.is_shown, false);
 }
 
 void watch_table::retry(const due_notice& x, std::int64_t time_ms) {
@@ -77,6 +102,13 @@ void watch_table::retry(const due_notice& x, std::int64_t time_ms) {
     found->second.sent.reset();
     enqueue(found, time_ms);
   }
+}
+
+void watch_table::resend(const due_notice& x, std::int64_t time_ms) {
+  // The lost notice can have been the last one.
+  if (const auto found = find(x); found != watches_.end())
+    found->second.is_shown = true;
+  retry(x, time_ms);
 }
 
 watch_table::iterator watch_table::find(const due_notice& x) {

@@ -22,6 +22,8 @@ struct due_notice {
   std::string uid;
   std::vector<channel_key> channels;
   user_presence state;
+  /// True if the watcher already has `state`, so only the right is in question.
+  bool is_known = false;
 };
 
 /// Holds whom the connections of this node watch, and decides when a notice is
@@ -45,23 +47,32 @@ public:
   /// Makes all watches of a user due.
   void on_change(std::string_view uid, std::int64_t now_ms);
 
+  /// These make the watches of a user, or those of a connection, due even if no
+  /// state has changed. They do so at most once per interval for each watch.
+  void recheck_user(std::string_view uid, std::int64_t now_ms);
+  void recheck_list(connection_id connection, std::int64_t now_ms);
+
   /// Returns at most `limit` notices, the oldest first. It skips a watch whose
-  /// last notice has the current state. Pass each notice to one of the
-  /// following functions before the next call.
+  /// last notice has the current state, unless it needs a recheck. Pass each
+  /// notice to one of the following functions before the next call.
   std::vector<due_notice>
   take(std::int64_t now_ms, std::size_t limit,
        const std::function<user_presence(std::string_view)>& state_of);
 
   /// Records that the notice is being sent. Returns false if the watch has
-  /// ended in the meantime.
+  /// ended in the meantime, or if the watcher already has the state.
   bool confirm(const due_notice& x, std::int64_t now_ms);
 
   /// Records that the privacy rule forbids the notice. The watch stays, because
-  /// the rule may allow the next one.
-  void forbid(const due_notice& x);
+  /// the rule may allow the next one. Returns true if the watcher still shows
+  /// an earlier state, and so needs a last notice.
+  bool forbid(const due_notice& x);
 
   /// Makes the watch due again at `time_ms`, because its check has failed.
   void retry(const due_notice& x, std::int64_t time_ms);
+
+  /// Like `retry`, for a notice that was lost on its way to the connection.
+  void resend(const due_notice& x, std::int64_t time_ms);
 
 private:
   using queue_type = std::multimap<std::int64_t, const session_key*>;
@@ -72,6 +83,10 @@ private:
     std::optional<user_presence> sent;
     std::int64_t quiet_until_ms = INT64_MIN;
     std::optional<queue_type::iterator> queued;
+    std::int64_t next_recheck_ms = INT64_MIN;
+    bool needs_recheck = false;
+    /// True if the watcher has got a state, and no last notice since.
+    bool is_shown = false;
   };
 
   /// The key has the watched uid and the connection of the watcher.
@@ -85,6 +100,7 @@ private:
 
   iterator find(const due_notice& x);
   void enqueue(iterator x, std::int64_t time_ms);
+  void recheck(iterator x, std::int64_t now_ms);
 
   std::int64_t interval_ms_;
   std::int64_t settled_ms_;

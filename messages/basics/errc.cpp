@@ -43,6 +43,8 @@ std::string_view to_string(errc e) {
     return "version_conflict";
   case errc::request_reused:
     return "request_reused";
+  case errc::too_many_contacts:
+    return "too_many_contacts";
   case errc::busy:
     return "busy";
   case errc::lost:

@@ -50,6 +50,8 @@ enum class errc : std::uint8_t {
   version_conflict,
   /// The id of an edit was used before, with another version or payload.
   request_reused = 30,
+  /// The user has reached `rates.new-contacts-per-day`.
+  too_many_contacts,
 
   // -- the pools
   // -----------------------------------------------------------------

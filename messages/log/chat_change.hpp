@@ -29,6 +29,8 @@ struct chat_change {
     reading,
     /// A group has entered or left the user's conversations.
     listing,
+    /// The deny list of the channel (uid, person) has changed.
+    blocks,
   };
 
   chat_change::kind what = kind::extras;

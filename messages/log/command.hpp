@@ -5,6 +5,7 @@
 #include "messages/basics/result.hpp"
 #include "messages/log/command_parts.hpp"
 #include "messages/log/pending_commands.hpp"
+#include "messages/log/privacy_commands.hpp"
 #include "messages/log/record.hpp"
 #include "messages/log/retention_commands.hpp"
 #include "messages/log/revision_commands.hpp"
@@ -69,6 +70,8 @@ enum class op : std::uint8_t {
   flag_put = 38,
   pending_put = 39,
   pending_drop = 40,
+  block_put = 41,
+  contacts_charge = 42,
 };
 
 /// Makes or overwrites a channel record. With `only_if_missing` an existing
@@ -342,7 +345,7 @@ struct any
         sender_drop, control_drop, table_put, table_drop, allowed_drop,
         profile_put, group_create, group_add, group_remove, role_put,
         settings_put, upload_charge, marks_put, reaction_put, reaction_drop,
-        flag_put, pending_put, pending_drop> {
+        flag_put, pending_put, pending_drop, block_put, contacts_charge> {
   using variant::variant;
 
   any() = default;

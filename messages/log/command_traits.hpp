@@ -84,6 +84,8 @@ constexpr auto all_traits = std::to_array<traits>({
   {op::flag_put, 4, notifies::channel, erased::never},
   {op::pending_put, 4, notifies::nobody, erased::never},
   {op::pending_drop, 4, notifies::nobody, erased::never},
+  {op::block_put, 4, notifies::channel, erased::never},
+  {op::contacts_charge, 4, notifies::nobody, erased::never},
 });
 
 /// The last command of each level that a release has, from the first level on.

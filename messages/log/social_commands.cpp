@@ -15,6 +15,11 @@ std::optional<any> list_command_in(const any& x) {
     return members_add{add->channel, list::subscriber, false, add->uids};
   if (const auto* remove = std::get_if<group_remove>(&x))
     return members_remove{remove->channel, list::subscriber, remove->uids};
+  if (const auto* block = std::get_if<block_put>(&x)) {
+    if (block->blocked)
+      return members_add{block->channel(), list::deny, false, {block->target}};
+    return members_remove{block->channel(), list::deny, {block->target}};
+  }
   return std::nullopt;
 }
 

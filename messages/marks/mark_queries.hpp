@@ -29,6 +29,8 @@ struct mark_facts {
   bool denied = false;
   /// The user's receipt. A large group has none.
   std::optional<receipt> stored = {};
+  /// True if the user has set `hide_read_marks`.
+  bool hides_reading = false;
 };
 
 /// Shape: the response follows the order of `channels`.

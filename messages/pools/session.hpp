@@ -201,6 +201,13 @@ public:
     return false;
   }
 
+  /// Returns the time since the client's last frame, if the node has closed the
+  /// connection because of that silence. Otherwise it returns 0.
+  /// Units: seconds.
+  virtual std::uint32_t silent_s() const {
+    return 0;
+  }
+
   virtual session_load load() const {
     return {};
   }

@@ -7,6 +7,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <memory>
 #include <string>
 #include <vector>
 
@@ -49,6 +50,9 @@ struct fetch_reaction_feed {
   reply_ptr<reaction_page> answer;
 };
 
+/// The users whom one user has blocked, sorted. Null means nobody.
+using blocked_uids = std::shared_ptr<const std::vector<std::string>>;
+
 /// Asks for the newest readable messages above `after` and up to `last` that
 /// mention `uid` or all members.
 /// Shape: the response has each message once, and the newest one first.
@@ -60,6 +64,8 @@ struct fetch_mentions {
   message_seq after = 0;
   message_seq last = 0;
   reply_ptr<std::vector<keyed::mention_row>> answer;
+  /// The messages of these senders are left out.
+  blocked_uids blocked = {};
 };
 
 inline data_owner owner_of(const fetch_reactions& x) {

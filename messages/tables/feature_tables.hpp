@@ -6,6 +6,7 @@
 #include "messages/tables/join_row.hpp"
 #include "messages/tables/last_seen_row.hpp"
 #include "messages/tables/pending_change_row.hpp"
+#include "messages/tables/privacy_tables.hpp"
 #include "messages/tables/reaction_tables.hpp"
 #include "messages/tables/receipt_tables.hpp"
 #include "messages/tables/social_tables.hpp"
@@ -66,7 +67,8 @@ using feature_tables = table_list<
   role_row, created_group_row, settings_row, muted_row, channel_event_row,
   upload_row, receipt_row, receipt_change_row, reaction_state_row, reaction_row,
   reaction_feed_row, reaction_count_row, mention_row, mentioned_user_row,
-  last_seen_row, membership_row, acknowledged_row, pending_change_row>;
+  last_seen_row, membership_row, acknowledged_row, pending_change_row,
+  blocked_group_row, privacy_row, new_contact_row>;
 
 template <class Row>
 constexpr bool is_feature_table = feature_tables::contains<Row>;

@@ -46,6 +46,7 @@ constexpr reason reason_of(errc e) {
   case errc::send_banned:
     return reason::send_ban;
   case errc::vetoed:
+  case errc::too_many_contacts:
   case errc::forbidden_payload:
     return reason::not_allow_send;
   case errc::disbanded:

@@ -73,6 +73,8 @@ std::vector<command::any> some_commands() {
     c::flag_put{group, 2, true},
     c::pending_put{group, "u1"},
     c::pending_drop{1, 9},
+    c::block_put{"u1", "u2", true, 1},
+    c::contacts_charge{"u1", {"u2", "u3"}, 2},
     c::upload_charge{"u1", 5, 9, 2},
     c::profile_put{{1, "u1"}, "u1", {"name", "logo", "{}"}, 1},
     c::group_create{made, "u1", "u1", {"u1", "u2"}, 1, {"name"}},

@@ -22,6 +22,15 @@ inline command::any random_step_command(random_commands& from,
   }
 }
 
+/// Returns a random block, or a count of new contacts.
+inline command::any random_privacy_command(random_commands& from,
+                                           const std::string& uid,
+                                           const std::string& other) {
+  if (from.below(2) == 0)
+    return command::block_put{uid, other, from.below(3) != 0, 2};
+  return command::contacts_charge{uid, {other}, 2};
+}
+
 /// Returns a random command for a user group, a profile, a setting, marks or an
 /// upload. Few users and groups take part, so that many commands succeed.
 inline command::any random_social_command(random_commands& from) {
@@ -30,7 +39,7 @@ inline command::any random_social_command(random_commands& from) {
   auto text = [&from] { return std::string(from.below(3), 'x'); };
   const auto owner = "u" + std::to_string(from.below(2));
   const auto group = new_user_group(owner, std::to_string(from.below(2)));
-  switch (from.below(15)) {
+  switch (from.below(16)) {
   case 0:
     return command::group_create{group, owner, owner, {owner, uid()}, 1};
   case 1:
@@ -61,6 +70,8 @@ inline command::any random_social_command(random_commands& from) {
   case 12:
   case 13:
     return random_step_command(from, group, uid());
+  case 14:
+    return random_privacy_command(from, uid(), "u2");
   default:
     return command::settings_put{uid(), group, from.below(2) == 0, {}, text()};
   }

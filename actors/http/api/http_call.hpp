@@ -8,6 +8,7 @@
 #include "actors/http/api/messages/synced_commands.hpp"
 #include "actors/http/server/http_service.hpp"
 #include "actors/node_api/node_call.hpp"
+#include "messages/reactions/reaction_queries.hpp"
 
 #include <memory>
 #include <optional>
@@ -70,6 +71,8 @@ struct http_call : node_call, http_context {
   std::vector<channel_key> order_names = {};
   /// If true, `order` is logged, but `recent actions` does not list it.
   bool order_is_routine = false;
+  /// The result of `read_blocked`, once the call has needed it.
+  std::optional<blocked_uids> blocked = {};
 
   /// True if one-to-one chats are named after the reader's peer. `asked` is the
   /// request field `peer_channel_id`.

@@ -9,6 +9,7 @@
 namespace jindou::actors::http {
 
 /// The rows of each subject, at the end of its `*_endpoints.cpp`.
+std::span<const route> block_routes();
 std::span<const route> channel_routes();
 std::span<const route> command_routes();
 std::span<const route> connection_routes();

@@ -80,6 +80,8 @@ result<checked_body, api_error> check_user_body(const user_rule& rule,
       return not_accessible();
     channel = stored_channel(*std::move(channel), uid, channel_use::read);
   }
+  if (rule.access == user_access::any_channel)
+    channel.reset();
   fields.act_for(std::string{uid});
   return checked_body{std::move(fields), std::move(channel)};
 }

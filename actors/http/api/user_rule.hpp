@@ -22,6 +22,8 @@ struct user_field {
 
 constexpr user_field channel_fields[]{{"channel_id"}, {"channel_type"}};
 
+constexpr user_field own_page_fields[]{{"after"}, {"limit", 100}};
+
 /// It lacks `client_msg_nos`, because that search reads the whole channel.
 constexpr user_field named_messages_fields[]{{"channel_id"},
                                              {"channel_type"},
@@ -37,6 +39,9 @@ enum class user_access : std::uint8_t {
   named_channel,
   /// The same, unless the request leaves one of the two fields empty.
   optional_channel,
+  /// Only the form of the id is checked. The handler changes only the user's
+  /// own data, and applies the read rule itself if it needs it.
+  any_channel,
 };
 
 struct user_rule {

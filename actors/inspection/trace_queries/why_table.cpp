@@ -29,6 +29,8 @@ constexpr std::pair<errc, std::string_view> rejection_sentences[]{
   {errc::vetoed, "The back end rejected the message."},
   {errc::forbidden_payload,
    "The payload breaks the rule of auth.strict-payloads."},
+  {errc::too_many_contacts,
+   "The sender has reached rates.new-contacts-per-day."},
   {errc::disbanded, "The channel is disbanded."},
 };
 

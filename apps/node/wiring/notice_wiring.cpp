@@ -4,8 +4,32 @@
 
 #include <chrono>
 #include <functional>
+#include <utility>
+#include <vector>
 
 namespace jindou::app {
+
+namespace {
+
+class shared_changes final : public chat_change_listener {
+public:
+  shared_changes(std::shared_ptr<actors::watching::watch_inlet> watches,
+                 std::shared_ptr<chat_change_listener> notices)
+      : watches_(std::move(watches)), notices_(std::move(notices)) {
+    // nop
+  }
+
+  void on_changes(std::vector<chat_change> all) override {
+    watches_->on_changes(all);
+    notices_->on_changes(std::move(all));
+  }
+
+private:
+  std::shared_ptr<actors::watching::watch_inlet> watches_;
+  std::shared_ptr<chat_change_listener> notices_;
+};
+
+} // namespace
 
 notice_services::notice_services(actors::node_port& node,
                                  const actors::notice_ports& ports,
@@ -19,6 +43,10 @@ notice_services::notice_services(actors::node_port& node,
 
 notice_services::~notice_services() {
   watching_.stop(self_, std::chrono::seconds{2});
+}
+
+std::shared_ptr<chat_change_listener> notice_services::changes() const {
+  return std::make_shared<shared_changes>(watches(), changes_.listener());
 }
 
 void notice_services::attach(actors::user_services& to) const {
@@ -42,7 +70,8 @@ void node::impl::start_notices() {
       cluster_clock(),
       [this](const auto& x) { pushers_->push(x); },
       [to = change_router_](const auto& x) { to->on_push(x); },
-      is_since_join(*config_)};
+      is_since_join(*config_),
+      config_->moderation.on};
     notices_ = std::make_unique<notice_services>(
       *port_, ports, *config_, replicas_->node(), replicas_->boot() > 1);
     change_router_->make_notices(notices_->changes());

@@ -19,9 +19,8 @@ public:
   /// It stores the last "last seen" times, so the store must still be open.
   ~notice_services();
 
-  std::shared_ptr<chat_change_listener> changes() const {
-    return changes_.listener();
-  }
+  /// Returns the listener that passes changes to both services.
+  std::shared_ptr<chat_change_listener> changes() const;
 
   const std::shared_ptr<actors::watching::watch_inlet>& watches() const {
     return watching_.inlet();

@@ -35,7 +35,7 @@ public:
     if (const auto peer = profile_channel_of(chat, what_.uid); peer != chat)
       res.profile
         = read<bool>(data_owner::channel(peer), [&](state& of, auto after) {
-            return has_new_profile(of, peer, after);
+            return has_new_profile(of, peer, what_.uid, after);
           });
     if (res.any())
       res.extra_version = read<change_number>(

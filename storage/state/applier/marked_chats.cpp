@@ -1,5 +1,6 @@
 #include "storage/state/applier/marked_chats.hpp"
 
+#include "messages/tables/privacy_tables.hpp"
 #include "storage/state/reads/mark_reads.hpp"
 
 #include <utility>
@@ -28,11 +29,27 @@ jindou::result<T> read_marked_chat(served_replicas& all, const std::string& uid,
   return *std::move(res);
 }
 
+jindou::result<bool> hides_read_marks(served_replicas& all,
+                                      const std::string& uid) {
+  const auto own = all.of_owner(data_owner::user(uid));
+  if (!own)
+    return own.error();
+  if (all[*own].mark().feature_level < fourth_feature_level)
+    return false;
+  const auto row = all[*own].rows().find<keyed::privacy_row>(uid);
+  if (!row)
+    return all.failed(*own, row.error());
+  return row->value_or(keyed::privacy_row{}).hide_read_marks;
+}
+
 } // namespace
 
 jindou::result<std::vector<mark_facts>> marks_of(const fetch_mark_facts& what,
                                                  served_replicas& all) {
   const auto held = all.hold();
+  const auto hides = hides_read_marks(all, what.uid);
+  if (!hides)
+    return hides.error();
   std::vector<mark_facts> res;
   res.reserve(what.channels.size());
   for (const auto& key : what.channels) {
@@ -43,6 +60,7 @@ jindou::result<std::vector<mark_facts>> marks_of(const fetch_mark_facts& what,
       });
     if (!one)
       return one.error();
+    one->hides_reading = *hides;
     res.push_back(*std::move(one));
   }
   return res;

@@ -153,11 +153,20 @@ result<chat_news> channel_news_of(state& of, const channel_key& channel,
 }
 
 result<bool> has_new_profile(state& of, const channel_key& channel,
-                             std::uint64_t after) {
+                             std::string_view reader, std::uint64_t after) {
   auto last = last_changes_of(of, channel);
   if (!last)
     return last.error();
-  return after == 0 || last->profile > after;
+  if (after == 0 || last->profile <= after)
+    return after == 0;
+  const auto user = of.channels().find(channel.type, channel.id);
+  if (!user || *user == nullptr)
+    return user ? result<bool>{true} : user.error();
+  const auto blocked = of.rows().has<member_row>((*user)->row.chan_no,
+                                                 command::list::deny, reader);
+  if (!blocked)
+    return blocked.error();
+  return !*blocked;
 }
 
 result<bool> has_changed_conversation(state& of, const std::string& uid,

@@ -15,8 +15,9 @@ namespace jindou::storage {
 result<chat_news> channel_news_of(state& of, const channel_key& channel,
                                   std::uint64_t after);
 
+/// A user's change of the profile is no news to a `reader` on the deny list.
 result<bool> has_new_profile(state& of, const channel_key& channel,
-                             std::uint64_t after);
+                             std::string_view reader, std::uint64_t after);
 
 result<bool> has_changed_conversation(state& of, const std::string& uid,
                                       const channel_key& channel,

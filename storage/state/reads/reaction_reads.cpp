@@ -1,6 +1,7 @@
 #include "storage/state/reads/reaction_reads.hpp"
 
 #include "storage/state/reads/readable_seqs.hpp"
+#include "storage/state/reads/revision_reads.hpp"
 
 #include <algorithm>
 #include <functional>
@@ -57,6 +58,23 @@ result<void> add_mentions_of(state& of, const fetch_mentions& what,
   });
 }
 
+/// True if the user of the query has blocked the sender of a message.
+result<bool> is_from_blocked(const fetch_mentions& what, state& of,
+                             message_seq seq) {
+  if (!what.blocked)
+    return false;
+  const auto in = of.channels().find(what.channel.type, what.channel.id);
+  if (!in)
+    return in.error();
+  const auto rec = facts_record(of, **in, seq);
+  if (!rec)
+    return rec.error();
+  const auto message = command::decode_append(*rec);
+  return message
+         && std::binary_search(what.blocked->begin(), what.blocked->end(),
+                               message->from_uid);
+}
+
 /// Considers `limit` mentions of the user, and as many of all members.
 result<std::vector<keyed::mention_row>>
 newest_mentions(const fetch_mentions& what, state& of, readable_seqs& readable,
@@ -75,7 +93,10 @@ newest_mentions(const fetch_mentions& what, state& of, readable_seqs& readable,
     const auto shown = readable.contains(x.seq);
     if (!shown)
       return shown.error();
-    if (*shown)
+    const auto omitted = *shown ? is_from_blocked(what, of, x.seq) : true;
+    if (!omitted)
+      return omitted.error();
+    if (!*omitted)
       res.push_back(std::move(x));
     if (res.size() == fetch_mentions::messages_max)
       return res;

@@ -143,7 +143,7 @@ result<void> applying::on(const command::members_add& x) {
     ++count_of(ch, x.list);
     ++res_.changed;
   }
-  close_list_change(ch);
+  close_list_change(ch, x.list);
   return x.list == command::list::subscriber && res_.changed != 0
            ? marks_.members(x.channel)
            : done{};
@@ -174,7 +174,7 @@ result<void> applying::on(const command::members_remove& x) {
     ++res_.changed;
     removed.push_back(uid);
   }
-  close_list_change(ch);
+  close_list_change(ch, x.list);
   return x.list == command::list::subscriber && !removed.empty()
            ? marks_.removal(x.channel, std::move(removed))
            : done{};
@@ -192,7 +192,7 @@ result<void> applying::on(const command::members_clear& x) {
   join_positions{state_, **to, x.list}.clear();
   if (auto ok = drop_list(**to, x.list, 0); !ok)
     return ok;
-  close_list_change(**to);
+  close_list_change(**to, x.list);
   return {};
 }
 
@@ -221,7 +221,7 @@ result<void> applying::drop_list(channel& of, command::list list,
   return {};
 }
 
-void applying::close_list_change(channel& of) {
+void applying::close_list_change(channel& of, command::list list) {
   res_.chan_no = of.row.chan_no;
   if (res_.changed == 0)
     return;
@@ -229,6 +229,7 @@ void applying::close_list_change(channel& of) {
   of.row.updated = head_.time;
   state_.channels().touch(of);
   channel_changed(of.row.key);
+  marks_.list_changed(of.row.key, list);
 }
 
 void applying::channel_changed(const channel_key& key) {

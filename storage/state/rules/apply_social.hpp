@@ -29,6 +29,7 @@ public:
   result<void> on(const command::role_put& x);
   result<void> on(const command::settings_put& x);
   result<void> on(const command::flag_put& x);
+  result<void> on(const command::block_put& x);
 
   /// Call this after every command. If that has changed the record or the lists
   /// of a user group, former members then lose their roles, and the oldest

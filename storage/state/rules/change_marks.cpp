@@ -93,6 +93,12 @@ result<void> change_marks::removal(const channel_key& channel,
   return mark(channel, &channel_row::removal);
 }
 
+void change_marks::list_changed(const channel_key& channel,
+                                command::list list) {
+  if (channel.type == channel_type::person && list == command::list::deny)
+    report(chat_change::kind::blocks, channel, channel.id);
+}
+
 void change_marks::receipt(const channel_key& channel, raised_receipt x) {
   state_.rows().put(keyed::receipt_change_row{channel, index_});
   if (auto* to = state_.reported_changes)

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "messages/log/chat_change.hpp"
+#include "messages/log/command_parts.hpp"
 #include "messages/tables/catch_up_tables.hpp"
 #include "storage/state/state.hpp"
 
@@ -45,6 +46,9 @@ public:
   /// For removed subscribers. `uids` is needed only for their notices.
   result<void> removal(const channel_key& channel,
                        std::vector<std::string> uids);
+
+  /// For a changed list. It only makes a notice, for the deny list of a user.
+  void list_changed(const channel_key& channel, command::list list);
 
   /// For a receipt that has risen.
   void receipt(const channel_key& channel, raised_receipt x);

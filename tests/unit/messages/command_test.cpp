@@ -132,6 +132,8 @@ std::vector<golden> goldens() {
     {pending_put{g1, "u", keyed::pending_check::unlisted},
      "01020200673101007502"},
     {pending_drop{1, 2}, "0101000000000000000200000000000000"},
+    {block_put{"u", "v", true, 2}, "010100750100760102000000"},
+    {contacts_charge{"u", {"v"}, 2}, "01010075010001007602000000"},
   };
 }
 

@@ -66,7 +66,7 @@ conversation_mark_of(const std::string& uid, const asked_mark& x,
 std::optional<command::receipt_mark> receipt_mark_of(const std::string& uid,
                                                      const asked_mark& x,
                                                      const mark_facts& facts) {
-  const auto read = up_to_last(x.read_seq, facts);
+  const auto read = facts.hides_reading ? 0 : up_to_last(x.read_seq, facts);
   const auto delivered = up_to_last(x.delivered_seq, facts);
   if (!facts.stored
       || (read <= facts.stored->read_seq

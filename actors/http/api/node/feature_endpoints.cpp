@@ -14,10 +14,13 @@ http_answer describe_features(const http_context& call) {
   const auto& level = call.options.node.has_level;
   const auto bit = [](bool on) { return on ? 1U : 0U; };
   const auto social = level(third_feature_level);
+  const auto privacy = level(fourth_feature_level);
   const auto edit_age
     = std::chrono::ceil<std::chrono::seconds>(config->client_api.edit_age);
   return {200, json_object{}
+                 .number("blocks", bit(privacy && config->moderation.on))
                  .number("catch_up", bit(social))
+                 .number("drafts", bit(social))
                  .number("edits", bit(level(second_feature_level)))
                  .number("edit_age_seconds", edit_age.count())
                  .number("files", bit(!config->files.bucket_url.empty()))
@@ -26,6 +29,7 @@ http_answer describe_features(const http_context& call) {
                  .number("marks", bit(social))
                  .number("presence",
                          bit(social && config->client_api.watches_max != 0))
+                 .number("privacy", bit(privacy))
                  .number("profiles", bit(social))
                  .number("reactions", bit(social))
                  .number("search", bit(config->search.on))

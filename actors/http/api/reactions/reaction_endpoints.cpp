@@ -1,3 +1,4 @@
+#include "actors/http/api/blocks/blocked_users.hpp"
 #include "actors/http/api/client/visible_history.hpp"
 #include "actors/http/api/reactions/reaction_requests.hpp"
 #include "actors/http/api/reactions/shown_reactions.hpp"
@@ -77,9 +78,11 @@ json_response sync_reactions(http_call& call, reaction_sync_request request) {
     co_return message_error_of(hidden.error());
   fetch_reaction_feed query{
     request.channel, request.after, request.limit, *hidden, {}};
-  const auto page = co_await call.read(std::move(query));
+  auto page = co_await call.read(std::move(query));
   if (!page)
     co_return message_error_of(page.error());
+  if (auto done = co_await omit_blocked_reactions(call, page->rows); !done)
+    co_return message_error_of(done.error());
   if (!request.login_uid.empty()) {
     const auto access
       = co_await need_read_access(call, request.login_uid, request.channel);

@@ -1,5 +1,6 @@
 #include "actors/http/api/reactions/shown_reactions.hpp"
 
+#include "actors/http/api/blocks/blocked_users.hpp"
 #include "actors/node_api/unread.hpp"
 
 #include <algorithm>
@@ -68,6 +69,8 @@ waiting<result<void>> add_reactions(http_call& call, const channel_key& channel,
     auto found = co_await call.read(std::move(query));
     if (!found)
       co_return found.error();
+    if (auto done = co_await omit_blocked_reactions(call, found->rows); !done)
+      co_return done;
     bytes += add_reaction_members(found->rows, to);
     if (bytes > limits::history_bytes_max)
       co_return errc::too_large;
@@ -83,9 +86,12 @@ waiting<result<std::string>> read_mentions(http_call& call, std::string uid,
   const auto read = reading_of(of, found);
   if (read.unread == 0 || found.last_mention <= read.read_to)
     co_return std::string{};
+  auto blocked = co_await read_blocked(call, uid);
+  if (!blocked)
+    co_return blocked.error();
   // The row must name no message that arrived after its access check.
   fetch_mentions query{
-    of.channel, std::move(uid), read.read_to, newest_of(found), {}};
+    of.channel, std::move(uid), read.read_to, newest_of(found), {}, *blocked};
   const auto all = co_await call.read(std::move(query));
   if (!all)
     co_return all.error();

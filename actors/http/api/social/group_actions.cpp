@@ -1,3 +1,4 @@
+#include "actors/http/api/blocks/invitations.hpp"
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/http/api/routes.hpp"
 #include "actors/http/api/social/social_actions.hpp"
@@ -115,6 +116,8 @@ json_response create_group(http_call& call, command::group_create x) {
   if (!facts->user_group) {
     if (auto allowed = co_await need_reachable(call, x.uids); !allowed)
       co_return allowed.error();
+    if (auto ok = co_await admit_invitation(call, x.channel, x.uids); !ok)
+      co_return ok.error();
     done
       = co_await change_members(call, x.channel, event_type::channel_create, x);
   }
@@ -147,6 +150,8 @@ json_response add_to_group(http_call& call, command::group_add x) {
     co_return allowed.error();
   if (auto allowed = co_await need_reachable(call, x.uids); !allowed)
     co_return allowed.error();
+  if (auto ok = co_await admit_invitation(call, x.channel, x.uids); !ok)
+    co_return ok.error();
   const auto done
     = co_await change_members(call, x.channel, event_type::subscriber_add, x);
   if (!done)

@@ -26,24 +26,6 @@ struct channel_description {
   keyed::settings_row settings = {};
 };
 
-/// Returns the profiles in the order of `channels`. A missing one is empty.
-waiting<result<std::vector<profile_row>>>
-read_profiles(http_call& call, std::vector<channel_key> channels) {
-  std::vector<fetch_rows> queries;
-  queries.reserve(channels.size());
-  for (const auto& x : channels)
-    queries.push_back(keyed::query_rows(keyed::row_with<profile_row>(x)));
-  auto found = co_await call.read_each(std::move(queries));
-  if (!found)
-    co_return found.error();
-  std::vector<profile_row> res;
-  res.reserve(found->size());
-  for (auto& rows : *found)
-    res.push_back(rows.empty() ? profile_row{}
-                               : keyed::take_row<profile_row>(rows.front()));
-  co_return res;
-}
-
 waiting<result<std::vector<channel_description>>>
 read_descriptions(http_call& call, const channels_request& request) {
   std::vector<channel_key> named;

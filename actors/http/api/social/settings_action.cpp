@@ -1,14 +1,25 @@
+#include "actors/http/api/json/json_text.hpp"
 #include "actors/http/api/routes.hpp"
 #include "actors/http/api/social/social_actions.hpp"
+#include "actors/node_api/read_access.hpp"
 #include "actors/node_api/social_reads.hpp"
+#include "actors/node_api/writes.hpp"
+#include "messages/basics/channel_id.hpp"
 
+#include <algorithm>
 #include <utility>
+#include <vector>
 
-// Changes a user's settings for a chat.
+// Changes a user's settings for a chat, and lists the drafts.
 
 namespace jindou::actors::http {
 
 namespace {
+
+using keyed::settings_row;
+
+/// A row can have 4 KiB, so the applier reads only this many at once.
+constexpr std::size_t settings_at_once = 200;
 
 command::any copy_of_mute(const command::settings_put& x, bool muted) {
   if (muted)
@@ -39,15 +50,139 @@ json_response copy_mute(http_call& call, const command::settings_put& x) {
   co_return social_failure(call, errc::busy);
 }
 
+waiting<result<std::vector<settings_row>>>
+read_settings_after(http_call& call, const std::string& uid, channel_key last) {
+  auto query = keyed::query_rows(
+    keyed::rows_with<settings_row>(uid).after(last), settings_at_once);
+  auto found = co_await call.read(std::move(query));
+  if (!found)
+    co_return found.error();
+  co_return keyed::rows_as<settings_row>(*std::move(found));
+}
+
+/// Returns some of the channels for which the user has settings, but which the
+/// user may no longer read. One-to-one chats sort first, and nobody leaves one.
+waiting<result<std::vector<channel_key>>>
+find_left_channels(http_call& call, const std::string& uid) {
+  std::vector<channel_key> res;
+  channel_key last{channel_type::group, {}};
+  for (auto more = true; more && res.empty();) {
+    auto rows = co_await read_settings_after(call, uid, last);
+    if (!rows)
+      co_return rows.error();
+    more = rows->size() == settings_at_once;
+    std::vector<channel_key> channels(rows->size());
+    std::ranges::transform(*rows, channels.begin(), &settings_row::channel);
+    const auto readable = co_await readable_among(
+      call, uid, command::conversation_kind::chat, channels);
+    if (!readable)
+      co_return readable.error();
+    for (std::size_t i = 0; i < channels.size(); ++i) {
+      last = channels[i];
+      if (!(*readable)[i])
+        res.push_back(last);
+    }
+  }
+  co_return res;
+}
+
+/// At the limit, the settings of channels that the user has left make room.
+waiting<result<void>> store_settings(http_call& call,
+                                     const command::settings_put& x) {
+  std::vector<command::any> all;
+  all.emplace_back(x);
+  const auto done = co_await propose_for(call, x.uid, all);
+  if (done || done.error() != errc::too_large)
+    co_return done;
+  const auto left = co_await find_left_channels(call, x.uid);
+  if (!left || left->empty())
+    co_return left ? done : left.error();
+  all.clear();
+  for (const auto& channel : *left)
+    all.emplace_back(command::settings_put{x.uid, channel, false, false, ""});
+  all.emplace_back(x);
+  co_return co_await propose_for(call, x.uid, std::move(all));
+}
+
+bool only_clears(const command::settings_put& x) {
+  return !x.mute.value_or(false) && !x.stick.value_or(false)
+         && x.draft.value_or("").empty();
+}
+
+/// Returns the first `limit` one-to-one chats after `last` that have a draft.
+waiting<result<std::vector<settings_row>>> read_drafts(http_call& call,
+                                                       const std::string& uid,
+                                                       channel_key last,
+                                                       std::size_t limit) {
+  std::vector<settings_row> res;
+  for (auto more = true; more && res.size() < limit;) {
+    auto rows = co_await read_settings_after(call, uid, last);
+    if (!rows)
+      co_return rows.error();
+    std::erase_if(*rows, [](const settings_row& x) {
+      return x.channel.type != channel_type::person;
+    });
+    more = rows->size() == settings_at_once;
+    for (auto& x : *rows) {
+      last = x.channel;
+      if (!x.draft.empty() && res.size() < limit)
+        res.push_back(std::move(x));
+    }
+  }
+  co_return res;
+}
+
+std::string draft_json(const settings_row& x) {
+  return json_object{}
+    .text("channel_id", profile_channel_of(x.channel, x.uid).id)
+    .number("channel_type", x.channel.type)
+    .text("draft", x.draft)
+    .end();
+}
+
 } // namespace
 
 json_response put_settings(http_call& call, command::settings_put x) {
-  auto done = co_await propose_change(
-    call, data_owner::user(x.uid), x,
-    "a user has settings for at most 2000 chats. Clear those of another chat");
-  if (!done || !x.mute)
-    co_return done;
+  if (const auto done = co_await store_settings(call, x); !done)
+    co_return social_failure(call, done.error(),
+                             "a user has settings for at most 2000 chats. "
+                             "Clear those of another chat");
+  if (!x.mute)
+    co_return ok_json();
   co_return co_await copy_mute(call, x);
+}
+
+json_response put_own_settings(http_call& call, command::settings_put x) {
+  const auto access = co_await need_read_access(call, x.uid, x.channel);
+  if (!access && (access.error() != errc::not_subscribed || !only_clears(x)))
+    co_return social_failure(call, access.error());
+  if (!access) {
+    // A stranger must cause no write in the Raft group of the channel.
+    std::vector<channel_key> one{x.channel};
+    const auto stored = co_await read_settings(call, x.uid, std::move(one));
+    if (!stored)
+      co_return social_failure(call, stored.error());
+    if (stored->empty())
+      co_return ok_json();
+  }
+  co_return co_await put_settings(call, std::move(x));
+}
+
+json_response list_drafts(http_call& call, own_page_request request) {
+  channel_key last{channel_type::person, {}};
+  if (!request.after.empty())
+    last.id = person_channel_id(request.uid, request.after);
+  auto page = co_await read_drafts(call, request.uid, std::move(last),
+                                   request.limit + 1);
+  if (!page)
+    co_return social_failure(call, page.error());
+  const auto more = page->size() > request.limit;
+  if (more)
+    page->pop_back();
+  co_return json_object{}
+    .array("drafts", *page, draft_json)
+    .number("more", more ? 1 : 0)
+    .end();
 }
 
 } // namespace jindou::actors::http

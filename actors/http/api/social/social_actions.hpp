@@ -1,5 +1,6 @@
 #pragma once
 
+#include "actors/http/api/blocks/block_requests.hpp"
 #include "actors/http/api/social/social_requests.hpp"
 #include "actors/http/api/steps.hpp"
 
@@ -27,6 +28,12 @@ json_response remove_from_group(http_call& call, command::group_remove x);
 
 /// The action of /conversation/settings.
 json_response put_settings(http_call& call, command::settings_put x);
+
+/// The same for a client. It needs no right to read a chat to clear settings.
+json_response put_own_settings(http_call& call, command::settings_put x);
+
+/// The action of /conversation/drafts.
+json_response list_drafts(http_call& call, own_page_request request);
 
 /// Checks that the client may manage a group, which also allows it to recall
 /// the messages of others. The manager always may.

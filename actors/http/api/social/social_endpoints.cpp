@@ -57,7 +57,11 @@ std::span<const route> social_routes() {
       .for_users(user_access::named_channel, role_fields),
     route::write("/conversation/settings", steps<parse_settings, put_settings>)
       .coded()
-      .for_users(user_access::named_channel, settings_fields),
+      .for_users(user_access::any_channel, settings_fields)
+      .with_user_handler(steps<parse_settings, put_own_settings>),
+    route::read("/conversation/drafts", steps<parse_own_page, list_drafts>)
+      .coded()
+      .for_users(user_access::own_data, own_page_fields),
   };
   return rows;
 }

@@ -126,6 +126,9 @@ export const causes: Record<string, [name: Phrase, advice: Phrase]> = {
   forbidden_payload: [['Forbidden payload', '消息内容不被允许'], [
     'The payload breaks the rule of auth.strict-payloads.',
     '消息内容违反了 auth.strict-payloads 的规则。']],
+  too_many_contacts: [['Too many new contacts', '新联系人过多'], [
+    'The user has reached rates.new-contacts-per-day. The count ends at midnight UTC.',
+    '该用户已达到 rates.new-contacts-per-day 的上限。计数在 UTC 零点重置。']],
   unsupported: [['Unsupported channel type', '不支持的频道类型'], [
     'The app uses a channel type that the node does not accept.',
     '应用使用了节点不接受的频道类型。']],

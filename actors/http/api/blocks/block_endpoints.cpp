@@ -1,0 +1,187 @@
+#include "actors/http/api/blocks/block_requests.hpp"
+#include "actors/http/api/json/json_text.hpp"
+#include "actors/http/api/routes.hpp"
+#include "actors/http/api/social/social_actions.hpp"
+#include "actors/node_api/social_reads.hpp"
+#include "actors/system_accounts.hpp"
+#include "messages/metrics/counter.hpp"
+#include "messages/tables/feature_rows.hpp"
+
+#include <utility>
+#include <vector>
+
+// The endpoints with which users block other users and groups, and hide their
+// read marks.
+
+namespace jindou::actors::http {
+
+namespace {
+
+result<void, api_error> need_blocks(const http_call& call) {
+  if (!call.options.config->moderation.on)
+    return api_error{403, "moderation_off", "blocking needs moderation.on"};
+  return need_level_of(call, command::op::block_put, "blocking");
+}
+
+/// A deny list does not apply to a system account.
+waiting<result<void, api_error>> need_blockable(http_call& call,
+                                                const std::string& uid) {
+  fetch_sender_facts query{system_accounts::kept_in(), uid, {}};
+  std::vector<fetch_sender_facts> one;
+  one.push_back(std::move(query));
+  const auto found = co_await call.read_each(std::move(one));
+  if (!found)
+    co_return social_failure(call, found.error());
+  if (uid == well_known::system_uid || found->front().lists.allowed)
+    co_return invalid_request("a system account cannot be blocked");
+  co_return result<void, api_error>{};
+}
+
+json_response put_block(http_call& call, command::block_put x) {
+  if (auto ready = need_blocks(call); !ready)
+    co_return ready.error();
+  if (x.blocked)
+    if (auto allowed = co_await need_blockable(call, x.target); !allowed)
+      co_return allowed.error();
+  call.note_change(data_owner::channel(x.channel()));
+  channel_order order{x.channel(), event_type::channel_update, {}, {}};
+  order.commands.emplace_back(x);
+  const auto done = co_await call.ask_channel(std::move(order));
+  if (const auto outcome = first_error(done); !outcome)
+    co_return social_failure(call, outcome.error(),
+                             "a user can block at most 1000 users");
+  if (x.blocked && done->front().changed != 0)
+    call.options.counters->add(counter::blocks_added);
+  co_return ok_json();
+}
+
+json_response list_blocks(http_call& call, own_page_request request) {
+  if (auto ready = need_blocks(call); !ready)
+    co_return ready.error();
+  call.catch_up_ahead();
+  fetch_members query{{channel_type::person, request.uid},
+                      command::list::deny,
+                      request.after,
+                      request.limit + 1,
+                      {}};
+  auto page = co_await call.read(std::move(query));
+  if (!page)
+    co_return social_failure(call, page.error());
+  const auto more = page->size() > request.limit;
+  if (more)
+    page->pop_back();
+  std::vector<channel_key> users;
+  for (const auto& x : *page)
+    users.push_back({channel_type::person, x.uid});
+  const auto profiles = co_await read_profiles(call, std::move(users));
+  if (!profiles)
+    co_return social_failure(call, profiles.error());
+  auto next = profiles->begin();
+  auto json_of = [&next](const list_member& x) {
+    const auto& profile = *next++;
+    return json_object{}
+      .text("uid", x.uid)
+      .text("name", profile.name)
+      .text("logo", profile.logo)
+      .end();
+  };
+  co_return json_object{}
+    .array("blocks", *page, json_of)
+    .number("more", more ? 1 : 0)
+    .end();
+}
+
+/// It asks nothing about the group, so a stranger learns nothing from it.
+json_response put_group_block(http_call& call, group_block_request x) {
+  using keyed::blocked_group_row;
+  command::any change = keyed::put_row(x.row);
+  if (!x.blocked)
+    change = keyed::drop_rows<blocked_group_row>(x.row.uid, x.row.channel);
+  co_return co_await propose_change(call, data_owner::user(x.row.uid),
+                                    std::move(change),
+                                    "a user can block at most 1000 groups");
+}
+
+std::string blocked_group_json(const keyed::blocked_group_row& x) {
+  return json_object{}
+    .text("channel_id", x.channel.id)
+    .number("channel_type", x.channel.type)
+    .end();
+}
+
+json_response list_blocked_groups(http_call& call, own_page_request request) {
+  using keyed::blocked_group_row;
+  const channel_key last{channel_type::group, request.after};
+  auto query = keyed::query_rows(
+    keyed::rows_with<blocked_group_row>(request.uid).after(last),
+    request.limit + 1);
+  auto found = co_await call.read(std::move(query));
+  if (!found)
+    co_return social_failure(call, found.error());
+  const auto more = found->size() > request.limit;
+  if (more)
+    found->pop_back();
+  co_return json_object{}
+    .array("groups", keyed::rows_as<blocked_group_row>(*std::move(found)),
+           blocked_group_json)
+    .number("more", more ? 1 : 0)
+    .end();
+}
+
+std::string privacy_json(const keyed::privacy_row& x) {
+  return json_object{}
+    .number("hide_read_marks", x.hide_read_marks ? 1 : 0)
+    .end();
+}
+
+json_response put_privacy(http_call& call, privacy_request x) {
+  using keyed::privacy_row;
+  if (!x.hide_read_marks) {
+    auto query = keyed::query_rows(keyed::row_with<privacy_row>(x.uid));
+    auto found = co_await call.read(std::move(query));
+    if (!found)
+      co_return social_failure(call, found.error());
+    co_return privacy_json(found->empty()
+                             ? privacy_row{}
+                             : keyed::take_row<privacy_row>(found->front()));
+  }
+  const privacy_row row{x.uid, *x.hide_read_marks};
+  // A mark reads this row without a barrier, on any node.
+  call.note_change(data_owner::user(x.uid));
+  command::any change = keyed::put_row(row);
+  const auto done
+    = co_await propose_change(call, data_owner::user(x.uid), std::move(change));
+  if (!done)
+    co_return done.error();
+  co_return privacy_json(row);
+}
+
+} // namespace
+
+std::span<const route> block_routes() {
+  static constexpr user_field block_fields[]{{"target_uid"}, {"blocked"}};
+  static constexpr user_field group_block_fields[]{
+    {"channel_id"}, {"channel_type"}, {"blocked"}};
+  static constexpr user_field privacy_fields[]{{"hide_read_marks"}};
+  static constexpr route rows[]{
+    route::write("/user/block", steps<parse_block, put_block>)
+      .coded()
+      .for_users(user_access::own_data, block_fields),
+    route::read("/user/blocks", steps<parse_own_page, list_blocks>)
+      .coded()
+      .for_users(user_access::own_data, own_page_fields),
+    route::write("/user/block_group", steps<parse_group_block, put_group_block>)
+      .coded()
+      .for_users(user_access::any_channel, group_block_fields),
+    route::read("/user/blocked_groups",
+                steps<parse_own_page, list_blocked_groups>)
+      .coded()
+      .for_users(user_access::own_data, own_page_fields),
+    route::write("/user/privacy", steps<parse_privacy, put_privacy>)
+      .coded()
+      .for_users(user_access::own_data, privacy_fields),
+  };
+  return rows;
+}
+
+} // namespace jindou::actors::http

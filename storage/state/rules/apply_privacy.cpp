@@ -1,0 +1,59 @@
+#include "messages/tables/feature_rows.hpp"
+#include "storage/state/rules/apply_social.hpp"
+#include "storage/state/rules/apply_tables.hpp"
+#include "storage/state/rules/applying.hpp"
+
+#include <set>
+
+// Applies blocks, and the daily limit of new contacts.
+
+namespace jindou::storage {
+
+result<void> social_rules::on(const command::block_put& x) {
+  constexpr auto deny = command::list::deny;
+  if (x.uid.empty() || x.target.empty())
+    return refuse(errc::invalid_argument);
+  if (!x.blocked)
+    return lists_.on(command::members_remove{x.channel(), deny, {x.target}});
+  const auto found = state_.channels().find(channel_type::person, x.uid);
+  if (!found)
+    return found.error();
+  if (const auto* of = *found;
+      of != nullptr
+      && of->row.counts[static_cast<std::size_t>(deny)] >= x.entries_max) {
+    const auto listed
+      = state_.rows().has<member_row>(of->row.chan_no, deny, x.target);
+    if (!listed)
+      return listed.error();
+    if (!*listed)
+      return refuse(errc::too_large);
+  }
+  return lists_.on(command::members_add{x.channel(), deny, false, {x.target}});
+}
+
+result<void> table_rules::on(const command::contacts_charge& x) {
+  using keyed::new_contact_row;
+  constexpr std::uint64_t ms_per_day = 86'400'000;
+  std::set<std::string> fresh{x.peers.begin(), x.peers.end()};
+  if (x.uid.empty() || fresh.contains(""))
+    return refuse(errc::invalid_argument);
+  auto known = state_.rows().list(rows_with<new_contact_row>(x.uid));
+  if (!known)
+    return known.error();
+  // `log_time` would stay on one day for long after a clock was set too far.
+  const auto day = head_.time / ms_per_day;
+  if (!known->empty() && known->front().day != day) {
+    state_.rows().drop<new_contact_row>(x.uid);
+    known->clear();
+  }
+  for (const auto& one : *known)
+    fresh.erase(one.peer);
+  if (!fresh.empty() && known->size() + fresh.size() > x.contacts_max)
+    return refuse(errc::too_many_contacts);
+  for (const auto& peer : fresh)
+    state_.rows().put(new_contact_row{x.uid, peer, day});
+  res_.changed = static_cast<std::uint32_t>(fresh.size());
+  return {};
+}
+
+} // namespace jindou::storage
