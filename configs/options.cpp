@@ -5,6 +5,7 @@
 #include "messages/basics/bucket_url.hpp"
 #include "messages/basics/origins.hpp"
 #include "messages/basics/visible_text.hpp"
+#include "messages/moderation/number_list.hpp"
 #include "messages/peers/peer_address.hpp"
 
 #include <algorithm>
@@ -93,6 +94,17 @@ verdict check_section(const option_sections::files& x) {
     return about(x.access_key_id.empty() ? "files.access-key-id"
                                          : "files.secret-access-key",
                  "must be given together with files.bucket-url");
+  return {};
+}
+
+verdict check_section(const option_sections::moderation& x) {
+  if (!moderation::is_number_list(x.channel_types, UINT8_MAX))
+    return about("moderation.channel-types",
+                 "must be a list of numbers up to 255, such as 1,2");
+  if (!moderation::is_number_list(x.reserved_types, UINT16_MAX))
+    return about("moderation.reserved-types",
+                 "must be a list of numbers or ranges up to 65535, such as "
+                 "20,1000-2000");
   return {};
 }
 
@@ -271,7 +283,7 @@ result<void, config_error> validate(const options& x) {
         check_section(x.http), check_client_api(x), check_section(x.monitor),
         check_section(x.inspection), check_section(x.message_retry),
         check_section(x.storage), check_section(x.backup), check_jwt(x),
-        check_section(x.files)})
+        check_section(x.files), check_section(x.moderation)})
     if (!found)
       return found;
   return distinct_listeners(x);

@@ -87,11 +87,16 @@ private:
 } // namespace
 
 result<std::string, config_error> read_file(const std::string& name) {
+  return read_file(name, ini_bytes_max);
+}
+
+result<std::string, config_error> read_file(const std::string& name,
+                                            std::size_t bytes_max) {
   std::error_code code;
   if (!std::filesystem::is_regular_file(name, code))
     return config_error{.text = code ? code.message() : "not a regular file"};
   std::ifstream in{name, std::ios::binary};
-  std::string text(ini_bytes_max + 1, '\0'); // one more shows what is too long
+  std::string text(bytes_max + 1, '\0'); // one more shows what is too long
   in.read(text.data(), static_cast<std::streamsize>(text.size()));
   if (in.bad() || !in.is_open())
     return config_error{.text = "cannot be read"};

@@ -28,6 +28,10 @@ load_report strict_load(std::string_view text, const std::string& file,
 /// Returns the bytes of a file, one more than a configuration may have at most.
 result<std::string, config_error> read_file(const std::string& name);
 
+/// The same for a file that may have `bytes_max` bytes.
+result<std::string, config_error> read_file(const std::string& name,
+                                            std::size_t bytes_max);
+
 /// Reads the file at `path` into `target`.
 load_report strict_load_file(const std::string& path, options& target);
 

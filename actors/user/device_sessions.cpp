@@ -10,6 +10,7 @@
 #include "messages/log/sent_id.hpp"
 #include "messages/metrics/counter.hpp"
 
+#include <algorithm>
 #include <functional>
 #include <utility>
 
@@ -110,6 +111,14 @@ void resend_readable(const user_services& services, const subscriptions& subs,
 }
 
 } // namespace
+
+std::size_t device_sessions::count_beside(const session_identity& fresh) const {
+  return static_cast<std::size_t>(
+    std::ranges::count_if(all_, [&fresh](const session_ptr& old) {
+      const auto who = old->identity();
+      return who && device_policy::of(fresh, *who) == device_policy::fate::keep;
+    }));
+}
 
 void device_sessions::make_way_for(const session_identity& fresh) {
   for (auto& old : all_) {

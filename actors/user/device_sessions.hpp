@@ -26,6 +26,9 @@ public:
     return all_.empty();
   }
 
+  /// Returns how many sessions would remain beside the new login `fresh`.
+  std::size_t count_beside(const session_identity& fresh) const;
+
   /// Closes the sessions that conflict with the new login `fresh`.
   void make_way_for(const session_identity& fresh);
 

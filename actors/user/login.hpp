@@ -6,6 +6,7 @@
 #include "messages/pools/user.hpp"
 #include "messages/pools/views.hpp"
 
+#include <atomic>
 #include <cstdint>
 #include <memory>
 #include <optional>
@@ -83,6 +84,10 @@ struct sending {
   mutable_block plain;
   /// Not null once the back end is asked; filled before the user is woken.
   std::shared_ptr<veto_verdicts> verdicts;
+  /// The items that mention all, and whose sender's role is still to be read.
+  std::vector<std::size_t> needs_role;
+  /// Not null while that is read for the last of them.
+  std::shared_ptr<std::atomic<errc>> role_verdict;
   /// When the user turned to them, for `traces`.
   std::int64_t taken_us = 0;
   std::size_t at = 0;

@@ -65,6 +65,7 @@ public:
 
 private:
   friend class jwt_handler;
+  friend class moderation_handler;
   friend class watch_handler;
 
   /// A device record under way.

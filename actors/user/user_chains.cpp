@@ -3,12 +3,15 @@
 #include "actors/user/device_policy.hpp"
 #include "actors/user/user.hpp"
 #include "actors/user/user_jwt.hpp"
+#include "actors/user/user_moderation.hpp"
 #include "actors/user/user_rejections.hpp"
 #include "actors/user/user_slots.hpp"
 #include "actors/user/user_watch.hpp"
 #include "messages/basics/channel_id.hpp"
 #include "messages/limits.hpp"
 #include "messages/metrics/counter.hpp"
+#include "messages/moderation/send_rules.hpp"
+#include "messages/wire/json_text.hpp"
 #include "messages/wire/strict_payload.hpp"
 
 namespace jindou::actors {
@@ -36,6 +39,8 @@ void user_services::build_chains() {
       .add("authenticate", &user_state::authenticate_login));
   if (jwt)
     steps->add("jwt", &jwt_handler::run);
+  if (config->moderation.user_connections_max != 0)
+    steps->add("connections", &moderation_handler::limit_connections);
   steps->add("keys", &user_state::agree_on_keys)
     .add("conflicts", &user_state::settle_conflicts)
     .add("establish", &user_state::establish);
@@ -49,6 +54,8 @@ void user_services::build_chains() {
       .add("limits", &user_state::check_limits));
   if (watch)
     chain->add("presence", &watch_handler::run);
+  if (moderation::restricts_sends(config->moderation))
+    chain->add("moderation", &moderation_handler::check_sends);
   if (veto)
     chain->add("webhook", &user_state::ask_back_end);
   chain->add("submit", &user_state::submit);
@@ -91,6 +98,17 @@ errc verdict_on_size(const wire::send_frame& f, const submit_item& item,
   return item.payload.size() > limits::payload_bytes_beside(names)
            ? errc::too_large
            : errc::none;
+}
+
+/// Other texts would reach the receivers, but no call of the HTTP API could
+/// repeat them. The Flutter SDK stops at a text that is not UTF-8.
+errc verdict_on_names(const wire::send_frame& f, bool is_strict) {
+  if (!is_nameable(f.channel_type, f.channel_id)
+      || !wire::is_valid_utf8(f.client_msg_no) || !wire::is_valid_utf8(f.topic)
+      || !wire::is_valid_utf8(f.stream_no))
+    return errc::bad_name;
+  return is_strict && is_command_channel(f.channel_id) ? errc::forbidden_channel
+                                                       : errc::none;
 }
 
 /// Applies `auth.strict-payloads` to the messages that are not rejected yet.
@@ -277,10 +295,15 @@ step user_state::decrypt(sending& x) {
 
 step user_state::check_limits(sending& x) {
   auto& self = *x.self;
-  for (std::size_t i = 0; i < x.items.size(); ++i)
-    if (x.items[i].verdict == errc::none)
-      x.items[i].verdict = verdict_on_size(*x.frames[i], x.items[i], self.uid_);
-  if (self.services_->config->auth.strict_payloads)
+  const auto is_strict = self.services_->config->auth.strict_payloads;
+  for (std::size_t i = 0; i < x.items.size(); ++i) {
+    auto& verdict = x.items[i].verdict;
+    if (verdict == errc::none)
+      verdict = verdict_on_size(*x.frames[i], x.items[i], self.uid_);
+    if (verdict == errc::none)
+      verdict = verdict_on_names(*x.frames[i], is_strict);
+  }
+  if (is_strict)
     reject_forbidden_payloads(*self.services_, x.items);
   return step::next();
 }

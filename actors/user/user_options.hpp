@@ -13,6 +13,7 @@
 #include "messages/basics/id_generator.hpp"
 #include "messages/limits.hpp"
 #include "messages/metrics/metrics.hpp"
+#include "messages/moderation/word_list.hpp"
 #include "messages/options.hpp"
 #include "messages/pools/channel.hpp"
 #include "messages/raft/cluster.hpp"
@@ -65,6 +66,8 @@ struct user_services {
   std::shared_ptr<const named_tokens> tokens;
   /// Null if JWT login is off.
   std::shared_ptr<jwt::verifier> jwt;
+  /// Null without `moderation.words-file`.
+  moderation::shared_words_ptr words;
   /// Says whether the node only receives a move. May be null.
   std::shared_ptr<const move_state> move;
   /// SENDs of all users behind one address. Never null.

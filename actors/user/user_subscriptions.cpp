@@ -19,7 +19,8 @@ errc verdict_on_shape(const wire::sub_frame& f) {
     return errc::not_subscribed;
   if (f.channel_id.size() > limits::name_bytes_max)
     return errc::too_large;
-  return errc::none;
+  return is_nameable(f.channel_type, f.channel_id) ? errc::none
+                                                   : errc::bad_name;
 }
 
 /// Writes the one SUBACK of a SUB that was taken up at `began_ns`. Any thread.

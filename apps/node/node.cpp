@@ -64,6 +64,8 @@ using namespace std::chrono_literals;
 result<void, start_error>
 node::impl::build(const std::function<void()>& before_serving) {
   look_at_resources();
+  if (auto ok = words_.load(config_->moderation.words_file); !ok)
+    return start_error{1, ok.error().text};
   if (auto ok = open_store(); !ok)
     return ok;
   actions_ = open_action_file(config_->node.data_dir);

@@ -19,6 +19,7 @@
 #include "apps/node/start/banner.hpp"
 #include "apps/node/start/open_files.hpp"
 #include "apps/node/start/secret_file.hpp"
+#include "apps/node/start/words_file.hpp"
 #include "apps/node/users/user_tasks.hpp"
 #include "apps/node/wiring/node_core.hpp"
 #include "apps/node/wiring/notice_wiring.hpp"
@@ -68,6 +69,7 @@ private:
     x.tokens = tokens_;
     x.jwt = jwt_.verifier();
     x.move = move_;
+    x.words = words_.shared();
     back_end_.attach(x);
     if (notices_)
       notices_->attach(x);
@@ -125,6 +127,7 @@ private:
   std::shared_ptr<actors::admin_actions> actions_;
   back_end back_end_;
   jwt_login jwt_;
+  node_words words_;
   std::unique_ptr<user_tasks> user_tasks_;
   std::jthread change_finisher_;
   /// Null unless the client API is on.

@@ -163,6 +163,18 @@ bool has_special_characters(std::string_view text) {
   return text.find_first_of("@#&") != std::string_view::npos;
 }
 
+bool is_nameable(std::uint8_t type, std::string_view id) {
+  const auto names_peer
+    = type == channel_type::person || type == channel_type::agent;
+  if (names_peer && id.find('@') != std::string_view::npos)
+    return false;
+  if ((names_peer || type == channel_type::customer_service
+       || type == channel_type::info)
+      && id.find_first_not_of(" \t\r\n\v\f") == std::string_view::npos)
+    return false;
+  return id.find('\0') == std::string_view::npos && wire::is_valid_utf8(id);
+}
+
 bool is_speakable(std::string_view uid) {
   if (is_command_channel(uid))
     return false;

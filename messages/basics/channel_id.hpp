@@ -70,4 +70,9 @@ bool has_special_characters(std::string_view text);
 /// Whether it is blank or has special characters is another question.
 bool is_speakable(std::string_view uid);
 
+/// True if the HTTP API can name the channel that a client calls `id`. That
+/// needs UTF-8 without NUL. A channel that takes messages without being created
+/// also needs an id that is not blank, and a peer without `@`.
+bool is_nameable(std::uint8_t type, std::string_view id);
+
 } // namespace jindou

@@ -55,6 +55,22 @@ std::string_view to_string(errc e) {
     return "stopping";
   case errc::rate_limited:
     return "rate_limited";
+  case errc::bad_name:
+    return "bad_name";
+  case errc::forbidden_channel:
+    return "forbidden_channel";
+  case errc::payload_too_large:
+    return "payload_too_large";
+  case errc::reserved_type:
+    return "reserved_type";
+  case errc::bad_shape:
+    return "bad_shape";
+  case errc::forbidden_word:
+    return "forbidden_word";
+  case errc::forbidden_mention:
+    return "forbidden_mention";
+  case errc::too_many_connections:
+    return "too_many_connections";
   case errc::not_leader:
     return "not_leader";
   case errc::unavailable:
@@ -77,6 +93,7 @@ bool retryable(errc e) {
   case errc::lost:
   case errc::stopping:
   case errc::rate_limited:
+  case errc::too_many_connections:
   case errc::not_leader:
   case errc::unavailable:
   case errc::unknown:

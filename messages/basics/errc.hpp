@@ -66,6 +66,24 @@ enum class errc : std::uint8_t {
   /// A sender passes its rate limit.
   rate_limited,
 
+  // -- what a client may send -------------------------------------------------
+  /// The HTTP API could not name the channel, or a text is not UTF-8.
+  bad_name = 50,
+  /// Clients may not send to this kind of channel.
+  forbidden_channel,
+  /// The payload exceeds `moderation.payload-bytes-max`.
+  payload_too_large,
+  /// Only the back end may send this type of payload.
+  reserved_type,
+  /// A field of the payload has a shape that the SDKs do not expect.
+  bad_shape,
+  /// The text matches the word list.
+  forbidden_word = 55,
+  /// The sender may not mention all members.
+  forbidden_mention,
+  /// The user has `moderation.user-connections-max` connections.
+  too_many_connections,
+
   // -- consensus and store
   // -------------------------------------------------------
   /// Another node leads this group.

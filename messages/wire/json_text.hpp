@@ -95,4 +95,7 @@ void append_json_string(std::string& out, std::string_view text);
 /// begins with none.
 std::size_t utf8_size(std::string_view text);
 
+/// True if `text` consists of whole UTF-8 characters.
+bool is_valid_utf8(std::string_view text);
+
 } // namespace jindou::wire

@@ -48,6 +48,13 @@ constexpr reason reason_of(errc e) {
   case errc::vetoed:
   case errc::too_many_contacts:
   case errc::forbidden_payload:
+  case errc::bad_name:
+  case errc::forbidden_channel:
+  case errc::payload_too_large:
+  case errc::reserved_type:
+  case errc::bad_shape:
+  case errc::forbidden_word:
+  case errc::forbidden_mention:
     return reason::not_allow_send;
   case errc::disbanded:
     return reason::disband;
@@ -61,6 +68,7 @@ constexpr reason reason_of(errc e) {
     return reason::channel_not_exist;
   case errc::busy:
   case errc::rate_limited:
+  case errc::too_many_connections:
     return reason::rate_limit;
   default:
     return reason::system_error;

@@ -17,18 +17,6 @@ namespace {
 
 constexpr std::uint16_t command_payload_type = 99;
 
-/// `read_json` would replace invalid bytes, and other parsers drop them.
-bool is_valid_utf8(std::string_view text) {
-  while (!text.empty()) {
-    const bool ascii = static_cast<unsigned char>(text.front()) < 0x80;
-    const auto size = ascii ? 1 : utf8_size(text);
-    if (size == 0)
-      return false;
-    text.remove_prefix(size);
-  }
-  return true;
-}
-
 /// Rejects a sign, a fraction and an exponent, because Android reads 99.5 and
 /// 9.9e1 as 99.
 std::optional<std::uint16_t> payload_type_in(std::string_view digits) {
@@ -159,6 +147,7 @@ payload_check check_payload(std::string_view payload,
   const auto read = read_json(payload, found);
   if (read.is != json_extent::verdict::good)
     return found.failure();
+  // `read_json` replaces invalid bytes, and other parsers drop them.
   if (payload.find_first_not_of(" \t\r\n", read.at) != std::string_view::npos
       || !is_valid_utf8(payload))
     return payload_check::malformed;

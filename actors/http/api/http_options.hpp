@@ -9,6 +9,7 @@
 #include "actors/recording/traces.hpp"
 #include "actors/recording/user_history.hpp"
 #include "actors/user/veto.hpp"
+#include "messages/moderation/word_list.hpp"
 #include "messages/pools/session.hpp"
 #include "messages/raft/feature_level.hpp"
 
@@ -123,6 +124,8 @@ struct http_options : server_options {
   std::shared_ptr<const named_tokens> tokens;
   /// Null if JWT login is off.
   std::shared_ptr<jwt::verifier> jwt;
+  /// Null without `moderation.words-file`.
+  moderation::shared_words_ptr words;
   /// Says whether the node only receives a move. May be null.
   std::shared_ptr<const move_state> move;
   route_addresses addresses;

@@ -22,7 +22,7 @@ struct claimed_reader {
 claimed_reader parse_claimed_reader(json_fields& x) {
   claimed_reader res{x.user("login_uid")};
   if (!x.text("channel_id", limits::http_body_bytes_max).empty())
-    res.channel = read_stored_channel(x);
+    res.channel = read_removable_channel(x);
   return res;
 }
 

@@ -30,6 +30,26 @@ std::string not_blank(json_fields& x, std::string_view name,
   return found;
 }
 
+void need_no_nul(json_fields& x, const channel_key& key) {
+  x.refuse_if(key.id.find('\0') != std::string::npos,
+              "field channel_id must not contain a NUL");
+}
+
+channel_key channel_of_user(json_fields& x, channel_key named) {
+  auto uid = x.user("login_uid");
+  x.refuse_if(named.type == 0, "channel_type must not be 0");
+  if (!has_two_ends(named))
+    return named;
+  auto plain = without_command_suffix(named.id);
+  auto ends = split_channel_id(plain);
+  x.refuse_if(!ends && is_blank(uid), "login_uid must not be empty");
+  auto id = ends ? stored_channel_id(ends->first, ends->second, named.type)
+                 : stored_channel_id(uid, plain, named.type);
+  named.id
+    = is_command_channel(named.id) ? command_channel_id(id) : std::move(id);
+  return chat_for(uid, std::move(named));
+}
+
 } // namespace
 
 std::string needed_name(json_fields& x, std::string_view name) {
@@ -40,15 +60,22 @@ std::string needed_user(json_fields& x, std::string_view name) {
   return not_blank(x, name, x.user(name));
 }
 
-channel_key read_stored_channel(json_fields& x) {
+channel_key read_removable_channel(json_fields& x) {
   constexpr auto both_ends
     = 2 * limits::name_bytes_max + 1 + well_known::command_suffix.size();
   channel_key key;
   key.id = x.text("channel_id", both_ends);
   key.type = static_cast<std::uint8_t>(x.number("channel_type", 0, UINT8_MAX));
   x.refuse_if(is_blank(key.id), "channel_id must not be empty");
-  x.refuse_if(key.id.find('\0') != std::string::npos,
-              "field channel_id must not contain a NUL");
+  if (key.type != channel_type::person
+      && key.type != channel_type::customer_service)
+    need_no_nul(x, key);
+  return key;
+}
+
+channel_key read_stored_channel(json_fields& x) {
+  auto key = read_removable_channel(x);
+  need_no_nul(x, key);
   return key;
 }
 
@@ -128,19 +155,13 @@ void need_own_chat(json_fields& x, const channel_key& channel) {
 }
 
 channel_key read_channel_of_user(json_fields& x) {
-  auto named = read_stored_channel(x);
-  auto uid = x.user("login_uid");
-  x.refuse_if(named.type == 0, "channel_type must not be 0");
-  if (!has_two_ends(named))
-    return named;
-  auto plain = without_command_suffix(named.id);
-  auto ends = split_channel_id(plain);
-  x.refuse_if(!ends && is_blank(uid), "login_uid must not be empty");
-  auto id = ends ? stored_channel_id(ends->first, ends->second, named.type)
-                 : stored_channel_id(uid, plain, named.type);
-  named.id
-    = is_command_channel(named.id) ? command_channel_id(id) : std::move(id);
-  return chat_for(uid, std::move(named));
+  return channel_of_user(x, read_stored_channel(x));
+}
+
+channel_key read_purged_channel(json_fields& x) {
+  auto res = channel_of_user(x, read_removable_channel(x));
+  need_own_chat(x, res);
+  return res;
 }
 
 channel_key read_changed_channel(json_fields& x) {

@@ -26,6 +26,10 @@ std::string needed_user(json_fields& x, std::string_view name);
 /// suffix.
 channel_key read_stored_channel(json_fields& x);
 
+/// The same, but the id of a one-to-one or customer service chat may have a
+/// NUL. Before release 0.5.0, a client could start such a chat.
+channel_key read_removable_channel(json_fields& x);
+
 /// Reads the message flags from the `header` object.
 wire::header_flags read_header(json_fields& x);
 
@@ -75,6 +79,9 @@ channel_key read_channel_of_user(json_fields& x);
 
 /// The same for a change. It rejects a foreign chat.
 channel_key read_changed_channel(json_fields& x);
+
+/// The same, with the ids that `read_removable_channel` accepts.
+channel_key read_purged_channel(json_fields& x);
 
 /// Parses a number that has only digits and no leading zeros.
 std::optional<std::uint64_t> decimal_in(std::string_view text);

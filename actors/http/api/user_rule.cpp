@@ -54,7 +54,7 @@ std::optional<channel_key> channel_to_check(json_fields& x,
     if (named.id.empty() || named.type == 0)
       return std::nullopt;
   }
-  auto named = read_stored_channel(x);
+  auto named = read_removable_channel(x);
   x.refuse_if(named.type == 0, "channel_type must not be 0");
   return named;
 }

@@ -1,6 +1,7 @@
 #include "actors/inspection/trace_queries/why_table.hpp"
 
 #include "actors/inspection/actor_name.hpp"
+#include "messages/moderation/send_rules.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -40,6 +41,8 @@ std::string rejection_sentence(const message_trace& x, const std::string& by) {
   for (const auto& [error, sentence] : rejection_sentences)
     if (error == x.verdict)
       return std::string{sentence};
+  if (const auto text = moderation::rejection_text(x.verdict); !text.empty())
+    return std::string{text};
   const auto where = by == "log" ? "the Raft log" : "the " + by + " actor";
   const std::string who = by == "user" ? "The sender" : "The channel";
   switch (x.verdict) {

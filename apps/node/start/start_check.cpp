@@ -8,6 +8,7 @@
 #include "apps/node/replicas/replica_options.hpp"
 #include "apps/node/start/start_advice.hpp"
 #include "apps/node/start/store_fault.hpp"
+#include "apps/node/start/words_file.hpp"
 #include "configs/address.hpp"
 #include "messages/peers/peer_address.hpp"
 #include "storage/plain_file.hpp"
@@ -100,7 +101,8 @@ public:
     for (auto step :
          {&start_checker::check_token, &start_checker::check_webhook,
           &start_checker::check_jwt, &start_checker::check_peer_tls,
-          &start_checker::check_gateway_tls, &start_checker::check_listeners})
+          &start_checker::check_gateway_tls, &start_checker::check_words,
+          &start_checker::check_listeners})
       if (auto good = (this->*step)(); !good)
         return good;
     return {};
@@ -199,6 +201,14 @@ private:
       files.secret_file.clear(); // The start creates it.
     const auto error = read_jwt_files(files).error;
     return error ? *error : start_verdict{};
+  }
+
+  start_verdict check_words() const {
+    const auto& path = x_.moderation.words_file;
+    if (path.empty() || is_unseen({path}))
+      return {};
+    const auto words = read_words_file(path);
+    return words ? start_verdict{} : words.error();
   }
 
   start_verdict check_peer_tls() const {

@@ -235,6 +235,7 @@ actors::http::http_options node::impl::http_options_of() {
   x.tokens = tokens_;
   x.jwt = jwt_.verifier();
   x.move = move_;
+  x.words = words_.shared();
   if (!config_->node.receive_move)
     x.addresses = addresses();
   if (config_->demo.on)

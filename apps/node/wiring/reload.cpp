@@ -41,6 +41,8 @@ void node::impl::reload(const configs::options& given) {
     wrong = ok.error().text;
   if (auto ok = jwt_.reload(*config_); !ok)
     wrong = ok.error().text;
+  if (auto ok = words_.load(config_->moderation.words_file); !ok)
+    wrong = ok.error().text;
   if (auto ok = reload_shell_secrets(); !ok)
     wrong = ok.error().text;
   if (member_) {
@@ -52,8 +54,8 @@ void node::impl::reload(const configs::options& given) {
       "[node-reloaded] node has reloaded its configuration and certificates");
   else
     spdlog::error(
-      "[node-reload-failed] cannot reload a certificate or a "
-      "secret: {}. The previous one is still in use, unless the file "
+      "[node-reload-failed] cannot reload a certificate, a secret or the word "
+      "list: {}. The previous one is still in use, unless the file "
       "has replaced it or has commented it out.",
       wrong);
 }

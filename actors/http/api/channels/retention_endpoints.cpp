@@ -1,3 +1,4 @@
+#include "actors/http/api/conversations/misnamed_chats.hpp"
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/http/api/request_fields.hpp"
 #include "actors/http/api/routes.hpp"
@@ -112,7 +113,7 @@ waiting<result<std::string>> show_policy(http_call& call, policy_request x) {
     .end();
 }
 
-auto purge_channel(http_call& call, const channel_key& x) {
+waiting<result<applied_list>> purge_channel(http_call& call, channel_key x) {
   call.order = "purge " + scope_in_words(x);
   call.order_names = {x};
   auto purge = [&call](const channel_key& channel, proposal_list& to) {
@@ -124,8 +125,14 @@ auto purge_channel(http_call& call, const channel_key& x) {
   proposal_list messages;
   if (!is_command_channel(x.id))
     purge({x.type, command_channel_id(x.id)}, commands);
+  const auto misnamed = co_await find_misnamed_chats(call, x);
+  if (!misnamed)
+    co_return misnamed.error();
+  for (const auto& channel : *misnamed)
+    purge(channel, messages);
   purge(x, messages);
-  return propose_in_order(call, std::move(commands), std::move(messages));
+  co_return co_await propose_in_order(call, std::move(commands),
+                                      std::move(messages));
 }
 
 } // namespace
@@ -140,7 +147,7 @@ std::span<const route> retention_routes() {
     route::read("/retention/get", steps<parse_policy_scope, show_policy>)
       .with_reader(),
     route::write("/channel/purge",
-                 steps<read_changed_channel, purge_channel, ok_json>)
+                 steps<read_purged_channel, purge_channel, ok_json>)
       .with_reader(),
   };
   return rows;

@@ -3,6 +3,7 @@
 #include "actors/http/api/catch_up/catch_up_action.hpp"
 #include "actors/http/api/client/visible_history.hpp"
 #include "actors/http/api/conversations/conversation_rows.hpp"
+#include "actors/http/api/conversations/misnamed_chats.hpp"
 #include "actors/http/api/conversations/newest_conversations.hpp"
 #include "actors/http/api/request_fields.hpp"
 #include "actors/http/api/routes.hpp"
@@ -264,11 +265,26 @@ auto leave_unread(http_call& call, const conversation_request& x) {
                     });
 }
 
-auto delete_conversation(http_call& call, const conversation_request& x) {
+auto delete_one(http_call& call, const conversation_request& x) {
   return change_one(call, x, [](const auto&, message_seq last, auto& to) {
     to.deleted_at = last;
     to.how = command::conversation_put::mode::raise_existing;
   });
+}
+
+waiting<result<void>> delete_conversation(http_call& call,
+                                          conversation_request x) {
+  auto all = co_await find_misnamed_chats(call, x.channel);
+  if (!all)
+    co_return all.error();
+  all->push_back(x.channel);
+  for (auto& channel : *all) {
+    call.renew_deadline();
+    x.channel = std::move(channel);
+    if (auto done = co_await delete_one(call, x); !done)
+      co_return done;
+  }
+  co_return result<void>{};
 }
 
 json_response answer_sync(http_call& call, conversation_sync_request request) {

@@ -156,7 +156,9 @@ conversations_asked parse_conversations_asked(json_fields& x) {
 conversation_request parse_conversation_request(json_fields& x) {
   conversation_request out;
   out.uid = parse_uid(x);
-  out.channel = channel_of(x, out.uid);
+  auto named = read_removable_channel(x);
+  x.refuse_if(named.type == 0, "channel_type must not be 0");
+  out.channel = stored_channel(std::move(named), out.uid, channel_use::read);
   need_own_chat(x, out.channel);
   out.unread = x.number("unread", INT64_MIN, INT64_MAX);
   return out;

@@ -1,6 +1,7 @@
 #include "actors/http/api/edits/client_rules.hpp"
 
 #include "actors/http/api/client/visible_history.hpp"
+#include "actors/http/api/content_rules.hpp"
 #include "actors/http/api/routes.hpp"
 #include "actors/http/api/social/social_actions.hpp"
 #include "actors/http/api/write_rights.hpp"
@@ -118,6 +119,9 @@ waiting<result<void, api_error>> check_user_edit(http_call& call,
   if (auto why = objection_to_change(call, x))
     co_return *std::move(why);
   if (auto why = objection_to_payload(call, request.payload))
+    co_return *std::move(why);
+  if (auto why
+      = co_await objection_to_content(call, request.channel, request.payload))
     co_return *std::move(why);
   const auto& uid = call.caller.user().uid;
   // The edits of a banned user must not reach the veto.

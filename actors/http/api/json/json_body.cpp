@@ -7,6 +7,7 @@
 #include "messages/wire/json_reader.hpp"
 
 #include <charconv>
+#include <utility>
 
 namespace jindou::actors::http {
 
@@ -254,6 +255,10 @@ std::vector<json_fields::member> json_fields::members() const {
 void json_fields::refuse_if(bool wrong, std::string_view why) {
   if (wrong && good())
     body_->fault = why;
+}
+
+bool json_fields::skip_fault() {
+  return !std::exchange(body_->fault, {}).empty();
 }
 
 bool json_fields::good() const {

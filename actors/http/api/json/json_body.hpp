@@ -109,6 +109,10 @@ public:
   /// Makes `why` the fault if `wrong`, unless there is one.
   void refuse_if(bool wrong, std::string_view why);
 
+  /// Forgets the fault, and returns true if there was one. It lets a batch
+  /// continue after a bad element. Shape: the body was good before the element.
+  bool skip_fault();
+
   bool good() const;
   api_error error() const;
 

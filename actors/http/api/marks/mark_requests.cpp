@@ -26,6 +26,14 @@ asked_mark read_asked_mark(json_fields& x, const std::string& uid) {
   return res;
 }
 
+/// An invalid element gets no stored id, so the response lists it as rejected.
+asked_mark read_listed_mark(json_fields& x, const std::string& uid) {
+  auto res = read_asked_mark(x, uid);
+  if (x.skip_fault())
+    res.channel = {};
+  return res;
+}
+
 /// Every stored sequence number has 32 bits.
 std::uint32_t up_to_last(message_seq x, const mark_facts& facts) {
   return static_cast<std::uint32_t>(std::min(x, facts.last_seq));
@@ -50,7 +58,7 @@ marks_request parse_marks(json_fields& x) {
   x.refuse_if(all.size() > marks_request::marks_max,
               "field channels has more than 100 elements");
   for (std::size_t i = 0; i < all.size() && x.good(); ++i)
-    res.marks.push_back(read_asked_mark(all[i], res.uid));
+    res.marks.push_back(read_listed_mark(all[i], res.uid));
   return res;
 }
 

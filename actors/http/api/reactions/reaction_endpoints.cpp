@@ -1,5 +1,6 @@
 #include "actors/http/api/blocks/blocked_users.hpp"
 #include "actors/http/api/client/visible_history.hpp"
+#include "actors/http/api/content_rules.hpp"
 #include "actors/http/api/reactions/reaction_requests.hpp"
 #include "actors/http/api/reactions/shown_reactions.hpp"
 #include "actors/http/api/request_fields.hpp"
@@ -54,6 +55,8 @@ json_response set_reaction(http_call& call, command::reaction_put x) {
   const auto seq = co_await admit_reaction(call, x);
   if (!seq)
     co_return seq.error();
+  if (auto why = objection_to_words(call, x.emoji))
+    co_return *std::move(why);
   x.seq = *seq;
   const auto owner = data_owner::channel(x.channel);
   std::vector<command::any> one;

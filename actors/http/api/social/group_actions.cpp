@@ -1,4 +1,5 @@
 #include "actors/http/api/blocks/invitations.hpp"
+#include "actors/http/api/content_rules.hpp"
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/http/api/routes.hpp"
 #include "actors/http/api/social/social_actions.hpp"
@@ -106,6 +107,8 @@ group_check need_group_rights(http_call& call, channel_key group) {
 json_response create_group(http_call& call, command::group_create x) {
   if (!may_use_groups(call))
     co_return groups_are_off();
+  if (auto why = objection_to_words(call, x.profile.name.value_or("")))
+    co_return *std::move(why);
   x.by = acting_user(call);
   if (call.caller.is_user())
     x.groups_max = call.options.config->client_api.groups_per_user_max;

@@ -1,3 +1,4 @@
+#include "actors/http/api/content_rules.hpp"
 #include "actors/http/api/files/logo_links.hpp"
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/http/api/login_uid_rule.hpp"
@@ -108,6 +109,8 @@ json_response put_profile(http_call& call, command::profile_put x) {
   } else if (call.caller.is_user() && x.channel.id != x.by) {
     co_return not_allowed("a user can change only their own profile");
   }
+  if (auto why = objection_to_words(call, x.change.name.value_or("")))
+    co_return *std::move(why);
   const auto owner = data_owner::channel(x.channel);
   co_return co_await propose_change(call, owner, std::move(x));
 }

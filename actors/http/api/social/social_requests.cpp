@@ -143,7 +143,7 @@ channels_request parse_channels(json_fields& x) {
               "field channels has more than 100 elements");
   for (std::size_t i = 0; i < all.size() && x.good(); ++i) {
     auto named = read_named_channel(all[i]);
-    if (cannot_have_profile(named))
+    if (x.skip_fault() || cannot_have_profile(named))
       continue;
     auto stored = stored_channel(named, res.uid, channel_use::read);
     if (res.uid.empty() || !has_two_ends(stored) || may_read(stored, res.uid))

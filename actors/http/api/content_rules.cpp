@@ -1,0 +1,53 @@
+#include "actors/http/api/content_rules.hpp"
+
+#include "actors/node_api/social_reads.hpp"
+#include "messages/metrics/counter.hpp"
+#include "messages/moderation/send_rules.hpp"
+
+#include <utility>
+
+namespace jindou::actors::http {
+
+namespace {
+
+api_error broken_content_rule(const http_call& call, errc why) {
+  call.options.counters->add(why == errc::forbidden_word
+                               ? counter::words_rejected
+                               : counter::moderation_rejected);
+  std::string text{moderation::rejection_text(why)};
+  return why == errc::payload_too_large || why == errc::bad_shape
+           ? invalid_request(std::move(text))
+           : not_allowed(std::move(text));
+}
+
+} // namespace
+
+std::optional<api_error> objection_to_words(const http_call& call,
+                                            std::string_view text) {
+  const auto words = moderation::current(call.options.words);
+  if (!call.caller.is_user() || !words || !words->matches(text))
+    return std::nullopt;
+  return broken_content_rule(call, errc::forbidden_word);
+}
+
+waiting<std::optional<api_error>> objection_to_content(http_call& call,
+                                                       channel_key channel,
+                                                       std::string payload) {
+  const auto& rules = call.options.config->moderation;
+  const auto words = moderation::current(call.options.words);
+  const auto found
+    = moderation::judge_payload(rules, words.get(), channel.type, payload);
+  if (found.error != errc::none)
+    co_return broken_content_rule(call, found.error);
+  if (!found.needs_role)
+    co_return std::nullopt;
+  const auto facts = co_await read_member_facts(call, std::move(channel),
+                                                call.caller.user().uid);
+  if (!facts)
+    co_return message_error_of(facts.error());
+  if (!moderation::may_mention_all(rules, *facts))
+    co_return broken_content_rule(call, errc::forbidden_mention);
+  co_return std::nullopt;
+}
+
+} // namespace jindou::actors::http

@@ -1,0 +1,20 @@
+#pragma once
+
+#include "actors/http/api/http_call.hpp"
+
+#include <optional>
+#include <string>
+#include <string_view>
+
+/// Applies the rules of `[moderation]` to what users write through HTTP.
+namespace jindou::actors::http {
+
+/// Returns an error if the caller is a user, and `text` matches the word list.
+std::optional<api_error> objection_to_words(const http_call& call,
+                                            std::string_view text);
+
+/// Applies the rules for the payload of a SEND to an edit by the calling user.
+waiting<std::optional<api_error>>
+objection_to_content(http_call& call, channel_key channel, std::string payload);
+
+} // namespace jindou::actors::http

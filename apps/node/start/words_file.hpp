@@ -1,0 +1,30 @@
+#pragma once
+
+#include "configs/config_error.hpp"
+#include "messages/moderation/word_list.hpp"
+
+#include <memory>
+#include <string>
+
+namespace jindou::app {
+
+/// Reads and checks the file of `moderation.words-file`.
+result<moderation::word_list, configs::config_error>
+read_words_file(const std::string& path);
+
+/// The word list that the user actors and the HTTP calls of a node share.
+class node_words {
+public:
+  /// Reads the file, at the start and at a reload. After an error, the previous
+  /// list stays in use. An empty `path` means that there is no list.
+  result<void, configs::config_error> load(const std::string& path);
+
+  moderation::shared_words_ptr shared() const {
+    return current_;
+  }
+
+private:
+  std::shared_ptr<moderation::shared_words> current_;
+};
+
+} // namespace jindou::app

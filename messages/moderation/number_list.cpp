@@ -1,0 +1,58 @@
+#include "messages/moderation/number_list.hpp"
+
+#include <algorithm>
+#include <charconv>
+#include <optional>
+
+namespace jindou::moderation {
+
+namespace {
+
+struct listed_range {
+  std::uint32_t first = 0;
+  std::uint32_t last = 0;
+};
+
+std::optional<std::uint32_t> listed_number(std::string_view text) {
+  text.remove_prefix(std::min(text.find_first_not_of(' '), text.size()));
+  text = text.substr(0, text.find_last_not_of(' ') + 1);
+  std::uint32_t res = 0;
+  const auto* end = text.data() + text.size();
+  const auto read = std::from_chars(text.data(), end, res);
+  if (read.ec != std::errc{} || read.ptr != end)
+    return std::nullopt;
+  return res;
+}
+
+/// Removes the first entry from `list`. Returns nothing if it is malformed.
+std::optional<listed_range> take_listed_range(std::string_view& list) {
+  const auto entry = list.substr(0, list.find(','));
+  list.remove_prefix(std::min(entry.size() + 1, list.size()));
+  const auto dash = entry.find('-');
+  const auto first = listed_number(entry.substr(0, dash));
+  const auto last = dash == std::string_view::npos
+                      ? first
+                      : listed_number(entry.substr(dash + 1));
+  if (!first || !last || *first > *last)
+    return std::nullopt;
+  return listed_range{*first, *last};
+}
+
+} // namespace
+
+bool is_number_list(std::string_view list, std::uint32_t most) {
+  while (!list.empty())
+    if (const auto one = take_listed_range(list); !one || one->last > most)
+      return false;
+  return true;
+}
+
+bool lists_number(std::string_view list, std::uint32_t x) {
+  while (!list.empty())
+    if (const auto one = take_listed_range(list);
+        one && one->first <= x && x <= one->last)
+      return true;
+  return false;
+}
+
+} // namespace jindou::moderation

@@ -1,0 +1,28 @@
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+
+namespace jindou::moderation {
+
+/// What the rules of `[moderation]` need to know of a payload. Without
+/// `auth.strict-payloads`, a payload can be ambiguous. It is then read as the
+/// lenient parsers of the SDKs read it.
+struct payload_facts {
+  /// The last member `type`, if it can be read as a number.
+  std::optional<std::uint16_t> type;
+  /// True if `entities`, `mention` or `reply` has a shape that an SDK does not
+  /// expect. The payload that a reply quotes counts too.
+  bool has_bad_shape = false;
+  bool mentions_all = false;
+  /// All strings in `content`. A payload that is UTF-8 but no JSON object
+  /// counts as its own content, because apps show it as text.
+  std::string content;
+};
+
+/// Parses a client's payload. Pure.
+payload_facts facts_of_payload(std::string_view payload);
+
+} // namespace jindou::moderation

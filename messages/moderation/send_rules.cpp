@@ -1,0 +1,77 @@
+#include "messages/moderation/send_rules.hpp"
+
+#include "messages/moderation/number_list.hpp"
+#include "messages/moderation/payload_facts.hpp"
+#include "messages/moderation/word_list.hpp"
+#include "messages/users/social_rules.hpp"
+
+namespace jindou::moderation {
+
+namespace {
+
+bool reads_payloads(const send_options& rules) {
+  return rules.shapes_on || !rules.reserved_types.empty()
+         || rules.mention_all_members_max != 0;
+}
+
+} // namespace
+
+bool restricts_sends(const send_options& rules) {
+  return reads_payloads(rules) || !rules.channel_types.empty()
+         || rules.payload_bytes_max != 0 || !rules.words_file.empty();
+}
+
+bool allows_channel_type(const send_options& rules, std::uint8_t type) {
+  return rules.channel_types.empty() || lists_number(rules.channel_types, type);
+}
+
+payload_verdict judge_payload(const send_options& rules, const word_list* words,
+                              std::uint8_t to, std::string_view payload) {
+  if (rules.payload_bytes_max != 0 && payload.size() > rules.payload_bytes_max)
+    return {errc::payload_too_large};
+  if (words == nullptr && !reads_payloads(rules))
+    return {};
+  const auto facts = facts_of_payload(payload);
+  if (facts.type && lists_number(rules.reserved_types, *facts.type))
+    return {errc::reserved_type};
+  if (rules.shapes_on && facts.has_bad_shape)
+    return {errc::bad_shape};
+  if (words != nullptr && words->matches(facts.content))
+    return {errc::forbidden_word};
+  return {.needs_role = facts.mentions_all && to == channel_type::group
+                        && rules.mention_all_members_max != 0};
+}
+
+bool may_mention_all(const send_options& rules, const member_facts& sender) {
+  return !sender.user_group || !sender.subscribed
+         || sender.member_count <= rules.mention_all_members_max
+         || sender.role != keyed::member_role::member;
+}
+
+std::string_view rejection_text(errc why) {
+  switch (why) {
+  case errc::bad_name:
+    return "The channel id, the client message number or the topic is not "
+           "valid.";
+  case errc::forbidden_channel:
+    return "Clients may not send to a command channel, or to a type that "
+           "moderation.channel-types lacks.";
+  case errc::payload_too_large:
+    return "The payload is larger than moderation.payload-bytes-max.";
+  case errc::reserved_type:
+    return "Only the back end may send this payload type "
+           "(moderation.reserved-types).";
+  case errc::bad_shape:
+    return "The field entities, mention or reply of the payload has a shape "
+           "that the SDKs do not expect.";
+  case errc::forbidden_word:
+    return "The text has a word that is not allowed.";
+  case errc::forbidden_mention:
+    return "Only the owner and the administrators may mention all members of "
+           "this group.";
+  default:
+    return {};
+  }
+}
+
+} // namespace jindou::moderation
