@@ -15,6 +15,7 @@ set(jindou_cold_folders
     actors/http/api/import
     actors/http/api/marks # the store and the channels do the work of these two
     actors/http/api/reactions
+    actors/http/api/reports
     actors/http/api/node
     actors/http/api/search # the store does the work
     actors/http/api/social
@@ -28,6 +29,7 @@ set(jindou_cold_folders
     actors/inspection/trace_queries/why_table.cpp
     actors/jwt/keys.cpp # OpenSSL does the work
     actors/net/tls_context.cpp
+    actors/node_api/reports
     apps/bench/commands.cpp # these three define the command line
     apps/bench/options.cpp
     apps/bench/outcome.cpp

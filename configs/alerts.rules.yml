@@ -98,6 +98,11 @@ groups:
           summary: >-
             {{ $labels.instance }}: a daily backup failed or is suspect, corrupt, gone or
             overdue
+      - alert: JindouReportsWaiting
+        expr: jindou_reports_oldest_seconds >= 12 * 3600
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }}: a report has been open for 12 hours"
       - alert: JindouRetentionHeld
         expr: >-
           (quantile_over_time(0.5, jindou_retention_held_groups[1m])

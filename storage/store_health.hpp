@@ -23,6 +23,9 @@ public:
   std::atomic<std::shared_ptr<const std::string>> lacks{};
   /// Groups in which removing messages waits for a member or a webhook.
   std::atomic<std::size_t> retention_held{0};
+  /// The open reports of all groups, and how long the oldest has waited.
+  std::atomic<std::size_t> open_reports{0};
+  std::atomic<std::uint64_t> report_waited_s{0};
   /// What was removed before is erased. Units: ms since 1970.
   std::atomic<std::int64_t> erased_to_ms{0};
   /// What was edited, deleted or removed before has left the files of the

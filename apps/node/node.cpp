@@ -147,6 +147,10 @@ result<void, start_error> node::impl::open_store() {
       return actors::inspection::figures_of(*host->snapshot());
     });
   watch_->add_rules([this] { return certificates_.alerts(); });
+  watch_->add_rules([of = replicas_->shared_health()] {
+    return actors::inspection::waiting_reports(of->open_reports,
+                                               of->report_waited_s);
+  });
   watch_->add_rules([host = replicas_->host()] {
     return actors::inspection::differing_options(*host->snapshot());
   });

@@ -176,7 +176,7 @@ private:
     auto unknown = [](const std::string& x) {
       return x != "msg.notify" && x != "msg.offline" && x != "user.onlinestatus"
              && x != "msg.stream" && x != "msg.edited" && x != "msg.deleted"
-             && x != "channel.changed";
+             && x != "channel.changed" && x != "report.created";
     };
     if (std::erase_if(events, unknown) > 0)
       warn(*focus, "has an item that is not an event and has no effect. Write "

@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <optional>
 #include <string_view>
+#include <vector>
 
 /// The terms of a *report*, with which a user asks the moderators to look at a
 /// message, a user or a group. The numbers are written to disk, so never
@@ -47,6 +48,14 @@ using report_actions = std::uint8_t;
 
 constexpr report_actions bit_of(report_action x) {
   return static_cast<report_actions>(1U << static_cast<unsigned>(x));
+}
+
+inline std::vector<std::string_view> action_names_in(report_actions all) {
+  std::vector<std::string_view> res;
+  for (std::size_t i = 0; i < report_action_names.size(); ++i)
+    if ((all & bit_of(static_cast<report_action>(i))) != 0)
+      res.push_back(report_action_names.at(i));
+  return res;
 }
 
 constexpr std::string_view to_string(report_state x) {

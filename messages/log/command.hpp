@@ -7,6 +7,7 @@
 #include "messages/log/pending_commands.hpp"
 #include "messages/log/privacy_commands.hpp"
 #include "messages/log/record.hpp"
+#include "messages/log/report_commands.hpp"
 #include "messages/log/retention_commands.hpp"
 #include "messages/log/revision_commands.hpp"
 #include "messages/log/social_commands.hpp"
@@ -72,6 +73,9 @@ enum class op : std::uint8_t {
   pending_drop = 40,
   block_put = 41,
   contacts_charge = 42,
+  report_put = 43,
+  report_close = 44,
+  report_expire = 45,
 };
 
 /// Makes or overwrites a channel record. With `only_if_missing` an existing
@@ -345,7 +349,8 @@ struct any
         sender_drop, control_drop, table_put, table_drop, allowed_drop,
         profile_put, group_create, group_add, group_remove, role_put,
         settings_put, upload_charge, marks_put, reaction_put, reaction_drop,
-        flag_put, pending_put, pending_drop, block_put, contacts_charge> {
+        flag_put, pending_put, pending_drop, block_put, contacts_charge,
+        report_put, report_close, report_expire> {
   using variant::variant;
 
   any() = default;

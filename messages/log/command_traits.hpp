@@ -86,6 +86,9 @@ constexpr auto all_traits = std::to_array<traits>({
   {op::pending_drop, 4, notifies::nobody, erased::never},
   {op::block_put, 4, notifies::channel, erased::never},
   {op::contacts_charge, 4, notifies::nobody, erased::never},
+  {op::report_put, 4, notifies::nobody, erased::always},
+  {op::report_close, 4, notifies::nobody, erased::always},
+  {op::report_expire, 4, notifies::nobody, erased::always},
 });
 
 /// The last command of each level that a release has, from the first level on.

@@ -10,6 +10,7 @@
 #include "messages/log/message_event.hpp"
 #include "messages/log/presence_queries.hpp"
 #include "messages/log/repair_query.hpp"
+#include "messages/log/report_queries.hpp"
 #include "messages/log/retention.hpp"
 #include "messages/log/revision.hpp"
 #include "messages/log/social_queries.hpp"
@@ -377,8 +378,9 @@ struct look_up {
     fetch_settings, fetch_channel_events, fetch_channel, fetch_members,
     fetch_conversations, fetch_ends, history_request, log_page_request,
     fetch_entries, fetch_reader_ranges, fetch_retries, fetch_presence,
-    fetch_rows, fetch_repairs, fetch_each<fetch_rows>,
-    fetch_each<fetch_member_facts>, fetch_each<fetch_sender_facts>>
+    fetch_rows, fetch_repairs, fetch_report_list, fetch_report,
+    fetch_each<fetch_rows>, fetch_each<fetch_member_facts>,
+    fetch_each<fetch_sender_facts>>
     what;
 };
 

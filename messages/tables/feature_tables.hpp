@@ -9,6 +9,7 @@
 #include "messages/tables/privacy_tables.hpp"
 #include "messages/tables/reaction_tables.hpp"
 #include "messages/tables/receipt_tables.hpp"
+#include "messages/tables/report_tables.hpp"
 #include "messages/tables/social_tables.hpp"
 #include "messages/tables/upload_row.hpp"
 
@@ -68,7 +69,8 @@ using feature_tables = table_list<
   upload_row, receipt_row, receipt_change_row, reaction_state_row, reaction_row,
   reaction_feed_row, reaction_count_row, mention_row, mentioned_user_row,
   last_seen_row, membership_row, acknowledged_row, pending_change_row,
-  blocked_group_row, privacy_row, new_contact_row>;
+  blocked_group_row, privacy_row, new_contact_row, report_row, report_list_row,
+  filed_report_row, report_part_row, daily_reports_row>;
 
 template <class Row>
 constexpr bool is_feature_table = feature_tables::contains<Row>;

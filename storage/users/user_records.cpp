@@ -97,6 +97,8 @@ void user_records::add_feature_rows(user_scan& scan) {
   for (auto all = keyed::all_feature_tables(); at_.stage < all.size();
        next_stage()) {
     const auto& of = *all[at_.stage];
+    if (!is_exported(of))
+      continue;
     auto range = exported_rows(of, scan.uid());
     // The cursor comes from the caller, and must not select another user.
     if (auto last = keyed::decode_values(of, as_bytes(at_.after.id));

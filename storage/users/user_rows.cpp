@@ -7,6 +7,10 @@
 
 namespace jindou::storage {
 
+bool is_exported(const keyed::description& of) {
+  return of.owned_by != keyed::owner::group || of.has(content::uid);
+}
+
 row_range exported_rows(const keyed::description& of, std::string_view uid) {
   if (of.owned_by == keyed::owner::user)
     return {&of, {column_value(uid)}, 1};
@@ -35,7 +39,8 @@ bool names_user(const keyed::description& of, const row_values& row,
 std::vector<const keyed::description*> tables_with_users() {
   std::vector res{&keyed::description_of<conversation_row>};
   for (const auto* x : keyed::all_feature_tables())
-    res.push_back(x);
+    if (x->has(content::uid) || is_searched_whole(*x))
+      res.push_back(x);
   return res;
 }
 

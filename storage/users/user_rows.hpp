@@ -10,15 +10,18 @@
 /// and the erasure of a user cover. Pure.
 namespace jindou::storage {
 
-/// Returns the conversations and all feature tables.
+/// Returns the conversations, and the feature tables that can name a user.
 std::vector<const keyed::description*> tables_with_users();
 
 /// True if any row of the table can name any user.
 bool is_searched_whole(const keyed::description& of);
 
+/// False for a table of a Raft group whose rows are the data of no user.
+bool is_exported(const keyed::description& of);
+
 /// Returns the rows that are the user's data: those with the user in the column
 /// `content::uid`. A table without one has them in the channel (uid, person).
-/// Shape: `of` is a feature table.
+/// Shape: `is_exported(of)` is true.
 keyed::row_range exported_rows(const keyed::description& of,
                                std::string_view uid);
 

@@ -31,6 +31,25 @@ inline command::any random_privacy_command(random_commands& from,
   return command::contacts_charge{uid, {other}, 2};
 }
 
+/// Returns a random command for one of a few reports.
+inline command::any random_report_command(random_commands& from,
+                                          const channel_key& group,
+                                          const std::string& uid) {
+  const auto id = std::to_string(from.below(3));
+  const keyed::report_part_row message{.place = keyed::report_place::message,
+                                       .uid = uid,
+                                       .is_recalled = from.below(2) == 0};
+  switch (from.below(4)) {
+  case 0:
+    return command::report_close{id, 1, std::string(from.below(2), 'x')};
+  case 1:
+    return command::report_expire{id, from.below(2) == 0 ? 0 : UINT64_MAX};
+  default:
+    return command::report_put{
+      .id = id, .reporter = uid, .parts = {{.channel = group}, message}};
+  }
+}
+
 /// Returns a random command for a user group, a profile, a setting, marks or an
 /// upload. Few users and groups take part, so that many commands succeed.
 inline command::any random_social_command(random_commands& from) {
@@ -39,7 +58,7 @@ inline command::any random_social_command(random_commands& from) {
   auto text = [&from] { return std::string(from.below(3), 'x'); };
   const auto owner = "u" + std::to_string(from.below(2));
   const auto group = new_user_group(owner, std::to_string(from.below(2)));
-  switch (from.below(16)) {
+  switch (from.below(18)) {
   case 0:
     return command::group_create{group, owner, owner, {owner, uid()}, 1};
   case 1:
@@ -72,6 +91,9 @@ inline command::any random_social_command(random_commands& from) {
     return random_step_command(from, group, uid());
   case 14:
     return random_privacy_command(from, uid(), "u2");
+  case 15:
+  case 16:
+    return random_report_command(from, group, uid());
   default:
     return command::settings_put{uid(), group, from.below(2) == 0, {}, text()};
   }

@@ -65,6 +65,10 @@ api_error not_allowed(std::string text) {
   return {403, "not_allowed", std::move(text)};
 }
 
+api_error moderation_off() {
+  return {403, "moderation_off", "this call needs the option moderation.on"};
+}
+
 api_error too_many_calls() {
   return {429, "resource_exhausted", "too many calls: wait, then try again"};
 }

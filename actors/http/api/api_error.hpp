@@ -53,6 +53,9 @@ api_error invalid_request(std::string text);
 api_error not_accessible();
 api_error not_allowed(std::string text);
 
+/// Returns the error with status 403 for a call that needs `moderation.on`.
+api_error moderation_off();
+
 /// Returns the error with status 429 for the limit on a user's calls.
 api_error too_many_calls();
 

@@ -24,10 +24,11 @@ enum class hook : std::uint8_t {
   edited,
   deleted,
   channel_changed,
+  report_created,
   veto,
   data_source,
 };
-constexpr std::size_t hook_count = 9;
+constexpr std::size_t hook_count = 10;
 
 constexpr std::size_t index_of(hook x) {
   return static_cast<std::size_t>(x);
@@ -37,15 +38,16 @@ constexpr std::size_t index_of(hook x) {
 /// in metrics, and in the keys of the stored log positions.
 constexpr std::string_view name_of(hook x) {
   constexpr std::array<std::string_view, hook_count> names{
-    "msg.notify",        "agent.notify", "msg.offline",
-    "user.onlinestatus", "msg.edited",   "msg.deleted",
-    "channel.changed",   "msg.veto",     "getSystemUIDs"};
+    "msg.notify", "agent.notify", "msg.offline",     "user.onlinestatus",
+    "msg.edited", "msg.deleted",  "channel.changed", "report.created",
+    "msg.veto",   "getSystemUIDs"};
   return names[index_of(x)];
 }
 
 /// True for the hooks that read their events by change number.
 constexpr bool reports_changes(hook x) {
-  return x == hook::edited || x == hook::deleted || x == hook::channel_changed;
+  return x == hook::edited || x == hook::deleted || x == hook::channel_changed
+         || x == hook::report_created;
 }
 
 /// Returns the bit of a hook in `member_profile::webhooks`. It is 0 for the

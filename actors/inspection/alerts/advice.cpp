@@ -58,6 +58,8 @@ constexpr std::pair<std::string_view, std::string_view> alert_advice[]{
    "Run `nodes` and `webhooks`, and search the log for `[retention-paused]`."},
   {"JindouBackupMissing", "Run `backups`. Check the free space and the "
                           "permissions of the backup directory."},
+  {"JindouReportsWaiting",
+   "Run `reports`, or open the page Reports of the console, and resolve them."},
   {"JindouWebhookLagging",
    "Run `webhooks` to see the last failure, and check the back end."},
   {"JindouWebhookLosing",

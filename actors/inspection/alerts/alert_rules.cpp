@@ -25,6 +25,7 @@ std::int64_t delay_of(const alert& x) {
              || x.rule == "JindouCertificateExpiring"
              || x.rule == "JindouReplicasDiffer"
              || x.rule == "JindouClockOffset"
+             || x.rule == "JindouReportsWaiting"
              || x.rule == "JindouMemberUnstable"
              || x.rule.starts_with("JindouWebhook")
            ? 0
@@ -139,6 +140,18 @@ std::vector<alert> broken_rules(const tally& minute, const pool_loads& loads,
                      rate, usual_rates[i])});
   }
   return res;
+}
+
+std::vector<alert> waiting_reports(std::size_t open, std::uint64_t waited_s) {
+  // Apple's reviewers ask for action within 24 hours.
+  constexpr std::uint64_t hours_max = 12;
+  const auto hours = waited_s / 3'600;
+  if (hours < hours_max)
+    return {};
+  return {{"JindouReportsWaiting", "reports",
+           fmt::format("open reports: {}. The oldest has waited {} hours "
+                       "(threshold: {} hours)",
+                       open, hours, hours_max)}};
 }
 
 std::vector<alert> broken_rules(const cluster_figures& x) {

@@ -72,6 +72,10 @@ std::vector<alert> broken_rules(const tally& minute, const pool_loads& loads,
                                 const std::array<double, 3>& usual_rates,
                                 const lost_messages& lost = {});
 
+/// Returns the alert for the moderators if the oldest of the `open` reports has
+/// waited too long.
+std::vector<alert> waiting_reports(std::size_t open, std::uint64_t waited_s);
+
 /// Returns an alert for each rule about the cluster that is violated now.
 std::vector<alert> broken_rules(const cluster_figures& x);
 

@@ -126,8 +126,9 @@ hook_positions_of(const back_end::parts& of,
   for (group_id g = 1; g < of.slots->groups.size(); ++g)
     query.page.cursors.push_back({.group = g, .wanted = false});
   webhooks::start_positions res;
-  for (auto which : {hook::notify, hook::agent, hook::offline, hook::edited,
-                     hook::deleted, hook::channel_changed}) {
+  for (auto which :
+       {hook::notify, hook::agent, hook::offline, hook::edited, hook::deleted,
+        hook::channel_changed, hook::report_created}) {
     query.value_name = webhooks::position_name(which);
     auto page = loop.run(loop.call(start_step_max).read_local(query));
     if (!page)
@@ -146,9 +147,9 @@ void add_webhook_gauges(
   const std::shared_ptr<std::atomic<std::size_t>>& skipped) {
   using backlog = actors::webhook_backlog;
   auto add = [&](const char* name, const char* help, double (*read)(backlog)) {
-    for (auto which :
-         {hook::notify, hook::agent, hook::offline, hook::online_status,
-          hook::edited, hook::deleted, hook::channel_changed})
+    for (auto which : {hook::notify, hook::agent, hook::offline,
+                       hook::online_status, hook::edited, hook::deleted,
+                       hook::channel_changed, hook::report_created})
       to.gauge(name, help, "event=\"" + std::string{name_of(which)} + '"', [=] {
         auto x = of.lock();
         return x ? read(x->backlog_of(which)) : 0;

@@ -88,6 +88,23 @@ void add_corruption_gauges(metrics& to, const local_replicas* replicas) {
            });
 }
 
+void add_report_gauges(metrics& to, const local_replicas* replicas) {
+  to.gauge("jindou_reports_open",
+           "Number of reports that wait for a moderator. It counts at most "
+           "1,000 in each Raft group. All nodes of a cluster count the same "
+           "reports.",
+           "", [replicas] {
+             return static_cast<double>(replicas->health().open_reports.load());
+           });
+  to.gauge("jindou_reports_oldest_seconds",
+           "Time in seconds for which the oldest open report has waited for a "
+           "moderator. 0 if no report is open.",
+           "", [replicas] {
+             return static_cast<double>(
+               replicas->health().report_waited_s.load());
+           });
+}
+
 /// Registers the gauges of disk space, retention and corruption. `replicas`
 /// must stay alive as long as the metrics are scraped.
 void add_store_gauges(metrics& to, const local_replicas* replicas) {
@@ -121,6 +138,7 @@ void add_store_gauges(metrics& to, const local_replicas* replicas) {
         return as_double(replicas->health().erased_to_ms.load()) / 1'000;
       });
   add_corruption_gauges(to, replicas);
+  add_report_gauges(to, replicas);
 }
 
 } // namespace

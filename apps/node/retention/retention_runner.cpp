@@ -1,6 +1,7 @@
 #include "apps/node/retention/retention_runner.hpp"
 
 #include "apps/node/retention/erasure_runner.hpp"
+#include "apps/node/retention/report_sweep.hpp"
 #include "apps/node/retention/revocation_sweep.hpp"
 #include "apps/node/spawn_detached.hpp"
 #include "messages/log/command.hpp"
@@ -79,6 +80,7 @@ private:
       look(now);
       if (uses_jwt(*options_.config))
         sweep_revocations(options_, loop_, next_revocations_++);
+      look_at_reports(now);
     }
     auto after_step = [&](group& x, std::uint32_t rate) {
       return storage::work_pace{rate}.next(due, now, step(x));
@@ -88,6 +90,14 @@ private:
     if (auto* x = next_with(&storage::group_retention::busy))
       return after_step(*x, chosen.rate);
     return next_look_;
+  }
+
+  /// Without `moderation.on`, there can only be reports from earlier times.
+  void look_at_reports(clock::time_point now) {
+    if (!options_.config->moderation.on && now < next_report_sweep_)
+      return;
+    next_report_sweep_ = now + std::chrono::minutes{1};
+    sweep_reports(options_, loop_);
   }
 
   /// Returns the next group that this node leads and that has such work.
@@ -189,6 +199,7 @@ private:
   std::vector<group> groups_;
   std::size_t next_group_ = 0;
   std::uint8_t next_revocations_ = 0;
+  clock::time_point next_report_sweep_;
   std::optional<clock::time_point> paused_since_;
   bool pause_logged_ = false;
   clock::time_point started_ = clock::now();

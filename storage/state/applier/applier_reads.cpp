@@ -18,6 +18,7 @@
 #include "storage/state/reads/mark_reads.hpp"
 #include "storage/state/reads/message_lookup.hpp"
 #include "storage/state/reads/reaction_reads.hpp"
+#include "storage/state/reads/report_reads.hpp"
 #include "storage/state/reads/retry_reads.hpp"
 #include "storage/state/reads/revision_reads.hpp"
 #include "storage/state/reads/social_reads.hpp"

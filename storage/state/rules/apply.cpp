@@ -8,6 +8,7 @@
 #include "storage/state/formats/deletion_mark.hpp"
 #include "storage/state/rules/apply_marks.hpp"
 #include "storage/state/rules/apply_reactions.hpp"
+#include "storage/state/rules/apply_reports.hpp"
 #include "storage/state/rules/apply_retention.hpp"
 #include "storage/state/rules/apply_revisions.hpp"
 #include "storage/state/rules/apply_social.hpp"
@@ -57,6 +58,8 @@ result<applied> applying::run(byte_span rec) {
       return mark_rules{state_, head_, res_}.on(cmd);
     else if constexpr (requires(reaction_rules rules) { rules.on(cmd); })
       return reaction_rules{state_, head_, res_}.on(cmd);
+    else if constexpr (requires(report_rules rules) { rules.on(cmd); })
+      return report_rules{state_, head_, res_}.on(cmd);
     else if constexpr (requires(table_rules rules) { rules.on(cmd); })
       return table_rules{state_, head_, res_}.on(cmd);
     else if constexpr (requires(pending_changes rules) { rules.on(cmd); })

@@ -111,6 +111,22 @@ tests:
             exp_annotations:
               summary: "n1: retention is waiting for a member, webhook or clock"
 
+  - name: a report that waits
+    interval: 15s
+    input_series:
+      - series: jindou_reports_oldest_seconds{instance="n1"}
+        values: 43140+15x10
+    alert_rule_test:
+      - alertname: JindouReportsWaiting
+        eval_time: 45s
+        exp_alerts: []
+      - alertname: JindouReportsWaiting
+        eval_time: 2m
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: n1}
+            exp_annotations:
+              summary: "n1: a report has been open for 12 hours"
+
   - name: a damaged message
     interval: 15s
     input_series:

@@ -36,6 +36,8 @@ tests:
         values: 1x20
       - series: jindou_retention_held_groups{instance="n1"}
         values: 1x20
+      - series: jindou_reports_oldest_seconds{instance="n1"}
+        values: 43200x20
       - series: jindou_messages_damaged{instance="n1"}
         values: 1x20
       - series: jindou_cluster_incomplete{instance="n1"}
@@ -83,6 +85,7 @@ tests:
           - {labels: '{alertname="JindouOptionsDiffer"}', value: 1}
           - {labels: '{alertname="JindouBackupMissing"}', value: 1}
           - {labels: '{alertname="JindouRetentionHeld"}', value: 1}
+          - {labels: '{alertname="JindouReportsWaiting"}', value: 1}
           - {labels: '{alertname="JindouMessagesDamaged"}', value: 1}
           - {labels: '{alertname="JindouMemberMissing"}', value: 1}
           - {labels: '{alertname="JindouMemberUnstable"}', value: 1}

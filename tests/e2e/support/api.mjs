@@ -15,7 +15,7 @@ const stringify = (x) => JSON.stringify(x,
   (_, v) => typeof v === 'bigint' ? `<big>${v}` : v)
   .replace(/"<big>(\d+)"/g, '$1');
 
-const ajv = new Ajv({ format: false }).addSchema(description, 'api');
+const ajv = new Ajv({ format: false, nullable: true }).addSchema(description, 'api');
 
 /** Matches the name of a field that holds one message id or several. */
 export const messageIdField = /(message|msg)_?ids?$/i;

@@ -134,6 +134,20 @@ std::vector<golden> goldens() {
     {pending_drop{1, 2}, "0101000000000000000200000000000000"},
     {block_put{"u", "v", true, 2}, "010100750100760102000000"},
     {contacts_charge{"u", {"v"}, 2}, "01010075010001007602000000"},
+    {report_put{"r",
+                "u",
+                report_kind::user,
+                report_reason::other,
+                "n",
+                1,
+                2,
+                {{keyed::report_place::message, "v", g1, "t", "k", 3, 4, 5,
+                  false, true}}},
+     "01010072010075010501006e01000000000000000200000000000000"
+     "0100060100760202006731010000007401006b0300000000000000"
+     "040000000000000005000000000000000001"},
+    {report_close{"r", 5, "n"}, "010100720501006e"},
+    {report_expire{"r", 2}, "010100720200000000000000"},
   };
 }
 
@@ -189,7 +203,7 @@ TEST(command_test, covers_every_alternative_with_its_own_code) {
   EXPECT_EQ(command::op_of(command::conversations_drop{}),
             command::op::conversations_drop);
   EXPECT_EQ(command::op_of(command::event_put{}), command::op::event_put);
-  EXPECT_EQ(command::op_count, 40U);
+  EXPECT_EQ(command::op_count, 45U);
 }
 
 TEST(command_test, appends_the_owner_and_the_offset_of_an_event) {

@@ -103,4 +103,11 @@ std::optional<std::string_view> shown_type_of(std::string_view key,
   return found->name;
 }
 
+std::string_view shown_type_of(std::string_view key) {
+  for (const auto& x : shown_media_types)
+    if (key.ends_with(x.extension))
+      return x.name;
+  return "";
+}
+
 } // namespace jindou::actors::http

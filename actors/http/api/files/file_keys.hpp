@@ -34,4 +34,7 @@ std::string new_file_key(std::string_view uid, const channel_key& channel,
 std::optional<std::string_view> shown_type_of(std::string_view key,
                                               const channel_key& channel);
 
+/// The same for a key whose channel was checked earlier.
+std::string_view shown_type_of(std::string_view key);
+
 } // namespace jindou::actors::http

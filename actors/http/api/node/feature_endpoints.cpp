@@ -32,6 +32,8 @@ http_answer describe_features(const http_context& call) {
                  .number("privacy", bit(privacy))
                  .number("profiles", bit(social))
                  .number("reactions", bit(social))
+                 .number("reports", bit(config->moderation.on
+                                        && level(fourth_feature_level)))
                  .number("search", bit(config->search.on))
                  .end()};
 }

@@ -9,6 +9,9 @@
 /// The JSON of reports, for the manager API and the console. Pure.
 namespace jindou::actors::http {
 
+/// Returns a report without evidence, as the list and the webhook have it.
+std::string report_entry_json(const report& x);
+
 /// Returns the response of `/report/list`.
 std::string report_page_json(const report_page& x);
 

@@ -2,10 +2,13 @@
 
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/http/api/json/message_json.hpp"
+#include "actors/http/api/reports/report_json.hpp"
+#include "actors/node_api/reports/report_rows.hpp"
 #include "messages/basics/visible_text.hpp"
 
 #include <spdlog/fmt/fmt.h>
 
+#include <algorithm>
 #include <utility>
 
 namespace jindou::actors::webhooks {
@@ -67,12 +70,41 @@ waiting<result<change_event_page>> read_channel_events(node_call& call,
   co_return res;
 }
 
+waiting<result<change_event_page>> read_report_events(node_call& call,
+                                                      change_range range) {
+  const auto limit = std::min(range.limit, fetch_report_list::rows_max);
+  fetch_report_list query{
+    range.group, {keyed::report_list::events, range.after + 1}, limit, {}};
+  const auto page = co_await call.read_local(std::move(query));
+  if (!page)
+    co_return page.error();
+  const auto latest = last_change_of(page->applied);
+  change_event_page res{{},
+                        page->rows.size() < limit ? latest
+                                                  : page->rows.back().position,
+                        latest};
+  for (const auto& x : page->rows) {
+    fetch_report one{range.group, x.id, false, {}};
+    auto found = co_await call.read_local(std::move(one));
+    if (!found)
+      co_return found.error();
+    if (auto& stored = *found) {
+      const auto shown = report_from(*std::move(stored), false);
+      res.events.push_back({x.position, shown.opened,
+                            http::report_entry_json(shown), "report " + x.id});
+    }
+  }
+  co_return res;
+}
+
 } // namespace
 
 waiting<result<change_event_page>>
 read_change_events(node_call call, hook which, change_range range) {
   if (which == hook::channel_changed)
     co_return co_await read_channel_events(call, range);
+  if (which == hook::report_created)
+    co_return co_await read_report_events(call, range);
   fetch_revisions query{{}, range.after, range.limit, {}, range.group};
   const auto page = co_await call.read_local(std::move(query));
   if (!page)

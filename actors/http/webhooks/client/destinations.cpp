@@ -19,7 +19,8 @@ result<std::set<hook>, std::string> focus_of(std::string_view list) {
   std::set all{hook::notify, hook::offline, hook::online_status};
   if (trimmed(list).empty())
     return all;
-  all.insert({hook::edited, hook::deleted, hook::channel_changed});
+  all.insert(
+    {hook::edited, hook::deleted, hook::channel_changed, hook::report_created});
   std::set<hook> res;
   while (!list.empty()) {
     auto item = list.substr(0, list.find(','));
@@ -31,7 +32,7 @@ result<std::set<hook>, std::string> focus_of(std::string_view list) {
     else if (name != "msg.stream")
       return "webhook.focus-events: '" + std::string{name}
              + "' is not one of msg.notify, msg.offline, user.onlinestatus, "
-               "msg.edited, msg.deleted, channel.changed";
+               "msg.edited, msg.deleted, channel.changed, report.created";
   }
   return res;
 }

@@ -83,6 +83,9 @@ export const advice: Record<keyof typeof alerts, Phrase> = {
   JindouBackupMissing: [
     'Check the free space and the permissions of the backup directory.',
     '请检查备份目录的剩余空间和权限。'],
+  JindouReportsWaiting: [
+    'Resolve the open reports on the Reports page.',
+    '请在“举报”页处理未结的举报。'],
   JindouWebhookLagging: [
     'Read the last failure of the webhook, and check the back end.',
     '请查看该 Webhook 最近的失败，并检查业务后端。'],

@@ -1,0 +1,177 @@
+#include "actors/http/api/reports/report_filing.hpp"
+
+#include "actors/http/api/reports/evidence.hpp"
+#include "actors/http/api/request_fields.hpp"
+#include "actors/http/api/steps.hpp"
+#include "actors/node_api/message_search.hpp"
+#include "actors/node_api/reads.hpp"
+#include "actors/node_api/reports/report_reads.hpp"
+#include "actors/node_api/reports/report_rows.hpp"
+#include "messages/basics/channel_id.hpp"
+#include "messages/metrics/counter.hpp"
+#include "messages/tables/feature_rows.hpp"
+
+#include <algorithm>
+#include <utility>
+
+namespace jindou::actors::http {
+
+namespace {
+
+/// Returns the last message that the reporter may not read. The limits of a
+/// user also apply when the back end files the report.
+waiting<result<message_seq>> hidden_from_reporter(http_call& call,
+                                                  const report& x) {
+  if (is_foreign_chat(x.channel))
+    co_return errc::not_subscribed;
+  fetch_reader_ranges query{
+    x.reporter, {x.channel}, is_since_join(*call.options.config), {}};
+  const auto found = co_await call.read(std::move(query));
+  if (!found)
+    co_return found.error();
+  const auto& range = found->front();
+  if (range.access != errc::none)
+    co_return range.access;
+  co_return message_seq{std::max(range.deleted_at, range.joined_after)};
+}
+
+/// Finds out what is reported, and copies the message if it is one.
+waiting<result<void>> add_report_target(http_call& call, report& x,
+                                        report_evidence& seen,
+                                        message_seq hidden) {
+  if (x.message_id == 0) {
+    const auto is_user = x.channel.type == channel_type::person;
+    x.kind = is_user ? report_kind::user : report_kind::group;
+    x.target = x.channel;
+    if (is_user)
+      x.target.id = peer_channel_id(x.channel, x.reporter);
+    co_return result<void>{};
+  }
+  const message_query wanted{
+    .channel = x.channel, .ids = {x.message_id}, .with_deleted = true};
+  const auto found = co_await find_messages(call, wanted);
+  if (!found || found->empty() || found->front().seq <= hidden)
+    co_return found ? errc::not_found : found.error();
+  auto copy
+    = copy_as_evidence(found->front(), x.channel, reported_payload_bytes_max);
+  x.seq = copy.seq;
+  if (!copy.from_uid.empty())
+    x.target = {channel_type::person, copy.from_uid};
+  seen.message = std::move(copy);
+  co_return result<void>{};
+}
+
+waiting<result<void>> add_earlier_messages(http_call& call, const report& x,
+                                           report_evidence& seen,
+                                           message_seq hidden) {
+  if (x.seq == hidden + 1)
+    co_return result<void>{};
+  const history_range range{x.channel, hidden + 1, x.seq == 0 ? 0 : x.seq - 1,
+                            earlier_messages_max};
+  const auto found = co_await read_applied(call, range);
+  if (!found)
+    co_return found.error();
+  for (const auto& one : found->messages)
+    seen.earlier.push_back(
+      copy_as_evidence(one, x.channel, earlier_payload_bytes_max));
+  co_return result<void>{};
+}
+
+waiting<result<void>> add_target_profile(http_call& call, const report& x,
+                                         report_evidence& seen) {
+  using keyed::profile_row;
+  if (x.target.id.empty())
+    co_return result<void>{};
+  auto query = keyed::query_rows(keyed::row_with<profile_row>(x.target));
+  auto found = co_await call.read(std::move(query));
+  if (!found)
+    co_return found.error();
+  for (const auto& row : keyed::rows_as<profile_row>(*std::move(found)))
+    seen.profile = copy_as_evidence(row);
+  co_return result<void>{};
+}
+
+/// The command checks the limit again. This check keeps a user who has reached
+/// it from writing evidence into the log.
+waiting<result<void>> need_daily_report(http_call& call, const report& x) {
+  using keyed::daily_reports_row;
+  auto query
+    = keyed::query_rows(keyed::row_with<daily_reports_row>(x.reporter));
+  auto found = co_await call.read(std::move(query));
+  if (!found)
+    co_return found.error();
+  const auto now = static_cast<std::uint64_t>(call.options.port->cluster_ms());
+  for (auto& row : keyed::rows_as<daily_reports_row>(*std::move(found)))
+    if (!row.charge(x.reason, now))
+      co_return errc::too_large;
+  co_return result<void>{};
+}
+
+waiting<result<void>> add_evidence(http_call& call, report& x,
+                                   message_seq hidden) {
+  auto& seen = x.evidence.emplace();
+  auto done = co_await add_report_target(call, x, seen, hidden);
+  if (done)
+    done = co_await add_earlier_messages(call, x, seen, hidden);
+  if (done)
+    done = co_await add_target_profile(call, x, seen);
+  co_return done;
+}
+
+/// Errors: `errc::too_large` beyond the daily limit.
+waiting<result<void>> store_report(http_call& call, report& x) {
+  const auto hidden = co_await hidden_from_reporter(call, x);
+  if (!hidden)
+    co_return hidden.error();
+  const auto owner = data_owner::user(x.reporter);
+  x.id = report_id_of(x, call.group_of(owner));
+  std::vector<std::string> ids{x.id};
+  const auto old = co_await find_reports(call, std::move(ids), false);
+  if (!old || (!old->empty() && old->front().state == report_state::open))
+    co_return old ? result<void>{} : old.error();
+  auto ready = co_await need_daily_report(call, x);
+  if (ready)
+    ready = co_await add_evidence(call, x, *hidden);
+  if (!ready)
+    co_return ready;
+  std::vector<command::any> one;
+  one.emplace_back(filing_of(x));
+  const auto done = co_await call.propose(owner, one);
+  if (done)
+    call.options.counters->add(counter::reports_filed, done->front().changed);
+  co_return first_error(done);
+}
+
+} // namespace
+
+waiting<result<std::string, api_error>> file_report(http_call& call, report x) {
+  if (auto ready = need_level_of(call, command::op::report_put, "a report");
+      !ready)
+    co_return ready.error();
+  const auto done = co_await store_report(call, x);
+  if (done)
+    co_return std::move(x.id);
+  const auto why = done.error();
+  if (why == errc::not_found || why == errc::not_subscribed)
+    co_return message_error_of(why);
+  if (why != errc::too_large)
+    co_return error_of(why, call.options.node);
+  call.options.counters->add(counter::reports_rejected);
+  co_return api_error{409, "limit_reached",
+                      "a user can file at most 20 reports a day. The limit "
+                      "starts again at midnight UTC"};
+}
+
+waiting<void> report_block(http_call& call, std::string uid,
+                           std::string target) {
+  if (!call.options.config->moderation.report_blocks)
+    co_return;
+  report x;
+  x.reason = report_reason::blocked;
+  x.channel = {channel_type::person, person_channel_id(uid, target)};
+  x.reporter = std::move(uid);
+  if (!co_await file_report(call, std::move(x)))
+    call.options.counters->add(counter::blocks_unreported);
+}
+
+} // namespace jindou::actors::http

@@ -1,0 +1,123 @@
+#include "actors/node_api/reports/report_reads.hpp"
+
+#include "actors/log.hpp"
+#include "actors/node_api/reports/report_queue.hpp"
+#include "actors/node_api/reports/report_rows.hpp"
+#include "messages/basics/visible_text.hpp"
+
+#include <algorithm>
+#include <charconv>
+#include <iterator>
+#include <tuple>
+#include <utility>
+
+namespace jindou::actors {
+
+namespace {
+
+using keyed::report_list_row;
+
+/// A cursor is `POSITION-ID`, so it stays valid when its report is closed.
+std::string report_cursor_at(const report_list_row& x) {
+  return std::to_string(x.position) + '-' + x.id;
+}
+
+bool read_report_cursor(std::string_view text, report_list_row& to) {
+  if (text.empty())
+    return true;
+  const auto* end = text.data() + text.size();
+  const auto [rest, error] = std::from_chars(text.data(), end, to.position);
+  if (error != std::errc{} || rest == end || *rest != '-')
+    return false;
+  to.id.assign(rest + 1, end);
+  return to.position <= INT64_MAX && group_in_report_id(to.id);
+}
+
+/// Merges the lists of all Raft groups, and returns the first `limit` rows.
+waiting<result<std::vector<report_list_row>>>
+first_listed_reports(node_call& call, report_list_row after,
+                     std::size_t limit) {
+  std::vector<fetch_report_list> queries;
+  for (const auto owner : call.data_groups())
+    queries.push_back({call.group_of(owner), after, limit, {}});
+  auto found = co_await call.read_all(std::move(queries));
+  std::vector<report_list_row> res;
+  for (auto& x : found) {
+    if (!x)
+      co_return x.error();
+    std::ranges::move(x->rows, std::back_inserter(res));
+  }
+  std::ranges::sort(res, {}, [](const report_list_row& x) {
+    return std::tie(x.position, x.id);
+  });
+  res.resize(std::min(res.size(), limit));
+  co_return res;
+}
+
+} // namespace
+
+waiting<result<std::vector<report>>> find_reports(node_call& call,
+                                                  std::vector<std::string> ids,
+                                                  bool with_evidence) {
+  const auto last_group = call.data_groups().size();
+  std::vector<fetch_report> queries;
+  for (auto& id : ids)
+    if (const auto group = group_in_report_id(id).value_or(0);
+        group != 0 && group <= last_group)
+      queries.push_back({group, std::move(id), with_evidence, {}});
+  std::vector<report> res;
+  if (queries.empty())
+    co_return res;
+  auto found = co_await call.read_all(std::move(queries));
+  for (auto& x : found) {
+    if (!x)
+      co_return x.error();
+    if (auto& stored = *x)
+      res.push_back(report_from(*std::move(stored), with_evidence));
+  }
+  co_return res;
+}
+
+waiting<result<report_page>> list_reports(node_call& call, report_state state,
+                                          std::string after,
+                                          std::size_t limit) {
+  report_list_row from{state == report_state::open
+                         ? keyed::report_list::open
+                         : keyed::report_list::closed};
+  if (!read_report_cursor(after, from))
+    co_return errc::invalid_argument;
+  if (limit == 0 || limit > reports_at_once_max)
+    limit = reports_at_once_max;
+  auto rows = co_await first_listed_reports(call, from, limit + 1);
+  if (!rows)
+    co_return rows.error();
+  report_page res;
+  if (rows->size() > limit) {
+    rows->pop_back();
+    res.next = report_cursor_at(rows->back());
+  }
+  std::vector<std::string> ids;
+  for (auto& x : *rows)
+    ids.push_back(std::move(x.id));
+  auto found = co_await find_reports(call, std::move(ids), false);
+  if (!found)
+    co_return found.error();
+  res.reports = *std::move(found);
+  // Another call may have closed or reopened one between the two reads.
+  std::erase_if(res.reports, [&](const auto& x) { return x.state != state; });
+  co_return res;
+}
+
+waiting<result<report>> read_report(node_call& call, shared_options config,
+                                    std::string id, std::string reader) {
+  const auto shows = config->inspection.payloads_on;
+  std::vector<std::string> one{std::move(id)};
+  auto found = co_await find_reports(call, std::move(one), shows);
+  if (!found || found->empty())
+    co_return found ? errc::not_found : found.error();
+  log().info("[report-read] {} has read the report {}, {} its evidence",
+             visible(reader), found->front().id, shows ? "with" : "without");
+  co_return std::move(found->front());
+}
+
+} // namespace jindou::actors

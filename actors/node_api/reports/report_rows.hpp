@@ -1,0 +1,36 @@
+#pragma once
+
+#include "actors/node_api/reports/report.hpp"
+#include "messages/log/report_commands.hpp"
+#include "messages/log/report_queries.hpp"
+
+#include <optional>
+#include <string>
+#include <string_view>
+
+/// Converts between a report and its stored form. Pure.
+namespace jindou::actors {
+
+/// The numbers of messages and files, and the bytes, that the evidence has.
+constexpr std::size_t earlier_messages_max = 5;
+constexpr std::size_t earlier_payload_bytes_max = 1'024;
+constexpr std::size_t reported_payload_bytes_max
+  = keyed::report_part_row::text_bytes_max;
+constexpr std::size_t files_per_message_max = 10;
+
+/// Derives the id from the reporter, the chat and the message. A report of a
+/// block has its own id, so that it does not stand in for the user's own words.
+/// The id begins with `group`, which is the reporter's Raft group.
+std::string report_id_of(const report& x, group_id group);
+
+/// Returns nothing if `id` does not have the form of a report id.
+std::optional<group_id> group_in_report_id(std::string_view id);
+
+/// Returns the command that files a report.
+/// Shape: `x` has evidence within the limits above.
+command::report_put filing_of(const report& x);
+
+/// The result has evidence if `with_evidence` is true.
+report report_from(stored_report x, bool with_evidence);
+
+} // namespace jindou::actors

@@ -1,0 +1,68 @@
+#pragma once
+
+#include "messages/tables/report_tables.hpp"
+
+#include <cstddef>
+#include <cstdint>
+#include <string>
+#include <vector>
+
+/// The commands for reports. The result's `changed` is 1 if a command has
+/// changed its report.
+namespace jindou::command {
+
+/// Files a report or reopens a closed one, and counts that toward the daily
+/// limit of the reporter. It does not change an open report.
+/// Errors: `too_large` beyond that limit, `invalid_argument` if a text is.
+struct report_put {
+  static constexpr std::size_t parts_max
+    = static_cast<std::size_t>(keyed::report_place::last_earlier) + 1;
+
+  std::string id;
+  std::string reporter;
+  report_kind kind = report_kind::message;
+  report_reason reason = report_reason::other;
+  std::string note = {};
+  jindou::message_id message_id = 0;
+  message_seq seq = 0;
+  std::vector<keyed::report_part_row> parts = {};
+
+  static void fields(auto& x, auto& f) {
+    f.name(x.id).name(x.reporter).up_to(x.kind, report_kind::group);
+    f.up_to(x.reason, report_reason::blocked).name(x.note);
+    f.number(x.message_id).number(x.seq).items(x.parts, parts_max);
+  }
+
+  bool operator==(const report_put&) const = default;
+};
+
+/// Closes a report. A closed one keeps its time of closing, gains the actions,
+/// and keeps its note unless there is a new one. An unknown id has no effect.
+/// Errors: `invalid_argument` if the note is too long.
+struct report_close {
+  std::string id;
+  report_actions actions = 0;
+  std::string note = {};
+
+  static void fields(auto& x, auto& f) {
+    f.name(x.id).number(x.actions).name(x.note);
+  }
+
+  bool operator==(const report_close&) const = default;
+};
+
+/// Deletes a report if it has expired at `time`. A user may have reopened it
+/// since the leader has looked.
+struct report_expire {
+  std::string id;
+  /// Units: ms since 1970.
+  std::uint64_t time = 0;
+
+  static void fields(auto& x, auto& f) {
+    f.name(x.id).number(x.time);
+  }
+
+  bool operator==(const report_expire&) const = default;
+};
+
+} // namespace jindou::command

@@ -1,0 +1,152 @@
+#include "storage/state/rules/apply_reports.hpp"
+
+#include "messages/log/revision.hpp"
+#include "messages/tables/feature_rows.hpp"
+
+#include <algorithm>
+#include <array>
+#include <utility>
+
+namespace jindou::storage {
+
+namespace {
+
+template <class Row>
+bool is_within_limits(const Row& x) {
+  return keyed::check_limits(keyed::description_of<Row>, keyed::values_of(x))
+         == errc::none;
+}
+
+std::array<keyed::report_list_row, 3> list_rows_of(const keyed::report_row& x) {
+  using keyed::report_list;
+  const auto is_open = x.state == report_state::open;
+  return {{{is_open ? report_list::open : report_list::closed, x.opened, x.id},
+           {report_list::expiring, x.expires(), x.id},
+           {report_list::events, x.event, x.id}}};
+}
+
+} // namespace
+
+result<void> report_rules::on(const command::report_put& x) {
+  const keyed::filed_report_row filed{
+    x.id, x.reporter, std::string{to_string(x.reason)}, x.note, head_.time};
+  auto parts = x.parts;
+  for (auto& part : parts)
+    part.id = x.id;
+  if (x.reporter.empty() || !is_within_limits(filed)
+      || !std::ranges::all_of(parts, is_within_limits<keyed::report_part_row>))
+    return refuse(errc::invalid_argument);
+  auto& rows = state_.rows();
+  const auto old = rows.find<keyed::report_row>(x.id);
+  if (!old || (*old && (*old)->state == report_state::open))
+    return old ? result<void>{} : old.error();
+  const auto keeps = *old ? keeps_evidence(x) : result<bool>{false};
+  if (!keeps)
+    return keeps.error();
+  if (const auto admitted = charge(x); !admitted || !*admitted)
+    return admitted ? refuse(errc::too_large) : admitted.error();
+  if (*old)
+    unlist(**old);
+  if (*keeps) {
+    rows.drop<keyed::report_part_row>(x.id,
+                                      keyed::report_place::moderator_note);
+  } else {
+    rows.drop<keyed::report_part_row>(x.id);
+    for (const auto& part : parts)
+      rows.put(part);
+  }
+  rows.put(filed);
+  list({x.id, x.kind, x.reason, x.message_id, x.seq,
+        *keeps ? (*old)->copied : head_.time, head_.time,
+        change_number_of(head_.index, 0)});
+  return {};
+}
+
+/// It uses `time`, because `log_time` would stay on one day for long after a
+/// clock was set too far.
+result<bool> report_rules::charge(const command::report_put& x) {
+  const auto found = state_.rows().find<keyed::daily_reports_row>(x.reporter);
+  if (!found)
+    return found.error();
+  auto row = found->value_or(keyed::daily_reports_row{x.reporter});
+  if (!row.charge(x.reason, head_.time))
+    return false;
+  state_.rows().put(row);
+  return true;
+}
+
+/// A reopened report gets new evidence, unless only the old has the text.
+result<bool> report_rules::keeps_evidence(const command::report_put& x) {
+  using keyed::report_part_row;
+  constexpr auto place = keyed::report_place::message;
+  const auto now = std::ranges::find(x.parts, place, &report_part_row::place);
+  if (now == x.parts.end() || !now->is_recalled)
+    return false;
+  const auto old = state_.rows().find<report_part_row>(x.id, place);
+  if (!old)
+    return old.error();
+  return *old && !(*old)->is_recalled;
+}
+
+result<void> report_rules::on(const command::report_close& x) {
+  if (x.note.size() > report_note_bytes_max)
+    return refuse(errc::invalid_argument);
+  auto found = state_.rows().find<keyed::report_row>(x.id);
+  if (!found || !*found)
+    return found ? result<void>{} : found.error();
+  if (auto done = store_note(x); !done)
+    return done;
+  auto& row = **found;
+  const auto was_open = row.state == report_state::open;
+  unlist(row);
+  row.state = report_state::closed;
+  row.closed = was_open ? head_.time : row.closed;
+  row.actions |= x.actions;
+  list(row);
+  res_.changed = was_open ? 1 : 0;
+  return {};
+}
+
+/// The note is about the target, so it is erased with the target.
+result<void> report_rules::store_note(const command::report_close& x) {
+  using keyed::report_part_row;
+  if (x.note.empty())
+    return {};
+  const auto target
+    = state_.rows().find<report_part_row>(x.id, keyed::report_place::target);
+  if (!target)
+    return target.error();
+  auto note = target->value_or(report_part_row{});
+  note.id = x.id;
+  note.place = keyed::report_place::moderator_note;
+  note.text = x.note;
+  state_.rows().put(note);
+  return {};
+}
+
+result<void> report_rules::on(const command::report_expire& x) {
+  auto& rows = state_.rows();
+  const auto found = rows.find<keyed::report_row>(x.id);
+  if (!found || !*found || (*found)->expires() > x.time)
+    return found ? result<void>{} : found.error();
+  unlist(**found);
+  rows.drop<keyed::report_row>(x.id);
+  rows.drop<keyed::filed_report_row>(x.id);
+  rows.drop<keyed::report_part_row>(x.id);
+  res_.changed = 1;
+  return {};
+}
+
+void report_rules::list(const keyed::report_row& x) {
+  state_.rows().put(x);
+  for (const auto& row : list_rows_of(x))
+    state_.rows().put(row);
+  res_.changed = 1;
+}
+
+void report_rules::unlist(const keyed::report_row& x) {
+  for (const auto& row : list_rows_of(x))
+    state_.rows().drop<keyed::report_list_row>(row.list, row.position, row.id);
+}
+
+} // namespace jindou::storage
