@@ -65,6 +65,13 @@ void token_bucket::charge(const rate& limit, std::size_t n,
   missing_ += static_cast<std::int64_t>(n) * 1'000;
 }
 
+std::int64_t token_bucket::wait_ms(const rate& limit, std::int64_t now_ms) {
+  if (!limit.limited() || fill(limit, now_ms) > 0)
+    return 0;
+  const auto lacking = missing_ - ((std::int64_t{limit.depth()} - 1) * 1'000);
+  return (lacking + limit.per_second - 1) / limit.per_second;
+}
+
 bool token_bucket::full(const rate& limit, std::int64_t now_ms) const {
   return filled(limit, now_ms) == 0;
 }
@@ -79,6 +86,22 @@ std::size_t rate_table::take(const rate& limit, std::string_view name,
     return n;
   std::lock_guard guard{mx_};
   return bucket_of(name, limit, now_ms).take(limit, n, now_ms);
+}
+
+void rate_table::charge(const rate& limit, std::string_view name, std::size_t n,
+                        std::int64_t now_ms) {
+  if (!limit.limited() || n == 0)
+    return;
+  const std::lock_guard guard{mx_};
+  bucket_of(name, limit, now_ms).charge(limit, n, now_ms);
+}
+
+std::int64_t rate_table::wait_ms(const rate& limit, std::string_view name,
+                                 std::int64_t now_ms) {
+  if (!limit.limited())
+    return 0;
+  const std::lock_guard guard{mx_};
+  return bucket_of(name, limit, now_ms).wait_ms(limit, now_ms);
 }
 
 token_bucket& rate_table::bucket_of(std::string_view name, const rate& limit,

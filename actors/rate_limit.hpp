@@ -45,6 +45,9 @@ public:
   /// Takes `n` tokens, and owes those that are missing.
   void charge(const rate& limit, std::size_t n, std::int64_t now_ms);
 
+  /// Returns the time until it has a token again, or 0 if it has one.
+  std::int64_t wait_ms(const rate& limit, std::int64_t now_ms);
+
   /// Says whether nothing is missing, so that forgetting it changes nothing.
   bool full(const rate& limit, std::int64_t now_ms) const;
 
@@ -69,6 +72,12 @@ public:
   /// Takes up to `n` tokens of `name`. Returns how many there were.
   std::size_t take(const rate& limit, std::string_view name, std::size_t n,
                    std::int64_t now_ms);
+
+  /// These two are the functions of the bucket of `name`.
+  void charge(const rate& limit, std::string_view name, std::size_t n,
+              std::int64_t now_ms);
+  std::int64_t wait_ms(const rate& limit, std::string_view name,
+                       std::int64_t now_ms);
 
   std::size_t size() const;
 

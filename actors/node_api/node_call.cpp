@@ -207,6 +207,7 @@ node_call::propose(data_owner owner,
   const auto replies = expect<applied_list>();
   if (auto records = proposal_of(group_of(owner), commands)) {
     limit_write(**records);
+    work.bytes_written += (*records)->block->size();
     port_.propose(*std::move(records), replies.reply());
   } else {
     replies.receiver()(records.error());
@@ -228,6 +229,7 @@ waiting<result<applied_list>> node_call::propose_all(proposal_list all) {
     for (std::size_t i = 0; i < wave.size(); ++i) {
       auto x = std::make_shared<jindou::propose>();
       x->group = group_of(wave[i].owner);
+      work.bytes_written += wave[i].block.size();
       x->block = std::make_shared<byte_vector>(std::move(wave[i].block));
       x->ends = std::move(wave[i].ends);
       limit_write(*x);

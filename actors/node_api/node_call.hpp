@@ -1,5 +1,6 @@
 #pragma once
 
+#include "actors/node_api/call_work.hpp"
 #include "actors/node_api/node_port.hpp"
 #include "actors/node_api/pending_replies.hpp"
 #include "actors/node_api/proposal_list.hpp"
@@ -94,6 +95,7 @@ public:
   template <class Query>
   waiting<result<std::vector<answer_of<Query>>>>
   read_each(std::vector<Query> all) {
+    work.rows_read += all.size();
     std::vector<group_id> groups;
     groups.reserve(all.size());
     for (const auto& x : all)
@@ -247,6 +249,10 @@ public:
   /// The same, and `data_owner::cluster`.
   data_owners all_groups() const;
 
+  /// The functions of this class count queries and proposals. Add the rows of
+  /// a query that can return many.
+  call_work work;
+
 private:
   using group_set = std::bitset<limits::slots + 1>;
   struct barrier_state;
@@ -265,6 +271,7 @@ private:
 
   template <class Query>
   void send(Query query) {
+    work.rows_read += call_work::rows_per_query;
     if constexpr (std::is_same_v<Query, text_search>)
       port_.search(std::move(query));
     else if constexpr (std::is_same_v<Query, export_request>)

@@ -12,6 +12,17 @@ namespace {
 constexpr std::size_t looked_up_max = 256;
 constexpr std::size_t members_max = 1'000;
 
+void count_history(call_work& to, const result<history>& found) {
+  if (!found) {
+    to.bytes_read
+      += found.error() == errc::too_large ? limits::history_bytes_max : 0;
+    return;
+  }
+  to.rows_read += found->messages.size();
+  for (const auto& x : found->messages)
+    to.bytes_read += x.record.size();
+}
+
 } // namespace
 
 bool is_down(errc e) {
@@ -36,8 +47,10 @@ waiting<result<std::vector<conversation_view>>>
 read_conversations(node_call& call, std::string uid, std::uint8_t kind,
                    channel_key after, std::size_t limit) {
   call.catch_up_ahead(); // The caller reads the channels next.
-  return call.read(
-    fetch_conversations{std::move(uid), kind, std::move(after), limit, {}});
+  fetch_conversations query{std::move(uid), kind, std::move(after), limit, {}};
+  auto found = co_await call.read(std::move(query));
+  call.work.rows_read += found ? found->size() : 0;
+  co_return found;
 }
 
 waiting<result<std::vector<channel_end>>>
@@ -64,6 +77,7 @@ read_members(node_call& call, channel_key channel, command::list list) {
     auto found = co_await call.read(question);
     if (!found)
       co_return found.error();
+    call.work.rows_read += found->size();
     std::ranges::move(*found, std::back_inserter(out));
     if (found->size() != members_max)
       co_return out;
@@ -91,7 +105,10 @@ waiting<result<history>> read_history(node_call& call, history_range range) {
 }
 
 waiting<result<history>> read_applied(node_call& call, history_range range) {
-  return call.read(history_request{std::move(range), {}});
+  history_request query{std::move(range), {}};
+  auto found = co_await call.read(std::move(query));
+  count_history(call.work, found);
+  co_return found;
 }
 
 waiting<std::vector<result<history>>>
@@ -100,7 +117,10 @@ read_applied_all(node_call& call, const std::vector<history_range>& ranges) {
   all.reserve(ranges.size());
   for (const auto& x : ranges)
     all.push_back({x, {}});
-  return call.read_all(std::move(all));
+  auto found = co_await call.read_all(std::move(all));
+  for (const auto& x : found)
+    count_history(call.work, x);
+  co_return found;
 }
 
 waiting<result<history>>

@@ -22,6 +22,14 @@ constexpr std::uint32_t settings_in(std::uint32_t flags) {
   return flags & ~(bits::exists | bits::lost_conversations);
 }
 
+template <class Command>
+void count_members(call_work& to, const command::any& x) {
+  if (const auto* change = std::get_if<Command>(&x))
+    for (const auto& uid : change->uids)
+      to.bytes_written
+        += call_work::bytes_per_member + (call_work::uid_copies * uid.size());
+}
+
 /// Below feature level 4, the only command replaces all flags. It can overwrite
 /// a change that any node has made since the read. Its result shows the flags
 /// that it has replaced. If they are unexpected, the next round restores them.
@@ -98,6 +106,11 @@ waiting<result<void>> carry_out(node_call& call, channel_order order) {
   if (auto here = co_await call.catch_up(owner); !here)
     co_return here;
   call.extend_deadline(time_per_command * order.commands.size());
+  for (const auto& x : order.commands) {
+    count_members<command::group_create>(call.work, x);
+    count_members<command::group_add>(call.work, x);
+    count_members<command::group_remove>(call.work, x);
+  }
   co_return first_error(co_await call.ask_channel(std::move(order)));
 }
 

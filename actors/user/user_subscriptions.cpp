@@ -56,8 +56,10 @@ void user_state::subscribe(const user_delivery_ptr& from,
   what.session = session->id();
   what.wanted = f.action == wire::sub_action::subscribe;
   auto verdict = verdict_on_shape(f);
-  // A SUB costs the node as much as a SEND: it may make a channel.
-  if (verdict == errc::none && what.wanted && admitted(ip_of(*session), 1) == 0)
+  // A SUB costs the node as much as a SEND: it may make a channel. So may an
+  // UNSUB, unless it ends a subscription.
+  const auto counts = what.wanted || f.channel_type != channel_type::data;
+  if (verdict == errc::none && counts && admitted(ip_of(*session), 1) == 0)
     verdict = errc::rate_limited;
   // Only data channels keep sessions; of others a client hears whether it gets
   // their messages anyway.

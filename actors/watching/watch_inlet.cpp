@@ -11,7 +11,7 @@ watch_inlet::watch_inlet(std::shared_ptr<loop_gate> gate, presence_model& model,
     : gate_(std::move(gate)),
       model_(model),
       now_(std::move(now)),
-      weight_max_(weight_max) {
+      shares_(weight_max) {
   // nop
 }
 
@@ -23,8 +23,8 @@ void watch_inlet::on_own_change(const online_change& x) {
       return model.sessions.log_in(uid, device);
     const auto now = self->now_();
     model.sessions.log_out(uid, device.connection, now.after_silence(silent_s));
-    self->weight_
-      -= model.watches.replace(device.connection, {}, {}, now.steady_ms);
+    self->shares_.give_back(
+      uid, model.watches.replace(device.connection, {}, {}, now.steady_ms));
   });
 }
 
@@ -59,21 +59,20 @@ errc watch_inlet::watch(connection_id connection, std::string watcher,
   if (!list)
     return list.error();
   const auto now_ms = now_().steady_ms;
-  if (rates_.take(list_rate, std::to_string(connection), 1, now_ms) == 0)
+  if (rates_.take(list_rate, std::to_string(connection), 1, now_ms) == 0
+      || user_rates_.take(user_list_rate, watcher, 1, now_ms) == 0)
     return errc::rate_limited;
   const auto added = weight_of(*list);
-  if (added != 0 && weight_.fetch_add(added) + added > weight_max_) {
-    weight_ -= added;
+  if (!shares_.take(watcher, added))
     return errc::busy;
-  }
   gate_->post([self = shared_from_this(), connection, now_ms, added,
                uid = std::move(watcher), users = *std::move(list)]() mutable {
     auto& model = self->model_;
     // No logout would remove the list of a session that has already ended.
-    self->weight_ -= model.sessions.is_connected(uid, connection)
-                       ? model.watches.replace(connection, std::move(uid),
-                                               std::move(users), now_ms)
-                       : added;
+    self->shares_.give_back(
+      uid, model.sessions.is_connected(uid, connection)
+             ? model.watches.replace(connection, uid, std::move(users), now_ms)
+             : added);
   });
   return errc::none;
 }

@@ -4,9 +4,9 @@
 #include "actors/presence/presence_update.hpp"
 #include "actors/rate_limit.hpp"
 #include "actors/watching/presence_model.hpp"
+#include "actors/watching/watch_shares.hpp"
 #include "messages/basics/reply.hpp"
 
-#include <atomic>
 #include <cstddef>
 #include <functional>
 #include <memory>
@@ -24,6 +24,9 @@ public:
   /// The limit of lists from one connection. A list costs up to 200 checks.
   static constexpr rate list_rate{2, 20};
 
+  /// The same for all connections of one user.
+  static constexpr rate user_list_rate{5, 100};
+
   /// `model` is used only in the tasks that `gate` runs.
   watch_inlet(std::shared_ptr<loop_gate> gate, presence_model& model,
               std::function<moment()> now, std::size_t weight_max);
@@ -37,7 +40,7 @@ public:
 
   /// Replaces the list of a connection with that in a command.
   /// Errors: those of `parse_watch_command`, `errc::rate_limited`, and
-  ///         `errc::busy` if the node has too many watches.
+  ///         `errc::busy` if the node or the user has too many watches.
   errc watch(connection_id connection, std::string watcher,
              std::string_view payload);
 
@@ -47,7 +50,7 @@ public:
 
   /// Returns the weight of all lists, including those in the queue.
   std::size_t weight() const {
-    return weight_;
+    return shares_.total();
   }
 
 private:
@@ -57,9 +60,9 @@ private:
   std::shared_ptr<loop_gate> gate_;
   presence_model& model_;
   std::function<moment()> now_;
-  std::size_t weight_max_;
-  std::atomic<std::size_t> weight_{0};
+  watch_shares shares_;
   rate_table rates_{rated_connections_max};
+  rate_table user_rates_{rated_connections_max};
 };
 
 } // namespace jindou::actors::watching

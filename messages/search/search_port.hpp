@@ -52,6 +52,9 @@ struct text_hits {
   std::uint64_t total = 0;
   /// True if the index lags in a Raft group that the query has read.
   bool incomplete = false;
+  /// If it is not 0, the search has not run, because its user has used up the
+  /// share of the index. A search after this time will run.
+  std::int64_t wait_ms = 0;
 };
 
 /// Asks the index for all matching messages that this node has applied.
@@ -60,6 +63,8 @@ struct text_hits {
 struct text_search {
   text_query query;
   reply_ptr<text_hits> answer;
+  /// The user whose share it uses. It is empty for the back end.
+  std::string user = {};
 };
 
 inline data_owners owner_of(const text_search& x) {

@@ -3,36 +3,30 @@
 #include "storage/search/index_tables.hpp"
 
 #include <algorithm>
-#include <compare>
 #include <vector>
 
 namespace jindou::storage {
 
 namespace {
 
-/// The scan checks its deadline after about this many bytes of text.
-constexpr std::size_t scanned_bytes_per_check = 256 << 10;
+/// The scan checks its deadline after about this many bytes of text. A text
+/// counts once for each term.
+constexpr std::size_t scanned_bytes_per_check = 32 << 10;
 constexpr std::size_t scanned_bytes_per_row = 64;
-
-/// A greater one is newer.
-struct ranked_hit {
-  std::uint64_t time = 0;
-  std::uint32_t channel = 0;
-  std::uint32_t seq = 0;
-
-  auto operator<=>(const ranked_hit&) const = default;
-};
 
 class index_scan {
 public:
-  index_scan(index_file& file, const text_query& query, std::uint64_t now)
-      : file_(file), query_(query), now_(now) {
-    // nop
+  index_scan(index_file& file, const text_query& query, std::uint64_t now,
+             scan_progress& progress)
+      : file_(file), query_(query), now_(now), at_(progress) {
+    for (const auto& of_key : query.terms)
+      terms_ += of_key.size();
   }
 
-  /// Returns false if it has ended early.
-  bool scan(std::uint32_t channel, const std::function<bool()>& must_end) {
-    const auto& [key, after] = query_.channels[channel];
+  /// Scans the rest of the current channel. Returns false if it has ended
+  /// early.
+  bool scan(const std::function<bool()>& must_end) {
+    const auto& [key, after] = query_.channels[at_.channel];
     std::int64_t no = 0;
     message_seq hidden_to = 0;
     file_.each(channel_.bind(as_bytes(key.id), key.type), [&] {
@@ -40,14 +34,16 @@ public:
       hidden_to = static_cast<message_seq>(channel_.integer(1));
     });
     auto passed = std::min<message_seq>(std::max(after, hidden_to), UINT32_MAX);
-    rows_.bind(index_id(no, passed), index_id(no, UINT32_MAX));
+    rows_.bind(index_id(no, passed), index_id(no, at_.last_seq));
     for (auto more = rows_.step();; more = rows_.step()) {
       if (!more)
         file_.check(more.error());
       if (!more || !*more)
         return true;
+      const auto seq = static_cast<std::uint32_t>(number(id));
+      at_.last_seq = seq - 1;
       if (matches())
-        add({number(time), channel, static_cast<std::uint32_t>(number(id))});
+        add({number(time), at_.channel, seq});
       bytes_ += scanned_bytes_per_row;
       if (bytes_ < scanned_bytes_per_check)
         continue;
@@ -58,11 +54,11 @@ public:
   }
 
   text_hits finish() {
-    std::ranges::sort_heap(newest_, std::greater{});
+    std::ranges::sort_heap(at_.newest, std::greater{});
     text_hits res;
-    res.total = total_;
-    for (auto i = query_.skip; i < newest_.size(); ++i)
-      res.page.push_back({newest_[i].channel, newest_[i].seq});
+    res.total = at_.total;
+    for (auto i = query_.skip; i < at_.newest.size(); ++i)
+      res.page.push_back({at_.newest[i].channel, at_.newest[i].seq});
     return res;
   }
 
@@ -91,7 +87,7 @@ private:
       return false;
     if (!query_.terms.empty()) {
       auto all = as_text(rows_.blob(text));
-      bytes_ += all.size();
+      bytes_ += all.size() * terms_;
       if (!text_matches(all, query_.terms))
         return false;
     }
@@ -101,42 +97,44 @@ private:
            && (end == 0 || end > now_);
   }
 
-  /// Keeps the newest hits in a heap, with the oldest of them on top.
   void add(const ranked_hit& x) {
-    ++total_;
-    if (newest_.size() >= query_.skip + query_.limit) {
-      if (newest_.empty() || x < newest_.front())
+    ++at_.total;
+    if (at_.newest.size() >= query_.skip + query_.limit) {
+      if (at_.newest.empty() || x < at_.newest.front())
         return;
-      std::ranges::pop_heap(newest_, std::greater{});
-      newest_.pop_back();
+      std::ranges::pop_heap(at_.newest, std::greater{});
+      at_.newest.pop_back();
     }
-    newest_.push_back(x);
-    std::ranges::push_heap(newest_, std::greater{});
+    at_.newest.push_back(x);
+    std::ranges::push_heap(at_.newest, std::greater{});
   }
 
   index_file& file_;
   const text_query& query_;
   std::uint64_t now_;
+  scan_progress& at_;
   std::uint64_t sender_ = name_digest(query_.from_uid);
   std::uint64_t topic_ = name_digest(query_.topic);
   statement channel_{
     file_.db(),
     "SELECT no, hidden_to FROM channel WHERE name = ? AND type = ?"};
   statement rows_{file_.db(), rows_sql()};
-  std::vector<ranked_hit> newest_;
-  std::uint64_t total_ = 0;
+  std::size_t terms_ = 0;
   std::size_t bytes_ = 0;
 };
 
 } // namespace
 
 std::optional<text_hits> scan_index(index_file& file, const text_query& query,
-                                    std::uint64_t now,
+                                    std::uint64_t now, scan_progress& progress,
                                     const std::function<bool()>& must_end) {
-  index_scan all{file, query, now};
-  for (std::uint32_t i = 0; i < query.channels.size() && !file.failure(); ++i)
-    if (must_end() || !all.scan(i, must_end))
+  index_scan all{file, query, now, progress};
+  while (progress.channel < query.channels.size() && !file.failure()) {
+    if (must_end() || !all.scan(must_end))
       return std::nullopt;
+    ++progress.channel;
+    progress.last_seq = UINT32_MAX;
+  }
   return all.finish();
 }
 

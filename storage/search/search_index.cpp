@@ -3,7 +3,6 @@
 #include "messages/metrics/counter.hpp"
 #include "messages/search/text_folder.hpp"
 #include "storage/log.hpp"
-#include "storage/search/index_scan.hpp"
 
 #include <algorithm>
 #include <filesystem>
@@ -85,6 +84,7 @@ bool search_index::open() {
     return false;
   }
   file_ = *std::move(file);
+  ++files_opened_;
   updater_.emplace(*file_, source_, options_.rules);
   return true;
 }
@@ -239,16 +239,22 @@ bool search_index::catch_up(const text_query& query,
 }
 
 jindou::result<text_hits> search_index::search(const text_query& query,
-                                               const search_deadlines& until) {
+                                               const search_deadlines& until,
+                                               search_progress& progress) {
   // The second attempt uses a new file, if the first has found corruption.
-  for (int attempt = 0; attempt < 2 && is_usable() && read_ends(); ++attempt) {
-    auto complete = catch_up(query, until.catch_up);
-    auto res = scan_index(*file_, query, options_.expiry_time(), until.scan);
+  for (int attempt = 0; attempt < 2 && is_usable(); ++attempt) {
+    if (progress.file != files_opened_) {
+      if (!read_ends())
+        break;
+      progress = {files_opened_, catch_up(query, until.catch_up), {}};
+    }
+    auto res = scan_index(*file_, query, options_.expiry_time(), progress.scan,
+                          until.scan);
     if (file_->failure())
       continue;
     if (!res)
       return errc::unknown;
-    res->incomplete = !complete;
+    res->incomplete = !progress.complete;
     return *std::move(res);
   }
   return errc::unavailable;

@@ -2,6 +2,7 @@
 
 #include "messages/metrics/metrics.hpp"
 #include "messages/search/search_port.hpp"
+#include "storage/search/index_scan.hpp"
 #include "storage/search/index_updater.hpp"
 #include "storage/store_health.hpp"
 
@@ -37,6 +38,14 @@ struct search_deadlines {
   std::function<bool()> scan;
 };
 
+/// The state of a search between two turns.
+struct search_progress {
+  /// Tells the files of one process apart. It is 0 before the catch-up.
+  std::uint64_t file = 0;
+  bool complete = false;
+  scan_progress scan;
+};
+
 /// Deletes the search index of a data directory. Returns false on failure.
 bool remove_search_index(const std::string& data_dir);
 
@@ -52,9 +61,11 @@ public:
   bool step();
 
   /// Catches up in the groups of the query, and then runs it.
-  /// Errors: those of `text_search`.
+  /// Errors: those of `text_search`. After `errc::unknown`, a further call with
+  ///         the same `progress` continues the search.
   jindou::result<text_hits> search(const text_query& query,
-                                   const search_deadlines& until);
+                                   const search_deadlines& until,
+                                   search_progress& progress);
 
   /// Returns the state at the end of the last round.
   const search_status& status() const {
@@ -90,6 +101,7 @@ private:
   metrics& counters_;
   std::string path_;
   std::unique_ptr<index_file> file_;
+  std::uint64_t files_opened_ = 0;
   std::optional<index_updater> updater_;
   std::vector<log_cursor> ends_;
   std::optional<round> round_;

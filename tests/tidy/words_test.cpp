@@ -102,6 +102,8 @@ const std::vector<exception> exceptions{
    "the hub writes the rows of other nodes, channels and HTTP read them"},
   {"actors/presence/login_barrier.hpp", "std::mutex",
    "all users share one barrier"},
+  {"actors/watching/watch_shares.hpp", "std::mutex",
+   "user actors take a share of the watches, and the service gives it back"},
   {"actors/gateway/session_port.hpp", "std::mutex",
    "users and pushers append to the outbox that the io thread empties"},
   {"actors/gateway/connection_gate.hpp", "std::mutex",

@@ -2,6 +2,7 @@
 
 #include "actors/http/api/json/json_text.hpp"
 
+#include <algorithm>
 #include <utility>
 
 namespace jindou::actors::http {
@@ -16,12 +17,15 @@ std::string coded_error_json(const api_error& x, std::string_view text) {
   return res.end();
 }
 
-std::string_view header_lines_for(unsigned status) {
-  if (status == 401)
+std::string header_lines_for(const api_error& x) {
+  if (x.status == 401)
     return "WWW-Authenticate: Bearer\r\n";
-  if (status == 405)
+  if (x.status == 405)
     return "Allow: POST, OPTIONS\r\n";
-  return status == 429 || status == 503 ? "Retry-After: 1\r\n" : "";
+  if (x.status != 429 && x.status != 503)
+    return {};
+  const auto seconds = std::max<std::int64_t>((x.wait_ms + 999) / 1'000, 1);
+  return "Retry-After: " + std::to_string(seconds) + "\r\n";
 }
 
 } // namespace
@@ -43,7 +47,7 @@ http_answer response_for_manager(const api_error& x, error_form form) {
 
 http_answer response_for_user(const api_error& x) {
   http_answer res{x.status, coded_error_json(x, x.text)};
-  res.header_lines = header_lines_for(x.status);
+  res.header_lines = header_lines_for(x);
   return res;
 }
 
@@ -69,8 +73,11 @@ api_error moderation_off() {
   return {403, "moderation_off", "this call needs the option moderation.on"};
 }
 
-api_error too_many_calls() {
-  return {429, "resource_exhausted", "too many calls: wait, then try again"};
+api_error too_many_calls(std::int64_t wait_ms) {
+  return {.status = 429,
+          .code = "resource_exhausted",
+          .text = "too many calls: wait, then try again",
+          .wait_ms = wait_ms};
 }
 
 api_error unavailable(std::string text, std::string detail) {

@@ -25,6 +25,8 @@ struct api_error {
   /// Replaces a text that names another user in the user history, where an
   /// erasure would not find that name.
   std::string_view summary = {};
+  /// The time after which the call can succeed, if it is known.
+  std::int64_t wait_ms = 0;
 };
 
 /// How the manager API shows the errors of a call.
@@ -57,7 +59,7 @@ api_error not_allowed(std::string text);
 api_error moderation_off();
 
 /// Returns the error with status 429 for the limit on a user's calls.
-api_error too_many_calls();
+api_error too_many_calls(std::int64_t wait_ms);
 
 /// Returns the error with status 503.
 api_error unavailable(std::string text, std::string detail = {});

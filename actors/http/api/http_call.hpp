@@ -10,6 +10,7 @@
 #include "actors/node_api/node_call.hpp"
 #include "messages/reactions/reaction_queries.hpp"
 
+#include <map>
 #include <memory>
 #include <optional>
 #include <string>
@@ -38,6 +39,8 @@ struct listener_state {
   std::optional<std::uint64_t> epoch;
   /// Null until the first call of this thread stores a mark.
   std::shared_ptr<mark_queue> marks;
+  /// The users who have work on the side thread. See `render_aside`.
+  std::map<std::string, std::weak_ptr<bool>> users_aside;
 };
 
 /// The API through which a call has come. It decides the form of a response,

@@ -1,5 +1,6 @@
 #include "apps/node/search/search_service.hpp"
 
+#include "actors/steady_ms.hpp"
 #include "apps/node/replicas/local_replicas.hpp"
 #include "messages/metrics/counter.hpp"
 #include "messages/search/search_payload.hpp"
@@ -12,6 +13,9 @@ namespace jindou::app {
 namespace {
 
 constexpr std::size_t queued_searches_max = 128;
+
+/// A search scans for this time. Then the next user has a turn.
+constexpr std::chrono::microseconds search_turn_time{500};
 
 /// The pause between two rounds of the index. It is not longer than the default
 /// of `storage.cut-age`, so that few log entries are trimmed unread.
@@ -54,14 +58,26 @@ search_service::search_service(const shared_options& config,
   // nop
 }
 
+actors::rate search_service::user_share() const {
+  const auto& x = config_->client_api;
+  return search_turns::share_of({x.calls_per_second, x.call_burst});
+}
+
 void search_service::ask(text_search x) {
-  if (const std::lock_guard lock{mutex_}; queue_.size() < queued_searches_max) {
-    queue_.push_back({std::move(x), clock::now()});
+  std::unique_lock lock{mutex_};
+  const auto wait_ms
+    = turns_.wait_ms(x.user, user_share(), actors::steady_ms());
+  if (wait_ms == 0 && turns_.size() < queued_searches_max) {
+    turns_.add({std::move(x), clock::now()});
     wake_.notify_one();
     return;
   }
+  lock.unlock();
   counters_->add(counter::searches_rejected);
-  x.answer->answer(errc::busy);
+  if (wait_ms == 0)
+    x.answer->answer(errc::busy);
+  else
+    x.answer->answer(text_hits{.page = {}, .wait_ms = wait_ms});
 }
 
 search_status search_service::status() const {
@@ -70,32 +86,48 @@ search_status search_service::status() const {
 }
 
 /// Publishes the status, and waits for the next search.
-std::optional<search_service::queued>
-search_service::take(const std::stop_token& stop, clock::time_point until) {
+std::optional<queued_search> search_service::take(const std::stop_token& stop,
+                                                  clock::time_point until) {
   std::unique_lock lock{mutex_};
   status_ = index_.status();
-  auto has_search = [this] { return !queue_.empty(); };
+  auto has_search = [this] { return turns_.size() != 0; };
   if (clock::now() < until)
     wake_.wait_until(lock, stop, until, has_search);
   if (!has_search())
     return std::nullopt;
-  auto res = std::move(queue_.front());
-  queue_.pop_front();
-  return res;
+  return turns_.take();
 }
 
-void search_service::serve(const queued& x, const std::stop_token& stop) {
-  auto after = [&](std::chrono::nanoseconds time) {
-    return [&stop, end = x.asked + time] {
-      return stop.stop_requested() || clock::now() >= end;
-    };
+/// Gives a search one turn. The catch-up of the index serves all users, so the
+/// turn begins only with the scan.
+void search_service::serve(queued_search x, const std::stop_token& stop) {
+  const auto is_after = [&](std::chrono::nanoseconds time) {
+    return stop.stop_requested() || clock::now() >= x.asked + time;
   };
-  auto time_max = config_->search.time_max;
-  auto found = index_.search(
-    x.request.query,
-    {after(std::min(time_max / 2, catch_up_time_max)), after(time_max)});
+  const auto time_max = config_->search.time_max;
+  std::optional<clock::time_point> began;
+  const storage::search_deadlines until{
+    [&] { return is_after(std::min(time_max / 2, catch_up_time_max)); },
+    [&] {
+      const auto now = clock::now();
+      began = began.value_or(now);
+      return now >= *began + search_turn_time || is_after(time_max);
+    }};
+  auto found = index_.search(x.request.query, until, x.progress);
+  const auto used = std::chrono::ceil<search_turns::tick>(
+    began ? clock::now() - *began : clock::duration{});
+  const auto continues
+    = !found && found.error() == errc::unknown && !is_after(time_max);
+  const auto user = x.request.user;
+  const auto answer = x.request.answer;
+  std::unique_lock lock{mutex_};
+  turns_.charge(user, used, user_share(), actors::steady_ms());
+  if (continues)
+    return turns_.end_turn(user, std::move(x));
+  turns_.end_turn(user, std::nullopt);
+  lock.unlock();
   counters_->add(found ? counter::searches : counter::searches_rejected);
-  x.request.answer->answer(std::move(found));
+  answer->answer(std::move(found));
 }
 
 void search_service::run(const std::stop_token& stop) {
@@ -103,10 +135,11 @@ void search_service::run(const std::stop_token& stop) {
   auto turn_ended = due;
   while (!stop.stop_requested()) {
     auto next = take(stop, due);
+    const auto has_searched = next.has_value();
     if (next)
-      serve(*next, stop);
+      serve(*std::move(next), stop);
     auto now = clock::now();
-    if (now < due || (next && now < turn_ended + index_turn_interval))
+    if (now < due || (has_searched && now < turn_ended + index_turn_interval))
       continue;
     // A longer turn follows a long search, so that removals never starve.
     auto end

@@ -1,12 +1,12 @@
 #pragma once
 
 #include "apps/node/search/applier_source.hpp"
+#include "apps/node/search/search_turns.hpp"
 #include "messages/options.hpp"
 #include "storage/search/search_index.hpp"
 
 #include <chrono>
 #include <condition_variable>
-#include <deque>
 #include <mutex>
 #include <optional>
 #include <stop_token>
@@ -32,15 +32,11 @@ public:
 private:
   using clock = std::chrono::steady_clock;
 
-  struct queued {
-    text_search request;
-    clock::time_point asked;
-  };
-
   void run(const std::stop_token& stop);
-  std::optional<queued> take(const std::stop_token& stop,
-                             clock::time_point until);
-  void serve(const queued& x, const std::stop_token& stop);
+  std::optional<queued_search> take(const std::stop_token& stop,
+                                    clock::time_point until);
+  void serve(queued_search x, const std::stop_token& stop);
+  actors::rate user_share() const;
 
   shared_options config_;
   metrics_ptr counters_;
@@ -48,7 +44,7 @@ private:
   storage::search_index index_;
   mutable std::mutex mutex_;
   std::condition_variable_any wake_;
-  std::deque<queued> queue_;
+  search_turns turns_;
   search_status status_ = index_.status();
   std::jthread thread_;
 };

@@ -1,6 +1,7 @@
 #include "actors/http/api/catch_up/catch_up_action.hpp"
 
 #include "actors/http/api/catch_up/changed_chats.hpp"
+#include "actors/http/api/catch_up/cursor_keys.hpp"
 #include "actors/http/api/catch_up/rollback_check.hpp"
 #include "actors/http/api/client/visible_history.hpp"
 #include "actors/http/api/content_epoch.hpp"
@@ -30,6 +31,7 @@ struct catch_up {
   /// It has a value if the call begins a full list.
   std::optional<reset_reason> reset = {};
   std::vector<channel_key> left = {};
+  cursor_keys keys = {};
 };
 
 struct node_positions {
@@ -84,9 +86,26 @@ waiting<result<reset_reason>> check_in_store(http_call& call, catch_up& x,
   co_return left->complete ? reset_reason::none : reset_reason::too_old;
 }
 
+/// Makes `given` the cursor of the call, or returns why it cannot be continued.
+/// Until then, the call has the first cursor of a device.
+waiting<result<reset_reason>> take_cursor(http_call& call, catch_up& x,
+                                          const given_cursor& given,
+                                          const group_positions& reached) {
+  auto opened = given.open(x.keys);
+  const auto why = (opened ? *opened : given.visible).check(x.cursor, reached);
+  if (why != reset_reason::none)
+    co_return why;
+  if (!opened)
+    co_return reset_reason::other_store;
+  const auto found = co_await check_in_store(call, x, *opened);
+  if (found && *found == reset_reason::none)
+    x.cursor = *std::move(opened);
+  co_return found;
+}
+
 /// Sets the cursor from which the page is read.
 waiting<result<void>> begin_page(http_call& call, catch_up& x,
-                                 std::optional<sync_cursor> given) {
+                                 std::optional<given_cursor> given) {
   const auto& uid = x.request.uid;
   auto epoch = co_await read_epoch(call);
   if (!epoch)
@@ -94,20 +113,21 @@ waiting<result<void>> begin_page(http_call& call, catch_up& x,
   auto here = co_await read_positions(call, uid);
   if (!here)
     co_return here.error();
-  const sync_cursor first{
-    hash_of_user(uid), hash64{}.add(call.options.cluster_id).value(), *epoch};
-  auto why = given ? given->check(first, here->current) : reset_reason::none;
-  if (given && why == reset_reason::none) {
-    const auto found = co_await check_in_store(call, x, *given);
-    if (!found)
-      co_return found.error();
-    why = *found;
-  }
-  const auto continues = given && why == reset_reason::none;
-  x.cursor = continues ? *given : first;
+  auto keys
+    = co_await need_cursor_keys(call, data_owner::user(uid), here->current);
+  if (!keys)
+    co_return keys.error();
+  x.keys = *std::move(keys);
+  x.cursor = {hash_of_user(uid), hash64{}.add(call.options.cluster_id).value(),
+              *epoch};
+  result<reset_reason> why = reset_reason::none;
+  if (given)
+    why = co_await take_cursor(call, x, *given, here->current);
+  if (!why)
+    co_return why.error();
   x.cursor.begin_round(here->applied);
-  if (!continues)
-    x.reset = why;
+  if (!given || *why != reset_reason::none)
+    x.reset = *why;
   co_return co_await mark_cursor(call, data_owner::user(uid), x.cursor);
 }
 
@@ -187,9 +207,9 @@ waiting<result<void>> fill_page(http_call& call, const catch_up& x,
   co_return result<void>{};
 }
 
-waiting<result<std::string>> rows_of(http_call& call,
-                                     const conversation_sync_request& by,
-                                     const std::vector<changed_chat>& page) {
+waiting<result<rendered_rows>> rows_of(http_call& call,
+                                       const conversation_sync_request& by,
+                                       const std::vector<changed_chat>& page) {
   // Only now, or a group without a message since the join would look deleted.
   std::vector<conversation_view> views;
   views.reserve(page.size());
@@ -200,17 +220,17 @@ waiting<result<std::string>> rows_of(http_call& call,
   std::vector<shown_conversation> shown;
   for (std::size_t i = 0; i < page.size(); ++i)
     if (const auto& x = page[i]; x.fate == chat_fate::listed)
-      shown.push_back({views[i],
-                       x.end.last_seq,
-                       {shown_after(by, views[i], x.end.last_seq), by.msg_count,
-                        call.shows_peer(by.peer_channel_id), call.ids()},
-                       change_members_json(x.news)});
-  co_return co_await conversation_rows(call, by.uid, std::move(shown),
-                                       empty_rows::kept_or_error);
+      shown.push_back(
+        {views[i],
+         x.end.last_seq,
+         {shown_after(by, views[i], x.end.last_seq), by.msg_count,
+          call.shows_peer(by.peer_channel_id), call.ids(), by.brief},
+         change_members_json(x.news)});
+  co_return co_await conversation_page(call, by.uid, std::move(shown));
 }
 
 waiting<result<std::string>> read_page(http_call& call, catch_up x,
-                                       std::optional<sync_cursor> given) {
+                                       std::optional<given_cursor> given) {
   if (auto begun = co_await begin_page(call, x, std::move(given)); !begun)
     co_return begun.error();
   if (x.reset && *x.reset != reset_reason::none) {
@@ -223,27 +243,33 @@ waiting<result<std::string>> read_page(http_call& call, catch_up x,
   changed_chats chats{x.cursor, x.request.page_size, std::move(x.left)};
   if (auto filled = co_await fill_page(call, x, chats); !filled)
     co_return filled.error();
-  const auto more = chats.has_more();
-  const auto page = chats.take();
-  auto rows = co_await rows_of(call, x.request, page);
+  const auto is_full = chats.has_more();
+  const auto wanted = chats.take();
+  const auto rows = co_await rows_of(call, x.request, wanted);
   if (!rows)
     co_return rows.error();
+  const auto page = cut_after_rows(wanted, rows->count);
+  const auto more = is_full || page.size() < wanted.size();
   if (more)
     x.cursor.passed = page.back().of.channel;
   else
     x.cursor.end_round();
-  co_return catch_up_json(x.request.uid, *rows, page, x.cursor, x.reset);
+  auto text = cursor_text(x.cursor, x.keys);
+  if (!text)
+    co_return errc::unavailable;
+  const next_cursor next{*std::move(text), more};
+  co_return catch_up_json(x.request.uid, rows->json, page, next, x.reset);
 }
 
 /// Returns why the request is rejected, if it is.
 std::optional<api_error>
 objection_to_catch_up(const http_call& call, const conversation_sync_request& x,
-                      const std::optional<sync_cursor>& given) {
+                      const std::optional<given_cursor>& given) {
   if (x.only_unread || x.page > 1)
     return invalid_request("cursor cannot be used with only_unread or page");
   if (!given && x.cursor != "")
     return api_error{400, "invalid_cursor", "cursor is malformed"};
-  if (given && given->user != hash_of_user(x.uid))
+  if (given && given->visible.user != hash_of_user(x.uid))
     return api_error{400, "invalid_cursor", "cursor belongs to another user"};
   if (!call.options.node.has_level(third_feature_level))
     return needs_finalize("cursor");
@@ -255,7 +281,7 @@ objection_to_catch_up(const http_call& call, const conversation_sync_request& x,
 json_response answer_catch_up(http_call& call,
                               conversation_sync_request request) {
   call.errors = error_form::coded; // WuKongIM v2 has no cursor.
-  auto given = sync_cursor::parse(request.cursor.value_or(""));
+  auto given = given_cursor::parse(request.cursor.value_or(""));
   if (auto why = objection_to_catch_up(call, request, given))
     co_return *std::move(why);
   catch_up x{std::move(request)};

@@ -2,6 +2,7 @@
 
 #include "actors/http/api/conversations/conversation_list.hpp"
 #include "actors/http/api/json/json_text.hpp"
+#include "messages/basics/channel_id.hpp"
 
 #include <algorithm>
 #include <array>
@@ -41,6 +42,8 @@ void changed_chats::add(changed_chat x, bool readable) {
     x.fate = chat_fate::deleted;
   if (x.fate != chat_fate::listed && is_full_list_)
     return;
+  // A one-to-one chat has no list of members that a client could read.
+  x.news.members = x.news.members && x.of.channel.type != channel_type::person;
   auto key = x.of.channel;
   chats_.emplace(std::move(key), std::move(x));
 }
@@ -70,6 +73,16 @@ std::vector<changed_chat> changed_chats::take() {
   return res;
 }
 
+std::vector<changed_chat> cut_after_rows(std::vector<changed_chat> page,
+                                         std::size_t listed) {
+  std::size_t size = 0;
+  for (; size < page.size(); ++size)
+    if (page[size].fate == chat_fate::listed && listed-- == 0)
+      break;
+  page.resize(size);
+  return page;
+}
+
 std::string change_members_json(const chat_news& x) {
   const std::array<std::pair<bool, std::string_view>, 7> all{
     {{x.messages, "messages"},
@@ -91,7 +104,7 @@ std::string change_members_json(const chat_news& x) {
 
 std::string catch_up_json(std::string_view uid, std::string_view rows,
                           const std::vector<changed_chat>& page,
-                          const sync_cursor& next,
+                          const next_cursor& next,
                           std::optional<reset_reason> reset) {
   std::vector<std::string> removed;
   for (const auto& x : page)
@@ -105,8 +118,8 @@ std::string catch_up_json(std::string_view uid, std::string_view rows,
   json_object res;
   res.json("conversations", rows)
     .array("removed", removed, std::identity{})
-    .text("cursor", next.text())
-    .number("more", next.next.empty() ? 0 : 1)
+    .text("cursor", next.text)
+    .number("more", next.more ? 1 : 0)
     .number("reset", reset ? 1 : 0);
   if (reset && *reset != reset_reason::none)
     res.text("reset_reason", name_of(*reset));

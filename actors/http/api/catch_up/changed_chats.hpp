@@ -62,11 +62,22 @@ private:
 /// Returns a JSON object with the members that a catch-up adds to a row.
 std::string change_members_json(const chat_news& x);
 
+/// How a device continues after a page.
+struct next_cursor {
+  std::string text;
+  bool more = false;
+};
+
+/// Returns the first chats of `page`, with the first `listed` of those that
+/// have a row.
+std::vector<changed_chat> cut_after_rows(std::vector<changed_chat> page,
+                                         std::size_t listed);
+
 /// Returns the response. `rows` is the JSON array of the listed chats.
 /// Shape: `reset` has a value on the first page of a full list.
 std::string catch_up_json(std::string_view uid, std::string_view rows,
                           const std::vector<changed_chat>& page,
-                          const sync_cursor& next,
+                          const next_cursor& next,
                           std::optional<reset_reason> reset);
 
 } // namespace jindou::actors::http

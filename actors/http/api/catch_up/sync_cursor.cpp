@@ -22,10 +22,11 @@ namespace {
 constexpr std::uint8_t cursor_without_terms = 1;
 constexpr std::uint8_t cursor_with_terms = 2;
 
-void append_positions(byte_vector& out, const group_positions& all) {
+void append_positions(byte_vector& out, const group_positions& all,
+                      std::uint8_t width_min) {
   const auto highest = all.empty() ? 0 : std::ranges::max(all);
-  const auto width
-    = static_cast<std::uint8_t>((std::bit_width(highest) + 7) / 8);
+  const auto width = std::max(
+    static_cast<std::uint8_t>((std::bit_width(highest) + 7) / 8), width_min);
   append_le(out, static_cast<std::uint16_t>(all.size()));
   append_le(out, width);
   for (const auto x : all)
@@ -65,6 +66,16 @@ std::string_view name_of(reset_reason x) {
 std::optional<sync_cursor> sync_cursor::parse(std::string_view text) {
   byte_vector bytes(wire::base64_bytes_max(text.size()));
   bytes.resize(wire::base64_decode(text, bytes.data()).value_or(0));
+  auto res = decode(bytes, 0);
+  return res && res->text() == text ? res : std::nullopt;
+}
+
+std::string sync_cursor::text() const {
+  return wire::base64_encode(encode(0));
+}
+
+std::optional<sync_cursor> sync_cursor::decode(byte_span bytes,
+                                               std::uint8_t width_min) {
   le_reader in{bytes};
   in.take(sizeof(std::uint32_t));
   const auto format = in.number<std::uint8_t>();
@@ -82,20 +93,20 @@ std::optional<sync_cursor> sync_cursor::parse(std::string_view text) {
   res.passed.type = in.number<std::uint8_t>();
   res.passed.id = in.text(in.left());
   // The comparison also checks the format and the checksum.
-  if (!in.done() || res.text() != text)
+  if (!in.done() || !std::ranges::equal(res.encode(width_min), bytes))
     return std::nullopt;
   return res;
 }
 
-std::string sync_cursor::text() const {
+byte_vector sync_cursor::encode(std::uint8_t width_min) const {
   byte_vector bytes(sizeof(std::uint32_t));
   append_le(bytes, terms.empty() ? cursor_without_terms : cursor_with_terms);
   for (const auto field : {user, store, epoch})
     append_le(bytes, field);
-  append_positions(bytes, known);
-  append_positions(bytes, next);
+  append_positions(bytes, known, width_min);
+  append_positions(bytes, next, width_min);
   if (!terms.empty()) {
-    append_positions(bytes, terms);
+    append_positions(bytes, terms, width_min);
     for (const auto field :
          {std::uint64_t{issuer.node}, issuer.number, issuer.process})
       append_le(bytes, field);
@@ -104,7 +115,7 @@ std::string sync_cursor::text() const {
   jindou::append_text(bytes, passed.id);
   store_le(bytes.data(),
            record::crc32c(byte_span{bytes}.subspan(sizeof(std::uint32_t))));
-  return wire::base64_encode(bytes);
+  return bytes;
 }
 
 reset_reason sync_cursor::check(const sync_cursor& now,

@@ -24,9 +24,9 @@ enum class reset_reason : std::uint8_t {
 /// Returns the name that a response has.
 std::string_view name_of(reset_reason x);
 
-/// Says which changes a device has. Callers get it as an opaque text. It is not
-/// signed, because it gives no access that the request would not have without
-/// it.
+/// Says which changes a device has. It gives no access that the request would
+/// not have without it. From feature level 4, callers get it only as a
+/// `sealed_cursor`.
 ///
 /// A *round* lists the chats that have changed after `known`, in the order of
 /// their keys, and can take several pages. The next round begins at the
@@ -53,6 +53,12 @@ struct sync_cursor {
   static std::optional<sync_cursor> parse(std::string_view text);
 
   std::string text() const;
+
+  /// Like `parse` and `text`, without base64. Each number in a list takes at
+  /// least `width_min` bytes.
+  static std::optional<sync_cursor> decode(byte_span bytes,
+                                           std::uint8_t width_min);
+  byte_vector encode(std::uint8_t width_min) const;
 
   /// Compares this cursor with the first one of a device, `now`. `reached` has
   /// the positions that no valid cursor can exceed, or 0 where that is unknown.

@@ -2,13 +2,21 @@
 
 namespace jindou::actors::http {
 
+std::size_t call_budget::extra_calls(const call_work& x,
+                                     std::size_t response_bytes) {
+  return (x.rows_read / rows_read_per_call)
+         + (x.bytes_read / bytes_read_per_call)
+         + (x.bytes_written / bytes_written_per_call)
+         + (response_bytes / response_bytes_per_call);
+}
+
 call_budget::verdict call_budget::begin(const std::string& uid,
-                                        const rate& limit,
-                                        std::int64_t now_ms) {
+                                        const rate& limit, std::int64_t now_ms,
+                                        bool paid) {
   auto& x = use_of(uid, limit, now_ms);
   if (x.running >= running_max)
     return verdict::wait;
-  if (x.calls.take(limit, 1, now_ms) == 0)
+  if (!paid && x.calls.take(limit, 1, now_ms) == 0)
     return verdict::reject;
   ++x.running;
   return verdict::run;
@@ -27,6 +35,11 @@ void call_budget::charge(const std::string& uid, std::size_t calls,
                          const rate& limit, std::int64_t now_ms) {
   if (calls > 0)
     use_of(uid, limit, now_ms).calls.charge(limit, calls, now_ms);
+}
+
+std::int64_t call_budget::wait_ms(const std::string& uid, const rate& limit,
+                                  std::int64_t now_ms) {
+  return use_of(uid, limit, now_ms).calls.wait_ms(limit, now_ms);
 }
 
 call_budget::use& call_budget::use_of(const std::string& uid, const rate& limit,

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "actors/node_api/call_work.hpp"
 #include "actors/rate_limit.hpp"
 #include "actors/salted_hash.hpp"
 
@@ -11,7 +12,7 @@
 namespace jindou::actors::http {
 
 /// Limits what each user may cost the client API: the calls per second, their
-/// bytes, and the calls that run at the same time. Pure.
+/// bytes, their work, and the calls that run at the same time. Pure.
 /// Units: each `now_ms` is of a steady clock.
 class call_budget {
 public:
@@ -23,10 +24,22 @@ public:
   static constexpr std::size_t request_bytes_per_call = 32 << 10;
   static constexpr std::size_t response_bytes_per_call = 256 << 10;
 
+  /// So much work of the store counts as one more call. Each of the two reads
+  /// takes about a millisecond.
+  static constexpr std::size_t rows_read_per_call = 250;
+  static constexpr std::size_t bytes_read_per_call = 1 << 20;
+  static constexpr std::size_t bytes_written_per_call = 4 << 10;
+
+  /// Returns how many further calls a finished call counts as.
+  static std::size_t extra_calls(const call_work& x,
+                                 std::size_t response_bytes);
+
   enum class verdict : std::uint8_t { run, wait, reject };
 
-  /// Asks to start a call. After `run`, the caller must call `end`.
-  verdict begin(const std::string& uid, const rate& limit, std::int64_t now_ms);
+  /// Asks to start a call. After `run`, the caller must call `end`. A call
+  /// is `paid` if `admit` has already counted it.
+  verdict begin(const std::string& uid, const rate& limit, std::int64_t now_ms,
+                bool paid = false);
   void end(const std::string& uid);
 
   /// Counts `calls` more, and lets the user owe them. Returns false, and counts
@@ -37,6 +50,10 @@ public:
   /// Counts `calls` more in any case.
   void charge(const std::string& uid, std::size_t calls, const rate& limit,
               std::int64_t now_ms);
+
+  /// Returns the time until the user has a call again.
+  std::int64_t wait_ms(const std::string& uid, const rate& limit,
+                       std::int64_t now_ms);
 
   /// Returns the number of users that it remembers.
   std::size_t size() const {

@@ -21,7 +21,13 @@ api_error banned_client() {
   return {403, "user_banned", "the user is banned"};
 }
 
-api_error error_of_jwt(jwt::rejection why, login_facts& found) {
+/// Returns the time after which one failure of an address no longer counts.
+std::int64_t failure_wait_ms(http_context x) {
+  const auto per_minute = x.options.config->jwt.failures_per_minute;
+  return per_minute == 0 ? 0 : (60'000 + per_minute - 1) / per_minute;
+}
+
+api_error error_of_jwt(http_context x, jwt::rejection why, login_facts& found) {
   found.failure = cause_of_jwt(why);
   std::string text{jwt::advice_for(why)};
   switch (jwt::errc_of(why)) {
@@ -30,7 +36,10 @@ api_error error_of_jwt(jwt::rejection why, login_facts& found) {
   case errc::banned:
     return banned_client();
   case errc::rate_limited:
-    return {429, "resource_exhausted", std::move(text)};
+    return {.status = 429,
+            .code = "resource_exhausted",
+            .text = std::move(text),
+            .wait_ms = failure_wait_ms(x)};
   default:
     return unavailable(std::move(text));
   }
@@ -44,7 +53,7 @@ authenticate_by_jwt(node_call& call, http_context x,
     token.uid = given.uid;
   const auto claims = co_await jwt::authenticate(call, *x.options.jwt, token);
   if (!claims)
-    co_return error_of_jwt(claims.error(), found);
+    co_return error_of_jwt(x, claims.error(), found);
   found.failure = {};
   co_return user_caller{(*claims)->uid, given.device_flag.value_or(0),
                         (*claims)->level};
@@ -62,8 +71,8 @@ api_error reject_stored_token(http_context x, bool blocked,
   const auto& verifier = x.options.jwt;
   const auto& ip = x.request.client.address;
   if (blocked)
-    return error_of_jwt(verifier->reject(jwt::rejection::too_many_failures, ip),
-                        found);
+    return error_of_jwt(
+      x, verifier->reject(jwt::rejection::too_many_failures, ip), found);
   if (verifier)
     verifier->note_failure(ip);
   return unauthorized_client(

@@ -9,6 +9,7 @@
 #include "actors/http/api/routes.hpp"
 #include "actors/log.hpp"
 #include "actors/steady_ms.hpp"
+#include "messages/metrics/counter.hpp"
 
 #include <algorithm>
 #include <exception>
@@ -67,10 +68,13 @@ public:
   admission admit(const http_request& head) override {
     const auto* row = find_user_route(without_last_slash(head.path));
     admission res;
-    res.handler = [this, row](const auto& x) { return serve(row, x); };
-    if (row == nullptr || head.method != "POST")
-      res.open = true;
-    else if (head.client.body_bytes > unchecked_body_bytes_max)
+    res.open = row == nullptr || head.method != "POST";
+    const auto is_large
+      = !res.open && head.client.body_bytes > unchecked_body_bytes_max;
+    res.handler = [this, row, is_large](const auto& x) {
+      return serve(row, x, is_large);
+    };
+    if (is_large)
       res.before_body
         = [this, row](const auto& x) { return admit_large_body(row, x); };
     return res;
@@ -82,6 +86,9 @@ private:
     /// Null for a path that the client API does not have.
     const route* row;
     login_facts login = {};
+    /// True if the call was counted before its body was read. It may have used
+    /// up the budget, and must run nevertheless.
+    bool paid = false;
   };
 
   attempt attempt_of(const route* row, const http_request& request) const {
@@ -96,13 +103,28 @@ private:
   /// Limits the rate of a token first, because its check reads the store.
   waiting<result<user_caller, api_error>> identify(attempt& x) {
     const auto name = name_of_credentials(x.request.client, hash_);
-    if (!x.request.client.authorization.empty()
+    if (!x.paid && !x.request.client.authorization.empty()
         && tokens_.take(user_rate(), name, 1, steady_ms()) == 0)
-      co_return too_many_calls();
+      co_return too_many_calls(tokens_.wait_ms(user_rate(), name, steady_ms()));
     auto who = co_await authenticate_client(x, x, x.login);
     if (who)
       x.login.uid = who->uid;
     co_return who;
+  }
+
+  api_error budget_is_used(const attempt& x) {
+    return too_many_calls(
+      budget_.wait_ms(x.login.uid, user_rate(), steady_ms()));
+  }
+
+  /// The token owes as much as its user, so that either limit knows the wait.
+  void charge_extra(const attempt& x, std::size_t calls) {
+    if (calls == 0)
+      return;
+    budget_.charge(x.login.uid, calls, user_rate(), steady_ms());
+    tokens_.charge(user_rate(), name_of_credentials(x.request.client, hash_),
+                   calls, steady_ms());
+    options_.counters->add(counter::client_api_extra_calls, calls);
   }
 
   waiting<http_answer> respond_unpaid(attempt& x, http_answer res) {
@@ -122,11 +144,12 @@ private:
   admit_large_body(const route* row, const http_request& request) {
     auto x = attempt_of(row, request);
     const auto who = co_await identify(x);
-    const auto cost
-      = request.client.body_bytes / call_budget::request_bytes_per_call;
-    if (who && budget_.admit(who->uid, cost, user_rate(), steady_ms()))
+    if (who && budget_.admit(who->uid, 1, user_rate(), steady_ms())) {
+      charge_extra(x, request.client.body_bytes
+                        / call_budget::request_bytes_per_call);
       co_return std::nullopt;
-    auto answer = reject(x, who ? too_many_calls() : who.error());
+    }
+    auto answer = reject(x, who ? budget_is_used(x) : who.error());
     co_return co_await respond_unpaid(x, std::move(answer));
   }
 
@@ -135,7 +158,8 @@ private:
     const auto end = node_call::clock::now() + options_.times.request;
     for (std::chrono::milliseconds pause{1}; node_call::clock::now() < end;
          pause = std::min(2 * pause, turn_pause_max)) {
-      const auto turn = budget_.begin(x.login.uid, user_rate(), steady_ms());
+      const auto turn
+        = budget_.begin(x.login.uid, user_rate(), steady_ms(), x.paid);
       if (turn != call_budget::verdict::wait)
         co_return turn == call_budget::verdict::run;
       co_await x.pause(pause);
@@ -158,16 +182,16 @@ private:
       res = reject(x, unavailable("internal error"));
     }
     budget_.end(x.login.uid);
-    budget_.charge(x.login.uid,
-                   res.body.size() / call_budget::response_bytes_per_call,
-                   user_rate(), steady_ms());
+    charge_extra(x, call_budget::extra_calls(call.work, res.body.size()));
     res.content_epoch = shared_.epoch;
     co_return res;
   }
 
-  waiting<http_answer> serve(const route* row, http_request request) {
+  waiting<http_answer> serve(const route* row, http_request request,
+                             bool paid) {
     request.query = {}; // The rule of a row covers only the body.
     auto x = attempt_of(row, request);
+    x.paid = paid;
     http_answer unpaid;
     if (request.method == "OPTIONS") {
       unpaid = {204, "", {}};
@@ -180,7 +204,7 @@ private:
     } else if (co_await await_turn(x)) {
       co_return co_await run_paid(x, *std::move(who));
     } else {
-      unpaid = reject(x, too_many_calls());
+      unpaid = reject(x, budget_is_used(x));
     }
     co_return co_await respond_unpaid(x, std::move(unpaid));
   }

@@ -312,7 +312,8 @@ sync_conversations(http_call& call, conversation_sync_request request) {
   std::vector<shown_conversation> shown;
   for (auto& x : *found) {
     recent_messages show{x.shown_after, request.msg_count,
-                         call.shows_peer(request.peer_channel_id), call.ids()};
+                         call.shows_peer(request.peer_channel_id), call.ids(),
+                         request.brief};
     shown.push_back({std::move(x.of), x.end.last_seq, show});
   }
   co_return co_await conversation_rows(call, std::move(request.uid),
@@ -329,6 +330,8 @@ std::span<const route> conversation_routes() {
     {"page"},
     {"page_size", 100},
     {"cursor"},
+    {"preview_bytes"},
+    {"reactions_max"},
   };
   static constexpr user_field set_unread_fields[]{
     {"channel_id"}, {"channel_type"}, {"unread"}};

@@ -133,6 +133,7 @@ conversation_sync_request parse_conversation_sync(json_fields& x) {
   auto size = static_cast<std::size_t>(x.number("page_size", 0, INT32_MAX));
   out.page_size = size == 0 ? page_size_usual : std::min(size, page_size_max);
   out.peer_channel_id = x.optional_flag("peer_channel_id");
+  out.brief = read_preview_form(x, out.uid);
   // A longer text than any cursor gets the error of a malformed one.
   if (!x.json("cursor", SIZE_MAX).empty())
     out.cursor = x.text("cursor", SIZE_MAX).substr(0, sync_cursor_bytes_max);

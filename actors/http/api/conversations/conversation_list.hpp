@@ -2,6 +2,7 @@
 
 #include "actors/http/api/json/json_body.hpp"
 #include "actors/http/api/json/message_json.hpp"
+#include "actors/http/api/messages/brief_form.hpp"
 #include "actors/node_api/unread.hpp"
 #include "messages/basics/ids.hpp"
 #include "messages/pools/history.hpp"
@@ -45,6 +46,7 @@ struct conversation_sync_request {
   std::optional<bool> peer_channel_id = {};
   /// If it has a value, the call is a catch-up. "" begins the first one.
   std::optional<std::string> cursor = {};
+  brief_form brief = {};
 };
 
 conversation_sync_request parse_conversation_sync(json_fields& x);
@@ -83,6 +85,7 @@ struct recent_messages {
   /// If true, a one-to-one chat is named after the user's peer in them.
   bool peer_channel_id = false;
   id_form ids = id_form::number;
+  brief_form brief = {};
 };
 
 /// Says whether a client is told nothing of this conversation.

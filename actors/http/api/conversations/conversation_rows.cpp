@@ -1,13 +1,16 @@
 #include "actors/http/api/conversations/conversation_rows.hpp"
 
 #include "actors/http/api/conversations/large_conversation.hpp"
+#include "actors/http/api/conversations/short_recents.hpp"
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/http/api/reactions/shown_reactions.hpp"
+#include "actors/http/api/render_aside.hpp"
 #include "actors/http/api/streams/stream_calls.hpp"
 #include "actors/node_api/reads.hpp"
 #include "actors/node_api/social_reads.hpp"
 
 #include <algorithm>
+#include <functional>
 #include <span>
 #include <utility>
 
@@ -21,13 +24,28 @@ constexpr std::size_t messages_bytes_max = 64 << 20;
 /// Histories of messages to be shown that are read at once.
 constexpr std::size_t histories_at_once = 16;
 
+/// A page of a catch-up takes no further row once it has this size, or has read
+/// so many bytes of messages. One message has at most 1.4 MB in base64, so a
+/// page stays below 2 MB.
+constexpr std::size_t page_bytes_enough = 512 << 10;
+constexpr std::size_t page_read_bytes_enough = 16 << 20;
+
+/// The messages in one row of such a page.
+constexpr std::size_t recents_bytes_max = 1 << 20;
+
+/// The HTTP thread makes the previews of this much in less than a millisecond.
+constexpr std::size_t small_previews_bytes_max = 64 << 10;
+
 /// Reads what decides on each of them.
 waiting<result<std::vector<history>>>
 read_wave(http_call& call, std::string_view uid,
           std::span<const shown_conversation> wave, empty_rows empty) {
+  const auto has_read_much
+    = call.caller.is_user() && call.work.bytes_read > messages_bytes_max;
   std::vector<history_range> ranges;
   for (const auto& x : wave) {
-    ranges.push_back(deciding_range(uid, x.of, x.last, x.show.count));
+    ranges.push_back(
+      deciding_range(uid, x.of, x.last, has_read_much ? 1 : x.show.count));
     ranges.back().with_reaction_state = true;
   }
   auto found = co_await read_applied_all(call, ranges);
@@ -93,24 +111,63 @@ waiting<errc> add_reaction_state(http_call& call, std::string_view uid,
   co_return errc::none;
 }
 
+/// Returns the messages of `found` that a row shows.
+std::span<const stored_message> recents_in(const history& found,
+                                           const recent_messages& show) {
+  const auto first = std::ranges::upper_bound(found.messages, show.after, {},
+                                              &stored_message::seq);
+  const std::span all{first, found.messages.end()};
+  return all.last(std::min<std::size_t>(show.count, all.size()));
+}
+
+/// Gives the messages of a row the forms that `show` asks for. Returns their
+/// further members.
+waiting<result<shown_streams>> prepare_recents(http_call& call,
+                                               const channel_key& channel,
+                                               const recent_messages& show,
+                                               history& found) {
+  const auto shown = recents_in(found, show);
+  auto members = co_await read_streams(call, channel, shown);
+  if (!members)
+    co_return members;
+  const auto most = show.brief.payload_bytes_max;
+  const auto long_bytes = mark_previews(shown, *members, most);
+  if (found.last_reaction != 0)
+    if (auto done
+        = co_await add_reactions(call, channel, shown, *members, show.brief);
+        !done)
+      co_return done.error();
+  if (long_bytes == 0)
+    co_return members;
+  std::function work{[all = std::vector(shown.begin(), shown.end()), most] {
+    return with_previews(all, most);
+  }};
+  result<std::vector<stored_message>> shortened = errc::lost;
+  if (long_bytes <= small_previews_bytes_max)
+    shortened = work();
+  else
+    shortened = co_await render_aside(call, std::move(work));
+  if (!shortened)
+    co_return shortened.error();
+  std::ranges::move_backward(*shortened, found.messages.end());
+  co_return members;
+}
+
 waiting<errc> add_element(http_call& call, std::string_view uid,
-                          const shown_conversation& x, const history& found,
+                          const shown_conversation& x, history& found,
                           std::string& out) {
   auto show = x.show;
   if (out.size()
       > scaled_to_memory(messages_bytes_max, call.options.memory->limit()))
     show.count = 0;
-  auto shown = std::span{found.messages}.last(
-    std::min<std::size_t>(show.count, found.messages.size()));
-  auto streams = co_await read_streams(call, x.of.channel, shown);
+  auto streams = co_await prepare_recents(call, x.of.channel, show, found);
   if (!streams)
     co_return streams.error();
-  if (found.last_reaction != 0)
-    if (auto done = co_await add_reactions(call, x.of.channel, shown, *streams);
-        !done)
-      co_return done.error();
+  if (!x.changes.empty())
+    show.count
+      = newest_that_fit(recents_in(found, show), *streams, recents_bytes_max);
   out += out.size() > 1 ? "," : "";
-  if (is_large_conversation(shown)) {
+  if (is_large_conversation(recents_in(found, show))) {
     large_conversation all{std::string{uid}, x.of, found, show,
                            *std::move(streams)};
     const auto e
@@ -127,39 +184,67 @@ waiting<errc> add_element(http_call& call, std::string_view uid,
   co_return co_await add_reaction_state(call, uid, x.of, found, out);
 }
 
-} // namespace
+/// A conversation has no messages if its Raft group is down.
+bool is_dropped(const history& found, empty_rows empty) {
+  return found.messages.empty() && found.missing.empty()
+         && empty == empty_rows::dropped;
+}
 
-waiting<result<std::string>>
-conversation_rows(http_call& call, std::string uid,
-                  std::vector<shown_conversation> all, empty_rows empty) {
+waiting<result<rendered_rows>> render_rows(http_call& call, std::string uid,
+                                           std::vector<shown_conversation> all,
+                                           empty_rows empty) {
   std::vector<channel_key> channels(all.size());
   std::ranges::transform(all, channels.begin(),
                          [](const auto& x) { return x.of.channel; });
   const auto settings = co_await read_settings(call, uid, std::move(channels));
   if (!settings)
     co_return settings.error();
-  std::string out = "[";
-  std::span<const shown_conversation> left{all};
-  while (!left.empty()) {
-    auto wave = left.first(std::min(histories_at_once, left.size()));
-    left = left.subspan(wave.size());
+  const auto is_page = empty == empty_rows::kept_or_error;
+  rendered_rows res;
+  const auto is_full
+    = [&] { return is_page && res.json.size() >= page_bytes_enough; };
+  while (res.count < all.size() && !is_full()) {
+    // The waves of a page grow, so that it reads little more than it can show.
+    const auto most = is_page ? std::min(res.count + 1, histories_at_once)
+                              : histories_at_once;
+    const auto wave = std::span{all}.subspan(
+      res.count, std::min(most, all.size() - res.count));
     call.renew_deadline();
     auto found = co_await read_wave(call, uid, wave, empty);
     if (!found)
       co_return found.error();
-    for (std::size_t i = 0; i < wave.size(); ++i) {
-      const auto& one = (*found)[i];
-      if (one.messages.empty() && one.missing.empty()
-          && empty == empty_rows::dropped)
-        continue; // of a group that is down
-      auto e = co_await add_element(call, uid, wave[i], one, out);
+    for (std::size_t i = 0; i < wave.size() && !is_full(); ++i, ++res.count) {
+      auto& one = (*found)[i];
+      if (is_dropped(one, empty))
+        continue;
+      auto e = co_await add_element(call, uid, wave[i], one, res.json);
       if (e != errc::none)
         co_return e;
-      add_settings(*settings, wave[i].of.channel, out);
+      add_settings(*settings, wave[i].of.channel, res.json);
     }
+    if (is_page && call.work.bytes_read >= page_read_bytes_enough)
+      break;
   }
-  out += ']';
-  co_return out;
+  res.json += ']';
+  co_return res;
+}
+
+} // namespace
+
+waiting<result<std::string>>
+conversation_rows(http_call& call, std::string uid,
+                  std::vector<shown_conversation> all, empty_rows empty) {
+  auto rows = co_await render_rows(call, std::move(uid), std::move(all), empty);
+  if (!rows)
+    co_return rows.error();
+  co_return std::move(rows->json);
+}
+
+waiting<result<rendered_rows>>
+conversation_page(http_call& call, std::string uid,
+                  std::vector<shown_conversation> all) {
+  return render_rows(call, std::move(uid), std::move(all),
+                     empty_rows::kept_or_error);
 }
 
 } // namespace jindou::actors::http

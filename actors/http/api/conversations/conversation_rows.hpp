@@ -3,6 +3,7 @@
 #include "actors/http/api/conversations/conversation_list.hpp"
 #include "actors/http/api/http_call.hpp"
 
+#include <cstddef>
 #include <cstdint>
 #include <string>
 #include <vector>
@@ -23,6 +24,7 @@ enum class empty_rows : std::uint8_t {
   dropped,
   kept,
   /// It is kept, but the call fails if the cause is a Raft group that is down.
+  /// Only `conversation_page` uses this.
   kept_or_error,
 };
 
@@ -30,5 +32,17 @@ enum class empty_rows : std::uint8_t {
 waiting<result<std::string>>
 conversation_rows(http_call& call, std::string uid,
                   std::vector<shown_conversation> all, empty_rows empty);
+
+struct rendered_rows {
+  std::string json = "[";
+  /// It covers so many of the first conversations.
+  std::size_t count = 0;
+};
+
+/// The same for a page of a catch-up, whose bytes are limited. It has at least
+/// one of `all`, and each row has at least its newest message.
+waiting<result<rendered_rows>>
+conversation_page(http_call& call, std::string uid,
+                  std::vector<shown_conversation> all);
 
 } // namespace jindou::actors::http

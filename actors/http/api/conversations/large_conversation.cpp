@@ -1,6 +1,6 @@
 #include "actors/http/api/conversations/large_conversation.hpp"
 
-#include "actors/node_api/side_thread.hpp"
+#include "actors/http/api/render_aside.hpp"
 
 #include <cstddef>
 #include <functional>
@@ -21,11 +21,9 @@ waiting<errc> append_large_conversation(http_call& call, large_conversation x,
   std::function<std::string()> work = [all = std::move(x)] {
     return conversation_json(all.uid, all.of, all.found, all.show, all.streams);
   };
-  call.renew_deadline();
-  const auto text = co_await compute_aside(call, std::move(work));
+  const auto text = co_await render_aside(call, std::move(work));
   if (!text)
     co_return text.error();
-  call.renew_deadline();
   to += *text;
   co_return errc::none;
 }

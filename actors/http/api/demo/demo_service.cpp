@@ -184,8 +184,10 @@ waiting<http_answer> demo_service::serve_alias(const demo_alias& alias,
     co_return who.error();
   const auto cost
     = 1 + (x.request.body.size() / call_budget::request_bytes_per_call);
-  if (!budget_.admit(who->uid, cost, call_rate_of(options_), steady_ms()))
-    co_return response_for_user(too_many_calls());
+  const auto limit = call_rate_of(options_);
+  if (!budget_.admit(who->uid, cost, limit, steady_ms()))
+    co_return response_for_user(
+      too_many_calls(budget_.wait_ms(who->uid, limit, steady_ms())));
   http_call call{std::move(node), x, shared_, api_caller{*std::move(who)},
                  api_dialect::demo};
   auto work

@@ -127,6 +127,7 @@ sync_request parse_sync(json_fields& x) {
   out.snapshots = x.name("event_summary_mode") != "basic";
   out.with_deleted = x.flag("include_deleted");
   out.peer_channel_id = x.optional_flag("peer_channel_id");
+  out.brief = read_reactions_form(x, out.login_uid);
   auto needs_no_user = out.login_uid.empty()
                        && named.type == channel_type::person
                        && split_channel_id(named.id);

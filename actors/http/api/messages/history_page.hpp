@@ -2,6 +2,7 @@
 
 #include "actors/http/api/json/json_body.hpp"
 #include "actors/http/api/json/message_json.hpp"
+#include "actors/http/api/messages/brief_form.hpp"
 #include "messages/basics/ids.hpp"
 #include "messages/basics/result.hpp"
 #include "messages/pools/history.hpp"
@@ -33,6 +34,7 @@ struct sync_request {
   /// The page omits the messages up to this one.
   message_seq hidden_to = 0;
   id_form ids = id_form::number;
+  brief_form brief = {};
 };
 
 /// Shape: a limit beyond `limits::history_rows_max` becomes that.

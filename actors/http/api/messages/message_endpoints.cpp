@@ -169,8 +169,8 @@ waiting<result<page_read>> read_page(http_call& call, sync_request request) {
   if (!streams)
     co_return streams.error();
   if (found->last_reaction != 0)
-    if (auto done = co_await add_reactions(call, request.channel,
-                                           found->messages, *streams);
+    if (auto done = co_await add_reactions(
+          call, request.channel, found->messages, *streams, request.brief);
         !done)
       co_return done.error();
   co_return page_read{std::move(request), *std::move(found),
@@ -193,9 +193,9 @@ waiting<result<std::string>> sync_messages(http_call& call,
 
 std::span<const route> message_routes() {
   static constexpr user_field history_fields[]{
-    {"channel_id"},         {"channel_type"}, {"start_message_seq"},
-    {"end_message_seq"},    {"limit", 100},   {"pull_mode"},
-    {"event_summary_mode"},
+    {"channel_id"},         {"channel_type"},  {"start_message_seq"},
+    {"end_message_seq"},    {"limit", 100},    {"pull_mode"},
+    {"event_summary_mode"}, {"reactions_max"},
   };
   static constexpr route rows[]{
     route::write("/message/send",

@@ -23,7 +23,8 @@ show_messages(http_call& call, const wanted_messages& wanted,
   auto streams = co_await read_streams(call, wanted.channel, all);
   if (!streams)
     co_return streams.error();
-  if (auto done = co_await add_reactions(call, wanted.channel, all, *streams);
+  if (auto done = co_await add_reactions(call, wanted.channel, all, *streams,
+                                         wanted.brief);
       !done)
     co_return done.error();
   auto reader = call.shows_peer(wanted.peer_channel_id)
@@ -73,12 +74,18 @@ std::string one_found_json(const message_texts& all) {
 } // namespace
 
 std::span<const route> search_routes() {
+  // It lacks `client_msg_nos`, because that search reads the whole channel.
+  static constexpr user_field shown_messages_fields[]{{"channel_id"},
+                                                      {"channel_type"},
+                                                      {"message_ids", 100},
+                                                      {"message_seqs", 100},
+                                                      {"reactions_max"}};
   static constexpr route rows[]{
     route::read("/messages",
                 steps<parse_wanted_messages, show_wanted, all_found_json>)
       .with_epoch()
       .with_reader()
-      .for_users(user_access::named_channel, named_messages_fields),
+      .for_users(user_access::named_channel, shown_messages_fields),
     route::read("/message",
                 steps<parse_wanted_message, show_wanted, one_found_json>)
       .with_reader(),

@@ -54,6 +54,7 @@ wanted_messages parse_wanted_messages(json_fields& x) {
   out.channel = stored_channel(read_stored_channel(x), uid, channel_use::read);
   read_wanted_lists(x, out);
   read_shown_form(x, out);
+  out.brief = read_reactions_form(x, uid);
   x.refuse_if(out.seqs.size() + out.ids.size() > limits::history_rows_max,
               "one call takes at most 10000 message_seqs and message_ids");
   x.refuse_if(out.client_msg_nos.size() > wanted_numbers_max,

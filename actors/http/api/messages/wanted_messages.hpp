@@ -1,6 +1,7 @@
 #pragma once
 
 #include "actors/http/api/json/json_body.hpp"
+#include "actors/http/api/messages/brief_form.hpp"
 #include "actors/node_api/message_query.hpp"
 
 #include <optional>
@@ -14,6 +15,7 @@ struct wanted_messages : message_query {
   std::string login_uid = {};
   /// Overrides the option `http.peer-channel-id`.
   std::optional<bool> peer_channel_id = {};
+  brief_form brief = {};
 };
 
 /// Reads `message_seqs`, `message_ids` and `client_msg_nos`.

@@ -12,9 +12,12 @@ namespace jindou::actors::http {
 
 namespace {
 
+/// Reactions lie side by side, so this many cost as much as one other row.
+constexpr std::size_t reactions_per_row = 4;
+
 /// Adds the reactions of whole messages. Returns the size of their JSON.
 std::size_t add_reaction_members(std::vector<keyed::reaction_row>& rows,
-                                 shown_streams& to) {
+                                 shown_streams& to, const brief_form& form) {
   std::ranges::sort(rows, {},
                     [](const auto& x) { return std::pair{x.seq, x.number}; });
   std::size_t bytes = 0;
@@ -23,7 +26,10 @@ std::size_t add_reaction_members(std::vector<keyed::reaction_row>& rows,
     const auto last = std::find_if(
       first, rows.end(), [seq](const auto& x) { return x.seq != seq; });
     json_object members;
-    members.array("reactions", std::span{first, last}, reaction_json);
+    if (const std::span all{first, last}; all.size() > form.reactions_max)
+      members.members_of(reaction_counts_json(all, form.reader));
+    else
+      members.array("reactions", all, reaction_json);
     auto& shown = to[seq];
     if (!shown.empty())
       members.members_of(shown);
@@ -57,7 +63,7 @@ std::string reaction_json(const keyed::reaction_row& x) {
 
 waiting<result<void>> add_reactions(http_call& call, const channel_key& channel,
                                     std::span<const stored_message> messages,
-                                    shown_streams& to) {
+                                    shown_streams& to, const brief_form& form) {
   std::vector<message_seq> left;
   for (const auto& x : messages)
     if (!x.deleted)
@@ -69,9 +75,10 @@ waiting<result<void>> add_reactions(http_call& call, const channel_key& channel,
     auto found = co_await call.read(std::move(query));
     if (!found)
       co_return found.error();
+    call.work.rows_read += found->rows.size() / reactions_per_row;
     if (auto done = co_await omit_blocked_reactions(call, found->rows); !done)
       co_return done;
-    bytes += add_reaction_members(found->rows, to);
+    bytes += add_reaction_members(found->rows, to, form);
     if (bytes > limits::history_bytes_max)
       co_return errc::too_large;
     left.erase(left.begin(),

@@ -2,6 +2,7 @@
 
 #include "actors/http/api/http_call.hpp"
 #include "actors/http/api/json/message_json.hpp"
+#include "actors/http/api/messages/brief_form.hpp"
 #include "messages/tables/reaction_tables.hpp"
 
 #include <span>
@@ -13,11 +14,12 @@ namespace jindou::actors::http {
 /// Writes a reaction as the feed and a message show it.
 std::string reaction_json(const keyed::reaction_row& x);
 
-/// Adds the member `reactions` to `to`, for each message that has any.
+/// Adds the member `reactions` to `to`, for each message that has any. Beyond
+/// the limit of `form`, it adds their counts instead.
 /// Errors: `errc::too_large` beyond `limits::history_bytes_max`.
 waiting<result<void>> add_reactions(http_call& call, const channel_key& channel,
                                     std::span<const stored_message> messages,
-                                    shown_streams& to);
+                                    shown_streams& to, const brief_form& form);
 
 /// Returns the JSON array of the user's unread mentions, or "" without any.
 /// Shape: `found` was read by `deciding_range`, with `with_reaction_state`.

@@ -1,10 +1,10 @@
 #include "actors/http/api/client/visible_history.hpp"
 #include "actors/http/api/json/json_text.hpp"
+#include "actors/http/api/render_aside.hpp"
 #include "actors/http/api/routes.hpp"
 #include "actors/http/api/search/user_search.hpp"
 #include "actors/node_api/read_access.hpp"
 #include "actors/node_api/reads.hpp"
-#include "actors/node_api/side_thread.hpp"
 
 #include <algorithm>
 #include <chrono>
@@ -74,6 +74,8 @@ waiting<result<search_scopes>> scopes_of(http_call& call,
 
 waiting<result<text_hits>> ask_index(http_call& call, const text_query& query) {
   text_search request{query, {}};
+  if (call.caller.is_user())
+    request.user = call.caller.user().uid;
   // The time of the search begins after the barrier.
   if (auto here = co_await call.catch_up(owner_of(request)); !here)
     co_return here.error();
@@ -152,17 +154,16 @@ private:
     }};
     if (bytes <= small_hit_bytes_max)
       co_return work();
-    call_.renew_deadline();
-    auto res = co_await compute_aside(call_, std::move(work));
-    call_.renew_deadline();
-    co_return res;
+    co_return co_await render_aside(call_, std::move(work));
   }
 
   http_call& call_;
   std::shared_ptr<const keyed_search> search_;
 };
 
-waiting<result<std::string>> run_search(http_call& call, user_search asked) {
+/// Errors: with `errc::rate_limited`, it sets `wait_ms`.
+waiting<result<std::string>> run_search(http_call& call, user_search asked,
+                                        std::int64_t& wait_ms) {
   auto began = std::chrono::steady_clock::now();
   const auto all = std::make_shared<keyed_search>();
   all->keys = search::payload_keys(call.options.config->search.keys);
@@ -175,6 +176,8 @@ waiting<result<std::string>> run_search(http_call& call, user_search asked) {
   auto hits = co_await ask_index(call, request.query);
   if (!hits)
     co_return hits.error();
+  if (wait_ms = hits->wait_ms; wait_ms != 0)
+    co_return errc::rate_limited;
   hit_page page{call, all};
   for (std::span left{hits->page}; !left.empty();) {
     auto wave = left.first(std::min(hits_read_at_once, left.size()));
@@ -208,7 +211,10 @@ api_error search_failure(errc e, const node_functions& node) {
 json_response search_messages(http_call& call, user_search request) {
   call.errors = error_form::plugin_failed;
   request.ids = call.ids();
-  auto json = co_await run_search(call, std::move(request));
+  std::int64_t wait_ms = 0;
+  auto json = co_await run_search(call, std::move(request), wait_ms);
+  if (wait_ms != 0)
+    co_return too_many_calls(wait_ms);
   if (!json)
     co_return search_failure(json.error(), call.options.node);
   co_return *std::move(json);

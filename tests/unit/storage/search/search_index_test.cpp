@@ -48,8 +48,9 @@ protected:
   }
 
   text_hits find(const text_query& query, bool waits = true) {
-    return *index->search(query,
-                          {[waits] { return !waits; }, [] { return false; }});
+    storage::search_progress progress;
+    return *index->search(
+      query, {[waits] { return !waits; }, [] { return false; }}, progress);
   }
 
   std::uint64_t total(std::string_view keyword) {
@@ -145,8 +146,28 @@ TEST_F(search_index_test, says_that_it_is_incomplete_until_it_has_caught_up) {
 TEST_F(search_index_test, ends_a_search_at_its_deadline) {
   source.send(1, "word");
   auto late = [] { return true; };
-  EXPECT_EQ(index->search(query_for("word"), {late, late}).error(),
+  storage::search_progress progress;
+  EXPECT_EQ(index->search(query_for("word"), {late, late}, progress).error(),
             errc::unknown);
+}
+
+TEST_F(search_index_test, finds_the_same_in_many_turns_as_in_one) {
+  for (std::uint32_t i = 0; i < 60; ++i)
+    source.send(1 + (i % rooms), "word " + std::string(20'000, '1'));
+  const auto query = query_for("word");
+  const auto at_once = find(query);
+  auto ends = true;
+  const storage::search_deadlines until{[] { return false; },
+                                        [&ends] { return ends = !ends; }};
+  storage::search_progress progress;
+  auto found = index->search(query, until, progress);
+  int turns = 1;
+  for (; !found && turns < 1'000; ++turns)
+    found = index->search(query, until, progress);
+  ASSERT_TRUE(found);
+  EXPECT_GT(turns, 10);
+  EXPECT_EQ(found->total, 60U);
+  EXPECT_EQ(found->page, at_once.page);
 }
 
 TEST_F(search_index_test, equals_the_store_and_keeps_no_removed_text) {

@@ -1,0 +1,24 @@
+#pragma once
+
+#include <cstddef>
+
+namespace jindou::actors {
+
+/// What one call has asked of the store. The client API charges it to the user.
+struct call_work {
+  /// A query takes about as long as reading this many rows.
+  static constexpr std::size_t rows_per_query = 4;
+
+  /// A member who joins or leaves has log entries and rows in two Raft groups.
+  /// They have about this size, and this many copies of the uid.
+  static constexpr std::size_t bytes_per_member = 300;
+  static constexpr std::size_t uid_copies = 4;
+
+  std::size_t rows_read = 0;
+  /// The size of the messages that were read.
+  std::size_t bytes_read = 0;
+  /// The size of the commands that were proposed. It does not include messages.
+  std::size_t bytes_written = 0;
+};
+
+} // namespace jindou::actors

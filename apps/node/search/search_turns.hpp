@@ -1,0 +1,84 @@
+#pragma once
+
+#include "actors/rate_limit.hpp"
+#include "messages/search/search_port.hpp"
+#include "storage/search/search_index.hpp"
+
+#include <algorithm>
+#include <chrono>
+#include <cstddef>
+#include <cstdint>
+#include <list>
+#include <optional>
+#include <string>
+#include <utility>
+
+namespace jindou::app {
+
+/// A search that has not finished.
+struct queued_search {
+  text_search request;
+  std::chrono::steady_clock::time_point asked = {};
+  storage::search_progress progress = {};
+};
+
+/// Shares the thread of the index between users. Users take turns, and the
+/// searches of one user run in their order. The back end counts as one user
+/// whose time has no limit. Pure.
+class search_turns {
+public:
+  /// The unit in which the time of users is counted.
+  using tick = std::chrono::duration<std::int64_t, std::ratio<1, 10'000>>;
+
+  /// Returns the ticks that a user gets. The default limit of calls gives 40 ms
+  /// per second, and 2 s at once.
+  static actors::rate share_of(const actors::rate& calls) {
+    return {20 * calls.per_second, 200 * calls.depth()};
+  }
+
+  /// Returns the time until `user` may begin a search, or 0.
+  std::int64_t wait_ms(const std::string& user, const actors::rate& share,
+                       std::int64_t now_ms) {
+    return user.empty() ? 0 : time_.wait_ms(share, user, now_ms);
+  }
+
+  void charge(const std::string& user, tick used, const actors::rate& share,
+              std::int64_t now_ms) {
+    if (!user.empty())
+      time_.charge(share, user, static_cast<std::size_t>(used.count()), now_ms);
+  }
+
+  void add(queued_search x) {
+    queue_.push_back(std::move(x));
+  }
+
+  /// Takes the search that has the next turn. Call `end_turn` afterwards.
+  /// Shape: `size()` is not 0.
+  queued_search take() {
+    auto res = std::move(queue_.front());
+    queue_.pop_front();
+    return res;
+  }
+
+  /// Puts the searches of `user` behind all others. `rest` is the search of
+  /// this turn, unless it has finished.
+  void end_turn(const std::string& user, std::optional<queued_search> rest) {
+    if (rest)
+      queue_.push_front(*std::move(rest));
+    std::ranges::stable_partition(
+      queue_, [&user](const auto& x) { return x.request.user != user; });
+  }
+
+  std::size_t size() const {
+    return queue_.size();
+  }
+
+private:
+  /// Further users who have searched recently share one limit.
+  static constexpr std::size_t users_max = 16'384;
+
+  std::list<queued_search> queue_;
+  actors::rate_table time_{users_max};
+};
+
+} // namespace jindou::app
