@@ -7,6 +7,8 @@ import type { Options } from './types.js';
 
 const responseWaitMs = 10_000;
 const attemptsMax = 4;
+/** A call fails at once if the node asks it to wait longer than this. */
+const retryWaitMaxMs = 30_000;
 const timerMaxMs = 2 ** 31;
 
 /** A browser opens six connections to a host. The application needs some of them too. */
@@ -14,14 +16,18 @@ const callsMax = 4;
 
 const urlOf = (address: string, path: string) => address.replace(/\/+$/, '') + path;
 
+/** The client API writes a flag as 0 or 1. */
+export const flag = (value?: boolean) => value === undefined ? undefined : Number(value);
+
 /** The failure of a call. */
 export class ChatError extends Error {
   /**
    * `status` is the HTTP status, or 0 if there was no response. `code` is the code of the node,
    * or one of `network`, `no_token`, `other_user`, `closed`, `not_watching`, `upload_failed`,
-   * `cancelled` and `unknown_file`.
+   * `cancelled` and `unknown_file`. `retryAfterMs` is the wait that the node has asked for, or 0.
    */
-  constructor(readonly status: number, readonly code: string, message: string) {
+  constructor(readonly status: number, readonly code: string, message: string,
+    readonly retryAfterMs = 0) {
     super(message);
     this.name = 'ChatError';
   }
@@ -115,9 +121,9 @@ export class ClientApi {
           continue;
         }
         failures += 1;
-        if (!error.temporary || failures >= attempts)
+        if (!error.temporary || failures >= attempts || error.retryAfterMs > retryWaitMaxMs)
           throw error;
-        await this.sleep(backoff(failures));
+        await this.sleep(Math.max(backoff(failures), error.retryAfterMs));
       }
     }
   }
@@ -220,7 +226,8 @@ export class ClientApi {
     if (!response.ok) {
       const { code, msg } = objectIn(text) ?? {};
       throw new ChatError(response.status, textOr(code, 'unknown'),
-        `${path}: ${textOr(msg, `status ${response.status}`)}`);
+        `${path}: ${textOr(msg, `status ${response.status}`)}`,
+        Number(response.headers.get('Retry-After')) * 1000 || 0);
     }
     try {
       return JSON.parse(text);

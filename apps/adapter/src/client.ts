@@ -1,11 +1,12 @@
 import type * as Library from 'wukongimjssdk';
 
-import { ChatError } from './api.js';
+import { ChatError, flag } from './api.js';
 import { payloadOfFile } from './logic/attachments.js';
-import { chatKey, chatOf, named, type Named, person, randomId } from './logic/ids.js';
+import { chatKey, chatOf, named, type Named, person, personType, randomId } from './logic/ids.js';
 import { messageOfRow, type MessageRow, recalled } from './logic/messages.js';
 import { typingCommand } from './logic/notices.js';
 import { commandType, mentionField, replyTo, textType, toBase64, utf8 } from './logic/payloads.js';
+import { ModerationClient } from './moderation.js';
 import type { Session } from './session.js';
 import { roles } from './sync/directory.js';
 import { upload } from './sync/uploads.js';
@@ -19,11 +20,11 @@ const searchRows = 20;
 
 const bytesOf = (payload: Payload): Uint8Array => utf8(JSON.stringify(payload));
 
-const flag = (value?: boolean) => value === undefined ? undefined : Number(value);
-
 /** The getters and the actions of `Chat`. */
-export class Client implements Chat {
-  constructor(readonly sdk: Library.WKSDK, private readonly session: Session) {}
+export class Client extends ModerationClient implements Chat {
+  constructor(readonly sdk: Library.WKSDK, session: Session) {
+    super(session);
+  }
 
   get uid(): string {
     return this.session.api.uid;
@@ -52,7 +53,10 @@ export class Client implements Chat {
   }
 
   timeline(chat: ChatId): Timeline {
-    return this.cached(`timeline ${chatKey(chat)}`, () => this.stateOf(chat).timeline());
+    return this.cached(`timeline ${chatKey(chat)}`, () => {
+      const timeline = this.stateOf(chat).timeline();
+      return { ...timeline, messages: timeline.messages.map((x) => this.marked(x)) };
+    });
   }
 
   profile(uid: string): Profile {
@@ -68,7 +72,7 @@ export class Client implements Chat {
   }
 
   reactions({ chat, seq }: Pick<ChatMessage, 'chat' | 'seq'>): readonly Reaction[] {
-    return this.stateOf(chat).reactions.of(seq);
+    return this.session.account.blocks.filter(this.stateOf(chat).reactions.of(seq));
   }
 
   receipt({ chat, seq, mine }: ChatMessage): Receipt | undefined {
@@ -122,7 +126,8 @@ export class Client implements Chat {
     const found = await this.session.api.call<
       { total: number; messages?: (MessageRow & Named)[] | null }>('/message/search',
       { ...chat && named(chat), payload: { content: text }, limit: searchRows, page });
-    const messages = (found.messages ?? []).map((x) => messageOfRow(chatOf(x), x, this.uid));
+    const messages = (found.messages ?? [])
+      .map((x) => this.marked(messageOfRow(chatOf(x), x, this.uid)));
     return { messages, total: found.total, more: page * searchRows < found.total } as SearchPage;
   }
 
@@ -191,17 +196,13 @@ export class Client implements Chat {
       if (known()?.recalled === false)
         throw new ChatError(403, 'not_allowed', 'the user may not recall this message');
     } else if (!known()?.recalled) {
-      loader.state.revise(recalled(message));
+      loader.state.revise(recalled({ ...message, blocked: false }));
       this.session.changed();
     }
   }
 
-  async react(message: ChatMessage, emoji: string): Promise<void> {
-    const loader = this.session.list.of(message.chat);
-    const { seq } = await loader.inOrder(() => this.session.api.call<{ seq: number }>(
-      '/reaction/set', { ...named(message.chat), message_id: message.id, emoji }));
-    if (!loader.state.find(message.seq)?.recalled)
-      loader.state.react({ message_seq: message.seq, uid: this.uid, emoji, seq });
+  react(message: ChatMessage, emoji: string): Promise<void> {
+    return this.setReaction(message, emoji);
   }
 
   sendTyping(chat: ChatId): void {
@@ -220,6 +221,10 @@ export class Client implements Chat {
     const { mute, pinned, draft } = state.settings;
     state.settings = { mute: changes.mute ?? mute, pinned: changes.pinned ?? pinned,
       draft: changes.draft ?? draft };
+    if (!state.listed && changes.draft !== undefined) {
+      this.session.account.outdate('drafts');
+      this.session.list.request();
+    }
     this.session.changed();
   }
 
@@ -230,7 +235,14 @@ export class Client implements Chat {
     this.session.directory.profileChanged(chat);
   }
 
+  async changeLogo(chat: ChatId, picture: Blob, options: UploadOptions = {}): Promise<void> {
+    await this.changeProfile(chat, { logo: await this.upload(chat, picture, options) });
+  }
+
   async deleteChat(chat: ChatId): Promise<void> {
+    // A draft would keep the chat in the list.
+    if (chat.type === personType && this.features().drafts && this.stateOf(chat).settings.draft)
+      await this.changeSettings(chat, { draft: '' });
     const before = this.stateOf(chat).sequencer.newest;
     await this.call('/conversations/delete', named(chat));
     // Only the node knows whether a message that came meanwhile is deleted too.
@@ -262,8 +274,10 @@ export class Client implements Chat {
       { member_uid: uid, role: roles.indexOf(role) });
   }
 
-  async leave(group: ChatId): Promise<void> {
+  async leave(group: ChatId, { forbidAdding = false } = {}): Promise<void> {
     await this.session.list.ready();
+    if (forbidAdding)
+      await this.blockGroup(group, true);
     await this.call('/channel/subscriber_remove', { ...named(group), subscribers: [this.uid] });
     this.session.list.remove(group, true);
   }
@@ -289,6 +303,10 @@ export class Client implements Chat {
     return this.session.list.of(chat).state;
   }
 
+  private marked(message: ChatMessage): ChatMessage {
+    return this.session.account.blocks.mark(message);
+  }
+
   /** Returns the same object until something changes, which is what UI libraries expect. */
   private cached<Value>(key: string, make: () => Value): Value {
     const { cache } = this.session;
@@ -309,10 +327,5 @@ export class Client implements Chat {
     if (state.hasNewer)
       this.open(chat).catch((error: unknown) => this.session.failed(error));
     return message;
-  }
-
-  private async changeMembers(path: string, group: ChatId, body: object): Promise<void> {
-    await this.call(path, { ...named(group), ...body });
-    this.session.directory.membersChanged(group);
   }
 }

@@ -7,6 +7,7 @@ import type { Chat, Options } from './types.js';
 
 export { ChatError, type TokenSource } from './api.js';
 export { chatKey, group, person } from './logic/ids.js';
+export type * from './moderation_types.js';
 export type * from './types.js';
 
 const lastChatOf = new WeakMap<bundled.WKSDK, Chat>();
@@ -26,8 +27,7 @@ export function connectChat(
   lastChatOf.get(sdk)?.close();
   // This timer of the SDK would keep a Node.js process alive for ever.
   Reflect.get(sdk.receiptManager, 'timer')?.unref?.();
-  const session =
-    new Session(library, new ClientApi(addresses, token, options), options.socketUrl);
+  const session = new Session(library, new ClientApi(addresses, token, options), options);
   const chat = new Client(sdk, session);
   lastChatOf.set(sdk, chat);
   session.connection.start();

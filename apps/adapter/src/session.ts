@@ -14,6 +14,7 @@ import { Patches } from './sdk/patches.js';
 import { Provider } from './sdk/provider.js';
 import { Receiver } from './sdk/receiver.js';
 import { Sender } from './sdk/sender.js';
+import { Account } from './sync/account.js';
 import { ChatList } from './sync/chat_list.js';
 import type { ChatLoader } from './sync/chat_loader.js';
 import { Directory } from './sync/directory.js';
@@ -21,7 +22,9 @@ import { Files } from './sync/files.js';
 import type { Host } from './sync/job.js';
 import { MarkReporter } from './sync/mark_reporter.js';
 import { Watcher } from './sync/watcher.js';
-import type { ChatId, ChatMessage, ChatSummary, Payload, Presence, Status } from './types.js';
+import type {
+  ChatId, ChatMessage, ChatSummary, Options, Payload, Presence, Status,
+} from './types.js';
 
 const chatOfPacket = (x: Library.SendPacket): ChatId => ({ id: x.channelID, type: x.channelType });
 
@@ -29,6 +32,7 @@ const chatOfPacket = (x: Library.SendPacket): ChatId => ({ id: x.channelID, type
 export class Session implements Host {
   status: Status = 'connecting';
   readonly listeners = new Listeners();
+  readonly account: Account;
   readonly list: ChatList;
   readonly directory: Directory;
   readonly files: Files;
@@ -42,21 +46,24 @@ export class Session implements Host {
   private readonly patches = new Patches();
   private notifying = false;
 
-  constructor(library: typeof Library, readonly api: ClientApi, socketUrl?: string) {
+  constructor(library: typeof Library, readonly api: ClientApi, options: Options) {
     const onError = (error: unknown) => this.failed(error);
     const { guard } = this.listeners;
+    this.account = new Account(api, this,
+      { onBlocks: () => this.onBlocks(), onDrafts: (x) => this.list.takeDrafts(x) });
     this.list = new ChatList(api, this, {
+      beforeSync: () => this.account.refresh(),
       uid: () => api.uid,
       onMessage: (x, sentHere) => this.onReleased(x, sentHere),
-      onUpdate: (x) => this.listeners.emit('update', x),
+      onUpdate: (x) => this.listeners.emit('update', this.account.blocks.mark(x)),
       onReaction: (chat, seq) => {
         this.changed();
         this.listeners.emit('reaction', { chat, seq });
       },
       onRow: (chat, changes) => this.onRow(chat, changes),
       onRemoved: (chat) => this.listeners.emit('removed', chat),
-      onSynced: () => this.connected() && this.enter('online'),
-    });
+      onSynced: () => this.onSynced(),
+    }, options.previewBytes);
     this.directory = new Directory(api, this, {
       onProfile: (chat) => guard(() => this.provider.showProfile(chat)),
       onMembers: (group, members) => guard(() => this.provider.showMembers(group, members)),
@@ -75,7 +82,7 @@ export class Session implements Host {
       summary: (chat) => this.summary(chat), markRead: (chat, seq) => this.markRead(chat, seq),
       presence: (uid) => this.presence(uid), onError });
     this.connection = new Connection(library, api,
-      { onLogin: () => this.onLogin(), onDown: (x) => this.enter(x), onError }, socketUrl);
+      { onLogin: () => this.onLogin(), onDown: (x) => this.enter(x), onError }, options.socketUrl);
     this.sender = new Sender(library, this.connection,
       { onSending: (x) => this.onSending(x), onResult: (x, ack) => this.onResult(x, ack) });
     const receiver = new Receiver(library, this.sender, {
@@ -115,10 +122,11 @@ export class Session implements Host {
 
   summary(chat: ChatId): ChatSummary {
     const { state } = this.list.of(chat);
-    const { last } = state;
+    const { blocks } = this.account;
+    const last = state.last && blocks.mark(state.last);
     return { ...this.directory.knownProfile(chat), ...state.settings, chat: state.chat, last,
       key: chatKey(chat), unread: state.unread.value, time: Math.max(state.time, last?.time ?? 0),
-      mentions: state.mentions.after(state.unread.readTo) };
+      mentions: state.mentions.after(state.unread.readTo, (uid) => blocks.has(uid)) };
   }
 
   markRead(chat: ChatId, seq?: number): void {
@@ -157,10 +165,23 @@ export class Session implements Host {
 
   private onLogin(): void {
     this.sender.flush();
+    this.account.outdate('features', 'blocks', 'drafts');
     this.list.loggedIn();
     this.directory.loggedIn((chat) => this.list.find(chat)?.state.listed ?? false);
     this.files.loggedIn();
     this.watcher.repeat();
+  }
+
+  private onSynced(): void {
+    this.directory.renewLogos();
+    if (this.connected())
+      this.enter('online');
+  }
+
+  /** The node lists mentions without their senders, so only it can remove the blocked ones. */
+  private onBlocks(): void {
+    if (this.list.all().some(({ state }) => state.mentions.after(state.unread.readTo).length > 0))
+      this.list.requestFullList();
   }
 
   /** Changes a chat, and starts the calls that it needs then. */
@@ -184,7 +205,7 @@ export class Session implements Host {
     if (!sentHere)
       this.listeners.guard(() => this.provider.announce(message));
     if (!message.flags.command)
-      this.listeners.emit('message', message);
+      this.listeners.emit('message', this.account.blocks.mark(message));
   }
 
   private onTransient(message: ChatMessage): void {
@@ -193,7 +214,7 @@ export class Session implements Host {
       return;
     if (command.kind === 'notice')
       this.onNotice(command);
-    if (command.kind === 'typing' && !message.mine)
+    if (command.kind === 'typing' && !message.mine && !this.account.blocks.has(message.from))
       this.onTyping(message);
     this.listeners.guard(() => this.provider.announce(message));
   }
@@ -201,6 +222,10 @@ export class Session implements Host {
   /** Most notices are only hints, and the conversation sync says what has changed. */
   private onNotice({ name, chat, param }: Notice): void {
     const state = chat && this.list.find(chat)?.state;
+    if (name === 'blocksUpdate')
+      this.account.outdate('blocks');
+    if (name === 'syncConversationExtra' && chat?.type === personType && !state?.listed)
+      this.account.outdate('drafts');
     if (name === 'onlineStatus') {
       this.watcher.onNotice(param);
     } else if (chat && name === 'channelUpdate') {

@@ -1,6 +1,8 @@
 // The public interface of the adapter. All values are immutable.
 import type * as Library from 'wukongimjssdk';
 
+import type { Moderation } from './moderation_types.js';
+
 /** A channel. For type 1 (person), `id` is the other user. Type 2 is a group. */
 export interface ChatId {
   readonly id: string;
@@ -18,6 +20,8 @@ export interface Quote {
   readonly from: string;
   readonly text: string;
   readonly recalled: boolean;
+  /** Is true if the user has blocked the sender of the quoted message. */
+  readonly blocked?: boolean;
 }
 
 /** The users that a message mentions. `all` stands for all members. */
@@ -109,6 +113,10 @@ export interface ChatMessage {
   readonly mention?: Mention;
   /** Is true if another user mentions this user, or all members. */
   readonly mentionsMe: boolean;
+  /** Is true while the user has blocked the sender. The text is still there, so hide it. */
+  readonly blocked: boolean;
+  /** Is true if a preview has only the start of the text. See `Options.previewBytes`. */
+  readonly shortened?: boolean;
   readonly file?: Attachment;
   readonly edited: boolean;
   readonly recalled: boolean;
@@ -124,15 +132,24 @@ export interface ChatMessage {
 /** The name and picture of a user or a group. Without a profile, `name` is the id. */
 export interface Profile {
   readonly name: string;
-  /** The address of a picture, as its owner has set it, or empty. */
+  /** The address or the key of a picture, as its owner has set it, or empty. */
   readonly logo: string;
+  /** The address of `logo`, if that is an uploaded picture. The adapter renews it. */
+  readonly logoUrl?: string;
   readonly memberCount: number;
   readonly extra?: unknown;
   /** Is true if the user lets nobody see whether they are online. */
   readonly hidePresence: boolean;
+  /** Is true if only the owner and the administrators can write in the group. */
+  readonly readOnly: boolean;
+  /** Is true if users can join the group by themselves. */
+  readonly open: boolean;
+  /** Is true if this user may not write in the group. */
+  readonly silenced: boolean;
+  readonly disbanded: boolean;
 }
 
-export type ProfileChanges = Partial<Omit<Profile, 'memberCount'>>;
+export type ProfileChanges = Partial<Pick<Profile, 'name' | 'logo' | 'extra' | 'hidePresence'>>;
 
 export interface Settings {
   readonly mute: boolean;
@@ -171,7 +188,9 @@ export interface Member {
   readonly uid: string;
   readonly name: string;
   readonly logo: string;
+  readonly logoUrl?: string;
   readonly role: Role;
+  readonly silenced: boolean;
 }
 
 export interface SearchPage {
@@ -213,13 +232,18 @@ export interface Options {
   readonly fetch?: (url: string, request: RequestInit) => Promise<Response>;
   /** The loaded `wukongimjssdk`. Each copy of it can hold one connection. */
   readonly library?: typeof Library;
+  /**
+   * The list of chats gets only this many bytes of a message, from 64 to 65,536. Large messages
+   * then cannot slow the start. By default, it gets whole messages.
+   */
+  readonly previewBytes?: number;
 }
 
 /**
  * The chats of one user. The getters return at once with what is known, load what is missing
  * in the background, and then call the subscribers. A returned promise fails with `ChatError`.
  */
-export interface Chat {
+export interface Chat extends Moderation {
   /** The SDK, with its callbacks filled. */
   readonly sdk: Library.WKSDK;
   /** Is empty until the first token has arrived. */
@@ -282,13 +306,16 @@ export interface Chat {
   changeSettings(chat: ChatId, changes: Partial<Settings>): Promise<void>;
   /** Changes the profile of a group, or the user's own with `person(uid)`. */
   changeProfile(chat: ChatId, changes: ProfileChanges): Promise<void>;
+  /** Uploads a picture, and makes it the `logo` of that profile. */
+  changeLogo(chat: ChatId, picture: Blob, options?: UploadOptions): Promise<void>;
   /** Hides a chat and its messages from this user, until it gets a new message. */
   deleteChat(chat: ChatId): Promise<void>;
   createGroup(name: string, uids: readonly string[]): Promise<ChatId>;
   addMembers(group: ChatId, uids: readonly string[]): Promise<void>;
   removeMembers(group: ChatId, uids: readonly string[]): Promise<void>;
   changeRole(group: ChatId, uid: string, role: Role): Promise<void>;
-  leave(group: ChatId): Promise<void>;
+  /** With `forbidAdding`, no other user can add this one again. See `blockGroup`. */
+  leave(group: ChatId, options?: { forbidAdding?: boolean }): Promise<void>;
 
   /** Makes any call of the client API, and returns its JSON. */
   call(path: string, body: object): Promise<unknown>;

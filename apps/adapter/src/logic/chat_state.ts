@@ -121,10 +121,7 @@ export class ChatState {
     this.unread.report(row.unread, row.last_msg_seq, row.readed_to_msg_seq);
     this.sequencer.expect(row.last_msg_seq);
     this.hide(hiddenTo);
-    for (const message of (row.recents ?? []).map((x) => this.read(x))) {
-      this.preview(message);
-      this.store(message);
-    }
+    row.recents?.forEach((x) => this.takeRecent(x));
     this.reportFeedback(row, first);
     this.release();
   }
@@ -253,6 +250,19 @@ export class ChatState {
         this.observer.onMessage(message, sentHere);
     }
     this.settlePending();
+  }
+
+  /** A shortened message is only a preview. It leaves a gap, so the history is read. */
+  private takeRecent(row: MessageRow): void {
+    if (row.payload_size === undefined) {
+      const message = this.read(row);
+      this.preview(message);
+      this.store(message);
+      return;
+    }
+    const short = { ...messageOfRow(this.chat, row, this.observer.uid()), shortened: true };
+    const known = this.find(short.seq);
+    this.preview(known && known.version >= short.version ? known : short);
   }
 
   private reportFeedback(row: ConversationRow, first: boolean): void {

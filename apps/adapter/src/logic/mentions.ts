@@ -3,9 +3,12 @@ import type { ChatMessage, MessageRef } from '../types.js';
 /** The node lists this many mentions of a chat. */
 const mentionsMax = 10;
 
+/** `from` is known only for a message that this device has seen. */
+type Entry = MessageRef & { from?: string };
+
 /** The unread messages of one chat that mention the user. */
 export class Mentions {
-  private all: readonly MessageRef[] = [];
+  private all: readonly Entry[] = [];
   private reportedTo = 0;
 
   /** Takes the list of the node, which covers the messages up to `lastSeq`. */
@@ -21,20 +24,22 @@ export class Mentions {
   }
 
   /** Takes a message that was edited or recalled. */
-  revise({ id, seq, mentionsMe }: ChatMessage): void {
-    this.keep([...this.all.filter((x) => x.seq !== seq), ...mentionsMe ? [{ id, seq }] : []]);
+  revise({ id, seq, from, mentionsMe }: ChatMessage): void {
+    const others = this.all.filter((x) => x.seq !== seq);
+    this.keep(mentionsMe ? [...others, { id, seq, from }] : others);
   }
 
   forget(): void {
     this.all = [];
   }
 
-  /** Newest first. */
-  after(readTo: number): MessageRef[] {
-    return this.all.filter((x) => x.seq > readTo);
+  /** Newest first, without those of blocked users. */
+  after(readTo: number, isBlocked: (uid: string) => boolean = () => false): MessageRef[] {
+    return this.all.filter((x) => x.seq > readTo && !isBlocked(x.from ?? ''))
+      .map(({ id, seq }) => ({ id, seq }));
   }
 
-  private keep(all: MessageRef[]): void {
+  private keep(all: Entry[]): void {
     this.all = all.sort((a, b) => b.seq - a.seq).slice(0, mentionsMax);
   }
 }

@@ -15,6 +15,8 @@ export interface MessageRow {
   from_uid: string;
   timestamp: number;
   payload?: string | null;
+  /** Only a shortened message has it. */
+  payload_size?: number;
   version?: string;
   is_deleted?: number;
   stream_data?: string;
@@ -46,6 +48,7 @@ export function messageOf(envelope: Envelope, bytes: Uint8Array, uid: string): C
     key: `#${envelope.seq}`,
     mine: envelope.from === uid,
     mentionsMe: envelope.from !== uid && !command && (all || uids.includes(uid)),
+    blocked: false,
     state: 'sent',
     edited: false,
     recalled: false,

@@ -6,7 +6,7 @@ export const typingCommand = 'typing';
 /** The commands that only the node may send. */
 const noticeNames = new Set(['syncMessageExtra', 'channelUpdate', 'memberUpdate', 'unreadClear',
   'syncConversationExtra', 'conversationUpdate', 'syncReceipts', 'syncMessageReaction',
-  'onlineStatus']);
+  'onlineStatus', 'blocksUpdate']);
 
 export interface Notice {
   kind: 'notice';

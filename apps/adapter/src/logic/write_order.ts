@@ -24,7 +24,12 @@ export function thingsOf(path: string, body: Body): string[] {
     case '/channel/subscriber_remove':
       return listIn(body.subscribers).map((uid) => nameOf('member', body, uid));
     case '/channel/role':
+    case '/channel/silence':
       return [nameOf('member', body, body.member_uid)];
+    case '/user/block':
+      return [nameOf(path, body, body.target_uid)];
+    case '/user/privacy':
+      return body.hide_read_marks === undefined ? [] : [nameOf(path, body)];
     case '/conversations/clearUnread':
     case '/conversations/setUnread':
     case '/conversations/delete':
@@ -32,6 +37,8 @@ export function thingsOf(path: string, body: Body): string[] {
     case marksPath:
       return listIn(body.channels).map((chat) => nameOf('conversation', chat));
     case '/channel/profile':
+    case '/channel/settings':
+    case '/user/block_group':
     case '/conversation/settings':
       return [nameOf(path, body)];
     case '/message/update':

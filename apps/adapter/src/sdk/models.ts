@@ -84,8 +84,8 @@ export class Models {
 
   channelInfo(x: ChatSummary, presence?: Presence): Library.ChannelInfo {
     return Object.assign(new this.library.ChannelInfo(), {
-      channel: this.channel(x.chat), title: x.name, logo: x.logo, mute: x.mute, top: x.pinned,
-      orgData: { extra: x.extra, member_count: x.memberCount },
+      channel: this.channel(x.chat), title: x.name, logo: x.logoUrl ?? x.logo, mute: x.mute,
+      top: x.pinned, orgData: { extra: x.extra, member_count: x.memberCount },
       online: presence?.online ?? false, lastOffline: (presence?.lastSeen ?? 0) / 1000,
     });
   }
@@ -97,8 +97,9 @@ export class Models {
 
   subscriber(group: ChatId, x: Member): Library.Subscriber {
     return Object.assign(new this.library.Subscriber(), {
-      channel: this.channel(group), uid: x.uid, name: x.name, remark: '', avatar: x.logo,
-      role: roles.indexOf(x.role), version: 0, isDeleted: false, status: 1,
+      channel: this.channel(group), uid: x.uid, name: x.name, remark: '',
+      avatar: x.logoUrl ?? x.logo, role: roles.indexOf(x.role), version: 0, isDeleted: false,
+      status: 1,
     });
   }
 }

@@ -21,6 +21,8 @@ interface SyncPage {
 }
 
 export interface ListObserver extends ChatObserver {
+  /** The sync waits for this, so that it shows no message before the blocks are known. */
+  beforeSync(): Promise<void>;
   /** The node has named a chat. `changes` says what has changed in it. */
   onRow(chat: ChatId, changes: readonly string[]): void;
   onRemoved(chat: ChatId): void;
@@ -36,13 +38,18 @@ export class ChatList {
   private cursor = '';
   private first = true;
   private afterLogin = false;
+  private wantsFullList = false;
+  /** Is false if a node has rejected the fields for short previews. */
+  private shortens = true;
+  /** The chats that have a draft, and are in the list for that reason alone. */
+  private drafted = new Set<string>();
   /** The listed chats that a full list has not named so far. */
   private unnamed = new Set<ChatLoader>();
   private waiting: { done: () => void; fail: (error: unknown) => void }[] = [];
   private stopped = false;
 
   constructor(private readonly api: ClientApi, private readonly host: Host,
-    private readonly observer: ListObserver) {
+    private readonly observer: ListObserver, private readonly previewBytes = 0) {
     this.job = new Job(host, 200, () => this.sync());
   }
 
@@ -53,7 +60,19 @@ export class ChatList {
   /** The chats of the list. A first message puts a chat there while it is still on its way. */
   shown(): ChatId[] {
     return this.all().map((x) => x.state)
-      .filter((x) => x.listed || x.pending.size > 0).map((x) => x.chat);
+      .filter((x) => x.listed || x.pending.size > 0 || this.drafted.has(chatKey(x.chat)))
+      .map((x) => x.chat);
+  }
+
+  /** Takes all drafts of one-to-one chats. The sync has them only for listed chats. */
+  takeDrafts(drafts: readonly { chat: ChatId; draft: string }[]): void {
+    const texts = new Map(drafts.map((x) => [chatKey(this.of(x.chat).state.chat), x.draft]));
+    for (const key of [...this.drafted, ...texts.keys()]) {
+      const state = this.byKey.get(key)?.state;
+      if (state && !state.listed)
+        state.settings = { ...state.settings, draft: texts.get(key) ?? '' };
+    }
+    this.drafted = new Set(texts.keys());
   }
 
   find(chat: ChatId): ChatLoader | undefined {
@@ -69,7 +88,14 @@ export class ChatList {
     this.job.request();
   }
 
+  /** Reads all chats again, and not only the changed ones. */
+  requestFullList(): void {
+    this.wantsFullList = true;
+    this.request();
+  }
+
   loggedIn(): void {
+    this.shortens = true;
     this.afterLogin = true;
     for (const x of this.all())
       x.state.streams.interrupt();
@@ -90,6 +116,7 @@ export class ChatList {
       return;
     const wasListed = loader.state.listed;
     loader.state.unlist();
+    this.drafted.delete(chatKey(chat));
     if (left) {
       loader.stop();
       this.put(loader.state.afterLeaving());
@@ -114,6 +141,10 @@ export class ChatList {
   }
 
   private async sync(): Promise<void> {
+    await this.observer.beforeSync();
+    if (this.wantsFullList)
+      this.cursor = '';
+    this.wantsFullList = false;
     const pushedBefore = this.all().filter((x) => x.state.sequencer.newest > 0);
     const count = this.afterLogin && !this.first ? recentsAfterLogin : 1;
     this.afterLogin = false;
@@ -137,12 +168,18 @@ export class ChatList {
   }
 
   private async nextPage(count: number): Promise<SyncPage> {
+    const short = this.shortens && this.previewBytes > 0;
     try {
-      return await this.api.call('/conversation/sync', { cursor: this.cursor, msg_count: count });
+      return await this.api.call('/conversation/sync', { cursor: this.cursor, msg_count: count,
+        ...short && { preview_bytes: this.previewBytes, reactions_max: 0 } });
     } catch (error) {
-      if (!(error instanceof ChatError) || error.code !== 'invalid_cursor' || !this.cursor)
+      const code = error instanceof ChatError && error.code;
+      if (code === 'invalid_cursor' && this.cursor)
+        this.cursor = '';
+      else if (code === 'invalid_request' && short)
+        this.shortens = false; // The node is older than 0.5.0.
+      else
         throw error;
-      this.cursor = '';
       return this.nextPage(count);
     }
   }

@@ -1,5 +1,6 @@
 import { ChatError, type ClientApi } from '../api.js';
 import { chatKey, chatOf, named, type Named, person } from '../logic/ids.js';
+import { LogoLinks } from '../logic/logo_links.js';
 import type { ChatId, Member, Profile, Role } from '../types.js';
 import { pageRowsMax } from './chat_loader.js';
 import { type Host, Job } from './job.js';
@@ -13,13 +14,23 @@ const membersMax = 10_000;
 interface ProfileRow extends Named {
   name: string;
   logo: string;
+  logo_url?: string;
   extra?: unknown;
   member_count: number;
   hide_presence?: number;
+  read_only?: number;
+  open?: number;
+  silenced?: number;
+  disband?: number;
+}
+
+interface MemberRow extends Pick<ProfileRow, 'name' | 'logo' | 'logo_url' | 'silenced'> {
+  uid: string;
+  role: number;
 }
 
 interface MembersPage {
-  members: { uid: string; name: string; logo: string; role: number }[];
+  members: MemberRow[];
   more: number;
 }
 
@@ -28,13 +39,19 @@ export interface DirectoryObserver {
   onMembers(group: ChatId, members: readonly Member[]): void;
 }
 
-const unnamed = (chat: ChatId): Profile =>
-  ({ name: chat.id, logo: '', memberCount: 0, hidePresence: false });
+const unnamed = (chat: ChatId): Profile => ({ name: chat.id, logo: '', memberCount: 0,
+  hidePresence: false, readOnly: false, open: false, silenced: false, disbanded: false });
+
+const profileOf = (row: ProfileRow): Profile => ({ name: row.name || row.channel_id, logo: row.logo,
+  memberCount: row.member_count, extra: row.extra, hidePresence: !!row.hide_presence,
+  readOnly: !!row.read_only, open: !!row.open, silenced: !!row.silenced,
+  disbanded: !!row.disband });
 
 /** The profiles and member lists that the application has asked for. */
 export class Directory {
   private readonly profiles = new Map<string, { chat: ChatId; profile: Profile }>();
-  private readonly groups = new Map<string, readonly Member[]>();
+  private readonly groups = new Map<string, { chat: ChatId; members: readonly Member[] }>();
+  private readonly logos = new LogoLinks();
   private readonly wantedProfiles = new Map<string, ChatId>();
   private readonly wantedGroups = new Map<string, ChatId>();
   private readonly job: Job;
@@ -76,10 +93,10 @@ export class Directory {
 
   members(group: ChatId): readonly Member[] {
     if (!this.groups.has(chatKey(group))) {
-      this.groups.set(chatKey(group), []);
+      this.groups.set(chatKey(group), { chat: group, members: [] });
       this.membersChanged(group);
     }
-    return this.groups.get(chatKey(group)) ?? [];
+    return this.groups.get(chatKey(group))?.members ?? [];
   }
 
   profileChanged(chat: ChatId): void {
@@ -106,6 +123,20 @@ export class Directory {
     this.job.request();
   }
 
+  /** Reads the profiles again whose pictures have addresses that will soon expire. */
+  renewLogos(): void {
+    if (!this.logos.expire(Date.now()))
+      return;
+    for (const { chat, profile } of this.profiles.values()) {
+      if (profile.logoUrl)
+        this.profileChanged(chat);
+    }
+    for (const { chat, members } of this.groups.values()) {
+      if (members.some((x) => x.logoUrl))
+        this.membersChanged(chat);
+    }
+  }
+
   stop(): void {
     this.job.stop();
   }
@@ -114,8 +145,8 @@ export class Directory {
     const { channels } = await this.api.call<{ channels: ProfileRow[] }>('/channel/get',
       { channels: chats.map(named) });
     for (const row of channels) {
-      this.remember(chatOf(row), { name: row.name || row.channel_id, logo: row.logo,
-        memberCount: row.member_count, extra: row.extra, hidePresence: !!row.hide_presence });
+      const chat = chatOf(row);
+      this.remember(chat, { ...profileOf(row), ...this.logos.take(chat, row, Date.now()) });
     }
   }
 
@@ -124,19 +155,24 @@ export class Directory {
     for (let more = true; more && members.length < membersMax;) {
       const page = await this.api.call<MembersPage>('/channel/members',
         { ...named(group), after: members.at(-1)?.uid });
-      members.push(...page.members.map(({ uid, name, logo, role }) =>
-        ({ uid, name: name || uid, logo, role: roles[role] ?? 'member' })));
+      members.push(...page.members.map((x) => this.memberOf(x)));
       more = page.more === 1 && page.members.length > 0;
     }
-    this.groups.set(chatKey(group), members);
-    for (const { uid, name, logo } of members) {
+    this.groups.set(chatKey(group), { chat: group, members });
+    for (const { uid, name, logo, logoUrl } of members) {
       const known = this.profiles.get(chatKey(person(uid)))?.profile;
       if (known && (known.name !== name || known.logo !== logo))
-        this.remember(person(uid), { ...known, name, logo });
+        this.remember(person(uid), { ...known, name, logo, logoUrl });
     }
     this.observer.onMembers(group, members);
     this.host.changed();
     return members;
+  }
+
+  private memberOf(row: MemberRow): Member {
+    const { uid, name, logo, role, silenced } = row;
+    return { uid, name: name || uid, logo, role: roles[role] ?? 'member', silenced: !!silenced,
+      ...this.logos.take(person(uid), row, Date.now()) };
   }
 
   private remember(chat: ChatId, profile: Profile): void {

@@ -1,4 +1,4 @@
-import { isFinal } from '../api.js';
+import { ChatError, isFinal } from '../api.js';
 import { backoff } from '../logic/backoff.js';
 
 /** What the background work needs from the client. */
@@ -40,11 +40,14 @@ export class Job {
 
   private async run(): Promise<void> {
     this.wanted = false;
+    let waitMs = this.pauseMs;
     try {
       await this.work();
       this.failures = 0;
     } catch (error) {
       this.failures += 1;
+      const askedMs = error instanceof ChatError ? error.retryAfterMs : 0;
+      waitMs = Math.max(backoff(this.failures), askedMs);
       this.wanted ||= !isFinal(error);
       if (!this.stopped)
         this.host.failed(error);
@@ -56,6 +59,6 @@ export class Job {
       this.busy = false;
       if (this.wanted)
         this.request();
-    }, this.failures > 0 ? backoff(this.failures) : this.pauseMs);
+    }, waitMs);
   }
 }

@@ -11,7 +11,7 @@ const systemAccount = person('____system');
 /** The node answers a list within its `presence-interval`, which is 5 seconds by default. */
 const confirmMs = 10_000;
 
-/** No notice says that a watch has become forbidden. Only a new list shows that. */
+/** A node before 0.5.0 does not say that a watch has become forbidden. A new list shows that. */
 const repeatMs = 300_000;
 
 export interface WatcherLinks {

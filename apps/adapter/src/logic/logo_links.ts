@@ -1,0 +1,34 @@
+import type { ChatId } from '../types.js';
+import { chatKey } from './ids.js';
+
+/** The node signs an address for an hour. */
+const renewalMs = 45 * 60_000;
+
+/**
+ * The addresses of uploaded profile pictures. Each response has a new address, for which a browser
+ * would load the picture again. So the first one stays until all are renewed.
+ */
+export class LogoLinks {
+  private readonly urls = new Map<string, string>();
+  private oldestAt = 0;
+
+  /** Returns the field `logoUrl` for a row of the profile of `chat`, or no field. */
+  take(chat: ChatId, row: { logo: string; logo_url?: string }, now: number): { logoUrl?: string } {
+    if (!row.logo_url)
+      return {};
+    if (this.urls.size === 0)
+      this.oldestAt = now;
+    const key = JSON.stringify([chatKey(chat), row.logo]);
+    const logoUrl = this.urls.get(key) ?? row.logo_url;
+    this.urls.set(key, logoUrl);
+    return { logoUrl };
+  }
+
+  /** Forgets all addresses if one will soon expire. Returns true then. */
+  expire(now: number): boolean {
+    if (this.urls.size === 0 || now - this.oldestAt < renewalMs)
+      return false;
+    this.urls.clear();
+    return true;
+  }
+}

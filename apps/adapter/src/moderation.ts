@@ -1,0 +1,108 @@
+import { flag } from './api.js';
+import { chatOf, named, type Named } from './logic/ids.js';
+import type {
+  BlockedUser, Features, GroupChanges, Moderation, Privacy, ReportReason,
+} from './moderation_types.js';
+import type { Session } from './session.js';
+import { allPages } from './sync/account.js';
+import type { ChatId, ChatMessage } from './types.js';
+
+/** The getters and the actions of `Moderation`. `Client` adds the rest of `Chat`. */
+export class ModerationClient implements Moderation {
+  constructor(protected readonly session: Session) {}
+
+  features(): Features {
+    return this.session.account.features;
+  }
+
+  blocks(): readonly BlockedUser[] {
+    return this.session.account.blocks.all;
+  }
+
+  isBlocked(uid: string): boolean {
+    return this.session.account.blocks.has(uid);
+  }
+
+  block(uid: string): Promise<void> {
+    return this.changeBlock(uid, true);
+  }
+
+  unblock(uid: string): Promise<void> {
+    return this.changeBlock(uid, false);
+  }
+
+  async report(target: ChatMessage | ChatId, reason: ReportReason, note = ''): Promise<string> {
+    const subject =
+      'chat' in target ? { ...named(target.chat), message_id: target.id } : named(target);
+    const filed = await this.session.api.call<{ report_id: string }>('/report/create',
+      { ...subject, reason, note });
+    return filed.report_id;
+  }
+
+  async blockGroup(group: ChatId, blocked: boolean): Promise<void> {
+    await this.session.api.call('/user/block_group', { ...named(group), blocked: flag(blocked) });
+  }
+
+  async loadBlockedGroups(): Promise<readonly ChatId[]> {
+    const rows = await allPages<Named>(this.session.api, '/user/blocked_groups', 'groups',
+      (x) => x.channel_id);
+    return rows.map(chatOf);
+  }
+
+  async loadPrivacy(): Promise<Privacy> {
+    const row = await this.session.api.call<{ hide_read_marks: number }>('/user/privacy', {});
+    return { hideReadMarks: !!row.hide_read_marks };
+  }
+
+  async changePrivacy({ hideReadMarks }: Partial<Privacy>): Promise<void> {
+    await this.session.api.call('/user/privacy', { hide_read_marks: flag(hideReadMarks) });
+  }
+
+  async join(group: ChatId): Promise<void> {
+    await this.changeMembers('/channel/join', group, {});
+    this.session.list.request();
+  }
+
+  async changeGroup(group: ChatId, { readOnly, open }: GroupChanges): Promise<void> {
+    await this.session.api.call('/channel/settings',
+      { ...named(group), read_only: flag(readOnly), open: flag(open) });
+    this.session.directory.profileChanged(group);
+  }
+
+  silence(group: ChatId, uid: string, silenced: boolean): Promise<void> {
+    return this.changeMembers('/channel/silence', group,
+      { member_uid: uid, silenced: flag(silenced) });
+  }
+
+  removeReaction(message: ChatMessage, uid: string): Promise<void> {
+    return this.setReaction(message, '', uid);
+  }
+
+  async disband(group: ChatId): Promise<void> {
+    await this.session.api.call('/channel/delete', named(group));
+    this.session.directory.profileChanged(group);
+    this.session.list.request();
+  }
+
+  /** Without `member`, it sets the reaction of the user. */
+  protected async setReaction(message: ChatMessage, emoji: string, member?: string): Promise<void> {
+    const { api, list } = this.session;
+    const loader = list.of(message.chat);
+    const { seq } = await loader.inOrder(() => api.call<{ seq: number }>('/reaction/set',
+      { ...named(message.chat), message_id: message.id, emoji, member_uid: member }));
+    if (!loader.state.find(message.seq)?.recalled)
+      loader.state.react({ message_seq: message.seq, uid: member ?? api.uid, emoji, seq });
+  }
+
+  protected async changeMembers(path: string, group: ChatId, body: object): Promise<void> {
+    await this.session.api.call(path, { ...named(group), ...body });
+    this.session.directory.membersChanged(group);
+  }
+
+  private async changeBlock(uid: string, blocked: boolean): Promise<void> {
+    const { api, account, list } = this.session;
+    await api.call('/user/block', { target_uid: uid, blocked: flag(blocked) });
+    account.noteBlock(uid, blocked);
+    list.request();
+  }
+}

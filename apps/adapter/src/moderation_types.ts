@@ -1,0 +1,58 @@
+// The part of the public interface for a chat that strangers can join.
+import type { ChatId, ChatMessage, Profile } from './types.js';
+
+/** What the node offers. A node before 0.5.0 cannot say that, and has only `rename`. */
+export interface Features {
+  readonly blocks: boolean;
+  readonly reports: boolean;
+  /** The functions of `Privacy`, and `blockGroup`. */
+  readonly privacy: boolean;
+  /** `silence`, `changeGroup`, `join`, `disband` and `removeReaction`. */
+  readonly groupControls: boolean;
+  /** The list of chats has the drafts to users with whom there is no chat yet. */
+  readonly drafts: boolean;
+  /** Is false if only the token and the back end can set the user's name. */
+  readonly rename: boolean;
+}
+
+export interface BlockedUser extends Pick<Profile, 'name' | 'logo' | 'logoUrl'> {
+  readonly uid: string;
+}
+
+export type ReportReason = 'spam' | 'harassment' | 'sexual' | 'violence' | 'child_safety' | 'other';
+
+export interface Privacy {
+  /** If this is true, others see the user's read marks only as delivered. */
+  readonly hideReadMarks: boolean;
+}
+
+export type GroupChanges = Partial<Pick<Profile, 'readOnly' | 'open'>>;
+
+/** What a user can do against others, and what the owner of a group can do. */
+export interface Moderation {
+  /** The adapter asks the node after each login, before the status becomes `online`. */
+  features(): Features;
+  /** The users that this user has blocked, sorted by uid. */
+  blocks(): readonly BlockedUser[];
+  isBlocked(uid: string): boolean;
+
+  block(uid: string): Promise<void>;
+  unblock(uid: string): Promise<void>;
+  /** Reports a message, `person(uid)` or a group. Returns the report's id. `note` has 1 KiB. */
+  report(target: ChatMessage | ChatId, reason: ReportReason, note?: string): Promise<string>;
+
+  /** Forbids others to add the user to a group, or allows it again. It does not leave. */
+  blockGroup(group: ChatId, blocked: boolean): Promise<void>;
+  loadBlockedGroups(): Promise<readonly ChatId[]>;
+  loadPrivacy(): Promise<Privacy>;
+  changePrivacy(changes: Partial<Privacy>): Promise<void>;
+
+  /** Joins an open group. */
+  join(group: ChatId): Promise<void>;
+  changeGroup(group: ChatId, changes: GroupChanges): Promise<void>;
+  silence(group: ChatId, uid: string, silenced: boolean): Promise<void>;
+  /** Removes the reaction of another member. */
+  removeReaction(message: ChatMessage, uid: string): Promise<void>;
+  /** Ends a group for all members. */
+  disband(group: ChatId): Promise<void>;
+}

@@ -1,0 +1,122 @@
+import { type ClientApi, isFinal } from '../api.js';
+import { Blocks } from '../logic/blocks.js';
+import { chatOf, type Named } from '../logic/ids.js';
+import type { BlockedUser, Features } from '../moderation_types.js';
+import type { ChatId } from '../types.js';
+import { pageRowsMax } from './chat_loader.js';
+import type { Host } from './job.js';
+
+type Part = 'features' | 'blocks' | 'drafts';
+
+interface BlockRow {
+  uid: string;
+  name: string;
+  logo: string;
+  logo_url?: string;
+}
+
+export interface AccountObserver {
+  /** Other users are blocked now. */
+  onBlocks(): void;
+  onDrafts(drafts: readonly { chat: ChatId; draft: string }[]): void;
+}
+
+const featuresOf = (row: Record<string, unknown>): Features => ({
+  blocks: !!row.blocks, reports: !!row.reports, privacy: !!row.privacy,
+  groupControls: !!row.group_controls, drafts: !!row.drafts, rename: row.rename !== 0,
+});
+
+/** Returns the list `field` of all pages of a call that takes `after`. */
+export async function allPages<Row>(api: ClientApi, path: string, field: string,
+  keyOf: (row: Row) => string): Promise<Row[]> {
+  const rows: Row[] = [];
+  for (let more = true; more;) {
+    const last = rows.at(-1);
+    const page = await api.call<Record<string, unknown>>(path,
+      { after: last && keyOf(last), limit: pageRowsMax });
+    const found = page[field] as Row[];
+    rows.push(...found);
+    more = page.more === 1 && found.length > 0;
+  }
+  return rows;
+}
+
+/**
+ * What the conversation sync does not name: the features of the node, the blocked users, and the
+ * drafts of chats without a message. The list of chats loads the outdated parts before each sync.
+ */
+export class Account {
+  features = featuresOf({});
+  readonly blocks = new Blocks();
+  private readonly outdated = new Set<Part>();
+
+  constructor(private readonly api: ClientApi, private readonly host: Host,
+    private readonly observer: AccountObserver) {}
+
+  /** Makes the next `refresh` load these parts, and drop their responses that are under way. */
+  outdate(...parts: Part[]): void {
+    parts.forEach((x) => this.outdated.add(x));
+  }
+
+  /** Takes a change that the node has confirmed. */
+  noteBlock(uid: string, blocked: boolean): void {
+    const others = this.blocks.all.filter((x) => x.uid !== uid);
+    if (blocked !== this.blocks.has(uid))
+      this.takeBlocks(blocked ? [...others, { uid, name: uid, logo: '' }] : others);
+    this.outdate('blocks');
+  }
+
+  async refresh(): Promise<void> {
+    await this.load('features', () => this.askFeatures(), (x) => { this.features = x; });
+    await Promise.all([
+      this.load('blocks', () => this.askBlocks(), (x) => this.takeBlocks(x)),
+      this.load('drafts', () => this.askDrafts(), (x) => this.observer.onDrafts(x)),
+    ]);
+  }
+
+  private async load<Value>(part: Part, ask: () => Promise<Value>,
+    take: (value: Value) => void): Promise<void> {
+    while (this.outdated.delete(part)) {
+      try {
+        const value = await ask();
+        if (!this.outdated.has(part))
+          take(value);
+      } catch (error) {
+        if (!isFinal(error)) {
+          this.outdate(part);
+          throw error;
+        }
+        this.host.failed(error); // The chats work without this part.
+      }
+    }
+  }
+
+  private async askFeatures(): Promise<Features> {
+    try {
+      return featuresOf(await this.api.call('/features', {}));
+    } catch (error) {
+      if (!isFinal(error))
+        throw error;
+      return featuresOf({}); // A node before 0.5.0 does not have the call.
+    }
+  }
+
+  private async askBlocks(): Promise<BlockedUser[]> {
+    const rows = this.features.blocks
+      ? await allPages<BlockRow>(this.api, '/user/blocks', 'blocks', (x) => x.uid) : [];
+    return rows.map(({ uid, name, logo, logo_url: logoUrl }) =>
+      ({ uid, name: name || uid, logo, ...logoUrl && { logoUrl } }));
+  }
+
+  private async askDrafts() {
+    const rows = this.features.drafts ? await allPages<Named & { draft: string }>(
+      this.api, '/conversation/drafts', 'drafts', (x) => x.channel_id) : [];
+    return rows.map((x) => ({ chat: chatOf(x), draft: x.draft }));
+  }
+
+  private takeBlocks(all: readonly BlockedUser[]): void {
+    if (this.blocks.replace(all))
+      this.observer.onBlocks();
+    this.host.changed();
+  }
+}
