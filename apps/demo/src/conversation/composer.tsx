@@ -6,6 +6,7 @@ import { isComposing } from '../frame/shortcuts';
 import { useSession } from '../login/session';
 import { Icon, IconButton } from '../parts/icon';
 import { showFailure } from '../parts/toast';
+import { explained } from '../text/failures';
 import { t } from '../text/language';
 import { mentionIn } from '../text/mentions';
 import { nameOf, previewOf } from '../text/previews';
@@ -82,8 +83,10 @@ export function Composer({ id, target, onTarget }: Props) {
   async function saveEdit(message: ChatMessage, content: string) {
     setSaving(true);
     try {
-      if (content !== message.text)
-        await chat.edit(message, content, { mention: mentionOf(content) });
+      if (content !== message.text) {
+        await explained(chat.edit(message, content, { mention: mentionOf(content) }),
+          { not_allowed: 'editRefused' });
+      }
       if (currentTarget.current === target)
         onTarget();
     } catch (error) {

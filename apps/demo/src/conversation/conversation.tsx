@@ -6,11 +6,13 @@ import { search } from '../list/search';
 import { useSession } from '../login/session';
 import { LiveAvatar } from '../parts/avatar';
 import { IconButton } from '../parts/icon';
-import { t } from '../text/language';
+import { attempt } from '../parts/toast';
+import { type Label, t } from '../text/language';
 import { membersText, typingText } from '../text/previews';
 import { presenceText } from '../text/times';
 import { Composer } from './composer';
 import { Details } from './details';
+import { writingBarrier } from './rights';
 import { Timeline } from './timeline';
 
 const pollMs = 2000;
@@ -35,6 +37,18 @@ function Subtitle({ id }: { id: ChatId }) {
   return <p class="subtitle">{parts.filter((x) => x).join(' · ')}</p>;
 }
 
+/** Takes the place of the text field. */
+function Barrier({ id, reason }: { id: ChatId; reason: Label }) {
+  const { chat } = useSession();
+  return (
+    <p class="barrier" role="status">
+      {t(reason)}
+      {reason === 'youBlocked' && <button class="link" onClick={() => attempt(chat.unblock(id.id))}>
+        {t('unblock')}</button>}
+    </p>
+  );
+}
+
 function usePolling(id: ChatId) {
   const { chat, poll } = useSession();
   useEffect(() => {
@@ -52,6 +66,7 @@ export function Conversation({ id }: { id: ChatId }) {
   const [showsDetails, showDetails] = useState(false);
   const header = useRef<HTMLElement>(null);
   const summary = chat.summary(id);
+  const barrier = writingBarrier(chat, id);
   usePolling(id);
   function closeDetails() {
     showDetails(false);
@@ -71,7 +86,8 @@ export function Conversation({ id }: { id: ChatId }) {
             aria-expanded={showsDetails} onClick={() => showDetails(!showsDetails)} />}
         </header>
         <Timeline id={id} onTarget={setTarget} />
-        <Composer id={id} target={target} onTarget={setTarget} />
+        {barrier ? <Barrier id={id} reason={barrier} />
+          : <Composer id={id} target={target} onTarget={setTarget} />}
       </main>
       {showsDetails && <Details id={id} onClose={closeDetails} />}
     </>

@@ -1,15 +1,60 @@
-import type { ChatId, Settings } from 'jindou-adapter';
+import type { ChatId, Role } from 'jindou-adapter';
 import { useEffect, useRef } from 'preact/hooks';
 
+import { askToBlock, LeaveDialog } from '../dialogs/blocks';
 import { ProfileDialog } from '../dialogs/profile';
+import { report } from '../dialogs/report';
 import { useSession } from '../login/session';
 import { Avatar } from '../parts/avatar';
 import { confirm, dialog } from '../parts/dialog';
 import { Icon, IconButton, type IconName } from '../parts/icon';
+import { Switch } from '../parts/switch';
 import { attempt } from '../parts/toast';
 import { type Label, t } from '../text/language';
 import { membersText } from '../text/previews';
 import { Members } from './members';
+
+const item = (icon: IconName, label: Label, run: () => void, kind = 'danger') =>
+  <button class={`item ${kind}`} onClick={run}><Icon name={icon} />{t(label)}</button>;
+
+/** What the owner and the administrators can change. */
+function GroupSettings({ id }: { id: ChatId }) {
+  const { chat } = useSession();
+  const { readOnly, open } = chat.summary(id);
+  return (
+    <>
+      {item('edit', 'editGroup', () => dialog.set(() => <ProfileDialog id={id} />), '')}
+      {chat.features().groupControls && <>
+        <Switch icon="lock" on={readOnly}
+          onChange={(on) => attempt(chat.changeGroup(id, { readOnly: on }))}>
+          {t('readOnly')}</Switch>
+        <Switch icon="enter" on={open}
+          onChange={(on) => attempt(chat.changeGroup(id, { open: on }))}>{t('openGroup')}</Switch>
+      </>}
+    </>
+  );
+}
+
+function LastResorts({ id, role }: { id: ChatId; role?: Role }) {
+  const { chat } = useSession();
+  const { blocks, reports, groupControls } = chat.features();
+  const isPeer = id.type === 1 && id.id !== chat.uid;
+  const asking = (icon: IconName, label: Label, question: Label, run: () => Promise<void>) =>
+    item(icon, label, () => confirm(t(label), t(question), run));
+  return (
+    <section>
+      {isPeer && blocks && (chat.isBlocked(id.id)
+        ? item('block', 'unblock', () => attempt(chat.unblock(id.id)), '')
+        : item('block', 'block', () => askToBlock(chat, id.id)))}
+      {(isPeer || id.type !== 1) && reports
+        && item('flag', isPeer ? 'reportUser' : 'reportGroup', () => report(id))}
+      {role && item('leave', 'leave', () => dialog.set(() => <LeaveDialog id={id} />))}
+      {role === 'owner' && groupControls
+        && asking('close', 'disband', 'disbandQuestion', () => chat.disband(id))}
+      {asking('trash', 'deleteChat', 'deleteQuestion', () => chat.deleteChat(id))}
+    </section>
+  );
+}
 
 /** The side panel with the profile, the settings and the members of a chat. */
 export function Details({ id, onClose }: { id: ChatId; onClose(): void }) {
@@ -23,16 +68,9 @@ export function Details({ id, onClose }: { id: ChatId; onClose(): void }) {
   const role = can.groups && members.some((x) => x.role === 'owner')
     ? members.find((x) => x.uid === chat.uid)?.role : undefined;
 
-  const toggle = (name: keyof Settings, icon: IconName, label: Label) => (
-    <button class="item" role="switch" aria-checked={!!summary[name]}
-      onClick={() => attempt(chat.changeSettings(id, { [name]: !summary[name] }))}>
-      <Icon name={icon} />{t(label)}<span class="toggle" />
-    </button>
-  );
-  const danger = (icon: IconName, label: Label, question: Label, run: () => Promise<void>) => (
-    <button class="item danger" onClick={() => confirm(t(label), t(question), run)}>
-      <Icon name={icon} />{t(label)}
-    </button>
+  const toggle = (name: 'pinned' | 'mute', label: 'pin' | 'mute') => (
+    <Switch icon={label} on={summary[name]}
+      onChange={(on) => attempt(chat.changeSettings(id, { [name]: on }))}>{t(label)}</Switch>
   );
 
   return (
@@ -46,19 +84,15 @@ export function Details({ id, onClose }: { id: ChatId; onClose(): void }) {
         <Avatar id={id.id} profile={summary} size="large" />
         <h3><bdi>{summary.name}</bdi></h3>
         <p class="subtitle">{isGroup ? membersText(summary.memberCount) : `@${id.id}`}</p>
+        {summary.open && <p class="hint">{t('joinHint')} <code>{id.id}</code></p>}
       </section>
       <section>
-        {toggle('pinned', 'pin', 'pin')}
-        {toggle('mute', 'mute', 'mute')}
-        {role && role !== 'member'
-          && <button class="item" onClick={() => dialog.set(() => <ProfileDialog id={id} />)}>
-            <Icon name="edit" />{t('editGroup')}</button>}
+        {toggle('pinned', 'pin')}
+        {toggle('mute', 'mute')}
+        {role && role !== 'member' && <GroupSettings id={id} />}
       </section>
       {isGroup && <Members id={id} role={role} />}
-      <section>
-        {role && danger('leave', 'leave', 'leaveQuestion', () => chat.leave(id))}
-        {danger('trash', 'deleteChat', 'deleteQuestion', () => chat.deleteChat(id))}
-      </section>
+      <LastResorts id={id} role={role} />
     </aside>
   );
 }

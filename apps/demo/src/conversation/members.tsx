@@ -22,7 +22,7 @@ interface Props {
 
 function MemberActions({ id, role, member }: Props & { member: Member }) {
   const { chat } = useSession();
-  const { uid, name } = member;
+  const { uid, name, silenced } = member;
   const isAdmin = member.role === 'admin';
   const handOver = () =>
     confirm(t('handOver'), t('handOverQuestion', name), () => chat.changeRole(id, uid, 'owner'));
@@ -35,6 +35,9 @@ function MemberActions({ id, role, member }: Props & { member: Member }) {
           onClick={() => attempt(chat.changeRole(id, uid, isAdmin ? 'member' : 'admin'))} />
         <IconButton icon="crown" label={t('makeOwner', name)} onClick={handOver} />
       </>}
+      {chat.features().groupControls && (role === 'owner' || member.role === 'member')
+        && <IconButton icon="mute" label={t(silenced ? 'unsilence' : 'silence', name)}
+          onClick={() => attempt(chat.silence(id, uid, !silenced))} />}
       {member.role === 'member'
         && <IconButton icon="close" label={t('removeMember', name)} onClick={remove} />}
     </span>
@@ -65,7 +68,10 @@ export function Members({ id, role }: Props) {
                 online={chat.presence(x.uid)?.online} />
               <span class="heading">
                 <bdi class="name">{x.name}</bdi>
-                <span class="subtitle">@{x.uid}{x.role !== 'member' && ` · ${t(x.role)}`}</span>
+                <span class="subtitle">
+                  @{x.uid}{x.role !== 'member' && ` · ${t(x.role)}`}
+                  {x.silenced && ` · ${t('silenced')}`}
+                </span>
               </span>
             </button>
             {manages && x.uid !== chat.uid && <MemberActions id={id} role={role} member={x} />}

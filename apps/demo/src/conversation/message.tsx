@@ -1,6 +1,7 @@
 import type { ChatMessage, Quote, Reaction } from 'jindou-adapter';
 import { useMemo, useState } from 'preact/hooks';
 
+import { report } from '../dialogs/report';
 import { openChat } from '../frame/route';
 import { type Session, useSession } from '../login/session';
 import { Avatar, toneOf } from '../parts/avatar';
@@ -23,12 +24,15 @@ interface Props extends Counts {
   url?: string;
   name: string;
   logo: string;
+  logoUrl?: string;
   quotedName?: string;
   /** Is true if the message starts a run of its sender. */
   first: boolean;
   marked: boolean;
   tabStop: boolean;
   mayRecall: boolean;
+  mayReport: boolean;
+  mayRemoveReactions: boolean;
   language: string;
   onTarget(x: Target): void;
 }
@@ -44,10 +48,13 @@ export const isEditable = (x: ChatMessage) =>
   x.mine && x.state === 'sent' && !x.stream && isText(x);
 
 /** What the user can do with a message. Each action has a button and keys. */
-function actionsOf({ chat, can }: Session, { message, mayRecall, onTarget }: Props,
+function actionsOf({ chat, can }: Session, { message, mayRecall, mayReport, onTarget }: Props,
   pickEmoji: () => void): Action[] {
+  const reporting: Action[] =
+    mayReport ? [{ label: 'report', icon: 'flag', keys: ['!'], run: () => report(message) }] : [];
+  // A sender cannot avoid a report by a quick recall.
   if (message.state !== 'sent' || message.recalled)
-    return [];
+    return reporting;
   const all: (Action | false)[] = [
     can.profiles && { label: 'react', icon: 'smile', keys: ['+', '='], run: pickEmoji },
     { label: 'reply', icon: 'reply', keys: ['r'], run: () => onTarget({ kind: 'reply', message }) },
@@ -56,14 +63,14 @@ function actionsOf({ chat, can }: Session, { message, mayRecall, onTarget }: Pro
     mayRecall && { label: 'recall', icon: 'trash', keys: ['delete', 'backspace'],
       run: () => confirm(t('recall'), t('recallQuestion'), () => chat.recall(message)) },
   ];
-  return all.filter((x) => x !== false);
+  return [...all.filter((x) => x !== false), ...reporting];
 }
 
 const Quoted = ({ quote, name, of }: { quote: Quote; name?: string; of: ChatMessage }) => (
   <button class={`quote ${toneOf(quote.from)}`} onClick={() => openChat(of.chat, quote.seq)}
     disabled={!Number.isInteger(quote.seq) || quote.seq < 1 || quote.seq >= of.seq}>
     <bdi>{name}</bdi>
-    <span>{quote.recalled ? t('recalled') : quote.text}</span>
+    <span>{quote.recalled ? t('recalled') : quote.blocked ? t('folded') : quote.text}</span>
   </button>
 );
 
@@ -98,7 +105,7 @@ function Failure({ message }: { message: ChatMessage }) {
 }
 
 function render(session: Session, props: Props, picking: boolean, pick: (on: boolean) => void) {
-  const { message: x, name, logo, first } = props;
+  const { message: x, name, logo, logoUrl, first } = props;
   const actions = actionsOf(session, props, () => pick(true));
   const showsSender = first && !x.mine && x.chat.type !== 1;
   const classes = Object.entries({ message: true, mine: x.mine, first, marked: props.marked,
@@ -115,11 +122,11 @@ function render(session: Session, props: Props, picking: boolean, pick: (on: boo
   return (
     <article class={classes.join(' ')} data-seq={x.seq} data-state={x.state} data-stream={x.stream}
       tabIndex={props.tabStop ? 0 : -1} aria-label={name} onKeyDown={onKeyDown}>
-      {showsSender && <Avatar id={x.from} profile={{ name, logo }} size="small" />}
+      {showsSender && <Avatar id={x.from} profile={{ name, logo, logoUrl }} size="small" />}
       <div class="bubble">
         {showsSender && <bdi class={`sender ${toneOf(x.from)}`} title={x.from}>{name}</bdi>}
         {x.reply && <Quoted quote={x.reply} name={props.quotedName} of={x} />}
-        <Content message={x} url={props.url} />
+        <Content message={{ ...x, blocked: false }} url={props.url} />
         <Marks {...props} />
         {picking && !x.recalled && <EmojiPicker message={x} onClose={() => pick(false)} />}
         {!picking && actions.length > 0 && <div class="actions">
@@ -127,8 +134,26 @@ function render(session: Session, props: Props, picking: boolean, pick: (on: boo
             <IconButton key={label} icon={icon} label={t(label)} onClick={run} />)}
         </div>}
       </div>
-      {props.reactions.length > 0 && !x.recalled && <Reactions message={x} />}
+      {props.reactions.length > 0 && !x.recalled
+        && <Reactions message={x} mayRemove={props.mayRemoveReactions} />}
       {x.state === 'failed' && <Failure message={x} />}
+    </article>
+  );
+}
+
+/** A message of a blocked user. It shows nothing that its sender has chosen. */
+function renderFolded({ message: x, first, tabStop }: Props, onShow: () => void) {
+  function show({ currentTarget: button }: { currentTarget: HTMLElement }) {
+    button.closest<HTMLElement>('.message')?.focus(); // The button is about to disappear.
+    onShow();
+  }
+  return (
+    <article class={first ? 'message folded first' : 'message folded'} data-seq={x.seq}
+      tabIndex={tabStop ? 0 : -1} aria-label={t('folded')}>
+      <div class="bubble">
+        <span class="text absent">{t('folded')}</span>
+        <button class="link" onClick={show}>{t('show')}</button>
+      </div>
     </article>
   );
 }
@@ -136,5 +161,8 @@ function render(session: Session, props: Props, picking: boolean, pick: (on: boo
 export function Message(props: Props) {
   const session = useSession();
   const [picking, pick] = useState(false);
-  return useMemo(() => render(session, props, picking, pick), [...Object.values(props), picking]);
+  const [unfolded, unfold] = useState(false);
+  const folded = props.message.blocked && !unfolded;
+  return useMemo(() => folded ? renderFolded(props, () => unfold(true))
+    : render(session, props, picking, pick), [...Object.values(props), picking, folded]);
 }

@@ -3,6 +3,9 @@ import type { Chat, ChatMessage } from 'jindou-adapter';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 
 import { useSession } from '../login/session';
+import { Dialog, dialog, useFailure } from '../parts/dialog';
+import { IconButton } from '../parts/icon';
+import { PersonRow } from '../parts/person_row';
 import { attempt } from '../parts/toast';
 import { useChanges } from '../store';
 import { t } from '../text/language';
@@ -21,7 +24,24 @@ const ownEmoji = (chat: Chat, message: ChatMessage) =>
 const toggle = (chat: Chat, message: ChatMessage, emoji: string) =>
   attempt(chat.react(message, emoji === ownEmoji(chat, message) ? '' : emoji));
 
-export function Reactions({ message }: { message: ChatMessage }) {
+/** Lets the owner and the administrators of a group remove the reactions of others. */
+function ReactionList({ message }: { message: ChatMessage }) {
+  const { chat } = useSession();
+  const { problem, run } = useFailure();
+  return (
+    <Dialog title={t('removeReaction')}>
+      <ul class="people">
+        {chat.reactions(message).flatMap(({ emoji, uids }) => uids.map((uid) => (
+          <PersonRow key={uid} id={uid} profile={chat.profile(uid)} subtitle={`${emoji} · @${uid}`}
+            action={t('remove')} onClick={() => run(chat.removeReaction(message, uid))} />
+        )))}
+      </ul>
+      {problem}
+    </Dialog>
+  );
+}
+
+export function Reactions({ message, mayRemove }: { message: ChatMessage; mayRemove: boolean }) {
   const { chat, can } = useSession();
   useChanges(chat);
   const own = ownEmoji(chat, message);
@@ -39,6 +59,8 @@ export function Reactions({ message }: { message: ChatMessage }) {
           </button>
         );
       })}
+      {mayRemove && <IconButton icon="close" label={t('removeReaction')}
+        onClick={() => dialog.set(() => <ReactionList message={message} />)} />}
     </div>
   );
 }

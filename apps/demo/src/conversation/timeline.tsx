@@ -14,14 +14,12 @@ import { dayOf, dayText } from '../text/times';
 import type { Target } from './conversation';
 import { Message } from './message';
 import { countsOf } from './receipts';
+import { manages } from './rights';
 import { useScrolling } from './scrolling';
 
 /** Messages of one sender that are less far apart share a name and a picture. */
 const runGapMs = 300_000;
 const retryMs = 3000;
-
-/** A larger group has no roles, so its members are loaded only for the details. */
-const userGroupMax = 500;
 
 const pageIsVisible = new Store(!document.hidden);
 document.addEventListener('visibilitychange', () => pageIsVisible.set(!document.hidden));
@@ -76,7 +74,7 @@ const Spinner = () =>
 export function Timeline({ id, onTarget }: { id: ChatId; onTarget(x: Target): void }) {
   const { chat, can } = useSession();
   const { messages, loaded, hasOlder, hasNewer } = chat.timeline(id);
-  const { unread, memberCount } = chat.summary(id);
+  const { unread } = chat.summary(id);
   const { shown, failure } = useOpening(id);
   const firstUnread = useFirstUnread(id);
   const page = usePaging();
@@ -111,20 +109,22 @@ export function Timeline({ id, onTarget }: { id: ChatId; onTarget(x: Target): vo
       chat.markRead(id, chat.timeline(id).messages === messages ? undefined : newestShown);
   });
 
-  const role = id.type !== 1 && memberCount > 0 && memberCount <= userGroupMax
-    && chat.members(id).find((x) => x.uid === chat.uid)?.role;
+  const isManager = manages(chat, id);
+  const { reports, groupControls } = chat.features();
   const rowOf = (x: ChatMessage, i: number) => (
     <Fragment key={x.key}>
       {dayOf(x.time) !== dayOf(messages[i - 1]?.time ?? 0) && <p class="day">{dayText(x.time)}</p>}
       {x.seq === firstUnread && <p class="unread-line">{t('newMessages')}</p>}
       <Message message={x} onTarget={onTarget} language={language.value}
         name={nameOf(chat, x.from)} logo={chat.profile(x.from).logo}
+        logoUrl={chat.profile(x.from).logoUrl}
         quotedName={x.reply && nameOf(chat, x.reply.from)}
         first={!continues(messages[i - 1], x) || x.seq === firstUnread}
         reactions={chat.reactions(x)} url={can.profiles ? chat.fileUrl(x) : ''}
         {...countsOf(can.profiles ? chat.receipt(x) : undefined)}
         marked={x.seq === shown?.at} tabStop={x === last}
-        mayRecall={can.edit && (x.mine || role === 'owner' || role === 'admin')} />
+        mayRecall={can.edit && (x.mine || isManager)} mayReport={reports && !x.mine && !!x.from}
+        mayRemoveReactions={isManager && groupControls} />
     </Fragment>
   );
 

@@ -1,38 +1,58 @@
-import { group, person } from 'jindou-adapter';
+import { type ChatId, group, person } from 'jindou-adapter';
 import { useState } from 'preact/hooks';
 
 import { openChat } from '../frame/route';
 import { useSession } from '../login/session';
 import { Dialog, dialog } from '../parts/dialog';
+import { explained } from '../text/failures';
 import { t } from '../text/language';
-import { checkedId, usePeople } from './people';
+import { addingFailures, checkedId, usePeople } from './people';
 
-/** Opens a one-to-one chat, or creates a group. If users cannot do that, it opens one by id. */
+type Kind = 'person' | 'group' | 'join';
+
+const joiningFailures = { channel_not_accessible: 'notOpen', not_allowed: 'cannotJoin',
+  limit_reached: 'groupFull' } as const;
+
+/**
+ * Opens a one-to-one chat, creates a group, or joins one. If users cannot create groups, it opens
+ * one by id.
+ */
 export function NewChat() {
   const { chat, can } = useSession();
-  const [kind, setKind] = useState<'person' | 'group'>('person');
+  const [kind, setKind] = useState<Kind>('person');
   const [text, setText] = useState('');
   const people = usePeople();
   const creates = kind === 'group' && can.groups;
+  const kinds: Kind[] = can.groups && chat.features().groupControls
+    ? ['person', 'group', 'join'] : ['person', 'group'];
+
+  async function chosenChat(): Promise<ChatId> {
+    if (creates)
+      return explained(chat.createGroup(text.trim(), people.uids()), addingFailures);
+    const id = (kind === 'person' ? person : group)(checkedId(text));
+    if (kind === 'join')
+      await explained(chat.join(id), joiningFailures);
+    return id;
+  }
 
   async function submit() {
-    const id = creates ? await chat.createGroup(text.trim(), people.uids())
-      : (kind === 'group' ? group : person)(checkedId(text));
+    const id = await chosenChat();
     dialog.set(undefined); // The text field cannot take the focus from an open dialog.
     openChat(id);
   }
 
   return (
-    <Dialog title={t('newChat')} action={t(creates ? 'createGroup' : 'openChat')} onSubmit={submit}>
+    <Dialog title={t('newChat')} onSubmit={submit}
+      action={t(creates ? 'createGroup' : kind === 'join' ? 'joinGroup' : 'openChat')}>
       <div class="segments">
-        {(['person', 'group'] as const).map((x) => (
+        {kinds.map((x) => (
           <label key={x}>
             <input type="radio" name="kind" checked={kind === x} onChange={() => setKind(x)} />
             <span>{t(x)}</span>
           </label>
         ))}
       </div>
-      <label class="field">{t(creates ? 'groupName' : kind === 'group' ? 'groupId' : 'uid')}
+      <label class="field">{t(creates ? 'groupName' : kind === 'person' ? 'uid' : 'groupId')}
         <input value={text} required maxLength={creates ? 64 : 256} autocapitalize="none"
           spellcheck={false} onInput={(e) => setText(e.currentTarget.value)} />
       </label>

@@ -5,7 +5,10 @@ import { useState } from 'preact/hooks';
 import { useSession } from '../login/session';
 import { Avatar } from '../parts/avatar';
 import { Dialog } from '../parts/dialog';
+import { explained } from '../text/failures';
 import { t } from '../text/language';
+
+export const addingFailures = { not_allowed: 'cannotAdd', limit_reached: 'addingLimit' } as const;
 
 export function checkedId(text: string): string {
   if (!text.trim() || /[@#&]/.test(text))
@@ -59,6 +62,8 @@ export function AddMembers({ id }: { id: ChatId }) {
   const { fields, uids } = usePeople(chat.members(id).map((x) => x.uid));
   return (
     <Dialog title={t('addMembers')} action={t('addMembers')}
-      onSubmit={async () => chat.addMembers(id, uids())}>{fields}</Dialog>
+      onSubmit={async () => explained(chat.addMembers(id, uids()), addingFailures)}>
+      {fields}
+    </Dialog>
   );
 }

@@ -1,56 +1,131 @@
 import { ChatError, type ChatId } from 'jindou-adapter';
-import { useState } from 'preact/hooks';
+import { useEffect, useRef, useState } from 'preact/hooks';
 
 import { useSession } from '../login/session';
 import { Avatar, isPicture } from '../parts/avatar';
-import { Dialog } from '../parts/dialog';
+import { Dialog, useFailure } from '../parts/dialog';
+import { Icon } from '../parts/icon';
 import { pictures } from '../parts/pictures';
+import { Switch } from '../parts/switch';
+import { explained } from '../text/failures';
 import { t } from '../text/language';
 
 const choices = ['', ...Object.values(pictures)];
 
+const photoPixels = 192;
+
+/** A picture that is not uploaded yet. `url` is a data URL. */
+interface Photo {
+  url: string;
+  blob: Blob;
+}
+
+/** Cuts a small square out of a picture. The copy does not say where the photo was taken. */
+async function photoOf(file: File): Promise<Photo> {
+  const bitmap = await createImageBitmap(file).catch(() => {
+    throw new ChatError(400, 'not_a_picture', file.name);
+  });
+  const canvas =
+    Object.assign(document.createElement('canvas'), { width: photoPixels, height: photoPixels });
+  const pen = canvas.getContext('2d') as CanvasRenderingContext2D;
+  const side = Math.min(bitmap.width, bitmap.height);
+  pen.imageSmoothingQuality = 'high';
+  pen.drawImage(bitmap, (bitmap.width - side) / 2, (bitmap.height - side) / 2, side, side,
+    0, 0, photoPixels, photoPixels);
+  bitmap.close();
+  const blob = await new Promise<Blob | null>((done) => canvas.toBlob(done));
+  return { url: canvas.toDataURL(), blob: blob as Blob };
+}
+
+function PhotoButton({ onPhoto }: { onPhoto(x: Photo): void }) {
+  const input = useRef<HTMLInputElement>(null);
+  const { problem, run } = useFailure();
+  function onChange({ currentTarget: x }: { currentTarget: HTMLInputElement }) {
+    if (x.files?.[0])
+      run(photoOf(x.files[0]).then(onPhoto));
+    x.value = ''; // The same file can then be chosen again.
+  }
+  return (
+    <>
+      <button type="button" class="item accent" onClick={() => input.current?.click()}>
+        <Icon name="photo" />{t('uploadPicture')}
+      </button>
+      <input ref={input} type="file" accept="image/*" hidden onChange={onChange} />
+      {problem}
+    </>
+  );
+}
+
+/** Returns the switch for the user's read marks, and the function that saves it. */
+function useReadMarks(isOwn: boolean) {
+  const { chat } = useSession();
+  const [stored, setStored] = useState<boolean>();
+  const [chosen, choose] = useState<boolean>();
+  useEffect(() => {
+    if (isOwn && chat.features().privacy) // After a failure, the switch is missing.
+      chat.loadPrivacy().then((x) => setStored(!x.hideReadMarks), () => undefined);
+  }, []);
+  return {
+    field: stored !== undefined
+      && <Switch on={chosen ?? stored} onChange={choose}>{t('showReadMarks')}</Switch>,
+    save: async () => chosen !== undefined && chat.changePrivacy({ hideReadMarks: !chosen }),
+  };
+}
+
 /** Changes the name and the picture of the user, or of a group. */
 export function ProfileDialog({ id }: { id: ChatId }) {
   const { chat } = useSession();
-  const before = id.type === 1 ? chat.profile(id.id) : chat.summary(id);
+  const isOwn = id.type === 1;
+  const before = isOwn ? chat.profile(id.id) : chat.summary(id);
   const [name, setName] = useState(before.name);
   const [logo, setLogo] = useState(before.logo);
+  const [photo, setPhoto] = useState<Photo>();
   const [hides, setHides] = useState<boolean>();
-  const hidePresence = hides ?? before.hidePresence;
+  const readMarks = useReadMarks(isOwn);
+  const renames = !isOwn || chat.features().rename;
+  const uploaded = photo?.url ?? (before.logoUrl && before.logo);
+  const offered = uploaded ? [...choices, uploaded] : choices;
+  const faceOf = (x: string) =>
+    ({ name, logo: x, logoUrl: x === before.logo ? before.logoUrl : undefined });
 
   async function submit() {
     if (logo && logo !== before.logo && !isPicture(logo))
       throw new ChatError(400, 'invalid_picture', 'invalid address');
-    await chat.changeProfile(id, { name: name.trim(), logo, hidePresence: hides });
+    await readMarks.save();
+    const changes = { name: renames ? name.trim() : undefined, hidePresence: hides,
+      logo: logo === photo?.url ? await chat.upload(id, photo.blob) : logo };
+    await explained(chat.changeProfile(id, changes), { not_allowed: 'nameRefused' });
   }
 
   return (
-    <Dialog title={t(id.type === 1 ? 'yourProfile' : 'editGroup')} action={t('save')}
-      onSubmit={submit}>
+    <Dialog title={t(isOwn ? 'yourProfile' : 'editGroup')} action={t('save')} onSubmit={submit}>
       <label class="field">{t('name')}
-        <input value={name} required maxLength={64}
+        <input value={name} required maxLength={64} disabled={!renames}
           onInput={(e) => setName(e.currentTarget.value)} />
       </label>
       <fieldset>
         <legend>{t('picture')}</legend>
         <div class="pictures">
-          {choices.map((x, i) => (
+          {offered.map((x, i) => (
             <label key={x}>
               <input type="radio" name="picture" checked={logo === x} onChange={() => setLogo(x)}
                 aria-label={x ? t('pictureNumber', i) : t('initials')} />
-              <Avatar id={id.id} profile={{ name, logo: x }} />
+              <Avatar id={id.id} profile={faceOf(x)} />
             </label>
           ))}
         </div>
       </fieldset>
+      {chat.fileBytesMax() > 0 && <PhotoButton onPhoto={(x) => {
+        setPhoto(x);
+        setLogo(x.url);
+      }} />}
       <label class="field">{t('pictureUrl')}
-        <input value={choices.includes(logo) ? '' : logo} placeholder="https://" maxLength={1024}
+        <input value={offered.includes(logo) ? '' : logo} placeholder="https://" maxLength={1024}
           inputMode="url" onInput={(e) => setLogo(e.currentTarget.value.trim())} />
       </label>
-      {id.type === 1 && <button type="button" class="item" role="switch"
-        aria-checked={!hidePresence} onClick={() => setHides(!hidePresence)}>
-        {t('showPresence')}<span class="toggle" />
-      </button>}
+      {isOwn && <Switch on={!(hides ?? before.hidePresence)} onChange={(on) => setHides(!on)}>
+        {t('showPresence')}</Switch>}
+      {readMarks.field}
     </Dialog>
   );
 }

@@ -21,7 +21,7 @@ function Announcer() {
   const { chat } = useSession();
   const [text, setText] = useState('');
   useEffect(() => chat.on('message', (x) => {
-    if (!x.mine && !chat.summary(x.chat).mute)
+    if (!x.mine && !x.blocked && !chat.summary(x.chat).mute)
       setText(`${chat.profile(x.from).name}: ${previewOf(x)}`);
   }), [chat]);
   return <p class="unseen" aria-live="polite">{text}</p>;

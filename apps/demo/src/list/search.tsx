@@ -7,7 +7,7 @@ import { Avatar } from '../parts/avatar';
 import { Store } from '../store';
 import { failureText } from '../text/failures';
 import { t } from '../text/language';
-import { nameOf } from '../text/previews';
+import { nameOf, previewOf } from '../text/previews';
 import { shortTimeText } from '../text/times';
 import { ChatRows } from './chat_rows';
 
@@ -68,6 +68,7 @@ function Excerpt({ text, words }: { text: string; words: string }) {
 function Hit({ message, words }: { message: ChatMessage; words: string }) {
   const { chat } = useSession();
   const summary = chat.summary(message.chat);
+  const blocked = chat.isBlocked(message.from);
   function open() {
     search.set({ text: search.value.text });
     openChat(message.chat, message.seq);
@@ -80,7 +81,8 @@ function Hit({ message, words }: { message: ChatMessage; words: string }) {
       </span>
       <span class="preview">
         <bdi>{message.mine ? t('you') : nameOf(chat, message.from)}</bdi>:{' '}
-        {message.recalled ? t('recalled') : <Excerpt text={message.text} words={words} />}
+        {message.recalled || blocked ? previewOf({ ...message, blocked })
+          : <Excerpt text={message.text} words={words} />}
       </span>
     </button>
   );

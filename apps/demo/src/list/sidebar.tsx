@@ -1,6 +1,7 @@
 import { person } from 'jindou-adapter';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 
+import { BlockList } from '../dialogs/blocks';
 import { NewChat } from '../dialogs/new_chat';
 import { ProfileDialog } from '../dialogs/profile';
 import { showUser } from '../frame/route';
@@ -72,6 +73,7 @@ function Account() {
 }
 
 export function Sidebar() {
+  const { privacy } = useSession().chat.features();
   const { text, within } = useStore(search);
   useLayoutEffect(() => () => search.set({ text: '' }), []);
   return (
@@ -79,6 +81,8 @@ export function Sidebar() {
       onKeyDown={(e) => isComposing(e) || moveFocus(e, '#search, .row')}>
       <header>
         <h1>{t('chats')}</h1>
+        {privacy && <IconButton icon="block" label={t('blockList')}
+          onClick={() => dialog.set(() => <BlockList />)} />}
         <IconButton icon="plus" class="soft" label={t('newChat')} onClick={startChat} />
       </header>
       <SearchField />

@@ -33,6 +33,9 @@ export const SessionContext = createContext<Session | undefined>(undefined);
 
 export const useSession = () => useContext(SessionContext) as Session;
 
+/** The list of chats shows only the start of a message, and large ones would delay it. */
+const previewBytes = 1024;
+
 const storageKey = 'jindou.login';
 
 /** Returns the login of this tab from before a reload. */
@@ -69,7 +72,8 @@ async function completeProfile(chat: Chat, uid: string) {
 async function withSigner(setup: Setup, { uid, password }: Credentials): Promise<Session> {
   const sign = signerFor(setup, uid, password);
   const unused = [await sign()];
-  const chat = connectChat(setup.client_api_urls.map(urlOf), () => unused.pop() ?? sign());
+  const chat = connectChat(setup.client_api_urls.map(urlOf), () => unused.pop() ?? sign(),
+    { previewBytes });
   completeProfile(chat, uid).catch(() => undefined); // The next login tries again.
   return { chat,
     can: { profiles: true, groups: setup.groups_on, search: setup.search_on, edit: true } };

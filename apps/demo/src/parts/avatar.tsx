@@ -1,3 +1,4 @@
+import type { Profile } from 'jindou-adapter';
 import { useState } from 'preact/hooks';
 
 import { t } from '../text/language';
@@ -12,19 +13,22 @@ export const isPicture = (logo: string) => /^(https:\/\/|data:image\/)/i.test(lo
 const initialsOf = (name: string) =>
   name.trim().split(/\s+/).slice(0, 2).map((x) => [...x][0]).join('').toUpperCase();
 
+export type Face = Pick<Profile, 'name' | 'logo' | 'logoUrl'>;
+
 interface Props {
   id: string;
-  profile: { name: string; logo: string };
+  profile: Face;
   size?: 'small' | 'medium' | 'large';
 }
 
 /** Shows the initials if there is no picture, or if it cannot be loaded. */
-export function Avatar({ id, profile: { name, logo }, size = 'medium' }: Props) {
+export function Avatar({ id, profile: { name, logo, logoUrl }, size = 'medium' }: Props) {
   const [broken, setBroken] = useState('');
+  const url = logoUrl ?? (isPicture(logo) ? logo : '');
   return (
     <span class={`avatar ${size} ${toneOf(id)}`} aria-hidden="true">
-      {isPicture(logo) && broken !== logo
-        ? <img src={logo} alt="" loading="lazy" onError={() => setBroken(logo)} />
+      {url && broken !== url
+        ? <img src={url} alt="" loading="lazy" onError={() => setBroken(url)} />
         : initialsOf(name)}
     </span>
   );

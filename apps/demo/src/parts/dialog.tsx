@@ -30,7 +30,8 @@ export function Dialog({ title, action, danger, wide, onSubmit, children }: Prop
   const close = () => element.current?.close();
   useLayoutEffect(() => {
     element.current?.showModal();
-    element.current?.querySelector<HTMLElement>('.field input, footer button:last-child')?.focus();
+    element.current?.querySelector<HTMLElement>(
+      '.reasons input, .field input:enabled, footer button:last-child')?.focus();
   }, []);
 
   async function submit(event: Event) {
@@ -61,6 +62,16 @@ export function Dialog({ title, action, danger, wide, onSubmit, children }: Prop
       </form>
     </dialog>
   );
+}
+
+/** Shows why an action inside a dialog has failed. A toast would be behind the dialog. */
+export function useFailure() {
+  const [text, setText] = useState('');
+  return {
+    problem: text && <p class="problem" role="alert">{text}</p>,
+    run: (action: Promise<unknown>) =>
+      void action.then(() => setText(''), (error: unknown) => setText(failureText(error))),
+  };
 }
 
 /** Asks before an action that cannot be undone. */

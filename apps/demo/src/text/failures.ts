@@ -9,9 +9,26 @@ const ofCodes = new Map<string, Label>([
   ['resource_exhausted', 'tooFast'], ['invalid_uid', 'invalidUid'], ['no_members', 'noMembers'],
   ['invalid_picture', 'invalidPicture'], ['file_too_large', 'fileTooLarge'],
   ['too_many_files', 'tooManyFiles'], ['upload_failed', 'uploadFailed'],
+  ['not_a_picture', 'notAPicture'], ['message_not_found', 'messageGone'], ['user_banned', 'banned'],
 ]);
 
+/** A rejection that has a more exact text than its code. */
+class Explained extends Error {
+  constructor(readonly label: Label) {
+    super(label);
+  }
+}
+
+/** Gives the codes in `labels` the meaning that they have for this action. */
+export const explained = <T>(action: Promise<T>, labels: Record<string, Label>): Promise<T> =>
+  action.catch((error: unknown) => {
+    const label = error instanceof ChatError && labels[error.code];
+    throw label ? new Explained(label) : error;
+  });
+
 export function failureText(error: unknown): string {
+  if (error instanceof Explained)
+    return t(error.label);
   if (!(error instanceof ChatError))
     return t('failed', String(error));
   const label = ofCodes.get(error.code) ?? (error.temporary ? 'unreachable' : undefined);

@@ -10,6 +10,8 @@ export const isText = (x: ChatMessage) =>
 export function previewOf(x: ChatMessage): string {
   if (x.recalled)
     return t('recalled');
+  if (x.blocked)
+    return t('folded');
   if (x.file)
     return x.file.picture ? t('photo') : x.file.name || t('file');
   if (!isText(x))

@@ -1,0 +1,52 @@
+// Blocks users, and lists the blocked users and groups.
+import type { Chat, ChatId } from 'jindou-adapter';
+import { useEffect, useState } from 'preact/hooks';
+
+import { useSession } from '../login/session';
+import { confirm, Dialog, useFailure } from '../parts/dialog';
+import { PersonRow } from '../parts/person_row';
+import { Switch } from '../parts/switch';
+import { explained } from '../text/failures';
+import { t } from '../text/language';
+
+export const askToBlock = (chat: Chat, uid: string) =>
+  confirm(t('block'), t('blockQuestion', chat.profile(uid).name),
+    () => explained(chat.block(uid), { limit_reached: 'tooManyBlocks' }));
+
+export function BlockList() {
+  const { chat } = useSession();
+  const [groups, setGroups] = useState<readonly ChatId[]>([]);
+  const { problem, run } = useFailure();
+  const loadGroups = () => chat.loadBlockedGroups().then(setGroups);
+  useEffect(() => run(loadGroups()), []);
+  return (
+    <Dialog title={t('blockList')}>
+      {chat.blocks().length + groups.length === 0 && <p class="hint">{t('noBlocks')}</p>}
+      <ul class="people">
+        {chat.blocks().map((x) => (
+          <PersonRow key={x.uid} id={x.uid} profile={x} subtitle={`@${x.uid}`}
+            action={t('unblock')} onClick={() => run(chat.unblock(x.uid))} />
+        ))}
+        {groups.map((x) => (
+          <PersonRow key={`group ${x.id}`} id={x.id} profile={{ name: t('group'), logo: '' }}
+            subtitle={x.id} action={t('unblock')}
+            onClick={() => run(chat.blockGroup(x, false).then(loadGroups))} />
+        ))}
+      </ul>
+      {problem}
+    </Dialog>
+  );
+}
+
+export function LeaveDialog({ id }: { id: ChatId }) {
+  const { chat } = useSession();
+  const [forbidAdding, forbid] = useState(false);
+  return (
+    <Dialog title={t('leave')} action={t('leave')} danger
+      onSubmit={() => chat.leave(id, { forbidAdding })}>
+      <p>{t('leaveQuestion')}</p>
+      {chat.features().privacy
+        && <Switch on={forbidAdding} onChange={forbid}>{t('forbidAdding')}</Switch>}
+    </Dialog>
+  );
+}
