@@ -76,6 +76,7 @@ void adjust_defaults_for_clients(configuration& x) {
 constexpr std::pair<const char*, const char*> moderation_defaults[]{
   {"auth.strict-payloads", "true"},
   {"moderation.channel-types", "1,2"},
+  {"moderation.emoji-only", "true"},
   {"moderation.mention-all-members-max", "20"},
   {"moderation.payload-bytes-max", "65536"},
   {"moderation.reserved-types", "1000-2000"},

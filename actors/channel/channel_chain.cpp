@@ -110,7 +110,10 @@ step channel_state::check_permission(distribution& x) {
     return self.follower_.reader.ask_accounts(came);
   if (verdict != errc::none)
     return step::stop(verdict);
-  return step::next();
+  if ((flags & command::channel_flags::read_only) == 0
+      || !permission::asks_channel(who, key.type, key.id))
+    return step::next();
+  return self.follower_.need_role(x.from_uid, came);
 }
 
 /// The first message of two people and of a customer does, and every command,

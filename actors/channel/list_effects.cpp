@@ -150,6 +150,10 @@ std::vector<group_commands> effects_of(const channel_key& channel,
                                        const group_of_user& group_of,
                                        std::span<const std::string> muted) {
   std::vector<group_commands> res;
+  // A member whom the owner silences still reads the chat.
+  if (commands.size() == 1
+      && std::holds_alternative<command::group_silence>(commands.front()))
+    return res;
   std::vector<command::any> copy;
   auto who = people_of(channel, command::as_list_commands(commands, copy));
   add_unmuted(muted, who);

@@ -34,8 +34,9 @@ step view_reader::need_lists(const channel_key& key, std::int64_t arrived_ns) {
 
 const person_view* view_reader::person(std::string_view owner,
                                        std::string_view sender,
-                                       std::int64_t arrived_ns) const {
-  auto hash = hash_of_channel(channel_type::person, owner);
+                                       std::int64_t arrived_ns,
+                                       std::uint8_t type) const {
+  auto hash = hash_of_channel(type, owner);
   auto i = persons_.find(sender);
   return i != persons_.end() && holds(hash, i->second.as_of, arrived_ns)
            ? &i->second.view
@@ -99,8 +100,8 @@ step view_reader::ask_channel(const channel_key& key, bool last_seq_only,
 }
 
 step view_reader::ask_person(std::string_view owner, std::string_view sender,
-                             std::int64_t arrived_ns) {
-  auto hash = hash_of_channel(channel_type::person, owner);
+                             std::int64_t arrived_ns, std::uint8_t type) {
+  auto hash = hash_of_channel(type, owner);
   if (auto res = begin_read(hash, arrived_ns); res.what != step::kind::next)
     return res;
   auto version = version_of(hash);
@@ -110,9 +111,10 @@ step view_reader::ask_person(std::string_view owner, std::string_view sender,
       caf::anon_send(to, x ? person_fetched{who, version, errc::none, *x}
                            : person_fetched{who, version, x.error(), {}});
     });
-  asker_->send(slots_->ports_of_hash(hash).applier,
-               std::make_shared<fetch_person>(fetch_person{
-                 std::string{owner}, std::string{sender}, std::move(answer)}));
+  asker_->send(
+    slots_->ports_of_hash(hash).applier,
+    std::make_shared<fetch_person>(fetch_person{
+      std::string{owner}, std::string{sender}, std::move(answer), type}));
   return step::retry();
 }
 

@@ -41,11 +41,13 @@ public:
 
   /// Returns from the cache whether `sender` is on the allow list or the deny
   /// list of the user `owner`. Returns null if the cache has no valid entry.
-  /// Then call `ask_person`.
+  /// Then call `ask_person`. With the `type` of a group, `owner` is its id.
   const person_view* person(std::string_view owner, std::string_view sender,
-                            std::int64_t arrived_ns) const;
+                            std::int64_t arrived_ns,
+                            std::uint8_t type = channel_type::person) const;
   step ask_person(std::string_view owner, std::string_view sender,
-                  std::int64_t arrived_ns);
+                  std::int64_t arrived_ns,
+                  std::uint8_t type = channel_type::person);
 
   /// True if this node's copy of the system accounts is up to date for an event
   /// that arrived at `arrived_ns`. If not, call `ask_accounts`.

@@ -1,5 +1,6 @@
 #include "actors/jwt/profile_claims.hpp"
 
+#include "messages/tables/feature_rows.hpp"
 #include "messages/users/social_rules.hpp"
 
 namespace jindou::actors::jwt {
@@ -16,6 +17,15 @@ std::optional<command::profile_put> profile_update(const claims& x,
                                 .claimed_at_s = view.claimed_at_s};
   if (changed_profile(last, res) == last)
     return std::nullopt;
+  return res;
+}
+
+std::optional<command::table_put> first_login_note(const claims& x,
+                                                   const user_view& view) {
+  if (!view.never_seen)
+    return std::nullopt;
+  auto res = keyed::put_row(keyed::last_seen_row{x.uid});
+  keyed::keep_field(res, &keyed::last_seen_row::offline_s);
   return res;
 }
 

@@ -2,10 +2,22 @@
 
 #include "actors/jwt/profile_claims.hpp"
 #include "messages/log/command.hpp"
+#include "messages/tables/feature_rows.hpp"
 
 #include <utility>
 
 namespace jindou::actors::jwt {
+
+namespace {
+
+/// If this fails, the request continues, and the next one tries again.
+waiting<void> try_to_store(node_call& call, data_owner owner, command::any x) {
+  const std::vector<command::any> one{std::move(x)};
+  static_cast<void>(co_await call.propose(owner, one));
+  call.renew_deadline();
+}
+
+} // namespace
 
 waiting<verdict> authenticate(node_call& call, verifier& by,
                               credentials given) {
@@ -28,14 +40,12 @@ waiting<verdict> authenticate(node_call& call, verifier& by,
   if (!view)
     co_return by.reject(rejection::store_unavailable, given.ip);
   check.advance(by, given, &*view);
-  if (auto update
-      = check.outcome ? profile_update(**check.outcome, *view) : std::nullopt) {
-    const auto owner = data_owner::channel(update->channel);
-    const std::vector<command::any> one{*std::move(update)};
-    // If this fails, the request continues, and the next one tries again.
-    static_cast<void>(co_await call.propose(owner, one));
-    call.renew_deadline();
-  }
+  if (!check.outcome)
+    co_return check.outcome;
+  if (auto update = profile_update(**check.outcome, *view))
+    co_await try_to_store(call, data_owner::channel(update->channel), *update);
+  if (auto note = first_login_note(**check.outcome, *view))
+    co_await try_to_store(call, command::owner_of(*note), *note);
   co_return check.outcome;
 }
 

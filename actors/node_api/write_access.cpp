@@ -29,8 +29,9 @@ struct write_case {
         || !permission::asks_channel(who, channel.type, channel.id))
       return res;
     const auto& lists = of_channel.lists;
-    return permission::of_group(
+    res = permission::of_group(
       {lists.denied, of_channel.subscribed, !lists.allows_some, lists.allowed});
+    return res == errc::none && lists.only_reads ? errc::not_allowed : res;
   }
 };
 

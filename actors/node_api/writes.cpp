@@ -1,5 +1,6 @@
 #include "actors/node_api/writes.hpp"
 
+#include "actors/node_api/succession.hpp"
 #include "messages/users/erased_chat.hpp"
 
 #include <algorithm>
@@ -105,6 +106,10 @@ waiting<result<void>> carry_out(node_call& call, channel_order order) {
   // The channel actor reads the last sequence number for new subscribers.
   if (auto here = co_await call.catch_up(owner); !here)
     co_return here;
+  if (auto done
+      = co_await prepare_succession(call, order.channel, order.commands);
+      !done)
+    co_return done;
   call.extend_deadline(time_per_command * order.commands.size());
   for (const auto& x : order.commands) {
     count_members<command::group_create>(call.work, x);

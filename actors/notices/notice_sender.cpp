@@ -191,7 +191,8 @@ waiting<void> announce_receipts(node_call& call, const notice_ports& to,
   std::vector<fetch_receipt_senders> queries;
   queries.reserve(some.size());
   for (const auto& x : some)
-    queries.push_back({x.channel, x.raised, {}, to.since_join});
+    queries.push_back(
+      {x.channel, x.raised, {}, to.since_join, to.hides_members});
   const auto found = co_await call.read_all(std::move(queries));
   for (std::size_t i = 0; i < found.size(); ++i) {
     if (!found[i]) {

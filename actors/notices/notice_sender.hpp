@@ -28,6 +28,8 @@ struct notice_ports {
   bool since_join = false;
   /// True if users can manage their deny lists, which needs `moderation.on`.
   bool has_blocks = false;
+  /// True if `client-api.member-lists-on` is off.
+  bool hides_members = false;
 };
 
 /// True for the kinds of changes that marks cause. They are frequent, so

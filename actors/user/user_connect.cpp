@@ -104,6 +104,9 @@ step user_state::establish(login& x) {
     const auto owner = data_owner::channel(update->channel);
     static_cast<void>(self.propose_all({*std::move(update)}, owner));
   }
+  if (auto note
+      = x.claims ? jwt::first_login_note(*x.claims, *x.view) : std::nullopt)
+    static_cast<void>(self.propose_all({*std::move(note)}));
   self.services_->stats->add(counter::logins);
   self.services_->on_connect.ended(0, began);
   self.services_->logins.ended(x.from->arrived_ns(), began);

@@ -2,6 +2,7 @@
 
 #include "messages/wire/json_text.hpp"
 
+#include <algorithm>
 #include <array>
 #include <cstdio>
 
@@ -72,6 +73,19 @@ void append_visible(std::string& out, std::string_view text, line_kind where) {
       out += letter;
     text.remove_prefix(size == 0 ? 1 : size);
   }
+}
+
+std::string without_controls(std::string_view text) {
+  std::string out;
+  while (!text.empty()) {
+    const auto letter
+      = text.substr(0, std::max<std::size_t>(wire::utf8_size(text), 1));
+    if (!needs_escape(letter) || letter == "\u061c" || letter == "\u200e"
+        || letter == "\u200f")
+      out += letter;
+    text.remove_prefix(letter.size());
+  }
+  return out;
 }
 
 std::string visible(std::string_view text) {

@@ -24,4 +24,14 @@ void append_visible(std::string& out, std::string_view text,
 /// `append_visible`.
 std::string visible(std::string_view text);
 
+/// Returns `text` without control characters, line breaks and the characters
+/// that change the direction of a range of text. It keeps joiners and the marks
+/// for one position, such as U+200F, because names in many languages need them.
+std::string without_controls(std::string_view text);
+
+/// True if `without_controls` changes the text.
+inline bool has_controls(std::string_view text) {
+  return without_controls(text).size() != text.size();
+}
+
 } // namespace jindou

@@ -4,6 +4,7 @@
 #include "messages/basics/ids.hpp"
 #include "messages/basics/result.hpp"
 #include "messages/log/command_parts.hpp"
+#include "messages/log/group_commands.hpp"
 #include "messages/log/pending_commands.hpp"
 #include "messages/log/privacy_commands.hpp"
 #include "messages/log/record.hpp"
@@ -76,6 +77,10 @@ enum class op : std::uint8_t {
   report_put = 43,
   report_close = 44,
   report_expire = 45,
+  group_join = 46,
+  group_silence = 47,
+  group_settings = 48,
+  group_disband = 49,
 };
 
 /// Makes or overwrites a channel record. With `only_if_missing` an existing
@@ -350,7 +355,8 @@ struct any
         profile_put, group_create, group_add, group_remove, role_put,
         settings_put, upload_charge, marks_put, reaction_put, reaction_drop,
         flag_put, pending_put, pending_drop, block_put, contacts_charge,
-        report_put, report_close, report_expire> {
+        report_put, report_close, report_expire, group_join, group_silence,
+        group_settings, group_disband> {
   using variant::variant;
 
   any() = default;

@@ -131,6 +131,11 @@ constexpr std::uint32_t allow_stranger = 16;
 /// The channel has a stored record of its settings. A channel that has only
 /// messages or member lists does not have this flag.
 constexpr std::uint32_t exists = 32;
+/// Only the owner and the administrators of a user group may write. Only
+/// `group_settings` changes this flag and the next one.
+constexpr std::uint32_t read_only = 128;
+/// Users can join a user group by themselves.
+constexpr std::uint32_t open = 256;
 } // namespace channel_flags
 
 /// The member lists of a channel. The values are written to disk, so never

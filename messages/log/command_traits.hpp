@@ -89,6 +89,10 @@ constexpr auto all_traits = std::to_array<traits>({
   {op::report_put, 4, notifies::nobody, erased::always},
   {op::report_close, 4, notifies::nobody, erased::always},
   {op::report_expire, 4, notifies::nobody, erased::always},
+  {op::group_join, 4, notifies::channel, erased::never},
+  {op::group_silence, 4, notifies::channel, erased::never},
+  {op::group_settings, 4, notifies::channel, erased::never},
+  {op::group_disband, 4, notifies::channel, erased::never},
 });
 
 /// The last command of each level that a release has, from the first level on.

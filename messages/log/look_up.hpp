@@ -299,11 +299,11 @@ concept listed_in = (std::same_as<T, Types> || ...);
 
 /// For `fetch_stream_origins`, the applier also reads the other groups as far
 /// as this node has applied them.
-template <
-  listed_in<fetch_channel, fetch_members, fetch_streams, fetch_stream_origins,
-            fetch_stream_owner, fetch_id_spans, fetch_candidates, fetch_read_to,
-            fetch_retention, fetch_member_facts, fetch_sender_facts>
-    Query>
+template <listed_in<fetch_channel, fetch_members, fetch_streams,
+                    fetch_stream_origins, fetch_stream_owner, fetch_id_spans,
+                    fetch_candidates, fetch_read_to, fetch_retention,
+                    fetch_member_facts, fetch_sender_facts, fetch_successors>
+            Query>
 data_owner owner_of(const Query& x) {
   return data_owner::channel(x.channel);
 }
@@ -313,7 +313,7 @@ inline data_owner owner_of(const history_request& x) {
 }
 
 inline data_owner owner_of(const fetch_person& x) {
-  return data_owner::channel(channel_type::person, x.owner);
+  return data_owner::channel(x.type, x.owner);
 }
 
 template <listed_in<fetch_conversations, fetch_settings> Query>
@@ -379,7 +379,7 @@ struct look_up {
     fetch_conversations, fetch_ends, history_request, log_page_request,
     fetch_entries, fetch_reader_ranges, fetch_retries, fetch_presence,
     fetch_rows, fetch_repairs, fetch_report_list, fetch_report,
-    fetch_each<fetch_rows>, fetch_each<fetch_member_facts>,
+    fetch_successors, fetch_each<fetch_rows>, fetch_each<fetch_member_facts>,
     fetch_each<fetch_sender_facts>>
     what;
 };

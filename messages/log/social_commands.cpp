@@ -20,10 +20,27 @@ std::optional<any> list_command_in(const any& x) {
       return members_add{block->channel(), list::deny, false, {block->target}};
     return members_remove{block->channel(), list::deny, {block->target}};
   }
-  return std::nullopt;
+  if (const auto* join = std::get_if<group_join>(&x))
+    return members_add{join->channel, list::subscriber, false, {join->uid}};
+  if (const auto* end = std::get_if<group_disband>(&x))
+    return channel_disband{end->channel};
+  const auto* silence = std::get_if<group_silence>(&x);
+  if (silence == nullptr)
+    return std::nullopt;
+  if (silence->silenced)
+    return members_add{silence->channel, list::deny, false, {silence->uid}};
+  return members_remove{silence->channel, list::deny, {silence->uid}};
 }
 
 } // namespace
+
+std::uint32_t group_settings::applied_to(std::uint32_t flags) const {
+  for (const auto& [on, flag] : {std::pair{read_only, channel_flags::read_only},
+                                 std::pair{open, channel_flags::open}})
+    if (on)
+      flags = *on ? flags | flag : flags & ~flag;
+  return flags;
+}
 
 std::span<const any> as_list_commands(std::span<const any> all,
                                       std::vector<any>& copy) {

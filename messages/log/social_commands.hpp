@@ -138,10 +138,10 @@ struct settings_put {
   bool operator==(const settings_put&) const = default;
 };
 
-/// Returns `all`, with each `group_create`, `group_add`, `group_remove` and
-/// `block_put` replaced by the `members_add` or `members_remove` that it
-/// performs. So code that follows the subscribers needs to know only those two.
-/// If anything is replaced, the result points into `copy`.
+/// Returns `all`, with each command of a user group and each `block_put`
+/// replaced by the `members_add`, `members_remove` or `channel_disband` that it
+/// performs. So code that follows the lists needs to know only those. If
+/// anything is replaced, the result points into `copy`.
 std::span<const any> as_list_commands(std::span<const any> all,
                                       std::vector<any>& copy);
 

@@ -90,6 +90,8 @@ struct fetch_receipt_senders {
   std::vector<raised_receipt> raised;
   reply_ptr<std::vector<sender_receipts>> answer;
   bool since_join = false;
+  /// If it is true, only user groups and chats of two users have a response.
+  bool hides_members = false;
 };
 
 data_owners owner_of(const fetch_mark_facts& x);

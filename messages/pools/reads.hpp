@@ -38,11 +38,12 @@ struct fetch_channel {
 };
 using fetch_channel_ptr = std::shared_ptr<fetch_channel>;
 
-/// Asks what the lists of the channel (`owner`, person) say of `sender`.
+/// Asks what the lists of the channel (`owner`, `type`) say of `sender`.
 struct fetch_person {
   std::string owner;
   std::string sender;
   reply_ptr<person_view> answer;
+  std::uint8_t type = channel_type::person;
 };
 using fetch_person_ptr = std::shared_ptr<fetch_person>;
 

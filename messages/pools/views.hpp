@@ -39,6 +39,9 @@ struct user_view {
   std::uint64_t claimed_at_s = 0;
   /// The device flag of each element of `tokens`.
   std::vector<std::uint8_t> token_flags = {};
+  /// The user has no record and no `last_seen_row`. It is read together with
+  /// `revoked_s`, and is false below feature level 4.
+  bool never_seen = false;
 };
 
 /// A channel as its actor needs it.
@@ -94,6 +97,8 @@ struct person_view {
   bool allowed = false;
   /// Whether anybody stands on the allow list.
   bool allows_some = false;
+  /// The channel is a read-only group, in which the sender has no role.
+  bool only_reads = false;
 };
 
 /// One stored message; views point into `record`.

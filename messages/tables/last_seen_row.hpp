@@ -8,7 +8,8 @@
 
 namespace jindou::keyed {
 
-/// When the last connection of a user ended.
+/// When the last connection of a user ended. From feature level 4 on, the first
+/// login with a JWT adds a row with the time 0.
 struct last_seen_row {
   std::string uid;
   /// Units: seconds since 1970.

@@ -13,11 +13,12 @@ constexpr std::uint32_t lost_conversations = 64;
 
 /// Returns the flags of a channel after a `channel_put` with the flags `put`.
 /// An erasure puts `lost_conversations` alone, which changes no other flag. A
-/// back end does not know that flag, so its settings never clear it.
+/// back end does not know that flag or those of user groups, so its settings
+/// never clear them.
 constexpr std::uint32_t after_put(std::uint32_t before, std::uint32_t put) {
   if (put == lost_conversations)
     return before | put;
-  return put | exists | (before & lost_conversations);
+  return put | exists | (before & (lost_conversations | read_only | open));
 }
 
 } // namespace jindou::command::channel_flags

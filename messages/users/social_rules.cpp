@@ -2,6 +2,7 @@
 
 #include "messages/basics/hash.hpp"
 #include "messages/basics/hex.hpp"
+#include "messages/basics/visible_text.hpp"
 #include "messages/wire/sha256.hpp"
 
 #include <algorithm>
@@ -43,7 +44,42 @@ errc may_manage(const member_facts& x) {
     return errc::banned;
   if ((x.flags & command::channel_flags::disband) != 0)
     return errc::disbanded;
-  return x.role == keyed::member_role::member ? errc::not_allowed : errc::none;
+  if (x.role == keyed::member_role::member)
+    return errc::not_allowed;
+  return x.denied ? errc::denied : errc::none;
+}
+
+errc may_back_end_manage(const member_facts& x) {
+  if (!x.user_group)
+    return errc::unsupported;
+  return x.is_disbanded() ? errc::disbanded : errc::none;
+}
+
+errc may_silence(const member_facts& by, const member_facts& target) {
+  using keyed::member_role;
+  if (auto e = may_manage(by); e != errc::none)
+    return e;
+  const auto is_above
+    = target.role == member_role::member
+      || (target.role != member_role::owner && by.role == member_role::owner);
+  return is_above ? errc::none : errc::not_allowed;
+}
+
+errc may_disband(const member_facts& x) {
+  if (x.is_disbanded())
+    return may_leave(x);
+  if (auto e = may_manage(x); e != errc::none)
+    return e;
+  return x.role == keyed::member_role::owner ? errc::none : errc::not_allowed;
+}
+
+errc may_join(const member_facts& x) {
+  if (x.subscribed && x.user_group)
+    return errc::none;
+  if (!x.is_open() || x.member_count == 0 || x.is_disbanded()
+      || (x.flags & command::channel_flags::ban) != 0)
+    return errc::not_subscribed;
+  return x.denied ? errc::denied : errc::none;
 }
 
 channel_key new_user_group(std::string_view owner,
@@ -65,8 +101,10 @@ command::profile_put profile_from_claims(const std::string& uid,
                                          std::optional<std::string> name,
                                          std::optional<std::string> picture,
                                          std::uint64_t issued_at_s) {
-  if (name)
+  if (name) {
+    name = without_controls(*name);
     shorten_name(*name);
+  }
   if (picture && picture->size() > keyed::profile_row::logo_bytes_max)
     picture.reset();
   return {{channel_type::person, uid},

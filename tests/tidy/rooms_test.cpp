@@ -32,6 +32,7 @@ const names top_folders{"actors/gateway/", "actors/http/api/",
 const std::map<std::string, names> may_use{
   {"messages", {"caf"}},
   {"messages/tls", {"openssl"}},
+  {"messages/reactions", {"utf8proc.h"}},
   {"messages/search", {"utf8proc.h"}},
   {"messages/wire", {"openssl", "nlohmann"}},
   {"configs", {"caf", "spdlog"}},

@@ -1,5 +1,6 @@
 // The part of `user_eraser` that scans the groups and hides the data.
 
+#include "actors/node_api/succession.hpp"
 #include "apps/node/users/user_eraser.hpp"
 #include "apps/node/wiring/node_core.hpp"
 #include "messages/metrics/counter.hpp"
@@ -185,6 +186,11 @@ result<void> user_eraser::carry_out(scan& x) {
   options_.counters->add(counter::messages_deleted,
                          x.part.counts.messages - before);
   for (auto& all = x.step->changes; !all.empty(); all.pop_back()) {
+    auto call = loop_.call();
+    if (auto chosen = loop_.run(actors::prepare_succession(
+          call, all.back().channel, all.back().commands));
+        !chosen)
+      return chosen;
     // The actor of the channel changes its flags and lists.
     auto done = loop_.run(
       loop_.call().ask_channel(channel_order{all.back().channel,

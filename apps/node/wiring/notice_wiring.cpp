@@ -71,7 +71,8 @@ void node::impl::start_notices() {
       [this](const auto& x) { pushers_->push(x); },
       [to = change_router_](const auto& x) { to->on_push(x); },
       is_since_join(*config_),
-      config_->moderation.on};
+      config_->moderation.on,
+      !config_->client_api.member_lists_on};
     notices_ = std::make_unique<notice_services>(
       *port_, ports, *config_, replicas_->node(), replicas_->boot() > 1);
     change_router_->make_notices(notices_->changes());

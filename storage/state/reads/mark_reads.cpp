@@ -3,6 +3,7 @@
 #include "messages/basics/channel_id.hpp"
 #include "messages/tables/join_row.hpp"
 #include "messages/tables/receipt_tables.hpp"
+#include "messages/tables/social_tables.hpp"
 #include "messages/users/read_rule.hpp"
 #include "storage/state/formats/expired_seqs.hpp"
 #include "storage/state/reads/revision_reads.hpp"
@@ -270,6 +271,13 @@ result<std::vector<sender_receipts>> view_of(const fetch_receipt_senders& what,
     return found.error();
   if (*found == nullptr)
     return res;
+  if (what.hides_members && !has_two_ends(what.channel)) {
+    auto shown = of.rows().has<keyed::user_group_row>(what.channel);
+    if (!shown)
+      return shown.error();
+    if (!*shown)
+      return res;
+  }
   auto all = receipts_by_sender(what, of, **found);
   if (!all)
     return all.error();

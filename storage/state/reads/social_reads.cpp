@@ -1,5 +1,13 @@
 #include "storage/state/reads/social_reads.hpp"
 
+#include "messages/tables/join_row.hpp"
+#include "messages/tables/last_seen_row.hpp"
+#include "storage/state/reads/table_reads.hpp"
+
+#include <algorithm>
+#include <iterator>
+#include <set>
+#include <tuple>
 #include <utility>
 
 namespace jindou::storage {
@@ -22,9 +30,84 @@ result<member_facts> member_facts_of(state& in, const channel_key& channel,
   auto role = in.rows().find<keyed::role_row>(channel, uid);
   if (!role)
     return role.error();
+  const auto denied_count = row.counts[static_cast<std::size_t>(list::deny)];
+  auto denied = denied_count == 0
+                  ? result<bool>{false}
+                  : in.rows().has<member_row>(row.chan_no, list::deny, uid);
+  if (!denied)
+    return denied.error();
   return member_facts{row.flags,
                       row.counts[static_cast<std::size_t>(list::subscriber)],
-                      *marked, *member, role->value_or(keyed::role_row{}).role};
+                      *marked,
+                      *member,
+                      role->value_or(keyed::role_row{}).role,
+                      *denied,
+                      denied_count};
+}
+
+result<void> add_never_seen(state& in, std::string_view uid, user_view& to) {
+  if (in.mark().feature_level < fourth_feature_level)
+    return {};
+  const auto seen = in.rows().has<keyed::last_seen_row>(uid);
+  if (!seen)
+    return seen.error();
+  to.never_seen = !*seen;
+  return {};
+}
+
+result<std::vector<successor_candidate>> successors_of(state& in,
+                                                       const channel_key& group,
+                                                       chan_t chan_no,
+                                                       std::size_t limit) {
+  using keyed::join_row;
+  using keyed::role_row;
+  auto& rows = in.rows();
+  // After a reset of the list, only these rows have the time of the join.
+  const auto joins = rows.list(rows_with<join_row>(group));
+  if (!joins)
+    return joins.error();
+  const auto roles = rows.list(rows_with<role_row>(group));
+  if (!roles)
+    return roles.error();
+  const auto denied = uids_on_list(rows, chan_no, command::list::deny);
+  if (!denied)
+    return denied.error();
+  const auto by_rank = in.mark().feature_level >= fourth_feature_level;
+  // Denied, has no role, the time of the join, and the uid.
+  std::set<std::tuple<bool, bool, std::uint64_t, std::string>> first;
+  auto add = [&](row_values& values) {
+    auto x = keyed::take_row<member_row>(values);
+    if (auto i = std::ranges::lower_bound(*joins, x.uid, {}, &join_row::uid);
+        i != joins->end() && i->uid == x.uid)
+      x.since = i->joined_at_ms;
+    first.emplace(
+      by_rank && std::ranges::binary_search(*denied, x.uid),
+      by_rank && !std::ranges::binary_search(*roles, x.uid, {}, &role_row::uid),
+      x.since, x.uid);
+    if (first.size() > limit)
+      first.erase(std::prev(first.end()));
+    return true;
+  };
+  const auto members
+    = rows_with<member_row>(chan_no, command::list::subscriber);
+  if (auto done = rows.scan(members, add); !done)
+    return done.error();
+  std::vector<successor_candidate> res;
+  res.reserve(first.size());
+  for (const auto& x : first)
+    res.push_back({std::get<std::string>(x), std::get<0>(x)});
+  return res;
+}
+
+result<std::vector<successor_candidate>> view_of(const fetch_successors& what,
+                                                 state& of) {
+  const auto found = of.channels().find(what.channel.type, what.channel.id);
+  if (!found)
+    return found.error();
+  if (*found == nullptr || of.mark().feature_level < fourth_feature_level)
+    return std::vector<successor_candidate>{};
+  return successors_of(of, what.channel, (*found)->row.chan_no,
+                       fetch_successors::members_max);
 }
 
 result<void> add_last_claims(state& in, const channel_key& user,

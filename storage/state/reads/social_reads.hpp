@@ -15,6 +15,18 @@ result<member_facts> member_facts_of(state& in, const channel_key& channel,
 /// Copies the claims in the profile of `user` to the user's view.
 result<void> add_last_claims(state& in, const channel_key& user, user_view& to);
 
+/// Sets `never_seen` for a user who has no record.
+result<void> add_never_seen(state& in, std::string_view uid, user_view& to);
+
+/// Returns the first `limit` members in the order of `fetch_successors`. Below
+/// feature level 4, only the time of the join and the uid decide.
+result<std::vector<successor_candidate>> successors_of(state& in,
+                                                       const channel_key& group,
+                                                       chan_t chan_no,
+                                                       std::size_t limit);
+
+result<std::vector<successor_candidate>> view_of(const fetch_successors& what,
+                                                 state& of);
 result<member_facts> view_of(const fetch_member_facts& what, state& of);
 result<std::vector<keyed::settings_row>> view_of(const fetch_settings& what,
                                                  state& of);

@@ -5,6 +5,7 @@
 #include "storage/state/reads/reaction_reads.hpp"
 #include "storage/state/reads/readable_seqs.hpp"
 #include "storage/state/reads/revision_reads.hpp"
+#include "storage/state/reads/social_reads.hpp"
 
 #include <algorithm>
 #include <memory>
@@ -120,6 +121,9 @@ result<user_view> view_of(const fetch_user& what, replica_store& mine) {
   if (!revoked)
     return revoked.error();
   res.revoked_s = *revoked;
+  if (what.with_revocation && !res.exists)
+    if (auto done = add_never_seen(mine, what.uid, res); !done)
+      return done.error();
   if (!what.with_tokens || !res.exists)
     return res;
   auto devices = mine.rows().list(rows_with<device_row>(what.uid));
@@ -174,14 +178,20 @@ result<person_view> lists_about(std::string_view uid, const channel_row& in,
   auto allowed = of.rows().has<member_row>(in.chan_no, list::allow, uid);
   if (!allowed)
     return allowed.error();
+  auto writes = (in.flags & command::channel_flags::read_only) == 0
+                  ? result<bool>{true}
+                  : of.rows().has<keyed::role_row>(in.key, uid);
+  if (!writes)
+    return writes.error();
   return person_view{*denied, *allowed,
-                     in.counts[static_cast<std::size_t>(list::allow)] > 0};
+                     in.counts[static_cast<std::size_t>(list::allow)] > 0,
+                     !*writes};
 }
 
 } // namespace
 
 result<person_view> view_of(const fetch_person& what, state& of) {
-  auto found = of.channels().find(channel_type::person, what.owner);
+  auto found = of.channels().find(what.type, what.owner);
   if (!found)
     return found.error();
   if (*found == nullptr)

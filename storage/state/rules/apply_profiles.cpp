@@ -34,7 +34,7 @@ result<errc> social_rules::check_profile_rights(const command::profile_put& x) {
     return errc::none;
   if (x.channel.type == channel_type::person)
     return x.channel.id == x.by ? errc::none : errc::not_allowed;
-  auto facts = member_facts_of(state_, x.channel, x.by);
+  auto facts = rights_of(x.channel, x.by);
   if (!facts)
     return facts.error();
   return may_manage(*facts);

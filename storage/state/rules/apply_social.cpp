@@ -3,7 +3,6 @@
 #include "messages/basics/hash.hpp"
 #include "messages/log/command_traits.hpp"
 #include "messages/tables/feature_rows.hpp"
-#include "messages/tables/join_row.hpp"
 #include "storage/state/reads/social_reads.hpp"
 #include "storage/state/rules/applying.hpp"
 
@@ -16,10 +15,6 @@ namespace {
 
 using keyed::member_role;
 using keyed::role_row;
-
-bool is_disbanded(const member_facts& x) {
-  return (x.flags & command::channel_flags::disband) != 0;
-}
 
 errc check_profile(const keyed::profile_row& x) {
   return keyed::check_limits(keyed::description_of<keyed::profile_row>,
@@ -44,7 +39,7 @@ errc check_role_change(const command::role_put& x, const member_facts& by,
   // The previous owner can retry a handover, although it has lost the role.
   if (target.subscribed && target.role == x.role)
     return errc::none;
-  if (is_disbanded(by))
+  if (by.is_disbanded())
     return errc::disbanded;
   if (!x.by.empty() && by.role != member_role::owner)
     return errc::not_allowed;
@@ -119,7 +114,7 @@ result<bool> social_rules::may_create_more(const command::group_create& x) {
     auto facts = member_facts_of(state_, i->channel, {});
     if (!facts)
       return facts.error();
-    if (facts->member_count == 0 || is_disbanded(*facts)) {
+    if (facts->member_count == 0 || facts->is_disbanded()) {
       state_.rows().drop<created_group_row>(x.owner, i->channel);
       --count;
     }
@@ -153,7 +148,7 @@ social_rules::select_members(const channel_key& of, uid_list uids,
 }
 
 result<void> social_rules::on(const command::group_add& x) {
-  auto facts = member_facts_of(state_, x.channel, x.by);
+  auto facts = rights_of(x.channel, x.by);
   if (!facts)
     return facts.error();
   if (auto e = may_manage(*facts); e != errc::none)
@@ -175,7 +170,10 @@ result<void> social_rules::on(const command::group_add& x) {
 }
 
 result<void> social_rules::on(const command::group_remove& x) {
-  auto verdict = check_removal(x);
+  auto facts = rights_of(x.channel, x.by);
+  if (!facts)
+    return facts.error();
+  auto verdict = check_removal(x, *facts);
   if (!verdict)
     return verdict.error();
   if (*verdict != errc::none)
@@ -183,8 +181,11 @@ result<void> social_rules::on(const command::group_remove& x) {
   auto gone = select_members(x.channel, x.uids, true);
   if (!gone)
     return gone.error();
-  if (gone->empty())
-    return {};
+  // In an open group, a user could otherwise leave just before the removal.
+  if (auto done
+      = note_removed(x.channel, x.by, facts->is_open() ? x.uids : *gone);
+      !done || gone->empty())
+    return done;
   if (auto done = lists_.on(
         command::members_remove{x.channel, command::list::subscriber, *gone});
       !done)
@@ -194,14 +195,12 @@ result<void> social_rules::on(const command::group_remove& x) {
     *gone);
 }
 
-result<errc> social_rules::check_removal(const command::group_remove& x) {
-  auto facts = member_facts_of(state_, x.channel, x.by);
-  if (!facts)
-    return facts.error();
+result<errc> social_rules::check_removal(const command::group_remove& x,
+                                         const member_facts& by) {
   auto is_self = [&x](const std::string& uid) { return uid == x.by; };
   if (std::ranges::all_of(x.uids, is_self))
-    return may_leave(*facts);
-  if (auto e = may_manage(*facts); e != errc::none)
+    return may_leave(by);
+  if (auto e = may_manage(by); e != errc::none)
     return e;
   auto roles = state_.rows().list(rows_with<role_row>(x.channel));
   if (!roles)
@@ -225,7 +224,7 @@ result<void> social_rules::on(const command::flag_put& x) {
 // -- roles --------------------------------------------------------------------
 
 result<void> social_rules::on(const command::role_put& x) {
-  auto by = member_facts_of(state_, x.channel, x.by);
+  auto by = rights_of(x.channel, x.by);
   if (!by)
     return by.error();
   auto target = member_facts_of(state_, x.channel, x.uid);
@@ -251,6 +250,8 @@ result<void> social_rules::store_role(const command::role_put& x) {
   if (x.role != member_role::member)
     state_.rows().put(role_row{x.channel, x.uid, x.role});
   res_.changed = 1;
+  // The actor of a read-only group caches who has a role.
+  lists_.channel_changed(x.channel);
   if (auto done = marks_.members(x.channel); !done)
     return done;
   return add_event({.channel = x.channel,
@@ -274,6 +275,12 @@ result<void> social_rules::review_roles() {
     return marked ? result<void>{} : marked.error();
   const auto open
     = ((*found)->row.flags & command::channel_flags::disband) == 0;
+  const auto& counts = (*found)->row.counts;
+  const auto is_empty
+    = counts[static_cast<std::size_t>(command::list::subscriber)] == 0;
+  // Nobody can join such a group.
+  if (has_group_controls() && (!open || is_empty))
+    state_.rows().drop<keyed::removed_member_row>(key);
   return drop_former_roles(key, open);
 }
 
@@ -301,34 +308,17 @@ result<void> social_rules::drop_former_roles(const channel_key& key,
   return choose_owner(key, res_.chan_no);
 }
 
-/// Of members who have joined at the same time, the first uid wins.
 result<void> social_rules::choose_owner(const channel_key& of, chan_t chan_no) {
-  using keyed::join_row;
-  // After a reset of the list, only these rows have the time of the join.
-  const auto joins = state_.rows().list(rows_with<join_row>(of));
-  if (!joins)
-    return joins.error();
-  list_member oldest;
-  auto compare = [&](row_values& values) {
-    auto x = keyed::take_row<member_row>(values);
-    if (auto i = std::ranges::lower_bound(*joins, x.uid, {}, &join_row::uid);
-        i != joins->end() && i->uid == x.uid)
-      x.since = i->joined_at_ms;
-    if (oldest.uid.empty() || x.since < oldest.since)
-      oldest = {std::move(x.uid), x.since};
-    return true;
-  };
-  auto done = state_.rows().scan(
-    rows_with<member_row>(chan_no, command::list::subscriber), compare);
-  if (!done || oldest.uid.empty())
-    return done;
-  state_.rows().put(role_row{of, oldest.uid, member_role::owner});
+  const auto uid = take_successor(of, chan_no);
+  if (!uid || uid->empty())
+    return uid ? result<void>{} : uid.error();
+  state_.rows().put(role_row{of, *uid, member_role::owner});
   // The command itself can have the first event of this entry.
   return add_event({.event = 1,
                     .channel = of,
                     .kind = "role_changed",
                     .role = member_role::owner},
-                   {oldest.uid});
+                   {*uid});
 }
 
 // -- events -------------------------------------------------------------------

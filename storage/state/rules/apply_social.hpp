@@ -1,5 +1,6 @@
 #pragma once
 
+#include "messages/users/social_rules.hpp"
 #include "storage/state/rules/rule_context.hpp"
 
 #include <span>
@@ -30,9 +31,14 @@ public:
   result<void> on(const command::settings_put& x);
   result<void> on(const command::flag_put& x);
   result<void> on(const command::block_put& x);
+  result<void> on(const command::group_join& x);
+  result<void> on(const command::group_silence& x);
+  result<void> on(const command::group_settings& x);
+  result<void> on(const command::group_disband& x);
+  result<void> on(const command::members_remove& x);
 
   /// Call this after every command. If that has changed the record or the lists
-  /// of a user group, former members then lose their roles, and the oldest
+  /// of a user group, former members then lose their roles, and another
   /// member succeeds the owner. A disbanded group has no roles.
   result<void> review_roles();
 
@@ -45,11 +51,18 @@ private:
   result<bool> may_create_more(const command::group_create& x);
   result<uid_list> select_members(const channel_key& of, uid_list uids,
                                   bool subscribed);
-  result<errc> check_removal(const command::group_remove& x);
+  result<errc> check_removal(const command::group_remove& x,
+                             const member_facts& by);
   result<void> store_role(const command::role_put& x);
   result<void> drop_former_roles(const channel_key& key, bool open);
   result<void> choose_owner(const channel_key& of, chan_t chan_no);
   result<void> add_event(keyed::channel_event_row x, const uid_list& uids);
+  bool has_group_controls() const;
+  result<member_facts> rights_of(const channel_key& in, std::string_view uid);
+  result<void> note_removed(const channel_key& from, const std::string& by,
+                            const uid_list& uids);
+  result<void> store_silence(const command::group_silence& x);
+  result<std::string> take_successor(const channel_key& of, chan_t chan_no);
 
   applying& lists_;
 };

@@ -185,7 +185,8 @@ private:
   template <class Query>
   void respond(const Query& x) {
     if constexpr (listed_in<Query, fetch_channel, fetch_members, fetch_rows,
-                            fetch_member_facts, fetch_settings, fetch_user>)
+                            fetch_member_facts, fetch_settings, fetch_user,
+                            fetch_successors>)
       x.answer->answer(*storage::view_of(x, replica()));
     else
       ADD_FAILURE() << "the port does not know this query";

@@ -76,7 +76,9 @@ constexpr route channel_rows[]{
   route::write("/channel/info",
                steps<parse_channel_flags, put_channel, ok_json>),
   route::write("/channel/delete",
-               steps<parse_channel_delete, carry_out_if_found, ok_json>),
+               steps<parse_channel_delete, carry_out_if_found, ok_json>)
+    .for_users(user_access::named_channel, channel_fields)
+    .with_user_handler(steps<parse_group_disband, disband_group>),
   route::write("/channel/subscriber_add",
                steps<parse_subscriber_add, carry_out_with_roles, ok_json>)
     .for_users(user_access::named_channel, member_change_fields)

@@ -4,8 +4,10 @@
 #include "actors/http/api/request_fields.hpp"
 #include "actors/http/api/routes.hpp"
 #include "actors/http/api/social/social_actions.hpp"
+#include "actors/node_api/social_reads.hpp"
 #include "actors/notices/notice_message.hpp"
 #include "messages/metrics/counter.hpp"
+#include "messages/users/read_rule.hpp"
 
 #include <algorithm>
 #include <memory>
@@ -111,6 +113,21 @@ json_response put_marks(http_call& call, marks_request request) {
     .end();
 }
 
+/// The receipts name all members. So a channel with hidden members gets the
+/// response of one that is too large for receipts.
+waiting<result<receipt_list>> read_receipts(http_call& call,
+                                            fetch_receipts query) {
+  if (!call.options.config->client_api.member_lists_on
+      && !has_two_ends(query.channel)) {
+    const auto facts = co_await read_member_facts(call, query.channel, {});
+    if (!facts)
+      co_return facts.error();
+    if (hides_members(call, *facts))
+      co_return receipt_list{{}, facts->member_count, true};
+  }
+  co_return co_await call.read(std::move(query));
+}
+
 json_response list_receipts(http_call& call, channel_key channel) {
   if (!call.options.node.has_level(third_feature_level))
     co_return social_failure(call, errc::needs_upgrade);
@@ -121,7 +138,7 @@ json_response list_receipts(http_call& call, channel_key channel) {
                          config.receipts.members_max,
                          {},
                          is_since_join(config)};
-    found = co_await call.read(std::move(query));
+    found = co_await read_receipts(call, std::move(query));
   }
   if (!found)
     co_return social_failure(call, found.error());

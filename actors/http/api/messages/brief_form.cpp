@@ -1,6 +1,7 @@
 #include "actors/http/api/messages/brief_form.hpp"
 
 #include "actors/http/api/json/json_text.hpp"
+#include "messages/reactions/emoji.hpp"
 #include "messages/search/search_payload.hpp"
 
 #include <algorithm>
@@ -39,7 +40,7 @@ std::string_view first_characters(std::string_view text, std::size_t bytes) {
 
 std::string emoji_count_json(const emoji_count& x) {
   return json_object{}
-    .text("emoji", x.emoji)
+    .text("emoji", shown_emoji(std::string{x.emoji}))
     .number("count", x.count)
     .number("own", x.own ? 1 : 0)
     .end();

@@ -17,25 +17,30 @@ http_answer describe_features(const http_context& call) {
   const auto privacy = level(fourth_feature_level);
   const auto edit_age
     = std::chrono::ceil<std::chrono::seconds>(config->client_api.edit_age);
-  return {200, json_object{}
-                 .number("blocks", bit(privacy && config->moderation.on))
-                 .number("catch_up", bit(social))
-                 .number("drafts", bit(social))
-                 .number("edits", bit(level(second_feature_level)))
-                 .number("edit_age_seconds", edit_age.count())
-                 .number("files", bit(!config->files.bucket_url.empty()))
-                 .number("groups", bit(social && config->client_api.groups_on))
-                 .text("history", config->client_api.history)
-                 .number("marks", bit(social))
-                 .number("presence",
-                         bit(social && config->client_api.watches_max != 0))
-                 .number("privacy", bit(privacy))
-                 .number("profiles", bit(social))
-                 .number("reactions", bit(social))
-                 .number("reports", bit(config->moderation.on
-                                        && level(fourth_feature_level)))
-                 .number("search", bit(config->search.on))
-                 .end()};
+  return {
+    200,
+    json_object{}
+      .number("blocks", bit(privacy && config->moderation.on))
+      .number("catch_up", bit(social))
+      .number("drafts", bit(social))
+      .number("edits", bit(level(second_feature_level)))
+      .number("edit_age_seconds", edit_age.count())
+      .number("files", bit(!config->files.bucket_url.empty()))
+      .number("group_controls",
+              bit(level(fourth_feature_level) && config->client_api.groups_on))
+      .number("groups", bit(social && config->client_api.groups_on))
+      .text("history", config->client_api.history)
+      .number("marks", bit(social))
+      .number("member_lists", bit(config->client_api.member_lists_on))
+      .number("presence", bit(social && config->client_api.watches_max != 0))
+      .number("privacy", bit(privacy))
+      .number("profiles", bit(social))
+      .number("reactions", bit(social))
+      .number("rename", bit(social && config->client_api.rename_on))
+      .number("reports",
+              bit(config->moderation.on && level(fourth_feature_level)))
+      .number("search", bit(config->search.on))
+      .end()};
 }
 
 } // namespace

@@ -5,9 +5,11 @@
 #include "actors/http/api/reactions/shown_reactions.hpp"
 #include "actors/http/api/request_fields.hpp"
 #include "actors/http/api/routes.hpp"
+#include "actors/http/api/social/social_actions.hpp"
 #include "actors/http/api/write_rights.hpp"
 #include "actors/node_api/read_access.hpp"
 #include "messages/metrics/counter.hpp"
+#include "messages/reactions/emoji.hpp"
 
 #include <utility>
 #include <vector>
@@ -18,6 +20,17 @@ namespace jindou::actors::http {
 
 namespace {
 
+waiting<result<void, api_error>>
+need_right_to_react(http_call& call, const command::reaction_put& x) {
+  const auto by_user = call.caller.is_user();
+  if (by_user ? x.uid != call.caller.user().uid : x.emoji.empty())
+    co_return co_await need_group_rights(call, x.channel);
+  if (by_user && call.options.config->moderation.emoji_only && !x.emoji.empty()
+      && !is_one_emoji(x.emoji))
+    co_return invalid_request("field emoji must be one emoji");
+  co_return co_await need_right_to_write(call, x.uid, x.channel);
+}
+
 /// Checks the user's rights, and returns the sequence number of the message.
 waiting<result<message_seq, api_error>>
 admit_reaction(http_call& call, const command::reaction_put& x) {
@@ -26,8 +39,9 @@ admit_reaction(http_call& call, const command::reaction_put& x) {
   if (auto ready = need_level_of(call, command::op::reaction_put, "a reaction");
       !ready)
     co_return ready.error();
-  // For a user, the rule of the row has checked this.
-  if (call.caller.is_manager())
+  // For a user, the rule of the row has checked this. The back end can remove
+  // the reaction of a user who has lost all rights.
+  if (call.caller.is_manager() && !x.emoji.empty())
     if (auto access = co_await need_read_access(call, x.uid, x.channel);
         !access)
       co_return message_error_of(access.error());
@@ -37,7 +51,7 @@ admit_reaction(http_call& call, const command::reaction_put& x) {
   const auto found = co_await find_visible(call, wanted);
   if (!found || found->empty())
     co_return message_error_of(found ? errc::not_found : found.error());
-  if (auto right = co_await need_right_to_write(call, x.uid, x.channel); !right)
+  if (auto right = co_await need_right_to_react(call, x); !right)
     co_return right.error();
   co_return message_seq{found->front().seq};
 }
@@ -103,8 +117,11 @@ json_response sync_reactions(http_call& call, reaction_sync_request request) {
 } // namespace
 
 std::span<const route> reaction_routes() {
-  static constexpr user_field reaction_fields[]{
-    {"channel_id"}, {"channel_type"}, {"message_id"}, {"emoji"}};
+  static constexpr user_field reaction_fields[]{{"channel_id"},
+                                                {"channel_type"},
+                                                {"message_id"},
+                                                {"emoji"},
+                                                {"member_uid"}};
   static constexpr user_field reaction_feed_fields[]{
     {"channel_id"}, {"channel_type"}, {"seq"}, {"limit", 100}};
   static constexpr route rows[]{

@@ -2,9 +2,9 @@
 
 #include "actors/http/api/request_fields.hpp"
 #include "messages/basics/channel_id.hpp"
+#include "messages/basics/visible_text.hpp"
+#include "messages/reactions/emoji.hpp"
 #include "messages/tables/reaction_tables.hpp"
-
-#include <algorithm>
 
 namespace jindou::actors::http {
 
@@ -22,17 +22,20 @@ channel_key read_channel_of_reactions(json_fields& x) {
 
 command::reaction_put parse_reaction(json_fields& x) {
   command::reaction_put res;
-  res.uid = needed_user(x, "login_uid");
+  const auto member = x.name("member_uid");
+  res.uid = member.empty() ? needed_user(x, "login_uid") : member;
   res.channel = read_channel_of_reactions(x);
   res.message_id = static_cast<message_id>(x.id("message_id"));
   x.refuse_if(res.message_id == 0, "message_id must not be 0");
-  const auto emoji
-    = x.optional_text("emoji", keyed::reaction_row::emoji_bytes_max);
+  const auto emoji = x.optional_text("emoji", longest_emoji_bytes);
   x.refuse_if(!emoji, "emoji must be given. An empty one removes the reaction");
-  res.emoji = emoji.value_or("");
-  x.refuse_if(
-    std::ranges::any_of(res.emoji, [](unsigned char c) { return c < ' '; }),
-    "emoji must not contain control characters");
+  res.emoji = stored_emoji(emoji.value_or(""));
+  x.refuse_if(res.emoji.size() > keyed::reaction_row::emoji_bytes_max,
+              "field emoji is too long");
+  x.refuse_if(has_controls(res.emoji),
+              "emoji must not contain control characters");
+  x.refuse_if(!member.empty() && !res.emoji.empty(),
+              "with member_uid, emoji must be empty");
   return res;
 }
 

@@ -11,6 +11,7 @@
 namespace jindou::actors::http {
 
 /// Parses the body of POST /reaction/set. The result lacks the message's `seq`.
+/// Its `uid` is `member_uid` if the request has that field.
 command::reaction_put parse_reaction(json_fields& x);
 
 /// POST /reaction/sync.

@@ -2,6 +2,7 @@
 
 #include "actors/http/api/blocks/blocked_users.hpp"
 #include "actors/node_api/unread.hpp"
+#include "messages/reactions/emoji.hpp"
 
 #include <algorithm>
 #include <cstddef>
@@ -54,7 +55,7 @@ std::string reaction_json(const keyed::reaction_row& x) {
     .text("message_id", std::to_string(x.message_id))
     .number("message_seq", x.seq)
     .text("uid", x.uid)
-    .text("emoji", x.emoji)
+    .text("emoji", shown_emoji(x.emoji))
     .number("seq", x.number)
     .number("is_deleted", x.removed ? 1 : 0)
     .number("created_at", x.time / 1'000)

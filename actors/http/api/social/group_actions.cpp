@@ -13,22 +13,14 @@
 #include <utility>
 
 // Creates user groups, and changes their members and roles. The replicas check
-// the rights. The checks here only keep rejected requests out of the log.
+// the rights. The checks here keep rejected requests out of the log, and add
+// the bans of users, which are in other Raft groups.
 
 namespace jindou::actors::http {
 
 namespace {
 
 using group_check = waiting<result<void, api_error>>;
-
-api_error groups_are_off() {
-  return not_allowed("users cannot manage groups, because "
-                     "client-api.groups-on is off");
-}
-
-bool may_use_groups(const http_call& call) {
-  return call.caller.is_manager() || call.options.config->client_api.groups_on;
-}
 
 /// Checks that a client could send a one-to-one message to each of `uids`.
 group_check need_reachable(http_call& call, std::vector<std::string> uids) {
@@ -59,15 +51,10 @@ group_check need_reachable(http_call& call, std::vector<std::string> uids) {
   co_return result<void, api_error>{};
 }
 
-/// Passes a command through the channel's actor, which updates its lists and
-/// the conversations of the users.
-waiting<result<void>> change_members(http_call& call, channel_key group,
-                                     event_type event, command::any x) {
-  channel_order order{std::move(group), event, {}, {}};
-  order.commands.push_back(std::move(x));
-  if (auto done = co_await carry_out(call, std::move(order)); !done)
-    co_return done;
-  co_return co_await call.wait_until_visible();
+/// The replicas check the role, because a former owner may retry a handover.
+errc may_ask_for_role(const member_facts& x) {
+  const auto res = may_leave(x);
+  return res == errc::none && x.denied ? errc::denied : res;
 }
 
 /// The first attempt can have failed after it created the group. So a retry
@@ -91,16 +78,37 @@ waiting<result<void>> finish_creation(http_call& call,
 
 } // namespace
 
-group_check need_group_rights(http_call& call, channel_key group) {
+api_error groups_are_off() {
+  return not_allowed("users cannot manage groups, because "
+                     "client-api.groups-on is off");
+}
+
+bool may_use_groups(const http_call& call) {
+  return call.caller.is_manager() || call.options.config->client_api.groups_on;
+}
+
+waiting<result<void>> change_group(http_call& call, channel_key group,
+                                   event_type event, command::any x) {
+  channel_order order{std::move(group), event, {}, {}};
+  order.commands.push_back(std::move(x));
+  if (auto done = co_await carry_out(call, std::move(order)); !done)
+    co_return done;
+  co_return co_await call.wait_until_visible();
+}
+
+group_check need_group_rights(http_call& call, channel_key group,
+                              errc (*rule)(const member_facts&)) {
   if (call.caller.is_manager())
     co_return result<void, api_error>{};
   const auto facts = co_await read_member_facts(call, std::move(group),
                                                 call.caller.user().uid);
-  if (const auto e = facts ? may_manage(*facts) : facts.error();
-      e != errc::none)
+  if (const auto e = facts ? rule(*facts) : facts.error(); e != errc::none)
     co_return social_failure(call, e);
   if (!may_use_groups(call))
     co_return groups_are_off();
+  if (const auto e = co_await check_bans(call, call.caller.user().uid);
+      e != errc::none)
+    co_return social_failure(call, e == errc::banned ? errc::send_banned : e);
   co_return result<void, api_error>{};
 }
 
@@ -122,7 +130,7 @@ json_response create_group(http_call& call, command::group_create x) {
     if (auto ok = co_await admit_invitation(call, x.channel, x.uids); !ok)
       co_return ok.error();
     done
-      = co_await change_members(call, x.channel, event_type::channel_create, x);
+      = co_await change_group(call, x.channel, event_type::channel_create, x);
   }
   if (!done && done.error() == errc::request_reused)
     done = co_await finish_creation(call, x);
@@ -142,9 +150,19 @@ json_response put_role(http_call& call, command::role_put x) {
   if (!may_use_groups(call))
     co_return groups_are_off();
   x.by = acting_user(call);
+  if (auto allowed
+      = co_await need_group_rights(call, x.channel, may_ask_for_role);
+      !allowed)
+    co_return allowed.error();
   const auto owner = data_owner::channel(x.channel);
-  co_return co_await propose_change(call, owner, std::move(x),
-                                    "a group has at most 100 administrators");
+  call.note_change(owner);
+  auto res = co_await propose_change(call, owner, std::move(x),
+                                     "a group has at most 100 administrators");
+  // A role decides who may send to a read-only group.
+  if (res)
+    if (auto visible = co_await call.wait_until_visible(); !visible)
+      co_return social_failure(call, visible.error());
+  co_return res;
 }
 
 json_response add_to_group(http_call& call, command::group_add x) {
@@ -156,7 +174,7 @@ json_response add_to_group(http_call& call, command::group_add x) {
   if (auto ok = co_await admit_invitation(call, x.channel, x.uids); !ok)
     co_return ok.error();
   const auto done
-    = co_await change_members(call, x.channel, event_type::subscriber_add, x);
+    = co_await change_group(call, x.channel, event_type::subscriber_add, x);
   if (!done)
     co_return social_failure(call, done.error(),
                              "a group has at most 500 members");
@@ -168,8 +186,8 @@ json_response remove_from_group(http_call& call, command::group_remove x) {
   if (x.uids != std::vector{x.by})
     if (auto allowed = co_await need_group_rights(call, x.channel); !allowed)
       co_return allowed.error();
-  const auto done = co_await change_members(call, x.channel,
-                                            event_type::subscriber_remove, x);
+  const auto done
+    = co_await change_group(call, x.channel, event_type::subscriber_remove, x);
   if (!done)
     co_return social_failure(call, done.error());
   co_return ok_json();

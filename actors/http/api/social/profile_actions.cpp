@@ -78,7 +78,11 @@ std::string description_json(const logo_links& links,
     .number("user_group", bit(x.facts.user_group))
     .number("disband",
             bit((x.facts.flags & command::channel_flags::disband) != 0))
+    .number("read_only",
+            bit((x.facts.flags & command::channel_flags::read_only) != 0))
+    .number("open", bit(x.facts.is_open()))
     .number("role", static_cast<unsigned>(x.facts.role))
+    .number("silenced", bit(!chat && x.facts.denied))
     .number("mute", bit(x.settings.mute))
     .number("stick", bit(x.settings.stick))
     .text("draft", x.settings.draft)
@@ -86,20 +90,22 @@ std::string description_json(const logo_links& links,
 }
 
 std::string member_json(const list_member& x, const profile_row& profile,
-                        const std::vector<keyed::role_row>& roles,
-                        const logo_links& links) {
-  const auto found = std::ranges::find(roles, x.uid, &keyed::role_row::uid);
+                        const member_facts& facts, const logo_links& links) {
   json_object res;
   res.text("uid", x.uid).text("name", profile.name).text("logo", profile.logo);
   links.add_to(res, {channel_type::person, x.uid}, profile.logo);
-  return res
-    .number("role",
-            found == roles.end() ? 0U : static_cast<unsigned>(found->role))
+  return res.number("role", static_cast<unsigned>(facts.role))
+    .number("silenced", facts.denied ? 1 : 0)
     .number("joined_at_ms", x.since)
     .end();
 }
 
 } // namespace
+
+bool hides_members(const http_call& call, const member_facts& of) {
+  return call.caller.is_user() && !of.user_group
+         && !call.options.config->client_api.member_lists_on;
+}
 
 json_response put_profile(http_call& call, command::profile_put x) {
   x.by = acting_user(call);
@@ -108,6 +114,10 @@ json_response put_profile(http_call& call, command::profile_put x) {
       co_return allowed.error();
   } else if (call.caller.is_user() && x.channel.id != x.by) {
     co_return not_allowed("a user can change only their own profile");
+  } else if (call.caller.is_user() && x.change.name
+             && !call.options.config->client_api.rename_on) {
+    co_return not_allowed("a user cannot set the name, because "
+                          "client-api.rename-on is off");
   }
   if (auto why = objection_to_words(call, x.change.name.value_or("")))
     co_return *std::move(why);
@@ -133,19 +143,26 @@ json_response list_members(http_call& call, members_request request) {
   const auto more = members->size() > request.limit;
   if (more)
     members->pop_back();
-  const auto roles = co_await read_roles(call, request.channel);
-  if (!roles)
-    co_return social_failure(call, roles.error());
   std::vector<channel_key> users;
-  for (const auto& x : *members)
+  std::vector<fetch_member_facts> queries;
+  for (const auto& x : *members) {
     users.push_back({channel_type::person, x.uid});
+    queries.push_back({request.channel, x.uid, {}});
+  }
+  queries.push_back({request.channel, {}, {}});
+  const auto facts = co_await call.read_each(std::move(queries));
+  if (!facts)
+    co_return social_failure(call, facts.error());
+  if (hides_members(call, facts->back()))
+    co_return R"({"members":[],"more":0,"hidden":1})";
   const auto profiles = co_await read_profiles(call, std::move(users));
   if (!profiles)
     co_return social_failure(call, profiles.error());
   auto profile = profiles->begin();
+  auto place = facts->begin();
   const auto links = logo_links_of(call);
   auto json_of = [&](const list_member& x) {
-    return member_json(x, *profile++, *roles, links);
+    return member_json(x, *profile++, *place++, links);
   };
   co_return json_object{}
     .array("members", *members, json_of)

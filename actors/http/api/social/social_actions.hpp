@@ -3,6 +3,7 @@
 #include "actors/http/api/blocks/block_requests.hpp"
 #include "actors/http/api/social/social_requests.hpp"
 #include "actors/http/api/steps.hpp"
+#include "messages/users/social_rules.hpp"
 
 #include <string>
 #include <string_view>
@@ -26,6 +27,9 @@ json_response put_role(http_call& call, command::role_put x);
 json_response add_to_group(http_call& call, command::group_add x);
 json_response remove_from_group(http_call& call, command::group_remove x);
 
+/// The action of /channel/delete for a client.
+json_response disband_group(http_call& call, command::group_disband x);
+
 /// The action of /conversation/settings.
 json_response put_settings(http_call& call, command::settings_put x);
 
@@ -36,9 +40,24 @@ json_response put_own_settings(http_call& call, command::settings_put x);
 json_response list_drafts(http_call& call, own_page_request request);
 
 /// Checks that the client may manage a group, which also allows it to recall
-/// the messages of others. The manager always may.
-waiting<result<void, api_error>> need_group_rights(http_call& call,
-                                                   channel_key group);
+/// the messages of others. It must pass `rule`, and must have no send ban. The
+/// manager always may.
+waiting<result<void, api_error>>
+need_group_rights(http_call& call, channel_key group,
+                  errc (*rule)(const member_facts&) = may_manage);
+
+/// False for a client if `client-api.groups-on` is off.
+bool may_use_groups(const http_call& call);
+api_error groups_are_off();
+
+/// Passes a command through the channel's actor, which updates its lists and
+/// the conversations of the users.
+waiting<result<void>> change_group(http_call& call, channel_key group,
+                                   event_type event, command::any x);
+
+/// True if `client-api.member-lists-on` hides from the caller who the members
+/// of a channel are.
+bool hides_members(const http_call& call, const member_facts& of);
 
 /// Carries out an order of the manager API that can reset the subscribers.
 /// Members who stay keep their roles.

@@ -2,6 +2,7 @@
 
 #include "actors/http/api/request_fields.hpp"
 #include "messages/basics/channel_id.hpp"
+#include "messages/basics/visible_text.hpp"
 #include "messages/users/read_rule.hpp"
 #include "messages/users/social_rules.hpp"
 #include "messages/wire/json_reader.hpp"
@@ -70,6 +71,8 @@ bool is_portable_json(std::string_view json) {
 command::profile_change read_profile(json_fields& x) {
   command::profile_change res;
   res.name = x.optional_text("name", profile_row::name_bytes_max);
+  x.refuse_if(res.name && has_controls(*res.name),
+              "field name must not contain control characters");
   res.logo = x.optional_text("logo", profile_row::logo_bytes_max);
   if (auto extra = x.json("extra", profile_row::extra_bytes_max);
       !extra.empty()) {
@@ -195,6 +198,32 @@ command::role_put parse_role(json_fields& x) {
   return res;
 }
 
+command::group_silence parse_group_silence(json_fields& x) {
+  command::group_silence res{
+    read_named_channel(x), {}, needed_name(x, "member_uid")};
+  const auto silenced = read_setting(x, "silenced");
+  x.refuse_if(!silenced, "field silenced is needed");
+  res.silenced = silenced.value_or(false);
+  return res;
+}
+
+command::group_settings parse_group_settings(json_fields& x) {
+  return {read_named_channel(x),
+          {},
+          read_setting(x, "read_only"),
+          read_setting(x, "open")};
+}
+
+command::group_join parse_group_join(json_fields& x) {
+  command::group_join res{read_named_channel(x), needed_user(x, "login_uid")};
+  need_valid_uid(x, res.uid);
+  return res;
+}
+
+command::group_disband parse_group_disband(json_fields& x) {
+  return {read_named_channel(x), {}};
+}
+
 command::settings_put parse_settings(json_fields& x) {
   command::settings_put res;
   res.uid = parse_uid(x);
@@ -218,6 +247,10 @@ api_error social_error_of(errc e, std::string_view limit) {
     return not_allowed("the channel is not a group from /channel/create");
   case errc::not_allowed:
     return not_allowed("the user's role does not allow this change");
+  case errc::denied:
+    return not_allowed("the user is silenced in the group, or was removed");
+  case errc::send_banned:
+    return not_allowed("a user who may not send cannot manage a group");
   case errc::banned:
     return not_allowed("the group is banned");
   case errc::disbanded:

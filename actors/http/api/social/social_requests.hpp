@@ -55,6 +55,14 @@ command::group_remove parse_group_remove(json_fields& x);
 /// POST /channel/role.
 command::role_put parse_role(json_fields& x);
 
+/// POST /channel/silence, /channel/settings and /channel/join.
+command::group_silence parse_group_silence(json_fields& x);
+command::group_settings parse_group_settings(json_fields& x);
+command::group_join parse_group_join(json_fields& x);
+
+/// POST /channel/delete of the client API.
+command::group_disband parse_group_disband(json_fields& x);
+
 /// POST /conversation/settings.
 command::settings_put parse_settings(json_fields& x);
 

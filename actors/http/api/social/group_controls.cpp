@@ -1,0 +1,87 @@
+#include "actors/http/api/request_fields.hpp"
+#include "actors/http/api/routes.hpp"
+#include "actors/http/api/social/social_actions.hpp"
+#include "actors/node_api/social_reads.hpp"
+
+#include <utility>
+
+// The calls that decide who may enter a user group and who may write in it. The
+// replicas check the rights, except for the bans of the caller.
+
+namespace jindou::actors::http {
+
+namespace {
+
+json_response control_group(http_call& call, channel_key group,
+                            event_type event, command::any x,
+                            std::string_view limit = {}) {
+  if (!call.options.node.has_level(fourth_feature_level))
+    co_return social_failure(call, errc::needs_upgrade);
+  const auto done
+    = co_await change_group(call, std::move(group), event, std::move(x));
+  if (!done)
+    co_return social_failure(call, done.error(), limit);
+  co_return ok_json();
+}
+
+json_response silence_member(http_call& call, command::group_silence x) {
+  x.by = acting_user(call);
+  if (auto allowed = co_await need_group_rights(call, x.channel); !allowed)
+    co_return allowed.error();
+  co_return co_await control_group(call, x.channel, event_type::channel_update,
+                                   x, "a group can silence at most 1000 users");
+}
+
+json_response put_group_settings(http_call& call, command::group_settings x) {
+  x.by = acting_user(call);
+  if (auto allowed = co_await need_group_rights(call, x.channel); !allowed)
+    co_return allowed.error();
+  co_return co_await control_group(call, x.channel, event_type::channel_update,
+                                   x);
+}
+
+/// A closed group gets the same response as an unknown one.
+json_response join_group(http_call& call, command::group_join x) {
+  if (!may_use_groups(call))
+    co_return groups_are_off();
+  const auto facts = co_await read_member_facts(call, x.channel, x.uid);
+  if (const auto e = facts ? may_join(*facts) : facts.error(); e != errc::none)
+    co_return social_failure(call, e);
+  if (facts->subscribed)
+    co_return ok_json();
+  co_return co_await control_group(call, x.channel, event_type::subscriber_add,
+                                   x, "a group has at most 500 members");
+}
+
+} // namespace
+
+json_response disband_group(http_call& call, command::group_disband x) {
+  x.by = acting_user(call);
+  if (auto allowed = co_await need_group_rights(call, x.channel, may_disband);
+      !allowed)
+    co_return allowed.error();
+  co_return co_await control_group(call, x.channel, event_type::channel_delete,
+                                   x);
+}
+
+std::span<const route> group_control_routes() {
+  static constexpr user_field silence_fields[]{
+    {"channel_id"}, {"channel_type"}, {"member_uid"}, {"silenced"}};
+  static constexpr user_field group_settings_fields[]{
+    {"channel_id"}, {"channel_type"}, {"read_only"}, {"open"}};
+  static constexpr route rows[]{
+    route::write("/channel/silence", steps<parse_group_silence, silence_member>)
+      .coded()
+      .for_users(user_access::named_channel, silence_fields),
+    route::write("/channel/settings",
+                 steps<parse_group_settings, put_group_settings>)
+      .coded()
+      .for_users(user_access::named_channel, group_settings_fields),
+    route::write("/channel/join", steps<parse_group_join, join_group>)
+      .coded()
+      .for_users(user_access::own_data, channel_fields),
+  };
+  return rows;
+}
+
+} // namespace jindou::actors::http

@@ -1,0 +1,71 @@
+#include "actors/node_api/succession.hpp"
+
+#include "actors/node_api/social_reads.hpp"
+#include "messages/log/command.hpp"
+#include "messages/users/succession.hpp"
+
+#include <algorithm>
+#include <span>
+#include <utility>
+
+namespace jindou::actors {
+
+namespace {
+
+/// The first candidate usually wins, so the others are read in small steps.
+constexpr std::size_t candidates_at_once = 20;
+
+waiting<result<std::string>>
+choose_successor(node_call& call, std::vector<successor_candidate> all) {
+  successor_choice choice;
+  for (std::span left{all}; !left.empty() && !choice.is_final();) {
+    const auto some = left.first(std::min(left.size(), candidates_at_once));
+    left = left.subspan(some.size());
+    std::vector<fetch_user> queries(some.size());
+    for (std::size_t i = 0; i < some.size(); ++i) {
+      queries[i].uid = some[i].uid;
+      queries[i].with_revocation = true;
+    }
+    const auto users = co_await call.read_all(std::move(queries));
+    for (std::size_t i = 0; i < some.size() && !choice.is_final(); ++i) {
+      if (!users[i])
+        co_return users[i].error();
+      choice.consider(some[i], *users[i]);
+    }
+  }
+  co_return choice.uid();
+}
+
+} // namespace
+
+waiting<result<void>>
+prepare_succession(node_call& call, channel_key channel,
+                   const std::vector<command::any>& commands) {
+  if (channel.type != channel_type::group)
+    co_return result<void>{};
+  const member_departure departure{commands};
+  if (departure.empty())
+    co_return result<void>{};
+  const auto roles = co_await read_roles(call, channel);
+  if (!roles)
+    co_return roles.error();
+  const auto owner = std::ranges::find(*roles, keyed::member_role::owner,
+                                       &keyed::role_row::role);
+  if (owner == roles->end() || !departure.removes(owner->uid))
+    co_return result<void>{};
+  call.catch_up_ahead();
+  fetch_successors query{channel, {}};
+  auto members = co_await call.read(std::move(query));
+  if (!members || members->empty())
+    co_return members ? result<void>{} : members.error();
+  const auto uid
+    = co_await choose_successor(call, departure.left_of(*std::move(members)));
+  if (!uid || uid->empty())
+    co_return uid ? result<void>{} : uid.error();
+  const std::vector<command::any> put{
+    keyed::put_row(keyed::successor_row{channel, *uid})};
+  co_return first_error(
+    co_await call.propose(data_owner::channel(channel), put));
+}
+
+} // namespace jindou::actors

@@ -1,0 +1,197 @@
+#include "messages/tables/feature_rows.hpp"
+#include "storage/state/reads/social_reads.hpp"
+#include "storage/state/rules/apply_social.hpp"
+#include "storage/state/rules/applying.hpp"
+
+#include <algorithm>
+#include <optional>
+#include <span>
+
+// The rules of user groups from feature level 4 on: the commands of
+// `group_commands.hpp`, the removed members and the succession.
+
+namespace jindou::storage {
+
+using keyed::removed_member_row;
+
+bool social_rules::has_group_controls() const {
+  return state_.mark().feature_level >= fourth_feature_level;
+}
+
+/// Earlier releases give a user on the deny list all rights of the role.
+result<member_facts> social_rules::rights_of(const channel_key& in,
+                                             std::string_view uid) {
+  auto res = member_facts_of(state_, in, uid);
+  if (res && !has_group_controls())
+    res->denied = false;
+  return res;
+}
+
+// -- joining ------------------------------------------------------------------
+
+result<void> social_rules::on(const command::group_join& x) {
+  const auto facts = member_facts_of(state_, x.channel, x.uid);
+  if (!facts)
+    return facts.error();
+  if (const auto e = may_join(*facts); e != errc::none || facts->subscribed)
+    return refuse(e);
+  const auto removed = state_.rows().has<removed_member_row>(x.channel, x.uid);
+  if (!removed)
+    return removed.error();
+  if (*removed || x.uid.empty())
+    return refuse(errc::denied);
+  if (facts->member_count >= command::group_members_max)
+    return refuse(errc::too_large);
+  if (auto done = lists_.on(command::members_add{
+        x.channel, command::list::subscriber, false, {x.uid}});
+      !done)
+    return done;
+  return add_event(
+    {.channel = x.channel, .kind = "members_added", .operator_uid = x.uid},
+    {x.uid});
+}
+
+/// The back end removes members for many reasons, such as an erasure. So only
+/// its removals from an open group are noted.
+result<void> social_rules::on(const command::members_remove& x) {
+  if (auto done = lists_.on(x); !done || !has_group_controls()
+                                || x.list != command::list::subscriber
+                                || x.channel.type != channel_type::group)
+    return done;
+  const auto facts = member_facts_of(state_, x.channel, {});
+  if (!facts)
+    return facts.error();
+  return facts->is_open() ? note_removed(x.channel, {}, x.uids)
+                          : result<void>{};
+}
+
+/// A user who leaves was a member again, so an earlier removal ends.
+result<void> social_rules::note_removed(const channel_key& from,
+                                        const std::string& by,
+                                        const uid_list& uids) {
+  if (!has_group_controls())
+    return {};
+  auto& rows = state_.rows();
+  auto has_more = false;
+  for (const auto& uid : uids) {
+    if (uid == by)
+      rows.drop<removed_member_row>(from, uid);
+    else if (!uid.empty())
+      rows.put(removed_member_row{from, uid, head_.time});
+    has_more = has_more || uid != by;
+  }
+  if (!has_more)
+    return {};
+  auto all = rows.list(rows_with<removed_member_row>(from));
+  if (!all || all->size() <= removed_member_row::kept_max)
+    return all ? result<void>{} : all.error();
+  std::ranges::stable_sort(*all, {}, &removed_member_row::time);
+  for (const auto& old :
+       std::span{*all}.first(all->size() - removed_member_row::kept_max))
+    rows.drop<removed_member_row>(from, old.uid);
+  return {};
+}
+
+// -- who may write ------------------------------------------------------------
+
+result<void> social_rules::on(const command::group_silence& x) {
+  const auto by = member_facts_of(state_, x.channel, x.by);
+  if (!by)
+    return by.error();
+  const auto target = member_facts_of(state_, x.channel, x.uid);
+  if (!target)
+    return target.error();
+  const auto e
+    = x.by.empty() ? may_back_end_manage(*by) : may_silence(*by, *target);
+  if (e != errc::none || target->denied == x.silenced)
+    return refuse(e);
+  if (x.silenced && !target->subscribed)
+    return refuse(errc::not_found);
+  if (x.silenced && by->denied_count >= command::group_silence::silenced_max)
+    return refuse(errc::too_large);
+  return store_silence(x);
+}
+
+result<void> social_rules::store_silence(const command::group_silence& x) {
+  constexpr auto deny = command::list::deny;
+  auto done
+    = x.silenced
+        ? lists_.on(command::members_add{x.channel, deny, false, {x.uid}})
+        : lists_.on(command::members_remove{x.channel, deny, {x.uid}});
+  if (!done)
+    return done;
+  // The repair for that row would delete the member's conversation.
+  if (x.silenced)
+    state_.rows().drop<keyed::pending_change_row>(head_.index);
+  if (done = marks_.members(x.channel); !done)
+    return done;
+  return add_event({.channel = x.channel,
+                    .kind = x.silenced ? "silenced" : "silence_ended",
+                    .operator_uid = x.by},
+                   {x.uid});
+}
+
+result<void> social_rules::on(const command::group_settings& x) {
+  const auto by = member_facts_of(state_, x.channel, x.by);
+  if (!by)
+    return by.error();
+  const auto e = x.by.empty() ? may_back_end_manage(*by) : may_manage(*by);
+  if (e != errc::none || x.applied_to(by->flags) == by->flags)
+    return refuse(e);
+  const auto found = state_.channels().find(x.channel.type, x.channel.id);
+  if (!found)
+    return found.error();
+  auto& row = (*found)->row;
+  row.flags = x.applied_to(row.flags);
+  row.updated = head_.time;
+  res_.chan_no = row.chan_no;
+  res_.changed = 1;
+  state_.channels().touch(**found);
+  lists_.channel_changed(x.channel);
+  if (auto done = marks_.profile(x.channel); !done)
+    return done;
+  return add_event(
+    {.channel = x.channel, .kind = "settings_changed", .operator_uid = x.by},
+    {});
+}
+
+result<void> social_rules::on(const command::group_disband& x) {
+  const auto by = member_facts_of(state_, x.channel, x.by);
+  if (!by)
+    return by.error();
+  if (const auto e = may_disband(*by); e != errc::none || by->is_disbanded())
+    return refuse(e);
+  if (auto done = lists_.on(command::channel_disband{x.channel}); !done)
+    return done;
+  return add_event(
+    {.channel = x.channel, .kind = "disbanded", .operator_uid = x.by}, {});
+}
+
+// -- succession ---------------------------------------------------------------
+
+/// Returns "" if the group is empty. The row with the choice is missing if, for
+/// example, the owner has changed since the node that removes it has looked.
+result<std::string> social_rules::take_successor(const channel_key& of,
+                                                 chan_t chan_no) {
+  auto& rows = state_.rows();
+  using maybe_row = std::optional<keyed::successor_row>;
+  const auto found = has_group_controls() ? rows.find<keyed::successor_row>(of)
+                                          : result<maybe_row>{maybe_row{}};
+  if (!found)
+    return found.error();
+  if (const auto& chosen = *found) {
+    rows.drop<keyed::successor_row>(of);
+    const auto stays
+      = rows.has<member_row>(chan_no, command::list::subscriber, chosen->uid);
+    if (!stays)
+      return stays.error();
+    if (*stays)
+      return chosen->uid;
+  }
+  const auto all = successors_of(state_, of, chan_no, 1);
+  if (!all)
+    return all.error();
+  return all->empty() ? std::string{} : all->front().uid;
+}
+
+} // namespace jindou::storage
