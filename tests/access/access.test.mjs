@@ -15,6 +15,7 @@ import { clientApiOn, clientCall, clientDescription, storedToken }
 import { Cluster } from '../e2e/support/cluster.mjs';
 import { nowInSeconds, secretFile, signJwt } from '../e2e/support/jwt.mjs';
 import { NodeProcess } from '../e2e/support/node_process.mjs';
+import { clientBlockProbes, managerBlockProbes } from './blocks.mjs';
 import { changes } from './changes.mjs';
 import { clientChanges, clientChannelProbes, clientListProbes } from './client_probes.mjs';
 import { channelProbes, listProbes, readRuleProbes } from './probes.mjs';
@@ -27,7 +28,7 @@ after(() => rmSync(folder, { recursive: true }));
 const { secret, option } = secretFile(folder);
 const jwt = (claims, key = secret) => ({ authorization: `Bearer ${signJwt(key, claims)}` });
 const options = ['--search.on=true', '--demo.on=true', '--storage.reserve-bytes=0',
-  ...unusedBucket,
+  ...unusedBucket, '--moderation.on=true',
   clientApiOn, '--client-api.calls-per-second=0', option, '--jwt.failures-per-minute=0'];
 
 /** The routes that take a user and that the read rule does not concern. */
@@ -58,7 +59,7 @@ test('every route that takes a user is covered', () => {
     .filter((x) => Object.values(description.paths[x]).some(takesUser));
   const demo = readFileSync(new URL('../../actors/http/api/demo/demo_service.cpp',
     import.meta.url), 'utf8').match(/(?<=\{")\/demo\/\w+/g);
-  const covered = [...Object.keys({ ...changes, ...listProbes, ...channelProbes }),
+  const covered = [...Object.keys({ ...changes, ...listProbes, ...channelProbes, ...managerBlockProbes }),
     ...Object.values(exempt).flat()];
   assert.deepEqual([...described, ...demo].filter((x) => !covered.includes(x)), []);
   assert.deepEqual(covered.filter((x) => !description.paths[x] && !demo.includes(x)), []);
@@ -98,7 +99,7 @@ test('every call of the client API has a probe, and needs the own token', async 
   const node = await NodeProcess.startFor(t, ...options);
   const paths = Object.keys((await clientDescription(node)).paths);
   assert.deepEqual(paths.sort(),
-    Object.keys({ ...clientListProbes, ...clientChannelProbes, ...clientChanges }).sort());
+    Object.keys({ ...clientListProbes, ...clientChannelProbes, ...clientChanges, ...clientBlockProbes }).sort());
 
   await node.must('/user/token', { uid: 'ann', token: 'former-token', device_flag: 1 });
   await node.addUsers('ann', 'ben', 'cem');

@@ -2,6 +2,8 @@
 // random call on the node and the same change in the model.
 import assert from 'node:assert/strict';
 
+import { blockChanges } from './blocks.mjs';
+
 const hasLists = (x) => !x.ends;
 
 /** Returns a change of a list that names some users in `field`. */
@@ -24,6 +26,7 @@ const chatChange = (apply) => async (w, path) => {
 };
 
 export const changes = {
+  ...blockChanges,
   '/channel': listChange('subscribers', (x, uids, reset) => {
     x.subscribe(uids, reset);
     x.disbanded = false;

@@ -2,6 +2,8 @@
 // It shares no code with the node.
 
 export const users = ['ann', 'ben', 'cem', 'dan', 'eve'];
+/** They write in the channels that have subscribers, and never read. */
+export const senders = ['host', 'guest'];
 const live = 9;
 
 /** `ends` are the two users of a chat. Other channels have `subscribers`. */
@@ -12,6 +14,10 @@ export class Channel {
   /** The texts of the messages and of the commands, oldest first. */
   messages = [];
   commands = [];
+  /** The sender of each message. */
+  senders = [];
+  /** Each is a sequence number and a uid, such as "3 ann". */
+  reactions = new Set();
   /** Maps a uid to the position up to which the user has deleted the chat. */
   chats = new Map();
   /** Maps a uid to the number of commands that the user has read. */
@@ -123,6 +129,9 @@ export class Model {
   /** The unread commands that were sent to a list of users, by uid. */
   addressed = new Map(users.map((x) => [x, []]));
 
+  /** Maps each uid to those whom the user has blocked. */
+  blocks = new Map(users.map((x) => [x, new Set()]));
+
   listed(uid) {
     return this.channels.filter((x) => x.chats.has(uid) && x.mayRead(uid));
   }
@@ -148,8 +157,12 @@ export class Model {
       x.commandChats.set(uid, x.commands.length);
   }
 
+  /** The blocks of other users against `uid` stay. */
   erase(uid) {
     this.addressed.set(uid, []);
+    this.blocks.set(uid, new Set());
+    for (const x of this.channels)
+      x.reactions = new Set([...x.reactions].filter((one) => !one.endsWith(uid)));
     for (const x of this.channels)
       for (const all of [x.subscribers, x.chats, x.commandChats, x.leavers])
         all.delete(uid);

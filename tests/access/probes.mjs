@@ -94,7 +94,7 @@ export const edit = (channel, allowed) => ({ expected_version: '0', request_id: 
   expected_content_epoch: '0', payload: btoa('{"type":1}'),
   message_id: allowed ? '1' : channel.editableId });
 export const reaction = (channel, allowed) =>
-  ({ emoji: 'x', message_id: allowed ? '1' : channel.editableId });
+  ({ emoji: '👍', message_id: allowed ? '1' : channel.editableId });
 export const deletion = (allowed) => ({ message_seqs: [allowed ? 1e6 : 2] });
 
 const policyProbe = async (w, path, uid, channel) => [

@@ -5,9 +5,10 @@ import { Dice } from '../cluster/rig.mjs';
 import { clientCall } from '../e2e/support/client_api.mjs';
 import { httpCall } from '../e2e/support/http_call.mjs';
 import { eventually } from '../e2e/support/node_process.mjs';
+import { blockedReadProbes, clientBlockProbes, managerBlockProbes } from './blocks.mjs';
 import { changes } from './changes.mjs';
 import { clientChanges, clientChannelProbes, clientListProbes } from './client_probes.mjs';
-import { Model, users } from './model.mjs';
+import { Model, senders, users } from './model.mjs';
 import { channelProbes, listProbes, readRuleProbes } from './probes.mjs';
 
 export class World {
@@ -42,7 +43,7 @@ export class World {
 
   newText() { return `text ${++this.texts}`; }
 
-  payload(content) { return { payload: btoa(JSON.stringify({ type: 1, content })) }; }
+  payload(content) { return { payload: btoa(JSON.stringify({ type: 1, content, mention: { all: 1 } })) }; }
 
   async call(target, body, token) {
     const node = this.nodeDice.pick(this.nodes);
@@ -74,9 +75,13 @@ export class World {
 
   async send(channel, more) {
     const text = this.newText();
-    await this.must('/message/send', { ...this.address(channel), ...this.payload(text), ...more });
-    if (!channel.disbanded)
-      channel.messages.push(text);
+    const body = { ...this.address(channel), ...this.payload(text), ...more };
+    const { data } = await this.must('/message/send', body);
+    if (channel.disbanded)
+      return;
+    channel.messages.push(text);
+    channel.senders.push(body.from_uid);
+    channel.lastId = data.message_idstr;
   }
 
   async sendCommand(channel) {
@@ -120,7 +125,8 @@ export class World {
   async change(path) {
     await changes[path](this, path);
     this.history.push(this.lastCall);
-    await this.send(this.channel());
+    const channel = this.channel();
+    await this.send(channel, !channel.ends && { from_uid: this.dice.pick(senders) });
     await this.sendCommand(this.channel());
   }
 
@@ -146,6 +152,8 @@ export class World {
 
   async askClientApi() {
     await this.ask(clientListProbes);
+    for (const probes of [managerBlockProbes, clientBlockProbes, blockedReadProbes])
+      await this.ask(probes);
     await Promise.all(this.model.channels.map((x) => this.ask(clientChannelProbes, x)));
     for (const [path, change] of Object.entries(clientChanges))
       await change(this, path);

@@ -22,7 +22,7 @@ let node, api;
 
 before(async () => {
   node = await NodeProcess.start('--auth.token-auth-on=false',
-    '--log.level=debug', '--search.on=true', ...unusedBucket);
+    '--log.level=debug', '--search.on=true', '--moderation.on=true', ...unusedBucket);
   api = await Api.of(node);
 });
 

@@ -67,6 +67,10 @@ async function checkPrivacy([first, second, third]) {
   await third.must('/channel/blacklist_add', { ...user('denies'), uids: ['ann'] });
   await new ClientApi(third, 'hides').ok('/channel/profile', { ...user('hides'), hide_presence: 1 });
   await third.must('/channel/subscriber_remove', { ...team, subscribers: ['left'] });
+  // A watcher who loses the right gets a last notice, although nobody goes offline.
+  for (const [watcher, uid] of [[ann, 'denies'], [ann, 'hides'], [ann, 'left'], [left, 'ben']])
+    assert.deepEqual(await state(watcher, uid, 0),
+      { ...team, uid, online: 0, all_offline: 1, main_device_flag: 0, last_offline: 0 });
   await third.erase('erased');
   watched.reverse().forEach((x) => x.close());
   const began = nowInSeconds();
@@ -75,11 +79,14 @@ async function checkPrivacy([first, second, third]) {
   for (const uid of ['ben', 'hides'])
     await eventually(() => storedTime(third, uid), `the stored time of ${uid}`);
 
-  assert.deepEqual(statesOf(left), ['ben 1'], 'a former member');
+  assert.deepEqual(statesOf(left), ['ben 1', 'ben 0'], 'a former member');
   left.close();
   await eventually(() => storedTime(first, 'left'), 'the stored time of left');
-  assert.deepEqual(statesOf(ann).filter((x) => x !== 'erased 0').sort(),
-    [...writers.map((uid) => `${uid} 1`), 'ben 0'].sort());
+  await state(ann, 'erased', 0);
+  assert.deepEqual([...new Set(statesOf(ann))].sort(),
+    writers.flatMap((uid) => [`${uid} 1`, `${uid} 0`]).sort());
+  assert.deepEqual(noticesOf(ann).filter((x) => x.last_offline && x.uid !== 'erased')
+    .map((x) => x.uid), ['ben']);
   assert.deepEqual([...statesOf(stranger), ...statesOf(otherDevice)], []);
   assert.equal(await storedTime(first, 'erased'), undefined);
   assert.equal((await presence(first, 'erased')).last_offline, 0);
@@ -103,6 +110,19 @@ test('three nodes apply the privacy rule, and outlast the loss of a node', async
     .body.users?.[0].online === 0, 'the end of the delay');
   assert.ok(Date.now() - killed >= 2_000);
   assert.ok((await state(ann, 'silent', 0)).last_offline >= Math.floor(killed / 1_000));
+});
+
+test('after a lost network, all nodes have the time of the last frame', async (t) => {
+  const cluster = await Cluster.start(...options, '--gateway.conn-idle-time=2s');
+  t.after(() => cluster.discard());
+  const [first] = cluster.nodes;
+  await first.addUsers('ben');
+  const ben = await first.login('ben');
+  await eventually(() => ben.closed, 'the timeout');
+  for (const node of cluster.nodes) {
+    const time = await eventually(async () => (await presence(node, 'ben')).last_offline, 'the time');
+    assert.ok(time <= nowInSeconds() - 2, `${time} at ${nowInSeconds()}`);
+  }
 });
 
 test('a single node stores the time of its users when it stops', async (t) => {

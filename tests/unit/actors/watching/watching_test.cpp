@@ -58,9 +58,9 @@ protected:
     lines res;
     for (;; ++second) {
       for (const auto& x : model.take_notices(now().steady_ms, 100)) {
-        if (!allowed)
-          model.watches.forbid(x);
-        else if (model.watches.confirm(x, now().steady_ms))
+        if (!allowed && model.watches.forbid(x))
+          res.push_back(std::to_string(second) + " " + x.uid + " ends");
+        if (allowed && model.watches.confirm(x, now().steady_ms))
           res.push_back(std::to_string(second) + " " + x.uid
                         + text_of(x.state));
       }
@@ -183,10 +183,46 @@ TEST_F(watching_test, checks_a_forbidden_watch_again_at_the_next_change) {
   watch_ben_on(web);
   allowed = false;
   log_out(web);
-  EXPECT_EQ(until(40), lines{});
+  EXPECT_EQ(until(40), lines{"30 ben ends"});
   allowed = true;
   model.sessions.log_in("ben", web);
   EXPECT_EQ(until(99), lines{"40 ben on 1"});
+}
+
+TEST_F(watching_test, sends_one_last_notice_when_the_right_ends) {
+  const chat_change block{chat_change::kind::blocks, {1, "ben"}, "ben"};
+  watch_ben_on(web);
+  model.recheck(block, now().steady_ms); // It concerns another watcher.
+  EXPECT_EQ(until(21), lines{});
+  allowed = false;
+  model.recheck(block, now().steady_ms);
+  EXPECT_EQ(until(40), lines{"25 ben ends"});
+  model.recheck(block, now().steady_ms);
+  log_out(web);
+  EXPECT_EQ(until(60), lines{});
+  allowed = true;
+  model.recheck(block, now().steady_ms);
+  EXPECT_EQ(until(99), lines{"60 ben left 40"});
+}
+
+TEST_F(watching_test, ends_only_the_shown_watches_of_a_removed_member) {
+  model.sessions.log_in("ann", {watcher, 1});
+  watch_ben_on(web);
+  allowed = false;
+  watch({"cem"}, watcher + 1);
+  EXPECT_EQ(until(30), lines{});
+  model.recheck({chat_change::kind::removal, {2, "g"}, "ann"}, 30'000);
+  EXPECT_EQ(until(99), lines{"30 ben ends"});
+}
+
+TEST_F(watching_test, takes_the_time_of_the_last_frame_of_a_silent_client) {
+  watch_ben_on(phone);
+  presence_update gone{.changes = {presence_gone{"ben", phone.connection, 15}}};
+  EXPECT_EQ(decode_presence(encode_presence(gone)), gone);
+  model.sessions.apply_update(2, gone, now());
+  EXPECT_EQ(until(99), lines{"30 ben left 5"});
+  drop_silent_times(gone);
+  EXPECT_EQ(encode_presence(gone).at(10), std::byte{1}); // the released tag
 }
 
 TEST_F(watching_test, repeats_a_failed_check) {
