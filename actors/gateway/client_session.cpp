@@ -195,6 +195,13 @@ bool client_session::pass_on(client_input::batch x) {
       loop_->protect_others();
   }
   loop_->stats().add(counter::frames_in, x.cut.read.frames);
+  if (x.cut.verdict == errc::none
+      && !share_.admits(*loop_->options().config,
+                        x.cut.sends + x.cut.idle + x.refused.size(),
+                        x.cut.read.frame_bytes, last_input_ms_)) {
+    x.cut.verdict = errc::malformed;
+    x.violation = "too many frames for moderation.on";
+  }
   note_violation(x.violation);
   auto goes_on = x.cut.verdict == errc::none;
   hand_over(std::move(x), read_us_);

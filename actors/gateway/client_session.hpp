@@ -1,6 +1,7 @@
 #pragma once
 
 #include "actors/gateway/client_handshake.hpp"
+#include "actors/gateway/frame_share.hpp"
 #include "actors/gateway/io_loop.hpp"
 #include "actors/gateway/send_pace.hpp"
 #include "actors/gateway/session_port.hpp"
@@ -126,6 +127,7 @@ private:
   std::int64_t read_us_ = 0; // the same by a finer clock
   std::int64_t last_output_ms_ = 0;
   send_pace pace_;
+  frame_share share_;
   const std::uint32_t accepted_s_;
   login_window::ticket login_ticket_ = 0;
   phase phase_ = phase::handshake;

@@ -39,6 +39,8 @@ void user_services::build_chains() {
       .add("authenticate", &user_state::authenticate_login));
   if (jwt)
     steps->add("jwt", &jwt_handler::run);
+  if (config->moderation.on)
+    steps->add("logins", &moderation_handler::limit_logins);
   if (config->moderation.user_connections_max != 0)
     steps->add("connections", &moderation_handler::limit_connections);
   steps->add("keys", &user_state::agree_on_keys)

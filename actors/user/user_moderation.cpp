@@ -64,6 +64,16 @@ step moderation_handler::limit_connections(login& x) {
            : step::stop(errc::too_many_connections);
 }
 
+step moderation_handler::limit_logins(login& x) {
+  constexpr rate logins_of_user{1, 60};
+  const auto& services = *x.self->services_;
+  return services.login_rates->take(logins_of_user, x.who.uid, 1,
+                                    services.steady_ms())
+             == 1
+           ? step::next()
+           : step::stop(errc::rate_limited);
+}
+
 step moderation_handler::check_sends(sending& x) {
   const auto& services = *x.self->services_;
   if (const auto answer = std::exchange(x.role_verdict, nullptr); !answer) {

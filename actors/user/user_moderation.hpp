@@ -11,6 +11,10 @@ public:
   /// Rejects a login beyond `moderation.user-connections-max`.
   static step limit_connections(login& x);
 
+  /// Rejects a login if its user logs in too often. Each login costs a key
+  /// agreement, and gives its connection a new burst of frames.
+  static step limit_logins(login& x);
+
   /// Rejects the SENDs that break a rule. For a mention of all, it waits until
   /// it has read the sender's role.
   static step check_sends(sending& x);

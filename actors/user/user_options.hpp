@@ -73,6 +73,9 @@ struct user_services {
   /// SENDs of all users behind one address. Never null.
   std::shared_ptr<rate_table> address_rates
     = std::make_shared<rate_table>(limits::rated_addresses_max);
+  /// The logins of each user, under `moderation.on`. Never null.
+  std::shared_ptr<rate_table> login_rates
+    = std::make_shared<rate_table>(limits::rated_addresses_max);
   /// Hands a batch of submits or a subscription to its channel.
   std::function<void(const channel_delivery_ptr&)> submit;
   /// Asks the back end before that. Empty: OnSend has no such handler.
