@@ -38,7 +38,8 @@ const exempt = {
     '/conn/kick', '/conn/remove', '/user/presence'],
   'send as any user': ['/message/sendbatch', '/message/event', '/import/messages'],
   'serve the operator': ['/user/export', '/import/devices', '/import/state'],
-  'manage a group with all rights': ['/channel/create', '/channel/role'],
+  'manage a group with all rights': ['/channel/create', '/channel/role', '/channel/silence',
+    '/channel/join'],
   'end the run': ['/user/erase'],
 };
 
@@ -66,7 +67,8 @@ test('every route that takes a user is covered', () => {
 });
 
 test('http.read-rule-on covers every route with a login_uid', () => {
-  const checkedElsewhere = ['/channel/create', '/channel/get', '/channel/messageupdates',
+  const checkedElsewhere = ['/channel/join',
+    '/channel/create', '/channel/get', '/channel/messageupdates',
     '/file/link', '/file/upload', '/message/extra/sync', '/reaction/set', '/reaction/sync'];
   const described = Object.keys(description.paths).filter((x) => Object.values(description.paths[x])
     .some(({ parameters, requestBody }) => fieldsIn([parameters, requestBody]).includes('login_uid')));

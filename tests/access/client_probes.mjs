@@ -107,6 +107,10 @@ export const clientChannelProbes = {
     compareLink(w, x, uid, (keys) => w.client(uid, path, { ...keyFor(x, uid), keys })),
   '/channel/profile': groupChange(() => ({ name: 'mine' })),
   '/channel/role': groupChange((uid) => ({ member_uid: uid, role: 1 })),
+  '/channel/silence': groupChange((uid) => ({ member_uid: uid, silenced: 0 })),
+  '/channel/settings': groupChange(() => ({ open: 1 })),
+  '/channel/join': groupChange(() => ({})),
+  '/channel/delete': groupChange(() => ({})),
   '/channel/subscriber_add': groupChange((uid) => ({ subscribers: [uid] })),
   '/channel/subscriber_remove': groupChange((uid) => ({ subscribers: [uid] })),
   // A delivery mark opens no conversation, so the model needs no change.

@@ -50,6 +50,26 @@ inline command::any random_report_command(random_commands& from,
   }
 }
 
+/// Returns a random command that decides who may enter a group or write in it.
+inline command::any random_control_command(random_commands& from,
+                                           const channel_key& group,
+                                           const std::string& by) {
+  const auto uid = "u" + std::to_string(from.below(4));
+  const auto on = from.below(3) != 0;
+  switch (from.below(9)) {
+  case 0:
+    return command::group_disband{group, by};
+  case 1:
+  case 2:
+    return command::group_settings{group, by, !on, on};
+  case 3:
+  case 4:
+    return command::group_silence{group, by, uid, on};
+  default:
+    return command::group_join{group, uid};
+  }
+}
+
 /// Returns a random command for a user group, a profile, a setting, marks or an
 /// upload. Few users and groups take part, so that many commands succeed.
 inline command::any random_social_command(random_commands& from) {
@@ -86,6 +106,7 @@ inline command::any random_social_command(random_commands& from) {
                               {{uid(), group, few(), from.below(2) == 0}}};
   }
   case 11:
+    return random_control_command(from, group, uid());
   case 12:
   case 13:
     return random_step_command(from, group, uid());

@@ -28,6 +28,11 @@ TEST(visible_text_test, lets_no_mark_turn_the_letters_around) {
             "\\u061c\\u200e\\u200f\\u2066\\u2069");
 }
 
+TEST(visible_text_test, removes_controls_but_not_what_names_need) {
+  EXPECT_EQ(without_controls("a\n\x7f\u0085\u2028\u202eb\u202c"), "ab");
+  EXPECT_FALSE(has_controls("\u200f\u05d0 \u200c\u200d\U0001f44d"));
+}
+
 TEST(visible_text_test, replaces_what_is_no_utf8) {
   EXPECT_EQ(visible("a\x9bz\xe2\x80"), "a\uFFFDz\uFFFD\uFFFD");
 }

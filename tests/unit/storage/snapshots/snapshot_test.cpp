@@ -84,6 +84,8 @@ protected:
     put(keyed::muted_row{group, "ben"}, keyed::upload_row{"ann", 1, 2, 3},
         keyed::receipt_row{group, "ben", 1, 1},
         keyed::receipt_change_row{group, 1}, keyed::last_seen_row{"ann", 5},
+        keyed::removed_member_row{group, "cat"},
+        keyed::successor_row{group, "ben"},
         keyed::membership_row{group, "cat", 0, 1},
         keyed::acknowledged_row{"ben", group, 3, 4},
         keyed::reaction_state_row{group, 1},
