@@ -31,9 +31,9 @@ options: {}
 extraEnv: []
 
 secrets:
-  # Name of a Secret with the keys manager.token, look.secret, operate.secret
-  # and webhook.secret. Empty generates them once. Set it if your tool only runs
-  # `helm template`, as Argo CD does.
+  # Name of a Secret with the keys manager.token, look.secret, operate.secret,
+  # webhook.secret and optionally moderate.secret. Empty generates them once.
+  # Set it if your tool only runs `helm template`, as Argo CD does.
   existingSecret: ""
 
 peerTls:

@@ -10,5 +10,15 @@ for name in look.secret operate.secret; do
     install -m 0600 "$SECRETS_DIR/$name" "$JINDOU_NODE_DATA_DIR/$name"
 done
 
+# If the Secret lacks moderate.secret, all pods derive the same one. It does not
+# reveal operate.secret.
+moderate=$MODERATE_SECRET_FILE
+if ! [ -e "$moderate" ]; then
+  moderate=$(mktemp)
+  { echo moderate; cat "$SECRETS_DIR/operate.secret"; } | sha256sum | cut -c1-48 >"$moderate"
+fi
+cmp -s "$moderate" "$JINDOU_NODE_DATA_DIR/moderate.secret" ||
+  install -m 0600 "$moderate" "$JINDOU_NODE_DATA_DIR/moderate.secret"
+
 export JINDOU_NODE_ID=$((${POD_NAME##*-} + 1))
 exec jindou-node

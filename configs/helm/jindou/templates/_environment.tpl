@@ -68,6 +68,7 @@ JINDOU_BACKUP_DIR: /var/backups/jindou
 {{/* The variables that the scripts in files/ read, apart from POD_NAME. */}}
 {{- define "jindou.scriptVariables" -}}
 SECRETS_DIR: /etc/jindou/secrets
+MODERATE_SECRET_FILE: /etc/jindou/moderate-secret/moderate.secret
 REPLICA_COUNT: {{ int .Values.replicaCount | quote }}
 STOP_WAIT_SECONDS: {{ int .Values.stopWaitSeconds | quote }}
 READY_PODS_NAME: {{ printf "%s-ready.%s." (include "jindou.name" .) (include "jindou.domain" .) | quote }}

@@ -29,6 +29,7 @@ data:
 manager.token: {{ randAlphaNum 48 | b64enc | quote }}
 look.secret: {{ randAlphaNum 48 | b64enc | quote }}
 operate.secret: {{ randAlphaNum 48 | b64enc | quote }}
+moderate.secret: {{ randAlphaNum 48 | b64enc | quote }}
 webhook.secret: {{ randAlphaNum 48 | b64enc | quote }}
 {{- end -}}
 
