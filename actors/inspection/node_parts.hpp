@@ -73,6 +73,8 @@ struct node_parts {
   /// For `shell_call`, through which commands read and change stored data.
   node_port* port = nullptr;
   std::function<bool(const std::string& uid)> is_system_account;
+  /// Returns the address of a file that a report names, or "" without a bucket.
+  std::function<std::string(const std::string& key)> evidence_url;
   /// True while the node only receives a move from WuKongIM v2.
   std::function<bool()> receives_move = [] { return false; };
   std::shared_ptr<const watch> watching = std::make_shared<const watch>(stats);

@@ -14,6 +14,9 @@ void add_channel_commands(registry& to, const node_parts& of);
 /// Adds `ban` and `unban`.
 void add_ban_commands(registry& to, const node_parts& of);
 
+/// Adds `reports`, `report` and `resolve`.
+void add_report_commands(registry& to, const node_parts& of);
+
 /// Adds `revocations`.
 void add_revocations_command(registry& to, const node_parts& of);
 

@@ -54,18 +54,6 @@ std::string flag_names_of(const command::append_message& x) {
   return res;
 }
 
-/// Returns the size of the whole UTF-8 characters at the beginning of `text`.
-std::size_t utf8_prefix_size(std::string_view text) {
-  std::size_t res = 0;
-  while (res < text.size()) {
-    const auto size = wire::utf8_size(text.substr(res));
-    if (size == 0)
-      break;
-    res += size;
-  }
-  return res;
-}
-
 std::vector<column> history_columns() {
   return {{"seq", kind::number},
           {"message_id"},
@@ -87,6 +75,17 @@ std::vector<column> stage_columns() {
 }
 
 } // namespace
+
+std::size_t utf8_prefix_size(std::string_view text) {
+  std::size_t res = 0;
+  while (res < text.size()) {
+    const auto size = wire::utf8_size(text.substr(res));
+    if (size == 0)
+      break;
+    res += size;
+  }
+  return res;
+}
 
 table history_table(const history_range& range, const history& read) {
   std::map<message_seq, std::vector<std::string>> rows;

@@ -49,4 +49,7 @@ constexpr std::size_t payload_part_bytes = 128 << 10;
 /// Shape: `offset` is at most the size of the payload.
 void add_payload(table& to, const stored_message& x, std::size_t offset);
 
+/// Returns the size of the whole UTF-8 characters at the beginning of `text`.
+std::size_t utf8_prefix_size(std::string_view text);
+
 } // namespace jindou::actors::inspection

@@ -2,6 +2,7 @@
 // shell commands can inspect, and the secrets that grant access.
 
 #include "actors/http/api/node/connection_list.hpp"
+#include "actors/http/api/reports/report_json.hpp"
 #include "apps/node/node_impl.hpp"
 #include "apps/node/search/search_service.hpp"
 #include "configs/option_table.hpp"
@@ -151,6 +152,9 @@ inspection::node_parts node::impl::node_parts_of() {
   x.config = config_;
   x.port = port_.get();
   x.is_system_account = [this](auto& uid) { return accounts_->contains(uid); };
+  x.evidence_url = [this](const std::string& key) {
+    return actors::http::evidence_url(key, config_->files, port_->external_ms());
+  };
   x.receives_move = [this] { return move_->only_receives(); };
   x.options = [this] { return values_of(*config_); };
   x.store = [this] {

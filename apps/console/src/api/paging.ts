@@ -18,11 +18,13 @@ export interface PagedAnswer extends Answer {
 export const pageRows = 20;
 
 /** `cursorOption` is the option that takes the fact `next` of the previous page. */
-export function usePages(line: string, intervalMs: number, cursorOption = 'after'): PagedAnswer {
+export function usePages(
+  line: string, intervalMs: number, cursorOption = 'after', rows = pageRows,
+): PagedAnswer {
   const [visited, setVisited] = useState({ line, cursors: [] as string[] });
   const cursors = visited.line === line ? visited.cursors : [];
   const cursor = option(cursorOption, cursors[cursors.length - 1]);
-  const answer = useCommand(`${line} --limit ${pageRows}${cursor}`, intervalMs);
+  const answer = useCommand(`${line} --limit ${rows}${cursor}`, intervalMs);
   const next = answer.table?.facts.next;
   const moveTo = (to: string[]) => () => setVisited({ line, cursors: to });
   return {

@@ -4,7 +4,7 @@ import { asFailure, Failure, request } from './http';
 import { decodeTable, type Table } from './table';
 
 export interface Session {
-  role: 'look' | 'operate';
+  role: 'look' | 'operate' | 'moderate';
   csrf: string;
   node: number;
   cluster: string;
@@ -19,6 +19,8 @@ export type Login =
 export const login = new Store<Login>({ state: 'checking' });
 
 export const currentSession = () => login.value.state === 'in' ? login.value.session : undefined;
+
+export const mayModerate = () => currentSession()?.role !== 'look';
 
 async function open(method: string, body?: object) {
   const session = await request(method, 'session', body) as Session | undefined;

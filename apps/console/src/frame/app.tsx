@@ -18,6 +18,7 @@ import { OperationsPage } from '../pages/operations/operations';
 import { OverviewPage } from '../pages/overview/overview';
 import { RejectionsPage } from '../pages/overview/rejections';
 import { PoolsPage } from '../pages/pools/pools';
+import { ReportsPage } from '../pages/reports/reports';
 import { SearchPage } from '../pages/search';
 import { UserPage } from '../pages/users/user';
 import { UsersPage } from '../pages/users/users';
@@ -35,7 +36,8 @@ import { Toast } from './toast';
 import { TopBar } from './top_bar';
 
 const sections = [
-  'overview', 'pools', 'connections', 'users', 'channels', 'messages', 'cluster', 'operations',
+  'overview', 'pools', 'connections', 'users', 'channels', 'messages', 'reports', 'cluster',
+  'operations',
 ] as const;
 
 /** The component of each page, and the entry of the menu that it belongs to. */
@@ -51,6 +53,7 @@ const pages: Record<PageName, [ComponentType<Params>, typeof sections[number]?]>
   channel: [ChannelPage, 'channels'],
   messages: [MessagesPage, 'messages'],
   message: [MessagePage, 'messages'],
+  reports: [ReportsPage, 'reports'],
   cluster: [ClusterPage, 'cluster'],
   node: [NodePage, 'cluster'],
   group: [GroupPage, 'cluster'],
@@ -72,8 +75,32 @@ function Page({ page, params }: Route) {
   return <Content {...params} />;
 }
 
+function Menu({ session, section }: { session: Session; section?: string }) {
+  const moderates = session.role === 'moderate';
+  return (
+    <aside>
+      <a class="brand" href={href(moderates ? 'reports' : 'overview')}>
+        <img src="icon.svg" alt="" />jindou
+      </a>
+      <nav aria-label={t('menu')}>
+        {sections.filter((x) => !moderates || x === 'reports').map((x) => (
+          <a key={x} href={href(x)} aria-current={x === section ? 'page' : undefined}>
+            <Icon name={x} />{t(x)}
+          </a>
+        ))}
+      </nav>
+      {!moderates && <a class="served" href={href('node', { id: String(session.node) })}>
+        <Icon name="node" />{t('servedBy', session.node)}
+      </a>}
+      <p class="zone">{t('timesIn', zoneAt(Date.now()))}</p>
+    </aside>
+  );
+}
+
 function Frame({ session }: { session: Session }) {
-  const current = useStore(route);
+  const asked = useStore(route);
+  // Every address shows a moderator the only page of that role.
+  const current: Route = session.role === 'moderate' ? { ...asked, page: 'reports' } : asked;
   const main = useRef<HTMLElement>(null);
   const subject = subjectOf(current);
   const section = current.page && pages[current.page][1];
@@ -87,20 +114,7 @@ function Frame({ session }: { session: Session }) {
   }, [subject]);
   return (
     <div class="frame">
-      <aside>
-        <a class="brand" href={href('overview')}><img src="icon.svg" alt="" />jindou</a>
-        <nav aria-label={t('menu')}>
-          {sections.map((x) => (
-            <a key={x} href={href(x)} aria-current={x === section ? 'page' : undefined}>
-              <Icon name={x} />{t(x)}
-            </a>
-          ))}
-        </nav>
-        <a class="served" href={href('node', { id: String(session.node) })}>
-          <Icon name="node" />{t('servedBy', session.node)}
-        </a>
-        <p class="zone">{t('timesIn', zoneAt(Date.now()))}</p>
-      </aside>
+      <Menu session={session} section={section} />
       <TopBar session={session} />
       <main ref={main} tabIndex={-1}><Page key={subject} {...current} /></main>
       <Confirmation />
@@ -115,7 +129,8 @@ export function App() {
   const now = useStore(login);
   if (now.state === 'checking')
     return <Loading />;
-  return now.state === 'in'
-    ? <WatchOverview><Frame session={now.session} /></WatchOverview>
-    : <LoginPage why={now.why} />;
+  if (now.state === 'out')
+    return <LoginPage why={now.why} />;
+  const frame = <Frame session={now.session} />;
+  return now.session.role === 'moderate' ? frame : <WatchOverview>{frame}</WatchOverview>;
 }

@@ -85,7 +85,8 @@ function Dialog({ change }: { change: Change }) {
           <button type="button" disabled={busy} onClick={close}>
             {t(report ? 'close' : 'cancel')}
           </button>
-          {!report && <button class={change.danger ? 'primary danger' : 'primary'} disabled={busy}>
+          {!report && <button type="submit" class={change.danger ? 'primary danger' : 'primary'}
+            disabled={busy}>
             {t('confirm')}
           </button>}
         </footer>

@@ -57,13 +57,13 @@ export function TopBar({ session }: { session: Session }) {
   const leave = () => logOut().catch((e) => toast('bad', <FailureText failure={asFailure(e)} />));
   return (
     <header class="top">
-      <div class="identity">
+      {session.role === 'moderate' ? <span /> : <div class="identity">
         <a id="cluster-name" href={href('cluster')} title={`${t('cluster')} ${session.cluster}`}>
           <Icon name="cluster" /><Text value={session.cluster} />
         </a>
         <AlertBadge />
-      </div>
-      <SearchBox />
+      </div>}
+      {session.role !== 'moderate' && <SearchBox />}
       <div class="tools">
         <Badge tone={session.role === 'operate' ? 'info' : 'plain'}>{t(session.role)}</Badge>
         <Switches />

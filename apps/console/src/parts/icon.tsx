@@ -14,6 +14,7 @@ const paths = {
   cluster: `${circle(12, 5.5, 2.5)}${circle(5, 18, 2.5)}${circle(19, 18, 2.5)}`
     + 'M10.7 7.8l-4.4 8M13.3 7.8l4.4 8M7.5 18h9',
   operations: `M4 7h9M18 7h2M4 17h2M11 17h9${circle(15.5, 7, 2.5)}${circle(8.5, 17, 2.5)}`,
+  reports: 'M5.5 21V4h13l-3 4.5 3 4.5h-13',
   node: 'M4 4.5h16v6H4zM4 13.5h16v6H4zM7.5 7.5h.1M7.5 16.5h.1',
   search: `${circle(10.5, 10.5, 6.5)}M15.5 15.5 20 20`,
   light: `${circle(12, 12, 4)}M12 2.5v2M12 19.5v2M2.5 12h2M19.5 12h2M5.3 5.3l1.4 1.4`

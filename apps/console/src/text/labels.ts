@@ -1,10 +1,12 @@
 // The console's own texts: titles, buttons and explanations.
 import { changes } from './changes';
 import type { Phrase } from './language';
+import { reports } from './reports';
 import { support } from './support';
 
 export const labels = {
   ...changes,
+  ...reports,
   ...support,
 
   // The frame
@@ -27,8 +29,9 @@ export const labels = {
   // Login
   loginTitle: ['jindou console', 'jindou 控制台'],
   loginHint: [
-    'Enter the content of look.secret or operate.secret. Both are in the node’s data directory.',
-    '请输入 look.secret 或 operate.secret 的内容。这两个文件位于节点的数据目录中。'],
+    'Enter the content of look.secret, operate.secret or moderate.secret. '
+      + 'They are in the node’s data directory.',
+    '请输入 look.secret、operate.secret 或 moderate.secret 的内容。这些文件位于节点的数据目录中。'],
   secret: ['Secret', '密钥'],
   yourName: ['Your name, for the audit log (optional)', '你的名字，用于审计日志（可选）'],
   logIn: ['Log in', '登录'],

@@ -1,0 +1,113 @@
+// The moderators' queue, with one card for each reported user or group.
+import { useState } from 'preact/hooks';
+
+import { usePages } from '../../api/paging';
+import { every } from '../../api/polling';
+import { mayModerate } from '../../api/session';
+import type { Row } from '../../api/table';
+import { option } from '../../api/words';
+import { toast } from '../../frame/toast';
+import { type Change, proposed } from '../../parts/action';
+import { Choice, chosen } from '../../parts/choice';
+import { Heading } from '../../parts/heading';
+import { Card, Loaded } from '../../parts/panel';
+import { t, translate } from '../../text/language';
+import { reportActions } from '../../text/reports';
+import { nameAndType, Report, ReportedName } from './report';
+
+/** The command `resolve` takes this many reports. */
+const reportsPerPage = 50;
+
+const toggled = (all: string[], x: string) =>
+  all.includes(x) ? all.filter((y) => y !== x) : [...all, x];
+
+/** Reports about erased users have no target, and each of them stays alone. */
+function byTarget(rows: Row[]) {
+  const res = new Map<string, Row[]>();
+  for (const x of rows) {
+    const key = x.target || x.id || '';
+    res.set(key, [...res.get(key) ?? [], x]);
+  }
+  return [...res];
+}
+
+/** Returns the actions that would change something for one of the reports. */
+const actionsFor = (rows: Row[]) => [
+  ...rows.some((x) => x.kind === 'message') ? ['recall'] : [],
+  ...rows.some((x) => x.target) ? ['mute', 'ban'] : [],
+  ...rows.some((x) => x.channel && nameAndType(x.channel)[1] !== '1') ? ['disband'] : [],
+];
+
+function resolution(rows: Row[], actions: string[]): Change {
+  const danger = actions.length > 0;
+  const ids = rows.map((x) => x.id).join(' ');
+  return {
+    label: danger ? 'resolve' : 'dismiss',
+    effect: danger ? 'resolveEffect' : 'dismissEffect',
+    danger,
+    fields: [{ name: 'note', label: 'optionalNote', optional: true }],
+    line: ({ note }) => `resolve ${actions.join(',') || 'dismiss'} ${ids}${option('note', note)}`,
+    onDone: () => toast('good', t('reportsClosed', rows.length)),
+  };
+}
+
+function Decision({ rows }: { rows: Row[] }) {
+  const [wanted, setWanted] = useState<string[]>([]);
+  const offered = actionsFor(rows);
+  const actions = offered.filter((x) => wanted.includes(x));
+  return (
+    <footer class="tools">
+      {offered.map((x) => (
+        <label key={x}>
+          <input type="checkbox" data-action={x} checked={wanted.includes(x)}
+            onChange={() => setWanted(toggled(wanted, x))} />
+          {translate(reportActions, x)}
+        </label>
+      ))}
+      <button type="button" class="danger" data-resolve disabled={actions.length === 0}
+        title={actions.length === 0 ? t('chooseAction') : undefined}
+        onClick={() => proposed.set(resolution(rows, actions))}>{t('resolve')}</button>
+      <button type="button" data-dismiss disabled={rows.length === 0}
+        title={rows.length === 0 ? t('chooseReport') : undefined}
+        onClick={() => proposed.set(resolution(rows, []))}>{t('dismiss')}</button>
+    </footer>
+  );
+}
+
+function Target({ rows, decides }: { rows: Row[]; decides: boolean }) {
+  const [omitted, setOmitted] = useState<string[]>([]);
+  const [name, type] = nameAndType(rows[0]?.target);
+  const title = <>
+    {name && `${t(type === '1' ? 'reportedUser' : 'reportedGroup')} `}
+    <ReportedName channel={rows[0]?.target} />
+  </>;
+  return (
+    <div class="target" data-target={`${type}/${name}`}>
+      <Card title={title} hint={t('reportCount', rows.length)}>
+        {rows.map(({ id = '' }, i) => (
+          <Report key={id} row={rows[i] ?? {}}>
+            {decides && <input type="checkbox" aria-label={t('selectReport')}
+              checked={!omitted.includes(id)} onChange={() => setOmitted(toggled(omitted, id))} />}
+          </Report>
+        ))}
+        {decides && <Decision rows={rows.filter((x) => !omitted.includes(x.id ?? ''))} />}
+      </Card>
+    </div>
+  );
+}
+
+export function ReportsPage() {
+  const tab = chosen('tab', ['open', 'closed']);
+  const answer = usePages(`reports ${tab}`, every.slow, 'after', reportsPerPage);
+  return <>
+    <Heading title={t('reports')} about={t(mayModerate() ? 'reportsAbout' : 'needsModerate')}>
+      <Choice param="tab" value={tab} label={t('reportState')}
+        options={[['open', t('openReports')], ['closed', t('closedReports')]]} />
+    </Heading>
+    <section id="reports">
+      <Loaded answer={answer} empty={t('noReports')}>{(table) => byTarget(table.rows).map(
+        ([key, rows]) => <Target key={key} rows={rows} decides={tab === 'open' && mayModerate()} />,
+      )}</Loaded>
+    </section>
+  </>;
+}
