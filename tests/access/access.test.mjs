@@ -12,12 +12,14 @@ import { description } from '../../scripts/api-reference.mjs';
 import { unusedBucket } from '../e2e/support/bucket.mjs';
 import { clientApiOn, clientCall, clientDescription, storedToken }
   from '../e2e/support/client_api.mjs';
+import { secretOf } from '../e2e/support/console.mjs';
 import { Cluster } from '../e2e/support/cluster.mjs';
 import { nowInSeconds, secretFile, signJwt } from '../e2e/support/jwt.mjs';
 import { NodeProcess } from '../e2e/support/node_process.mjs';
 import { clientBlockProbes, managerBlockProbes } from './blocks.mjs';
 import { changes } from './changes.mjs';
 import { clientChanges, clientChannelProbes, clientListProbes } from './client_probes.mjs';
+import { checkModerator } from './moderator.mjs';
 import { channelProbes, listProbes, readRuleProbes } from './probes.mjs';
 import { World } from './world.mjs';
 
@@ -93,6 +95,7 @@ function badTokens(node) {
     'a token after the logout': storedToken('cem'),
     'the manager token': { authorization: `Bearer ${node.token}`, token: node.token },
     'the manager': storedToken('____manager', node.token),
+    'the secret of moderators': { authorization: `Bearer ${secretOf(node, 'moderate')}` },
     'a visitor': storedToken('guest___vstr', 'any'),
   };
 }
@@ -130,6 +133,7 @@ async function compare(t, nodes, rules) {
     }
     await w.askAll();
   }
+  await checkModerator(nodes.at(-1), w.diceFor('moderator'));
   await w.erase('eve');
   await w.askAll();
 

@@ -55,7 +55,7 @@ describe('member changes', { concurrency: 3 }, () => {
         await replace(rig, one);
         assert.deepEqual(groupsWith(one, 'snapshot-installed'), [1, 2]);
         assert.ok(bootOf(one) > boot, 'the boot number is higher');
-        for (const name of ['manager.token', 'look.secret', 'operate.secret'])
+        for (const name of ['manager.token', 'look.secret', 'operate.secret', 'moderate.secret'])
           assert.ok(rig.nodes.slice(1).some((x) =>
             secretOf(x, name) === secretOf(one, name)), name);
       },

@@ -47,8 +47,8 @@ waiting<table> run_reports(shell_call& call) {
 }
 
 waiting<table> run_report(shell_call& call) {
-  const auto found = co_await read_report(call, call.of.config, call.asked.arguments[0],
-                                          call.asked.who);
+  const auto found = co_await read_report(
+    call, call.of.config, call.asked.arguments[0], call.asked.who);
   if (!found)
     co_return found.error() == errc::not_found ? no_such_report()
                                                : failed_read(found.error());
@@ -68,8 +68,9 @@ waiting<table> run_resolve(shell_call& call) {
   if (call.of.receives_move())
     co_return ended(outcome::failed,
                     "this node only receives a move from WuKongIM v2");
-  report_resolution wanted{
-    {words.begin() + 1, words.end()}, *actions, text_option(call.asked, "note")};
+  report_resolution wanted{{words.begin() + 1, words.end()},
+                           *actions,
+                           text_option(call.asked, "note")};
   const auto done
     = co_await resolve_reports(call, call.of.stats, std::move(wanted));
   if (done)

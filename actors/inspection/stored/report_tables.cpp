@@ -39,7 +39,8 @@ std::vector<fact> facts_of_report(const report& x) {
           {"actions", is_open ? "" : report_actions_text(x.actions)}};
 }
 
-std::vector<std::string> evidence_row(const char* part, const copied_message& x) {
+std::vector<std::string> evidence_row(const char* part,
+                                      const copied_message& x) {
   const auto text = x.payload.substr(0, utf8_prefix_size(x.payload));
   const auto is_text
     = x.payload.size() - text.size() <= (x.is_cut ? cut_character_bytes_max : 0)
@@ -98,8 +99,9 @@ table report_table(const report& x, const file_address_fun& address_of) {
                     {"note", x.note},
                     {"moderator_note", x.moderator_note},
                     {"evidence", x.evidence ? "shown" : "off"}});
-  res.columns = {{"part"}, {"seq", kind::number}, {"time", kind::time},
-                 {"from"}, {"copy"}, {"encoding"}, {"content"}};
+  res.columns
+    = {{"part"}, {"seq", kind::number}, {"time", kind::time}, {"from"},
+       {"copy"}, {"encoding"},          {"content"}};
   if (x.evidence)
     add_evidence(res, *x.evidence, address_of);
   else
@@ -123,8 +125,8 @@ std::optional<report_actions> report_actions_in(std::string_view text) {
     return res;
   for (std::size_t from = 0; from <= text.size();) {
     const auto end = std::min(text.find(',', from), text.size());
-    const auto found = report_term<report_action>(report_action_names,
-                                                  text.substr(from, end - from));
+    const auto found = report_term<report_action>(
+      report_action_names, text.substr(from, end - from));
     if (!found)
       return std::nullopt;
     res |= bit_of(*found);

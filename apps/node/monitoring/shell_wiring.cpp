@@ -153,7 +153,8 @@ inspection::node_parts node::impl::node_parts_of() {
   x.port = port_.get();
   x.is_system_account = [this](auto& uid) { return accounts_->contains(uid); };
   x.evidence_url = [this](const std::string& key) {
-    return actors::http::evidence_url(key, config_->files, port_->external_ms());
+    return actors::http::evidence_url(key, config_->files,
+                                      port_->external_ms());
   };
   x.receives_move = [this] { return move_->only_receives(); };
   x.options = [this] { return values_of(*config_); };

@@ -177,6 +177,7 @@ test('every page has the badge, and axe-core finds no violation', async () => {
     ['message', 'message', { channel: 'a/2', seq: 1, to: 'dan' }],
     ['rejections', 'rejections'], ['slow', 'messages'], ['results', 'search', { text: 'nobody' }],
     ['members', 'cluster'], ['node', 'node', { id: 1 }], ['group', 'group', { id: 1 }],
+    ['reports', 'reports'],
     ...tabs.map((tab) => [tab, 'operations', { tab, filter: 'console' }]),
   ];
   const routes = readFileSync(

@@ -83,7 +83,7 @@ describe('a node', { concurrency: true }, () => {
     await node.run();
     await backedUp(node);
     assert.equal(readFileSync(join(dir, list()[0], 'secrets.txt'), 'utf8'),
-      'look.secret\nmanager.token\noperate.secret\nsigning\n');
+      'look.secret\nmanager.token\nmoderate.secret\noperate.secret\nsigning\n');
   });
 
   test('keeps its old backups and alerts if the disk is too full', async (t) => {

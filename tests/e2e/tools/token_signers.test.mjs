@@ -15,6 +15,7 @@ import { eventually, NodeProcess } from '../support/node_process.mjs';
 const folder = mkdtempSync(join(tmpdir(), 'jindou-signer-'));
 const shared = secretFile(folder);
 const env = { ...process.env, JWT_SECRET_FILE: shared.path };
+const managerToken = join(folder, 'manager.token');
 let node;
 
 before(async () => { node = await NodeProcess.start(shared.option); });
@@ -24,15 +25,21 @@ after(async () => {
   rmSync(folder, { recursive: true, force: true });
 });
 
-/** Starts a signer, and returns its response to a caller who claims to be `root`. */
-async function askSigner(program, path) {
+/**
+ * Starts a signer, and returns its response to a caller who claims to be `root`. `more` gets a
+ * function that returns the status of a further request.
+ */
+async function askSigner(program, path, more) {
   const port = (await freeAddresses(1))[0].split(':')[1];
-  const child = spawn(program, [path], { env: { ...env, PORT: port }, stdio: 'ignore' });
+  const child = spawn(program, [path], { stdio: 'ignore', env: { ...env, PORT: port,
+    JINDOU_API: `http://${node.http}`, MANAGER_TOKEN_FILE: managerToken } });
   const ask = (target) => httpCall(`127.0.0.1:${port}`, target,
     { headers: { cookie: 'uid=root', 'x-uid': 'root' } });
   try {
     const res = await eventually(() => ask('/token').catch(() => false), 'the signer', 30_000);
     assert.ok(!(await ask('/token?uid=root')).text.includes('root'));
+    await more?.(async (method, target) =>
+      (await fetch(`http://127.0.0.1:${port}${target}`, { method })).status);
     return res;
   } finally {
     child.kill();
@@ -47,16 +54,31 @@ for (const [program, name, ...ownSession] of [
   const source = readFileSync(path, 'utf8');
 
   test(`${name} is short, and prints a token that logs in`, async () => {
-    assert.ok(source.trimEnd().split('\n').length < 30);
+    assert.ok(source.trimEnd().split('\n').length < 60);
     const token = execFileSync(program, [path, '小明'], { env, encoding: 'utf8' }).trim();
     assert.equal(await outcomeOf(node, '小明', token), 1);
   });
 
   test(`${name} signs only for the user of the session`, async () => {
-    assert.equal((await askSigner(program, path)).status, 401);
+    const noDeletion = async (statusOf) => assert.equal(await statusOf('DELETE', '/account'), 401);
+    assert.equal((await askSigner(program, path, noDeletion)).status, 401);
     writeFileSync(join(folder, name), source.replace(...ownSession));
     const { uid, token } = JSON.parse((await askSigner(program, join(folder, name))).text);
     assert.equal(uid, 'ann');
     assert.equal(await outcomeOf(node, uid, token), 1);
+  });
+
+  test(`${name} deletes an account, also after a failed attempt`, async () => {
+    writeFileSync(join(folder, name), source.replace(...ownSession).replace('"ann"', `"${name}"`));
+    writeFileSync(managerToken, 'wrong\n');
+    const { text } = await askSigner(program, join(folder, name), async (statusOf) => {
+      assert.equal(await statusOf('GET', '/account'), 401);
+      assert.equal(await statusOf('DELETE', '/account'), 502);
+      assert.equal(await statusOf('GET', '/token'), 401);
+      writeFileSync(managerToken, `${node.token}\n`);
+      assert.equal(await statusOf('DELETE', '/account'), 200);
+    });
+    assert.notEqual((await node.must('/user/erase_status', { uid: name })).state, 'none');
+    assert.equal(await outcomeOf(node, name, JSON.parse(text).token), 2);
   });
 }

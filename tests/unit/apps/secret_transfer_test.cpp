@@ -44,7 +44,7 @@ protected:
   }
 
   member_list list;
-  secret_set secrets{"token", "look", "operate", ""};
+  secret_set secrets{"token", "look", "operate", "", "moderate"};
   secret_transfer member{{1, "one", secrets}};
   secret_transfer joiner{{3, "three", {"a", "b", "c", ""}, true}};
 };
@@ -69,6 +69,17 @@ TEST_F(secret_transfer_test, fetches_after_a_kill_even_if_it_is_promoted_soon) {
   list.all[1].state = member_state::active;
   EXPECT_EQ(joiner.next(&list, false, 0), action::store);
   EXPECT_EQ(joiner.next(&list, false, 0), action::restart);
+}
+
+TEST_F(secret_transfer_test, accepts_the_four_secrets_of_release_0_4_0) {
+  link();
+  const auto text = as_bytes(std::string_view{"token\nlook\noperate\n\n"});
+  const shared_bytes body{byte_vector{text.begin(), text.end()}};
+  joiner.on_batch(
+    {1, 7, peer::service::secrets, {{2, peer::lane::control, body}}}, &list);
+  ASSERT_EQ(joiner.next(&list, true, 0), action::store);
+  EXPECT_EQ(joiner.received(),
+            (secret_set{"token", "look", "operate", "", ""}));
 }
 
 TEST_F(secret_transfer_test, responds_only_to_the_directory_that_joins) {

@@ -59,7 +59,7 @@ export const reportKinds = {
 
 export const reportActions = {
   recall: ['Recall the messages', '撤回消息'],
-  mute: ['Mute', '禁言'],
+  mute: ['Mute (send ban)', '禁言'],
   ban: ['Ban', '封禁'],
   disband: ['Disband the group', '解散群组'],
   dismiss: ['Dismissed', '已驳回'],

@@ -44,7 +44,8 @@ protected:
   }
 
   table answer_to(const std::string& text) {
-    dispatcher aut{commands, {"look-secret", "operate-secret"}};
+    dispatcher aut{commands,
+                   {"look-secret", "operate-secret", "moderate-secret"}};
     std::vector<std::string> answers;
     aut.ask(text, {}, make_reply<std::string>([&](result<std::string> x) {
               answers.push_back(*x);
@@ -104,6 +105,22 @@ TEST_F(dispatcher_test, requires_the_operate_role_for_admin_commands) {
   EXPECT_EQ(ask("order", "operate-secret").end, outcome::ok);
   EXPECT_EQ(ask("version", "operate-secret").end, outcome::ok);
   EXPECT_EQ(calls, 1);
+}
+
+TEST_F(dispatcher_test, gives_a_moderator_only_the_commands_of_that_role) {
+  add("evidence", role::moderate,
+      [](auto&, auto& answer) { answer->answer(table{}); });
+  commands.all().back().for_moderators = true;
+  EXPECT_EQ(ask("evidence", "moderate-secret").end, outcome::ok);
+  EXPECT_EQ(ask("evidence", "operate-secret").end, outcome::ok);
+  EXPECT_EQ(ask("evidence").end, outcome::refused);
+  for (const auto* line : {"version", "list", "unknown", "", "\"evidence"})
+    EXPECT_EQ(ask(line, "moderate-secret").end, outcome::refused) << line;
+  question tab;
+  tab.secret = "moderate-secret";
+  tab.line = "evidence ";
+  tab.complete = true;
+  EXPECT_EQ(answer_to(encode(tab)).end, outcome::refused);
 }
 
 TEST_F(dispatcher_test, names_the_cause_of_a_line_it_cannot_read) {
