@@ -104,9 +104,7 @@ void moderation_handler::ask_for_role(sending& x) {
                  config = self.services_->config,
                  to = x.role_verdict](const result<member_facts>& facts) {
     if (facts)
-      *to = moderation::may_mention_all(config->moderation, *facts)
-              ? errc::none
-              : errc::forbidden_mention;
+      *to = moderation::may_mention_all(config->moderation, *facts);
     caf::anon_send(me, user_fetched{request, 0, errc::none, nullptr});
   };
   self.services_->look_up(std::make_shared<look_up>(

@@ -42,10 +42,14 @@ payload_verdict judge_payload(const send_options& rules, const word_list* words,
                         && rules.mention_all_members_max != 0};
 }
 
-bool may_mention_all(const send_options& rules, const member_facts& sender) {
-  return !sender.user_group || !sender.subscribed
-         || sender.member_count <= rules.mention_all_members_max
-         || sender.role != keyed::member_role::member;
+errc may_mention_all(const send_options& rules, const member_facts& sender) {
+  if (!sender.user_group
+      || sender.member_count <= rules.mention_all_members_max)
+    return errc::none;
+  if (!sender.subscribed)
+    return errc::not_subscribed;
+  return sender.role == keyed::member_role::member ? errc::forbidden_mention
+                                                   : errc::none;
 }
 
 std::string_view rejection_text(errc why) {

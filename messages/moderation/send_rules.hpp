@@ -27,7 +27,7 @@ struct payload_verdict {
   /// One of `none`, `payload_too_large`, `reserved_type`, `bad_shape` and
   /// `forbidden_word`.
   errc error = errc::none;
-  /// If true, the message is allowed only if `may_mention_all` is true.
+  /// If true, the message must also pass `may_mention_all`.
   bool needs_role = false;
 };
 
@@ -36,9 +36,10 @@ struct payload_verdict {
 payload_verdict judge_payload(const send_options& rules, const word_list* words,
                               std::uint8_t to, std::string_view payload);
 
-/// True if the user may mention all members of the channel. It is also true for
-/// a user who is no member, and whom the channel rejects for that reason.
-bool may_mention_all(const send_options& rules, const member_facts& sender);
+/// Checks whether the user may mention all members of the channel. It does not
+/// leave a stranger to the channel, because the stranger could join in between.
+/// Errors: `forbidden_mention`, or `not_subscribed` for a stranger.
+errc may_mention_all(const send_options& rules, const member_facts& sender);
 
 /// Explains a rejection by these rules. Returns "" for other errors.
 std::string_view rejection_text(errc why);

@@ -34,6 +34,8 @@ waiting<std::optional<api_error>> objection_to_content(http_call& call,
                                                        channel_key channel,
                                                        std::string payload) {
   const auto& rules = call.options.config->moderation;
+  if (!moderation::allows_channel_type(rules, channel.type))
+    co_return broken_content_rule(call, errc::forbidden_channel);
   const auto words = moderation::current(call.options.words);
   const auto found
     = moderation::judge_payload(rules, words.get(), channel.type, payload);
@@ -45,7 +47,7 @@ waiting<std::optional<api_error>> objection_to_content(http_call& call,
                                                 call.caller.user().uid);
   if (!facts)
     co_return message_error_of(facts.error());
-  if (!moderation::may_mention_all(rules, *facts))
+  if (moderation::may_mention_all(rules, *facts) != errc::none)
     co_return broken_content_rule(call, errc::forbidden_mention);
   co_return std::nullopt;
 }

@@ -13,7 +13,7 @@ namespace jindou::actors::http {
 std::optional<api_error> objection_to_words(const http_call& call,
                                             std::string_view text);
 
-/// Applies the rules for the payload of a SEND to an edit by the calling user.
+/// Applies the rules for a SEND to an edit by the calling user.
 waiting<std::optional<api_error>>
 objection_to_content(http_call& call, channel_key channel, std::string payload);
 

@@ -29,6 +29,9 @@ export const causes: Record<string, [name: Phrase, advice: Phrase]> = {
   bad_client_key: [['Invalid client key', '客户端密钥无效'], [
     'The app has sent no valid key for the encryption. Check its SDK.',
     '应用未发送有效的加密密钥。请检查其 SDK。']],
+  too_many_connections: [['Too many connections', '连接过多'], [
+    'The user has moderation.user-connections-max connections. One of them must end first.',
+    '该用户的连接数已达到 moderation.user-connections-max。需要先结束其中一个连接。']],
   too_many_failures: [['Too many failed logins', '登录失败次数过多'], [
     'Too many logins from this IP address have failed. Fix their cause, and try again later.',
     '来自该 IP 地址的登录失败过多。请先解决失败原因，稍后重试。']],
@@ -129,6 +132,27 @@ export const causes: Record<string, [name: Phrase, advice: Phrase]> = {
   too_many_contacts: [['Too many new contacts', '新联系人过多'], [
     'The user has reached rates.new-contacts-per-day. The count ends at midnight UTC.',
     '该用户已达到 rates.new-contacts-per-day 的上限。计数在 UTC 零点重置。']],
+  bad_name: [['Invalid channel id or text', '频道 ID 或文本无效'], [
+    'The channel id has a NUL or is not valid, or the client message number or the topic is not UTF-8.',
+    '频道 ID 含有 NUL 或无效，或者客户端消息编号或话题不是 UTF-8。']],
+  forbidden_channel: [['Forbidden channel', '不允许发往该频道'], [
+    'It is a command channel, or moderation.channel-types lacks its type.',
+    '这是命令频道，或者其类型不在 moderation.channel-types 中。']],
+  payload_too_large: [['Payload is too large', '消息内容过大'], [
+    'The payload exceeds moderation.payload-bytes-max.',
+    '消息内容超过了 moderation.payload-bytes-max。']],
+  reserved_type: [['Reserved payload type', '保留的消息类型'], [
+    'Only the back end may send the types in moderation.reserved-types.',
+    '只有后端可以发送 moderation.reserved-types 中的类型。']],
+  bad_shape: [['Wrong shape of a field', '字段结构错误'], [
+    'The field entities, mention or reply has a shape that the SDKs do not expect.',
+    '字段 entities、mention 或 reply 的结构不符合 SDK 的要求。']],
+  forbidden_word: [['Forbidden word', '含有违禁词'], [
+    'The text matches a line of moderation.words-file.',
+    '文本匹配了 moderation.words-file 中的一行。']],
+  forbidden_mention: [['Forbidden mention of all', '不允许提及所有人'], [
+    'In a group of this size, only the owner and the administrators may mention all.',
+    '在这种规模的群里，只有群主和管理员可以提及所有人。']],
   unsupported: [['Unsupported channel type', '不支持的频道类型'], [
     'The app uses a channel type that the node does not accept.',
     '应用使用了节点不接受的频道类型。']],
