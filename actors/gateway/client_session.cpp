@@ -174,6 +174,19 @@ void client_session::pump(bool my_turn) {
   }
 }
 
+bool client_session::is_within_share(const client_input::batch& x) {
+  const auto& config = *loop_->options().config;
+  if (!config.moderation.on)
+    return true;
+  auto acks = x.cut.acks.size();
+  for (const auto& event : x.cut.events)
+    acks += std::holds_alternative<wire::recvack_frame>(event) ? 1 : 0;
+  if (acks != 0)
+    acks = share_.surplus_of(acks, session_port::load().out.frames);
+  const auto frames = x.cut.sends + x.cut.idle + x.refused.size() + acks;
+  return share_.admits(config, frames, x.cut.read.frame_bytes, last_input_ms_);
+}
+
 /// Answers texts that are no request itself. False: the connection ends.
 bool client_session::pass_on(client_input::batch x) {
   if (!x.refused.empty()) {
@@ -195,10 +208,7 @@ bool client_session::pass_on(client_input::batch x) {
       loop_->protect_others();
   }
   loop_->stats().add(counter::frames_in, x.cut.read.frames);
-  if (x.cut.verdict == errc::none
-      && !share_.admits(*loop_->options().config,
-                        x.cut.sends + x.cut.idle + x.refused.size(),
-                        x.cut.read.frame_bytes, last_input_ms_)) {
+  if (x.cut.verdict == errc::none && !is_within_share(x)) {
     x.cut.verdict = errc::malformed;
     x.violation = "too many frames for moderation.on";
   }
