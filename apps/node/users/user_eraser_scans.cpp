@@ -176,6 +176,14 @@ result<void> user_eraser::carry_out(scan& x) {
     for (std::size_t i = 0; i < std::min(commands.size(), results.size()); ++i)
       x.part.count(commands[i], results[i]);
   };
+  // This comes first, because the commands can delete the role of the owner.
+  for (const auto& one : x.step->changes) {
+    auto call = loop_.call();
+    if (auto chosen = loop_.run(
+          actors::prepare_succession(call, one.channel, one.commands));
+        !chosen)
+      return chosen;
+  }
   if (auto& commands = x.step->commands; !commands.empty()) {
     auto done = propose(x.group, commands);
     if (!done)
@@ -186,11 +194,6 @@ result<void> user_eraser::carry_out(scan& x) {
   options_.counters->add(counter::messages_deleted,
                          x.part.counts.messages - before);
   for (auto& all = x.step->changes; !all.empty(); all.pop_back()) {
-    auto call = loop_.call();
-    if (auto chosen = loop_.run(actors::prepare_succession(
-          call, all.back().channel, all.back().commands));
-        !chosen)
-      return chosen;
     // The actor of the channel changes its flags and lists.
     auto done = loop_.run(
       loop_.call().ask_channel(channel_order{all.back().channel,

@@ -20,7 +20,7 @@ let tests = 0;
 before(async () => {
   cluster = await Cluster.start('--cluster.groups=2', clientApiOn, '--moderation.on=true',
     '--client-api.groups-on=true', '--client-api.calls-per-second=0',
-    '--rates.new-contacts-per-day=3');
+    '--rates.new-contacts-per-day=3', '--moderation.report-blocks=true');
   [manager] = cluster.nodes;
 });
 
@@ -78,6 +78,20 @@ it('stops the messages and invitations of a blocked user, until the block ends',
   assert.deepEqual(noticesOf(ben.device, 'blocksUpdate'), []);
 });
 
+it('files a report for a new block, but not for a repeat or an unblock', async () => {
+  const [ann, ben] = await newUsers();
+  const open = async () => (await manager.must('/report/list', { state: 'open' })).reports
+    .filter((x) => x.reporter_uid === ann.uid);
+  await block(ann, ben.uid);
+  const reports = await open();
+  assert.deepEqual(reports.map((x) => [x.kind, x.target_id, x.reason]), [['user', ben.uid, 'blocked']]);
+  await manager.must('/report/resolve', { report_ids: [reports[0].report_id] });
+  for (const blocked of [1, 0])
+    await block(ann, ben.uid, blocked);
+  assert.deepEqual(await open(), []);
+  assert.equal(await write(ben, ann.uid), 1);
+});
+
 it('rejects wrong blocks and the 1,001st, and lists the entries of the back end', async () => {
   const [ann] = await newUsers();
   await manager.must('/user/systemuids_add', { uids: ['robot'] });
@@ -114,6 +128,8 @@ it('omits the reactions and mentions of a blocked user, but not the messages', a
   const row = await rowOf(ann, group);
   assert.deepEqual([row.unread, row.mentions.map((x) => x.message_seq)], [13, [1]]);
   assert.deepEqual(await reacting(ann), Array(4).fill(cem.uid));
+  const { messages } = await ann.ok('/channel/messagesync', { ...group, reactions_max: 0 });
+  assert.deepEqual(messages.at(-1).reaction_counts.map((x) => x.count), [1]);
   assert.deepEqual(await reacting(cem), Array(4).fill(`${ben.uid},${cem.uid}`));
   await block(ann, ben.uid, 0);
   assert.equal((await rowOf(ann, group)).mentions.length, 10);

@@ -176,8 +176,7 @@ it('takes the longest emoji, and no text or control character', async () => {
   const kiss = '👩🏻\u200d❤\ufe0f\u200d💋\u200d👨🏿';
   await must('ben', '/reaction/set', { ...at, emoji: kiss });
   assert.deepEqual(await emojiIn('ann', g), [kiss]);
-  const { messages } = await node().must('/channel/messagesync',
-    { ...g, login_uid: 'ann', reactions_max: 0 });
+  const { messages } = await must('ann', '/channel/messagesync', { ...g, reactions_max: 0 });
   assert.equal(messages[0].reaction_counts[0].emoji, kiss);
   await rejects(invalid, 'ben', '/reaction/set', { ...at, emoji: 'ugly' });
   const byBackEnd = async (emoji) =>

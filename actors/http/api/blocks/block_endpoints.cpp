@@ -1,5 +1,7 @@
 #include "actors/http/api/blocks/block_requests.hpp"
+#include "actors/http/api/files/logo_links.hpp"
 #include "actors/http/api/json/json_text.hpp"
+#include "actors/http/api/reports/report_filing.hpp"
 #include "actors/http/api/routes.hpp"
 #include "actors/http/api/social/social_actions.hpp"
 #include "actors/node_api/social_reads.hpp"
@@ -19,7 +21,7 @@ namespace {
 
 result<void, api_error> need_blocks(const http_call& call) {
   if (!call.options.config->moderation.on)
-    return api_error{403, "moderation_off", "blocking needs moderation.on"};
+    return moderation_off();
   return need_level_of(call, command::op::block_put, "blocking");
 }
 
@@ -50,9 +52,20 @@ json_response put_block(http_call& call, command::block_put x) {
   if (const auto outcome = first_error(done); !outcome)
     co_return social_failure(call, outcome.error(),
                              "a user can block at most 1000 users");
-  if (x.blocked && done->front().changed != 0)
+  if (x.blocked && done->front().changed != 0) {
     call.options.counters->add(counter::blocks_added);
+    co_await report_block(call, x.uid, x.target);
+  }
   co_return ok_json();
+}
+
+std::string blocked_user_json(const std::string& uid,
+                              const keyed::profile_row& profile,
+                              const logo_links& links) {
+  json_object res;
+  res.text("uid", uid).text("name", profile.name).text("logo", profile.logo);
+  links.add_to(res, {channel_type::person, uid}, profile.logo);
+  return res.end();
 }
 
 json_response list_blocks(http_call& call, own_page_request request) {
@@ -77,13 +90,10 @@ json_response list_blocks(http_call& call, own_page_request request) {
   if (!profiles)
     co_return social_failure(call, profiles.error());
   auto next = profiles->begin();
-  auto json_of = [&next](const list_member& x) {
-    const auto& profile = *next++;
-    return json_object{}
-      .text("uid", x.uid)
-      .text("name", profile.name)
-      .text("logo", profile.logo)
-      .end();
+  const logo_links links{call.options.config->files,
+                         call.options.port->external_ms()};
+  auto json_of = [&](const list_member& x) {
+    return blocked_user_json(x.uid, *next++, links);
   };
   co_return json_object{}
     .array("blocks", *page, json_of)
