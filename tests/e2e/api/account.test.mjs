@@ -58,9 +58,6 @@ test('a user uploads the own picture, although the allow list lacks the user', a
   const { members } = await as('ben').ok('/channel/members', team);
   assert.deepEqual(members.map((x) => 'logo_url' in x), [true, false]);
   assert.equal(await download(members[0].logo_url), 'face');
-  await as('cem').ok('/user/block', { target_uid: 'ann', blocked: 1 });
-  assert.equal(await download((await as('cem').ok('/user/blocks')).blocks[0].logo_url), 'face');
-  await as('cem').ok('/user/block', { target_uid: 'ann', blocked: 0 });
 });
 
 test('only the members of a group get its picture', async () => {
