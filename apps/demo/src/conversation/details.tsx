@@ -49,7 +49,7 @@ function LastResorts({ id, role }: { id: ChatId; role?: Role }) {
       {(isPeer || id.type !== 1) && reports
         && item('flag', isPeer ? 'reportUser' : 'reportGroup', () => report(id))}
       {role && item('leave', 'leave', () => dialog.set(() => <LeaveDialog id={id} />))}
-      {role === 'owner' && groupControls
+      {role === 'owner' && groupControls && !chat.summary(id).disbanded
         && asking('close', 'disband', 'disbandQuestion', () => chat.disband(id))}
       {asking('trash', 'deleteChat', 'deleteQuestion', () => chat.deleteChat(id))}
     </section>
@@ -89,9 +89,9 @@ export function Details({ id, onClose }: { id: ChatId; onClose(): void }) {
       <section>
         {toggle('pinned', 'pin')}
         {toggle('mute', 'mute')}
-        {role && role !== 'member' && <GroupSettings id={id} />}
+        {role && role !== 'member' && !summary.disbanded && <GroupSettings id={id} />}
       </section>
-      {isGroup && <Members id={id} role={role} />}
+      {isGroup && <Members id={id} role={summary.disbanded ? undefined : role} />}
       <LastResorts id={id} role={role} />
     </aside>
   );

@@ -22,7 +22,7 @@ function Preview({ summary, isOpen }: { summary: ChatSummary; isOpen: boolean })
   return (
     <span class="preview">
       {last.state === 'failed' ? <em>{t('notSent')} </em>
-        : sender && !last.recalled && <><bdi>{sender}</bdi>: </>}
+        : sender && !last.recalled && !last.blocked && <><bdi>{sender}</bdi>: </>}
       {previewOf(last)}
     </span>
   );

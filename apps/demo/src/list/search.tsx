@@ -80,7 +80,7 @@ function Hit({ message, words }: { message: ChatMessage; words: string }) {
         <bdi class="name">{summary.name}</bdi><time>{shortTimeText(message.time)}</time>
       </span>
       <span class="preview">
-        <bdi>{message.mine ? t('you') : nameOf(chat, message.from)}</bdi>:{' '}
+        {!blocked && <><bdi>{message.mine ? t('you') : nameOf(chat, message.from)}</bdi>: </>}
         {message.recalled || blocked ? previewOf({ ...message, blocked })
           : <Excerpt text={message.text} words={words} />}
       </span>
