@@ -35,11 +35,13 @@ const adapted = (code, node) => code
   .replaceAll('build/bin/', `'${binFolder}'/`);
 
 /**
- * Starts a node and creates a working folder in which `data` is the node's data
- * directory. `start` runs a shell script in that folder.
+ * Starts a node with the configuration of `make run`, and creates a working
+ * folder in which `data` is the node's data directory. `start` runs a shell
+ * script in that folder.
  */
 async function setUp(t) {
-  const node = await NodeProcess.start();
+  const node = await NodeProcess.start('--client-api.addr=127.0.0.1:0',
+    `--config-file=${pathOf('../../../configs/single.conf')}`);
   const folder = mkdtempSync(join(tmpdir(), 'jindou-first-steps-'));
   const running = new Set();
   t.after(async () => {
