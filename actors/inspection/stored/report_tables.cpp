@@ -19,9 +19,8 @@ std::string reported_channel_text(const channel_key& x) {
 
 std::string report_actions_text(report_actions all) {
   std::string res;
-  for (std::size_t i = 0; i < report_action_names.size(); ++i)
-    if ((all & bit_of(static_cast<report_action>(i))) != 0)
-      res.append(res.empty() ? "" : ",").append(report_action_names.at(i));
+  for (const auto name : action_names_in(all))
+    res.append(res.empty() ? "" : ",").append(name);
   return res.empty() ? "dismiss" : res;
 }
 

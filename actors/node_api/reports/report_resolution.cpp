@@ -19,9 +19,10 @@ namespace jindou::actors {
 namespace {
 
 /// The back end can send with any uid. With an `@`, a flag would be set on the
-/// chat between two users.
+/// chat between two users. The system account sends for the back end.
 bool can_be_restricted(const channel_key& x) {
   return !x.id.empty() && !is_command_channel(x.id)
+         && x.id != well_known::system_uid
          && (x.type != channel_type::person || !has_special_characters(x.id));
 }
 
@@ -31,7 +32,10 @@ report_actions actions_that_fit(const report& x) {
   if (x.kind == report_kind::message && !x.channel.id.empty())
     res |= bit_of(report_action::recall);
   if (can_be_restricted(x.target))
-    res |= bit_of(report_action::mute) | bit_of(report_action::ban);
+    res |= bit_of(report_action::ban);
+  // The flag `send_ban` has no effect on a group.
+  if (can_be_restricted(x.target) && x.target.type == channel_type::person)
+    res |= bit_of(report_action::mute);
   if (!x.channel.id.empty() && !has_two_ends(x.channel))
     res |= bit_of(report_action::disband);
   return res;

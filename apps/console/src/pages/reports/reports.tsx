@@ -34,7 +34,8 @@ function byTarget(rows: Row[]) {
 /** Returns the actions that would change something for one of the reports. */
 const actionsFor = (rows: Row[]) => [
   ...rows.some((x) => x.kind === 'message') ? ['recall'] : [],
-  ...rows.some((x) => x.target) ? ['mute', 'ban'] : [],
+  ...rows.some((x) => x.target?.endsWith('/1')) ? ['mute'] : [],
+  ...rows.some((x) => x.target) ? ['ban'] : [],
   ...rows.some((x) => x.channel && nameAndType(x.channel)[1] !== '1') ? ['disband'] : [],
 ];
 
