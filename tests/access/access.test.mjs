@@ -19,8 +19,10 @@ import { NodeProcess } from '../e2e/support/node_process.mjs';
 import { clientBlockProbes, managerBlockProbes } from './blocks.mjs';
 import { changes } from './changes.mjs';
 import { clientChanges, clientChannelProbes, clientListProbes } from './client_probes.mjs';
+import { users } from './model.mjs';
 import { checkModerator } from './moderator.mjs';
 import { channelProbes, listProbes, readRuleProbes } from './probes.mjs';
+import { checkReportsAreHidden, clientReportProbes, managerReportProbes } from './reports.mjs';
 import { World } from './world.mjs';
 
 const seed = process.env.JINDOU_SEED ?? randomInt(1e9);
@@ -63,13 +65,13 @@ test('every route that takes a user is covered', () => {
   const demo = readFileSync(new URL('../../actors/http/api/demo/demo_service.cpp',
     import.meta.url), 'utf8').match(/(?<=\{")\/demo\/\w+/g);
   const covered = [...Object.keys({ ...changes, ...listProbes, ...channelProbes, ...managerBlockProbes }),
-    ...Object.values(exempt).flat()];
+    ...Object.keys(managerReportProbes), ...Object.values(exempt).flat()];
   assert.deepEqual([...described, ...demo].filter((x) => !covered.includes(x)), []);
   assert.deepEqual(covered.filter((x) => !description.paths[x] && !demo.includes(x)), []);
 });
 
 test('http.read-rule-on covers every route with a login_uid', () => {
-  const checkedElsewhere = ['/channel/join',
+  const checkedElsewhere = ['/channel/join', '/report/create',
     '/channel/create', '/channel/get', '/channel/messageupdates',
     '/file/link', '/file/upload', '/message/extra/sync', '/reaction/set', '/reaction/sync'];
   const described = Object.keys(description.paths).filter((x) => Object.values(description.paths[x])
@@ -104,7 +106,8 @@ test('every call of the client API has a probe, and needs the own token', async 
   const node = await NodeProcess.startFor(t, ...options);
   const paths = Object.keys((await clientDescription(node)).paths);
   assert.deepEqual(paths.sort(),
-    Object.keys({ ...clientListProbes, ...clientChannelProbes, ...clientChanges, ...clientBlockProbes }).sort());
+    Object.keys({ ...clientListProbes, ...clientChannelProbes, ...clientChanges, ...clientBlockProbes,
+      ...clientReportProbes }).sort());
 
   await node.must('/user/token', { uid: 'ann', token: 'former-token', device_flag: 1 });
   await node.addUsers('ann', 'ben', 'cem');
@@ -134,6 +137,7 @@ async function compare(t, nodes, rules) {
     await w.askAll();
   }
   await checkModerator(nodes.at(-1), w.diceFor('moderator'));
+  await Promise.all(users.map((uid) => checkReportsAreHidden(w, uid)));
   await w.erase('eve');
   await w.askAll();
 

@@ -10,12 +10,15 @@ import { changes } from './changes.mjs';
 import { clientChanges, clientChannelProbes, clientListProbes } from './client_probes.mjs';
 import { Model, senders, users } from './model.mjs';
 import { channelProbes, listProbes, readRuleProbes } from './probes.mjs';
+import { clientReportProbes, managerReportProbes } from './reports.mjs';
 
 export class World {
   model = new Model();
   texts = 0;
   /** By uid: a cursor of /conversation/sync, and the chats that it has brought. */
   devices = {};
+  /** By uid: the number of filed reports. */
+  reports = {};
   /** The changes so far, for the message of a failure. */
   history = [];
   /** Returns the headers with which a user calls the client API. */
@@ -162,6 +165,8 @@ export class World {
   async askAll() {
     await Promise.all(this.model.channels.map((x) => this.ask(channelProbes, x)));
     await this.askClientApi();
+    for (const probes of [managerReportProbes, clientReportProbes])
+      await Promise.all(this.model.channels.map((x) => this.ask(probes, x)));
     await this.askLists();
   }
 
