@@ -26,15 +26,17 @@ std::size_t add_reaction_members(std::vector<keyed::reaction_row>& rows,
     const auto seq = first->seq;
     const auto last = std::find_if(
       first, rows.end(), [seq](const auto& x) { return x.seq != seq; });
-    json_object members;
-    if (const std::span all{first, last}; all.size() > form.reactions_max)
-      members.members_of(reaction_counts_json(all, form.reader));
-    else
-      members.array("reactions", all, reaction_json);
+    const std::span all{first, last};
+    auto members
+      = all.size() > form.reactions_max
+          ? reaction_counts_json(all, form.reader)
+          : json_object{}.array("reactions", all, reaction_json).end();
     auto& shown = to[seq];
-    if (!shown.empty())
-      members.members_of(shown);
-    shown = members.end();
+    if (!shown.empty()) {
+      members.back() = ',';
+      members.append(shown, 1);
+    }
+    shown = std::move(members);
     bytes += shown.size();
     first = last;
   }
