@@ -30,6 +30,7 @@ logins          figures.sh       Processor time of logins with JWTs and with sto
 idle            figures.sh       Memory per idle user over TCP
 storage         figures.sh       The log writer of the store alone
 actor           figures.sh       The overhead of the actor base class
+abuse           abuse.sh         Latency of normal users beside one who uses all limits
 client-api      client-api.sh    History reads in the client API and in the manager API
 cluster         cluster.sh       One node and three nodes. Argument: sizing or replace
 console         console.sh       Pages of the web console. Argument: number of messages

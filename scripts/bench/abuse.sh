@@ -1,0 +1,13 @@
+#!/bin/bash
+# One user makes every call and sends every frame as fast as the limits of
+# moderation.on allow. Compares the P99 of other users' SENDs, history reads and
+# searches with and without that user. It fails if a P99 more than doubles.
+# usage: scripts/bench/abuse.sh [NODE OPTION ...]
+#        ROUNDS=6, SECONDS_LONG=10 (of each run), RATE=100 (of each kind, per second),
+#        ONLY (a regular expression: the user makes only these calls and frames),
+#        JINDOU_BIN_DIR (uses these programs, and builds nothing)
+set -euo pipefail
+cd "$(dirname "$0")/../.."
+
+. scripts/bench/programs.sh
+exec node scripts/bench/abuse/main.mjs "$@"
