@@ -9,6 +9,7 @@ import { join } from 'node:path';
 import { after, describe, test } from 'node:test';
 
 import { description } from '../../scripts/api-reference.mjs';
+import { Dice } from '../cluster/rig.mjs';
 import { unusedBucket } from '../e2e/support/bucket.mjs';
 import { clientApiOn, clientCall, clientDescription, storedToken }
   from '../e2e/support/client_api.mjs';
@@ -23,6 +24,7 @@ import { users } from './model.mjs';
 import { checkModerator } from './moderator.mjs';
 import { channelProbes, listProbes, readRuleProbes } from './probes.mjs';
 import { checkReportsAreHidden, clientReportProbes, managerReportProbes } from './reports.mjs';
+import { checkUserGroup } from './user_groups.mjs';
 import { World } from './world.mjs';
 
 const seed = process.env.JINDOU_SEED ?? randomInt(1e9);
@@ -157,6 +159,13 @@ describe('the model', { concurrency: true }, () => {
   test('equals one node with the read rule for login_uid', async (t) => {
     const node = await NodeProcess.startFor(t, ...options, '--http.read-rule-on=true');
     await compare(t, [node], { readRule: true });
+  });
+
+  test('equals the rights in user groups', async (t) => {
+    t.diagnostic(`seed ${seed}`);
+    const node = await NodeProcess.startFor(t, ...options, '--client-api.groups-on=true');
+    await Promise.all(Array.from({ length: 2 * rounds }, (_, i) =>
+      checkUserGroup(node, new Dice(`${seed} group ${i}`), `user${i}`)));
   });
 
   test('equals three nodes', async (t) => {

@@ -27,7 +27,7 @@ export const clientListProbes = {
     return [[files, groups, history], [1, 0, w.sinceJoin ? 'since-join' : 'all']];
   },
   '/file/limits': async (w, path, uid) => [(await w.client(uid, path)).body.enabled, 1],
-  // Only tests/e2e/api/social.test.mjs turns `client-api.groups-on` on.
+  // `client-api.groups-on` is off. `user_groups.mjs` has the calls with it.
   '/channel/create': async (w, path, uid) =>
     [(await w.client(uid, path, { request_id: 'r' })).status, 403],
   // A command from the millisecond of a join may be shown, so the model has two bounds.

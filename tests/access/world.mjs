@@ -174,7 +174,7 @@ export class World {
   async erase(uid) {
     await this.post('/user/erase', { uid });
     await eventually(async () =>
-      (await this.must('/user/erase_status', { uid })).state !== 'hiding', 'the erasure', 30_000);
+      (await this.must('/user/erase_status', { uid })).state !== 'hiding', 'the erasure');
     this.model.erase(uid);
     await this.nodes[0].addUsers(uid);
   }

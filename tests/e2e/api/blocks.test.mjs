@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import { after, before, it } from 'node:test';
 
+import { unusedBucket } from '../support/bucket.mjs';
 import { ClientApi, clientApiOn } from '../support/client_api.mjs';
 import { Cluster } from '../support/cluster.mjs';
 import { httpCall } from '../support/http_call.mjs';
@@ -20,7 +21,7 @@ let tests = 0;
 before(async () => {
   cluster = await Cluster.start('--cluster.groups=2', clientApiOn, '--moderation.on=true',
     '--client-api.groups-on=true', '--client-api.calls-per-second=0',
-    '--rates.new-contacts-per-day=3', '--moderation.report-blocks=true');
+    '--rates.new-contacts-per-day=3', '--moderation.report-blocks=true', ...unusedBucket);
   [manager] = cluster.nodes;
 });
 
@@ -76,6 +77,14 @@ it('stops the messages and invitations of a blocked user, until the block ends',
   assert.equal(await block(ann, ben.uid, 0), '200');
   assert.equal(await write(ben, ann.uid), 1);
   assert.deepEqual(noticesOf(ben.device, 'blocksUpdate'), []);
+});
+
+it('lists a blocked user with the address of an uploaded picture', async () => {
+  const [ann, ben] = await newUsers();
+  const { key } = await ben.ok('/file/upload', { ...peer(ben.uid), size: 4, content_type: 'image/png' });
+  await ben.ok('/channel/profile', { ...peer(ben.uid), logo: key });
+  await block(ann, ben.uid);
+  assert.ok(decodeURIComponent((await ann.ok('/user/blocks')).blocks[0].logo_url).includes(key));
 });
 
 it('files a report for a new block, but not for a repeat or an unblock', async () => {

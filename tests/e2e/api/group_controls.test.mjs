@@ -112,14 +112,18 @@ it('silences a member, who keeps the chat and cannot escape by leaving', async (
 it('lets only those with a role write in a read-only group', async () => {
   const g = await create('ann', 'ben', 'rob');
   const [ben, rob] = [await login('ben'), await login('rob')];
-  const at = await say('ann', g);
+  const at = await say('rob', g);
   assert.equal(await send(rob, g), 1);
   await rejects(forbidden, 'rob', '/channel/settings', { ...g, read_only: 1 });
   await must('ben', '/channel/settings', { ...g, read_only: 1 });
   await node().must('/channel/info', g);
   assert.equal((await get('rob', g)).read_only, 1);
   assert.deepEqual([await send(ben, g), await send(rob, g)], [1, 13]);
+  assert.equal((await rob.send('{"type":1}', g.channel_id, 2, { flags: 1 })).reason, 13);
   await rejects(forbidden, 'rob', '/reaction/set', { ...at, emoji: '👍' });
+  await rejects(forbidden, 'rob', '/message/update',
+    { ...at, expected_version: '0', expected_content_epoch: '0', request_id: 'e',
+      payload: btoa('{"type":1}') });
   await must('ann', '/channel/role', { ...g, member_uid: 'rob', role: 2 });
   await must('ann', '/channel/role', { ...g, member_uid: 'ben', role: 0 });
   assert.deepEqual([await send(ben, g), await send(rob, g)], [13, 1]);
