@@ -2,10 +2,13 @@
 
 #include "actors/http/api/http_call.hpp"
 #include "actors/node_api/side_thread.hpp"
+#include "messages/pools/views.hpp"
 
 #include <chrono>
+#include <cstddef>
 #include <functional>
 #include <memory>
+#include <span>
 #include <utility>
 
 namespace jindou::actors::http {
@@ -28,6 +31,17 @@ waiting<result<T>> render_aside(http_call& call, std::function<T()> work) {
   if (is_user)
     turns.erase(call.caller.user().uid);
   co_return res;
+}
+
+/// True if a user has asked for `shown`, and their JSON would hold the thread
+/// of the call for more than about a millisecond.
+inline bool is_large_for_user(const http_call& call,
+                              std::span<const stored_message> shown) {
+  constexpr std::size_t small_bytes_max = 256 << 10;
+  std::size_t bytes = 0;
+  for (const auto& x : shown)
+    bytes += x.body.payload.size();
+  return call.caller.is_user() && bytes > small_bytes_max;
 }
 
 } // namespace jindou::actors::http

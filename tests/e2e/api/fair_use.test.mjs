@@ -45,6 +45,10 @@ test('a page of the catch-up ends at its size, and previews make it short', asyn
       [Buffer.from(x.payload, 'base64').toString(), x.payload_size]),
     range(3).map(() => [text('中'.repeat(13)), Buffer.byteLength(large)]));
   }
+  for (const [path, body] of [['/channel/messagesync', { limit: 1 }], ['/messages', { message_seqs: [4] }]]) {
+    const { messages: [x] } = await ann.ok(path, { ...person('s2'), ...body });
+    assert.ok(Buffer.from(x.payload, 'base64').toString() === large && x.channel_id === 's2', path);
+  }
   assert.equal(await ann.outcome('/conversation/sync', { preview_bytes: 63 }), '400 invalid_request');
 });
 

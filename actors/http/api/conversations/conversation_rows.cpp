@@ -10,6 +10,7 @@
 #include "actors/node_api/social_reads.hpp"
 
 #include <algorithm>
+#include <chrono>
 #include <functional>
 #include <span>
 #include <utility>
@@ -167,7 +168,8 @@ waiting<errc> add_element(http_call& call, std::string_view uid,
     show.count
       = newest_that_fit(recents_in(found, show), *streams, recents_bytes_max);
   out += out.size() > 1 ? "," : "";
-  if (is_large_conversation(recents_in(found, show))) {
+  if (const auto shown = recents_in(found, show);
+      is_large_conversation(shown) || is_large_for_user(call, shown)) {
     large_conversation all{std::string{uid}, x.of, found, show,
                            *std::move(streams)};
     const auto e
@@ -182,6 +184,18 @@ waiting<errc> add_element(http_call& call, std::string_view uid,
   if (found.last_reaction == 0 && found.last_mention == 0)
     co_return errc::none;
   co_return co_await add_reaction_state(call, uid, x.of, found, out);
+}
+
+/// Like `add_element`. After a long row of a user, other calls run first.
+waiting<errc> add_in_turn(http_call& call, std::string_view uid,
+                          const shown_conversation& x, history& found,
+                          std::string& out) {
+  constexpr std::size_t short_row_bytes_max = 32 << 10;
+  const auto begin = out.size();
+  const auto res = co_await add_element(call, uid, x, found, out);
+  if (call.caller.is_user() && out.size() - begin > short_row_bytes_max)
+    co_await call.pause(std::chrono::milliseconds{0});
+  co_return res;
 }
 
 /// A conversation has no messages if its Raft group is down.
@@ -217,7 +231,7 @@ waiting<result<rendered_rows>> render_rows(http_call& call, std::string uid,
       auto& one = (*found)[i];
       if (is_dropped(one, empty))
         continue;
-      auto e = co_await add_element(call, uid, wave[i], one, res.json);
+      auto e = co_await add_in_turn(call, uid, wave[i], one, res.json);
       if (e != errc::none)
         co_return e;
       add_settings(*settings, wave[i].of.channel, res.json);

@@ -3,6 +3,7 @@
 #include "actors/http/api/messages/history_page.hpp"
 #include "actors/http/api/messages/outgoing.hpp"
 #include "actors/http/api/reactions/shown_reactions.hpp"
+#include "actors/http/api/render_aside.hpp"
 #include "actors/http/api/routes.hpp"
 #include "actors/http/api/streams/event_owner.hpp"
 #include "actors/http/api/streams/stream_calls.hpp"
@@ -10,6 +11,7 @@
 #include "messages/basics/channel_id.hpp"
 
 #include <algorithm>
+#include <functional>
 #include <span>
 
 namespace jindou::actors::http {
@@ -186,7 +188,14 @@ waiting<result<std::string>> sync_messages(http_call& call,
   auto x = co_await read_page(call, std::move(request));
   if (!x)
     co_return x.error();
-  co_return history_json(x->request, x->found, history_bytes_max, x->streams);
+  const auto is_large = is_large_for_user(call, x->found.messages);
+  std::function work{[page = *std::move(x)] {
+    return history_json(page.request, page.found, history_bytes_max,
+                        page.streams);
+  }};
+  if (!is_large)
+    co_return work();
+  co_return co_await render_aside(call, std::move(work));
 }
 
 } // namespace

@@ -3,6 +3,7 @@
 #include "actors/http/api/json/message_json.hpp"
 #include "actors/http/api/messages/wanted_messages.hpp"
 #include "actors/http/api/reactions/shown_reactions.hpp"
+#include "actors/http/api/render_aside.hpp"
 #include "actors/http/api/routes.hpp"
 #include "actors/http/api/streams/stream_calls.hpp"
 #include "actors/node_api/reads.hpp"
@@ -16,45 +17,6 @@ namespace jindou::actors::http {
 namespace {
 
 using message_texts = std::vector<std::string>;
-
-waiting<result<message_texts>>
-show_messages(http_call& call, const wanted_messages& wanted,
-              const std::vector<stored_message>& all) {
-  auto streams = co_await read_streams(call, wanted.channel, all);
-  if (!streams)
-    co_return streams.error();
-  if (auto done = co_await add_reactions(call, wanted.channel, all, *streams,
-                                         wanted.brief);
-      !done)
-    co_return done.error();
-  auto reader = call.shows_peer(wanted.peer_channel_id)
-                  ? std::string_view{wanted.login_uid}
-                  : "";
-  message_texts out;
-  out.reserve(all.size());
-  for (const auto& x : all)
-    out.push_back(
-      message_json(wanted.channel, x, *streams, reader, call.ids()));
-  co_return out;
-}
-
-waiting<result<message_texts>> show_wanted(http_call& call,
-                                           wanted_messages wanted) {
-  wanted.with_deleted = call.shows_tombstones(wanted.with_deleted);
-  auto found = co_await find_visible(call, wanted);
-  if (!found)
-    co_return found.error();
-  co_return co_await show_messages(call, wanted, *found);
-}
-
-waiting<result<message_texts>> show_last(http_call& call,
-                                         const wanted_messages& wanted) {
-  history_range newest{.channel = wanted.channel, .limit = 1};
-  auto found = co_await read_applied(call, std::move(newest));
-  if (!found)
-    co_return found.error();
-  co_return co_await show_messages(call, wanted, found->messages);
-}
 
 std::string all_found_json(const message_texts& all) {
   return json_object{}
@@ -71,6 +33,55 @@ std::string one_found_json(const message_texts& all) {
   return all.empty() ? R"({"status":404})" : all.front();
 }
 
+using found_json = std::string (*)(const message_texts&);
+
+waiting<result<std::string>> show_messages(http_call& call,
+                                           const wanted_messages& wanted,
+                                           std::vector<stored_message> all,
+                                           found_json json) {
+  auto streams = co_await read_streams(call, wanted.channel, all);
+  if (!streams)
+    co_return streams.error();
+  if (auto done = co_await add_reactions(call, wanted.channel, all, *streams,
+                                         wanted.brief);
+      !done)
+    co_return done.error();
+  const auto is_large = is_large_for_user(call, all);
+  std::function work{
+    [json, shown = std::move(all), members = *std::move(streams),
+     channel = wanted.channel, ids = call.ids(),
+     reader = call.shows_peer(wanted.peer_channel_id) ? wanted.login_uid : ""] {
+      message_texts out;
+      out.reserve(shown.size());
+      for (const auto& x : shown)
+        out.push_back(message_json(channel, x, members, reader, ids));
+      return json(out);
+    }};
+  if (!is_large)
+    co_return work();
+  co_return co_await render_aside(call, std::move(work));
+}
+
+template <found_json Json>
+waiting<result<std::string>> show_wanted(http_call& call,
+                                         wanted_messages wanted) {
+  wanted.with_deleted = call.shows_tombstones(wanted.with_deleted);
+  auto found = co_await find_visible(call, wanted);
+  if (!found)
+    co_return found.error();
+  co_return co_await show_messages(call, wanted, *std::move(found), Json);
+}
+
+waiting<result<std::string>> show_last(http_call& call,
+                                       const wanted_messages& wanted) {
+  history_range newest{.channel = wanted.channel, .limit = 1};
+  auto found = co_await read_applied(call, std::move(newest));
+  if (!found)
+    co_return found.error();
+  co_return co_await show_messages(call, wanted, std::move(found->messages),
+                                   one_found_json);
+}
+
 } // namespace
 
 std::span<const route> search_routes() {
@@ -82,18 +93,17 @@ std::span<const route> search_routes() {
                                                       {"reactions_max"}};
   static constexpr route rows[]{
     route::read("/messages",
-                steps<parse_wanted_messages, show_wanted, all_found_json>)
+                steps<parse_wanted_messages, show_wanted<all_found_json>>)
       .with_epoch()
       .with_reader()
       .for_users(user_access::named_channel, shown_messages_fields),
     route::read("/message",
-                steps<parse_wanted_message, show_wanted, one_found_json>)
+                steps<parse_wanted_message, show_wanted<one_found_json>>)
       .with_reader(),
     route::get("/message/byclientmsgno",
-               steps<parse_wanted_number, show_wanted, one_found_json>)
+               steps<parse_wanted_number, show_wanted<one_found_json>>)
       .with_reader(),
-    route::get("/channel/last_message",
-               steps<parse_wanted_last, show_last, one_found_json>)
+    route::get("/channel/last_message", steps<parse_wanted_last, show_last>)
       .with_reader(),
   };
   return rows;
