@@ -35,7 +35,7 @@ async function upload(uid, channel, body) {
 before(async () => {
   bucket = await Bucket.start();
   node = await NodeProcess.start(option, clientApiOn, ...bucket.options,
-    '--auth.whitelist-off-of-person=false');
+    '--auth.whitelist-off-of-person=false', '--client-api.groups-on=true', '--cluster.groups=4');
   for (const [uid, peer] of [['ann', 'ben'], ['ben', 'ann']])
     await node.must('/channel/whitelist_add', { ...user(uid), uids: [peer] });
   const { channel_id } = await as('ann').ok('/channel/create',

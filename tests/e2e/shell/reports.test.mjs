@@ -23,8 +23,7 @@ const codeOf = async (line, role) => (await run([...toNode(node, role), '-e', li
 async function say(from_uid, payload) {
   const { data } = await node.must('/message/send',
     { ...team, from_uid, payload: Buffer.from(JSON.stringify(payload)).toString('base64') });
-  return (await node.must('/messages', { ...team, login_uid: 'ann', message_seqs: [data.message_seq] }))
-    .messages[0].message_idstr;
+  return data.message_idstr;
 }
 
 const report = async (login_uid, fields) =>
@@ -32,7 +31,7 @@ const report = async (login_uid, fields) =>
 
 before(async () => {
   [node, browser] = await Promise.all([
-    NodeProcess.start('--moderation.on=true', ...unusedBucket), launchBrowser()]);
+    NodeProcess.start('--moderation.on=true', '--cluster.groups=4', ...unusedBucket), launchBrowser()]);
   await node.must('/channel', { ...team, subscribers: ['ann', 'ben', 'eve', 'max'] });
   await say('ann', { type: 1, content: 'hello' });
   const message_id = await say('eve', { type: 1, content: insult });
