@@ -1,5 +1,6 @@
 // Tests the options that protect the mobile SDKs from other users' messages.
 
+#include "messages/log/look_up.hpp"
 #include "messages/metrics/counter.hpp"
 #include "tests/support/edit_options.hpp"
 #include "tests/unit/actors/user/user_fixture.hpp"
@@ -100,6 +101,54 @@ TEST_F(user_client_rules_test, passes_on_the_good_payloads_of_a_batch) {
   ASSERT_EQ(from->all<wire::sendack_frame>().size(), 3U);
   for (const auto& x : from->all<wire::sendack_frame>())
     EXPECT_EQ(x.reason, x.client_seq == 2 ? 11 : 1);
+}
+
+TEST_F(user_client_rules_test, rejects_names_that_the_http_api_cannot_repeat) {
+  using namespace std::string_view_literals;
+  auto from = log_in("u", "t");
+  std::vector all(6, plain_send("a", "text", 1));
+  all[0].channel_id = "a\0"sv;
+  all[1].channel_id = "a\xff";
+  all[2].client_msg_no = "\xff";
+  all[3].topic = "\xc3";
+  all[4].stream_no = "\x80";
+  all[5].topic = "话题";
+  deliver("u", from, {all.begin(), all.end()});
+  deliver("u", from, {sub("a\xff")});
+  settle();
+  std::string reasons;
+  for (const auto& x : from->all<wire::sendack_frame>())
+    reasons += fmt::format("{} ", x.reason);
+  EXPECT_EQ(reasons, "11 11 11 11 11 1 ");
+  EXPECT_EQ(from->all<wire::suback_frame>().at(0).reason, 11);
+  EXPECT_EQ(submitted_to.size(), 1U);
+}
+
+TEST_F(user_client_rules_test, closes_command_channels_with_strict_payloads) {
+  auto from = log_in("u", "t");
+  for (const auto is_strict : {false, true}) {
+    edit(services->config)->auth.strict_payloads = is_strict;
+    deliver("u", from, {plain_send("a____cmd", R"({"type":1})", 1)});
+    settle();
+    EXPECT_EQ(from->all<wire::sendack_frame>().back().reason,
+              is_strict ? 11 : 1);
+  }
+}
+
+TEST_F(user_client_rules_test, fails_a_mention_of_all_without_a_known_role) {
+  edit(services->config)->moderation.mention_all_members_max = 20;
+  services->build_chains();
+  auto from = log_in("u", "t");
+  auto to_all = plain_send("g", R"({"mention":{"all":1}})", 1);
+  to_all.channel_type = channel_type::group;
+  deliver("u", from, {to_all, to_all, plain_send("a", "text", 2)});
+  settle();
+  ASSERT_EQ(look_ups.size(), 1U);
+  std::get<fetch_member_facts>(look_ups[0]->what).answer->answer(errc::busy);
+  settle();
+  ASSERT_EQ(from->all<wire::sendack_frame>().size(), 3U);
+  for (const auto& x : from->all<wire::sendack_frame>())
+    EXPECT_EQ(x.reason, x.client_seq == 1 ? 15 : 1);
 }
 
 } // namespace jindou::test
