@@ -45,9 +45,11 @@ describe('the adapter in a public chat', { concurrency: true }, () => {
     await ben.react(await say(ben, group, 'at this'), '👍');
     const view = (x) => [x.blocks().map((y) => y.uid), x.timeline(group).messages.map((y) => y.blocked),
       x.summary(group).last?.blocked, x.summary(group).mentions.length, x.reactions({ chat: group, seq: 2 }).length];
-    await becomes(() => view(ann), [[], [false, false], false, 1, 1]);
-    const late = await online(t, node.url, 'ann');
+    // With short previews, the list has only counts of reactions, and the history has their users.
+    const late = await online(t, node.url, 'ann', { previewBytes: 100 });
     await late.open(group);
+    for (const x of [ann, late])
+      await becomes(() => view(x), [[], [false, false], false, 1, 1]);
 
     await ann.block('ben');
     assert.deepEqual(view(ann).slice(0, 3), [['ben'], [true, true], true]);

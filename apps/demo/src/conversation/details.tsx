@@ -84,7 +84,8 @@ export function Details({ id, onClose }: { id: ChatId; onClose(): void }) {
         <Avatar id={id.id} profile={summary} size="large" />
         <h3><bdi>{summary.name}</bdi></h3>
         <p class="subtitle">{isGroup ? membersText(summary.memberCount) : `@${id.id}`}</p>
-        {summary.open && <p class="hint">{t('joinHint')} <code>{id.id}</code></p>}
+        {summary.open && !summary.disbanded
+          && <p class="hint">{t('joinHint')} <code>{id.id}</code></p>}
       </section>
       <section>
         {toggle('pinned', 'pin')}
