@@ -32,34 +32,34 @@ enum class payload_part : std::uint8_t {
 };
 
 struct payload_member {
-  payload_part parent;
   std::string_view name;
+  payload_part parent;
   payload_part is;
 };
 
 /// The members that the SDKs for Android and Flutter read without a check.
 constexpr payload_member payload_members[]{
-  {payload_part::payload, "type", payload_part::type},
-  {payload_part::payload, "content", payload_part::content},
-  {payload_part::payload, "entities", payload_part::entities},
-  {payload_part::payload, "mention", payload_part::mention},
-  {payload_part::payload, "reply", payload_part::reply},
-  {payload_part::entity, "type", payload_part::text},
-  {payload_part::entity, "value", payload_part::text},
-  {payload_part::entity, "offset", payload_part::count},
-  {payload_part::entity, "length", payload_part::count},
-  {payload_part::mention, "all", payload_part::all},
-  {payload_part::mention, "uids", payload_part::uids},
-  {payload_part::reply, "root_mid", payload_part::id},
-  {payload_part::reply, "message_id", payload_part::id},
-  {payload_part::reply, "message_seq", payload_part::count},
-  {payload_part::reply, "from_uid", payload_part::text},
-  {payload_part::reply, "from_name", payload_part::text},
-  {payload_part::reply, "payload", payload_part::quoted},
-  {payload_part::quoted, "type", payload_part::quoted_type},
-  {payload_part::quoted, "entities", payload_part::entities},
-  {payload_part::quoted, "mention", payload_part::mention},
-  {payload_part::quoted, "reply", payload_part::reply},
+  {"type", payload_part::payload, payload_part::type},
+  {"content", payload_part::payload, payload_part::content},
+  {"entities", payload_part::payload, payload_part::entities},
+  {"mention", payload_part::payload, payload_part::mention},
+  {"reply", payload_part::payload, payload_part::reply},
+  {"type", payload_part::entity, payload_part::text},
+  {"value", payload_part::entity, payload_part::text},
+  {"offset", payload_part::entity, payload_part::count},
+  {"length", payload_part::entity, payload_part::count},
+  {"all", payload_part::mention, payload_part::all},
+  {"uids", payload_part::mention, payload_part::uids},
+  {"root_mid", payload_part::reply, payload_part::id},
+  {"message_id", payload_part::reply, payload_part::id},
+  {"message_seq", payload_part::reply, payload_part::count},
+  {"from_uid", payload_part::reply, payload_part::text},
+  {"from_name", payload_part::reply, payload_part::text},
+  {"payload", payload_part::reply, payload_part::quoted},
+  {"type", payload_part::quoted, payload_part::quoted_type},
+  {"entities", payload_part::quoted, payload_part::entities},
+  {"mention", payload_part::quoted, payload_part::mention},
+  {"reply", payload_part::quoted, payload_part::reply},
 };
 
 /// The kinds of JSON values, as bits.

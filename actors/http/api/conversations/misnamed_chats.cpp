@@ -33,25 +33,35 @@ bool is_shown_alike(const channel_key& x, const channel_key& y,
   return x.type == y.type && x.id != y.id && shown(x) == shown(y);
 }
 
+waiting<result<std::vector<channel_key>>>
+find_misnamed_chats_of(node_call& call, std::string uid, channel_key named) {
+  constexpr std::size_t page_rows = 500;
+  std::vector<channel_key> res;
+  for (channel_key after{named.type, {}}; after.type == named.type;) {
+    auto page = co_await read_conversations(
+      call, uid, command::conversation_kind::chat, after, page_rows);
+    if (!page)
+      co_return page.error();
+    after = page->size() < page_rows ? channel_key{} : page->back().channel;
+    for (auto& x : *page)
+      if (is_shown_alike(x.channel, named, uid))
+        res.push_back(std::move(x.channel));
+  }
+  co_return res;
+}
+
 } // namespace
 
 waiting<result<std::vector<channel_key>>>
 find_misnamed_chats(node_call& call, channel_key named) {
-  constexpr std::size_t page_rows = 500;
   std::vector<channel_key> res;
   if (named.id.find("\ufffd") == std::string::npos)
     co_return res;
   for (const auto& uid : users_in_id(named)) {
-    for (channel_key after{named.type, {}}; after.type == named.type;) {
-      auto page = co_await read_conversations(
-        call, uid, command::conversation_kind::chat, after, page_rows);
-      if (!page)
-        co_return page.error();
-      after = page->size() < page_rows ? channel_key{} : page->back().channel;
-      for (auto& x : *page)
-        if (is_shown_alike(x.channel, named, uid))
-          res.push_back(std::move(x.channel));
-    }
+    const auto found = co_await find_misnamed_chats_of(call, uid, named);
+    if (!found)
+      co_return found.error();
+    res.insert(res.end(), found->begin(), found->end());
   }
   co_return res;
 }
