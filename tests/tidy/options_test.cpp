@@ -67,6 +67,7 @@ std::string readers() {
             || starts_with(x.path, "storage/")
             || x.path == "messages/log/duplicate_window.cpp"
             || x.path == "messages/log/retention.cpp"
+            || x.path == "messages/moderation/send_rules.cpp"
             || starts_with(x.path, "cluster/")))
       all += x.text;
   return all;

@@ -31,6 +31,7 @@ const std::vector<size_exception> function_exceptions{
   {"messages/log/command_traits.hpp", "one table has a row for each command"},
   {"messages/pools/event.cpp",
    "one switch names all events; -Wswitch completes it"},
+  {"messages/wire/reason.hpp", "one switch gives each error its reason code"},
 };
 
 bool is_among(const std::vector<size_exception>& all, const std::string& path) {
