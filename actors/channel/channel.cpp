@@ -170,7 +170,7 @@ void channel_state::on_applied(const applied_ptr& x) {
   } else if (!followed_.empty()
              && followed_.front()->settle(*x, services_->steady_ms())) {
     propose_effects();
-  } else if (settle_contact(*x)) {
+  } else if (blocked_ && blocked_->settle_contact(*x)) {
     resume();
   } else if (opener_ && opener_->settle(*x)) {
     if (blocked_ && !opener_->busy())

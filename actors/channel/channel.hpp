@@ -78,7 +78,6 @@ private:
 
   void advance(std::unique_ptr<distribution> x);
   bool makes_conversations() const;
-  bool settle_contact(const applied_batch& x);
   void send_proposal();
   void settle_submits(const applied_ptr& x);
   void try_again_or_set_aside(std::unique_ptr<distribution> x,

@@ -60,6 +60,9 @@ struct distribution {
   /// Bytes of the messages, as they came, for the quarantine.
   byte_vector frames_of_items();
 
+  /// Returns false if `x` is not the response to `contact_request`.
+  bool settle_contact(const applied_batch& x);
+
   channel_state* self;
   channel_delivery_ptr from;
   /// Where its answer is counted; null: nowhere.

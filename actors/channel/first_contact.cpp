@@ -12,13 +12,15 @@ namespace jindou::actors {
 /// Counts the first stored message of a one-to-one chat in the Raft group of
 /// its sender, before the peer gets a conversation.
 step channel_state::count_contact(distribution& x) {
+  auto& self = *x.self;
+  const auto& services = *self.services_;
+  if (x.contact_verdict == errc::too_many_contacts)
+    services.stats->add(counter::new_contacts_rejected);
   if (x.contact_verdict)
     return *x.contact_verdict == errc::none ? step::next()
                                             : step::stop(*x.contact_verdict);
   if (x.contact_request != 0)
     return step::retry();
-  auto& self = *x.self;
-  const auto& services = *self.services_;
   const auto& key = self.follower_.key();
   if (key.type != channel_type::person || self.follower_.last_seq() != 0)
     return step::next();
@@ -42,17 +44,13 @@ step channel_state::count_contact(distribution& x) {
   return step::retry();
 }
 
-/// Returns false if `x` is not the response that `count_contact` waits for.
-bool channel_state::settle_contact(const applied_batch& x) {
-  if (!blocked_ || x.request == 0 || blocked_->contact_request != x.request)
+bool distribution::settle_contact(const applied_batch& x) {
+  if (x.request == 0 || contact_request != x.request)
     return false;
   // The message itself has not been proposed, so its result is not unknown.
-  const auto verdict = x.error != errc::none || x.results.empty()
-                         ? errc::unavailable
-                         : x.results.front().error;
-  if (verdict == errc::too_many_contacts)
-    services_->stats->add(counter::new_contacts_rejected);
-  blocked_->contact_verdict = verdict;
+  contact_verdict = x.error != errc::none || x.results.empty()
+                      ? errc::unavailable
+                      : x.results.front().error;
   return true;
 }
 

@@ -107,7 +107,6 @@ private:
   void finish();
   void sweep_handshake(std::int64_t now_ms);
   void sweep_open(std::int64_t now_ms);
-  void watch_expiry(std::int64_t now_ms);
   void end_linger(std::int64_t now_ms);
   void time_out(std::string_view why);
 

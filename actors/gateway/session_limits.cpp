@@ -61,7 +61,12 @@ void client_session::sweep_open(std::int64_t now_ms) {
   if (loop_->options().memory->last() != memory_gate::level::normal
       && link_.input.is_large() && now_ms - last_input_ms_ > stalled_input_ms)
     return shed();
-  watch_expiry(now_ms);
+  // Gives the connection a deadline if its JWT expires soon. Every connection
+  // is swept several times per idle time, and one with a deadline at every
+  // sweep. It sends no DISCONNECT, which the mobile SDKs treat as a logout.
+  const auto end = identity()->expires_ms;
+  if (end != 0 && end - now_ms <= whole_ms(loop_->config().conn_idle_time) / 4)
+    leave(std::chrono::milliseconds{std::max<std::int64_t>(end - now_ms, 1)});
   auto quiet_ms = whole_ms(loop_->config().ws_ping_time);
   if (link_.transport.websocket && quiet_ms > 0
       && now_ms - last_output_ms_ >= quiet_ms
@@ -70,15 +75,6 @@ void client_session::sweep_open(std::int64_t now_ms) {
     websocket::append_control(websocket::opcode::ping, {}, ping);
     say(std::move(ping));
   }
-}
-
-/// Gives the connection a deadline if its JWT expires soon. Every connection is
-/// swept several times per idle time, and one with a deadline at every sweep.
-/// The client gets no DISCONNECT, which the mobile SDKs treat as a logout.
-void client_session::watch_expiry(std::int64_t now_ms) {
-  const auto end = identity()->expires_ms;
-  if (end != 0 && end - now_ms <= whole_ms(loop_->config().conn_idle_time) / 4)
-    leave(std::chrono::milliseconds{std::max<std::int64_t>(end - now_ms, 1)});
 }
 
 void client_session::end_linger(std::int64_t now_ms) {
