@@ -47,6 +47,12 @@ auto status_function(caf::actor_system& system) {
   };
 }
 
+auto evidence_url_function(shared_options config, actors::node_port& port) {
+  return [config = std::move(config), &port](const std::string& key) {
+    return actors::http::evidence_url(key, config->files, port.external_ms());
+  };
+}
+
 std::vector<inspection::option_value> values_of(const option_values& running) {
   static const option_values by_default;
   std::vector<inspection::option_value> res;
@@ -152,10 +158,7 @@ inspection::node_parts node::impl::node_parts_of() {
   x.config = config_;
   x.port = port_.get();
   x.is_system_account = [this](auto& uid) { return accounts_->contains(uid); };
-  x.evidence_url = [this](const std::string& key) {
-    return actors::http::evidence_url(key, config_->files,
-                                      port_->external_ms());
-  };
+  x.evidence_url = evidence_url_function(config_, *port_);
   x.receives_move = [this] { return move_->only_receives(); };
   x.options = [this] { return values_of(*config_); };
   x.store = [this] {

@@ -16,6 +16,9 @@ function textOf(payload = '') {
   }
 }
 
+/** A data URL is long and unreadable, so only its media type is shown. */
+const shortLogo = (logo = '') => logo.replace(/^(data:[^,]{0,40},).*/s, '$1…');
+
 const FileLink = ({ url }: { url?: string }) =>
   <p><a href={url} target="_blank" rel="noopener noreferrer">{t('openFile')}</a></p>;
 
@@ -40,7 +43,7 @@ const Line = ({ label, value }: { label: Label; value?: string }) =>
   value ? <p><span class="muted">{t(label)}:</span> <Text lines value={value} /></p> : null;
 
 export function Evidence({ table: { facts, rows } }: { table: Table }) {
-  const profile = [facts.name, facts.logo, facts.extra].filter((x) => x).join(' · ');
+  const profile = [facts.name, shortLogo(facts.logo), facts.extra].filter((x) => x).join(' · ');
   return (
     <div class="evidence">
       <Line label="reporterNote" value={facts.note} />
