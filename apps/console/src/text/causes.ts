@@ -133,7 +133,8 @@ export const causes: Record<string, [name: Phrase, advice: Phrase]> = {
     'The user has reached rates.new-contacts-per-day. The count ends at midnight UTC.',
     '该用户已达到 rates.new-contacts-per-day 的上限。计数在 UTC 零点重置。']],
   bad_name: [['Invalid channel id or text', '频道 ID 或文本无效'], [
-    'The channel id has a NUL or is not valid, or the client message number or the topic is not UTF-8.',
+    'The channel id has a NUL or is not valid, or the client message number or the topic is not '
+      + 'UTF-8.',
     '频道 ID 含有 NUL 或无效，或者客户端消息编号或话题不是 UTF-8。']],
   forbidden_channel: [['Forbidden channel', '不允许发往该频道'], [
     'It is a command channel, or moderation.channel-types lacks its type.',

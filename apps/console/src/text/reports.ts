@@ -32,7 +32,7 @@ export const reports = {
   optionalNote: ['Note (optional)', '备注（可选）'],
   resolve: ['Resolve', '处理'],
   resolveEffect: [
-    'Runs the chosen actions, and closes the selected reports. Recall and disband cannot be undone.',
+    'Runs the actions, and closes the selected reports. Recall and disband cannot be undone.',
     '执行所选操作，并关闭选中的举报。撤回和解散无法撤销。'],
   dismiss: ['Dismiss', '驳回'],
   dismissEffect: ['Closes the selected reports without any action.', '关闭选中的举报，不执行任何操作。'],

@@ -50,8 +50,9 @@ export function Evidence({ table: { facts, rows } }: { table: Table }) {
       <Line label="moderatorNote" value={facts.moderator_note} />
       <Line label="reportedProfile" value={profile} />
       {facts.evidence === 'off' && <p class="muted">{t('payloadsOff')}</p>}
-      {rows.map((x, i) =>
-        x.part === 'file' ? <FileLink key={i} url={x.content} /> : <CopiedMessage key={i} row={x} />)}
+      {rows.map((x, i) => x.part === 'file'
+        ? <FileLink key={i} url={x.content} />
+        : <CopiedMessage key={i} row={x} />)}
     </div>
   );
 }
