@@ -22,7 +22,8 @@ let node, api;
 
 before(async () => {
   node = await NodeProcess.start('--auth.token-auth-on=false',
-    '--log.level=debug', '--search.on=true', '--moderation.on=true', ...unusedBucket);
+    '--log.level=debug', '--search.on=true', '--moderation.on=true', '--auth.strict-payloads=false',
+    '--moderation.shapes-on=false', ...unusedBucket);
   api = await Api.of(node);
 });
 
