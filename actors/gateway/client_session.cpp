@@ -18,6 +18,17 @@ namespace {
 /// The I/O thread never runs the actors for a read of more than this.
 constexpr std::size_t local_read_bytes_max = 8 << 10;
 
+/// Returns how many frames of `x` count toward the share of the connection.
+std::size_t counted_frames(const client_input::batch& x, const session& of,
+                           frame_share& share) {
+  auto acks = x.cut.acks.size();
+  for (const auto& event : x.cut.events)
+    acks += std::holds_alternative<wire::recvack_frame>(event) ? 1 : 0;
+  if (acks != 0)
+    acks = share.surplus_of(acks, of.load().out.frames);
+  return x.cut.sends + x.cut.idle + x.refused.size() + acks;
+}
+
 } // namespace
 
 client_session::client_session(std::shared_ptr<io_loop> loop, connection_id id,
@@ -174,19 +185,6 @@ void client_session::pump(bool my_turn) {
   }
 }
 
-bool client_session::is_within_share(const client_input::batch& x) {
-  const auto& config = *loop_->options().config;
-  if (!config.moderation.on)
-    return true;
-  auto acks = x.cut.acks.size();
-  for (const auto& event : x.cut.events)
-    acks += std::holds_alternative<wire::recvack_frame>(event) ? 1 : 0;
-  if (acks != 0)
-    acks = share_.surplus_of(acks, session_port::load().out.frames);
-  const auto frames = x.cut.sends + x.cut.idle + x.refused.size() + acks;
-  return share_.admits(config, frames, x.cut.read.frame_bytes, last_input_ms_);
-}
-
 /// Answers texts that are no request itself. False: the connection ends.
 bool client_session::pass_on(client_input::batch x) {
   if (!x.refused.empty()) {
@@ -208,7 +206,10 @@ bool client_session::pass_on(client_input::batch x) {
       loop_->protect_others();
   }
   loop_->stats().add(counter::frames_in, x.cut.read.frames);
-  if (x.cut.verdict == errc::none && !is_within_share(x)) {
+  if (const auto& config = *loop_->options().config;
+      config.moderation.on && x.cut.verdict == errc::none
+      && !share_.admits(config, counted_frames(x, *this, share_),
+                        x.cut.read.frame_bytes, last_input_ms_)) {
     x.cut.verdict = errc::malformed;
     x.violation = "too many frames for moderation.on";
   }

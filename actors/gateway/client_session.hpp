@@ -90,7 +90,6 @@ private:
   void log_in(client_input::parsed_connect x, errc rejection);
   void react(client_input::reaction x);
   void pump(bool my_turn = false);
-  bool is_within_share(const client_input::batch& x);
   bool pass_on(client_input::batch x);
 
   void say(byte_vector bytes);

@@ -41,7 +41,9 @@ public:
       return;
     const std::lock_guard guard{mx_};
     total_ -= weight;
-    if ((users_[uid] -= weight) == 0)
+    auto& own = users_[uid];
+    own -= weight;
+    if (own == 0)
       users_.erase(uid);
   }
 

@@ -37,18 +37,26 @@ constexpr std::size_t recents_bytes_max = 1 << 20;
 /// The HTTP thread makes the previews of this much in less than a millisecond.
 constexpr std::size_t small_previews_bytes_max = 64 << 10;
 
+/// A user who has read much gets only the newest message of further rows.
+std::vector<history_range>
+ranges_of_wave(const http_call& call, std::string_view uid,
+               std::span<const shown_conversation> wave) {
+  const auto has_read_much
+    = call.caller.is_user() && call.work.bytes_read > messages_bytes_max;
+  std::vector<history_range> res;
+  for (const auto& x : wave) {
+    res.push_back(
+      deciding_range(uid, x.of, x.last, has_read_much ? 1 : x.show.count));
+    res.back().with_reaction_state = true;
+  }
+  return res;
+}
+
 /// Reads what decides on each of them.
 waiting<result<std::vector<history>>>
 read_wave(http_call& call, std::string_view uid,
           std::span<const shown_conversation> wave, empty_rows empty) {
-  const auto has_read_much
-    = call.caller.is_user() && call.work.bytes_read > messages_bytes_max;
-  std::vector<history_range> ranges;
-  for (const auto& x : wave) {
-    ranges.push_back(
-      deciding_range(uid, x.of, x.last, has_read_much ? 1 : x.show.count));
-    ranges.back().with_reaction_state = true;
-  }
+  auto ranges = ranges_of_wave(call, uid, wave);
   auto found = co_await read_applied_all(call, ranges);
   std::vector<history> out;
   for (std::size_t i = 0; i < found.size(); ++i) {
@@ -204,6 +212,39 @@ bool is_dropped(const history& found, empty_rows empty) {
          && empty == empty_rows::dropped;
 }
 
+bool is_full_page(const rendered_rows& x, empty_rows empty) {
+  return empty == empty_rows::kept_or_error
+         && x.json.size() >= page_bytes_enough;
+}
+
+/// What all rows of a response share.
+struct rows_of_user {
+  std::string_view uid;
+  const settings_by_channel* settings;
+  empty_rows empty;
+};
+
+/// Adds the rows of `wave` to `to`, until that is a full page.
+waiting<errc> add_wave(http_call& call, rows_of_user of,
+                       std::span<const shown_conversation> wave,
+                       rendered_rows& to) {
+  call.renew_deadline();
+  auto found = co_await read_wave(call, of.uid, wave, of.empty);
+  if (!found)
+    co_return found.error();
+  for (std::size_t i = 0; i < wave.size() && !is_full_page(to, of.empty);
+       ++i, ++to.count) {
+    auto& one = (*found)[i];
+    if (is_dropped(one, of.empty))
+      continue;
+    const auto e = co_await add_in_turn(call, of.uid, wave[i], one, to.json);
+    if (e != errc::none)
+      co_return e;
+    add_settings(*of.settings, wave[i].of.channel, to.json);
+  }
+  co_return errc::none;
+}
+
 waiting<result<rendered_rows>> render_rows(http_call& call, std::string uid,
                                            std::vector<shown_conversation> all,
                                            empty_rows empty) {
@@ -215,27 +256,15 @@ waiting<result<rendered_rows>> render_rows(http_call& call, std::string uid,
     co_return settings.error();
   const auto is_page = empty == empty_rows::kept_or_error;
   rendered_rows res;
-  const auto is_full
-    = [&] { return is_page && res.json.size() >= page_bytes_enough; };
-  while (res.count < all.size() && !is_full()) {
+  while (res.count < all.size() && !is_full_page(res, empty)) {
     // The waves of a page grow, so that it reads little more than it can show.
     const auto most = is_page ? std::min(res.count + 1, histories_at_once)
                               : histories_at_once;
     const auto wave = std::span{all}.subspan(
       res.count, std::min(most, all.size() - res.count));
-    call.renew_deadline();
-    auto found = co_await read_wave(call, uid, wave, empty);
-    if (!found)
-      co_return found.error();
-    for (std::size_t i = 0; i < wave.size() && !is_full(); ++i, ++res.count) {
-      auto& one = (*found)[i];
-      if (is_dropped(one, empty))
-        continue;
-      auto e = co_await add_in_turn(call, uid, wave[i], one, res.json);
-      if (e != errc::none)
-        co_return e;
-      add_settings(*settings, wave[i].of.channel, res.json);
-    }
+    const auto e = co_await add_wave(call, {uid, &*settings, empty}, wave, res);
+    if (e != errc::none)
+      co_return e;
     if (is_page && call.work.bytes_read >= page_read_bytes_enough)
       break;
   }
