@@ -2,7 +2,6 @@
 
 #include "storage/read_entries.hpp"
 #include "storage/state/applier/applier_reads.hpp"
-#include "storage/state/applier/browse_reads.hpp"
 #include "storage/state/reads/entry_lookup.hpp"
 #include "storage/state/reads/log_paging.hpp"
 
