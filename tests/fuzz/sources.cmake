@@ -114,6 +114,8 @@ list(APPEND decoders
      messages/basics/bucket_url.cpp storage/state/rules/apply_uploads.cpp
      actors/http/api/marks/mark_requests.cpp storage/state/reads/mark_reads.cpp
      storage/state/rules/apply_marks.cpp
+     storage/state/rules/apply_privacy.cpp storage/state/rules/apply_group_controls.cpp
+     messages/reactions/emoji.cpp
      messages/users/erasure_job.cpp messages/users/user_export.cpp
      messages/wire/strict_payload.cpp messages/wire/update_events.cpp)
 list(APPEND decoders
