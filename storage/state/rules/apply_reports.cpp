@@ -5,7 +5,9 @@
 
 #include <algorithm>
 #include <array>
+#include <string>
 #include <utility>
+#include <vector>
 
 namespace jindou::storage {
 
@@ -25,21 +27,36 @@ std::array<keyed::report_list_row, 3> list_rows_of(const keyed::report_row& x) {
            {report_list::events, x.event, x.id}}};
 }
 
+std::vector<keyed::report_part_row>
+report_parts_with_id(const command::report_put& x) {
+  auto res = x.parts;
+  for (auto& part : res)
+    part.id = x.id;
+  return res;
+}
+
+void replace_report_parts(state& in, const std::string& id,
+                          const std::vector<keyed::report_part_row>& parts) {
+  in.rows().drop<keyed::report_part_row>(id);
+  for (const auto& part : parts)
+    in.rows().put(part);
+}
+
 } // namespace
 
 result<void> report_rules::on(const command::report_put& x) {
   const keyed::filed_report_row filed{
     x.id, x.reporter, std::string{to_string(x.reason)}, x.note, head_.time};
-  auto parts = x.parts;
-  for (auto& part : parts)
-    part.id = x.id;
+  const auto parts = report_parts_with_id(x);
   if (x.reporter.empty() || !is_within_limits(filed)
       || !std::ranges::all_of(parts, is_within_limits<keyed::report_part_row>))
     return refuse(errc::invalid_argument);
   auto& rows = state_.rows();
   const auto old = rows.find<keyed::report_row>(x.id);
-  if (!old || (*old && (*old)->state == report_state::open))
-    return old ? result<void>{} : old.error();
+  if (!old)
+    return old.error();
+  if (*old && (*old)->state == report_state::open)
+    return {};
   const auto keeps = *old ? keeps_evidence(x) : result<bool>{false};
   if (!keeps)
     return keeps.error();
@@ -47,14 +64,11 @@ result<void> report_rules::on(const command::report_put& x) {
     return admitted ? refuse(errc::too_large) : admitted.error();
   if (*old)
     unlist(**old);
-  if (*keeps) {
+  if (*keeps)
     rows.drop<keyed::report_part_row>(x.id,
                                       keyed::report_place::moderator_note);
-  } else {
-    rows.drop<keyed::report_part_row>(x.id);
-    for (const auto& part : parts)
-      rows.put(part);
-  }
+  else
+    replace_report_parts(state_, x.id, parts);
   rows.put(filed);
   list({x.id, x.kind, x.reason, x.message_id, x.seq,
         *keeps ? (*old)->copied : head_.time, head_.time,
