@@ -69,6 +69,12 @@ void add_replica_parts(inspection::node_parts& to, const local_replicas& from) {
   to.others = from.actors();
 }
 
+void name_pushers_among_others(inspection::node_parts& of) {
+  for (std::size_t i = 0; i < of.pushers->workers(); ++i)
+    of.others.emplace_back("pusher:" + std::to_string(i),
+                           of.pushers->find(i).handle);
+}
+
 void add_cluster_parts(
   inspection::node_parts& to, const std::shared_ptr<cluster::host_port>& host,
   const std::shared_ptr<cluster::link::transport_port>& peers) {
@@ -175,9 +181,7 @@ inspection::node_parts node::impl::node_parts_of() {
   x.watching = watch_;
   x.ask_status = status_function(*system_);
   add_replica_parts(x, *replicas_);
-  for (std::size_t i = 0; i < pushers_->workers(); ++i)
-    x.others.emplace_back("pusher:" + std::to_string(i),
-                          pushers_->find(i).handle);
+  name_pushers_among_others(x);
   x.relay = shell_relay_;
   add_cluster_parts(x, replicas_->host(), peers_);
   if (member_)
