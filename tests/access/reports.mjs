@@ -50,7 +50,8 @@ export async function checkReportsAreHidden(w, uid) {
     assert.equal((await w.call(`/report/${call}`, {}, `${uid}-token`)).status, 401, call);
   }
   const { reports } = await w.must('/report/list', { state: 'closed' });
-  const { body } = await w.nodes[0].post('/user/export', { uid });
+  const { status, body } = await w.nodes[0].post('/user/export', { uid });
+  assert.equal(status, 200);
   assert.deepEqual(reports.filter((x) => body.includes(x.report_id)),
     reports.filter((x) => x.reporter_uid === uid));
 }

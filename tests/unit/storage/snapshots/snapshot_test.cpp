@@ -93,7 +93,11 @@ protected:
         keyed::reaction_feed_row{group, 1, 1, false, "ben"},
         keyed::reaction_count_row{group, 1, 1},
         keyed::mention_row{group, "ben", 1, 1},
-        keyed::mentioned_user_row{group, 1, "ben"});
+        keyed::mentioned_user_row{group, 1, "ben"},
+        keyed::blocked_group_row{"cat", group}, keyed::privacy_row{"ben", true},
+        keyed::new_contact_row{"ann", "ben", 1});
+    source.run(source.make(command::report_put{
+      .id = "new", .reporter = "ben", .parts = {{.channel = group}}}));
     command::event_put end;
     end.channel = group;
     end.from_uid = answer.from_uid;
