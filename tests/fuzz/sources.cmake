@@ -32,7 +32,7 @@ set(decoders
     actors/http/api/json/json_text.cpp
     actors/http/api/api_error.cpp actors/http/api/user_rule.cpp
     actors/http/api/client/client_credentials.cpp
-    messages/basics/origins.cpp storage/state/rules/join_positions.cpp
+    messages/basics/origins.cpp
     actors/http/api/node/connection_list.cpp actors/session/session_table.cpp
     actors/http/api/streams/event_requests.cpp
     actors/http/api/json/json_member.cpp
@@ -70,13 +70,8 @@ list(APPEND decoders
      messages/wire/jsonrpc_fields.cpp messages/wire/jsonrpc_params.cpp
      messages/wire/jsonrpc_scanner.cpp messages/log/command_any.cpp)
 list(APPEND decoders
-     storage/state/rules/apply.cpp storage/state/rules/apply_records.cpp
-     storage/state/rules/apply_messages.cpp
      storage/state/formats/block.cpp
-     storage/state/rules/apply_imported.cpp storage/state/rules/apply_streams.cpp
-     storage/state/rules/apply_retention.cpp storage/state/formats/expired_seqs.cpp
-     storage/state/rules/apply_revisions.cpp storage/state/rules/apply_erasure.cpp
-     storage/state/rules/change_marks.cpp storage/state/rules/finished_streams.cpp
+     storage/state/formats/expired_seqs.cpp
      storage/state/formats/revision_rows.cpp storage/state/reads/revision_reads.cpp
      messages/log/retention.cpp messages/log/revision.cpp messages/wire/sha256.cpp
      storage/state/formats/erasure_row.cpp storage/state/formats/stream_origins.cpp
@@ -106,23 +101,26 @@ list(APPEND decoders
      messages/search/search_payload.cpp messages/search/search_text.cpp
      messages/search/text_folder.cpp
      actors/http/api/reactions/reaction_requests.cpp messages/reactions/mentions.cpp
-     storage/state/rules/apply_reactions.cpp storage/state/reads/reaction_reads.cpp
+     storage/state/reads/reaction_reads.cpp
      actors/http/api/social/social_requests.cpp messages/log/social_commands.cpp
      messages/users/social_rules.cpp storage/state/reads/social_reads.cpp
-     storage/state/rules/apply_social.cpp storage/state/rules/apply_profiles.cpp
      actors/http/api/files/file_keys.cpp actors/http/api/files/file_requests.cpp
-     messages/basics/bucket_url.cpp storage/state/rules/apply_uploads.cpp
+     messages/basics/bucket_url.cpp
      actors/http/api/marks/mark_requests.cpp storage/state/reads/mark_reads.cpp
-     storage/state/rules/apply_marks.cpp
-     storage/state/rules/apply_privacy.cpp storage/state/rules/apply_group_controls.cpp
      messages/reactions/emoji.cpp
      messages/users/erasure_job.cpp messages/users/user_export.cpp
      messages/wire/strict_payload.cpp messages/wire/update_events.cpp)
 list(APPEND decoders
      actors/http/api/console/browser_checks.cpp apps/move/v2/old_messages.cpp
      messages/tables/feature_rows.cpp messages/tables/feature_tables.cpp
-     messages/users/read_rule.cpp storage/state/reads/table_reads.cpp
-     storage/state/rules/apply_tables.cpp)
+     messages/users/read_rule.cpp storage/state/reads/table_reads.cpp)
+
+list(APPEND decoders
+     actors/http/api/messages/brief_form.cpp messages/moderation/number_list.cpp)
+
+# `apply` reaches every rule, so a new file of rules needs no entry here.
+file(GLOB rules RELATIVE "${PROJECT_SOURCE_DIR}" "${PROJECT_SOURCE_DIR}/storage/state/rules/*.cpp")
+list(APPEND decoders ${rules})
 
 # A whole host, which is pure.
 file(GLOB_RECURSE host RELATIVE "${PROJECT_SOURCE_DIR}" "${PROJECT_SOURCE_DIR}/cluster/raft/*.cpp"
