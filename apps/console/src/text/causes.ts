@@ -101,9 +101,9 @@ export const causes: Record<string, [name: Phrase, advice: Phrase]> = {
     'The sender is not in this channel, or the channel does not exist.',
     '发送者不在该频道中，或该频道不存在。']],
   rate_limited: [['Rate limit of the sender', '发送者被限流'], [
-    'The user or the IP address has sent too much. The app can retry later. The limits are in '
-    + 'the options rates.*.',
-    '该用户或 IP 地址发送过多，应用可稍后重试。限额见 rates 配置项。']],
+    'The user or the IP address has sent too much, or the user has logged in too often. The app '
+    + 'can retry later. The limits are in the options rates.*.',
+    '该用户或 IP 地址发送过多，或该用户登录过于频繁，应用可稍后重试。限额见 rates 配置项。']],
   channel_rate_limited: [['Rate limit of the channel', '频道被限流'], [
     'All senders together have sent too much to this channel. The app can retry later.',
     '所有发送者向该频道发送的总量过多，应用可稍后重试。']],
