@@ -52,6 +52,7 @@ const subjects = [
   { title: 'Read and delivery marks', names: /^marks_/ },
   { title: 'Reactions and mentions', names: /^(reactions|mentions)_/ },
   { title: 'Profiles and groups', names: /^(social|changes_repaired)_/ },
+  { title: 'Moderation', names: /^(moderation|words|reports|blocks|new_contacts|bans_kept)_/ },
   { title: 'Pictures and files', names: /^file_(uploads?|limits|links|keys)_/ },
   { title: 'Search', names: /^search(es)?_/ },
   { title: 'Retention', names: /^(retention|erased|rows_erased|messages_removed)_/ },
