@@ -179,9 +179,8 @@ private:
     auto all = actors::webhooks::destinations::of(x_);
     if (!all || all->empty())
       return {};
-    if (auto good
-        = check_secret("webhook.secret-file", secret_files_of(x_).back());
-        !good)
+    const secret_file file{"webhook secret", x_.webhook.secret_file};
+    if (auto good = check_secret("webhook.secret-file", file); !good)
       return good;
     if (std::ranges::none_of(all->urls, [](auto& x) { return x && x->tls; })
         || is_unseen({x_.webhook.ca_file}))
