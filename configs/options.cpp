@@ -212,7 +212,11 @@ verdict check_jwt(const options& x) {
     return about("auth.token-auth-on",
                  "must be true for JWT login. Otherwise anybody can log in as "
                  "any user");
-  if (x.jwt.jwks_file.empty() && x.jwt.jwks_url.empty())
+  const auto has_key_set = !x.jwt.jwks_file.empty() || !x.jwt.jwks_url.empty();
+  if (!has_key_set && x.jwt.iat_backdate.count() != 0)
+    return about("jwt.iat-backdate",
+                 "applies only to the tokens of jwt.jwks-url or jwt.jwks-file");
+  if (!has_key_set)
     return {};
   if (!x.jwt.jwks_file.empty() && !x.jwt.jwks_url.empty())
     return about("jwt.jwks-url", "cannot be given together with jwt.jwks-file");
