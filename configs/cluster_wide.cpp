@@ -46,6 +46,7 @@ constexpr std::string_view cluster_wide_names[]{
   "jwt.uid-claim",
   "moderation.",
   "receipts.",
+  "retention.delete-wait",
   "retention.expire-on",
   "retention.max-",
   "retention.member-wait",

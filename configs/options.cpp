@@ -204,6 +204,9 @@ verdict check_section(const option_sections::backup& x) {
     return about("backup.dir", "must be an absolute path");
   if (!time_of_day::parse(x.time))
     return about("backup.time", "must be a time of day, such as 03:00");
+  if (!x.command.empty() && x.dir.empty())
+    return about("backup.command", "needs backup.dir, because it runs only "
+                                   "after scheduled backups");
   return {};
 }
 

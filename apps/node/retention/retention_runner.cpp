@@ -25,10 +25,6 @@ namespace {
 /// The longest interval between two checks for purged and expired messages.
 constexpr std::chrono::nanoseconds retention_look_max = std::chrono::seconds{5};
 
-/// How long the erasure of edited, deleted and dropped data waits for an absent
-/// member. A restart takes less time, so it causes no snapshots.
-constexpr std::chrono::nanoseconds deletion_wait_max = std::chrono::minutes{2};
-
 /// A shorter pause is not logged in a cluster, where a late heartbeat causes
 /// it.
 constexpr std::chrono::nanoseconds cluster_pause_min = std::chrono::seconds{3};
@@ -189,7 +185,7 @@ private:
             held_after(chosen.member_wait),
             policy_of(*options_.config),
             chosen.expire_on,
-            held_after(std::min(chosen.member_wait, deletion_wait_max)),
+            held_after(std::min(chosen.member_wait, chosen.delete_wait)),
             storage::work_pace{chosen.rate}.removed_rows()};
   }
 
