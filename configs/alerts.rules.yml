@@ -96,8 +96,19 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: >-
-            {{ $labels.instance }}: a daily backup failed or is suspect, corrupt, gone or
-            overdue
+            {{ $labels.instance }}: a scheduled backup failed or is suspect, corrupt, gone
+            or overdue
+      - alert: JindouBackupCommandFailed
+        expr: jindou_backup_command_failed > 0
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }}: the command after a backup has failed"
+      - alert: JindouDiskFilling
+        expr: jindou_store_free_bytes < jindou_store_free_threshold_bytes
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }}: the disk of the store is nearly full"
       - alert: JindouReportsWaiting
         expr: jindou_reports_oldest_seconds >= 12 * 3600
         labels: {severity: warning}

@@ -96,6 +96,7 @@ node::impl::build(const std::function<void()>& before_serving) {
     return ok;
   add_gauges();
   open_shell_port();
+  start_alert_sender();
   built_ = true;
   return {};
 }
@@ -146,6 +147,7 @@ result<void, start_error> node::impl::open_store() {
     [host = replicas_->host()] {
       return actors::inspection::figures_of(*host->snapshot());
     });
+  add_upkeep_alerts();
   watch_->add_rules([this] { return certificates_.alerts(); });
   watch_->add_rules([of = replicas_->shared_health()] {
     return actors::inspection::waiting_reports(of->open_reports,
@@ -307,6 +309,7 @@ void node::impl::stop() {
     return;
   auto deadline = std::chrono::steady_clock::now()
                   + ms(config_->node.shutdown_time) * 8 / 10;
+  alert_sender_ = nullptr;
   stop_serving(deadline);
   if (shell_relay_)
     shell_relay_->answer_by(nullptr);

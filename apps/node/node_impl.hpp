@@ -40,6 +40,8 @@
 
 namespace jindou::app {
 
+class alert_sender;
+
 /// The core with its actor system, and all that has a socket, in the order of
 /// their start.
 class node::impl final : public node_core {
@@ -103,6 +105,8 @@ private:
   void add_known_gauges();
   void add_pool_gauges();
   void start_history();
+  void add_upkeep_alerts();
+  void start_alert_sender();
   void look_at_resources();
   void stop_serving(std::chrono::steady_clock::time_point deadline);
   bool serves_with_peers() const;
@@ -122,6 +126,7 @@ private:
   std::shared_ptr<const actors::move_state> move_;
   std::unique_ptr<caf::actor_system> system_;
   std::shared_ptr<backup_scheduler> backup_scheduler_;
+  std::shared_ptr<alert_sender> alert_sender_;
   certificate_ends certificates_{config_};
   std::unique_ptr<whole_node_port> port_;
   std::shared_ptr<actors::admin_actions> actions_;

@@ -6,6 +6,7 @@
 #include "apps/node/commands/backup_commands.hpp"
 #include "apps/node/commands/check_and_export.hpp"
 #include "apps/node/commands/compare_stores.hpp"
+#include "apps/node/monitoring/alert_sender.hpp"
 #include "apps/node/move/move_check.hpp"
 #include "apps/node/node.hpp"
 #include "apps/node/start/service_notice.hpp"
@@ -64,6 +65,8 @@ result<void, configs::config_error> check_further(const configs::options& x,
     return configs::config_error{
       .key = text.substr(0, text.find_first_of(" :")), .text = text};
   }
+  if (auto alerts = alert_request_of(x); !alerts)
+    return alerts.error();
   if (!only_checked)
     return {};
   for (auto& warning : option_warnings(x))

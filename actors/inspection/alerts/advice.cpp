@@ -58,6 +58,11 @@ constexpr std::pair<std::string_view, std::string_view> alert_advice[]{
    "Run `nodes` and `webhooks`, and search the log for `[retention-paused]`."},
   {"JindouBackupMissing", "Run `backups`. Check the free space and the "
                           "permissions of the backup directory."},
+  {"JindouBackupCommandFailed",
+   "Read the output of the command, and remove the cause. The node runs the "
+   "command again by itself."},
+  {"JindouDiskFilling", "Enlarge the disk, or free some space. Old backups and "
+                        "logs may be on the same disk."},
   {"JindouReportsWaiting",
    "Run `reports`, or open the page Reports of the console, and resolve them."},
   {"JindouWebhookLagging",

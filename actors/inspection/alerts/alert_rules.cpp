@@ -21,6 +21,7 @@ std::int64_t delay_of(const alert& x) {
   return x.rule == "JindouQueueFull" || x.rule == "JindouQueueFilling"
              || x.rule == "JindouMessagesDamaged"
              || x.rule == "JindouBackupMissing" || x.rule == "JindouDiskHanging"
+             || x.rule == "JindouBackupCommandFailed"
              || x.rule == "JindouOptionsDiffer"
              || x.rule == "JindouCertificateExpiring"
              || x.rule == "JindouReplicasDiffer"

@@ -84,9 +84,10 @@ void add_backups_command(registry& to, const node_parts& of) {
   x.name = x.example = "backups";
   x.usage = "[status|list]";
   x.sentence = "Show the backups of all nodes";
-  x.forms = {{"status", "Show the backup schedule and last result of each node",
-              "backups"},
-             {"list", "List the daily backups of all nodes", "backups list"}};
+  x.forms
+    = {{"status", "Show the backup schedule and last result of each node",
+        "backups"},
+       {"list", "List the scheduled backups of all nodes", "backups list"}};
   x.arguments_max = 1;
   x.options = {dated_after_option, node_option};
   x.complete = first_words_of(x.forms);

@@ -1,5 +1,6 @@
 #include "apps/node/backup/backup_plan.hpp"
 
+#include <algorithm>
 #include <cstdlib>
 #include <utility>
 
@@ -9,27 +10,36 @@ namespace {
 
 constexpr std::int64_t backup_retry_s = 3'600;
 
-/// A problem is reported when the last good backup reaches this age. The value
-/// allows for the longest day (25 hours) and for several hours to copy a large
-/// store.
-constexpr std::int64_t backup_late_hours = 30;
+/// A problem is reported when the last good backup reaches this age. For daily
+/// backups, it is 30 hours. That allows for the longest day (25 hours) and for
+/// several hours to copy a large store.
+std::int64_t backup_late_hours(std::int64_t interval_s) {
+  return std::min<std::int64_t>(2 * interval_s / 3'600 + 2, 30);
+}
 
 } // namespace
 
-backup_plan::backup_plan(configs::time_of_day at, std::int64_t whole,
+std::int64_t backup_times::last_before(std::int64_t now) const {
+  const auto first = at.last_before(now);
+  // A day of 25 hours gets no second daily backup.
+  return interval_s >= day_s ? first : now - (now - first) % interval_s;
+}
+
+backup_plan::backup_plan(backup_times times, std::int64_t whole,
                          std::int64_t good, std::int64_t now)
-    : at_(at),
+    : times_(times),
       whole_(whole),
       good_(good != 0 ? good : now),
-      fault_(whole > good ? "the last daily backup is suspect" : "") {
+      fault_(whole > good ? "the last scheduled backup is suspect" : "") {
   // nop
 }
 
 bool backup_plan::due(std::int64_t now) const {
   // Compare with != instead of >. Otherwise a backup that was made while the
   // clock was years ahead would prevent all later backups.
-  return at_.last_before(now) != at_.last_before(whole_)
-         && std::abs(now - failed_) >= backup_retry_s;
+  return times_.last_before(now) != times_.last_before(whole_)
+         && std::abs(now - failed_)
+              >= std::min(backup_retry_s, times_.interval_s);
 }
 
 void backup_plan::made(std::int64_t begun, std::string warning) {
@@ -56,8 +66,8 @@ void backup_plan::lost(std::int64_t begun, std::int64_t now, std::string why) {
 
 std::string backup_plan::fault(std::int64_t now) const {
   auto hours = (now - good_) / 3'600;
-  if (fault_.empty() && hours >= backup_late_hours)
-    return "no good daily backup for " + std::to_string(hours) + " hours";
+  if (fault_.empty() && hours >= backup_late_hours(times_.interval_s))
+    return "no good scheduled backup for " + std::to_string(hours) + " hours";
   return fault_.empty() && now - lost_ < backup_retry_s ? loss_ : fault_;
 }
 

@@ -7,7 +7,19 @@
 
 namespace jindou::app {
 
-/// Decides when the daily backup is due, and when the backups need an
+/// The times at which backups are due: every day `at` a time, and from then on
+/// after each interval.
+struct backup_times {
+  static constexpr std::int64_t day_s = 86'400;
+
+  configs::time_of_day at;
+  std::int64_t interval_s = day_s;
+
+  /// Returns the latest of these times that is not after `now`.
+  std::int64_t last_before(std::int64_t now) const;
+};
+
+/// Decides when the scheduled backup is due, and when the backups need an
 /// operator's attention. A missed backup is due immediately.
 /// Units: all times are seconds since 1970, and 0 means never.
 class backup_plan {
@@ -15,7 +27,7 @@ public:
   /// `whole` is the start time of the last complete backup. `good` is the start
   /// time of the last complete backup that is not suspect. A suspect backup is
   /// one that may be corrupt, lack messages or hold the wrong store.
-  backup_plan(configs::time_of_day at, std::int64_t whole, std::int64_t good,
+  backup_plan(backup_times times, std::int64_t whole, std::int64_t good,
               std::int64_t now);
 
   bool due(std::int64_t now) const;
@@ -41,7 +53,7 @@ public:
   std::string fault(std::int64_t now) const;
 
 private:
-  configs::time_of_day at_;
+  backup_times times_;
   std::int64_t whole_;
   // The start time of the last good backup. If there is none, the time at which
   // this plan was created.

@@ -198,7 +198,7 @@ void backup_runner::catch_up() {
 }
 
 /// A member that was absent still has text that the others have erased. Its
-/// missed daily backup is due at once, and would keep that text.
+/// missed scheduled backup is due at once, and would keep that text.
 void backup_runner::await_erasure() {
   if (!is_erased_ || state().behind)
     return;

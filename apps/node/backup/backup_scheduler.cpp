@@ -1,5 +1,6 @@
 #include "apps/node/backup/backup_scheduler.hpp"
 
+#include "actors/inspection/alerts/disk_alerts.hpp"
 #include "apps/node/start/store_fault.hpp"
 
 #include <spdlog/spdlog.h>
@@ -7,6 +8,7 @@
 #include <algorithm>
 #include <chrono>
 #include <ctime>
+#include <filesystem>
 #include <limits>
 #include <utility>
 
@@ -44,7 +46,9 @@ backup_scheduler::backup_scheduler(shared_options config,
       backups_(backups),
       serves_(std::move(serves)),
       cluster_origin_(std::move(cluster_origin)),
-      series_(config_->backup.dir, config_->node.id, std::move(store)) {
+      series_(config_->backup.dir, config_->node.id, std::move(store)),
+      times_{*configs::time_of_day::parse(config_->backup.time),
+             config_->backup.interval / 1s} {
   thread_ = std::thread{[this] {
     while (stopped_.wait_for(step()) != std::future_status::ready)
       continue;
@@ -60,6 +64,7 @@ void backup_scheduler::stop() {
     return;
   stop_.set_value();
   thread_.join();
+  command_.stop();
 }
 
 std::chrono::milliseconds backup_scheduler::step() {
@@ -67,28 +72,40 @@ std::chrono::milliseconds backup_scheduler::step() {
   if (under_way_.valid()
       && under_way_.wait_for(0s) == std::future_status::ready)
     end_backup(under_way_.get(), now);
+  command_.collect(now);
   if (!under_way_.valid() && !config_->backup.dir.empty()) {
     // Ask first: a member that serves knows its cluster, and so its backups.
     const auto serves = serves_();
     series_.join_cluster(cluster_origin_());
     scan(now);
-    if (plan_->due(now) && serves)
-      begin_backup(now);
+    if (serves)
+      start_due_work(now);
   }
   publish(now);
   if (!under_way_.valid() && (prune_due_ || series_.has_unverified())) {
     verify_and_prune(now);
     return 0ms;
   }
-  return plan_ && plan_->due(now) ? 250ms : 10'000ms;
+  if (command_.is_running() || (plan_ && plan_->due(now)))
+    return 250ms;
+  return std::min(10'000ms, times_.interval_s * 250ms);
+}
+
+/// A backup, the removal of old ones and the command take turns. So a short
+/// interval cannot fill the disk, and no backup is removed under the command.
+void backup_scheduler::start_due_work(std::int64_t now) {
+  if (prune_due_ || command_.is_running())
+    return;
+  command_.start_if_due(series_.list(), now);
+  if (!command_.is_running() && plan_->due(now))
+    begin_backup(now);
 }
 
 void backup_scheduler::scan(std::int64_t now) {
   auto losses = series_.scan(now);
   if (!plan_) {
     auto found = series_.look();
-    plan_.emplace(*configs::time_of_day::parse(config_->backup.time),
-                  found.whole, found.good, now);
+    plan_.emplace(times_, found.whole, found.good, now);
   }
   for (const auto& x : losses)
     note(x, now);
@@ -111,11 +128,12 @@ void backup_scheduler::verify_and_prune(std::int64_t now) {
 void backup_scheduler::note(const storage::backup_series::loss& x,
                             std::int64_t now) {
   if (x.damage.empty())
-    spdlog::warn("[backup-gone] the daily backup {} is gone, but the node has "
-                 "not removed it. Check the disk of backup.dir.",
-                 x.path);
+    spdlog::warn(
+      "[backup-gone] the scheduled backup {} is gone, but the node has "
+      "not removed it. Check the disk of backup.dir.",
+      x.path);
   else
-    spdlog::error("[backup-corrupt] the daily backup {} is corrupt or "
+    spdlog::error("[backup-corrupt] the scheduled backup {} is corrupt or "
                   "unreadable: {}. Check the disk of backup.dir, and delete "
                   "this backup.",
                   x.path, x.damage);
@@ -129,6 +147,10 @@ void backup_scheduler::publish(std::int64_t now) {
   auto next = last();
   if (auto size = storage::size_of_store(config_->node.data_dir))
     next.size = *size;
+  std::error_code unknown;
+  const auto disk = std::filesystem::space(config_->node.data_dir, unknown);
+  next.disk_bytes = unknown ? 0 : disk.capacity;
+  next.command_fault = command_.fault();
   auto found = series_.look();
   auto good = std::max(found.good,
                        static_cast<std::int64_t>(backups_.last_good() / 1'000));
@@ -158,6 +180,8 @@ actors::inspection::backup_report backup_scheduler::describe() const {
   res.problem = known.backup_fault;
   if (res.problem.empty() && run.at == backup_state::step::failed)
     res.problem = "the last backup failed: " + run.why;
+  if (res.problem.empty())
+    res.problem = known.command_fault;
   if (known.all)
     for (const auto& x : *known.all)
       res.all.push_back({x.begun, x.state, x.bytes, x.path});
@@ -187,8 +211,8 @@ void backup_scheduler::begin_backup(std::int64_t now) {
   // operator who restores the newest good backup must not get that store.
   foreign_ = series_.look().foreign;
   auto path = series_.path_at(now, !foreign_.empty());
-  // `start` fails while a manual backup is running. The daily backup is then
-  // tried again at the next check.
+  // `start` fails while a manual backup is running. The scheduled backup is
+  // then tried again at the next check.
   if (backups_.start(path, config_->backup.free_bytes_min, then).empty())
     under_way_ = std::move(outcome);
 }
@@ -203,20 +227,22 @@ void backup_scheduler::end_backup(const backup_state& x, std::int64_t now) {
                     ? "Restore that backup, or move"
                     : "Check that the cluster has its data, and then move");
   if (x.at == backup_state::step::failed)
-    plan_->failed(now, "the last daily backup failed: " + x.why);
+    plan_->failed(now, "the last scheduled backup failed: " + x.why);
   else if (!foreign_.empty())
     plan_->made(begun_, foreign_ + " belongs to another store");
   else if (!x.damage.empty())
-    plan_->made(begun_,
-                "the last daily backup contains corrupt data from the store");
+    plan_->made(
+      begun_, "the last scheduled backup contains corrupt data from the store");
   else
     plan_->made(begun_,
-                x.behind ? "the last daily backup may lack messages" : "");
+                x.behind ? "the last scheduled backup may lack messages" : "");
   if (x.good() && foreign_.empty())
     series_.expect(x.dir, begun_);
-  // A backup can decay without a change of its files' times. Failed backups are
-  // retried every hour, which is too often to read all backups again.
-  series_.expire(x.at == backup_state::step::done ? now + 1 : now - 86'400);
+  // A backup can decay without a change of its files' times. So each one is
+  // read again once a day, however often backups are made or retried.
+  const auto early
+    = x.at == backup_state::step::done ? times_.interval_s + 1 : 0;
+  series_.expire(now - backup_times::day_s + early);
   prune_due_ = true;
 }
 
@@ -240,24 +266,40 @@ void backup_scheduler::add_gauges(metrics& to) const {
              "kind=\"" + std::string{kind.first} + '"', [this, kind] {
                return static_cast<double>(last().size.*kind.second);
              });
-  to.gauge("jindou_backup_age_seconds",
-           "Age in seconds of the last good backup, daily or manual. -1 if no "
-           "good backup is known.",
-           "", [this] { return static_cast<double>(last().backup_age_s); });
+  to.gauge(
+    "jindou_backup_age_seconds",
+    "Age in seconds of the last good backup, scheduled or manual. -1 if no "
+    "good backup is known.",
+    "", [this] { return static_cast<double>(last().backup_age_s); });
   for (auto state : {std::pair{"good", &report::backups_good},
                      {"corrupt", &report::backups_corrupt}})
-    to.gauge("jindou_backups",
-             "Number of daily backups in backup.dir. The label state is good, "
-             "or corrupt for those that are unreadable or do not match their "
-             "checksum.",
-             "state=\"" + std::string{state.first} + '"', [this, state] {
-               return static_cast<double>(last().*state.second);
-             });
+    to.gauge(
+      "jindou_backups",
+      "Number of scheduled backups in backup.dir. The label state is good, "
+      "or corrupt for those that are unreadable or do not match their "
+      "checksum.",
+      "state=\"" + std::string{state.first} + '"',
+      [this, state] { return static_cast<double>(last().*state.second); });
   to.gauge("jindou_backup_missing",
-           "1 if the last daily backup failed or is suspect, if a daily backup "
-           "is corrupt or has disappeared, or if there has been no good daily "
-           "backup for 30 hours. Otherwise 0, also when daily backups are off.",
+           "1 if the last scheduled backup failed or is suspect, or if a "
+           "scheduled backup is corrupt, has disappeared or is overdue. "
+           "Otherwise 0, also when scheduled backups are off.",
            "", [this] { return last().backup_fault.empty() ? 0.0 : 1.0; });
+  add_alert_gauges(to);
+}
+
+void backup_scheduler::add_alert_gauges(metrics& to) const {
+  to.gauge("jindou_backup_command_failed",
+           "1 if the last run of backup.command failed. Otherwise 0.", "",
+           [this] { return last().command_fault.empty() ? 0.0 : 1.0; });
+  to.gauge("jindou_store_free_threshold_bytes",
+           "The free space in bytes below which the alert JindouDiskFilling "
+           "begins.",
+           "", [this] {
+             return static_cast<double>(
+               actors::inspection::disk_alert_threshold(
+                 config_->storage.free_bytes_min, last().disk_bytes));
+           });
 }
 
 } // namespace jindou::app

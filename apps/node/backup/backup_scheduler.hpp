@@ -1,6 +1,7 @@
 #pragma once
 
 #include "actors/inspection/history/backup_report.hpp"
+#include "apps/node/backup/backup_command.hpp"
 #include "apps/node/backup/backup_plan.hpp"
 #include "apps/node/backup/backup_runner.hpp"
 #include "messages/metrics/metrics.hpp"
@@ -22,22 +23,28 @@
 
 namespace jindou::app {
 
-/// Makes the daily backups that the `[backup]` options configure, verifies
-/// them, removes old ones, and measures the size of the store. It has its own
-/// thread, because all of this work blocks on disk I/O.
+/// Makes the scheduled backups that the `[backup]` options configure, verifies
+/// them, removes old ones, starts `backup.command`, and measures the size of
+/// the store. It has its own thread, because all of this work blocks on disk
+/// I/O.
 class backup_scheduler {
 public:
   /// The store size and backup status. They can be up to 10 seconds old.
   struct report {
     storage::store_size size;
-    /// The age of the last good backup, daily or manual. -1 if none is known.
+    /// The size of the file system that holds the store, or 0 if it is unknown.
+    std::uint64_t disk_bytes = 0;
+    /// The age of the last good backup, scheduled or manual. -1 if none is
+    /// known.
     std::int64_t backup_age_s = -1;
-    /// A description of the problem with the daily backups, or "" if there is
-    /// none.
+    /// A description of the problem with the scheduled backups, or "" if there
+    /// is none.
     std::string backup_fault;
-    /// The numbers of good and of corrupt daily backups.
+    /// Says how the last run of `backup.command` failed, or is "".
+    std::string command_fault;
+    /// The numbers of good and of corrupt scheduled backups.
     std::size_t backups_good = 0, backups_corrupt = 0;
-    /// The daily backups. A pointer, because reports are copied often.
+    /// The scheduled backups. A pointer, because reports are copied often.
     std::shared_ptr<const std::vector<storage::backup_series::listed>> all;
   };
 
@@ -67,6 +74,7 @@ public:
 private:
   /// Returns the time until the next call.
   std::chrono::milliseconds step();
+  void start_due_work(std::int64_t now);
   void scan(std::int64_t now);
   void verify_and_prune(std::int64_t now);
   void note(const storage::backup_series::loss& x, std::int64_t now);
@@ -74,12 +82,15 @@ private:
   void begin_backup(std::int64_t now);
   void end_backup(const backup_state& x, std::int64_t now);
   void prune(std::size_t keep);
+  void add_alert_gauges(metrics& to) const;
 
   shared_options config_;
   backup_runner& backups_;
   std::function<bool()> serves_;
   std::function<std::string()> cluster_origin_;
   storage::backup_series series_;
+  backup_times times_;
+  backup_command command_{config_};
   std::optional<backup_plan> plan_;
   std::future<backup_state> under_way_;
   std::int64_t begun_ = 0;

@@ -124,7 +124,7 @@ public:
         warn_("inspection: " + tls.error() + ". jindou-shell cannot connect");
     if (!x_.backup.dir.empty() && folder_errno(x_.backup.dir, true) != 0)
       warn_("backup.dir: cannot write to " + x_.backup.dir
-            + ", so the daily backups will fail");
+            + ", so the scheduled backups will fail");
   }
 
 private:

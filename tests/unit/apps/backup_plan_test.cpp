@@ -14,7 +14,7 @@ protected:
   /// A day in mid January, when no time zone changes to or from daylight saving
   /// time.
   std::int64_t today = at.last_before(1'800'000'000);
-  backup_plan plan{at, today, today, today};
+  backup_plan plan{{at}, today, today, today};
 };
 
 } // namespace
@@ -62,9 +62,10 @@ TEST_F(backup_plan_test, reports_the_loss_of_an_older_backup_for_an_hour) {
 }
 
 TEST_F(backup_plan_test, reports_an_overdue_or_suspect_backup) {
-  EXPECT_EQ(plan.fault(today + 30 * hour), "no good daily backup for 30 hours");
-  EXPECT_EQ(backup_plan(at, today, 0, today).fault(today),
-            "the last daily backup is suspect");
+  EXPECT_EQ(plan.fault(today + 30 * hour),
+            "no good scheduled backup for 30 hours");
+  EXPECT_EQ(backup_plan({at}, today, 0, today).fault(today),
+            "the last scheduled backup is suspect");
 }
 
 } // namespace jindou::app

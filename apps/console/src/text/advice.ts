@@ -83,6 +83,12 @@ export const advice: Record<keyof typeof alerts, Phrase> = {
   JindouBackupMissing: [
     'Check the free space and the permissions of the backup directory.',
     '请检查备份目录的剩余空间和权限。'],
+  JindouBackupCommandFailed: [
+    'Read the output of the command, and remove the cause. The node runs the command again.',
+    '请查看该命令的输出并排除原因。节点会再次运行该命令。'],
+  JindouDiskFilling: [
+    'Enlarge the disk, or free some space. Old backups and logs may be on the same disk.',
+    '请扩容磁盘或释放空间。旧的备份和日志可能也在这块磁盘上。'],
   JindouReportsWaiting: [
     'Resolve the open reports on the Reports page.',
     '请在“举报”页处理未结的举报。'],

@@ -28,6 +28,8 @@ export const alerts = {
   JindouReportsWaiting: ['A report has been open for 12 hours', '有举报已超过 12 小时未处理'],
   JindouRetentionHeld: ['The removal of old messages is blocked', '旧消息的清理受阻'],
   JindouBackupMissing: ['A backup is missing', '缺少备份'],
+  JindouBackupCommandFailed: ['The command after a backup has failed', '备份后的命令执行失败'],
+  JindouDiskFilling: ['The disk is nearly full', '磁盘即将占满'],
   JindouWebhookLagging: ['A webhook is lagging', 'Webhook 延迟过高'],
   JindouWebhookLosing: ['A webhook loses events', 'Webhook 正在丢失事件'],
   JindouWebhookSkipped: ['A webhook has skipped messages', 'Webhook 跳过了消息'],
