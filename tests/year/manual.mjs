@@ -22,8 +22,8 @@ const token = new RegExp([
   /(?<skip><!-- make year: skip, )/,
 ].map((x) => x.source).join('|'), 'gms');
 
-/** Returns the sections of a page that have blocks to follow. */
-export function proceduresOf(page) {
+/** Returns the sections of a page that have blocks in one of the `languages`. */
+export function proceduresOf(page, languages = ['sh', 'ini']) {
   const text = readFileSync(new URL(`../../docs/${page}.md`, import.meta.url), 'utf8');
   const sections = [];
   for (const { groups: { heading, indent, language, body, skip } }
@@ -33,14 +33,14 @@ export function proceduresOf(page) {
       sections.push({ name: `${basename(page)}: ${heading}`, blocks: [] });
     else if (skip)
       sections.at(-1).skipped = true;
-    else if (language === 'sh' || language === 'ini')
+    else if (languages.includes(language))
       sections.at(-1).blocks
         .push({ language, text: body.replace(new RegExp(`^${indent}`, 'gm'), '') });
   }
   return sections.filter((x) => !x.skipped && x.blocks.length > 0);
 }
 
-const procedures = pages.flatMap(proceduresOf);
+const procedures = pages.flatMap((x) => proceduresOf(x));
 
 /** The names of the procedures that the test has not followed yet. */
 export const unfollowed = new Set(procedures.map((x) => x.name));

@@ -94,14 +94,14 @@ async function nextDay() {
       (day) => new Date(Date.parse(day) - 86_400_000).toISOString().slice(0, 10))}`);
   const last = dailies().at(-1);
   await restart();
-  await until('a daily backup', async () => {
+  await until('a scheduled backup', async () => {
     const age = await metric('jindou_backup_age_seconds'); // -1 means no backup yet.
     return dailies().at(-1) !== last && dailies().length <= 7 && age >= 0 && age < 600;
   });
 }
 
 async function backUpDaily() {
-  await follow('backup-and-restore: Daily backups');
+  await follow('backup-and-restore: Scheduled backups');
   for (let day = 0; day < 9; ++day) {
     await ledger.send(100);
     await nextDay();

@@ -27,13 +27,15 @@ table backup_status(const node_parts& of) {
                  {"corrupt", kind::number},
                  {"last"},
                  {"progress", kind::percent},
-                 {"problem"}};
+                 {"problem"},
+                 {"interval", kind::duration}};
   res.rows.push_back(
     {std::to_string(of.node), x.problem.empty() ? state : "problem", given.time,
      std::to_string(given.keep), given.dir,
      x.age_s < 0 ? "" : digits(std::chrono::seconds{x.age_s}),
      std::to_string(x.good), std::to_string(x.corrupt), std::string{x.last},
-     x.last == "running" ? with_one_decimal(x.progress) : "", x.problem});
+     x.last == "running" ? with_one_decimal(x.progress) : "", x.problem,
+     digits(given.interval)});
   return res;
 }
 

@@ -16,7 +16,7 @@ const storeOf = (node) => ['store.db-wal', 'store.db'].map((x) => join(node.data
 /** Node 3 stops after it has stored a message, which the others then erase. */
 async function eraseWithoutNode3(t) {
   const cluster = await Cluster.plan(['--cluster.groups=2', '--storage.reserve-bytes=0',
-    '--storage.cut-age=20ms', '--retention.member-wait=1s']);
+    '--storage.cut-age=20ms', '--retention.delete-wait=1s']);
   t.after(() => cluster.discard());
   const [one, two, three] = cluster.nodes;
   for (const x of [one, two])

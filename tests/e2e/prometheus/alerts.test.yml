@@ -111,6 +111,35 @@ tests:
             exp_annotations:
               summary: "n1: retention is waiting for a member, webhook or clock"
 
+  - name: a disk that fills, and a failed backup command
+    interval: 15s
+    input_series:
+      - series: jindou_store_free_bytes{instance="n1"}
+        values: 1100-25x20
+      - series: jindou_store_free_threshold_bytes{instance="n1"}
+        values: 1000x20
+      - series: jindou_backup_command_failed{instance="n1"}
+        values: 0x5 1x15
+    alert_rule_test:
+      - alertname: JindouDiskFilling
+        eval_time: 2m
+        exp_alerts: []
+      - alertname: JindouDiskFilling
+        eval_time: 3m
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: n1}
+            exp_annotations:
+              summary: "n1: the disk of the store is nearly full"
+      - alertname: JindouBackupCommandFailed
+        eval_time: 1m
+        exp_alerts: []
+      - alertname: JindouBackupCommandFailed
+        eval_time: 2m
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: n1}
+            exp_annotations:
+              summary: "n1: the command after a backup has failed"
+
   - name: a report that waits
     interval: 15s
     input_series:

@@ -34,6 +34,12 @@ tests:
         values: 1x20
       - series: jindou_backup_missing{instance="n1"}
         values: 1x20
+      - series: jindou_backup_command_failed{instance="n1"}
+        values: 1x20
+      - series: jindou_store_free_bytes{instance="n1"}
+        values: 1x20
+      - series: jindou_store_free_threshold_bytes{instance="n1"}
+        values: 2x20
       - series: jindou_retention_held_groups{instance="n1"}
         values: 1x20
       - series: jindou_reports_oldest_seconds{instance="n1"}
@@ -84,6 +90,8 @@ tests:
           - {labels: '{alertname="JindouCertificateExpiring"}', value: 1}
           - {labels: '{alertname="JindouOptionsDiffer"}', value: 1}
           - {labels: '{alertname="JindouBackupMissing"}', value: 1}
+          - {labels: '{alertname="JindouBackupCommandFailed"}', value: 1}
+          - {labels: '{alertname="JindouDiskFilling"}', value: 1}
           - {labels: '{alertname="JindouRetentionHeld"}', value: 1}
           - {labels: '{alertname="JindouReportsWaiting"}', value: 1}
           - {labels: '{alertname="JindouMessagesDamaged"}', value: 1}

@@ -27,6 +27,25 @@ TEST_F(backup_plan_test, is_due_once_a_day_from_its_time_on) {
   EXPECT_TRUE(plan.due(today + 48 * hour));
 }
 
+TEST_F(backup_plan_test, is_due_after_each_interval_and_at_its_time) {
+  backup_plan often{{at, 7 * hour}, today, today, today};
+  for (const auto next : {7, 14, 21, 24, 31}) {
+    EXPECT_FALSE(often.due(today + next * hour - 1));
+    EXPECT_TRUE(often.due(today + next * hour));
+    often.made(today + next * hour + 5, "");
+  }
+}
+
+TEST_F(backup_plan_test, retries_and_warns_sooner_with_a_short_interval) {
+  backup_plan often{{at, 600}, today, today, today};
+  EXPECT_EQ(often.fault(today + 2 * hour - 1), "");
+  EXPECT_EQ(often.fault(today + 2 * hour),
+            "no good scheduled backup for 2 hours");
+  often.failed(today + 600, "full");
+  EXPECT_FALSE(often.due(today + 1'199));
+  EXPECT_TRUE(often.due(today + 1'200));
+}
+
 TEST_F(backup_plan_test, continues_after_the_clock_was_ahead) {
   plan.made(today + 9'000 * hour, "");
   EXPECT_TRUE(plan.due(today + hour));

@@ -165,6 +165,7 @@ export const names = {
   status: ['HTTP status', 'HTTP 状态码'],
   last: ['Last backup', '最近一次备份'],
   daily_at: ['Daily at (node time)', '每日时间（节点时区）'],
+  interval: ['Interval', '间隔'],
   backup_age: ['Age of last good backup', '距上次成功备份'],
   keep: ['Keeps', '保留份数'],
   good: ['Good', '完好'],

@@ -28,8 +28,8 @@ export function Backups({ node }: { node?: string }) {
     <Panel id="backups" title={t('dailyBackups')} answer={status} empty={t('emptyList')}>
       {(table) => <List table={table} columns={[
         'node', { name: 'state', show: state }, { name: 'last', show: last },
-        { name: 'time', title: 'daily_at' }, { name: 'age', title: 'backup_age' }, 'keep', 'good',
-        'corrupt', { name: 'dir', wide: true },
+        { name: 'time', title: 'daily_at' }, 'interval', { name: 'age', title: 'backup_age' },
+        'keep', 'good', 'corrupt', { name: 'dir', wide: true },
       ]} />}
     </Panel>
     <Panel id="backup-files" title={t('backupFiles')} answer={files} empty={t('noBackups')}>
