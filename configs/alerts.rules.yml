@@ -201,6 +201,20 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }}: another member has a different {{ $labels.option }}"
+      - alert: JindouJwtFetchFailing
+        expr: jindou_jwt_key_fetches_failing >= 3
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }}: the last {{ $value }} fetches of the JWT key set have failed"
+      - alert: JindouJwtKeysDiffer
+        # Each member fetches the key set only every 10 minutes.
+        expr: >-
+          jindou_cluster_jwt_keys_differ{option!="jwt.jwks-url"} > 0
+          or min_over_time(jindou_cluster_jwt_keys_differ{option="jwt.jwks-url"}[10m]) > 0
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }}: another member has other keys from {{ $labels.option }}"
       - alert: JindouClockOffset
         expr: abs(jindou_clock_offset_seconds) > 1
         labels: {severity: warning}

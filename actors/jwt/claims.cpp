@@ -1,6 +1,6 @@
 #include "actors/jwt/claims.hpp"
 
-#include "actors/jwt/encoding.hpp"
+#include "actors/net/trimmed.hpp"
 #include "actors/session/login_rules.hpp"
 #include "messages/users/revocation.hpp"
 
@@ -15,16 +15,6 @@ namespace {
 /// Larger numbers are no dates. A date in milliseconds is still below it, so
 /// that common mistake gets a more helpful cause than `malformed`.
 constexpr double date_max = 1e15;
-
-/// Returns the whole seconds of a NumericDate, which may have a fraction.
-std::optional<std::int64_t> date_in(const json_node& x) {
-  double res = -1;
-  if (x.is == json_node::kind::number)
-    std::from_chars(x.text.data(), x.text.data() + x.text.size(), res);
-  if (res < 0 || res > date_max)
-    return std::nullopt;
-  return static_cast<std::int64_t>(res);
-}
 
 std::optional<rejection> read_dates(const json_node& all, claims& to) {
   const auto* exp = all.find("exp");
@@ -43,13 +33,25 @@ std::optional<rejection> read_dates(const json_node& all, claims& to) {
   return std::nullopt;
 }
 
+/// The whole option counts too, because an audience can contain a comma.
+bool names_audience(const json_node& claim, std::string_view list) {
+  auto res = claim.lists(list);
+  while (!res && !list.empty()) {
+    const auto end = std::min(list.find(','), list.size());
+    const auto one = trimmed(list.substr(0, end));
+    res = !one.empty() && claim.lists(one);
+    list.remove_prefix(std::min(end + 1, list.size()));
+  }
+  return res;
+}
+
 std::optional<rejection> check_parties(const json_node& all,
                                        const option_sections::jwt& rules) {
   if (!rules.issuer.empty() && all.text_of("iss") != rules.issuer)
     return rejection::wrong_issuer;
-  const auto* audience = all.find("aud");
+  const auto* audience = all.find(rules.audience_claim);
   if (!rules.audience.empty()
-      && (audience == nullptr || !audience->lists(rules.audience)))
+      && (audience == nullptr || !names_audience(*audience, rules.audience)))
     return rejection::wrong_audience;
   return std::nullopt;
 }
@@ -63,10 +65,42 @@ bool can_log_in(std::string_view uid) {
          && uid.find("\xef\xbf\xbd") == std::string_view::npos;
 }
 
+/// A signer that writes 1 or "true" also wants the limit.
+bool is_login_only(const json_node& all) {
+  const auto* x = all.find("login_only");
+  return x != nullptr && x->is != json_node::kind::null && x->text != "false"
+         && x->text != "0";
+}
+
 } // namespace
 
+std::optional<std::int64_t> date_in(const json_node& x) {
+  double res = -1;
+  if (x.is == json_node::kind::number)
+    std::from_chars(x.text.data(), x.text.data() + x.text.size(), res);
+  if (res < 0 || res > date_max)
+    return std::nullopt;
+  return static_cast<std::int64_t>(res);
+}
+
+std::optional<std::string> uid_in(const json_node& all,
+                                  const option_sections::jwt& rules) {
+  const auto* x = all.find(rules.uid_claim);
+  if (x != nullptr && x->is == json_node::kind::number
+      && x->text.find_first_not_of("0123456789") == std::string::npos)
+    return x->text;
+  return all.text_of(rules.uid_claim);
+}
+
+std::string_view first_audience(const option_sections::jwt& rules) {
+  const std::string_view all = rules.audience;
+  const auto res = trimmed(all.substr(0, all.find(',')));
+  return res.empty() ? all : res;
+}
+
 verdict parse_claims(std::string_view payload,
-                     const option_sections::jwt& rules) {
+                     const option_sections::jwt& rules,
+                     key_family signed_with) {
   const auto all = parse_object(payload);
   if (!all)
     return rejection::malformed;
@@ -77,17 +111,26 @@ verdict parse_claims(std::string_view payload,
     return rejection::life_too_long;
   if (const auto wrong = check_parties(*all, rules))
     return *wrong;
-  const auto* uid = all->find(rules.uid_claim);
-  if (uid == nullptr)
+  if (signed_with != key_family::secret) {
+    // A token that is not dated back is then from the future, and fails. It
+    // would otherwise outlast a logout.
+    res.issued_s += whole_ms(rules.iat_backdate) / 1'000;
+    res.not_before_s = std::max(res.not_before_s, res.issued_s);
+  }
+  if (all->find(rules.uid_claim) == nullptr)
     return rejection::missing_claim;
-  if (uid->is != json_node::kind::text || !can_log_in(uid->text))
+  const auto uid = uid_in(*all, rules);
+  if (!uid || !can_log_in(*uid))
     return rejection::invalid_uid;
-  res.uid = uid->text;
+  res.uid = *uid;
   if (const auto* x = all->find("device_level");
       x != nullptr && x->is == json_node::kind::number && x->text == "1")
     res.level = device_level::master;
-  res.name = all->text_of("name");
-  res.picture = all->text_of("picture");
+  if (!rules.name_claim.empty())
+    res.name = all->text_of(rules.name_claim);
+  if (!rules.picture_claim.empty())
+    res.picture = all->text_of(rules.picture_claim);
+  res.login_only = is_login_only(*all);
   return std::make_shared<const claims>(std::move(res));
 }
 

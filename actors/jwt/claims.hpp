@@ -1,5 +1,7 @@
 #pragma once
 
+#include "actors/jwt/algorithm.hpp"
+#include "actors/jwt/encoding.hpp"
 #include "actors/jwt/rejection.hpp"
 #include "messages/basics/ids.hpp"
 #include "messages/basics/result.hpp"
@@ -19,13 +21,16 @@ namespace jindou::actors::jwt {
 struct claims {
   std::string uid;
   device_level level = device_level::slave;
+  /// `iat`, plus `jwt.iat-backdate` for a token of the key set.
   std::int64_t issued_s = 0;
-  /// The later of `iat` and `nbf`.
+  /// The later of `issued_s` and `nbf`.
   std::int64_t not_before_s = 0;
   std::int64_t expires_s = 0;
   /// These two are as long as the signer has made them.
   std::optional<std::string> name = {};
   std::optional<std::string> picture = {};
+  /// True if the client API must reject the token.
+  bool login_only = false;
 };
 
 using claims_ptr = std::shared_ptr<const claims>;
@@ -34,7 +39,18 @@ using verdict = result<claims_ptr, rejection>;
 /// Parses the payload of a token, and checks all that does not change while the
 /// node runs. So its result may be cached.
 verdict parse_claims(std::string_view payload,
-                     const option_sections::jwt& rules);
+                     const option_sections::jwt& rules,
+                     key_family signed_with = key_family::secret);
+
+/// Returns the whole seconds of a NumericDate, which may have a fraction.
+std::optional<std::int64_t> date_in(const json_node& x);
+
+/// Returns the claim `jwt.uid-claim`, if it is a string or has only digits.
+std::optional<std::string> uid_in(const json_node& all,
+                                  const option_sections::jwt& rules);
+
+/// Returns the first of the audiences in `jwt.audience`.
+std::string_view first_audience(const option_sections::jwt& rules);
 
 /// Checks `exp`, `iat` and `nbf`, each with `jwt_leeway`.
 std::optional<rejection> check_times(const claims& x, std::int64_t now_ms);

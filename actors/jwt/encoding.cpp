@@ -31,8 +31,8 @@ public:
     return add(next(kind::null));
   }
 
-  bool truth(bool) override {
-    return add(next(kind::truth));
+  bool truth(bool x) override {
+    return add(next(kind::truth, x ? "true" : "false"));
   }
 
   bool number(std::string_view digits) override {

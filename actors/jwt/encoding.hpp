@@ -16,7 +16,7 @@ struct json_node {
   kind is = kind::null;
   /// The name of this value in its object.
   std::string name = {};
-  /// The content of a string, or a number as it is written.
+  /// The content of a string, or a number or a boolean as it is written.
   std::string text = {};
   /// The elements of an array, or the members of an object.
   std::vector<json_node> items = {};

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "actors/jwt/algorithm.hpp"
 #include "messages/basics/result.hpp"
 
 #include <openssl/types.h>
@@ -15,32 +16,34 @@
 /// The keys that verify tokens. OpenSSL does all cryptography. Pure.
 namespace jindou::actors::jwt {
 
-enum class algorithm : std::uint8_t { hs256, rs256, es256 };
-
-/// Returns the algorithm that an `alg` such as "HS256" names.
-std::optional<algorithm> algorithm_named(std::string_view name);
-
 /// A token without a `kid` is tried with every key, so their number is limited.
 constexpr std::size_t keys_max = 100;
 constexpr std::size_t key_text_bytes_max = 256 << 10;
 constexpr std::size_t secret_bytes_min = 32;
 
-/// A secret or a public key. It has exactly one algorithm, so a public key can
-/// never serve as a secret.
+/// A secret or a public key. It has exactly one family of algorithms, so a
+/// public key can never serve as a secret.
 struct key {
-  algorithm used_with = algorithm::hs256;
+  key_family family = key_family::secret;
   /// The `kid`, or empty.
   std::string id = {};
-  /// The secret, or the numbers of the public key.
+  /// The secret, or the public key in DER.
   std::string material = {};
   /// Null for a secret.
   std::shared_ptr<EVP_PKEY> public_key = {};
+  /// The only algorithm of the key, if its key set names one.
+  const algorithm* only_for = nullptr;
 
   bool operator==(const key& x) const {
-    return used_with == x.used_with && id == x.id && material == x.material;
+    return family == x.family && id == x.id && material == x.material
+           && only_for == x.only_for;
   }
 
-  bool verifies(std::string_view text, std::string_view signature) const;
+  bool is_for(const algorithm& x) const;
+
+  /// Returns false if the key is not for the algorithm.
+  bool verifies(const algorithm& with, std::string_view text,
+                std::string_view signature) const;
 };
 
 using key_list = std::vector<key>;
@@ -63,6 +66,15 @@ std::optional<key_list> remaining_secrets(std::string_view text);
 /// Errors: as for `parse_secrets`. A set without a usable key is no error,
 /// because it withdraws the earlier keys.
 result<key_list, std::string> parse_key_set(std::string_view text);
+
+/// Parses a key set, or public keys and certificates in PEM. Of a certificate,
+/// only the key counts.
+/// Errors: as for `parse_key_set`. A private key is an error.
+result<key_list, std::string> parse_key_file(std::string_view text);
+
+/// Returns a hash of the keys, whatever their order is. It tells no more about
+/// a secret than a token does.
+std::uint64_t digest_of(const key_list& x);
 
 /// Describes a parsed set that is empty or too large. Returns "" for others.
 std::string problem_of_key_set(const key_list& x);

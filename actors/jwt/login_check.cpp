@@ -12,9 +12,11 @@ login_check::needs login_check::advance(verifier& by, const credentials& given,
     return needs::signature;
   const auto& found = *verified;
   if (!found)
-    outcome = by.reject(found.error(), given.ip);
+    outcome = by.reject(found.error(), given.ip, given.token);
   else if (given.uid && *given.uid != (*found)->uid)
     outcome = by.reject(rejection::wrong_uid, given.ip);
+  else if ((*found)->login_only && !given.in_connect)
+    outcome = by.reject(rejection::login_only, given.ip);
   else if (user == nullptr)
     return needs::user;
   else

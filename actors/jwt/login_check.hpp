@@ -17,6 +17,8 @@ struct credentials {
   std::optional<std::string_view> uid;
   /// The client's address without a port.
   std::string_view ip;
+  /// Only a CONNECT accepts a token with the claim `login_only`.
+  bool in_connect = false;
 };
 
 /// The check of one login with a JWT, for a CONNECT and for an HTTP request. It

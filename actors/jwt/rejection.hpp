@@ -26,6 +26,7 @@ enum class rejection : std::uint8_t {
   wrong_uid,
   reserved_uid,
   revoked,
+  login_only,
   banned,
   // With the following causes, the same token can succeed later.
   keys_unavailable,

@@ -14,8 +14,6 @@ bool looks_like_jwt(std::string_view token) {
 }
 
 result<token_parts, rejection> parse_token(std::string_view token) {
-  if (token.size() > token_bytes_max)
-    return rejection::too_large;
   if (!looks_like_jwt(token))
     return rejection::malformed;
   const auto first = token.find('.');
@@ -26,12 +24,12 @@ result<token_parts, rejection> parse_token(std::string_view token) {
   auto signature = from_base64url(token.substr(signed_text.size() + 1));
   if (!header || !payload || !signature)
     return rejection::malformed;
-  const auto named = algorithm_named(header->text_of("alg").value_or(""));
-  if (!named)
+  const auto* named = algorithm_named(header->text_of("alg").value_or(""));
+  if (named == nullptr)
     return rejection::wrong_algorithm;
   if (header->find("crit") != nullptr)
     return rejection::critical_header;
-  return token_parts{*named, header->text_of("kid").value_or(""), signed_text,
+  return token_parts{named, header->text_of("kid").value_or(""), signed_text,
                      *std::move(payload), *std::move(signature)};
 }
 
@@ -44,13 +42,13 @@ result<void, rejection> check_signature(const token_parts& x,
     if (!one.id.empty() && !x.key_id.empty() && one.id != x.key_id)
       continue;
     named = named || (!one.id.empty() && one.id == x.key_id);
-    if (one.used_with != x.signed_with)
+    if (!one.is_for(*x.signed_with))
       continue;
-    if (one.verifies(x.signed_text, x.signature))
+    if (one.verifies(*x.signed_with, x.signed_text, x.signature))
       return {};
     tried = true;
   }
-  if (!named && x.signed_with != algorithm::hs256
+  if (!named && x.signed_with->family != key_family::secret
       && (!tried || !x.key_id.empty()))
     return rejection::unknown_key;
   return tried ? rejection::bad_signature : rejection::wrong_algorithm;

@@ -3,21 +3,19 @@
 #include "actors/jwt/keys.hpp"
 #include "actors/jwt/rejection.hpp"
 
-#include <cstddef>
 #include <string>
 #include <string_view>
 
 /// The compact form of a signed token (RFC 7515), and its signature. Pure.
 namespace jindou::actors::jwt {
 
-constexpr std::size_t token_bytes_max = 8 << 10;
-
 /// True if `token` has three parts. A stored token can have them too.
 bool looks_like_jwt(std::string_view token);
 
 /// The decoded parts of a token, which are not verified yet.
 struct token_parts {
-  algorithm signed_with = algorithm::hs256;
+  /// Never null.
+  const algorithm* signed_with = nullptr;
   /// The `kid`, or empty.
   std::string key_id;
   /// The header and the payload as they are encoded. It points into the token.

@@ -1,5 +1,6 @@
 #include "actors/jwt/verifier.hpp"
 
+#include "actors/jwt/explanation.hpp"
 #include "actors/log.hpp"
 #include "messages/metrics/counter.hpp"
 #include "messages/users/revocation.hpp"
@@ -36,7 +37,7 @@ std::optional<verdict> verifier::recall(std::string_view token,
   if (!upgraded_)
     upgraded_ = parts_.is_upgraded();
   std::optional<verdict> res;
-  if (token.size() > token_bytes_max) {
+  if (token.size() > parts_.config->jwt.token_bytes_max) {
     res = rejection::too_large;
   } else if (!looks_like_jwt(token)) {
     res = rejection::malformed;
@@ -74,7 +75,8 @@ verdict verifier::accept(claims_ptr x, const user_view& view,
   return x;
 }
 
-rejection verifier::reject(rejection why, std::string_view ip) {
+rejection verifier::reject(rejection why, std::string_view ip,
+                           std::string_view token) {
   ++rejections_[static_cast<std::size_t>(why)];
   if (errc_of(why) == errc::auth_failed)
     note_failure(ip);
@@ -84,7 +86,8 @@ rejection verifier::reject(rejection why, std::string_view ip) {
   if (others)
     log().info("[jwt-rejected] a login from {} has failed with the cause {}: "
                "{}. {} more such logins were not logged.",
-               ip, name_of(why), advice_for(why), *others);
+               ip, name_of(why), explain(why, token, parts_.config->jwt),
+               *others);
   return why;
 }
 
@@ -130,7 +133,8 @@ verdict verifier::check(std::string_view token) {
   if (const auto good = check_signature(*parsed, *keys); !good)
     return good.error() == rejection::unknown_key ? without_key(*parsed)
                                                   : good.error();
-  auto res = parse_claims(parsed->payload, parts_.config->jwt);
+  auto res = parse_claims(parsed->payload, parts_.config->jwt,
+                          parsed->signed_with->family);
   if (!res)
     return res;
   const auto digest = wire::sha256(as_bytes(token));
@@ -147,7 +151,7 @@ verdict verifier::without_key(const token_parts& x) const {
   const auto& rules = parts_.config->jwt;
   if (rules.jwks_file.empty() && rules.jwks_url.empty())
     return rejection::wrong_algorithm;
-  const auto unverified = parse_claims(x.payload, rules);
+  const auto unverified = parse_claims(x.payload, rules, x.signed_with->family);
   if (!unverified)
     return unverified.error();
   return check_times(**unverified, parts_.now_ms())
@@ -190,7 +194,7 @@ bool verifier::replace_keys(key_list fresh, bool secrets) {
   const std::lock_guard guard{mx_};
   auto removed = false;
   for (const auto& old : *keys_)
-    if ((old.used_with == algorithm::hs256) != secrets)
+    if ((old.family == key_family::secret) != secrets)
       fresh.push_back(old);
     else if (std::ranges::find(fresh, old) == fresh.end())
       removed = true;
@@ -206,10 +210,19 @@ std::size_t verifier::key_count() const {
   return keys_->size();
 }
 
+key_list verifier::keys(bool secrets) const {
+  const std::lock_guard guard{mx_};
+  auto res = *keys_;
+  std::erase_if(res, [secrets](const key& x) {
+    return (x.family == key_family::secret) != secrets;
+  });
+  return res;
+}
+
 std::string verifier::sign(std::string_view claims_json) const {
   const std::lock_guard guard{mx_};
   for (const auto& x : *keys_)
-    if (x.used_with == algorithm::hs256)
+    if (x.family == key_family::secret)
       return sign_hs256(x.material, claims_json);
   return {};
 }
@@ -245,7 +258,8 @@ void verifier::use_fetched(key_list set, bool failed_before) {
 
 void verifier::on_fetched(result<key_list, std::string> set) {
   const auto good = static_cast<bool>(set);
-  const auto failed_before = std::exchange(fetch_failed_, !good);
+  const auto failed_before = failed_fetches_ > 0;
+  failed_fetches_ = good ? 0 : failed_fetches_ + 1;
   schedule_.end(good, parts_.steady_ms());
   parts_.stats->add(counter::jwt_key_fetches);
   if (!good) {

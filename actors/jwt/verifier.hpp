@@ -55,8 +55,10 @@ public:
   /// Ends a login with good claims, unless the user's data forbids it.
   verdict accept(claims_ptr x, const user_view& view, std::string_view ip);
 
-  /// Counts and logs a failed login, and returns `why`.
-  rejection reject(rejection why, std::string_view ip);
+  /// Counts and logs a failed login, and returns `why`. With the `token`, the
+  /// log names the claim or the algorithm at fault.
+  rejection reject(rejection why, std::string_view ip,
+                   std::string_view token = {});
 
   /// These two apply the limit on failed logins to stored tokens.
   bool is_blocked(std::string_view ip) const;
@@ -74,6 +76,15 @@ public:
   }
 
   std::size_t key_count() const;
+
+  /// Returns either the secrets or the public keys that are in use.
+  key_list keys(bool secrets) const;
+
+  /// Returns how many fetches of the key set have failed since the last good
+  /// one.
+  std::uint32_t failed_fetches() const {
+    return failed_fetches_;
+  }
 
   /// Returns a token that is signed with the first secret, or "" without one.
   std::string sign(std::string_view claims_json) const;
@@ -118,6 +129,7 @@ private:
   const verifier_parts parts_;
   std::atomic<bool> upgraded_{false};
   std::atomic<std::size_t> waiting_{0};
+  std::atomic<std::uint32_t> failed_fetches_{0};
   std::array<std::atomic<std::uint64_t>, rejection_count> rejections_{};
 
   mutable std::mutex mx_;
@@ -131,7 +143,6 @@ private:
   fetch_schedule schedule_;
   std::vector<request> waiting_for_keys_;
   std::int64_t sweep_at_ms_ = 0;
-  bool fetch_failed_ = false;
 };
 
 } // namespace jindou::actors::jwt

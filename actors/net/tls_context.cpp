@@ -76,6 +76,31 @@ tls_context_ptr strict_context() {
   return x;
 }
 
+/// In TLS 1.3, OpenSSL takes the group that the client has guessed, whatever
+/// the server prefers. P-384 and P-521 cost several times as much as X25519, so
+/// a client that also knows X25519 is asked to use that.
+int avoid_slow_groups(SSL* connection, int*, void*) {
+  constexpr unsigned char x25519_id = 29;
+  const unsigned char* list = nullptr;
+  std::size_t size = 0;
+  SSL_client_hello_get0_ext(connection, TLSEXT_TYPE_supported_groups, &list,
+                            &size);
+  // The list has a length and then the ids, each of two bytes.
+  for (std::size_t i = 2; i + 1 < size; i += 2)
+    if (list[i] == 0 && list[i + 1] == x25519_id) {
+      SSL_set1_groups_list(connection, "X25519:P-256");
+      break;
+    }
+  return SSL_CLIENT_HELLO_SUCCESS;
+}
+
+/// An OpenSSL without X25519 keeps the groups of the system.
+void prefer_x25519(SSL_CTX* x) {
+  if (SSL_CTX_set1_groups_list(x, "X25519:P-256:P-384:P-521:X448") == 1)
+    SSL_CTX_set_client_hello_cb(x, avoid_slow_groups, nullptr);
+  ERR_clear_error();
+}
+
 } // namespace
 
 result<tls_context_ptr, std::string> load_tls(const std::string& cert_file,
@@ -87,6 +112,7 @@ result<tls_context_ptr, std::string> load_tls(const std::string& cert_file,
   auto x = strict_context();
   if (!x)
     return "TLS cannot be used: " + last_error();
+  prefer_x25519(x.get());
   SSL_CTX_set_default_passwd_cb(x.get(), no_pass_phrase);
   if (SSL_CTX_use_certificate_chain_file(x.get(), cert_file.c_str()) != 1)
     return fault("certificate file", cert_file);

@@ -45,7 +45,7 @@ step jwt_handler::run(login& x) {
     x.asked = false; // The user's data may have changed, so it is read again.
   }
   const jwt::credentials given{x.request->frame.token, x.who.uid,
-                               client_ip_of(x)};
+                               client_ip_of(x), true};
   const auto next = x.check.advance(by, given);
   x.claims = x.check.claims();
   if (next == needs::signature)

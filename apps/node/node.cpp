@@ -232,7 +232,7 @@ void node::impl::announce() const {
 
 node::request node::impl::poll() {
   if (member_)
-    member_->advertise(back_end_);
+    member_->advertise(back_end_, jwt_);
   if (replicas_->requests().removed) {
     spdlog::warn(
       "[member-removed] node {} is no longer a member of the cluster "

@@ -61,8 +61,9 @@ void check_token(std::string_view token) {
   require(std::string{x->signed_text} + '.' + jwt::to_base64url(x->signature)
           == token);
   if (check_signature(*x, all_keys()))
-    require(x->signed_with == jwt::algorithm::hs256
-            && x->signature == jwt::hs256_of(secret, x->signed_text));
+    require(x->signed_with->family == jwt::key_family::secret
+            && (x->signed_with->name != "HS256"
+                || x->signature == jwt::hs256_of(secret, x->signed_text)));
   check_claims(x->payload);
 }
 
@@ -79,10 +80,12 @@ void check_keys(const result<jwt::key_list, std::string>& all, bool secrets) {
     return require(!all.error().empty());
   require(!secrets || (!all->empty() && all->size() <= jwt::keys_max));
   for (const auto& x : *all)
-    require((x.used_with == jwt::algorithm::hs256) == secrets
-            && (x.public_key == nullptr) == secrets
-            && x.material.size() >= jwt::secret_bytes_min
-            && !x.verifies("text", std::string(64, '\0')));
+    for (const auto* name : {"HS256", "RS256", "PS256", "ES256"})
+      require((x.family == jwt::key_family::secret) == secrets
+              && (x.public_key == nullptr) == secrets
+              && x.material.size() >= jwt::secret_bytes_min
+              && !x.verifies(*jwt::algorithm_named(name), "text",
+                             std::string(64, '\0')));
 }
 
 void run(byte_span input) {
@@ -95,7 +98,7 @@ void run(byte_span input) {
   else if (which == 2)
     check_token(jwt::sign_hs256(secret, text));
   else if (which == 3)
-    check_keys(jwt::parse_key_set(text), false);
+    check_keys(jwt::parse_key_file(text), false);
   else
     check_keys(jwt::parse_secrets(text), true);
 }
@@ -111,6 +114,9 @@ inputs seeds() {
           seed(1, R"({"alg":"none","crit":["b64"]})"),
           seed(2, good_claims),
           seed(3, good_key_set()),
+          seed(3, "-----BEGIN PUBLIC KEY-----\nMCowBQYDK2VwAyEA"
+                  "WGZmZmZmZmZmZmZmZmZmZmZmZmZmZmZmZmZmZmZmZmY=\n"
+                  "-----END PUBLIC KEY-----\n"),
           seed(4, std::string{secret} + "\r\n\n  " + std::string{secret})};
 }
 

@@ -94,6 +94,7 @@ list(APPEND decoders
      actors/watching/user_presence.cpp actors/watching/watch_command.cpp)
 list(APPEND decoders
      messages/basics/secret_text.cpp messages/basics/text_encoding.cpp
+     actors/jwt/algorithm.cpp actors/jwt/pem.cpp
      actors/jwt/claims.cpp actors/jwt/encoding.cpp actors/jwt/keys.cpp
      actors/jwt/rejection.cpp actors/jwt/token.cpp actors/session/login_rules.cpp)
 list(APPEND decoders

@@ -146,7 +146,7 @@ http_connection::wait_for_request(std::chrono::milliseconds limit) {
 
 waiting<bool> http_connection::serve_one() {
   parser_.emplace();
-  parser_->header_limit(limits::http_header_bytes_max);
+  parser_->header_limit(shared_.header_bytes_max());
   parser_->body_limit(shared_.body_bytes_max());
   watch(shared_.options.times.header);
   auto ec = co_await read_head();
@@ -221,7 +221,7 @@ waiting<http_connection::error_code> http_connection::read_head() {
     if (!may_begin_request(text_of(buffer_)))
       co_return wire_http::error::bad_method;
     looked_at = buffer_.size();
-    if (looked_at > limits::http_header_bytes_max)
+    if (looked_at > shared_.header_bytes_max())
       co_return wire_http::error::header_limit;
     ec = co_await read_some(read_bytes);
     if (ec)

@@ -3,6 +3,7 @@
 #include "actors/log.hpp"
 #include "actors/net/forwarded_client.hpp"
 #include "actors/steady_ms.hpp"
+#include "messages/limits.hpp"
 #include "messages/metrics/counter.hpp"
 
 namespace jindou::actors::http {
@@ -14,6 +15,14 @@ std::size_t http_shared::body_bytes_max() const {
   constexpr std::size_t of_clients = 2 << 20;
   const auto chosen = options.config->http.body_bytes_max;
   return options.for_clients ? std::min(chosen, of_clients) : chosen;
+}
+
+std::uint32_t http_shared::header_bytes_max() const {
+  // Half of the usual limit stays for the headers beside a large token.
+  constexpr auto usual = limits::http_header_bytes_max;
+  const auto token
+    = options.for_clients ? options.config->jwt.token_bytes_max : 0;
+  return static_cast<std::uint32_t>(std::max(usual, token + (usual / 2)));
 }
 
 std::string

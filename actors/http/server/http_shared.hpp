@@ -42,6 +42,9 @@ struct http_shared {
   /// Returns the size limit of a request's body.
   std::size_t body_bytes_max() const;
 
+  /// Returns the limit for the request line and the headers together.
+  std::uint32_t header_bytes_max() const;
+
   /// Returns the client's address for the log. It names a trusted proxy only if
   /// the proxy calls for itself.
   std::string client_of(const boost::asio::ip::address& peer,

@@ -45,6 +45,10 @@ constexpr std::pair<std::string_view, std::string_view> alert_advice[]{
   {"JindouReplicasDiffer", "Check the machine that `[digest-differs]` in the "
                            "log names, and report a bug."},
   {"JindouOptionsDiffer", "Give the option the same value on all members."},
+  {"JindouJwtFetchFailing", "Check the identity provider. `[jwt-keys-failed]` "
+                            "in the log has the cause."},
+  {"JindouJwtKeysDiffer",
+   "Give all members the same keys, and send SIGHUP to each of them."},
   {"JindouCertificateExpiring",
    "Renew the certificate in the file that the option names."},
   {"JindouUpgradeNotFinalized", "Run `upgrade finalize` when you no longer "

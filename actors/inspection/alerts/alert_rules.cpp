@@ -18,11 +18,15 @@ namespace {
 constexpr std::int64_t alert_delay_ms = 60'000;
 
 std::int64_t delay_of(const alert& x) {
+  // Each member fetches the key set only every 10 minutes.
+  if (x.rule == "JindouJwtKeysDiffer" && x.what == "jwt.jwks-url")
+    return 11 * alert_delay_ms;
   return x.rule == "JindouQueueFull" || x.rule == "JindouQueueFilling"
              || x.rule == "JindouMessagesDamaged"
              || x.rule == "JindouBackupMissing" || x.rule == "JindouDiskHanging"
              || x.rule == "JindouBackupCommandFailed"
              || x.rule == "JindouOptionsDiffer"
+             || x.rule == "JindouJwtFetchFailing"
              || x.rule == "JindouCertificateExpiring"
              || x.rule == "JindouReplicasDiffer"
              || x.rule == "JindouClockOffset"

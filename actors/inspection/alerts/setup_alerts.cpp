@@ -1,5 +1,7 @@
 #include "actors/inspection/alerts/setup_alerts.hpp"
 
+#include "actors/inspection/alerts/jwt_alerts.hpp"
+
 #include <spdlog/fmt/fmt.h>
 
 #include <algorithm>
@@ -38,7 +40,7 @@ std::vector<alert> differing_options(const raft_snapshot& cluster) {
     std::string others;
     for (const auto& peer : cluster.members)
       others += difference_of(own, peer);
-    if (!others.empty())
+    if (!others.empty() && !own.name.starts_with(jwt_keys_prefix))
       res.push_back({"JindouOptionsDiffer", own.name,
                      fmt::format("{} is {} on this node{}. Give all members "
                                  "the same value",

@@ -29,7 +29,8 @@ alert_subject subject_of(const std::string& rule, const std::string& what,
     return {"webhook", what};
   if (rule == "JindouNodeLagging" || rule == "JindouClockAhead")
     return {"node", node};
-  if (rule == "JindouOptionsDiffer" || rule == "JindouCertificateExpiring")
+  if (rule == "JindouOptionsDiffer" || rule == "JindouCertificateExpiring"
+      || rule.starts_with("JindouJwt"))
     return {"node", node};
   if (what.starts_with("node "))
     return {"node", what.substr(first.size() + 1)};

@@ -27,7 +27,7 @@ void read_jwt_secrets(jwt_files& to, const std::string& path) {
 
 void read_key_set(jwt_files& to, const std::string& path) {
   const auto text = configs::read_file(path);
-  auto keys = text ? actors::jwt::parse_key_set(*text) : text.error().text;
+  auto keys = text ? actors::jwt::parse_key_file(*text) : text.error().text;
   const auto problem
     = keys ? actors::jwt::problem_of_key_set(*keys) : keys.error();
   if (!problem.empty())

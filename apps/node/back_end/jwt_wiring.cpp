@@ -2,8 +2,10 @@
 
 #include "actors/http/webhooks/client/curl_connection.hpp"
 #include "actors/http/webhooks/client/transfer_runner.hpp"
+#include "actors/inspection/alerts/jwt_alerts.hpp"
 #include "actors/steady_ms.hpp"
 #include "apps/node/back_end/jwt_files.hpp"
+#include "apps/node/back_end/stored_key_set.hpp"
 #include "apps/node/node_impl.hpp"
 #include "apps/node/start/demo_secrets.hpp"
 #include "configs/command_line.hpp"
@@ -53,6 +55,12 @@ void add_jwt_gauges(metrics& to,
              const auto x = of.lock();
              return x ? static_cast<double>(x->key_count()) : 0;
            });
+  to.gauge("jindou_jwt_key_fetches_failing",
+           "Requests to jwt.jwks-url that have failed since the last good one.",
+           "", [of] {
+             const auto x = of.lock();
+             return x ? static_cast<double>(x->failed_fetches()) : 0;
+           });
   for (std::size_t i = 0; i < actors::jwt::rejection_count; ++i) {
     const auto cause = static_cast<actors::jwt::rejection>(i);
     to.gauge("jindou_jwt_rejections_total",
@@ -70,7 +78,10 @@ void add_jwt_gauges(metrics& to,
 /// The thread that checks signatures and fetches the key set.
 class jwt_login::worker {
 public:
-  worker() = default;
+  explicit worker(const option_values& x) : stored_(x) {
+    // nop
+  }
+
   worker(const worker&) = delete;
 
   ~worker() {
@@ -86,6 +97,8 @@ public:
     trust_ = files.trust;
     request_.to = files.key_set_url.value_or(actors::webhooks::url{});
     request_.headers = {"Accept: application/jwk-set+json, application/json"};
+    if (auto last = files.key_set_url ? stored_.load() : std::nullopt)
+      to.use_public_keys(*std::move(last));
     loop_.start(
       "jwt",
       [this] {
@@ -110,11 +123,19 @@ public:
     connection_->exchange(request_,
                           [this](const actors::webhooks::response& x) {
                             connection_->close();
-                            verifier_->on_fetched(key_set_in(x));
+                            on_response(x);
                           });
   }
 
 private:
+  void on_response(const actors::webhooks::response& x) {
+    auto set = key_set_in(x);
+    if (set)
+      stored_.save(x.body);
+    verifier_->on_fetched(std::move(set));
+  }
+
+  stored_key_set stored_;
   actors::jwt::verifier* verifier_ = nullptr;
   actors::tls_context_ptr trust_;
   actors::webhooks::http_request request_;
@@ -134,7 +155,7 @@ result<void, start_error> jwt_login::open(actors::jwt::verifier_parts parts) {
   auto files = read_jwt_files(parts.config->jwt);
   if (files.error)
     return start_error{configs::exit_config, files.error->text};
-  worker_ = std::make_unique<worker>();
+  worker_ = std::make_unique<worker>(*parts.config);
   parts.run = worker_->entrance();
   if (files.key_set_url)
     parts.fetch_keys = [by = worker_.get()] { by->fetch(); };
@@ -153,6 +174,22 @@ result<void, start_error> jwt_login::reload(const option_values& chosen) const {
   if (files.error)
     return start_error{configs::exit_config, files.error->text};
   return {};
+}
+
+void jwt_login::describe(member_profile& to, const option_values& x) const {
+  if (!verifier_)
+    return;
+  const auto add = [&](std::string_view option, bool secrets) {
+    const auto keys = verifier_->keys(secrets);
+    to.options.push_back(
+      actors::inspection::jwt_keys_entry(option, keys.size(), digest_of(keys)));
+  };
+  if (!x.jwt.secret_file.empty())
+    add("jwt.secret-file", true);
+  if (!x.jwt.jwks_file.empty())
+    add("jwt.jwks-file", false);
+  if (!x.jwt.jwks_url.empty())
+    add("jwt.jwks-url", false);
 }
 
 void jwt_login::close() {
@@ -182,6 +219,13 @@ result<void, start_error> node::impl::open_jwt_login() {
   }
   auto res = jwt_.open(std::move(x));
   add_jwt_gauges(*stats_, jwt_.verifier());
+  watch_->add_rules([of = std::weak_ptr{jwt_.verifier()}] {
+    const auto y = of.lock();
+    return actors::inspection::failing_key_fetches(y ? y->failed_fetches() : 0);
+  });
+  watch_->add_rules([host = replicas_->host()] {
+    return actors::inspection::differing_jwt_keys(*host->snapshot());
+  });
   return res;
 }
 

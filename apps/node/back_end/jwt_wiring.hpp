@@ -2,6 +2,7 @@
 
 #include "actors/jwt/verifier.hpp"
 #include "apps/node/start/start_error.hpp"
+#include "messages/peers/member_profile.hpp"
 
 #include <memory>
 
@@ -22,6 +23,9 @@ public:
   /// Reads the files and fetches the key set again.
   /// Errors: a file that is invalid. Its previous keys stay in use.
   result<void, start_error> reload(const option_values& chosen) const;
+
+  /// Adds hashes of the keys, which the members of a cluster compare.
+  void describe(member_profile& to, const option_values& x) const;
 
   /// Stops the thread. Logins that wait for it fail.
   void close();

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "actors/net/tls_context.hpp"
+#include "apps/node/back_end/jwt_wiring.hpp"
 #include "apps/node/back_end/webhook_wiring.hpp"
 #include "apps/node/replicas/local_replicas.hpp"
 #include "apps/node/start/start_error.hpp"
@@ -31,7 +32,7 @@ public:
 
   /// Updates the profile that the other members get. The main thread calls it
   /// before `open`, after a reload and about once per second.
-  void advertise(const back_end& webhooks);
+  void advertise(const back_end& webhooks, const jwt_login& jwt);
 
   /// Reads the certificate files, and returns why this node could not rejoin
   /// the cluster after a restart, or "". Any thread may call it.

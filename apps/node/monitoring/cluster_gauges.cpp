@@ -2,6 +2,7 @@
 
 #include "actors/inspection/alerts/clock_offsets.hpp"
 #include "actors/inspection/alerts/cluster_figures.hpp"
+#include "actors/inspection/alerts/jwt_alerts.hpp"
 #include "actors/inspection/alerts/setup_alerts.hpp"
 #include "configs/cluster_wide.hpp"
 
@@ -174,6 +175,16 @@ void add_option_gauges(metrics& to,
                return static_cast<double>(std::ranges::count(
                  actors::inspection::differing_options(*host->snapshot()), name,
                  &alert::what));
+             });
+  for (const std::string name :
+       {"jwt.secret-file", "jwt.jwks-file", "jwt.jwks-url"})
+    to.gauge("jindou_cluster_jwt_keys_differ",
+             "1 if a running member verifies JWTs with other keys than this "
+             "node, otherwise 0. The label option names their source.",
+             fmt::format(R"(option="{}")", name), [host, name] {
+               return static_cast<double>(std::ranges::count(
+                 actors::inspection::differing_jwt_keys(*host->snapshot()),
+                 name, &alert::what));
              });
 }
 

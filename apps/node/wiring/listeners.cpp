@@ -265,7 +265,7 @@ result<void, start_error> node::impl::open_links() {
                      [relay](const peer::batch& x) { relay->on_batch(x); }});
   peers_->subscribe(peer::service::secrets, joining_->receiver());
   member_ = std::make_unique<cluster_member>(config_, *replicas_, peers_);
-  member_->advertise(back_end_);
+  member_->advertise(back_end_, jwt_);
   return member_->open();
 }
 

@@ -47,7 +47,7 @@ void node::impl::reload(const configs::options& given) {
     wrong = ok.error().text;
   if (member_) {
     joining_->reload_secrets();
-    member_->advertise(back_end_);
+    member_->advertise(back_end_, jwt_);
   }
   if (wrong.empty())
     spdlog::info(

@@ -268,6 +268,29 @@ tests:
           - exp_labels: {severity: warning, instance: n1, option: search.on}
             exp_annotations: {summary: "n1: another member has a different search.on"}
 
+  - name: failing fetches of the key set, and members with other keys
+    interval: 15s
+    input_series:
+      - series: jindou_jwt_key_fetches_failing{instance="n1"}
+        values: 3x20
+      - series: jindou_jwt_key_fetches_failing{instance="n2"}
+        values: 2x20
+      - series: jindou_cluster_jwt_keys_differ{instance="n1",option="jwt.secret-file"}
+        values: 0 1x60
+      - series: jindou_cluster_jwt_keys_differ{instance="n2",option="jwt.jwks-url"}
+        values: 0x20 1x60
+    alert_rule_test:
+      - alertname: JindouJwtFetchFailing
+        eval_time: 2m
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: n1}
+            exp_annotations: {summary: "n1: the last 3 fetches of the JWT key set have failed"}
+      - alertname: JindouJwtKeysDiffer
+        eval_time: 14m
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: n1, option: jwt.secret-file}
+            exp_annotations: {summary: "n1: another member has other keys from jwt.secret-file"}
+
   - name: an unstable member, a stuck job and an upgrade that is not finalized
     interval: 15s
     input_series:

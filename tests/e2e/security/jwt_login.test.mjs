@@ -83,7 +83,6 @@ test('every algorithm logs in over both protocols, and is verified once', async 
 
 test('forged tokens get reason 2', async () => {
   await rejects('wrong_algorithm', 'ann', new UnsecuredJWT(claimsOf('ann')).encode());
-  await rejects('wrong_algorithm', 'ann', sign(rs, 'ann', {}, { alg: 'RS512' }));
   await rejects('wrong_algorithm', 'ann', sign(es, 'ann', {}, { kid: 'r' }));
   await rejects('bad_signature', 'ann',
     sign(asSecret(await exportSPKI(rs.publicKey)), 'ann', {}, { kid: 'r' }));
@@ -231,6 +230,7 @@ test('unsafe options stop the start', () => {
     [/auth.token-auth-on must be true/, shared.option, '--auth.token-auth-on=false'],
     [/jwt.audience must be given/, `--jwt.jwks-file=${keySetFile}`, partyOptions[0]],
     [/jwt.issuer must be given/, '--jwt.jwks-url=https://127.0.0.1/', partyOptions[1]],
+    [/jwt.iat-backdate applies only/, shared.option, '--jwt.iat-backdate=5m'],
     [/jwt.jwks-url: /, '--jwt.jwks-url=file:///keys', ...partyOptions],
     [/jwt.secret-file: .* key pair/, `--jwt.secret-file=${keySetFile}`],
     [/jwt.secret-file: /, `--jwt.secret-file=${folder}/missing`],
@@ -241,7 +241,7 @@ test('unsafe options stop the start', () => {
   }
 });
 
-test('a logout and an erasure on one node revoke tokens on all three', async (t) => {
+test('a logout and an erasure on one node revoke tokens on all three, which compare keys', async (t) => {
   const cluster = await Cluster.start(shared.option, '--cluster.groups=2');
   t.after(() => cluster.discard());
   const outcomes = (uid, token) => Promise.all(cluster.nodes.map((x) => outcomeOf(x, uid, token)));
@@ -254,4 +254,11 @@ test('a logout and an erasure on one node revoke tokens on all three', async (t)
     await eventually(() => client.disconnect, 'DISCONNECT');
   }
   assert.deepEqual(await outcomes('ann', signJwt(shared.secret, { sub: 'ann' })), [1, 1, 1]);
+
+  const differs = () => cluster.node(1)
+    .metric('jindou_cluster_jwt_keys_differ{option="jwt.secret-file"}');
+  assert.equal(await differs(), 0);
+  writeFileSync(shared.path, `${'n'.repeat(32)}\n`);
+  await reload(cluster.node(3), '[node-reloaded]');
+  await eventually(differs, 'that node 1 notices the other secret');
 });

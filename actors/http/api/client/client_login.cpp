@@ -2,6 +2,7 @@
 
 #include "actors/http/api/client/client_credentials.hpp"
 #include "actors/http/api/steps.hpp"
+#include "actors/jwt/explanation.hpp"
 #include "actors/jwt/request_login.hpp"
 #include "actors/node_api/reads.hpp"
 #include "actors/session/session_events.hpp"
@@ -27,9 +28,10 @@ std::int64_t failure_wait_ms(http_context x) {
   return per_minute == 0 ? 0 : (60'000 + per_minute - 1) / per_minute;
 }
 
-api_error error_of_jwt(http_context x, jwt::rejection why, login_facts& found) {
+api_error error_of_jwt(http_context x, jwt::rejection why, login_facts& found,
+                       std::string_view token = {}) {
   found.failure = cause_of_jwt(why);
-  std::string text{jwt::advice_for(why)};
+  auto text = jwt::explain(why, token, x.options.config->jwt);
   switch (jwt::errc_of(why)) {
   case errc::auth_failed:
     return unauthorized_client(std::move(text));
@@ -53,7 +55,7 @@ authenticate_by_jwt(node_call& call, http_context x,
     token.uid = given.uid;
   const auto claims = co_await jwt::authenticate(call, *x.options.jwt, token);
   if (!claims)
-    co_return error_of_jwt(x, claims.error(), found);
+    co_return error_of_jwt(x, claims.error(), found, given.token);
   found.failure = {};
   co_return user_caller{(*claims)->uid, given.device_flag.value_or(0),
                         (*claims)->level};

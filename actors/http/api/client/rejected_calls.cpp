@@ -1,7 +1,7 @@
 #include "actors/http/api/client/rejected_calls.hpp"
 
 #include "actors/http/api/client/client_credentials.hpp"
-#include "actors/jwt/encoding.hpp"
+#include "actors/jwt/claims.hpp"
 #include "actors/jwt/token.hpp"
 
 #include <string>
@@ -16,9 +16,8 @@ std::string claimed_uid(http_context call, const client_credentials& x) {
     return x.uid;
   const auto parts = jwt::parse_token(x.token);
   const auto claims = parts ? jwt::parse_object(parts->payload) : std::nullopt;
-  return claims
-           ? claims->text_of(call.options.config->jwt.uid_claim).value_or("")
-           : "";
+  return claims ? jwt::uid_in(*claims, call.options.config->jwt).value_or("")
+                : "";
 }
 
 /// Returns only texts that quote nothing from the request, because an erasure

@@ -97,7 +97,7 @@ std::string demo_claims(const http_options& x, const std::string& uid) {
   if (!rules.issuer.empty())
     res.text("iss", rules.issuer);
   if (!rules.audience.empty())
-    res.text("aud", rules.audience);
+    res.text(rules.audience_claim, jwt::first_audience(rules));
   return res.end();
 }
 

@@ -64,6 +64,12 @@ export const advice: Record<keyof typeof alerts, Phrase> = {
   JindouOptionsDiffer: [
     'Give the option the same value on all members.',
     '请在所有成员上把该配置项设为相同的值。'],
+  JindouJwtFetchFailing: [
+    'Check the identity provider. [jwt-keys-failed] in the log has the cause.',
+    '请检查身份提供方。原因见日志中的 [jwt-keys-failed]。'],
+  JindouJwtKeysDiffer: [
+    'Give all members the same keys, and send SIGHUP to each of them.',
+    '请为所有成员配置相同的密钥，并向每个成员发送 SIGHUP。'],
   JindouCertificateExpiring: [
     'Renew the certificate in the file that the option names.',
     '请更新该配置项所指文件中的证书。'],

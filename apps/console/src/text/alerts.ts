@@ -20,6 +20,8 @@ export const alerts = {
   JindouClockOffset: ['A clock is wrong', '节点时钟有偏差'],
   JindouGroupsLeaderless: ['Raft groups have no leader', '有 Raft 组没有 Leader'],
   JindouReplicasDiffer: ['Replicas differ', '副本不一致'],
+  JindouJwtFetchFailing: ['The JWT key set cannot be fetched', '无法获取 JWT 密钥集'],
+  JindouJwtKeysDiffer: ['Members have different JWT keys', '成员的 JWT 密钥不一致'],
   JindouOptionsDiffer: ['Members have different options', '成员的配置不一致'],
   JindouCertificateExpiring: ['A certificate expires soon', '证书即将过期'],
   JindouUpgradeNotFinalized: ['The upgrade is not finalized', '升级尚未完成'],

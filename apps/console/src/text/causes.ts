@@ -80,8 +80,11 @@ export const causes: Record<string, [name: Phrase, advice: Phrase]> = {
     'The token is neither the stored token nor a well-formed JWT.',
     '该令牌既不是已保存的令牌，也不是格式正确的 JWT。']],
   jwt_too_large: [['JWT is too large', 'JWT 过大'], [
-    'A token can have at most 8 KiB.',
-    '令牌最大为 8 KiB。']],
+    'The token is larger than jwt.token-bytes-max.',
+    '令牌大小超过 jwt.token-bytes-max。']],
+  jwt_login_only: [['JWT is only for the login', 'JWT 仅限登录'], [
+    'The token has the claim login_only. The app needs another token for the client API.',
+    '令牌带有 login_only 声明。应用调用客户端 API 时需要另一个令牌。']],
   jwt_keys_unavailable: [['JWT keys are unavailable', 'JWT 密钥不可用'], [
     'The node must fetch the key set again. If this lasts, check the identity provider.',
     '节点需要重新获取密钥集。如持续出现，请检查身份提供方。']],

@@ -1,5 +1,6 @@
 #include "actors/inspection/alerts/advice.hpp"
 #include "actors/inspection/alerts/alert_rules.hpp"
+#include "actors/inspection/alerts/jwt_alerts.hpp"
 #include "actors/inspection/alerts/setup_alerts.hpp"
 #include "actors/inspection/alerts/webhook_view.hpp"
 
@@ -46,6 +47,31 @@ alert made_up(std::string_view rule) {
 }
 
 } // namespace
+
+/// Returns a cluster in which the keys of this node have the digest 1.
+raft_snapshot with_jwt_keys(std::uint64_t of_peer) {
+  const auto profile = [](std::uint64_t digest) {
+    return std::make_shared<member_profile>(
+      member_profile{{jwt_keys_entry("jwt.jwks-url", 1, digest)}});
+  };
+  raft_snapshot res;
+  res.profile = profile(1);
+  res.members = {{.listed = {}, .alive = true, .profile = profile(of_peer)}};
+  return res;
+}
+
+TEST(alert_rules_test, gives_members_time_to_fetch_the_same_jwt_keys) {
+  EXPECT_TRUE(failing_key_fetches(2).empty());
+  EXPECT_TRUE(differing_jwt_keys(with_jwt_keys(1)).empty());
+  EXPECT_TRUE(differing_options(with_jwt_keys(2)).empty());
+  auto broken = differing_jwt_keys(with_jwt_keys(2));
+  broken.push_back({broken.at(0).rule, "jwt.secret-file", ""});
+  alert_book book;
+  EXPECT_TRUE(book.note(broken, 0).begun.empty());
+  EXPECT_EQ(book.note(broken, 60'000).begun.at(0).what, "jwt.secret-file");
+  EXPECT_TRUE(book.note(broken, 659'999).begun.empty());
+  EXPECT_EQ(book.note(broken, 660'000).begun.at(0).what, "jwt.jwks-url");
+}
 
 TEST(alert_rules_test, finds_events_that_take_too_long) {
   quiet_minute x;
@@ -170,6 +196,8 @@ TEST(alert_rules_test, names_its_rules_as_the_file_for_prometheus_does) {
   ours.emplace(waiting_reports(1, 12 * 3'600).at(0).rule);
   EXPECT_TRUE(skipped_alerts(0).empty());
   ours.emplace(skipped_alerts(1).at(0).rule);
+  ours.emplace(failing_key_fetches(3).at(0).rule);
+  ours.emplace(differing_jwt_keys(with_jwt_keys(2)).at(0).rule);
   std::erase_if(ours,
                 [](const auto& rule) { return advice_for(rule).empty(); });
   std::set<std::string> theirs;
@@ -177,7 +205,7 @@ TEST(alert_rules_test, names_its_rules_as_the_file_for_prometheus_does) {
   for (std::string line; std::getline(in, line);)
     if (auto at = line.find("alert: "); at != line.npos)
       theirs.insert(line.substr(at + 7));
-  EXPECT_EQ(ours.size(), 23u);
+  EXPECT_EQ(ours.size(), 25u);
   EXPECT_EQ(theirs.erase("JindouNodeDown"), 1U); // A node cannot raise it.
   EXPECT_EQ(ours, theirs);
 }

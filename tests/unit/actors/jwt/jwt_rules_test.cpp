@@ -84,9 +84,47 @@ TEST(jwt_rules_test, checks_issuer_audience_and_uid) {
   EXPECT_EQ(cause(R"("iss":"i","aud":{"x":"a"},"u":"ann")"), "wrong_audience");
   EXPECT_EQ(cause(R"("iss":"i","u":"ann")"), "wrong_audience");
   EXPECT_EQ(cause(R"("iss":"i","aud":"a","sub":"ann")"), "missing_claim");
-  for (const std::string uid : {R"("a@b.c")", R"("")", R"("a\u0000")",
-                                R"("a\ud800")", R"("a____cmd")", "7"})
+  for (const std::string uid :
+       {R"("a@b.c")", R"("")", R"("a\u0000")", R"("a\ud800")", R"("a____cmd")",
+        "7.5", "-7", "7e1", "true"})
     EXPECT_EQ(cause(R"("iss":"i","aud":"a","u":)" + uid), "invalid_uid") << uid;
+}
+
+TEST(jwt_rules_test, keeps_every_digit_of_a_numeric_uid) {
+  const auto x = parse_claims('{' + dated + R"("sub":9007199254740993})", {});
+  EXPECT_EQ((*x)->uid, "9007199254740993");
+}
+
+TEST(jwt_rules_test, accepts_each_audience_and_one_with_a_comma) {
+  option_sections::jwt rules;
+  rules.audience = "a, b,,";
+  const auto cause = [&rules](const std::string& x) {
+    return cause_of_claims(dated + R"("sub":"u","aud":")" + x + '"', rules);
+  };
+  for (const auto* x : {"a", "b", "a, b,,"})
+    EXPECT_EQ(cause(x), "") << x;
+  for (const auto* x : {"", " b", "a, b"})
+    EXPECT_EQ(cause(x), "wrong_audience") << x;
+}
+
+TEST(jwt_rules_test, reads_pem_and_rejects_a_private_or_cut_key) {
+  const std::string start = "-----BEGIN PUBLIC KEY-----\n  MCowBQYDK2VwAyEA"
+                            "WGZmZmZmZmZmZmZmZmZmZmZmZmZmZmZmZmZmZmZmZmY=\n";
+  const auto whole = start + "-----END PUBLIC KEY-----\n";
+  EXPECT_EQ(parse_key_file(whole)->at(0).family, key_family::ed25519);
+  EXPECT_EQ(parse_key_file("# " + whole + whole)->size(), 1U);
+  EXPECT_FALSE(parse_key_file(whole + start));
+  EXPECT_FALSE(parse_key_set(whole));
+  EXPECT_TRUE(parse_key_file("-----BEGIN EC PRIVATE KEY-----\n")
+                .error()
+                .starts_with("it has a private key"));
+}
+
+TEST(jwt_rules_test, the_digest_of_keys_ignores_their_order) {
+  const key a{.material = "a"};
+  const key b{.material = "b"};
+  EXPECT_EQ(digest_of({a, b}), digest_of({b, a}));
+  EXPECT_NE(digest_of({a, b}), digest_of({a}));
 }
 
 TEST(jwt_rules_test, revokes_only_tokens_of_an_earlier_second) {
@@ -159,7 +197,7 @@ TEST(jwt_rules_test, skips_weak_keys_and_those_for_other_uses) {
   EXPECT_EQ(usable_keys(rsa_members(1'025)), 0U);
   EXPECT_EQ(usable_keys(rsa_members(256, "AQ")), 0U);
   for (const auto* more :
-       {R"(,"alg":"RS512")", R"(,"use":"enc")", R"(,"key_ops":["encrypt"])"})
+       {R"(,"alg":"RSA-OAEP")", R"(,"use":"enc")", R"(,"key_ops":["encrypt"])"})
     EXPECT_EQ(usable_keys(rsa_members(256) + more), 0U) << more;
   EXPECT_EQ(usable_keys(R"("kty":"oct","k":")" + std::string(44, 'A') + '"'),
             0U);

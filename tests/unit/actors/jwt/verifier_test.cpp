@@ -46,7 +46,7 @@ protected:
   }
 
   static key_list set_with(const std::string& id) {
-    return {{algorithm::es256, id, id, {EVP_EC_gen("P-256"), EVP_PKEY_free}}};
+    return {{key_family::p256, id, id, {EVP_EC_gen("P-256"), EVP_PKEY_free}}};
   }
 
   /// Starts a login. The result is "waits" until it is the uid or a cause.
