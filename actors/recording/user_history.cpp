@@ -37,7 +37,7 @@ bool is_selected(const history_event& x, const history_query& by,
              || (id != 0 && x.id == id));
 }
 
-/// Returns the uid in the channel id of a SEND, or "" if it has none.
+/// Returns the uid in the channel id of an event, or "" if it has none.
 std::string_view receiver_in(const history_event& x) {
   const auto id = without_command_suffix(x.target);
   switch (x.channel_type) {
@@ -54,6 +54,18 @@ std::string_view receiver_in(const history_event& x) {
   default:
     return {};
   }
+}
+
+/// Returns the field that the error of a call names, or "". The client has
+/// chosen the name of a field that is not allowed, so it can be a uid.
+std::string_view field_in(const history_event& x) {
+  constexpr std::string_view before = ": field ";
+  const auto begin = x.label.find(before);
+  const auto end = x.label.rfind(" is not allowed");
+  if (x.kind != history_kind::call_rejected || end == std::string_view::npos
+      || begin == std::string_view::npos || end < begin + before.size())
+    return {};
+  return x.label.substr(0, end).substr(begin + before.size());
 }
 
 found_event copy_of_event(const history_event& x) {
@@ -165,8 +177,9 @@ user_history::rejections_since(std::int64_t from_ms) const {
 void user_history::erase(
   const std::function<bool(std::string_view uid)>& is_erased) {
   const auto names_user = [&](const history_event& x) {
-    const auto receiver = receiver_in(x);
-    return is_erased(x.uid) || (!receiver.empty() && is_erased(receiver));
+    return std::ranges::any_of(
+      std::array{x.uid, receiver_in(x), field_in(x)},
+      [&](std::string_view uid) { return !uid.empty() && is_erased(uid); });
   };
   for (const auto& one : shards_)
     for (auto& events : one->pools) {

@@ -77,6 +77,7 @@ api_error too_many_calls(std::int64_t wait_ms) {
   return {.status = 429,
           .code = "resource_exhausted",
           .text = "too many calls: wait, then try again",
+          .summary = "the limit client-api.calls-per-second is reached",
           .wait_ms = wait_ms};
 }
 

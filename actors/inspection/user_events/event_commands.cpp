@@ -56,10 +56,10 @@ std::vector<std::string> row_of_event(node_id node, const found_event& x) {
           x.address,
           x.device_flag ? std::to_string(*x.device_flag) : "",
           x.device_id,
-          is_send ? spell(channel) : "",
+          is_send || !x.target.empty() ? spell(channel) : "",
           is_send ? x.label : "",
           unless_zero(x.id),
-          is_send ? "" : x.target + (x.label.empty() ? "" : ": ") + x.label};
+          is_send ? "" : x.label};
 }
 
 table local_events(const node_parts& of, const history_query& query) {

@@ -134,6 +134,21 @@ TEST_F(user_history_test, erases_a_user_also_as_a_receiver) {
   EXPECT_LT(all.bytes(), 128U) << "only the counts remain";
 }
 
+TEST_F(user_history_test, erases_a_user_whom_a_rejected_call_names) {
+  auto x = event("bob", call_rejected);
+  for (const auto* label : {"/a: field ann is not allowed in this call",
+                            "/a: field anna is not allowed in this call",
+                            "/a: field is not allowed"}) {
+    x.label = label;
+    all.record(x);
+  }
+  x.target = "ann";
+  x.channel_type = 1;
+  all.record(x);
+  all.erase([](auto uid) { return uid == "ann"; });
+  EXPECT_EQ(count({}), 2U);
+}
+
 TEST_F(user_history_test, keeps_nothing_without_memory) {
   for (const std::size_t bytes : {0U, 1U, 100U}) {
     user_history small{bytes};
