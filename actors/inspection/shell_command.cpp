@@ -9,6 +9,7 @@
 #include "actors/inspection/commands/pool_commands.hpp"
 #include "actors/inspection/commands/trace_commands.hpp"
 #include "actors/inspection/history/history_commands.hpp"
+#include "actors/inspection/social/social_commands.hpp"
 #include "actors/inspection/stored/stored_commands.hpp"
 #include "actors/inspection/stored_messages/message_commands.hpp"
 #include "actors/inspection/user_events/event_commands.hpp"
@@ -68,6 +69,10 @@ registry all_commands(const node_parts& of) {
   add_user_commands(all, of);
   add_event_commands(all, of);
   add_channel_commands(all, of);
+  add_names_command(all, of);
+  add_reactions_command(all, of);
+  add_receipts_command(all, of);
+  add_presence_command(all, of);
   add_hold_commands(all, of);
   add_cluster_commands(all, of);
   add_member_command(all, of);

@@ -1,5 +1,7 @@
 #include "actors/inspection/actor_name.hpp"
 #include "actors/inspection/commands/member_commands.hpp"
+#include "actors/inspection/social/social_facts.hpp"
+#include "actors/inspection/social/social_lists.hpp"
 #include "actors/inspection/stored/stored_commands.hpp"
 #include "actors/inspection/stored/stored_reads.hpp"
 
@@ -97,13 +99,15 @@ waiting<table> show_stored_channel(shell_call& call) {
   const auto key = read_channel_name(words[0]);
   if (!key)
     co_return ended(outcome::usage, key.error());
+  if (words.size() > 1 && words[1] == "roles")
+    co_return co_await list_roles(call, *key);
   browse query{browse::subject::channel, *key};
   if (words.size() > 1) {
     const auto* name = std::ranges::find(member_list_names, words[1]);
     if (name == member_list_names.end())
       co_return ended(
         outcome::usage,
-        "expected `members`, `deny` or `allow` after the channel");
+        "expected `members`, `roles`, `deny` or `allow` after the channel");
     query.what = browse::subject::members;
     query.list = static_cast<command::list>(name - member_list_names.begin());
   }
@@ -112,14 +116,19 @@ waiting<table> show_stored_channel(shell_call& call) {
              ? member_list_table(query, found, call.of.online)
              : stored_channel_table(*key, found, policy_of(*call.of.config));
   };
-  co_return co_await browse_table(call, query, view);
+  auto res = co_await browse_table(call, query, view);
+  if (words.size() == 1)
+    co_return co_await with_group_facts(call, std::move(res), *key);
+  res = co_await with_names(call, std::move(res));
+  co_return co_await with_roles(call, std::move(res), *key, "");
 }
 
 waiting<table> list_channels(shell_call& call) {
   const auto type = static_cast<std::uint8_t>(call.asked.number("type", 0));
-  return browse_table(
-    call, {browse::subject::channels, {type, prefix_asked(call.asked)}},
-    channels_table);
+  const browse query{browse::subject::channels,
+                     {type, prefix_asked(call.asked)}};
+  auto res = co_await browse_table(call, query, channels_table);
+  co_return co_await with_names(call, std::move(res));
 }
 
 void add_channel_list_command(registry& to, const node_parts& of) {
@@ -142,7 +151,7 @@ void add_channel_commands(registry& to, const node_parts& of) {
   add_channel_list_command(to, of);
   shell_command x;
   x.name = "channel";
-  x.usage = "ID/TYPE [members|deny|allow]";
+  x.usage = "ID/TYPE [members|roles|deny|allow]";
   x.sentence = "Show the flags and retention of a stored channel, or a list";
   x.example = "channel team/2 members";
   x.arguments_min = 1;

@@ -15,7 +15,7 @@ bool has_pages(browse::subject x) {
 }
 
 /// Returns an error message, or an empty string if the options are valid.
-std::string read_page_options(const request& asked, browse& to) {
+std::string fault_of_page_options(const request& asked, browse& to) {
   if (!asked.sort.empty())
     return "--sort is not possible, because stored data has a fixed order";
   to.limit = asked.limit;
@@ -62,12 +62,18 @@ table failed_read(errc why) {
                "cannot read the store: " + std::string{to_string(why)});
 }
 
+std::optional<table> read_page_options(const request& asked, browse& to) {
+  auto fault = fault_of_page_options(asked, to);
+  if (fault.empty())
+    return std::nullopt;
+  auto res = ended(outcome::usage, std::move(fault));
+  res.arranged = true; // Otherwise `--sort` fails with another message.
+  return res;
+}
+
 waiting<table> browse_table(shell_call& call, browse query, browsed_view view) {
-  if (auto fault = read_page_options(call.asked, query); !fault.empty()) {
-    auto res = ended(outcome::usage, std::move(fault));
-    res.arranged = true; // Otherwise `--sort` fails with another message.
-    co_return res;
-  }
+  if (auto fault = read_page_options(call.asked, query))
+    co_return *std::move(fault);
   const auto found = co_await call.read(query);
   if (!found)
     co_return failed_read(found.error());

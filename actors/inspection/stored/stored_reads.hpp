@@ -24,6 +24,10 @@ table with_read_facts(table x, const browsed& found, bool stale);
 /// Returns the response for a read of the store that has failed.
 table failed_read(errc why);
 
+/// Sets the page of `to` from `--after` and `--limit`.
+/// Errors: returns the response if the options are invalid.
+std::optional<table> read_page_options(const request& asked, browse& to);
+
 using browsed_view = std::function<table(const browsed&)>;
 
 /// Reads what `query` asks for, and returns the table of

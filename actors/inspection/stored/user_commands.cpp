@@ -1,5 +1,7 @@
 #include "actors/inspection/actor_name.hpp"
 #include "actors/inspection/commands/member_commands.hpp"
+#include "actors/inspection/social/social_facts.hpp"
+#include "actors/inspection/social/social_lists.hpp"
 #include "actors/inspection/stored/stored_commands.hpp"
 #include "actors/inspection/stored/stored_reads.hpp"
 #include "actors/inspection/stored/user_conversations.hpp"
@@ -29,9 +31,13 @@ table users_table(const online_users& online, const browsed& found) {
   return res;
 }
 
-table table_about_user(const std::string& uid, const browsed& found) {
+/// A user who is online can lack all rows, for example before an upgrade is
+/// finalized.
+table table_about_user(const std::string& uid, const browsed& found,
+                       bool online) {
   table res;
-  res.facts = {{"uid", uid}, {"exists", yes_or_no(!found.users.empty())}};
+  res.facts
+    = {{"uid", uid}, {"exists", yes_or_no(online || !found.users.empty())}};
   return res;
 }
 
@@ -41,7 +47,7 @@ table account_table(const std::string& uid, const browsed& found, bool system,
   const auto own
     = found.channels.empty() ? browsed_channel{} : found.channels.front();
   const auto created = found.users.empty() ? 0 : found.users.front().created;
-  auto res = table_about_user(uid, found);
+  auto res = table_about_user(uid, found, sessions > 0);
   res.facts.insert(
     res.facts.end(),
     {{"created", unless_zero(created), kind::time},
@@ -61,7 +67,7 @@ table account_table(const std::string& uid, const browsed& found, bool system,
 table devices_table(const std::string& uid, const browsed& found,
                     const std::vector<online_device>& sessions) {
   constexpr std::array names{"app", "web", "pc"};
-  auto res = table_about_user(uid, found);
+  auto res = table_about_user(uid, found, !sessions.empty());
   res.columns = {{"flag", kind::number},
                  {"device"},
                  {"level"},
@@ -78,17 +84,27 @@ table devices_table(const std::string& uid, const browsed& found,
   return res;
 }
 
+waiting<table> list_named_conversations(shell_call& call, std::string uid) {
+  auto res = co_await list_conversations(call, uid);
+  res = co_await with_names(call, std::move(res));
+  const channel_key of_each_row;
+  co_return co_await with_roles(call, std::move(res), of_each_row, uid);
+}
+
 waiting<table> show_stored_user(shell_call& call) {
   const auto& words = call.asked.arguments;
   const std::string uid{read_uid(words[0])};
   const auto part = words.size() > 1 ? words[1] : "";
   if (uid.empty())
     co_return ended(outcome::usage, "the uid must not be empty");
-  if (!part.empty() && part != "devices" && part != "conversations")
-    co_return ended(outcome::usage,
-                    "expected `devices` or `conversations` after the uid");
   if (part == "conversations")
-    co_return co_await list_conversations(call, uid);
+    co_return co_await list_named_conversations(call, uid);
+  if (part == "blocks")
+    co_return co_await list_blocks(call, uid);
+  if (!part.empty() && part != "devices")
+    co_return ended(
+      outcome::usage,
+      "expected `devices`, `conversations` or `blocks` after the uid");
   // The other facts are useful even if this read fails.
   const auto kept_ban = co_await has_kept_ban(call, uid);
   const auto view = [&](browsed found) {
@@ -101,13 +117,17 @@ waiting<table> show_stored_user(shell_call& call) {
                          sessions.size());
   };
   const browse query{browse::subject::user, {0, uid}};
-  co_return co_await browse_table(call, query, view);
+  auto res = co_await browse_table(call, query, view);
+  if (part.empty())
+    res = co_await with_user_facts(call, std::move(res), uid);
+  co_return res;
 }
 
 waiting<table> list_users(shell_call& call) {
-  return browse_table(call,
-                      {browse::subject::users, {0, prefix_asked(call.asked)}},
-                      std::bind_front(users_table, call.of.online));
+  const browse query{browse::subject::users, {0, prefix_asked(call.asked)}};
+  const browsed_view view = std::bind_front(users_table, call.of.online);
+  auto res = co_await browse_table(call, query, view);
+  co_return co_await with_names(call, std::move(res));
 }
 
 void add_user_list_command(registry& to, const node_parts& of) {
@@ -127,8 +147,8 @@ void add_user_commands(registry& to, const node_parts& of) {
   add_user_list_command(to, of);
   shell_command x;
   x.name = "user";
-  x.usage = "UID [devices|conversations]";
-  x.sentence = "Show the flags, devices or conversations of a stored user";
+  x.usage = "UID [devices|conversations|blocks]";
+  x.sentence = "Show the name and flags of a stored user, or a list";
   x.example = "user alice devices";
   x.arguments_min = 1;
   x.arguments_max = 2;

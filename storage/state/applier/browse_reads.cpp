@@ -1,6 +1,7 @@
 #include "storage/state/applier/browse_reads.hpp"
 
 #include "messages/basics/hash.hpp"
+#include "messages/tables/last_seen_row.hpp"
 #include "messages/users/erased_chat.hpp"
 #include "messages/users/read_rule.hpp"
 #include "storage/state/applier/served_replicas.hpp"
@@ -125,13 +126,22 @@ errc state_browser::in_channel(const channel_key& key, const channel_read& f) {
                   });
 }
 
-/// Adds the uids of a replica to `to`, as keys of the type 0.
-result<void> add_uids(keyed_tables& in, first_names& to) {
+template <class Row>
+result<void> add_uids_of(keyed_tables& in, first_names& to) {
   return to.add_sorted([&in](const auto& from, const auto& visit) {
-    return in.scan(rows_with<user_row>().from(from.id), [&](row_values& x) {
-      return visit({0, keyed::take_row<user_row>(x).uid});
+    return in.scan(rows_with<Row>().from(from.id), [&](row_values& x) {
+      return visit({0, keyed::take_row<Row>(x).uid});
     });
   });
+}
+
+/// Adds the uids of a replica to `to`, as keys of the type 0. A user who logs
+/// in with JWTs has only a `last_seen_row`.
+result<void> add_uids(state& in, first_names& to) {
+  auto done = add_uids_of<user_row>(in.rows(), to);
+  if (!done || in.mark().feature_level < third_feature_level)
+    return done;
+  return add_uids_of<keyed::last_seen_row>(in.rows(), to);
 }
 
 std::vector<channel_key> state_browser::page_of_names(const channel_key& after,
@@ -147,7 +157,7 @@ std::vector<channel_key> state_browser::page_of_names(const channel_key& after,
     }
     auto& in = replicas_[i];
     const auto done
-      = users ? add_uids(in.rows(), page) : in.channels().add_names(page);
+      = users ? add_uids(in, page) : in.channels().add_names(page);
     if (!done)
       tolerate(replicas_.failed(i, done.error()));
   }
@@ -165,8 +175,12 @@ errc state_browser::add_user(const std::string& uid) {
     const auto row = in.rows().find<user_row>(uid);
     if (!row)
       return row.error();
-    if (const auto& x = *row)
-      res.users.push_back({uid, x->created});
+    const auto& x = *row;
+    const auto known = x ? true : in.rows().has<keyed::last_seen_row>(uid);
+    if (!known)
+      return known.error();
+    if (*known)
+      res.users.push_back({uid, x ? x->created : 0});
     return {};
   });
 }

@@ -1,0 +1,93 @@
+#include "actors/inspection/social/social_lists.hpp"
+
+#include "actors/inspection/actor_name.hpp"
+#include "actors/inspection/social/social_facts.hpp"
+#include "actors/inspection/stored/stored_reads.hpp"
+#include "actors/node_api/social_reads.hpp"
+
+#include <algorithm>
+#include <utility>
+
+namespace jindou::actors::inspection {
+
+namespace {
+
+struct block_entry {
+  /// A group, or a uid with the type 0.
+  channel_key key;
+  std::uint64_t since = 0;
+};
+
+struct block_page {
+  std::vector<block_entry> entries;
+  bool more = false;
+};
+
+waiting<result<block_page>> read_blocks(shell_call& call, std::string uid,
+                                        browse query) {
+  using keyed::blocked_group_row;
+  block_page res;
+  if (query.after.key.type == 0) {
+    const auto users = co_await call.read(query);
+    if (!users)
+      co_return users.error();
+    for (const auto& x : users->members)
+      res.entries.push_back({{0, x.uid}, x.since});
+    res.more = users->next.has_value();
+  }
+  const auto left = query.limit - res.entries.size();
+  auto range = keyed::query_rows(
+    keyed::rows_with<blocked_group_row>(uid).after(query.after.key), left + 1);
+  auto groups = co_await call.read(std::move(range));
+  if (!groups)
+    co_return groups.error();
+  res.more = res.more || groups->size() > left;
+  groups->resize(std::min(groups->size(), left));
+  for (const auto& x : keyed::rows_as<blocked_group_row>(*std::move(groups)))
+    res.entries.push_back({x.channel});
+  co_return res;
+}
+
+} // namespace
+
+waiting<table> list_blocks(shell_call& call, std::string uid) {
+  browse query{browse::subject::members,
+               {channel_type::person, uid},
+               command::list::deny};
+  if (auto fault = read_page_options(call.asked, query))
+    co_return *std::move(fault);
+  query.limit = std::clamp<std::size_t>(query.limit, 1, browsed_rows_max);
+  const auto page = co_await read_blocks(call, uid, query);
+  if (!page)
+    co_return failed_read(page.error());
+  table res;
+  res.facts = {{"uid", uid}};
+  res.columns = {{"kind"}, {"uid"}, {"channel"}, {"since", kind::time}};
+  for (const auto& [key, since] : page->entries) {
+    if (key.type == 0)
+      res.rows.push_back({"user", key.id, "", unless_zero(since)});
+    else
+      res.rows.push_back({"channel", "", spell(key), ""});
+  }
+  add_next_fact(res,
+                page->more ? cursor_text({0, page->entries.back().key}) : "");
+  res = with_read_facts(std::move(res), {}, call.stale());
+  co_return co_await with_names(call, std::move(res));
+}
+
+waiting<table> list_roles(shell_call& call, channel_key channel) {
+  auto roles = co_await read_roles(call, channel);
+  if (!roles)
+    co_return failed_read(roles.error());
+  std::ranges::stable_sort(*roles, {}, &keyed::role_row::role);
+  table res;
+  res.facts = {{"channel", spell(channel)}};
+  res.columns = {{"uid"}};
+  for (const auto& x : *roles)
+    res.rows.push_back({x.uid});
+  add_stale_fact(res, call.stale());
+  res = co_await with_names(call, std::move(res));
+  co_return co_await with_roles(call, std::move(res), channel, "");
+}
+
+} // namespace jindou::actors::inspection

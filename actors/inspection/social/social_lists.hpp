@@ -1,0 +1,15 @@
+#pragma once
+
+#include "actors/inspection/shell_call.hpp"
+
+#include <string>
+
+namespace jindou::actors::inspection {
+
+/// Returns a page of `user UID blocks`: first the users, and then the groups.
+waiting<table> list_blocks(shell_call& call, std::string uid);
+
+/// Returns the response to `channel ID/TYPE roles`.
+waiting<table> list_roles(shell_call& call, channel_key channel);
+
+} // namespace jindou::actors::inspection
