@@ -78,7 +78,8 @@ private:
       else
         res_.rows.push_back({"channel", "", spell(x.channel), x.name});
       if (is_full()) {
-        next_ = browse_cursor{0, is_user ? channel_key{0, x.channel.id} : x.channel};
+        next_ = browse_cursor{0, is_user ? channel_key{0, x.channel.id}
+                                         : x.channel};
         return;
       }
     }

@@ -34,8 +34,12 @@ public:
         asked_(asked),
         res_(table_of_chat(asked, lacks_social_level(call.of) ? "needs_upgrade"
                                                               : "")) {
-    res_.columns = {{"time", kind::time}, {"uid"},   {"seq", kind::number},
-                    {"state"},            {"cause"}, {"call"}};
+    res_.columns = {{"time", kind::time},
+                    {"uid"},
+                    {"seq", kind::number},
+                    {"state"},
+                    {"cause"},
+                    {"call"}};
   }
 
   waiting<table> run() {

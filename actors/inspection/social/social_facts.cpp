@@ -120,9 +120,8 @@ waiting<table> with_user_facts(shell_call& call, table x, std::string uid) {
      {"hide_read_marks", hidden ? yes_or_no(hidden->front()) : ""},
      {"last_seen", seconds_cell(seen.front().offline_s), kind::time},
      {"last_logout", seconds_cell(shows_logout ? *logout : 0), kind::time}});
-  note_later_reads(call, x,
-                   profile && hidden && logout
-                     && seen.front().error == errc::none);
+  note_later_reads(
+    call, x, profile && hidden && logout && seen.front().error == errc::none);
   co_return x;
 }
 

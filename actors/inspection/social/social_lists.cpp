@@ -51,9 +51,8 @@ waiting<result<block_page>> read_blocks(shell_call& call, std::string uid,
 } // namespace
 
 waiting<table> list_blocks(shell_call& call, std::string uid) {
-  browse query{browse::subject::members,
-               {channel_type::person, uid},
-               command::list::deny};
+  browse query{
+    browse::subject::members, {channel_type::person, uid}, command::list::deny};
   if (auto fault = read_page_options(call.asked, query))
     co_return *std::move(fault);
   query.limit = std::clamp<std::size_t>(query.limit, 1, browsed_rows_max);

@@ -19,6 +19,7 @@ import { OverviewPage } from '../pages/overview/overview';
 import { RejectionsPage } from '../pages/overview/rejections';
 import { PoolsPage } from '../pages/pools/pools';
 import { SearchPage } from '../pages/search';
+import { ChatPage } from '../pages/users/chat';
 import { UserPage } from '../pages/users/user';
 import { UsersPage } from '../pages/users/users';
 import { Heading } from '../parts/heading';
@@ -47,6 +48,7 @@ const pages: Record<PageName, [ComponentType<Params>, typeof sections[number]?]>
   connections: [ConnectionsPage, 'connections'],
   users: [UsersPage, 'users'],
   user: [UserPage, 'users'],
+  chat: [ChatPage, 'users'],
   channels: [ChannelsPage, 'channels'],
   channel: [ChannelPage, 'channels'],
   messages: [MessagesPage, 'messages'],

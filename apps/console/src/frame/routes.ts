@@ -4,7 +4,7 @@ import { Store } from '../store';
 
 export const pageNames = [
   'overview', 'pools', 'actor', 'users', 'user', 'channels', 'channel', 'messages', 'message',
-  'cluster', 'node', 'group', 'operations', 'search', 'rejections', 'connections',
+  'cluster', 'node', 'group', 'operations', 'search', 'rejections', 'connections', 'chat',
 ] as const;
 
 const paramNames = [

@@ -17,6 +17,7 @@ import { Cause, EventKind } from '../parts/user_events';
 import { Value } from '../parts/value';
 import { format } from '../text/format';
 import { t } from '../text/language';
+import { FoundNames } from './search_names';
 import { lineOfSent, type Sent, SentForm, sentIn } from './search_sent';
 
 /** Without a result, the search goes on by itself for this many steps. */
@@ -105,7 +106,7 @@ function SentResults({ sent }: { sent: Sent }) {
 function ExactResults({ text, after }: { text: string; after?: string }) {
   const answer = useSearch(text, after);
   const { next, progress, searched_to: searchedTo } = answer.table?.facts ?? {};
-  return (
+  return <>
     <Panel id="results" answer={answer}>{(table) => <>
       {table.rows.length > 0 ? <Hits table={table} />
         : answer.busy ? <Loading /> : <Empty text={t(next ? 'nothingYet' : 'nothingFound')} />}
@@ -119,7 +120,8 @@ function ExactResults({ text, after }: { text: string; after?: string }) {
         )}
       </div>}
     </>}</Panel>
-  );
+    {answer.table && !after && <FoundNames text={text} />}
+  </>;
 }
 
 export function SearchPage({ text = '', after }: Params) {

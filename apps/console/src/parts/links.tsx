@@ -11,6 +11,9 @@ export const UserLink = ({ uid }: { uid?: string }) =>
 export const ChannelLink = ({ name }: { name?: string }) =>
   <a class="name" href={href('channel', { name })}><Text value={name} /></a>;
 
+export const UserOrChannel = ({ uid, channel }: { uid?: string; channel?: string }) =>
+  uid ? <UserLink uid={uid} /> : <ChannelLink name={channel} />;
+
 export const ActorLink = ({ name, node }: { name?: string; node?: string }) =>
   <a class="name" href={href('actor', { name, node })}><Text value={name} /></a>;
 

@@ -48,7 +48,8 @@ const what = (x: Row) => <>
 </>;
 
 const request = (x: Row) => x.channel
-  ? <><ChannelLink name={x.channel} /><Detail text={x.number} /></> : <Text value={x.call} />;
+  ? <><ChannelLink name={x.channel} /><Detail text={x.number || x.call} /></>
+  : <Text value={x.call} />;
 
 const client = (x: Row) => <>
   <Text value={x.address} />

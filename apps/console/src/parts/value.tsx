@@ -32,7 +32,7 @@ const flag = (alarming?: string): Show => (x) => x === alarming
   : <span class={x === 'no' ? 'muted' : ''}>{translate(terms, x)}</span>;
 
 const texts: Record<string, Show> = {
-  uid: user, user, from: user, peer: user,
+  uid: user, user, from: user, peer: user, owner: user,
   channel: (x) => <ChannelLink name={x} />,
   actor, session: actor,
   connection: (x, row) => <ActorLink name={`session:${x}`} node={row.node} />,
@@ -46,6 +46,7 @@ const texts: Record<string, Show> = {
   alive: flag('no'), can_stop: flag('no'),
   large: flag(), allow_stranger: flag(), system: flag(), token: flag(), open: flag(),
   trusted: flag(), upgraded: flag(), finalized: flag(),
+  user_group: flag(), hide_presence: flag(), hide_read_marks: flag(),
 };
 
 const numbers: Record<string, Show> = {

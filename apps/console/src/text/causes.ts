@@ -188,6 +188,12 @@ export const causes: Record<string, [name: Phrase, advice: Phrase]> = {
   invalid_request: [['Invalid request', '请求无效'], [
     'A field is missing or wrong. Report it to the developers of the app.',
     '某个字段缺失或有误。请反馈给应用开发者。']],
+  limit_reached: [['Limit is reached', '已达到上限'], [
+    'The row names the limit.',
+    '该行指出了具体的上限。']],
+  message_not_found: [['No such message', '消息不存在'], [
+    'The message is deleted or expired, or the user may not see it.',
+    '消息已删除或已过期，或用户无权查看。']],
 
   // Problems of the server
   busy: [['Node is overloaded', '节点过载'], [

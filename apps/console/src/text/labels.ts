@@ -1,10 +1,12 @@
 // The console's own texts: titles, buttons and explanations.
 import { changes } from './changes';
 import type { Phrase } from './language';
+import { social } from './social';
 import { support } from './support';
 
 export const labels = {
   ...changes,
+  ...social,
   ...support,
 
   // The frame
@@ -189,8 +191,8 @@ export const labels = {
 
   // Search
   search: ['Search', '搜索'],
-  searchHint: ['Uid, channel, message id or number, from:ann to:bob',
-    'UID、频道、消息 ID、客户端编号或 from:ann to:bob'],
+  searchHint: ['Uid, name, channel, message id or number, from:ann to:bob',
+    'UID、名称、频道、消息 ID、客户端编号或 from:ann to:bob'],
   searchAbout: ['Users, channels and messages that match exactly', '完全匹配的用户、频道和消息'],
   nothingFound: [
     'Nothing was found. The nodes keep only recent rejections, and a deleted message has no client '

@@ -35,6 +35,9 @@ export const states = {
   offline: ['Offline', '离线', 'plain'],
   master: ['Master', '主设备', 'info'],
   slave: ['Slave', '从设备', 'plain'],
+  owner: ['Owner', '群主', 'info'],
+  administrator: ['Administrator', '管理员', 'info'],
+  member: ['Member', '成员', 'plain'],
 
   // Messages
   stored: ['Stored', '已存储', 'good'],

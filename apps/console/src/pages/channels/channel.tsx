@@ -17,7 +17,7 @@ import { Value } from '../../parts/value';
 import { format } from '../../text/format';
 import { t } from '../../text/language';
 
-const tabs = ['messages', 'members', 'deny', 'allow'] as const;
+const tabs = ['messages', 'members', 'roles', 'deny', 'allow'] as const;
 
 const limit = (name: string, kind: Kind): Custom =>
   ({ name, show: (x) => x[name] ? format(x[name], kind) : t('noLimit') });
@@ -41,6 +41,7 @@ export function ChannelPage({ name = '' }: Params) {
     = facts?.type === '1' && facts.id?.includes('@') ? facts.id.split('@') : undefined;
   const about = <>
     {t('channel')}
+    {facts?.name && <Text value={facts.name} />}
     {facts && <Badge><Value name="type" kind="number" row={facts} /></Badge>}
     {facts?.ban === 'yes' && <State word="banned" />}
     {facts?.disband === 'yes' && <State word="disbanded" />}
@@ -54,7 +55,8 @@ export function ChannelPage({ name = '' }: Params) {
     </Heading>
     <Panel id="channel" answer={answer}>{(table) => <>
       {table.facts.exists === 'no' && <p class="notice">{t('noChannelRecord')}</p>}
-      <Facts figures table={table} items={chatUsers ? ['messages'] : [...tabs]} />
+      <Facts figures table={table}
+        items={chatUsers ? ['messages'] : ['messages', 'members', 'deny', 'allow']} />
       {chatUsers && <p id="chat-lists">
         {t('chatLists')}
         {chatUsers.map((uid) => <span key={uid}>
@@ -65,7 +67,8 @@ export function ChannelPage({ name = '' }: Params) {
         <section>
           <h2>{t('flags')}</h2>
           <Facts table={table} items={[
-            'ban', 'disband', 'send_ban', 'large', 'allow_stranger', 'created',
+            'ban', 'disband', 'send_ban', 'large', 'allow_stranger', 'created', 'user_group',
+            { name: 'open', title: 'open_group' }, 'owner',
           ]} />
         </section>
         <section>

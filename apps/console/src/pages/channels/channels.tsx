@@ -20,7 +20,7 @@ export function ChannelsPage({ prefix, type }: Params) {
     </Heading>
     <Panel id="channels" answer={answer} empty={t('noChannels')}>{(table) => (
       <List table={table} columns={[
-        'channel', 'type', 'ban', 'disband', 'created', 'members', 'last_seq',
+        'channel', 'name', 'type', 'ban', 'disband', 'created', 'members', 'last_seq',
       ]} />
     )}</Panel>
   </>;

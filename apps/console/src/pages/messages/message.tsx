@@ -2,6 +2,7 @@ import { every, refresh, useCommand } from '../../api/polling';
 import { channelWord, word } from '../../api/words';
 import type { Params } from '../../frame/routes';
 import { State } from '../../parts/badge';
+import { Reactions, Ticks } from '../../parts/chat_panels';
 import { Facts } from '../../parts/facts';
 import { Heading } from '../../parts/heading';
 import { ChannelLink } from '../../parts/links';
@@ -38,7 +39,11 @@ function Stored({ channel = '', seq = '', to }: Params) {
       <Panel id="timeline" title={t('timeline')} hint={translate(traces, trace)} answer={answer}
         empty={t('noStages')}>{(table) => <Timeline rows={table.rows} />}</Panel>
     )}
-    {readable && <Payload message={message} />}
+    {readable && <>
+      <Payload message={message} />
+      <Reactions channel={channel} seq={seq} />
+      <Ticks channel={channel} seq={seq} />
+    </>}
   </>;
 }
 

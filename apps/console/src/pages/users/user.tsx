@@ -2,12 +2,13 @@ import { usePages } from '../../api/paging';
 import { every, useCommand } from '../../api/polling';
 import type { Row } from '../../api/table';
 import { option, userWord } from '../../api/words';
-import { href, type Params } from '../../frame/routes';
+import { go, href, type Params } from '../../frame/routes';
 import { Action } from '../../parts/action';
 import { State } from '../../parts/badge';
-import { Choice, chosen } from '../../parts/choice';
+import { Choice, chosen, Filter } from '../../parts/choice';
 import { Facts } from '../../parts/facts';
 import { Heading } from '../../parts/heading';
+import { UserOrChannel } from '../../parts/links';
 import { List } from '../../parts/list';
 import { Panel } from '../../parts/panel';
 import { Sessions } from '../../parts/sessions';
@@ -19,7 +20,7 @@ import { Value } from '../../parts/value';
 import { t, translate } from '../../text/language';
 import { terms } from '../../text/terms';
 
-const tabs = ['conversations', 'devices', 'deny', 'allow'] as const;
+const tabs = ['conversations', 'devices', 'blocks', 'deny', 'allow'] as const;
 
 // Below, `user` is the uid as a word of a command line.
 
@@ -53,6 +54,24 @@ function Devices({ user }: { user: string }) {
   );
 }
 
+function Blocks({ user }: { user: string }) {
+  const answer = usePages(`user ${user} blocks`, every.slow);
+  return (
+    <Panel id="blocks" answer={answer} empty={t('noBlocks')}>{(table) => (
+      <List table={table} columns={[
+        { name: 'id', show: UserOrChannel }, 'name', 'kind', { name: 'since', title: 'time' },
+      ]} />
+    )}</Panel>
+  );
+}
+
+/** A text without a type is the uid of the other user. */
+const chatOf = (uid?: string, channel = '') =>
+  href('chat', { uid, channel: /\/\d{1,3}$/.test(channel) ? channel : `${channel}/1` });
+
+const check = (uid?: string) => (x: Row) => x.kind === 'chat'
+  && <a class="button" href={chatOf(uid, x.channel)}>{t('check')}</a>;
+
 const newest = ({ channel, last_seq }: Row) =>
   <Value name="seq" kind="number" row={{ channel, seq: last_seq === '0' ? '' : last_seq }} />;
 
@@ -62,8 +81,9 @@ function Conversations({ user }: { user: string }) {
     <Panel id="conversations" answer={answer} empty={t('noConversations')}>{(table) => <>
       {table.facts.order === 'channel' && <p class="notice">{t('unsortedConversations')}</p>}
       <List table={table} columns={[
-        'channel', 'type', { name: 'peer', title: 'partner' }, 'kind', 'last_message', 'unread',
-        'read_to', { name: 'last_seq', show: newest },
+        'channel', 'type', { name: 'peer', title: 'partner' }, 'name', 'role', 'kind',
+        'last_message', 'unread', 'read_to', { name: 'last_seq', show: newest },
+        { name: 'actions', show: check(table.facts.uid) },
       ]} />
     </>}</Panel>
   );
@@ -92,12 +112,15 @@ export function UserPage({ uid = '' }: Params) {
   </>;
   return <>
     <Heading icon="users" title={<Text value={uid} />} about={about}>
+      <Filter param="channel" label={t('chatToCheck')} submit={t('check')}
+        onText={(text) => text && go(chatOf(uid, text))} />
       {facts && <Controls user={user} facts={facts} />}
     </Heading>
     <Panel id="user" answer={answer}>{(table) => <>
       {table.facts.exists === 'no' && <p class="notice">{t('noUserRecord')}</p>}
       <Facts table={table} items={[
-        'created', 'devices', 'ban', 'send_ban', 'allow_stranger', 'system',
+        'name', 'created', 'last_seen', 'last_logout', 'devices', 'ban', 'send_ban',
+        'allow_stranger', 'system', 'hide_presence', 'hide_read_marks',
       ]} />
     </>}</Panel>
     <Events user={user} />
@@ -105,7 +128,8 @@ export function UserPage({ uid = '' }: Params) {
     <Choice tabs param="tab" value={tab} label={t('user')} options={tabs.map((x) => [x, t(x)])} />
     {tab === 'conversations' ? <Conversations user={user} />
       : tab === 'devices' ? <Devices user={user} />
-        : <UidList channel={`${uid}/1`} list={tab} />}
+        : tab === 'blocks' ? <Blocks user={user} />
+          : <UidList channel={`${uid}/1`} list={tab} />}
     <Tap actor={user} />
   </>;
 }

@@ -20,7 +20,7 @@ export function UsersPage({ prefix }: Params) {
     </Heading>
     <Panel id="users" answer={answer} empty={t('noUsers')}>{(table) => (
       <List table={table} columns={[
-        'uid', { name: 'state', show: presence }, 'ban', 'send_ban', 'created', 'sessions',
+        'uid', 'name', { name: 'state', show: presence }, 'ban', 'send_ban', 'created', 'sessions',
       ]} />
     )}</Panel>
   </>;
