@@ -29,6 +29,7 @@ constexpr std::string_view cluster_wide_names[]{
   "files.bucket-url",
   "files.bytes-max",
   "files.daily-",
+  "files.store",
   "http.manager-token-on",
   "http.manager-uid",
   "http.peer-channel-id",

@@ -46,6 +46,8 @@ std::vector<std::string> verbs_of(const maintenance_options& x) {
     res.emplace_back("--compare-stores");
   if (x.shrink)
     res.emplace_back("--shrink");
+  if (x.check_bucket)
+    res.emplace_back("--check-bucket");
   return res;
 }
 
@@ -202,6 +204,8 @@ private:
       asked.dump = true;
     else if (name == "shrink")
       asked.maintenance.shrink = true;
+    else if (name == "check-bucket")
+      asked.maintenance.check_bucket = true;
     else if (name == "alone")
       asked.maintenance.alone = true;
     else if (name == "accept-incomplete")

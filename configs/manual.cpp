@@ -62,6 +62,8 @@ environment:
 
 commands (each one exits instead of running a node):
   --check-config       Check the options and the files that they name.
+  --check-bucket       Upload a small file to files.bucket-url, read it, and
+                       check the bucket's limits and its CORS rule.
   --dump-config        Print the value and the origin of every option, in the
                        format of a configuration file. Secrets are hidden.
   --manual             Print a configuration file with the description and the

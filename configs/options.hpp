@@ -22,6 +22,7 @@ struct maintenance_options {
   bool alone = false;
   bool accept_incomplete = false;
   bool shrink = false;
+  bool check_bucket = false;
   std::string check_store;
   std::vector<std::string> compare_stores;
   std::string export_from;

@@ -31,6 +31,13 @@ bool is_web_origin(std::string_view x) {
 
 } // namespace
 
+std::vector<std::string_view> entries_of_list(std::string_view list) {
+  std::vector<std::string_view> res;
+  while (!list.empty())
+    res.push_back(take_origin(list));
+  return res;
+}
+
 std::optional<std::string_view> first_invalid_origin(std::string_view list) {
   if (list == "*")
     return std::nullopt;

@@ -3,6 +3,7 @@
 #include "messages/tables/catch_up_tables.hpp"
 #include "messages/tables/command_tables.hpp"
 #include "messages/tables/declaration.hpp"
+#include "messages/tables/forwarded_file_row.hpp"
 #include "messages/tables/group_tables.hpp"
 #include "messages/tables/join_row.hpp"
 #include "messages/tables/last_seen_row.hpp"
@@ -72,7 +73,7 @@ using feature_tables = table_list<
   last_seen_row, membership_row, acknowledged_row, pending_change_row,
   blocked_group_row, privacy_row, new_contact_row, report_row, report_list_row,
   filed_report_row, report_part_row, daily_reports_row, removed_member_row,
-  successor_row>;
+  successor_row, forwarded_file_row>;
 
 template <class Row>
 constexpr bool is_feature_table = feature_tables::contains<Row>;

@@ -158,6 +158,17 @@ channel_key read_channel_of_user(json_fields& x) {
   return channel_of_user(x, read_stored_channel(x));
 }
 
+channel_key read_source_channel(json_fields& x) {
+  channel_key named;
+  named.id = x.text("from_channel_id", (2 * limits::name_bytes_max) + 1);
+  named.type
+    = static_cast<std::uint8_t>(x.number("from_channel_type", 0, UINT8_MAX));
+  x.refuse_if(is_blank(named.id) || named.id.find('\0') != std::string::npos,
+              "from_channel_id must not be empty or contain a NUL");
+  x.refuse_if(named.type == 0, "from_channel_type must not be 0");
+  return channel_of_user(x, std::move(named));
+}
+
 channel_key read_purged_channel(json_fields& x) {
   auto res = channel_of_user(x, read_removable_channel(x));
   need_own_chat(x, res);

@@ -77,7 +77,10 @@ void need_own_chat(json_fields& x, const channel_key& channel);
 /// request with the wrong order would return 200 but affect no messages.
 channel_key read_channel_of_user(json_fields& x);
 
-/// The same for a change. It rejects a foreign chat.
+/// The same for `from_channel_id` and `from_channel_type`.
+channel_key read_source_channel(json_fields& x);
+
+/// The same as `read_channel_of_user`, for a change. It rejects a foreign chat.
 channel_key read_changed_channel(json_fields& x);
 
 /// The same, with the ids that `read_removable_channel` accepts.

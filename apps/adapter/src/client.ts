@@ -146,6 +146,17 @@ export class Client extends ModerationClient implements Chat {
     return this.send(chat, payloadOfFile(key, file, { ...options, name }), options);
   }
 
+  async forward(message: ChatMessage, chat: ChatId): Promise<ChatMessage> {
+    if (message.recalled || message.shortened)
+      throw new ChatError(400, 'invalid_request', 'the message is recalled, or is only a preview');
+    if (message.file)
+      await this.session.api.call('/file/forward', { ...named(chat), key: message.file.key,
+        from_channel_id: message.chat.id, from_channel_type: message.chat.type });
+    const payload = message.stream ? undefined : message.payload;
+    return this.send(chat,
+      payload ? { ...payload, reply: undefined, mention: undefined } : message.text);
+  }
+
   upload(chat: ChatId, file: Blob, options: UploadOptions = {}): Promise<string> {
     return upload(this.session.api, chat, file, options);
   }

@@ -1,5 +1,6 @@
 #include "apps/node/start/start_advice.hpp"
 
+#include "actors/http/api/files/store_kind.hpp"
 #include "actors/http/webhooks/client/url.hpp"
 #include "apps/node/cluster/member_secrets.hpp"
 #include "configs/address.hpp"
@@ -115,6 +116,8 @@ std::vector<std::string> option_warnings(const configs::options& x) {
     out.emplace_back("http.manager-token-file has no effect, because "
                      "http.manager-token is set");
   add_jwt_warnings(x, out);
+  if (auto text = actors::http::store_warning(x.files); !text.empty())
+    out.push_back(std::move(text));
   if (x.cluster.private_network && x.cluster.tls_cert_file.empty()
       && !peer::configured_ids(x).empty())
     out.emplace_back("cluster.private-network is on, so the links between "

@@ -1,7 +1,7 @@
-#include "actors/http/api/files/download_request.hpp"
+#include "actors/http/api/files/file_addresses.hpp"
 #include "actors/http/api/files/file_keys.hpp"
 #include "actors/http/api/files/file_requests.hpp"
-#include "actors/http/api/files/url_signer.hpp"
+#include "actors/http/api/files/forwarded_files.hpp"
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/http/api/request_fields.hpp"
 #include "actors/http/api/routes.hpp"
@@ -10,6 +10,7 @@
 #include "actors/node_api/read_access.hpp"
 #include "actors/node_api/write_access.hpp"
 #include "messages/metrics/counter.hpp"
+#include "messages/tables/feature_rows.hpp"
 
 #include <openssl/rand.h>
 
@@ -25,7 +26,6 @@ namespace {
 
 using file_options = option_sections::files;
 using file_check = waiting<result<void, api_error>>;
-constexpr std::chrono::seconds upload_url_life{600};
 
 /// The back end names no user, or the system account, for its own files.
 bool acts_for_user(std::string_view uid) {
@@ -87,12 +87,6 @@ file_check admit_upload(http_call& call, const file_options& files,
   co_return co_await charge_upload(call, files, x);
 }
 
-url_signer signer_for(const http_call& call) {
-  const std::chrono::milliseconds now{call.options.port->external_ms()};
-  return {call.options.config->files,
-          std::chrono::system_clock::time_point{now}};
-}
-
 json_response sign_upload(http_call& call, upload_request x) {
   const auto& files = call.options.config->files;
   if (auto ok = co_await admit_upload(call, files, x); !ok)
@@ -102,23 +96,18 @@ json_response sign_upload(http_call& call, upload_request x) {
     co_return message_error_of(errc::unavailable);
   const auto key = new_file_key(x.uid, x.channel, x.content_type,
                                 std::as_bytes(std::span{random}));
-  const auto length = std::to_string(x.size);
-  bucket_request put{"PUT", key, upload_url_life};
-  put.headers = {{"content-length", length},
-                 {"content-type", x.content_type},
-                 {"if-none-match", "*"}};
-  const auto signer = signer_for(call);
+  const auto put = upload_of({key, x.size, x.content_type}, files,
+                             call.options.port->external_ms());
+  json_object headers;
+  for (const auto& [name, value] : put.headers)
+    headers.text(name, value);
   call.options.counters->add(counter::file_uploads);
   call.options.counters->add(counter::file_upload_bytes, x.size);
   co_return json_object{}
     .text("key", key)
-    .text("url", signer.sign(std::move(put)))
+    .text("url", put.url)
     .text("method", "PUT")
-    .json("headers", json_object{}
-                       .text("Content-Length", length)
-                       .text("Content-Type", x.content_type)
-                       .text("If-None-Match", "*")
-                       .end())
+    .json("headers", headers.end())
     .number("expires_in", upload_url_life.count())
     .end();
 }
@@ -129,16 +118,23 @@ json_response sign_links(http_call& call, link_request x) {
   const auto& files = call.options.config->files;
   if (auto ok = co_await need_file_access(call, files, x.uid, x.channel); !ok)
     co_return ok.error();
-  const auto signer = signer_for(call);
+  std::vector<std::string> keys;
+  keys.reserve(x.files.size());
+  for (const auto& file : x.files)
+    keys.push_back(file.key);
+  const auto known
+    = co_await files_of_channel(call, x.channel, std::move(keys));
+  if (!known)
+    co_return social_failure(call, known.error());
+  const download_signer signer{files, call.options.port->external_ms()};
   std::vector<std::string> links;
   std::vector<std::string> rejected;
   for (const auto& file : x.files) {
-    if (const auto type = shown_type_of(file.key, x.channel))
-      links.push_back(
-        json_object{}
-          .text("key", file.key)
-          .text("url", signer.sign(download_of(file.key, *type, file.name)))
-          .end());
+    if (known->contains(file.key))
+      links.push_back(json_object{}
+                        .text("key", file.key)
+                        .text("url", signer.url_of(file.key, file.name))
+                        .end());
     else
       rejected.push_back(file.key);
   }
@@ -147,8 +143,42 @@ json_response sign_links(http_call& call, link_request x) {
   co_return json_object{}
     .array("files", links, std::identity{})
     .array("rejected_keys", rejected, json_text)
-    .number("expires_in", link_url_life.count())
+    .number("expires_in", download_period.count())
     .end();
+}
+
+file_check need_source_file(http_call& call, const file_options& files,
+                            const file_forward_request& x) {
+  if (auto ok = co_await need_file_access(call, files, x.uid, x.from); !ok)
+    co_return ok;
+  std::vector<std::string> keys{x.key};
+  const auto known = co_await files_of_channel(call, x.from, std::move(keys));
+  if (!known)
+    co_return social_failure(call, known.error());
+  if (known->empty())
+    co_return api_error{404, "file_not_found",
+                        "the key is not that of a file in from_channel_id"};
+  co_return result<void, api_error>{};
+}
+
+/// The bucket gets no copy, so the call counts as an upload of 0 bytes.
+json_response forward_file(http_call& call, file_forward_request x) {
+  const auto& files = call.options.config->files;
+  if (auto ok = co_await need_source_file(call, files, x); !ok)
+    co_return ok.error();
+  const upload_request as_upload{x.uid, x.to};
+  if (auto ok = co_await admit_upload(call, files, as_upload); !ok)
+    co_return ok.error();
+  if (!shown_type_of(x.key, x.to)) {
+    const auto put
+      = keyed::put_row(keyed::forwarded_file_row{x.to, x.key, x.uid});
+    const std::vector<command::any> one{put};
+    const auto done = first_error(co_await call.propose(owner_of(put), one));
+    if (!done)
+      co_return social_failure(call, done.error());
+    call.options.counters->add(counter::file_forwards);
+  }
+  co_return json_object{}.text("key", x.key).end();
 }
 
 http_answer describe_file_limits(const http_context& call) {
@@ -168,12 +198,20 @@ std::span<const route> file_routes() {
     {"channel_id"}, {"channel_type"}, {"size"}, {"content_type"}};
   static constexpr user_field link_fields[]{
     {"channel_id"}, {"channel_type"}, {"keys", 100}, {"names"}};
+  static constexpr user_field forward_fields[]{{"channel_id"},
+                                               {"channel_type"},
+                                               {"from_channel_id"},
+                                               {"from_channel_type"},
+                                               {"key"}};
   static constexpr route rows[]{
     route::read("/file/limits", describe_file_limits)
       .for_users(user_access::own_data),
     route::write("/file/upload", steps<parse_upload, sign_upload>)
       .coded()
       .for_users(user_access::named_channel, upload_fields),
+    route::write("/file/forward", steps<parse_file_forward, forward_file>)
+      .coded()
+      .for_users(user_access::named_channel, forward_fields),
     route::read("/file/link", steps<parse_link, sign_links>)
       .coded()
       .for_users(user_access::named_channel, link_fields),

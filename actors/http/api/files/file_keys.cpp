@@ -59,10 +59,8 @@ bool take_key_part(std::string_view& key) {
 }
 
 std::string_view extension_for(std::string_view content_type) {
-  std::string name{content_type.substr(0, content_type.find_first_of("; "))};
-  for (auto& c : name)
-    if (c >= 'A' && c <= 'Z')
-      c = static_cast<char>(c - 'A' + 'a');
+  const auto name
+    = in_lower_case(content_type.substr(0, content_type.find_first_of("; ")));
   const auto* found
     = std::ranges::find(shown_media_types, name, &media_type::name);
   return found == std::end(shown_media_types) ? "" : found->extension;
@@ -86,21 +84,24 @@ std::string new_file_key(std::string_view uid, const channel_key& channel,
          + std::string{extension_for(content_type)};
 }
 
+bool is_file_key(std::string_view key) {
+  for (const std::string_view separator : {"/", "/", ""}) {
+    if (!take_key_part(key) || !key.starts_with(separator))
+      return false;
+    key.remove_prefix(separator.size());
+  }
+  return key.empty()
+         || std::ranges::find(shown_media_types, key, &media_type::extension)
+              != std::end(shown_media_types);
+}
+
 std::optional<std::string_view> shown_type_of(std::string_view key,
                                               const channel_key& channel) {
-  const auto middle = '/' + channel_key_part(channel);
-  if (!take_key_part(key) || !key.starts_with(middle))
+  if (!is_file_key(key)
+      || !key.substr(key_part_digits + 1)
+            .starts_with(channel_key_part(channel)))
     return std::nullopt;
-  key.remove_prefix(middle.size());
-  if (!take_key_part(key))
-    return std::nullopt;
-  if (key.empty())
-    return "";
-  const auto* found
-    = std::ranges::find(shown_media_types, key, &media_type::extension);
-  if (found == std::end(shown_media_types))
-    return std::nullopt;
-  return found->name;
+  return shown_type_of(key);
 }
 
 std::string_view shown_type_of(std::string_view key) {
@@ -108,6 +109,14 @@ std::string_view shown_type_of(std::string_view key) {
     if (key.ends_with(x.extension))
       return x.name;
   return "";
+}
+
+std::string in_lower_case(std::string_view text) {
+  std::string res{text};
+  for (auto& c : res)
+    if (c >= 'A' && c <= 'Z')
+      c = static_cast<char>(c - 'A' + 'a');
+  return res;
 }
 
 } // namespace jindou::actors::http

@@ -62,4 +62,13 @@ link_request parse_link(json_fields& x) {
   return res;
 }
 
+file_forward_request parse_file_forward(json_fields& x) {
+  file_forward_request res{needed_user(x, "login_uid"),
+                           read_channel_of_files(x), read_source_channel(x),
+                           needed_name(x, "key")};
+  x.refuse_if(is_command_channel(res.from.id),
+              "from_channel_id must not end in ____cmd");
+  return res;
+}
+
 } // namespace jindou::actors::http

@@ -39,4 +39,15 @@ struct link_request {
 
 link_request parse_link(json_fields& x);
 
+/// POST /file/forward.
+struct file_forward_request {
+  std::string uid;
+  /// Both have their stored ids, or are foreign chats.
+  channel_key to;
+  channel_key from;
+  std::string key;
+};
+
+file_forward_request parse_file_forward(json_fields& x);
+
 } // namespace jindou::actors::http

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "actors/http/api/files/url_signer.hpp"
+#include "actors/http/api/files/file_addresses.hpp"
 #include "actors/http/api/json/json_text.hpp"
 #include "messages/basics/ids.hpp"
 
@@ -23,7 +23,7 @@ public:
 
 private:
   /// It is empty if the node has no bucket.
-  std::optional<url_signer> signer_;
+  std::optional<download_signer> signer_;
 };
 
 } // namespace jindou::actors::http

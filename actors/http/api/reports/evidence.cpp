@@ -43,16 +43,16 @@ std::string take_key_characters(std::string_view& rest) {
   return res;
 }
 
-/// Returns only keys of this channel. Otherwise a user could write the key of
-/// any file into a message, and make a moderator open it.
+/// Returns either the keys of this channel or those of others. If they were
+/// mixed, a user could write the key of any file into a message, and make a
+/// moderator open it.
 std::vector<std::string> file_keys_in(std::string_view payload,
-                                      const channel_key& channel) {
-  // Each check computes a hash, so it is not made for ordinary words.
-  constexpr std::size_t key_bytes_min = 6 * file_key_part_bytes;
+                                      const channel_key& channel,
+                                      bool own = true) {
   std::vector<std::string> res;
   while (!payload.empty() && res.size() < files_per_message_max)
     if (auto word = take_key_characters(payload);
-        word.size() >= key_bytes_min && shown_type_of(word, channel)
+        is_file_key(word) && shown_type_of(word, channel).has_value() == own
         && std::ranges::find(res, word) == res.end())
       res.push_back(std::move(word));
   return res;
@@ -82,6 +82,12 @@ copied_message copy_as_evidence(const stored_message& x,
           x.deleted,
           payload.size() > payload_bytes_max,
           file_keys_in(payload, channel)};
+}
+
+std::vector<std::string> foreign_file_keys_in(const stored_message& x,
+                                              const channel_key& channel) {
+  return file_keys_in(x.deleted ? std::string_view{} : x.body.payload, channel,
+                      false);
 }
 
 copied_profile copy_as_evidence(const keyed::profile_row& x) {

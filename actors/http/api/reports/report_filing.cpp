@@ -1,5 +1,6 @@
 #include "actors/http/api/reports/report_filing.hpp"
 
+#include "actors/http/api/files/forwarded_files.hpp"
 #include "actors/http/api/reports/evidence.hpp"
 #include "actors/http/api/request_fields.hpp"
 #include "actors/http/api/steps.hpp"
@@ -35,6 +36,21 @@ waiting<result<message_seq>> hidden_from_reporter(http_call& call,
   co_return message_seq{std::max(range.deleted_at, range.joined_after)};
 }
 
+/// Adds the files that were forwarded to `channel` to the copy of `x`.
+waiting<result<void>> add_forwarded_files(http_call& call,
+                                          const stored_message& x,
+                                          const channel_key& channel,
+                                          copied_message& copy) {
+  const auto found = co_await files_of_channel(
+    call, channel, foreign_file_keys_in(x, channel));
+  if (!found)
+    co_return found.error();
+  for (const auto& key : *found)
+    if (copy.file_keys.size() < files_per_message_max)
+      copy.file_keys.push_back(key);
+  co_return result<void>{};
+}
+
 /// Finds out what is reported, and copies the message if it is one.
 waiting<result<void>> add_report_target(http_call& call, report& x,
                                         report_evidence& seen,
@@ -58,7 +74,8 @@ waiting<result<void>> add_report_target(http_call& call, report& x,
   if (!copy.from_uid.empty())
     x.target = {channel_type::person, copy.from_uid};
   seen.message = std::move(copy);
-  co_return result<void>{};
+  co_return co_await add_forwarded_files(call, found->front(), x.channel,
+                                         *seen.message);
 }
 
 waiting<result<void>> add_earlier_messages(http_call& call, const report& x,
@@ -71,9 +88,12 @@ waiting<result<void>> add_earlier_messages(http_call& call, const report& x,
   const auto found = co_await read_applied(call, range);
   if (!found)
     co_return found.error();
-  for (const auto& one : found->messages)
-    seen.earlier.push_back(
+  for (const auto& one : found->messages) {
+    auto& copy = seen.earlier.emplace_back(
       copy_as_evidence(one, x.channel, earlier_payload_bytes_max));
+    if (auto ok = co_await add_forwarded_files(call, one, x.channel, copy); !ok)
+      co_return ok;
+  }
   co_return result<void>{};
 }
 

@@ -1,7 +1,6 @@
 #include "actors/http/api/reports/report_json.hpp"
 
-#include "actors/http/api/files/download_request.hpp"
-#include "actors/http/api/files/file_keys.hpp"
+#include "actors/http/api/files/file_addresses.hpp"
 #include "actors/http/api/json/json_text.hpp"
 
 #include <set>
@@ -113,9 +112,7 @@ std::string evidence_url(const std::string& key,
                          std::int64_t now_ms) {
   if (files.bucket_url.empty())
     return {};
-  const std::chrono::system_clock::time_point now{
-    std::chrono::milliseconds{now_ms}};
-  return url_signer{files, now}.sign(download_of(key, shown_type_of(key)));
+  return download_signer{files, now_ms}.url_of(key);
 }
 
 } // namespace jindou::actors::http

@@ -1,12 +1,12 @@
 import type { ChatId } from '../types.js';
 import { chatKey } from './ids.js';
 
-/** The node signs an address for an hour. */
+/** The node signs an address for at least an hour. */
 const renewalMs = 45 * 60_000;
 
 /**
- * The addresses of uploaded profile pictures. Each response has a new address, for which a browser
- * would load the picture again. So the first one stays until all are renewed.
+ * The addresses of uploaded profile pictures. A later response can have a new address, for which a
+ * browser would load the picture again. So the first one stays until all are renewed.
  */
 export class LogoLinks {
   private readonly urls = new Map<string, string>();

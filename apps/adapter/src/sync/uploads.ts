@@ -5,7 +5,6 @@ import { named } from '../logic/ids.js';
 import type { ChatId, UploadOptions } from '../types.js';
 
 const attemptsMax = 3;
-const alreadyStored = 412;
 
 interface Ticket {
   key: string;
@@ -13,6 +12,9 @@ interface Ticket {
   method: string;
   headers: Record<string, string>;
 }
+
+/** OSS and COS reject a second upload with 409. On S3, that status means that nothing is stored. */
+const alreadyStored = ({ headers }: Ticket) => 'If-None-Match' in headers ? 412 : 409;
 
 /** Returns the HTTP status, or 0 if there was no response. Only this class reports progress. */
 function putWithProgress({ url, method, headers }: Ticket, file: Blob, options: UploadOptions) {
@@ -52,7 +54,7 @@ export async function upload(
     const status = await send(ticket, file, options);
     checkSignal();
     // The response to an earlier attempt can have been lost.
-    if ((status >= 200 && status < 300) || (status === alreadyStored && attempt > 1))
+    if ((status >= 200 && status < 300) || (status === alreadyStored(ticket) && attempt > 1))
       return ticket.key;
     const error = new ChatError(status, 'upload_failed',
       status ? `the bucket has responded with status ${status}` : 'the bucket has not responded');

@@ -1,0 +1,263 @@
+#include "actors/http/api/files/bucket_check.hpp"
+
+#include "actors/http/api/files/file_keys.hpp"
+#include "messages/basics/channel_id.hpp"
+#include "messages/basics/origins.hpp"
+
+#include <algorithm>
+#include <utility>
+
+namespace jindou::actors::http {
+
+namespace {
+
+constexpr std::string_view probe_content = "jindou-node --check-bucket\n";
+
+/// A store must not serve this type as it was announced.
+constexpr std::string_view probe_type = "text/html";
+
+constexpr std::string_view bucket_in_host_advice
+  = "This store needs the name of the bucket in the host of files.bucket-url";
+
+constexpr std::pair<std::string_view, std::string_view> store_code_advice[]{
+  {"SignatureDoesNotMatch",
+   "Check files.secret-access-key and files.region. A proxy must pass the "
+   "host and the path on unchanged"},
+  {"InvalidAccessKeyId", "Check files.access-key-id"},
+  {"AuthorizationQueryParametersError", "Check files.region"},
+  {"AuthorizationHeaderMalformed", "Check files.region"},
+  {"NoSuchBucket", "Create the bucket, or correct files.bucket-url"},
+  {"SecondLevelDomainForbidden", bucket_in_host_advice},
+  {"PathStyleDomainForbidden", bucket_in_host_advice},
+  {"RequestTimeTooSkewed", "Check the clock of this machine"},
+  {"NotImplemented", "Check files.store"},
+  {"AccessDenied", "Check that the access key may put and get objects, and "
+                   "that the clock of this machine is right"},
+};
+
+bool store_accepts(const bucket_response& x) {
+  return x.status >= 200 && x.status < 300;
+}
+
+bool store_rejects(const bucket_response& x) {
+  return x.status >= 400 && x.status < 500;
+}
+
+std::string store_header(const bucket_response& x, const std::string& name) {
+  const auto found = x.headers.find(name);
+  return found == x.headers.end() ? "" : found->second;
+}
+
+/// The rest of an error can repeat the signature, so it is never shown.
+std::string store_code_in(std::string_view body) {
+  constexpr std::string_view tag = "<Code>";
+  const auto at = body.find(tag);
+  if (at == std::string_view::npos)
+    return {};
+  body = body.substr(at + tag.size(), 64);
+  return std::string{body.substr(0, body.find('<'))};
+}
+
+std::string_view store_advice(long status, std::string_view code) {
+  for (const auto& [known, advice] : store_code_advice)
+    if (known == code)
+      return advice;
+  if (status >= 300 && status < 400)
+    return "Clients follow no redirect. Check files.bucket-url";
+  return "Check files.bucket-url and files.store, and the log of the store";
+}
+
+std::string store_failure(const bucket_response& x) {
+  if (x.status == 0)
+    return "no response from files.bucket-url: " + x.body;
+  const auto code = store_code_in(x.body);
+  return "status " + std::to_string(x.status)
+         + (code.empty() ? "" : " (" + code + ')') + ". "
+         + std::string{store_advice(x.status, code)};
+}
+
+/// True if a CORS header, which is a list with commas, allows `wanted`.
+bool cors_allows(const bucket_response& x, const std::string& what,
+                 std::string_view wanted) {
+  const auto list
+    = in_lower_case(store_header(x, "access-control-allow-" + what));
+  const auto entries = entries_of_list(list);
+  return std::ranges::any_of(entries, [name = in_lower_case(wanted)](auto one) {
+    return one == name || one == "*";
+  });
+}
+
+/// Browsers accept no list of origins.
+bool cors_allows_origin(const bucket_response& x, const std::string& origin) {
+  const auto allowed = store_header(x, "access-control-allow-origin");
+  return allowed == origin || allowed == "*";
+}
+
+class bucket_checker {
+public:
+  bucket_checker(const option_values& options, std::int64_t now_ms,
+                 byte_span random, send_probe_fun send)
+      : options_(options),
+        now_ms_(now_ms),
+        key_(new_file_key(well_known::system_uid, {0, "check"}, "", random)),
+        upload_(upload_probe(key_)),
+        download_{"GET", download_signer{options.files, now_ms}.url_of(key_)},
+        send_(std::move(send)) {
+    // nop
+  }
+
+  std::vector<bucket_finding> run() && {
+    if (auto text = store_warning(options_.files); !text.empty())
+      add(grade::warning, std::move(text));
+    if (check_upload()) {
+      check_download();
+      check_privacy();
+      check_replacement();
+      check_length();
+      check_origins();
+    }
+    return std::move(findings_);
+  }
+
+private:
+  using grade = bucket_finding::grade;
+
+  void add(grade is, std::string text) {
+    findings_.push_back({is, std::move(text)});
+  }
+
+  bucket_probe upload_probe(const std::string& key) const {
+    auto x = upload_of({key, probe_content.size(), probe_type}, options_.files,
+                       now_ms_);
+    return {"PUT", std::move(x.url), std::move(x.headers),
+            std::string{probe_content}};
+  }
+
+  bool check_upload() {
+    const auto got = send_(upload_);
+    if (store_accepts(got))
+      add(grade::ok, "upload: the store has accepted the file " + key_);
+    else
+      add(grade::wrong, "upload: " + store_failure(got));
+    return store_accepts(got);
+  }
+
+  void check_download() {
+    const auto got = send_(download_);
+    if (!store_accepts(got))
+      return add(grade::wrong, "download: " + store_failure(got));
+    if (got.body != probe_content)
+      return add(grade::wrong, "download: the content is not that of the "
+                               "upload. Check files.bucket-url");
+    if (store_header(got, "content-type") != served_type_of(key_)
+        || !store_header(got, "content-disposition").starts_with("attachment"))
+      return add(grade::wrong,
+                 "download: the store ignores the signed type or disposition, "
+                 "so a file can run scripts. Check files.store");
+    add(grade::ok, "download: it has the content and the signed type");
+    if (store_header(got, "cache-control").find("max-age") == std::string::npos)
+      add(grade::warning, "cache: the store ignores response-cache-control, so "
+                          "browsers may load a file again");
+  }
+
+  /// Sends a request that the store must reject.
+  void expect_rejection(const std::string& step, const bucket_probe& x,
+                        const std::string& otherwise) {
+    const auto got = send_(x);
+    if (store_rejects(got))
+      add(grade::ok, step + ": rejected with " + std::to_string(got.status));
+    else
+      add(grade::wrong,
+          step + ": " + (store_accepts(got) ? otherwise : store_failure(got)));
+  }
+
+  void check_privacy() {
+    expect_rejection("download without a signature",
+                     {"GET", download_.url.substr(0, download_.url.find('?'))},
+                     "anybody can read the files. Make the bucket private");
+  }
+
+  void check_replacement() {
+    if (!store_kind_of(options_.files).guard_header.empty())
+      expect_rejection("second upload", upload_,
+                       "a sender can replace a sent file. Check files.store. "
+                       "OSS and COS need a bucket without versioning");
+  }
+
+  /// It needs another key, because the store rejects each upload of the first.
+  void check_length() {
+    auto longer = upload_probe(key_ + ".png");
+    longer.body += probe_content;
+    for (auto& [name, value] : longer.headers)
+      if (name == "Content-Length")
+        value = std::to_string(longer.body.size());
+    expect_rejection("upload of a longer file", longer,
+                     "the store ignores the signed length, so files.bytes-max "
+                     "and files.daily-bytes-max do not hold");
+  }
+
+  void check_origins() {
+    const auto origins = entries_of_list(options_.client_api.origins);
+    if (origins.empty())
+      add(grade::warning,
+          "CORS: not checked, because client-api.origins is empty. If a web "
+          "page has another origin than the bucket, add "
+          "--client-api.origins=ORIGIN to this command");
+    for (const auto x : origins)
+      check_origin(x == "*" ? "https://any.example" : std::string{x});
+  }
+
+  void check_origin(const std::string& origin) {
+    const auto step = "CORS for " + origin + ": ";
+    if (upload_.url.starts_with(origin + '/'))
+      return add(grade::ok, step + "the bucket has this origin");
+    auto missing = missing_for_upload(origin);
+    if (missing.empty()
+        && !cors_allows_origin(
+          send_({"GET", download_.url, {{"Origin", origin}}}), origin))
+      missing = "the method GET";
+    if (missing.empty())
+      add(grade::ok, step + "uploads and downloads are allowed");
+    else
+      add(grade::wrong, step + "the bucket's CORS rule must allow " + missing);
+  }
+
+  /// Sends the preflight request of a browser.
+  std::string missing_for_upload(const std::string& origin) const {
+    std::string names = "content-type";
+    if (const auto x = store_kind_of(options_.files).guard_header; !x.empty())
+      names += ',' + in_lower_case(x);
+    const auto got = send_({"OPTIONS",
+                            upload_.url,
+                            {{"Origin", origin},
+                             {"Access-Control-Request-Method", "PUT"},
+                             {"Access-Control-Request-Headers", names}}});
+    // Most stores reject the whole request, and do not say which part is wrong.
+    if (!store_accepts(got) || !cors_allows_origin(got, origin))
+      return "this origin, the method PUT and the headers " + names;
+    if (!cors_allows(got, "methods", "PUT"))
+      return "the method PUT";
+    for (const auto name : entries_of_list(names))
+      if (!cors_allows(got, "headers", name))
+        return "the header " + std::string{name};
+    return {};
+  }
+
+  const option_values& options_;
+  std::int64_t now_ms_;
+  std::string key_;
+  bucket_probe upload_;
+  bucket_probe download_;
+  send_probe_fun send_;
+  std::vector<bucket_finding> findings_;
+};
+
+} // namespace
+
+std::vector<bucket_finding> check_bucket(const option_values& options,
+                                         std::int64_t now_ms, byte_span random,
+                                         send_probe_fun send) {
+  return bucket_checker{options, now_ms, random, std::move(send)}.run();
+}
+
+} // namespace jindou::actors::http

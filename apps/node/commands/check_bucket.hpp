@@ -1,0 +1,11 @@
+#pragma once
+
+#include "configs/options.hpp"
+
+namespace jindou::app {
+
+/// Runs `--check-bucket`, which prints one line for each step. Returns the exit
+/// code.
+int check_bucket(const configs::options& chosen);
+
+} // namespace jindou::app
