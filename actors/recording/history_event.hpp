@@ -54,9 +54,10 @@ struct history_event : history_head {
   /// The client's IP address, without the port.
   std::string_view address = {};
   std::string_view device_id = {};
-  /// The channel id as the sender wrote it, or the path of a call.
+  /// The channel id as the client wrote it in a SEND or in a call.
   std::string_view target = {};
-  /// The client message number of a SEND, or the error text of a call.
+  /// The client message number of a SEND, or the path and the error text of a
+  /// call.
   std::string_view label = {};
 };
 

@@ -75,7 +75,7 @@ public:
   /// Also counts the rejections whose events were dropped.
   std::vector<rejection_total> rejections_since(std::int64_t from_ms) const;
 
-  /// Drops the events of the matching uids, and the SENDs of others to them.
+  /// Drops the events of the matching uids, and those of others that name them.
   void erase(const std::function<bool(std::string_view uid)>& is_erased);
 
   std::size_t bytes() const;

@@ -173,6 +173,7 @@ test('every page has the badge, and axe-core finds no violation', async () => {
   const pages = [
     ['flow', 'pools'], ['actor', 'actor', { name: 'user:bob' }], ['users', 'users'],
     ['connections', 'connections'], ['user', 'user', { uid: 'bob' }],
+    ['ticks', 'chat', { uid: 'dan', channel: 'a/2' }],
     ['channels', 'channels'], ['channel', 'channel', { name: 'a/2' }],
     ['message', 'message', { channel: 'a/2', seq: 1, to: 'dan' }],
     ['rejections', 'rejections'], ['slow', 'messages'], ['results', 'search', { text: 'nobody' }],

@@ -1,4 +1,5 @@
 #include "messages/log/look_up.hpp"
+#include "messages/tables/feature_rows.hpp"
 #include "messages/users/erased_chat.hpp"
 #include "tests/unit/storage/applier_world.hpp"
 
@@ -59,6 +60,17 @@ protected:
     return {{type, id}, command::channel_flags::ban, false};
   }
 };
+
+TEST_F(browse_test, lists_a_user_who_has_only_been_seen) {
+  using keyed::last_seen_row;
+  start();
+  send(order_of({driver.maker(group).newest_level()}));
+  run({command::user_put{"b", ""}, command::user_put{"d", ""},
+       keyed::put_row(last_seen_row{"a"}), keyed::put_row(last_seen_row{"b"}),
+       keyed::put_row(last_seen_row{"c"})});
+  EXPECT_EQ(all_pages({subject::users}), (names{"a", "b", "c", "d"}));
+  EXPECT_EQ(ask({subject::user, {0, "c"}}).users.size(), 1U);
+}
 
 TEST_F(browse_test, lists_users_on_disk_and_in_memory_without_dropped_ones) {
   using command::user_put;
