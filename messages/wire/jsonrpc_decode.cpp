@@ -8,6 +8,7 @@
 #include <openssl/rand.h>
 
 #include <charconv>
+#include <utility>
 
 namespace jindou::wire::jsonrpc {
 
@@ -49,7 +50,10 @@ outcome send(members& m, number_source fresh) {
   f.expire = p.natural(field::expire);
   f.msg_key = p.text(field::msg_key);
   f.topic = p.text(field::topic);
-  p.bytes(field::payload, m.payload);
+  if (m.snake_case && m[field::payload].is == kind::object)
+    m.payload = std::move(m[field::payload].text);
+  else
+    p.bytes(field::payload, m.payload);
   f.payload = m.payload;
   if (f.client_msg_no.empty()) {
     m[field::client_msg_no].text = fresh();
@@ -250,7 +254,10 @@ result<request, refusal> decode(std::string_view text, number_source fresh) {
   auto read = decode_members(*m, fresh);
   if (!read)
     return refusal{written(id), read.error()};
-  return request{*read, written(id), m};
+  request res{*read, written(id), m};
+  if (m->snake_case && !res.id.empty())
+    res.id += snake_case_mark;
+  return res;
 }
 
 } // namespace jindou::wire::jsonrpc

@@ -1,5 +1,9 @@
 #include "messages/wire/json_text.hpp"
 #include "messages/wire/jsonrpc.hpp"
+#include "messages/wire/jsonrpc_fields.hpp"
+#include "messages/wire/reason.hpp"
+
+#include <string>
 
 namespace jindou::wire::jsonrpc {
 
@@ -47,6 +51,8 @@ void add_text(json_writer& w, std::string_view name, std::string_view value) {
 }
 
 void add_id(json_writer& w, std::string_view id) {
+  if (id.ends_with(snake_case_mark))
+    id.remove_suffix(1);
   if (!id.empty())
     w.json("id", id);
 }
@@ -117,6 +123,24 @@ void add_members(json_writer& w, const disconnect_frame& f) {
   add_text(w, "reason", f.reason_text);
 }
 
+// The EasySDK for Android reads the members of a result only in snake_case.
+
+void add_snake_case_members(json_writer& w, const connack_frame& f) {
+  w.number("server_version", f.server_version);
+  w.number("time_diff", f.time_diff);
+  w.number("reason_code", f.reason);
+  w.number("node_id", f.node_id);
+}
+
+void add_snake_case_members(json_writer& w, const sendack_frame& f) {
+  w.number_text("message_id", f.message_id);
+  w.number("message_seq", f.message_seq);
+}
+
+void add_snake_case_members(json_writer&, const auto&) {
+  // nop
+}
+
 json_writer begin(byte_vector& out) {
   json_writer w{out};
   w.text("jsonrpc", "2.0");
@@ -128,6 +152,8 @@ errc respond(std::string_view id, const auto& f, byte_vector& out) {
   add_id(w, id);
   w.open("result");
   add_members(w, f);
+  if (id.ends_with(snake_case_mark))
+    add_snake_case_members(w, f);
   w.close();
   w.close();
   return errc::none;
@@ -149,8 +175,15 @@ struct form {
     return respond(id, f, out);
   }
 
+  /// The EasySDK for Android takes every result as a success.
   errc operator()(const sendack_frame& f) const {
-    return respond(id, f, out);
+    if (!id.ends_with(snake_case_mark)
+        || f.reason == static_cast<std::uint8_t>(reason::success))
+      return respond(id, f, out);
+    encode_error({std::string{id},
+                  "send rejected: reasonCode " + std::to_string(f.reason)},
+                 out);
+    return errc::none;
   }
 
   errc operator()(const suback_frame& f) const {

@@ -1,8 +1,10 @@
 #include "messages/wire/jsonrpc_fields.hpp"
 
+#include "messages/wire/json_copy.hpp"
 #include "messages/wire/json_reader.hpp"
 
 #include <charconv>
+#include <utility>
 #include <vector>
 
 namespace jindou::wire::jsonrpc {
@@ -59,6 +61,28 @@ constexpr std::array<known_field, field_count> known{{
   {scope::setting, "topic"},
 }};
 
+/// The names that the EasySDK for Android writes. Its `device_flag` is left
+/// out, because it gives an app the value 1, which is the flag of the web.
+constexpr std::array<std::pair<std::string_view, field>, 10> snake_case_names{{
+  {"device_id", field::device_id},
+  {"client_timestamp", field::client_timestamp},
+  {"client_msg_no", field::client_msg_no},
+  {"channel_id", field::channel_id},
+  {"channel_type", field::channel_type},
+  {"message_id", field::message_id},
+  {"message_seq", field::message_seq},
+  {"no_persist", field::no_persist},
+  {"red_dot", field::red_dot},
+  {"sync_once", field::sync_once},
+}};
+
+field find_snake_case(scope where, std::string_view name) {
+  for (const auto& [written, meant] : snake_case_names)
+    if (written == name && scope_of(meant) == where)
+      return meant;
+  return field::none;
+}
+
 char lower(char c) {
   return c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
 }
@@ -102,17 +126,23 @@ public:
   }
 
   bool null() override {
+    if (payload_.is_open())
+      return payload_.null();
     set(kind::null);
     return true;
   }
 
   bool truth(bool x) override {
+    if (payload_.is_open())
+      return payload_.truth(x);
     if (auto* v = set(kind::truth))
       v->truth = x;
     return true;
   }
 
   bool number(std::string_view digits) override {
+    if (payload_.is_open())
+      return payload_.number(digits);
     if (auto* v = set(kind::number)) {
       std::int64_t x = 0;
       auto end = digits.data() + digits.size();
@@ -125,36 +155,59 @@ public:
   }
 
   bool text(std::string_view x) override {
+    if (payload_.is_open())
+      return payload_.text(x);
     if (auto* v = set(kind::text))
       v->text = x;
     return true;
   }
 
   bool begin_object() override {
+    if (payload_.is_open())
+      return payload_.begin_object();
     if (scopes_.empty())
       return enter(scope::envelope);
     set(kind::object);
+    if (now_ == field::payload)
+      return payload_.begin_object();
     return enter(scope_inside(now_));
   }
 
   bool name(std::string_view x) override {
+    if (payload_.is_open())
+      return payload_.name(x);
     now_ = find(scopes_.back(), x);
+    if (now_ == field::none) {
+      now_ = find_snake_case(scopes_.back(), x);
+      to_.snake_case = to_.snake_case || now_ != field::none;
+    }
     return true;
   }
 
   bool begin_array() override {
+    if (payload_.is_open())
+      return payload_.begin_array();
     if (!scopes_.empty())
       set(kind::array);
     return enter(scope::other);
   }
 
   bool end() override {
+    if (payload_.is_open())
+      return end_in_payload();
     scopes_.pop_back();
     now_ = field::none; // also for the next element of an array
     return true;
   }
 
 private:
+  bool end_in_payload() {
+    payload_.end();
+    if (!payload_.is_open())
+      to_[field::payload].text = payload_.take();
+    return true;
+  }
+
   json_value* set(kind k) {
     if (now_ == field::none)
       return nullptr;
@@ -168,6 +221,7 @@ private:
   }
 
   void forget_params() {
+    to_.snake_case = false;
     for (std::size_t i = 0; i < field_count; ++i)
       if (known[i].where != scope::envelope)
         to_[static_cast<field>(i)] = json_value{};
@@ -180,6 +234,7 @@ private:
   }
 
   members& to_;
+  json_copy payload_;
   std::vector<scope> scopes_;
   field now_ = field::none;
   std::size_t order_ = 0;

@@ -60,6 +60,10 @@ enum class field : std::uint8_t {
 
 constexpr auto field_count = static_cast<std::size_t>(field::none);
 
+/// Ends the id of a request that has names in snake_case, so that the encoder
+/// can write the response in the same style. The id stays valid JSON.
+constexpr char snake_case_mark = ' ';
+
 /// Where a member stands.
 enum class scope : std::uint8_t { envelope, params, header, setting, other };
 
@@ -67,7 +71,8 @@ enum class scope : std::uint8_t { envelope, params, header, setting, other };
 std::string_view name_of(field f);
 scope scope_of(field f);
 
-/// A value of any kind; objects and arrays only say that they are one.
+/// A value of any kind. Objects and arrays have no content here, except that an
+/// object in `payload` has its JSON in `text`.
 struct json_value {
   enum class kind : std::uint8_t {
     absent,
@@ -106,6 +111,9 @@ public:
   std::optional<std::string> read(std::string_view text);
 
   std::string payload; // decoded, or a number that was made
+  /// True if the request has a name in snake_case, as those of the EasySDK for
+  /// Android have.
+  bool snake_case = false;
 
 private:
   std::array<json_value, field_count> values_;

@@ -15,7 +15,7 @@ std::string fixed_number() {
 }
 
 void check_frame(const wire::jsonrpc::request& x, std::size_t text_bytes) {
-  require(x.id.size() <= 6 * wire::jsonrpc::id_bytes_max + 2);
+  require(x.id.size() <= 6 * wire::jsonrpc::id_bytes_max + 3);
   if (auto* send = std::get_if<wire::send_frame>(&x.frame)) {
     require(!send->client_msg_no.empty());
     require(send->payload.size() <= text_bytes);

@@ -60,7 +60,8 @@ it('shows a reaction in a notice, the catch-up, the feed and history', async (t)
   assert.equal(reactions[0].message_id, message.message_id);
   assert.equal((await ben.ok('/reaction/sync', { ...chat, seq: 4 })).reset, 1);
   for (const [path, more] of [['/channel/messagesync', {}], ['/messages', { message_seqs: [1] }]])
-    assert.deepEqual((await ben.ok(path, { ...chat, ...more })).messages[0].reactions, [reactions[0]]);
+    assert.deepEqual((await ben.ok(path, { ...chat, ...more })).messages[0].reactions
+      .map((x) => ({ ...x, ...chat })), [reactions[0]]);
 });
 
 it('needs a visible message and the right to send', async () => {

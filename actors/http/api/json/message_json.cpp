@@ -23,6 +23,9 @@ struct message_form {
   std::uint8_t channel_type = 0;
   id_form ids = id_form::number;
   bool seq_as_text = false;
+  /// The mobile SDKs store a message under its client message number, and a
+  /// tombstone has lost that number. If true, it gets one from its id.
+  bool numbers_tombstones = false;
 };
 
 void add_revision_fields(const stored_message& x, json_object& to) {
@@ -40,7 +43,10 @@ std::string message_object(const stored_message& x, const message_form& form,
   json_object out;
   out.json("header", header_json(body.flags)).number("setting", body.setting);
   add_message_id(out, body.message_id, form.ids);
-  out.text("client_msg_no", body.client_msg_no);
+  if (x.deleted && form.numbers_tombstones)
+    out.text("client_msg_no", "deleted-" + std::to_string(body.message_id));
+  else
+    out.text("client_msg_no", body.client_msg_no);
   if (auto i = streams.find(x.seq); i != streams.end())
     out.members_of(i->second);
   out.json("message_seq", form.seq_as_text ? json_text(seq) : seq)
@@ -95,7 +101,9 @@ std::string message_json(const channel_key& channel, const stored_message& x,
   auto from = shown_sender(x);
   auto peer = peer_channel_id(channel, reader);
   auto id = peer.empty() ? shown_channel_id(channel, from) : peer;
-  return message_object(x, {from, id, channel.type, ids}, streams);
+  message_form form{from, id, channel.type, ids};
+  form.numbers_tombstones = ids == id_form::text; // Only in the client API.
+  return message_object(x, form, streams);
 }
 
 std::string feed_row_json(const channel_key& named, const stored_message& x) {

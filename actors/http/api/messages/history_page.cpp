@@ -117,8 +117,9 @@ sync_request parse_sync(json_fields& x) {
   sync_request out;
   out.login_uid = x.user("login_uid");
   auto named = read_stored_channel(x);
-  out.start
-    = static_cast<message_seq>(x.number("start_message_seq", 0, INT64_MAX));
+  // The Flutter SDK asks for the newest page with -1.
+  const auto start = x.number("start_message_seq", INT64_MIN, INT64_MAX);
+  out.start = static_cast<message_seq>(std::max<std::int64_t>(start, 0));
   out.end = static_cast<message_seq>(x.number("end_message_seq", 0, INT64_MAX));
   auto limit = x.number("limit", INT64_MIN, INT64_MAX);
   out.limit = static_cast<std::uint32_t>(

@@ -8,9 +8,11 @@
 #include "actors/http/api/social/social_actions.hpp"
 #include "actors/http/api/write_rights.hpp"
 #include "actors/node_api/read_access.hpp"
+#include "messages/basics/channel_id.hpp"
 #include "messages/metrics/counter.hpp"
 #include "messages/reactions/emoji.hpp"
 
+#include <string>
 #include <utility>
 #include <vector>
 
@@ -86,6 +88,18 @@ json_response set_reaction(http_call& call, command::reaction_put x) {
     .end();
 }
 
+/// Each row names its channel, because the mobile SDKs store the rows as they
+/// are. A one-to-one chat is named after the reader's peer.
+std::string reaction_feed_json(const reaction_sync_request& request,
+                               const std::vector<keyed::reaction_row>& rows) {
+  auto named = request.channel;
+  if (auto peer = peer_channel_id(named, request.login_uid); !peer.empty())
+    named.id = std::move(peer);
+  return json_array(rows, [&named](const keyed::reaction_row& x) {
+    return channel_json(named).members_of(reaction_json(x)).end();
+  });
+}
+
 /// The read rule is checked last, so the page has nothing from after a removal.
 json_response sync_reactions(http_call& call, reaction_sync_request request) {
   if (is_foreign_chat(request.channel))
@@ -107,7 +121,7 @@ json_response sync_reactions(http_call& call, reaction_sync_request request) {
       co_return message_error_of(access.error());
   }
   co_return json_object{}
-    .array("reactions", page->rows, reaction_json)
+    .json("reactions", reaction_feed_json(request, page->rows))
     .number("seq", page->passed)
     .number("more", page->passed < page->latest ? 1 : 0)
     .number("reset", request.after > page->latest ? 1 : 0)

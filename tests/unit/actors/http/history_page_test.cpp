@@ -199,9 +199,14 @@ TEST(history_page_test, refuses_requests_without_reader_or_channel) {
   EXPECT_FALSE(
     parse_body(parse_sync, R"({"channel_id":"g","channel_type":2})"));
   EXPECT_FALSE(parse_body(parse_sync, R"({"login_uid":"u","channel_type":2})"));
-  EXPECT_FALSE(
-    parse_body(parse_sync,
-               R"({"login_uid":"u","channel_id":"g","start_message_seq":-1})"));
+}
+
+TEST(history_page_test, reads_a_negative_start_as_zero) {
+  const auto request
+    = parse_body(parse_sync, R"({"login_uid":"u","channel_id":"g",)"
+                             R"("channel_type":2,"start_message_seq":-1})");
+  ASSERT_TRUE(request);
+  EXPECT_EQ(request->start, 0U);
 }
 
 TEST(history_page_test, refuses_a_reader_whose_name_nobody_can_have) {
@@ -252,6 +257,19 @@ TEST(message_json_test, hides_the_system_account_and_an_empty_topic) {
   auto out = nlohmann::json::parse(message_json({2, "g"}, x));
   EXPECT_EQ(out["from_uid"], "");
   EXPECT_FALSE(out.contains("topic"));
+}
+
+TEST(message_json_test, numbers_a_tombstone_only_in_the_client_api) {
+  auto x = message(1);
+  x.body.message_id = 77;
+  x.body.client_msg_no = {};
+  x.deleted = true;
+  const auto number_in = [&x](id_form ids) {
+    return nlohmann::json::parse(message_json({2, "g"}, x, {}, {}, ids))
+      .value("client_msg_no", "absent");
+  };
+  EXPECT_EQ(number_in(id_form::text), "deleted-77");
+  EXPECT_EQ(number_in(id_form::number), "");
 }
 
 TEST(message_json_test, replaces_what_is_not_utf_8) {

@@ -168,6 +168,52 @@ TEST(jsonrpc_test, matches_names_in_any_case_and_skips_unknown_ones) {
   EXPECT_TRUE(f.flags.red_dot);
 }
 
+TEST(jsonrpc_test, reads_names_in_snake_case_except_the_device_flag) {
+  auto read = decode(R"({"method":"connect","id":"1","params":{)"
+                     R"("device_id":"d","device_flag":1}})");
+  EXPECT_EQ(accepted<connect_frame>(read).device_id, "d");
+  EXPECT_EQ(accepted<connect_frame>(read).device_flag, 0);
+  read = decode(R"({"method":"recvack","params":{"message_id":"7",)"
+                R"("message_seq":3}})");
+  EXPECT_EQ(accepted<recvack_frame>(read).message_id, 7);
+  EXPECT_EQ(read->id, "");
+}
+
+TEST(jsonrpc_test, copies_an_object_as_the_payload_of_a_snake_case_send) {
+  auto read = decode(
+    R"({"method":"send","id":"1","params":{"payload":{ "a": [1.50,[],{},null],)"
+    R"("topic":"\u00e9\":","payload":{"b":true},"a":false},"channel_id":"g",)"
+    R"("header":{"red_dot":true},"client_msg_no":"n","channel_type":2}})");
+  auto f = accepted<send_frame>(read);
+  EXPECT_EQ(f.payload, R"({"a":[1.50,[],{},null],"topic":"é\":",)"
+                       R"("payload":{"b":true},"a":false})");
+  EXPECT_EQ(f.topic, "");
+  EXPECT_EQ(f.channel_id, "g");
+  EXPECT_EQ(f.channel_type, 2);
+  EXPECT_EQ(f.client_msg_no, "n");
+  EXPECT_TRUE(f.flags.red_dot);
+  EXPECT_NE(refused(R"({"method":"send","id":"1","params":{"channel_id":"g",)"
+                    R"("payload":{"a":[}}})"),
+            "");
+}
+
+TEST(jsonrpc_test, responds_to_a_snake_case_send_in_the_same_style) {
+  auto read = decode(R"({"method":"send","id":7,"params":{"channel_id":"g"}})");
+  ASSERT_TRUE(read);
+  sendack_frame f;
+  f.message_id = 5;
+  f.message_seq = 2;
+  f.reason = 1;
+  EXPECT_EQ(encoded(f, read->id),
+            R"({"jsonrpc":"2.0","id":7,"result":{"messageId":"5",)"
+            R"("messageSeq":2,"reasonCode":1,"message_id":"5",)"
+            R"("message_seq":2}})");
+  f.reason = 11;
+  EXPECT_EQ(encoded(f, read->id),
+            R"({"jsonrpc":"2.0","id":7,"error":{"code":0,)"
+            R"("message":"send rejected: reasonCode 11"}})");
+}
+
 TEST(jsonrpc_test, takes_the_last_of_two_equal_names) {
   auto read = decode(R"({"method":"connect","id":"1","params":{"token":"t"},)"
                      R"("params":{"uid":"a","uid":"b"}})");
