@@ -1,1 +1,84 @@
-configs/docker/Dockerfile
+# Builds the two images that docs/operate/docker.md describes. Run one of these
+# commands in the project's root:
+#
+#   docker build -t jindou .
+#   docker build -t jindou:drop-in --target drop-in .
+#
+# That page also describes the arguments BASE_IMAGE, APT_MIRROR, NPM_REGISTRY and JOBS.
+
+ARG BASE_IMAGE=debian:12-slim
+
+FROM ${BASE_IMAGE} AS base
+ARG APT_MIRROR
+# A mirror has Debian's updates in the folder `debian-security`, beside `debian`.
+RUN if [ -n "$APT_MIRROR" ]; then \
+    mirror=${APT_MIRROR%/}; \
+    find /etc/apt \( -name sources.list -o -name debian.sources \) -exec sed -i -E \
+      "s#https?://[^ ]+/(debian(-security)?)/?( |\$)#${mirror%/debian}/\\1\\3#" {} +; \
+  fi
+
+FROM base AS build
+WORKDIR /src
+# Only this script is copied first, so that a changed source does not repeat the installation.
+COPY scripts/install.sh scripts/
+RUN scripts/install.sh package && scripts/install.sh console
+COPY . .
+ARG NPM_REGISTRY
+ARG JOBS
+RUN env ${NPM_REGISTRY:+npm_config_registry="$NPM_REGISTRY"} JINDOU_JOBS="$JOBS" scripts/deb.sh
+
+# To use a finished package and compile nothing, add
+# `--build-context package=FOLDER`. The folder must hold exactly one package.
+FROM scratch AS package
+COPY --from=build /src/build/package/*.deb /
+
+# This list rarely changes, so the layer that installs it stays in the cache.
+FROM base AS dependencies
+COPY --from=package /*.deb /tmp/
+RUN dpkg-deb --field /tmp/*.deb Depends >/dependencies
+
+FROM base AS installed
+COPY --from=dependencies /dependencies /tmp/
+# The user is created first, so that its ids do not depend on other packages.
+# Existing volumes belong to these ids, so they must never change.
+# wget is for the health check, and restic is for backup.command.
+RUN groupadd --system --gid 101 jindou \
+  && useradd --system --uid 100 --gid 101 --home-dir /var/lib/jindou \
+    --shell /usr/sbin/nologin jindou \
+  && apt-get update \
+  && apt-get satisfy -y --no-install-recommends "$(cat /tmp/dependencies)" \
+    ca-certificates restic wget \
+  && rm -rf /tmp/dependencies /var/lib/apt/lists/*
+COPY --from=package /*.deb /tmp/
+RUN dpkg --install /tmp/*.deb && rm /tmp/*.deb
+
+# Replaces the image of WuKongIM v2 in an existing deployment. Like that image,
+# it runs as root and has no health check of its own.
+FROM installed AS drop-in
+COPY configs/docker/jindou-move-local /usr/bin/
+# Some deployments start v2's program by its path.
+RUN ln -s /usr/bin/jindou-node /home/app
+# The variable also applies to /home/app and to commands of `docker exec`.
+ENV JINDOU_WUKONGIM=true
+# A relative rootDir in wk.yaml starts here, as in v2's image.
+WORKDIR /home
+VOLUME /root/wukongim
+EXPOSE 5001 5100 5200 5300 11110
+ENTRYPOINT ["/usr/bin/jindou-node", "--wukongim"]
+
+# The last stage is the default target.
+FROM installed AS jindou
+# These are variables and not flags, so that `docker run -e` can replace them.
+# Published ports cannot reach a listener on the container's loopback address.
+ENV JINDOU_CONFIG_FILE=/etc/jindou/node.conf \
+  JINDOU_GATEWAY_TCP_ADDR=0.0.0.0:5100 \
+  JINDOU_GATEWAY_WS_ADDR=0.0.0.0:5200 \
+  JINDOU_HTTP_ADDR=0.0.0.0:5001 \
+  JINDOU_MONITOR_ADDR=0.0.0.0:5300
+# Kubernetes can verify runAsNonRoot only for a numeric user.
+USER 100:101
+VOLUME /var/lib/jindou
+EXPOSE 5001 5100 5200 5300
+HEALTHCHECK --interval=10s --timeout=5s --start-period=1m --retries=3 \
+  CMD wget -q --no-proxy --tries=1 -O - "http://$JINDOU_MONITOR_ADDR/readyz" || exit 1
+ENTRYPOINT ["/usr/bin/jindou-node"]

@@ -28,7 +28,6 @@ services:
     <<: *node
     build:
       context: ../..
-      dockerfile: configs/docker/Dockerfile
       target: jindou
     environment:
       <<: *options

@@ -23,7 +23,6 @@ services:
     image: jindou:drop-in
     build: !override
       context: ${CLONE_DIR:-jindou}
-      dockerfile: configs/docker/Dockerfile
       target: drop-in
     pull_policy: never
     entrypoint: [/usr/bin/jindou-move-local]

@@ -8,7 +8,6 @@ services:
     image: jindou
     build:
       context: ../..
-      dockerfile: configs/docker/Dockerfile
       target: jindou
     pull_policy: never
     environment:

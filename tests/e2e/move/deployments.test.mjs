@@ -18,7 +18,7 @@ enterPrivateNetwork();
 
 /** Returns the command and the variables of the target `drop-in`. */
 function dropInImage() {
-  const stages = readFileSync(new URL('../../../configs/docker/Dockerfile',
+  const stages = readFileSync(new URL('../../../Dockerfile',
     import.meta.url), 'utf8').replace(/\\\n/g, ' ').split(/^FROM /m);
   const stage = stages.find((x) => /^\S+ AS drop-in$/m.test(x));
   assert.ok(stage, 'the Dockerfile has no target drop-in');
