@@ -194,6 +194,19 @@ test('the page works below a prefix of a proxy, and without the last slash', asy
   assert.ok(policy.endsWith(`connect-src 'self' ws://${inner.ws}`), policy);
 });
 
+test('a pasted JWT gives the features of the client API, but only to its user', async (t) => {
+  const { token } = await (await fetch(`http://${node.http}/demo/token`,
+    { method: 'POST', headers: { token: secret }, body: '{"uid":"pat"}' })).json();
+  const tab = await ChatTab.open(t, browser);
+  await tab.page.goto(linkOf({ user: 'quinn' }));
+  await tab.click('Use a stored token instead');
+  await tab.submitLogin(token);
+  await tab.shows('[role=alert]', 'The token is wrong');
+  await tab.submitLogin(token, 'pat');
+  await tab.is('online');
+  assert.ok(tab.urls.some((x) => x.endsWith('/route') && !x.includes(node.http)));
+});
+
 test('with demo.on alone, users chat with their stored tokens', async (t) => {
   const plain = await NodeProcess.startFor(t, '--demo.on', '--search.on', '--cluster.groups=4',
     '--gateway.disable-json-rpc');

@@ -6,6 +6,7 @@ import { useContext } from 'preact/hooks';
 import { pictureFor } from '../parts/pictures';
 import { Store } from '../store';
 import { DemoCalls } from './demo_calls';
+import { withPastedJwt } from './pasted_jwt';
 import { type Setup, urlOf } from './setup';
 import { signerFor } from './signer';
 
@@ -94,7 +95,8 @@ async function withStoredToken(setup: Setup, { uid, password }: Credentials): Pr
 
 export async function logIn(setup: Setup, credentials: Credentials) {
   const connect = credentials.kind === 'secret' ? withSigner : withStoredToken;
-  session.set(await connect(setup, credentials));
+  session.set(await withPastedJwt(setup, credentials, previewBytes)
+    ?? await connect(setup, credentials));
   save(credentials);
 }
 
