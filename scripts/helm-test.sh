@@ -2,7 +2,7 @@
 # Tests the Helm chart: its templates, and its pods in namespaces that imitate
 # Kubernetes. Run it as root, with Helm 3 or 4 on the PATH. It does not touch the host's
 # network or files, and the kernel removes all its processes and mounts when it ends.
-# usage: scripts/helm-test.sh [templates] [pods]
+# usage: scripts/helm-test.sh [templates] [clients] [pods]
 #        JINDOU_BIN_DIR=directory  use these programs instead of building them
 set -euo pipefail
 cd "$(dirname "$0")/.."
@@ -10,7 +10,7 @@ cd "$(dirname "$0")/.."
 fail() { echo "helm-test.sh: $1" >&2 && exit 1; }
 command -v helm >/dev/null || fail "this test needs Helm 3 or 4 on the PATH, as helm"
 [ "$(id -u)" = 0 ] || fail "run as root"
-[ $# -gt 0 ] || set -- templates pods
+[ $# -gt 0 ] || set -- templates clients pods
 command -v node >/dev/null || scripts/install.sh test
 scripts/npm-install.sh tests/e2e
 [ -n "${JINDOU_BIN_DIR:-}" ] || scripts/build.sh release jindou-node jindou-shell

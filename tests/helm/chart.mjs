@@ -31,10 +31,12 @@ export const expand = (text, variables) => text.replace(/\$\$|\$\(([^)]*)\)/g,
   (whole, name) => whole === '$$' ? '$' : variables[name] ?? whole);
 
 /** Returns the variables that Kubernetes gives the container of the pod `podName`. */
-export function environmentOf(container, podName) {
+export function environmentOf(container, podName, secrets) {
   const fields = { 'metadata.name': podName };
+  const lookUp = ({ fieldRef, secretKeyRef: x }) =>
+    fieldRef ? fields[fieldRef.fieldPath] : atob(secrets.get(x.name).data[x.key]);
   const res = {};
   for (const x of container.env)
-    res[x.name] = x.valueFrom ? fields[x.valueFrom.fieldRef.fieldPath] : expand(x.value, res);
+    res[x.name] = x.valueFrom ? lookUp(x.valueFrom) : expand(x.value, res);
   return res;
 }

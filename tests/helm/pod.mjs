@@ -36,7 +36,7 @@ export class Pod {
     this.folder = `/run/pods/${this.id}`;
     this.address = address ?? `10.0.0.${serial}`;
     this.environment = { PATH: '/usr/local/bin:/usr/sbin:/usr/bin',
-      ...environmentOf(this.container, this.name) };
+      ...environmentOf(this.container, this.name, release.secrets) };
     mkdirSync(`${this.folder}/root`, { recursive: true });
     this.#connect();
     this.mounts = [...this.#nameFiles(), ...this.container.volumeMounts.map((x) =>
@@ -75,6 +75,8 @@ export class Pod {
       makeFolder(path, fsGroup, 0o3777);
     if (volume?.secret)
       this.writeSecret(volume);
+    for (const [key, text] of Object.entries(this.release.configMaps[volume?.configMap?.name] ?? {}))
+      writeFileSync(`${path}/${key}`, text);
     if (!volume && !existsSync(path)) {
       makeFolder(path, fsGroup, 0o2775);
       makeFolder(`${path}/lost+found`, fsGroup, 0o2770);

@@ -23,6 +23,8 @@ export class Release {
   pods = [];
   history = [];
   secrets = new Map();
+  /** The data of each ConfigMap, by its name. */
+  configMaps = {};
   services = [];
   dns = new Dns('10.0.0.1', (name) => this.#addressesOf(name));
 

@@ -141,6 +141,20 @@ test('client TLS opens two more ports, which /route names', async () => {
   assert.match(nodeSays('--dump-config', got), /wss-addr = "0.0.0.0:5210"/);
 });
 
+test('the client API uses the certificate of the clients, if there is one', async () => {
+  const clientApi = { enabled: true };
+  assert.equal((await variables({ clientApi })).JINDOU_CLIENT_API_TLS_ON, undefined);
+  const got = await variables({ clientApi, clientTls: { existingSecret: 'web' } });
+  assert.equal(got.JINDOU_CLIENT_API_TLS_ON, 'true');
+});
+
+test('the values of an older chart still work, and a bucket key has one source', async () => {
+  const older = { clientApi: null, jwt: null, files: null, moderation: null };
+  assert.deepEqual((await render({ ...existing, ...older })).all, (await render(existing)).all);
+  await assert.rejects(render({ files: { existingSecret: 'x' }, options: { 'files.access-key-id': 'y' } }),
+    /sets JINDOU_FILES_ACCESS_KEY_ID itself/);
+});
+
 test('a second rendering changes nothing that Kubernetes would accept', async () => {
   assert.deepEqual((await render(existing)).all, (await render(existing)).all);
   const [first, second] = [await render(), await render()];

@@ -8,7 +8,7 @@ replicaCount: 3
 # commands, until you set this value to the new number.
 membersChangedTo: 0
 
-# Build the target `jindou` of configs/docker/Dockerfile, and push it to your
+# Build the target `jindou` of the Dockerfile, and push it to your
 # registry.
 image:
   repository: jindou
@@ -47,6 +47,25 @@ clientTls:
   # and wss for clients. Empty leaves them closed.
   existingSecret: ""
 
+clientApi:
+  # If true, the client Service gets the port client-api. It uses TLS if clientTls
+  # is set. Allow your web pages in options.client-api.origins.
+  enabled: false
+
+jwt:
+  # Name of a Secret with the key jwt.secret, which your back end uses to sign
+  # tokens. For an identity provider, set options.jwt instead.
+  existingSecret: ""
+
+files:
+  # Name of a Secret with the keys access-key-id and secret-access-key of your
+  # bucket. Name the bucket in options.files.bucket-url.
+  existingSecret: ""
+
+moderation:
+  # Name of a ConfigMap with the key words.txt, for moderation.words-file.
+  wordsConfigMap: ""
+
 # The addresses that /route returns to clients. Empty uses the name of the client
 # Service, which only works inside the Kubernetes cluster.
 route:
@@ -57,7 +76,7 @@ route:
 clientService:
   type: ClusterIP
   annotations: {}
-  ports: {tcp: 5100, ws: 5200, tls: 5110, wss: 5210}
+  ports: {tcp: 5100, ws: 5200, tls: 5110, wss: 5210, client-api: 5002}
   # Fixed node ports, by the names above.
   nodePorts: {}
   # Further fields of the Service's spec, such as externalTrafficPolicy.

@@ -44,6 +44,16 @@ JINDOU_GATEWAY_WSS_ADDR: {{ print $listen ":5210" | quote }}
 JINDOU_GATEWAY_TLS_CERT_FILE: /etc/jindou/client-tls/tls.crt
 JINDOU_GATEWAY_TLS_KEY_FILE: /etc/jindou/client-tls/tls.key
 {{- end }}
+{{- /* `helm upgrade --reuse-values` leaves out the sections that an older chart lacked. */}}
+{{- if (.Values.clientApi).enabled }}
+JINDOU_CLIENT_API_ADDR: {{ print $listen ":5002" | quote }}
+{{- end }}
+{{- if (.Values.jwt).existingSecret }}
+JINDOU_JWT_SECRET_FILE: /etc/jindou/jwt/jwt.secret
+{{- end }}
+{{- if (.Values.moderation).wordsConfigMap }}
+JINDOU_MODERATION_WORDS_FILE: /etc/jindou/words/words.txt
+{{- end }}
 {{- end -}}
 
 {{/* The options that `options` and `extraEnv` can replace. */}}
@@ -60,6 +70,9 @@ JINDOU_GATEWAY_EXTERNAL_WS_ADDR: {{ .Values.route.ws | default (printf "ws://%s:
 {{- with .Values.route.wss | default $wss }}
 JINDOU_GATEWAY_EXTERNAL_WSS_ADDR: {{ quote . }}
 {{- end }}
+{{- if and (.Values.clientApi).enabled .Values.clientTls.existingSecret }}
+JINDOU_CLIENT_API_TLS_ON: "true"
+{{- end }}
 {{- if .Values.backupVolume.enabled }}
 JINDOU_BACKUP_DIR: /var/backups/jindou
 {{- end }}
@@ -74,18 +87,27 @@ READY_PODS_NAME: {{ printf "%s-ready.%s." (include "jindou.name" .) (include "ji
 KUBERNETES_NAME: {{ printf "kubernetes.default.svc.%s." .Values.clusterDomain | quote }}
 {{- end -}}
 
+{{/* The variables that come from files.existingSecret, with their keys there. */}}
+{{- define "jindou.bucketKeys" -}}
+{{- if (.Values.files).existingSecret -}}
+JINDOU_FILES_ACCESS_KEY_ID: access-key-id
+JINDOU_FILES_SECRET_ACCESS_KEY: secret-access-key
+{{- end -}}
+{{- end -}}
+
 {{/* The list `env` of the container. Each name occurs once. */}}
 {{- define "jindou.environment" -}}
 {{- $fixed := merge (include "jindou.fixedOptions" . | fromYaml) (include "jindou.scriptVariables" . | fromYaml) -}}
 {{- $all := include "jindou.defaultOptions" . | fromYaml -}}
 {{- include "jindou.flatten" (dict "into" $all "name" "JINDOU" "value" .Values.options) -}}
+{{- $bucketKeys := include "jindou.bucketKeys" . | fromYaml -}}
 {{- $names := keys $all -}}
 {{- range .Values.extraEnv -}}
   {{- $names = append $names .name -}}
   {{- $_ := unset $all .name -}}
 {{- end -}}
 {{- range $names -}}
-  {{- if or (hasKey $fixed .) (has . (list "JINDOU_NODE_ID" "POD_NAME")) -}}
+  {{- if or (hasKey $fixed .) (hasKey $bucketKeys .) (has . (list "JINDOU_NODE_ID" "POD_NAME")) -}}
     {{- fail (printf "The chart sets %s itself. Remove it from options and extraEnv." .) -}}
   {{- end -}}
 {{- end -}}
@@ -99,6 +121,11 @@ KUBERNETES_NAME: {{ printf "kubernetes.default.svc.%s." .Values.clusterDomain | 
 - name: {{ quote $name }}
   {{- /* Kubernetes would expand $(NAME), and it turns $$ into $. */}}
   value: {{ replace "$" "$$" $value | quote }}
+{{- end }}
+{{- range $name, $key := $bucketKeys }}
+- name: {{ $name }}
+  valueFrom:
+    secretKeyRef: {name: {{ quote $.Values.files.existingSecret }}, key: {{ $key }}}
 {{- end }}
 {{- with .Values.extraEnv }}
 {{ toYaml . }}

@@ -26,6 +26,10 @@ spec:
 {{- end -}}
 
 {{- $ports := ternary (list "tcp" "ws") (list "tcp" "ws" "tls" "wss") (empty .Values.clientTls.existingSecret) -}}
+{{- if (.Values.clientApi).enabled -}}
+{{- $ports = append $ports "client-api" -}}
+{{- $_ := merge .Values.clientService.ports (dict "client-api" 5002) -}}
+{{- end -}}
 {{ include "jindou.service" (dict "root" . "suffix" "" "values" .Values.clientService "ports" $ports) }}
 ---
 {{ include "jindou.service" (dict "root" . "suffix" "-api" "values" .Values.apiService "ports" (list "api")) }}

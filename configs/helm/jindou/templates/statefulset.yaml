@@ -124,6 +124,9 @@ spec:
             - {name: tls, containerPort: 5110}
             - {name: wss, containerPort: 5210}
             {{- end }}
+            {{- if (.Values.clientApi).enabled }}
+            - {name: client-api, containerPort: 5002}
+            {{- end }}
             - {name: api, containerPort: 5001}
             - {name: monitor, containerPort: 5300}
             - {name: peer, containerPort: 5400}
@@ -143,6 +146,12 @@ spec:
             {{- if .Values.clientTls.existingSecret }}
             - {name: client-tls, mountPath: /etc/jindou/client-tls, readOnly: true}
             {{- end }}
+            {{- if (.Values.jwt).existingSecret }}
+            - {name: jwt, mountPath: /etc/jindou/jwt, readOnly: true}
+            {{- end }}
+            {{- if (.Values.moderation).wordsConfigMap }}
+            - {name: words, mountPath: /etc/jindou/words, readOnly: true}
+            {{- end }}
             {{- with .Values.extraVolumeMounts }}
             {{- toYaml . | nindent 12 }}
             {{- end }}
@@ -152,6 +161,12 @@ spec:
         {{- include "jindou.secretVolume" (list "peer-tls" (include "jindou.peerTlsName" .) "tls.crt" "tls.key" "ca.crt") | nindent 8 }}
         {{- with .Values.clientTls.existingSecret }}
         {{- include "jindou.secretVolume" (list "client-tls" . "tls.crt" "tls.key") | nindent 8 }}
+        {{- end }}
+        {{- with (.Values.jwt).existingSecret }}
+        {{- include "jindou.secretVolume" (list "jwt" . "jwt.secret") | nindent 8 }}
+        {{- end }}
+        {{- with (.Values.moderation).wordsConfigMap }}
+        - {name: words, configMap: {name: {{ quote . }}}}
         {{- end }}
         {{- with .Values.extraVolumes }}
         {{- toYaml . | nindent 8 }}
