@@ -1,7 +1,7 @@
 # The scripts and CMake do the work. `make help` prints the comments that begin with ##.
 .PHONY: build run test format lint cluster docs bench deb clean help sanitize vectors \
   crash power cluster-campaign model-campaign upgrade-test move-live fuzz api-fuzz \
-  deb-test image-test helm-test year backup-test cluster-manual
+  deb-test image-test production-test helm-test year backup-test cluster-manual
 
 ##@ Every day
 
@@ -78,6 +78,9 @@ deb-test: ## Install, run, upgrade and remove the Debian package in a clean syst
 
 image-test: ## Build and run both images and the compose files. PACKAGE=FILE V2=PROGRAM
 	@scripts/image-test.sh
+
+production-test: ## Follow the two production guides with Caddy, nginx and SeaweedFS. PACKAGE=FILE
+	@scripts/production-test.sh
 
 helm-test: ## Test the Helm chart, and its pods in network namespaces. Needs helm
 	@scripts/helm-test.sh $(ARGS)

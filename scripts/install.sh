@@ -15,9 +15,9 @@ require_supported_system() {
   name=$(system_field PRETTY_NAME)
   cat >&2 <<TEXT
 jindou builds on Debian 12 and 13. This system is ${name:-$(uname -s)}.
-Build and run the container image instead (docs/operate/docker.md):
+Start the chat page in containers instead (docs/operate/production.md):
 
-  docker build -t jindou .
+  cd configs/production && docker compose up -d --wait
 
 If you have installed the compiler and the libraries yourself, set JINDOU_SKIP_INSTALL=1.
 TEXT

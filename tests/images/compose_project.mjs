@@ -2,7 +2,7 @@
 // this module applies the result.
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
-import { mkdirSync } from 'node:fs';
+import { existsSync, mkdirSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 
 import { Container, Network, volume } from './container.mjs';
@@ -23,17 +23,17 @@ export class Project {
   containers = {};
 
   /** Runs Compose in the folder `cwd`. The variable COMPOSE_FILE names the files. */
-  constructor(cwd, env) {
+  constructor(cwd, env, flags = ['--env-file=/dev/null']) {
     const [program, ...words] = process.env.COMPOSE.split(' ');
     const { services, volumes } = JSON.parse(execFileSync(program,
-      [...words, '--env-file=/dev/null', '--profile=*', 'config', '--format=json'],
+      [...words, ...flags, '--profile=*', 'config', '--format=json'],
       { cwd, env: { PATH: process.env.PATH, HOME: process.env.HOME, ...env }, stdio: 'pipe' }));
     Object.assign(this, { services, volumes });
   }
 
   mountsOf(service) {
     return Object.fromEntries((service.volumes ?? []).map(({ type, source, target }) => {
-      if (type === 'bind')
+      if (type === 'bind' && !existsSync(source))
         mkdirSync(source, { recursive: true });
       return [target, type === 'bind' ? source : volume(this.volumes[source].name)];
     }));
@@ -45,12 +45,13 @@ export class Project {
     assert.deepEqual(Object.keys(service).filter((x) => !knownKeys.includes(x)), []);
     if (service.build) {
       const { context, dockerfile, target } = service.build;
-      execFileSync('cmp', [`${context}/${dockerfile}`, `${clone}/configs/docker/Dockerfile`]);
+      execFileSync('cmp', [`${context}/${dockerfile}`, `${clone}/Dockerfile`]);
       assert.equal(target, targets[service.image]);
     }
     const container = new Container(service.image, {
       env: service.environment, entrypoint: service.entrypoint,
       command: service.command ?? [], mounts: this.mountsOf(service),
+      readOnly: service.volumes?.filter((x) => x.read_only).map((x) => x.target),
       beside: this.containers[service.network_mode?.replace('service:', '')] });
     for (const [network, settings] of Object.entries(service.networks ?? {}))
       container.join(this.networks[network] ??= new Network(), name, ...settings?.aliases ?? []);
@@ -61,10 +62,29 @@ export class Project {
 
   /** Does what `docker compose up --wait` does. Returns the containers. */
   async up() {
-    const all = Object.keys(this.services).map((name) => this.create(name));
-    for (const x of all)
-      await x.start();
-    return Promise.all(all.map((x) => x.healthy()));
+    const names = Object.keys(this.services);
+    const all = names.map((name) => this.create(name));
+    for (const name of names)
+      await this.start(name);
+    await Promise.all(names.map((name) => this.healthy(name)));
+    return all;
+  }
+
+  /** Starts a created container, after those that it depends on are healthy. */
+  async start(name) {
+    for (const other of Object.keys(this.services[name].depends_on ?? {})) {
+      await this.start(other);
+      await this.healthy(other);
+    }
+    if (this.containers[name].running === undefined)
+      await this.containers[name].start();
+  }
+
+  async healthy(name) {
+    const container = this.containers[name];
+    const check = this.services[name].healthcheck?.test ?? container.settings.Healthcheck?.Test;
+    if (check)
+      await container.healthy(check);
   }
 
   /** Stops and removes the containers and networks, and keeps the volumes. */

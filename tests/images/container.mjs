@@ -57,10 +57,10 @@ export class Network {
   }
 }
 
-// Mounts the pairs of source and target before `--`, and runs the command after it.
+// Mounts the triples of source, target and access before `--`, and runs the command after it.
 const enter = `read -r pid _ </proc/self/stat; echo "$pid" >&3; exec 3>&-
   mount -t proc proc "$0/proc"
-  while [ "$1" != -- ]; do mount --bind "$1" "$0$2"; shift 2; done
+  while [ "$1" != -- ]; do mount --bind -o "$3" "$1" "$0$2"; shift 3; done
   shift; exec "$@"`;
 
 export class Container {
@@ -70,10 +70,11 @@ export class Container {
   output = '';
 
   /**
-   * `mounts` maps paths in the container to paths of the host. `beside` is a
-   * container whose network namespace this one shares.
+   * `mounts` maps paths in the container to paths of the host, and `readOnly` lists some
+   * of the former. `beside` is a container whose network namespace this one shares.
    */
-  constructor(image, { env = {}, entrypoint, command = [], mounts = {}, beside } = {}) {
+  constructor(image, { env = {}, entrypoint, command = [], mounts = {}, readOnly = [], beside } = {}) {
+    this.readOnly = readOnly;
     this.settings = settingsOf(image);
     const { User, Env, Entrypoint, Volumes } = this.settings;
     this.root = run('buildah', 'mount', run('buildah', 'from', '--pull-never', image));
@@ -81,9 +82,9 @@ export class Container {
     const home = readFileSync(join(this.root, 'etc/passwd'), 'utf8').split('\n')
       .map((x) => x.split(':')).find((x) => x[2] === this.uid)[5];
     this.env = [`HOME=${home}`, ...Env, ...Object.entries(env).map((x) => x.join('='))];
-    this.command = [...entrypoint ?? Entrypoint, ...command];
+    this.command = [...entrypoint ?? Entrypoint ?? [], ...command];
     this.mounts = { ...mounts };
-    for (const target of Object.keys(Volumes))
+    for (const target of Object.keys(Volumes ?? {}))
       this.mounts[target] ??= volume();
     this.namespace = beside?.namespace ?? `c${this.number}`;
     if (!beside) {
@@ -122,7 +123,7 @@ export class Container {
   }
 
   /**
-   * Returns the pairs of source and target. As in Docker, an empty volume first
+   * Returns the source, target and access of each mount. As in Docker, an empty volume first
    * gets the content and the owner of its folder in the image.
    */
   prepareMounts() {
@@ -135,7 +136,7 @@ export class Container {
         writeFileSync(place, '');
       if (source.endsWith('/_data') && readdirSync(source).length === 0)
         run('cp', '-a', `${place}/.`, source);
-      return [source, target];
+      return [source, target, this.readOnly.includes(target) ? 'ro' : 'rw'];
     });
   }
 

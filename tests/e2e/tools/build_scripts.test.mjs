@@ -66,7 +66,7 @@ test('another system is pointed to the image, and nothing is installed', (t) => 
   const release = 'PRETTY_NAME="Ubuntu 24.04 LTS"\nID=ubuntu\nVERSION_ID="24.04"\n';
   const { status, stderr } = installOn(t, release);
   assert.equal(status, 1);
-  assert.match(stderr, /This system is Ubuntu 24\.04 LTS.*docker build/s);
+  assert.match(stderr, /This system is Ubuntu 24\.04 LTS.*docker compose up/s);
   assert.doesNotMatch(stderr, /^apt /m);
   const skipped = installOn(t, release, { JINDOU_SKIP_INSTALL: '1' });
   assert.deepEqual([skipped.status, skipped.stderr], [0, '']);

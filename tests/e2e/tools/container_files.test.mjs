@@ -3,7 +3,8 @@
 // start without that setting. `make image-test` runs the images themselves.
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
-import { readFileSync, readdirSync, readlinkSync } from 'node:fs';
+import { cpSync, mkdtempSync, readFileSync, readdirSync, readlinkSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'node:test';
 
@@ -11,6 +12,8 @@ import { binFolder } from '../support/node_process.mjs';
 
 const project = new URL('../../../', import.meta.url);
 const files = ['docs/operate/docker.md', 'docs/get-started/moving-from-wukongim-v2.md',
+  'docs/operate/production.md', 'configs/production/compose.yaml',
+  'configs/production/start-node.sh',
   ...readdirSync(new URL('configs/docker', project))
     .filter((x) => !x.startsWith('.')).map((x) => `configs/docker/${x}`)];
 
@@ -60,6 +63,23 @@ test('the container files use only variables and flags that exist', () => {
     assert.deepEqual(unknownIn(readFileSync(new URL(file, project), 'utf8')), [], file);
 });
 
-test('the Dockerfile in the root is a link to the one that the compose files name', () => {
-  assert.equal(readlinkSync(new URL('Dockerfile', project)), 'configs/docker/Dockerfile');
+test('the earlier path of the Dockerfile is a link to it', () => {
+  assert.equal(readlinkSync(new URL('configs/docker/Dockerfile', project)), '../../Dockerfile');
+});
+
+test('a clone with the settings of Git for Windows has a Dockerfile, and no CRLF', (t) => {
+  const folder = mkdtempSync(join(tmpdir(), 'jindou-windows-'));
+  t.after(() => rmSync(folder, { recursive: true }));
+  const names = ['Dockerfile', 'scripts/install.sh', 'configs/production/start-node.sh',
+    'configs/debian/postinst'];
+  // The sources may be an archive without a repository.
+  const git = (...args) => execFileSync('git', ['-c', 'core.autocrlf=true', '-c',
+    'core.symlinks=false', ...args], { cwd: folder, stdio: 'pipe', env: { PATH: process.env.PATH } });
+  for (const name of ['.gitattributes', ...names])
+    cpSync(new URL(name, project), join(folder, name));
+  git('init');
+  git('add', '.');
+  git('checkout-index', '--all', '--prefix=clone/');
+  for (const name of names)
+    assert.deepEqual(readFileSync(join(folder, 'clone', name)), readFileSync(new URL(name, project)));
 });

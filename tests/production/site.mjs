@@ -1,0 +1,134 @@
+// What every production set-up must do, seen from outside.
+import assert from 'node:assert/strict';
+import { createHash } from 'node:crypto';
+import { once } from 'node:events';
+import { readFileSync } from 'node:fs';
+import http from 'node:http';
+import https from 'node:https';
+import { buffer } from 'node:stream/consumers';
+
+import { becomes, ChatTab } from '../e2e/support/chat_page.mjs';
+import { launchBrowser } from '../e2e/support/console.mjs';
+
+const digestOf = (bytes) => createHash('sha256').update(bytes).digest('hex');
+
+/** Returns a JPEG file of about 10 MB. Noise cannot be compressed. */
+async function takePhoto({ page }) {
+  const url = await page.evaluate(`{
+    const canvas = Object.assign(document.createElement('canvas'), { width: 4000, height: 3000 });
+    const pixels = new ImageData(4000, 3000);
+    for (let i = 0; i < pixels.data.length; i += 1)
+      pixels.data[i] = i % 4 === 3 ? 255 : Math.random() * 256;
+    canvas.getContext('2d').putImageData(pixels, 0, 0);
+    canvas.toDataURL('image/jpeg', 0.91);
+  }`);
+  return { name: 'photo.jpg', mimeType: 'image/jpeg', buffer: Buffer.from(url.split(',')[1], 'base64') };
+}
+
+export class Site {
+  /** `ca` is the certificate that must have signed that of the site. */
+  constructor(origin, ca) {
+    Object.assign(this, { origin, ca });
+  }
+
+  /** Sends the path as it is, which `fetch` would not do. */
+  async request(method, path, { headers, body } = {}) {
+    const request = (this.ca ? https : http).request(this.origin,
+      { method, path: path.replace(this.origin, ''), headers, ca: this.ca, agent: false });
+    const [response] = await once(request.end(body), 'response');
+    return { status: response.statusCode, headers: response.headers, body: await buffer(response) };
+  }
+
+  async call(token, path, fields) {
+    const { status, body } = await this.request('POST', `/client${path}`,
+      { headers: { authorization: `Bearer ${token}` }, body: JSON.stringify(fields) });
+    assert.equal(status, 200, `${body}`);
+    return JSON.parse(body);
+  }
+
+  /** Logs alice and bob in. Chromium does not know the authority, which `request` checks. */
+  async openTabs(t, passwords) {
+    const browser = await launchBrowser();
+    const tabs = [];
+    for (const [i, link] of ['user=alice&to=bob', 'user=bob&to=alice'].entries()) {
+      const tab = await ChatTab.open(t, browser, { ignoreHTTPSErrors: true });
+      tabs.push(await tab.logIn(`${this.origin}/#${link}`, passwords[i]));
+    }
+    t.after(() => browser.close());
+    return tabs;
+  }
+
+  /** Returns the digest of the photo. */
+  async sendPhoto([alice, bob]) {
+    const photo = await takePhoto(alice);
+    assert.ok(photo.buffer.length >= 10_000_000, `${photo.buffer.length}`);
+    await bob.say('Show me');
+    await alice.endsWith('Show me');
+    const sent = await bob.page.locator('.photo').count();
+    await alice.page.setInputFiles('[type=file]', photo);
+    await alice.shows('.uploads', photo.name);
+    await alice.page.click('.send');
+    await becomes(() => bob.page.locator('.photo').count(), sent + 1);
+    await this.showsPhoto(bob, digestOf(photo.buffer));
+    assert.deepEqual([...alice.problems, ...bob.problems], []);
+    assert.deepEqual([...alice.urls, ...bob.urls].filter((x) =>
+      x.startsWith('http') && !x.startsWith(`${this.origin}/`)), []);
+    return digestOf(photo.buffer);
+  }
+
+  async showsPhoto(tab, digest) {
+    const image = tab.page.locator('.photo img').last();
+    await becomes(() => image.evaluate((x) => x.naturalWidth), 4000);
+    assert.equal(digestOf((await this.request('GET', await image.getAttribute('src'))).body), digest);
+  }
+
+  /** Uploads a file as alice, and returns the address for downloading it. */
+  async upload(token, type, body) {
+    const channel = { channel_id: 'bob', channel_type: 1 };
+    const { key, url, headers } = await this.call(token, '/file/upload',
+      { ...channel, size: body.length, content_type: type });
+    assert.equal((await this.request('PUT', url, { headers, body })).status, 200);
+    assert.equal((await this.request('PUT', url, { headers, body })).status, 412);
+    return (await this.call(token, '/file/link', { ...channel, keys: [key] })).files[0].url;
+  }
+
+  async checkFiles(token, { page }) {
+    const markup = '<script>document.title = "ran"</script>';
+    const disguised = await this.upload(token, 'image/png', markup);
+    const { status, headers } = await this.request('GET', disguised);
+    assert.deepEqual([status, headers['x-content-type-options'], headers['content-security-policy']],
+      [200, 'nosniff', "sandbox; default-src 'none'"]);
+    const other = await page.context().newPage();
+    await other.goto(disguised);
+    assert.notEqual(await other.title(), 'ran');
+    assert.equal(await other.evaluate('window.origin'), 'null');
+
+    // The sandbox must not prevent a download that the user has asked for.
+    const link = await this.upload(token, 'text/html', markup);
+    const [download] = await Promise.all([page.waitForEvent('download'),
+      page.evaluate(`Object.assign(document.createElement('a'),
+        { href: ${JSON.stringify(link)}, target: '_blank' }).click()`)]);
+    assert.equal(readFileSync(await download.path(), 'utf8'), markup);
+
+    const unsigned = link.split('?')[0];
+    for (const method of ['GET', 'PUT', 'DELETE'])
+      assert.ok([403, 404].includes((await this.request(method, unsigned)).status), method);
+    const preflight = await this.request('OPTIONS', unsigned, { headers: { origin: 'https://app.test',
+      'access-control-request-method': 'PUT', 'access-control-request-headers': 'if-none-match' } });
+    assert.match(preflight.headers['access-control-allow-origin'], /^(\*|https:\/\/app\.test)$/);
+  }
+
+  /** Not even the right manager token reaches the manager API, or the signer. */
+  async checkClosedPaths(token) {
+    const requests = [['GET', '/connz'], ['GET', '/metrics'], ['GET', '/console/'], ['GET', '/files/'],
+      ['GET', '/files'], ['POST', '/demo/token'], ...['', '/client', '/demo', '/demo/..',
+        '/demo/%2e%2e', '/client/..'].map((x) => ['POST', `${x}/user/token`])];
+    for (const [method, path] of requests) {
+      const { status } = await this.request(method, path,
+        { headers: { token }, body: method === 'POST' ? '{"uid":"eve","token":"t"}' : undefined });
+      assert.equal(status, 404, path);
+    }
+    const redirect = await fetch(this.origin.replace('https', 'http'), { redirect: 'manual' });
+    assert.equal(redirect.headers.get('location'), `${this.origin}/`);
+  }
+}
