@@ -1,4 +1,6 @@
 #include "apps/node/monitoring/action_file.hpp"
+#include "apps/node/monitoring/alert_sender.hpp"
+#include "apps/node/monitoring/alert_wiring.hpp"
 #include "apps/node/move/move_wiring.hpp"
 #include "apps/node/node_impl.hpp"
 #include "apps/node/repair/change_finisher.hpp"
@@ -68,6 +70,7 @@ node::impl::build(const std::function<void()>& before_serving) {
     return start_error{1, ok.error().text};
   if (auto ok = open_store(); !ok)
     return ok;
+  add_upkeep_alerts(*watch_, *config_, *replicas_, backup_scheduler_);
   actions_ = open_action_file(config_->node.data_dir);
   if (peers_)
     share_presence(*system_);
@@ -96,7 +99,8 @@ node::impl::build(const std::function<void()>& before_serving) {
     return ok;
   add_gauges();
   open_shell_port();
-  start_alert_sender();
+  alert_sender_ = std::make_shared<alert_sender>(
+    *config_, stats_, [this] { return alerts_to_post(*watch_, *replicas_); });
   built_ = true;
   return {};
 }
@@ -147,7 +151,6 @@ result<void, start_error> node::impl::open_store() {
     [host = replicas_->host()] {
       return actors::inspection::figures_of(*host->snapshot());
     });
-  add_upkeep_alerts();
   watch_->add_rules([this] { return certificates_.alerts(); });
   watch_->add_rules([of = replicas_->shared_health()] {
     return actors::inspection::waiting_reports(of->open_reports,
@@ -272,6 +275,7 @@ bool node::impl::serves_with_peers() const {
 
 void node::impl::stop_serving(std::chrono::steady_clock::time_point deadline) {
   stopping_ = true;
+  alert_sender_ = nullptr;
   change_finisher_.request_stop();
   spdlog::info("[node-stopping] node is shutting down and finishing the "
                "requests in progress");
@@ -309,7 +313,6 @@ void node::impl::stop() {
     return;
   auto deadline = std::chrono::steady_clock::now()
                   + ms(config_->node.shutdown_time) * 8 / 10;
-  alert_sender_ = nullptr;
   stop_serving(deadline);
   if (shell_relay_)
     shell_relay_->answer_by(nullptr);

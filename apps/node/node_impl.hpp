@@ -105,8 +105,6 @@ private:
   void add_known_gauges();
   void add_pool_gauges();
   void start_history();
-  void add_upkeep_alerts();
-  void start_alert_sender();
   void look_at_resources();
   void stop_serving(std::chrono::steady_clock::time_point deadline);
   bool serves_with_peers() const;
