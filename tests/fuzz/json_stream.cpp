@@ -13,7 +13,7 @@ namespace {
 
 constexpr std::size_t sends_max = 3;
 // Every byte may be escaped.
-constexpr auto id_size_max = 6 * wire::jsonrpc::id_bytes_max + 2;
+constexpr auto id_size_max = 6 * wire::jsonrpc::id_bytes_max + 3;
 // How many may be open depends on the answers, which are not told here.
 constexpr std::size_t others_max = 1'000'000;
 
