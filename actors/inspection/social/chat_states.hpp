@@ -11,7 +11,7 @@ namespace jindou::actors::inspection {
 
 /// Returns which tick a member's receipt gives to the message `seq`, or why it
 /// gives none.
-constexpr std::string_view tick_state(const receipt& x, message_seq seq,
+constexpr std::string_view tick_state(const jindou::receipt& x, message_seq seq,
                                       bool hides_reading) {
   if (x.joined_after >= seq)
     return "joined_later";

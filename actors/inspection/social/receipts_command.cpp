@@ -42,7 +42,7 @@ read_tick_obstacle(shell_call& call, const chat_question& x, bool too_large) {
 }
 
 waiting<errc> add_receipt_rows(shell_call& call, table& to,
-                               const std::vector<receipt>& all,
+                               const std::vector<jindou::receipt>& all,
                                message_seq seq) {
   std::vector<std::string> uids;
   uids.reserve(all.size());
