@@ -24,4 +24,10 @@ std::vector<alert> filling_disk(std::uint64_t free, std::uint64_t free_min,
                        free >> 20, threshold >> 20, free_min >> 20)}};
 }
 
+std::vector<alert> failed_backup_command(const std::string& fault) {
+  if (fault.empty())
+    return {};
+  return {{"JindouBackupCommandFailed", "backup", fault}};
+}
+
 } // namespace jindou::actors::inspection

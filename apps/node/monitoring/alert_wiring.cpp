@@ -13,14 +13,13 @@ void add_upkeep_alerts(actors::inspection::watch& to,
                        const option_values& chosen, const local_replicas& of,
                        std::shared_ptr<const backup_scheduler> upkeep) {
   to.add_rules([free_min = chosen.storage.free_bytes_min,
-                health = of.shared_health(), from = std::move(upkeep)] {
-    const auto last = from->last();
-    auto res = actors::inspection::filling_disk(health->free_bytes, free_min,
-                                                last.disk_bytes);
-    if (!last.command_fault.empty())
-      res.push_back(
-        {"JindouBackupCommandFailed", "backup", last.command_fault});
-    return res;
+                health = of.shared_health(), upkeep] {
+    return actors::inspection::filling_disk(health->free_bytes, free_min,
+                                            upkeep->last().disk_bytes);
+  });
+  to.add_rules([from = std::move(upkeep)] {
+    return actors::inspection::failed_backup_command(
+      from->last().command_fault);
   });
 }
 

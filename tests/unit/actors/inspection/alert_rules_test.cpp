@@ -1,5 +1,6 @@
 #include "actors/inspection/alerts/advice.hpp"
 #include "actors/inspection/alerts/alert_rules.hpp"
+#include "actors/inspection/alerts/disk_alerts.hpp"
 #include "actors/inspection/alerts/jwt_alerts.hpp"
 #include "actors/inspection/alerts/setup_alerts.hpp"
 #include "actors/inspection/alerts/webhook_view.hpp"
@@ -198,6 +199,8 @@ TEST(alert_rules_test, names_its_rules_as_the_file_for_prometheus_does) {
   ours.emplace(skipped_alerts(1).at(0).rule);
   ours.emplace(failing_key_fetches(3).at(0).rule);
   ours.emplace(differing_jwt_keys(with_jwt_keys(2)).at(0).rule);
+  ours.emplace(filling_disk(0, 1, 1).at(0).rule);
+  ours.emplace(failed_backup_command("failed").at(0).rule);
   std::erase_if(ours,
                 [](const auto& rule) { return advice_for(rule).empty(); });
   std::set<std::string> theirs;
@@ -205,7 +208,7 @@ TEST(alert_rules_test, names_its_rules_as_the_file_for_prometheus_does) {
   for (std::string line; std::getline(in, line);)
     if (auto at = line.find("alert: "); at != line.npos)
       theirs.insert(line.substr(at + 7));
-  EXPECT_EQ(ours.size(), 25u);
+  EXPECT_EQ(ours.size(), 28u);
   EXPECT_EQ(theirs.erase("JindouNodeDown"), 1U); // A node cannot raise it.
   EXPECT_EQ(ours, theirs);
 }
