@@ -64,6 +64,16 @@ step moderation_handler::limit_connections(login& x) {
            : step::stop(errc::too_many_connections);
 }
 
+step moderation_handler::limit_logins(login& x) {
+  constexpr rate logins_of_user{1, 60};
+  const auto& services = *x.self->services_;
+  return services.login_rates->take(logins_of_user, x.who.uid, 1,
+                                    services.steady_ms())
+             == 1
+           ? step::next()
+           : step::stop(errc::rate_limited);
+}
+
 step moderation_handler::check_sends(sending& x) {
   const auto& services = *x.self->services_;
   if (const auto answer = std::exchange(x.role_verdict, nullptr); !answer) {
@@ -94,9 +104,7 @@ void moderation_handler::ask_for_role(sending& x) {
                  config = self.services_->config,
                  to = x.role_verdict](const result<member_facts>& facts) {
     if (facts)
-      *to = moderation::may_mention_all(config->moderation, *facts)
-              ? errc::none
-              : errc::forbidden_mention;
+      *to = moderation::may_mention_all(config->moderation, *facts);
     caf::anon_send(me, user_fetched{request, 0, errc::none, nullptr});
   };
   self.services_->look_up(std::make_shared<look_up>(

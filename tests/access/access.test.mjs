@@ -9,15 +9,22 @@ import { join } from 'node:path';
 import { after, describe, test } from 'node:test';
 
 import { description } from '../../scripts/api-reference.mjs';
+import { Dice } from '../cluster/rig.mjs';
 import { unusedBucket } from '../e2e/support/bucket.mjs';
 import { clientApiOn, clientCall, clientDescription, storedToken }
   from '../e2e/support/client_api.mjs';
+import { secretOf } from '../e2e/support/console.mjs';
 import { Cluster } from '../e2e/support/cluster.mjs';
 import { nowInSeconds, secretFile, signJwt } from '../e2e/support/jwt.mjs';
 import { NodeProcess } from '../e2e/support/node_process.mjs';
+import { clientBlockProbes, managerBlockProbes } from './blocks.mjs';
 import { changes } from './changes.mjs';
 import { clientChanges, clientChannelProbes, clientListProbes } from './client_probes.mjs';
+import { users } from './model.mjs';
+import { checkModerator } from './moderator.mjs';
 import { channelProbes, listProbes, readRuleProbes } from './probes.mjs';
+import { checkReportsAreHidden, clientReportProbes, managerReportProbes } from './reports.mjs';
+import { checkUserGroup } from './user_groups.mjs';
 import { World } from './world.mjs';
 
 const seed = process.env.JINDOU_SEED ?? randomInt(1e9);
@@ -27,7 +34,7 @@ after(() => rmSync(folder, { recursive: true }));
 const { secret, option } = secretFile(folder);
 const jwt = (claims, key = secret) => ({ authorization: `Bearer ${signJwt(key, claims)}` });
 const options = ['--search.on=true', '--demo.on=true', '--storage.reserve-bytes=0',
-  ...unusedBucket,
+  ...unusedBucket, '--moderation.on=true',
   clientApiOn, '--client-api.calls-per-second=0', option, '--jwt.failures-per-minute=0'];
 
 /** The routes that take a user and that the read rule does not concern. */
@@ -37,7 +44,8 @@ const exempt = {
     '/conn/kick', '/conn/remove', '/user/presence'],
   'send as any user': ['/message/sendbatch', '/message/event', '/import/messages'],
   'serve the operator': ['/user/export', '/import/devices', '/import/state'],
-  'manage a group with all rights': ['/channel/create', '/channel/role'],
+  'manage a group with all rights': ['/channel/create', '/channel/role', '/channel/silence',
+    '/channel/join'],
   'end the run': ['/user/erase'],
 };
 
@@ -58,14 +66,15 @@ test('every route that takes a user is covered', () => {
     .filter((x) => Object.values(description.paths[x]).some(takesUser));
   const demo = readFileSync(new URL('../../actors/http/api/demo/demo_service.cpp',
     import.meta.url), 'utf8').match(/(?<=\{")\/demo\/\w+/g);
-  const covered = [...Object.keys({ ...changes, ...listProbes, ...channelProbes }),
-    ...Object.values(exempt).flat()];
+  const covered = [...Object.keys({ ...changes, ...listProbes, ...channelProbes, ...managerBlockProbes }),
+    ...Object.keys(managerReportProbes), ...Object.values(exempt).flat()];
   assert.deepEqual([...described, ...demo].filter((x) => !covered.includes(x)), []);
   assert.deepEqual(covered.filter((x) => !description.paths[x] && !demo.includes(x)), []);
 });
 
 test('http.read-rule-on covers every route with a login_uid', () => {
-  const checkedElsewhere = ['/channel/create', '/channel/get', '/channel/messageupdates',
+  const checkedElsewhere = ['/channel/join', '/report/create',
+    '/channel/create', '/channel/get', '/channel/messageupdates',
     '/file/link', '/file/upload', '/message/extra/sync', '/reaction/set', '/reaction/sync'];
   const described = Object.keys(description.paths).filter((x) => Object.values(description.paths[x])
     .some(({ parameters, requestBody }) => fieldsIn([parameters, requestBody]).includes('login_uid')));
@@ -90,6 +99,7 @@ function badTokens(node) {
     'a token after the logout': storedToken('cem'),
     'the manager token': { authorization: `Bearer ${node.token}`, token: node.token },
     'the manager': storedToken('____manager', node.token),
+    'the secret of moderators': { authorization: `Bearer ${secretOf(node, 'moderate')}` },
     'a visitor': storedToken('guest___vstr', 'any'),
   };
 }
@@ -98,7 +108,8 @@ test('every call of the client API has a probe, and needs the own token', async 
   const node = await NodeProcess.startFor(t, ...options);
   const paths = Object.keys((await clientDescription(node)).paths);
   assert.deepEqual(paths.sort(),
-    Object.keys({ ...clientListProbes, ...clientChannelProbes, ...clientChanges }).sort());
+    Object.keys({ ...clientListProbes, ...clientChannelProbes, ...clientChanges, ...clientBlockProbes,
+      ...clientReportProbes }).sort());
 
   await node.must('/user/token', { uid: 'ann', token: 'former-token', device_flag: 1 });
   await node.addUsers('ann', 'ben', 'cem');
@@ -127,6 +138,8 @@ async function compare(t, nodes, rules) {
     }
     await w.askAll();
   }
+  await checkModerator(nodes.at(-1), w.diceFor('moderator'));
+  await Promise.all(users.map((uid) => checkReportsAreHidden(w, uid)));
   await w.erase('eve');
   await w.askAll();
 
@@ -146,6 +159,13 @@ describe('the model', { concurrency: true }, () => {
   test('equals one node with the read rule for login_uid', async (t) => {
     const node = await NodeProcess.startFor(t, ...options, '--http.read-rule-on=true');
     await compare(t, [node], { readRule: true });
+  });
+
+  test('equals the rights in user groups', async (t) => {
+    t.diagnostic(`seed ${seed}`);
+    const node = await NodeProcess.startFor(t, ...options, '--client-api.groups-on=true');
+    await Promise.all(Array.from({ length: 2 * rounds }, (_, i) =>
+      checkUserGroup(node, new Dice(`${seed} group ${i}`), `user${i}`)));
   });
 
   test('equals three nodes', async (t) => {

@@ -27,7 +27,7 @@ export const clientListProbes = {
     return [[files, groups, history], [1, 0, w.sinceJoin ? 'since-join' : 'all']];
   },
   '/file/limits': async (w, path, uid) => [(await w.client(uid, path)).body.enabled, 1],
-  // Only tests/e2e/api/social.test.mjs turns `client-api.groups-on` on.
+  // `client-api.groups-on` is off. `user_groups.mjs` has the calls with it.
   '/channel/create': async (w, path, uid) =>
     [(await w.client(uid, path, { request_id: 'r' })).status, 403],
   // A command from the millisecond of a join may be shown, so the model has two bounds.
@@ -107,6 +107,10 @@ export const clientChannelProbes = {
     compareLink(w, x, uid, (keys) => w.client(uid, path, { ...keyFor(x, uid), keys })),
   '/channel/profile': groupChange(() => ({ name: 'mine' })),
   '/channel/role': groupChange((uid) => ({ member_uid: uid, role: 1 })),
+  '/channel/silence': groupChange((uid) => ({ member_uid: uid, silenced: 0 })),
+  '/channel/settings': groupChange(() => ({ open: 1 })),
+  '/channel/join': groupChange(() => ({})),
+  '/channel/delete': groupChange(() => ({})),
   '/channel/subscriber_add': groupChange((uid) => ({ subscribers: [uid] })),
   '/channel/subscriber_remove': groupChange((uid) => ({ subscribers: [uid] })),
   // A delivery mark opens no conversation, so the model needs no change.

@@ -5,16 +5,20 @@ import { Dice } from '../cluster/rig.mjs';
 import { clientCall } from '../e2e/support/client_api.mjs';
 import { httpCall } from '../e2e/support/http_call.mjs';
 import { eventually } from '../e2e/support/node_process.mjs';
+import { blockedReadProbes, clientBlockProbes, managerBlockProbes } from './blocks.mjs';
 import { changes } from './changes.mjs';
 import { clientChanges, clientChannelProbes, clientListProbes } from './client_probes.mjs';
-import { Model, users } from './model.mjs';
+import { Model, senders, users } from './model.mjs';
 import { channelProbes, listProbes, readRuleProbes } from './probes.mjs';
+import { clientReportProbes, managerReportProbes } from './reports.mjs';
 
 export class World {
   model = new Model();
   texts = 0;
   /** By uid: a cursor of /conversation/sync, and the chats that it has brought. */
   devices = {};
+  /** By uid: the number of filed reports. */
+  reports = {};
   /** The changes so far, for the message of a failure. */
   history = [];
   /** Returns the headers with which a user calls the client API. */
@@ -42,7 +46,7 @@ export class World {
 
   newText() { return `text ${++this.texts}`; }
 
-  payload(content) { return { payload: btoa(JSON.stringify({ type: 1, content })) }; }
+  payload(content) { return { payload: btoa(JSON.stringify({ type: 1, content, mention: { all: 1 } })) }; }
 
   async call(target, body, token) {
     const node = this.nodeDice.pick(this.nodes);
@@ -74,9 +78,13 @@ export class World {
 
   async send(channel, more) {
     const text = this.newText();
-    await this.must('/message/send', { ...this.address(channel), ...this.payload(text), ...more });
-    if (!channel.disbanded)
-      channel.messages.push(text);
+    const body = { ...this.address(channel), ...this.payload(text), ...more };
+    const { data } = await this.must('/message/send', body);
+    if (channel.disbanded)
+      return;
+    channel.messages.push(text);
+    channel.senders.push(body.from_uid);
+    channel.lastId = data.message_idstr;
   }
 
   async sendCommand(channel) {
@@ -120,7 +128,8 @@ export class World {
   async change(path) {
     await changes[path](this, path);
     this.history.push(this.lastCall);
-    await this.send(this.channel());
+    const channel = this.channel();
+    await this.send(channel, !channel.ends && { from_uid: this.dice.pick(senders) });
     await this.sendCommand(this.channel());
   }
 
@@ -146,6 +155,8 @@ export class World {
 
   async askClientApi() {
     await this.ask(clientListProbes);
+    for (const probes of [managerBlockProbes, clientBlockProbes, blockedReadProbes])
+      await this.ask(probes);
     await Promise.all(this.model.channels.map((x) => this.ask(clientChannelProbes, x)));
     for (const [path, change] of Object.entries(clientChanges))
       await change(this, path);
@@ -154,6 +165,8 @@ export class World {
   async askAll() {
     await Promise.all(this.model.channels.map((x) => this.ask(channelProbes, x)));
     await this.askClientApi();
+    for (const probes of [managerReportProbes, clientReportProbes])
+      await Promise.all(this.model.channels.map((x) => this.ask(probes, x)));
     await this.askLists();
   }
 
@@ -161,7 +174,7 @@ export class World {
   async erase(uid) {
     await this.post('/user/erase', { uid });
     await eventually(async () =>
-      (await this.must('/user/erase_status', { uid })).state !== 'hiding', 'the erasure', 30_000);
+      (await this.must('/user/erase_status', { uid })).state !== 'hiding', 'the erasure');
     this.model.erase(uid);
     await this.nodes[0].addUsers(uid);
   }

@@ -2,6 +2,7 @@
 // shell commands can inspect, and the secrets that grant access.
 
 #include "actors/http/api/node/connection_list.hpp"
+#include "actors/http/api/reports/report_json.hpp"
 #include "apps/node/node_impl.hpp"
 #include "apps/node/search/search_service.hpp"
 #include "configs/option_table.hpp"
@@ -46,6 +47,12 @@ auto status_function(caf::actor_system& system) {
   };
 }
 
+auto evidence_url_function(shared_options config, actors::node_port& port) {
+  return [config = std::move(config), &port](const std::string& key) {
+    return actors::http::evidence_url(key, config->files, port.external_ms());
+  };
+}
+
 std::vector<inspection::option_value> values_of(const option_values& running) {
   static const option_values by_default;
   std::vector<inspection::option_value> res;
@@ -60,6 +67,12 @@ void add_replica_parts(inspection::node_parts& to, const local_replicas& from) {
   to.cluster_id = from.first_handshake().cluster_id;
   to.quarantine = from.quarantine_orders();
   to.others = from.actors();
+}
+
+void name_pushers_among_others(inspection::node_parts& of) {
+  for (std::size_t i = 0; i < of.pushers->workers(); ++i)
+    of.others.emplace_back("pusher:" + std::to_string(i),
+                           of.pushers->find(i).handle);
 }
 
 void add_cluster_parts(
@@ -151,6 +164,7 @@ inspection::node_parts node::impl::node_parts_of() {
   x.config = config_;
   x.port = port_.get();
   x.is_system_account = [this](auto& uid) { return accounts_->contains(uid); };
+  x.evidence_url = evidence_url_function(config_, *port_);
   x.receives_move = [this] { return move_->only_receives(); };
   x.options = [this] { return values_of(*config_); };
   x.store = [this] {
@@ -167,9 +181,7 @@ inspection::node_parts node::impl::node_parts_of() {
   x.watching = watch_;
   x.ask_status = status_function(*system_);
   add_replica_parts(x, *replicas_);
-  for (std::size_t i = 0; i < pushers_->workers(); ++i)
-    x.others.emplace_back("pusher:" + std::to_string(i),
-                          pushers_->find(i).handle);
+  name_pushers_among_others(x);
   x.relay = shell_relay_;
   add_cluster_parts(x, replicas_->host(), peers_);
   if (member_)

@@ -5,7 +5,6 @@
 #include "messages/limits.hpp"
 #include "messages/metrics/counter.hpp"
 #include "messages/users/kept_ban.hpp"
-#include "storage/read_entries.hpp"
 #include "storage/state/applier/browse_reads.hpp"
 #include "storage/state/applier/group_news.hpp"
 #include "storage/state/applier/marked_chats.hpp"
@@ -13,8 +12,6 @@
 #include "storage/state/applier/reader_ranges.hpp"
 #include "storage/state/formats/stream_origins.hpp"
 #include "storage/state/reads/catch_up_reads.hpp"
-#include "storage/state/reads/entry_lookup.hpp"
-#include "storage/state/reads/log_paging.hpp"
 #include "storage/state/reads/mark_reads.hpp"
 #include "storage/state/reads/message_lookup.hpp"
 #include "storage/state/reads/reaction_reads.hpp"
@@ -373,36 +370,6 @@ void applier_reads::on_searched(const search_own& x) {
   checkpoints_.schedule_compaction(*index);
   checkpoints_.plan_tick();
   on_history(x.request);
-}
-
-// -- the log ------------------------------------------------------------------
-
-/// Apply needs no old block of the log, so a damaged one costs only who asks.
-/// One with rows comes back from a READER.
-void applier_reads::on_log_page(const log_page_request_ptr& what) {
-  if (what->rows.empty()) {
-    locate_page(replicas_, *what);
-    if (!what->rows.empty())
-      return self_->send(next_reader(), what);
-  }
-  name_page(replicas_, *what);
-  what->answer->answer(std::move(what->page));
-}
-
-void applier_reads::on_fetch_entries(const fetch_entries_ptr& what) {
-  auto index = replicas_.of_owner(owner_of(*what));
-  if (!index)
-    return what->answer->answer(index.error());
-  auto places = locate_entries(replicas_[*index], what->first, what->last);
-  if (places)
-    return self_->send(next_reader(),
-                       std::make_shared<const read_entries>(
-                         read_entries{*std::move(places), what}));
-  const auto& why = places.error();
-  if (why.what == fault::not_found)
-    return what->answer->answer(errc::not_found);
-  what->answer->answer(is_damage(why) ? errc::corrupt
-                                      : replicas_.failed(*index, why));
 }
 
 } // namespace jindou::storage
