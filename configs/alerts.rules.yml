@@ -96,8 +96,19 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: >-
-            {{ $labels.instance }}: a daily backup failed or is suspect, corrupt, gone or
-            overdue
+            {{ $labels.instance }}: a scheduled backup failed or is suspect, corrupt, gone
+            or overdue
+      - alert: JindouBackupCommandFailed
+        expr: jindou_backup_command_failed > 0
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }}: the command after a backup has failed"
+      - alert: JindouDiskFilling
+        expr: jindou_store_free_bytes < jindou_store_free_threshold_bytes
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }}: the disk of the store is nearly full"
       - alert: JindouReportsWaiting
         expr: jindou_reports_oldest_seconds >= 12 * 3600
         labels: {severity: warning}
@@ -190,6 +201,20 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }}: another member has a different {{ $labels.option }}"
+      - alert: JindouJwtFetchFailing
+        expr: jindou_jwt_key_fetches_failing >= 3
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }}: the last {{ $value }} fetches of the JWT key set have failed"
+      - alert: JindouJwtKeysDiffer
+        # Each member fetches the key set only every 10 minutes.
+        expr: >-
+          jindou_cluster_jwt_keys_differ{option!="jwt.jwks-url"} > 0
+          or min_over_time(jindou_cluster_jwt_keys_differ{option="jwt.jwks-url"}[10m]) > 0
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }}: another member has other keys from {{ $labels.option }}"
       - alert: JindouClockOffset
         expr: abs(jindou_clock_offset_seconds) > 1
         labels: {severity: warning}

@@ -204,6 +204,9 @@ verdict check_section(const option_sections::backup& x) {
     return about("backup.dir", "must be an absolute path");
   if (!time_of_day::parse(x.time))
     return about("backup.time", "must be a time of day, such as 03:00");
+  if (!x.command.empty() && x.dir.empty())
+    return about("backup.command", "needs backup.dir, because it runs only "
+                                   "after scheduled backups");
   return {};
 }
 
@@ -212,7 +215,11 @@ verdict check_jwt(const options& x) {
     return about("auth.token-auth-on",
                  "must be true for JWT login. Otherwise anybody can log in as "
                  "any user");
-  if (x.jwt.jwks_file.empty() && x.jwt.jwks_url.empty())
+  const auto has_key_set = !x.jwt.jwks_file.empty() || !x.jwt.jwks_url.empty();
+  if (!has_key_set && x.jwt.iat_backdate.count() != 0)
+    return about("jwt.iat-backdate",
+                 "applies only to the tokens of jwt.jwks-url or jwt.jwks-file");
+  if (!has_key_set)
     return {};
   if (!x.jwt.jwks_file.empty() && !x.jwt.jwks_url.empty())
     return about("jwt.jwks-url", "cannot be given together with jwt.jwks-file");

@@ -45,6 +45,10 @@ constexpr std::pair<std::string_view, std::string_view> alert_advice[]{
   {"JindouReplicasDiffer", "Check the machine that `[digest-differs]` in the "
                            "log names, and report a bug."},
   {"JindouOptionsDiffer", "Give the option the same value on all members."},
+  {"JindouJwtFetchFailing", "Check the identity provider. `[jwt-keys-failed]` "
+                            "in the log has the cause."},
+  {"JindouJwtKeysDiffer",
+   "Give all members the same keys, and send SIGHUP to each of them."},
   {"JindouCertificateExpiring",
    "Renew the certificate in the file that the option names."},
   {"JindouUpgradeNotFinalized", "Run `upgrade finalize` when you no longer "
@@ -58,6 +62,11 @@ constexpr std::pair<std::string_view, std::string_view> alert_advice[]{
    "Run `nodes` and `webhooks`, and search the log for `[retention-paused]`."},
   {"JindouBackupMissing", "Run `backups`. Check the free space and the "
                           "permissions of the backup directory."},
+  {"JindouBackupCommandFailed",
+   "Read the output of the command, and remove the cause. The node runs the "
+   "command again by itself."},
+  {"JindouDiskFilling", "Enlarge the disk, or free some space. Old backups and "
+                        "logs may be on the same disk."},
   {"JindouReportsWaiting",
    "Run `reports`, or open the page Reports of the console, and resolve them."},
   {"JindouWebhookLagging",

@@ -111,6 +111,35 @@ tests:
             exp_annotations:
               summary: "n1: retention is waiting for a member, webhook or clock"
 
+  - name: a disk that fills, and a failed backup command
+    interval: 15s
+    input_series:
+      - series: jindou_store_free_bytes{instance="n1"}
+        values: 1100-25x20
+      - series: jindou_store_free_threshold_bytes{instance="n1"}
+        values: 1000x20
+      - series: jindou_backup_command_failed{instance="n1"}
+        values: 0x5 1x15
+    alert_rule_test:
+      - alertname: JindouDiskFilling
+        eval_time: 2m
+        exp_alerts: []
+      - alertname: JindouDiskFilling
+        eval_time: 3m
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: n1}
+            exp_annotations:
+              summary: "n1: the disk of the store is nearly full"
+      - alertname: JindouBackupCommandFailed
+        eval_time: 1m
+        exp_alerts: []
+      - alertname: JindouBackupCommandFailed
+        eval_time: 2m
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: n1}
+            exp_annotations:
+              summary: "n1: the command after a backup has failed"
+
   - name: a report that waits
     interval: 15s
     input_series:
@@ -238,6 +267,29 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, instance: n1, option: search.on}
             exp_annotations: {summary: "n1: another member has a different search.on"}
+
+  - name: failing fetches of the key set, and members with other keys
+    interval: 15s
+    input_series:
+      - series: jindou_jwt_key_fetches_failing{instance="n1"}
+        values: 3x20
+      - series: jindou_jwt_key_fetches_failing{instance="n2"}
+        values: 2x20
+      - series: jindou_cluster_jwt_keys_differ{instance="n1",option="jwt.secret-file"}
+        values: 0 1x60
+      - series: jindou_cluster_jwt_keys_differ{instance="n2",option="jwt.jwks-url"}
+        values: 0x20 1x60
+    alert_rule_test:
+      - alertname: JindouJwtFetchFailing
+        eval_time: 2m
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: n1}
+            exp_annotations: {summary: "n1: the last 3 fetches of the JWT key set have failed"}
+      - alertname: JindouJwtKeysDiffer
+        eval_time: 14m
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: n1, option: jwt.secret-file}
+            exp_annotations: {summary: "n1: another member has other keys from jwt.secret-file"}
 
   - name: an unstable member, a stuck job and an upgrade that is not finalized
     interval: 15s

@@ -14,7 +14,7 @@ protected:
   /// A day in mid January, when no time zone changes to or from daylight saving
   /// time.
   std::int64_t today = at.last_before(1'800'000'000);
-  backup_plan plan{at, today, today, today};
+  backup_plan plan{{at}, today, today, today};
 };
 
 } // namespace
@@ -25,6 +25,25 @@ TEST_F(backup_plan_test, is_due_once_a_day_from_its_time_on) {
   plan.made(today + 47 * hour, "");
   EXPECT_FALSE(plan.due(today + 47 * hour));
   EXPECT_TRUE(plan.due(today + 48 * hour));
+}
+
+TEST_F(backup_plan_test, is_due_after_each_interval_and_at_its_time) {
+  backup_plan often{{at, 7 * hour}, today, today, today};
+  for (const auto next : {7, 14, 21, 24, 31}) {
+    EXPECT_FALSE(often.due(today + next * hour - 1));
+    EXPECT_TRUE(often.due(today + next * hour));
+    often.made(today + next * hour + 5, "");
+  }
+}
+
+TEST_F(backup_plan_test, retries_and_warns_sooner_with_a_short_interval) {
+  backup_plan often{{at, 600}, today, today, today};
+  EXPECT_EQ(often.fault(today + 2 * hour - 1), "");
+  EXPECT_EQ(often.fault(today + 2 * hour),
+            "no good scheduled backup for 2 hours");
+  often.failed(today + 600, "full");
+  EXPECT_FALSE(often.due(today + 1'199));
+  EXPECT_TRUE(often.due(today + 1'200));
 }
 
 TEST_F(backup_plan_test, continues_after_the_clock_was_ahead) {
@@ -62,9 +81,10 @@ TEST_F(backup_plan_test, reports_the_loss_of_an_older_backup_for_an_hour) {
 }
 
 TEST_F(backup_plan_test, reports_an_overdue_or_suspect_backup) {
-  EXPECT_EQ(plan.fault(today + 30 * hour), "no good daily backup for 30 hours");
-  EXPECT_EQ(backup_plan(at, today, 0, today).fault(today),
-            "the last daily backup is suspect");
+  EXPECT_EQ(plan.fault(today + 30 * hour),
+            "no good scheduled backup for 30 hours");
+  EXPECT_EQ(backup_plan({at}, today, 0, today).fault(today),
+            "the last scheduled backup is suspect");
 }
 
 } // namespace jindou::app

@@ -5,6 +5,7 @@ import { Store } from '../store';
 export const pageNames = [
   'overview', 'pools', 'actor', 'users', 'user', 'channels', 'channel', 'messages', 'message',
   'cluster', 'node', 'group', 'operations', 'search', 'rejections', 'connections', 'reports',
+  'chat',
 ] as const;
 
 const paramNames = [

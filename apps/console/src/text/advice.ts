@@ -64,6 +64,12 @@ export const advice: Record<keyof typeof alerts, Phrase> = {
   JindouOptionsDiffer: [
     'Give the option the same value on all members.',
     '请在所有成员上把该配置项设为相同的值。'],
+  JindouJwtFetchFailing: [
+    'Check the identity provider. [jwt-keys-failed] in the log has the cause.',
+    '请检查身份提供方。原因见日志中的 [jwt-keys-failed]。'],
+  JindouJwtKeysDiffer: [
+    'Give all members the same keys, and send SIGHUP to each of them.',
+    '请为所有成员配置相同的密钥，并向每个成员发送 SIGHUP。'],
   JindouCertificateExpiring: [
     'Renew the certificate in the file that the option names.',
     '请更新该配置项所指文件中的证书。'],
@@ -83,6 +89,12 @@ export const advice: Record<keyof typeof alerts, Phrase> = {
   JindouBackupMissing: [
     'Check the free space and the permissions of the backup directory.',
     '请检查备份目录的剩余空间和权限。'],
+  JindouBackupCommandFailed: [
+    'Read the output of the command, and remove the cause. The node runs the command again.',
+    '请查看该命令的输出并排除原因。节点会再次运行该命令。'],
+  JindouDiskFilling: [
+    'Enlarge the disk, or free some space. Old backups and logs may be on the same disk.',
+    '请扩容磁盘或释放空间。旧的备份和日志可能也在这块磁盘上。'],
   JindouReportsWaiting: [
     'Resolve the open reports on the Reports page.',
     '请在“举报”页处理未结的举报。'],

@@ -83,8 +83,11 @@ export const causes: Record<string, [name: Phrase, advice: Phrase]> = {
     'The token is neither the stored token nor a well-formed JWT.',
     '该令牌既不是已保存的令牌，也不是格式正确的 JWT。']],
   jwt_too_large: [['JWT is too large', 'JWT 过大'], [
-    'A token can have at most 8 KiB.',
-    '令牌最大为 8 KiB。']],
+    'The token is larger than jwt.token-bytes-max.',
+    '令牌大小超过 jwt.token-bytes-max。']],
+  jwt_login_only: [['JWT is only for the login', 'JWT 仅限登录'], [
+    'The token has the claim login_only. The app needs another token for the client API.',
+    '令牌带有 login_only 声明。应用调用客户端 API 时需要另一个令牌。']],
   jwt_keys_unavailable: [['JWT keys are unavailable', 'JWT 密钥不可用'], [
     'The node must fetch the key set again. If this lasts, check the identity provider.',
     '节点需要重新获取密钥集。如持续出现，请检查身份提供方。']],
@@ -210,6 +213,12 @@ export const causes: Record<string, [name: Phrase, advice: Phrase]> = {
   invalid_request: [['Invalid request', '请求无效'], [
     'A field is missing or wrong. Report it to the developers of the app.',
     '某个字段缺失或有误。请反馈给应用开发者。']],
+  limit_reached: [['Limit is reached', '已达到上限'], [
+    'The row names the limit.',
+    '该行指出了具体的上限。']],
+  message_not_found: [['No such message', '消息不存在'], [
+    'The message is deleted or expired, or the user may not see it.',
+    '消息已删除或已过期，或用户无权查看。']],
 
   // Problems of the server
   busy: [['Node is overloaded', '节点过载'], [

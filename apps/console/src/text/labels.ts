@@ -2,11 +2,13 @@
 import { changes } from './changes';
 import type { Phrase } from './language';
 import { reports } from './reports';
+import { social } from './social';
 import { support } from './support';
 
 export const labels = {
   ...changes,
   ...reports,
+  ...social,
   ...support,
 
   // The frame
@@ -192,8 +194,8 @@ export const labels = {
 
   // Search
   search: ['Search', '搜索'],
-  searchHint: ['Uid, channel, message id or number, from:ann to:bob',
-    'UID、频道、消息 ID、客户端编号或 from:ann to:bob'],
+  searchHint: ['Uid, name, channel, message id or number, from:ann to:bob',
+    'UID、名称、频道、消息 ID、客户端编号或 from:ann to:bob'],
   searchAbout: ['Users, channels and messages that match exactly', '完全匹配的用户、频道和消息'],
   nothingFound: [
     'Nothing was found. The nodes keep only recent rejections, and a deleted message has no client '
@@ -244,9 +246,9 @@ export const labels = {
   skippedHint: ['The back end has rejected them repeatedly.', '业务后端多次拒绝了这些消息。'],
   noSkipped: ['No message was skipped.', '没有被跳过的消息。'],
   backups: ['Backups', '备份'],
-  dailyBackups: ['Daily backups', '每日备份'],
+  dailyBackups: ['Scheduled backups', '定时备份'],
   backupFiles: ['Backups on disk', '磁盘上的备份'],
-  noBackups: ['There are no daily backups.', '没有每日备份。'],
+  noBackups: ['There are no scheduled backups.', '没有定时备份。'],
   options: ['Options', '配置'],
   currentOptions: ['Current options', '当前生效的配置'],
   optionsHint: ['Those that differ from their default come first.', '与默认值不同的配置项排在前面。'],
