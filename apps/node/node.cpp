@@ -4,7 +4,6 @@
 #include "apps/node/move/move_wiring.hpp"
 #include "apps/node/node_impl.hpp"
 #include "apps/node/repair/change_finisher.hpp"
-#include "apps/node/start/demo_secrets.hpp"
 #include "apps/node/start/memory_meter.hpp"
 #include "apps/node/start/secret_file.hpp"
 #include "apps/node/wiring/channel_links.hpp"
@@ -12,9 +11,6 @@
 #include "storage/store_health.hpp"
 
 #include <algorithm>
-#include <cstdio>
-#include <cstdlib>
-#include <filesystem>
 #include <thread>
 
 namespace jindou::app {
@@ -44,17 +40,6 @@ void end_all(const std::shared_ptr<Directory>& of) {
 void close_if_present(const auto& part) {
   if (part)
     part->close();
-}
-
-/// How to call another program that came with this one.
-std::string sibling_program(const std::string& name) {
-  std::error_code ignored;
-  auto self = std::filesystem::read_symlink("/proc/self/exe", ignored);
-  auto here = std::filesystem::current_path(ignored);
-  // NOLINTNEXTLINE(concurrency-mt-unsafe): nobody sets the environment
-  auto* search = std::getenv("PATH");
-  return command_of(self.parent_path(), name, here,
-                    search == nullptr ? "" : search);
 }
 
 } // namespace
@@ -191,46 +176,6 @@ std::string node::impl::not_ready() const {
     return "starting";
   auto why = replicas_->condition().not_ready();
   return why.empty() || !member_ ? why : member_->with_reasons(why);
-}
-
-void node::impl::announce() const {
-  banner_facts x;
-  x.version = configs::version;
-  x.data_dir = config_->node.data_dir;
-  x.secret_dir = config_->inspection.secret_dir;
-  if (member_)
-    x.member = fmt::format("node {} of cluster {}", config_->node.id,
-                           config_->cluster.id);
-  x.tcp = gateway_->tcp_address();
-  x.ws = gateway_->ws_address();
-  x.tls = gateway_->tls_address();
-  x.wss = gateway_->wss_address();
-  x.http = with_port(config_->http.addr, http_->api_port());
-  x.monitor = with_port(config_->monitor.addr, http_->monitor_port());
-  if (client_api_)
-    x.client_api = with_port(config_->client_api.addr, client_api_->api_port());
-  x.client_api_tls = config_->client_api.tls_on;
-  x.client = sibling_program("jindou-client");
-  x.shell = sibling_program("jindou-shell");
-  if (shells_ && shells_->port() != 0)
-    x.inspection = with_port(config_->inspection.addr, shells_->port());
-  x.shell_over_tls = !config_->inspection.cert_file.empty();
-  x.token_file = token_.empty() ? std::string{} : token_file_;
-  x.token_given = !token_.empty() && token_file_.empty();
-  x.token_auth = config_->auth.token_auth_on;
-  x.demo = demo_there_;
-  if (!demo_secret_.empty() && client_api_)
-    x.demo_secret_file = demo_secret_file(*config_).path;
-  x.console_off = why_console_is_off();
-  x.receives_move = config_->node.receive_move;
-  x.start_ms = std::chrono::duration<double, std::milli>(
-                 std::chrono::steady_clock::now() - started_)
-                 .count();
-  std::fputs(banner(x).c_str(), stdout);
-  std::fflush(stdout);
-  if (!member_)
-    spdlog::info("[node-ready] node {} took {:.0f} ms to start",
-                 replicas_->node(), x.start_ms);
 }
 
 node::request node::impl::poll() {
