@@ -155,9 +155,9 @@ test('the last key set survives a restart, and failing fetches raise an alert', 
 
 test('neither a backup nor another URL gets the stored key set', async () => {
   await fetchAgain(allKeys);
+  execFileSync(join(binFolder, 'jindou-node'), [`--node.data-dir=${node.dataFolder}`,
+    `--monitor.addr=${node.monitor}`, `--backup-to=${folder}/backup`], { stdio: 'pipe' });
   await node.stop();
-  execFileSync(join(binFolder, 'jindou-node'),
-    [`--node.data-dir=${node.dataFolder}`, `--backup-to=${folder}/backup`], { stdio: 'pipe' });
   assert.ok(existsSync(join(node.dataFolder, 'jwt-key-set')));
   assert.ok(!readdirSync(`${folder}/backup`).includes('jwt-key-set'));
   served = '';
