@@ -73,7 +73,7 @@ test('every route that takes a user is covered', () => {
 });
 
 test('http.read-rule-on covers every route with a login_uid', () => {
-  const checkedElsewhere = ['/channel/join', '/report/create',
+  const checkedElsewhere = ['/channel/join', '/report/create', '/file/forward',
     '/channel/create', '/channel/get', '/channel/messageupdates',
     '/file/link', '/file/upload', '/message/extra/sync', '/reaction/set', '/reaction/sync'];
   const described = Object.keys(description.paths).filter((x) => Object.values(description.paths[x])

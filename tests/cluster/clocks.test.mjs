@@ -25,8 +25,9 @@ const until = (probe) => eventually(probe, String(probe), 60_000);
 const tokenAt = (sub, seconds) =>
   signJwt(secret, { sub, iat: nowInSeconds() + seconds, exp: nowInSeconds() + seconds + 3_600 });
 
+/** A download is signed for the last full hour. */
 function assertRecent(seconds, what) {
-  assert.ok(Math.abs(seconds - nowInSeconds()) < 3_600, `${what} has the time ${seconds}`);
+  assert.ok(Math.abs(seconds - nowInSeconds()) < 7_200, `${what} has the time ${seconds}`);
 }
 
 /** Starts members whose clocks are off by these numbers of seconds. */

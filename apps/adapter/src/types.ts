@@ -287,7 +287,7 @@ export interface Chat extends Moderation {
   send(chat: ChatId, content: string | Payload, options?: SendOptions): ChatMessage;
   /** Uploads a picture or a file, and then sends a message with its key. */
   sendFile(chat: ChatId, file: Blob, options?: FileOptions): Promise<ChatMessage>;
-  /** Sends a copy of a message to `chat`, without its quote and mentions. A file is not uploaded. */
+  /** Sends a copy of a message to `chat`, without its quote and mentions. It uploads nothing. */
   forward(message: ChatMessage, chat: ChatId): Promise<ChatMessage>;
   /** Only uploads, for a payload of your own. Returns the key. */
   upload(chat: ChatId, file: Blob, options?: UploadOptions): Promise<string>;

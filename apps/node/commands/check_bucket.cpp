@@ -71,6 +71,7 @@ bucket_response send_probe(const bucket_probe& x) {
   if (!x.body.empty())
     curl_easy_setopt(handle, CURLOPT_POSTFIELDS, x.body.c_str());
   // The other TLS clients of the node also follow this variable of OpenSSL.
+  // NOLINTNEXTLINE(concurrency-mt-unsafe): no thread calls setenv
   if (const auto* trusted = std::getenv("SSL_CERT_FILE"))
     curl_easy_setopt(handle, CURLOPT_CAINFO, trusted);
   return perform_probe(handle);

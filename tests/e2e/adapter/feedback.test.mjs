@@ -125,5 +125,11 @@ describe('the adapter', { concurrency: true }, () => {
     assert.deepEqual([await response.text(), kim.fileUrl(foreign)], ['text', '']);
     assert.equal(await (await fetch(await kim.link(picture.chat, picture.file.key))).text(), 'dots');
     await assert.rejects(kim.link(foreign.chat, foreign.file.key), { code: 'unknown_file' });
+
+    const [max] = await users(t, 'max');
+    await kim.forward(text, person('max'));
+    await becomes(() => max.heard.map(({ from, file }) => [from, file.name]), [['kim', '报告.txt']]);
+    assert.equal(await (await fetch(await max.link(person('kim'), text.file.key))).text(), 'text');
+    await assert.rejects(kim.forward(foreign, person('max')), { code: 'file_not_found' });
   });
 });

@@ -57,8 +57,9 @@ test('addresses equal those of botocore, with each reloaded bucket', async (t) =
       const common = { ...account, url: `${base.replace(/\/$/, '')}/${key}` };
       all.push({ ...common, got: url, method: 'PUT', life: 600, query: {}, headers:
         { 'Content-Length': `${i}`, 'Content-Type': content_type, 'If-None-Match': '*' } });
-      all.push({ ...common, got: files[0].url, method: 'GET', life: 3_600, headers: {}, query:
-        { 'response-content-type': type, 'response-content-disposition': disposition } });
+      all.push({ ...common, got: files[0].url, method: 'GET', life: 7_200, headers: {}, query:
+        { 'response-content-type': type, 'response-content-disposition': disposition,
+          'response-cache-control': 'private, max-age=3600' } });
     }
   }
   const expected = presign(all.map((x) => ({ ...x, time: partsOf(x.got)['X-Amz-Date'] })));
@@ -92,9 +93,9 @@ describe('files on three nodes', () => {
     const [url, id, secret, region = 'us-east-1'] = process.env.JINDOU_TEST_BUCKET?.split(' ') ?? [];
     bucket = await Bucket.start();
     cluster = await Cluster.start('--cluster.groups=4', clientApiOn, '--files.bytes-max=100',
-      '--files.daily-bytes-max=450', `--files.region=${region}`,
+      '--files.daily-bytes-max=450', '--moderation.on=true', `--files.region=${region}`,
       ...url ? bucketOptions(url, id, secret) : bucket.options);
-    await node().addUsers('ann', 'ben', 'cem', 'dan', 'eve');
+    await node().addUsers('ann', 'ben', 'cem', 'dan', 'eve', 'fay', 'gus');
     await node().must('/channel', { ...team, subscribers: ['ann', 'ben', 'cem'] });
   });
 
@@ -129,6 +130,73 @@ describe('files on three nodes', () => {
     assert.deepEqual([res.files.map((x) => x.key), res.rejected_keys], [[own], [other, '../x']]);
     assert.equal(await as('eve').outcome('/file/link', { ...team, keys: [other] }),
       '403 channel_not_accessible');
+  });
+
+  const forward = (key, from, to) =>
+    ({ ...to, key, from_channel_id: from.channel_id, from_channel_type: from.channel_type });
+  const linked = async (uid, channel, key) =>
+    (await as(uid).ok('/file/link', { ...channel, keys: [key] })).files.length === 1;
+
+  it('gives the same address on all nodes until the next full hour', async () => {
+    const { key } = await as('eve').ok('/file/upload', { ...user('eve'), ...picture });
+    await as('eve').ok('/channel/profile', { ...user('eve'), logo: key });
+    const logoUrl = async () =>
+      (await as('eve').ok('/channel/get', { channels: [user('eve')] })).channels[0].logo_url;
+    const fileUrl = async () =>
+      (await as('eve').ok('/file/link', { ...user('eve'), keys: [key] })).files[0].url;
+    // The hour can end between two calls.
+    await eventually(async () => new Set(await Promise.all(
+      [logoUrl(), logoUrl(), logoUrl(), fileUrl()])).size === 1, 'equal addresses');
+    assert.match(await logoUrl(), /X-Amz-Date=\d{8}T\d\d0000Z&X-Amz-Expires=7200&/);
+  });
+
+  it('forwards a file from chat to chat, and to nobody else', async () => {
+    const upload = await as('ann').ok('/file/upload', { ...team, ...picture });
+    const { key } = upload;
+    assert.equal(await put(upload, 'first'), 200);
+    assert.equal(await linked('fay', user('ben'), key), false);
+    assert.deepEqual(await as('ben').ok('/file/forward', forward(key, team, user('fay'))), { key });
+    assert.deepEqual(await download('fay', user('ben'), key), ['image/png', 'inline', 'first']);
+    assert.equal(await linked('fay', user('ann'), key), false);
+    await as('fay').ok('/file/forward', forward(key, user('ben'), user('gus')));
+    assert.equal(await linked('gus', user('fay'), key), true);
+
+    assert.equal((await node().post('/user/erase', { uid: 'fay' })).status < 300, true);
+    await eventually(async () => (await node().must('/file/link',
+      { ...user('fay@gus'), keys: [key] })).files.length === 0, 'the erasure');
+  });
+
+  it('forwards only what the user may read, to where the user may send', async () => {
+    const club = { channel_id: 'club', channel_type: 2 };
+    await node().must('/channel', { ...club, subscribers: ['ann', 'ben', 'cem'] });
+    const { key } = await as('ann').ok('/file/upload', { ...club, ...picture });
+    await node().must('/channel/subscriber_remove', { ...club, subscribers: ['cem'] });
+    await node().must('/channel/blacklist_add', { ...user('gus'), uids: ['ben'] });
+    for (const [uid, from, to, outcome] of [
+      ['eve', club, user('eve'), '403 channel_not_accessible'],
+      ['cem', club, user('cem'), '403 channel_not_accessible'],
+      ['eve', user('ann@ben'), user('eve'), '403 channel_not_accessible'],
+      ['eve', user('ann'), user('eve'), '404 file_not_found'],
+      ['ben', club, user('ann@eve'), '403 channel_not_accessible'],
+      ['ben', club, user('gus'), '403 not_allowed'],
+      ['ben', user(''), user('ann'), '400 invalid_request']])
+      assert.equal(await as(uid).outcome('/file/forward', forward(key, from, to)), outcome, uid);
+    assert.equal(await linked('gus', user('ben'), key), false);
+  });
+
+  it('shows a moderator a forwarded file, but no other foreign one', async () => {
+    const [key, other] = await Promise.all([1, 2].map(async () =>
+      (await as('ann').ok('/file/upload', { ...team, ...picture })).key));
+    await as('ann').ok('/file/forward', forward(key, team, user('gus')));
+    await node().must('/message/send', { ...user('gus'), from_uid: 'ann',
+      payload: btoa(JSON.stringify({ type: 2, url: key, other })) });
+    const [{ message_idstr }] = await node().history('gus', 'ann', 1);
+    for (const reported of [{ message_id: message_idstr }, {}]) {
+      const { report_id } = await node().must('/report/create',
+        { ...user('ann'), login_uid: 'gus', reason: 'spam', ...reported });
+      const { evidence } = await node().must('/report/get', { report_id });
+      assert.deepEqual(evidence.files.map((x) => x.key), [key]);
+    }
   });
 
   it('needs the right to send for an upload, but not for a link', async () => {

@@ -37,7 +37,20 @@ function isSigned({ method, headers }, { pathname, searchParams }) {
     && [...scope, text].reduce(hmac, `AWS4${secret}`).toString('hex') === signature;
 }
 
+/** The header that forbids a second upload, and the status of that upload, by `files.store`. */
+const guards = { s3: ['if-none-match', 412], oss: ['x-oss-forbid-overwrite', 409],
+  cos: ['x-cos-forbid-overwrite', 409], b2: [] };
+
+const reject = (res, status, code) =>
+  res.writeHead(status).end(`<Error><Code>${code}</Code></Error>`);
+
 export class Bucket {
+  /** The bucket imitates this store, as far as the provider's documents describe it. */
+  store = 's3';
+  /** The CORS rule. Without `headers`, it allows those that the store needs. */
+  cors = { origin: '*', methods: 'GET, PUT' };
+  /** If false, the bucket accepts requests without a valid signature. */
+  isPrivate = true;
   /** Maps a key to { type, body }. */
   objects = new Map();
   server = createServer((req, res) => this.serve(req, res).catch(() => res.destroy()));
@@ -60,19 +73,30 @@ export class Bucket {
     const body = await buffer(req);
     const url = new URL(req.url, this.url);
     const key = url.pathname.slice('/chat/'.length);
-    const stored = this.objects.get(key);
-    res.setHeader('access-control-allow-origin', '*');
+    const { origin, methods, headers = `content-type, ${guards[this.store][0]}` } = this.cors;
+    res.setHeader('access-control-allow-origin', origin);
     if (req.method === 'OPTIONS')
-      return res.writeHead(204, { 'access-control-allow-methods': 'GET, PUT',
-        'access-control-allow-headers': 'content-type, if-none-match' }).end();
-    if (!isSigned(req, url))
-      return res.writeHead(403).end();
-    if (req.method === 'PUT') {
-      if (stored && req.headers['if-none-match'] === '*')
-        return res.writeHead(412).end();
-      this.objects.set(key, { type: req.headers['content-type'], body });
-      return res.end();
-    }
+      return res.writeHead(204,
+        { 'access-control-allow-methods': methods, 'access-control-allow-headers': headers }).end();
+    if (this.isPrivate && !isSigned(req, url))
+      return reject(res, 403, 'SignatureDoesNotMatch');
+    return req.method === 'PUT' ? this.put(key, req.headers, body, res) : this.get(key, url, res);
+  }
+
+  put(key, headers, body, res) {
+    const [guard, status] = guards[this.store];
+    if (headers['if-none-match'] && ['oss', 'b2'].includes(this.store))
+      return reject(res, 400, 'NotImplemented');
+    if (this.objects.has(key) && headers[guard])
+      return res.writeHead(status).end();
+    this.objects.set(key, { type: headers['content-type'], body });
+    return res.end();
+  }
+
+  get(key, url, res) {
+    const stored = this.objects.get(key);
+    if (this.store === 'oss' && url.searchParams.has('response-content-type'))
+      return reject(res, 400, 'InvalidRequest');
     if (!stored)
       return res.writeHead(404).end();
     res.setHeader('content-type', stored.type);

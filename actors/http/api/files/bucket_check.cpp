@@ -31,8 +31,8 @@ constexpr std::pair<std::string_view, std::string_view> store_code_advice[]{
   {"PathStyleDomainForbidden", bucket_in_host_advice},
   {"RequestTimeTooSkewed", "Check the clock of this machine"},
   {"NotImplemented", "Check files.store"},
-  {"AccessDenied", "Check that the access key may put and get objects, and "
-                   "that the clock of this machine is right"},
+  {"AccessDenied", "Check the bucket's name in files.bucket-url, that the "
+                   "access key may put and get objects, and the clock"},
 };
 
 bool store_accepts(const bucket_response& x) {

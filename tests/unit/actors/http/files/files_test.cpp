@@ -1,4 +1,5 @@
 #include "actors/http/api/demo/demo_page.hpp"
+#include "actors/http/api/files/file_addresses.hpp"
 #include "actors/http/api/files/file_keys.hpp"
 #include "actors/http/api/files/file_requests.hpp"
 #include "messages/basics/bucket_url.hpp"
@@ -79,6 +80,32 @@ TEST(files_test, lets_the_chat_page_use_the_bucket) {
   EXPECT_EQ(demo_policy({}).find("media-src"), std::string::npos);
 }
 
+TEST(files_test, keeps_a_download_address_until_the_next_full_hour) {
+  option_sections::files files;
+  files.bucket_url = "http://b.invalid";
+  const auto url_at = [&files](std::int64_t ms) {
+    return download_signer{files, ms}.url_of(key_in_team("image/png"));
+  };
+  EXPECT_EQ(url_at(3'600'000), url_at(7'199'999));
+  EXPECT_NE(url_at(7'199'999), url_at(7'200'000));
+  EXPECT_NE(url_at(7'199'999).find("T010000Z&X-Amz-Expires=7200&"),
+            std::string::npos);
+}
+
+TEST(files_test, warns_if_a_sent_file_can_be_replaced) {
+  const auto warns = [](const char* store, const char* url) {
+    option_sections::files files;
+    files.store = store;
+    files.bucket_url = url;
+    return !store_warning(files).empty();
+  };
+  EXPECT_TRUE(warns("b2", "https://s3.eu.backblazeb2.com/chat"));
+  EXPECT_TRUE(warns("s3", "https://chat-1.cos.ap-beijing.myqcloud.com"));
+  EXPECT_FALSE(warns("cos", "https://chat-1.cos.ap-beijing.myqcloud.com"));
+  EXPECT_FALSE(warns("oss", "https://files.example.com"));
+  EXPECT_FALSE(warns("b2", ""));
+}
+
 using file_endpoints_test = test::http_fixture;
 
 TEST_F(file_endpoints_test, applies_reloaded_bucket_and_limits) {
@@ -90,10 +117,12 @@ TEST_F(file_endpoints_test, applies_reloaded_bucket_and_limits) {
   edit(options.config)->files.region = "r";
   edit(options.config)->files.access_key_id = "id";
   edit(options.config)->files.secret_access_key = "s";
+  edit(options.config)->files.store = "cos";
   edit(options.config)->files.daily_bytes_max = 70;
   edit(options.config)->files.daily_uploads_max = 5;
   const auto signed_upload = post("/file/upload", body).body;
-  for (const auto* x : {"http://b.invalid/c/", "Credential=id%2F", "%2Fr%2Fs3"})
+  for (const auto* x : {"http://b.invalid/c/", "Credential=id%2F", "%2Fr%2Fs3",
+                        "x-cos-forbid-overwrite"})
     EXPECT_NE(signed_upload.find(x), std::string::npos) << signed_upload;
   edit(options.config)->files.bytes_max = 8;
   EXPECT_EQ(post("/file/upload", body).status, 413U);
@@ -110,6 +139,19 @@ TEST_F(file_endpoints_test, signs_no_upload_that_it_could_not_count) {
            R"({"login_uid":"ann","channel_id":"g","channel_type":2,"size":9})");
   EXPECT_EQ(res.status, 503U);
   EXPECT_NE(res.body.find("upgrade finalize"), std::string::npos);
+}
+
+TEST_F(file_endpoints_test, counts_a_forwarded_file_as_an_empty_upload) {
+  jindou::test::edit(options.config)->files.bucket_url = "http://b.invalid";
+  const auto body = R"({"login_uid":"ann","channel_id":"g","channel_type":2,)"
+                    R"("from_channel_id":"team","from_channel_type":2,"key":")"
+                    + key_in_team("image/png") + "\"}";
+  EXPECT_EQ(post("/file/forward", body).status, 200U);
+  ASSERT_EQ(idle_node_.proposals.size(), 2U);
+  EXPECT_EQ(
+    std::get<command::upload_charge>(idle_node_.proposals[0].second).bytes, 0U);
+  idle_node_.proposal_error = errc::too_large;
+  EXPECT_EQ(post("/file/forward", body).status, 409U);
 }
 
 } // namespace
