@@ -77,6 +77,8 @@ const chatWritesOf = (x) => ({
   '/user/block_group': (n) => ({ ...large, blocked: 1 - n % 2 }),
   '/user/privacy': (n) => ({ hide_read_marks: n % 2 }),
   '/file/upload': () => ({ ...large, size: 1_000, content_type: 'image/png' }),
+  '/file/forward': () => ({ ...person(members[0]), from_channel_id: large.channel_id,
+    from_channel_type: large.channel_type, key: x.answers['/file/upload'].key }),
   '/file/link': () => ({ ...large, keys: range(100).map(() => x.answers['/file/upload'].key) }),
 });
 

@@ -54,7 +54,7 @@ test('a user uploads the own picture, although the allow list lacks the user', a
   await as('ann').ok('/channel/profile', { ...user('ann'), logo });
   const seen = await profile('ben', user('ann'));
   assert.deepEqual([seen.logo, await download(seen.logo_url)], [logo, 'face']);
-  assert.equal(new URL(seen.logo_url).searchParams.get('X-Amz-Expires'), '3600');
+  assert.equal(new URL(seen.logo_url).searchParams.get('X-Amz-Expires'), '7200');
   const { members } = await as('ben').ok('/channel/members', team);
   assert.deepEqual(members.map((x) => 'logo_url' in x), [true, false]);
   assert.equal(await download(members[0].logo_url), 'face');

@@ -32,6 +32,10 @@ tests:
         values: 1x20
       - series: jindou_cluster_option_differs{instance="n1"}
         values: 1x20
+      - series: jindou_jwt_key_fetches_failing{instance="n1"}
+        values: 3x20
+      - series: jindou_cluster_jwt_keys_differ{instance="n1",option="jwt.jwks-url"}
+        values: 1x20
       - series: jindou_backup_missing{instance="n1"}
         values: 1x20
       - series: jindou_backup_command_failed{instance="n1"}
@@ -89,6 +93,8 @@ tests:
           - {labels: '{alertname="JindouDiskHanging"}', value: 1}
           - {labels: '{alertname="JindouCertificateExpiring"}', value: 1}
           - {labels: '{alertname="JindouOptionsDiffer"}', value: 1}
+          - {labels: '{alertname="JindouJwtFetchFailing"}', value: 1}
+          - {labels: '{alertname="JindouJwtKeysDiffer"}', value: 1}
           - {labels: '{alertname="JindouBackupMissing"}', value: 1}
           - {labels: '{alertname="JindouBackupCommandFailed"}', value: 1}
           - {labels: '{alertname="JindouDiskFilling"}', value: 1}
