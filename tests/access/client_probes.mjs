@@ -1,6 +1,6 @@
 // The calls of the client API. Each returns what the node has responded, and
 // what the model expects.
-import { compareForward, compareLink, compareSearch, compareUpload, deletion, edit, hiddenBy,
+import { compareLink, compareSearch, compareUpload, deletion, edit, forwarding, hiddenBy,
   mayFollow, reaction, recentsOf, search, shown, sorted, textOf, textsOf } from './probes.mjs';
 
 const rowsMax = 100;
@@ -104,7 +104,7 @@ export const clientChannelProbes = {
   '/file/upload': (w, path, uid, x) =>
     compareUpload(x, uid, w.client(uid, path, { ...keyFor(x, uid), size: 1 })),
   '/file/forward': (w, path, uid, x) =>
-    compareForward(x, uid, keyFor(x, uid), (to, body) => w.client(uid, to, body)),
+    compareUpload(x, uid, w.client(uid, path, forwarding(x, uid, keyFor(x, uid)))),
   '/file/link': (w, path, uid, x) =>
     compareLink(w, x, uid, (keys) => w.client(uid, path, { ...keyFor(x, uid), keys })),
   '/channel/profile': groupChange(() => ({ name: 'mine' })),

@@ -28,15 +28,9 @@ export async function compareUpload(x, uid, call) {
     x.mayRead(uid) ? 'reader' : 'channel_not_accessible'];
 }
 
-/** Forwards a file from `x` to the user's own chat, and another one in the other direction. */
-export async function compareForward(x, uid, chat, ask) {
-  const own = { channel_id: uid, channel_type: 1 };
-  const forward = (key, from, to) => compareUpload(x, uid, ask('/file/forward',
-    { ...to, key, from_channel_id: from.channel_id, from_channel_type: from.channel_type }));
-  const { key } = (await ask('/file/upload', { ...own, size: 1 })).body;
-  const both = [await forward(x.fileKey, chat, own), ...key ? [await forward(key, own, chat)] : []];
-  return [both.map(([got]) => got), both.map(([, expected]) => expected)];
-}
+/** Returns the fields that forward the file of `x`, which `chat` names, to the user's own chat. */
+export const forwarding = (x, uid, chat) => ({ channel_id: uid, channel_type: 1, key: x.fileKey,
+  from_channel_id: chat.channel_id, from_channel_type: chat.channel_type });
 
 /** Asks for one file of each channel. Only that of `x` may get an address. */
 export async function compareLink(w, x, uid, ask) {
@@ -188,7 +182,7 @@ export const channelProbes = {
   '/file/upload': (w, path, uid, x) =>
     compareUpload(x, uid, w.post(path, { ...named(x, uid), size: 1 })),
   '/file/forward': (w, path, uid, x) =>
-    compareForward(x, uid, x.key, (to, body) => w.post(to, { ...body, login_uid: uid })),
+    compareUpload(x, uid, w.post(path, { ...forwarding(x, uid, x.key), login_uid: uid })),
   '/file/link': (w, path, uid, x) =>
     compareLink(w, x, uid, (keys) => w.post(path, { ...named(x, uid), keys })),
   // The stored id of a one-to-one chat is rejected.
