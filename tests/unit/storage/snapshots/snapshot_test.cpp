@@ -95,7 +95,8 @@ protected:
         keyed::mention_row{group, "ben", 1, 1},
         keyed::mentioned_user_row{group, 1, "ben"},
         keyed::blocked_group_row{"cat", group}, keyed::privacy_row{"ben", true},
-        keyed::new_contact_row{"ann", "ben", 1});
+        keyed::new_contact_row{"ann", "ben", 1},
+        keyed::forwarded_file_row{group, "key", "ben"});
     source.run(source.make(command::report_put{
       .id = "new", .reporter = "ben", .parts = {{.channel = group}}}));
     command::event_put end;
