@@ -70,10 +70,35 @@ inline command::any random_control_command(random_commands& from,
   }
 }
 
+inline command::any random_fourth_level_command(random_commands& from,
+                                                const channel_key& group,
+                                                const std::string& uid) {
+  const auto kind = from.below(6);
+  if (kind == 0)
+    return random_control_command(from, group, uid);
+  if (kind == 1)
+    return random_privacy_command(from, uid, "u2");
+  return kind < 4 ? random_step_command(from, group, uid)
+                  : random_report_command(from, group, uid);
+}
+
+inline command::any random_flags(random_commands& from,
+                                 const channel_key& group) {
+  return command::channel_put{
+    group, from.below(4) == 0 ? command::channel_flags::disband : 0};
+}
+
+inline command::any random_marks(random_commands& from,
+                                 const channel_key& group) {
+  auto uid = [&from] { return "u" + std::to_string(from.below(4)); };
+  auto few = [&from] { return static_cast<std::uint32_t>(from.below(9)); };
+  return command::marks_put{{{few(), uid(), few(), few()}},
+                            {{uid(), group, few(), from.below(2) == 0}}};
+}
+
 /// Returns a random command for a user group, a profile, a setting, marks or an
 /// upload. Few users and groups take part, so that many commands succeed.
 inline command::any random_social_command(random_commands& from) {
-  using command::list;
   auto uid = [&from] { return "u" + std::to_string(from.below(4)); };
   auto text = [&from] { return std::string(from.below(3), 'x'); };
   const auto owner = "u" + std::to_string(from.below(2));
@@ -92,31 +117,19 @@ inline command::any random_social_command(random_commands& from) {
                              static_cast<keyed::member_role>(from.below(3))};
   case 6:
     return command::members_add{
-      group, list::subscriber, from.below(2) == 0, {uid(), uid()}};
+      group, command::list::subscriber, from.below(2) == 0, {uid(), uid()}};
   case 7:
-    return command::channel_put{
-      group, from.below(4) == 0 ? command::channel_flags::disband : 0};
+    return random_flags(from, group);
   case 8:
     return command::profile_put{group, uid(), {text()}, from.below(3)};
   case 9:
     return command::upload_charge{uid(), from.below(9), 12, 3};
-  case 10: {
-    auto few = [&from] { return static_cast<std::uint32_t>(from.below(9)); };
-    return command::marks_put{{{few(), uid(), few(), few()}},
-                              {{uid(), group, few(), from.below(2) == 0}}};
-  }
+  case 10:
+    return random_marks(from, group);
   case 11:
-    return random_control_command(from, group, uid());
-  case 12:
-  case 13:
-    return random_step_command(from, group, uid());
-  case 14:
-    return random_privacy_command(from, uid(), "u2");
-  case 15:
-  case 16:
-    return random_report_command(from, group, uid());
-  default:
     return command::settings_put{uid(), group, from.below(2) == 0, {}, text()};
+  default:
+    return random_fourth_level_command(from, group, uid());
   }
 }
 

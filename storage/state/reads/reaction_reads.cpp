@@ -75,6 +75,14 @@ result<bool> is_from_blocked(const fetch_mentions& what, state& of,
                                message->from_uid);
 }
 
+result<bool> omits_mention(const fetch_mentions& what, state& of,
+                           readable_seqs& readable, message_seq seq) {
+  const auto shown = readable.contains(seq);
+  if (!shown)
+    return shown.error();
+  return *shown ? is_from_blocked(what, of, seq) : true;
+}
+
 /// Considers `limit` mentions of the user, and as many of all members.
 result<std::vector<keyed::mention_row>>
 newest_mentions(const fetch_mentions& what, state& of, readable_seqs& readable,
@@ -90,10 +98,7 @@ newest_mentions(const fetch_mentions& what, state& of, readable_seqs& readable,
   all.resize(std::min(all.size(), limit));
   std::vector<mention_row> res;
   for (auto& x : all) {
-    const auto shown = readable.contains(x.seq);
-    if (!shown)
-      return shown.error();
-    const auto omitted = *shown ? is_from_blocked(what, of, x.seq) : true;
+    const auto omitted = omits_mention(what, of, readable, x.seq);
     if (!omitted)
       return omitted.error();
     if (!*omitted)

@@ -100,6 +100,18 @@ result<std::int64_t> revocation_time(keyed_tables& in, std::string_view uid) {
   return res;
 }
 
+/// Adds what the login with a JWT needs, if the query asks for it.
+result<void> add_jwt_facts(const fetch_user& what, replica_store& mine,
+                           user_view& to) {
+  if (!what.with_revocation)
+    return {};
+  const auto revoked = revocation_time(mine.rows(), what.uid);
+  if (!revoked)
+    return revoked.error();
+  to.revoked_s = *revoked;
+  return to.exists ? result<void>{} : add_never_seen(mine, what.uid, to);
+}
+
 } // namespace
 
 result<user_view> view_of(const fetch_user& what, replica_store& mine) {
@@ -116,14 +128,8 @@ result<user_view> view_of(const fetch_user& what, replica_store& mine) {
     if (auto& x = *device)
       res.asked_device = user_view::device{x->level, std::move(x->token)};
   }
-  const auto revoked
-    = what.with_revocation ? revocation_time(mine.rows(), what.uid) : 0;
-  if (!revoked)
-    return revoked.error();
-  res.revoked_s = *revoked;
-  if (what.with_revocation && !res.exists)
-    if (auto done = add_never_seen(mine, what.uid, res); !done)
-      return done.error();
+  if (auto done = add_jwt_facts(what, mine, res); !done)
+    return done.error();
   if (!what.with_tokens || !res.exists)
     return res;
   auto devices = mine.rows().list(rows_with<device_row>(what.uid));

@@ -194,7 +194,7 @@ TEST(alert_rules_test, names_its_rules_as_the_file_for_prometheus_does) {
                         member_profile{{{"a", "", 2}}})}};
   ours.emplace(differing_options(unequal).at(0).rule);
   EXPECT_TRUE(waiting_reports(1, 12 * 3'600 - 1).empty());
-  ours.emplace(waiting_reports(1, 12 * 3'600).at(0).rule);
+  ours.emplace(waiting_reports(1, 12UL * 3'600).at(0).rule);
   EXPECT_TRUE(skipped_alerts(0).empty());
   ours.emplace(skipped_alerts(1).at(0).rule);
   ours.emplace(failing_key_fetches(3).at(0).rule);

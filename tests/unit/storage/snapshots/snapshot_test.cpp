@@ -69,12 +69,6 @@ protected:
   /// Fills the tables that random commands do not reach.
   void add_feature_rows() {
     const auto group = new_user_group("ann", "1");
-    command::append_message answer;
-    answer.channel_type = group.type;
-    answer.channel_id = group.id;
-    answer.from_uid = "ann";
-    answer.client_msg_no = "streamed";
-    answer.setting = wire::setting::stream;
     source.run(source.make(
       command::group_create{group, "ann", "ann", {"ann", "ben"}, 1, {"Team"}}));
     source.run(source.make(command::settings_put{"ben", group, true}));
@@ -99,6 +93,16 @@ protected:
         keyed::forwarded_file_row{group, "key", "ben"});
     source.run(source.make(command::report_put{
       .id = "new", .reporter = "ben", .parts = {{.channel = group}}}));
+    add_finished_stream(group);
+  }
+
+  void add_finished_stream(const channel_key& group) {
+    command::append_message answer;
+    answer.channel_type = group.type;
+    answer.channel_id = group.id;
+    answer.from_uid = "ann";
+    answer.client_msg_no = "streamed";
+    answer.setting = wire::setting::stream;
     command::event_put end;
     end.channel = group;
     end.from_uid = answer.from_uid;
