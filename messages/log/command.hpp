@@ -7,6 +7,7 @@
 #include "messages/log/group_commands.hpp"
 #include "messages/log/pending_commands.hpp"
 #include "messages/log/privacy_commands.hpp"
+#include "messages/log/push_commands.hpp"
 #include "messages/log/record.hpp"
 #include "messages/log/report_commands.hpp"
 #include "messages/log/retention_commands.hpp"
@@ -81,6 +82,9 @@ enum class op : std::uint8_t {
   group_silence = 47,
   group_settings = 48,
   group_disband = 49,
+  push_put = 50,
+  push_claim = 51,
+  push_drop = 52,
 };
 
 /// Makes or overwrites a channel record. With `only_if_missing` an existing
@@ -356,7 +360,7 @@ struct any
         settings_put, upload_charge, marks_put, reaction_put, reaction_drop,
         flag_put, pending_put, pending_drop, block_put, contacts_charge,
         report_put, report_close, report_expire, group_join, group_silence,
-        group_settings, group_disband> {
+        group_settings, group_disband, push_put, push_claim, push_drop> {
   using variant::variant;
 
   any() = default;

@@ -93,6 +93,10 @@ constexpr auto all_traits = std::to_array<traits>({
   {op::group_silence, 4, notifies::channel, erased::never},
   {op::group_settings, 4, notifies::channel, erased::never},
   {op::group_disband, 4, notifies::channel, erased::never},
+  // The rules of these two also trim the log if they replace a text or a name.
+  {op::push_put, 4, notifies::nobody, erased::if_rejected},
+  {op::push_claim, 4, notifies::nobody, erased::if_rejected},
+  {op::push_drop, 4, notifies::nobody, erased::always},
 });
 
 /// The last command of each level that a release has, from the first level on.

@@ -116,6 +116,8 @@ struct column {
   std::uint64_t most = ~std::uint64_t{0};
   /// The store version that added it to its table; older rows say 0 or "".
   std::int64_t since = 1;
+  /// False for a secret, which the export of a user leaves out.
+  bool is_exported = true;
 };
 
 /// What the first columns of a row name. Its slot decides which Raft group

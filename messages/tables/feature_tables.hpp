@@ -9,6 +9,7 @@
 #include "messages/tables/last_seen_row.hpp"
 #include "messages/tables/pending_change_row.hpp"
 #include "messages/tables/privacy_tables.hpp"
+#include "messages/tables/push_tables.hpp"
 #include "messages/tables/reaction_tables.hpp"
 #include "messages/tables/receipt_tables.hpp"
 #include "messages/tables/report_tables.hpp"
@@ -73,7 +74,8 @@ using feature_tables = table_list<
   last_seen_row, membership_row, acknowledged_row, pending_change_row,
   blocked_group_row, privacy_row, new_contact_row, report_row, report_list_row,
   filed_report_row, report_part_row, daily_reports_row, removed_member_row,
-  successor_row, forwarded_file_row>;
+  successor_row, forwarded_file_row, push_registration_row, push_owner_row,
+  push_changes_row>;
 
 template <class Row>
 constexpr bool is_feature_table = feature_tables::contains<Row>;

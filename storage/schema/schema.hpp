@@ -100,7 +100,7 @@ struct shape {
 std::size_t table_count();
 
 /// The size of an array that has an element for each table.
-constexpr std::size_t tables_max = 64;
+constexpr std::size_t tables_max = 80;
 
 const shape& shape_of(table t);
 

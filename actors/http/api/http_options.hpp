@@ -26,6 +26,10 @@ namespace jindou::actors {
 class node_port;
 } // namespace jindou::actors
 
+namespace jindou::actors::device_push {
+class push_setup;
+} // namespace jindou::actors::device_push
+
 namespace jindou::actors::jwt {
 class verifier;
 } // namespace jindou::actors::jwt
@@ -124,6 +128,8 @@ struct http_options : server_options {
   std::shared_ptr<const named_tokens> tokens;
   /// Null if JWT login is off.
   std::shared_ptr<jwt::verifier> jwt;
+  /// Says which push providers are on. Null means none.
+  std::shared_ptr<const device_push::push_setup> push;
   /// Null without `moderation.words-file`.
   moderation::shared_words_ptr words;
   /// Says whether the node only receives a move. May be null.

@@ -14,6 +14,7 @@
 #include "storage/state/reads/catch_up_reads.hpp"
 #include "storage/state/reads/mark_reads.hpp"
 #include "storage/state/reads/message_lookup.hpp"
+#include "storage/state/reads/push_reads.hpp"
 #include "storage/state/reads/reaction_reads.hpp"
 #include "storage/state/reads/report_reads.hpp"
 #include "storage/state/reads/retry_reads.hpp"

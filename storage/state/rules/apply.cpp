@@ -7,6 +7,7 @@
 #include "messages/raft/membership.hpp"
 #include "storage/state/formats/deletion_mark.hpp"
 #include "storage/state/rules/apply_marks.hpp"
+#include "storage/state/rules/apply_push.hpp"
 #include "storage/state/rules/apply_reactions.hpp"
 #include "storage/state/rules/apply_reports.hpp"
 #include "storage/state/rules/apply_retention.hpp"
@@ -60,6 +61,8 @@ result<applied> applying::run(byte_span rec) {
       return reaction_rules{state_, head_, res_}.on(cmd);
     else if constexpr (requires(report_rules rules) { rules.on(cmd); })
       return report_rules{state_, head_, res_}.on(cmd);
+    else if constexpr (requires(push_rules rules) { rules.on(cmd); })
+      return push_rules{state_, head_, res_}.on(cmd);
     else if constexpr (requires(table_rules rules) { rules.on(cmd); })
       return table_rules{state_, head_, res_}.on(cmd);
     else if constexpr (requires(pending_changes rules) { rules.on(cmd); })

@@ -92,6 +92,8 @@ struct export_line {
     auto res = begin(x.of->name);
     const auto columns = x.of->columns();
     for (std::size_t i = 0; i < columns.size(); ++i) {
+      if (!columns[i].is_exported)
+        continue;
       if (i + 1 < columns.size() && columns[i + 1].holds == content::channel_id)
         res.members_of(channel_json(keyed::channel_in(x.values, ++i)).end());
       else if (const auto* text = std::get_if<std::string>(&x.values[i]))

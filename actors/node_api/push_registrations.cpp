@@ -1,0 +1,135 @@
+#include "actors/node_api/push_registrations.hpp"
+
+#include "messages/basics/hex.hpp"
+#include "messages/log/command.hpp"
+#include "messages/tables/feature_rows.hpp"
+#include "messages/wire/sha256.hpp"
+
+#include <algorithm>
+#include <utility>
+
+namespace jindou::actors {
+
+namespace {
+
+bool is_recent_repeat(push_registration old, const push_registration& x) {
+  // A time that is too far ahead wraps around, and so is renewed too.
+  const auto age = x.registered - std::exchange(old.registered, x.registered);
+  return age < keyed::push_changes_row::hour_ms && old == x;
+}
+
+waiting<result<applied_list>>
+propose_push_command(node_call& call, data_owner to, command::any x) {
+  std::vector<command::any> one;
+  one.push_back(std::move(x));
+  co_return co_await call.propose(to, one);
+}
+
+/// Deletes the rows that a new registration has made useless. They cause no
+/// push and end after 270 days, so a failure does not matter.
+waiting<void> drop_replaced_rows(node_call& call, push_registration fresh,
+                                 std::vector<push_registration> before,
+                                 keyed::push_owner_row owner) {
+  proposal_list all;
+  if (!owner.uid.empty() && owner.uid != fresh.uid)
+    all.add(data_owner::user(owner.uid),
+            command::push_drop{owner.id, owner.uid, owner.registered});
+  if (before.size() >= push_registration::per_user_max
+      && std::ranges::count(before, fresh.id, &push_registration::id) == 0) {
+    const auto& oldest
+      = *std::ranges::min_element(before, {}, &push_registration::registered);
+    all.add(owner_of_push_id(oldest.id),
+            command::push_drop{oldest.id, oldest.uid, oldest.registered});
+  }
+  [[maybe_unused]] const auto done = co_await call.propose_all(std::move(all));
+}
+
+} // namespace
+
+std::string push_id_of(push_provider provider, std::string_view token) {
+  const auto text = std::string{to_string(provider)}.append(" ").append(token);
+  return hex_of(wire::sha256(as_bytes(text))).substr(0, keyed::push_id_bytes);
+}
+
+waiting<result<std::vector<push_registration>>>
+read_stored_registrations(node_call& call, std::string uid) {
+  auto query = keyed::query_rows(keyed::rows_with<push_registration>(uid));
+  auto found = co_await call.read(std::move(query));
+  if (!found)
+    co_return found.error();
+  co_return keyed::rows_as<push_registration>(*std::move(found));
+}
+
+waiting<result<std::vector<std::vector<push_registration>>>>
+read_registrations(node_call& call, std::vector<std::string> uids,
+                   std::uint64_t now) {
+  std::vector<fetch_rows> queries;
+  queries.reserve(uids.size());
+  for (const auto& uid : uids)
+    queries.push_back(
+      keyed::query_rows(keyed::rows_with<push_registration>(uid)));
+  auto found = co_await call.read_each(std::move(queries));
+  if (!found)
+    co_return found.error();
+  std::vector<std::vector<push_registration>> stored;
+  std::vector<fetch_push_owner> tokens;
+  for (auto& rows : *found)
+    for (const auto& x : stored.emplace_back(
+           keyed::rows_as<push_registration>(std::move(rows))))
+      tokens.push_back({x.id, {}});
+  if (tokens.empty())
+    co_return stored;
+  const auto owners = co_await call.read_each(std::move(tokens));
+  if (!owners)
+    co_return owners.error();
+  std::vector<std::vector<push_registration>> res(stored.size());
+  auto owner = owners->begin();
+  for (std::size_t i = 0; i < stored.size(); ++i)
+    for (auto& x : stored[i])
+      if ((owner++)->uid == x.uid && !x.has_ended(now))
+        res[i].push_back(std::move(x));
+  co_return res;
+}
+
+/// The registration comes before the claim, because its rule has the limit.
+waiting<result<bool>> write_registration(node_call& call, push_registration x) {
+  auto before = co_await read_stored_registrations(call, x.uid);
+  if (!before)
+    co_return before.error();
+  fetch_push_owner query{x.id, {}};
+  auto owner = co_await call.read(std::move(query));
+  if (!owner)
+    co_return owner.error();
+  const auto old = std::ranges::find(*before, x.id, &push_registration::id);
+  if (old != before->end() && is_recent_repeat(*old, x) && owner->uid == x.uid
+      && owner->registered == old->registered)
+    co_return false;
+  const command::any put = command::push_put{x};
+  if (const auto done = first_error(
+        co_await propose_push_command(call, data_owner::user(x.uid), put));
+      !done)
+    co_return done.error();
+  const command::any claim = command::push_claim{{x.id, x.uid, x.registered}};
+  if (const auto done = first_error(
+        co_await propose_push_command(call, owner_of_push_id(x.id), claim));
+      !done)
+    co_return done.error();
+  co_await drop_replaced_rows(call, std::move(x), *std::move(before),
+                              *std::move(owner));
+  co_return true;
+}
+
+waiting<result<bool>> remove_registration(node_call& call,
+                                          push_registration x) {
+  const command::any drop = command::push_drop{x.id, x.uid, x.registered};
+  const auto done
+    = co_await propose_push_command(call, data_owner::user(x.uid), drop);
+  if (const auto good = first_error(done); !good)
+    co_return good.error();
+  // An owner without a registration causes no push, and ends after 270 days.
+  [[maybe_unused]] const auto released
+    = co_await propose_push_command(call, owner_of_push_id(x.id), drop);
+  co_return done->front().changed != 0;
+}
+
+} // namespace jindou::actors

@@ -1,0 +1,40 @@
+#include "storage/state/reads/push_reads.hpp"
+
+namespace jindou::storage {
+
+result<keyed::push_owner_row> view_of(const fetch_push_owner& what, state& of) {
+  const auto found = of.rows().find<keyed::push_owner_row>(what.id);
+  if (!found)
+    return found.error();
+  return found->value_or(keyed::push_owner_row{what.id});
+}
+
+result<old_push_rows> view_of(const fetch_old_push_rows& what, state& of) {
+  constexpr auto page = fetch_old_push_rows::rows_max;
+  const auto& from = what.from;
+  const auto registrations
+    = of.rows().list(rows_with<keyed::push_registration_row>().after(
+                       from.uid, from.registration_id),
+                     page);
+  if (!registrations)
+    return registrations.error();
+  const auto owners = of.rows().list(
+    rows_with<keyed::push_owner_row>().after(from.owner_id), page);
+  if (!owners)
+    return owners.error();
+  old_push_rows res;
+  const auto add_old = [&](const auto& rows) {
+    for (const auto& x : rows)
+      if (x.registered <= what.until)
+        res.drops.push_back({x.id, x.uid, what.until});
+  };
+  add_old(*registrations);
+  add_old(*owners);
+  if (registrations->size() == page)
+    res.next = {registrations->back().uid, registrations->back().id};
+  if (owners->size() == page)
+    res.next.owner_id = owners->back().id;
+  return res;
+}
+
+} // namespace jindou::storage

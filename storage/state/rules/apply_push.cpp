@@ -1,0 +1,88 @@
+#include "storage/state/rules/apply_push.hpp"
+
+#include "messages/tables/feature_rows.hpp"
+#include "storage/state/rules/apply_revisions.hpp"
+
+#include <algorithm>
+
+namespace jindou::storage {
+
+namespace {
+
+template <class Row>
+bool is_valid_push_row(const Row& x) {
+  return !x.uid.empty() && !x.id.empty()
+         && keyed::check_limits(keyed::description_of<Row>, keyed::values_of(x))
+              == errc::none;
+}
+
+} // namespace
+
+result<void> push_rules::on(const command::push_put& x) {
+  if (!is_valid_push_row(x.row))
+    return refuse(errc::invalid_argument);
+  const auto found = state_.rows().find<keyed::push_changes_row>(x.row.uid);
+  if (!found)
+    return found.error();
+  auto counted = found->value_or(keyed::push_changes_row{x.row.uid});
+  if (!counted.charge(head_.time))
+    return refuse(errc::too_large);
+  if (auto done = make_room(x.row); !done)
+    return done;
+  state_.rows().put(counted);
+  state_.rows().put(x.row);
+  res_.changed = 1;
+  return {};
+}
+
+/// The log entry that has written a replaced text must be erased too.
+result<void> push_rules::make_room(const keyed::push_registration_row& x) {
+  using row = keyed::push_registration_row;
+  const auto all = state_.rows().list(rows_with<row>(x.uid));
+  if (!all)
+    return all.error();
+  if (const auto old = std::ranges::find(*all, x.id, &row::id);
+      old != all->end()) {
+    if (old->p256dh != x.p256dh || old->auth != x.auth
+        || old->fallback != x.fallback)
+      mark_deletion(state_, head_.index);
+  } else if (all->size() >= row::per_user_max) {
+    const auto oldest = std::ranges::min_element(*all, {}, &row::registered);
+    state_.rows().drop<row>(x.uid, oldest->id);
+    mark_deletion(state_, head_.index);
+  }
+  return {};
+}
+
+result<void> push_rules::on(const command::push_claim& x) {
+  if (!is_valid_push_row(x.row))
+    return refuse(errc::invalid_argument);
+  const auto old = state_.rows().find<keyed::push_owner_row>(x.row.id);
+  if (!old)
+    return old.error();
+  // An erasure of the previous user would no longer find that user's entry.
+  if (*old && (*old)->uid != x.row.uid)
+    mark_deletion(state_, head_.index);
+  state_.rows().put(x.row);
+  res_.changed = 1;
+  return {};
+}
+
+result<void> push_rules::on(const command::push_drop& x) {
+  auto& rows = state_.rows();
+  const auto own = rows.find<keyed::push_registration_row>(x.uid, x.id);
+  if (!own)
+    return own.error();
+  const auto claim = rows.find<keyed::push_owner_row>(x.id);
+  if (!claim)
+    return claim.error();
+  if (*own && (*own)->registered <= x.until) {
+    rows.drop<keyed::push_registration_row>(x.uid, x.id);
+    res_.changed = 1;
+  }
+  if (*claim && (*claim)->uid == x.uid && (*claim)->registered <= x.until)
+    rows.drop<keyed::push_owner_row>(x.id);
+  return {};
+}
+
+} // namespace jindou::storage
