@@ -1,0 +1,94 @@
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <functional>
+#include <string>
+#include <utility>
+#include <vector>
+
+/// Sends pushes to Web Push services, APNs and FCM.
+namespace jindou::actors::device_push::providers {
+
+/// The providers that the node calls itself.
+enum class service : std::uint8_t { webpush, apns, fcm };
+constexpr std::size_t service_count = 3;
+
+/// The address of one device at its provider.
+struct device {
+  service at = service::webpush;
+  /// The endpoint for Web Push. For the others, the token or the installation
+  /// id.
+  std::string token = {};
+  /// True if `token` is an installation id of FCM.
+  bool is_fid = false;
+  /// The keys of a Web Push subscription, as 65 and 16 raw bytes.
+  std::string p256dh = {};
+  std::string auth = {};
+  bool sandbox = false;
+  bool data_only = false;
+  /// The time of the latest registration, in ms since 1970.
+  std::int64_t registered_ms = 0;
+};
+
+/// What the device shows, and what its app receives.
+struct content {
+  std::string title = {};
+  std::string body = {};
+  /// Names and values. The link of Web Push uses `channel_id` and
+  /// `channel_type`.
+  std::vector<std::pair<std::string, std::string>> data = {};
+  std::string tag = {};
+  std::uint32_t badge = 0;
+};
+
+/// One attempt to send a push.
+struct push_job {
+  device to;
+  content what;
+  /// The number of earlier attempts. Each one doubles the delay of a retry.
+  unsigned retries = 0;
+  /// True if an earlier attempt ended with `action::renew`.
+  bool after_renewal = false;
+};
+
+/// What the caller must do after an attempt.
+enum class action : std::uint8_t {
+  done,
+  /// Remove the registration.
+  remove,
+  /// Keep the registration, but send it nothing for `delay_ms`.
+  rest,
+  /// The credentials are being renewed. Try again now, with `after_renewal`.
+  renew,
+  /// Try again after `delay_ms`.
+  retry,
+  drop,
+};
+
+/// The result of an attempt.
+struct outcome {
+  action next = action::drop;
+  std::int64_t delay_ms = 0;
+  /// The HTTP status, or 0 without a response.
+  unsigned status = 0;
+  /// A short text for operators, such as "status 400 BadDeviceToken". It has no
+  /// token and no path of an endpoint. Never show it to a client.
+  std::string reason = {};
+};
+
+using outcome_fun = std::function<void(outcome)>;
+
+/// Starts an attempt. It is thread-safe. The callback is called exactly once,
+/// on the thread of the sender, unless the sender is destroyed first.
+using send_fun = std::function<void(push_job, outcome_fun)>;
+
+/// The number of attempts that one service can have at a time. Further ones end
+/// with `action::retry`. With responses after 50 ms, this allows 1,280 pushes
+/// per second.
+constexpr std::size_t attempts_max = 64;
+
+/// The time limit of one request.
+constexpr std::int64_t request_ms_max = 15'000;
+
+} // namespace jindou::actors::device_push::providers
