@@ -128,9 +128,8 @@ key_ptr key_of_pem(const std::string& lines) {
 std::string scalar_in(std::string line) {
   if (line.size() == std::size_t{2} * scalar_bytes) {
     std::string res(scalar_bytes, '\0');
-    const auto good
-      = OPENSSL_hexstr2buf_ex(writable(res), res.size(), nullptr, line.c_str(),
-                              '\0');
+    const auto good = OPENSSL_hexstr2buf_ex(writable(res), res.size(), nullptr,
+                                            line.c_str(), '\0');
     ERR_clear_error();
     return good == 1 ? res : "";
   }
@@ -176,9 +175,7 @@ std::optional<signing_key> signing_key::create_p256() {
 
 std::string signing_key::create_p256_text() {
   const auto x = create_p256();
-  return x ? jwt::to_base64url(
-               number_in(x->key_.get(), OSSL_PKEY_PARAM_PRIV_KEY))
-           : "";
+  return x ? x->private_text() : "";
 }
 
 result<signing_key, std::string>
@@ -205,6 +202,10 @@ result<signing_key, std::string> signing_key::parse_rsa(std::string_view text) {
 
 std::string signing_key::public_text() const {
   return jwt::to_base64url(point_);
+}
+
+std::string signing_key::private_text() const {
+  return jwt::to_base64url(number_in(key_.get(), OSSL_PKEY_PARAM_PRIV_KEY));
 }
 
 std::string signing_key::fingerprint() const {

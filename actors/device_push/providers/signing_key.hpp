@@ -41,6 +41,9 @@ public:
   /// Returns the public point in base64url, which clients get as `web_key`.
   std::string public_text() const;
 
+  /// Returns the secret of a P-256 key in the form of `create_p256_text`.
+  std::string private_text() const;
+
   /// Returns 16 hex digits of a hash of the public point.
   std::string fingerprint() const;
 

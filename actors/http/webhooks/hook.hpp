@@ -76,6 +76,12 @@ struct response {
   std::string grpc_result = {};
   /// True if `body` is empty because the response exceeded the size limit.
   bool body_too_long = false;
+  /// True if nothing was sent because the request allows none of the addresses.
+  bool address_refused = false;
+  /// True if the deadline passed without a response.
+  bool timed_out = false;
+  /// The seconds that the header `Retry-After` asks for, or 0.
+  std::int64_t retry_after_s = 0;
 
   /// True if the back end accepted the request, which any 2xx status means.
   bool taken() const {

@@ -56,7 +56,7 @@ void connection_pool::settle(slot& x, std::int64_t now_ms) {
   auto answer = std::exchange(x.answer, std::nullopt);
   if (!answer && now_ms >= x.until_ms) {
     x.line->close();
-    answer = {.failure = "no answer in time"};
+    answer = {.failure = "no answer in time", .timed_out = true};
   }
   if (x.retired && (answer || !x.current))
     x.line->close();

@@ -6,6 +6,8 @@
 #include <optional>
 #include <vector>
 
+struct sockaddr;
+
 namespace jindou::actors::webhooks {
 
 /// One HTTP request with everything that is needed to send it.
@@ -25,6 +27,14 @@ struct http_request {
   std::int64_t deadline_ms = 0;
   /// The number of redirects that were followed so far.
   unsigned redirects = 0;
+  /// Of a longer response, only the status is kept. The default is enough for
+  /// about 100,000 system accounts.
+  std::size_t response_bytes_max = 4 << 20;
+  /// Decides for each address whether a new connection may go to it. Null
+  /// allows all.
+  std::function<bool(const sockaddr&)> may_connect = {};
+  /// True if the request shares a lasting HTTP/2 connection with others.
+  bool multiplexed = false;
 };
 
 /// Changes `request` and returns true if `x` is a redirect that must be

@@ -36,7 +36,8 @@ CURLcode use_trust(CURL*, void* context, void* trust) {
 
 transfer::transfer(const http_request& request, host_memory& host,
                    SSL_CTX* trust, bool on_kept_http2)
-    : host_(host),
+    : request_(request),
+      host_(host),
       on_kept_http2_(on_kept_http2),
       handle_(curl_easy_init(), curl_easy_cleanup) {
   choose(CURLOPT_NOSIGNAL, 1L);
@@ -47,6 +48,8 @@ transfer::transfer(const http_request& request, host_memory& host,
   choose(CURLOPT_TIMEOUT_MS, time_ms);
   if (request.to.grpc)
     choose_grpc(request, time_ms);
+  else if (request.multiplexed)
+    choose_multiplexing();
   else
     choose(CURLOPT_HTTP_VERSION, long{CURL_HTTP_VERSION_1_1});
   choose_message(request);
@@ -102,6 +105,15 @@ void transfer::choose_grpc(const http_request& request, long time_ms) {
   choose(CURLOPT_HTTPPROXYTUNNEL, 1L);
   if (!request.to.socket_path.empty())
     choose(CURLOPT_UNIX_SOCKET_PATH, request.to.socket_path.c_str());
+}
+
+void transfer::choose_multiplexing() {
+  constexpr long day_s = 86'400;
+  choose(CURLOPT_HTTP_VERSION, long{CURL_HTTP_VERSION_2TLS});
+  choose(CURLOPT_PIPEWAIT, 1L);
+  // By default, libcurl replaces a connection that was idle for two minutes.
+  choose(CURLOPT_MAXAGE_CONN, day_s);
+  choose(CURLOPT_TCP_KEEPALIVE, 1L);
 }
 
 void transfer::choose_route(const http_request& request) {
@@ -163,6 +175,11 @@ curl_socket_t transfer::on_address(void* of, curlsocktype, curl_sockaddr* to) {
   self.connected_ = false;
   if (self.on_kept_http2_)
     return CURL_SOCKET_BAD;
+  if (const auto& allows = self.request_.may_connect;
+      allows && !allows(to->addr)) {
+    self.refused_ = true;
+    return CURL_SOCKET_BAD;
+  }
   const std::string address{reinterpret_cast<const char*>(&to->addr),
                             to->addrlen};
   if (auto failed = std::exchange(self.tried_[to->family], address);
@@ -197,10 +214,10 @@ std::size_t transfer::on_header(char* line, std::size_t, std::size_t size,
 
 std::size_t transfer::on_body(char* part, std::size_t, std::size_t size,
                               void* of) {
-  auto& body = static_cast<transfer*>(of)->body_;
-  if (body.size() + size > body_bytes_max)
+  auto& self = *static_cast<transfer*>(of);
+  if (self.body_.size() + size > self.request_.response_bytes_max)
     return 0;
-  body.append(part, size);
+  self.body_.append(part, size);
   return size;
 }
 
@@ -212,8 +229,11 @@ long transfer::number_of(CURLINFO which) const {
 
 response transfer::finish(CURLcode code) {
   if (code == CURLE_OPERATION_TIMEDOUT)
-    return {.failure = "no answer in time"};
+    return {.failure = "no answer in time", .timed_out = true};
   end_lookup();
+  if (refused_ && tried_.empty())
+    return {.failure = "the host has only private addresses",
+            .address_refused = true};
   if (grpc_)
     return finish_grpc(*grpc_, code);
   if (!has_final_header_)
@@ -223,6 +243,9 @@ response transfer::finish(CURLcode code) {
     res.body = std::move(body_);
   // After the headers, only `on_body` ends a transfer with this code.
   res.body_too_long = code == CURLE_WRITE_ERROR;
+  curl_off_t wait_s = 0;
+  curl_easy_getinfo(handle_.get(), CURLINFO_RETRY_AFTER, &wait_s);
+  res.retry_after_s = wait_s;
   char* location = nullptr;
   curl_easy_getinfo(handle_.get(), CURLINFO_REDIRECT_URL, &location);
   if (location != nullptr)

@@ -16,10 +16,6 @@ namespace jindou::actors::webhooks {
 /// redirect, and reads neither proxy variables nor `.netrc`.
 class transfer {
 public:
-  /// The maximum size of a body, enough for about 100,000 system accounts. If
-  /// the body is longer, only the status is kept.
-  static constexpr std::size_t body_bytes_max = 4 << 20;
-
   /// HTTPS requires `trust`, which holds the CA certificates. The arguments
   /// must outlive the transfer. A gRPC request with `on_kept_http2` can use
   /// only the connection of an earlier one, and fails if that is closed.
@@ -57,6 +53,7 @@ private:
   void append(header_list& to, const std::string& line);
   void choose_message(const http_request& request);
   void choose_grpc(const http_request& request, long time_ms);
+  void choose_multiplexing();
   void choose_route(const http_request& request);
   void choose_tls(SSL_CTX* trust);
   void choose_callbacks();
@@ -73,6 +70,7 @@ private:
   static std::size_t on_body(char* part, std::size_t, std::size_t size,
                              void* of);
 
+  const http_request& request_;
   host_memory& host_;
   /// The latest address of each address family. libcurl tries the families
   /// concurrently, and the addresses of one family in turn.
@@ -85,6 +83,7 @@ private:
   bool usable_ = true;
   bool looking_up_ = false;
   bool skipped_ = false;
+  bool refused_ = false;
   bool connected_ = false;
   bool has_final_header_ = false;
   header_list headers_{nullptr, curl_slist_free_all};

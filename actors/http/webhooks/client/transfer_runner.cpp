@@ -67,6 +67,10 @@ transfer_runner::transfer_runner(const event_loop& loop)
 
 transfer_runner::~transfer_runner() = default;
 
+void transfer_runner::limit_host_connections(long count) {
+  curl_multi_setopt(parts_->multi.get(), CURLMOPT_MAX_HOST_CONNECTIONS, count);
+}
+
 bool transfer_runner::add(const transfer& x, finish_fun done) {
   if (curl_multi_add_handle(parts_->multi.get(), x.handle()) != CURLM_OK)
     return false;

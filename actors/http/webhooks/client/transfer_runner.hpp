@@ -17,6 +17,10 @@ public:
   transfer_runner(const transfer_runner&) = delete;
   ~transfer_runner();
 
+  /// Makes transfers wait while their connection cache has `count` connections
+  /// to their host.
+  void limit_host_connections(long count);
+
   /// Starts a transfer, or returns false. When the transfer ends, the runner
   /// calls `done`, which must call `remove`.
   bool add(const transfer& x, finish_fun done);
