@@ -5,6 +5,7 @@
 # whatever walks over all actors or all rows. The longest matching folder decides,
 # and a folder that is in neither list is hot. An entry can also be a single source.
 set(jindou_cold_folders
+    actors/device_push/providers # OpenSSL and libcurl do the work
     actors/http/api/blocks
     actors/http/api/channels
     actors/http/api/client/openapi

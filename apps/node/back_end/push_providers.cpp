@@ -1,0 +1,81 @@
+#include "apps/node/back_end/push_providers.hpp"
+
+#include "actors/device_push/providers/provider_settings.hpp"
+#include "configs/command_line.hpp"
+#include "configs/strict_load.hpp"
+
+#include <unistd.h>
+
+namespace jindou::app {
+
+namespace {
+
+using actors::device_push::providers::provider_settings;
+using path_and_text = std::pair<std::string, std::string>;
+
+bool calls_a_provider(const option_sections::push& x) {
+  return !x.web_key_file.empty() || !x.apns_key_file.empty()
+         || !x.fcm_key_file.empty();
+}
+
+std::optional<std::string> push_key_in(const std::string& path) {
+  auto text = configs::read_file(path);
+  return text ? std::optional{*std::move(text)} : std::nullopt;
+}
+
+/// `known` takes the place of one file, unless its text is empty.
+result<provider_settings, start_error>
+read_push_settings(const option_sections::push& x, const path_and_text& known) {
+  auto res = provider_settings::parse(x, [&](const std::string& path) {
+    return path == known.first && !known.second.empty() ? known.second
+                                                        : push_key_in(path);
+  });
+  if (!res)
+    return start_error{configs::exit_config, res.error()};
+  if (!calls_a_provider(x))
+    return *std::move(res);
+  auto trust = actors::load_trust(x.ca_file);
+  if (!trust)
+    return start_error{configs::exit_config, "push.ca-file: " + trust.error()};
+  res->trust = *std::move(trust);
+  return *std::move(res);
+}
+
+} // namespace
+
+result<void, start_error> check_push_providers(const option_values& x) {
+  using actors::device_push::providers::signing_key;
+  path_and_text web_key{x.push.web_key_file, ""};
+  if (!web_key.first.empty() && access(web_key.first.c_str(), F_OK) != 0)
+    web_key.second = signing_key::create_p256_text();
+  if (auto res = read_push_settings(x.push, web_key); !res)
+    return res.error();
+  return {};
+}
+
+result<void, start_error>
+push_providers::open(const option_values& x, std::shared_ptr<metrics> stats,
+                     std::function<std::int64_t()> now_ms) {
+  auto settings = read_push_settings(x.push, {});
+  if (!settings)
+    return settings.error();
+  if (settings->web)
+    web_key_ = {x.push.web_key_file, settings->web->key.private_text()};
+  if (calls_a_provider(x.push))
+    sender_ = std::make_unique<actors::device_push::providers::push_sender>(
+      *std::move(settings), std::move(stats), std::move(now_ms));
+  return {};
+}
+
+result<void, start_error>
+push_providers::reload(const option_values& chosen) const {
+  if (!sender_)
+    return {};
+  auto settings = read_push_settings(chosen.push, web_key_);
+  if (!settings)
+    return settings.error();
+  sender_->use(*std::move(settings));
+  return {};
+}
+
+} // namespace jindou::app

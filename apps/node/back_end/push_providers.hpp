@@ -1,0 +1,43 @@
+#pragma once
+
+#include "actors/device_push/providers/push_sender.hpp"
+#include "apps/node/start/start_error.hpp"
+#include "messages/basics/result.hpp"
+#include "messages/options.hpp"
+
+namespace jindou::app {
+
+/// Checks the options and files of the push providers. It accepts a missing
+/// `push.web-key-file`, because the start creates that file.
+result<void, start_error> check_push_providers(const option_values& x);
+
+/// Reads the files of Web Push, APNs and FCM, and owns the thread that calls
+/// these providers.
+class push_providers {
+public:
+  /// Starts the thread if a provider is on. `now_ms` returns the time for
+  /// tokens, in ms since 1970.
+  result<void, start_error> open(const option_values& x,
+                                 std::shared_ptr<metrics> stats,
+                                 std::function<std::int64_t()> now_ms);
+
+  /// Reads the files again. After an error, the previous keys stay in use.
+  result<void, start_error> reload(const option_values& chosen) const;
+
+  /// Returns null if no provider is on.
+  actors::device_push::providers::send_fun sender() const {
+    return sender_ ? sender_->entrance() : nullptr;
+  }
+
+  void close() {
+    sender_ = nullptr;
+  }
+
+private:
+  std::unique_ptr<actors::device_push::providers::push_sender> sender_;
+  /// The path and the content of the web key file at the start. Another key
+  /// would invalidate all subscriptions, so a reload does not change it.
+  std::pair<std::string, std::string> web_key_;
+};
+
+} // namespace jindou::app
