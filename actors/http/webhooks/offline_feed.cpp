@@ -13,7 +13,6 @@ namespace jindou::actors::webhooks {
 
 namespace {
 
-constexpr std::size_t offline_page_size = 256;
 constexpr std::int64_t offline_sweep_ms = 1'000;
 
 /// The history is kept this much longer than `webhook.retry-time`, because the
@@ -41,7 +40,7 @@ offline_feed::offline_feed(const feed_services& services,
     : services_(services),
       history_(*history),
       offline_(sessions, history),
-      positions_(services, hook::offline, at_start),
+      log_(services, hook::offline, at_start, [this](const log_page& x) { on_page(x); }),
       lists_(services) {
   sessions->on_master_change = [history](std::string_view uid, bool had) {
     history->add_master_change(uid, had);
@@ -66,17 +65,12 @@ void offline_feed::step(bool stopping) {
     if (!shed(*x))
       begin(x);
   }
-  positions_.step(stopping);
-  for (auto& [group, x] : windows_)
-    note_loss(*x);
-  if (!stopping && !reading_ && now >= next_look_ms_
-      && logged_bytes_ < bytes_max)
-    read();
+  log_.step(stopping, logged_bytes_ < bytes_max);
 }
 
 webhook_backlog offline_feed::backlog() const {
   auto lag_ms = times_.empty() ? 0 : services_.now_ms() - *times_.begin();
-  return {positions_.entries_behind() + unlogged_,
+  return {log_.positions().entries_behind() + unlogged_,
           std::max<std::int64_t>(0, lag_ms)};
 }
 
@@ -118,50 +112,16 @@ void offline_feed::add(const push_content& content,
   }
 }
 
-void offline_feed::read() {
-  log_page_request x;
-  x.page.cursors = positions_.cursors();
-  if (x.page.cursors.empty())
-    return;
-  for (auto& one : x.page.cursors) {
-    auto& in = windows_[one.group];
-    if (!in || in->lost)
-      in = std::make_shared<window>(window{one.group, one.passed, {}, false});
-    one.passed = in->read;
-  }
-  next_look_ms_ = services_.steady_ms() + poll_interval_ms;
-  if (services_.logs_end_at(x.page.cursors))
-    return;
-  x.messages_max = offline_page_size;
-  reading_ = true;
-  services_.loop->start(read_page(std::move(x)));
-}
-
-waiting<void> offline_feed::read_page(log_page_request query) {
-  auto page = co_await services_.call().read_local(std::move(query));
-  reading_ = false;
-  if (page)
-    on_page(*page);
-}
-
 void offline_feed::on_page(const log_page& page) {
-  positions_.saw(page);
-  if (page.more)
-    next_look_ms_ = 0;
   services_.stats->add(counter::webhook_offline_dropped, page.damaged);
   for (const auto& one : page.messages) {
     if (!offline_.may_have_any(one))
       continue;
     const auto& [group, index, channel, stored] = one;
     auto x = report_of(channel, sent_id_of(channel, stored.body), stored);
-    x->in = windows_.at(group);
+    x->in = log_.open(one);
     x->index = index;
     keep(x);
-  }
-  for (auto& x : page.cursors) {
-    auto& in = *windows_.at(x.group);
-    in.read = x.passed;
-    advance(in, x.had_messages);
   }
   while (!fresh_.empty() && shed(*fresh_.front()))
     fresh_.pop_front();
@@ -171,9 +131,7 @@ void offline_feed::keep(const report_ptr& x) {
   fresh_.push_back(x);
   times_.insert(x->sent_ms);
   (x->in ? logged_bytes_ : unlogged_bytes_) += x->bytes;
-  if (x->in)
-    x->in->open.insert(x->index);
-  else
+  if (!x->in)
     ++unlogged_;
 }
 
@@ -344,7 +302,7 @@ void offline_feed::on_failure(const report_ptr& x, unsigned status) {
 /// group. Returns true if the request was discarded.
 bool offline_feed::shed(const report& x) {
   auto now = services_.now_ms();
-  if ((x.in && note_loss(*x.in))
+  if ((x.in && log_.note_loss(*x.in))
       || (now >= x.expires_ms && services_.config->retention.expire_on)) {
     finish(x);
     return true;
@@ -359,26 +317,10 @@ bool offline_feed::shed(const report& x) {
 void offline_feed::finish(const report& x) {
   times_.erase(times_.find(x.sent_ms));
   (x.in ? logged_bytes_ : unlogged_bytes_) -= x.bytes;
-  if (!x.in) {
+  if (x.in)
+    x.in->close(x.index);
+  else
     --unlogged_;
-    return;
-  }
-  x.in->open.erase(x.index);
-  advance(*x.in, true);
-}
-
-/// Returns true if this node has lost the leadership of the Raft group since it
-/// began to read the log entries that `x` tracks. The loss is recorded in `x`,
-/// so it still counts if the node becomes the leader again.
-bool offline_feed::note_loss(window& x) const {
-  x.lost = x.lost || !positions_.leads(x.group);
-  return x.lost;
-}
-
-void offline_feed::advance(const window& x, bool had_messages) {
-  if (!x.lost)
-    positions_.pass(x.group, x.open.empty() ? x.read : *x.open.begin() - 1,
-                    had_messages);
 }
 
 } // namespace jindou::actors::webhooks

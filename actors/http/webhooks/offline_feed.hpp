@@ -1,6 +1,6 @@
 #pragma once
 
-#include "actors/http/webhooks/log_positions.hpp"
+#include "actors/http/webhooks/log_follower.hpp"
 #include "actors/http/webhooks/presence/offline_receivers.hpp"
 #include "actors/http/webhooks/receiver_lists.hpp"
 #include "actors/http/webhooks/receiver_split.hpp"
@@ -35,27 +35,16 @@ public:
   void step(bool stopping) override;
 
   bool started() const override {
-    return positions_.started();
+    return log_.positions().started();
   }
 
   bool drained() const override {
-    return in_flight_ == 0 && positions_.saved();
+    return in_flight_ == 0 && log_.positions().saved();
   }
 
   webhook_backlog backlog() const override;
 
 private:
-  /// Tracks the log entries of one Raft group that have been read, but whose
-  /// `msg.offline` requests are not finished yet.
-  struct window {
-    group_id group = 0;
-    record::log_index read = 0;
-    std::set<record::log_index> open;
-    /// True if this node has lost the leadership of the group. The next leader
-    /// reads the entries again from the stored position.
-    bool lost = false;
-  };
-
   struct report {
     channel_key channel;
     /// The channel id as the sender gave it.
@@ -73,7 +62,7 @@ private:
     /// message from the log has its location there instead (`in` and `index`).
     uid_parts receivers;
     delivery_history::moment delivered = 0;
-    std::shared_ptr<window> in;
+    log_window_ptr in;
     record::log_index index = 0;
     backoff pause;
     receiver_split split;
@@ -83,8 +72,6 @@ private:
   static report_ptr report_of(const channel_key& channel,
                               std::string_view sent_id,
                               const stored_message& x);
-  void read();
-  waiting<void> read_page(log_page_request query);
   void on_page(const log_page& page);
   void keep(const report_ptr& x);
   bool shed(const report& x);
@@ -103,15 +90,12 @@ private:
                    std::size_t body_bytes);
   void on_failure(const report_ptr& x, unsigned status);
   void finish(const report& x);
-  bool note_loss(window& x) const;
-  void advance(const window& x, bool had_messages);
 
   const feed_services& services_;
   delivery_history& history_;
   offline_receivers offline_;
-  log_positions positions_;
+  log_follower log_;
   receiver_lists lists_;
-  std::map<group_id, std::shared_ptr<window>> windows_;
   std::deque<report_ptr> fresh_;
   /// The failed requests, ordered by the time of their next attempt.
   std::multimap<std::int64_t, report_ptr> failed_;
@@ -123,9 +107,7 @@ private:
   std::size_t unlogged_ = 0;
   std::size_t in_flight_ = 0;
   backoff pause_;
-  std::int64_t next_look_ms_ = 0;
   std::int64_t next_sweep_ms_ = 0;
-  bool reading_ = false;
 };
 
 } // namespace jindou::actors::webhooks
