@@ -7,6 +7,7 @@
 #include "actors/presence/online_users.hpp"
 #include "actors/push/pusher_pool.hpp"
 #include "actors/recording/admin_action.hpp"
+#include "actors/recording/push_test.hpp"
 #include "actors/recording/skipped_messages.hpp"
 #include "actors/recording/traces.hpp"
 #include "actors/recording/user_history.hpp"
@@ -95,6 +96,8 @@ struct node_parts {
   /// Lists, resends or drops the messages that `msg.notify` has skipped. It is
   /// empty if that webhook is disabled.
   std::function<void(skipped_request)> skipped;
+  /// It is empty if no provider of pushes is on.
+  push_test_fun test_push;
   /// Returns the reason why the node is not ready for traffic, or an empty
   /// string if it is ready.
   std::function<std::string()> not_ready;

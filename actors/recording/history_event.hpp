@@ -16,14 +16,22 @@ enum class history_kind : std::uint8_t {
   login_rejected,
   send_rejected,
   call_rejected,
+  push_sent,
+  push_skipped,
+  push_failed,
 };
 
 /// The names that the shell uses, in the order of `history_kind`.
-constexpr std::array<std::string_view, 5> history_kind_names{
-  "login", "disconnect", "login_rejected", "send_rejected", "call_rejected"};
+constexpr std::array<std::string_view, 8> history_kind_names{
+  "login",         "disconnect", "login_rejected", "send_rejected",
+  "call_rejected", "push_sent",  "push_skipped",   "push_failed"};
+
+constexpr bool is_push(history_kind x) {
+  return x >= history_kind::push_sent;
+}
 
 constexpr bool is_rejection(history_kind x) {
-  return x >= history_kind::login_rejected;
+  return x >= history_kind::login_rejected && !is_push(x);
 }
 
 /// The history keeps this many bytes of an address, a device id or a label.
@@ -37,11 +45,15 @@ struct history_head {
   std::int64_t at_ms = 0;
   /// The history sets it. It orders the events of one node.
   std::uint64_t no = 0;
-  /// The id in the SENDACK.
+  /// The id in the SENDACK, or that of the message of a push.
   message_id id = 0;
   /// How often it has happened. The other members describe the last time.
   std::uint64_t count = 1;
-  /// The reason code or the HTTP status that the client has received, or 0.
+  /// A push is about the message `seq`. It also replaces the pushes of the
+  /// messages from `first_seq` on. Both are 0 for a reaction.
+  std::uint32_t first_seq = 0, seq = 0;
+  /// The reason code or the HTTP status that the client has received, or 0. For
+  /// a push, it is the provider's status.
   std::uint16_t code = 0;
   history_kind kind = history_kind::login;
   std::uint8_t channel_type = 0;
@@ -53,11 +65,12 @@ struct history_event : history_head {
   std::string_view uid = {};
   /// The client's IP address, without the port.
   std::string_view address = {};
+  /// For a push, it has the provider and the id of the registration.
   std::string_view device_id = {};
   /// The channel id as the client wrote it in a SEND or in a call.
   std::string_view target = {};
   /// The client message number of a SEND, or the path and the error text of a
-  /// call.
+  /// call. For a push, it is the provider's reason.
   std::string_view label = {};
 };
 

@@ -27,11 +27,14 @@ bool is_selected(const history_event& x, const history_query& by,
     return false;
   if (!by.kind.empty()
       && by.kind != history_kind_names[static_cast<std::size_t>(x.kind)]
-      && (by.kind != "rejected" || !is_rejection(x.kind)))
+      && (by.kind != "rejected" || !is_rejection(x.kind))
+      && (by.kind != "push" || !is_push(x.kind)))
     return false;
   const std::string_view text = by.match;
   if (text.empty() || x.uid == text)
     return true;
+  if (is_push(x.kind))
+    return id != 0 && x.id == id;
   return x.kind == history_kind::send_rejected
          && (x.label == text.substr(0, history_text_bytes_max)
              || (id != 0 && x.id == id));
@@ -80,17 +83,20 @@ found_event copy_of_event(const history_event& x) {
 } // namespace
 
 struct user_history::shard {
-  enum : std::uint8_t { connections, requests, attempts, unknown };
+  enum : std::uint8_t { connections, requests, attempts, unknown, pushes };
 
   shard(std::size_t part, salted_hash hash)
       : pools{{{14 * part, hash},
                {7 * part, hash},
                {4 * part, hash},
-               {4 * part, hash}}} {
+               {4 * part, hash},
+               {0, hash}}} {
     // nop
   }
 
   history_pool& pool_for(const history_event& x, uid_proof proof) {
+    if (is_push(x.kind))
+      return pools[pushes];
     if (proof == uid_proof::authenticated)
       return pools[is_rejection(x.kind) ? requests : connections];
     // A user who logs in with JWTs needs no record in the store.
@@ -101,20 +107,29 @@ struct user_history::shard {
   }
 
   std::mutex mx;
-  std::array<history_pool, 4> pools;
+  std::array<history_pool, 5> pools;
 };
 
 user_history::user_history(std::size_t bytes_max, std::string visitors_suffix)
     : is_on_(bytes_max > 0),
+      part_bytes_(bytes_max / history_parts / history_shards),
       visitors_suffix_(std::move(visitors_suffix)),
       counts_(2 * (bytes_max / history_parts)) {
   const salted_hash within_shard;
   while (is_on_ && shards_.size() < history_shards)
-    shards_.push_back(std::make_unique<shard>(
-      bytes_max / history_parts / history_shards, within_shard));
+    shards_.push_back(std::make_unique<shard>(part_bytes_, within_shard));
 }
 
 user_history::~user_history() = default;
+
+void user_history::make_room_for_pushes() {
+  const salted_hash within_shard;
+  for (const auto& one : shards_) {
+    const std::lock_guard guard{one->mx};
+    one->pools[shard::connections] = {8 * part_bytes_, within_shard};
+    one->pools[shard::pushes] = {6 * part_bytes_, within_shard};
+  }
+}
 
 void user_history::record(history_event x, uid_proof proof) {
   if (!is_on_)

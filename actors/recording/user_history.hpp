@@ -30,10 +30,12 @@ enum class uid_proof : std::uint8_t {
 /// Selects events. An empty text matches all events.
 struct history_query {
   std::string uid = {};
-  /// The name of a `history_kind`, or "rejected" for all rejections.
+  /// The name of a `history_kind`, "rejected" for all rejections, or "push"
+  /// for all pushes.
   std::string kind = {};
   std::string cause = {};
-  /// A uid, or the client message number or message id of a rejected SEND.
+  /// A uid, the client message number of a rejected SEND, or the message id of
+  /// such a SEND or of a push.
   std::string match = {};
   std::int64_t from_ms = 0;
   /// Only events whose `at_ms` and `no` sort before this pair.
@@ -67,6 +69,10 @@ public:
     return is_on_;
   }
 
+  /// Gives a part of the memory to the events of pushes. Call it before the
+  /// first login.
+  void make_room_for_pushes();
+
   /// A rejection whose uid is empty or too long is only counted.
   void record(history_event x, uid_proof proof = uid_proof::authenticated);
 
@@ -84,6 +90,8 @@ private:
   struct shard;
 
   bool is_on_;
+  /// The unit in which a shard divides its memory among its pools.
+  std::size_t part_bytes_;
   std::string visitors_suffix_;
   salted_hash hash_;
   std::vector<std::unique_ptr<shard>> shards_;

@@ -29,8 +29,9 @@ public:
   virtual void on_channel_change(channel_news x, const read_fun& read) = 0;
 
   /// Reports a successfully applied command that concerns a user, a device, a
-  /// channel's record or lists, or a value of the control group. `replayed` is
-  /// true if the command was already in the log when this process started.
+  /// channel's record or lists, a reaction, or a value of the control group.
+  /// `replayed` is true if the command was already in the log when this process
+  /// started.
   virtual void on_command(const command::any& x, bool replayed) = 0;
 
   /// Reports that a snapshot has replaced the replica of a group. The entries

@@ -9,6 +9,7 @@
 #include "messages/log/log_page.hpp"
 #include "messages/log/message_event.hpp"
 #include "messages/log/presence_queries.hpp"
+#include "messages/log/push_facts.hpp"
 #include "messages/log/push_queries.hpp"
 #include "messages/log/repair_query.hpp"
 #include "messages/log/report_queries.hpp"
@@ -380,7 +381,8 @@ struct look_up {
     fetch_conversations, fetch_ends, history_request, log_page_request,
     fetch_entries, fetch_reader_ranges, fetch_retries, fetch_presence,
     fetch_rows, fetch_repairs, fetch_report_list, fetch_report,
-    fetch_successors, fetch_each<fetch_rows>, fetch_each<fetch_member_facts>,
+    fetch_successors, fetch_push_facts, fetch_badge_page,
+    fetch_each<fetch_rows>, fetch_each<fetch_member_facts>,
     fetch_each<fetch_sender_facts>, fetch_push_owner,
     fetch_each<fetch_push_owner>, fetch_old_push_rows>
     what;

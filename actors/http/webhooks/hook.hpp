@@ -27,8 +27,11 @@ enum class hook : std::uint8_t {
   report_created,
   veto,
   data_source,
+  /// The provider `webhook` of the pushes to devices. Its log position serves
+  /// all providers.
+  push,
 };
-constexpr std::size_t hook_count = 10;
+constexpr std::size_t hook_count = 11;
 
 constexpr std::size_t index_of(hook x) {
   return static_cast<std::size_t>(x);
@@ -38,9 +41,9 @@ constexpr std::size_t index_of(hook x) {
 /// in metrics, and in the keys of the stored log positions.
 constexpr std::string_view name_of(hook x) {
   constexpr std::array<std::string_view, hook_count> names{
-    "msg.notify", "agent.notify", "msg.offline",     "user.onlinestatus",
-    "msg.edited", "msg.deleted",  "channel.changed", "report.created",
-    "msg.veto",   "getSystemUIDs"};
+    "msg.notify", "agent.notify",  "msg.offline",     "user.onlinestatus",
+    "msg.edited", "msg.deleted",   "channel.changed", "report.created",
+    "msg.veto",   "getSystemUIDs", "msg.push"};
   return names[index_of(x)];
 }
 

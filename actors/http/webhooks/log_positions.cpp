@@ -20,7 +20,10 @@ constexpr std::size_t saved_bytes_per_interval = 2'048;
 
 std::string position_name(hook which) {
   // Retention waits for the positions whose names begin with "webhook ". The
-  // hooks for changes read revisions, so the log need not wait for them.
+  // hooks for changes read revisions, so the log need not wait for them. A
+  // provider of pushes must never delay retention.
+  if (which == hook::push)
+    return "device-push";
   return (reports_changes(which) ? "webhook-changes " : "webhook ")
          + std::string{name_of(which)};
 }

@@ -40,7 +40,8 @@ offline_feed::offline_feed(const feed_services& services,
     : services_(services),
       history_(*history),
       offline_(sessions, history),
-      log_(services, hook::offline, at_start, [this](const log_page& x) { on_page(x); }),
+      log_(services, hook::offline, at_start,
+           [this](const log_page& x) { on_page(x); }),
       lists_(services) {
   sessions->on_master_change = [history](std::string_view uid, bool had) {
     history->add_master_change(uid, had);

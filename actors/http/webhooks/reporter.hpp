@@ -26,6 +26,16 @@ public:
            std::shared_ptr<hook_health> health);
   ~reporter();
 
+  /// Returns the services for a feed that is made elsewhere.
+  const feed_services& services() const {
+    return services_;
+  }
+
+  /// Adds such a feed. Call it before `start`.
+  void adopt(hook which, std::unique_ptr<feed> x) {
+    feeds_[which] = std::move(x);
+  }
+
   /// Starts the thread. Replies to `done` when every webhook sender has
   /// finished its setup (`feed::started`).
   void start(reply_ptr<void> done);

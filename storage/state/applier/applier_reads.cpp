@@ -9,6 +9,7 @@
 #include "storage/state/applier/group_news.hpp"
 #include "storage/state/applier/marked_chats.hpp"
 #include "storage/state/applier/presence_reads.hpp"
+#include "storage/state/applier/push_views.hpp"
 #include "storage/state/applier/reader_ranges.hpp"
 #include "storage/state/formats/stream_origins.hpp"
 #include "storage/state/reads/catch_up_reads.hpp"
@@ -275,6 +276,8 @@ void applier_reads::on_look_up(const look_up_ptr& x) {
       what.answer->answer(reader_ranges_of(what, replicas_));
     else if constexpr (std::is_same_v<Fetch, fetch_presence>)
       what.answer->answer(presence_facts_of(what, replicas_));
+    else if constexpr (requires { push_view_of(what, replicas_); })
+      what.answer->answer(push_view_of(what, replicas_));
     else if constexpr (std::is_same_v<Fetch, fetch_named_values>)
       on_fetch_named_values(what);
     else if constexpr (std::is_same_v<Fetch, start_checkpoint>)

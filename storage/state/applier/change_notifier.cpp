@@ -102,7 +102,8 @@ void change_notifier::note(const apply_progress& x) const {
     return;
   auto& item = x.order()->items[x.next() - 1];
   auto op = op_in(item);
-  if (x.order()->group != 0 && !changes_channel(op)
+  const auto reacts = op == command::op::reaction_put && !result.duplicate;
+  if (x.order()->group != 0 && !changes_channel(op) && !reacts
       && notified_by(op) != notifies::user)
     return;
   if (auto what = command::decode(item.record.span()))

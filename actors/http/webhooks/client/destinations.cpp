@@ -19,8 +19,8 @@ result<std::set<hook>, std::string> focus_of(std::string_view list) {
   std::set all{hook::notify, hook::offline, hook::online_status};
   if (trimmed(list).empty())
     return all;
-  all.insert(
-    {hook::edited, hook::deleted, hook::channel_changed, hook::report_created});
+  all.insert({hook::edited, hook::deleted, hook::channel_changed,
+              hook::report_created, hook::push});
   std::set<hook> res;
   while (!list.empty()) {
     auto item = list.substr(0, list.find(','));
@@ -32,7 +32,8 @@ result<std::set<hook>, std::string> focus_of(std::string_view list) {
     else if (name != "msg.stream")
       return "webhook.focus-events: '" + std::string{name}
              + "' is not one of msg.notify, msg.offline, user.onlinestatus, "
-               "msg.edited, msg.deleted, channel.changed, report.created";
+               "msg.edited, msg.deleted, channel.changed, report.created, "
+               "msg.push";
   }
   return res;
 }

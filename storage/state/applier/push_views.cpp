@@ -1,0 +1,219 @@
+#include "storage/state/applier/push_views.hpp"
+
+#include "messages/tables/reaction_tables.hpp"
+#include "messages/tables/social_tables.hpp"
+#include "messages/users/erasure_job.hpp"
+#include "storage/state/formats/rows.hpp"
+#include "storage/state/reads/mark_reads.hpp"
+#include "storage/state/reads/state_views.hpp"
+#include "storage/state/reads/table_reads.hpp"
+
+#include <algorithm>
+#include <optional>
+#include <string>
+#include <utility>
+
+namespace jindou::storage {
+
+namespace {
+
+result<bool> has_muted(state& of, const std::string& uid,
+                       const channel_key& channel) {
+  const auto row = of.rows().find<keyed::settings_row>(uid, channel);
+  if (!row)
+    return row.error();
+  return *row && (*row)->mute;
+}
+
+/// Returns the user's last message in a channel, or 0. A user who has answered
+/// has read the messages before.
+result<message_seq> answered_to(state& of, channel& in,
+                                const std::string& uid) {
+  const auto own = of.channels().last_of(in, uid);
+  if (!own)
+    return own.error();
+  return own->exact ? message_seq{own->seq} : message_seq{0};
+}
+
+result<void> add_receiver_facts(const push_question& x, state& of,
+                                push_facts& to) {
+  const auto chat = of.rows().find<conversation_row>(x.uid, x.channel);
+  if (!chat)
+    return chat.error();
+  if (const auto& row = *chat)
+    to.read_to = std::max(row->read_to, row->deleted_at);
+  const auto muted = has_muted(of, x.uid, x.channel);
+  if (!muted)
+    return muted.error();
+  to.muted = *muted;
+  const auto erasures = control_values_with(
+    of.rows(), std::string{running_erasure_prefix} + erasure_key(x.uid));
+  if (!erasures)
+    return erasures.error();
+  to.erased = !erasures->empty();
+  return {};
+}
+
+result<void> add_ban_and_blocks(const push_question& x, state& of,
+                                push_facts& to) {
+  constexpr auto deny = command::list::deny;
+  const auto found = of.channels().find(channel_type::person, x.uid);
+  if (!found)
+    return found.error();
+  if (*found == nullptr)
+    return {};
+  const auto& row = (*found)->row;
+  to.banned = (row.flags & command::channel_flags::ban) != 0;
+  if (row.counts[static_cast<std::size_t>(deny)] == 0)
+    return {};
+  for (std::size_t i = 0; i < x.items.size(); ++i) {
+    const auto denied
+      = of.rows().has<member_row>(row.chan_no, deny, x.items[i].from_uid);
+    if (!denied)
+      return denied.error();
+    to.items[i].blocked = *denied;
+  }
+  return {};
+}
+
+result<void> add_current_emojis(const push_question& x, state& of,
+                                push_facts& to) {
+  for (std::size_t i = 0; i < x.items.size(); ++i) {
+    const auto& one = x.items[i];
+    if (!one.is_reaction)
+      continue;
+    const auto row = of.rows().find<keyed::reaction_row>(x.channel, one.seq,
+                                                         false, one.from_uid);
+    if (!row)
+      return row.error();
+    if (*row)
+      to.items[i].emoji = (*row)->emoji;
+  }
+  return {};
+}
+
+result<void> add_membership_facts(const push_question& x, state& of,
+                                  push_facts& to) {
+  const auto found = of.channels().find(x.channel.type, x.channel.id);
+  if (!found)
+    return found.error();
+  if (*found == nullptr)
+    return {};
+  const auto reader = is_reader(of, x.channel, *found, x.uid);
+  if (!reader)
+    return reader.error();
+  to.may_read = *reader;
+  const auto joined = joined_after(of, x.channel, x.uid);
+  if (!joined)
+    return joined.error();
+  to.joined_after = *joined;
+  const auto answered = answered_to(of, **found, x.uid);
+  if (!answered)
+    return answered.error();
+  to.read_to = std::max(to.read_to, *answered);
+  return add_current_emojis(x, of, to);
+}
+
+push_facts push_facts_for(const push_question& x, served_replicas& replicas) {
+  push_facts res;
+  res.items.resize(x.items.size());
+  const auto add_from = [&](data_owner owner, auto* add) {
+    if (res.error != errc::none)
+      return;
+    const auto index = replicas.of_owner(owner);
+    if (!index)
+      res.error = index.error();
+    else if (const auto done = add(x, replicas[*index], res); !done)
+      res.error = replicas.failed(*index, done.error());
+  };
+  add_from(data_owner::user(x.uid), add_receiver_facts);
+  add_from(data_owner::channel(channel_type::person, x.uid),
+           add_ban_and_blocks);
+  add_from(data_owner::channel(x.channel), add_membership_facts);
+  return res;
+}
+
+/// Returns nothing for a chat that the user's list does not show. `counts` does
+/// not consider the user's settings yet.
+result<std::optional<badge_chat>>
+listed_chat_of(state& of, const std::string& uid, const conversation_view& x) {
+  std::optional<badge_chat> res;
+  const auto end = end_of(x.channel, of);
+  if (!end)
+    return end.error();
+  if (end->last_at == 0 || end->newest() <= x.deleted_at)
+    return res;
+  const auto found = of.channels().find(x.channel.type, x.channel.id);
+  if (!found)
+    return found.error();
+  const auto reader = is_reader(of, x.channel, *found, uid);
+  if (!reader)
+    return reader.error();
+  if (!*reader)
+    return res;
+  if (end->newest() <= x.read_to)
+    return res = {end->last_id, false};
+  const auto answered = answered_to(of, **found, uid);
+  if (!answered)
+    return answered.error();
+  return res = {end->last_id, end->newest() > *answered};
+}
+
+/// A Raft group that cannot be read costs only its chats.
+std::optional<badge_chat> badge_chat_of(served_replicas& replicas,
+                                        const std::string& uid,
+                                        const conversation_view& x) {
+  const auto index = replicas.of_owner(data_owner::channel(x.channel));
+  if (!index)
+    return std::nullopt;
+  const auto res = listed_chat_of(replicas[*index], uid, x);
+  if (res)
+    return *res;
+  replicas.failed(*index, res.error());
+  return std::nullopt;
+}
+
+} // namespace
+
+jindou::result<std::vector<push_facts>>
+push_view_of(const fetch_push_facts& what, served_replicas& replicas) {
+  std::vector<push_facts> res;
+  res.reserve(what.questions.size());
+  const auto held = replicas.hold();
+  for (const auto& x : what.questions)
+    res.push_back(push_facts_for(x, replicas));
+  if (replicas.dead())
+    return errc::disk_failed;
+  return res;
+}
+
+jindou::result<badge_page> push_view_of(const fetch_badge_page& what,
+                                        served_replicas& replicas) {
+  const auto own = replicas.of_owner(owner_of(what));
+  if (!own)
+    return own.error();
+  const auto held = replicas.hold();
+  const fetch_conversations query{what.uid, command::conversation_kind::chat,
+                                  what.after, fetch_badge_page::chats_max,
+                                  nullptr};
+  const auto all = view_of(query, replicas[*own]);
+  if (!all)
+    return replicas.failed(*own, all.error());
+  badge_page res;
+  if (all->size() == fetch_badge_page::chats_max)
+    res.next = all->back().channel;
+  for (const auto& x : *all) {
+    const auto chat = badge_chat_of(replicas, what.uid, x);
+    if (!chat)
+      continue;
+    const auto muted = chat->counts
+                         ? has_muted(replicas[*own], what.uid, x.channel)
+                         : result<bool>{false};
+    if (!muted)
+      return replicas.failed(*own, muted.error());
+    res.chats.push_back({chat->last_id, chat->counts && !*muted});
+  }
+  return res;
+}
+
+} // namespace jindou::storage
