@@ -36,7 +36,7 @@ build_packages="clang-19 lld-19 make cmake ninja-build ccache libcaf-dev libssl-
   prometheus-cpp-dev libsystemd-dev libgtest-dev libjemalloc-dev libcli11-dev
   libedit-dev libutf8proc-dev libyaml-cpp-dev libcurl4-openssl-dev curl"
 test_packages="clang-format-19 libclang-rt-19-dev chromium-headless-shell sqlite3
-  python3-grpcio python3-botocore"
+  python3-grpcio python3-botocore python3-pip"
 # For the tests that run nodes as containers.
 test_packages+=" iproute2 wget"
 declare -A more_packages=(

@@ -54,6 +54,7 @@ run_clients() {
   scripts/npm-install.sh apps/adapter
   (cd apps/adapter && npm test)
   scripts/npm-install.sh tests/e2e
+  scripts/fcm-schema.sh >/dev/null
   (cd tests/e2e && timeout "$2" npm test)
 }
 
