@@ -18,6 +18,7 @@ set(jindou_cold_folders
     actors/http/api/reactions
     actors/http/api/reports
     actors/http/api/node
+    actors/http/api/push
     actors/http/api/search # the store does the work
     actors/http/api/social
     actors/http/api/users

@@ -20,7 +20,7 @@ std::span<const route> routes() {
                       state_routes(),        system_account_routes(),
                       text_search_routes(),  token_routes(),
                       user_routes(),         report_routes(),
-                      group_control_routes()})
+                      group_control_routes(), push_routes()})
       rows.insert(rows.end(), some.begin(), some.end());
     return rows;
   }();

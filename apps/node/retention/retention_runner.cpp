@@ -1,6 +1,7 @@
 #include "apps/node/retention/retention_runner.hpp"
 
 #include "apps/node/retention/erasure_runner.hpp"
+#include "apps/node/retention/push_sweep.hpp"
 #include "apps/node/retention/report_sweep.hpp"
 #include "apps/node/retention/revocation_sweep.hpp"
 #include "apps/node/spawn_detached.hpp"
@@ -77,6 +78,7 @@ private:
       if (uses_jwt(*options_.config))
         sweep_revocations(options_, loop_, next_revocations_++);
       look_at_reports(now);
+      old_registrations_.step(options_, loop_);
     }
     auto after_step = [&](group& x, std::uint32_t rate) {
       return storage::work_pace{rate}.next(due, now, step(x));
@@ -196,6 +198,7 @@ private:
   std::size_t next_group_ = 0;
   std::uint8_t next_revocations_ = 0;
   clock::time_point next_report_sweep_;
+  push_sweep old_registrations_;
   std::optional<clock::time_point> paused_since_;
   bool pause_logged_ = false;
   clock::time_point started_ = clock::now();

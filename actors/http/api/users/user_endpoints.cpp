@@ -4,6 +4,7 @@
 #include "actors/http/api/users/token_revocation.hpp"
 #include "actors/http/api/users/user_requests.hpp"
 #include "actors/node_api/kept_bans.hpp"
+#include "actors/node_api/push_registrations.hpp"
 #include "actors/node_api/reads.hpp"
 #include "actors/node_api/writes.hpp"
 #include "actors/presence/kick_rules.hpp"
@@ -61,12 +62,19 @@ waiting<result<void>> quit_devices(http_call& call,
   const auto view = co_await call.read(std::move(query));
   if (!view)
     co_return view.error();
+  const auto pushed = co_await read_stored_registrations(call, uid);
+  if (!pushed)
+    co_return pushed.error();
   // This comes first, so that no closed client can return with its JWT.
   std::vector<command::any> commands;
   add_jwt_revocation(call, uid, commands);
   for (auto& x : logout_commands(uid, request.device_flag, view->token_flags,
                                  call.options.jwt != nullptr))
     commands.push_back(std::move(x));
+  // The owner of a token causes no push alone, and ends after 270 days.
+  for (const auto& x : *pushed)
+    if (request.device_flag.value_or(x.device_flag) == x.device_flag)
+      commands.emplace_back(command::push_drop{x.id, uid, x.registered});
   // An earlier attempt may have failed before its change was visible.
   call.note_change(data_owner::user(uid));
   if (!commands.empty())
