@@ -151,6 +151,8 @@ result<void, start_error> node::impl::open_store() {
 }
 
 result<void, start_error> node::impl::open_back_end() {
+  if (auto ok = push_.open(*config_); !ok)
+    return ok;
   back_end::parts of{config_, stats_,         replicas_->slots(),
                      *port_,  change_router_, cluster_clock(),
                      nullptr};
@@ -180,7 +182,7 @@ std::string node::impl::not_ready() const {
 
 node::request node::impl::poll() {
   if (member_)
-    member_->advertise(back_end_, jwt_);
+    member_->advertise(back_end_, jwt_, push_);
   if (replicas_->requests().removed) {
     spdlog::warn(
       "[member-removed] node {} is no longer a member of the cluster "

@@ -8,6 +8,7 @@
 #include "actors/inspection/port/shell_port.hpp"
 #include "actors/inspection/port/shell_relay.hpp"
 #include "apps/node/back_end/jwt_wiring.hpp"
+#include "apps/node/back_end/push_wiring.hpp"
 #include "apps/node/back_end/token_wiring.hpp"
 #include "apps/node/back_end/webhook_wiring.hpp"
 #include "apps/node/backup/backup_scheduler.hpp"
@@ -131,6 +132,7 @@ private:
   back_end back_end_;
   jwt_login jwt_;
   node_words words_;
+  push_offer push_;
   std::unique_ptr<user_tasks> user_tasks_;
   std::jthread change_finisher_;
   /// Null unless the client API is on.

@@ -117,7 +117,7 @@ std::string cluster_member::why_no_return() const {
   return restart_problem(*config_, tls_.load().get());
 }
 
-void cluster_member::advertise(const back_end& webhooks, const jwt_login& jwt) {
+void cluster_member::advertise(const back_end& webhooks, const jwt_login& jwt, const push_offer& push) {
   auto next = profile_;
   next.webhooks = next.failing_webhooks = 0;
   webhooks.describe(next);
@@ -127,6 +127,7 @@ void cluster_member::advertise(const back_end& webhooks, const jwt_login& jwt) {
     next_file_check_ = now + 3s;
     next.options = configs::cluster_wide_options(*config_);
     jwt.describe(next, *config_);
+    push.describe(next);
     next.restart_problem = why_no_return();
     const auto in_use = tls_.load();
     next.link_problem = verification_error(in_use.get(), in_use.get());

@@ -2,6 +2,7 @@
 
 #include "actors/net/tls_context.hpp"
 #include "apps/node/back_end/jwt_wiring.hpp"
+#include "apps/node/back_end/push_wiring.hpp"
 #include "apps/node/back_end/webhook_wiring.hpp"
 #include "apps/node/replicas/local_replicas.hpp"
 #include "apps/node/start/start_error.hpp"
@@ -32,7 +33,7 @@ public:
 
   /// Updates the profile that the other members get. The main thread calls it
   /// before `open`, after a reload and about once per second.
-  void advertise(const back_end& webhooks, const jwt_login& jwt);
+  void advertise(const back_end& webhooks, const jwt_login& jwt, const push_offer& push);
 
   /// Reads the certificate files, and returns why this node could not rejoin
   /// the cluster after a restart, or "". Any thread may call it.

@@ -1,5 +1,6 @@
 #include "apps/node/cluster/member_secrets.hpp"
 
+#include "apps/node/back_end/push_wiring.hpp"
 #include "configs/address.hpp"
 #include "messages/basics/hash.hpp"
 #include "messages/basics/secret_text.hpp"
@@ -13,6 +14,9 @@
 namespace jindou::app {
 
 namespace {
+
+/// The index in a `secret_set` of the only secret that can have several lines.
+constexpr std::size_t web_key_place = 5;
 
 std::uint64_t hash_of_secret(const std::string& x) {
   return hash64{}.add(x).value();
@@ -50,7 +54,7 @@ secret_files secret_files_of(const option_values& x) {
            {"shell secret", folder + "/look.secret"},
            {"shell secret", folder + "/operate.secret"},
            {"webhook secret", x.webhook.secret_file},
-           {"shell secret", folder + "/moderate.secret"}}};
+           {"shell secret", folder + "/moderate.secret"}, web_key_file(x)}};
 }
 
 std::vector<std::string> secret_paths_of(const option_values& x) {
@@ -58,7 +62,7 @@ std::vector<std::string> secret_paths_of(const option_values& x) {
                   x.gateway.tls_key_file,    x.cluster.tls_cert_file,
                   x.cluster.tls_key_file,    x.cluster.tls_ca_file,
                   x.inspection.cert_file,    x.inspection.key_file,
-                  x.inspection.ca_file,      x.webhook.ca_file};
+                  x.inspection.ca_file,      x.webhook.ca_file, x.push.apns_key_file, x.push.apns_sandbox_key_file, x.push.fcm_key_file, x.push.ca_file};
   std::ranges::transform(secret_files_of(x), std::back_inserter(res),
                          &secret_file::path);
   std::erase(res, "");
@@ -78,25 +82,29 @@ member_secrets::member_secrets(secret_files files, const std::string& data_dir)
     if (access(files_[i].path.c_str(), F_OK) != 0) {
       // Write the record first. After a crash, a generated file without a
       // record would count as the operator's.
-      auto fresh = random_secret();
+      auto fresh = i == web_key_place ? random_web_key() : random_secret();
       hashes_[i] = hash_of_secret(fresh);
       if (fresh.empty() || !save() || !write_secret(files_[i], fresh))
         continue;
     }
-    if (auto value = read_secret(files_[i]))
+    if (auto value = read(i))
       values_[i] = *std::move(value);
   }
 }
 
 void member_secrets::reload() {
-  for (std::size_t i = 1; i < files_.size(); ++i)
-    if (auto value = read_secret(files_[i]))
+  for (std::size_t i = 1; i < web_key_place; ++i)
+    if (auto value = read(i))
       values_[i] = *std::move(value);
+}
+
+result<std::string, start_error> member_secrets::read(std::size_t i) const {
+  return i == web_key_place ? read_web_key(files_[i]) : read_secret(files_[i]);
 }
 
 /// Reads the file again, because the operator can replace it at any time.
 bool member_secrets::is_generated(std::size_t i) const {
-  auto value = read_secret(files_[i]);
+  auto value = read(i);
   return value && hash_of_secret(*value) == hashes_[i];
 }
 
@@ -110,12 +118,12 @@ std::string member_secrets::generated_among(
 }
 
 std::string member_secrets::generated() const {
-  static_assert(std::tuple_size_v<secret_files> == 5);
-  return generated_among({0, 1, 2, 3, 4});
+  static_assert(std::tuple_size_v<secret_files> == 6);
+  return generated_among({0, 1, 2, 3, 4, web_key_place});
 }
 
 std::string member_secrets::generated_for_back_end() const {
-  return generated_among({0, 3});
+  return generated_among({0, 3, web_key_place});
 }
 
 result<void, start_error> member_secrets::save() const {

@@ -49,14 +49,14 @@ public:
   }
 
   /// Reads the files again that a reload applies, which are all except the
-  /// manager token. An unreadable file keeps its value.
+  /// manager token and the key of Web Push. An unreadable file keeps its value.
   void reload();
 
   /// Returns the paths of the generated files, separated by commas.
   std::string generated() const;
 
-  /// The same for the secrets that a back end must know: the manager token and
-  /// the webhook secret.
+  /// The same for the secrets on which other programs depend: the manager
+  /// token, the webhook secret and the key of Web Push.
   std::string generated_for_back_end() const;
 
   /// True if the node has joined a cluster, but still has generated secrets.
@@ -73,6 +73,7 @@ public:
   void keep();
 
 private:
+  result<std::string, start_error> read(std::size_t i) const;
   bool is_generated(std::size_t i) const;
   std::string generated_among(std::initializer_list<std::size_t> which) const;
   result<void, start_error> save() const;

@@ -26,8 +26,8 @@ shared_bytes encode_secrets(const secret_set& x) {
 std::optional<secret_set> decode_secrets(std::string_view text) {
   secret_set res;
   for (auto& one : res) {
-    // Releases up to 0.4.0 have no secret for moderators.
-    if (text.empty() && &one == &res.back())
+    // Releases up to 0.4.0 have only the first four.
+    if (text.empty() && &one >= &res[4])
       break;
     auto end = text.find('\n');
     if (end > secret_bytes_max

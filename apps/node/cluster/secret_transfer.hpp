@@ -13,9 +13,10 @@
 namespace jindou::app {
 
 /// The manager token, the shell's look and operate secrets, the webhook
-/// secret and the moderators' secret. An empty string means that the node has
-/// no such secret. The order is part of the protocol between nodes.
-using secret_set = std::array<std::string, 5>;
+/// secret, the moderators' secret and the key of Web Push. An empty string
+/// means that the node has no such secret. The order is part of the protocol
+/// between nodes.
+using secret_set = std::array<std::string, 6>;
 
 /// Passes the secrets of a cluster to a node that joins it, and decides when
 /// that node restarts. Every member runs both sides. Pure.

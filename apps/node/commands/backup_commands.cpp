@@ -273,6 +273,11 @@ int restore_from(const configs::options& chosen) {
     complain(signing
              + " is missing. Put the webhook secret there, or the node creates "
                "a new one that your back end does not know");
+  const auto& web_key = chosen.push.web_key_file;
+  if (!web_key.empty() && access(web_key.c_str(), F_OK) != 0)
+    complain(web_key
+             + " is missing. Put the Web Push key there, or the node creates a "
+               "new one, and each browser must subscribe again");
   return configs::exit_ok;
 }
 

@@ -3,6 +3,8 @@
 #include "actors/http/webhooks/client/destinations.hpp"
 #include "actors/net/tls_context.hpp"
 #include "apps/node/back_end/jwt_files.hpp"
+#include "apps/node/back_end/push_providers.hpp"
+#include "apps/node/back_end/push_wiring.hpp"
 #include "apps/node/cluster/member_secrets.hpp"
 #include "apps/node/cluster/peer_tls.hpp"
 #include "apps/node/replicas/replica_options.hpp"
@@ -102,7 +104,7 @@ public:
          {&start_checker::check_token, &start_checker::check_webhook,
           &start_checker::check_jwt, &start_checker::check_peer_tls,
           &start_checker::check_gateway_tls, &start_checker::check_words,
-          &start_checker::check_listeners})
+          &start_checker::check_push, &start_checker::check_listeners})
       if (auto good = (this->*step)(); !good)
         return good;
     return {};
@@ -151,8 +153,8 @@ private:
     return !rest.empty() && *rest.begin() != "..";
   }
 
-  start_verdict check_secret(std::string_view key,
-                             const secret_file& file) const {
+  start_verdict check_secret(std::string_view key, const secret_file& file,
+                             decltype(secret_of)* read = secret_of) const {
     if (file.path.empty() || is_unseen({file.path}))
       return {};
     std::error_code code;
@@ -160,7 +162,7 @@ private:
     if (fs::is_fifo(found)) // A pipe can be read only once.
       return {};
     if (fs::exists(found)) {
-      auto secret = secret_of(file);
+      auto secret = read(file);
       return secret ? start_verdict{} : wrong_option(key, secret.error().text);
     }
     auto folder = fs::absolute(file.path, code).parent_path();
@@ -200,6 +202,24 @@ private:
       files.secret_file.clear(); // The start creates it.
     const auto error = read_jwt_files(files).error;
     return error ? *error : start_verdict{};
+  }
+
+  start_verdict check_push() const {
+    const auto& x = x_.push;
+    if (is_unseen({x.web_key_file, x.apns_key_file, x.apns_sandbox_key_file,
+                   x.fcm_key_file, x.ca_file}))
+      return {};
+    if (auto good
+        = check_secret("push.web-key-file", web_key_file(x_), read_web_key);
+        !good)
+      return good;
+    const auto good = check_push_providers(x_);
+    if (good)
+      return {};
+    // The error text starts with the name of the option.
+    const auto& text = good.error().text;
+    return configs::config_error{
+      .key = text.substr(0, text.find_first_of(" :")), .text = text};
   }
 
   start_verdict check_words() const {

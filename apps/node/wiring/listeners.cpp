@@ -236,6 +236,7 @@ actors::http::http_options node::impl::http_options_of() {
   x.jwt = jwt_.verifier();
   x.move = move_;
   x.words = words_.shared();
+  x.push = push_.shared();
   if (!config_->node.receive_move)
     x.addresses = addresses();
   if (config_->demo.on)
@@ -265,7 +266,7 @@ result<void, start_error> node::impl::open_links() {
                      [relay](const peer::batch& x) { relay->on_batch(x); }});
   peers_->subscribe(peer::service::secrets, joining_->receiver());
   member_ = std::make_unique<cluster_member>(config_, *replicas_, peers_);
-  member_->advertise(back_end_, jwt_);
+  member_->advertise(back_end_, jwt_, push_);
   return member_->open();
 }
 

@@ -39,6 +39,7 @@ void node::impl::reload(const configs::options& given) {
   }
   if (auto ok = back_end_.read_files(*config_); !ok)
     wrong = ok.error().text;
+  push_.compare_key_file(*config_);
   if (auto ok = jwt_.reload(*config_); !ok)
     wrong = ok.error().text;
   if (auto ok = words_.load(config_->moderation.words_file); !ok)
@@ -47,7 +48,7 @@ void node::impl::reload(const configs::options& given) {
     wrong = ok.error().text;
   if (member_) {
     joining_->reload_secrets();
-    member_->advertise(back_end_, jwt_);
+    member_->advertise(back_end_, jwt_, push_);
   }
   if (wrong.empty())
     spdlog::info(
