@@ -50,6 +50,21 @@ inline command::any random_report_command(random_commands& from,
   }
 }
 
+/// Returns a random command for one of a few push tokens.
+inline command::any random_push_command(random_commands& from,
+                                        const std::string& uid) {
+  const auto id = std::to_string(from.below(12));
+  switch (from.below(4)) {
+  case 0:
+    return command::push_claim{{id, uid, from.below(3)}};
+  case 1:
+    return command::push_drop{id, uid, from.below(3)};
+  default:
+    return command::push_put{
+      {.uid = uid, .id = id, .token = id, .registered = from.below(3)}};
+  }
+}
+
 /// Returns a random command that decides who may enter a group or write in it.
 inline command::any random_control_command(random_commands& from,
                                            const channel_key& group,
@@ -73,7 +88,9 @@ inline command::any random_control_command(random_commands& from,
 inline command::any random_fourth_level_command(random_commands& from,
                                                 const channel_key& group,
                                                 const std::string& uid) {
-  const auto kind = from.below(6);
+  const auto kind = from.below(7);
+  if (kind == 6)
+    return random_push_command(from, uid);
   if (kind == 0)
     return random_control_command(from, group, uid);
   if (kind == 1)

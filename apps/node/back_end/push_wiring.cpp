@@ -93,8 +93,8 @@ result<std::string, start_error> read_web_key(const secret_file& x) {
 }
 
 result<void, start_error> push_offer::open(const option_values& x) {
-  using actors::device_push::providers::endpoint_rules;
   using actors::device_push::push_setup;
+  using actors::device_push::providers::endpoint_rules;
   auto setup = std::make_shared<push_setup>(push_setup{providers_in(x)});
   setup_ = setup;
   if (x.push.web_key_file.empty())

@@ -117,7 +117,8 @@ std::string cluster_member::why_no_return() const {
   return restart_problem(*config_, tls_.load().get());
 }
 
-void cluster_member::advertise(const back_end& webhooks, const jwt_login& jwt, const push_offer& push) {
+void cluster_member::advertise(const back_end& webhooks, const jwt_login& jwt,
+                               const push_offer& push) {
   auto next = profile_;
   next.webhooks = next.failing_webhooks = 0;
   webhooks.describe(next);

@@ -33,7 +33,8 @@ public:
 
   /// Updates the profile that the other members get. The main thread calls it
   /// before `open`, after a reload and about once per second.
-  void advertise(const back_end& webhooks, const jwt_login& jwt, const push_offer& push);
+  void advertise(const back_end& webhooks, const jwt_login& jwt,
+                 const push_offer& push);
 
   /// Reads the certificate files, and returns why this node could not rejoin
   /// the cluster after a restart, or "". Any thread may call it.

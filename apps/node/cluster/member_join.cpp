@@ -116,11 +116,12 @@ void member_join::report_missing(const std::string& why) const {
 void member_join::report_unshared() const {
   auto files = secrets_.generated_for_back_end();
   if (spans_machines_ && !files.empty())
-    spdlog::warn("[secrets-not-shared] node has generated secrets that differ "
-                 "from those of the other members: {}. So a back end or a "
-                 "browser cannot use one secret for all nodes. Give all members the same "
-                 "files, or the same http.manager-token, and restart them.",
-                 files);
+    spdlog::warn(
+      "[secrets-not-shared] node has generated secrets that differ "
+      "from those of the other members: {}. So a back end or a "
+      "browser cannot use one secret for all nodes. Give all members the same "
+      "files, or the same http.manager-token, and restart them.",
+      files);
 }
 
 } // namespace jindou::app

@@ -54,7 +54,8 @@ secret_files secret_files_of(const option_values& x) {
            {"shell secret", folder + "/look.secret"},
            {"shell secret", folder + "/operate.secret"},
            {"webhook secret", x.webhook.secret_file},
-           {"shell secret", folder + "/moderate.secret"}, web_key_file(x)}};
+           {"shell secret", folder + "/moderate.secret"},
+           web_key_file(x)}};
 }
 
 std::vector<std::string> secret_paths_of(const option_values& x) {
@@ -62,7 +63,9 @@ std::vector<std::string> secret_paths_of(const option_values& x) {
                   x.gateway.tls_key_file,    x.cluster.tls_cert_file,
                   x.cluster.tls_key_file,    x.cluster.tls_ca_file,
                   x.inspection.cert_file,    x.inspection.key_file,
-                  x.inspection.ca_file,      x.webhook.ca_file, x.push.apns_key_file, x.push.apns_sandbox_key_file, x.push.fcm_key_file, x.push.ca_file};
+                  x.inspection.ca_file,      x.webhook.ca_file,
+                  x.push.apns_key_file,      x.push.apns_sandbox_key_file,
+                  x.push.fcm_key_file,       x.push.ca_file};
   std::ranges::transform(secret_files_of(x), std::back_inserter(res),
                          &secret_file::path);
   std::erase(res, "");

@@ -4,6 +4,7 @@
 #include "actors/node_api/node_port.hpp"
 #include "messages/actors.hpp"
 #include "storage/state/reads/mark_reads.hpp"
+#include "storage/state/reads/push_reads.hpp"
 #include "storage/state/reads/repair_reads.hpp"
 #include "storage/state/reads/social_reads.hpp"
 #include "storage/state/reads/state_views.hpp"
@@ -186,7 +187,8 @@ private:
   void respond(const Query& x) {
     if constexpr (listed_in<Query, fetch_channel, fetch_members, fetch_rows,
                             fetch_member_facts, fetch_settings, fetch_user,
-                            fetch_successors>)
+                            fetch_successors, fetch_push_owner,
+                            fetch_old_push_rows>)
       x.answer->answer(*storage::view_of(x, replica()));
     else
       ADD_FAILURE() << "the port does not know this query";

@@ -38,9 +38,9 @@ push_registration read_push_device(json_fields& x) {
     res.is_fid = true;
   }
   x.refuse_if(is_blank(res.token), "token is missing");
-  x.refuse_if(
-    !std::ranges::all_of(res.token, [](char c) { return c >= ' ' && c <= '~'; }),
-    "token and fid must consist of printable ASCII characters");
+  x.refuse_if(!std::ranges::all_of(res.token,
+                                   [](char c) { return c >= ' ' && c <= '~'; }),
+              "token and fid must consist of printable ASCII characters");
   if (res.provider == push_provider::apns) {
     res.token = lower_case(res.token);
     x.refuse_if(res.token.size() % 2 != 0
