@@ -55,6 +55,7 @@ struct transfer_runner::parts {
   /// The time of the next call for the transfers that are connecting.
   std::optional<std::int64_t> next_round_ms = {};
   bool waiting = false;
+  bool limits_connections = false;
 };
 
 transfer_runner::transfer_runner(const event_loop& loop)
@@ -69,6 +70,7 @@ transfer_runner::~transfer_runner() = default;
 
 void transfer_runner::limit_host_connections(long count) {
   curl_multi_setopt(parts_->multi.get(), CURLMOPT_MAX_HOST_CONNECTIONS, count);
+  parts_->limits_connections = true;
 }
 
 bool transfer_runner::add(const transfer& x, finish_fun done) {
@@ -96,17 +98,18 @@ std::int64_t transfer_runner::step(std::int64_t now_ms) {
 
 /// When libcurl 7.88 gives up an address, it sets no timer for the next one,
 /// and the transfer would wait until its deadline. So all transfers are called
-/// periodically while any of them has no connection.
+/// periodically while any of them has no connection. With a limit of
+/// connections, a transfer can also wait for one again unnoticed, after a GOAWAY.
 std::int64_t transfer_runner::advance_connecting(std::int64_t now_ms) {
-  constexpr std::int64_t round_ms = 10;
   auto& next_ms = parts_->next_round_ms;
   auto connected = [](const auto& x) { return x.second.what->connected(); };
-  if (std::ranges::all_of(parts_->running, connected)) {
+  const auto all_connected = std::ranges::all_of(parts_->running, connected);
+  if (parts_->running.empty() || (all_connected && !parts_->limits_connections)) {
     next_ms.reset();
     return no_timer_ms;
   }
   if (!next_ms)
-    next_ms = now_ms + round_ms;
+    next_ms = now_ms + (all_connected ? 100 : 10);
   if (now_ms < *next_ms)
     return *next_ms - now_ms;
   next_ms.reset();
