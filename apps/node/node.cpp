@@ -1,3 +1,4 @@
+#include "apps/node/back_end/push_providers.hpp"
 #include "apps/node/monitoring/action_file.hpp"
 #include "apps/node/monitoring/alert_sender.hpp"
 #include "apps/node/monitoring/alert_wiring.hpp"
@@ -97,7 +98,8 @@ void node::impl::look_at_resources() {
                configs::scheduler_threads(config_->scheduler),
                memory_->limit() >> 20);
   auto files = raise_open_files();
-  files_ = share_files(files, config_->webhook.pool_size);
+  files_ = share_files(files, config_->webhook.pool_size
+                                + push_connections_max(*config_));
   if (!config_->client_api.addr.empty())
     files_.add_client_api(config_->client_api.connections_max);
   if (config_->gateway.connections_max > files_.clients)

@@ -53,6 +53,14 @@ result<void, start_error> check_push_providers(const option_values& x) {
   return {};
 }
 
+std::size_t push_connections_max(const option_values& x) {
+  constexpr auto each = actors::device_push::providers::attempts_max;
+  // Both environments of APNs have two connections.
+  return (x.push.web_key_file.empty() ? 0 : each)
+         + (x.push.fcm_key_file.empty() ? 0 : each + 1)
+         + (x.push.apns_key_file.empty() ? 0 : 4);
+}
+
 result<void, start_error>
 push_providers::open(const option_values& x, std::shared_ptr<metrics> stats,
                      std::function<std::int64_t()> now_ms) {

@@ -11,6 +11,9 @@ namespace jindou::app {
 /// `push.web-key-file`, because the start creates that file.
 result<void, start_error> check_push_providers(const option_values& x);
 
+/// Returns the number of connections that the push providers can have.
+std::size_t push_connections_max(const option_values& x);
+
 /// Reads the files of Web Push, APNs and FCM, and owns the thread that calls
 /// these providers.
 class push_providers {

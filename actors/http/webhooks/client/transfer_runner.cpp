@@ -99,12 +99,14 @@ std::int64_t transfer_runner::step(std::int64_t now_ms) {
 /// When libcurl 7.88 gives up an address, it sets no timer for the next one,
 /// and the transfer would wait until its deadline. So all transfers are called
 /// periodically while any of them has no connection. With a limit of
-/// connections, a transfer can also wait for one again unnoticed, after a GOAWAY.
+/// connections, a transfer can also wait for one again unnoticed, after a
+/// GOAWAY.
 std::int64_t transfer_runner::advance_connecting(std::int64_t now_ms) {
   auto& next_ms = parts_->next_round_ms;
   auto connected = [](const auto& x) { return x.second.what->connected(); };
   const auto all_connected = std::ranges::all_of(parts_->running, connected);
-  if (parts_->running.empty() || (all_connected && !parts_->limits_connections)) {
+  if (parts_->running.empty()
+      || (all_connected && !parts_->limits_connections)) {
     next_ms.reset();
     return no_timer_ms;
   }
