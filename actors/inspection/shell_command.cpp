@@ -13,6 +13,7 @@
 #include "actors/inspection/stored/stored_commands.hpp"
 #include "actors/inspection/stored_messages/message_commands.hpp"
 #include "actors/inspection/user_events/event_commands.hpp"
+#include "actors/inspection/user_events/push_commands.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -84,11 +85,13 @@ registry all_commands(const node_parts& of) {
   add_revocations_command(all, of);
   add_quarantine_command(all, of);
   add_webhooks_command(all, of);
+  add_push_command(all, of);
   add_backups_command(all, of);
   add_search_command(all, of);
   add_log_command(all);
   add_version_command(all, of);
   spread_over_nodes(all, of);
+  explain_pushes(all, of);
   complete_live_names(all, of);
   add_help_command(all);
   return all;

@@ -33,8 +33,6 @@ bool is_selected(const history_event& x, const history_query& by,
   const std::string_view text = by.match;
   if (text.empty() || x.uid == text)
     return true;
-  if (is_push(x.kind))
-    return id != 0 && x.id == id;
   return x.kind == history_kind::send_rejected
          && (x.label == text.substr(0, history_text_bytes_max)
              || (id != 0 && x.id == id));

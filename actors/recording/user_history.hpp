@@ -34,8 +34,7 @@ struct history_query {
   /// for all pushes.
   std::string kind = {};
   std::string cause = {};
-  /// A uid, the client message number of a rejected SEND, or the message id of
-  /// such a SEND or of a push.
+  /// A uid, or the client message number or message id of a rejected SEND.
   std::string match = {};
   std::int64_t from_ms = 0;
   /// Only events whose `at_ms` and `no` sort before this pair.

@@ -163,6 +163,8 @@ result<void, start_error> node::impl::open_back_end() {
     of.presence = presence_->parts()->presence;
   }
   of.health = replicas_->shared_health();
+  of.online = online_;
+  of.user_events = user_events_;
   auto ok = back_end_.open(of);
   if (ok)
     back_end_.attach(*watch_);

@@ -7,15 +7,7 @@ namespace jindou::actors::device_push::providers {
 
 namespace {
 
-using render_fun = std::function<std::string(const content&)>;
 using text_pairs = std::vector<std::pair<std::string, std::string>>;
-
-/// Returns the whole characters within the first `size` bytes.
-std::string whole_characters(const std::string& text, std::size_t size) {
-  while (size > 0 && size < text.size() && (text[size] & 0xc0) == 0x80)
-    --size;
-  return text.substr(0, size);
-}
 
 /// Keeps the longest start of `part` with which `x` fits. Escapes and copies
 /// make a character longer in the JSON, so this is a binary search.
@@ -28,15 +20,6 @@ void cut_to_fit(content& x, std::string& part, const render_fun& render) {
     (render(x).size() <= push_json_bytes_max ? fits : too_long) = size;
   }
   part = whole_characters(whole, fits);
-}
-
-std::string fitted(const content& x, const render_fun& render) {
-  if (auto res = render(x); res.size() <= push_json_bytes_max)
-    return res;
-  auto shorter = x;
-  cut_to_fit(shorter, shorter.body, render);
-  cut_to_fit(shorter, shorter.title, render);
-  return render(shorter);
 }
 
 std::string object_with(const text_pairs& all) {
@@ -105,6 +88,21 @@ std::string fcm_message(const content& x, bool data_only, std::int64_t now_s) {
 }
 
 } // namespace
+
+std::string whole_characters(const std::string& text, std::size_t size) {
+  while (size > 0 && size < text.size() && (text[size] & 0xc0) == 0x80)
+    --size;
+  return text.substr(0, size);
+}
+
+std::string fitted(const content& x, const render_fun& render) {
+  if (auto res = render(x); res.size() <= push_json_bytes_max)
+    return res;
+  auto shorter = x;
+  cut_to_fit(shorter, shorter.body, render);
+  cut_to_fit(shorter, shorter.title, render);
+  return render(shorter);
+}
 
 std::string web_push_text(const content& x, std::string_view page) {
   return fitted(x, [link = link_to_chat(x, page)](const content& y) {

@@ -15,6 +15,14 @@ constexpr std::size_t push_json_bytes_max = 2'600;
 /// How long a provider keeps a push for a device that it cannot reach.
 constexpr std::int64_t push_lifetime_s = 86'400;
 
+/// Returns the whole characters within the first `size` bytes.
+std::string whole_characters(const std::string& text, std::size_t size);
+
+using render_fun = std::function<std::string(const content&)>;
+
+/// Returns the JSON that `render` makes of `x`, within the limit.
+std::string fitted(const content& x, const render_fun& render);
+
 /// Returns a declarative Web Push message. Its link is `page`, with the channel
 /// in the fragment.
 std::string web_push_text(const content& x, std::string_view page);

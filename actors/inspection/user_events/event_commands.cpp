@@ -59,7 +59,10 @@ std::vector<std::string> row_of_event(node_id node, const found_event& x) {
           is_send || !x.target.empty() ? spell(channel) : "",
           is_send ? x.label : "",
           unless_zero(x.id),
-          is_send ? "" : x.label};
+          is_send || is_push(x.kind) ? "" : x.label,
+          unless_zero(x.first_seq),
+          unless_zero(x.seq),
+          is_push(x.kind) ? x.label : ""};
 }
 
 table local_events(const node_parts& of, const history_query& query) {
@@ -78,7 +81,10 @@ table local_events(const node_parts& of, const history_query& query) {
                  {"channel"},
                  {"number"},
                  {"message_id"},
-                 {"call"}};
+                 {"call"},
+                 {"first_seq", kind::number},
+                 {"seq", kind::number},
+                 {"reason"}};
   const auto found = of.user_events->find(query);
   for (const auto& x : found.newest)
     res.rows.push_back(row_of_event(of.node, x));
@@ -100,11 +106,12 @@ void run_events(const node_parts& of, const request& asked,
     query.uid = read_uid(asked.arguments[0]);
   if (!asked.arguments.empty() && query.uid.empty())
     return answer->answer(ended(outcome::usage, "the uid must not be empty"));
-  if (!query.kind.empty() && query.kind != "rejected"
+  if (!query.kind.empty() && query.kind != "rejected" && query.kind != "push"
       && std::ranges::count(history_kind_names, query.kind) == 0)
     return answer->answer(ended(
       outcome::usage, "--event must be login, disconnect, login_rejected, "
-                      "send_rejected, call_rejected or rejected"));
+                      "send_rejected, call_rejected, rejected, push_sent, "
+                      "push_skipped, push_failed or push"));
   answer_dated_page(of, asked, [&] { return local_events(of, query); }, answer);
 }
 
@@ -178,13 +185,14 @@ void add_event_commands(registry& to, const node_parts& of) {
   shell_command list;
   list.name = "events";
   list.usage = "[UID]";
-  list.sentence = "List the recent logins, disconnects and rejected requests "
-                  "of a user, or of all users";
+  list.sentence = "List the recent logins, disconnects, rejected requests "
+                  "and pushes of a user, or of all users";
   list.example = "events alice --event rejected";
   list.arguments_max = 1;
   list.options
     = {{"event", type::text, 1, 40,
-        "Only this kind of event. `rejected` selects all rejections"},
+        "Only this kind of event. `rejected` selects all rejections, and "
+        "`push` all pushes"},
        {"cause", type::text, 1, 40, "Only events with this cause"},
        {"match", type::text, 1, limits::name_bytes_max,
         "Only events with this uid, client message number or message id"},

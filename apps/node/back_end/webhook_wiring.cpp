@@ -9,6 +9,7 @@
 #include "actors/node_api/call_loop.hpp"
 #include "actors/presence/presence_service.hpp"
 #include "actors/steady_ms.hpp"
+#include "apps/node/back_end/device_pushes.hpp"
 #include "apps/node/start/secret_file.hpp"
 #include "apps/node/start/start_deadline.hpp"
 #include "configs/command_line.hpp"
@@ -119,8 +120,8 @@ webhooks::feed_services feed_services_of(const back_end::parts& of) {
 /// continue from there. The result covers the enabled webhooks, and disabled
 /// webhooks that still have a saved position.
 result<webhooks::start_positions>
-hook_positions_of(const back_end::parts& of,
-                  const webhooks::destinations& all) {
+hook_positions_of(const back_end::parts& of, const webhooks::destinations& all,
+                  bool has_pushes) {
   actors::call_loop loop{of.node};
   log_page_request query;
   for (group_id g = 1; g < of.slots->groups.size(); ++g)
@@ -128,13 +129,14 @@ hook_positions_of(const back_end::parts& of,
   webhooks::start_positions res;
   for (auto which :
        {hook::notify, hook::agent, hook::offline, hook::edited, hook::deleted,
-        hook::channel_changed, hook::report_created}) {
+        hook::channel_changed, hook::report_created, hook::push}) {
     query.value_name = webhooks::position_name(which);
     auto page = loop.run(loop.call(start_step_max).read_local(query));
     if (!page)
       return page.error();
     auto kept = [](const log_cursor& x) { return !x.value.empty(); };
-    if (all.has(which) || std::ranges::any_of(page->cursors, kept))
+    if (all.has(which) || (which == hook::push && has_pushes)
+        || std::ranges::any_of(page->cursors, kept))
       res[which] = std::move(page->cursors);
   }
   return res;
@@ -179,14 +181,19 @@ void add_webhook_gauges(
 
 } // namespace
 
-back_end::back_end() = default;
+back_end::back_end() : pushes_(std::make_unique<device_pushes>()) {
+  // nop
+}
+
 back_end::~back_end() = default;
 
 result<void, start_error> back_end::open(const parts& of) {
   auto all = webhooks::destinations::of(*of.config);
   if (!all)
     return start_error{configs::exit_config, all.error()};
-  auto positions = hook_positions_of(of, *all);
+  if (auto ok = pushes_->open(of, all->has(hook::push)); !ok)
+    return ok;
+  auto positions = hook_positions_of(of, *all, pushes_->is_on());
   if (!positions)
     return start_error{
       .text = "timeout while reading the webhook positions from the store"};
@@ -206,22 +213,28 @@ result<void, start_error> back_end::open(const parts& of) {
   }
   if (all->has(hook::veto))
     veto_ = webhooks::make_veto(of.config, of.stats, services.post, of.now_ms);
+  const auto pushed = pushes_->is_on() ? positions->extract(hook::push)
+                                       : webhooks::start_positions::node_type{};
   reporter_ = std::make_unique<webhooks::reporter>(std::move(services), *all,
                                                    *positions, health_);
   connect_presence(of, reporter_->presence(), all->has(hook::offline));
+  if (pushed)
+    pushes_->add_feed(of, *reporter_, pushed.mapped());
+  start_reporter(of, !all->empty() || pushes_->is_on());
+  return {};
+}
+
+void back_end::start_reporter(const parts& of, bool has_work) {
   // A cluster member cannot save positions before it has links. It need not,
   // because the reporter already knows where the logs ended.
-  if (of.cluster) {
-    reporter_->start(nullptr);
-    return {};
-  }
+  if (of.cluster)
+    return reporter_->start(nullptr);
   auto started = await_reply<void>(
     [this](auto done) { reporter_->start(std::move(done)); }, back_end_wait);
   // If no webhook is enabled, stop the webhook reporter again. It was started
   // only to delete the saved log positions of disabled webhooks.
-  if (started && all->empty())
+  if (started && !has_work)
     close();
-  return {};
 }
 
 result<void, start_error>
@@ -235,11 +248,18 @@ back_end::open_client(const parts& of, const webhooks::destinations& all) {
     = std::ranges::any_of(all.urls, [](auto& x) { return x && x->tls; });
   client_ = std::make_unique<webhooks::http_client>(
     of.config, all, health_, [&node = of.node] { return node.external_ms(); });
-  return read_files(*of.config);
+  return read_hook_files(*of.config);
 }
 
 result<void, start_error>
 back_end::read_files(const option_values& chosen) const {
+  const auto keys = pushes_->providers().reload(chosen);
+  const auto hooks = read_hook_files(chosen);
+  return keys ? hooks : keys;
+}
+
+result<void, start_error>
+back_end::read_hook_files(const option_values& chosen) const {
   if (!client_)
     return {};
   result<void, start_error> res;
@@ -290,12 +310,17 @@ void back_end::attach(actors::inspection::watch& to) const {
            })});
       return actors::inspection::skipped_alerts(*count);
     });
+  pushes_->attach(to);
   to.look_at([of = health_] { return of->states(); });
 }
 
 std::function<void(actors::skipped_request)>
 back_end::skipped_commands() const {
   return reporter_ ? reporter_->skipped_commands() : nullptr;
+}
+
+actors::push_test_fun back_end::push_test() const {
+  return pushes_->test();
 }
 
 void back_end::describe(member_profile& to) const {
@@ -316,6 +341,7 @@ void back_end::drain(std::chrono::steady_clock::time_point deadline) const {
 void back_end::close() {
   reporter_ = nullptr;
   client_ = nullptr;
+  pushes_->providers().close();
 }
 
 } // namespace jindou::app

@@ -3,7 +3,10 @@
 #include "actors/channel/channel_options.hpp"
 #include "actors/inspection/alerts/watch.hpp"
 #include "actors/node_api/node_port.hpp"
+#include "actors/presence/online_users.hpp"
+#include "actors/recording/push_test.hpp"
 #include "actors/recording/skipped_messages.hpp"
+#include "actors/recording/user_history.hpp"
 #include "actors/user/user_options.hpp"
 #include "apps/node/start/start_error.hpp"
 #include "messages/raft/raft_snapshot.hpp"
@@ -27,9 +30,12 @@ struct destinations;
 
 namespace jindou::app {
 
-/// Owns everything that calls the back end: the webhooks, the `msg.veto` check
-/// and the data source. If none of them is configured, it runs no thread, and
-/// the user and channel actors make no calls to the back end.
+class device_pushes;
+
+/// Owns everything that calls the back end: the webhooks, the `msg.veto` check,
+/// the data source and the pushes to devices. If none of them is configured, it
+/// runs no thread, and the user and channel actors make no calls to the back
+/// end.
 class back_end {
 public:
   struct parts {
@@ -44,6 +50,8 @@ public:
     /// It is null on a single node.
     std::shared_ptr<actors::presence_service> presence = nullptr;
     std::shared_ptr<const storage::store_health> health = nullptr;
+    actors::online_users online = {};
+    actors::user_history_ptr user_events = actors::no_user_history();
   };
 
   back_end();
@@ -56,7 +64,8 @@ public:
   /// Errors: an invalid URL, secret file or CA file, or a timeout of the store.
   result<void, start_error> open(const parts& of);
 
-  /// Reads the secret file and the CA file, and uses them for later requests.
+  /// Reads the secret, the CA files and the keys for pushes, and uses them for
+  /// later requests.
   /// Errors: a file is missing or invalid. Its previous content stays in use.
   result<void, start_error> read_files(const option_values& chosen) const;
 
@@ -72,6 +81,9 @@ public:
   /// `msg.notify` has skipped. It is empty if that webhook is disabled.
   std::function<void(actors::skipped_request)> skipped_commands() const;
 
+  /// Returns the function for `push test`. It is empty if no provider is on.
+  actors::push_test_fun push_test() const;
+
   /// Fills in which webhooks this node can deliver.
   void describe(member_profile& to) const;
 
@@ -84,7 +96,10 @@ public:
 private:
   result<void, start_error>
   open_client(const parts& of, const actors::webhooks::destinations& all);
+  result<void, start_error> read_hook_files(const option_values& chosen) const;
+  void start_reporter(const parts& of, bool has_work);
 
+  std::unique_ptr<device_pushes> pushes_;
   std::shared_ptr<actors::webhooks::hook_health> health_;
   std::unique_ptr<actors::webhooks::http_client> client_;
   std::unique_ptr<actors::webhooks::reporter> reporter_;

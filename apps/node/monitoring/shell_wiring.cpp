@@ -177,6 +177,7 @@ inspection::node_parts node::impl::node_parts_of() {
   if (search_)
     x.search = [this] { return search_->status(); };
   x.skipped = back_end_.skipped_commands();
+  x.test_push = back_end_.push_test();
   x.actions = actions_;
   x.watching = watch_;
   x.ask_status = status_function(*system_);

@@ -1,0 +1,177 @@
+#include "actors/inspection/user_events/push_commands.hpp"
+
+#include "actors/device_push/push_rules.hpp"
+#include "actors/inspection/actor_name.hpp"
+#include "actors/inspection/port/merged_table.hpp"
+#include "actors/inspection/stored/stored_reads.hpp"
+#include "actors/inspection/user_events/event_commands.hpp"
+#include "actors/inspection/user_events/push_story.hpp"
+#include "actors/node_api/push_registrations.hpp"
+#include "actors/node_api/reads.hpp"
+#include "actors/node_api/social_reads.hpp"
+#include "messages/reactions/mentions.hpp"
+
+#include <algorithm>
+#include <utility>
+
+namespace jindou::actors::inspection {
+
+namespace {
+
+// -- push test ----------------------------------------------------------------
+
+table table_of_test(const result<std::vector<tested_device>>& all) {
+  if (!all)
+    return failed_read(all.error());
+  if (all->empty())
+    return ended(outcome::failed,
+                 "the user has no registration that can get a push");
+  table res;
+  res.columns = {{"provider"},
+                 {"device"},
+                 {"flag", kind::number},
+                 {"result"},
+                 {"status", kind::number},
+                 {"reason"}};
+  for (const auto& x : *all) {
+    const auto is_late = x.result.empty();
+    res.rows.push_back({std::string{x.provider}, x.id.substr(0, 8),
+                        std::to_string(x.device_flag),
+                        is_late ? "waiting" : std::string{x.result},
+                        unless_zero(x.status),
+                        is_late ? "no response within 4 seconds" : x.reason});
+    // A test is not repeated.
+    if (x.result == "retried")
+      res.rows.back()[3] = "failed";
+    if (x.result != "sent")
+      res.end = outcome::unhealthy;
+  }
+  return res;
+}
+
+void run_push_test(const node_parts& of, const request& asked,
+                   const reply_ptr<table>& answer) {
+  std::string uid{read_uid(asked.arguments[1])};
+  if (asked.arguments[0] != "test" || uid.empty()
+      || uid.size() > limits::name_bytes_max)
+    return answer->answer(ended(outcome::usage, "usage: push test UID"));
+  if (!of.test_push)
+    return answer->answer(ended(outcome::failed, "no push provider is on"));
+  of.test_push(std::move(uid),
+               make_reply<std::vector<tested_device>>([answer](const auto& x) {
+                 answer->answer(table_of_test(x));
+               }));
+}
+
+// -- why ----------------------------------------------------------------------
+
+/// A stored message and one user, as `why` has found them.
+struct asked_push {
+  channel_key channel;
+  std::string uid;
+  message_seq seq = 0;
+};
+
+/// Returns why the feed never considers the message for the user, or "".
+waiting<std::string_view> cause_in_message(shell_call& call, asked_push x) {
+  const history_range range{x.channel, x.seq, x.seq, 1};
+  const auto found = co_await read_applied(call, range);
+  if (!found || found->messages.empty())
+    co_return "";
+  const auto& message = found->messages.front().body;
+  if (message.from_uid == x.uid)
+    co_return "own_message";
+  co_return device_push::can_cause_push(x.channel, message.flags)
+    ? ""
+    : "not_pushable";
+}
+
+/// Returns what in the store explains now that no event exists, or "".
+waiting<std::string_view> cause_in_store(shell_call& call, asked_push x) {
+  std::vector<std::string> uids{x.uid};
+  const auto devices = co_await read_registrations(call, std::move(uids), 0);
+  if (devices && devices->front().empty())
+    co_return "no_device";
+  fetch_push_facts query;
+  query.questions.push_back({x.uid, x.channel});
+  const auto facts = co_await call.read(std::move(query));
+  if (facts && facts->front().error == errc::none
+      && (!facts->front().may_read || x.seq <= facts->front().joined_after))
+    co_return "not_member";
+  history_range range{x.channel, x.seq, x.seq, 1};
+  range.with_deleted = true;
+  const auto found = co_await read_applied(call, range);
+  if (!found || found->messages.empty())
+    co_return "";
+  if (found->messages.front().deleted)
+    co_return "recalled";
+  const auto mentions = mentions_in(found->messages.front().body.payload);
+  const auto group = co_await read_member_facts(call, x.channel, "");
+  const auto is_left_out
+    = group && group->member_count > call.of.config->push.members_max
+      && std::ranges::count(split_mentions(mentions.list), x.uid) == 0;
+  co_return is_left_out ? "large_group" : "";
+}
+
+waiting<table> with_push(shell_call& call, table res) {
+  const auto& words = call.asked.arguments;
+  const std::string uid{read_uid(words[2])};
+  const auto channel = read_channel_name(words[0], uid);
+  const auto seq = decimal_in(fact_in(res, "seq"));
+  if (res.end != outcome::ok || !channel || !seq)
+    co_return res;
+  const asked_push x{*channel, uid, *seq};
+  if (const auto cause = co_await cause_in_message(call, x); !cause.empty()) {
+    add_push_answer(res, "skipped", cause);
+    co_return res;
+  }
+  request query;
+  query.arguments = {"user:" + uid};
+  query.options["event"] = "push";
+  query.limit = rows_max;
+  const auto events = co_await read_events(call, query);
+  if (add_push_story(res, events, spell(x.channel), x.seq))
+    co_return res;
+  const auto cause = co_await cause_in_store(call, x);
+  add_push_answer(res, cause.empty() ? "unknown" : "skipped",
+                  cause.empty() ? "no_record" : cause);
+  co_return res;
+}
+
+} // namespace
+
+void add_push_command(registry& to, const node_parts& of) {
+  shell_command x;
+  x.name = "push";
+  x.needs = role::operate;
+  x.usage = "test UID";
+  x.sentence = "Send a push to each device of a user, and print the responses "
+               "of the providers";
+  x.example = "push test alice";
+  x.arguments_min = x.arguments_max = 2;
+  x.complete = first_words_of({{x.usage, x.sentence, x.example}});
+  x.run = std::bind_front(run_push_test, of);
+  to.add(std::move(x));
+}
+
+void explain_pushes(registry& all, const node_parts& of) {
+  if (!of.test_push)
+    return;
+  auto& why = *std::ranges::find(all.all(), "why", &shell_command::name);
+  why.run = [first = std::move(why.run), of](const request& asked,
+                                             const reply_ptr<table>& answer) {
+    if (asked.relayed)
+      return first(asked, answer);
+    const auto task = [&first](shell_call& call) -> waiting<table> {
+      const auto replies = call.expect<table>();
+      first(call.asked, replies.reply());
+      auto res = co_await replies.one();
+      if (!res)
+        co_return failed_read(res.error());
+      co_return co_await with_push(call, *std::move(res));
+    };
+    start_call(of, asked, task, answer);
+  };
+}
+
+} // namespace jindou::actors::inspection

@@ -1,0 +1,110 @@
+#include "apps/node/back_end/device_pushes.hpp"
+
+#include "actors/channel/change_router.hpp"
+#include "actors/device_push/push_feed.hpp"
+#include "actors/http/webhooks/reporter.hpp"
+#include "actors/inspection/alerts/push_alerts.hpp"
+#include "actors/steady_ms.hpp"
+
+namespace jindou::app {
+
+namespace {
+
+namespace device_push = actors::device_push;
+using push_stats_ptr = std::shared_ptr<const device_push::push_stats>;
+
+std::string push_label(std::string_view name, std::string_view value) {
+  return std::string{name} + "=\"" + std::string{value} + '"';
+}
+
+std::int64_t failing_s_of(const push_stats_ptr& of, std::size_t provider) {
+  return of->failing_ms(static_cast<push_provider>(provider),
+                        actors::steady_ms())
+         / 1'000;
+}
+
+void add_provider_gauges(metrics& to, const push_stats_ptr& of, std::size_t i) {
+  const auto provider = push_label("provider", push_provider_names[i]);
+  const auto& results = device_push::push_result_names;
+  for (std::size_t k = 0; k < results.size(); ++k)
+    to.gauge(
+      "jindou_push_attempts_total",
+      "Attempts to send a push to one device. The label provider is webpush, "
+      "apns, fcm or webhook. The label result is sent, removed (the device is "
+      "gone), rested (it gets no push for an hour), retried or dropped.",
+      provider + ',' + push_label("result", results[k]), [=] {
+        return static_cast<double>(
+          of->count(static_cast<push_provider>(i),
+                    static_cast<device_push::push_result>(k)));
+      });
+  to.gauge("jindou_push_failing_seconds",
+           "Time for which all attempts of this node to send a push to a "
+           "provider have failed. It is 0 after a success, and after 5 minutes "
+           "without a failure.",
+           provider, [=] { return static_cast<double>(failing_s_of(of, i)); });
+}
+
+void add_push_gauges(metrics& to, const push_stats_ptr& of) {
+  for (std::size_t i = 0; i < push_provider_names.size(); ++i)
+    add_provider_gauges(to, of, i);
+  const auto& causes = device_push::skip_cause_names;
+  for (std::size_t i = 0; i < causes.size(); ++i)
+    to.gauge("jindou_push_skipped_total",
+             "Pushes that the node did not try. The label cause says why, such "
+             "as no_device, read or muted. The causes overflow and unavailable "
+             "mean that a push was lost.",
+             push_label("cause", causes[i]), [=] {
+               return static_cast<double>(
+                 of->count(static_cast<device_push::skip_cause>(i)));
+             });
+  to.gauge("jindou_push_waiting_bytes",
+           "Memory of the pushes that wait for their time, for their provider "
+           "or for a retry. It is at most 64 MiB.",
+           "", [of] { return static_cast<double>(of->waiting_bytes); });
+}
+
+} // namespace
+
+result<void, start_error> device_pushes::open(const back_end::parts& of,
+                                              bool has_webhook) {
+  has_webhook_ = has_webhook;
+  stats_ = std::make_shared<device_push::push_stats>();
+  add_push_gauges(*of.stats, stats_);
+  return providers_.open(*of.config, of.stats,
+                         [&node = of.node] { return node.external_ms(); });
+}
+
+void device_pushes::add_feed(const back_end::parts& of,
+                             actors::webhooks::reporter& to,
+                             const std::vector<log_cursor>& at_start) {
+  const auto& chosen = of.config->push;
+  of.user_events->make_room_for_pushes();
+  auto feed = std::make_unique<device_push::push_feed>(
+    device_push::push_services{
+      to.services(),
+      [online = of.online](auto uid) { return !online.devices(uid).empty(); },
+      providers_.sender(),
+      {!chosen.web_key_file.empty(), !chosen.apns_key_file.empty(),
+       !chosen.fcm_key_file.empty(), has_webhook_},
+      of.user_events,
+      stats_},
+    at_start);
+  test_ = feed->test_inlet();
+  of.router->watch([config = of.config, inlet = feed->reaction_inlet()](
+                     const command::any& x, bool replayed) {
+    const auto* put = std::get_if<command::reaction_put>(&x);
+    if (put != nullptr && !replayed && config->push.reactions_on)
+      inlet(*put);
+  });
+  to.adopt(actors::webhooks::hook::push, std::move(feed));
+}
+
+void device_pushes::attach(actors::inspection::watch& to) const {
+  for (std::size_t i = 0; i < push_provider_names.size(); ++i)
+    to.add_rules([of = push_stats_ptr{stats_}, i] {
+      return actors::inspection::failing_pushes(push_provider_names[i],
+                                                failing_s_of(of, i));
+    });
+}
+
+} // namespace jindou::app
