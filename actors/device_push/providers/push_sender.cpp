@@ -159,7 +159,7 @@ private:
     }
     auto body = encrypt_for(x->job.to, web_push_text(x->job.what, with.page));
     if (body.empty())
-      return end(*x, {.reason = "the push cannot be encrypted"});
+      return end(*x, {.reason = "the ids are too long, or a key is invalid"});
     if (!silent_.admit(to->origin()))
       return end(*x, judge(*x, {.failure = "earlier requests got no answer"}));
     auto request = request_to(*to, "application/octet-stream", std::move(body));
