@@ -114,6 +114,11 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }}: a report has been open for 12 hours"
+      - alert: JindouPushFailing
+        expr: jindou_push_failing_seconds >= 300
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }}: all pushes to {{ $labels.provider }} have failed for 5 minutes"
       - alert: JindouRetentionHeld
         expr: >-
           (quantile_over_time(0.5, jindou_retention_held_groups[1m])

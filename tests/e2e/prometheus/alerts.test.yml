@@ -156,6 +156,24 @@ tests:
             exp_annotations:
               summary: "n1: a report has been open for 12 hours"
 
+  - name: a push provider that fails
+    interval: 15s
+    input_series:
+      - series: jindou_push_failing_seconds{instance="n1",provider="apns"}
+        values: 240+15x10
+      - series: jindou_push_failing_seconds{instance="n1",provider="fcm"}
+        values: 0x10
+    alert_rule_test:
+      - alertname: JindouPushFailing
+        eval_time: 45s
+        exp_alerts: []
+      - alertname: JindouPushFailing
+        eval_time: 2m
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: n1, provider: apns}
+            exp_annotations:
+              summary: "n1: all pushes to apns have failed for 5 minutes"
+
   - name: a damaged message
     interval: 15s
     input_series:

@@ -48,6 +48,8 @@ tests:
         values: 1x20
       - series: jindou_reports_oldest_seconds{instance="n1"}
         values: 43200x20
+      - series: jindou_push_failing_seconds{instance="n1",provider="apns"}
+        values: 300x20
       - series: jindou_messages_damaged{instance="n1"}
         values: 1x20
       - series: jindou_cluster_incomplete{instance="n1"}
@@ -100,6 +102,7 @@ tests:
           - {labels: '{alertname="JindouDiskFilling"}', value: 1}
           - {labels: '{alertname="JindouRetentionHeld"}', value: 1}
           - {labels: '{alertname="JindouReportsWaiting"}', value: 1}
+          - {labels: '{alertname="JindouPushFailing"}', value: 1}
           - {labels: '{alertname="JindouMessagesDamaged"}', value: 1}
           - {labels: '{alertname="JindouMemberMissing"}', value: 1}
           - {labels: '{alertname="JindouMemberUnstable"}', value: 1}

@@ -1,4 +1,4 @@
-// The logins, disconnects and rejections that the nodes remember.
+// The logins, disconnects, rejections and pushes that the nodes remember.
 import type { ComponentChildren } from 'preact';
 
 import { usePages } from '../api/paging';
@@ -7,6 +7,7 @@ import { numberIn, type Row, type Table } from '../api/table';
 import { causes } from '../text/causes';
 import { format } from '../text/format';
 import { lookUp, say, t, translate } from '../text/language';
+import { pushCauses } from '../text/pushes';
 import { eventKinds } from '../text/support';
 import { Badge } from './badge';
 import { ChannelLink, NodeLink } from './links';
@@ -14,15 +15,22 @@ import { type Item, List } from './list';
 import { Empty, Panel } from './panel';
 import { Text } from './text';
 
+const toneOf = (event: string) => /_(rejected|failed)$/.test(event) ? 'bad'
+  : ['login', 'push_sent'].includes(event) ? 'good' : 'plain';
+
+const isPush = (x: Row) => x.event?.startsWith('push_');
+
 export const EventKind = ({ event = '' }: { event?: string }) => (
-  <Badge tone={event.endsWith('_rejected') ? 'bad' : event === 'login' ? 'good' : 'plain'}>
+  <Badge tone={toneOf(event)}>
     {translate(eventKinds, event)}
   </Badge>
 );
 
+interface CauseProps { cause?: string; brief?: boolean; to?: string; ofPush?: boolean }
+
 /** Names a cause, as a link if there is an address. Unless `brief`, it also says what to do. */
-export function Cause({ cause, brief, to }: { cause?: string; brief?: boolean; to?: string }) {
-  const known = lookUp(causes, cause);
+export function Cause({ cause, brief, to, ofPush }: CauseProps) {
+  const known = lookUp(ofPush ? pushCauses : causes, cause);
   const name = known ? say(known[0]) : <Text value={cause} />;
   return <>
     {to ? <a class="name" href={to}>{name}</a> : <span class="name">{name}</span>}
@@ -43,12 +51,13 @@ const when = (x: Row) => <>
 
 const what = (x: Row) => <>
   <EventKind event={x.event} />
-  <Detail text={x.code && t(x.event === 'call_rejected' ? 'httpStatus' : 'reasonCode', x.code)} />
+  <Detail text={x.code
+    && t(x.event === 'call_rejected' || isPush(x) ? 'httpStatus' : 'reasonCode', x.code)} />
   {numberIn(x.count) > 1 && <Detail text={t('repeated', format(x.count))} />}
 </>;
 
 const request = (x: Row) => x.channel
-  ? <><ChannelLink name={x.channel} /><Detail text={x.number || x.call} /></>
+  ? <><ChannelLink name={x.channel} /><Detail text={x.seq ? `#${x.seq}` : x.number || x.call} /></>
   : <Text value={x.call} />;
 
 const client = (x: Row) => <>
@@ -64,7 +73,9 @@ function columnsOf(table: Table, withUid?: boolean): Item[] {
   };
   return [
     { name: 'at', show: when }, ...withUid ? ['uid' as const] : [], { name: 'event', show: what },
-    { name: 'reason', wide: true, show: (x) => <Cause cause={x.cause} brief={isExplained(x)} /> },
+    { name: 'reason', wide: true, show: (x) => <>
+      <Cause cause={x.cause} brief={isExplained(x)} ofPush={isPush(x)} /><Detail text={x.reason} />
+    </> },
     { name: 'request', show: request }, { name: 'device', show: client },
   ];
 }

@@ -98,6 +98,9 @@ export const advice: Record<keyof typeof alerts, Phrase> = {
   JindouReportsWaiting: [
     'Resolve the open reports on the Reports page.',
     '请在“举报”页处理未结的举报。'],
+  JindouPushFailing: [
+    'Read the reason in the pushes of a user, and check the options push.* and the network.',
+    '请在用户的推送记录中查看原因，并检查 push 配置项和网络。'],
   JindouWebhookLagging: [
     'Read the last failure of the webhook, and check the back end.',
     '请查看该 Webhook 最近的失败，并检查业务后端。'],

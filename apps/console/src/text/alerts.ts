@@ -32,6 +32,7 @@ export const alerts = {
   JindouBackupMissing: ['A backup is missing', '缺少备份'],
   JindouBackupCommandFailed: ['The command after a backup has failed', '备份后的命令执行失败'],
   JindouDiskFilling: ['The disk is nearly full', '磁盘即将占满'],
+  JindouPushFailing: ['All pushes to a provider fail', '某个推送服务的推送全部失败'],
   JindouWebhookLagging: ['A webhook is lagging', 'Webhook 延迟过高'],
   JindouWebhookLosing: ['A webhook loses events', 'Webhook 正在丢失事件'],
   JindouWebhookSkipped: ['A webhook has skipped messages', 'Webhook 跳过了消息'],

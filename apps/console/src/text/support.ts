@@ -2,13 +2,15 @@
 import type { Phrase } from './language';
 
 export const support = {
-  userEvents: ['Logins and rejections', '登录与拒绝记录'],
+  userEvents: ['Logins, rejections and pushes', '登录、拒绝与推送记录'],
   userEventsHint: [
     'From the memory of all nodes. Newer events replace older ones, and a restart removes them.',
     '来自所有节点的内存。新事件会取代旧事件，重启后清空。'],
   noUserEvents: ['The nodes remember no such event.', '各节点没有此类事件的记录。'],
   allEvents: ['All', '全部'],
   onlyRejections: ['Rejections', '仅拒绝'],
+  onlyPushes: ['Pushes', '仅推送'],
+  pushReplaced: ['The push of message {0} has replaced this one.', '消息 {0} 的推送取代了这一条。'],
   historyOff: [
     'Nodes that keep no history: {0}. See the option inspection.user-history-bytes-max.',
     '有 {0} 个节点不保存历史。见配置项 inspection.user-history-bytes-max。'],
@@ -47,4 +49,8 @@ export const eventKinds: Record<string, Phrase> = {
   login_rejected: ['Login rejected', '登录被拒绝'],
   send_rejected: ['Message rejected', '消息被拒绝'],
   call_rejected: ['Call rejected', '调用被拒绝'],
+  push_sent: ['Push sent', '推送已发送'],
+  push_skipped: ['Push skipped', '推送已跳过'],
+  push_failed: ['Push failed', '推送失败'],
+  push_unknown: ['Push unknown', '推送状态未知'],
 };

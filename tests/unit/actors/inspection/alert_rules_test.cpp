@@ -2,6 +2,7 @@
 #include "actors/inspection/alerts/alert_rules.hpp"
 #include "actors/inspection/alerts/disk_alerts.hpp"
 #include "actors/inspection/alerts/jwt_alerts.hpp"
+#include "actors/inspection/alerts/push_alerts.hpp"
 #include "actors/inspection/alerts/setup_alerts.hpp"
 #include "actors/inspection/alerts/webhook_view.hpp"
 
@@ -195,6 +196,8 @@ TEST(alert_rules_test, names_its_rules_as_the_file_for_prometheus_does) {
   ours.emplace(differing_options(unequal).at(0).rule);
   EXPECT_TRUE(waiting_reports(1, 12 * 3'600 - 1).empty());
   ours.emplace(waiting_reports(1, 12UL * 3'600).at(0).rule);
+  EXPECT_TRUE(failing_pushes("apns", 299).empty());
+  ours.emplace(failing_pushes("apns", 300).at(0).rule);
   EXPECT_TRUE(skipped_alerts(0).empty());
   ours.emplace(skipped_alerts(1).at(0).rule);
   ours.emplace(failing_key_fetches(3).at(0).rule);
@@ -208,7 +211,7 @@ TEST(alert_rules_test, names_its_rules_as_the_file_for_prometheus_does) {
   for (std::string line; std::getline(in, line);)
     if (auto at = line.find("alert: "); at != line.npos)
       theirs.insert(line.substr(at + 7));
-  EXPECT_EQ(ours.size(), 28u);
+  EXPECT_EQ(ours.size(), 29u);
   EXPECT_EQ(theirs.erase("JindouNodeDown"), 1U); // A node cannot raise it.
   EXPECT_EQ(ours, theirs);
 }

@@ -11,6 +11,7 @@ import { UserLink } from '../../parts/links';
 import { List } from '../../parts/list';
 import { Card, Loaded } from '../../parts/panel';
 import { Text } from '../../parts/text';
+import { Cause, EventKind } from '../../parts/user_events';
 import { lookUp, say, t } from '../../text/language';
 import {
   missingEvidence, rejections, senderLabel, type Verdict, verdicts,
@@ -20,6 +21,14 @@ const verdictOf = ({ answer = '' }: Row): Verdict =>
   lookUp(verdicts, answer) ?? { tone: 'plain', title: [answer, answer], meaning: ['', ''] };
 
 const badge = (x: Row) => <Badge tone={verdictOf(x).tone}>{say(verdictOf(x).title)}</Badge>;
+
+const Push = ({ facts }: { facts: Row }) => facts.push ? (
+  <p class="notice" data-push={facts.push_cause}>
+    <EventKind event={`push_${facts.push}`} /> <Cause cause={facts.push_cause} ofPush />
+    {facts.push_replaced_by
+      && <span class="detail">{t('pushReplaced', facts.push_replaced_by)}</span>}
+  </p>
+) : null;
 
 function Result({ table, linked }: { table: Table; linked?: boolean }) {
   const { tone, title, meaning } = verdictOf(table.facts);
@@ -38,6 +47,7 @@ function Result({ table, linked }: { table: Table; linked?: boolean }) {
       </div>
       <button type="button" class="small" onClick={refresh}>{t('refresh')}</button>
     </div>
+    <Push facts={table.facts} />
     <Facts table={table} items={['reason', 'rejected_by', 'waits_because', 'deleted', 'ban']} />
     {linked && <Facts table={table} items={['seq', 'from', { name: 'sent', title: 'time' }]} />}
     {table.rows.length > 0 && <List table={table} size={10} columns={[

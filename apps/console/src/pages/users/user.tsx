@@ -35,9 +35,10 @@ function Connections({ user }: { user: string }) {
 }
 
 function Events({ user }: { user: string }) {
-  const filter = chosen('filter', ['', 'rejected']);
+  const filter = chosen('filter', ['', 'rejected', 'push']);
   const tools = <Choice param="filter" value={filter} label={t('userEvents')}
-    options={[['', t('allEvents')], ['rejected', t('onlyRejections')]]} />;
+    options={[['', t('allEvents')], ['rejected', t('onlyRejections')],
+      ['push', t('onlyPushes')]]} />;
   return <UserEvents line={`events ${user}${option('event', filter)}`} title={t('userEvents')}
     tools={tools} />;
 }
