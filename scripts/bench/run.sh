@@ -37,6 +37,7 @@ console         console.sh       Pages of the web console. Argument: number of m
 features        features.sh      The chat load with read marks, reactions and watching
 instructions    instructions.sh  Instructions per message. Argument: --save
 peers           peers.sh         The same load on mosquitto and nats-server. Argument: --json
+push            push.sh          The chat load without push, with push and with a provider that hangs
 reconnect       reconnect.sh     Presence notices while 10,000 watched users reconnect
 retention       retention.sh     SENDs while old messages are removed. Arguments: node options
 search          search.sh        Search and user erasure. Argument: number of messages
