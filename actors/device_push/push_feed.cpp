@@ -25,8 +25,10 @@ push_feed::push_feed(push_services services,
 }
 
 std::function<void(command::reaction_put)> push_feed::reaction_inlet() {
-  return [this, run = services_.feeds.run](const command::reaction_put& x) {
-    run([this, x] { intake_.on_reaction(x); });
+  return [this, run = services_.feeds.run,
+          config = services_.feeds.config](const command::reaction_put& x) {
+    if (config->push.reactions_on)
+      run([this, x] { intake_.on_reaction(x); });
   };
 }
 

@@ -85,13 +85,12 @@ registry all_commands(const node_parts& of) {
   add_revocations_command(all, of);
   add_quarantine_command(all, of);
   add_webhooks_command(all, of);
-  add_push_command(all, of);
   add_backups_command(all, of);
   add_search_command(all, of);
   add_log_command(all);
   add_version_command(all, of);
   spread_over_nodes(all, of);
-  explain_pushes(all, of);
+  add_push_commands(all, of);
   complete_live_names(all, of);
   add_help_command(all);
   return all;

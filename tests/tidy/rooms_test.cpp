@@ -192,6 +192,9 @@ std::string room_fault(const std::string& path, const std::string& wanted) {
   if (starts_with(path, "actors/http/webhooks/")
       && starts_with(wanted, "actors/http/api/") && contains(wanted, "json"))
     return ""; // their bodies are those of the API
+  if (starts_with(path, "actors/device_push/")
+      && starts_with(wanted, "actors/http/webhooks/"))
+    return ""; // it shares their log reader and their HTTP client
   if (starts_with(path, "actors/sweeper/")
       && starts_with(wanted, "actors/inspection/"))
     return ""; // it also evaluates the alerts

@@ -70,7 +70,7 @@ constexpr std::pair<std::string_view, std::string_view> alert_advice[]{
   {"JindouReportsWaiting",
    "Run `reports`, or open the page Reports of the console, and resolve them."},
   {"JindouPushFailing", "Run `events --event push_failed` to see the reason, "
- "and check the options in [push] and the network."},
+                        "and check the options in [push] and the network."},
   {"JindouWebhookLagging",
    "Run `webhooks` to see the last failure, and check the back end."},
   {"JindouWebhookLosing",

@@ -138,8 +138,6 @@ waiting<table> with_push(shell_call& call, table res) {
   co_return res;
 }
 
-} // namespace
-
 void add_push_command(registry& to, const node_parts& of) {
   shell_command x;
   x.name = "push";
@@ -172,6 +170,13 @@ void explain_pushes(registry& all, const node_parts& of) {
     };
     start_call(of, asked, task, answer);
   };
+}
+
+} // namespace
+
+void add_push_commands(registry& to, const node_parts& of) {
+  add_push_command(to, of);
+  explain_pushes(to, of);
 }
 
 } // namespace jindou::actors::inspection

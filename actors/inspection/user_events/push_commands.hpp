@@ -4,11 +4,8 @@
 
 namespace jindou::actors::inspection {
 
-/// Adds the command `push`.
-void add_push_command(registry& to, const node_parts& of);
-
-/// Lets `why` also explain the push of the message, if a provider is on. Call
-/// it after `spread_over_nodes`.
-void explain_pushes(registry& all, const node_parts& of);
+/// Adds the command `push`. If a provider is on, it also lets `why` explain the
+/// push of the message. Call it after `spread_over_nodes`.
+void add_push_commands(registry& to, const node_parts& of);
 
 } // namespace jindou::actors::inspection

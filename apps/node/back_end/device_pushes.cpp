@@ -90,12 +90,12 @@ void device_pushes::add_feed(const back_end::parts& of,
       stats_},
     at_start);
   test_ = feed->test_inlet();
-  of.router->watch([config = of.config, inlet = feed->reaction_inlet()](
-                     const command::any& x, bool replayed) {
-    const auto* put = std::get_if<command::reaction_put>(&x);
-    if (put != nullptr && !replayed && config->push.reactions_on)
-      inlet(*put);
-  });
+  of.router->watch(
+    [inlet = feed->reaction_inlet()](const command::any& x, bool replayed) {
+      const auto* put = std::get_if<command::reaction_put>(&x);
+      if (put != nullptr && !replayed)
+        inlet(*put);
+    });
   to.adopt(actors::webhooks::hook::push, std::move(feed));
 }
 

@@ -262,10 +262,8 @@ void applier_reads::on_look_up(const look_up_ptr& x) {
       on_fetch_ends(what);
     else if constexpr (std::is_same_v<Fetch, fetch_stream_origins>)
       on_fetch_origins(what);
-    else if constexpr (std::is_same_v<Fetch, fetch_readable>)
-      check_messages<bool>(what);
-    else if constexpr (std::is_same_v<Fetch, fetch_retries>)
-      check_messages<retry_verdict>(what);
+    else if constexpr (listed_in<Fetch, fetch_readable, fetch_retries>)
+      check_messages<typename answer_of<Fetch>::value_type>(what);
     else if constexpr (std::is_same_v<Fetch, fetch_access>)
       on_fetch_access(what);
     else if constexpr (requires { news_of(what, replicas_); })

@@ -1,5 +1,6 @@
 #include "storage/state/applier/push_views.hpp"
 
+#include "messages/basics/channel_id.hpp"
 #include "messages/tables/reaction_tables.hpp"
 #include "messages/tables/social_tables.hpp"
 #include "messages/users/erasure_job.hpp"
@@ -35,6 +36,15 @@ result<message_seq> answered_to(state& of, channel& in,
   return own->exact ? message_seq{own->seq} : message_seq{0};
 }
 
+result<bool> has_erasure(state& of, std::string_view prefix,
+                         std::string_view uid) {
+  const auto found
+    = control_values_with(of.rows(), std::string{prefix} + erasure_key(uid));
+  if (!found)
+    return found.error();
+  return !found->empty();
+}
+
 result<void> add_receiver_facts(const push_question& x, state& of,
                                 push_facts& to) {
   const auto chat = of.rows().find<conversation_row>(x.uid, x.channel);
@@ -46,11 +56,10 @@ result<void> add_receiver_facts(const push_question& x, state& of,
   if (!muted)
     return muted.error();
   to.muted = *muted;
-  const auto erasures = control_values_with(
-    of.rows(), std::string{running_erasure_prefix} + erasure_key(x.uid));
-  if (!erasures)
-    return erasures.error();
-  to.erased = !erasures->empty();
+  const auto erased = has_erasure(of, running_erasure_prefix, x.uid);
+  if (!erased)
+    return erased.error();
+  to.erased = *erased;
   return {};
 }
 
@@ -114,6 +123,28 @@ result<void> add_membership_facts(const push_question& x, state& of,
   return add_current_emojis(x, of, to);
 }
 
+/// True if the messages were purged, and the other user of the chat was erased.
+/// An event about this push would name that user.
+bool is_with_erased_peer(const push_question& x, served_replicas& replicas) {
+  const auto peer = peer_channel_id(x.channel, x.uid);
+  if (peer.empty() || x.items.empty())
+    return false;
+  const auto chat = replicas.of_owner(data_owner::channel(x.channel));
+  if (!chat)
+    return false;
+  const auto found
+    = replicas[*chat].channels().find(x.channel.type, x.channel.id);
+  if (!found || *found == nullptr
+      || x.items.back().seq > (*found)->row.hidden_to)
+    return false;
+  const auto home = replicas.of_owner(data_owner::user(peer));
+  const auto has = [&](std::string_view prefix) {
+    const auto res = has_erasure(replicas[*home], prefix, peer);
+    return res && *res;
+  };
+  return home && (has(running_erasure_prefix) || has(finished_erasure_prefix));
+}
+
 push_facts push_facts_for(const push_question& x, served_replicas& replicas) {
   push_facts res;
   res.items.resize(x.items.size());
@@ -130,6 +161,7 @@ push_facts push_facts_for(const push_question& x, served_replicas& replicas) {
   add_from(data_owner::channel(channel_type::person, x.uid),
            add_ban_and_blocks);
   add_from(data_owner::channel(x.channel), add_membership_facts);
+  res.erased = res.erased || is_with_erased_peer(x, replicas);
   return res;
 }
 

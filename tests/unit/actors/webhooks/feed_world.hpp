@@ -102,8 +102,9 @@ protected:
   std::vector<json> taken;
   std::vector<response_fun> hanging;
 
-private:
   void ask_applier(look_up_ptr query) override;
+
+private:
   void propose(propose_ptr records, reply_ptr<applied_list> answer) override;
   void read_members(const fetch_members& x);
   void read_history(const history_request& x);

@@ -1,0 +1,267 @@
+// Tests who gets which push on a single node. The tests run at the same time, each with its own users.
+import assert from 'node:assert/strict';
+import { after, before, describe, it } from 'node:test';
+
+import { BackEnd } from '../support/back_end.mjs';
+import { ClientApi, clientApiOn } from '../support/client_api.mjs';
+import { eventually, NodeProcess } from '../support/node_process.mjs';
+import { apnsError, fcmError, PushProviders } from '../support/push_providers.mjs';
+import { explained, peer, say, textPayload } from '../support/pushes.mjs';
+import { ask, run, toNode } from '../support/shell.mjs';
+
+const [delayMs, intervalMs] = [700, 400];
+let node, providers, backEnd;
+let groups = 0;
+
+before(async () => {
+  providers = await PushProviders.start();
+  backEnd = await BackEnd.start({ after: () => {} });
+  node = await NodeProcess.start('--cluster.groups=2', clientApiOn, '--moderation.on=true',
+    '--client-api.calls-per-second=0', '--log.level=debug', ...backEnd.options,
+    '--webhook.focus-events=msg.push', ...providers.options(undefined, {
+      delay: `${delayMs}ms`, interval: `${intervalMs}ms`, 'members-max': 3, 'preview-on': true,
+      'reactions-on': true }));
+});
+
+after(async () => {
+  await node.discard();
+  providers.close();
+  backEnd.down();
+});
+
+/** Returns a new user with the calls of the client API, and with a registered `device`. */
+async function userWith(uid, provider = 'apns', fields = {}) {
+  await node.addUsers(uid);
+  const user = Object.assign(new ClientApi(node, uid), { device: providers.device(provider, fields) });
+  await user.ok('/push/register', user.device.registration);
+  return user;
+}
+
+async function groupOf(...subscribers) {
+  const group = { channel_id: `team${++groups}`, channel_type: 2 };
+  await node.must('/channel/subscriber_add', { ...group, subscribers });
+  return group;
+}
+
+const mention = (content, ...uids) => ({ payload: textPayload(content, { mention: { uids } }) });
+const mute = (user, channel) => user.ok('/conversation/setting', { ...channel, mute: 1 });
+const causesOf = async (uid) =>
+  (await ask(node, `events ${uid} --event push`)).rows.map((x) => x.cause).reverse();
+
+/**
+ * Runs `change` between two attempts of one push in a group, and returns the message. FCM's status
+ * 401 makes the node try again at once.
+ */
+async function betweenAttempts(user, change, more) {
+  const group = await groupOf('ann', user.uid);
+  let answer;
+  user.device.answers.push(() => new Promise((done) => { answer = done; }));
+  const message = await say(node, 'ann', group, 'first', more);
+  await user.device.next();
+  await change(message, group);
+  answer(fcmError(401, 'UNAUTHENTICATED'));
+  return message;
+}
+
+describe('the content', { concurrency: true }, () => {
+  it('names the sender and the group, and is the same for each provider', async () => {
+    await node.must('/channel/profile', { ...peer('sam'), name: 'Sam' });
+    await Promise.all(['webpush', 'apns', 'fcm'].map(async (provider) => {
+      const { uid, device } = await userWith(`c-${provider}`, provider, { fallback: 'Neu' });
+      const message = await say(node, 'sam', peer(uid), 'hello');
+      const direct = await device.next();
+      assert.deepEqual([direct.title, direct.body], ['Sam', 'hello']);
+      assert.deepEqual({ ...direct.data }, { uid, from_uid: 'sam', channel_id: 'sam',
+        channel_type: '1', message_id: message.message_id, message_seq: '1' });
+      assert.match(direct.tag, /^[0-9a-f]{32}$/);
+      const group = await groupOf('sam', uid);
+      await say(node, 'sam', group, '界'.repeat(200));
+      const shared = await device.next();
+      assert.deepEqual([shared.title, shared.body], [group.channel_id, `Sam: ${'界'.repeat(170)}`]);
+      assert.notEqual(shared.tag, direct.tag);
+      await node.must('/channel/profile', { ...group, name: 'Team' });
+      await say(node, 'sam', group, '', { payload: btoa('{"type":2,"content":"a picture"}') });
+      const picture = await device.next();
+      assert.deepEqual([picture.title, picture.body, picture.tag], ['Team', 'Neu', shared.tag]);
+      assert.equal((await explained(node, message, uid, 'sent', 'sam')).push, 'sent');
+    }));
+  });
+
+  it('counts the unmuted chats with unread messages as the badge', async () => {
+    const user = await userWith('badge');
+    const badgeAfter = async (from) => {
+      await say(node, from, peer(user.uid), 'hi');
+      return (await user.device.next()).badge;
+    };
+    assert.deepEqual([await badgeAfter('b1'), await badgeAfter('b2'), await badgeAfter('b3'),
+      await badgeAfter('b4')], [1, 2, 3, 4]);
+    await mute(user, peer('b1'));
+    await user.ok('/conversations/clearUnread', peer('b2'));
+    await say(node, user.uid, peer('b3'), 'an answer');
+    assert.equal(await badgeAfter('b5'), 2);
+  });
+
+  it('posts msg.push for the provider webhook, and removes a token after status 410', async () => {
+    await node.must('/push/register', { uid: 'vendor', provider: 'webhook', token: 'T-1', device_flag: 0 });
+    backEnd.answer = () => (backEnd.of('msg.push').length === 1 ? 200 : 410);
+    const message = await say(node, 'ann', peer('vendor'), 'hi');
+    const { tag, ...body } = (await eventually(() => backEnd.of('msg.push')[0], 'msg.push')).body;
+    assert.deepEqual(body, { token: 'T-1', device_flag: 0, title: 'ann', body: 'hi', badge: 1, data: {
+      uid: 'vendor', from_uid: 'ann', channel_id: 'ann', channel_type: '1',
+      message_id: message.message_id, message_seq: '1' } });
+    assert.equal(tag.length, 32);
+    await explained(node, await say(node, 'ann', peer('vendor'), 'again'), 'vendor', 'removed', 'ann');
+    await eventually(async () =>
+      /no registration/.test((await run([...toNode(node), '-e', 'push test vendor'])).err), 'the removal');
+  });
+
+  it('tells the author of a reaction, but not of an own or a blocked one', async () => {
+    const [author, fan] = await Promise.all([userWith('author'), userWith('fan')]);
+    const group = await groupOf('author', 'fan', 'troll');
+    const message = await say(node, 'author', group, 'news');
+    await author.ok('/user/block', { target_uid: 'troll', blocked: 1 });
+    await author.ok('/reaction/set', { ...message, emoji: '🎉' });
+    await node.must('/reaction/set', { ...message, login_uid: 'troll', emoji: '👎' });
+    await fan.ok('/reaction/set', { ...message, emoji: '👍' });
+    const push = await author.device.next();
+    assert.deepEqual([push.body, push.data.from_uid, push.data.reaction], ['fan: 👍 "news"', 'fan', '1']);
+    await eventually(async () => (await causesOf('author')).join() === 'blocked,sent', 'two events');
+  });
+});
+
+describe('the timing', { concurrency: true }, () => {
+  it('waits for a user who has a connection', async () => {
+    const { uid, device } = await userWith('connected');
+    await node.login(uid);
+    const begin = Date.now();
+    await say(node, 'ann', peer(uid), 'hi');
+    assert.ok((await device.next()).request.time - begin >= delayMs - 5);
+  });
+
+  it('sends one push in each interval, and the newest message at its end', async () => {
+    const { uid, device } = await userWith('busy');
+    const begin = Date.now();
+    const all = [];
+    for (let i = 1; i <= 20; ++i)
+      all.push(await say(node, 'ann', peer(uid), `m${i}`));
+    await eventually(() => device.pushes.at(-1)?.body === 'm20', 'the last message');
+    assert.ok(device.requests.length <= 1 + (Date.now() - begin) / intervalMs);
+    const pushed = device.pushes.map((x) => x.data.message_id);
+    for (const message of all.filter((x) => !pushed.includes(x.message_id)).slice(-1))
+      assert.ok((await explained(node, message, uid, 'sent', 'ann')).push_replaced_by);
+  });
+});
+
+describe('no push', { concurrency: true }, () => {
+  const changes = {
+    read: (user, _, group) => user.ok('/conversations/clearUnread', group),
+    recalled: (_, message) => node.must('/message/delete', message),
+    blocked: (user) => user.ok('/user/block', { target_uid: 'ann', blocked: 1 }),
+    muted: (user, _, group) => mute(user, group),
+    banned: ({ uid }) => ask(node, `ban ${uid}`),
+    not_member: ({ uid }, _, group) => node.must('/channel/subscriber_remove', { ...group, subscribers: [uid] }),
+    no_device: ({ device }) => node.must('/push/register', { ...device.registration, uid: 'next-owner' }),
+  };
+  for (const [cause, change] of Object.entries(changes))
+    it(`starts after a change between two attempts: ${cause}`, async () => {
+      const user = await userWith(`late-${cause}`, 'fcm');
+      const message = await betweenAttempts(user, (...all) => change(user, ...all));
+      assert.equal((await explained(node, message, user.uid, cause)).push, 'skipped');
+      assert.deepEqual(await causesOf(user.uid), ['retried', cause]);
+      assert.equal(user.device.requests.length, 1);
+    });
+
+  it('has the text from before an edit', async () => {
+    const user = await userWith('edited', 'fcm');
+    await betweenAttempts(user, (message) =>
+      node.must('/message/edit', { ...message, payload: textPayload('second') }));
+    assert.equal((await user.device.next()).body, 'ann: second');
+  });
+
+  it('goes to an erased user or to the previous user of a device', async () => {
+    const [erased, previous] = await Promise.all([userWith('erased'), userWith('previous')]);
+    await node.must('/push/register', { ...previous.device.registration, uid: 'latest' });
+    await node.erase(erased.uid);
+    const message = await say(node, 'ann', await groupOf('ann', 'erased', 'previous'), 'secret');
+    await explained(node, message, 'previous', 'no_device');
+    await say(node, 'ann', peer('latest'), 'welcome');
+    assert.equal((await previous.device.next()).body, 'welcome');
+    assert.equal(erased.device.requests.length, 0);
+  });
+
+  it('and no event names a sender who was erased between two attempts', async () => {
+    const user = await userWith('survivor', 'fcm');
+    let answer;
+    user.device.answers.push(() => new Promise((done) => { answer = done; }));
+    await say(node, 'leaver', peer(user.uid), 'bye');
+    await user.device.next();
+    await node.erase('leaver');
+    answer(fcmError(401, 'UNAUTHENTICATED'));
+    await eventually(() => node.metric('jindou_push_skipped_total{cause="erased"}'), 'the check');
+    assert.ok((await causesOf(user.uid)).every((x) => x === 'retried'));
+    assert.equal(user.device.requests.length, 1);
+  });
+
+  it('comes from a muted chat or a large group, unless the user is mentioned by uid', async () => {
+    const [quiet, member, stranger] = await Promise.all(['quiet', 'member', 'stranger'].map((x) => userWith(x)));
+    const [small, large] = [await groupOf('ann', 'quiet'), await groupOf('ann', 'member', 'x', 'y')];
+    await mute(quiet, small);
+    for (const [user, group, cause] of [[quiet, small, 'muted'], [member, large, 'large_group']]) {
+      const toAll = { payload: textPayload('all', { mention: { all: 1 } }) };
+      await explained(node, await say(node, 'ann', group, '', toAll), user.uid, cause);
+      await say(node, 'ann', group, '', mention('you', user.uid, 'stranger'));
+      await say(node, 'ann', group, 'later');
+      assert.equal((await user.device.next()).body, 'ann: you');
+    }
+    await eventually(async () => (await causesOf('stranger')).includes('not_member'), 'the event');
+    assert.equal(stranger.device.requests.length, 0);
+  });
+
+  it('follows a message without redDot, a command, a typing notice or an own message', async () => {
+    const { uid, device } = await userWith('plain');
+    await explained(node, await say(node, 'ann', peer(uid), 'a', { header: {} }), uid, 'not_pushable', 'ann');
+    await say(node, 'ann', peer(uid), 'b', { header: { red_dot: 1, sync_once: 1 } });
+    await say(node, 'ann', peer(uid), 'c', { header: { red_dot: 1, no_persist: 1 } });
+    await explained(node, await say(node, uid, peer('ann'), 'd'), uid, 'own_message');
+    await say(node, 'ann', peer(uid), 'e');
+    assert.equal((await device.next()).body, 'e');
+  });
+
+  it('goes to a resting device, until push test succeeds', async () => {
+    const { uid, device } = await userWith('resting');
+    device.answers.push(apnsError(400, 'BadDeviceToken'), apnsError(400, 'DeviceTokenNotForTopic'));
+    const rejected = await explained(node, await say(node, 'ann', peer(uid), 'a'), uid, 'rested', 'ann');
+    assert.match(JSON.stringify(rejected), /BadDeviceToken/);
+    await explained(node, await say(node, 'ann', peer(uid), 'b'), uid, 'resting', 'ann');
+    assert.equal((await run([...toNode(node, 'look'), '-e', `push test ${uid}`])).code, 4);
+    const failed = await run([...toNode(node), '-e', `push test ${uid}`]);
+    assert.notEqual(failed.code, 0);
+    assert.match(failed.out, /apns .* rested .*DeviceTokenNotForTopic/);
+    assert.equal((await ask(node, `push test ${uid}`)).rows[0].result, 'sent');
+    await explained(node, await say(node, 'ann', peer(uid), 'c'), uid, 'sent', 'ann');
+    assert.equal(await node.metric('jindou_push_attempts_total{provider="apns",result="rested"}'), 2);
+    const shown = JSON.stringify([await ask(node, `events ${uid}`), failed, await node.metrics(), node.output]);
+    assert.ok(!shown.includes(device.registration.token));
+  });
+});
+
+it('serves the other providers while all requests of one hang, and repeats no push after a restart', async () => {
+  const uids = Array.from({ length: 70 }, (_, i) => `stuck${i}`);
+  const stuck = uids.map(() => providers.device('apns'));
+  await Promise.all(uids.map((uid, i) => node.must('/push/register', { uid, ...stuck[i].registration })));
+  const { uid, device } = await userWith('free', 'webpush');
+  const held = [];
+  providers.apns.answer = () => new Promise((done) => { held.push(done); });
+  await Promise.all(uids.map((x) => say(node, 'ann', peer(x), 'hi')));
+  await eventually(() => held.length >= 64, 'the limit of requests');
+  await say(node, 'ann', peer(uid), 'first');
+  assert.equal((await device.next()).body, 'first');
+  providers.apns.answer = { status: 200 };
+  held.forEach((done) => done({ status: 200 }));
+  await eventually(() => stuck.every((x) => x.requests.length > 0), 'the pushes that waited');
+  await eventually(async () => await node.metric('jindou_push_waiting_bytes') === 0, 'empty queues');
+  await node.stop();
+  await node.run();
+  await say(node, 'ann', peer(uid), 'second');
+  assert.equal((await device.next()).body, 'second');
+});
