@@ -1,14 +1,13 @@
 import * as bundled from 'wukongimjssdk';
 
-import { ClientApi, type TokenSource } from './api.js';
-import { Client } from './client.js';
-import { Session } from './session.js';
+import { ClientApi, type TokenSource } from '../../client/src/api.js';
+import { Client } from '../../client/src/client.js';
+import { Session } from '../../client/src/session.js';
+import { sdkLink } from './sdk/link.js';
 import type { Chat, Options } from './types.js';
 
-export { ChatError, type TokenSource } from './api.js';
-export { chatKey, group, person } from './logic/ids.js';
-export type * from './moderation_types.js';
-export type * from './types.js';
+export * from '../../client/src/exports.js';
+export type { Chat, Options } from './types.js';
 
 const lastChatOf = new WeakMap<bundled.WKSDK, Chat>();
 
@@ -27,8 +26,9 @@ export function connectChat(
   lastChatOf.get(sdk)?.close();
   // This timer of the SDK would keep a Node.js process alive for ever.
   Reflect.get(sdk.receiptManager, 'timer')?.unref?.();
-  const session = new Session(library, new ClientApi(addresses, token, options), options);
-  const chat = new Client(sdk, session);
+  const session = new Session(new ClientApi(addresses, token, options), options,
+    (x) => sdkLink(library, x));
+  const chat = Object.assign(new Client(session), { sdk });
   lastChatOf.set(sdk, chat);
   session.connection.start();
   return chat;

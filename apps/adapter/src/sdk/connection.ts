@@ -1,8 +1,8 @@
 import type * as Library from 'wukongimjssdk';
 
-import { ChatError, type ClientApi } from '../api.js';
-import { backoff } from '../logic/backoff.js';
-import type { Status } from '../types.js';
+import { ChatError, type ClientApi } from '../../../client/src/api.js';
+import { backoff } from '../../../client/src/logic/backoff.js';
+import type { Status } from '../../../client/src/types.js';
 import type { Patches } from './patches.js';
 
 const authFail = 2;

@@ -1,16 +1,16 @@
 import type * as Library from 'wukongimjssdk';
 
-import type { ClientApi } from '../api.js';
-import { chatKey, named, personType } from '../logic/ids.js';
-import { messageOfRow } from '../logic/messages.js';
-import { commandType } from '../logic/payloads.js';
-import { grouped } from '../logic/reactions.js';
+import type { ClientApi } from '../../../client/src/api.js';
+import { chatKey, named, personType } from '../../../client/src/logic/ids.js';
+import { messageOfRow } from '../../../client/src/logic/messages.js';
+import { commandType } from '../../../client/src/logic/payloads.js';
+import { grouped } from '../../../client/src/logic/reactions.js';
 import {
   type ExtrasPage, type HistoryPage, pageRowsMax, towardNewer,
-} from '../sync/chat_loader.js';
-import type { ChatList } from '../sync/chat_list.js';
-import type { Directory } from '../sync/directory.js';
-import type { Chat, ChatId, ChatMessage, ChatSummary, Member, Reaction } from '../types.js';
+} from '../../../client/src/sync/chat_loader.js';
+import type { ChatList } from '../../../client/src/sync/chat_list.js';
+import type { Directory } from '../../../client/src/sync/directory.js';
+import type { Chat, ChatId, ChatMessage, ChatSummary, Member, Reaction } from '../../../client/src/types.js';
 import { chatOfChannel, Models } from './models.js';
 import type { Patches } from './patches.js';
 import { Reminders } from './reminders.js';

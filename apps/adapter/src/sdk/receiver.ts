@@ -1,8 +1,8 @@
 import type * as Library from 'wukongimjssdk';
 
-import { messageOf } from '../logic/messages.js';
-import { objectIn, textIn } from '../logic/payloads.js';
-import type { ChatId, ChatMessage, Payload } from '../types.js';
+import { messageOf } from '../../../client/src/logic/messages.js';
+import { objectIn, textIn } from '../../../client/src/logic/payloads.js';
+import type { ChatId, ChatMessage, Payload } from '../../../client/src/types.js';
 import type { Patches } from './patches.js';
 import type { Sender } from './sender.js';
 

@@ -1,7 +1,7 @@
 import type * as Library from 'wukongimjssdk';
 
-import { chatKey } from '../logic/ids.js';
-import { ackWaitMs, Outbox, rateLimit, systemError } from '../logic/outbox.js';
+import { chatKey } from '../../../client/src/logic/ids.js';
+import { ackWaitMs, Outbox, rateLimit, systemError } from '../../../client/src/logic/outbox.js';
 import type { Connection } from './connection.js';
 import type { Patches } from './patches.js';
 
@@ -68,7 +68,7 @@ export class Sender {
   }
 
   /** Returns the reason code for a noPersist packet that was just sent. */
-  resultOf({ clientSeq }: Library.SendPacket): Promise<number> {
+  resultOf({ clientSeq }: { clientSeq: number }): Promise<number> {
     return new Promise((resolve) => {
       const done = (reason: number) => {
         clearTimeout(timer);

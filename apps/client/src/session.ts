@@ -1,6 +1,5 @@
-import type * as Library from 'wukongimjssdk';
-
 import type { ClientApi } from './api.js';
+import type { Ack, Link, Outgoing } from './link.js';
 import { Listeners } from './listeners.js';
 import { chatKey, chatOf, type Named, person, personType } from './logic/ids.js';
 import type { ReceiptRow } from './logic/marks.js';
@@ -9,11 +8,6 @@ import { commandOf, type Notice } from './logic/notices.js';
 import { success } from './logic/outbox.js';
 import { textOr, utf8 } from './logic/payloads.js';
 import { typingMs } from './logic/typing.js';
-import { Connection } from './sdk/connection.js';
-import { Patches } from './sdk/patches.js';
-import { Provider } from './sdk/provider.js';
-import { Receiver } from './sdk/receiver.js';
-import { Sender } from './sdk/sender.js';
 import { Account } from './sync/account.js';
 import { ChatList } from './sync/chat_list.js';
 import type { ChatLoader } from './sync/chat_loader.js';
@@ -26,9 +20,7 @@ import type {
   ChatId, ChatMessage, ChatSummary, Options, Payload, Presence, Status,
 } from './types.js';
 
-const chatOfPacket = (x: Library.SendPacket): ChatId => ({ id: x.channelID, type: x.channelType });
-
-/** Connects the parts of the adapter, and passes each frame and notice to its chat. */
+/** Connects the parts of the client, and passes each frame and notice to its chat. */
 export class Session implements Host {
   status: Status = 'connecting';
   readonly listeners = new Listeners();
@@ -37,17 +29,17 @@ export class Session implements Host {
   readonly directory: Directory;
   readonly files: Files;
   readonly watcher: Watcher;
-  readonly provider: Provider;
-  readonly connection: Connection;
+  readonly connection: Link['connection'];
+  readonly sender: Link['sender'];
+  readonly mirror: Link['mirror'];
   /** The results of the getters since the last change. */
   readonly cache = new Map<string, unknown>();
-  private readonly sender: Sender;
+  private readonly link: Link;
   private readonly marks: MarkReporter;
-  private readonly patches = new Patches();
   private notifying = false;
 
-  constructor(library: typeof Library, readonly api: ClientApi, options: Options) {
-    const onError = (error: unknown) => this.failed(error);
+  constructor(readonly api: ClientApi, readonly options: Options,
+    linkOf: (session: Session) => Link) {
     const { guard } = this.listeners;
     this.account = new Account(api, this,
       { onBlocks: () => this.onBlocks(), onDrafts: (x) => this.list.takeDrafts(x) });
@@ -65,36 +57,24 @@ export class Session implements Host {
       onSynced: () => this.onSynced(),
     }, options.previewBytes);
     this.directory = new Directory(api, this, {
-      onProfile: (chat) => guard(() => this.provider.showProfile(chat)),
-      onMembers: (group, members) => guard(() => this.provider.showMembers(group, members)),
+      onProfile: (chat) => guard(() => this.mirror?.showProfile(chat)),
+      onMembers: (group, members) => guard(() => this.mirror?.showMembers(group, members)),
     });
     this.files = new Files(api, this);
     this.marks = new MarkReporter(api, this, () => this.list.all().map((x) => x.state));
     this.watcher = new Watcher(this, {
       command: (to, payload) =>
-        this.sender.resultOf(this.provider.send(to, utf8(JSON.stringify(payload)), false)),
+        this.sender.resultOf(this.sender.send(to, utf8(JSON.stringify(payload)), false)),
       onPresence: (uid) => {
         this.changed();
-        guard(() => this.provider.showProfile(person(uid)));
+        guard(() => this.mirror?.showProfile(person(uid)));
       },
     });
-    this.provider = new Provider(library, { api, list: this.list, directory: this.directory,
-      summary: (chat) => this.summary(chat), markRead: (chat, seq) => this.markRead(chat, seq),
-      presence: (uid) => this.presence(uid), onError });
-    this.connection = new Connection(library, api,
-      { onLogin: () => this.onLogin(), onDown: (x) => this.enter(x), onError }, options.socketUrl);
-    this.sender = new Sender(library, this.connection,
-      { onSending: (x) => this.onSending(x), onResult: (x, ack) => this.onResult(x, ack) });
-    const receiver = new Receiver(library, this.sender, {
-      onStored: (x) => this.touch(x.chat, ({ state }) => state.receive(x)),
-      onTransient: (x) => this.onTransient(x),
-      onUnreadable: (chat, seq) => this.touch(chat, ({ state }) => state.sequencer.expect(seq)),
-      onEvent: (type, event) => this.onEvent(type, event),
-      onError,
-    });
     api.onNewEpoch = () => this.list.request();
-    for (const part of [this.connection, this.sender, receiver, this.provider])
-      part.install(this.patches);
+    this.link = linkOf(this);
+    this.connection = this.link.connection;
+    this.sender = this.link.sender;
+    this.mirror = this.link.mirror;
   }
 
   connected(): boolean {
@@ -110,7 +90,7 @@ export class Session implements Host {
       this.notifying = false;
       this.marks.check();
       if (this.status !== 'closed')
-        this.listeners.guard(() => this.provider.showConversations());
+        this.listeners.guard(() => this.mirror?.showConversations());
       this.listeners.emitChange();
     });
   }
@@ -152,10 +132,10 @@ export class Session implements Host {
     this.directory.stop();
     this.files.stop();
     this.watcher.stop();
-    this.patches.undo();
+    this.link.close();
   }
 
-  private enter(status: Status): void {
+  enter(status: Status): void {
     if (this.status === status || this.status === 'closed')
       return;
     this.status = status;
@@ -163,7 +143,7 @@ export class Session implements Host {
     this.listeners.emit('status', status);
   }
 
-  private onLogin(): void {
+  onLogin(): void {
     this.sender.flush();
     this.account.outdate('features', 'blocks', 'drafts');
     this.list.loggedIn();
@@ -185,7 +165,7 @@ export class Session implements Host {
   }
 
   /** Changes a chat, and starts the calls that it needs then. */
-  private touch(chat: ChatId, change: (loader: ChatLoader) => void): void {
+  touch(chat: ChatId, change: (loader: ChatLoader) => void): void {
     const loader = this.list.of(chat);
     const { listed } = loader.state;
     this.cache.clear();
@@ -203,12 +183,12 @@ export class Session implements Host {
     if (message.flags.syncOnce || commandOf(message).kind === 'forged')
       return;
     if (!sentHere)
-      this.listeners.guard(() => this.provider.announce(message));
+      this.listeners.guard(() => this.mirror?.announce(message));
     if (!message.flags.command)
       this.listeners.emit('message', this.account.blocks.mark(message));
   }
 
-  private onTransient(message: ChatMessage): void {
+  onTransient(message: ChatMessage): void {
     const command = commandOf(message);
     if (command.kind === 'forged')
       return;
@@ -216,7 +196,7 @@ export class Session implements Host {
       this.onNotice(command);
     if (command.kind === 'typing' && !message.mine && !this.account.blocks.has(message.from))
       this.onTyping(message);
-    this.listeners.guard(() => this.provider.announce(message));
+    this.listeners.guard(() => this.mirror?.announce(message));
   }
 
   /** Most notices are only hints, and the conversation sync says what has changed. */
@@ -256,7 +236,7 @@ export class Session implements Host {
     this.changed();
   }
 
-  private onEvent(type: string, event: Payload): void {
+  onEvent(type: string, event: Payload): void {
     const named = chatOf(event as unknown as Named);
     // In a one-to-one chat, `channel_id` is the receiver of the message.
     const toMe = named.type === personType && named.id === this.api.uid;
@@ -266,12 +246,10 @@ export class Session implements Host {
       this.touch(loader.state.chat, ({ state }) => state.applyEvent(type, event));
   }
 
-  private onSending(packet: Library.SendPacket): void {
-    const { clientMsgNo } = packet;
-    const chat = chatOfPacket(packet);
+  onSending({ chat, clientMsgNo, setting, bytes }: Outgoing): void {
     const message = messageOf({ chat, id: '', seq: 0, clientMsgNo, from: this.api.uid,
-      time: Date.now(), setting: packet.setting.toUint8(), redDot: true, syncOnce: false,
-    }, packet.payload, this.api.uid);
+      time: Date.now(), setting, redDot: true, syncOnce: false,
+    }, bytes, this.api.uid);
     const { state } = this.list.of(chat);
     state.pending.delete(clientMsgNo); // A message that is sent again moves to the end.
     state.pending.set(clientMsgNo, { ...message, key: clientMsgNo, state: 'sending' });
@@ -279,10 +257,10 @@ export class Session implements Host {
     this.changed();
   }
 
-  private onResult(packet: Library.SendPacket, ack: Library.SendackPacket): void {
-    const result: Partial<ChatMessage> = ack.reasonCode === success
-      ? { state: 'sent', id: ack.messageID.toFixed(), seq: ack.messageSeq }
-      : { state: 'failed', reason: ack.reasonCode };
-    this.touch(chatOfPacket(packet), ({ state }) => state.acknowledge(packet.clientMsgNo, result));
+  onResult({ chat, clientMsgNo }: Outgoing, { reason, id, seq }: Ack): void {
+    const result: Partial<ChatMessage> = reason === success
+      ? { state: 'sent', id, seq }
+      : { state: 'failed', reason };
+    this.touch(chat, ({ state }) => state.acknowledge(clientMsgNo, result));
   }
 }

@@ -1,5 +1,3 @@
-import type * as Library from 'wukongimjssdk';
-
 import { ChatError, flag } from './api.js';
 import { payloadOfFile } from './logic/attachments.js';
 import { chatKey, chatOf, named, type Named, person, personType, randomId } from './logic/ids.js';
@@ -7,7 +5,6 @@ import { messageOfRow, type MessageRow, recalled } from './logic/messages.js';
 import { typingCommand } from './logic/notices.js';
 import { commandType, mentionField, replyTo, textType, toBase64, utf8 } from './logic/payloads.js';
 import { ModerationClient } from './moderation.js';
-import type { Session } from './session.js';
 import { roles } from './sync/directory.js';
 import { upload } from './sync/uploads.js';
 import type {
@@ -22,10 +19,6 @@ const bytesOf = (payload: Payload): Uint8Array => utf8(JSON.stringify(payload));
 
 /** The getters and the actions of `Chat`. */
 export class Client extends ModerationClient implements Chat {
-  constructor(readonly sdk: Library.WKSDK, session: Session) {
-    super(session);
-  }
-
   get uid(): string {
     return this.session.api.uid;
   }
@@ -220,7 +213,7 @@ export class Client extends ModerationClient implements Chat {
     if (this.status !== 'online' || !this.stateOf(chat).typing.announces(Date.now()))
       return;
     const param = { ...named(chat), from_uid: this.uid };
-    this.session.provider.send(chat,
+    this.session.sender.send(chat,
       bytesOf({ type: commandType, cmd: typingCommand, param }), false);
   }
 
@@ -329,12 +322,12 @@ export class Client extends ModerationClient implements Chat {
   private sendPayload(chat: ChatId, payload: Payload, clientMsgNo?: string): ChatMessage {
     if (this.status === 'closed')
       throw new ChatError(0, 'closed', 'the chat is closed');
-    const { provider, listeners } = this.session;
-    const packet = provider.send(chat, bytesOf(payload), true, clientMsgNo);
+    const { sender, mirror, listeners } = this.session;
+    const packet = sender.send(chat, bytesOf(payload), true, clientMsgNo);
     const state = this.stateOf(chat);
     const message = state.pending.get(packet.clientMsgNo) as ChatMessage;
     if (!clientMsgNo)
-      listeners.guard(() => provider.announceOwn(message, packet.clientSeq));
+      listeners.guard(() => mirror?.announceOwn(message, packet.clientSeq));
     if (state.hasNewer)
       this.open(chat).catch((error: unknown) => this.session.failed(error));
     return message;

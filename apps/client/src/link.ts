@@ -1,0 +1,39 @@
+// What the session needs from a connection. The adapter provides it with the SDK.
+import type { ChatId, ChatMessage, Member } from './types.js';
+
+/** A message on its way to the node. */
+export interface Outgoing {
+  readonly chat: ChatId;
+  readonly clientMsgNo: string;
+  /** Numbers the messages of one session. */
+  readonly clientSeq: number;
+  readonly bytes: Uint8Array;
+  readonly setting: number;
+}
+
+/** The node's answer to a message. `id` and `seq` count only if `reason` is `success`. */
+export interface Ack {
+  readonly reason: number;
+  readonly id: string;
+  readonly seq: number;
+}
+
+export interface Link {
+  readonly connection: { readonly up: boolean; start(): void; stop(status: 'closed'): void };
+  readonly sender: {
+    send(chat: ChatId, bytes: Uint8Array, stored: boolean, clientMsgNo?: string): Outgoing;
+    resultOf(command: Outgoing): Promise<number>;
+    flush(): void;
+  };
+  readonly mirror?: Mirror;
+  close(): void;
+}
+
+/** Keeps a second view of the chats current. The adapter fills the SDK with it. */
+export interface Mirror {
+  announce(message: ChatMessage): void;
+  announceOwn(message: ChatMessage, clientSeq: number): void;
+  showProfile(chat: ChatId): void;
+  showMembers(group: ChatId, members: readonly Member[]): void;
+  showConversations(): void;
+}

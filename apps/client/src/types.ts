@@ -1,0 +1,324 @@
+// The public interface of the client. All values are immutable.
+import type { Moderation } from './moderation_types.js';
+
+/** A channel. For type 1 (person), `id` is the other user. Type 2 is a group. */
+export interface ChatId {
+  readonly id: string;
+  readonly type: number;
+}
+
+/** The JSON of a message. Type 1 is text, with the field `content`. */
+export type Payload = Readonly<Record<string, unknown>>;
+
+export type StreamState = 'open' | 'closed' | 'error' | 'cancelled';
+
+/** The message that a reply answers. */
+export interface Quote {
+  readonly seq: number;
+  readonly from: string;
+  readonly text: string;
+  readonly recalled: boolean;
+  /** Is true if the user has blocked the sender of the quoted message. */
+  readonly blocked?: boolean;
+}
+
+/** The users that a message mentions. `all` stands for all members. */
+export interface Mention {
+  readonly uids: readonly string[];
+  readonly all: boolean;
+}
+
+/** A picture or a file in the bucket. The sender has stated all values. Unknown ones are 0. */
+export interface Attachment {
+  readonly key: string;
+  readonly name: string;
+  readonly size: number;
+  readonly picture: boolean;
+  readonly width: number;
+  readonly height: number;
+}
+
+export interface MessageRef {
+  readonly id: string;
+  readonly seq: number;
+}
+
+/** The users who have reacted to a message with the same emoji, which can be any short text. */
+export interface Reaction {
+  readonly emoji: string;
+  readonly uids: readonly string[];
+}
+
+/** The uids of the other members, by how far a message has come. Each is in one list. */
+export interface Receipt {
+  readonly read: readonly string[];
+  readonly delivered: readonly string[];
+  readonly waiting: readonly string[];
+}
+
+/** A user, and a chat in which that user has written. The default is the one-to-one chat. */
+export interface Watch {
+  readonly uid: string;
+  readonly chat?: ChatId;
+}
+
+export interface Presence {
+  readonly online: boolean;
+  /** Milliseconds since 1970. It is 0 while the user is online, and if it is not known. */
+  readonly lastSeen: number;
+}
+
+export interface SendOptions {
+  readonly replyTo?: ChatMessage;
+  readonly mention?: Partial<Mention>;
+}
+
+export interface UploadOptions {
+  /** Gets a number from 0 to 1. It is called only in browsers. */
+  readonly onProgress?: (part: number) => void;
+  readonly signal?: AbortSignal;
+}
+
+export interface FileOptions extends SendOptions, UploadOptions {
+  /** The default is the name of the `File`. */
+  readonly name?: string;
+  /** The size of a picture in pixels, with which receivers can reserve its place. */
+  readonly width?: number;
+  readonly height?: number;
+}
+
+export interface ChatMessage {
+  /** Is unique in its chat, and stays the same when a message is acknowledged. */
+  readonly key: string;
+  readonly chat: ChatId;
+  /** The message id. It is empty, and `seq` is 0, until the node has stored the message. */
+  readonly id: string;
+  readonly seq: number;
+  readonly clientMsgNo: string;
+  /** The uid of the sender. It is empty for the system account. */
+  readonly from: string;
+  readonly mine: boolean;
+  /** Milliseconds since 1970. */
+  readonly time: number;
+  readonly state: 'sending' | 'sent' | 'failed';
+  /** The reason code of a failed message. */
+  readonly reason?: number;
+  /** The field `content`, the text of a stream, or the whole payload if it is plain text. */
+  readonly text: string;
+  /** Is undefined if the message is recalled, or its payload is not a JSON object. */
+  readonly payload?: Payload;
+  readonly reply?: Quote;
+  readonly mention?: Mention;
+  /** Is true if another user mentions this user, or all members. */
+  readonly mentionsMe: boolean;
+  /** Is true while the user has blocked the sender. The text is still there, so hide it. */
+  readonly blocked: boolean;
+  /** Is true if a preview has only the start of the text. See `Options.previewBytes`. */
+  readonly shortened?: boolean;
+  readonly file?: Attachment;
+  readonly edited: boolean;
+  readonly recalled: boolean;
+  /** Counts the edits and the recall. */
+  readonly version: number;
+  /** Only a streamed message has it. */
+  readonly stream?: StreamState;
+  /** The flags of the client protocol. A timeline has no message with the flag `command`. */
+  readonly flags: Readonly<
+    { setting: number; redDot: boolean; syncOnce: boolean; noPersist: boolean; command: boolean }>;
+}
+
+/** The name and picture of a user or a group. Without a profile, `name` is the id. */
+export interface Profile {
+  readonly name: string;
+  /** The address or the key of a picture, as its owner has set it, or empty. */
+  readonly logo: string;
+  /** The address of `logo`, if that is an uploaded picture. The adapter renews it. */
+  readonly logoUrl?: string;
+  readonly memberCount: number;
+  readonly extra?: unknown;
+  /** Is true if the user lets nobody see whether they are online. */
+  readonly hidePresence: boolean;
+  /** Is true if only the owner and the administrators can write in the group. */
+  readonly readOnly: boolean;
+  /** Is true if users can join the group by themselves. */
+  readonly open: boolean;
+  /** Is true if this user may not write in the group. */
+  readonly silenced: boolean;
+  readonly disbanded: boolean;
+}
+
+export type ProfileChanges = Partial<Pick<Profile, 'name' | 'logo' | 'extra' | 'hidePresence'>>;
+
+export interface Settings {
+  readonly mute: boolean;
+  readonly pinned: boolean;
+  readonly draft: string;
+}
+
+/** A row in the list of chats. */
+export interface ChatSummary extends Profile, Settings {
+  readonly chat: ChatId;
+  /** Is unique among the chats. */
+  readonly key: string;
+  readonly unread: number;
+  /** The ten newest unread messages that mention the user, newest first. */
+  readonly mentions: readonly MessageRef[];
+  /** The newest message, for the preview. If it is recalled, it has no text. */
+  readonly last?: ChatMessage;
+  /** The time of the last activity, in milliseconds since 1970. */
+  readonly time: number;
+}
+
+/** The loaded part of a chat. */
+export interface Timeline {
+  /** Oldest first, without gaps. Messages that are not stored yet come last. */
+  readonly messages: readonly ChatMessage[];
+  /** Is false until the first page has arrived. */
+  readonly loaded: boolean;
+  readonly hasOlder: boolean;
+  /** Is true after `open` with a sequence number, until `loadNewer` reaches the end. */
+  readonly hasNewer: boolean;
+}
+
+export type Role = 'member' | 'owner' | 'admin';
+
+export interface Member {
+  readonly uid: string;
+  readonly name: string;
+  readonly logo: string;
+  readonly logoUrl?: string;
+  readonly role: Role;
+  readonly silenced: boolean;
+}
+
+export interface SearchPage {
+  readonly messages: readonly ChatMessage[];
+  readonly total: number;
+  readonly more: boolean;
+}
+
+/**
+ * `connecting` lasts until the list of chats has arrived or the first attempt has failed.
+ * While `offline`, the adapter keeps trying. After `rejected` (the node accepts no token),
+ * `banned` and `kicked` (a logout, or a login elsewhere), it waits for `reconnect`.
+ */
+export type Status =
+  'connecting' | 'online' | 'offline' | 'rejected' | 'banned' | 'kicked' | 'closed';
+
+export interface Events {
+  /** A message was stored. Those of a chat come once and in order, also after a reconnect. */
+  message: ChatMessage;
+  /** A stored message was edited or recalled, or its stream has changed. */
+  update: ChatMessage;
+  /** The reactions to the message `seq` have changed. Get them with `reactions`. */
+  reaction: { readonly chat: ChatId; readonly seq: number };
+  /** The user has left a chat, was removed from it, or has deleted it. */
+  removed: ChatId;
+  status: Status;
+  /** Work in the background has failed. The adapter retries it by itself. */
+  error: unknown;
+}
+
+export interface Options {
+  /** The uid. The default is the claim `sub` of the token. */
+  readonly uid?: string;
+  /** The WebSocket address. By default, the adapter asks the node. */
+  readonly socketUrl?: string;
+  /** The device flag of the login, for which a stored token is valid. The default is 1 (web). */
+  readonly deviceFlag?: number;
+  /** Makes the HTTP requests in place of the global `fetch`. */
+  readonly fetch?: (url: string, request: RequestInit) => Promise<Response>;
+  /**
+   * The list of chats gets only this many bytes of a message, from 64 to 65,536. Large messages
+   * then cannot slow the start. By default, it gets whole messages.
+   */
+  readonly previewBytes?: number;
+}
+
+/**
+ * The chats of one user. The getters return at once with what is known, load what is missing
+ * in the background, and then call the subscribers. A returned promise fails with `ChatError`.
+ */
+export interface Chat extends Moderation {
+  /** Is empty until the first token has arrived. */
+  readonly uid: string;
+  readonly status: Status;
+
+  /** Calls `listener` after any change of what the getters return. The result ends that. */
+  subscribe(listener: () => void): () => void;
+  on<Name extends keyof Events>(name: Name, listener: (value: Events[Name]) => void): () => void;
+
+  /** Pinned chats come first, then the newest. */
+  chats(): readonly ChatSummary[];
+  /** Also works for a chat that is not in the list. */
+  summary(chat: ChatId): ChatSummary;
+  timeline(chat: ChatId): Timeline;
+  profile(uid: string): Profile;
+  members(group: ChatId): readonly Member[];
+  /** The uids of the other users who are typing. */
+  typing(chat: ChatId): readonly string[];
+  reactions(message: Pick<ChatMessage, 'chat' | 'seq'>): readonly Reaction[];
+  /** Only own stored messages have one, and only in chats of up to `receipts.members-max`. */
+  receipt(message: ChatMessage): Receipt | undefined;
+  /** Is undefined if the user is not watched, the watch is forbidden, or this device is offline. */
+  presence(uid: string): Presence | undefined;
+  /** The size of the largest file that the user can send. It is 0 without a bucket. */
+  fileBytesMax(): number;
+  /** The address of a message's file. It is undefined while it loads, and empty if it has none. */
+  fileUrl(message: ChatMessage): string | undefined;
+
+  /** Loads the newest messages, or those around the sequence number `around`. */
+  open(chat: ChatId, around?: number): Promise<void>;
+  loadOlder(chat: ChatId): Promise<void>;
+  loadNewer(chat: ChatId): Promise<void>;
+  /** Marks the messages that this device has, or those up to `seq`. It is cheap to call often. */
+  markRead(chat: ChatId, seq?: number): void;
+  /** Replaces the list of users whose presence is wanted. Only the first 200 count. */
+  watch(users: readonly Watch[]): void;
+  search(text: string, options?: { chat?: ChatId; page?: number }): Promise<SearchPage>;
+
+  /** Sends a text or another payload. While offline, the message waits in state `sending`. */
+  send(chat: ChatId, content: string | Payload, options?: SendOptions): ChatMessage;
+  /** Uploads a picture or a file, and then sends a message with its key. */
+  sendFile(chat: ChatId, file: Blob, options?: FileOptions): Promise<ChatMessage>;
+  /** Sends a copy of a message to `chat`, without its quote and mentions. It uploads nothing. */
+  forward(message: ChatMessage, chat: ChatId): Promise<ChatMessage>;
+  /** Only uploads, for a payload of your own. Returns the key. */
+  upload(chat: ChatId, file: Blob, options?: UploadOptions): Promise<string>;
+  /** Returns an address for a key, which lasts an hour. A browser saves the file as `name`. */
+  link(chat: ChatId, key: string, name?: string): Promise<string>;
+  /** Sends a failed message again. The node stores it at most once. */
+  resend(message: ChatMessage): void;
+  /** Removes a failed message. */
+  discard(message: ChatMessage): void;
+  /** Without `mention`, the message keeps its mentions. */
+  edit(message: ChatMessage, text: string, options?: Pick<SendOptions, 'mention'>): Promise<void>;
+  /** Replaces the user's reaction to a message. An empty `emoji` removes it. */
+  react(message: ChatMessage, emoji: string): Promise<void>;
+  recall(message: ChatMessage): Promise<void>;
+  /** Call this at each key press. The adapter limits the rate. */
+  sendTyping(chat: ChatId): void;
+
+  changeSettings(chat: ChatId, changes: Partial<Settings>): Promise<void>;
+  /** Changes the profile of a group, or the user's own with `person(uid)`. */
+  changeProfile(chat: ChatId, changes: ProfileChanges): Promise<void>;
+  /** Uploads a picture, and makes it the `logo` of that profile. */
+  changeLogo(chat: ChatId, picture: Blob, options?: UploadOptions): Promise<void>;
+  /** Hides a chat and its messages from this user, until it gets a new message. */
+  deleteChat(chat: ChatId): Promise<void>;
+  createGroup(name: string, uids: readonly string[]): Promise<ChatId>;
+  addMembers(group: ChatId, uids: readonly string[]): Promise<void>;
+  removeMembers(group: ChatId, uids: readonly string[]): Promise<void>;
+  changeRole(group: ChatId, uid: string, role: Role): Promise<void>;
+  /** With `forbidAdding`, no other user can add this one again. See `blockGroup`. */
+  leave(group: ChatId, options?: { forbidAdding?: boolean }): Promise<void>;
+
+  /** Makes any call of the client API, and returns its JSON. */
+  call(path: string, body: object): Promise<unknown>;
+  /** Asks the node for changes now. The adapter does that by itself after each notice. */
+  refresh(): void;
+  /** Connects now, if the status is not `online` or `closed`. */
+  reconnect(): void;
+  /** Disconnects for good. `connectChat` can then be called again, also for another user. */
+  close(): void;
+}
