@@ -1,0 +1,53 @@
+// Everything that the marketplace needs for its chats.
+import type { HTMLAttributes, ReactElement } from 'react';
+
+/** The fields of `ChatMessage` that this page reads. */
+interface Message {
+  readonly from: string;
+  readonly payload?: Readonly<Record<string, unknown>>;
+}
+
+interface ElementProps extends HTMLAttributes<HTMLElement> {
+  'server': string;
+  'token-url': string;
+  'group'?: string;
+  'renderMessage'?: (message: Message) => Node | undefined;
+  'onjindou-unread'?: (event: CustomEvent<{ count: number }>) => void;
+}
+
+declare module 'react' {
+  // eslint-disable-next-line @typescript-eslint/no-namespace -- React declares elements in it.
+  namespace JSX {
+    interface IntrinsicElements { 'jindou-chat': ElementProps }
+  }
+}
+
+const orderType = 1500;
+
+/** Draws an order card. For every other message, the element uses its own view. */
+function renderMessage({ from, payload }: Message): Node | undefined {
+  // `from` is empty only for the system account. So no user can forge a card, even on a node
+  // without `moderation.on`.
+  if (payload?.type !== orderType || from !== '')
+    return undefined;
+  const line = (tag: string, text: string): HTMLElement =>
+    Object.assign(document.createElement(tag), { textContent: text });
+  const card = Object.assign(document.createElement('div'), { className: 'order' });
+  card.append(line('small', `Ordered by ${payload.buyer}`), line('strong', `${payload.title}`),
+    line('span', `€${payload.price}`));
+  return card;
+}
+
+interface ChatProps {
+  readonly server: string;
+  readonly user: string;
+  /** Without a group, the element shows all chats of the user. */
+  readonly group?: string;
+  readonly onUnread?: (count: number) => void;
+}
+
+export function Chat({ server, user, group, onUnread }: ChatProps): ReactElement {
+  return <jindou-chat server={server} token-url={`/api/token?user=${encodeURIComponent(user)}`}
+    group={group} renderMessage={renderMessage}
+    onjindou-unread={(event) => onUnread?.(event.detail.count)} />;
+}
