@@ -154,6 +154,7 @@ main() {
   lint_typescript apps/client || code=1
   lint_typescript apps/adapter || code=1
   lint_typescript apps/demo || code=1
+  lint_typescript examples/marketplace || code=1
   lint_python "$files" || code=1
   lint_cpp "$files" || code=1
   [ "${1:-}" = --new ] || check_older_sources "$files" || code=1

@@ -54,6 +54,7 @@ run_clients() {
   scripts/npm-install.sh apps/adapter
   scripts/npm-install.sh apps/client
   (cd apps/client && npm test)
+  scripts/npm-install.sh examples/marketplace
   scripts/npm-install.sh tests/e2e
   (cd tests/e2e && timeout "$2" npm test)
 }

@@ -1,21 +1,25 @@
-// Follows docs/clients/web-chat.md in a folder outside the checkout, with other ports. This also
-// tests that the package works after `npm pack`.
+// Follows the two tutorials for web pages in a folder outside the checkout, with other ports. This
+// also tests that both packages work after `npm pack`.
 import assert from 'node:assert/strict';
 import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { it } from 'node:test';
+import { after, before, it } from 'node:test';
 import { fileURLToPath } from 'node:url';
 
+import { ChatTab, becomes } from '../support/chat_page.mjs';
 import { freeAddresses } from '../support/cluster.mjs';
 import { launchBrowser } from '../support/console.mjs';
 import { NodeProcess } from '../support/node_process.mjs';
 
 const repository = fileURLToPath(new URL('../../..', import.meta.url));
+const read = (name) => readFileSync(join(repository, 'docs/clients', name), 'utf8');
+const blocks = (text, kind = '\\w+') =>
+  [...text.matchAll(new RegExp(`\`\`\`${kind}\\n([^]*?)\`\`\``, 'g'))].map((x) => x[1]);
 
-const usage = `import { type ChatSummary, connectChat } from 'jindou-adapter';
+const usage = (name) => `import { type ChatSummary, connectChat } from '${name}';
 export const chats: readonly ChatSummary[] = connectChat('', () => '').chats();
 // @ts-expect-error The declarations must not be "any".
 chats[0].unknown;
@@ -27,46 +31,102 @@ const chat = connectChat('', () => new Promise(() => {}));
 if (chat.sdk === require('wukongimjssdk').WKSDK.shared())
   chat.close();`;
 
-it('leads from an empty folder to a chat in the browser', async (t) => {
-  const folder = mkdtempSync(join(tmpdir(), 'jindou-tutorial-'));
-  t.after(() => rmSync(folder, { recursive: true, force: true }));
+let browser;
+before(async () => { browser = await launchBrowser(); });
+after(() => browser.close());
+
+/** Starts a node as `make run` does, and saves the back end of the first tutorial in `clone`. */
+async function setUp(t) {
+  const clone = mkdtempSync(join(tmpdir(), 'jindou-tutorial-'));
+  t.after(() => rmSync(clone, { recursive: true, force: true }));
   const [api, site] = await freeAddresses(2);
   const [ip, port] = site.split(':');
-  const text = readFileSync(join(repository, 'docs/clients/web-chat.md'), 'utf8')
-    .replaceAll('127.0.0.1:5002', api).replaceAll('127.0.0.1:8080', site)
+  const node = await NodeProcess.startFor(t, `--client-api.addr=${api}`,
+    `--config-file=${join(repository, 'configs/single.conf')}`);
+  symlinkSync(node.dataFolder, join(clone, 'data'));
+  symlinkSync(join(repository, 'apps'), join(clone, 'apps'));
+  const page = (name) => read(name).replaceAll('127.0.0.1:5002', api)
     .replace("8080, '127.0.0.1'", `${port}, '${ip}'`);
-  const [, install, startNode, serve] = [...text.matchAll(/```sh\n([^]*?)```/g)].map((x) => x[1]);
-  const env = { ...process.env, JINDOU: repository, npm_config_prefer_offline: 'true',
+  saveFiles(page('web-chat.md'), clone);
+  return { clone, node, site, page };
+}
+
+function saveFiles(text, folder) {
+  for (const [, name, code] of text.matchAll(/Save this as `(.*?)`[^]*?```\w+\n([^]*?)```/g))
+    writeFileSync(join(folder, name), code);
+}
+
+async function serve(t, command, folder) {
+  const server = spawn('bash', ['-c', `exec ${command}`], { cwd: folder });
+  t.after(() => server.kill());
+  await once(server.stdout, 'data');
+}
+
+it('has the same code in the Chinese tutorial', () => {
+  assert.deepEqual(blocks(read('web-chat.zh.md')), blocks(read('web-chat.md')));
+});
+
+it('puts the element into a page', async (t) => {
+  const { clone, node, site, page } = await setUp(t);
+  const text = page('web-chat.md');
+  writeFileSync(join(clone, 'index.html'), blocks(text, 'html').join(''));
+  await serve(t, blocks(text, 'sh').at(-1), clone);
+  const [alice, bob] = await Promise.all(['alice', 'bob'].map(async (uid) => {
+    const tab = await ChatTab.open(t, browser);
+    await tab.page.goto(`http://${site}/${uid}/`);
+    await tab.is('online');
+    return tab;
+  }));
+
+  await alice.click('New chat');
+  await alice.page.locator('dialog input').first().fill('bob');
+  await alice.page.keyboard.press('Enter');
+  await alice.say('hello');
+  await becomes(() => bob.page.title(), '(1) Chat');
+  await bob.openChat('Alice Liddell');
+  await becomes(() => bob.page.title(), 'Chat');
+  await bob.say('hi');
+  await alice.endsWith('hello', 'hi');
+
+  await node.stop();
+  await alice.say('later');
+  await node.run();
+  await becomes(() => bob.texts(), ['hello', 'hi', 'later']);
+  assert.deepEqual([...alice.problems, ...bob.problems], []);
+});
+
+it('leads from an empty folder to an own interface', async (t) => {
+  const { clone, site, page } = await setUp(t);
+  const folder = join(clone, 'project');
+  mkdirSync(folder);
+  const text = page('own-interface.md');
+  const [, install, start] = blocks(text, 'sh');
+  const env = { ...process.env, JINDOU: clone, npm_config_prefer_offline: 'true',
     npm_config_audit: 'false', npm_config_update_notifier: 'false' };
   const run = (program, ...args) => execFileSync(program, args,
     { cwd: folder, env, stdio: 'pipe', encoding: 'utf8', timeout: 180_000 });
 
-  run('bash', '-ec', install);
-  writeFileSync(join(folder, 'usage.mts'), usage);
+  run('bash', '-ec', `${install}npm pack "$JINDOU/apps/adapter"
+    npm install ./jindou-adapter-*.tgz wukongimjssdk@1.3.5`);
+  writeFileSync(join(folder, 'client.mts'), usage('@jindou/client'));
+  writeFileSync(join(folder, 'adapter.mts'), usage('jindou-adapter'));
   run(join(repository, 'apps/adapter/node_modules/.bin/tsc'), '--noEmit', '--strict',
-    '--skipLibCheck', '--module', 'nodenext', 'usage.mts');
+    '--skipLibCheck', '--module', 'nodenext', 'client.mts', 'adapter.mts');
   run(process.execPath, '--eval', closing);
 
-  const flags = startNode.match(/--(jwt|client-api)\S+/g)
-    .map((x) => x.replace('=jwt.secret', `=${join(folder, 'jwt.secret')}`));
-  const node = await NodeProcess.startFor(t, ...flags);
-  for (const [, name, code] of text.matchAll(/Save this as `(.*?)`[^]*?```\w+\n([^]*?)```/g))
-    writeFileSync(join(folder, name), code);
-  const [bundle, startServer] = serve.trim().split('\n');
+  saveFiles(text, folder);
+  const [bundle, startServer] = start.trim().split('\n');
   run('bash', '-ec', bundle);
-  const server = spawn('bash', ['-c', `exec ${startServer}`], { cwd: folder });
-  t.after(() => server.kill());
-  await once(server.stdout, 'data');
+  await serve(t, startServer, folder);
 
-  const browser = await launchBrowser();
-  t.after(() => browser.close());
   const errors = [];
   const [alice, bob] = await Promise.all(['alice', 'bob'].map(async (uid) => {
-    const page = await browser.newPage();
-    page.on('pageerror', (x) => errors.push(x));
-    await page.goto(`http://${site}/?user=${uid}`);
-    await page.waitForSelector(`text=${uid} is online`);
-    return page;
+    const tab = await browser.newPage();
+    t.after(() => tab.close());
+    tab.on('pageerror', (x) => errors.push(x));
+    await tab.goto(`http://${site}/${uid}/`);
+    await tab.waitForSelector(`text=${uid} is online`);
+    return tab;
   }));
   const submit = async (page, name, value) => {
     await page.fill(`[name=${name}]`, value);
@@ -83,11 +143,5 @@ it('leads from an empty folder to a chat in the browser', async (t) => {
   await sees(alice, '#messages', 'Bob Cratchit: hi');
   await alice.click('text=Recall');
   await sees(bob, '#messages', 'Alice Liddell: (recalled)');
-
-  await node.stop();
-  await submit(alice, 'text', 'later');
-  await sees(alice, '#messages', 'later (sending)');
-  await node.run();
-  await sees(bob, '#messages', 'Alice Liddell: later');
-  assert.deepEqual([await bob.locator('#messages li').count(), errors], [3, []]);
+  assert.deepEqual(errors, []);
 });

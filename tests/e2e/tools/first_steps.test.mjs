@@ -1,5 +1,5 @@
-// Runs the first commands of README.md and the JavaScript example of the SDK
-// page against a real node, and checks the output that these pages promise.
+// Runs the first commands of "Getting started" and the JavaScript example of the
+// SDK page against a real node, and checks the output that these pages promise.
 // Only addresses and paths are replaced.
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
@@ -14,7 +14,7 @@ import { NodeProcess, binFolder, eventually } from '../support/node_process.mjs'
 import { shellAddress } from '../support/shell.mjs';
 
 const pathOf = (relative) => fileURLToPath(new URL(relative, import.meta.url));
-const readme = readFileSync(pathOf('../../../README.md'), 'utf8');
+const guide = readFileSync(pathOf('../../../docs/get-started/getting-started.md'), 'utf8');
 const sdkPage = readFileSync(pathOf('../../../docs/clients/sdks.md'), 'utf8');
 
 /** Returns the first fenced code block that contains `text`, not indented. */
@@ -74,25 +74,18 @@ async function setUp(t) {
   return { node, folder, start };
 }
 
-test('the commands of the README deliver a first message', async (t) => {
-  const { node, start } = await setUp(t);
-  // The README sleeps while bob logs in, which may not be long enough on a
-  // loaded machine. Here `sleep` waits until the test has seen bob online.
-  const commands = codeBlock(readme, 'jindou-client send');
-  assert.match(commands, /^sleep /m);
-  const job = start(`sleep() { read -r; }\n${commands}wait $!`);
-  await eventually(async () =>
-    (await node.must('/user/onlinestatus', ['bob'])).length === 1, 'bob online');
-  job.stdin.end('\n');
-
-  const output = await job.output();
-  const [, promised] = /client prints `(.+?)`/.exec(readme);
-  assert.ok(output.includes(promised), output);
-  assert.match(output, /reason 1 Success/);
+test('the commands of "Getting started" deliver a first message', async (t) => {
+  const { start } = await setUp(t);
+  await start(codeBlock(guide, '/user/token')).output();
+  const bob = start(`${codeBlock(guide, 'jindou-client listen')}wait $!`);
+  await eventually(() => (bob.stdout + bob.stderr).includes('listening as bob'), 'bob online');
+  assert.match(await start(codeBlock(guide, '--to bob "hello"')).output(), /reason 1 Success/);
+  const promised = codeBlock(guide, 'alice -> bob').trim().split('\n').at(-1);
+  assert.ok((await bob.output()).includes(promised), bob.stdout);
 
   // The node may handle bob's acknowledgement after his client has exited.
-  const [, answer] = /The answer is `(.+?)`/.exec(readme);
-  const why = codeBlock(readme, 'jindou-shell');
+  const [, answer] = /The answer is `(.+?)`/.exec(guide);
+  const why = codeBlock(guide, 'why alice@bob/1 1 bob');
   await eventually(async () =>
     new RegExp(`^answer +${answer}$`, 'm').test(await start(why).output()),
   `the answer "${answer}"`);
