@@ -18,16 +18,13 @@ const lastChatOf = new WeakMap<bundled.WKSDK, Chat>();
  */
 export function connectChat(
   address: string | readonly string[], token: TokenSource, options: Options = {}): Chat {
-  const addresses = typeof address === 'string' ? [address] : address;
-  if (!addresses?.length || typeof token !== 'function')
-    throw new TypeError('connectChat needs an address and a function that returns a token');
+  const api = new ClientApi(address, token, options);
   const library = options.library ?? bundled;
   const sdk = library.WKSDK.shared();
   lastChatOf.get(sdk)?.close();
   // This timer of the SDK would keep a Node.js process alive for ever.
   Reflect.get(sdk.receiptManager, 'timer')?.unref?.();
-  const session = new Session(new ClientApi(addresses, token, options), options,
-    (x) => sdkLink(library, x));
+  const session = new Session(api, options, (x) => sdkLink(library, x));
   const chat = Object.assign(new Client(session), { sdk });
   lastChatOf.set(sdk, chat);
   session.connection.start();

@@ -3,7 +3,7 @@ import type * as Library from 'wukongimjssdk';
 
 import type * as Core from '../../client/src/types.js';
 
-export interface Options extends Core.Options {
+export interface Options extends Omit<Core.Options, 'WebSocket'> {
   /** The loaded `wukongimjssdk`. Each copy of it can hold one connection. */
   readonly library?: typeof Library;
 }

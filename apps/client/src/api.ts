@@ -1,5 +1,5 @@
 // Calls the client API, with a fresh token, on a node that responds.
-import { backoff } from './logic/backoff.js';
+import { backoff, retryAfterMs } from './logic/backoff.js';
 import { objectIn, textOr } from './logic/payloads.js';
 import { claimsOf, lifeOf, renewalPoint, Tokens } from './logic/tokens.js';
 import { WriteOrder } from './logic/write_order.js';
@@ -43,7 +43,11 @@ export class ChatError extends Error {
 export const isFinal = (error: unknown): boolean =>
   !(error instanceof ChatError && (error.temporary || error.status === 401));
 
-export type TokenSource = () => string | Promise<string>;
+export const otherUser = () =>
+  new ChatError(403, 'other_user', 'the new token belongs to another user');
+
+/** `rejected` is true if the node has rejected the last token, so that a cached one is useless. */
+export type TokenSource = (request: { readonly rejected: boolean }) => string | Promise<string>;
 
 export class ClientApi {
   uid: string;
@@ -51,16 +55,27 @@ export class ClientApi {
   /** The content epoch, which changes when the node is restored from a backup. */
   epoch?: string;
   onNewEpoch?: () => void;
-  private readonly tokens = new Tokens(() => this.fetchToken(), Date.now);
-  private readonly closing = new AbortController();
-  private readonly writes = new WriteOrder(() => performance.now(), (ms) => this.sleep(ms));
+  onOtherUser?: () => void;
+  private readonly addresses: readonly string[];
+  private readonly tokens = new Tokens((rejected) => this.fetchToken(rejected), Date.now);
+  private readonly writes =
+    new WriteOrder(() => (globalThis.performance ?? Date).now(), (ms) => this.sleep(ms));
+  /** The functions that end the running requests and waits, with the code of their failure. */
+  private readonly aborts = new Map<() => void, string>();
+  private closed = false;
+  private userChanged = false;
+  /** The claim `sub` of the first token. */
+  private subject = '';
   private readonly waiting: (() => void)[] = [];
   private running = 0;
   private current = 0;
   private renewal?: ReturnType<typeof setTimeout>;
 
-  constructor(private readonly addresses: readonly string[], private readonly source: TokenSource,
+  constructor(address: string | readonly string[], private readonly source: TokenSource,
     private readonly options: Options = {}) {
+    this.addresses = typeof address === 'string' ? [address] : address;
+    if (!this.addresses?.length || typeof source !== 'function')
+      throw new TypeError('connectChat needs an address and a function that returns a token');
     this.uid = options.uid ?? '';
     this.deviceFlag = options.deviceFlag ?? 1;
   }
@@ -75,8 +90,11 @@ export class ClientApi {
       this.current = (this.current + 1) % this.addresses.length;
   }
 
-  token(): Promise<string> {
-    return this.tokens.token();
+  async token(): Promise<string> {
+    const token = this.userChanged ? '' : await this.tokens.token();
+    if (this.userChanged)
+      throw otherUser();
+    return token;
   }
 
   rejectToken(token: string): void {
@@ -97,11 +115,17 @@ export class ClientApi {
     const send = this.options.fetch ?? fetch;
     this.token().then((token) => send(urlOf(this.address, path), { method: 'POST', keepalive: true,
       headers: this.headers(token), body: JSON.stringify(body),
-      signal: AbortSignal.timeout(responseWaitMs) })).catch(() => undefined);
+      signal: globalThis.AbortSignal?.timeout?.(responseWaitMs) })).catch(() => undefined);
+  }
+
+  /** Ends the requests that wait on a dead network. Their calls try again. */
+  abortRequests(): void {
+    this.aborts.forEach((code, abort) => code === 'network' && abort());
   }
 
   close(): void {
-    this.closing.abort();
+    this.closed = true;
+    this.aborts.forEach((_, abort) => abort());
     clearTimeout(this.renewal);
   }
 
@@ -128,17 +152,16 @@ export class ClientApi {
     }
   }
 
-  /** Ends early if the adapter is closed. */
+  /** Ends early if the client is closed. */
   private sleep(ms: number): Promise<void> {
-    const { signal } = this.closing;
     return new Promise((done) => {
       const end = () => {
         clearTimeout(timer);
-        signal.removeEventListener('abort', end);
+        this.aborts.delete(end);
         done();
       };
-      const timer = setTimeout(end, signal.aborted ? 0 : ms);
-      signal.addEventListener('abort', end);
+      const timer = setTimeout(end, this.closed ? 0 : ms);
+      this.aborts.set(end, 'closed');
     });
   }
 
@@ -158,34 +181,44 @@ export class ClientApi {
     }
   }
 
-  /** Runs `work` until it ends, its time is over, or the adapter is closed. */
-  private async timed<Result>(code: string, work: (signal: AbortSignal) => Promise<Result>) {
-    const control = new AbortController();
-    const abort = () => control.abort();
-    const timer = setTimeout(abort, responseWaitMs);
-    const aborted = new Promise<never>((_, fail) =>
-      control.signal.addEventListener('abort', () => fail(new Error('no response in time'))));
-    this.closing.signal.addEventListener('abort', abort);
-    try {
-      this.closing.signal.throwIfAborted();
-      return await Promise.race([work(control.signal), aborted]);
-    } catch (error) {
-      throw this.closing.signal.aborted
-        ? new ChatError(0, 'closed', 'the chat is closed') : new ChatError(0, code, String(error));
-    } finally {
-      clearTimeout(timer);
-      this.closing.signal.removeEventListener('abort', abort);
-    }
+  /** Runs `work` until it ends, its time is over, or the client is closed. */
+  private timed<Result>(code: string, work: (signal?: AbortSignal) => Promise<Result>) {
+    return new Promise<Result>((done, reject) => {
+      const control = globalThis.AbortController ? new AbortController() : undefined;
+      const end = () => {
+        clearTimeout(timer);
+        this.aborts.delete(abort);
+      };
+      const fail = (error: unknown) => reject(this.closed
+        ? new ChatError(0, 'closed', 'the chat is closed') : new ChatError(0, code, String(error)));
+      const abort = () => {
+        end();
+        fail(new Error('no response in time'));
+        control?.abort();
+      };
+      const timer = setTimeout(abort, responseWaitMs);
+      this.aborts.set(abort, code);
+      if (this.closed)
+        abort();
+      else
+        void work(control?.signal).finally(end).then(done, fail);
+    });
   }
 
-  private async fetchToken(): Promise<string> {
-    const token = textOr(await this.timed('no_token', async () => this.source())).trim();
-    const uid = this.options.uid ?? textOr(claimsOf(token).sub);
+  private async fetchToken(rejected: boolean): Promise<string> {
+    const token =
+      textOr(await this.timed('no_token', async () => this.source({ rejected }))).trim();
+    const subject = textOr(claimsOf(token).sub);
+    const uid = this.options.uid ?? subject;
     if (!token || !uid)
       throw new ChatError(0, 'no_token', 'the token is empty, or has no claim "sub"');
-    if (this.uid && uid !== this.uid)
-      throw new ChatError(401, 'other_user', 'the new token belongs to another user');
-    this.uid = uid;
+    this.uid ||= uid;
+    this.subject ||= subject;
+    if (uid !== this.uid || (subject && subject !== this.subject)) {
+      this.userChanged = true;
+      this.onOtherUser?.();
+      throw otherUser();
+    }
     this.renewLater(token);
     return token;
   }
@@ -194,7 +227,7 @@ export class ClientApi {
   private renewLater(token: string): void {
     const wait = lifeOf(token, Date.now()) * renewalPoint + 500;
     clearTimeout(this.renewal);
-    if (wait < timerMaxMs && !this.closing.signal.aborted)
+    if (wait < timerMaxMs && !this.closed)
       this.renewal = setTimeout(() => this.token().catch(() => undefined), wait);
   }
 
@@ -227,7 +260,7 @@ export class ClientApi {
       const { code, msg } = objectIn(text) ?? {};
       throw new ChatError(response.status, textOr(code, 'unknown'),
         `${path}: ${textOr(msg, `status ${response.status}`)}`,
-        Number(response.headers.get('Retry-After')) * 1000 || 0);
+        retryAfterMs(response.headers.get('Retry-After'), Date.now()));
     }
     try {
       return JSON.parse(text);

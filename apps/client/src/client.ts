@@ -1,4 +1,4 @@
-import { ChatError, flag } from './api.js';
+import { ChatError, flag, otherUser } from './api.js';
 import { payloadOfFile } from './logic/attachments.js';
 import { chatKey, chatOf, named, type Named, person, personType, randomId } from './logic/ids.js';
 import { messageOfRow, type MessageRow, recalled } from './logic/messages.js';
@@ -295,8 +295,7 @@ export class Client extends ModerationClient implements Chat {
   }
 
   reconnect(): void {
-    if (this.status !== 'online' && this.status !== 'closed')
-      this.session.connection.start();
+    this.session.connection.check();
   }
 
   close(): void {
@@ -322,6 +321,8 @@ export class Client extends ModerationClient implements Chat {
   private sendPayload(chat: ChatId, payload: Payload, clientMsgNo?: string): ChatMessage {
     if (this.status === 'closed')
       throw new ChatError(0, 'closed', 'the chat is closed');
+    if (this.status === 'other_user')
+      throw otherUser();
     const { sender, mirror, listeners } = this.session;
     const packet = sender.send(chat, bytesOf(payload), true, clientMsgNo);
     const state = this.stateOf(chat);

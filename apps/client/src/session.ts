@@ -1,9 +1,9 @@
 import type { ClientApi } from './api.js';
-import type { Ack, Link, Outgoing } from './link.js';
+import type { Ack, Link, Outgoing } from './link/link.js';
 import { Listeners } from './listeners.js';
 import { chatKey, chatOf, type Named, person, personType } from './logic/ids.js';
 import type { ReceiptRow } from './logic/marks.js';
-import { messageOf } from './logic/messages.js';
+import { type Envelope, messageOf } from './logic/messages.js';
 import { commandOf, type Notice } from './logic/notices.js';
 import { success } from './logic/outbox.js';
 import { textOr, utf8 } from './logic/payloads.js';
@@ -71,6 +71,7 @@ export class Session implements Host {
       },
     });
     api.onNewEpoch = () => this.list.request();
+    api.onOtherUser = () => this.connection.stop('other_user');
     this.link = linkOf(this);
     this.connection = this.link.connection;
     this.sender = this.link.sender;
@@ -132,11 +133,13 @@ export class Session implements Host {
     this.directory.stop();
     this.files.stop();
     this.watcher.stop();
-    this.link.close();
+    this.sender.stop();
+    this.link.close?.();
   }
 
   enter(status: Status): void {
-    if (this.status === status || this.status === 'closed')
+    if (this.status === status || this.status === 'closed'
+      || (this.status === 'other_user' && status !== 'closed'))
       return;
     this.status = status;
     this.changed();
@@ -144,7 +147,7 @@ export class Session implements Host {
   }
 
   onLogin(): void {
-    this.sender.flush();
+    this.sender.loggedIn();
     this.account.outdate('features', 'blocks', 'drafts');
     this.list.loggedIn();
     this.directory.loggedIn((chat) => this.list.find(chat)?.state.listed ?? false);
@@ -165,7 +168,7 @@ export class Session implements Host {
   }
 
   /** Changes a chat, and starts the calls that it needs then. */
-  touch(chat: ChatId, change: (loader: ChatLoader) => void): void {
+  private touch(chat: ChatId, change: (loader: ChatLoader) => void): void {
     const loader = this.list.of(chat);
     const { listed } = loader.state;
     this.cache.clear();
@@ -188,7 +191,18 @@ export class Session implements Host {
       this.listeners.emit('message', this.account.blocks.mark(message));
   }
 
-  onTransient(message: ChatMessage): void {
+  /** Takes a RECV. It has no `bytes` if the SDK cannot decrypt them. */
+  onPush(envelope: Envelope, bytes?: Uint8Array): void {
+    const { chat, seq, noPersist, syncOnce } = envelope;
+    const message = bytes && messageOf(envelope, bytes, this.api.uid);
+    // A chat with the system account has an empty id, and a command channel has its own numbers.
+    if (seq > 0 && !noPersist && !syncOnce && chat.id !== '')
+      this.touch(chat, ({ state: x }) => message ? x.receive(message) : x.sequencer.expect(seq));
+    else if (message)
+      this.onTransient(message);
+  }
+
+  private onTransient(message: ChatMessage): void {
     const command = commandOf(message);
     if (command.kind === 'forged')
       return;

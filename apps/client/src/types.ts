@@ -199,11 +199,12 @@ export interface SearchPage {
 
 /**
  * `connecting` lasts until the list of chats has arrived or the first attempt has failed.
- * While `offline`, the adapter keeps trying. After `rejected` (the node accepts no token),
+ * While `offline`, the client keeps trying. After `rejected` (the node accepts no token),
  * `banned` and `kicked` (a logout, or a login elsewhere), it waits for `reconnect`.
+ * `other_user` (the token function has returned another user's token) and `closed` are final.
  */
 export type Status =
-  'connecting' | 'online' | 'offline' | 'rejected' | 'banned' | 'kicked' | 'closed';
+  'connecting' | 'online' | 'offline' | 'rejected' | 'banned' | 'kicked' | 'other_user' | 'closed';
 
 export interface Events {
   /** A message was stored. Those of a chat come once and in order, also after a reconnect. */
@@ -219,6 +220,9 @@ export interface Events {
   error: unknown;
 }
 
+/** A class with the interface of the browser's `WebSocket`. */
+export type SocketClass = new (url: string) => { send(text: string): void; close(): void };
+
 export interface Options {
   /** The uid. The default is the claim `sub` of the token. */
   readonly uid?: string;
@@ -228,6 +232,8 @@ export interface Options {
   readonly deviceFlag?: number;
   /** Makes the HTTP requests in place of the global `fetch`. */
   readonly fetch?: (url: string, request: RequestInit) => Promise<Response>;
+  /** Replaces the global `WebSocket`, which Node.js lacks before version 22. */
+  readonly WebSocket?: SocketClass;
   /**
    * The list of chats gets only this many bytes of a message, from 64 to 65,536. Large messages
    * then cannot slow the start. By default, it gets whole messages.
@@ -317,7 +323,7 @@ export interface Chat extends Moderation {
   call(path: string, body: object): Promise<unknown>;
   /** Asks the node for changes now. The adapter does that by itself after each notice. */
   refresh(): void;
-  /** Connects now, if the status is not `online` or `closed`. */
+  /** Connects now. While `online`, it does that only if the node does not answer a PING. */
   reconnect(): void;
   /** Disconnects for good. `connectChat` can then be called again, also for another user. */
   close(): void;

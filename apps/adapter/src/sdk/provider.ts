@@ -93,17 +93,6 @@ export class Provider {
     this.sdk.channelManager.notifySubscribeIfNeed(message);
   }
 
-  /** Sends a payload as it is, and returns its packet. */
-  send(chat: ChatId, bytes: Uint8Array, stored: boolean, clientMsgNo?: string) {
-    const { chatManager } = this.sdk;
-    const content = Object.assign(new this.library.MessageContent(), { encode: () => bytes });
-    const packet = chatManager.getSendPacketWithOptions(content, this.models.channel(chat));
-    Object.assign(packet,
-      { noPersist: !stored, reddot: stored, clientMsgNo: clientMsgNo ?? packet.clientMsgNo });
-    chatManager.sendSendPacket(packet);
-    return packet;
-  }
-
   announceOwn(x: ChatMessage, clientSeq: number): void {
     this.sdk.chatManager.notifyMessageListeners(
       Object.assign(this.models.message(x), { clientSeq }));

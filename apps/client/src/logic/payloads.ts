@@ -1,6 +1,9 @@
 // Reads and writes payloads. Another user can send any bytes, so nothing here throws on input.
 import type { ChatMessage, Mention, Payload, Quote } from '../types.js';
 import { attachmentIn } from './attachments.js';
+import { textIn } from './encoding.js';
+
+export { fromBase64, textIn, toBase64, utf8 } from './encoding.js';
 
 export const textType = 1;
 export const commandType = 99;
@@ -15,28 +18,6 @@ export const isObject = (x: unknown): x is Payload =>
   typeof x === 'object' && x !== null && !Array.isArray(x);
 
 export const textOr = (x: unknown, other = ''): string => typeof x === 'string' ? x : other;
-
-export const utf8 = (text: string): Uint8Array => new TextEncoder().encode(text);
-
-export const toBase64 = (bytes: Uint8Array): string =>
-  btoa(Array.from(bytes, (x) => String.fromCharCode(x)).join(''));
-
-export function fromBase64(text: unknown): Uint8Array {
-  try {
-    return Uint8Array.from(atob(textOr(text)), (x) => x.charCodeAt(0));
-  } catch {
-    return new Uint8Array();
-  }
-}
-
-/** Returns the text in `bytes`, or an empty text if they are not UTF-8. */
-export function textIn(bytes: Uint8Array): string {
-  try {
-    return new TextDecoder('utf-8', { fatal: true, ignoreBOM: true }).decode(bytes);
-  } catch {
-    return '';
-  }
-}
 
 export function objectIn(text: string): Payload | undefined {
   try {

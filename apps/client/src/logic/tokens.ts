@@ -24,10 +24,12 @@ export const renewalPoint = 0.8;
 /** Keeps a token, and gets a new one before it expires. */
 export class Tokens {
   private current?: { token: string; renewAt: number; endsAt: number };
+  private rejected = false;
   private renewal?: Promise<string>;
 
   constructor(
-    private readonly source: () => Promise<string>, private readonly now: () => number) {}
+    private readonly source: (rejected: boolean) => Promise<string>,
+    private readonly now: () => number) {}
 
   async token(): Promise<string> {
     if (this.current && this.now() < this.current.renewAt)
@@ -38,13 +40,16 @@ export class Tokens {
 
   /** Forgets a token that the node has rejected. A newer token stays. */
   reject(token: string): void {
-    if (this.current?.token === token)
-      this.current = undefined;
+    if (this.current?.token !== token)
+      return;
+    this.current = undefined;
+    this.rejected = true;
   }
 
   private async renew(): Promise<string> {
     try {
-      const token = await this.source();
+      const token = await this.source(this.rejected);
+      this.rejected = false;
       const now = this.now();
       const life = lifeOf(token, now);
       this.current = { token, renewAt: now + life * renewalPoint, endsAt: now + life };

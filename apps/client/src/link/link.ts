@@ -1,5 +1,7 @@
 // What the session needs from a connection. The adapter provides it with the SDK.
-import type { ChatId, ChatMessage, Member } from './types.js';
+import type { ChatId, ChatMessage, Member } from '../types.js';
+import type { Connection } from './connection.js';
+import type { Sender } from './sender.js';
 
 /** A message on its way to the node. */
 export interface Outgoing {
@@ -8,6 +10,8 @@ export interface Outgoing {
   /** Numbers the messages of one session. */
   readonly clientSeq: number;
   readonly bytes: Uint8Array;
+  /** Is false for a command with the flag noPersist. */
+  readonly stored: boolean;
   readonly setting: number;
 }
 
@@ -19,14 +23,10 @@ export interface Ack {
 }
 
 export interface Link {
-  readonly connection: { readonly up: boolean; start(): void; stop(status: 'closed'): void };
-  readonly sender: {
-    send(chat: ChatId, bytes: Uint8Array, stored: boolean, clientMsgNo?: string): Outgoing;
-    resultOf(command: Outgoing): Promise<number>;
-    flush(): void;
-  };
+  readonly connection: Connection;
+  readonly sender: Sender;
   readonly mirror?: Mirror;
-  close(): void;
+  close?(): void;
 }
 
 /** Keeps a second view of the chats current. The adapter fills the SDK with it. */

@@ -1,0 +1,90 @@
+// Writes and reads the frames of the node's JSON-RPC protocol.
+import type { Envelope } from '../logic/messages.js';
+import { fromBase64, objectIn, toBase64 } from '../logic/payloads.js';
+import type { Payload } from '../types.js';
+import type { Ack, Outgoing } from './link.js';
+import { failure, payloadDecodeError } from './sender.js';
+
+const settingBits = { receipt: 0x80, signal: 0x20, topic: 0x08, stream: 0x02 };
+
+export type Frame =
+  | { kind: 'connack' | 'disconnect'; reason: number }
+  | { kind: 'sendack'; clientSeq: number; ack: Ack }
+  | { kind: 'recv'; envelope: Envelope; bytes: Uint8Array }
+  | { kind: 'event'; type: string; data: Payload };
+
+/** The fields of all frames. The node leaves out those that are false or empty. */
+interface Fields {
+  header?: { noPersist?: boolean; redDot?: boolean; syncOnce?: boolean };
+  setting?: Record<string, boolean>;
+  reasonCode: number;
+  messageId: string;
+  messageSeq: number;
+  clientMsgNo?: string;
+  timestamp: number;
+  channelId: string;
+  channelType: number;
+  fromUid: string;
+  payload: string;
+  type: string;
+  data: string;
+}
+
+interface Text {
+  id?: string;
+  method?: string;
+  params?: Fields;
+  result?: Fields;
+  error?: { message: string };
+}
+
+const textOf = (method: string, params?: object, id?: string) =>
+  JSON.stringify({ id, method, params });
+
+export const pingText = textOf('ping', undefined, 'ping');
+
+export const connectText = (login: Record<'uid' | 'token' | 'deviceId', string>
+  & { deviceFlag: number }): string => textOf('connect', login, 'connect');
+
+export const sendText = ({ chat, clientMsgNo, clientSeq, bytes, stored }: Outgoing): string =>
+  textOf('send', { header: { noPersist: !stored, redDot: stored }, channelId: chat.id,
+    channelType: chat.type, clientMsgNo, payload: toBase64(bytes) }, String(clientSeq));
+
+export const recvackText = ({ id, seq, noPersist, redDot, syncOnce }: Envelope): string =>
+  textOf('recvack', { header: { noPersist, redDot, syncOnce }, messageId: id, messageSeq: seq });
+
+const envelopeOf = (x: Fields): Envelope => ({
+  chat: { id: x.channelId, type: x.channelType },
+  id: x.messageId,
+  seq: x.messageSeq,
+  clientMsgNo: x.clientMsgNo ?? '',
+  from: x.fromUid,
+  time: x.timestamp * 1000,
+  setting: Object.entries(settingBits)
+    .reduce((bits, [name, bit]) => x.setting?.[name] ? bits | bit : bits, 0),
+  redDot: !!x.header?.redDot,
+  syncOnce: !!x.header?.syncOnce,
+  noPersist: !!x.header?.noPersist,
+});
+
+/** Returns nothing for a PONG, and for a frame that this version does not know. */
+export function frameOf(text: string): Frame | undefined {
+  const { id, method, params, result, error }: Text = objectIn(text) ?? {};
+  if (id === 'connect') {
+    // A rejected login has its reason code only at the end of the error's text.
+    const reason = result?.reasonCode ?? Number(/reasonCode (\d+)$/.exec(error?.message ?? '')?.[1]);
+    return { kind: 'connack', reason };
+  }
+  if (Number(id) > 0) {
+    return { kind: 'sendack', clientSeq: Number(id), ack: result
+      ? { reason: result.reasonCode, id: result.messageId, seq: result.messageSeq }
+      : failure(payloadDecodeError) };
+  }
+  if (params && method === 'recv')
+    return { kind: 'recv', envelope: envelopeOf(params), bytes: fromBase64(params.payload) };
+  if (params && method === 'event')
+    return { kind: 'event', type: params.type, data: objectIn(params.data) ?? {} };
+  if (params && method === 'disconnect')
+    return { kind: 'disconnect', reason: params.reasonCode };
+  return undefined;
+}

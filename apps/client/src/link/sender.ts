@@ -1,0 +1,128 @@
+import { chatKey, randomId } from '../logic/ids.js';
+import { ackWaitMs, Outbox, rateLimit, systemError } from '../logic/outbox.js';
+import type { ChatId } from '../types.js';
+import type { Connection } from './connection.js';
+import type { Ack, Outgoing } from './link.js';
+
+/** `wukongimjssdk` overflows the stack on larger payloads, also as their receiver. */
+const payloadBytesMax = 64 * 1024;
+
+export const payloadDecodeError = 9;
+
+/** The result of a message that the node has not stored. */
+export const failure = (reason: number): Ack => ({ reason, id: '', seq: 0 });
+
+export interface SenderObserver {
+  onSending(message: Outgoing): void;
+  onResult(message: Outgoing, ack: Ack): void;
+}
+
+/** Sends messages through an `Outbox`, and gives each of them one result. */
+export class Sender {
+  private readonly outbox = new Outbox<Outgoing>();
+  /** The commands whose SENDACK somebody waits for, by `clientSeq`. */
+  private readonly awaited = new Map<number, (reason: number) => void>();
+  private lastSeq = 0;
+  private timer?: ReturnType<typeof setTimeout>;
+
+  constructor(private readonly connection: Connection, private readonly observer: SenderObserver) {}
+
+  /** A message that is not `stored` is sent once, and only while the user is logged in. */
+  send(chat: ChatId, bytes: Uint8Array, stored: boolean, clientMsgNo?: string): Outgoing {
+    const message = this.make(chat, bytes, stored, clientMsgNo);
+    this.submit(message);
+    return message;
+  }
+
+  /** Returns the reason code for a message that was just sent, and is not stored. */
+  resultOf({ clientSeq }: Outgoing): Promise<number> {
+    return new Promise((resolve) => {
+      const done = (reason: number) => {
+        clearTimeout(timer);
+        this.awaited.delete(clientSeq);
+        resolve(reason);
+      };
+      const timer = setTimeout(() => done(systemError), ackWaitMs);
+      this.awaited.set(clientSeq, done);
+    });
+  }
+
+  /** Returns false if this SENDACK is not the result of a message, for example before a retry. */
+  acknowledge(clientSeq: number, ack: Ack): boolean {
+    const done = this.awaited.get(clientSeq);
+    if (done) {
+      done(ack.reason);
+      return false;
+    }
+    if (!this.outbox.retries(clientSeq, ack.reason, Date.now())) {
+      this.finish(clientSeq, ack);
+      return true;
+    }
+    this.flush();
+    return false;
+  }
+
+  /** Sends all that has no result again, on a new connection. */
+  loggedIn(): void {
+    this.outbox.restart();
+    this.flush();
+  }
+
+  flush(): void {
+    clearTimeout(this.timer);
+    if (!this.connection.up)
+      return;
+    if (this.outbox.isOverdue(Date.now())) {
+      this.connection.lost();
+      return;
+    }
+    for (const message of this.outbox.take(Date.now())) {
+      try {
+        this.connection.transmit(message);
+      } catch {
+        this.outbox.remove(message.clientSeq);
+        queueMicrotask(() => this.reject(message, payloadDecodeError));
+      }
+    }
+    if (this.outbox.nextDeadline < Infinity)
+      this.timer = setTimeout(() => this.flush(), this.outbox.nextDeadline - Date.now());
+  }
+
+  stop(): void {
+    clearTimeout(this.timer);
+    this.awaited.forEach((done) => done(systemError));
+  }
+
+  protected make(chat: ChatId, bytes: Uint8Array, stored: boolean,
+    clientMsgNo = randomId()): Outgoing {
+    this.lastSeq += 1;
+    return { chat: { id: chat.id, type: chat.type }, bytes, stored, clientMsgNo,
+      clientSeq: this.lastSeq, setting: 0 };
+  }
+
+  protected submit(message: Outgoing): void {
+    const fits = message.bytes.length <= payloadBytesMax;
+    if (!message.stored) {
+      if (fits && this.connection.up)
+        this.connection.transmit(message);
+      return;
+    }
+    this.observer.onSending(message);
+    if (fits && this.outbox.add(chatKey(message.chat), message))
+      this.flush();
+    else
+      queueMicrotask(() => this.reject(message, fits ? rateLimit : payloadDecodeError));
+  }
+
+  protected finish(clientSeq: number, ack: Ack): void {
+    const message = this.outbox.remove(clientSeq);
+    this.flush();
+    if (message)
+      this.observer.onResult(message, ack);
+  }
+
+  /** Fails a message without an answer from the node. */
+  protected reject(message: Outgoing, reason: number): void {
+    this.observer.onResult(message, failure(reason));
+  }
+}
