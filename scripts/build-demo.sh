@@ -9,7 +9,7 @@ to=$(realpath -m "${1:-build/share/jindou/demo}")
 cd apps/demo
 
 changed() {
-  find src static styles package-lock.json tsconfig.json ../adapter/src ../client/src \
+  find src static styles package-lock.json tsconfig.json ../adapter/src ../js-client/src \
     ../../scripts/build-demo.sh -newer "$to/index.html" -print -quit
 }
 

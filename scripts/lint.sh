@@ -151,7 +151,7 @@ main() {
   lint_scripts "$files" || code=1
   lint_js "$files" || code=1
   lint_typescript apps/console || code=1
-  lint_typescript apps/client || code=1
+  lint_typescript apps/js-client || code=1
   lint_typescript apps/adapter || code=1
   lint_typescript apps/demo || code=1
   lint_typescript examples/marketplace || code=1

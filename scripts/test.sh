@@ -52,8 +52,8 @@ run_clients() {
   scripts/build-demo.sh "$1/share/jindou/demo"
   scripts/build-console.sh "$1/share/jindou/console"
   scripts/npm-install.sh apps/adapter
-  scripts/npm-install.sh apps/client
-  (cd apps/client && npm test)
+  scripts/npm-install.sh apps/js-client
+  (cd apps/js-client && npm test)
   scripts/npm-install.sh examples/marketplace
   scripts/npm-install.sh tests/e2e
   (cd tests/e2e && timeout "$2" npm test)

@@ -1,12 +1,12 @@
 import * as bundled from 'wukongimjssdk';
 
-import { ClientApi, type TokenSource } from '../../client/src/api.js';
-import { Client } from '../../client/src/client.js';
-import { Session } from '../../client/src/session.js';
+import { ClientApi, type TokenSource } from '../../js-client/src/api.js';
+import { Client } from '../../js-client/src/client.js';
+import { Session } from '../../js-client/src/session.js';
 import { sdkLink } from './sdk/link.js';
 import type { Chat, Options } from './types.js';
 
-export * from '../../client/src/exports.js';
+export * from '../../js-client/src/exports.js';
 export type { Chat, Options } from './types.js';
 
 const lastChatOf = new WeakMap<bundled.WKSDK, Chat>();

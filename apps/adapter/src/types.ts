@@ -1,7 +1,7 @@
-// What the public interface of the adapter adds to that of `jindou-client`.
+// What the public interface of the adapter adds to that of `@jindou/client`.
 import type * as Library from 'wukongimjssdk';
 
-import type * as Core from '../../client/src/types.js';
+import type * as Core from '../../js-client/src/types.js';
 
 export interface Options extends Omit<Core.Options, 'WebSocket'> {
   /** The loaded `wukongimjssdk`. Each copy of it can hold one connection. */

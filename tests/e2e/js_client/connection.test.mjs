@@ -1,4 +1,4 @@
-// Tests the transport, the tokens and the platforms of `jindou-client` against one node.
+// Tests the transport, the tokens and the platforms of `@jindou/client` against one node.
 import assert from 'node:assert/strict';
 import { after, before, describe, it } from 'node:test';
 import { runInNewContext } from 'node:vm';
@@ -22,7 +22,7 @@ it('has at most 25 kB with gzip', (t) => {
   assert.ok(bytes <= 25_000, `${bytes} bytes`);
 });
 
-describe('jindou-client', { concurrency: true }, () => {
+describe('@jindou/client', { concurrency: true }, () => {
   let node;
   before(async () => { node = await chatNode(); });
   after(() => node.discard());

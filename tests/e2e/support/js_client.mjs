@@ -1,4 +1,4 @@
-// Runs the package `jindou-client` from its sources.
+// Runs the package `@jindou/client` from its sources.
 import { buildSync } from 'esbuild';
 import { join } from 'node:path';
 import { runInThisContext } from 'node:vm';
@@ -8,7 +8,7 @@ import { becomes, repository, sign } from './adapter.mjs';
 
 /** A minified script that defines the variable `jindou`. */
 export const script = buildSync({
-  entryPoints: [join(repository, 'apps/client/src/index.ts')], bundle: true, minify: true,
+  entryPoints: [join(repository, 'apps/js-client/src/index.ts')], bundle: true, minify: true,
   format: 'iife', globalName: 'jindou', target: 'es2020', write: false, logLevel: 'error',
 }).outputFiles[0].text;
 

@@ -1,8 +1,8 @@
 import type * as Library from 'wukongimjssdk';
 
-import { Connection } from '../../../client/src/link/connection.js';
-import type { Outgoing } from '../../../client/src/link/link.js';
-import type { Session } from '../../../client/src/session.js';
+import { Connection } from '../../../js-client/src/link/connection.js';
+import type { Outgoing } from '../../../js-client/src/link/link.js';
+import type { Session } from '../../../js-client/src/session.js';
 import type { Patches } from './patches.js';
 
 /** The SDK gives up after four PINGs without a PONG. Its own interval is a minute. */

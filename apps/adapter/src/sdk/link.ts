@@ -1,7 +1,7 @@
 import type * as Library from 'wukongimjssdk';
 
-import type { Link } from '../../../client/src/link/link.js';
-import type { Session } from '../../../client/src/session.js';
+import type { Link } from '../../../js-client/src/link/link.js';
+import type { Session } from '../../../js-client/src/session.js';
 import { SdkConnection } from './connection.js';
 import { Patches } from './patches.js';
 import { Provider } from './provider.js';

@@ -1,12 +1,12 @@
 // Converts the values of the adapter into the objects of the SDK.
 import type * as Library from 'wukongimjssdk';
 
-import { contentOf, fromBase64, utf8 } from '../../../client/src/logic/payloads.js';
-import type { ExtraRow } from '../../../client/src/sync/chat_loader.js';
-import { roles } from '../../../client/src/sync/directory.js';
+import { contentOf, fromBase64, utf8 } from '../../../js-client/src/logic/payloads.js';
+import type { ExtraRow } from '../../../js-client/src/sync/chat_loader.js';
+import { roles } from '../../../js-client/src/sync/directory.js';
 import type {
   ChatId, ChatMessage, ChatSummary, Member, Payload, Presence, Reaction, Receipt,
-} from '../../../client/src/types.js';
+} from '../../../js-client/src/types.js';
 
 export const chatOfChannel = (channel: Library.Channel): ChatId =>
   ({ id: channel.channelID, type: channel.channelType });

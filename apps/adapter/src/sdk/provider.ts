@@ -1,16 +1,16 @@
 import type * as Library from 'wukongimjssdk';
 
-import type { ClientApi } from '../../../client/src/api.js';
-import { chatKey, named, personType } from '../../../client/src/logic/ids.js';
-import { messageOfRow } from '../../../client/src/logic/messages.js';
-import { commandType } from '../../../client/src/logic/payloads.js';
-import { grouped } from '../../../client/src/logic/reactions.js';
+import type { ClientApi } from '../../../js-client/src/api.js';
+import { chatKey, named, personType } from '../../../js-client/src/logic/ids.js';
+import { messageOfRow } from '../../../js-client/src/logic/messages.js';
+import { commandType } from '../../../js-client/src/logic/payloads.js';
+import { grouped } from '../../../js-client/src/logic/reactions.js';
 import {
   type ExtrasPage, type HistoryPage, pageRowsMax, towardNewer,
-} from '../../../client/src/sync/chat_loader.js';
-import type { ChatList } from '../../../client/src/sync/chat_list.js';
-import type { Directory } from '../../../client/src/sync/directory.js';
-import type { Chat, ChatId, ChatMessage, ChatSummary, Member, Reaction } from '../../../client/src/types.js';
+} from '../../../js-client/src/sync/chat_loader.js';
+import type { ChatList } from '../../../js-client/src/sync/chat_list.js';
+import type { Directory } from '../../../js-client/src/sync/directory.js';
+import type { Chat, ChatId, ChatMessage, ChatSummary, Member, Reaction } from '../../../js-client/src/types.js';
 import { chatOfChannel, Models } from './models.js';
 import type { Patches } from './patches.js';
 import { Reminders } from './reminders.js';

@@ -1,7 +1,7 @@
 import type * as Library from 'wukongimjssdk';
 
-import { objectIn, textIn } from '../../../client/src/logic/payloads.js';
-import type { Session } from '../../../client/src/session.js';
+import { objectIn, textIn } from '../../../js-client/src/logic/payloads.js';
+import type { Session } from '../../../js-client/src/session.js';
 import type { Patches } from './patches.js';
 
 /** The SDK passes each byte as an argument of a function, and overflows the stack on many. */

@@ -1,6 +1,6 @@
 import type * as Library from 'wukongimjssdk';
 
-import type { Chat, MessageRef } from '../../../client/src/types.js';
+import type { Chat, MessageRef } from '../../../js-client/src/types.js';
 import { chatOfChannel } from './models.js';
 import type { Patches } from './patches.js';
 

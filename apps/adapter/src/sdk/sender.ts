@@ -1,8 +1,8 @@
 import type * as Library from 'wukongimjssdk';
 
-import type { Outgoing } from '../../../client/src/link/link.js';
-import { failure, Sender, type SenderObserver } from '../../../client/src/link/sender.js';
-import type { ChatId } from '../../../client/src/types.js';
+import type { Outgoing } from '../../../js-client/src/link/link.js';
+import { failure, Sender, type SenderObserver } from '../../../js-client/src/link/sender.js';
+import type { ChatId } from '../../../js-client/src/types.js';
 import type { SdkConnection, SdkOutgoing } from './connection.js';
 import type { Patches } from './patches.js';
 

@@ -1,7 +1,7 @@
 import type * as Library from 'wukongimjssdk';
 
-import type { ClientApi } from '../../../client/src/api.js';
-import { upload } from '../../../client/src/sync/uploads.js';
+import type { ClientApi } from '../../../js-client/src/api.js';
+import { upload } from '../../../js-client/src/sync/uploads.js';
 import { chatOfChannel } from './models.js';
 
 /**

@@ -10,7 +10,7 @@ import { Sender } from './sender.js';
 /** A PING goes out this often. The connection is dead if nothing has arrived until the next one. */
 const heartbeatMs = 10_000;
 
-/** The connection of `jindou-client`: JSON-RPC over a WebSocket. */
+/** The connection of `@jindou/client`: JSON-RPC over a WebSocket. */
 class SocketConnection extends Connection {
   /** The node ends an older connection with the same id, so a dead one does not linger. */
   private readonly deviceId = randomId();

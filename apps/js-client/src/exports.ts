@@ -1,4 +1,4 @@
-// What both `jindou-client` and the adapter export, besides their `connectChat`.
+// What both `@jindou/client` and the adapter export, besides their `connectChat`.
 export { ChatError, type TokenSource } from './api.js';
 export { chatKey, group, person } from './logic/ids.js';
 export type * from './moderation_types.js';
