@@ -1,6 +1,6 @@
 #!/bin/bash
-# Bundles the chat page into the folder where the node looks for it. Does nothing
-# if that folder is up to date.
+# Bundles the element <jindou-chat> and the chat page into the folder where the node
+# looks for them. Does nothing if that folder is up to date.
 # usage: scripts/build-demo.sh [folder]
 set -euo pipefail
 cd "$(dirname "$0")/.."
@@ -13,7 +13,7 @@ changed() {
     ../../scripts/build-demo.sh -newer "$to/index.html" -print -quit
 }
 
-if [ -f "$to/index.html" ] && [ -f "$to/app.css" ] && [ -z "$(changed)" ]; then
+if [ -f "$to/index.html" ] && [ -f "$to/jindou-chat.js.gz" ] && [ -z "$(changed)" ]; then
   exit 0
 fi
 
@@ -34,12 +34,20 @@ notices() {
   echo '*/'
 }
 
+# The SDK prints every message with console.log, so those calls are removed.
+bundle() {
+  node_modules/.bin/esbuild --bundle --minify --target=es2022 --charset=utf8 \
+    --alias:wukongimjssdk=./node_modules/wukongimjssdk/lib/wukongimjssdk.esm.js \
+    --pure:console.log --legal-comments=none --log-level=warning "$@"
+}
+
 rm -f "$to/index.html"
 mkdir -p "$to"
-# The SDK prints every message with console.log, so those calls are removed.
-node_modules/.bin/esbuild app=src/main.tsx --bundle --minify --target=es2020 \
-  --alias:wukongimjssdk=./node_modules/wukongimjssdk/lib/wukongimjssdk.esm.js \
-  --pure:console.log --charset=utf8 --legal-comments=none --banner:js="$(notices)" \
-  --log-level=warning --outdir="$to"
+styles=$(mktemp --suffix=.txt)
+trap 'rm -f "$styles"' EXIT
+bundle styles/index.css >"$styles"
+bundle jindou-chat=src/main.ts app=src/login/main.tsx --alias:jindou-styles="$styles" \
+  --banner:js="$(notices)" --outdir="$to"
+gzip -9nkf "$to/jindou-chat.js"
 # The page comes last, because its time marks a complete build.
 cp static/icon.svg static/index.html "$to/"

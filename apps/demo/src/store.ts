@@ -31,16 +31,3 @@ export function useStore<T>(store: Store<T>): T {
   useChanges(store);
   return store.value;
 }
-
-/** Returns a store for one of `choices`. The browser remembers it, if it allows storage. */
-export function preference<T extends string>(key: string, choices: T[], initial: T): Store<T> {
-  const store = new Store(initial);
-  try {
-    const saved = localStorage.getItem(`jindou.${key}`);
-    store.value = choices.find((x) => x === saved) ?? initial;
-    store.subscribe(() => localStorage.setItem(`jindou.${key}`, store.value));
-  } catch {
-    // The choice then lasts until the page is loaded again.
-  }
-  return store;
-}

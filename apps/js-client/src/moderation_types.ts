@@ -13,6 +13,11 @@ export interface Features {
   readonly drafts: boolean;
   /** Is false if only the token and the back end can set the user's name. */
   readonly rename: boolean;
+  /** `createGroup` and the functions that manage members. */
+  readonly groups: boolean;
+  readonly search: boolean;
+  /** `edit` and `recall`. */
+  readonly edits: boolean;
 }
 
 export interface BlockedUser extends Pick<Profile, 'name' | 'logo' | 'logoUrl'> {

@@ -61,6 +61,7 @@ test('the links of the banner open a chat, but only with the secret', async (t) 
   await tab.endsWith('first\nsecond');
   assert.equal(await tab.page.locator('.mine').count(), 0);
   await tab.click('Log out');
+  await tab.page.waitForSelector('.login');
   assert.equal(await tab.page.evaluate('JSON.stringify([sessionStorage, localStorage])'), '[{},{}]');
   assert.deepEqual(tab.problems, []);
 });
@@ -163,7 +164,7 @@ test('a message shows that it waits or has failed', async (t) => {
   await tab.click('中文');
   await tab.click('深色主题');
   await tab.page.reload();
-  await tab.shows('[lang=zh-CN][data-theme=dark] h1', '聊天');
+  await tab.shows('.frame[lang=zh-CN][data-theme=dark] h2', '聊天');
 });
 
 test('the page works below a prefix of a proxy, and without the last slash', async (t) => {

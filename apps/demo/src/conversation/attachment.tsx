@@ -2,9 +2,9 @@
 import type { Attachment as File } from 'jindou-adapter';
 import { useState } from 'preact/hooks';
 
-import { dialog, Dialog } from '../parts/dialog';
+import { useSession } from '../frame/session';
+import { Dialog } from '../parts/dialog';
 import { Icon } from '../parts/icon';
-import { t } from '../text/language';
 import { sizeText } from '../text/previews';
 
 /** The sender states the size of a picture, so its frame has limits in both directions. */
@@ -24,14 +24,18 @@ function frameOf({ width, height }: File) {
   return { width: `${across}px`, aspectRatio: `${across} / ${down}` };
 }
 
-const Viewer = ({ file, url }: Props) => (
-  <Dialog title={file.name || t('photo')} wide>
-    <img class="viewed" src={url} alt="" />
-    <a class="link" href={url} target="_blank" rel="noopener noreferrer">{t('openOriginal')}</a>
-  </Dialog>
-);
+function Viewer({ file, url }: Props) {
+  const { t } = useSession();
+  return (
+    <Dialog title={file.name || t('photo')} wide>
+      <img class="viewed" src={url} alt="" />
+      <a class="link" href={url} target="_blank" rel="noopener noreferrer">{t('openOriginal')}</a>
+    </Dialog>
+  );
+}
 
 export function Attachment({ file, url }: Props) {
+  const { t, dialog } = useSession();
   const [broken, setBroken] = useState('');
   if (file.picture && url !== '' && url !== broken) {
     return (

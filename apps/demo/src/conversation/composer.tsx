@@ -1,13 +1,10 @@
 import type { ChatId, ChatMessage } from 'jindou-adapter';
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 
-import { route } from '../frame/route';
+import { useSession } from '../frame/session';
 import { isComposing } from '../frame/shortcuts';
-import { useSession } from '../login/session';
 import { Icon, IconButton } from '../parts/icon';
-import { showFailure } from '../parts/toast';
 import { explained } from '../text/failures';
-import { t } from '../text/language';
 import { mentionIn } from '../text/mentions';
 import { nameOf, previewOf } from '../text/previews';
 import type { Target } from './conversation';
@@ -26,13 +23,13 @@ interface Props {
 }
 
 function TargetBar({ target: { kind, message }, onCancel }: { target: Target; onCancel(): void }) {
-  const { chat } = useSession();
+  const { chat, t } = useSession();
   return (
     <div class="target">
       <Icon name={kind} />
       <div>
-        <b>{kind === 'edit' ? t('editing') : t('replyTo', nameOf(chat, message.from))}</b>
-        <span>{previewOf(message)}</span>
+        <b>{kind === 'edit' ? t('editing') : t('replyTo', nameOf(t, chat, message.from))}</b>
+        <span>{previewOf(t, message)}</span>
       </div>
       <IconButton icon="close" label={t('cancel')} onClick={onCancel} />
     </div>
@@ -40,7 +37,7 @@ function TargetBar({ target: { kind, message }, onCancel }: { target: Target; on
 }
 
 export function Composer({ id, target, onTarget }: Props) {
-  const { chat, can } = useSession();
+  const { chat, can, t, root, route, mayFocus, showFailure } = useSession();
   const field = useRef<HTMLTextAreaElement>(null);
   const [draft, setDraft] = useDraft(id);
   const [edit, setEdit] = useState<{ of: Target; text: string }>();
@@ -64,9 +61,9 @@ export function Composer({ id, target, onTarget }: Props) {
   currentTarget.current = target;
   useEffect(() => {
     const isElsewhere = wasShown.current
-      ? !document.activeElement?.matches('body, .composer *') : route.value.at;
-    if (target || (hasKeyboard() && !isElsewhere))
-      field.current?.focus();
+      ? root.activeElement?.matches(':not(.composer *, .frame)') : route.value.at;
+    if (target || (hasKeyboard() && !isElsewhere && mayFocus()))
+      field.current?.focus({ preventScroll: true });
     wasShown.current = true;
   }, [target]);
   useEffect(() => {

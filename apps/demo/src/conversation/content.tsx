@@ -1,7 +1,7 @@
 // Shows the payload of a message. Its text only ever becomes text nodes.
 import type { ChatMessage } from 'jindou-adapter';
 
-import { useSession } from '../login/session';
+import { useSession } from '../frame/session';
 import { useChanges } from '../store';
 import { mentionPattern, wordsForAll } from '../text/mentions';
 import { isText, previewOf } from '../text/previews';
@@ -42,10 +42,11 @@ function WithMentions({ message: { text, mention, mine } }: { message: ChatMessa
 }
 
 export function Content({ message: x, url }: { message: ChatMessage; url?: string }) {
+  const { t } = useSession();
   if (x.file)
     return <Attachment file={x.file} url={url} />;
   if (x.recalled || !isText(x))
-    return <span class="text absent">{previewOf(x)}</span>;
+    return <span class="text absent">{previewOf(t, x)}</span>;
   const plain = () => x.mention ? <WithMentions message={x} /> : withLinks(x.text);
   return <span class="text" dir="auto">{x.stream ? withMarkdown(x.text) : plain()}</span>;
 }

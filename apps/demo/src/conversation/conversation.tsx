@@ -1,13 +1,10 @@
 import type { ChatId, ChatMessage } from 'jindou-adapter';
 import { useEffect, useRef, useState } from 'preact/hooks';
 
-import { openChat } from '../frame/route';
-import { search } from '../list/search';
-import { useSession } from '../login/session';
+import { useSession } from '../frame/session';
 import { LiveAvatar } from '../parts/avatar';
 import { IconButton } from '../parts/icon';
-import { attempt } from '../parts/toast';
-import { type Label, t } from '../text/language';
+import type { Label } from '../text/language';
 import { membersText, typingText } from '../text/previews';
 import { presenceText } from '../text/times';
 import { Composer } from './composer';
@@ -24,22 +21,22 @@ export interface Target {
 }
 
 function Subtitle({ id }: { id: ChatId }) {
-  const { chat } = useSession();
+  const { chat, t } = useSession();
   const { name, memberCount } = chat.summary(id);
-  const typing = typingText(chat, id);
+  const typing = typingText(t, chat, id);
   if (typing)
     return <p class="subtitle active">{typing}</p>;
   if (id.type !== 1)
-    return <p class="subtitle">{memberCount > 0 ? membersText(memberCount) : t('group')}</p>;
+    return <p class="subtitle">{memberCount > 0 ? membersText(t, memberCount) : t('group')}</p>;
   const presence = chat.presence(id.id);
   // Users choose their own names, so only the uid says who somebody is.
-  const parts = [name !== id.id && `@${id.id}`, presence && presenceText(presence)];
+  const parts = [name !== id.id && `@${id.id}`, presence && presenceText(t, presence)];
   return <p class="subtitle">{parts.filter((x) => x).join(' · ')}</p>;
 }
 
 /** Takes the place of the text field. */
 function Barrier({ id, reason }: { id: ChatId; reason: Label }) {
-  const { chat } = useSession();
+  const { chat, t, attempt } = useSession();
   return (
     <p class="barrier" role="status">
       {t(reason)}
@@ -61,7 +58,7 @@ function usePolling(id: ChatId) {
 }
 
 export function Conversation({ id }: { id: ChatId }) {
-  const { chat, can } = useSession();
+  const { chat, can, t, openChat, single, search } = useSession();
   const [target, setTarget] = useState<Target>();
   const [showsDetails, showDetails] = useState(false);
   const header = useRef<HTMLElement>(null);
@@ -74,13 +71,14 @@ export function Conversation({ id }: { id: ChatId }) {
   }
   return (
     <>
-      <main class="conversation">
+      <section class="conversation" aria-label={summary.name}>
         <header ref={header}>
-          <IconButton icon="back" class="back" label={t('back')} onClick={() => openChat()} />
+          {!single
+            && <IconButton icon="back" class="back" label={t('back')} onClick={() => openChat()} />}
           <LiveAvatar id={id.id} profile={summary}
             online={id.type === 1 && chat.presence(id.id)?.online} />
           <div class="heading"><h2><bdi>{summary.name}</bdi></h2><Subtitle id={id} /></div>
-          {can.search && <IconButton icon="search" label={t('searchChat')}
+          {can.search && !single && <IconButton icon="search" label={t('searchChat')}
             onClick={() => search.set({ text: '', within: { ...id } })} />}
           {can.profiles && <IconButton icon="info" label={t('details')}
             aria-expanded={showsDetails} onClick={() => showDetails(!showsDetails)} />}
@@ -88,7 +86,7 @@ export function Conversation({ id }: { id: ChatId }) {
         <Timeline id={id} onTarget={setTarget} />
         {barrier ? <Barrier id={id} reason={barrier} />
           : <Composer id={id} target={target} onTarget={setTarget} />}
-      </main>
+      </section>
       {showsDetails && <Details id={id} onClose={closeDetails} />}
     </>
   );

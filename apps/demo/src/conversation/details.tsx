@@ -4,26 +4,24 @@ import { useEffect, useRef } from 'preact/hooks';
 import { askToBlock, LeaveDialog } from '../dialogs/blocks';
 import { ProfileDialog } from '../dialogs/profile';
 import { report } from '../dialogs/report';
-import { useSession } from '../login/session';
+import { useSession } from '../frame/session';
 import { Avatar } from '../parts/avatar';
-import { confirm, dialog } from '../parts/dialog';
 import { Icon, IconButton, type IconName } from '../parts/icon';
 import { Switch } from '../parts/switch';
-import { attempt } from '../parts/toast';
-import { type Label, t } from '../text/language';
+import type { Label } from '../text/language';
 import { membersText } from '../text/previews';
 import { Members } from './members';
 
-const item = (icon: IconName, label: Label, run: () => void, kind = 'danger') =>
-  <button class={`item ${kind}`} onClick={run}><Icon name={icon} />{t(label)}</button>;
+const item = (icon: IconName, text: string, run: () => void, kind = 'danger') =>
+  <button class={`item ${kind}`} onClick={run}><Icon name={icon} />{text}</button>;
 
 /** What the owner and the administrators can change. */
 function GroupSettings({ id }: { id: ChatId }) {
-  const { chat } = useSession();
+  const { chat, t, dialog, attempt } = useSession();
   const { readOnly, open } = chat.summary(id);
   return (
     <>
-      {item('edit', 'editGroup', () => dialog.set(() => <ProfileDialog id={id} />), '')}
+      {item('edit', t('editGroup'), () => dialog.set(() => <ProfileDialog id={id} />), '')}
       {chat.features().groupControls && <>
         <Switch icon="lock" on={readOnly}
           onChange={(on) => attempt(chat.changeGroup(id, { readOnly: on }))}>
@@ -36,19 +34,20 @@ function GroupSettings({ id }: { id: ChatId }) {
 }
 
 function LastResorts({ id, role }: { id: ChatId; role?: Role }) {
-  const { chat } = useSession();
+  const session = useSession();
+  const { chat, t, dialog, confirm, attempt } = session;
   const { blocks, reports, groupControls } = chat.features();
   const isPeer = id.type === 1 && id.id !== chat.uid;
   const asking = (icon: IconName, label: Label, question: Label, run: () => Promise<void>) =>
-    item(icon, label, () => confirm(t(label), t(question), run));
+    item(icon, t(label), () => confirm(t(label), t(question), run));
   return (
     <section>
       {isPeer && blocks && (chat.isBlocked(id.id)
-        ? item('block', 'unblock', () => attempt(chat.unblock(id.id)), '')
-        : item('block', 'block', () => askToBlock(chat, id.id)))}
+        ? item('block', t('unblock'), () => attempt(chat.unblock(id.id)), '')
+        : item('block', t('block'), () => askToBlock(session, id.id)))}
       {(isPeer || id.type !== 1) && reports
-        && item('flag', isPeer ? 'reportUser' : 'reportGroup', () => report(id))}
-      {role && item('leave', 'leave', () => dialog.set(() => <LeaveDialog id={id} />))}
+        && item('flag', t(isPeer ? 'reportUser' : 'reportGroup'), () => report(session, id))}
+      {role && item('leave', t('leave'), () => dialog.set(() => <LeaveDialog id={id} />))}
       {role === 'owner' && groupControls && !chat.summary(id).disbanded
         && asking('close', 'disband', 'disbandQuestion', () => chat.disband(id))}
       {asking('trash', 'deleteChat', 'deleteQuestion', () => chat.deleteChat(id))}
@@ -58,7 +57,7 @@ function LastResorts({ id, role }: { id: ChatId; role?: Role }) {
 
 /** The side panel with the profile, the settings and the members of a chat. */
 export function Details({ id, onClose }: { id: ChatId; onClose(): void }) {
-  const { chat, can } = useSession();
+  const { chat, can, t, attempt } = useSession();
   const panel = useRef<HTMLElement>(null);
   useEffect(() => panel.current?.focus(), []);
   const summary = chat.summary(id);
@@ -83,7 +82,7 @@ export function Details({ id, onClose }: { id: ChatId; onClose(): void }) {
       <section class="identity">
         <Avatar id={id.id} profile={summary} size="large" />
         <h3><bdi>{summary.name}</bdi></h3>
-        <p class="subtitle">{isGroup ? membersText(summary.memberCount) : `@${id.id}`}</p>
+        <p class="subtitle">{isGroup ? membersText(t, summary.memberCount) : `@${id.id}`}</p>
         {summary.open && !summary.disbanded
           && <p class="hint">{t('joinHint')} <code>{id.id}</code></p>}
       </section>

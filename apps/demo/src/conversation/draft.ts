@@ -1,21 +1,20 @@
 // The unsent text of a chat. The node stores it, so that the user's other devices have it too.
-import { type ChatId, chatKey } from 'jindou-adapter';
+import { type Chat, type ChatId, chatKey } from 'jindou-adapter';
 import { useEffect, useRef, useState } from 'preact/hooks';
 
-import { type Session, useSession } from '../login/session';
+import { useSession } from '../frame/session';
 
 const savePauseMs = 1000;
 const draftBytesMax = 4096;
 
 /** The drafts that the node does not have: while offline, or because they are too long. */
-const unsavedOf = new WeakMap<Session, Map<string, string>>();
+const unsavedOf = new WeakMap<Chat, Map<string, string>>();
 
 export function useDraft(id: ChatId): [string, (text: string) => void] {
-  const session = useSession();
-  const { chat, can } = session;
+  const { chat, can } = useSession();
   const key = chatKey(id);
-  const unsaved = unsavedOf.get(session) ?? new Map<string, string>();
-  unsavedOf.set(session, unsaved);
+  const unsaved = unsavedOf.get(chat) ?? new Map<string, string>();
+  unsavedOf.set(chat, unsaved);
   // After the first key, the stored draft is ignored, because it can be an older one.
   const [typed, setTyped] = useState(unsaved.get(key));
   const saving = useRef(0);

@@ -2,14 +2,9 @@ import { type ChatId, type Member, person, type Role } from 'jindou-adapter';
 import { useEffect, useState } from 'preact/hooks';
 
 import { AddMembers } from '../dialogs/people';
-import { openChat } from '../frame/route';
-import { shownGroup } from '../frame/watching';
-import { useSession } from '../login/session';
+import { useSession } from '../frame/session';
 import { LiveAvatar } from '../parts/avatar';
-import { confirm, dialog } from '../parts/dialog';
 import { Icon, IconButton } from '../parts/icon';
-import { attempt } from '../parts/toast';
-import { t } from '../text/language';
 
 const pageRows = 100;
 const ranks = { owner: 0, admin: 1, member: 2 };
@@ -21,7 +16,7 @@ interface Props {
 }
 
 function MemberActions({ id, role, member }: Props & { member: Member }) {
-  const { chat } = useSession();
+  const { chat, t, confirm, attempt } = useSession();
   const { uid, name, silenced } = member;
   const isAdmin = member.role === 'admin';
   const handOver = () =>
@@ -45,7 +40,7 @@ function MemberActions({ id, role, member }: Props & { member: Member }) {
 }
 
 export function Members({ id, role }: Props) {
-  const { chat } = useSession();
+  const { chat, t, openChat, single, dialog, shownGroup } = useSession();
   const [rows, setRows] = useState(pageRows);
   useEffect(() => {
     shownGroup.set(id);
@@ -62,7 +57,7 @@ export function Members({ id, role }: Props) {
       <ul class="members">
         {members.slice(0, rows).map((x) => (
           <li key={x.uid}>
-            <button class="member" disabled={x.uid === chat.uid}
+            <button class="member" disabled={x.uid === chat.uid || single}
               onClick={() => openChat(person(x.uid))}>
               <LiveAvatar id={x.uid} profile={x} size="small"
                 online={chat.presence(x.uid)?.online} />

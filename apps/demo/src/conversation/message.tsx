@@ -2,13 +2,12 @@ import type { ChatMessage, Quote, Reaction } from 'jindou-adapter';
 import { useMemo, useState } from 'preact/hooks';
 
 import { report } from '../dialogs/report';
-import { openChat } from '../frame/route';
-import { type Session, useSession } from '../login/session';
+import { type Session, useSession } from '../frame/session';
 import { Avatar, toneOf } from '../parts/avatar';
-import { confirm } from '../parts/dialog';
+import { CustomContent } from '../parts/custom_content';
 import { Icon, IconButton, type IconName } from '../parts/icon';
 import { reasonText } from '../text/failures';
-import { type Label, t } from '../text/language';
+import type { Label, Translate } from '../text/language';
 import { isText } from '../text/previews';
 import { clockText } from '../text/times';
 import { Content } from './content';
@@ -33,7 +32,7 @@ interface Props extends Counts {
   mayRecall: boolean;
   mayReport: boolean;
   mayRemoveReactions: boolean;
-  language: string;
+  t: Translate;
   onTarget(x: Target): void;
 }
 
@@ -48,10 +47,11 @@ export const isEditable = (x: ChatMessage) =>
   x.mine && x.state === 'sent' && !x.stream && isText(x);
 
 /** What the user can do with a message. Each action has a button and keys. */
-function actionsOf({ chat, can }: Session, { message, mayRecall, mayReport, onTarget }: Props,
+function actionsOf(session: Session, { message, mayRecall, mayReport, onTarget }: Props,
   pickEmoji: () => void): Action[] {
-  const reporting: Action[] =
-    mayReport ? [{ label: 'report', icon: 'flag', keys: ['!'], run: () => report(message) }] : [];
+  const { chat, can, confirm, t } = session;
+  const reporting: Action[] = mayReport
+    ? [{ label: 'report', icon: 'flag', keys: ['!'], run: () => report(session, message) }] : [];
   // A sender cannot avoid a report by a quick recall.
   if (message.state !== 'sent' || message.recalled)
     return reporting;
@@ -66,25 +66,28 @@ function actionsOf({ chat, can }: Session, { message, mayRecall, mayReport, onTa
   return [...all.filter((x) => x !== false), ...reporting];
 }
 
-const Quoted = ({ quote, name, of }: { quote: Quote; name?: string; of: ChatMessage }) => (
-  <button class={`quote ${toneOf(quote.from)}`} onClick={() => openChat(of.chat, quote.seq)}
-    disabled={!Number.isInteger(quote.seq) || quote.seq < 1 || quote.seq >= of.seq}>
-    <bdi>{name}</bdi>
-    <span>{quote.recalled ? t('recalled') : quote.blocked ? t('folded') : quote.text}</span>
-  </button>
-);
+function Quoted({ quote, name, of }: { quote: Quote; name?: string; of: ChatMessage }) {
+  const { t, openChat } = useSession();
+  return (
+    <button class={`quote ${toneOf(quote.from)}`} onClick={() => openChat(of.chat, quote.seq)}
+      disabled={!Number.isInteger(quote.seq) || quote.seq < 1 || quote.seq >= of.seq}>
+      <bdi>{name}</bdi>
+      <span>{quote.recalled ? t('recalled') : quote.blocked ? t('folded') : quote.text}</span>
+    </button>
+  );
+}
 
 const streamLabels = { open: 'streamOpen', error: 'streamError', cancelled: 'streamCancelled',
   closed: undefined } as const;
 
 /** The state and the time, at the end of a bubble. */
 function Marks(props: Props) {
-  const { message: x } = props;
+  const { message: x, t } = props;
   const note = x.stream ? streamLabels[x.stream] : x.edited && 'edited';
   return (
     <span class="marks">
       {note && <span>{t(note)}</span>}
-      <time>{clockText(x.time)}</time>
+      <time>{clockText(t, x.time)}</time>
       {x.state === 'sending' && <Icon name="clock" label={t('sending')} />}
       {x.state === 'sent' && x.mine && !x.recalled && <Ticks {...props} />}
     </span>
@@ -92,10 +95,10 @@ function Marks(props: Props) {
 }
 
 function Failure({ message }: { message: ChatMessage }) {
-  const { chat } = useSession();
+  const { chat, t } = useSession();
   return (
     <p class="failure" role="alert">
-      <span><Icon name="alert" /> {t('notSent')} {reasonText(message.reason)}</span>
+      <span><Icon name="alert" /> {t('notSent')} {reasonText(t, message.reason)}</span>
       <span class="choices">
         <button class="link" onClick={() => chat.resend(message)}>{t('retry')}</button>
         <button class="link" onClick={() => chat.discard(message)}>{t('discard')}</button>
@@ -105,7 +108,7 @@ function Failure({ message }: { message: ChatMessage }) {
 }
 
 function render(session: Session, props: Props, picking: boolean, pick: (on: boolean) => void) {
-  const { message: x, name, logo, logoUrl, first } = props;
+  const { message: x, name, logo, logoUrl, first, t } = props;
   const actions = actionsOf(session, props, () => pick(true));
   const showsSender = first && !x.mine && x.chat.type !== 1;
   const classes = Object.entries({ message: true, mine: x.mine, first, marked: props.marked,
@@ -113,7 +116,8 @@ function render(session: Session, props: Props, picking: boolean, pick: (on: boo
 
   function onKeyDown(event: KeyboardEvent) {
     const action = actions.find(({ keys }) => keys.includes(event.key.toLowerCase()));
-    if (action && !event.ctrlKey && !event.metaKey && !event.altKey) {
+    const isOwn = session.root.contains(event.target as Node); // A custom message has its own keys.
+    if (action && isOwn && !event.ctrlKey && !event.metaKey && !event.altKey) {
       event.preventDefault();
       action.run();
     }
@@ -126,7 +130,9 @@ function render(session: Session, props: Props, picking: boolean, pick: (on: boo
       <div class="bubble">
         {showsSender && <bdi class={`sender ${toneOf(x.from)}`} title={x.from}>{name}</bdi>}
         {x.reply && <Quoted quote={x.reply} name={props.quotedName} of={x} />}
-        <Content message={{ ...x, blocked: false }} url={props.url} />
+        <CustomContent message={x}>
+          <Content message={{ ...x, blocked: false }} url={props.url} />
+        </CustomContent>
         <Marks {...props} />
         {picking && !x.recalled && <EmojiPicker message={x} onClose={() => pick(false)} />}
         {!picking && actions.length > 0 && <div class="actions">
@@ -142,7 +148,7 @@ function render(session: Session, props: Props, picking: boolean, pick: (on: boo
 }
 
 /** A message of a blocked user. It shows nothing that its sender has chosen. */
-function renderFolded({ message: x, first, tabStop }: Props, onShow: () => void) {
+function renderFolded({ message: x, first, tabStop, t }: Props, onShow: () => void) {
   function show({ currentTarget: button }: { currentTarget: HTMLElement }) {
     button.closest<HTMLElement>('.message')?.focus(); // The button is about to disappear.
     onShow();

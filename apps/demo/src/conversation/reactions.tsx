@@ -2,13 +2,11 @@
 import type { Chat, ChatMessage } from 'jindou-adapter';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 
-import { useSession } from '../login/session';
-import { Dialog, dialog, useFailure } from '../parts/dialog';
+import { type Session, useSession } from '../frame/session';
+import { Dialog, useFailure } from '../parts/dialog';
 import { IconButton } from '../parts/icon';
 import { PersonRow } from '../parts/person_row';
-import { attempt } from '../parts/toast';
 import { useChanges } from '../store';
-import { t } from '../text/language';
 import { nameOf } from '../text/previews';
 
 const choices = ['👍', '❤️', '😂', '😮', '😢', '🎉', '🙏'];
@@ -21,12 +19,12 @@ const ownEmoji = (chat: Chat, message: ChatMessage) =>
   chat.reactions(message).find((x) => x.uids.includes(chat.uid))?.emoji;
 
 /** A user has one reaction per message. Choosing it again removes it. */
-const toggle = (chat: Chat, message: ChatMessage, emoji: string) =>
+const toggle = ({ chat, attempt }: Session, message: ChatMessage, emoji: string) =>
   attempt(chat.react(message, emoji === ownEmoji(chat, message) ? '' : emoji));
 
 /** Lets the owner and the administrators of a group remove the reactions of others. */
 function ReactionList({ message }: { message: ChatMessage }) {
-  const { chat } = useSession();
+  const { chat, t } = useSession();
   const { problem, run } = useFailure();
   return (
     <Dialog title={t('removeReaction')}>
@@ -42,19 +40,20 @@ function ReactionList({ message }: { message: ChatMessage }) {
 }
 
 export function Reactions({ message, mayRemove }: { message: ChatMessage; mayRemove: boolean }) {
-  const { chat, can } = useSession();
+  const session = useSession();
+  const { chat, can, t, dialog } = session;
   useChanges(chat);
   const own = ownEmoji(chat, message);
   const shown = chat.reactions(message).filter((x, i) => i < kindsMax || x.emoji === own);
   return (
     <div class="reactions">
       {shown.map(({ emoji, uids }) => {
-        const names = uids.slice(0, namesMax).map((x) => nameOf(chat, x)).join(t('comma'))
+        const names = uids.slice(0, namesMax).map((x) => nameOf(t, chat, x)).join(t('comma'))
           + (uids.length > namesMax ? '…' : '');
         return (
           <button key={emoji} class="reaction" aria-pressed={emoji === own} title={names}
             aria-label={`${emoji} ${names}`} disabled={!can.profiles}
-            onClick={() => toggle(chat, message, emoji)}>
+            onClick={() => toggle(session, message, emoji)}>
             <bdi>{emoji}</bdi>{uids.length}
           </button>
         );
@@ -66,7 +65,8 @@ export function Reactions({ message, mayRemove }: { message: ChatMessage; mayRem
 }
 
 export function EmojiPicker({ message, onClose }: { message: ChatMessage; onClose(): void }) {
-  const { chat } = useSession();
+  const session = useSession();
+  const { chat, t } = session;
   const box = useRef<HTMLDivElement>(null);
   const buttons = () => [...box.current?.querySelectorAll('button') ?? []];
   const own = ownEmoji(chat, message);
@@ -93,7 +93,7 @@ export function EmojiPicker({ message, onClose }: { message: ChatMessage; onClos
       onFocusOut={(e) => box.current?.contains(e.relatedTarget as Node) || onClose()}>
       {choices.map((emoji) => (
         <button key={emoji} aria-pressed={emoji === own} onClick={() => {
-          toggle(chat, message, emoji);
+          toggle(session, message, emoji);
           close();
         }}>{emoji}</button>
       ))}

@@ -1,12 +1,11 @@
 // The ticks of an own message, and the list of its readers.
 import type { ChatMessage, Receipt } from 'jindou-adapter';
 
-import { useSession } from '../login/session';
+import { useSession } from '../frame/session';
 import { Avatar } from '../parts/avatar';
-import { dialog, Dialog } from '../parts/dialog';
+import { Dialog } from '../parts/dialog';
 import { Icon } from '../parts/icon';
 import { useChanges } from '../store';
-import { t } from '../text/language';
 
 const steps = ['read', 'delivered', 'waiting'] as const;
 const headings = { read: 'read', delivered: 'delivered', waiting: 'notDelivered' } as const;
@@ -24,7 +23,7 @@ export function countsOf(receipt?: Receipt): Counts {
 }
 
 function Readers({ message }: { message: ChatMessage }) {
-  const { chat } = useSession();
+  const { chat, t } = useSession();
   useChanges(chat);
   const receipt = chat.receipt(message);
   return (
@@ -52,6 +51,7 @@ function Readers({ message }: { message: ChatMessage }) {
 }
 
 export function Ticks({ message, readers, receivers, others }: Counts & { message: ChatMessage }) {
+  const { t, dialog } = useSession();
   const step = readers > 0 ? 'read' : receivers > 0 ? 'delivered' : 'sent';
   const icon = step === 'sent' ? 'check' : 'checks';
   if (message.chat.type === 1 || others === 0)

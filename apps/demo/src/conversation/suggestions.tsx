@@ -2,22 +2,22 @@
 import type { ChatId } from 'jindou-adapter';
 import { useLayoutEffect, useState } from 'preact/hooks';
 
+import { useSession } from '../frame/session';
 import { stepOf } from '../frame/shortcuts';
-import { useSession } from '../login/session';
 import { Avatar } from '../parts/avatar';
 import { Icon } from '../parts/icon';
-import { t } from '../text/language';
+import type { Translate } from '../text/language';
 import { queryBefore, wordFor } from '../text/mentions';
 
 const rowsMax = 6;
 
-const rowForAll = () => ({ word: t('allWord'), name: t('everyone'), hint: t('allWord'),
-  picture: <span class="avatar small tone-0"><Icon name="at" /></span> });
+const rowForAll = (t: Translate) => ({ word: t('allWord'), name: t('everyone'),
+  hint: t('allWord'), picture: <span class="avatar small tone-0"><Icon name="at" /></span> });
 
 /** `onText` gets the text with the chosen name. */
 export function useSuggestions(id: ChatId, field: { current: HTMLTextAreaElement | null },
   text: string, onText: (text: string) => void) {
-  const { chat, can } = useSession();
+  const { chat, can, t } = useSession();
   const [caret, setCaret] = useState<number>();
   const [position, setPosition] = useState(0);
   const [closedAt, closeAt] = useState<string>();
@@ -30,7 +30,7 @@ export function useSuggestions(id: ChatId, field: { current: HTMLTextAreaElement
     ...members.filter((x) => x.uid !== chat.uid && fits(x.name, x.uid)).slice(0, rowsMax)
       .map((x) => ({ word: wordFor(x, members), name: x.name, hint: x.uid,
         picture: <Avatar id={x.uid} profile={x} size="small" /> })),
-    ...members.length > 0 && fits('all', t('allWord')) ? [rowForAll()] : [],
+    ...members.length > 0 && fits('all', t('allWord')) ? [rowForAll(t)] : [],
   ];
   const active = Math.min(position, rows.length - 1);
   useLayoutEffect(() => setPosition(0), [query]);

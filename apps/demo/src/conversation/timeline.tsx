@@ -2,13 +2,11 @@ import type { ChatId, ChatMessage } from 'jindou-adapter';
 import { Fragment } from 'preact';
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 
-import { route } from '../frame/route';
+import { useSession } from '../frame/session';
 import { moveFocus } from '../frame/shortcuts';
-import { useSession } from '../login/session';
 import { Icon, IconButton } from '../parts/icon';
 import { Store, useStore } from '../store';
 import { failureText } from '../text/failures';
-import { language, t } from '../text/language';
 import { nameOf } from '../text/previews';
 import { dayOf, dayText } from '../text/times';
 import type { Target } from './conversation';
@@ -29,7 +27,7 @@ const continues = (a?: ChatMessage, b?: ChatMessage) =>
 
 /** Loads the newest page, or the one that the route names. `shown` is then set to the route. */
 function useOpening(id: ChatId) {
-  const { chat } = useSession();
+  const { chat, route } = useSession();
   const wanted = route.value;
   const [state, setState] = useState<{ shown?: typeof wanted; failure?: unknown }>({});
   const [attempts, setAttempts] = useState(0);
@@ -68,11 +66,13 @@ function useFirstUnread(id: ChatId): number {
   return useRef(unread > 0 && last ? last.seq - unread + 1 : -1).current;
 }
 
-const Spinner = () =>
-  <div class="loading"><span class="spinner" role="img" aria-label={t('loading')} /></div>;
+function Spinner() {
+  const { t } = useSession();
+  return <div class="loading"><span class="spinner" role="img" aria-label={t('loading')} /></div>;
+}
 
 export function Timeline({ id, onTarget }: { id: ChatId; onTarget(x: Target): void }) {
-  const { chat, can } = useSession();
+  const { chat, can, t, route } = useSession();
   const { messages, loaded, hasOlder, hasNewer } = chat.timeline(id);
   const { unread } = chat.summary(id);
   const { shown, failure } = useOpening(id);
@@ -113,12 +113,13 @@ export function Timeline({ id, onTarget }: { id: ChatId; onTarget(x: Target): vo
   const { reports, groupControls } = chat.features();
   const rowOf = (x: ChatMessage, i: number) => (
     <Fragment key={x.key}>
-      {dayOf(x.time) !== dayOf(messages[i - 1]?.time ?? 0) && <p class="day">{dayText(x.time)}</p>}
+      {dayOf(x.time) !== dayOf(messages[i - 1]?.time ?? 0)
+        && <p class="day">{dayText(t, x.time)}</p>}
       {x.seq === firstUnread && <p class="unread-line">{t('newMessages')}</p>}
-      <Message message={x} onTarget={onTarget} language={language.value}
-        name={nameOf(chat, x.from)} logo={chat.profile(x.from).logo}
+      <Message message={x} onTarget={onTarget} t={t}
+        name={nameOf(t, chat, x.from)} logo={chat.profile(x.from).logo}
         logoUrl={chat.profile(x.from).logoUrl}
-        quotedName={x.reply && nameOf(chat, x.reply.from)}
+        quotedName={x.reply && nameOf(t, chat, x.reply.from)}
         first={!continues(messages[i - 1], x) || x.seq === firstUnread}
         reactions={chat.reactions(x)} url={can.profiles ? chat.fileUrl(x) : ''}
         {...countsOf(can.profiles ? chat.receipt(x) : undefined)}
@@ -141,7 +142,7 @@ export function Timeline({ id, onTarget }: { id: ChatId; onTarget(x: Target): vo
         </div>
         {messages.length === 0 && (!!failure || (loaded && !hasOlder)) && <div class="empty">
           <Icon name={failure ? 'alert' : 'chat'} />
-          <p>{failure ? failureText(failure) : t('noMessages')}</p>
+          <p>{failure ? failureText(t, failure) : t('noMessages')}</p>
         </div>}
       </div>
       {!atEnd && <div class="to-newest">

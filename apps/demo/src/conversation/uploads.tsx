@@ -2,12 +2,10 @@
 import { type Chat, ChatError, type ChatId, chatKey, type ChatMessage } from 'jindou-adapter';
 import { useEffect, useRef } from 'preact/hooks';
 
-import { useSession } from '../login/session';
+import { useSession } from '../frame/session';
 import { Icon, IconButton } from '../parts/icon';
-import { showFailure } from '../parts/toast';
 import { Store, useChanges } from '../store';
 import { failureText } from '../text/failures';
-import { t } from '../text/language';
 import { sizeText } from '../text/previews';
 
 const filesMax = 10;
@@ -32,7 +30,8 @@ async function pixelsOf(file: File): Promise<{ width?: number; height?: number }
 class Uploads extends Store<readonly Upload[]> {
   private queue = Promise.resolve();
 
-  constructor(private readonly chat: Chat, private readonly id: ChatId) {
+  constructor(private readonly chat: Chat, private readonly id: ChatId,
+    private readonly showFailure: (error: unknown) => void) {
     super([]);
     chat.on('status', (x) => x === 'closed' && this.value.forEach((y) => this.remove(y)));
   }
@@ -44,9 +43,9 @@ class Uploads extends Store<readonly Upload[]> {
   add(files: Iterable<File>): void {
     for (const file of files) {
       if (file.size > this.chat.fileBytesMax())
-        showFailure(new ChatError(413, 'file_too_large', file.name));
+        this.showFailure(new ChatError(413, 'file_too_large', file.name));
       else if (this.value.length >= filesMax)
-        showFailure(new ChatError(400, 'too_many_files', file.name));
+        this.showFailure(new ChatError(400, 'too_many_files', file.name));
       else
         this.set([...this.value, { file, control: new AbortController() }]);
     }
@@ -79,9 +78,9 @@ const uploadsOf = new WeakMap<Chat, Map<string, Uploads>>();
 
 /** Also takes the files that the user pastes or drops. `offered` is false without a bucket. */
 export function useUploads(id: ChatId): { uploads: Uploads; offered: boolean } {
-  const { chat, can } = useSession();
+  const { chat, can, root, showFailure } = useSession();
   const all = uploadsOf.get(chat) ?? new Map<string, Uploads>();
-  const uploads = all.get(chatKey(id)) ?? new Uploads(chat, id);
+  const uploads = all.get(chatKey(id)) ?? new Uploads(chat, id, showFailure);
   uploadsOf.set(chat, all.set(chatKey(id), uploads));
   const offered = can.profiles && chat.fileBytesMax() > 0;
   useChanges(uploads);
@@ -95,15 +94,17 @@ export function useUploads(id: ChatId): { uploads: Uploads; offered: boolean } {
       event.preventDefault();
       uploads.add(event.type === 'dragover' ? [] : data.files);
     }
-    addEventListener('paste', (e) => take(e, e.clipboardData), { signal: control.signal });
+    const host = root.host as HTMLElement;
+    host.addEventListener('paste', (e) => take(e, e.clipboardData), { signal: control.signal });
     for (const name of ['dragover', 'drop'] as const)
-      addEventListener(name, (e) => take(e, e.dataTransfer), { signal: control.signal });
+      host.addEventListener(name, (e) => take(e, e.dataTransfer), { signal: control.signal });
     return () => control.abort();
   }, [offered]);
   return { uploads, offered };
 }
 
 export function AttachButton({ onFiles }: { onFiles(files: File[]): void }) {
+  const { t } = useSession();
   const input = useRef<HTMLInputElement>(null);
   function onChange({ currentTarget: x }: { currentTarget: HTMLInputElement }) {
     onFiles([...x.files ?? []]);
@@ -118,20 +119,23 @@ export function AttachButton({ onFiles }: { onFiles(files: File[]): void }) {
   );
 }
 
-export const UploadList = ({ uploads }: { uploads: Uploads }) => (
-  <ul class="uploads">
-    {uploads.value.map((x) => (
-      <li key={x.control}>
-        <Icon name={x.file.type.startsWith('image/') ? 'photo' : 'file'} />
-        <span class="heading">
-          <bdi class="name">{x.file.name}</bdi>
-          {x.progress !== undefined ? <progress value={x.progress} aria-label={t('sending')} />
-            : x.failure ? <span class="problem" role="alert">{failureText(x.failure)}</span>
-              : <span class="subtitle">{sizeText(x.file.size)}</span>}
-        </span>
-        <IconButton icon="close" label={t('removeMember', x.file.name)}
-          onClick={() => uploads.remove(x)} />
-      </li>
-    ))}
-  </ul>
-);
+export function UploadList({ uploads }: { uploads: Uploads }) {
+  const { t } = useSession();
+  return (
+    <ul class="uploads">
+      {uploads.value.map((x) => (
+        <li key={x.control}>
+          <Icon name={x.file.type.startsWith('image/') ? 'photo' : 'file'} />
+          <span class="heading">
+            <bdi class="name">{x.file.name}</bdi>
+            {x.progress !== undefined ? <progress value={x.progress} aria-label={t('sending')} />
+              : x.failure ? <span class="problem" role="alert">{failureText(t, x.failure)}</span>
+                : <span class="subtitle">{sizeText(x.file.size)}</span>}
+          </span>
+          <IconButton icon="close" label={t('removeMember', x.file.name)}
+            onClick={() => uploads.remove(x)} />
+        </li>
+      ))}
+    </ul>
+  );
+}

@@ -1,20 +1,19 @@
 // Blocks users, and lists the blocked users and groups.
-import type { Chat, ChatId } from 'jindou-adapter';
+import type { ChatId } from 'jindou-adapter';
 import { useEffect, useState } from 'preact/hooks';
 
-import { useSession } from '../login/session';
-import { confirm, Dialog, useFailure } from '../parts/dialog';
+import { type Session, useSession } from '../frame/session';
+import { Dialog, useFailure } from '../parts/dialog';
 import { PersonRow } from '../parts/person_row';
 import { Switch } from '../parts/switch';
 import { explained } from '../text/failures';
-import { t } from '../text/language';
 
-export const askToBlock = (chat: Chat, uid: string) =>
+export const askToBlock = ({ chat, confirm, t }: Session, uid: string) =>
   confirm(t('block'), t('blockQuestion', chat.profile(uid).name),
     () => explained(chat.block(uid), { limit_reached: 'tooManyBlocks' }));
 
 export function BlockList() {
-  const { chat } = useSession();
+  const { chat, t } = useSession();
   const [groups, setGroups] = useState<readonly ChatId[]>([]);
   const { problem, run } = useFailure();
   const loadGroups = () => chat.loadBlockedGroups().then(setGroups);
@@ -39,7 +38,7 @@ export function BlockList() {
 }
 
 export function LeaveDialog({ id }: { id: ChatId }) {
-  const { chat } = useSession();
+  const { chat, t } = useSession();
   const [forbidAdding, forbid] = useState(false);
   return (
     <Dialog title={t('leave')} action={t('leave')} danger

@@ -1,11 +1,9 @@
 import { type ChatId, group, person } from 'jindou-adapter';
 import { useState } from 'preact/hooks';
 
-import { openChat } from '../frame/route';
-import { useSession } from '../login/session';
-import { Dialog, dialog } from '../parts/dialog';
+import { useSession } from '../frame/session';
+import { Dialog } from '../parts/dialog';
 import { explained } from '../text/failures';
-import { t } from '../text/language';
 import { addingFailures, checkedId, usePeople } from './people';
 
 type Kind = 'person' | 'group' | 'join';
@@ -18,7 +16,7 @@ const joiningFailures = { channel_not_accessible: 'notOpen', not_allowed: 'canno
  * one by id.
  */
 export function NewChat() {
-  const { chat, can } = useSession();
+  const { chat, can, t, openChat, dialog } = useSession();
   const [kind, setKind] = useState<Kind>('person');
   const [text, setText] = useState('');
   const people = usePeople();

@@ -2,11 +2,10 @@
 import { ChatError, type ChatId } from 'jindou-adapter';
 import { useState } from 'preact/hooks';
 
-import { useSession } from '../login/session';
+import { useSession } from '../frame/session';
 import { Avatar } from '../parts/avatar';
 import { Dialog } from '../parts/dialog';
 import { explained } from '../text/failures';
-import { t } from '../text/language';
 
 export const addingFailures = { not_allowed: 'cannotAdd', limit_reached: 'addingLimit' } as const;
 
@@ -18,7 +17,7 @@ export function checkedId(text: string): string {
 
 /** Returns the fields of the choice, and a function that returns the uids or throws. */
 export function usePeople(except: readonly string[] = []) {
-  const { chat } = useSession();
+  const { chat, t } = useSession();
   const [ticked, setTicked] = useState<string[]>([]);
   const [typed, setTyped] = useState('');
   const contacts = chat.chats()
@@ -58,7 +57,7 @@ export function usePeople(except: readonly string[] = []) {
 }
 
 export function AddMembers({ id }: { id: ChatId }) {
-  const { chat } = useSession();
+  const { chat, t } = useSession();
   const { fields, uids } = usePeople(chat.members(id).map((x) => x.uid));
   return (
     <Dialog title={t('addMembers')} action={t('addMembers')}

@@ -1,14 +1,13 @@
 import { ChatError, type ChatId } from 'jindou-adapter';
 import { useEffect, useRef, useState } from 'preact/hooks';
 
-import { useSession } from '../login/session';
+import { useSession } from '../frame/session';
 import { Avatar, isPicture } from '../parts/avatar';
 import { Dialog, useFailure } from '../parts/dialog';
 import { Icon } from '../parts/icon';
 import { pictures } from '../parts/pictures';
 import { Switch } from '../parts/switch';
 import { explained } from '../text/failures';
-import { t } from '../text/language';
 
 const choices = ['', ...Object.values(pictures)];
 
@@ -38,6 +37,7 @@ async function photoOf(file: File): Promise<Photo> {
 }
 
 function PhotoButton({ onPhoto }: { onPhoto(x: Photo): void }) {
+  const { t } = useSession();
   const input = useRef<HTMLInputElement>(null);
   const { problem, run } = useFailure();
   function onChange({ currentTarget: x }: { currentTarget: HTMLInputElement }) {
@@ -58,7 +58,7 @@ function PhotoButton({ onPhoto }: { onPhoto(x: Photo): void }) {
 
 /** Returns the switch for the user's read marks, and the function that saves it. */
 function useReadMarks(isOwn: boolean) {
-  const { chat } = useSession();
+  const { chat, t } = useSession();
   const [stored, setStored] = useState<boolean>();
   const [chosen, choose] = useState<boolean>();
   useEffect(() => {
@@ -74,7 +74,7 @@ function useReadMarks(isOwn: boolean) {
 
 /** Changes the name and the picture of the user, or of a group. */
 export function ProfileDialog({ id }: { id: ChatId }) {
-  const { chat } = useSession();
+  const { chat, t } = useSession();
   const isOwn = id.type === 1;
   const before = isOwn ? chat.profile(id.id) : chat.summary(id);
   const [name, setName] = useState(before.name);

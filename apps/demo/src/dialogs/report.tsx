@@ -1,12 +1,11 @@
 import type { ChatId, ChatMessage, ReportReason } from 'jindou-adapter';
 import { useState } from 'preact/hooks';
 
-import { useSession } from '../login/session';
-import { Dialog, dialog } from '../parts/dialog';
+import { type Session, useSession } from '../frame/session';
+import { Dialog } from '../parts/dialog';
 import { Switch } from '../parts/switch';
-import { showSuccess } from '../parts/toast';
 import { explained } from '../text/failures';
-import { type Label, t } from '../text/language';
+import type { Label } from '../text/language';
 
 const reasons: [ReportReason, Label][] = [['spam', 'spam'], ['harassment', 'harassment'],
   ['sexual', 'sexual'], ['violence', 'violence'], ['child_safety', 'childSafety'],
@@ -23,7 +22,7 @@ function subjectOf(target: ChatMessage | ChatId): [Label, string] {
 }
 
 function ReportDialog({ target }: { target: ChatMessage | ChatId }) {
-  const { chat } = useSession();
+  const { chat, t, showSuccess } = useSession();
   const [reason, setReason] = useState<ReportReason>();
   const [note, setNote] = useState('');
   const [blocks, setBlocks] = useState(false);
@@ -62,5 +61,5 @@ function ReportDialog({ target }: { target: ChatMessage | ChatId }) {
 }
 
 /** Asks for the reason, and reports a message, a user or a group. */
-export const report = (target: ChatMessage | ChatId) =>
+export const report = ({ dialog }: Session, target: ChatMessage | ChatId) =>
   dialog.set(() => <ReportDialog target={target} />);

@@ -3,87 +3,90 @@ import { useEffect, useState } from 'preact/hooks';
 
 import { Conversation } from '../conversation/conversation';
 import { Sidebar } from '../list/sidebar';
-import { Login } from '../login/login';
-import { logOut, type Session, session, SessionContext, useSession } from '../login/session';
-import { DialogHost, dialog } from '../parts/dialog';
+import { DialogHost } from '../parts/dialog';
 import { Icon } from '../parts/icon';
 import { Toast } from '../parts/toast';
 import { useChanges, useStore } from '../store';
-import { language, t } from '../text/language';
+import type { Translate } from '../text/language';
 import { previewOf } from '../text/previews';
 import { ConnectionBar } from './connection_bar';
-import { openChat, route, showUser } from './route';
-import { Shortcuts, useShortcuts } from './shortcuts';
+import { type Session, SessionContext, useSession } from './session';
+import { keepTyping, Shortcuts, useShortcuts } from './shortcuts';
 import { useWatching } from './watching';
 
 /** Reads new messages to the user of a screen reader. */
 function Announcer() {
-  const { chat } = useSession();
+  const { chat, t, single, route } = useSession();
   const [text, setText] = useState('');
   useEffect(() => chat.on('message', (x) => {
-    if (!x.mine && !x.blocked && !chat.summary(x.chat).mute)
-      setText(`${chat.profile(x.from).name}: ${previewOf(x)}`);
-  }), [chat]);
+    const isElsewhere = single && chatKey(route.value.chat ?? x.chat) !== chatKey(x.chat);
+    if (!x.mine && !x.blocked && !chat.summary(x.chat).mute && !isElsewhere)
+      setText(`${chat.profile(x.from).name}: ${previewOf(t, x)}`);
+  }), [t, single]);
   return <p class="unseen" aria-live="polite">{text}</p>;
 }
 
 function Welcome() {
+  const { t } = useSession();
   return (
-    <main class="conversation welcome">
+    <div class="conversation welcome">
       <div class="empty"><Icon name="chat" /><h2>{t('chooseChat')}</h2></div>
       <Shortcuts />
-    </main>
+    </div>
   );
 }
 
-function useTitle({ chat }: Session) {
-  const unread = chat.chats().reduce((sum, x) => sum + (x.mute ? 0 : x.unread), 0);
-  const title = `${unread ? `(${unread}) ` : ''}${chat.profile(chat.uid).name} · ${t('title')}`;
-  useEffect(() => {
-    document.title = title;
-    return () => { document.title = t('title'); };
-  }, [title]);
-}
-
-function Messenger({ current }: { current: Session }) {
-  const { chat } = current;
-  const { chat: open, user } = useStore(route);
+function Messenger() {
+  const { chat, route, openChat, single, t } = useSession();
+  const { chat: open } = useStore(route);
   useChanges(chat);
-  useTitle(current);
-  useShortcuts(chat);
-  useWatching(current, open);
-  useEffect(() => {
-    if (chat.uid)
-      showUser(chat.uid);
-  }, [chat.uid]);
-  // A link for another user was opened in this tab.
-  useEffect(() => {
-    if (user && chat.uid && user !== chat.uid && route.value.user === user)
-      logOut();
-  }, [user]);
+  useShortcuts();
+  useWatching(open);
   useEffect(() => chat.on('removed', (x) => {
     if (route.value.chat && chatKey(route.value.chat) === chatKey(x))
       openChat();
-  }), [chat]);
-  useEffect(() => () => dialog.set(undefined), []);
+  }), []);
+  // The chats of the user before must not stay on the screen.
+  if (chat.status === 'closed') {
+    return (
+      <div class="messenger ended" data-status={chat.status}>
+        <div class="empty" role="status"><Icon name="lock" /><p>{t(chat.status)}</p></div>
+      </div>
+    );
+  }
   return (
-    <SessionContext.Provider value={current}>
+    <>
       <div class="messenger" data-status={chat.status}>
         <ConnectionBar />
-        <div class={open ? 'panes has-chat' : 'panes'}>
-          <Sidebar />
+        <div class={`panes${open ? ' has-chat' : ''}${single ? ' single' : ''}`}>
+          {!single && <Sidebar />}
           {open ? <Conversation key={chatKey(open)} id={open} /> : <Welcome />}
         </div>
       </div>
       <DialogHost />
       <Toast />
       <Announcer />
-    </SessionContext.Provider>
+    </>
   );
 }
 
-export function App() {
-  useChanges(language);
-  const current = useStore(session);
-  return current ? <Messenger current={current} /> : <Login />;
+function useSystemTheme(): string {
+  const [query] = useState(() => matchMedia('(prefers-color-scheme: dark)'));
+  const [dark, setDark] = useState(query.matches);
+  useEffect(() => {
+    query.onchange = () => setDark(query.matches);
+    return () => { query.onchange = null; };
+  }, []);
+  return dark ? 'dark' : 'light';
+}
+
+/** Without a session, the frame stays empty. The host page may still set `getToken`. */
+export function Frame({ session, theme, t }: { session?: Session; theme: string; t: Translate }) {
+  const system = useSystemTheme();
+  return (
+    <div class="frame" lang={t.locale} data-theme={/^(light|dark)$/.test(theme) ? theme : system}
+      tabIndex={-1} onKeyDown={keepTyping} onKeyUp={keepTyping} onKeyPress={keepTyping}>
+      {session && <SessionContext.Provider value={session}><Messenger /></SessionContext.Provider>}
+    </div>
+  );
 }

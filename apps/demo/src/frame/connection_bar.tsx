@@ -1,14 +1,13 @@
 import { useEffect, useState } from 'preact/hooks';
 
-import { logOut, useSession } from '../login/session';
-import { t } from '../text/language';
+import { useSession } from './session';
 
 /** A new token or another node needs a short reconnect, which is not worth a warning. */
 const quietMs = 1000;
 
 /** Says why the user is not online. */
 export function ConnectionBar() {
-  const { chat } = useSession();
+  const { chat, t } = useSession();
   const { status } = chat;
   const online = status === 'online';
   const [lasts, setLasts] = useState(false);
@@ -32,7 +31,6 @@ export function ConnectionBar() {
       <span>{t(status)}</span>
       {status !== 'connecting'
         && <button class="link" onClick={() => chat.reconnect()}>{t('reconnect')}</button>}
-      {!waits && <button class="link" onClick={logOut}>{t('logOut')}</button>}
     </div>
   );
 }

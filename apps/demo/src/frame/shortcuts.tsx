@@ -1,10 +1,9 @@
-// The keys that work everywhere, and the list of all keys.
-import { type Chat, chatKey } from 'jindou-adapter';
+// The keys that work everywhere in the element, and the list of all keys.
+import { chatKey } from 'jindou-adapter';
 import { useEffect } from 'preact/hooks';
 
-import { dialog } from '../parts/dialog';
-import { type Label, t } from '../text/language';
-import { openChat, route } from './route';
+import type { Label } from '../text/language';
+import { useSession } from './session';
 
 /** Is true while an input method, such as Pinyin, uses the keys. Safari only sets the code. */
 export const isComposing = (event: KeyboardEvent) => event.isComposing || event.keyCode === 229;
@@ -14,47 +13,66 @@ export const stepOf = ({ key }: KeyboardEvent) =>
 
 /** Lets the arrow keys move the focus among the elements of a list that match `selector`. */
 export function moveFocus(event: KeyboardEvent, selector: string) {
-  if (event.altKey || !stepOf(event))
+  const list = event.currentTarget as HTMLElement;
+  // The list does not contain what the host page has put into a slot.
+  if (event.altKey || !stepOf(event) || !list.contains(event.target as Node))
     return;
   event.preventDefault();
-  const all = [...(event.currentTarget as HTMLElement).querySelectorAll<HTMLElement>(selector)];
-  const at = all.findIndex((x) => x.contains(document.activeElement));
+  const all = [...list.querySelectorAll<HTMLElement>(selector)];
+  const at = all.findIndex((x) => x.contains(event.target as Node));
   all[at + stepOf(event)]?.focus();
 }
 
-function openNeighbour(chat: Chat, step: number) {
-  const all = chat.chats();
-  const open = route.value.chat;
-  const next = all[open ? all.findIndex((x) => x.key === chatKey(open)) + step : 0];
-  if (next)
-    openChat(next.chat);
+/**
+ * Keeps typing from the shortcuts of the host page. They see the element as the target of a key,
+ * so they cannot know that the user is in a text field.
+ */
+export function keepTyping(event: KeyboardEvent) {
+  const target = event.target as HTMLElement;
+  const isInner = target.getRootNode() === (event.currentTarget as Node).getRootNode();
+  if (isInner && target.matches('input, textarea') && event.key?.length === 1
+    && !event.ctrlKey && !event.metaKey)
+    event.stopPropagation();
 }
 
-export function useShortcuts(chat: Chat) {
+/** The keys work only while the focus is in the element. */
+export function useShortcuts() {
+  const { chat, root, route, openChat, dialog, single } = useSession();
   useEffect(() => {
-    function onKey(event: KeyboardEvent) {
-      if (dialog.value)
-        return;
-      if (event.key === 'k' && (event.ctrlKey || event.metaKey)) {
-        event.preventDefault();
-        document.querySelector<HTMLInputElement>('#search')?.select();
-      } else if (event.altKey && stepOf(event)) {
-        event.preventDefault();
-        openNeighbour(chat, stepOf(event));
-      }
+    function openNeighbour(step: number) {
+      const all = chat.chats();
+      const open = route.value.chat;
+      const next = all[open ? all.findIndex((x) => x.key === chatKey(open)) + step : 0];
+      if (next)
+        openChat(next.chat);
     }
-    addEventListener('keydown', onKey);
-    return () => removeEventListener('keydown', onKey);
-  }, [chat]);
+    function onKey(event: KeyboardEvent) {
+      if (dialog.value || single)
+        return;
+      if (event.key === 'k' && (event.ctrlKey || event.metaKey))
+        root.querySelector<HTMLInputElement>('#search')?.select();
+      else if (event.altKey && stepOf(event))
+        openNeighbour(stepOf(event));
+      else
+        return;
+      event.preventDefault();
+      event.stopPropagation();
+    }
+    root.host.addEventListener('keydown', onKey as EventListener);
+    return () => root.host.removeEventListener('keydown', onKey as EventListener);
+  }, [single]);
 }
 
 const keys: [Label, ...string[]][] = [['search', 'Ctrl', 'K'], ['switchChat', 'Alt', '↑', '↓'],
   ['newLine', 'Shift', 'Enter'], ['editLast', '↑'], ['toMessages', 'Shift', 'Tab'],
   ['messageKeys', '+', 'R', 'E', 'Del']];
 
-export const Shortcuts = () => (
-  <dl class="shortcuts">
-    {keys.map(([label, ...names]) =>
-      <div key={label}><dt>{t(label)}</dt><dd>{names.map((x) => <kbd>{x}</kbd>)}</dd></div>)}
-  </dl>
-);
+export function Shortcuts() {
+  const { t } = useSession();
+  return (
+    <dl class="shortcuts">
+      {keys.map(([label, ...names]) =>
+        <div key={label}><dt>{t(label)}</dt><dd>{names.map((x) => <kbd>{x}</kbd>)}</dd></div>)}
+    </dl>
+  );
+}

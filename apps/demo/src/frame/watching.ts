@@ -2,21 +2,19 @@
 import type { ChatId, Watch } from 'jindou-adapter';
 import { useEffect } from 'preact/hooks';
 
-import type { Session } from '../login/session';
-import { Store, useStore } from '../store';
+import { useStore } from '../store';
+import { useSession } from './session';
 
-/** The adapter watches 200 users. The rest is for the members of a group. */
+/** The client watches 200 users. The rest is for the members of a group. */
 const peersMax = 100;
 
-/** The group whose members are on the screen. */
-export const shownGroup = new Store<ChatId | undefined>(undefined);
-
-export function useWatching({ chat, can }: Session, open?: ChatId) {
+export function useWatching(open?: ChatId) {
+  const { chat, can, single, shownGroup } = useSession();
   const group = useStore(shownGroup);
   useEffect(() => {
     if (!can.profiles)
       return;
-    const peers = [...open ? [open] : [], ...chat.chats().map((x) => x.chat)]
+    const peers = [...open ? [open] : [], ...single ? [] : chat.chats().map((x) => x.chat)]
       .filter((x) => x.type === 1).slice(0, peersMax).map((x): Watch => ({ uid: x.id }));
     const members = group ? chat.members(group).map(({ uid }) => ({ uid, chat: group })) : [];
     chat.watch([...peers, ...members].filter((x) => x.uid !== chat.uid));

@@ -1,35 +1,33 @@
 import { chatKey, type ChatSummary } from 'jindou-adapter';
 
-import { openChat, route } from '../frame/route';
-import { useSession } from '../login/session';
+import { useSession } from '../frame/session';
 import { LiveAvatar } from '../parts/avatar';
 import { Icon } from '../parts/icon';
-import { t } from '../text/language';
 import { nameOf, previewOf, typingText } from '../text/previews';
 import { shortTimeText } from '../text/times';
 
 function Preview({ summary, isOpen }: { summary: ChatSummary; isOpen: boolean }) {
-  const { chat } = useSession();
+  const { chat, t } = useSession();
   const { last, draft } = summary;
-  const typing = typingText(chat, summary.chat);
+  const typing = typingText(t, chat, summary.chat);
   if (typing)
     return <span class="preview active">{typing}</span>;
   if (draft && !isOpen)
     return <span class="preview"><em>{t('draft')}:</em> {draft}</span>;
   if (!last)
     return <span class="preview">{t('noMessages')}</span>;
-  const sender = last.mine ? t('you') : summary.chat.type !== 1 && nameOf(chat, last.from);
+  const sender = last.mine ? t('you') : summary.chat.type !== 1 && nameOf(t, chat, last.from);
   return (
     <span class="preview">
       {last.state === 'failed' ? <em>{t('notSent')} </em>
         : sender && !last.recalled && !last.blocked && <><bdi>{sender}</bdi>: </>}
-      {previewOf(last)}
+      {previewOf(t, last)}
     </span>
   );
 }
 
 function ChatRow({ summary, tabStop }: { summary: ChatSummary; tabStop: boolean }) {
-  const { chat } = useSession();
+  const { chat, t, route, openChat } = useSession();
   const { chat: id, name, unread, mentions, mute, pinned, time } = summary;
   const isOpen = !!route.value.chat && chatKey(route.value.chat) === summary.key;
   return (
@@ -41,7 +39,7 @@ function ChatRow({ summary, tabStop }: { summary: ChatSummary; tabStop: boolean 
         <bdi class="name">{name}</bdi>
         {mute && <Icon name="mute" label={t('muted')} />}
         {pinned && <Icon name="pin" label={t('pinned')} />}
-        <time>{time > 0 && shortTimeText(time)}</time>
+        <time>{time > 0 && shortTimeText(t, time)}</time>
       </span>
       <span class="line">
         <Preview summary={summary} isOpen={isOpen} />

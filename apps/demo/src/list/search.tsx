@@ -1,18 +1,12 @@
 import { type ChatId, chatKey, type ChatMessage } from 'jindou-adapter';
 import { useEffect, useState } from 'preact/hooks';
 
-import { openChat } from '../frame/route';
-import { useSession } from '../login/session';
+import { useSession } from '../frame/session';
 import { Avatar } from '../parts/avatar';
-import { Store } from '../store';
 import { failureText } from '../text/failures';
-import { t } from '../text/language';
 import { nameOf, previewOf } from '../text/previews';
 import { shortTimeText } from '../text/times';
 import { ChatRows } from './chat_rows';
-
-/** `within` limits the search to one chat. */
-export const search = new Store<{ text: string; within?: ChatId }>({ text: '' });
 
 const typingPauseMs = 250;
 const leadCharacters = 24;
@@ -66,7 +60,7 @@ function Excerpt({ text, words }: { text: string; words: string }) {
 }
 
 function Hit({ message, words }: { message: ChatMessage; words: string }) {
-  const { chat } = useSession();
+  const { chat, t, openChat, search } = useSession();
   const summary = chat.summary(message.chat);
   const blocked = chat.isBlocked(message.from);
   function open() {
@@ -77,11 +71,11 @@ function Hit({ message, words }: { message: ChatMessage; words: string }) {
     <button class="row hit" onClick={open}>
       <Avatar id={message.chat.id} profile={summary} />
       <span class="line">
-        <bdi class="name">{summary.name}</bdi><time>{shortTimeText(message.time)}</time>
+        <bdi class="name">{summary.name}</bdi><time>{shortTimeText(t, message.time)}</time>
       </span>
       <span class="preview">
-        {!blocked && <><bdi>{message.mine ? t('you') : nameOf(chat, message.from)}</bdi>: </>}
-        {message.recalled || blocked ? previewOf({ ...message, blocked })
+        {!blocked && <><bdi>{message.mine ? t('you') : nameOf(t, chat, message.from)}</bdi>: </>}
+        {message.recalled || blocked ? previewOf(t, { ...message, blocked })
           : <Excerpt text={message.text} words={words} />}
       </span>
     </button>
@@ -89,6 +83,7 @@ function Hit({ message, words }: { message: ChatMessage; words: string }) {
 }
 
 function MessageHits({ words, within }: { words: string; within?: ChatId }) {
+  const { t } = useSession();
   const { found, loadMore } = useSearch(words, within);
   if (!found)
     return <div class="empty"><span class="spinner" role="img" aria-label={t('loading')} /></div>;
@@ -100,13 +95,13 @@ function MessageHits({ words, within }: { words: string; within?: ChatId }) {
       </ul>
       {found.more && <button class="link" onClick={loadMore}>{t('moreResults')}</button>}
       {found.total === 0 && <p class="empty" role="status">
-        {found.failure ? failureText(found.failure) : t('noResults')}</p>}
+        {found.failure ? failureText(t, found.failure) : t('noResults')}</p>}
     </>
   );
 }
 
 export function SearchResults() {
-  const { chat, can } = useSession();
+  const { chat, can, t, search } = useSession();
   const { within } = search.value;
   const words = search.value.text.trim();
   if (!words)

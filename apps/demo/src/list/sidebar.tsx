@@ -4,22 +4,16 @@ import { useLayoutEffect, useRef } from 'preact/hooks';
 import { BlockList } from '../dialogs/blocks';
 import { NewChat } from '../dialogs/new_chat';
 import { ProfileDialog } from '../dialogs/profile';
-import { showUser } from '../frame/route';
+import { useSession } from '../frame/session';
 import { isComposing, moveFocus } from '../frame/shortcuts';
-import { Switches } from '../frame/switches';
-import { logOut, useSession } from '../login/session';
 import { Avatar } from '../parts/avatar';
-import { dialog } from '../parts/dialog';
 import { Icon, IconButton } from '../parts/icon';
 import { useStore } from '../store';
-import { t } from '../text/language';
 import { ChatRows } from './chat_rows';
-import { search, SearchResults } from './search';
-
-const startChat = () => dialog.set(() => <NewChat />);
+import { SearchResults } from './search';
 
 function SearchField() {
-  const { chat } = useSession();
+  const { chat, t, search } = useSession();
   const { text, within } = useStore(search);
   const input = useRef<HTMLInputElement>(null);
   useLayoutEffect(() => within && input.current?.focus(), [within]);
@@ -39,7 +33,7 @@ function SearchField() {
 }
 
 function AllChats() {
-  const { chat } = useSession();
+  const { chat, t, dialog } = useSession();
   if (chat.chats().length > 0)
     return <ChatRows chats={chat.chats()} />;
   if (chat.status !== 'online')
@@ -47,18 +41,15 @@ function AllChats() {
   return (
     <div class="empty">
       <p>{t('noChats')}</p>
-      <button class="button primary" onClick={startChat}>{t('newChat')}</button>
+      <button class="button primary" onClick={() => dialog.set(() => <NewChat />)}>
+        {t('newChat')}</button>
     </div>
   );
 }
 
 function Account() {
-  const { chat, can } = useSession();
+  const { chat, can, t, dialog } = useSession();
   const profile = chat.profile(chat.uid);
-  function leave() {
-    logOut();
-    showUser();
-  }
   return (
     <footer class="account">
       <button class="self" title={t('yourProfile')} disabled={!can.profiles}
@@ -66,24 +57,25 @@ function Account() {
         <Avatar id={chat.uid} profile={profile} size="small" />
         <bdi class="name">{profile.name}</bdi>
       </button>
-      <Switches />
-      <IconButton icon="leave" label={t('logOut')} onClick={leave} />
+      <slot name="account" />
     </footer>
   );
 }
 
 export function Sidebar() {
-  const { privacy } = useSession().chat.features();
+  const { chat, t, dialog, search } = useSession();
+  const { privacy } = chat.features();
   const { text, within } = useStore(search);
   useLayoutEffect(() => () => search.set({ text: '' }), []);
   return (
     <nav class={within ? 'sidebar searching' : 'sidebar'} aria-label={t('chats')}
       onKeyDown={(e) => isComposing(e) || moveFocus(e, '#search, .row')}>
       <header>
-        <h1>{t('chats')}</h1>
+        <h2>{t('chats')}</h2>
         {privacy && <IconButton icon="block" label={t('blockList')}
           onClick={() => dialog.set(() => <BlockList />)} />}
-        <IconButton icon="plus" class="soft" label={t('newChat')} onClick={startChat} />
+        <IconButton icon="plus" class="soft" label={t('newChat')}
+          onClick={() => dialog.set(() => <NewChat />)} />
       </header>
       <SearchField />
       <div class="rows">{text.trim() || within ? <SearchResults /> : <AllChats />}</div>

@@ -1,11 +1,13 @@
 import { ChatError } from 'jindou-adapter';
 import { useEffect, useRef, useState } from 'preact/hooks';
 
-import { route } from '../frame/route';
-import { Switches } from '../frame/switches';
-import { type Label, t } from '../text/language';
-import { type Credentials, logIn, savedCredentials } from './session';
+import type { Label } from '../text/language';
+import { readFragment } from './fragment';
+import { type Credentials, type LoggedIn, logIn, savedCredentials } from './log_in';
 import { loadSetup, type Setup, urlOf } from './setup';
+import { Switches, useTexts } from './switches';
+
+type OnLogin = (login: LoggedIn) => void;
 
 function failureOf(error: unknown, kind: Credentials['kind']): Label {
   if (!(error instanceof ChatError) || error.temporary)
@@ -15,9 +17,10 @@ function failureOf(error: unknown, kind: Credentials['kind']): Label {
   return kind === 'secret' ? 'wrongSecret' : 'wrongToken';
 }
 
-function LoginForm({ setup }: { setup: Setup }) {
+function LoginForm({ setup, onLogin }: { setup: Setup; onLogin: OnLogin }) {
+  const t = useTexts();
   const [kind, setKind] = useState<Credentials['kind']>(setup.signer_on ? 'secret' : 'token');
-  const [uid, setUid] = useState(route.value.user ?? '');
+  const [uid, setUid] = useState(readFragment().user ?? '');
   const [failure, setFailure] = useState<Label>();
   const [busy, setBusy] = useState(false);
   const name = useRef<HTMLInputElement>(null);
@@ -30,7 +33,7 @@ function LoginForm({ setup }: { setup: Setup }) {
       return;
     setBusy(true);
     await logIn(setup, { uid: uid.trim(), kind, password: password.current?.value.trim() ?? '' })
-      .catch((error: unknown) => setFailure(failureOf(error, kind)));
+      .then(onLogin, (error: unknown) => setFailure(failureOf(error, kind)));
     setBusy(false);
   }
 
@@ -64,17 +67,18 @@ function LoginForm({ setup }: { setup: Setup }) {
 }
 
 /** Loads the setup, and repeats the login of this tab unless the link names another user. */
-async function prepare(): Promise<Setup> {
+async function prepare(onLogin: OnLogin): Promise<Setup> {
   const setup = await loadSetup();
   const saved = savedCredentials();
-  if (saved && saved.uid === (route.value.user ?? saved.uid))
-    await logIn(setup, saved).catch(() => undefined);
+  if (saved && saved.uid === (readFragment().user ?? saved.uid))
+    await logIn(setup, saved).then(onLogin, () => undefined);
   return setup;
 }
 
-export function Login() {
+export function Login({ onLogin }: { onLogin: OnLogin }) {
+  const t = useTexts();
   const [setup, setSetup] = useState<Setup | 'failed'>();
-  const load = () => void prepare().then(setSetup, () => setSetup('failed'));
+  const load = () => void prepare(onLogin).then(setSetup, () => setSetup('failed'));
   useEffect(load, []);
   if (!setup)
     return null;
@@ -89,7 +93,7 @@ export function Login() {
             <p class="problem" role="alert">{t('unreachable')}</p>
             <button class="button primary" onClick={load}>{t('retry')}</button>
           </>
-          : <LoginForm setup={setup} />}
+          : <LoginForm setup={setup} onLogin={onLogin} />}
       </section>
     </main>
   );

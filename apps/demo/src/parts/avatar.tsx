@@ -1,7 +1,7 @@
 import type { Profile } from 'jindou-adapter';
 import { useState } from 'preact/hooks';
 
-import { t } from '../text/language';
+import { useSession } from '../frame/session';
 import { hashOf } from './pictures';
 
 /** The class that gives a user or a group its colour. */
@@ -35,9 +35,12 @@ export function Avatar({ id, profile: { name, logo, logoUrl }, size = 'medium' }
 }
 
 /** An avatar that has a dot while its user is online. */
-export const LiveAvatar = ({ online, ...rest }: Props & { online?: boolean }) => (
-  <span class="with-dot">
-    <Avatar {...rest} />
-    {online && <span class="dot" role="img" aria-label={t('online')} />}
-  </span>
-);
+export function LiveAvatar({ online, ...rest }: Props & { online?: boolean }) {
+  const { t } = useSession();
+  return (
+    <span class="with-dot">
+      <Avatar {...rest} />
+      {online && <span class="dot" role="img" aria-label={t('online')} />}
+    </span>
+  );
+}

@@ -2,15 +2,25 @@
 import type { ComponentChildren, VNode } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 
+import { useSession } from '../frame/session';
 import { Store, useStore } from '../store';
 import { failureText } from '../text/failures';
-import { t } from '../text/language';
 import { IconButton } from './icon';
 
-/** Renders the open dialog. It is a function, so that the dialog follows the chats. */
-export const dialog = new Store<(() => VNode) | undefined>(undefined);
+export interface Dialogs {
+  /** Renders the open dialog. It is a function, so that the dialog follows the chats. */
+  dialog: Store<(() => VNode) | undefined>;
+  /** Asks before an action that cannot be undone. */
+  confirm(action: string, question: string, run: () => Promise<unknown>): void;
+}
 
-export const DialogHost = () => useStore(dialog)?.() ?? null;
+export function createDialogs(): Dialogs {
+  const dialog = new Store<(() => VNode) | undefined>(undefined);
+  return { dialog, confirm: (action, question, run) => dialog.set(() =>
+    <Dialog title={action} action={action} danger onSubmit={run}><p>{question}</p></Dialog>) };
+}
+
+export const DialogHost = () => useStore(useSession().dialog)?.() ?? null;
 
 interface Props {
   title: string;
@@ -24,6 +34,7 @@ interface Props {
 }
 
 export function Dialog({ title, action, danger, wide, onSubmit, children }: Props) {
+  const { t, dialog } = useSession();
   const element = useRef<HTMLDialogElement>(null);
   const [busy, setBusy] = useState(false);
   const [failure, setFailure] = useState('');
@@ -39,7 +50,7 @@ export function Dialog({ title, action, danger, wide, onSubmit, children }: Prop
     if (busy)
       return;
     setBusy(true);
-    await onSubmit?.().then(close, (error: unknown) => setFailure(failureText(error)));
+    await onSubmit?.().then(close, (error: unknown) => setFailure(failureText(t, error)));
     setBusy(false);
   }
 
@@ -66,16 +77,11 @@ export function Dialog({ title, action, danger, wide, onSubmit, children }: Prop
 
 /** Shows why an action inside a dialog has failed. A toast would be behind the dialog. */
 export function useFailure() {
+  const { t } = useSession();
   const [text, setText] = useState('');
   return {
     problem: text && <p class="problem" role="alert">{text}</p>,
     run: (action: Promise<unknown>) =>
-      void action.then(() => setText(''), (error: unknown) => setText(failureText(error))),
+      void action.then(() => setText(''), (error: unknown) => setText(failureText(t, error))),
   };
-}
-
-/** Asks before an action that cannot be undone. */
-export function confirm(action: string, question: string, run: () => Promise<unknown>) {
-  dialog.set(() =>
-    <Dialog title={action} action={action} danger onSubmit={run}><p>{question}</p></Dialog>);
 }

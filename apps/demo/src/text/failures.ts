@@ -1,7 +1,7 @@
 // Says why an action has failed.
 import { ChatError } from 'jindou-adapter';
 
-import { type Label, t } from './language';
+import type { Label, Translate } from './language';
 
 const ofCodes = new Map<string, Label>([
   ['channel_not_accessible', 'notMember'], ['not_allowed', 'notAllowed'],
@@ -26,7 +26,7 @@ export const explained = <T>(action: Promise<T>, labels: Record<string, Label>):
     throw label ? new Explained(label) : error;
   });
 
-export function failureText(error: unknown): string {
+export function failureText(t: Translate, error: unknown): string {
   if (error instanceof Explained)
     return t(error.label);
   if (!(error instanceof ChatError))
@@ -40,4 +40,5 @@ const ofReasons = new Map<number, Label>([[3, 'notMember'], [4, 'blocked'], [9, 
   [25, 'notAllowed']]);
 
 /** Explains the reason code of a SENDACK. The adapter uses 9 for a message that is too large. */
-export const reasonText = (reason = 0) => t(ofReasons.get(reason) ?? 'reason', reason);
+export const reasonText = (t: Translate, reason = 0) =>
+  t(ofReasons.get(reason) ?? 'reason', reason);

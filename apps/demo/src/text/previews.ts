@@ -1,13 +1,13 @@
 // One-line texts about messages and chats.
 import type { Chat, ChatId, ChatMessage } from 'jindou-adapter';
 
-import { t } from './language';
+import type { Translate } from './language';
 
 /** Is true for text, for a stream, and for a payload that is plain text. */
 export const isText = (x: ChatMessage) =>
   x.stream !== undefined || (x.text !== '' && (x.payload?.type ?? 1) === 1);
 
-export function previewOf(x: ChatMessage): string {
+export function previewOf(t: Translate, x: ChatMessage): string {
   if (x.recalled)
     return t('recalled');
   if (x.blocked)
@@ -20,16 +20,18 @@ export function previewOf(x: ChatMessage): string {
   return x.stream ? text.replace(/^```.*|^#{1,6} |\*\*|`/gm, '') || '…' : text;
 }
 
-export const nameOf = (chat: Chat, uid: string) => uid ? chat.profile(uid).name : t('system');
+export const nameOf = (t: Translate, chat: Chat, uid: string) =>
+  uid ? chat.profile(uid).name : t('system');
 
 /** Returns an empty text if nobody is typing. */
-export function typingText(chat: Chat, id: ChatId): string {
+export function typingText(t: Translate, chat: Chat, id: ChatId): string {
   const [first, ...others] = chat.typing(id);
   if (first === undefined)
     return '';
   if (id.type === 1)
     return t('typing');
-  return others.length ? t('manyTyping', others.length + 1) : t('oneTyping', nameOf(chat, first));
+  return others.length ? t('manyTyping', others.length + 1)
+    : t('oneTyping', nameOf(t, chat, first));
 }
 
 export function sizeText(bytes: number): string {
@@ -38,4 +40,5 @@ export function sizeText(bytes: number): string {
   return `${value.toFixed(power > 0 && value < 10 ? 1 : 0)} ${['B', 'kB', 'MB', 'GB'][power]}`;
 }
 
-export const membersText = (count: number) => t(count === 1 ? 'oneMember' : 'memberCount', count);
+export const membersText = (t: Translate, count: number) =>
+  t(count === 1 ? 'oneMember' : 'memberCount', count);

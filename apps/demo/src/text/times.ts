@@ -1,7 +1,7 @@
 // Formats times, which are milliseconds since 1970.
 import type { Presence } from 'jindou-adapter';
 
-import { language, t } from './language';
+import type { Translate } from './language';
 
 const styles = {
   clock: { hour: '2-digit', minute: '2-digit', hourCycle: 'h23' },
@@ -13,9 +13,9 @@ const styles = {
 /** It is slow to make a formatter. */
 const formatters = new Map<string, Intl.DateTimeFormat>();
 
-function format(time: number, style: keyof typeof styles): string {
-  const key = `${language.value} ${style}`;
-  const formatter = formatters.get(key) ?? new Intl.DateTimeFormat(language.value, styles[style]);
+function format(t: Translate, time: number, style: keyof typeof styles): string {
+  const key = `${t.locale} ${style}`;
+  const formatter = formatters.get(key) ?? new Intl.DateTimeFormat(t.locale, styles[style]);
   formatters.set(key, formatter);
   return formatter.format(time);
 }
@@ -24,27 +24,28 @@ export const dayOf = (time: number) => new Date(time).setHours(0, 0, 0, 0);
 
 const daysAgo = (time: number) => Math.round((dayOf(Date.now()) - dayOf(time)) / 86_400_000);
 
-export const clockText = (time: number) => format(time, 'clock');
+export const clockText = (t: Translate, time: number) => format(t, time, 'clock');
 
-export function dayText(time: number): string {
+export function dayText(t: Translate, time: number): string {
   const days = daysAgo(time);
   if (days === 0 || days === 1)
     return t(days === 0 ? 'today' : 'yesterday');
-  return format(time, new Date(time).getFullYear() === new Date().getFullYear() ? 'day' : 'date');
+  const isThisYear = new Date(time).getFullYear() === new Date().getFullYear();
+  return format(t, time, isThisYear ? 'day' : 'date');
 }
 
 /** Returns the time of today, the weekday of this week, or else the date. */
-export function shortTimeText(time: number): string {
+export function shortTimeText(t: Translate, time: number): string {
   const days = daysAgo(time);
   if (days === 0)
-    return clockText(time);
-  return days > 1 && days < 7 ? format(time, 'weekday') : dayText(time);
+    return clockText(t, time);
+  return days > 1 && days < 7 ? format(t, time, 'weekday') : dayText(t, time);
 }
 
-export function presenceText({ online, lastSeen }: Presence): string {
+export function presenceText(t: Translate, { online, lastSeen }: Presence): string {
   if (online || !lastSeen)
     return t(online ? 'online' : 'away');
   const days = daysAgo(lastSeen);
-  return days > 1 ? t('lastSeenOn', dayText(lastSeen))
-    : t(days === 1 ? 'lastSeenYesterday' : 'lastSeenToday', clockText(lastSeen));
+  return days > 1 ? t('lastSeenOn', dayText(t, lastSeen))
+    : t(days === 1 ? 'lastSeenYesterday' : 'lastSeenToday', clockText(t, lastSeen));
 }

@@ -24,6 +24,7 @@ export interface AccountObserver {
 const featuresOf = (row: Record<string, unknown>): Features => ({
   blocks: !!row.blocks, reports: !!row.reports, privacy: !!row.privacy,
   groupControls: !!row.group_controls, drafts: !!row.drafts, rename: row.rename !== 0,
+  groups: !!row.groups, search: !!row.search, edits: !!row.edits,
 });
 
 /** Returns the list `field` of all pages of a call that takes `after`. */

@@ -1,0 +1,43 @@
+// Connects an element to the client API.
+import { type Chat, ChatError, type ChatId, connectChat } from 'jindou-adapter';
+
+export type GetToken = Parameters<typeof connectChat>[1];
+
+export interface Connection {
+  chat: Chat;
+  /**
+   * What the node offers to this login. `profiles` stands for all that needs the client API:
+   * members, settings, receipts, reactions, mentions, presence and files.
+   */
+  can: Readonly<{ profiles: boolean; groups: boolean; search: boolean; edit: boolean }>;
+  /** If the login gets no notices, this must be called regularly for the open chat. */
+  poll?: (chat: ChatId) => Promise<void>;
+}
+
+/** The list of chats shows only the start of a message, and large ones would delay it. */
+const previewBytes = 1024;
+
+/** The client gives up on a token after the same time. */
+const tokenWaitMs = 10_000;
+
+export function connect(urls: string[], getToken: GetToken, uid?: string): Connection {
+  const chat = connectChat(urls, getToken, { uid, previewBytes });
+  const can = {
+    profiles: true,
+    get groups() { return chat.features().groups; },
+    get search() { return chat.features().search; },
+    get edit() { return chat.features().edits; },
+  };
+  return { chat, can };
+}
+
+export async function fetchToken(url: string): Promise<string> {
+  const response = await fetch(url, { cache: 'no-store', headers: { Accept: 'application/json' },
+    signal: AbortSignal.timeout(tokenWaitMs) });
+  if (!response.ok)
+    throw new ChatError(response.status, 'token_url', `token-url has status ${response.status}`);
+  const { token } = await response.json().catch(() => null) as { token?: unknown } | null ?? {};
+  if (typeof token !== 'string' || !token)
+    throw new ChatError(502, 'token_url', 'token-url must respond with {"token":"..."}');
+  return token;
+}

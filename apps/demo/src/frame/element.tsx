@@ -1,0 +1,211 @@
+// The custom element. It turns attributes and properties into a connection and a rendered view.
+import { type Chat, type ChatId, chatKey, group, person } from 'jindou-adapter';
+import styles from 'jindou-styles';
+import { render } from 'preact';
+
+import { Store } from '../store';
+import { type Texts, translator } from '../text/language';
+import { Frame } from './app';
+import { connect, type Connection, fetchToken, type GetToken } from './connection';
+import { type Place, type Route, type Settings, type State, stateOf } from './session';
+
+interface Properties {
+  getToken?: GetToken;
+  texts?: Texts;
+  renderMessage?: Settings['renderMessage'];
+  /** Takes the place of `server` and the token. Only the login of /demo/ uses it. */
+  connector?: () => Connection;
+}
+
+const properties = ['getToken', 'texts', 'renderMessage', 'connector'] as const;
+
+/** The properties that mirror an attribute. Every element has `lang` already. */
+const mirrored = { server: 'server', tokenUrl: 'token-url', person: 'person', group: 'group',
+  theme: 'theme' };
+
+/** A constructed sheet needs no exception in a Content-Security-Policy. */
+const sheet = new CSSStyleSheet();
+sheet.replaceSync(styles);
+
+const keyOf = (chat?: ChatId) => chat && chatKey(chat);
+
+export class ChatElement extends HTMLElement {
+  static readonly observedAttributes = [...Object.values(mirrored), 'lang'];
+
+  static {
+    for (const name of properties) {
+      Object.defineProperty(this.prototype, name, {
+        get(this: ChatElement) { return this.#given[name]; },
+        set(this: ChatElement, value: unknown) {
+          Object.assign(this.#given, { [name]: value ?? undefined });
+          this.#schedule();
+        },
+      });
+    }
+    for (const [name, attribute] of Object.entries(mirrored)) {
+      Object.defineProperty(this.prototype, name, {
+        get(this: ChatElement) { return this.#text(attribute); },
+        set(this: ChatElement, value?: string | null) {
+          if (value === undefined || value === null)
+            this.removeAttribute(attribute);
+          else
+            this.setAttribute(attribute, value);
+        },
+      });
+    }
+  }
+
+  readonly #given: Properties = {};
+  readonly #place: Place;
+  #state?: State;
+  /** Says where `#state` has its server and its tokens from. */
+  #source: unknown;
+  /** The only chat that is shown, if there is no list. */
+  #only?: ChatId;
+  #t = translator('en');
+  #scheduled = false;
+  #wasUsed = false;
+  /** The last value that each event has reported. */
+  #reported: Record<string, unknown> = {};
+
+  constructor() {
+    super();
+    const root = this.attachShadow({ mode: 'open' });
+    root.adoptedStyleSheets = [sheet];
+    const route = new Store<Route>({});
+    const pageHasNoFocus = () => [null, document.body].includes(document.activeElement as never);
+    this.#place = { root, route,
+      openChat: (chat, at) => this.#open(chat, at),
+      mayFocus: () => !!root.activeElement
+        || ((this.#wasUsed || this.hasAttribute('autofocus')) && pageHasNoFocus()) };
+    for (const name of ['pointerdown', 'keydown'])
+      root.addEventListener(name, () => { this.#wasUsed = true; }, true);
+  }
+
+  /** The client. It is undefined while the element is not in a page, or lacks an attribute. */
+  get chat(): Chat | undefined {
+    if (this.isConnected)
+      this.#updateIfScheduled();
+    return this.#state?.chat;
+  }
+
+  /** Opens a chat of the inbox. Without `chat`, it returns to the list. */
+  open(chat?: ChatId): void {
+    this.#updateIfScheduled();
+    this.#open(chat);
+  }
+
+  /** Disconnects, and removes what the browser has stored for the user. */
+  async logOut(): Promise<void> {
+    await this.chat?.close();
+  }
+
+  connectedCallback(): void {
+    // A value that was set before the element was defined hides the setter.
+    for (const name of [...properties, ...Object.keys(mirrored)]) {
+      if (Object.hasOwn(this, name)) {
+        const value: unknown = Reflect.get(this, name);
+        Reflect.deleteProperty(this, name);
+        Reflect.set(this, name, value);
+      }
+    }
+    this.#schedule();
+  }
+
+  disconnectedCallback(): void {
+    this.#schedule();
+  }
+
+  attributeChangedCallback(): void {
+    this.#schedule();
+  }
+
+  #text(attribute: string): string {
+    return this.getAttribute(attribute) ?? '';
+  }
+
+  /** Waits for the other changes of the same task, so a move in the page keeps the connection. */
+  #schedule(): void {
+    this.#scheduled = true;
+    queueMicrotask(() => this.#updateIfScheduled());
+  }
+
+  #updateIfScheduled(): void {
+    if (!this.#scheduled)
+      return;
+    this.#scheduled = false;
+    this.#followSource();
+    this.#followChat();
+    const language = this.closest('[lang]:not([lang=""])')?.getAttribute('lang');
+    const t = translator(language ?? navigator.language, this.#given.texts);
+    this.#t = t.key === this.#t.key ? this.#t : t;
+    const settings = { t: this.#t, single: !!this.#only, renderMessage: this.#given.renderMessage };
+    const session = this.#state && { ...this.#state, ...this.#place, ...settings };
+    render(this.isConnected && <Frame session={session} theme={this.#text('theme')} t={this.#t} />,
+      this.#place.root);
+    this.#report();
+  }
+
+  /** A new `getToken` is no new source, because React makes a new function at each render. */
+  #followSource(): void {
+    const { connector, getToken } = this.#given;
+    const [server, tokenUrl] = [this.#text('server').trim(), this.#text('token-url')];
+    const source = this.isConnected
+      && (connector ?? (server && (getToken || tokenUrl) && JSON.stringify([server, tokenUrl])));
+    if (source === this.#source)
+      return;
+    this.#source = source;
+    if (this.#state) {
+      render(null, this.#place.root);
+      void this.#state.chat.close();
+      this.#state = undefined;
+      this.#open(undefined);
+    }
+    if (!source)
+      return;
+    const urls = server.split(/[\s,]+/).map((x) => new URL(x, document.baseURI).href);
+    this.#state = stateOf(connector?.()
+      ?? connect(urls, (...x) => this.#given.getToken?.(...x) ?? fetchToken(tokenUrl)));
+    this.#state.chat.subscribe(() => this.#report());
+    this.#state.chat.on('error', (error) => this.#emit('error', { error }));
+  }
+
+  #followChat(): void {
+    const [uid, id] = [this.#text('person'), this.#text('group')];
+    const only = uid ? person(uid) : id ? group(id) : undefined;
+    if (keyOf(only) === keyOf(this.#only))
+      return;
+    this.#only = only;
+    this.#state?.dialog.set(undefined);
+    this.#open(only);
+  }
+
+  #open(chat?: ChatId, at?: number): void {
+    const { route } = this.#place;
+    const before = route.value.chat;
+    const next = this.#only ?? chat;
+    if (keyOf(next) !== keyOf(chat) && keyOf(next) === keyOf(before))
+      return;
+    route.set({ chat: next, at });
+    if (keyOf(next) !== keyOf(before))
+      this.#emit('open', { chat: next });
+  }
+
+  #report(): void {
+    const chat = this.#state?.chat;
+    const count = !chat ? 0 : this.#only ? chat.summary(this.#only).unread
+      : chat.chats().reduce((sum, x) => sum + (x.mute ? 0 : x.unread), 0);
+    const events = [['status', 'status', chat?.status], ['unread', 'count', count]] as const;
+    for (const [name, field, value] of events) {
+      if (value !== this.#reported[name] && chat) {
+        this.#reported[name] = value;
+        this.#emit(name, { [field]: value });
+      }
+    }
+  }
+
+  #emit(name: string, detail: object): void {
+    this.dispatchEvent(
+      new CustomEvent(`jindou-${name}`, { detail, bubbles: true, composed: true }));
+  }
+}

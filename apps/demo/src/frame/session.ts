@@ -1,0 +1,54 @@
+// All state of one element. A page can have many elements, so none of it is in a module.
+import type { Chat, ChatId, ChatMessage } from 'jindou-adapter';
+import { createContext } from 'preact';
+import { useContext } from 'preact/hooks';
+
+import { createDialogs, type Dialogs } from '../parts/dialog';
+import { createToasts, type Toasts } from '../parts/toast';
+import { Store } from '../store';
+import type { Translate } from '../text/language';
+import type { Connection } from './connection';
+
+/** The place in the element. */
+export interface Route {
+  chat?: ChatId;
+  /** The sequence number of a message to show. */
+  at?: number;
+}
+
+/** What the host page has chosen. It can change while the connection stays. */
+export interface Settings {
+  t: Translate;
+  /** Is true if the element shows one chat and no list. */
+  single: boolean;
+  renderMessage?: (message: ChatMessage, chat: Chat) => Node | null | undefined;
+}
+
+/** What lasts as long as the element. */
+export interface Place {
+  root: ShadowRoot;
+  route: Store<Route>;
+  /** Opens a chat, or the list. */
+  openChat(chat?: ChatId, at?: number): void;
+  /** Is false while the user works elsewhere in the host page. */
+  mayFocus(): boolean;
+}
+
+/** What lasts as long as the connection. */
+export interface State extends Connection, Dialogs, Toasts {
+  /** `within` limits the search to one chat. */
+  search: Store<{ text: string; within?: ChatId }>;
+  /** The group whose members are on the screen. */
+  shownGroup: Store<ChatId | undefined>;
+}
+
+export type Session = Settings & Place & State;
+
+export const stateOf = (connection: Connection): State => ({
+  ...connection, ...createDialogs(), ...createToasts(),
+  search: new Store({ text: '' }), shownGroup: new Store<ChatId | undefined>(undefined),
+});
+
+export const SessionContext = createContext<Session | undefined>(undefined);
+
+export const useSession = () => useContext(SessionContext) as Session;
