@@ -99,8 +99,8 @@ api_json client_operation(const api_json& all, const route& call) {
     = client_request_schema(all, from, *call.users);
   auto& responses = res["responses"];
   responses["200"] = resolved_in(all, from.at("responses").at("200"));
-  responses["200"]["headers"]["X-WK-Content-Epoch"]["schema"]["type"]
-    = "string";
+  responses["200"]["headers"]["X-WK-Content-Epoch"]
+    = api_json::parse(R"({"schema": {"type": "string"}})");
   for (const auto* status : {"4XX", "503"})
     responses[status]["$ref"] = "#/components/responses/ClientError";
   return res;
