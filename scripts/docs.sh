@@ -9,3 +9,5 @@ scripts/build.sh release jindou-node
 build/bin/jindou-node --manual >configs/node.conf
 node scripts/api-reference.mjs
 node scripts/metrics-reference.mjs
+scripts/npm-install.sh apps/js-client
+node scripts/client-types.mjs

@@ -3,6 +3,7 @@ import js from '@eslint/js';
 import ts from 'typescript-eslint';
 
 export default [
+  { ignores: ['src/openapi.ts'] },
   js.configs.recommended,
   ...ts.configs.strict,
   {

@@ -22,7 +22,9 @@ struct size_exception {
   std::string why;
 };
 
-const std::vector<size_exception> file_exceptions{};
+const std::vector<size_exception> file_exceptions{
+  {"apps/js-client/src/openapi.ts", "it is generated"},
+};
 
 /// Files with a function that may be longer; an unused one fails the test.
 const std::vector<size_exception> function_exceptions{

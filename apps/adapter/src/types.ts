@@ -8,7 +8,9 @@ export interface Options extends Omit<Core.Options, 'WebSocket'> {
   readonly library?: typeof Library;
 }
 
-export interface Chat extends Core.Chat {
+export interface Chat extends Omit<Core.Chat, 'call'> {
   /** The SDK, with its callbacks filled. */
   readonly sdk: Library.WKSDK;
+  /** Makes any call of the client API, and returns its JSON. */
+  call(path: string, body: object): Promise<unknown>;
 }

@@ -1,4 +1,5 @@
 import { ChatError, flag, otherUser } from './api.js';
+import type { CallPath, CallRequest, CallResponse } from './calls.js';
 import { payloadOfFile } from './logic/attachments.js';
 import { chatKey, chatOf, named, type Named, person, personType, randomId } from './logic/ids.js';
 import { messageOfRow, type MessageRow, recalled } from './logic/messages.js';
@@ -235,7 +236,7 @@ export class Client extends ModerationClient implements Chat {
   async changeProfile(chat: ChatId, changes: ProfileChanges): Promise<void> {
     const { name, logo, extra, hidePresence } = changes;
     await this.call('/channel/profile',
-      { ...named(chat), name, logo, extra, hide_presence: flag(hidePresence) });
+      { ...named(chat), name, logo, extra: extra as Payload, hide_presence: flag(hidePresence) });
     this.session.directory.profileChanged(chat);
   }
 
@@ -286,7 +287,7 @@ export class Client extends ModerationClient implements Chat {
     this.session.list.remove(group, true);
   }
 
-  call(path: string, body: object): Promise<unknown> {
+  call<Path extends CallPath>(path: Path, body: CallRequest<Path>): Promise<CallResponse<Path>> {
     return this.session.api.call(path, body);
   }
 

@@ -1,5 +1,6 @@
 // What both `@jindou/client` and the adapter export, besides their `connectChat`.
 export { ChatError, type TokenSource } from './api.js';
+export type * from './calls.js';
 export { chatKey, group, person } from './logic/ids.js';
 export type * from './moderation_types.js';
 export type * from './types.js';

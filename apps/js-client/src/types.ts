@@ -1,4 +1,5 @@
 // The public interface of the client. All values are immutable.
+import type { CallPath, CallRequest, CallResponse } from './calls.js';
 import type { Moderation } from './moderation_types.js';
 
 /** A channel. For type 1 (person), `id` is the other user. Type 2 is a group. */
@@ -320,7 +321,7 @@ export interface Chat extends Moderation {
   leave(group: ChatId, options?: { forbidAdding?: boolean }): Promise<void>;
 
   /** Makes any call of the client API, and returns its JSON. */
-  call(path: string, body: object): Promise<unknown>;
+  call<Path extends CallPath>(path: Path, body: CallRequest<Path>): Promise<CallResponse<Path>>;
   /** Asks the node for changes now. The adapter does that by itself after each notice. */
   refresh(): void;
   /** Connects now. While `online`, it does that only if the node does not answer a PING. */
