@@ -81,6 +81,7 @@ curl -fsS -o /dev/null "127.0.0.1:$monitor/console/app.js" || fail "no web conso
 grep -q Copyright "$root/usr/share/doc/jindou/copyright.console" \
   || fail "no licence notices of the web console"
 [ -s "$root/usr/share/jindou/demo/app.js" ] || fail "no chat page"
+gzip -t "$root/usr/share/jindou/demo/jindou-chat.js.gz" || fail "no chat element"
 grep -q Copyright "$root/usr/share/doc/jindou/copyright.demo" \
   || fail "no licence notices of the chat page"
 stop_node

@@ -57,6 +57,7 @@ test('with a host name, they exchange one behind TLS, with tokens of the example
 });
 
 test('the manager API and the signer are not published', async () => {
+  await site.checkScript();
   await site.checkClosedPaths(await secret('manager.token'));
   const { status } = await site.request('POST', '/demo/token',
     { headers: { token: await secret('demo.secret') }, body: '{"uid":"alice"}' });

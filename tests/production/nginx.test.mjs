@@ -35,6 +35,7 @@ test('two users exchange a photo behind TLS', async (t) => {
 });
 
 test('the manager API and the signer are not published', async () => {
+  await site.checkScript();
   await site.checkClosedPaths(await machine.must('cat', '/var/lib/jindou/manager.token'));
 });
 

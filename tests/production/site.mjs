@@ -118,6 +118,15 @@ export class Site {
     assert.match(preflight.headers['access-control-allow-origin'], /^(\*|https:\/\/app\.test)$/);
   }
 
+  async checkScript() {
+    for (const path of ['/jindou-chat.js', '/client/jindou-chat.js']) {
+      const { status, headers } = await this.request('GET', path,
+        { headers: { 'accept-encoding': 'gzip' } });
+      assert.deepEqual([status, headers['content-encoding'], headers['access-control-allow-origin']],
+        [200, 'gzip', '*'], path);
+    }
+  }
+
   /** Not even the right manager token reaches the manager API, or the signer. */
   async checkClosedPaths(token) {
     const requests = [['GET', '/connz'], ['GET', '/metrics'], ['GET', '/console/'], ['GET', '/files/'],

@@ -129,7 +129,8 @@ struct http_options : server_options {
   /// Says whether the node only receives a move. May be null.
   std::shared_ptr<const move_state> move;
   route_addresses addresses;
-  /// Folder of the demo page; empty: there is none.
+  /// Folder of the demo page; empty: there is none. The client API serves only
+  /// the script of the chat element from it.
   std::string demo_folder;
   /// The secret that the signer of that page asks for. Empty turns it off.
   std::string demo_secret;

@@ -1,4 +1,4 @@
-// The parts of a connection that only the web console needs.
+// The parts of a connection that only pages and scripts for browsers need.
 
 #include "actors/http/server/browser_request.hpp"
 
@@ -20,6 +20,8 @@ std::shared_ptr<const browser_request> http_connection::browser_part() const {
     .forwarded_proto = head["X-Forwarded-Proto"],
     .client = shared_.client_of(peer_, forwarded_),
     .local = socket_.local_endpoint(closed).address().to_string(),
+    .accept_encoding = head["Accept-Encoding"],
+    .if_none_match = head["If-None-Match"],
   });
 }
 

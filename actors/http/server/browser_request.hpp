@@ -5,8 +5,8 @@
 
 namespace jindou::actors::http {
 
-/// The headers and addresses of a request that only the web console needs. A
-/// missing header is empty.
+/// The headers and addresses of a request that only the web console and the
+/// script of the chat element need. A missing header is empty.
 struct browser_request {
   std::string_view host = {};
   std::string_view origin = {};
@@ -23,6 +23,8 @@ struct browser_request {
   std::string client = {};
   /// The address of this node on which the request arrived.
   std::string local = {};
+  std::string_view accept_encoding = {};
+  std::string_view if_none_match = {};
 };
 
 } // namespace jindou::actors::http

@@ -156,7 +156,8 @@ waiting<bool> http_connection::serve_one() {
     co_return co_await write_status(bad);
   auto asked = request();
   asked.accept = parser_->get()[wire_http::field::accept];
-  if (port_ == http_port::monitor)
+  if (port_ == http_port::monitor
+      || (port_ == http_port::client && asked.method == "GET"))
     asked.browser = browser_part();
   if (port_ == http_port::client)
     asked.client = client_part();

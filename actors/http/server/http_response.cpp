@@ -83,7 +83,9 @@ std::string http_connection::head_of(const http_answer& answer,
   out += answer.header_lines;
   if (answer.content_epoch)
     out += fmt::format("X-WK-Content-Epoch: {}\r\n", *answer.content_epoch);
-  if (port_ == http_port::client)
+  // A public file has its own rules for caches and for other origins.
+  const auto is_public = answer.header_lines.starts_with("Cache-Control:");
+  if (port_ == http_port::client && !is_public)
     out += client_header_lines(parser_->get(),
                                shared_.options.config->client_api.origins);
   else if (answer.content_epoch)
@@ -92,7 +94,7 @@ std::string http_connection::head_of(const http_answer& answer,
   auto idle = shared_.options.times.idle / std::chrono::seconds{1} - 1;
   if (keep_alive && idle > 0)
     out += fmt::format("Keep-Alive: timeout={}\r\n", idle);
-  if (answer.status != 204)
+  if (answer.status != 204 && answer.status != 304)
     out += fmt::format("Content-Length: {}\r\n", answer.body.size());
   out += "\r\n";
   return out;

@@ -297,6 +297,7 @@ result<void, start_error> node::impl::open_listeners() {
   if (!config_->client_api.addr.empty() && !config_->node.receive_move) {
     auto of_clients = options;
     of_clients.connections_max = files_.client_api;
+    of_clients.demo_folder = shared_folder("demo");
     of_clients.veto = user_services_->veto;
     auto listener = open_client_api(std::move(of_clients), *gateway_);
     if (!listener)

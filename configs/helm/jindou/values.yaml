@@ -49,7 +49,8 @@ clientTls:
 
 clientApi:
   # If true, the client Service gets the port client-api. It uses TLS if clientTls
-  # is set. Allow your web pages in options.client-api.origins.
+  # is set. Allow your web pages in options.client-api.origins. The port also serves
+  # /jindou-chat.js, the script of the chat element.
   enabled: false
 
 jwt:

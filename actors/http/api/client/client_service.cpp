@@ -3,10 +3,12 @@
 
 #include "actors/http/api/client/call_budget.hpp"
 #include "actors/http/api/client/client_login.hpp"
+#include "actors/http/api/client/element_script.hpp"
 #include "actors/http/api/client/rejected_calls.hpp"
 #include "actors/http/api/client/visible_history.hpp"
 #include "actors/http/api/content_epoch.hpp"
 #include "actors/http/api/routes.hpp"
+#include "actors/http/server/browser_request.hpp"
 #include "actors/log.hpp"
 #include "actors/steady_ms.hpp"
 #include "messages/metrics/counter.hpp"
@@ -61,11 +63,16 @@ waiting<api_result> run_for_user(const route& row, http_call& call) {
 
 class client_service final : public http_service {
 public:
-  explicit client_service(http_options options) : options_(std::move(options)) {
+  explicit client_service(http_options options)
+      : options_(std::move(options)),
+        script_(element_script::read(options_.demo_folder)) {
     // nop
   }
 
   admission admit(const http_request& head) override {
+    if (head.path == element_script::path && head.browser != nullptr)
+      return {.handler = [this](const auto& x) { return serve_script(x); },
+              .open = true};
     const auto* row = find_user_route(without_last_slash(head.path));
     admission res;
     res.open = row == nullptr || head.method != "POST";
@@ -127,10 +134,14 @@ private:
     options_.counters->add(counter::client_api_extra_calls, calls);
   }
 
-  waiting<http_answer> respond_unpaid(attempt& x, http_answer res) {
+  waiting<void> slow_down_flood(attempt& x) {
     if (unpaid_.take(unpaid_rate, x.request.client.address, 1, steady_ms())
         == 0)
       co_await x.pause(flood_delay);
+  }
+
+  waiting<http_answer> respond_unpaid(attempt& x, http_answer res) {
+    co_await slow_down_flood(x);
     res.content_epoch = shared_.epoch;
     co_return res;
   }
@@ -138,6 +149,21 @@ private:
   static http_answer reject(const attempt& x, const api_error& why) {
     record_rejected_call(x, x.row, x.login, why);
     return response_for_user(why);
+  }
+
+  /// Each response holds a copy of the script until the client has read it.
+  waiting<http_answer> serve_script(http_request request) {
+    auto x = attempt_of(nullptr, request);
+    co_await slow_down_flood(x);
+    if (!script_)
+      co_return reject(x, {404, "not_found",
+                           "the script is not installed. Run "
+                           "scripts/build-demo.sh, and restart the node"});
+    auto res = script_->respond(request.browser->accept_encoding,
+                                request.browser->if_none_match);
+    if (options_.memory->note(res.body.size()) == memory_gate::level::critical)
+      co_return reject(x, unavailable("the node is low on memory"));
+    co_return res;
   }
 
   waiting<std::optional<http_answer>>
@@ -210,6 +236,7 @@ private:
   }
 
   http_options options_;
+  std::optional<element_script> script_;
   listener_state shared_;
   call_budget budget_;
   salted_hash hash_;
