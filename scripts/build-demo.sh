@@ -27,7 +27,8 @@ notices() {
   local sdk=node_modules/wukongimjssdk name
   echo "/*! wukongimjssdk: by tangtao, under the ISC licence. It contains tslib:"
   sed -n '/^Copyright (c) Microsoft/,/^PERFORMANCE OF/p' "$sdk/lib/wukongimjssdk.esm.js"
-  for name in preact base64-js bignumber.js buffer crypto-js curve25519-js ieee754 md5-typescript; do
+  for name in preact base64-js bignumber.js buffer crypto-js curve25519-js ieee754 md5-typescript \
+    markdown-it linkify-it entities mdurl punycode.js uc.micro; do
     printf '\n%s:\n' "$name"
     cat "node_modules/$name"/LICEN[CS]E*
   done

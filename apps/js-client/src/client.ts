@@ -93,7 +93,7 @@ export class Client extends ModerationClient implements Chat {
     return file ? this.session.files.url({ chat, key: file.key, name: file.name }) : '';
   }
 
-  async open(chat: ChatId, around?: number): Promise<void> {
+  async open(chat: ChatId, around?: number | 'unread'): Promise<void> {
     await this.session.list.ready();
     await this.session.list.of(chat).open(around);
   }

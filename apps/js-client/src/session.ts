@@ -107,6 +107,7 @@ export class Session implements Host {
     const last = state.last && blocks.mark(state.last);
     return { ...this.directory.knownProfile(chat), ...state.settings, chat: state.chat, last,
       key: chatKey(chat), unread: state.unread.value, time: Math.max(state.time, last?.time ?? 0),
+      readTo: state.unread.readTo,
       mentions: state.mentions.after(state.unread.readTo, (uid) => blocks.has(uid)) };
   }
 

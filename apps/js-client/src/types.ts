@@ -162,6 +162,8 @@ export interface ChatSummary extends Profile, Settings {
   /** Is unique among the chats. */
   readonly key: string;
   readonly unread: number;
+  /** The user has read the messages up to this sequence number. */
+  readonly readTo: number;
   /** The ten newest unread messages that mention the user, newest first. */
   readonly mentions: readonly MessageRef[];
   /** The newest message, for the preview. If it is recalled, it has no text. */
@@ -274,8 +276,8 @@ export interface Chat extends Moderation {
   /** The address of a message's file. It is undefined while it loads, and empty if it has none. */
   fileUrl(message: ChatMessage): string | undefined;
 
-  /** Loads the newest messages, or those around the sequence number `around`. */
-  open(chat: ChatId, around?: number): Promise<void>;
+  /** Loads the newest messages, or those around a sequence number or the first unread one. */
+  open(chat: ChatId, around?: number | 'unread'): Promise<void>;
   loadOlder(chat: ChatId): Promise<void>;
   loadNewer(chat: ChatId): Promise<void>;
   /** Marks the messages that this device has, or those up to `seq`. It is cheap to call often. */

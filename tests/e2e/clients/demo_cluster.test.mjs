@@ -98,7 +98,7 @@ const steps = {
     await bob.view('stream-dark');
     await event('2', 'delta', 'run\n```\n<b>Done</b>');
     await event('3', 'close');
-    await bob.shows('[data-stream=closed]', 'Run this Now:make run<b>Done</b>');
+    await bob.shows('[data-stream=closed]', 'Run thisNow:make run<b>Done</b>');
     await bob.page.click('.chats li:first-child .row');
     await bob.page.keyboard.press('Alt+ArrowDown');
     await bob.page.waitForSelector('.chats li:nth-child(2) [aria-current=true]');

@@ -9,6 +9,7 @@ import { mentionIn } from '../text/mentions';
 import { nameOf, previewOf } from '../text/previews';
 import type { Target } from './conversation';
 import { useDraft } from './draft';
+import { EmojiButton } from './emoji_picker';
 import { isEditable } from './message';
 import { useSuggestions } from './suggestions';
 import { AttachButton, UploadList, useUploads } from './uploads';
@@ -29,7 +30,7 @@ function TargetBar({ target: { kind, message }, onCancel }: { target: Target; on
       <Icon name={kind} />
       <div>
         <b>{kind === 'edit' ? t('editing') : t('replyTo', nameOf(t, chat, message.from))}</b>
-        <span>{previewOf(t, message)}</span>
+        <span dir="auto">{previewOf(t, message)}</span>
       </div>
       <IconButton icon="close" label={t('cancel')} onClick={onCancel} />
     </div>
@@ -124,6 +125,15 @@ export function Composer({ id, target, onTarget }: Props) {
       field.current?.focus();
   }
 
+  function insert(emoji: string) {
+    const x = field.current as HTMLTextAreaElement;
+    x.focus({ preventScroll: true });
+    if (emoji && !saving) {
+      x.setRangeText(emoji, x.selectionStart, x.selectionEnd, 'end');
+      onInput(x.value);
+    }
+  }
+
   function onKeyDown(event: KeyboardEvent) {
     if (isComposing(event) || event.altKey || event.shiftKey || suggestions.takesKey(event))
       return;
@@ -151,6 +161,7 @@ export function Composer({ id, target, onTarget }: Props) {
             onInput(e.currentTarget.value);
             suggestions.followCaret();
           }} />
+        <EmojiButton onClose={insert} />
         {offered && !editing && <AttachButton onFiles={attach} />}
         <IconButton type="submit" class="send" icon={editing ? 'check' : 'send'}
           label={t(editing ? 'save' : 'send')} disabled={(!text.trim() && !hasFiles) || saving}

@@ -12,6 +12,7 @@ import { isText } from '../text/previews';
 import { clockText } from '../text/times';
 import { Content } from './content';
 import type { Target } from './conversation';
+import { focusMessage } from './focus';
 import { EmojiPicker, Reactions } from './reactions';
 import { type Counts, Ticks } from './receipts';
 
@@ -72,7 +73,9 @@ function Quoted({ quote, name, of }: { quote: Quote; name?: string; of: ChatMess
     <button class={`quote ${toneOf(quote.from)}`} onClick={() => openChat(of.chat, quote.seq)}
       disabled={!Number.isInteger(quote.seq) || quote.seq < 1 || quote.seq >= of.seq}>
       <bdi>{name}</bdi>
-      <span>{quote.recalled ? t('recalled') : quote.blocked ? t('folded') : quote.text}</span>
+      <span dir="auto">
+        {quote.recalled ? t('recalled') : quote.blocked ? t('folded') : quote.text.slice(0, 200)}
+      </span>
     </button>
   );
 }
@@ -125,7 +128,7 @@ function render(session: Session, props: Props, picking: boolean, pick: (on: boo
 
   return (
     <article class={classes.join(' ')} data-seq={x.seq} data-state={x.state} data-stream={x.stream}
-      tabIndex={props.tabStop ? 0 : -1} aria-label={name} onKeyDown={onKeyDown}>
+      data-key={x.key} tabIndex={props.tabStop ? 0 : -1} aria-label={name} onKeyDown={onKeyDown}>
       {showsSender && <Avatar id={x.from} profile={{ name, logo, logoUrl }} size="small" />}
       <div class="bubble">
         {showsSender && <bdi class={`sender ${toneOf(x.from)}`} title={x.from}>{name}</bdi>}
@@ -137,7 +140,10 @@ function render(session: Session, props: Props, picking: boolean, pick: (on: boo
         {picking && !x.recalled && <EmojiPicker message={x} onClose={() => pick(false)} />}
         {!picking && actions.length > 0 && <div class="actions">
           {actions.map(({ label, icon, run }) =>
-            <IconButton key={label} icon={icon} label={t(label)} onClick={run} />)}
+            <IconButton key={label} icon={icon} label={t(label)} onClick={(e) => {
+              focusMessage(e.currentTarget); // A dialog returns the focus to it.
+              run();
+            }} />)}
         </div>}
       </div>
       {props.reactions.length > 0 && !x.recalled
@@ -150,12 +156,12 @@ function render(session: Session, props: Props, picking: boolean, pick: (on: boo
 /** A message of a blocked user. It shows nothing that its sender has chosen. */
 function renderFolded({ message: x, first, tabStop, t }: Props, onShow: () => void) {
   function show({ currentTarget: button }: { currentTarget: HTMLElement }) {
-    button.closest<HTMLElement>('.message')?.focus(); // The button is about to disappear.
+    focusMessage(button); // The button is about to disappear.
     onShow();
   }
   return (
     <article class={first ? 'message folded first' : 'message folded'} data-seq={x.seq}
-      tabIndex={tabStop ? 0 : -1} aria-label={t('folded')}>
+      data-key={x.key} tabIndex={tabStop ? 0 : -1} aria-label={t('folded')}>
       <div class="bubble">
         <span class="text absent">{t('folded')}</span>
         <button class="link" onClick={show}>{t('show')}</button>

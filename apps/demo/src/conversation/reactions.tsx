@@ -8,6 +8,8 @@ import { IconButton } from '../parts/icon';
 import { PersonRow } from '../parts/person_row';
 import { useChanges } from '../store';
 import { nameOf } from '../text/previews';
+import { EmojiGrid } from './emoji_picker';
+import { focusMessage } from './focus';
 
 const choices = ['👍', '❤️', '😂', '😮', '😢', '🎉', '🙏'];
 
@@ -64,6 +66,18 @@ export function Reactions({ message, mayRemove }: { message: ChatMessage; mayRem
   );
 }
 
+function AllEmojis({ message }: { message: ChatMessage }) {
+  const session = useSession();
+  return (
+    <Dialog title={session.t('react')}>
+      <EmojiGrid onPick={(emoji) => {
+        toggle(session, message, emoji);
+        session.root.querySelector('dialog')?.close();
+      }} />
+    </Dialog>
+  );
+}
+
 export function EmojiPicker({ message, onClose }: { message: ChatMessage; onClose(): void }) {
   const session = useSession();
   const { chat, t } = session;
@@ -73,7 +87,7 @@ export function EmojiPicker({ message, onClose }: { message: ChatMessage; onClos
   useLayoutEffect(() => buttons()[Math.max(0, choices.indexOf(own ?? ''))]?.focus(), []);
 
   function close() {
-    box.current?.closest<HTMLElement>('.message')?.focus();
+    focusMessage(box.current);
     onClose();
   }
 
@@ -81,7 +95,7 @@ export function EmojiPicker({ message, onClose }: { message: ChatMessage; onClos
     const step = event.key === 'ArrowRight' ? 1 : event.key === 'ArrowLeft' ? -1 : 0;
     const at = buttons().indexOf(event.target as HTMLButtonElement);
     if (step)
-      buttons().at((at + step) % choices.length)?.focus();
+      buttons().at((at + step) % buttons().length)?.focus();
     else if (event.key === 'Escape')
       close();
   }
@@ -97,6 +111,10 @@ export function EmojiPicker({ message, onClose }: { message: ChatMessage; onClos
           close();
         }}>{emoji}</button>
       ))}
+      <IconButton icon="plus" label={t('moreEmojis')} onClick={() => {
+        close();
+        session.dialog.set(() => <AllEmojis message={message} />);
+      }} />
     </div>
   );
 }

@@ -1,36 +1,70 @@
 // Keeps the reader's place while messages are added, removed and changed.
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 
-/** The next page is loaded when the end of the loaded ones is this many pixels away. */
+import type { Range } from './slice';
+
+/** More messages are shown when the end of the rendered ones is this many pixels away. */
 const loadDistance = 400;
 const endDistance = 40;
 
+/** The room above the first unread message, for its line and the end of the message before. */
+const unreadDistance = 90;
+
+export interface Screen extends Range {
+  nearStart: boolean;
+  nearEnd: boolean;
+}
+
 interface Options {
-  /** Is true if the last loaded message is the newest of the chat. */
+  /** Is true if the last rendered message is the newest of the chat. */
   hasNewest: boolean;
-  onNearStart(): void;
-  onNearEnd(): void;
+  /** The sequence number of the first unread message. Following the end stops there. */
+  unreadSeq?: number;
+  onStopAtUnread(): void;
+  onScreen(x: Screen): void;
 }
 
 const distanceToEnd = (x: HTMLElement) => x.scrollHeight - x.scrollTop - x.clientHeight;
+
+/** The position in the list. It does not change when the list or the page scrolls. */
+const topIn = (x: HTMLElement, element: Element) =>
+  element.getBoundingClientRect().top - x.getBoundingClientRect().top + x.scrollTop;
+
+const keyOf = (bubble?: Element) => bubble?.closest<HTMLElement>('.message')?.dataset.key;
+
+function bubblesOnScreen(x: HTMLElement): Element[] {
+  const { top, bottom } = x.getBoundingClientRect();
+  const all = [...x.querySelectorAll('.message > .bubble')];
+  const first = all.findIndex((y) => y.getBoundingClientRect().bottom > top);
+  const after = all.findIndex((y, i) => i > first && y.getBoundingClientRect().top >= bottom);
+  return all.slice(first, after < 0 ? undefined : after);
+}
 
 export function useScrolling(options: Options) {
   const box = useRef<HTMLDivElement>(null);
   const [atEnd, setAtEnd] = useState(true);
   const place = useRef({ options, follows: true, hidden: false, top: 0,
-    anchor: undefined as HTMLElement | undefined, anchorTop: 0 }).current;
+    anchor: undefined as Element | undefined, anchorTop: 0 }).current;
   place.options = options;
 
   function note(x: HTMLElement) {
+    const bubbles = bubblesOnScreen(x);
     place.top = x.scrollTop;
-    place.anchor = [...x.querySelectorAll<HTMLElement>('.message .bubble')]
-      .find((bubble) => bubble.getBoundingClientRect().bottom > x.offsetTop);
-    place.anchorTop = (place.anchor?.getBoundingClientRect().top ?? 0) + x.scrollTop;
+    place.anchor = bubbles[0];
+    place.anchorTop = place.anchor ? topIn(x, place.anchor) : 0;
     setAtEnd(place.follows);
-    if (x.scrollTop < loadDistance)
-      place.options.onNearStart();
-    if (distanceToEnd(x) < loadDistance)
-      place.options.onNearEnd();
+    place.options.onScreen({ first: keyOf(bubbles[0]), last: keyOf(bubbles.at(-1)),
+      nearStart: x.scrollTop < loadDistance, nearEnd: distanceToEnd(x) < loadDistance });
+  }
+
+  /** Scrolls toward the end, but lets no unread message leave the screen at the top. */
+  function follow(x: HTMLElement) {
+    const unread = x.querySelector(`[data-seq="${place.options.unreadSeq}"] > .bubble`);
+    const room = Math.min(unreadDistance, x.clientHeight / 3);
+    x.scrollTop = unread ? Math.max(x.scrollTop, topIn(x, unread) - room) : x.scrollHeight;
+    place.follows = distanceToEnd(x) < endDistance;
+    if (!place.follows)
+      place.options.onStopAtUnread();
   }
 
   function restore() {
@@ -42,14 +76,18 @@ export function useScrolling(options: Options) {
     // A browser can forget the position while another pane covers this one.
     if (wasHidden)
       x.scrollTop = place.top;
-    // The user has scrolled up, and the event has yet to come. A shorter list ends at its end.
-    if (x.scrollTop < place.top && distanceToEnd(x) > endDistance)
+    // The browser has shortened the position if the list has become too short for it.
+    const top = place.top > x.scrollTop && distanceToEnd(x) < 1 ? place.top : x.scrollTop;
+    // The user has scrolled up, and the event has yet to come.
+    if (top < place.top && distanceToEnd(x) > endDistance)
       place.follows = false;
+    const shift = place.anchor?.isConnected ? topIn(x, place.anchor) - place.anchorTop : 0;
+    if (Math.abs(shift) > 0.1)
+      x.scrollTop = top + shift;
     if (place.follows)
-      x.scrollTop = x.scrollHeight;
-    else if (place.anchor?.isConnected)
-      x.scrollTop += place.anchor.getBoundingClientRect().top + x.scrollTop - place.anchorTop;
-    place.follows = place.options.hasNewest && distanceToEnd(x) < endDistance;
+      follow(x);
+    else
+      place.follows = place.options.hasNewest && distanceToEnd(x) < endDistance;
     note(x);
   }
 
@@ -61,18 +99,15 @@ export function useScrolling(options: Options) {
     note(x);
   }
 
-  function toEnd() {
-    Object.assign(place, { follows: true, top: 0 });
+  /** Shows `element` in the middle. Without one, shows the first unread message or the end. */
+  function jump(element?: Element) {
+    const x = box.current as HTMLElement;
+    x.scrollTop = element
+      ? topIn(x, element) - Math.max(0, x.clientHeight - element.clientHeight) / 2 : 0;
+    Object.assign(place, { follows: !element, anchor: undefined, top: x.scrollTop });
     restore();
   }
 
-  function toElement(element: Element) {
-    element.scrollIntoView({ block: 'center' });
-    Object.assign(place, { follows: false, anchor: undefined });
-    restore();
-  }
-
-  useLayoutEffect(restore);
   useLayoutEffect(() => {
     // The keyboard of a phone, and a growing text field, change the height.
     const observer = new ResizeObserver(restore);
@@ -81,5 +116,7 @@ export function useScrolling(options: Options) {
     observer.observe(box.current?.firstElementChild as HTMLElement);
     return () => observer.disconnect();
   }, []);
-  return { box, atEnd, onScroll, toEnd, toElement };
+  return { box, atEnd, onScroll, jump, restore,
+    /** Is true while the list has not yet reached the place where following stops. */
+    isMoving: () => place.follows && !place.options.hasNewest };
 }

@@ -83,6 +83,18 @@ export const labels = {
   streamOpen: ['writing…', '生成中…'],
   streamError: ['The answer is incomplete', '回答不完整'],
   streamCancelled: ['The answer was stopped', '回答已停止'],
+  table: ['Table', '表格'],
+
+  // Emojis
+  emoji: ['Emoji', '表情'],
+  moreEmojis: ['More emojis', '更多表情'],
+  emojiFaces: ['Faces', '笑脸'],
+  emojiHands: ['Hands and people', '手势和人物'],
+  emojiNature: ['Animals and nature', '动物和自然'],
+  emojiFood: ['Food and drinks', '食物和饮料'],
+  emojiPlaces: ['Activities and travel', '活动和旅行'],
+  emojiThings: ['Objects', '物品'],
+  emojiSigns: ['Symbols', '符号'],
 
   // Receipts, reactions, mentions and presence
   delivered: ['Delivered', '已送达'],

@@ -2,22 +2,26 @@
 import type { Chat, ChatId, ChatMessage } from 'jindou-adapter';
 
 import type { Translate } from './language';
+import { withoutMarkdown } from './markdown';
 
 /** Is true for text, for a stream, and for a payload that is plain text. */
 export const isText = (x: ChatMessage) =>
   x.stream !== undefined || (x.text !== '' && (x.payload?.type ?? 1) === 1);
+
+export const isMarkdown = (x: ChatMessage) =>
+  x.stream !== undefined || x.payload?.format === 'markdown';
 
 export function previewOf(t: Translate, x: ChatMessage): string {
   if (x.recalled)
     return t('recalled');
   if (x.blocked)
     return t('folded');
-  if (x.file)
-    return x.file.picture ? t('photo') : x.file.name || t('file');
-  if (!isText(x))
-    return t('unsupported');
   const text = x.text.slice(0, 200);
-  return x.stream ? text.replace(/^```.*|^#{1,6} |\*\*|`/gm, '') || '…' : text;
+  if (isMarkdown(x))
+    return withoutMarkdown(text) || '…';
+  if (x.file)
+    return [x.file.picture ? t('photo') : x.file.name || t('file'), text].filter((y) => y).join(': ');
+  return text || t('unsupported');
 }
 
 export const nameOf = (t: Translate, chat: Chat, uid: string) =>

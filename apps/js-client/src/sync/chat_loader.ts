@@ -67,9 +67,10 @@ export class ChatLoader {
     this.reopening.stop();
   }
 
-  open(around?: number): Promise<void> {
+  open(goal?: number | 'unread'): Promise<void> {
     return this.load(async () => {
-      const { window, sequencer, hasNewer } = this.state;
+      const { window, sequencer, hasNewer, unread } = this.state;
+      const around = goal === 'unread' ? unread.value > 0 && unread.readTo + 1 : goal;
       if (around ? window.find(around) : window.loaded && !hasNewer)
         return;
       const start = around ? around + screenRows / 2 : 0;

@@ -1,0 +1,62 @@
+// Loads the part of a chat that the user wants to see.
+import type { ChatId } from 'jindou-adapter';
+import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
+
+import { type Route, useSession } from '../frame/session';
+
+const retryMs = 3000;
+
+/** Without `at` and `leaves`, the goal is the first unread message. */
+interface Goal {
+  at?: number;
+  /** The route that the user has left for the newest message. */
+  leaves?: Route;
+}
+
+/** `shown` is a new object whenever the messages for a new goal are loaded. */
+export function useOpening(id: ChatId) {
+  const { chat, can, route } = useSession();
+  const [newest, setNewest] = useState<Goal>();
+  const goal: Goal = newest?.leaves === route.value ? newest : route.value;
+  const [state, setState] = useState<{ shown?: Goal; failure?: unknown }>({});
+  const [attempts, setAttempts] = useState(0);
+  const retries = state.failure !== undefined && chat.status === 'online';
+
+  useLayoutEffect(() => {
+    let current = true;
+    const { loaded, hasNewer } = chat.timeline(id);
+    // Without the client API, the node has no read position that is worth going back to.
+    const skips = !!goal.leaves || (!can.profiles && !loaded && !goal.at);
+    const loading = skips && loaded && !hasNewer ? Promise.resolve()
+      : chat.open(id, skips ? undefined : goal.at ?? 'unread');
+    loading.then(() => {
+      if (!current)
+        return;
+      if (skips)
+        chat.markRead(id);
+      setState({ shown: goal });
+    }, (failure: unknown) => current && setState(({ shown }) => ({ shown, failure })));
+    return () => { current = false; };
+  }, [goal, attempts]);
+  useEffect(() => {
+    const timer = retries ? setTimeout(() => setAttempts(attempts + 1), retryMs) : undefined;
+    return () => clearTimeout(timer);
+  }, [retries, state]);
+  return { ...state, isLoading: state.shown !== goal && state.failure === undefined,
+    toNewest: () => setNewest({ leaves: route.value }) };
+}
+
+/** Runs one load at a time. After a failure it pauses, and then renders to try again. */
+export function usePaging() {
+  const busy = useRef(false);
+  const [, setRounds] = useState(0);
+  return (load: () => Promise<void>) => {
+    if (busy.current)
+      return;
+    busy.current = true;
+    void load().catch(() => new Promise((done) => setTimeout(done, retryMs))).then(() => {
+      busy.current = false;
+      setRounds((x) => x + 1);
+    });
+  };
+}

@@ -1,0 +1,67 @@
+// Marks the messages as read that the user has seen, and no others.
+import type { ChatId, ChatMessage } from 'jindou-adapter';
+import { useLayoutEffect, useRef } from 'preact/hooks';
+
+import { useSession } from '../frame/session';
+
+/** A message counts as seen when its end is on the screen. */
+const ends = '.message .marks, .folded .bubble';
+
+const seqOf = (end: Element) => Number(end.closest<HTMLElement>('.message')?.dataset.seq ?? 0);
+
+interface Options {
+  messages: readonly ChatMessage[];
+  /** Is false until the list has its position. */
+  isPlaced(): boolean;
+  /** The message that a search or a quote has led to. */
+  at?: number;
+}
+
+export function useReading(id: ChatId, box: { current: HTMLElement | null }, options: Options) {
+  const { chat } = useSession();
+  const state = useRef({ options, observed: new Set<Element>(), seen: new Set<Element>(),
+    observer: undefined as IntersectionObserver | undefined }).current;
+  state.options = options;
+
+  function mark() {
+    const { messages, isPlaced, at = 0 } = state.options;
+    const seqs = [...state.seen].map(seqOf).filter((x) => x > 0);
+    if (document.hidden || !isPlaced() || (seqs.length === 0 && messages.length > 0))
+      return;
+    const now = chat.timeline(id);
+    const newest = Math.max(0, ...seqs);
+    // Commands have no row. They are read together with the last message.
+    if (now.messages === messages && !now.hasNewer && newest === (messages.at(-1)?.seq ?? 0))
+      chat.markRead(id);
+    // A mark covers all earlier messages, so it waits if a jump has skipped unread ones.
+    else if (Math.min(at, ...seqs) <= chat.summary(id).readTo + 1)
+      chat.markRead(id, newest);
+  }
+
+  useLayoutEffect(() => {
+    // Its root is the window, because the page can scroll the whole element out of sight.
+    const observer = new IntersectionObserver((entries) => {
+      for (const x of entries)
+        state.seen[x.isIntersecting && x.target.isConnected ? 'add' : 'delete'](x.target);
+      mark();
+    });
+    state.observer = observer;
+    document.addEventListener('visibilitychange', mark);
+    return () => {
+      observer.disconnect();
+      document.removeEventListener('visibilitychange', mark);
+    };
+  }, []);
+
+  useLayoutEffect(() => {
+    const placed = options.isPlaced();
+    const current = new Set(placed ? box.current?.querySelectorAll(ends) : []);
+    for (const x of [...state.observed].filter((y) => !current.has(y))) {
+      state.observer?.unobserve(x);
+      state.seen.delete(x);
+    }
+    current.forEach((x) => state.observer?.observe(x));
+    state.observed = current;
+    mark();
+  });
+}

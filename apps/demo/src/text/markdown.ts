@@ -1,0 +1,138 @@
+// Turns Markdown into a tree of a few known elements. No part of the text becomes HTML.
+import markdownIt, { type Token } from 'markdown-it';
+
+import { type Link, linkFinder, linkTo } from './links';
+
+export interface Branch extends Partial<Link> {
+  /** The name of an HTML element, or `heading`. */
+  tag: string;
+  children: Tree[];
+  /** The first number of a list. */
+  start?: number;
+  /** The alignment of a cell: `left`, `center` or `right`. */
+  align?: string;
+}
+
+export type Tree = string | Branch;
+
+/** Any user can send Markdown. A text beyond these limits is shown as it was written. */
+const lengthMax = 32_000;
+const tokensMax = 6000;
+const depthMax = 16;
+
+const tags = new Set(['p', 'ul', 'ol', 'li', 'blockquote', 'strong', 'em', 's',
+  'table', 'thead', 'tbody', 'tr', 'th', 'td']);
+
+const cjk = /[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}\p{sc=Hangul}]/u;
+
+// The parser drops what is nested deeper than its limit, so ours must come first.
+const parser = markdownIt({ html: false, linkify: false, maxNesting: depthMax + 4 });
+
+// A few short lines can describe a table with thousands of empty cells.
+parser.block.State = class extends parser.block.State {
+  override push(type: string, tag: string, nesting: Token['nesting']) {
+    if (this.tokens.length > tokensMax)
+      throw new RangeError('too many blocks');
+    return super.push(type, tag, nesting);
+  }
+};
+
+// CommonMark wants a space after `**注意：**`, which Chinese does not have.
+parser.inline.State = class extends parser.inline.State {
+  override scanDelims(start: number, canSplitWord: boolean) {
+    const run = super.scanDelims(start, canSplitWord);
+    const [before = ' ', after = ' '] = [this.src[start - 1], this.src[start + run.length]];
+    if (canSplitWord) {
+      run.can_open ||= cjk.test(before) && /\S/.test(after);
+      run.can_close ||= cjk.test(after) && /\S/.test(before);
+    }
+    return run;
+  }
+};
+
+const attribute = (token: Token, name: string) => String(token.attrGet(name) ?? '');
+
+const textOf = (x: Tree): string => typeof x === 'string' ? x : x.children.map(textOf).join('');
+
+/** A link that is not allowed leaves only its label. */
+function anchor(address: string, children: Tree[]): Tree[] {
+  const link = linkTo(address, children.map(textOf).join(''));
+  return link ? [{ tag: 'a', ...link, children }] : children;
+}
+
+/** Returns what stands for the pair of tokens that `open` begins. */
+function closed(open: Token, children: Tree[]): Tree[] {
+  if (open.type === 'link_open')
+    return anchor(attribute(open, 'href'), children);
+  if (open.type === 'heading_open')
+    return [{ tag: 'heading', children }];
+  if (open.hidden || !tags.has(open.tag))
+    return children;
+  const start = attribute(open, 'start');
+  const align = /left|center|right/.exec(attribute(open, 'style'))?.[0];
+  return [{ tag: open.tag, children, ...start && { start: Number(start) }, ...align && { align } }];
+}
+
+class Builder {
+  private readonly findLinks = linkFinder();
+  private readonly open: { token: Token; before: Tree[] }[] = [];
+  private tokens = 0;
+  trees: Tree[] = [];
+
+  add(token: Token): void {
+    this.tokens += 1;
+    if (this.tokens > tokensMax || this.open.length > depthMax)
+      throw new RangeError('too many elements');
+    if (token.type === 'inline') {
+      token.children?.forEach((x) => this.add(x));
+    } else if (token.nesting === 0) {
+      this.trees.push(...this.leaf(token));
+    } else if (token.nesting === 1) {
+      this.open.push({ token, before: this.trees });
+      this.trees = [];
+    } else {
+      const { token: first, before } = this.open.pop() as Builder['open'][number];
+      before.push(...closed(first, this.trees));
+      this.trees = before;
+    }
+  }
+
+  private leaf(token: Token): Tree[] {
+    const { type, content } = token;
+    if (type === 'fence' || type === 'code_block')
+      return [{ tag: 'pre', children: [content.replace(/\n$/, '')] }];
+    if (type === 'code_inline')
+      return [{ tag: 'code', children: [content] }];
+    if (type === 'hr')
+      return [{ tag: 'hr', children: [] }];
+    if (type === 'softbreak' || type === 'hardbreak')
+      return ['\n'];
+    if (this.open.some((x) => x.token.type === 'link_open'))
+      return [content];
+    // Loading a picture would tell its server who reads the message, and when.
+    if (type === 'image')
+      return anchor(attribute(token, 'src'), [content]);
+    return this.findLinks(content).map((x) => typeof x === 'string' ? x
+      : { tag: 'a', href: x.href, target: x.target, children: [x.label] });
+  }
+}
+
+/** Also takes the start of a text that is still streamed. Returns nothing beyond the limits. */
+export function parseMarkdown(text: string): Tree[] | undefined {
+  if (text.length > lengthMax)
+    return undefined;
+  try {
+    const builder = new Builder();
+    parser.parse(text, {}).forEach((x) => builder.add(x));
+    return builder.trees;
+  } catch {
+    return undefined;
+  }
+}
+
+/** Returns the words of a short text without its Markdown, for a preview. */
+export function withoutMarkdown(text: string): string {
+  const words = (x: Tree): string => typeof x === 'string' ? x
+    : x.children.map(words).join('') + (/^(a|strong|em|s|code)$/.test(x.tag) ? '' : ' ');
+  return (parseMarkdown(text)?.map(words).join('') ?? text).replace(/\s+/g, ' ').trim();
+}

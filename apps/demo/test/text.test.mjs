@@ -1,0 +1,102 @@
+// Links, Markdown and the keys of the emoji picker.
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+
+import { load } from './load.mjs';
+
+const { linkFinder, linkTo } = await load('text/links.ts');
+const { parseMarkdown, withoutMarkdown } = await load('text/markdown.ts');
+const { emojiColumns, emojiGroups, positionAfter } = await load('text/emojis.ts');
+
+const marked = (text) =>
+  linkFinder()(text).map((x) => typeof x === 'string' ? x : `⟦${x.label}⟧`).join('');
+
+const written = (x) => typeof x === 'string' ? x
+  : `${[x.tag, x.start, x.align, x.href, x.target].filter((y) => y).join(' ')}⟦${
+    x.children.map(written).join('')}⟧`;
+
+const tree = (text) => parseMarkdown(text).map(written).join('');
+
+test('a link has all its letters, and none of the sentence around it', () => {
+  for (const expected of [
+    'See ⟦https://de.wikipedia.org/wiki/München⟧.',
+    '(⟦https://en.wikipedia.org/wiki/Go_(game)⟧), ⟦www.example.com/a?b=1#c⟧!',
+    '⟦https://ru.wikipedia.org/wiki/Москва⟧, ⟦HTTP://localhost:5172/a⟧',
+    '请看⟦https://example.com/issues/62⟧这个问题',
+    '打开⟦https://example.com⟧就可以，或者⟦https://example.org/a⟧。谢谢',
+    '（⟦https://zh.wikipedia.org/wiki/2008年夏季奥运会⟧）',
+    '⟦https://example.com/item/北京2号线⟧，⟦https://example.com/?q=手机⟧,好吗',
+    '⟦https://example.com/a⟧에서',
+    'انظر ⟦https://ar.wikipedia.org/wiki/مصر⟧، شكرا',
+    '⟦https://example.com/a⟧\u202egpj.exe ⟦https://bank.example⟧@evil.example',
+    'javascript:run() data:text/html,a ftp://example.com me@www.example.com http:// a.txt',
+  ])
+    assert.equal(marked(expected.replace(/[⟦⟧]/g, '')), expected);
+  assert.equal(linkFinder()('https://de.wikipedia.org/wiki/München')[0].href,
+    'https://de.wikipedia.org/wiki/M%C3%BCnchen');
+});
+
+test('a link names its host unless its label is its address', () => {
+  const target = (address, label = address) => linkTo(address, label).target;
+  assert.equal(target('https://example.com/ü'), undefined);
+  assert.equal(target('https://www.example.com', 'www.example.com'), undefined);
+  assert.equal(target('https://\u0430pple.com'), 'xn--pple-43d.com');
+  assert.equal(target('http://2130706433/'), '127.0.0.1');
+  for (const label of ['here', '', 'https://bank.example', 'evil.example/ is not bank.example'])
+    assert.equal(target('https://evil.example', label), 'evil.example', label);
+  assert.deepEqual(linkTo('mailto:a@example.com?bcc=b@example.com', 'write'),
+    { href: 'mailto:a@example.com', target: 'a@example.com' });
+});
+
+test('other schemes, relative addresses and user names make no link', () => {
+  for (const address of ['javascript:run()', 'JaVaScRiPt&#58;run()', 'data:image/png;base64,AA',
+    'file:///etc/passwd', 'intent://a', 'blob:https://example.com/a', '/logout', '//example.com',
+    'https://bank.example@evil.example'])
+    assert.doesNotMatch(tree(`[a](${address}) ![b](${address})`), /^p⟦.*⟦/, address);
+});
+
+test('Markdown becomes tables, lists, code and links', () => {
+  assert.equal(tree('| a | b |\n|---|--:|\n| `1` | **2** |'),
+    'table⟦thead⟦tr⟦th⟦a⟧th right⟦b⟧⟧⟧tbody⟦tr⟦td⟦code⟦1⟧⟧td right⟦strong⟦2⟧⟧⟧⟧⟧');
+  assert.equal(tree('# T\n3. a\n   - b\n\n> c\nd'),
+    'heading⟦T⟧ol 3⟦li⟦aul⟦li⟦b⟧⟧⟧⟧blockquote⟦p⟦c\nd⟧⟧');
+  assert.equal(tree('[a *b*](https://example.com) https://example.org/ü &amp;'),
+    'p⟦a https://example.com/ example.com⟦a em⟦b⟧⟧ '
+    + 'a https://example.org/%C3%BC⟦https://example.org/ü⟧ &⟧');
+  assert.equal(tree('**注意：**这是**“重点”**内容'), 'p⟦strong⟦注意：⟧这是strong⟦“重点”⟧内容⟧');
+  assert.equal(withoutMarkdown('## A\n- **b**c\n- [d](https://example.com)'), 'A bc d');
+});
+
+test('HTML stays text, and a picture becomes a link', () => {
+  assert.equal(tree('<img src=x onerror=run()>'), 'p⟦<img src=x onerror=run()>⟧');
+  assert.equal(tree('![cat](https://example.com/c.png)'),
+    'p⟦a https://example.com/c.png example.com⟦cat⟧⟧');
+  assert.equal(tree('[![cat](https://example.com/c.png)](https://example.org)'),
+    'p⟦a https://example.org/ example.org⟦cat⟧⟧');
+});
+
+test('every start of a streamed answer can be shown', () => {
+  const text = '## A\n\n| a | b |\n|---|---|\n| 1 | [c](https://example.com) |\n\n- **d**\n```sh\nmake';
+  for (let i = 0; i <= text.length; i++)
+    assert.ok(parseMarkdown(text.slice(0, i)), text.slice(0, i));
+  assert.match(tree(text), /pre⟦make⟧$/);
+});
+
+test('one message makes a bounded number of elements', () => {
+  assert.equal(linkFinder()('http://a.b '.repeat(5000)).filter((x) => x.href).length, 100);
+  assert.equal(parseMarkdown('http://a.b\n\n'.repeat(500)).filter((x) => x.children[0].href).length,
+    100);
+  assert.deepEqual(linkFinder()(`http://a.b/${'c'.repeat(3000)}`).filter((x) => x.href), []);
+  const wideTable = `${'|a'.repeat(200)}\n${'|-'.repeat(200)}\n${'a\n'.repeat(200)}`;
+  for (const text of [wideTable, '- a\n'.repeat(5000), '*a* '.repeat(5000), 'a'.repeat(40_000),
+    `${'*'.repeat(200)}a${'*'.repeat(200)}`, `${'> '.repeat(200)}a`])
+    assert.equal(parseMarkdown(text), undefined, text.slice(0, 20));
+});
+
+test('the arrow keys stay in the columns of the emoji picker', () => {
+  const all = Object.values(emojiGroups).flat();
+  assert.equal(new Set(all).size, all.length);
+  assert.ok(Object.values(emojiGroups).every((x) => x.length % emojiColumns === 0));
+  assert.deepEqual(['ArrowDown', 'ArrowUp', 'ArrowLeft', 'Home', 'End', 'a']
+    .map((key) => positionAfter(key, 3, 80)), [11, 3, 2, 0, 79, undefined]);
+});
