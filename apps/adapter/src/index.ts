@@ -9,7 +9,7 @@ import type { Chat, Options } from './types.js';
 export * from '../../js-client/src/exports.js';
 export type { Chat, Options } from './types.js';
 
-const lastChatOf = new WeakMap<bundled.WKSDK, Chat>();
+const lastSessionOf = new WeakMap<bundled.WKSDK, Session>();
 
 /**
  * Logs a user in, and keeps the user's chats current. `address` is the URL of the client API,
@@ -21,12 +21,13 @@ export function connectChat(
   const api = new ClientApi(address, token, options);
   const library = options.library ?? bundled;
   const sdk = library.WKSDK.shared();
-  lastChatOf.get(sdk)?.close();
+  void lastSessionOf.get(sdk)?.persistence.close();
+  lastSessionOf.get(sdk)?.close(); // Its last messages cannot wait.
   // This timer of the SDK would keep a Node.js process alive for ever.
   Reflect.get(sdk.receiptManager, 'timer')?.unref?.();
   const session = new Session(api, options, (x) => sdkLink(library, x));
   const chat = Object.assign(new Client(session), { sdk });
-  lastChatOf.set(sdk, chat);
+  lastSessionOf.set(sdk, session);
   session.connection.start();
   return chat;
 }

@@ -167,8 +167,8 @@ export class Client extends ModerationClient implements Chat {
 
   discard(message: ChatMessage): void {
     const { pending } = this.stateOf(message.chat);
-    if (pending.get(message.key)?.state === 'failed')
-      pending.delete(message.key);
+    if (pending.get(message.key)?.state === 'failed' && pending.delete(message.key))
+      this.session.persistence.outbox?.finish(message.key);
     this.session.changed();
   }
 
@@ -218,7 +218,13 @@ export class Client extends ModerationClient implements Chat {
       bytesOf({ type: commandType, cmd: typingCommand, param }), false);
   }
 
+  setDraft(chat: ChatId, text: string): void {
+    this.session.persistence.drafts.set(chat, text);
+  }
+
   async changeSettings(chat: ChatId, changes: Partial<Settings>): Promise<void> {
+    if (changes.draft !== undefined)
+      this.session.persistence.drafts.drop(chat);
     const body = { mute: flag(changes.mute), stick: flag(changes.pinned), draft: changes.draft };
     await this.session.list.of(chat).inOrder(() =>
       this.call('/conversation/settings', { ...named(chat), ...body }));
@@ -246,6 +252,7 @@ export class Client extends ModerationClient implements Chat {
 
   async deleteChat(chat: ChatId): Promise<void> {
     // A draft would keep the chat in the list.
+    this.session.persistence.drafts.drop(chat);
     if (chat.type === personType && this.features().drafts && this.stateOf(chat).settings.draft)
       await this.changeSettings(chat, { draft: '' });
     const before = this.stateOf(chat).sequencer.newest;
@@ -299,8 +306,12 @@ export class Client extends ModerationClient implements Chat {
     this.session.connection.check();
   }
 
-  close(): void {
-    this.session.close();
+  close(): Promise<readonly ChatMessage[]> {
+    return this.session.persistence.close();
+  }
+
+  logout(): Promise<readonly ChatMessage[]> {
+    return this.session.persistence.logout();
   }
 
   private stateOf(chat: ChatId) {

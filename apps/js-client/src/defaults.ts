@@ -1,11 +1,14 @@
+import { indexedDbStorage } from './storage/indexed_db.js';
 import type { Options } from './types.js';
 
 /**
  * Returns the options of an application with the defaults of `@jindou/client`. The adapter does
  * not call this, so a missing option must mean the adapter's behaviour everywhere else.
  */
-export function withDefaults(options: Options): Options {
+export function withDefaults(options: Options, address: string | readonly string[]): Options {
   return {
     ...options,
+    storage: options.storage
+      ?? (globalThis.indexedDB && indexedDbStorage(`jindou ${[address].flat().sort()[0]}`)),
   };
 }

@@ -3,4 +3,6 @@ export { ChatError, type TokenSource } from './api.js';
 export type * from './calls.js';
 export { chatKey, group, person } from './logic/ids.js';
 export type * from './moderation_types.js';
+export { indexedDbStorage } from './storage/indexed_db.js';
+export type { ChatStorage } from './storage/storage.js';
 export type * from './types.js';

@@ -13,7 +13,7 @@ export * from './exports.js';
  */
 export function connectChat(
   address: string | readonly string[], token: TokenSource, options: Options = {}): Chat {
-  const all = withDefaults(options);
+  const all = withDefaults(options, address);
   const api = new ClientApi(address, token, all);
   const Socket = all.WebSocket ?? globalThis.WebSocket;
   if (!Socket)

@@ -8,6 +8,7 @@ import { commandOf, type Notice } from './logic/notices.js';
 import { success } from './logic/outbox.js';
 import { textOr, utf8 } from './logic/payloads.js';
 import { typingMs } from './logic/typing.js';
+import { Persistence } from './storage/persistence.js';
 import { Account } from './sync/account.js';
 import { ChatList } from './sync/chat_list.js';
 import type { ChatLoader } from './sync/chat_loader.js';
@@ -23,12 +24,15 @@ import type {
 /** Connects the parts of the client, and passes each frame and notice to its chat. */
 export class Session implements Host {
   status: Status = 'connecting';
+  /** The status is `closed` earlier, while the last messages are sent. */
+  stopped = false;
   readonly listeners = new Listeners();
   readonly account: Account;
   readonly list: ChatList;
   readonly directory: Directory;
   readonly files: Files;
   readonly watcher: Watcher;
+  readonly persistence: Persistence;
   readonly connection: Link['connection'];
   readonly sender: Link['sender'];
   readonly mirror: Link['mirror'];
@@ -41,10 +45,13 @@ export class Session implements Host {
   constructor(readonly api: ClientApi, readonly options: Options,
     linkOf: (session: Session) => Link) {
     const { guard } = this.listeners;
+    this.persistence = new Persistence(this);
     this.account = new Account(api, this,
       { onBlocks: () => this.onBlocks(), onDrafts: (x) => this.list.takeDrafts(x) });
     this.list = new ChatList(api, this, {
-      beforeSync: () => this.account.refresh(),
+      beforeSync: () => this.persistence.beforeSync().then(() => this.account.refresh()),
+      draft: (chat) => this.persistence.drafts.of(chat),
+      keepsUnsent: !!options.storage,
       uid: () => api.uid,
       onMessage: (x, sentHere) => this.onReleased(x, sentHere),
       onUpdate: (x) => this.listeners.emit('update', this.account.blocks.mark(x)),
@@ -90,6 +97,7 @@ export class Session implements Host {
     queueMicrotask(() => {
       this.notifying = false;
       this.marks.check();
+      this.persistence.check();
       if (this.status !== 'closed')
         this.listeners.guard(() => this.mirror?.showConversations());
       this.listeners.emitChange();
@@ -108,6 +116,7 @@ export class Session implements Host {
     return { ...this.directory.knownProfile(chat), ...state.settings, chat: state.chat, last,
       key: chatKey(chat), unread: state.unread.value, time: Math.max(state.time, last?.time ?? 0),
       readTo: state.unread.readTo,
+      draft: this.persistence.drafts.of(chat) ?? state.settings.draft,
       mentions: state.mentions.after(state.unread.readTo, (uid) => blocks.has(uid)) };
   }
 
@@ -125,8 +134,9 @@ export class Session implements Host {
   }
 
   close(): void {
-    if (this.status === 'closed')
+    if (this.stopped)
       return;
+    this.stopped = true;
     this.marks.stop();
     this.connection.stop('closed');
     this.api.close();
@@ -139,6 +149,11 @@ export class Session implements Host {
   }
 
   enter(status: Status): void {
+    this.persistence.enter(status);
+    this.show(status);
+  }
+
+  show(status: Status): void {
     if (this.status === status || this.status === 'closed'
       || (this.status === 'other_user' && status !== 'closed'))
       return;
@@ -149,6 +164,7 @@ export class Session implements Host {
 
   onLogin(): void {
     this.sender.loggedIn();
+    void this.persistence.loggedIn();
     this.account.outdate('features', 'blocks', 'drafts');
     this.list.loggedIn();
     this.directory.loggedIn((chat) => this.list.find(chat)?.state.listed ?? false);
@@ -158,6 +174,7 @@ export class Session implements Host {
 
   private onSynced(): void {
     this.directory.renewLogos();
+    this.persistence.afterSync();
     if (this.connected())
       this.enter('online');
   }
@@ -184,7 +201,7 @@ export class Session implements Host {
     this.changed();
     this.watcher.onMessage(message.from, message.chat);
     // A message with the flag syncOnce was passed on when it was pushed.
-    if (message.flags.syncOnce || commandOf(message).kind === 'forged')
+    if (message.flags.syncOnce || commandOf(message).kind === 'forged' || this.status === 'closed')
       return;
     if (!sentHere)
       this.listeners.guard(() => this.mirror?.announce(message));
@@ -261,7 +278,12 @@ export class Session implements Host {
       this.touch(loader.state.chat, ({ state }) => state.applyEvent(type, event));
   }
 
-  onSending({ chat, clientMsgNo, setting, bytes }: Outgoing): void {
+  allows(message: Outgoing): boolean {
+    return this.persistence.allows(message);
+  }
+
+  onSending({ chat, clientMsgNo, setting, bytes }: Omit<Outgoing, 'clientSeq' | 'stored'>): void {
+    this.persistence.outbox?.add(chat, clientMsgNo, bytes);
     const message = messageOf({ chat, id: '', seq: 0, clientMsgNo, from: this.api.uid,
       time: Date.now(), setting, redDot: true, syncOnce: false,
     }, bytes, this.api.uid);
@@ -272,7 +294,9 @@ export class Session implements Host {
     this.changed();
   }
 
-  onResult({ chat, clientMsgNo }: Outgoing, { reason, id, seq }: Ack): void {
+  onResult({ chat, clientMsgNo }: Pick<Outgoing, 'chat' | 'clientMsgNo'>,
+    { reason, id, seq }: Ack): void {
+    this.persistence.outbox?.finish(clientMsgNo, reason);
     const result: Partial<ChatMessage> = reason === success
       ? { state: 'sent', id, seq }
       : { state: 'failed', reason };

@@ -1,6 +1,7 @@
 // The public interface of the client. All values are immutable.
 import type { CallPath, CallRequest, CallResponse } from './calls.js';
 import type { Moderation } from './moderation_types.js';
+import type { ChatStorage } from './storage/storage.js';
 
 /** A channel. For type 1 (person), `id` is the other user. Type 2 is a group. */
 export interface ChatId {
@@ -102,7 +103,7 @@ export interface ChatMessage {
   /** Milliseconds since 1970. */
   readonly time: number;
   readonly state: 'sending' | 'sent' | 'failed';
-  /** The reason code of a failed message. */
+  /** The reason code of a failed message. With 0, the message may have been sent. */
   readonly reason?: number;
   /** The field `content`, the text of a stream, or the whole payload if it is plain text. */
   readonly text: string;
@@ -242,6 +243,10 @@ export interface Options {
    * then cannot slow the start. By default, it gets whole messages.
    */
   readonly previewBytes?: number;
+  /** Keeps unsent messages and drafts. The default is IndexedDB, except in the adapter. */
+  readonly storage?: ChatStorage | false;
+  /** Also keeps the chats in the storage. To show them without a token, pass `uid` too. */
+  readonly keepChats?: boolean;
 }
 
 /**
@@ -307,6 +312,8 @@ export interface Chat extends Moderation {
   recall(message: ChatMessage): Promise<void>;
   /** Call this at each key press. The adapter limits the rate. */
   sendTyping(chat: ChatId): void;
+  /** Call this at each key press. The summary has the draft at once, and the node a second later. */
+  setDraft(chat: ChatId, text: string): void;
 
   changeSettings(chat: ChatId, changes: Partial<Settings>): Promise<void>;
   /** Changes the profile of a group, or the user's own with `person(uid)`. */
@@ -328,6 +335,11 @@ export interface Chat extends Moderation {
   refresh(): void;
   /** Connects now. While `online`, it does that only if the node does not answer a PING. */
   reconnect(): void;
-  /** Disconnects for good. `connectChat` can then be called again, also for another user. */
-  close(): void;
+  /**
+   * Sends the waiting messages for at most 10 seconds, and disconnects for good. Returns the
+   * unsent ones. `connectChat` can be called again at once, also for another user.
+   */
+  close(): Promise<readonly ChatMessage[]>;
+  /** Closes the chat, and removes all of this user from the storage. */
+  logout(): Promise<readonly ChatMessage[]>;
 }

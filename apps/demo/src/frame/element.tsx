@@ -97,7 +97,7 @@ export class ChatElement extends HTMLElement {
 
   /** Disconnects, and removes what the browser has stored for the user. */
   async logOut(): Promise<void> {
-    await this.chat?.close();
+    await this.chat?.logout();
   }
 
   connectedCallback(): void {

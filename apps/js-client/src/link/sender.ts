@@ -15,11 +15,13 @@ export const failure = (reason: number): Ack => ({ reason, id: '', seq: 0 });
 export interface SenderObserver {
   onSending(message: Outgoing): void;
   onResult(message: Outgoing, ack: Ack): void;
+  /** After it has returned false, the observer must call `flush` or `finish`. */
+  allows(message: Outgoing): boolean;
 }
 
 /** Sends messages through an `Outbox`, and gives each of them one result. */
 export class Sender {
-  private readonly outbox = new Outbox<Outgoing>();
+  readonly outbox = new Outbox<Outgoing>();
   /** The commands whose SENDACK somebody waits for, by `clientSeq`. */
   private readonly awaited = new Map<number, (reason: number) => void>();
   private lastSeq = 0;
@@ -76,7 +78,7 @@ export class Sender {
       this.connection.lost();
       return;
     }
-    for (const message of this.outbox.take(Date.now())) {
+    for (const message of this.outbox.take(Date.now(), (x) => this.observer.allows(x))) {
       try {
         this.connection.transmit(message);
       } catch {
@@ -114,7 +116,7 @@ export class Sender {
       queueMicrotask(() => this.reject(message, fits ? rateLimit : payloadDecodeError));
   }
 
-  protected finish(clientSeq: number, ack: Ack): void {
+  finish(clientSeq: number, ack: Ack): void {
     const message = this.outbox.remove(clientSeq);
     this.flush();
     if (message)

@@ -59,10 +59,11 @@ export class ChatState {
   paused = false;
   /** Is true if the window was dropped while it was in use, and must be loaded again. */
   mustReopen = false;
-  private newest?: ChatMessage;
+  /** The newest stored message, for the preview. */
+  newest?: ChatMessage;
   /** Is set while the chat is removed from the list: the messages up to here were dropped. */
   private droppedTo?: number;
-  private hiddenTo = 0;
+  hiddenTo = 0;
 
   /** `pending` has the own messages that are not released yet, by client message number. */
   constructor(readonly chat: ChatId, private readonly observer: ChatObserver,

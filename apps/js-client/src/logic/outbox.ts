@@ -1,5 +1,7 @@
 import { backoff } from './backoff.js';
 
+/** The reason of a message that may have been sent. The node never answers with it. */
+export const undecided = 0;
 export const success = 1;
 export const systemError = 15;
 export const rateLimit = 22;
@@ -14,6 +16,8 @@ interface Item<Packet> {
   packet: Packet;
   failures: number;
   inFlight: boolean;
+  /** It is due, but `take` was not allowed to return it. */
+  held?: boolean;
   /** When to send it, or, if it is in flight, when to stop waiting. */
   deadline: number;
 }
@@ -38,8 +42,9 @@ export class Outbox<Packet extends { clientSeq: number }> {
   }
 
   /** Returns the packets to send now, in the order in which they were made. */
-  take(now: number): Packet[] {
-    const due = this.heads().filter((x) => !x.inFlight && x.deadline <= now);
+  take(now: number, allows: (packet: Packet) => boolean = () => true): Packet[] {
+    const due = this.heads()
+      .filter((x) => !x.inFlight && x.deadline <= now && !(x.held = !allows(x.packet)));
     for (const x of due)
       Object.assign(x, { inFlight: true, deadline: now + ackWaitMs });
     return due.map((x) => x.packet).sort((a, b) => a.clientSeq - b.clientSeq);
@@ -75,13 +80,19 @@ export class Outbox<Packet extends { clientSeq: number }> {
       Object.assign(x, { inFlight: false, deadline: 0 });
   }
 
+  /** Orders the packets of each chat by `rank`. One that is in flight stays the first. */
+  sort(rank: (packet: Packet) => number): void {
+    for (const queue of this.queues.values())
+      queue.sort((a, b) => +b.inFlight - +a.inFlight || rank(a.packet) - rank(b.packet));
+  }
+
   isOverdue(now: number): boolean {
     return this.heads().some((x) => x.inFlight && x.deadline <= now);
   }
 
   /** The time at which `take` or `isOverdue` can next have another result, or Infinity. */
   get nextDeadline(): number {
-    return Math.min(...this.heads().map((x) => x.deadline));
+    return Math.min(...this.heads().map((x) => x.held ? Infinity : x.deadline));
   }
 
   private heads(): Item<Packet>[] {

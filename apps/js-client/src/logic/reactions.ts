@@ -48,6 +48,10 @@ export class Reactions {
     return entry ? entry.shown ??= grouped(entry.rows.values()) : noReactions;
   }
 
+  rowsOf(messageSeq: number): ReactionRow[] {
+    return [...this.byMessage.get(messageSeq)?.rows.values() ?? []];
+  }
+
   drop(messageSeq: number): void {
     this.byMessage.delete(messageSeq);
   }

@@ -20,12 +20,21 @@ interface SyncPage {
   reset_reason?: string;
 }
 
+/** Where the next sync goes on. It is stored with the chats. */
+export interface ListPosition {
+  cursor: string;
+}
+
 export interface ListObserver extends ChatObserver {
   /** The sync waits for this, so that it shows no message before the blocks are known. */
   beforeSync(): Promise<void>;
   /** The node has named a chat. `changes` says what has changed in it. */
   onRow(chat: ChatId, changes: readonly string[]): void;
   onRemoved(chat: ChatId): void;
+  /** Returns the draft that was typed on this device. */
+  draft(chat: ChatId): string | undefined;
+  /** Is true if unsent messages stay when the user is no longer a member. */
+  readonly keepsUnsent: boolean;
   /** The list has caught up with the node. */
   onSynced(): void;
 }
@@ -53,6 +62,17 @@ export class ChatList {
     this.job = new Job(host, 200, () => this.sync());
   }
 
+  get position(): ListPosition {
+    return { cursor: this.cursor };
+  }
+
+  /** Goes on from stored chats, which count as the first list. */
+  set position({ cursor }: ListPosition) {
+    this.cursor = cursor;
+    this.first = false;
+    this.waiting.splice(0).forEach((x) => x.done());
+  }
+
   all(): ChatLoader[] {
     return [...this.byKey.values()];
   }
@@ -60,7 +80,8 @@ export class ChatList {
   /** The chats of the list. A first message puts a chat there while it is still on its way. */
   shown(): ChatId[] {
     return this.all().map((x) => x.state)
-      .filter((x) => x.listed || x.pending.size > 0 || this.drafted.has(chatKey(x.chat)))
+      .filter((x) => x.listed || x.pending.size > 0 || this.drafted.has(chatKey(x.chat))
+        || (x.chat.type === personType && this.observer.draft(x.chat)))
       .map((x) => x.chat);
   }
 
@@ -119,7 +140,9 @@ export class ChatList {
     this.drafted.delete(chatKey(chat));
     if (left) {
       loader.stop();
-      this.put(loader.state.afterLeaving());
+      const { pending } = this.put(loader.state.afterLeaving()).state;
+      if (this.observer.keepsUnsent)
+        loader.state.pending.forEach((x, key) => x.state === 'sent' || pending.set(key, x));
     }
     if (wasListed)
       this.observer.onRemoved(chat);

@@ -49,7 +49,7 @@ const profileOf = (row: ProfileRow): Profile => ({ name: row.name || row.channel
 
 /** The profiles and member lists that the application has asked for. */
 export class Directory {
-  private readonly profiles = new Map<string, { chat: ChatId; profile: Profile }>();
+  readonly profiles = new Map<string, { chat: ChatId; profile: Profile }>();
   private readonly groups = new Map<string, { chat: ChatId; members: readonly Member[] }>();
   private readonly logos = new LogoLinks();
   private readonly wantedProfiles = new Map<string, ChatId>();
@@ -89,6 +89,12 @@ export class Directory {
     this.profiles.set(chatKey(chat), { chat, profile });
     this.profileChanged(chat);
     return profile;
+  }
+
+  /** Shows a stored profile until the current one is loaded. */
+  restore(chat: ChatId, profile: Profile): void {
+    this.remember(chat, profile);
+    this.profileChanged(chat);
   }
 
   members(group: ChatId): readonly Member[] {

@@ -1,0 +1,51 @@
+// Converts the state of a chat to JSON and back, with the work that the chat still has to do.
+import type { ChatState } from './chat_state.js';
+
+export type SavedChat = NonNullable<ReturnType<typeof saveChat>>;
+
+/** Returns a chat of the list with its last `count` messages, if those are loaded. */
+export function saveChat(state: ChatState, count: number) {
+  const { chat, settings, time, sequencer, window, unread, reactions } = state;
+  if (!state.listed || sequencer.released === undefined)
+    return undefined;
+  const loaded = count > 0 && window.loaded && !state.hasNewer ? window.messages() : undefined;
+  const messages = loaded?.slice(-count);
+  return {
+    chat, settings, time, messages, last: state.newest,
+    hasOlder: window.hasOlder || messages?.length !== loaded?.length,
+    mentions: state.mentions.after(unread.readTo),
+    reactions: messages?.flatMap((x) => reactions.rowsOf(x.seq)),
+    numbers: [sequencer.released, sequencer.newest, state.hiddenTo, state.extraVersion,
+      state.newestExtraVersion, reactions.position, unread.value, unread.readTo,
+      state.marks.due?.read_seq ?? 0] as const,
+  };
+}
+
+export function restoreChat(state: ChatState, saved: SavedChat): void {
+  const { sequencer, reactions, streams, marks } = state;
+  const [released, newest, hiddenTo, extraVersion, newestExtraVersion, position, unread, readTo,
+    dueRead] = saved.numbers;
+  sequencer.start(released);
+  sequencer.expect(newest);
+  state.hide(hiddenTo);
+  state.listed = true;
+  state.settings = saved.settings;
+  state.time = saved.time;
+  state.newest = saved.last;
+  state.extraVersion = extraVersion;
+  state.newestExtraVersion = newestExtraVersion;
+  state.unread.report(unread, newest, readTo);
+  state.mentions.report(saved.mentions, newest);
+  marks.expect(dueRead);
+  marks.read(dueRead);
+  marks.expect(newest);
+  reactions.position = position;
+  if (saved.messages) {
+    state.window.replace(saved.messages, saved.hasOlder, released);
+    saved.reactions?.forEach((x) => reactions.apply(x));
+    reactions.stale = true;
+  }
+  for (const x of [saved.last ?? [], saved.messages ?? []].flat())
+    streams.complete(x);
+  streams.interrupt();
+}

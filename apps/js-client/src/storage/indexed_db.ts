@@ -1,0 +1,53 @@
+import type { ChatStorage } from './storage.js';
+
+const table = 'entries';
+
+/** Returns a storage in the browser's database `name`. Users can share it, but servers cannot. */
+export function indexedDbStorage(name: string): ChatStorage {
+  let opening: Promise<IDBDatabase> | undefined;
+  const forget = () => { opening = undefined; };
+  const open = () => new Promise<IDBDatabase>((done, fail) => {
+    const request = indexedDB.open(name);
+    request.onupgradeneeded = () => request.result.createObjectStore(table);
+    request.onerror = () => fail(request.error);
+    request.onsuccess = () => {
+      const database = request.result;
+      // An open connection would block the page that deletes the database.
+      database.onclose = database.onversionchange = () => {
+        forget();
+        database.close();
+      };
+      done(database);
+    };
+  });
+
+  async function run<Result>(mode: IDBTransactionMode, work: (store: IDBObjectStore) => Result) {
+    try {
+      const transaction = (await (opening ??= open())).transaction(table, mode);
+      const result = work(transaction.objectStore(table));
+      // Without this, a reload right after `send` would abort the transaction.
+      transaction.commit?.();
+      return await new Promise<Result>((done, fail) => {
+        transaction.oncomplete = () => done(result);
+        transaction.onabort = () => fail(transaction.error);
+      });
+    } catch (error) {
+      // Safari can lose a connection without an event.
+      opening?.then((x) => x.close(), forget);
+      forget();
+      throw error;
+    }
+  }
+
+  return {
+    async read(prefix) {
+      const range = IDBKeyRange.bound(prefix, `${prefix}\uffff`);
+      const [keys, values] = await run('readonly',
+        (x) => [x.getAllKeys(range), x.getAll(range)] as const);
+      return keys.result.map((key, i) => [key as string, values.result[i] as string]);
+    },
+    write: (key, value) => run('readwrite', (x) => value ? x.put(value, key) : x.delete(key)),
+    // A page without HTTPS has no locks. The node then drops the second copy of a message.
+    lock: (key, work) => navigator.locks?.request(name + key, work),
+  };
+}

@@ -1,0 +1,97 @@
+import { ChatError } from '../api.js';
+import { objectIn } from '../logic/payloads.js';
+
+/** Keeps texts by key beyond the life of a page. Calls must take effect in their order. */
+export interface ChatStorage {
+  /** Returns the keys that begin with `prefix`, each with its value. */
+  read(prefix: string): Promise<readonly (readonly [string, string])[]>;
+  /** Without `value`, it deletes the key. */
+  write(key: string, value?: string): Promise<unknown>;
+  /** Runs `work` while no other tab runs work with this `name`. Only tabs need it. */
+  lock?(name: string, work: () => Promise<void>): unknown;
+}
+
+/** A storage, or another tab, that takes longer than this no longer delays a message. */
+const waitMs = 5000;
+
+/** Returns the result of `work`, or nothing if that takes longer than `ms`. */
+export function within<Result>(ms: number, work: Promise<Result>): Promise<Result | void> {
+  return new Promise((done, fail) => {
+    const timer = setTimeout(done, ms);
+    work.then(done, fail).finally(() => clearTimeout(timer));
+  });
+}
+
+/** The JSON objects of one user in a `ChatStorage`. Only `clear` can fail. */
+export class UserStorage {
+  /** Is false until the user is known, and after a logout. */
+  active = false;
+  private cleared = false;
+  private prefix = '';
+  private failing = false;
+  private hangs = false;
+
+  constructor(private readonly storage: ChatStorage | false | undefined,
+    private readonly onError: (error: ChatError) => void) {}
+
+  open(uid: string): void {
+    // The quotes keep `ann` from being a prefix of `anna`.
+    this.prefix = JSON.stringify(uid);
+    this.active = !this.cleared;
+  }
+
+  /** Returns the objects whose keys begin with `start`, or nothing if the storage has failed. */
+  read<Value>(start: string): Promise<Value[] | undefined> {
+    return this.guard(async (storage) => (await storage.read(this.prefix + start))
+      .flatMap(([, text]) => objectIn(text) as Value ?? []));
+  }
+
+  /** Returns true if the storage has taken the change. */
+  write(key: string, value?: object | string): Promise<boolean | undefined> {
+    return this.guard(async (storage) => {
+      await storage.write(this.prefix + key,
+        typeof value === 'object' ? JSON.stringify(value) : value);
+      this.failing &&= !value;
+      return true;
+    });
+  }
+
+  /** Waits for the lock `name`, and holds it until `released`. */
+  async lock(name: string, released: Promise<void>): Promise<void> {
+    await within(waitMs, new Promise<unknown>((go) => {
+      this.guard(async (storage) => storage.lock?.(this.prefix + name, () => {
+        go(0);
+        return released;
+      })).then(go);
+    }));
+  }
+
+  /** Waits for work on the storage, unless the storage hangs. */
+  async soon<Result>(work: Promise<Result>): Promise<Result | void> {
+    let hangs = true;
+    const result = await within(this.hangs ? 0 : waitMs,
+      work.finally(() => { this.hangs = hangs = false; }));
+    this.hangs = hangs;
+    return result;
+  }
+
+  /** Deletes all of this user, or of all users while the user is not known. */
+  async clear(): Promise<void> {
+    const { storage } = this;
+    this.active = false;
+    this.cleared = true;
+    if (storage)
+      await Promise.all((await storage.read(this.prefix)).map(([key]) => storage.write(key)));
+  }
+
+  private async guard<Result>(work: (storage: ChatStorage) => Promise<Result>) {
+    try {
+      return this.active ? await work(this.storage as ChatStorage) : undefined;
+    } catch (error) {
+      if (!this.failing)
+        this.onError(new ChatError(0, 'storage', String(error)));
+      this.failing = true;
+      return undefined;
+    }
+  }
+}

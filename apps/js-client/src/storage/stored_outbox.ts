@@ -1,0 +1,237 @@
+import { isFinal } from '../api.js';
+import type { Ack, Outgoing } from '../link/link.js';
+import { failure, payloadDecodeError } from '../link/sender.js';
+import { named } from '../logic/ids.js';
+import { lookUp } from '../logic/lookup.js';
+import { success, systemError, undecided } from '../logic/outbox.js';
+import { fromBase64, toBase64 } from '../logic/payloads.js';
+import type { Session } from '../session.js';
+import { type HistoryPage, pageRowsMax } from '../sync/chat_loader.js';
+import type { ChatId } from '../types.js';
+import type { UserStorage } from './storage.js';
+
+/** For this long after its first attempt, a tab relies on the duplicate window of the node. */
+const trustMs = 60_000;
+const retryMs = 2000;
+
+/** While more messages than this are unsent, one that fails is removed from the storage. */
+const entriesMax = 2000;
+
+/** An unsent message in the storage. Later releases must be able to read it. */
+interface Saved {
+  chat: ChatId;
+  clientMsgNo: string;
+  payload: string;
+  time: number;
+  /** The chat had this sequence number, in this content epoch, before the first attempt. */
+  after: number;
+  epoch?: string;
+  /** The time of the first attempt. From then on, the node may have the message. */
+  tried?: number;
+  /** Only a failed message has it. */
+  reason?: number;
+  /** The user has called `resend`, so only a message that is found is held back. */
+  resent?: boolean;
+}
+
+interface Entry {
+  saved: Saved;
+  /** The storage has taken the message. */
+  stored?: boolean;
+  /** Another tab has removed it from the storage, so it is not stored again. */
+  removed?: boolean;
+  triedHere?: boolean;
+  /** This tab is the one that sends the message. `ready` is set when the checks have passed. */
+  claim?: { ready?: boolean; release(): void };
+}
+
+const keyOf = (clientMsgNo = '') => `outbox ${clientMsgNo}`;
+
+/** Keeps unsent messages in the storage, and decides whether this tab may send one. */
+export class StoredOutbox {
+  private readonly entries = new Map<string, Entry>();
+  private lastTime = 0;
+  private adopting = false;
+
+  constructor(private readonly session: Session, private readonly storage: UserStorage) {}
+
+  /** Takes a new message, or a failed one that is sent again. */
+  add(chat: ChatId, clientMsgNo: string, bytes: Uint8Array): void {
+    if (this.adopting)
+      return;
+    const before = this.entries.get(clientMsgNo)?.saved;
+    this.lastTime = Math.max(Date.now(), this.lastTime + 1);
+    const entry = { saved: { chat, clientMsgNo, payload: toBase64(bytes), ...this.position(chat),
+      ...before, time: this.lastTime, reason: undefined, resent: !!before } };
+    this.entries.set(clientMsgNo, entry);
+    void this.save(entry);
+  }
+
+  /** Takes the result of a message, or none for one that the user has discarded. */
+  finish(clientMsgNo: string, reason = success): void {
+    const entry = this.entries.get(clientMsgNo);
+    if (!entry)
+      return;
+    const { claim } = entry;
+    entry.claim = undefined;
+    entry.saved.reason = reason;
+    const drops = reason === success || reason === payloadDecodeError
+      || this.entries.size > entriesMax;
+    if (drops)
+      this.entries.delete(clientMsgNo);
+    // Another tab may look only after this write.
+    void (drops ? this.storage.write(keyOf(clientMsgNo)) : this.save(entry)).then(claim?.release);
+  }
+
+  isStored(clientMsgNo: string): boolean {
+    return !!this.entries.get(clientMsgNo)?.stored;
+  }
+
+  /** Stores the messages from before the user was known. */
+  saveAll(): void {
+    this.entries.forEach((x) => void this.save(x));
+  }
+
+  /** Takes the messages that an earlier page, or another tab, has stored. */
+  async restore(): Promise<void> {
+    const { session, entries } = this;
+    const known = new Set(entries.keys());
+    const found = (await this.storage.read<Saved>(keyOf()) ?? []).filter((x) =>
+      x.chat?.id && x.clientMsgNo && !known.has(x.clientMsgNo) && !entries.has(x.clientMsgNo));
+    if (found.length === 0 || session.stopped)
+      return;
+    this.adopting = true;
+    found.sort((a, b) => a.time - b.time).forEach((x) => this.adopt(x));
+    this.adopting = false;
+    // The user can have written newer messages while the storage was read.
+    const timeOf = (x: { clientMsgNo: string }) => entries.get(x.clientMsgNo)?.saved.time ?? 0;
+    session.sender.outbox.sort(timeOf);
+    for (const { state: { pending } } of session.list.all()) {
+      for (const x of [...pending.values()].sort((a, b) => timeOf(a) - timeOf(b))) {
+        pending.delete(x.key);
+        pending.set(x.key, { ...x, time: timeOf(x) || x.time });
+      }
+    }
+  }
+
+  /** A node that has answered with reason 15 (SystemError) can have stored the message. */
+  async recheckFailed(): Promise<void> {
+    for (const entry of [...this.entries.values()]) {
+      const found = entry.saved.reason === systemError && await this.lookUp(entry);
+      if (typeof found === 'object' && entry.saved.reason === systemError)
+        this.session.onResult(entry.saved, found);
+    }
+  }
+
+  /** Returns true if the message may be sent now. If not, it flushes the sender later. */
+  allows(outgoing: Outgoing): boolean {
+    const entry = this.entries.get(outgoing.clientMsgNo);
+    if (entry && !entry.claim)
+      void this.claim(entry, outgoing);
+    return !entry || !!entry.claim?.ready;
+  }
+
+  /** The connection has ended, so another tab may go on. */
+  releaseAll(): void {
+    for (const entry of this.entries.values()) {
+      entry.claim?.release();
+      entry.claim = undefined;
+    }
+  }
+
+  private adopt(saved: Saved): void {
+    const { chat, clientMsgNo, payload, reason, time } = saved;
+    const { session } = this;
+    const bytes = fromBase64(payload);
+    this.entries.set(clientMsgNo, { saved, stored: true });
+    this.lastTime = Math.max(this.lastTime, time);
+    if (reason === undefined) {
+      session.sender.send(chat, bytes, true, clientMsgNo);
+    } else {
+      session.onSending({ chat, clientMsgNo, bytes, setting: 0 });
+      session.list.of(chat).state.acknowledge(clientMsgNo, { state: 'failed', reason });
+    }
+  }
+
+  private async claim(entry: Entry, outgoing: Outgoing): Promise<void> {
+    const { storage, session: { sender } } = this;
+    const claim = entry.claim = {} as NonNullable<Entry['claim']>;
+    const lost = () => entry.claim !== claim;
+    await storage.lock(keyOf(outgoing.clientMsgNo), new Promise((x) => { claim.release = x; }));
+    const result = !lost() && await this.check(entry);
+    if (lost() || this.session.stopped)
+      return;
+    if (result === 'absent') {
+      const { saved } = entry;
+      if (!saved.tried) {
+        const now = this.position(saved.chat);
+        Object.assign(saved, now.after > 0 && now, { tried: Date.now() });
+      }
+      saved.resent = false;
+      entry.triedHere = true;
+      await storage.soon(this.save(entry));
+      claim.ready = true;
+    } else if (typeof result === 'object') {
+      sender.finish(outgoing.clientSeq, result);
+    } else {
+      await new Promise((go) => setTimeout(go, retryMs));
+      claim.release();
+      entry.claim = lost() ? entry.claim : undefined;
+    }
+    sender.flush();
+  }
+
+  /** Returns `absent` if the message must be sent, its result if not, or nothing to try again. */
+  private async check(entry: Entry): Promise<Ack | 'absent' | undefined> {
+    const { clientMsgNo } = entry.saved;
+    const all = await this.storage.soon(this.storage.read<Saved>(keyOf(clientMsgNo)));
+    if (all && entry.stored) {
+      const current = all.find((x) => x.clientMsgNo === clientMsgNo);
+      entry.removed = !current;
+      entry.saved = current ?? entry.saved;
+    }
+    const { removed, triedHere, saved: { tried, reason, resent } } = entry;
+    if (reason !== undefined)
+      return failure(reason);
+    if (!removed && (!tried || (triedHere && Math.abs(Date.now() - tried) < trustMs)))
+      return 'absent';
+    const found = await this.lookUp(entry);
+    if (typeof found !== 'string')
+      return found;
+    return !removed && (found === 'absent' || resent) ? 'absent' : failure(undecided);
+  }
+
+  private async lookUp({ saved, triedHere }: Entry) {
+    const { api, list } = this.session;
+    const { chat, clientMsgNo, tried = 0 } = saved;
+    try {
+      await list.ready();
+      // After a restore from a backup, the sequence numbers are used again.
+      const after = saved.epoch === api.epoch ? saved.after : 0;
+      const row = await lookUp({ clientMsgNo, from: api.uid, after, ageMs: Date.now() - tried },
+        async (start) => (await api.call<HistoryPage>('/channel/messagesync',
+          { ...named(chat), start_message_seq: start, limit: pageRowsMax })).messages ?? []);
+      if (typeof row === 'string')
+        return row;
+      const { state } = list.of(chat);
+      // The message can have been edited since. One from an earlier page is history.
+      if (state.pending.has(clientMsgNo))
+        state.pending.set(clientMsgNo, state.read(row));
+      if (!triedHere && state.sequencer.awaited === clientMsgNo)
+        state.sequencer.confirmStart(0);
+      return { reason: success, id: row.message_idstr, seq: row.message_seq };
+    } catch (error) {
+      return isFinal(error) ? 'unknown' : undefined;
+    }
+  }
+
+  private position(chat: ChatId) {
+    const { api, list } = this.session;
+    return { after: list.of(chat).state.sequencer.newest, epoch: api.epoch };
+  }
+
+  private async save(entry: Entry): Promise<void> {
+    if (!entry.removed && await this.storage.write(keyOf(entry.saved.clientMsgNo), entry.saved))
+      entry.stored = true;
+  }
+}
