@@ -15,13 +15,17 @@ const isInline = (key: string) => key.includes('.');
 
 const countOr0 = (x: unknown) => Number.isSafeInteger(x) ? Math.max(0, x as number) : 0;
 
+/** The classes Cc, Cs and Bidi_Control. Older versions of Hermes do not know their names. */
+const unwanted =
+  /[^ -~\xa0-\u{10ffff}]|[\ud800-\udfff\u061c\u200e\u200f\u202a-\u202e\u2066-\u2069]/gu;
+
 /**
  * Removes what the node rejects, and the characters that reverse text, with which `exe` can pose
  * as `pdf`. A long name keeps its end, which has the extension.
  */
 export function cleanName(name: unknown): string {
   const text = typeof name === 'string' ? name : '';
-  return [...text.replace(/[\p{Cc}\p{Cs}\p{Bidi_Control}]/gu, '')].slice(-nameLengthMax).join('');
+  return [...text.replace(unwanted, '')].slice(-nameLengthMax).join('');
 }
 
 export function attachmentIn(payload: Payload): Attachment | undefined {
