@@ -1,3 +1,4 @@
+import { ChatError } from '../api.js';
 import { randomId } from '../logic/ids.js';
 import { success } from '../logic/outbox.js';
 import type { Session } from '../session.js';
@@ -32,7 +33,12 @@ class SocketConnection extends Connection {
     this.socket = socket;
     socket.onopen = () => this.write(connectText({ uid, token, deviceFlag, deviceId }));
     // `ws` throws an error that has no listener, also after `close`.
-    socket.onclose = socket.onerror = () => attempt === this.attempt && this.lost();
+    socket.onclose = socket.onerror = () => {
+      if (attempt === this.attempt && !this.up)
+        this.session.failed(new ChatError(0, 'network', `no login at ${url}`));
+      if (attempt === this.attempt)
+        this.lost();
+    };
     socket.onmessage = ({ data }) => {
       if (attempt !== this.attempt)
         return;
