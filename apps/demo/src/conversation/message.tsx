@@ -101,7 +101,10 @@ function Failure({ message }: { message: ChatMessage }) {
   const { chat, t } = useSession();
   return (
     <p class="failure" role="alert">
-      <span><Icon name="alert" /> {t('notSent')} {reasonText(t, message.reason)}</span>
+      <span>
+        <Icon name="alert" />{' '}
+        {message.reason ? `${t('notSent')} ${reasonText(t, message.reason)}` : t('perhapsNotSent')}
+      </span>
       <span class="choices">
         <button class="link" onClick={() => chat.resend(message)}>{t('retry')}</button>
         <button class="link" onClick={() => chat.discard(message)}>{t('discard')}</button>

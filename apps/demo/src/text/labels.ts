@@ -69,6 +69,7 @@ export const labels = {
   send: ['Send', '发送'],
   sending: ['Sending', '发送中'],
   sent: ['Sent', '已发送'],
+  perhapsNotSent: ['This message may not have been sent.', '这条消息可能没有发出。'],
   notSent: ['Not sent.', '未发送。'],
   discard: ['Discard', '丢弃'],
   reply: ['Reply', '回复'],
