@@ -1,5 +1,5 @@
 // Shows the picture or the file of a message. Its address comes from the node, not the sender.
-import type { Attachment as File } from 'jindou-adapter';
+import type { Attachment as File } from '@jindou/client';
 import { useState } from 'preact/hooks';
 
 import { useSession } from '../frame/session';

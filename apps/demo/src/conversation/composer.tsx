@@ -1,4 +1,4 @@
-import type { ChatId, ChatMessage } from 'jindou-adapter';
+import type { ChatId, ChatMessage } from '@jindou/client';
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 
 import { useSession } from '../frame/session';

@@ -1,5 +1,5 @@
 // Shows the payload of a message. Its text only ever becomes text nodes.
-import type { ChatMessage } from 'jindou-adapter';
+import type { ChatMessage } from '@jindou/client';
 import { useMemo } from 'preact/hooks';
 
 import { useSession } from '../frame/session';

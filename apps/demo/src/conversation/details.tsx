@@ -1,4 +1,4 @@
-import type { ChatId, Role } from 'jindou-adapter';
+import type { ChatId, Role } from '@jindou/client';
 import { useEffect, useRef } from 'preact/hooks';
 
 import { askToBlock, LeaveDialog } from '../dialogs/blocks';

@@ -1,5 +1,5 @@
 // The unsent text of a chat. The client keeps it in the browser, and gives it to the node.
-import type { ChatId } from 'jindou-adapter';
+import type { ChatId } from '@jindou/client';
 import { useState } from 'preact/hooks';
 
 import { useSession } from '../frame/session';

@@ -1,4 +1,4 @@
-import { type ChatId, type Member, person, type Role } from 'jindou-adapter';
+import { type ChatId, type Member, person, type Role } from '@jindou/client';
 import { useEffect, useState } from 'preact/hooks';
 
 import { AddMembers } from '../dialogs/people';

@@ -1,4 +1,4 @@
-import type { ChatMessage, Quote, Reaction } from 'jindou-adapter';
+import type { ChatMessage, Quote, Reaction } from '@jindou/client';
 import { useMemo, useState } from 'preact/hooks';
 
 import { report } from '../dialogs/report';

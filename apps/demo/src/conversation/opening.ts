@@ -1,5 +1,5 @@
 // Loads the part of a chat that the user wants to see.
-import type { ChatId } from 'jindou-adapter';
+import type { ChatId } from '@jindou/client';
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 
 import { type Route, useSession } from '../frame/session';

@@ -1,5 +1,5 @@
 // The reactions below a message, and the row of emojis that a user chooses from.
-import type { Chat, ChatMessage } from 'jindou-adapter';
+import type { Chat, ChatMessage } from '@jindou/client';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 
 import { type Session, useSession } from '../frame/session';

@@ -1,5 +1,5 @@
 // Marks the messages as read that the user has seen, and no others.
-import type { ChatId, ChatMessage } from 'jindou-adapter';
+import type { ChatId, ChatMessage } from '@jindou/client';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 
 import { useSession } from '../frame/session';

@@ -1,5 +1,5 @@
 // The ticks of an own message, and the list of its readers.
-import type { ChatMessage, Receipt } from 'jindou-adapter';
+import type { ChatMessage, Receipt } from '@jindou/client';
 
 import { useSession } from '../frame/session';
 import { Avatar } from '../parts/avatar';

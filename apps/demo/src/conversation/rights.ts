@@ -1,5 +1,5 @@
 // What the user may do in a chat. The node decides, and the page only hides what would fail.
-import type { Chat, ChatId } from 'jindou-adapter';
+import type { Chat, ChatId } from '@jindou/client';
 
 import type { Label } from '../text/language';
 

@@ -1,5 +1,5 @@
 // The list of members that opens when the user types @ in a group.
-import type { ChatId } from 'jindou-adapter';
+import type { ChatId } from '@jindou/client';
 import { useLayoutEffect, useState } from 'preact/hooks';
 
 import { useSession } from '../frame/session';

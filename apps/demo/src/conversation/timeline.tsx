@@ -1,4 +1,4 @@
-import type { ChatId, ChatMessage } from 'jindou-adapter';
+import type { ChatId, ChatMessage } from '@jindou/client';
 import { Fragment } from 'preact';
 import { useLayoutEffect, useMemo, useReducer, useRef, useState } from 'preact/hooks';
 

@@ -1,5 +1,5 @@
 // The files that wait above the text field. They stay there while the user is in another chat.
-import { type Chat, ChatError, type ChatId, chatKey, type ChatMessage } from 'jindou-adapter';
+import { type Chat, ChatError, type ChatId, chatKey, type ChatMessage } from '@jindou/client';
 import { useEffect, useRef } from 'preact/hooks';
 
 import { useSession } from '../frame/session';

@@ -1,5 +1,5 @@
 // Blocks users, and lists the blocked users and groups.
-import type { ChatId } from 'jindou-adapter';
+import type { ChatId } from '@jindou/client';
 import { useEffect, useState } from 'preact/hooks';
 
 import { type Session, useSession } from '../frame/session';

@@ -1,4 +1,4 @@
-import { type ChatId, group, person } from 'jindou-adapter';
+import { type ChatId, group, person } from '@jindou/client';
 import { useState } from 'preact/hooks';
 
 import { useSession } from '../frame/session';

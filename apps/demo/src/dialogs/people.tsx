@@ -1,5 +1,5 @@
 // Chooses users. The node has no directory of users, so the others are named by their uids.
-import { ChatError, type ChatId } from 'jindou-adapter';
+import { ChatError, type ChatId } from '@jindou/client';
 import { useState } from 'preact/hooks';
 
 import { useSession } from '../frame/session';

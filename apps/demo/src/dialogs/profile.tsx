@@ -1,4 +1,4 @@
-import { ChatError, type ChatId } from 'jindou-adapter';
+import { ChatError, type ChatId } from '@jindou/client';
 import { useEffect, useRef, useState } from 'preact/hooks';
 
 import { useSession } from '../frame/session';

@@ -1,4 +1,4 @@
-import type { ChatId, ChatMessage, ReportReason } from 'jindou-adapter';
+import type { ChatId, ChatMessage, ReportReason } from '@jindou/client';
 import { useState } from 'preact/hooks';
 
 import { type Session, useSession } from '../frame/session';

@@ -1,4 +1,4 @@
-import { chatKey } from 'jindou-adapter';
+import { chatKey } from '@jindou/client';
 import { useEffect, useState } from 'preact/hooks';
 
 import { Conversation } from '../conversation/conversation';
@@ -9,6 +9,7 @@ import { Toast } from '../parts/toast';
 import { useChanges, useStore } from '../store';
 import type { Translate } from '../text/language';
 import { previewOf } from '../text/previews';
+import { hasEnded } from './connection';
 import { ConnectionBar } from './connection_bar';
 import { type Session, SessionContext, useSession } from './session';
 import { keepTyping, Shortcuts, useShortcuts } from './shortcuts';
@@ -36,8 +37,22 @@ function Welcome() {
   );
 }
 
+function Ended() {
+  const { chat: { status }, t, restart } = useSession();
+  return (
+    <div class="messenger ended" data-status={status}>
+      <div class="empty" role="status">
+        <Icon name="lock" />
+        <p>{t(status)}</p>
+        {status === 'other_user'
+          && <button class="button primary" onClick={restart}>{t('reconnect')}</button>}
+      </div>
+    </div>
+  );
+}
+
 function Messenger() {
-  const { chat, route, openChat, single, t } = useSession();
+  const { chat, route, openChat, single } = useSession();
   const { chat: open } = useStore(route);
   useChanges(chat);
   useShortcuts();
@@ -46,14 +61,8 @@ function Messenger() {
     if (route.value.chat && chatKey(route.value.chat) === chatKey(x))
       openChat();
   }), []);
-  // The chats of the user before must not stay on the screen.
-  if (chat.status === 'closed') {
-    return (
-      <div class="messenger ended" data-status={chat.status}>
-        <div class="empty" role="status"><Icon name="lock" /><p>{t(chat.status)}</p></div>
-      </div>
-    );
-  }
+  if (hasEnded(chat))
+    return <Ended />;
   return (
     <>
       <div class="messenger" data-status={chat.status}>

@@ -1,5 +1,5 @@
 // Connects an element to the client API.
-import { type Chat, ChatError, type ChatId, connectChat } from 'jindou-adapter';
+import { type Chat, ChatError, type ChatId, connectChat } from '@jindou/client';
 
 export type GetToken = Parameters<typeof connectChat>[1];
 
@@ -30,6 +30,9 @@ export function connect(urls: string[], getToken: GetToken, uid?: string): Conne
   };
   return { chat, can };
 }
+
+/** Is true if the user is gone, so that the screen must no longer show the chats. */
+export const hasEnded = ({ status }: Chat) => status === 'closed' || status === 'other_user';
 
 export async function fetchToken(url: string): Promise<string> {
   const response = await fetch(url, { cache: 'no-store', headers: { Accept: 'application/json' },

@@ -16,14 +16,9 @@ export function ConnectionBar() {
     const timer = setTimeout(() => setLasts(!online), quietMs);
     return () => clearTimeout(timer);
   }, [online]);
-  useEffect(() => {
-    const retry = () => chat.status === 'offline' && chat.reconnect();
-    addEventListener('online', retry);
-    return () => removeEventListener('online', retry);
-  }, [chat]);
 
   const waits = status === 'connecting' || status === 'offline';
-  if (online || status === 'closed' || (waits && !lasts))
+  if (online || (waits && !lasts))
     return null;
   return (
     <div class={waits ? 'connection' : 'connection stopped'} role="status">

@@ -1,12 +1,12 @@
 // The custom element. It turns attributes and properties into a connection and a rendered view.
-import { type Chat, type ChatId, chatKey, group, person } from 'jindou-adapter';
+import { type Chat, type ChatId, chatKey, group, person } from '@jindou/client';
 import styles from 'jindou-styles';
 import { render } from 'preact';
 
 import { Store } from '../store';
 import { type Texts, translator } from '../text/language';
 import { Frame } from './app';
-import { connect, type Connection, fetchToken, type GetToken } from './connection';
+import { connect, type Connection, fetchToken, type GetToken, hasEnded } from './connection';
 import { type Place, type Route, type Settings, type State, stateOf } from './session';
 
 interface Properties {
@@ -66,7 +66,7 @@ export class ChatElement extends HTMLElement {
   #scheduled = false;
   #wasUsed = false;
   /** The last value that each event has reported. */
-  #reported: Record<string, unknown> = {};
+  readonly #reported: Record<string, string> = {};
 
   constructor() {
     super();
@@ -76,6 +76,7 @@ export class ChatElement extends HTMLElement {
     const pageHasNoFocus = () => [null, document.body].includes(document.activeElement as never);
     this.#place = { root, route,
       openChat: (chat, at) => this.#open(chat, at),
+      restart: () => this.reconnect(),
       mayFocus: () => !!root.activeElement
         || ((this.#wasUsed || this.hasAttribute('autofocus')) && pageHasNoFocus()) };
     for (const name of ['pointerdown', 'keydown'])
@@ -98,6 +99,12 @@ export class ChatElement extends HTMLElement {
   /** Disconnects, and removes what the browser has stored for the user. */
   async logOut(): Promise<void> {
     await this.chat?.logout();
+  }
+
+  /** Starts again with a new token, which can belong to another user. */
+  reconnect(): void {
+    this.#source = undefined;
+    this.#schedule();
   }
 
   connectedCallback(): void {
@@ -193,13 +200,14 @@ export class ChatElement extends HTMLElement {
 
   #report(): void {
     const chat = this.#state?.chat;
-    const count = !chat ? 0 : this.#only ? chat.summary(this.#only).unread
+    const count = !chat || hasEnded(chat) ? 0 : this.#only ? chat.summary(this.#only).unread
       : chat.chats().reduce((sum, x) => sum + (x.mute ? 0 : x.unread), 0);
-    const events = [['status', 'status', chat?.status], ['unread', 'count', count]] as const;
-    for (const [name, field, value] of events) {
-      if (value !== this.#reported[name] && chat) {
-        this.#reported[name] = value;
-        this.#emit(name, { [field]: value });
+    const status = chat?.status ?? 'closed';
+    for (const [name, detail] of Object.entries({ status: { status }, unread: { count } })) {
+      const text = JSON.stringify(detail);
+      if (text !== this.#reported[name] && (chat || name in this.#reported)) {
+        this.#reported[name] = text;
+        this.#emit(name, detail);
       }
     }
   }

@@ -1,5 +1,5 @@
 // All state of one element. A page can have many elements, so none of it is in a module.
-import type { Chat, ChatId, ChatMessage } from 'jindou-adapter';
+import type { Chat, ChatId, ChatMessage } from '@jindou/client';
 import { createContext } from 'preact';
 import { useContext } from 'preact/hooks';
 
@@ -32,6 +32,8 @@ export interface Place {
   openChat(chat?: ChatId, at?: number): void;
   /** Is false while the user works elsewhere in the host page. */
   mayFocus(): boolean;
+  /** Makes a new connection, for the user whom the token names now. */
+  restart(): void;
 }
 
 /** What lasts as long as the connection. */

@@ -1,5 +1,5 @@
 // The keys that work everywhere in the element, and the list of all keys.
-import { chatKey } from 'jindou-adapter';
+import { chatKey } from '@jindou/client';
 import { useEffect } from 'preact/hooks';
 
 import type { Label } from '../text/language';

@@ -1,5 +1,5 @@
 // Chooses the users whose presence the page shows.
-import type { ChatId, Watch } from 'jindou-adapter';
+import type { ChatId, Watch } from '@jindou/client';
 import { useEffect } from 'preact/hooks';
 
 import { useStore } from '../store';

@@ -1,4 +1,4 @@
-import { chatKey, type ChatSummary } from 'jindou-adapter';
+import { chatKey, type ChatSummary } from '@jindou/client';
 
 import { useSession } from '../frame/session';
 import { LiveAvatar } from '../parts/avatar';

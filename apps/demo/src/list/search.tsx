@@ -1,4 +1,4 @@
-import { type ChatId, chatKey, type ChatMessage } from 'jindou-adapter';
+import { type ChatId, chatKey, type ChatMessage } from '@jindou/client';
 import { useEffect, useState } from 'preact/hooks';
 
 import { useSession } from '../frame/session';

@@ -1,4 +1,4 @@
-import { person } from 'jindou-adapter';
+import { person } from '@jindou/client';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 
 import { BlockList } from '../dialogs/blocks';

@@ -1,6 +1,6 @@
-// Serves the adapter's calls with the calls below /demo/, for a login with a stored token.
+// Serves the client's calls with the calls below /demo/, for a login with a stored token.
 // They need no client API, but they have no profiles, members or settings.
-import { ChatError } from 'jindou-adapter';
+import { ChatError } from '@jindou/client';
 
 import { type Setup, urlOf } from './setup';
 
@@ -52,7 +52,7 @@ export class DemoCalls {
       ? (await this.call<{ device_flag: number }>('chats?msg_count=0')).device_flag : undefined;
   }
 
-  /** Takes the place of `fetch` in the adapter. */
+  /** Takes the place of `fetch` in the client. */
   readonly fetch = async (path: string, request: RequestInit): Promise<Response> => {
     try {
       const body = await this.serve(path, JSON.parse(request.body as string) as Request);
@@ -111,7 +111,7 @@ export class DemoCalls {
     return this.call('history', { ...x, include_deleted: 1, event_summary_mode: 'full' });
   }
 
-  /** The adapter asks by id only for open streams, which are among the newest messages. */
+  /** The client asks by id only for open streams, which are among the newest messages. */
   private async messages(x: Request) {
     const found = new Map<number, Row>();
     for (const seq of x.message_seqs?.slice().sort((a, b) => b - a) ?? [0]) {

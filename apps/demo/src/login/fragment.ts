@@ -1,5 +1,5 @@
 // The user and the open chat are in the fragment of the URL, so links and the Back button work.
-import { type ChatId, person } from 'jindou-adapter';
+import { type ChatId, person } from '@jindou/client';
 
 export interface Fragment {
   /** Fills in the login form. */

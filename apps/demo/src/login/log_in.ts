@@ -1,5 +1,5 @@
 // Logs a user in and out. Each browser tab has its own user.
-import { type Chat, type ChatId, connectChat, person } from 'jindou-adapter';
+import { type Chat, type ChatId, connectChat, person } from '@jindou/client';
 
 import { connect, type Connection } from '../frame/connection';
 import { pictureFor } from '../parts/pictures';
@@ -48,8 +48,7 @@ function save(credentials?: Credentials) {
 /** Gives a name and a picture to a user who has neither. */
 async function completeProfile(chat: Chat, uid: string) {
   const { channels: [own] } = await chat.call('/channel/get',
-    { channels: [{ channel_id: uid, channel_type: 1 }] },
-  ) as { channels: { name: string; logo: string }[] };
+    { channels: [{ channel_id: uid, channel_type: 1 }] });
   if (own && !own.name && !own.logo) {
     await chat.changeProfile(person(uid),
       { name: uid.replace(/^[a-z]/, (x) => x.toUpperCase()), logo: pictureFor(uid) });

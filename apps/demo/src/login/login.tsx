@@ -1,4 +1,4 @@
-import { ChatError } from 'jindou-adapter';
+import { ChatError } from '@jindou/client';
 import { useEffect, useRef, useState } from 'preact/hooks';
 
 import type { Label } from '../text/language';

@@ -1,9 +1,9 @@
 // Gets tokens from the node's signer. A product asks its own back end instead.
-import { ChatError } from 'jindou-adapter';
+import { ChatError } from '@jindou/client';
 
 import { type Setup, urlOf } from './setup';
 
-/** The adapter waits 10 seconds for a token. Up to three nodes share that time. */
+/** The client waits 10 seconds for a token. Up to three nodes share that time. */
 const totalWaitMs = 9000;
 
 async function ask(url: string, uid: string, secret: string, waitMs: number): Promise<string> {

@@ -1,4 +1,4 @@
-import type { Profile } from 'jindou-adapter';
+import type { Profile } from '@jindou/client';
 import { useState } from 'preact/hooks';
 
 import { useSession } from '../frame/session';

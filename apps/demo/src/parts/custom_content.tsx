@@ -1,5 +1,5 @@
 // Shows what the host page has drawn for a message.
-import type { ChatMessage } from 'jindou-adapter';
+import type { ChatMessage } from '@jindou/client';
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useMemo } from 'preact/hooks';
 

@@ -1,5 +1,5 @@
 // Says why an action has failed.
-import { ChatError } from 'jindou-adapter';
+import { ChatError } from '@jindou/client';
 
 import type { Label, Translate } from './language';
 
@@ -39,6 +39,6 @@ const ofReasons = new Map<number, Label>([[3, 'notMember'], [4, 'blocked'], [9, 
   [11, 'refused'], [13, 'blocked'], [19, 'blocked'], [22, 'tooFast'], [24, 'disbanded'],
   [25, 'notAllowed']]);
 
-/** Explains the reason code of a SENDACK. The adapter uses 9 for a message that is too large. */
+/** Explains the reason code of a SENDACK. The client uses 9 for a message that is too large. */
 export const reasonText = (t: Translate, reason = 0) =>
   t(ofReasons.get(reason) ?? 'reason', reason);

@@ -36,6 +36,7 @@ export const labels = {
   rejected: ['The server has rejected your login.', '服务器拒绝了你的登录。'],
   banned: ['This account is banned.', '此账号已被封禁。'],
   kicked: ['You were logged out, or have logged in elsewhere.', '你已被登出，或已在别处登录。'],
+  other_user: ['Another user has logged in on this page.', '此页面已登录其他用户。'],
   closed: ['You are logged out.', '你已退出登录。'],
   reconnect: ['Reconnect', '重新连接'],
 

@@ -1,5 +1,5 @@
 // Finds mentions in a text. They are read from the text alone, so they survive drafts and edits.
-import type { Mention } from 'jindou-adapter';
+import type { Mention } from '@jindou/client';
 
 import { labels } from './labels';
 

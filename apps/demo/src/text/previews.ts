@@ -1,5 +1,5 @@
 // One-line texts about messages and chats.
-import type { Chat, ChatId, ChatMessage } from 'jindou-adapter';
+import type { Chat, ChatId, ChatMessage } from '@jindou/client';
 
 import type { Translate } from './language';
 import { withoutMarkdown } from './markdown';

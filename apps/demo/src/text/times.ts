@@ -1,5 +1,5 @@
 // Formats times, which are milliseconds since 1970.
-import type { Presence } from 'jindou-adapter';
+import type { Presence } from '@jindou/client';
 
 import type { Translate } from './language';
 
