@@ -2,7 +2,7 @@ import type { Events } from './types.js';
 
 type Listener = (value: never) => void;
 
-/** The listeners of the application. An exception in one of them does not stop the adapter. */
+/** The listeners of the application. An exception in one of them does not stop the client. */
 export class Listeners {
   private readonly byName = new Map<keyof Events | 'change', Set<Listener>>();
 

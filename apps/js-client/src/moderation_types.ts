@@ -35,7 +35,7 @@ export type GroupChanges = Partial<Pick<Profile, 'readOnly' | 'open'>>;
 
 /** What a user can do against others, and what the owner of a group can do. */
 export interface Moderation {
-  /** The adapter asks the node after each login, before the status becomes `online`. */
+  /** The client asks the node after each login, before the status becomes `online`. */
   features(): Features;
   /** The users that this user has blocked, sorted by uid. */
   blocks(): readonly BlockedUser[];

@@ -134,7 +134,7 @@ export interface Profile {
   readonly name: string;
   /** The address or the key of a picture, as its owner has set it, or empty. */
   readonly logo: string;
-  /** The address of `logo`, if that is an uploaded picture. The adapter renews it. */
+  /** The address of `logo`, if that is an uploaded picture. The client renews it. */
   readonly logoUrl?: string;
   readonly memberCount: number;
   readonly extra?: unknown;
@@ -220,7 +220,7 @@ export interface Events {
   /** The user has left a chat, was removed from it, or has deleted it. */
   removed: ChatId;
   status: Status;
-  /** Work in the background has failed. The adapter retries it by itself. */
+  /** Work in the background has failed. The client retries it by itself. */
   error: unknown;
 }
 
@@ -230,7 +230,7 @@ export type SocketClass = new (url: string) => { send(text: string): void; close
 export interface Options {
   /** The uid. The default is the claim `sub` of the token. */
   readonly uid?: string;
-  /** The WebSocket address. By default, the adapter asks the node. */
+  /** The WebSocket address. By default, the client asks the node. */
   readonly socketUrl?: string;
   /** The device flag of the login, for which a stored token is valid. The default is 1 (web). */
   readonly deviceFlag?: number;
@@ -310,7 +310,7 @@ export interface Chat extends Moderation {
   /** Replaces the user's reaction to a message. An empty `emoji` removes it. */
   react(message: ChatMessage, emoji: string): Promise<void>;
   recall(message: ChatMessage): Promise<void>;
-  /** Call this at each key press. The adapter limits the rate. */
+  /** Call this at each key press. The client limits the rate. */
   sendTyping(chat: ChatId): void;
   /** Call this at each key press. The summary has the draft at once, and the node a second later. */
   setDraft(chat: ChatId, text: string): void;
@@ -331,7 +331,7 @@ export interface Chat extends Moderation {
 
   /** Makes any call of the client API, and returns its JSON. */
   call<Path extends CallPath>(path: Path, body: CallRequest<Path>): Promise<CallResponse<Path>>;
-  /** Asks the node for changes now. The adapter does that by itself after each notice. */
+  /** Asks the node for changes now. The client does that by itself after each notice. */
   refresh(): void;
   /** Connects now. While `online`, it does that only if the node does not answer a PING. */
   reconnect(): void;
