@@ -1,12 +1,13 @@
 // Tests the transport, the tokens and the platforms of `@jindou/client` against one node.
 import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
 import { after, before, describe, it } from 'node:test';
 import { runInNewContext } from 'node:vm';
 import { gzipSync } from 'node:zlib';
 import WebSocket from 'ws';
 
 import * as adapter from '../support/adapter.mjs';
-import { online, script, start } from '../support/js_client.mjs';
+import { bundleFolder, online, script, start } from '../support/js_client.mjs';
 import { nowInSeconds } from '../support/jwt.mjs';
 import { eventually } from '../support/node_process.mjs';
 
@@ -17,7 +18,7 @@ const loadWith = (more) => runInNewContext(`${script}; jindou.connectChat`,
   { setTimeout, clearTimeout, setInterval, clearInterval, queueMicrotask, ...more });
 
 it('has at most 25 kB with gzip', (t) => {
-  const bytes = gzipSync(script).length;
+  const bytes = gzipSync(readFileSync(`${bundleFolder}/index.js`), { level: 9 }).length;
   t.diagnostic(`${bytes} bytes`);
   assert.ok(bytes <= 25_000, `${bytes} bytes`);
 });

@@ -1,16 +1,19 @@
-// Runs the package `@jindou/client` from its sources.
-import { buildSync } from 'esbuild';
+// Runs the package `@jindou/client` as it is published.
+import { execFileSync } from 'node:child_process';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { runInThisContext } from 'node:vm';
 import WebSocket from 'ws';
 
 import { becomes, repository, sign } from './adapter.mjs';
 
-/** A minified script that defines the variable `jindou`. */
-export const script = buildSync({
-  entryPoints: [join(repository, 'apps/js-client/src/index.ts')], bundle: true, minify: true,
-  format: 'iife', globalName: 'jindou', target: 'es2020', write: false, logLevel: 'error',
-}).outputFiles[0].text;
+export const bundleFolder = join(repository, 'apps/js-client/build/bundle');
+execFileSync(process.execPath, [join(repository, 'apps/js-client/tools/bundle.mjs')]);
+
+/** A script that defines the variable `jindou`. */
+export const script = `var jindou = ((module) => {
+${readFileSync(join(bundleFolder, 'index.cjs'), 'utf8')}
+return module.exports; })({});`;
 
 export const jindou = runInThisContext(`(() => { ${script}; return jindou; })()`);
 
