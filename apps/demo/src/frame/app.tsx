@@ -59,8 +59,8 @@ function Messenger() {
   useWatching(open);
   useEffect(() => chat.on('removed', (x) => {
     if (route.value.chat && chatKey(route.value.chat) === chatKey(x))
-      openChat();
-  }), []);
+      openChat(single ? x : undefined); // The only chat stays, and is loaded again.
+  }), [single]);
   if (hasEnded(chat))
     return <Ended />;
   return (
