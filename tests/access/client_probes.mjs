@@ -1,7 +1,8 @@
 // The calls of the client API. Each returns what the node has responded, and
 // what the model expects.
-import { compareLink, compareSearch, compareUpload, deletion, edit, forwarding, hiddenBy,
-  mayFollow, reaction, recentsOf, search, shown, sorted, textOf, textsOf } from './probes.mjs';
+import { compareLink, comparePages, compareSearch, compareUnread, compareUpload, deletion, edit,
+  forwarding, hiddenBy, mayFollow, reaction, recentsOf, search, shown, sorted, textOf, textsOf,
+} from './probes.mjs';
 
 const rowsMax = 100;
 
@@ -19,6 +20,10 @@ export const clientListProbes = {
     return [[await ask(), (await ask({ cursor: '' })).conversations].map(recentsOf),
       [expected, expected]];
   },
+  '/conversation/page': (w, path, uid) => comparePages(w, uid,
+    async (x) => (await w.client(uid, path, x)).body, (x) => shown(w, x, uid)),
+  '/conversation/unread': (w, path, uid) =>
+    compareUnread(async (name, x) => (await w.client(uid, name, x)).body),
   '/message/search': async (w, path, uid) => compareSearch(
     (await w.client(uid, path, search)).body,
     w.model.listed(uid).flatMap((x) => shown(w, x, uid))),

@@ -52,6 +52,24 @@ async function followCursor(w, uid, ask) {
   return [...device.chats.values()];
 }
 
+/** The pages have the newest of the messages that `visibleIn` returns for each chat. */
+export async function comparePages(w, uid, ask, visibleIn = (x) => x.undeleted(uid)) {
+  const rows = [];
+  for (let page = { more: 1 }; page.more; rows.push(...page.conversations))
+    page = await ask({ after: page.next, limit: 3 });
+  const named = await ask({ channels: w.model.channels.map((x) => x.key) });
+  const expected = sorted(w.model.listed(uid).flatMap((x) => visibleIn(x).slice(-1)));
+  return [[recentsOf(rows), recentsOf(named.conversations)], [expected, expected]];
+}
+
+/** The counts are those of the list of chats, which has its own probe. */
+export async function compareUnread(ask) {
+  const countsOf = (rows) => sorted(rows.filter((x) => x.unread > 0)
+    .map((x) => `${x.channel_type}/${x.channel_id}: ${x.unread}`));
+  return [countsOf((await ask('/conversation/unread', { per_chat: 1 })).conversations),
+    countsOf(await ask('/conversation/sync', { msg_count: 1 }))];
+}
+
 /** The calls that choose the channels themselves. */
 export const listProbes = {
   async '/conversation/sync'(w, path, uid) {
@@ -63,6 +81,9 @@ export const listProbes = {
     return [[recentsOf(await ask()), recentsOf(pages), recentsOf(await followCursor(w, uid, ask))],
       [expected, expected, expected]];
   },
+  '/conversation/page': (w, path, uid) => comparePages(w, uid, (x) => w.must(path, { uid, ...x })),
+  '/conversation/unread': (w, path, uid) =>
+    compareUnread((name, x) => w.must(name, { uid, ...x })),
   '/conversation/channels': async (w, path, uid) => [
     (await w.must(path, { uid })).map((x) => x.channel_id).sort(),
     w.model.listed(uid).map((x) => x.id).sort()],

@@ -240,6 +240,22 @@ export interface paths {
         readonly patch?: never;
         readonly trace?: never;
     };
+    readonly "/conversation/page": {
+        readonly parameters: {
+            readonly query?: never;
+            readonly header?: never;
+            readonly path?: never;
+            readonly cookie?: never;
+        };
+        readonly get?: never;
+        readonly put?: never;
+        readonly post: operations["listChatPage"];
+        readonly delete?: never;
+        readonly options?: never;
+        readonly head?: never;
+        readonly patch?: never;
+        readonly trace?: never;
+    };
     readonly "/conversation/settings": {
         readonly parameters: {
             readonly query?: never;
@@ -266,6 +282,22 @@ export interface paths {
         readonly get?: never;
         readonly put?: never;
         readonly post: operations["syncConversations"];
+        readonly delete?: never;
+        readonly options?: never;
+        readonly head?: never;
+        readonly patch?: never;
+        readonly trace?: never;
+    };
+    readonly "/conversation/unread": {
+        readonly parameters: {
+            readonly query?: never;
+            readonly header?: never;
+            readonly path?: never;
+            readonly cookie?: never;
+        };
+        readonly get?: never;
+        readonly put?: never;
+        readonly post: operations["countUnread"];
         readonly delete?: never;
         readonly options?: never;
         readonly head?: never;
@@ -1358,6 +1390,43 @@ export interface operations {
             readonly "4XX": components["responses"]["ClientError"];
         };
     };
+    readonly listChatPage: {
+        readonly parameters: {
+            readonly query?: never;
+            readonly header?: never;
+            readonly path?: never;
+            readonly cookie?: never;
+        };
+        readonly requestBody: {
+            readonly content: {
+                readonly "application/json": {
+                    readonly after?: string;
+                    readonly channels?: readonly components["schemas"]["Channel"][];
+                    readonly limit?: number;
+                    readonly preview_bytes?: number;
+                    readonly reactions_max?: number;
+                };
+            };
+        };
+        readonly responses: {
+            readonly 200: {
+                headers: {
+                    readonly "X-WK-Content-Epoch"?: string;
+                    readonly [name: string]: unknown;
+                };
+                content: {
+                    readonly "application/json": {
+                        readonly conversations: readonly components["schemas"]["Conversation"][];
+                        readonly cursor?: string;
+                        readonly more: number;
+                        readonly next?: string;
+                    };
+                };
+            };
+            readonly 503: components["responses"]["ClientError"];
+            readonly "4XX": components["responses"]["ClientError"];
+        };
+    };
     readonly setConversationSettings: {
         readonly parameters: {
             readonly query?: never;
@@ -1421,6 +1490,44 @@ export interface operations {
                 };
                 content: {
                     readonly "application/json": readonly components["schemas"]["Conversation"][] | components["schemas"]["CatchUp"];
+                };
+            };
+            readonly 503: components["responses"]["ClientError"];
+            readonly "4XX": components["responses"]["ClientError"];
+        };
+    };
+    readonly countUnread: {
+        readonly parameters: {
+            readonly query?: never;
+            readonly header?: never;
+            readonly path?: never;
+            readonly cookie?: never;
+        };
+        readonly requestBody: {
+            readonly content: {
+                readonly "application/json": {
+                    readonly per_chat?: components["schemas"]["Flag"];
+                };
+            };
+        };
+        readonly responses: {
+            readonly 200: {
+                headers: {
+                    readonly "X-WK-Content-Epoch"?: string;
+                    readonly [name: string]: unknown;
+                };
+                content: {
+                    readonly "application/json": {
+                        readonly chats: number;
+                        readonly conversations?: readonly {
+                            readonly channel_id: string;
+                            readonly channel_type: number;
+                            readonly last_msg_seq: number;
+                            readonly mute: number;
+                            readonly unread: number;
+                        }[];
+                        readonly unread: number;
+                    };
                 };
             };
             readonly 503: components["responses"]["ClientError"];

@@ -6,6 +6,7 @@
 #include "actors/http/api/client/visible_history.hpp"
 #include "actors/http/api/content_epoch.hpp"
 #include "actors/http/api/conversations/conversation_rows.hpp"
+#include "actors/http/api/json/json_text.hpp"
 #include "actors/node_api/read_access.hpp"
 #include "actors/node_api/reads.hpp"
 #include "messages/metrics/counter.hpp"
@@ -261,6 +262,57 @@ waiting<result<std::string>> read_page(http_call& call, catch_up x,
   co_return catch_up_json(x.request.uid, rows->json, page, next, x.reset);
 }
 
+/// Adds the members `conversations`, `more` and `next` to `to`.
+waiting<result<void>> add_ranked_rows(http_call& call, const catch_up& x,
+                                      const ranked_chats& ranked,
+                                      json_object& to) {
+  const auto chosen = ranked.page();
+  std::vector<conversation_view> views(chosen.size());
+  std::ranges::transform(chosen, views.begin(), &ranked_chat::of);
+  changed_chats chats{x.cursor, chosen.size(), {}};
+  if (auto done = co_await add_changed(call, x, std::move(views), chats); !done)
+    co_return done;
+  auto page = chats.take();
+  const auto place = [&chosen](const changed_chat& one) {
+    return std::ranges::find(chosen, one.of.channel,
+                             [](auto& y) -> auto& { return y.of.channel; });
+  };
+  std::ranges::sort(page, {}, place);
+  const auto rows = co_await rows_of(call, x.request, page);
+  if (!rows)
+    co_return rows.error();
+  const auto is_cut = rows->count < page.size();
+  to.json("conversations", rows->json)
+    .number("more", is_cut || ranked.has_more() ? 1 : 0);
+  if (is_cut)
+    to.text("next", place(page[rows->count - 1])->rank.text());
+  else if (ranked.has_more())
+    to.text("next", chosen.back().rank.text());
+  co_return result<void>{};
+}
+
+waiting<result<std::string>> read_ranked_page(http_call& call,
+                                              const chat_page_request& by) {
+  json_object res;
+  catch_up x{by.rows};
+  if (!by.after && !by.channels) {
+    if (auto begun = co_await begin_page(call, x, std::nullopt); !begun)
+      co_return begun.error();
+    auto cursor = x.cursor;
+    cursor.end_round();
+    const auto text = cursor_text(cursor, x.keys);
+    if (!text)
+      co_return errc::unavailable;
+    res.text("cursor", *text);
+  }
+  const auto ranked = co_await rank_chats(call, by);
+  if (!ranked)
+    co_return ranked.error();
+  if (auto done = co_await add_ranked_rows(call, x, *ranked, res); !done)
+    co_return done.error();
+  co_return res.end();
+}
+
 /// Returns why the request is rejected, if it is.
 std::optional<api_error>
 objection_to_catch_up(const http_call& call, const conversation_sync_request& x,
@@ -286,6 +338,15 @@ json_response answer_catch_up(http_call& call,
     co_return *std::move(why);
   catch_up x{std::move(request)};
   auto page = co_await read_page(call, std::move(x), std::move(given));
+  if (!page)
+    co_return unavailable(std::string{to_string(page.error())});
+  co_return *std::move(page);
+}
+
+json_response answer_chat_page(http_call& call, chat_page_request request) {
+  if (!call.options.node.has_level(third_feature_level))
+    co_return needs_finalize("/conversation/page");
+  auto page = co_await read_ranked_page(call, request);
   if (!page)
     co_return unavailable(std::string{to_string(page.error())});
   co_return *std::move(page);

@@ -11,16 +11,10 @@
 
 namespace jindou::actors::http {
 
-namespace {
-
-/// A deleted chat returns with its next message, and goes again if that message
-/// is recalled or expires.
-bool is_deleted_chat(const changed_chat& x) {
-  return x.of.deleted_at != 0
-         && (x.end.last_at == 0 || x.end.newest() <= x.of.deleted_at);
+bool is_deleted_chat(const conversation_view& of, const channel_end& end) {
+  return of.deleted_at != 0
+         && (end.last_at == 0 || end.newest() <= of.deleted_at);
 }
-
-} // namespace
 
 changed_chats::changed_chats(const sync_cursor& from, std::size_t page_size,
                              std::vector<channel_key> left)
@@ -38,7 +32,7 @@ void changed_chats::add(changed_chat x, bool readable) {
     return;
   if (!readable)
     x.fate = chat_fate::left;
-  else if (is_deleted_chat(x))
+  else if (is_deleted_chat(x.of, x.end))
     x.fate = chat_fate::deleted;
   if (x.fate != chat_fate::listed && is_full_list_)
     return;

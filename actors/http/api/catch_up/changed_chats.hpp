@@ -25,6 +25,10 @@ struct changed_chat {
   chat_fate fate = chat_fate::listed;
 };
 
+/// True if the user has deleted the chat. It returns with its next message, and
+/// goes again if that message is recalled or expires.
+bool is_deleted_chat(const conversation_view& of, const channel_end& end);
+
 /// Collects the chats of one page, in the order of their keys.
 class changed_chats {
 public:

@@ -5,6 +5,7 @@
 #include "actors/http/api/conversations/conversation_rows.hpp"
 #include "actors/http/api/conversations/misnamed_chats.hpp"
 #include "actors/http/api/conversations/newest_conversations.hpp"
+#include "actors/http/api/conversations/unread_total.hpp"
 #include "actors/http/api/request_fields.hpp"
 #include "actors/http/api/routes.hpp"
 #include "actors/node_api/read_access.hpp"
@@ -141,28 +142,6 @@ waiting<errc> check_candidates(http_call& call,
   co_return errc::none;
 }
 
-/// Finds the conversations that are asked for, the newest first.
-waiting<result<std::vector<listed_conversation>>>
-find_conversations(http_call& call, const conversation_sync_request& by) {
-  auto most = call.options.config->conversation.user_max_count;
-  newest_conversations all{by, conversations_needed(by, most)};
-  conversation_pages pages{call, by.uid};
-  for (auto more = true; more;) {
-    auto page = co_await pages.next();
-    if (!page)
-      co_return page.error();
-    more = !page->empty();
-    auto e = co_await offer_page(call, by, *std::move(page), all);
-    if (e == errc::none && (!more || all.is_full()))
-      e = co_await check_candidates(call, by, all);
-    if (e != errc::none)
-      co_return e;
-  }
-  auto found = all.take();
-  keep_page(found, by, most);
-  co_return found;
-}
-
 /// Fills in what the user has of these channels.
 waiting<errc> fill_in(http_call& call, std::string uid,
                       std::vector<conversation_view>& asked) {
@@ -296,7 +275,36 @@ json_response answer_sync(http_call& call, conversation_sync_request request) {
   co_return *std::move(rows);
 }
 
+constexpr user_field chat_page_fields[]{{"after"},
+                                        {"limit", 100},
+                                        {"channels", 100},
+                                        {"preview_bytes"},
+                                        {"reactions_max"}};
+
+constexpr user_field unread_total_fields[]{{"per_chat"}};
+
 } // namespace
+
+waiting<result<std::vector<listed_conversation>>>
+find_conversations(http_call& call, const conversation_sync_request& by) {
+  auto most = call.options.config->conversation.user_max_count;
+  newest_conversations all{by, conversations_needed(by, most)};
+  conversation_pages pages{call, by.uid};
+  for (auto more = true; more;) {
+    auto page = co_await pages.next();
+    if (!page)
+      co_return page.error();
+    more = !page->empty();
+    auto e = co_await offer_page(call, by, *std::move(page), all);
+    if (e == errc::none && (!more || all.is_full()))
+      e = co_await check_candidates(call, by, all);
+    if (e != errc::none)
+      co_return e;
+  }
+  auto found = all.take();
+  keep_page(found, by, most);
+  co_return found;
+}
 
 waiting<result<std::string>>
 sync_conversations(http_call& call, conversation_sync_request request) {
@@ -340,6 +348,14 @@ std::span<const route> conversation_routes() {
                 steps<parse_conversation_sync, answer_sync>)
       .with_epoch()
       .for_users(user_access::own_data, conversation_sync_fields),
+    route::read("/conversation/page", steps<parse_chat_page, answer_chat_page>)
+      .coded()
+      .with_epoch()
+      .for_users(user_access::own_data, chat_page_fields),
+    route::read("/conversation/unread",
+                steps<parse_unread_total, answer_unread_total>)
+      .coded()
+      .for_users(user_access::own_data, unread_total_fields),
     route::read("/conversation/syncByChannels",
                 steps<parse_conversations_asked, sync_by_channels>),
     route::read("/conversation/channels",

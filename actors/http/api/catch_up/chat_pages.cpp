@@ -1,0 +1,111 @@
+#include "actors/http/api/catch_up/chat_pages.hpp"
+
+#include "actors/http/api/catch_up/changed_chats.hpp"
+#include "actors/http/api/client/visible_history.hpp"
+#include "actors/http/api/request_fields.hpp"
+#include "actors/node_api/read_access.hpp"
+#include "actors/node_api/reads.hpp"
+#include "actors/node_api/social_reads.hpp"
+
+#include <utility>
+#include <vector>
+
+namespace jindou::actors::http {
+
+namespace {
+
+/// The page of the client API. One `fetch_chat_news` can read that many.
+constexpr std::size_t chat_page_rows_max = 100;
+static_assert(chat_page_rows_max <= fetch_chat_news::channels_max);
+
+/// Three numbers of up to 20 digits, and two dots.
+constexpr std::size_t chat_rank_bytes_max = 62;
+
+/// Offers `some` to the page. Only those that can reach it get the check of the
+/// read rule, which is the most expensive read.
+waiting<result<void>> rank_some(http_call& call, const std::string& uid,
+                                std::vector<conversation_view> some,
+                                ranked_chats& to) {
+  const auto ends = co_await read_ends(call, some);
+  if (!ends)
+    co_return ends.error();
+  std::vector<channel_key> channels;
+  channels.reserve(some.size());
+  for (const auto& x : some)
+    channels.push_back(x.channel);
+  const auto settings = co_await read_settings(call, uid, std::move(channels));
+  if (!settings)
+    co_return settings.error();
+  auto visible = some;
+  if (auto done = co_await hide_before_join(call, visible); !done)
+    co_return done;
+  std::vector<ranked_chat> wanted;
+  for (std::size_t i = 0; i < some.size(); ++i) {
+    const auto own = settings->find(some[i].channel);
+    const auto rank = rank_chat(visible[i], (*ends)[i],
+                                own != settings->end() && own->second.stick);
+    if (to.wants(rank) && !is_deleted_chat(some[i], (*ends)[i]))
+      wanted.push_back({std::move(some[i]), rank});
+  }
+  const auto kept = co_await keep_readable(
+    call, uid, wanted, [](const auto& x) -> auto& { return x.of.channel; });
+  if (kept)
+    to.add(std::move(wanted));
+  co_return kept;
+}
+
+} // namespace
+
+chat_page_request parse_chat_page(json_fields& x) {
+  chat_page_request res;
+  res.rows.uid = parse_uid(x);
+  res.rows.msg_count = 1;
+  res.rows.brief = read_preview_form(x, res.rows.uid);
+  const auto limit = x.number("limit", 0, chat_page_rows_max);
+  res.rows.page_size
+    = limit == 0 ? chat_page_rows_max : static_cast<std::size_t>(limit);
+  if (const auto after = x.text("after", chat_rank_bytes_max); !after.empty()) {
+    res.after = chat_rank::parse(after);
+    x.refuse_if(!res.after, "after must be the field next of a page");
+  }
+  auto named = x.objects("channels");
+  x.refuse_if(named.size() > chat_page_rows_max,
+              "field channels has more than 100 elements");
+  if (!named.empty())
+    res.channels.emplace();
+  for (std::size_t i = 0; i < named.size() && x.good(); ++i) {
+    auto channel = read_removable_channel(named[i]);
+    if (!x.skip_fault()) // No chat has such an id.
+      res.channels->insert(
+        stored_channel(std::move(channel), res.rows.uid, channel_use::read));
+  }
+  return res;
+}
+
+waiting<result<ranked_chats>> rank_chats(http_call& call,
+                                         const chat_page_request& by) {
+  constexpr auto at_once = fetch_settings::channels_max;
+  ranked_chats res{by.after, by.rows.page_size};
+  channel_key passed;
+  for (auto more = true; more;) {
+    call.renew_deadline();
+    auto some = co_await read_conversations(
+      call, by.rows.uid, command::conversation_kind::chat, passed, at_once);
+    if (!some)
+      co_return some.error();
+    more = some->size() == at_once;
+    if (more)
+      passed = some->back().channel;
+    std::erase_if(*some, [&by](const auto& x) {
+      return is_left_out(x, by.rows)
+             || (by.channels && !by.channels->contains(x.channel));
+    });
+    const auto done
+      = co_await rank_some(call, by.rows.uid, *std::move(some), res);
+    if (!done)
+      co_return done.error();
+  }
+  co_return res;
+}
+
+} // namespace jindou::actors::http

@@ -1,0 +1,28 @@
+#pragma once
+
+#include "actors/http/api/catch_up/ranked_chats.hpp"
+#include "actors/http/api/conversations/conversation_list.hpp"
+#include "actors/http/api/http_call.hpp"
+
+#include <optional>
+#include <set>
+
+/// Chooses the chats of /conversation/page.
+namespace jindou::actors::http {
+
+/// POST /conversation/page.
+struct chat_page_request {
+  /// The user, the size of the page and the form of its rows.
+  conversation_sync_request rows;
+  std::optional<chat_rank> after = {};
+  /// If it has a value, the page has only chats of these channels.
+  std::optional<std::set<channel_key>> channels = {};
+};
+
+chat_page_request parse_chat_page(json_fields& x);
+
+/// Ranks all chats that a full catch-up would list, and keeps one page.
+waiting<result<ranked_chats>> rank_chats(http_call& call,
+                                         const chat_page_request& by);
+
+} // namespace jindou::actors::http

@@ -1,0 +1,23 @@
+#pragma once
+
+#include "actors/http/api/json/json_body.hpp"
+#include "actors/http/api/steps.hpp"
+
+#include <string>
+
+/// The number for a user's unread badge.
+namespace jindou::actors::http {
+
+/// POST /conversation/unread.
+struct unread_total_request {
+  std::string uid;
+  /// If true, the response also has the count of each chat.
+  bool per_chat = false;
+};
+
+unread_total_request parse_unread_total(json_fields& x);
+
+json_response answer_unread_total(http_call& call,
+                                  unread_total_request request);
+
+} // namespace jindou::actors::http
