@@ -24,7 +24,7 @@ export class ChatError extends Error {
   /**
    * `status` is the HTTP status, or 0 if there was no response. `code` is the code of the node,
    * or one of `network`, `no_token`, `other_user`, `closed`, `not_watching`, `upload_failed`,
-   * `cancelled`, `unknown_file`, `storage` and `unsent`.
+   * `cancelled`, `unknown_file`, `unsupported_picture`, `storage` and `unsent`.
    * `retryAfterMs` is the wait that the node has asked for, or 0.
    */
   constructor(readonly status: number, readonly code: string, message: string,

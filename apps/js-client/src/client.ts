@@ -1,12 +1,14 @@
 import { ChatError, flag, otherUser } from './api.js';
 import type { CallPath, CallRequest, CallResponse } from './calls.js';
-import { payloadOfFile } from './logic/attachments.js';
+import { isPicture, payloadOfFile } from './logic/attachments.js';
 import { chatKey, chatOf, named, type Named, person, personType, randomId } from './logic/ids.js';
 import { messageOfRow, type MessageRow, recalled } from './logic/messages.js';
 import { typingCommand } from './logic/notices.js';
 import { commandType, mentionField, replyTo, textType, toBase64, utf8 } from './logic/payloads.js';
+import { reuse } from './logic/reuse.js';
 import { ModerationClient } from './moderation.js';
 import { roles } from './sync/directory.js';
+import { cleaned, measured } from './sync/pictures.js';
 import { upload } from './sync/uploads.js';
 import type {
   Chat, ChatId, ChatMessage, ChatSummary, Events, FileOptions, Member, Payload, Presence, Profile,
@@ -20,6 +22,9 @@ const bytesOf = (payload: Payload): Uint8Array => utf8(JSON.stringify(payload));
 
 /** The getters and the actions of `Chat`. */
 export class Client extends ModerationClient implements Chat {
+  /** The last result of each getter, also from before the last change. */
+  private readonly results = new Map<string, unknown>();
+
   get uid(): string {
     return this.session.api.uid;
   }
@@ -28,18 +33,19 @@ export class Client extends ModerationClient implements Chat {
     return this.session.status;
   }
 
-  subscribe(listener: () => void): () => void {
-    return this.session.listeners.add('change', listener);
-  }
+  subscribe = (listener: () => void): () => void => this.session.listeners.add('change', listener);
 
   on<Name extends keyof Events>(name: Name, listener: (value: Events[Name]) => void): () => void {
     return this.session.listeners.add(name, listener);
   }
 
-  chats(): readonly ChatSummary[] {
-    return this.cached('chats', () => this.session.list.shown().map((x) => this.summary(x))
-      .sort((a, b) => Number(b.pinned) - Number(a.pinned) || b.time - a.time));
-  }
+  chats = (): readonly ChatSummary[] =>
+    this.cached('chats', () => this.session.list.shown().map((x) => this.summary(x))
+      .sort((a, b) => Number(b.pinned) - Number(a.pinned) || b.time - a.time), 1);
+
+  hasMoreChats = (): boolean => this.session.list.hasMore;
+
+  unread = (): number => this.cached('unread', () => this.session.list.unread());
 
   summary(chat: ChatId): ChatSummary {
     this.session.directory.profile(chat);
@@ -93,8 +99,18 @@ export class Client extends ModerationClient implements Chat {
     return file ? this.session.files.url({ chat, key: file.key, name: file.name }) : '';
   }
 
+  previewUrl(message: ChatMessage): string | undefined {
+    const key = message.file?.thumbnail;
+    const url = key ? this.session.files.url({ chat: message.chat, key, name: '' }) : '';
+    return url === '' ? this.fileUrl(message) : url;
+  }
+
+  loadMoreChats(): Promise<void> {
+    return this.session.list.loadMore();
+  }
+
   async open(chat: ChatId, around?: number | 'unread'): Promise<void> {
-    await this.session.list.ready();
+    await this.session.list.ready(chat);
     await this.session.list.of(chat).open(around);
   }
 
@@ -125,7 +141,7 @@ export class Client extends ModerationClient implements Chat {
     return { messages, total: found.total, more: page * searchRows < found.total } as SearchPage;
   }
 
-  send(chat: ChatId, content: string | Payload, options: SendOptions = {}) {
+  send(chat: ChatId, content: string | object, options: SendOptions = {}) {
     const quoted = options.replyTo;
     return this.sendPayload(chat, {
       ...typeof content === 'string' ? { type: textType, content } : content,
@@ -134,25 +150,39 @@ export class Client extends ModerationClient implements Chat {
     });
   }
 
-  async sendFile(chat: ChatId, file: Blob, options: FileOptions = {}): Promise<ChatMessage> {
-    const key = await this.upload(chat, file, options);
-    const name = options.name ?? (file as File).name;
-    return this.send(chat, payloadOfFile(key, file, { ...options, name }), options);
+  async sendFile(chat: ChatId, given: Blob, options: FileOptions = {}): Promise<ChatMessage> {
+    const { api, options: { cleanPictures } } = this.session;
+    const file = await this.prepared(given, options);
+    const key = await upload(api, chat, file, options);
+    const small = cleanPictures && isPicture(key, file) ? await measured(file) : undefined;
+    // If only the thumbnail fails, the picture is its own preview.
+    const thumbnail = small?.thumbnail
+      && await upload(api, chat, small.thumbnail, { signal: options.signal }).catch(() => undefined);
+    if (cleanPictures && options.signal?.aborted)
+      throw new ChatError(400, 'cancelled', 'the upload was cancelled');
+    const ownName: string | undefined = options.name ?? (given as File).name;
+    const name = file.type === given.type ? ownName : ownName?.replace(/(\.\w+)?$/, '.jpg');
+    return this.send(chat, { ...payloadOfFile(key, file, { ...options, ...small?.sides, name }),
+      thumbnail, content: options.caption || undefined }, options);
   }
 
   async forward(message: ChatMessage, chat: ChatId): Promise<ChatMessage> {
     if (message.recalled || message.shortened)
       throw new ChatError(400, 'invalid_request', 'the message is recalled, or is only a preview');
+    const allow = (key: string) => this.session.api.call('/file/forward', { ...named(chat), key,
+      from_channel_id: message.chat.id, from_channel_type: message.chat.type });
     if (message.file)
-      await this.session.api.call('/file/forward', { ...named(chat), key: message.file.key,
-        from_channel_id: message.chat.id, from_channel_type: message.chat.type });
+      await allow(message.file.key);
+    // Without this permission, `previewUrl` returns the address of the picture.
+    if (message.file?.thumbnail)
+      await allow(message.file.thumbnail).catch(() => undefined);
     const payload = message.stream ? undefined : message.payload;
     return this.send(chat,
       payload ? { ...payload, reply: undefined, mention: undefined } : message.text);
   }
 
-  upload(chat: ChatId, file: Blob, options: UploadOptions = {}): Promise<string> {
-    return upload(this.session.api, chat, file, options);
+  async upload(chat: ChatId, file: Blob, options: UploadOptions = {}): Promise<string> {
+    return upload(this.session.api, chat, await this.prepared(file, options), options);
   }
 
   link(chat: ChatId, key: string, name?: string): Promise<string> {
@@ -172,14 +202,20 @@ export class Client extends ModerationClient implements Chat {
     this.session.changed();
   }
 
-  async edit(message: ChatMessage, text: string, { mention }: SendOptions = {}): Promise<void> {
+  async edit(message: ChatMessage, content: string | object,
+    { mention }: SendOptions = {}): Promise<void> {
+    if (message.shortened)
+      throw new ChatError(400, 'invalid_request', 'the message is only a preview');
+    const old = message.payload ?? {};
+    const fields = typeof content === 'string'
+      ? { ...old, content } : { reply: old.reply, mention: old.mention, ...content };
     const loader = this.session.list.of(message.chat);
     try {
       await this.call('/message/update', {
         ...named(message.chat), message_id: message.id, request_id: randomId(),
         expected_version: String(message.version),
         expected_content_epoch: this.session.api.epoch ?? '0',
-        payload: toBase64(bytesOf({ type: textType, ...message.payload, content: text,
+        payload: toBase64(bytesOf({ type: old.type ?? textType, ...fields,
           ...mention && { mention: mentionField(mention) } })),
       });
     } catch (error) {
@@ -322,11 +358,18 @@ export class Client extends ModerationClient implements Chat {
     return this.session.account.blocks.mark(message);
   }
 
-  /** Returns the same object until something changes, which is what UI libraries expect. */
-  private cached<Value>(key: string, make: () => Value): Value {
+  private prepared(file: Blob, { original }: UploadOptions): Blob | Promise<Blob> {
+    return this.session.options.cleanPictures && !original ? cleaned(file) : file;
+  }
+
+  /** Returns the same object until it changes, which is what UI libraries expect. */
+  private cached<Value>(key: string, make: () => Value, depth?: number): Value {
     const { cache } = this.session;
-    if (!cache.has(key))
-      cache.set(key, make());
+    if (!cache.has(key)) {
+      const value = reuse(this.results.get(key), make(), depth);
+      this.results.set(key, value);
+      cache.set(key, value);
+    }
     return cache.get(key) as Value;
   }
 

@@ -10,5 +10,7 @@ export function withDefaults(options: Options, address: string | readonly string
     ...options,
     storage: options.storage
       ?? (globalThis.indexedDB && indexedDbStorage(`jindou ${[address].flat().sort()[0]}`)),
+    paging: options.paging ?? true,
+    cleanPictures: options.cleanPictures ?? true,
   };
 }

@@ -6,3 +6,4 @@ export type * from './moderation_types.js';
 export { indexedDbStorage } from './storage/indexed_db.js';
 export type { ChatStorage } from './storage/storage.js';
 export type * from './types.js';
+export { fetchUnread } from './unread.js';

@@ -62,7 +62,7 @@ export class Session implements Host {
       onRow: (chat, changes) => this.onRow(chat, changes),
       onRemoved: (chat) => this.listeners.emit('removed', chat),
       onSynced: () => this.onSynced(),
-    }, options.previewBytes);
+    }, options.previewBytes, options.paging);
     this.directory = new Directory(api, this, {
       onProfile: (chat) => guard(() => this.mirror?.showProfile(chat)),
       onMembers: (group, members) => guard(() => this.mirror?.showMembers(group, members)),

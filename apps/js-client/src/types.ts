@@ -38,6 +38,8 @@ export interface Attachment {
   readonly picture: boolean;
   readonly width: number;
   readonly height: number;
+  /** The key of a small copy of the picture. */
+  readonly thumbnail?: string;
 }
 
 export interface MessageRef {
@@ -79,11 +81,15 @@ export interface UploadOptions {
   /** Gets a number from 0 to 1. It is called only in browsers. */
   readonly onProgress?: (part: number) => void;
   readonly signal?: AbortSignal;
+  /** Uploads a picture with its metadata, in spite of `Options.cleanPictures`. */
+  readonly original?: boolean;
 }
 
 export interface FileOptions extends SendOptions, UploadOptions {
   /** The default is the name of the `File`. */
   readonly name?: string;
+  /** Becomes the `text` of the message. */
+  readonly caption?: string;
   /** The size of a picture in pixels, with which receivers can reserve its place. */
   readonly width?: number;
   readonly height?: number;
@@ -247,6 +253,13 @@ export interface Options {
   readonly storage?: ChatStorage | false;
   /** Also keeps the chats in the storage. To show them without a token, pass `uid` too. */
   readonly keepChats?: boolean;
+  /** Loads the list of chats in pages. It is on in `@jindou/client`, and off in the adapter. */
+  readonly paging?: boolean;
+  /**
+   * Removes the metadata of pictures, such as the location, and sends a thumbnail with each.
+   * It is on in `@jindou/client`, and off in the adapter.
+   */
+  readonly cleanPictures?: boolean;
 }
 
 /**
@@ -258,12 +271,20 @@ export interface Chat extends Moderation {
   readonly uid: string;
   readonly status: Status;
 
-  /** Calls `listener` after any change of what the getters return. The result ends that. */
+  /**
+   * Calls `listener` after any change of what the getters return. The result ends that.
+   * A result of a getter, and each object in it, stays the same object until it changes.
+   * `subscribe`, `chats`, `hasMoreChats` and `unread` also work without `this`.
+   */
   subscribe(listener: () => void): () => void;
   on<Name extends keyof Events>(name: Name, listener: (value: Events[Name]) => void): () => void;
 
   /** Pinned chats come first, then the newest. */
   chats(): readonly ChatSummary[];
+  /** Is true if `loadMoreChats` can add older chats to the list. */
+  hasMoreChats(): boolean;
+  /** The unread messages of all chats that are not muted, also of those that are not loaded. */
+  unread(): number;
   /** Also works for a chat that is not in the list. */
   summary(chat: ChatId): ChatSummary;
   timeline(chat: ChatId): Timeline;
@@ -280,7 +301,11 @@ export interface Chat extends Moderation {
   fileBytesMax(): number;
   /** The address of a message's file. It is undefined while it loads, and empty if it has none. */
   fileUrl(message: ChatMessage): string | undefined;
+  /** The same for the thumbnail of a picture, or for the file itself if it has none. */
+  previewUrl(message: ChatMessage): string | undefined;
 
+  /** Loads the next page of the list. Calls that are made together load one page. */
+  loadMoreChats(): Promise<void>;
   /** Loads the newest messages, or those around a sequence number or the first unread one. */
   open(chat: ChatId, around?: number | 'unread'): Promise<void>;
   loadOlder(chat: ChatId): Promise<void>;
@@ -292,7 +317,7 @@ export interface Chat extends Moderation {
   search(text: string, options?: { chat?: ChatId; page?: number }): Promise<SearchPage>;
 
   /** Sends a text or another payload. While offline, the message waits in state `sending`. */
-  send(chat: ChatId, content: string | Payload, options?: SendOptions): ChatMessage;
+  send(chat: ChatId, content: string | object, options?: SendOptions): ChatMessage;
   /** Uploads a picture or a file, and then sends a message with its key. */
   sendFile(chat: ChatId, file: Blob, options?: FileOptions): Promise<ChatMessage>;
   /** Sends a copy of a message to `chat`, without its quote and mentions. It uploads nothing. */
@@ -305,8 +330,12 @@ export interface Chat extends Moderation {
   resend(message: ChatMessage): void;
   /** Removes a failed message. */
   discard(message: ChatMessage): void;
-  /** Without `mention`, the message keeps its mentions. */
-  edit(message: ChatMessage, text: string, options?: Pick<SendOptions, 'mention'>): Promise<void>;
+  /**
+   * A text replaces only the field `content`. An object replaces the payload, which keeps its
+   * `type`, its quote and its mentions unless the object or `mention` has others.
+   */
+  edit(message: ChatMessage, content: string | object,
+    options?: Pick<SendOptions, 'mention'>): Promise<void>;
   /** Replaces the user's reaction to a message. An empty `emoji` removes it. */
   react(message: ChatMessage, emoji: string): Promise<void>;
   recall(message: ChatMessage): Promise<void>;

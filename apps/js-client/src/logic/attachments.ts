@@ -29,16 +29,21 @@ export function cleanName(name: unknown): string {
 }
 
 export function attachmentIn(payload: Payload): Attachment | undefined {
-  const { type, url: key, name, size, width, height } = payload;
+  const { type, url: key, name, size, width, height, thumbnail } = payload;
   if ((type !== pictureType && type !== fileType) || !isFileKey(key))
     return undefined;
+  const picture = type === pictureType && isInline(key);
   return { key, name: cleanName(name), size: countOr0(size), width: countOr0(width),
-    height: countOr0(height), picture: type === pictureType && isInline(key) };
+    height: countOr0(height), picture,
+    ...picture && isFileKey(thumbnail) && isInline(thumbnail) && { thumbnail } };
 }
+
+export const isPicture = (key: string, file: { type: string }): boolean =>
+  file.type.startsWith('image/') && isInline(key);
 
 export function payloadOfFile(key: string, file: { type: string; size: number },
   { name, width = 0, height = 0 }: { name?: string; width?: number; height?: number }): Payload {
   const common = { url: key, name: cleanName(name), size: file.size };
-  return file.type.startsWith('image/') && isInline(key)
+  return isPicture(key, file)
     ? { type: pictureType, ...common, width, height } : { type: fileType, ...common };
 }

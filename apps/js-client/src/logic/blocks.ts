@@ -1,5 +1,6 @@
 import type { BlockedUser } from '../moderation_types.js';
 import type { ChatMessage, Reaction } from '../types.js';
+import { reuse } from './reuse.js';
 
 /**
  * The users that this user has blocked. The chats keep their messages unmarked, and the marks are
@@ -18,7 +19,7 @@ export class Blocks {
 
   /** Returns true if other users are blocked now. */
   replace(all: readonly BlockedUser[]): boolean {
-    this.all = [...all].sort((a, b) => a.uid < b.uid ? -1 : 1);
+    this.all = reuse(this.all, [...all].sort((a, b) => a.uid < b.uid ? -1 : 1));
     if (all.length === this.uids.size && all.every((x) => this.has(x.uid)))
       return false;
     this.uids = new Set(all.map((x) => x.uid));

@@ -97,13 +97,16 @@ export class ChatState {
     this.sequencer.start(seq, [...this.pending.values()].find((x) => x.state === 'sending')?.key);
   }
 
-  /** Takes a row of the conversation sync. The messages of the `first` list are not announced. */
-  report(row: ConversationRow, first: boolean): void {
+  /**
+   * Takes a row of the conversation sync. The messages of the `first` list are not announced.
+   * Neither are those up to `historyEnd`, for a chat that was not on the first page.
+   */
+  report(row: ConversationRow, first: boolean, historyEnd?: number): void {
     const hiddenTo = Math.max(row.hidden_to_seq ?? 0, row.deleted_to_seq ?? 0);
     if (this.sequencer.released === undefined) {
       // A new member of a group starts at the end of its history.
       const joinedAt = this.chat.type === personType ? 0 : row.readed_to_msg_seq;
-      this.start(Math.max(hiddenTo, first ? row.last_msg_seq : joinedAt));
+      this.start(Math.max(hiddenTo, first ? row.last_msg_seq : historyEnd ?? joinedAt));
       // The feed of changes starts here, so it would not correct a copy that was pushed earlier.
       this.extraVersion = row.extra_version;
       this.reactions.position = row.reaction_seq ?? 0;
@@ -123,7 +126,7 @@ export class ChatState {
     this.sequencer.expect(row.last_msg_seq);
     this.hide(hiddenTo);
     row.recents?.forEach((x) => this.takeRecent(x));
-    this.reportFeedback(row, first);
+    this.reportFeedback(row, first || historyEnd !== undefined);
     this.release();
   }
 

@@ -1,6 +1,7 @@
 import type { ChatId, Payload, Presence, Watch } from '../types.js';
 import { chatKey, named, type Named, person } from './ids.js';
 import { textOr } from './payloads.js';
+import { reuse } from './reuse.js';
 
 /** The node takes a list of this length. */
 const watchesMax = 200;
@@ -50,7 +51,7 @@ export class Watches {
     const uid = textOr(param.uid);
     const presence = { online: param.online === 1, lastSeen: Number(param.last_offline) * 1000 };
     if (this.has(uid))
-      this.states.set(uid, { presence, round: this.round });
+      this.states.set(uid, { presence: reuse(this.of(uid), presence), round: this.round });
   }
 
   /** Drops the states that no notice has confirmed since the list `round`. Returns their uids. */

@@ -1,6 +1,7 @@
 import { type ClientApi, isFinal } from '../api.js';
 import { Blocks } from '../logic/blocks.js';
 import { chatOf, type Named } from '../logic/ids.js';
+import { reuse } from '../logic/reuse.js';
 import type { BlockedUser, Features } from '../moderation_types.js';
 import type { ChatId } from '../types.js';
 import { pageRowsMax } from './chat_loader.js';
@@ -68,7 +69,8 @@ export class Account {
   }
 
   async refresh(): Promise<void> {
-    await this.load('features', () => this.askFeatures(), (x) => { this.features = x; });
+    await this.load('features', () => this.askFeatures(),
+      (x) => { this.features = reuse(this.features, x); });
     await Promise.all([
       this.load('blocks', () => this.askBlocks(), (x) => this.takeBlocks(x)),
       this.load('drafts', () => this.askDrafts(), (x) => this.observer.onDrafts(x)),

@@ -1,8 +1,9 @@
-import { ChatError, type ClientApi } from '../api.js';
+import { ChatError, type ClientApi, isFinal } from '../api.js';
 import { type ChatObserver, ChatState, type ConversationRow } from '../logic/chat_state.js';
-import { chatKey, chatOf, type Named, personType } from '../logic/ids.js';
+import { chatKey, chatOf, named, type Named, personType } from '../logic/ids.js';
+import { type SavedPages, UnloadedChats, type UnreadRow } from '../logic/unloaded_chats.js';
 import type { ChatId } from '../types.js';
-import { ChatLoader } from './chat_loader.js';
+import { ChatLoader, pageRowsMax } from './chat_loader.js';
 import { type Host, Job } from './job.js';
 
 /** A notice, or the last push of a chat, can be lost. This sync then finds the change. */
@@ -10,6 +11,15 @@ const periodMs = 60_000;
 
 /** With this many messages per chat, a short absence needs no call per chat. */
 const recentsAfterLogin = 10;
+
+/** With `paging`, a page has this many chats, which fill several screens. */
+const listRows = 50;
+
+interface ListPage {
+  conversations: ConversationRow[];
+  cursor?: string;
+  next?: string;
+}
 
 interface SyncPage {
   conversations: ConversationRow[];
@@ -23,6 +33,7 @@ interface SyncPage {
 /** Where the next sync goes on. It is stored with the chats. */
 export interface ListPosition {
   cursor: string;
+  pages?: SavedPages;
 }
 
 export interface ListObserver extends ChatObserver {
@@ -41,6 +52,7 @@ export interface ListObserver extends ChatObserver {
 
 /** All chats of the user, kept current with the cursor of `/conversation/sync`. */
 export class ChatList {
+  readonly pages = new UnloadedChats();
   private readonly byKey = new Map<string, ChatLoader>();
   private readonly job: Job;
   private readonly period = setInterval(() => this.request(), periodMs);
@@ -54,23 +66,40 @@ export class ChatList {
   private drafted = new Set<string>();
   /** The listed chats that a full list has not named so far. */
   private unnamed = new Set<ChatLoader>();
+  /** Is true while the pages of a full list arrive. */
+  private resetting = false;
+  /** The chats whose row has arrived, or for which the node has none. */
+  private readonly asked = new WeakSet<ChatLoader>();
+  /** The place of the page that the application waits for. */
+  private wantedPage?: string;
   private waiting: { done: () => void; fail: (error: unknown) => void }[] = [];
   private stopped = false;
 
   constructor(private readonly api: ClientApi, private readonly host: Host,
-    private readonly observer: ListObserver, private readonly previewBytes = 0) {
+    private readonly observer: ListObserver, private readonly previewBytes = 0,
+    private readonly paging = false) {
     this.job = new Job(host, 200, () => this.sync());
   }
 
   get position(): ListPosition {
-    return { cursor: this.cursor };
+    return { cursor: this.cursor, pages: this.pages.saved };
   }
 
   /** Goes on from stored chats, which count as the first list. */
-  set position({ cursor }: ListPosition) {
+  set position({ cursor, pages }: ListPosition) {
     this.cursor = cursor;
+    this.pages.saved = pages;
     this.first = false;
     this.waiting.splice(0).forEach((x) => x.done());
+  }
+
+  get hasMore(): boolean {
+    return !!this.pages.saved?.next;
+  }
+
+  unread(): number {
+    return this.all().reduce((sum, { state: x }) =>
+      sum + (x.listed && !x.settings.mute ? x.unread.value : 0), this.pages.unread);
   }
 
   all(): ChatLoader[] {
@@ -100,8 +129,11 @@ export class ChatList {
     return this.byKey.get(chatKey(chat));
   }
 
+  /** A chat that can be on a later page gets its row with the next sync. */
   of(chat: ChatId): ChatLoader {
     const { id, type } = chat;
+    if (this.hasMore && !this.find(chat))
+      this.request();
     return this.find(chat) ?? this.put(new ChatState({ id, type }, this.observer));
   }
 
@@ -123,15 +155,20 @@ export class ChatList {
     this.request();
   }
 
-  /** Waits for the first complete list. */
-  async ready(): Promise<void> {
-    if (this.stopped)
-      throw new ChatError(0, 'closed', 'the chat is closed');
-    if (this.first)
-      await new Promise<void>((done, fail) => this.waiting.push({ done, fail }));
+  /** Waits for the first list, and for the row of `chat`. */
+  ready(chat?: ChatId): Promise<void> {
+    if (chat)
+      this.of(chat);
+    return this.syncWhile(() => this.first || (!!chat && this.lacksRow(this.of(chat))));
+  }
+
+  loadMore(): Promise<void> {
+    const next = this.wantedPage = this.pages.saved?.next;
+    return this.syncWhile(() => !!next && next === this.pages.saved?.next);
   }
 
   remove(chat: ChatId, left: boolean): void {
+    this.pages.take(chat);
     const loader = this.find(chat);
     if (!loader)
       return;
@@ -157,6 +194,21 @@ export class ChatList {
     this.waiting.splice(0).forEach((x) => x.fail(new ChatError(0, 'closed', 'the chat is closed')));
   }
 
+  private async syncWhile(isWaiting: () => boolean): Promise<void> {
+    while (!this.stopped) {
+      if (!isWaiting())
+        return;
+      if (!this.first)
+        this.request();
+      await new Promise<void>((done, fail) => this.waiting.push({ done, fail }));
+    }
+    throw new ChatError(0, 'closed', 'the chat is closed');
+  }
+
+  private lacksRow(loader: ChatLoader): boolean {
+    return this.hasMore && !loader.state.listed && !this.asked.has(loader);
+  }
+
   private put(state: ChatState): ChatLoader {
     const loader = new ChatLoader(state, this.api, this.host);
     this.byKey.set(chatKey(state.chat), loader);
@@ -171,7 +223,8 @@ export class ChatList {
     const pushedBefore = this.all().filter((x) => x.state.sequencer.newest > 0);
     const count = this.afterLogin && !this.first ? recentsAfterLogin : 1;
     this.afterLogin = false;
-    for (let more = true; more;) {
+    const paged = this.paging && this.first && !this.cursor && await this.loadFirstPage();
+    for (let more = !paged; more;) {
       const page = await this.nextPage(count);
       this.take(page);
       more = page.more === 1;
@@ -179,6 +232,14 @@ export class ChatList {
     for (const { state: { chat } } of this.unnamed)
       this.remove(chat, chat.type !== personType);
     this.unnamed.clear();
+    if (this.resetting)
+      this.pages.end();
+    this.resetting = false;
+    await this.loadWantedRows().catch((error: unknown) => {
+      if (!isFinal(error))
+        throw error;
+      this.requestFullList(); // This node of the cluster is older than 0.5.0.
+    });
     // Some channels, such as data channels, have messages but no conversation.
     for (const { state } of pushedBefore) {
       state.sequencer.start(state.sequencer.newest);
@@ -188,6 +249,50 @@ export class ChatList {
     this.all().forEach((x) => x.check());
     this.waiting.splice(0).forEach((x) => x.done());
     this.observer.onSynced();
+  }
+
+  /** Returns false if the node is older than 0.5.0. */
+  private async loadFirstPage(): Promise<boolean> {
+    try {
+      const { conversations, cursor = '', next } = await this.listPage({ limit: listRows });
+      // The counts are read after the cursor, so the next sync names each later change.
+      if (next) {
+        this.pages.begin(next, (await this.api.call<{ conversations: UnreadRow[] }>(
+          '/conversation/unread', { per_chat: 1 })).conversations);
+      }
+      this.takeRows(conversations);
+      this.cursor = cursor;
+      return true;
+    } catch (error) {
+      if (!isFinal(error))
+        throw error;
+      return false;
+    }
+  }
+
+  /** Loads the next page, and the chats of later pages that the application has named. */
+  private async loadWantedRows(): Promise<void> {
+    const { saved } = this.pages;
+    if (saved?.next && saved.next === this.wantedPage) {
+      const page = await this.listPage({ after: saved.next, limit: listRows });
+      saved.next = page.next;
+      this.takeRows(page.conversations);
+    }
+    for (const lacking = this.all().filter((x) => this.lacksRow(x)); lacking.length > 0;) {
+      const some = lacking.splice(0, pageRowsMax);
+      const channels = some.map((x) => named(x.state.chat));
+      for (let after: string | undefined = ''; after !== undefined;) {
+        const page: ListPage = await this.listPage({ channels, after });
+        this.takeRows(page.conversations);
+        after = page.next;
+      }
+      some.forEach((x) => this.asked.add(x));
+    }
+  }
+
+  private listPage(which: { limit?: number; after?: string; channels?: Named[] }) {
+    return this.api.call<ListPage>('/conversation/page', { ...which,
+      ...this.previewBytes > 0 && { preview_bytes: this.previewBytes, reactions_max: 0 } });
   }
 
   private async nextPage(count: number): Promise<SyncPage> {
@@ -210,6 +315,7 @@ export class ChatList {
   private take(page: SyncPage): void {
     if (page.reset_reason === 'content_epoch' || page.reset_reason === 'other_store')
       this.forgetMessages();
+    this.resetting ||= !!page.reset;
     if (page.reset)
       this.unnamed = new Set(this.all().filter((x) => x.state.listed));
     for (const x of page.removed) {
@@ -218,13 +324,19 @@ export class ChatList {
         this.request();
       this.remove(chatOf(x), x.reason === 'left');
     }
-    for (const row of page.conversations) {
-      const loader = this.of(chatOf(row));
+    this.takeRows(page.conversations);
+    this.cursor = page.cursor;
+  }
+
+  private takeRows(rows: readonly ConversationRow[]): void {
+    for (const row of rows) {
+      const chat = chatOf(row);
+      const loader = this.find(chat) ?? this.put(new ChatState(chat, this.observer));
       this.unnamed.delete(loader);
-      loader.state.report(row, this.first);
+      this.asked.add(loader);
+      loader.state.report(row, this.first, this.pages.take(chat, row.readed_to_msg_seq));
       this.observer.onRow(loader.state.chat, row.changes);
     }
-    this.cursor = page.cursor;
   }
 
   /** After a restore, sequence numbers and versions are used again for other messages. */

@@ -1,6 +1,7 @@
 import { ChatError, type ClientApi } from '../api.js';
 import { chatKey, chatOf, named, type Named, person } from '../logic/ids.js';
 import { LogoLinks } from '../logic/logo_links.js';
+import { reuse } from '../logic/reuse.js';
 import type { ChatId, Member, Profile, Role } from '../types.js';
 import { pageRowsMax } from './chat_loader.js';
 import { type Host, Job } from './job.js';
@@ -164,7 +165,8 @@ export class Directory {
       members.push(...page.members.map((x) => this.memberOf(x)));
       more = page.more === 1 && page.members.length > 0;
     }
-    this.groups.set(chatKey(group), { chat: group, members });
+    this.groups.set(chatKey(group),
+      reuse(this.groups.get(chatKey(group)), { chat: group, members }));
     for (const { uid, name, logo, logoUrl } of members) {
       const known = this.profiles.get(chatKey(person(uid)))?.profile;
       if (known && (known.name !== name || known.logo !== logo))
@@ -182,7 +184,7 @@ export class Directory {
   }
 
   private remember(chat: ChatId, profile: Profile): void {
-    this.profiles.set(chatKey(chat), { chat, profile });
+    this.profiles.set(chatKey(chat), reuse(this.profiles.get(chatKey(chat)), { chat, profile }));
     this.observer.onProfile(chat);
     this.host.changed();
   }

@@ -1,0 +1,116 @@
+// Removes the metadata of a picture, such as its location, without decoding it. Only the parts
+// that are needed to show the picture stay. A damaged file causes no exception.
+
+type Bytes = Uint8Array<ArrayBuffer>;
+type Part = Bytes | number[];
+
+/** Returns the bytes at `at` as a text with one character for each. */
+const textAt = (bytes: Bytes, at: number, size = 4) =>
+  String.fromCharCode(...bytes.subarray(at, at + size));
+
+function numberAt(bytes: Bytes, at: number, size: number, littleEndian = false): number {
+  const digits = [...bytes.subarray(at, at + size)];
+  return (littleEndian ? digits.reverse() : digits).reduce((sum, x) => sum * 256 + x, 0);
+}
+
+const bigEndian = (x: number) => [24, 16, 8, 0].map((shift) => x >>> shift & 255);
+
+const codesOf = (text: string) => [...text].map((x) => x.charCodeAt(0));
+
+/** Returns an Exif block of 26 bytes that has only the orientation of the block `given`. */
+function orientationOnly(given: Bytes): number[] {
+  const exif = given.subarray(textAt(given, 0) === 'Exif' ? 6 : 0);
+  const read = (at: number, size = 2) => numberAt(exif, at, size, textAt(exif, 0, 2) === 'II');
+  const table = read(4, 4);
+  let orientation = 1;
+  for (let i = read(table); i-- > 0;) {
+    if (read(table + 2 + i * 12) === 0x112)
+      orientation = read(table + 10 + i * 12);
+  }
+  // The header, and a table with one entry: tag 0x112, one number of 16 bits.
+  return [77, 77, 0, 42, 0, 0, 0, 8, 0, 1, 1, 18, 0, 3, 0, 0, 0, 1, 0, orientation,
+    0, 0, 0, 0, 0, 0];
+}
+
+/** Phones append further pictures or a video with their own metadata, so it stops at the end. */
+function jpegParts(bytes: Bytes): Part[] {
+  const parts: Part[] = [];
+  let from = 0;
+  for (let at = 0; (at = bytes.indexOf(0xff, at)) >= 0;) {
+    const marker = bytes[at + 1] ?? 0;
+    if (marker === 0xd9)
+      return [...parts, bytes.subarray(from, at + 2)];
+    const hasLength = marker >= 0xc0 && marker < 0xff && (marker < 0xd0 || marker > 0xd8);
+    const end = hasLength ? at + 2 + numberAt(bytes, at + 2, 2) : at + 1;
+    const name = hasLength && marker >= 0xe0 && textAt(bytes, at + 4);
+    // The segments of applications and comments go, except those that describe the colours.
+    if (name !== false && (marker === 0xfe || !/JFIF|ICC_|Adob/.test(name))) {
+      parts.push(bytes.subarray(from, at));
+      if (name === 'Exif') {
+        parts.push([0xff, 0xe1, 0, 34, ...codesOf('Exif\0\0')],
+          orientationOnly(bytes.subarray(at + 4, end)));
+      }
+      from = end;
+    }
+    at = end;
+  }
+  return [...parts, bytes.subarray(from)];
+}
+
+function crc32(bytes: number[]): number {
+  let crc = ~0;
+  for (const x of bytes) {
+    crc ^= x;
+    for (let bit = 0; bit < 8; bit += 1)
+      crc = crc >>> 1 ^ (crc & 1) * 0xedb88320;
+  }
+  return ~crc;
+}
+
+function pngParts(bytes: Bytes): Part[] {
+  const parts: Part[] = [bytes.subarray(0, 8)];
+  for (let at = 8, name = ''; at < bytes.length && name !== 'IEND';) {
+    const end = at + 12 + numberAt(bytes, at, 4);
+    name = textAt(bytes, at + 4);
+    if (name === 'eXIf') {
+      const chunk = [...codesOf(name), ...orientationOnly(bytes.subarray(at + 8, end))];
+      parts.push(bigEndian(26), chunk, bigEndian(crc32(chunk)));
+    } else if (/^[A-Z]|tRNS|gAMA|cHRM|sRGB|iCCP|cICP|pHYs|[af]cTL|fdAT/.test(name)) {
+      parts.push(bytes.subarray(at, end));
+    }
+    at = end;
+  }
+  return parts;
+}
+
+function webpParts(bytes: Bytes): Part[] {
+  const parts: Part[] = [codesOf('WEBP')];
+  for (let at = 12; at < Math.min(bytes.length, 8 + numberAt(bytes, 4, 4, true));) {
+    const size = numberAt(bytes, at + 4, 4, true);
+    const name = textAt(bytes, at);
+    const chunk = bytes.slice(at, at += 8 + size + size % 2);
+    if (name === 'VP8X')
+      chunk[8] = (chunk[8] ?? 0) & ~4; // The flag that announces XMP
+    if (name === 'EXIF')
+      parts.push(codesOf(name), [26, 0, 0, 0], orientationOnly(chunk.subarray(8)));
+    else if (/VP8|ALPH|ANIM|ANMF|ICCP/.test(name))
+      parts.push(chunk);
+  }
+  const size = parts.reduce((sum, x) => sum + x.length, 0);
+  return [codesOf('RIFF'), bigEndian(size).reverse(), ...parts];
+}
+
+/**
+ * Returns the parts of the cleaned file. The content decides, and not the stated type. HEIC, AVIF,
+ * TIFF and JPEG XL can have a location that this cannot remove, so the result is undefined.
+ * Other formats, such as GIF, stay as they are.
+ */
+export function withoutMetadata(bytes: Bytes): Bytes[] | undefined {
+  const head = textAt(bytes, 0, 12);
+  if (/^(II\*|MM\0\*|[^]{4}(ftyp|JXL ))/.test(head))
+    return undefined;
+  const parts = head.startsWith('\xff\xd8') ? jpegParts(bytes)
+    : head.startsWith('\x89PNG') ? pngParts(bytes)
+      : head.endsWith('WEBP') ? webpParts(bytes) : [bytes];
+  return parts.map((x) => Array.isArray(x) ? Uint8Array.from(x) : x);
+}

@@ -1,0 +1,47 @@
+import type { ChatId } from '../types.js';
+import { chatKey, chatOf, type Named } from './ids.js';
+
+/** A chat in the response of `/conversation/unread`. */
+export interface UnreadRow extends Named {
+  unread: number;
+  last_msg_seq: number;
+  mute: number;
+}
+
+export interface SavedPages {
+  /** The place of the next page. It is undefined after the last one. */
+  next?: string;
+  /** By chat key, for each unloaded chat with unread messages: its badge and its last message. */
+  unread: Record<string, [count: number, lastSeq: number]>;
+}
+
+/** What is known of the chats on the pages that are not loaded. */
+export class UnloadedChats {
+  /** Plain JSON, which belongs to the cursor. It is undefined if the first list was whole. */
+  saved?: SavedPages;
+
+  get unread(): number {
+    return Object.values(this.saved?.unread ?? {}).reduce((sum, [count]) => sum + count, 0);
+  }
+
+  begin(next: string, rows: readonly UnreadRow[]): void {
+    this.saved = { next, unread: Object.fromEntries(rows.map((x) =>
+      [chatKey(chatOf(x)), [x.mute ? 0 : x.unread, x.last_msg_seq]])) };
+  }
+
+  /**
+   * Forgets a chat whose row has arrived, or which is removed. Returns where its history ended
+   * at the first login, so that only later messages are announced. A chat that had no unread
+   * message then ended at its read position, which is `readTo` now.
+   */
+  take(chat: ChatId, readTo = 0): number | undefined {
+    const known = this.saved?.unread[chatKey(chat)];
+    delete this.saved?.unread[chatKey(chat)];
+    return this.saved && (known?.[1] ?? readTo);
+  }
+
+  /** Notes that a full list has named all chats. */
+  end(): void {
+    this.saved &&= { unread: {} };
+  }
+}
