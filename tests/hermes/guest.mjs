@@ -1,7 +1,6 @@
 // Runs inside Hermes, whose shell has no network and no real timers. The host provides them:
 // the guest prints its requests, and the host types each answer into the shell.
 
-/* global print */
 const callbacks = new Map();
 let lastId = 0;
 

@@ -10,7 +10,9 @@ import {
 } from '../../../js-client/src/sync/chat_loader.js';
 import type { ChatList } from '../../../js-client/src/sync/chat_list.js';
 import type { Directory } from '../../../js-client/src/sync/directory.js';
-import type { Chat, ChatId, ChatMessage, ChatSummary, Member, Reaction } from '../../../js-client/src/types.js';
+import type {
+  Chat, ChatId, ChatMessage, ChatSummary, Member, Reaction,
+} from '../../../js-client/src/types.js';
 import { chatOfChannel, Models } from './models.js';
 import type { Patches } from './patches.js';
 import { Reminders } from './reminders.js';

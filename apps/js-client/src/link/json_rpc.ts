@@ -72,8 +72,8 @@ export function frameOf(text: string): Frame | undefined {
   const { id, method, params, result, error }: Text = objectIn(text) ?? {};
   if (id === 'connect') {
     // A rejected login has its reason code only at the end of the error's text.
-    const reason = result?.reasonCode ?? Number(/reasonCode (\d+)$/.exec(error?.message ?? '')?.[1]);
-    return { kind: 'connack', reason };
+    const code = /reasonCode (\d+)$/.exec(error?.message ?? '')?.[1];
+    return { kind: 'connack', reason: result?.reasonCode ?? Number(code) };
   }
   if (Number(id) > 0) {
     return { kind: 'sendack', clientSeq: Number(id), ack: result
