@@ -1,5 +1,5 @@
 // Connects an element to the client API.
-import { type Chat, ChatError, type ChatId, connectChat } from '@jindou/client';
+import { type Chat, ChatError, type ChatId, connectChat, type Options } from '@jindou/client';
 
 export type GetToken = Parameters<typeof connectChat>[1];
 
@@ -20,8 +20,8 @@ const previewBytes = 1024;
 /** The client gives up on a token after the same time. */
 const tokenWaitMs = 10_000;
 
-export function connect(urls: string[], getToken: GetToken, uid?: string): Connection {
-  const chat = connectChat(urls, getToken, { uid, previewBytes });
+export function connect(urls: string[], getToken: GetToken, options?: Options): Connection {
+  const chat = connectChat(urls, getToken, { previewBytes, ...options });
   const can = {
     profiles: true,
     get groups() { return chat.features().groups; },

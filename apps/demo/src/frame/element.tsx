@@ -201,7 +201,7 @@ export class ChatElement extends HTMLElement {
   #report(): void {
     const chat = this.#state?.chat;
     const count = !chat || hasEnded(chat) ? 0 : this.#only ? chat.summary(this.#only).unread
-      : chat.chats().reduce((sum, x) => sum + (x.mute ? 0 : x.unread), 0);
+      : chat.unread();
     const status = chat?.status ?? 'closed';
     for (const [name, detail] of Object.entries({ status: { status }, unread: { count } })) {
       const text = JSON.stringify(detail);

@@ -10,6 +10,7 @@ import { Avatar } from '../parts/avatar';
 import { Icon, IconButton } from '../parts/icon';
 import { useStore } from '../store';
 import { ChatRows } from './chat_rows';
+import { MoreChats } from './more_chats';
 import { SearchResults } from './search';
 
 function SearchField() {
@@ -35,7 +36,7 @@ function SearchField() {
 function AllChats() {
   const { chat, t, dialog } = useSession();
   if (chat.chats().length > 0)
-    return <ChatRows chats={chat.chats()} />;
+    return <><ChatRows chats={chat.chats()} />{chat.hasMoreChats() && <MoreChats />}</>;
   if (chat.status !== 'online')
     return null;
   return (

@@ -7,6 +7,7 @@ import { DemoCalls } from './demo_calls';
 import { withPastedJwt } from './pasted_jwt';
 import { type Setup, urlOf } from './setup';
 import { signerFor } from './signer';
+import { DemoSocket } from './socket';
 
 export interface Credentials {
   uid: string;
@@ -59,7 +60,8 @@ async function withSigner(setup: Setup, { uid, password }: Credentials): Promise
   const sign = signerFor(setup, uid, password);
   const unused = [await sign()];
   return () => {
-    const connection = connect(setup.client_api_urls.map(urlOf), () => unused.pop() ?? sign());
+    const connection = connect(setup.client_api_urls.map(urlOf), () => unused.pop() ?? sign(),
+      { WebSocket: DemoSocket });
     completeProfile(connection.chat, uid).catch(() => undefined); // The next login tries again.
     return connection;
   };
@@ -70,7 +72,8 @@ async function withStoredToken(setup: Setup, { uid, password }: Credentials): Pr
   const deviceFlag = await calls.deviceFlag();
   const { data_on: data, search_on: search, edits_on: edit } = setup;
   return () => {
-    const chat = connectChat('/', () => password, { uid, deviceFlag, fetch: calls.fetch });
+    const chat = connectChat('/', () => password,
+      { uid, deviceFlag, fetch: calls.fetch, WebSocket: DemoSocket, paging: false });
     const poll = async ({ id, type }: ChatId) => {
       if (await calls.poll({ channel_id: id, channel_type: type }))
         chat.refresh();

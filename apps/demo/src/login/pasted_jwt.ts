@@ -2,6 +2,7 @@
 import { connect } from '../frame/connection';
 import type { Connector, Credentials } from './log_in';
 import { type Setup, urlOf } from './setup';
+import { DemoSocket } from './socket';
 
 /** Returns a connector, if the client API accepts the password as a JWT. */
 export async function withPastedJwt(setup: Setup, { uid, password }: Credentials):
@@ -12,5 +13,6 @@ export async function withPastedJwt(setup: Setup, { uid, password }: Credentials
   const response = await fetch(`${urls[0]}/features`, { method: 'POST', body: '{}',
     headers: { 'Authorization': `Bearer ${password}`, 'X-Uid': encodeURIComponent(uid) },
     signal: AbortSignal.timeout(10_000) }).catch(() => undefined);
-  return response?.ok ? () => connect(urls, () => password, uid) : undefined;
+  const options = { uid, WebSocket: DemoSocket };
+  return response?.ok ? () => connect(urls, () => password, options) : undefined;
 }

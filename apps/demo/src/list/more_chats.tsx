@@ -1,0 +1,29 @@
+import { useEffect, useRef, useState } from 'preact/hooks';
+
+import { useSession } from '../frame/session';
+
+const retryMs = 3000;
+
+/** Stands at the end of the list, and loads the next page of chats while it is in view. */
+export function MoreChats() {
+  const { chat, t } = useSession();
+  const mark = useRef<HTMLDivElement>(null);
+  const [round, setRound] = useState(0);
+  const online = chat.status === 'online';
+  useEffect(() => {
+    const observer = new IntersectionObserver((changes) => {
+      if (!online || !changes.some((x) => x.isIntersecting))
+        return;
+      observer.disconnect();
+      void chat.loadMoreChats().catch(() => new Promise((done) => setTimeout(done, retryMs)))
+        .then(() => setRound((x) => x + 1));
+    });
+    observer.observe(mark.current as HTMLElement);
+    return () => observer.disconnect();
+  }, [round, online]);
+  return (
+    <div class="loading" ref={mark}>
+      <span class="spinner" role="img" aria-label={t('loading')} />
+    </div>
+  );
+}
