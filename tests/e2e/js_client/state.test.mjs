@@ -148,17 +148,17 @@ describe('the state of a client', { concurrency: true }, () => {
 
   it('sends, edits and previews a custom type', async (t) => {
     const hal = await online(t, node.url, 'hal');
-    const order = { type: 1001, content: 'Order 17: paid', state: 'paid', note: 'x'.repeat(200) };
+    const order = { type: 3001, content: 'Order 17: paid', state: 'paid', note: 'x'.repeat(200) };
     const sent = await say(hal, person('ivy'), order);
     const ivy = await online(t, node.url, 'ivy', { previewBytes: 64 });
-    await becomes(() => ivy.chats()[0]?.last.payload, { type: 1001, content: order.content });
+    await becomes(() => ivy.chats()[0]?.last.payload, { type: 3001, content: order.content });
     await assert.rejects(ivy.edit(ivy.chats()[0].last, 'text'), /only a preview/);
     await ivy.open(person('hal'));
     await hal.edit(sent, { content: 'Order 17: shipped', state: 'shipped' });
     await becomes(() => ivy.timeline(person('hal')).messages[0].payload,
-      { type: 1001, content: 'Order 17: shipped', state: 'shipped' });
+      { type: 3001, content: 'Order 17: shipped', state: 'shipped' });
     await becomes(() => ivy.chats()[0].last.text, 'Order 17: shipped');
-    await sendAs(node, 'hal', 'ivy', '{"type":1002}');
-    await becomes(() => [ivy.chats()[0].last.payload, ivy.chats()[0].last.text], [{ type: 1002 }, '']);
+    await sendAs(node, 'hal', 'ivy', '{"type":3002}');
+    await becomes(() => [ivy.chats()[0].last.payload, ivy.chats()[0].last.text], [{ type: 3002 }, '']);
   });
 });
