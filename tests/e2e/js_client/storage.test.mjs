@@ -61,6 +61,22 @@ describe('the storage of @jindou/client', { concurrency: true }, () => {
     await becomes(() => /outbox/.test(open.browser.text), false);
   });
 
+  it('reads the outbox and the drafts in the format of 0.5.0', async (t) => {
+    const open = tabsOf(t, 'old');
+    const chat = '"chat":{"id":"peer","type":1}';
+    const record = (name, more) => open.browser.values.set(`"old"outbox ${name}`,
+      `{${chat},"clientMsgNo":"${name}","payload":"${btoa(`{"type":1,"content":"${name}"}`)}",${more}}`);
+    record('a', '"time":4,"after":0');
+    record('b', '"time":3,"after":0,"reason":4');
+    record('c', '"time":2,"after":0,"epoch":"0","tried":2,"resent":true');
+    record('d', '"time":1,"after":0,"epoch":"0","tried":1');
+    open.browser.values.set('"old"draft 1:peer', `{${chat},"text":"draft","keeper":"device"}`);
+    const tab = await open.online();
+    await tab.chat.open(peer);
+    await becomes(() => shown(tab.chat), ['c sent', 'a sent', 'd failed', 'b failed']);
+    assert.equal(tab.chat.summary(peer).draft, 'draft');
+  });
+
   it('finds a message in the history after the duplicate window has ended', async (t) => {
     const open = tabsOf(t, 'ben');
     await loseAnswer(open, 'once');

@@ -87,7 +87,8 @@ export class Tab {
     this.crashed = true;
     this.cut();
     this.end();
-    await becomes(() => this.chat.status, 'offline');
+    // With a connection, `close` would wait for the last messages.
+    await becomes(() => [this.chat.status, this.sockets.size], ['offline', 0]);
     await this.chat.close();
   }
 
@@ -97,7 +98,7 @@ export class Tab {
     return class extends WebSocket {
       constructor(url) {
         super(url);
-        tab.sockets.add(this);
+        tab.sockets.add(this.on('close', () => tab.sockets.delete(this)));
         if (tab.offline)
           queueMicrotask(() => this.terminate());
       }
