@@ -48,6 +48,12 @@ test('a link names its host unless its label is its address', () => {
     { href: 'mailto:a@example.com', target: 'a@example.com' });
 });
 
+test('a label cannot push its target away, or reverse it', () => {
+  assert.equal(tree('[a&#10;b](https://evil.example)'), 'p⟦a\nba https://evil.example/ evil.example⟦⟧⟧');
+  assert.match(tree(`[a${'&emsp;'.repeat(100)}](https://evil.example)`), /evil\.example⟦⟧⟧$/);
+  assert.equal(tree(`&#x202e;a${'\u0301'.repeat(99)}`), `p⟦a${'\u0301'.repeat(8)}⟧`);
+});
+
 test('other schemes, relative addresses and user names make no link', () => {
   for (const address of ['javascript:run()', 'JaVaScRiPt&#58;run()', 'data:image/png;base64,AA',
     'file:///etc/passwd', 'intent://a', 'blob:https://example.com/a', '/logout', '//example.com',

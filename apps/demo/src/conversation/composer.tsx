@@ -51,6 +51,8 @@ export function Composer({ id, target, onTarget }: Props) {
   const suggestions = useSuggestions(id, field, text, onInput);
   const { uploads, offered } = useUploads(id);
   const hasFiles = !editing && uploads.unsent.length > 0;
+  const isCaption = !editing && !!uploads.captioned;
+  const prompt = t(isCaption ? 'addCaption' : 'write');
   const hasMentions = can.profiles && id.type !== 1;
   const mentionOf = (content: string) =>
     hasMentions ? mentionIn(content, content.includes('@') ? chat.members(id) : []) : undefined;
@@ -102,9 +104,10 @@ export function Composer({ id, target, onTarget }: Props) {
       void saveEdit(targeted, content);
       return;
     }
-    if (content)
-      chat.send(id, content, { replyTo: targeted, mention: mentionOf(content) });
-    uploads.send(content ? undefined : targeted);
+    const options = { replyTo: targeted, mention: mentionOf(content) };
+    if (content && !isCaption)
+      chat.send(id, content, options);
+    uploads.send(content && !isCaption ? {} : { ...options, caption: content || undefined });
     setDraft('');
     onTarget();
   }
@@ -156,7 +159,7 @@ export function Composer({ id, target, onTarget }: Props) {
       <div class="entry">
         {suggestions.list}
         <textarea ref={field} rows={1} dir="auto" value={text} readOnly={saving}
-          placeholder={t('write')} aria-label={t('write')} onKeyDown={onKeyDown}
+          placeholder={prompt} aria-label={prompt} onKeyDown={onKeyDown}
           {...suggestions.fieldProps} onInput={(e) => {
             onInput(e.currentTarget.value);
             suggestions.followCaret();

@@ -4,7 +4,7 @@ import { useMemo } from 'preact/hooks';
 
 import { useSession } from '../frame/session';
 import { useChanges } from '../store';
-import { withoutOverrides } from '../text/links';
+import { readable } from '../text/links';
 import { parseMarkdown } from '../text/markdown';
 import { mentionPattern, wordsForAll } from '../text/mentions';
 import { isMarkdown, previewOf } from '../text/previews';
@@ -37,7 +37,7 @@ function WithMentions({ message: { mention, mine }, text }: { message: ChatMessa
 
 /** Text from left to right is inline, so that the time can stand in its last line. */
 function textOf(message: ChatMessage) {
-  const text = withoutOverrides(message.text);
+  const text = readable(message.text);
   const trees = isMarkdown(message) ? parseMarkdown(text) : undefined;
   if (trees?.length)
     return <div class="text markdown">{drawn(trees, 'auto')}</div>;
@@ -52,6 +52,6 @@ export function Content({ message: x, url }: { message: ChatMessage; url?: strin
   const { t } = useSession();
   const text = useMemo(() => textOf(x), [x.text, x.mention, isMarkdown(x)]);
   if (x.file)
-    return <><Attachment file={x.file} url={url} />{x.text !== '' && text}</>;
+    return <><Attachment message={x} file={x.file} url={url} />{x.text !== '' && text}</>;
   return x.text !== '' || x.stream ? text : <span class="text absent">{previewOf(t, x)}</span>;
 }

@@ -20,7 +20,7 @@ import { type Counts, Ticks } from './receipts';
 interface Props extends Counts {
   message: ChatMessage;
   reactions: readonly Reaction[];
-  /** The address of the message's file. */
+  /** The address of the message's thumbnail or file. */
   url?: string;
   name: string;
   logo: string;
@@ -45,7 +45,7 @@ interface Action {
 }
 
 export const isEditable = (x: ChatMessage) =>
-  x.mine && x.state === 'sent' && !x.stream && isText(x);
+  x.mine && x.state === 'sent' && !x.stream && (isText(x) || (!!x.file && x.text !== ''));
 
 /** What the user can do with a message. Each action has a button and keys. */
 function actionsOf(session: Session, { message, mayRecall, mayReport, onTarget }: Props,

@@ -121,7 +121,7 @@ export function Timeline({ id, onTarget }: { id: ChatId; onTarget(x: Target): vo
         logoUrl={chat.profile(x.from).logoUrl}
         quotedName={x.reply && nameOf(t, chat, x.reply.from)}
         first={!continues(messages[i - 1], x) || x.seq === line}
-        reactions={chat.reactions(x)} url={can.profiles ? chat.fileUrl(x) : ''}
+        reactions={chat.reactions(x)} url={can.profiles ? chat.previewUrl(x) : ''}
         {...countsOf(can.profiles ? chat.receipt(x) : undefined)}
         marked={x.seq === shown?.at} tabStop={x === tabStop}
         mayRecall={can.edit && (x.mine || isManager)} mayReport={reports && !x.mine && !!x.from}

@@ -1,5 +1,5 @@
 // The files that wait above the text field. They stay there while the user is in another chat.
-import { type Chat, ChatError, type ChatId, chatKey, type ChatMessage } from '@jindou/client';
+import { type Chat, ChatError, type ChatId, chatKey, type FileOptions } from '@jindou/client';
 import { useEffect, useRef } from 'preact/hooks';
 
 import { useSession } from '../frame/session';
@@ -7,6 +7,7 @@ import { Icon, IconButton } from '../parts/icon';
 import { Store, useChanges } from '../store';
 import { failureText } from '../text/failures';
 import { sizeText } from '../text/previews';
+import { PicturePreview } from './picture_preview';
 
 const filesMax = 10;
 
@@ -16,16 +17,11 @@ interface Upload {
   /** From 0 to 1. It is undefined until the user sends the file, and after a failure. */
   progress?: number;
   failure?: unknown;
+  /** The caption and the quote. They stay for the next attempt. */
+  options?: FileOptions;
 }
 
-/** Returns nothing for a file that this browser cannot show as a picture. */
-async function pixelsOf(file: File): Promise<{ width?: number; height?: number }> {
-  const bitmap = file.type.startsWith('image/')
-    ? await createImageBitmap(file).catch(() => undefined) : undefined;
-  const size = { width: bitmap?.width, height: bitmap?.height };
-  bitmap?.close();
-  return size;
-}
+const isPicture = ({ file }: Upload) => file.type.startsWith('image/');
 
 class Uploads extends Store<readonly Upload[]> {
   private queue = Promise.resolve();
@@ -38,6 +34,11 @@ class Uploads extends Store<readonly Upload[]> {
 
   get unsent(): Upload[] {
     return this.value.filter((x) => x.progress === undefined);
+  }
+
+  /** The picture that gets the text of the field as its caption. */
+  get captioned(): Upload | undefined {
+    return this.unsent.find((x) => isPicture(x) && !x.options?.caption);
   }
 
   add(files: Iterable<File>): void {
@@ -57,11 +58,14 @@ class Uploads extends Store<readonly Upload[]> {
   }
 
   /** Uploads one file after the other, so that their messages keep that order. */
-  send(replyTo?: ChatMessage): void {
+  send(options: FileOptions): void {
+    const first = this.captioned ?? this.unsent[0];
+    if (first)
+      first.options = { ...options, ...first.options?.caption && first.options };
     for (const upload of this.unsent) {
       this.change(upload, { progress: 0, failure: undefined });
       this.queue = this.queue.then(async () => {
-        await this.chat.sendFile(this.id, upload.file, { ...await pixelsOf(upload.file), replyTo,
+        await this.chat.sendFile(this.id, upload.file, { ...upload.options,
           signal: upload.control.signal, onProgress: (x) => this.change(upload, { progress: x }) });
         this.remove(upload);
       }).catch((failure: unknown) => this.change(upload, { progress: undefined, failure }));
@@ -125,9 +129,10 @@ export function UploadList({ uploads }: { uploads: Uploads }) {
     <ul class="uploads">
       {uploads.value.map((x) => (
         <li key={x.control}>
-          <Icon name={x.file.type.startsWith('image/') ? 'photo' : 'file'} />
+          {isPicture(x) ? <PicturePreview file={x.file} /> : <Icon name="file" />}
           <span class="heading">
             <bdi class="name">{x.file.name}</bdi>
+            {x.options?.caption && <bdi class="subtitle">{x.options.caption}</bdi>}
             {x.progress !== undefined ? <progress value={x.progress} aria-label={t('sending')} />
               : x.failure ? <span class="problem" role="alert">{failureText(t, x.failure)}</span>
                 : <span class="subtitle">{sizeText(x.file.size)}</span>}

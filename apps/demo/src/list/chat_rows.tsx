@@ -13,7 +13,7 @@ function Preview({ summary, isOpen }: { summary: ChatSummary; isOpen: boolean })
   if (typing)
     return <span class="preview active">{typing}</span>;
   if (draft && !isOpen)
-    return <span class="preview"><em>{t('draft')}:</em> {draft}</span>;
+    return <span class="preview"><em>{t('draft')}:</em> <bdi>{draft}</bdi></span>;
   if (!last)
     return <span class="preview">{t('noMessages')}</span>;
   const sender = last.mine ? t('you') : summary.chat.type !== 1 && nameOf(t, chat, last.from);
@@ -21,7 +21,7 @@ function Preview({ summary, isOpen }: { summary: ChatSummary; isOpen: boolean })
     <span class="preview">
       {last.state === 'failed' ? <em>{t('notSent')} </em>
         : sender && !last.recalled && !last.blocked && <><bdi>{sender}</bdi>: </>}
-      {previewOf(t, last)}
+      <bdi>{previewOf(t, last)}</bdi>
     </span>
   );
 }

@@ -9,6 +9,7 @@ const ofCodes = new Map<string, Label>([
   ['resource_exhausted', 'tooFast'], ['invalid_uid', 'invalidUid'], ['no_members', 'noMembers'],
   ['invalid_picture', 'invalidPicture'], ['file_too_large', 'fileTooLarge'],
   ['too_many_files', 'tooManyFiles'], ['upload_failed', 'uploadFailed'],
+  ['unsupported_picture', 'unsupportedPicture'],
   ['not_a_picture', 'notAPicture'], ['message_not_found', 'messageGone'], ['user_banned', 'banned'],
 ]);
 

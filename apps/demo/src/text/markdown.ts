@@ -1,7 +1,7 @@
 // Turns Markdown into a tree of a few known elements. No part of the text becomes HTML.
 import markdownIt, { type Token } from 'markdown-it';
 
-import { type Link, linkFinder, linkTo } from './links';
+import { type Link, linkFinder, linkTo, readable } from './links';
 
 export interface Branch extends Partial<Link> {
   /** The name of an HTML element, or `heading`. */
@@ -19,6 +19,9 @@ export type Tree = string | Branch;
 const lengthMax = 32_000;
 const tokensMax = 6000;
 const depthMax = 16;
+
+/** A longer label, or one of several lines, could push the target of its link off the screen. */
+const shortLabel = /^.{0,100}$/u;
 
 const tags = new Set(['p', 'ul', 'ol', 'li', 'blockquote', 'strong', 'em', 's',
   'table', 'thead', 'tbody', 'tr', 'th', 'td']);
@@ -56,8 +59,12 @@ const textOf = (x: Tree): string => typeof x === 'string' ? x : x.children.map(t
 
 /** A link that is not allowed leaves only its label. */
 function anchor(address: string, children: Tree[]): Tree[] {
-  const link = linkTo(address, children.map(textOf).join(''));
-  return link ? [{ tag: 'a', ...link, children }] : children;
+  const label = children.map(textOf).join('');
+  const link = linkTo(address, label);
+  if (!link)
+    return children;
+  return !link.target || shortLabel.test(label) ? [{ tag: 'a', ...link, children }]
+    : [...children, { tag: 'a', ...link, children: [] }];
 }
 
 /** Returns what stands for the pair of tokens that `open` begins. */
@@ -98,7 +105,8 @@ class Builder {
   }
 
   private leaf(token: Token): Tree[] {
-    const { type, content } = token;
+    const { type } = token;
+    const content = readable(token.content); // An entity can stand for any character.
     if (type === 'fence' || type === 'code_block')
       return [{ tag: 'pre', children: [content.replace(/\n$/, '')] }];
     if (type === 'code_inline')
