@@ -6,6 +6,7 @@ import { load } from './load.mjs';
 
 const { linkFinder, linkTo } = await load('text/links.ts');
 const { parseMarkdown, withoutMarkdown } = await load('text/markdown.ts');
+const { safeLength } = await load('text/long_lines.ts');
 const { emojiColumns, emojiGroups, positionAfter } = await load('text/emojis.ts');
 
 const marked = (text) =>
@@ -97,6 +98,11 @@ test('one message makes a bounded number of elements', () => {
   for (const text of [wideTable, '- a\n'.repeat(5000), '*a* '.repeat(5000), 'a'.repeat(40_000),
     `${'*'.repeat(200)}a${'*'.repeat(200)}`, `${'> '.repeat(200)}a`])
     assert.equal(parseMarkdown(text), undefined, text.slice(0, 20));
+});
+
+test('a text is folded in its first very long line', () => {
+  assert.deepEqual(['', 'a\n'.repeat(9000), `a\n${'b'.repeat(9000)}\nc`].map(safeLength),
+    [0, 18_000, 3002]);
 });
 
 test('the arrow keys stay in the columns of the emoji picker', () => {

@@ -1,14 +1,16 @@
 // Shows the payload of a message. Its text only ever becomes text nodes.
 import type { ChatMessage } from '@jindou/client';
-import { useMemo } from 'preact/hooks';
+import { useMemo, useState } from 'preact/hooks';
 
 import { useSession } from '../frame/session';
 import { useChanges } from '../store';
 import { readable } from '../text/links';
 import { parseMarkdown } from '../text/markdown';
+import { safeLength } from '../text/long_lines';
 import { mentionPattern, wordsForAll } from '../text/mentions';
 import { isMarkdown, previewOf } from '../text/previews';
 import { Attachment } from './attachment';
+import { focusMessage } from './focus';
 import { drawn, withLinks } from './rich_text';
 
 /** A longer list of mentions stays plain text. */
@@ -36,8 +38,8 @@ function WithMentions({ message: { mention, mine }, text }: { message: ChatMessa
 }
 
 /** Text from left to right is inline, so that the time can stand in its last line. */
-function textOf(message: ChatMessage) {
-  const text = readable(message.text);
+function textOf(message: ChatMessage, length: number) {
+  const text = readable(message.text.slice(0, length));
   const trees = isMarkdown(message) ? parseMarkdown(text) : undefined;
   if (trees?.length)
     return <div class="text markdown">{drawn(trees, 'auto')}</div>;
@@ -50,7 +52,17 @@ function textOf(message: ChatMessage) {
 
 export function Content({ message: x, url }: { message: ChatMessage; url?: string }) {
   const { t } = useSession();
-  const text = useMemo(() => textOf(x), [x.text, x.mention, isMarkdown(x)]);
+  const [whole, showWhole] = useState(false);
+  const text = useMemo(() => {
+    const length = whole ? x.text.length : safeLength(x.text);
+    return <>
+      {textOf(x, length)}
+      {length < x.text.length && <button class="link show-rest" onClick={(e) => {
+        focusMessage(e.currentTarget);
+        showWhole(true);
+      }}>{t('showRest')}</button>}
+    </>;
+  }, [x.text, x.mention, isMarkdown(x), whole, t]);
   if (x.file)
     return <><Attachment message={x} file={x.file} url={url} />{x.text !== '' && text}</>;
   return x.text !== '' || x.stream ? text : <span class="text absent">{previewOf(t, x)}</span>;

@@ -85,6 +85,7 @@ export const labels = {
   streamOpen: ['writing…', '生成中…'],
   streamError: ['The answer is incomplete', '回答不完整'],
   streamCancelled: ['The answer was stopped', '回答已停止'],
+  showRest: ['Show the rest', '显示其余内容'],
   table: ['Table', '表格'],
 
   // Emojis
