@@ -79,7 +79,7 @@ std::span<const route> group_control_routes() {
       .for_users(user_access::named_channel, group_settings_fields),
     route::write("/channel/join", steps<parse_group_join, join_group>)
       .coded()
-      .for_users(user_access::own_data, channel_fields),
+      .for_users(user_access::any_channel, channel_fields),
   };
   return rows;
 }

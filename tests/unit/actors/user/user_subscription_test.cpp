@@ -119,14 +119,16 @@ TEST_F(user_subscription_test, bounds_the_channels_of_a_session) {
 
 TEST_F(user_subscription_test, a_sub_pays_like_a_send) {
   test::edit(services->config)->rates.user_per_second = 1;
-  ask({sub("c1", channel_type::group), sub("c2", channel_type::group)});
+  ask({sub("c1"), sub("c2", channel_type::group)});
   EXPECT_EQ(submitted_to.size(), 1u);
   std::vector<int> got;
   for (auto& x : session->all<wire::suback_frame>())
     got.push_back(x.reason);
   EXPECT_EQ(got, (reasons{1, 22}));
-  ask({sub("c1", channel_type::group, wire::sub_action::unsubscribe)});
+  ask({unsub("c1")});
   EXPECT_EQ(submitted_to.size(), 2u) << "an end is free";
+  ask({unsub("c2", channel_type::group)});
+  EXPECT_EQ(submitted_to.size(), 2u) << "a group has no subscription to end";
   now += 1'000;
   ask({sub("c3", channel_type::group)});
   EXPECT_EQ(submitted_to.size(), 3u);
