@@ -275,6 +275,19 @@ json_response answer_sync(http_call& call, conversation_sync_request request) {
   co_return *std::move(rows);
 }
 
+constexpr user_field conversation_sync_fields[]{
+  {"version"},
+  {"last_msg_seqs", 256 << 10},
+  {"msg_count", 100},
+  {"only_unread"},
+  {"exclude_channel_types", 256},
+  {"page"},
+  {"page_size", 100},
+  {"cursor"},
+  {"preview_bytes"},
+  {"reactions_max"},
+};
+
 constexpr user_field chat_page_fields[]{{"after"},
                                         {"limit", 100},
                                         {"channels", 100},
@@ -329,18 +342,6 @@ sync_conversations(http_call& call, conversation_sync_request request) {
 }
 
 std::span<const route> conversation_routes() {
-  static constexpr user_field conversation_sync_fields[]{
-    {"version"},
-    {"last_msg_seqs", 256 << 10},
-    {"msg_count", 100},
-    {"only_unread"},
-    {"exclude_channel_types", 256},
-    {"page"},
-    {"page_size", 100},
-    {"cursor"},
-    {"preview_bytes"},
-    {"reactions_max"},
-  };
   static constexpr user_field set_unread_fields[]{
     {"channel_id"}, {"channel_type"}, {"unread"}};
   static constexpr route rows[]{

@@ -26,9 +26,10 @@ struct unread_sum {
   std::vector<std::string> rows = {};
 };
 
-waiting<errc> add_unread(http_call& call, const std::string& uid,
-                         std::span<const listed_conversation> some,
-                         const settings_by_channel& settings, unread_sum& to) {
+waiting<errc> add_unread_chats(http_call& call, const std::string& uid,
+                               std::span<const listed_conversation> some,
+                               const settings_by_channel& settings,
+                               unread_sum& to) {
   std::vector<history_range> ranges;
   for (const auto& x : some)
     ranges.push_back(deciding_range(uid, x.of, x.end.last_seq, 1));
@@ -74,7 +75,7 @@ waiting<result<unread_sum>> sum_unread(http_call& call, std::string uid) {
   for (std::span left{*all}; !left.empty();) {
     const auto some = left.first(std::min(unread_chats_at_once, left.size()));
     left = left.subspan(some.size());
-    const auto e = co_await add_unread(call, uid, some, *settings, res);
+    const auto e = co_await add_unread_chats(call, uid, some, *settings, res);
     if (e != errc::none)
       co_return e;
   }
