@@ -167,6 +167,7 @@ it(`loses and doubles no message, and ends with the node's state (seed ${seed})`
     if (below(8) === 0)
       await user.reload(below(4) === 0);
   }
+  const faultsEnd = Date.now();
   users.forEach(restore);
   await Promise.all(calls);
   await eventually(() => users.filter((x) => !x.isDone(chatsOf(x))).length === 0,
@@ -194,5 +195,6 @@ it(`loses and doubles no message, and ends with the node's state (seed ${seed})`
     });
   }
   const count = (field) => users.reduce((sum, x) => sum + (x[field].length ?? x[field].size), 0);
-  t.diagnostic(`${count('written')} messages, ${count('tabs')} pages, ${count('resent')} failed`);
+  t.diagnostic(`${count('written')} messages, ${count('tabs')} pages, ${count('resent')} failed, `
+    + `${Date.now() - faultsEnd} ms after the last step`);
 });

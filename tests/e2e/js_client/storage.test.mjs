@@ -7,7 +7,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 
 import * as adapter from '../support/adapter.mjs';
 import { launchBrowser } from '../support/console.mjs';
-import { online, script, start } from '../support/js_client.mjs';
+import { jindou, online, script, start } from '../support/js_client.mjs';
 import { Browser, Tab } from '../support/tabs.mjs';
 
 const { becomes, chatNode, numbered, person, say, sign, textsOf } = adapter;
@@ -237,6 +237,22 @@ describe('the storage of @jindou/client', { concurrency: true }, () => {
       [false, true]);
     assert.deepEqual(textsOf(second.chat.heard), ['missed']);
     assert.ok(second.calls.find(([path]) => path === '/conversation/sync')[1].cursor);
+  });
+
+  it('keeps the badge and the later pages of a stored list', async (t) => {
+    const open = tabsOf(t, 'pia', { keepChats: true, uid: 'pia' });
+    await Promise.all(numbered('pal', 55).map((uid) => node.must('/message/send',
+      { from_uid: uid, channel_id: 'pia', channel_type: 1, header: { red_dot: 1 }, payload: 'e30=' })));
+    await becomes(() => jindou.fetchUnread(node.url, () => sign('pia')), 55);
+    const first = await open.online();
+    await becomes(() => /pal/.test(open.browser.text), true);
+    await first.crash();
+    const second = open({ offline: true });
+    const viewOf = (chat) => [chat.chats().length, chat.unread(), chat.hasMoreChats()];
+    await becomes(() => viewOf(second.chat), [50, 55, true]);
+    second.restore();
+    await second.chat.loadMoreChats();
+    assert.deepEqual(viewOf(second.chat), [55, 55, false]);
   });
 
   it('clears the storage at a logout, also while another tab is open', async (t) => {

@@ -80,7 +80,8 @@ export class UserStorage {
     const { storage } = this;
     this.active = false;
     this.cleared = true;
-    if (storage)
+    // The second round finds what another tab has written during the first.
+    for (let round = 0; storage && round < 2; round += 1)
       await Promise.all((await storage.read(this.prefix)).map(([key]) => storage.write(key)));
   }
 

@@ -64,8 +64,9 @@ export class StoredChats {
     if (session.status !== 'online' || this.syncing)
       return;
     const text = this.text(messagesMax) ?? this.text(0);
-    // A logout in another tab has removed the key `keeps`.
-    if ((await storage.read('keeps'))?.length !== 0 && !await storage.write('chats', text))
+    // A logout in another tab removes the key `keeps`. That can also happen during the write.
+    const keeps = async () => (await storage.read('keeps'))?.length;
+    if (!(await keeps() && await storage.write('chats', text) && await keeps()))
       this.remove();
   }
 

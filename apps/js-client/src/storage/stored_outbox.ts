@@ -205,7 +205,7 @@ export class StoredOutbox {
     const { api, list } = this.session;
     const { chat, clientMsgNo, tried = 0 } = saved;
     try {
-      await list.ready();
+      await list.ready(chat);
       // After a restore from a backup, the sequence numbers are used again.
       const after = saved.epoch === api.epoch ? saved.after : 0;
       const row = await lookUp({ clientMsgNo, from: api.uid, after, ageMs: Date.now() - tried },
