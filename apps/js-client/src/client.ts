@@ -156,8 +156,8 @@ export class Client extends ModerationClient implements Chat {
     const key = await upload(api, chat, file, options);
     const small = cleanPictures && isPicture(key, file) ? await measured(file) : undefined;
     // If only the thumbnail fails, the picture is its own preview.
-    const thumbnail = small?.thumbnail
-      && await upload(api, chat, small.thumbnail, { signal: options.signal }).catch(() => undefined);
+    const thumbnail = small?.thumbnail && await upload(api, chat, small.thumbnail,
+      { signal: options.signal }).catch(() => undefined);
     if (cleanPictures && options.signal?.aborted)
       throw new ChatError(400, 'cancelled', 'the upload was cancelled');
     const ownName: string | undefined = options.name ?? (given as File).name;
