@@ -1,5 +1,6 @@
 import { useEffect, useState } from 'preact/hooks';
 
+import { useStore } from '../store';
 import { useSession } from './session';
 
 /** A new token or another node needs a short reconnect, which is not worth a warning. */
@@ -7,7 +8,8 @@ const quietMs = 1000;
 
 /** Says why the user is not online. */
 export function ConnectionBar() {
-  const { chat, t } = useSession();
+  const { chat, t, isGuest } = useSession();
+  const loggedOut = useStore(isGuest) && chat.status === 'offline';
   const { status } = chat;
   const online = status === 'online';
   const [lasts, setLasts] = useState(false);
@@ -22,8 +24,8 @@ export function ConnectionBar() {
     return null;
   return (
     <div class={waits ? 'connection' : 'connection stopped'} role="status">
-      {waits && <span class="spinner" />}
-      <span>{t(status)}</span>
+      {waits && !loggedOut && <span class="spinner" />}
+      <span>{t(loggedOut ? 'closed' : status)}</span>
       {status !== 'connecting'
         && <button class="link" onClick={() => chat.reconnect()}>{t('reconnect')}</button>}
     </div>

@@ -6,7 +6,7 @@ import { render } from 'preact';
 import { Store } from '../store';
 import { type Texts, translator } from '../text/language';
 import { Frame } from './app';
-import { connect, type Connection, fetchToken, type GetToken, hasEnded } from './connection';
+import { connectHost, type Connection, type GetToken, hasEnded } from './connection';
 import { type Place, type Route, type Settings, type State, stateOf } from './session';
 
 interface Properties {
@@ -170,9 +170,8 @@ export class ChatElement extends HTMLElement {
     }
     if (!source)
       return;
-    const urls = server.split(/[\s,]+/).map((x) => new URL(x, document.baseURI).href);
-    this.#state = stateOf(connector?.()
-      ?? connect(urls, (...x) => this.#given.getToken?.(...x) ?? fetchToken(tokenUrl)));
+    this.#state
+      = stateOf(connector?.() ?? connectHost(server, tokenUrl, () => this.#given.getToken));
     this.#state.chat.subscribe(() => this.#report());
     this.#state.chat.on('error', (error) => this.#emit('error', { error }));
   }

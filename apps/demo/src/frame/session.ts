@@ -38,6 +38,7 @@ export interface Place {
 
 /** What lasts as long as the connection. */
 export interface State extends Connection, Dialogs, Toasts {
+  isGuest: Store<boolean>;
   /** `within` limits the search to one chat. */
   search: Store<{ text: string; within?: ChatId }>;
   /** The group whose members are on the screen. */
@@ -47,7 +48,7 @@ export interface State extends Connection, Dialogs, Toasts {
 export type Session = Settings & Place & State;
 
 export const stateOf = (connection: Connection): State => ({
-  ...connection, ...createDialogs(), ...createToasts(),
+  isGuest: new Store(false), ...connection, ...createDialogs(), ...createToasts(),
   search: new Store({ text: '' }), shownGroup: new Store<ChatId | undefined>(undefined),
 });
 

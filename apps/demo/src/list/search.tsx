@@ -7,6 +7,7 @@ import { failureText } from '../text/failures';
 import { nameOf, previewOf } from '../text/previews';
 import { shortTimeText } from '../text/times';
 import { ChatRows } from './chat_rows';
+import { MoreChats } from './more_chats';
 
 const typingPauseMs = 250;
 const leadCharacters = 24;
@@ -111,6 +112,7 @@ export function SearchResults() {
   return (
     <>
       {chats.length > 0 && <><h2 class="caption">{t('chats')}</h2><ChatRows chats={chats} /></>}
+      {!within && chat.hasMoreChats() && <MoreChats />}
       {can.search
         ? <MessageHits key={`${within && chatKey(within)} ${words}`} {...{ words, within }} />
         : <p class="empty">{t('searchOff')}</p>}

@@ -1,0 +1,68 @@
+// A product's web server, on another origin than the node. Its pages show <jindou-chat>.
+import { once } from 'node:events';
+import { readFileSync } from 'node:fs';
+import { createServer } from 'node:http';
+import { join } from 'node:path';
+
+import { ChatTab } from './chat_page.mjs';
+import { closeServer } from './close_server.mjs';
+
+const types = { html: 'text/html; charset=utf-8', css: 'text/css', js: 'text/javascript' };
+
+export class HostSite {
+  #files = new Map();
+  #pages = 0;
+  /** Maps the uid in `/token?uid=` to the user who really gets the token. */
+  aliases = new Map();
+
+  /** `node` needs `signerOptions`. */
+  static async start(node) {
+    const site = Object.assign(new HostSite(), { node, api: `http://${node.clientApi}` });
+    site.server = createServer((request, response) =>
+      site.#serve(new URL(request.url, site.origin), response).catch(() => response.destroy()));
+    await once(site.server.listen(0, '127.0.0.1'), 'listening');
+    site.origin = `http://127.0.0.1:${site.server.address().port}`;
+    return site;
+  }
+
+  close() {
+    return closeServer(this.server);
+  }
+
+  /** Returns the markup of an element for the user `uid`. An empty one is not logged in. */
+  element(uid, attributes = '') {
+    return `<jindou-chat server="${this.api}" token-url="/token?uid=${uid}" ${attributes}></jindou-chat>`;
+  }
+
+  /** Opens a page with a strict policy. The script `js` runs before the element is defined. */
+  async open(t, browser, { html, css = '', js = '' }, options) {
+    const name = `/page${this.#pages += 1}`;
+    this.#files.set(`${name}.css`, css).set(`${name}.js`, js).set(`${name}.html`, `<!doctype html>
+      <html lang="en"><title>Shop</title><meta name="viewport" content="width=device-width">
+      <link rel="stylesheet" href="${name}.css">
+      <script type="module" src="${name}.js"></script>
+      <script type="module" src="${this.api}/jindou-chat.js"></script><body>${html}`);
+    const tab = await ChatTab.open(t, browser, options);
+    await tab.page.goto(`${this.origin}${name}.html`);
+    return tab;
+  }
+
+  async #serve({ pathname, searchParams }, response) {
+    if (pathname === '/token') {
+      const uid = searchParams.get('uid');
+      if (!uid)
+        return response.writeHead(401).end();
+      const token = readFileSync(join(this.node.dataFolder, 'demo.secret'), 'utf8').trim();
+      const signed = await fetch(`http://${this.node.http}/demo/token`, { method: 'POST',
+        headers: { token }, body: JSON.stringify({ uid: this.aliases.get(uid) ?? uid }) });
+      return response.writeHead(signed.status).end(await signed.text());
+    }
+    if (!this.#files.has(pathname))
+      return response.writeHead(404).end();
+    return response.writeHead(200, { 'Content-Type': types[pathname.split('.')[1]],
+      'Content-Security-Policy': `default-src 'none'; script-src 'self' ${this.api}; `
+        + `style-src 'self'; img-src data: blob:; connect-src 'self' ${this.api} ws://${this.node.ws}; `
+        + "form-action 'none'; require-trusted-types-for 'script'; trusted-types 'none'",
+    }).end(this.#files.get(pathname));
+  }
+}
