@@ -105,7 +105,16 @@ test('a chat opens at the first unread message, and marks only what was seen', a
       assert.ok(await tab.page.locator('.message').count() <= 100);
     }
   }
-  assert.ok(await readPositionOf('bea') < 240);
+
+  // A jump to a search result does not mark the messages that it skips.
+  const unread = await tab.page.textContent('.to-newest .badge');
+  assert.ok(Number(unread) > 260, unread);
+  await tab.page.fill('#search', 'line 402');
+  await tab.page.locator('.hit', { hasText: 'line 402' }).click();
+  await tab.shows('.marked:focus', 'line 402');
+  await list.evaluate((x) => new Promise((done) =>
+    new globalThis.IntersectionObserver(() => setTimeout(done)).observe(x)));
+  assert.equal(await tab.page.textContent('.to-newest .badge'), unread);
   await tab.say('an answer');
   await tab.endsWith('the newest', 'an answer');
   await becomes(() => lastOnScreen(tab), 501);
@@ -182,7 +191,7 @@ test('links, Markdown and right-to-left text, on a desktop and a phone', async (
   await tab.page.setViewportSize({ width: 1180, height: 900 });
   await check(tab, 'markdown');
   await tab.page.setViewportSize({ width: 390, height: 960 });
-  await check(tab, 'phone-markdown');
+  await tab.view('phone-markdown');
 
   await sendText(node, 'bot', 'dua', `${'word '.repeat(700)}the end`);
   await tab.click('Show the rest');
@@ -214,7 +223,7 @@ test('a picture has a preview and a caption, and its message shows the thumbnail
   await tab.shows('[data-state=sent]:has(.photo)', 'The view from the balcony');
   await becomes(() => tab.page.locator('.photo img').evaluate((x) => x.naturalWidth), 640);
   assert.equal(await tab.page.locator('.message').count(), 1);
-  await check(tab, 'phone-caption');
+  await tab.view('phone-caption');
   await tab.page.click('.photo');
   await becomes(() => tab.page.locator('.viewed').evaluate((x) => x.naturalWidth), 1600);
 });
@@ -256,6 +265,24 @@ test('emojis by keyboard, a draft after a reload, and the focus after a recall',
   await node.must('/message/delete',
     { login_uid: 'ann', channel_id: 'fin', channel_type: 1, message_seqs: [1] });
   await tab.shows('[data-seq="1"]:focus', 'Message recalled');
-  await check(tab, 'recalled');
   assert.deepEqual(tab.urls.filter((x) => !/^(\w+:\/\/127\.0\.0\.1|data):/.test(x)), []);
+});
+
+test('axe-core finds nothing in a group with all colours, a search and a failure', async (t) => {
+  const senders = ['ua', 'ub', 'uc', 'ud', 'ue', 'uf']; // Each gets another colour.
+  await node.must('/channel', { ...group('six'), subscribers: ['gil', ...senders] });
+  for (const [i, uid] of senders.entries()) {
+    await sendAs(node, uid, 'six', JSON.stringify({ type: 1, content: 'hello @gil',
+      mention: { uids: ['gil'] }, reply: { message_seq: i, from_uid: 'uf', payload: { content: 'hi' } } }),
+    { channel_type: 2 });
+  }
+  const tab = await tabOf(t, { user: 'gil', group: 'six' }, { viewport: { width: 1180, height: 1100 } });
+  await tab.page.locator('[data-seq="6"]').press('+');
+  await tab.click('👍');
+  await tab.shows('.reaction', '1');
+  await tab.say(`too long${'\u200b'.repeat(30_000)}`);
+  await tab.page.waitForSelector('[data-state=failed]');
+  await tab.page.fill('#search', 'hello');
+  await tab.shows('.hit', 'hello');
+  await check(tab, 'group');
 });

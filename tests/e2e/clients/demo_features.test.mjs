@@ -96,7 +96,7 @@ const steps = {
     await bob.page.keyboard.press('ArrowRight');
     await bob.view('emojis-dark');
     await bob.page.keyboard.press('Enter');
-    await carol.click('❤️ Bob');
+    await carol.click('❤️ 1 Bob');
     await carol.shows('.reaction', '❤️2');
     await carol.act('ready', '回应');
     await carol.view('phone-emojis');

@@ -19,7 +19,8 @@ const mentionsMax = 100;
 const rightToLeft = /[\p{sc=Arabic}\p{sc=Hebrew}\p{sc=Syriac}\p{sc=Thaana}\p{sc=Nko}\p{sc=Adlam}]/u;
 
 /** Marks only the names of the users that the payload mentions. It renders when names arrive. */
-function WithMentions({ message: { mention, mine }, text }: { message: ChatMessage; text: string }) {
+function WithMentions({ message, text }: { message: ChatMessage; text: string }) {
+  const { mention, mine } = message;
   const { chat } = useSession();
   useChanges(chat);
   const wordsOf = (uids: readonly string[] = []) =>

@@ -54,7 +54,7 @@ export function Reactions({ message, mayRemove }: { message: ChatMessage; mayRem
           + (uids.length > namesMax ? '…' : '');
         return (
           <button key={emoji} class="reaction" aria-pressed={emoji === own} title={names}
-            aria-label={`${emoji} ${names}`} disabled={!can.profiles}
+            aria-label={`${emoji} ${uids.length} ${names}`} disabled={!can.profiles}
             onClick={() => toggle(session, message, emoji)}>
             <bdi>{emoji}</bdi>{uids.length}
           </button>

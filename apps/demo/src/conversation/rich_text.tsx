@@ -14,7 +14,8 @@ const Anchor = ({ href, target, children }: Link & { children: ComponentChildren
 
 /** `rest` draws the text between the links. */
 export const withLinks = (text: string, rest: (x: string) => ComponentChildren = (x) => x) =>
-  linkFinder()(text).map((x) => typeof x === 'string' ? rest(x) : <Anchor {...x}>{x.label}</Anchor>);
+  linkFinder()(text).map((x) =>
+    typeof x === 'string' ? rest(x) : <Anchor {...x}>{x.label}</Anchor>);
 
 /** A wide table scrolls, so the keyboard must be able to reach it. */
 function Table({ children }: { children: ComponentChildren }) {

@@ -91,7 +91,7 @@ function usePlace(id: ChatId) {
 function useSending(id: ChatId, onSend: () => void) {
   const { last } = useSession().chat.summary(id);
   const openedAt = useRef(Date.now()).current;
-  const key = last?.state === 'sending' && last.time >= openedAt ? last.key : undefined;
+  const key = last && last.state !== 'sent' && last.time >= openedAt ? last.key : undefined;
   useLayoutEffect(() => {
     if (key)
       onSend();

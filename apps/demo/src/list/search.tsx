@@ -90,7 +90,9 @@ function MessageHits({ words, within }: { words: string; within?: ChatId }) {
     return <div class="empty"><span class="spinner" role="img" aria-label={t('loading')} /></div>;
   return (
     <>
-      {found.total > 0 && <h2 class="caption" role="status">{t('messages')} · {found.total}</h2>}
+      {found.total > 0 && <h2 class="caption">
+        <span role="status">{t('messages')} · {found.total}</span>
+      </h2>}
       <ul class="hits">
         {found.messages.map((x) => <li key={keyOf(x)}><Hit message={x} words={words} /></li>)}
       </ul>

@@ -32,7 +32,7 @@ export function Switches() {
   return (
     <>
       <button class="icon-button" lang={chinese ? 'en' : 'zh-CN'}
-        aria-label={chinese ? 'English' : '中文'} title={chinese ? 'English' : '中文'}
+        aria-label={chinese ? 'EN (English)' : '中文'} title={chinese ? 'English' : '中文'}
         onClick={() => language.set(chinese ? 'en' : 'zh')}>{chinese ? 'EN' : '中'}</button>
       <IconButton icon={dark ? 'sun' : 'moon'} label={t(dark ? 'lightTheme' : 'darkTheme')}
         onClick={() => theme.set(dark ? 'light' : 'dark')} />

@@ -20,7 +20,7 @@ export function previewOf(t: Translate, x: ChatMessage): string {
   if (isMarkdown(x))
     return withoutMarkdown(text) || '…';
   if (x.file)
-    return [x.file.picture ? t('photo') : x.file.name || t('file'), text].filter((y) => y).join(': ');
+    return (x.file.picture ? t('photo') : x.file.name || t('file')) + (text && `: ${text}`);
   return text || t('unsupported');
 }
 
