@@ -341,7 +341,7 @@ export interface Chat extends Moderation {
   recall(message: ChatMessage): Promise<void>;
   /** Call this at each key press. The client limits the rate. */
   sendTyping(chat: ChatId): void;
-  /** Call this at each key press. The summary has the draft at once, and the node a second later. */
+  /** Call this at each key press. `summary` has the draft at once, the node a second later. */
   setDraft(chat: ChatId, text: string): void;
 
   changeSettings(chat: ChatId, changes: Partial<Settings>): Promise<void>;

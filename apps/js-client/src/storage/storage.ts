@@ -15,9 +15,9 @@ export interface ChatStorage {
 const waitMs = 5000;
 
 /** Returns the result of `work`, or nothing if that takes longer than `ms`. */
-export function within<Result>(ms: number, work: Promise<Result>): Promise<Result | void> {
+export function within<Result>(ms: number, work: Promise<Result>): Promise<Result | undefined> {
   return new Promise((done, fail) => {
-    const timer = setTimeout(done, ms);
+    const timer = setTimeout(() => done(undefined), ms);
     work.then(done, fail).finally(() => clearTimeout(timer));
   });
 }
@@ -67,7 +67,7 @@ export class UserStorage {
   }
 
   /** Waits for work on the storage, unless the storage hangs. */
-  async soon<Result>(work: Promise<Result>): Promise<Result | void> {
+  async soon<Result>(work: Promise<Result>): Promise<Result | undefined> {
     let hangs = true;
     const result = await within(this.hangs ? 0 : waitMs,
       work.finally(() => { this.hangs = hangs = false; }));
