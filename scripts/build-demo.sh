@@ -1,6 +1,6 @@
 #!/bin/bash
-# Bundles the chat page into the folder where the node looks for it. Does nothing
-# if that folder is up to date.
+# Bundles the element <jindou-chat> and the chat page into the folder where the node
+# looks for them. Does nothing if that folder is up to date.
 # usage: scripts/build-demo.sh [folder]
 set -euo pipefail
 cd "$(dirname "$0")/.."
@@ -9,11 +9,11 @@ to=$(realpath -m "${1:-build/share/jindou/demo}")
 cd apps/demo
 
 changed() {
-  find src static styles package-lock.json tsconfig.json ../adapter/src \
+  find src static styles package-lock.json tsconfig.json ../js-client/src \
     ../../scripts/build-demo.sh -newer "$to/index.html" -print -quit
 }
 
-if [ -f "$to/index.html" ] && [ -f "$to/app.css" ] && [ -z "$(changed)" ]; then
+if [ -f "$to/index.html" ] && [ -f "$to/jindou-chat.js.gz" ] && [ -z "$(changed)" ]; then
   exit 0
 fi
 
@@ -21,25 +21,30 @@ if ! [ node_modules/.package-lock.json -nt package-lock.json ]; then
   npm ci --omit=dev --ignore-scripts --no-audit --no-fund >/dev/null
 fi
 
-# The licences of the libraries ask for their notice in every copy. The SDK has no
-# file with its licence, but it starts with the notice of a library that it contains.
+# The licences of the libraries ask for their notice in every copy.
+libraries=(preact markdown-it linkify-it entities mdurl punycode.js uc.micro)
 notices() {
-  local sdk=node_modules/wukongimjssdk name
-  echo "/*! wukongimjssdk: by tangtao, under the ISC licence. It contains tslib:"
-  sed -n '/^Copyright (c) Microsoft/,/^PERFORMANCE OF/p' "$sdk/lib/wukongimjssdk.esm.js"
-  for name in preact base64-js bignumber.js buffer crypto-js curve25519-js ieee754 md5-typescript; do
+  local name
+  echo '/*! jindou is under the Apache License 2.0.'
+  for name in "${libraries[@]}"; do
     printf '\n%s:\n' "$name"
     cat "node_modules/$name"/LICEN[CS]E*
   done
   echo '*/'
 }
 
+bundle() {
+  node_modules/.bin/esbuild --bundle --minify --target=es2022 --charset=utf8 \
+    --legal-comments=none --log-level=warning "$@"
+}
+
 rm -f "$to/index.html"
 mkdir -p "$to"
-# The SDK prints every message with console.log, so those calls are removed.
-node_modules/.bin/esbuild app=src/main.tsx --bundle --minify --target=es2020 \
-  --alias:wukongimjssdk=./node_modules/wukongimjssdk/lib/wukongimjssdk.esm.js \
-  --pure:console.log --charset=utf8 --legal-comments=none --banner:js="$(notices)" \
-  --log-level=warning --outdir="$to"
+styles=$(mktemp --suffix=.txt)
+trap 'rm -f "$styles"' EXIT
+bundle styles/index.css >"$styles"
+bundle jindou-chat=src/main.ts app=src/login/main.tsx --alias:jindou-styles="$styles" \
+  --banner:js="$(notices)" --outdir="$to"
+gzip -9nkf "$to/jindou-chat.js"
 # The page comes last, because its time marks a complete build.
 cp static/icon.svg static/index.html "$to/"

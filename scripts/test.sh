@@ -50,9 +50,12 @@ stage_asan() {
 # Against the programs of the build folder $1, for at most $2 seconds.
 run_clients() {
   scripts/build-demo.sh "$1/share/jindou/demo"
+  (cd apps/demo && npm test)
   scripts/build-console.sh "$1/share/jindou/console"
   scripts/npm-install.sh apps/adapter
-  (cd apps/adapter && npm test)
+  scripts/npm-install.sh apps/js-client
+  (cd apps/js-client && npm test)
+  scripts/npm-install.sh examples/marketplace
   scripts/npm-install.sh tests/e2e
   scripts/fcm-schema.sh >/dev/null
   (cd tests/e2e && timeout "$2" npm test)

@@ -1,16 +1,15 @@
 import * as bundled from 'wukongimjssdk';
 
-import { ClientApi, type TokenSource } from './api.js';
-import { Client } from './client.js';
-import { Session } from './session.js';
+import { ClientApi, type TokenSource } from '../../js-client/src/api.js';
+import { Client } from '../../js-client/src/client.js';
+import { Session } from '../../js-client/src/session.js';
+import { sdkLink } from './sdk/link.js';
 import type { Chat, Options } from './types.js';
 
-export { ChatError, type TokenSource } from './api.js';
-export { chatKey, group, person } from './logic/ids.js';
-export type * from './moderation_types.js';
-export type * from './types.js';
+export * from '../../js-client/src/exports.js';
+export type { Chat, Options } from './types.js';
 
-const lastChatOf = new WeakMap<bundled.WKSDK, Chat>();
+const lastSessionOf = new WeakMap<bundled.WKSDK, Session>();
 
 /**
  * Logs a user in, and keeps the user's chats current. `address` is the URL of the client API,
@@ -19,17 +18,16 @@ const lastChatOf = new WeakMap<bundled.WKSDK, Chat>();
  */
 export function connectChat(
   address: string | readonly string[], token: TokenSource, options: Options = {}): Chat {
-  const addresses = typeof address === 'string' ? [address] : address;
-  if (!addresses?.length || typeof token !== 'function')
-    throw new TypeError('connectChat needs an address and a function that returns a token');
+  const api = new ClientApi(address, token, options);
   const library = options.library ?? bundled;
   const sdk = library.WKSDK.shared();
-  lastChatOf.get(sdk)?.close();
+  void lastSessionOf.get(sdk)?.persistence.close();
+  lastSessionOf.get(sdk)?.close(); // Its last messages cannot wait.
   // This timer of the SDK would keep a Node.js process alive for ever.
   Reflect.get(sdk.receiptManager, 'timer')?.unref?.();
-  const session = new Session(library, new ClientApi(addresses, token, options), options);
-  const chat = new Client(sdk, session);
-  lastChatOf.set(sdk, chat);
+  const session = new Session(api, options, (x) => sdkLink(library, x));
+  const chat = Object.assign(new Client(session), { sdk });
+  lastSessionOf.set(sdk, session);
   session.connection.start();
   return chat;
 }

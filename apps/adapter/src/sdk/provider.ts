@@ -1,16 +1,18 @@
 import type * as Library from 'wukongimjssdk';
 
-import type { ClientApi } from '../api.js';
-import { chatKey, named, personType } from '../logic/ids.js';
-import { messageOfRow } from '../logic/messages.js';
-import { commandType } from '../logic/payloads.js';
-import { grouped } from '../logic/reactions.js';
+import type { ClientApi } from '../../../js-client/src/api.js';
+import { chatKey, named, personType } from '../../../js-client/src/logic/ids.js';
+import { messageOfRow } from '../../../js-client/src/logic/messages.js';
+import { commandType } from '../../../js-client/src/logic/payloads.js';
+import { grouped } from '../../../js-client/src/logic/reactions.js';
 import {
   type ExtrasPage, type HistoryPage, pageRowsMax, towardNewer,
-} from '../sync/chat_loader.js';
-import type { ChatList } from '../sync/chat_list.js';
-import type { Directory } from '../sync/directory.js';
-import type { Chat, ChatId, ChatMessage, ChatSummary, Member, Reaction } from '../types.js';
+} from '../../../js-client/src/sync/chat_loader.js';
+import type { ChatList } from '../../../js-client/src/sync/chat_list.js';
+import type { Directory } from '../../../js-client/src/sync/directory.js';
+import type {
+  Chat, ChatId, ChatMessage, ChatSummary, Member, Reaction,
+} from '../../../js-client/src/types.js';
 import { chatOfChannel, Models } from './models.js';
 import type { Patches } from './patches.js';
 import { Reminders } from './reminders.js';
@@ -91,17 +93,6 @@ export class Provider {
       this.sources.markRead(x.chat);
     this.sdk.chatManager.notifyMessageListeners(message);
     this.sdk.channelManager.notifySubscribeIfNeed(message);
-  }
-
-  /** Sends a payload as it is, and returns its packet. */
-  send(chat: ChatId, bytes: Uint8Array, stored: boolean, clientMsgNo?: string) {
-    const { chatManager } = this.sdk;
-    const content = Object.assign(new this.library.MessageContent(), { encode: () => bytes });
-    const packet = chatManager.getSendPacketWithOptions(content, this.models.channel(chat));
-    Object.assign(packet,
-      { noPersist: !stored, reddot: stored, clientMsgNo: clientMsgNo ?? packet.clientMsgNo });
-    chatManager.sendSendPacket(packet);
-    return packet;
   }
 
   announceOwn(x: ChatMessage, clientSeq: number): void {

@@ -1,17 +1,15 @@
-import type { ChatId, ChatMessage } from 'jindou-adapter';
+import type { ChatId, ChatMessage } from '@jindou/client';
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 
-import { route } from '../frame/route';
+import { useSession } from '../frame/session';
 import { isComposing } from '../frame/shortcuts';
-import { useSession } from '../login/session';
 import { Icon, IconButton } from '../parts/icon';
-import { showFailure } from '../parts/toast';
 import { explained } from '../text/failures';
-import { t } from '../text/language';
 import { mentionIn } from '../text/mentions';
 import { nameOf, previewOf } from '../text/previews';
 import type { Target } from './conversation';
 import { useDraft } from './draft';
+import { EmojiButton } from './emoji_picker';
 import { isEditable } from './message';
 import { useSuggestions } from './suggestions';
 import { AttachButton, UploadList, useUploads } from './uploads';
@@ -26,13 +24,13 @@ interface Props {
 }
 
 function TargetBar({ target: { kind, message }, onCancel }: { target: Target; onCancel(): void }) {
-  const { chat } = useSession();
+  const { chat, t } = useSession();
   return (
     <div class="target">
       <Icon name={kind} />
       <div>
-        <b>{kind === 'edit' ? t('editing') : t('replyTo', nameOf(chat, message.from))}</b>
-        <span>{previewOf(message)}</span>
+        <b>{kind === 'edit' ? t('editing') : t('replyTo', nameOf(t, chat, message.from))}</b>
+        <span dir="auto">{previewOf(t, message)}</span>
       </div>
       <IconButton icon="close" label={t('cancel')} onClick={onCancel} />
     </div>
@@ -40,7 +38,7 @@ function TargetBar({ target: { kind, message }, onCancel }: { target: Target; on
 }
 
 export function Composer({ id, target, onTarget }: Props) {
-  const { chat, can } = useSession();
+  const { chat, can, t, root, route, mayFocus, showFailure } = useSession();
   const field = useRef<HTMLTextAreaElement>(null);
   const [draft, setDraft] = useDraft(id);
   const [edit, setEdit] = useState<{ of: Target; text: string }>();
@@ -53,6 +51,8 @@ export function Composer({ id, target, onTarget }: Props) {
   const suggestions = useSuggestions(id, field, text, onInput);
   const { uploads, offered } = useUploads(id);
   const hasFiles = !editing && uploads.unsent.length > 0;
+  const isCaption = !editing && !!uploads.captioned;
+  const prompt = t(isCaption ? 'addCaption' : 'write');
   const hasMentions = can.profiles && id.type !== 1;
   const mentionOf = (content: string) =>
     hasMentions ? mentionIn(content, content.includes('@') ? chat.members(id) : []) : undefined;
@@ -64,9 +64,9 @@ export function Composer({ id, target, onTarget }: Props) {
   currentTarget.current = target;
   useEffect(() => {
     const isElsewhere = wasShown.current
-      ? !document.activeElement?.matches('body, .composer *') : route.value.at;
-    if (target || (hasKeyboard() && !isElsewhere))
-      field.current?.focus();
+      ? root.activeElement?.matches(':not(.composer *, .frame)') : route.value.at;
+    if (target || (hasKeyboard() && !isElsewhere && mayFocus()))
+      field.current?.focus({ preventScroll: true });
     wasShown.current = true;
   }, [target]);
   useEffect(() => {
@@ -104,9 +104,10 @@ export function Composer({ id, target, onTarget }: Props) {
       void saveEdit(targeted, content);
       return;
     }
-    if (content)
-      chat.send(id, content, { replyTo: targeted, mention: mentionOf(content) });
-    uploads.send(content ? undefined : targeted);
+    const options = { replyTo: targeted, mention: mentionOf(content) };
+    if (content && !isCaption)
+      chat.send(id, content, options);
+    uploads.send(content && !isCaption ? {} : { ...options, caption: content || undefined });
     setDraft('');
     onTarget();
   }
@@ -125,6 +126,15 @@ export function Composer({ id, target, onTarget }: Props) {
     uploads.add(files);
     if (hasKeyboard())
       field.current?.focus();
+  }
+
+  function insert(emoji: string) {
+    const x = field.current as HTMLTextAreaElement;
+    x.focus({ preventScroll: true });
+    if (emoji && !saving) {
+      x.setRangeText(emoji, x.selectionStart, x.selectionEnd, 'end');
+      onInput(x.value);
+    }
   }
 
   function onKeyDown(event: KeyboardEvent) {
@@ -149,11 +159,12 @@ export function Composer({ id, target, onTarget }: Props) {
       <div class="entry">
         {suggestions.list}
         <textarea ref={field} rows={1} dir="auto" value={text} readOnly={saving}
-          placeholder={t('write')} aria-label={t('write')} onKeyDown={onKeyDown}
+          placeholder={prompt} aria-label={prompt} onKeyDown={onKeyDown}
           {...suggestions.fieldProps} onInput={(e) => {
             onInput(e.currentTarget.value);
             suggestions.followCaret();
           }} />
+        <EmojiButton onClose={insert} />
         {offered && !editing && <AttachButton onFiles={attach} />}
         <IconButton type="submit" class="send" icon={editing ? 'check' : 'send'}
           label={t(editing ? 'save' : 'send')} disabled={(!text.trim() && !hasFiles) || saving}

@@ -1,14 +1,13 @@
 // The files that wait above the text field. They stay there while the user is in another chat.
-import { type Chat, ChatError, type ChatId, chatKey, type ChatMessage } from 'jindou-adapter';
+import { type Chat, ChatError, type ChatId, chatKey, type FileOptions } from '@jindou/client';
 import { useEffect, useRef } from 'preact/hooks';
 
-import { useSession } from '../login/session';
+import { useSession } from '../frame/session';
 import { Icon, IconButton } from '../parts/icon';
-import { showFailure } from '../parts/toast';
 import { Store, useChanges } from '../store';
 import { failureText } from '../text/failures';
-import { t } from '../text/language';
 import { sizeText } from '../text/previews';
+import { PicturePreview } from './picture_preview';
 
 const filesMax = 10;
 
@@ -18,21 +17,17 @@ interface Upload {
   /** From 0 to 1. It is undefined until the user sends the file, and after a failure. */
   progress?: number;
   failure?: unknown;
+  /** The caption and the quote. They stay for the next attempt. */
+  options?: FileOptions;
 }
 
-/** Returns nothing for a file that this browser cannot show as a picture. */
-async function pixelsOf(file: File): Promise<{ width?: number; height?: number }> {
-  const bitmap = file.type.startsWith('image/')
-    ? await createImageBitmap(file).catch(() => undefined) : undefined;
-  const size = { width: bitmap?.width, height: bitmap?.height };
-  bitmap?.close();
-  return size;
-}
+const isPicture = ({ file }: Upload) => file.type.startsWith('image/');
 
 class Uploads extends Store<readonly Upload[]> {
   private queue = Promise.resolve();
 
-  constructor(private readonly chat: Chat, private readonly id: ChatId) {
+  constructor(private readonly chat: Chat, private readonly id: ChatId,
+    private readonly showFailure: (error: unknown) => void) {
     super([]);
     chat.on('status', (x) => x === 'closed' && this.value.forEach((y) => this.remove(y)));
   }
@@ -41,12 +36,17 @@ class Uploads extends Store<readonly Upload[]> {
     return this.value.filter((x) => x.progress === undefined);
   }
 
+  /** The picture that gets the text of the field as its caption. */
+  get captioned(): Upload | undefined {
+    return this.unsent.find((x) => isPicture(x) && !x.options?.caption);
+  }
+
   add(files: Iterable<File>): void {
     for (const file of files) {
       if (file.size > this.chat.fileBytesMax())
-        showFailure(new ChatError(413, 'file_too_large', file.name));
+        this.showFailure(new ChatError(413, 'file_too_large', file.name));
       else if (this.value.length >= filesMax)
-        showFailure(new ChatError(400, 'too_many_files', file.name));
+        this.showFailure(new ChatError(400, 'too_many_files', file.name));
       else
         this.set([...this.value, { file, control: new AbortController() }]);
     }
@@ -58,11 +58,14 @@ class Uploads extends Store<readonly Upload[]> {
   }
 
   /** Uploads one file after the other, so that their messages keep that order. */
-  send(replyTo?: ChatMessage): void {
+  send(options: FileOptions): void {
+    const first = this.captioned ?? this.unsent[0];
+    if (first)
+      first.options = { ...options, ...first.options?.caption && first.options };
     for (const upload of this.unsent) {
       this.change(upload, { progress: 0, failure: undefined });
       this.queue = this.queue.then(async () => {
-        await this.chat.sendFile(this.id, upload.file, { ...await pixelsOf(upload.file), replyTo,
+        await this.chat.sendFile(this.id, upload.file, { ...upload.options,
           signal: upload.control.signal, onProgress: (x) => this.change(upload, { progress: x }) });
         this.remove(upload);
       }).catch((failure: unknown) => this.change(upload, { progress: undefined, failure }));
@@ -79,9 +82,9 @@ const uploadsOf = new WeakMap<Chat, Map<string, Uploads>>();
 
 /** Also takes the files that the user pastes or drops. `offered` is false without a bucket. */
 export function useUploads(id: ChatId): { uploads: Uploads; offered: boolean } {
-  const { chat, can } = useSession();
+  const { chat, can, root, showFailure } = useSession();
   const all = uploadsOf.get(chat) ?? new Map<string, Uploads>();
-  const uploads = all.get(chatKey(id)) ?? new Uploads(chat, id);
+  const uploads = all.get(chatKey(id)) ?? new Uploads(chat, id, showFailure);
   uploadsOf.set(chat, all.set(chatKey(id), uploads));
   const offered = can.profiles && chat.fileBytesMax() > 0;
   useChanges(uploads);
@@ -95,15 +98,17 @@ export function useUploads(id: ChatId): { uploads: Uploads; offered: boolean } {
       event.preventDefault();
       uploads.add(event.type === 'dragover' ? [] : data.files);
     }
-    addEventListener('paste', (e) => take(e, e.clipboardData), { signal: control.signal });
+    const host = root.host as HTMLElement;
+    host.addEventListener('paste', (e) => take(e, e.clipboardData), { signal: control.signal });
     for (const name of ['dragover', 'drop'] as const)
-      addEventListener(name, (e) => take(e, e.dataTransfer), { signal: control.signal });
+      host.addEventListener(name, (e) => take(e, e.dataTransfer), { signal: control.signal });
     return () => control.abort();
   }, [offered]);
   return { uploads, offered };
 }
 
 export function AttachButton({ onFiles }: { onFiles(files: File[]): void }) {
+  const { t } = useSession();
   const input = useRef<HTMLInputElement>(null);
   function onChange({ currentTarget: x }: { currentTarget: HTMLInputElement }) {
     onFiles([...x.files ?? []]);
@@ -118,20 +123,24 @@ export function AttachButton({ onFiles }: { onFiles(files: File[]): void }) {
   );
 }
 
-export const UploadList = ({ uploads }: { uploads: Uploads }) => (
-  <ul class="uploads">
-    {uploads.value.map((x) => (
-      <li key={x.control}>
-        <Icon name={x.file.type.startsWith('image/') ? 'photo' : 'file'} />
-        <span class="heading">
-          <bdi class="name">{x.file.name}</bdi>
-          {x.progress !== undefined ? <progress value={x.progress} aria-label={t('sending')} />
-            : x.failure ? <span class="problem" role="alert">{failureText(x.failure)}</span>
-              : <span class="subtitle">{sizeText(x.file.size)}</span>}
-        </span>
-        <IconButton icon="close" label={t('removeMember', x.file.name)}
-          onClick={() => uploads.remove(x)} />
-      </li>
-    ))}
-  </ul>
-);
+export function UploadList({ uploads }: { uploads: Uploads }) {
+  const { t } = useSession();
+  return (
+    <ul class="uploads">
+      {uploads.value.map((x) => (
+        <li key={x.control}>
+          {isPicture(x) ? <PicturePreview file={x.file} /> : <Icon name="file" />}
+          <span class="heading">
+            <bdi class="name">{x.file.name}</bdi>
+            {x.options?.caption && <bdi class="subtitle">{x.options.caption}</bdi>}
+            {x.progress !== undefined ? <progress value={x.progress} aria-label={t('sending')} />
+              : x.failure ? <span class="problem" role="alert">{failureText(t, x.failure)}</span>
+                : <span class="subtitle">{sizeText(x.file.size)}</span>}
+          </span>
+          <IconButton icon="close" label={t('removeMember', x.file.name)}
+            onClick={() => uploads.remove(x)} />
+        </li>
+      ))}
+    </ul>
+  );
+}

@@ -1,7 +1,7 @@
 // Says why an action has failed.
-import { ChatError } from 'jindou-adapter';
+import { ChatError } from '@jindou/client';
 
-import { type Label, t } from './language';
+import type { Label, Translate } from './language';
 
 const ofCodes = new Map<string, Label>([
   ['channel_not_accessible', 'notMember'], ['not_allowed', 'notAllowed'],
@@ -9,6 +9,7 @@ const ofCodes = new Map<string, Label>([
   ['resource_exhausted', 'tooFast'], ['invalid_uid', 'invalidUid'], ['no_members', 'noMembers'],
   ['invalid_picture', 'invalidPicture'], ['file_too_large', 'fileTooLarge'],
   ['too_many_files', 'tooManyFiles'], ['upload_failed', 'uploadFailed'],
+  ['unsupported_picture', 'unsupportedPicture'],
   ['not_a_picture', 'notAPicture'], ['message_not_found', 'messageGone'], ['user_banned', 'banned'],
 ]);
 
@@ -26,7 +27,7 @@ export const explained = <T>(action: Promise<T>, labels: Record<string, Label>):
     throw label ? new Explained(label) : error;
   });
 
-export function failureText(error: unknown): string {
+export function failureText(t: Translate, error: unknown): string {
   if (error instanceof Explained)
     return t(error.label);
   if (!(error instanceof ChatError))
@@ -39,5 +40,6 @@ const ofReasons = new Map<number, Label>([[3, 'notMember'], [4, 'blocked'], [9, 
   [11, 'refused'], [13, 'blocked'], [19, 'blocked'], [22, 'tooFast'], [24, 'disbanded'],
   [25, 'notAllowed']]);
 
-/** Explains the reason code of a SENDACK. The adapter uses 9 for a message that is too large. */
-export const reasonText = (reason = 0) => t(ofReasons.get(reason) ?? 'reason', reason);
+/** Explains the reason code of a SENDACK. The client uses 9 for a message that is too large. */
+export const reasonText = (t: Translate, reason = 0) =>
+  t(ofReasons.get(reason) ?? 'reason', reason);

@@ -36,6 +36,8 @@ export const labels = {
   rejected: ['The server has rejected your login.', '服务器拒绝了你的登录。'],
   banned: ['This account is banned.', '此账号已被封禁。'],
   kicked: ['You were logged out, or have logged in elsewhere.', '你已被登出，或已在别处登录。'],
+  other_user: ['Another user has logged in on this page.', '此页面已登录其他用户。'],
+  closed: ['You are logged out.', '你已退出登录。'],
   reconnect: ['Reconnect', '重新连接'],
 
   // The list of chats, and search
@@ -68,6 +70,7 @@ export const labels = {
   send: ['Send', '发送'],
   sending: ['Sending', '发送中'],
   sent: ['Sent', '已发送'],
+  perhapsNotSent: ['This message may not have been sent.', '这条消息可能没有发出。'],
   notSent: ['Not sent.', '未发送。'],
   discard: ['Discard', '丢弃'],
   reply: ['Reply', '回复'],
@@ -82,6 +85,19 @@ export const labels = {
   streamOpen: ['writing…', '生成中…'],
   streamError: ['The answer is incomplete', '回答不完整'],
   streamCancelled: ['The answer was stopped', '回答已停止'],
+  showRest: ['Show the rest', '显示其余内容'],
+  table: ['Table', '表格'],
+
+  // Emojis
+  emoji: ['Emoji', '表情'],
+  moreEmojis: ['More emojis', '更多表情'],
+  emojiFaces: ['Faces', '笑脸'],
+  emojiHands: ['Hands and people', '手势和人物'],
+  emojiNature: ['Animals and nature', '动物和自然'],
+  emojiFood: ['Food and drinks', '食物和饮料'],
+  emojiPlaces: ['Activities and travel', '活动和旅行'],
+  emojiThings: ['Objects', '物品'],
+  emojiSigns: ['Symbols', '符号'],
 
   // Receipts, reactions, mentions and presence
   delivered: ['Delivered', '已送达'],
@@ -106,6 +122,9 @@ export const labels = {
   attach: ['Attach a picture or a file', '添加图片或文件'],
   photo: ['Picture', '图片'],
   file: ['File', '文件'],
+  addCaption: ['Add a caption', '添加说明'],
+  unsupportedPicture: ['The location cannot be removed from this picture. Send it as JPEG or PNG.',
+    '无法移除此图片中的位置信息。请改用 JPEG 或 PNG 格式发送。'],
   openOriginal: ['Open the original', '查看原图'],
   fileMissing: ['This file is not available', '此文件不可用'],
   fileTooLarge: ['The file is too large.', '文件太大。'],

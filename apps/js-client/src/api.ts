@@ -1,0 +1,279 @@
+// Calls the client API, with a fresh token, on a node that responds.
+import { backoff, retryAfterMs } from './logic/backoff.js';
+import { objectIn, textOr } from './logic/payloads.js';
+import { claimsOf, lifeOf, renewalPoint, Tokens } from './logic/tokens.js';
+import { WriteOrder } from './logic/write_order.js';
+import type { Options } from './types.js';
+
+const responseWaitMs = 10_000;
+const attemptsMax = 4;
+/** A call fails at once if the node asks it to wait longer than this. */
+const retryWaitMaxMs = 30_000;
+const timerMaxMs = 2 ** 31;
+
+/** A browser opens six connections to a host. The application needs some of them too. */
+const callsMax = 4;
+
+const urlOf = (address: string, path: string) => address.replace(/\/+$/, '') + path;
+
+/** The client API writes a flag as 0 or 1. */
+export const flag = (value?: boolean) => value === undefined ? undefined : Number(value);
+
+/** The failure of a call. */
+export class ChatError extends Error {
+  /**
+   * `status` is the HTTP status, or 0 if there was no response. `code` is the code of the node,
+   * or one of `network`, `no_token`, `other_user`, `closed`, `not_watching`, `upload_failed`,
+   * `cancelled`, `unknown_file`, `unsupported_picture`, `storage` and `unsent`.
+   * `retryAfterMs` is the wait that the node has asked for, or 0.
+   */
+  constructor(readonly status: number, readonly code: string, message: string,
+    readonly retryAfterMs = 0) {
+    super(message);
+    this.name = 'ChatError';
+  }
+
+  /** Is true if the same call can succeed later. */
+  get temporary(): boolean {
+    const { code, status } = this;
+    return code !== 'closed' && (status === 0 || status === 429 || status >= 500);
+  }
+}
+
+/** Returns true if background work must not repeat the call that has failed with `error`. */
+export const isFinal = (error: unknown): boolean =>
+  !(error instanceof ChatError && (error.temporary || error.status === 401));
+
+export const otherUser = () =>
+  new ChatError(403, 'other_user', 'the new token belongs to another user');
+
+/** `rejected` is true if the node has rejected the last token, so that a cached one is useless. */
+export type TokenSource = (request: { readonly rejected: boolean }) => string | Promise<string>;
+
+export class ClientApi {
+  uid: string;
+  readonly deviceFlag: number;
+  /** The content epoch, which changes when the node is restored from a backup. */
+  epoch?: string;
+  onNewEpoch?: () => void;
+  onOtherUser?: () => void;
+  private readonly addresses: readonly string[];
+  private readonly tokens = new Tokens((rejected) => this.fetchToken(rejected), Date.now);
+  private readonly writes =
+    new WriteOrder(() => (globalThis.performance ?? Date).now(), (ms) => this.sleep(ms));
+  /** The functions that end the running requests and waits, with the code of their failure. */
+  private readonly aborts = new Map<() => void, string>();
+  private closed = false;
+  private userChanged = false;
+  /** The claim `sub` of the first token. */
+  private subject = '';
+  private readonly waiting: (() => void)[] = [];
+  private running = 0;
+  private current = 0;
+  private renewal?: ReturnType<typeof setTimeout>;
+
+  constructor(address: string | readonly string[], private readonly source: TokenSource,
+    private readonly options: Options = {}) {
+    this.addresses = typeof address === 'string' ? [address] : address;
+    if (!this.addresses?.length || typeof source !== 'function')
+      throw new TypeError('connectChat needs an address and a function that returns a token');
+    this.uid = options.uid ?? '';
+    this.deviceFlag = options.deviceFlag ?? 1;
+  }
+
+  get address(): string {
+    return this.addresses[this.current] ?? '';
+  }
+
+  /** Goes on to the next node, unless another failure has done that already. */
+  avoid(address: string): void {
+    if (address === this.address)
+      this.current = (this.current + 1) % this.addresses.length;
+  }
+
+  async token(): Promise<string> {
+    const token = this.userChanged ? '' : await this.tokens.token();
+    if (this.userChanged)
+      throw otherUser();
+    return token;
+  }
+
+  rejectToken(token: string): void {
+    this.tokens.reject(token);
+  }
+
+  /**
+   * Retries temporary failures. Every call of the client API is safe to repeat. A write waits
+   * while a node can still execute an earlier write to the same thing.
+   */
+  call<Result>(path: string, body: object, attempts = attemptsMax): Promise<Result> {
+    return this.writes.run(path, body,
+      (onUnanswered) => this.attempt<Result>(path, body, attempts, onUnanswered));
+  }
+
+  /** Makes a call that outlives `close` and the page. Its result is ignored. */
+  callInParting(path: string, body: object): void {
+    const send = this.options.fetch ?? fetch;
+    this.token().then((token) => send(urlOf(this.address, path), { method: 'POST', keepalive: true,
+      headers: this.headers(token), body: JSON.stringify(body),
+      signal: globalThis.AbortSignal?.timeout?.(responseWaitMs) })).catch(() => undefined);
+  }
+
+  /** Ends the requests that wait on a dead network. Their calls try again. */
+  abortRequests(): void {
+    this.aborts.forEach((code, abort) => code === 'network' && abort());
+  }
+
+  close(): void {
+    this.closed = true;
+    this.aborts.forEach((_, abort) => abort());
+    clearTimeout(this.renewal);
+  }
+
+  private async attempt<Result>(path: string, body: object, attempts: number,
+    onUnanswered: () => void): Promise<Result> {
+    let renewed = false;
+    for (let failures = 0; ;) {
+      try {
+        return await this.limited(() => this.post(path, body)) as Result;
+      } catch (error) {
+        if (!(error instanceof ChatError))
+          throw error;
+        if (error.code === 'network' || error.status >= 500)
+          onUnanswered();
+        if (error.status === 401 && !renewed) {
+          renewed = true;
+          continue;
+        }
+        failures += 1;
+        if (!error.temporary || failures >= attempts || error.retryAfterMs > retryWaitMaxMs)
+          throw error;
+        await this.sleep(Math.max(backoff(failures), error.retryAfterMs));
+      }
+    }
+  }
+
+  /** Ends early if the client is closed. */
+  private sleep(ms: number): Promise<void> {
+    return new Promise((done) => {
+      const end = () => {
+        clearTimeout(timer);
+        this.aborts.delete(end);
+        done();
+      };
+      const timer = setTimeout(end, this.closed ? 0 : ms);
+      this.aborts.set(end, 'closed');
+    });
+  }
+
+  private async limited<Result>(work: () => Promise<Result>): Promise<Result> {
+    if (this.running < callsMax)
+      this.running += 1;
+    else
+      await new Promise<void>((go) => this.waiting.push(go));
+    try {
+      return await work();
+    } finally {
+      const next = this.waiting.shift();
+      if (next)
+        next();
+      else
+        this.running -= 1;
+    }
+  }
+
+  /** Runs `work` until it ends, its time is over, or the client is closed. */
+  private timed<Result>(code: string, work: (signal?: AbortSignal) => Promise<Result>) {
+    return new Promise<Result>((done, reject) => {
+      const control = globalThis.AbortController ? new AbortController() : undefined;
+      const end = () => {
+        clearTimeout(timer);
+        this.aborts.delete(abort);
+      };
+      const fail = (error: unknown) => reject(this.closed
+        ? new ChatError(0, 'closed', 'the chat is closed') : new ChatError(0, code, String(error)));
+      const abort = () => {
+        end();
+        fail(new Error('no response in time'));
+        control?.abort();
+      };
+      const timer = setTimeout(abort, responseWaitMs);
+      this.aborts.set(abort, code);
+      if (this.closed)
+        abort();
+      else
+        void work(control?.signal).finally(end).then(done, fail);
+    });
+  }
+
+  private async fetchToken(rejected: boolean): Promise<string> {
+    const token =
+      textOr(await this.timed('no_token', async () => this.source({ rejected }))).trim();
+    const subject = textOr(claimsOf(token).sub);
+    const uid = this.options.uid ?? subject;
+    if (!token || !uid)
+      throw new ChatError(0, 'no_token', 'the token is empty, or has no claim "sub"');
+    this.uid ||= uid;
+    this.subject ||= subject;
+    if (uid !== this.uid || (subject && subject !== this.subject)) {
+      this.userChanged = true;
+      this.onOtherUser?.();
+      throw otherUser();
+    }
+    this.renewLater(token);
+    return token;
+  }
+
+  /** Has the next token ready before the node closes the connection for the old one. */
+  private renewLater(token: string): void {
+    const wait = lifeOf(token, Date.now()) * renewalPoint + 500;
+    clearTimeout(this.renewal);
+    if (wait < timerMaxMs && !this.closed)
+      this.renewal = setTimeout(() => this.token().catch(() => undefined), wait);
+  }
+
+  private headers(token: string): Record<string, string> {
+    const headers = { 'Content-Type': 'application/json' };
+    if (this.options.uid === undefined)
+      return { ...headers, 'Authorization': `Bearer ${token}` };
+    return { ...headers, 'Authorization': `Bearer ${encodeURIComponent(token)}`,
+      'X-Uid': encodeURIComponent(this.uid), 'X-Device-Flag': String(this.deviceFlag) };
+  }
+
+  private async post(path: string, body: object): Promise<unknown> {
+    const token = await this.token();
+    const { address } = this;
+    const request = { method: 'POST', headers: this.headers(token), body: JSON.stringify(body) };
+    const { response, text } = await this.timed('network', async (signal) => {
+      const send = this.options.fetch ?? fetch;
+      const response = await send(urlOf(address, path), { ...request, signal });
+      return { response, text: await response.text() };
+    }).catch((error: unknown) => {
+      this.avoid(address);
+      throw error;
+    });
+    if (response.status === 401)
+      this.tokens.reject(token);
+    if (response.status >= 500)
+      this.avoid(address);
+    this.noteEpoch(response.headers.get('X-WK-Content-Epoch'));
+    if (!response.ok) {
+      const { code, msg } = objectIn(text) ?? {};
+      throw new ChatError(response.status, textOr(code, 'unknown'),
+        `${path}: ${textOr(msg, `status ${response.status}`)}`,
+        retryAfterMs(response.headers.get('Retry-After'), Date.now()));
+    }
+    try {
+      return JSON.parse(text);
+    } catch {
+      throw new ChatError(0, 'network', `${path}: the response is not JSON`);
+    }
+  }
+
+  private noteEpoch(epoch: string | null): void {
+    const before = this.epoch;
+    this.epoch = epoch ?? before;
+    if (before !== undefined && before !== this.epoch)
+      this.onNewEpoch?.();
+  }
+}

@@ -1,0 +1,391 @@
+import { ChatError, flag, otherUser } from './api.js';
+import type { CallPath, CallRequest, CallResponse } from './calls.js';
+import { isPicture, payloadOfFile } from './logic/attachments.js';
+import { chatKey, chatOf, named, type Named, person, personType, randomId } from './logic/ids.js';
+import { messageOfRow, type MessageRow, recalled } from './logic/messages.js';
+import { typingCommand } from './logic/notices.js';
+import { commandType, mentionField, replyTo, textType, toBase64, utf8 } from './logic/payloads.js';
+import { reuse } from './logic/reuse.js';
+import { ModerationClient } from './moderation.js';
+import { roles } from './sync/directory.js';
+import { cleaned, measured } from './sync/pictures.js';
+import { upload } from './sync/uploads.js';
+import type {
+  Chat, ChatId, ChatMessage, ChatSummary, Events, FileOptions, Member, Payload, Presence, Profile,
+  ProfileChanges, Reaction, Receipt, Role, SearchPage, SendOptions, Settings, Status, Timeline,
+  UploadOptions, Watch,
+} from './types.js';
+
+const searchRows = 20;
+
+const bytesOf = (payload: Payload): Uint8Array => utf8(JSON.stringify(payload));
+
+/** The getters and the actions of `Chat`. */
+export class Client extends ModerationClient implements Chat {
+  /** The last result of each getter, also from before the last change. */
+  private readonly results = new Map<string, unknown>();
+
+  get uid(): string {
+    return this.session.api.uid;
+  }
+
+  get status(): Status {
+    return this.session.status;
+  }
+
+  subscribe = (listener: () => void): () => void => this.session.listeners.add('change', listener);
+
+  on<Name extends keyof Events>(name: Name, listener: (value: Events[Name]) => void): () => void {
+    return this.session.listeners.add(name, listener);
+  }
+
+  chats = (): readonly ChatSummary[] =>
+    this.cached('chats', () => this.session.list.shown().map((x) => this.summary(x))
+      .sort((a, b) => Number(b.pinned) - Number(a.pinned) || b.time - a.time), 1);
+
+  hasMoreChats = (): boolean => this.session.list.hasMore;
+
+  unread = (): number => this.cached('unread', () => this.session.list.unread());
+
+  summary(chat: ChatId): ChatSummary {
+    this.session.directory.profile(chat);
+    return this.cached(`summary ${chatKey(chat)}`, () => this.session.summary(chat));
+  }
+
+  timeline(chat: ChatId): Timeline {
+    return this.cached(`timeline ${chatKey(chat)}`, () => {
+      const timeline = this.stateOf(chat).timeline();
+      return { ...timeline, messages: timeline.messages.map((x) => this.marked(x)) };
+    });
+  }
+
+  profile(uid: string): Profile {
+    return this.session.directory.profile(person(uid));
+  }
+
+  members(group: ChatId): readonly Member[] {
+    return this.session.directory.members(group);
+  }
+
+  typing(chat: ChatId): readonly string[] {
+    return this.cached(`typing ${chatKey(chat)}`, () => this.stateOf(chat).typing.uids(Date.now()));
+  }
+
+  reactions({ chat, seq }: Pick<ChatMessage, 'chat' | 'seq'>): readonly Reaction[] {
+    return this.session.account.blocks.filter(this.stateOf(chat).reactions.of(seq));
+  }
+
+  receipt({ chat, seq, mine }: ChatMessage): Receipt | undefined {
+    if (!mine || seq === 0)
+      return undefined;
+    const { state: { receipts }, feedback } = this.session.list.of(chat);
+    if (!receipts.wanted) {
+      receipts.wanted = true;
+      feedback.check();
+    }
+    return this.cached(`receipt ${seq} ${chatKey(chat)}`, () => receipts.of(seq, this.uid));
+  }
+
+  presence(uid: string): Presence | undefined {
+    this.profile(uid); // It says at once when the user hides their presence.
+    return this.session.presence(uid);
+  }
+
+  fileBytesMax(): number {
+    return this.session.files.bytesMax();
+  }
+
+  fileUrl({ chat, file }: ChatMessage): string | undefined {
+    return file ? this.session.files.url({ chat, key: file.key, name: file.name }) : '';
+  }
+
+  previewUrl(message: ChatMessage): string | undefined {
+    const key = message.file?.thumbnail;
+    const url = key ? this.session.files.url({ chat: message.chat, key, name: '' }) : '';
+    return url === '' ? this.fileUrl(message) : url;
+  }
+
+  loadMoreChats(): Promise<void> {
+    return this.session.list.loadMore();
+  }
+
+  async open(chat: ChatId, around?: number | 'unread'): Promise<void> {
+    await this.session.list.ready(chat);
+    await this.session.list.of(chat).open(around);
+  }
+
+  loadOlder(chat: ChatId): Promise<void> {
+    return this.session.list.of(chat).loadOlder();
+  }
+
+  loadNewer(chat: ChatId): Promise<void> {
+    return this.session.list.of(chat).loadNewer();
+  }
+
+  markRead(chat: ChatId, seq?: number): void {
+    this.session.markRead(chat, seq);
+  }
+
+  watch(users: readonly Watch[]): void {
+    this.session.watcher.watch(users);
+  }
+
+  async search(text: string, { chat, page = 1 }: { chat?: ChatId; page?: number } = {}) {
+    if (!text.trim())
+      return { messages: [], total: 0, more: false };
+    const found = await this.session.api.call<
+      { total: number; messages?: (MessageRow & Named)[] | null }>('/message/search',
+      { ...chat && named(chat), payload: { content: text }, limit: searchRows, page });
+    const messages = (found.messages ?? [])
+      .map((x) => this.marked(messageOfRow(chatOf(x), x, this.uid)));
+    return { messages, total: found.total, more: page * searchRows < found.total } as SearchPage;
+  }
+
+  send(chat: ChatId, content: string | object, options: SendOptions = {}) {
+    const quoted = options.replyTo;
+    return this.sendPayload(chat, {
+      ...typeof content === 'string' ? { type: textType, content } : content,
+      ...quoted && { reply: replyTo(quoted, this.profile(quoted.from).name) },
+      ...options.mention && { mention: mentionField(options.mention) },
+    });
+  }
+
+  async sendFile(chat: ChatId, given: Blob, options: FileOptions = {}): Promise<ChatMessage> {
+    const { api, options: { cleanPictures } } = this.session;
+    const file = await this.prepared(given, options);
+    const key = await upload(api, chat, file, options);
+    const small = cleanPictures && isPicture(key, file) ? await measured(file) : undefined;
+    // If only the thumbnail fails, the picture is its own preview.
+    const thumbnail = small?.thumbnail && await upload(api, chat, small.thumbnail,
+      { signal: options.signal }).catch(() => undefined);
+    if (cleanPictures && options.signal?.aborted)
+      throw new ChatError(400, 'cancelled', 'the upload was cancelled');
+    const ownName: string | undefined = options.name ?? (given as File).name;
+    const name = file.type === given.type ? ownName : ownName?.replace(/(\.\w+)?$/, '.jpg');
+    return this.send(chat, { ...payloadOfFile(key, file, { ...options, ...small?.sides, name }),
+      thumbnail, content: options.caption || undefined }, options);
+  }
+
+  async forward(message: ChatMessage, chat: ChatId): Promise<ChatMessage> {
+    if (message.recalled || message.shortened)
+      throw new ChatError(400, 'invalid_request', 'the message is recalled, or is only a preview');
+    const allow = (key: string) => this.session.api.call('/file/forward', { ...named(chat), key,
+      from_channel_id: message.chat.id, from_channel_type: message.chat.type });
+    if (message.file)
+      await allow(message.file.key);
+    // Without this permission, `previewUrl` returns the address of the picture.
+    if (message.file?.thumbnail)
+      await allow(message.file.thumbnail).catch(() => undefined);
+    const payload = message.stream ? undefined : message.payload;
+    return this.send(chat,
+      payload ? { ...payload, reply: undefined, mention: undefined } : message.text);
+  }
+
+  async upload(chat: ChatId, file: Blob, options: UploadOptions = {}): Promise<string> {
+    return upload(this.session.api, chat, await this.prepared(file, options), options);
+  }
+
+  link(chat: ChatId, key: string, name?: string): Promise<string> {
+    return this.session.files.freshUrl(chat, key, name);
+  }
+
+  resend(message: ChatMessage): void {
+    const failed = this.stateOf(message.chat).pending.get(message.key);
+    if (failed?.state === 'failed' && failed.payload)
+      this.sendPayload(failed.chat, failed.payload, failed.clientMsgNo);
+  }
+
+  discard(message: ChatMessage): void {
+    const { pending } = this.stateOf(message.chat);
+    if (pending.get(message.key)?.state === 'failed' && pending.delete(message.key))
+      this.session.persistence.outbox?.finish(message.key);
+    this.session.changed();
+  }
+
+  async edit(message: ChatMessage, content: string | object,
+    { mention }: SendOptions = {}): Promise<void> {
+    if (message.shortened)
+      throw new ChatError(400, 'invalid_request', 'the message is only a preview');
+    const old = message.payload ?? {};
+    const fields = typeof content === 'string'
+      ? { ...old, content } : { reply: old.reply, mention: old.mention, ...content };
+    const loader = this.session.list.of(message.chat);
+    try {
+      await this.call('/message/update', {
+        ...named(message.chat), message_id: message.id, request_id: randomId(),
+        expected_version: String(message.version),
+        expected_content_epoch: this.session.api.epoch ?? '0',
+        payload: toBase64(bytesOf({ type: old.type ?? textType, ...fields,
+          ...mention && { mention: mentionField(mention) } })),
+      });
+    } catch (error) {
+      if (error instanceof ChatError && error.code === 'version_conflict')
+        await loader.refresh(message);
+      throw error;
+    }
+    await loader.refresh(message);
+  }
+
+  async recall(message: ChatMessage): Promise<void> {
+    const { data } = await this.session.api.call<{ data: { deleted: unknown[] } }>(
+      '/message/delete', { ...named(message.chat), message_ids: [message.id] });
+    const loader = this.session.list.of(message.chat);
+    const known = () => loader.state.find(message.seq);
+    if (data.deleted.length === 0) {
+      // The node skips a message that is recalled already, and one of another sender.
+      await loader.refresh(message);
+      if (known()?.recalled === false)
+        throw new ChatError(403, 'not_allowed', 'the user may not recall this message');
+    } else if (!known()?.recalled) {
+      loader.state.revise(recalled({ ...message, blocked: false }));
+      this.session.changed();
+    }
+  }
+
+  react(message: ChatMessage, emoji: string): Promise<void> {
+    return this.setReaction(message, emoji);
+  }
+
+  sendTyping(chat: ChatId): void {
+    if (this.status !== 'online' || !this.stateOf(chat).typing.announces(Date.now()))
+      return;
+    const param = { ...named(chat), from_uid: this.uid };
+    this.session.sender.send(chat,
+      bytesOf({ type: commandType, cmd: typingCommand, param }), false);
+  }
+
+  setDraft(chat: ChatId, text: string): void {
+    this.session.persistence.drafts.set(chat, text);
+  }
+
+  async changeSettings(chat: ChatId, changes: Partial<Settings>): Promise<void> {
+    if (changes.draft !== undefined)
+      this.session.persistence.drafts.drop(chat);
+    const body = { mute: flag(changes.mute), stick: flag(changes.pinned), draft: changes.draft };
+    await this.session.list.of(chat).inOrder(() =>
+      this.call('/conversation/settings', { ...named(chat), ...body }));
+    const state = this.stateOf(chat);
+    const { mute, pinned, draft } = state.settings;
+    state.settings = { mute: changes.mute ?? mute, pinned: changes.pinned ?? pinned,
+      draft: changes.draft ?? draft };
+    if (!state.listed && changes.draft !== undefined) {
+      this.session.account.outdate('drafts');
+      this.session.list.request();
+    }
+    this.session.changed();
+  }
+
+  async changeProfile(chat: ChatId, changes: ProfileChanges): Promise<void> {
+    const { name, logo, extra, hidePresence } = changes;
+    await this.call('/channel/profile',
+      { ...named(chat), name, logo, extra: extra as Payload, hide_presence: flag(hidePresence) });
+    this.session.directory.profileChanged(chat);
+  }
+
+  async changeLogo(chat: ChatId, picture: Blob, options: UploadOptions = {}): Promise<void> {
+    await this.changeProfile(chat, { logo: await this.upload(chat, picture, options) });
+  }
+
+  async deleteChat(chat: ChatId): Promise<void> {
+    // A draft would keep the chat in the list.
+    this.session.persistence.drafts.drop(chat);
+    if (chat.type === personType && this.features().drafts && this.stateOf(chat).settings.draft)
+      await this.changeSettings(chat, { draft: '' });
+    const before = this.stateOf(chat).sequencer.newest;
+    await this.call('/conversations/delete', named(chat));
+    // Only the node knows whether a message that came meanwhile is deleted too.
+    if (this.stateOf(chat).sequencer.newest === before)
+      this.session.list.remove(chat, false);
+    this.session.list.request();
+  }
+
+  async createGroup(name: string, uids: readonly string[]): Promise<ChatId> {
+    const group = chatOf(await this.session.api.call<Named>('/channel/create',
+      { request_id: randomId(), name, subscribers: uids }));
+    const state = this.stateOf(group);
+    Object.assign(state, { listed: true, time: state.time || Date.now() });
+    this.session.list.request();
+    this.session.changed();
+    return group;
+  }
+
+  addMembers(group: ChatId, uids: readonly string[]): Promise<void> {
+    return this.changeMembers('/channel/subscriber_add', group, { subscribers: uids });
+  }
+
+  removeMembers(group: ChatId, uids: readonly string[]): Promise<void> {
+    return this.changeMembers('/channel/subscriber_remove', group, { subscribers: uids });
+  }
+
+  changeRole(group: ChatId, uid: string, role: Role): Promise<void> {
+    return this.changeMembers('/channel/role', group,
+      { member_uid: uid, role: roles.indexOf(role) });
+  }
+
+  async leave(group: ChatId, { forbidAdding = false } = {}): Promise<void> {
+    await this.session.list.ready();
+    if (forbidAdding)
+      await this.blockGroup(group, true);
+    await this.call('/channel/subscriber_remove', { ...named(group), subscribers: [this.uid] });
+    this.session.list.remove(group, true);
+  }
+
+  call<Path extends CallPath>(path: Path, body: CallRequest<Path>): Promise<CallResponse<Path>> {
+    return this.session.api.call(path, body);
+  }
+
+  refresh(): void {
+    this.session.list.request();
+  }
+
+  reconnect(): void {
+    this.session.connection.check();
+  }
+
+  close(): Promise<readonly ChatMessage[]> {
+    return this.session.persistence.close();
+  }
+
+  logout(): Promise<readonly ChatMessage[]> {
+    return this.session.persistence.logout();
+  }
+
+  private stateOf(chat: ChatId) {
+    return this.session.list.of(chat).state;
+  }
+
+  private marked(message: ChatMessage): ChatMessage {
+    return this.session.account.blocks.mark(message);
+  }
+
+  private prepared(file: Blob, { original }: UploadOptions): Blob | Promise<Blob> {
+    return this.session.options.cleanPictures && !original ? cleaned(file) : file;
+  }
+
+  /** Returns the same object until it changes, which is what UI libraries expect. */
+  private cached<Value>(key: string, make: () => Value, depth?: number): Value {
+    const { cache } = this.session;
+    if (!cache.has(key)) {
+      const value = reuse(this.results.get(key), make(), depth);
+      this.results.set(key, value);
+      cache.set(key, value);
+    }
+    return cache.get(key) as Value;
+  }
+
+  private sendPayload(chat: ChatId, payload: Payload, clientMsgNo?: string): ChatMessage {
+    if (this.status === 'closed')
+      throw new ChatError(0, 'closed', 'the chat is closed');
+    if (this.status === 'other_user')
+      throw otherUser();
+    const { sender, mirror, listeners } = this.session;
+    const packet = sender.send(chat, bytesOf(payload), true, clientMsgNo);
+    const state = this.stateOf(chat);
+    const message = state.pending.get(packet.clientMsgNo) as ChatMessage;
+    if (!clientMsgNo)
+      listeners.guard(() => mirror?.announceOwn(message, packet.clientSeq));
+    if (state.hasNewer)
+      this.open(chat).catch((error: unknown) => this.session.failed(error));
+    return message;
+  }
+}

@@ -1,0 +1,305 @@
+import type { ClientApi } from './api.js';
+import type { Ack, Link, Outgoing } from './link/link.js';
+import { Listeners } from './listeners.js';
+import { chatKey, chatOf, type Named, person, personType } from './logic/ids.js';
+import type { ReceiptRow } from './logic/marks.js';
+import { type Envelope, messageOf } from './logic/messages.js';
+import { commandOf, type Notice } from './logic/notices.js';
+import { success } from './logic/outbox.js';
+import { textOr, utf8 } from './logic/payloads.js';
+import { typingMs } from './logic/typing.js';
+import { Persistence } from './storage/persistence.js';
+import { Account } from './sync/account.js';
+import { ChatList } from './sync/chat_list.js';
+import type { ChatLoader } from './sync/chat_loader.js';
+import { Directory } from './sync/directory.js';
+import { Files } from './sync/files.js';
+import type { Host } from './sync/job.js';
+import { MarkReporter } from './sync/mark_reporter.js';
+import { Watcher } from './sync/watcher.js';
+import type {
+  ChatId, ChatMessage, ChatSummary, Options, Payload, Presence, Status,
+} from './types.js';
+
+/** Connects the parts of the client, and passes each frame and notice to its chat. */
+export class Session implements Host {
+  status: Status = 'connecting';
+  /** The status is `closed` earlier, while the last messages are sent. */
+  stopped = false;
+  readonly listeners = new Listeners();
+  readonly account: Account;
+  readonly list: ChatList;
+  readonly directory: Directory;
+  readonly files: Files;
+  readonly watcher: Watcher;
+  readonly persistence: Persistence;
+  readonly connection: Link['connection'];
+  readonly sender: Link['sender'];
+  readonly mirror: Link['mirror'];
+  /** The results of the getters since the last change. */
+  readonly cache = new Map<string, unknown>();
+  private readonly link: Link;
+  private readonly marks: MarkReporter;
+  private notifying = false;
+
+  constructor(readonly api: ClientApi, readonly options: Options,
+    linkOf: (session: Session) => Link) {
+    const { guard } = this.listeners;
+    this.persistence = new Persistence(this);
+    this.account = new Account(api, this,
+      { onBlocks: () => this.onBlocks(), onDrafts: (x) => this.list.takeDrafts(x) });
+    this.list = new ChatList(api, this, {
+      beforeSync: () => this.persistence.beforeSync().then(() => this.account.refresh()),
+      draft: (chat) => this.persistence.drafts.of(chat),
+      keepsUnsent: !!options.storage,
+      uid: () => api.uid,
+      onMessage: (x, sentHere) => this.onReleased(x, sentHere),
+      onUpdate: (x) => this.listeners.emit('update', this.account.blocks.mark(x)),
+      onReaction: (chat, seq) => {
+        this.changed();
+        this.listeners.emit('reaction', { chat, seq });
+      },
+      onRow: (chat, changes) => this.onRow(chat, changes),
+      onRemoved: (chat) => this.listeners.emit('removed', chat),
+      onSynced: () => this.onSynced(),
+    }, options.previewBytes, options.paging);
+    this.directory = new Directory(api, this, {
+      onProfile: (chat) => guard(() => this.mirror?.showProfile(chat)),
+      onMembers: (group, members) => guard(() => this.mirror?.showMembers(group, members)),
+    });
+    this.files = new Files(api, this);
+    this.marks = new MarkReporter(api, this, () => this.list.all().map((x) => x.state));
+    this.watcher = new Watcher(this, {
+      command: (to, payload) =>
+        this.sender.resultOf(this.sender.send(to, utf8(JSON.stringify(payload)), false)),
+      onPresence: (uid) => {
+        this.changed();
+        guard(() => this.mirror?.showProfile(person(uid)));
+      },
+    });
+    api.onNewEpoch = () => this.list.request();
+    api.onOtherUser = () => this.connection.stop('other_user');
+    this.link = linkOf(this);
+    this.connection = this.link.connection;
+    this.sender = this.link.sender;
+    this.mirror = this.link.mirror;
+  }
+
+  connected(): boolean {
+    return this.connection.up;
+  }
+
+  changed(): void {
+    this.cache.clear();
+    if (this.notifying)
+      return;
+    this.notifying = true;
+    queueMicrotask(() => {
+      this.notifying = false;
+      this.marks.check();
+      this.persistence.check();
+      if (this.status !== 'closed')
+        this.listeners.guard(() => this.mirror?.showConversations());
+      this.listeners.emitChange();
+    });
+  }
+
+  failed(error: unknown): void {
+    if (this.status !== 'closed')
+      this.listeners.emit('error', error);
+  }
+
+  summary(chat: ChatId): ChatSummary {
+    const { state } = this.list.of(chat);
+    const { blocks } = this.account;
+    const last = state.last && blocks.mark(state.last);
+    return { ...this.directory.knownProfile(chat), ...state.settings, chat: state.chat, last,
+      key: chatKey(chat), unread: state.unread.value, time: Math.max(state.time, last?.time ?? 0),
+      readTo: state.unread.readTo,
+      draft: this.persistence.drafts.of(chat) ?? state.settings.draft,
+      mentions: state.mentions.after(state.unread.readTo, (uid) => blocks.has(uid)) };
+  }
+
+  markRead(chat: ChatId, seq?: number): void {
+    const state = this.list.find(chat)?.state;
+    if (state?.markRead(seq))
+      this.changed();
+    else if (state?.marks.due)
+      this.marks.check();
+  }
+
+  presence(uid: string): Presence | undefined {
+    const hidden = this.directory.knownProfile(person(uid)).hidePresence;
+    return hidden || !this.connected() ? undefined : this.watcher.watches.of(uid);
+  }
+
+  close(): void {
+    if (this.stopped)
+      return;
+    this.stopped = true;
+    this.marks.stop();
+    this.connection.stop('closed');
+    this.api.close();
+    this.list.stop();
+    this.directory.stop();
+    this.files.stop();
+    this.watcher.stop();
+    this.sender.stop();
+    this.link.close?.();
+  }
+
+  enter(status: Status): void {
+    this.persistence.enter(status);
+    this.show(status);
+  }
+
+  show(status: Status): void {
+    if (this.status === status || this.status === 'closed'
+      || (this.status === 'other_user' && status !== 'closed'))
+      return;
+    this.status = status;
+    this.changed();
+    this.listeners.emit('status', status);
+  }
+
+  onLogin(): void {
+    this.sender.loggedIn();
+    void this.persistence.loggedIn();
+    this.account.outdate('features', 'blocks', 'drafts');
+    this.list.loggedIn();
+    this.directory.loggedIn((chat) => this.list.find(chat)?.state.listed ?? false);
+    this.files.loggedIn();
+    this.watcher.repeat();
+  }
+
+  private onSynced(): void {
+    this.directory.renewLogos();
+    this.persistence.afterSync();
+    if (this.connected())
+      this.enter('online');
+  }
+
+  /** The node lists mentions without their senders, so only it can remove the blocked ones. */
+  private onBlocks(): void {
+    if (this.list.all().some(({ state }) => state.mentions.after(state.unread.readTo).length > 0))
+      this.list.requestFullList();
+  }
+
+  /** Changes a chat, and starts the calls that it needs then. */
+  private touch(chat: ChatId, change: (loader: ChatLoader) => void): void {
+    const loader = this.list.of(chat);
+    const { listed } = loader.state;
+    this.cache.clear();
+    change(loader);
+    if (!listed)
+      this.list.request();
+    loader.check();
+    this.changed();
+  }
+
+  private onReleased(message: ChatMessage, sentHere: boolean): void {
+    this.changed();
+    this.watcher.onMessage(message.from, message.chat);
+    // A message with the flag syncOnce was passed on when it was pushed.
+    if (message.flags.syncOnce || commandOf(message).kind === 'forged' || this.status === 'closed')
+      return;
+    if (!sentHere)
+      this.listeners.guard(() => this.mirror?.announce(message));
+    if (!message.flags.command)
+      this.listeners.emit('message', this.account.blocks.mark(message));
+  }
+
+  /** Takes a RECV. It has no `bytes` if the SDK cannot decrypt them. */
+  onPush(envelope: Envelope, bytes?: Uint8Array): void {
+    const { chat, seq, noPersist, syncOnce } = envelope;
+    const message = bytes && messageOf(envelope, bytes, this.api.uid);
+    // A chat with the system account has an empty id, and a command channel has its own numbers.
+    if (seq > 0 && !noPersist && !syncOnce && chat.id !== '')
+      this.touch(chat, ({ state: x }) => message ? x.receive(message) : x.sequencer.expect(seq));
+    else if (message)
+      this.onTransient(message);
+  }
+
+  private onTransient(message: ChatMessage): void {
+    const command = commandOf(message);
+    if (command.kind === 'forged')
+      return;
+    if (command.kind === 'notice')
+      this.onNotice(command);
+    if (command.kind === 'typing' && !message.mine && !this.account.blocks.has(message.from))
+      this.onTyping(message);
+    this.listeners.guard(() => this.mirror?.announce(message));
+  }
+
+  /** Most notices are only hints, and the conversation sync says what has changed. */
+  private onNotice({ name, chat, param }: Notice): void {
+    const state = chat && this.list.find(chat)?.state;
+    if (name === 'blocksUpdate')
+      this.account.outdate('blocks');
+    if (name === 'syncConversationExtra' && chat?.type === personType && !state?.listed)
+      this.account.outdate('drafts');
+    if (name === 'onlineStatus') {
+      this.watcher.onNotice(param);
+    } else if (chat && name === 'channelUpdate') {
+      this.directory.profileChanged(chat);
+      this.watcher.onChatChanged(chat);
+    } else if (state?.listed && name === 'syncReceipts') {
+      this.touch(state.chat, () => state.receipts.raise(param.receipts as ReceiptRow[]));
+    } else if (state?.listed && name === 'syncMessageReaction') {
+      this.touch(state.chat, () => { state.reactions.stale = true; });
+    } else if (name !== 'unreadClear' || !state?.knowsReading(param)) {
+      this.list.request();
+    }
+  }
+
+  private onTyping({ chat, from }: ChatMessage): void {
+    this.list.find(chat)?.state.typing.start(from, Date.now());
+    this.changed();
+    setTimeout(() => this.changed(), typingMs + 10);
+  }
+
+  private onRow(chat: ChatId, changes: readonly string[]): void {
+    if (changes.includes('profile'))
+      this.directory.profileChanged(chat);
+    if (changes.includes('members') && chat.type !== personType) {
+      this.directory.membersChanged(chat);
+      this.watcher.onChatChanged(chat);
+    }
+    this.changed();
+  }
+
+  onEvent(type: string, event: Payload): void {
+    const named = chatOf(event as unknown as Named);
+    // In a one-to-one chat, `channel_id` is the receiver of the message.
+    const toMe = named.type === personType && named.id === this.api.uid;
+    const loader = this.list.find(toMe ? { ...named, id: textOr(event.from_uid) } : named)
+      ?? this.list.all().find((x) => x.state.streams.has(textOr(event.message_idstr)));
+    if (loader)
+      this.touch(loader.state.chat, ({ state }) => state.applyEvent(type, event));
+  }
+
+  allows(message: Outgoing): boolean {
+    return this.persistence.allows(message);
+  }
+
+  onSending({ chat, clientMsgNo, setting, bytes }: Omit<Outgoing, 'clientSeq' | 'stored'>): void {
+    this.persistence.outbox?.add(chat, clientMsgNo, bytes);
+    const message = messageOf({ chat, id: '', seq: 0, clientMsgNo, from: this.api.uid,
+      time: Date.now(), setting, redDot: true, syncOnce: false,
+    }, bytes, this.api.uid);
+    const { state } = this.list.of(chat);
+    state.pending.delete(clientMsgNo); // A message that is sent again moves to the end.
+    state.pending.set(clientMsgNo, { ...message, key: clientMsgNo, state: 'sending' });
+    state.typing.sent();
+    this.changed();
+  }
+
+  onResult({ chat, clientMsgNo }: Pick<Outgoing, 'chat' | 'clientMsgNo'>,
+    { reason, id, seq }: Ack): void {
+    this.persistence.outbox?.finish(clientMsgNo, reason);
+    const result: Partial<ChatMessage> = reason === success
+      ? { state: 'sent', id, seq }
+      : { state: 'failed', reason };
+    this.touch(chat, ({ state }) => state.acknowledge(clientMsgNo, result));
+  }
+}

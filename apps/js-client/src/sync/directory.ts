@@ -1,0 +1,215 @@
+import { ChatError, type ClientApi } from '../api.js';
+import { chatKey, chatOf, named, type Named, person } from '../logic/ids.js';
+import { LogoLinks } from '../logic/logo_links.js';
+import { reuse } from '../logic/reuse.js';
+import type { ChatId, Member, Profile, Role } from '../types.js';
+import { pageRowsMax } from './chat_loader.js';
+import { type Host, Job } from './job.js';
+
+/** The roles, at the positions of their numbers in the client API. */
+export const roles: readonly Role[] = ['member', 'owner', 'admin'];
+
+/** Of a larger group, only this many members are loaded. */
+const membersMax = 10_000;
+
+interface ProfileRow extends Named {
+  name: string;
+  logo: string;
+  logo_url?: string;
+  extra?: unknown;
+  member_count: number;
+  hide_presence?: number;
+  read_only?: number;
+  open?: number;
+  silenced?: number;
+  disband?: number;
+}
+
+interface MemberRow extends Pick<ProfileRow, 'name' | 'logo' | 'logo_url' | 'silenced'> {
+  uid: string;
+  role: number;
+}
+
+interface MembersPage {
+  members: MemberRow[];
+  more: number;
+}
+
+export interface DirectoryObserver {
+  onProfile(chat: ChatId): void;
+  onMembers(group: ChatId, members: readonly Member[]): void;
+}
+
+const unnamed = (chat: ChatId): Profile => ({ name: chat.id, logo: '', memberCount: 0,
+  hidePresence: false, readOnly: false, open: false, silenced: false, disbanded: false });
+
+const profileOf = (row: ProfileRow): Profile => ({ name: row.name || row.channel_id, logo: row.logo,
+  memberCount: row.member_count, extra: row.extra, hidePresence: !!row.hide_presence,
+  readOnly: !!row.read_only, open: !!row.open, silenced: !!row.silenced,
+  disbanded: !!row.disband });
+
+/** The profiles and member lists that the application has asked for. */
+export class Directory {
+  readonly profiles = new Map<string, { chat: ChatId; profile: Profile }>();
+  private readonly groups = new Map<string, { chat: ChatId; members: readonly Member[] }>();
+  private readonly logos = new LogoLinks();
+  private readonly wantedProfiles = new Map<string, ChatId>();
+  private readonly wantedGroups = new Map<string, ChatId>();
+  private readonly job: Job;
+  private batch?: { chats: ChatId[]; loaded: Promise<void> };
+
+  constructor(private readonly api: ClientApi, private readonly host: Host,
+    private readonly observer: DirectoryObserver) {
+    this.job = new Job(host, 50, () => this.loadWanted());
+  }
+
+  knownProfile(chat: ChatId): Profile {
+    return this.profiles.get(chatKey(chat))?.profile ?? unnamed(chat);
+  }
+
+  /** Loads a profile now. Calls that are made together share one request. */
+  async freshProfile(chat: ChatId): Promise<void> {
+    if (!this.batch || this.batch.chats.length >= pageRowsMax) {
+      const chats: ChatId[] = [];
+      const loaded = Promise.resolve().then(() => {
+        this.batch = undefined;
+        return this.loadProfiles(chats);
+      });
+      this.batch = { chats, loaded };
+    }
+    this.batch.chats.push(chat);
+    await this.batch.loaded;
+  }
+
+  /** Returns what is known, and loads the profile if this is the first question. */
+  profile(chat: ChatId): Profile {
+    const known = this.profiles.get(chatKey(chat));
+    if (known)
+      return known.profile;
+    const profile = unnamed(chat);
+    this.profiles.set(chatKey(chat), { chat, profile });
+    this.profileChanged(chat);
+    return profile;
+  }
+
+  /** Shows a stored profile until the current one is loaded. */
+  restore(chat: ChatId, profile: Profile): void {
+    this.remember(chat, profile);
+    this.profileChanged(chat);
+  }
+
+  members(group: ChatId): readonly Member[] {
+    if (!this.groups.has(chatKey(group))) {
+      this.groups.set(chatKey(group), { chat: group, members: [] });
+      this.membersChanged(group);
+    }
+    return this.groups.get(chatKey(group))?.members ?? [];
+  }
+
+  profileChanged(chat: ChatId): void {
+    if (!chat.id || !this.profiles.has(chatKey(chat)))
+      return;
+    this.wantedProfiles.set(chatKey(chat), chat);
+    this.job.request();
+  }
+
+  membersChanged(group: ChatId): void {
+    this.profileChanged(group); // It has the number of members.
+    if (!this.groups.has(chatKey(group)))
+      return;
+    this.wantedGroups.set(chatKey(group), group);
+    this.job.request();
+  }
+
+  /** The conversation sync does not name the user, nor the users who only share a group. */
+  loggedIn(isListed: (chat: ChatId) => boolean): void {
+    for (const { chat } of this.profiles.values()) {
+      if (!isListed(chat))
+        this.profileChanged(chat);
+    }
+    this.job.request();
+  }
+
+  /** Reads the profiles again whose pictures have addresses that will soon expire. */
+  renewLogos(): void {
+    if (!this.logos.expire(Date.now()))
+      return;
+    for (const { chat, profile } of this.profiles.values()) {
+      if (profile.logoUrl)
+        this.profileChanged(chat);
+    }
+    for (const { chat, members } of this.groups.values()) {
+      if (members.some((x) => x.logoUrl))
+        this.membersChanged(chat);
+    }
+  }
+
+  stop(): void {
+    this.job.stop();
+  }
+
+  private async loadProfiles(chats: readonly ChatId[]): Promise<void> {
+    const { channels } = await this.api.call<{ channels: ProfileRow[] }>('/channel/get',
+      { channels: chats.map(named) });
+    for (const row of channels) {
+      const chat = chatOf(row);
+      this.remember(chat, { ...profileOf(row), ...this.logos.take(chat, row, Date.now()) });
+    }
+  }
+
+  async loadMembers(group: ChatId): Promise<readonly Member[]> {
+    const members: Member[] = [];
+    for (let more = true; more && members.length < membersMax;) {
+      const page = await this.api.call<MembersPage>('/channel/members',
+        { ...named(group), after: members.at(-1)?.uid });
+      members.push(...page.members.map((x) => this.memberOf(x)));
+      more = page.more === 1 && page.members.length > 0;
+    }
+    this.groups.set(chatKey(group),
+      reuse(this.groups.get(chatKey(group)), { chat: group, members }));
+    for (const { uid, name, logo, logoUrl } of members) {
+      const known = this.profiles.get(chatKey(person(uid)))?.profile;
+      if (known && (known.name !== name || known.logo !== logo))
+        this.remember(person(uid), { ...known, name, logo, logoUrl });
+    }
+    this.observer.onMembers(group, members);
+    this.host.changed();
+    return members;
+  }
+
+  private memberOf(row: MemberRow): Member {
+    const { uid, name, logo, role, silenced } = row;
+    return { uid, name: name || uid, logo, role: roles[role] ?? 'member', silenced: !!silenced,
+      ...this.logos.take(person(uid), row, Date.now()) };
+  }
+
+  private remember(chat: ChatId, profile: Profile): void {
+    this.profiles.set(chatKey(chat), reuse(this.profiles.get(chatKey(chat)), { chat, profile }));
+    this.observer.onProfile(chat);
+    this.host.changed();
+  }
+
+  private async loadWanted(): Promise<void> {
+    await this.drain(this.wantedProfiles, pageRowsMax, (x) => this.loadProfiles(x));
+    await this.drain(this.wantedGroups, 1, ([x]) => x && this.loadMembers(x));
+  }
+
+  private async drain(wanted: Map<string, ChatId>, size: number,
+    load: (chats: ChatId[]) => Promise<unknown> | undefined): Promise<void> {
+    while (wanted.size > 0) {
+      const batch = [...wanted.values()].slice(0, size);
+      batch.forEach((x) => wanted.delete(chatKey(x)));
+      try {
+        await load(batch);
+      } catch (error) {
+        if (!(error instanceof ChatError) || error.temporary || error.status === 401) {
+          batch.forEach((x) => wanted.set(chatKey(x), x));
+          throw error;
+        }
+        // A uid can come from a payload. An invalid one must not hide the other names.
+        for (const x of batch.length > 1 && error.status === 400 ? batch : [])
+          await load([x])?.catch(() => undefined);
+      }
+    }
+  }
+}
