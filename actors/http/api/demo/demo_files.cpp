@@ -21,6 +21,8 @@ std::string_view content_type_of(std::string_view name) {
     return "text/javascript; charset=utf-8";
   if (name.ends_with(".svg"))
     return "image/svg+xml";
+  if (name.ends_with(".webmanifest"))
+    return "application/manifest+json";
   return {};
 }
 

@@ -168,7 +168,7 @@ std::string demo_policy(std::vector<std::string> urls,
   sources.erase("");
   // The picture of a profile can be on any HTTPS server.
   std::string res = "default-src 'none'; script-src 'self'; style-src 'self'; "
-                    "img-src 'self' data: https:";
+                    "manifest-src 'self'; img-src 'self' data: https:";
   if (const auto bucket = policy_source_of(bucket_url); !bucket.empty())
     res += ' ' + bucket + "; media-src " + bucket;
   res += "; base-uri 'none'; form-action 'none'; frame-ancestors 'none'; "
