@@ -1,7 +1,7 @@
 # The scripts and CMake do the work. `make help` prints the comments that begin with ##.
 .PHONY: build run test format lint cluster docs bench deb clean help sanitize vectors \
   crash power cluster-campaign model-campaign upgrade-test move-live fuzz api-fuzz \
-  deb-test image-test production-test helm-test year backup-test cluster-manual
+  deb-test image-test production-test helm-test year backup-test push-test cluster-manual
 
 ##@ Every day
 
@@ -87,6 +87,9 @@ helm-test: ## Test the Helm chart, and its pods in network namespaces. Needs hel
 
 year: ## Run the commands of the operating guides, starting with release 0.1.0
 	@scripts/year.sh
+
+push-test: ## Send Web Push to a real Firefox. Needs root
+	@scripts/push-test.sh
 
 backup-test: ## Copy backups to a bucket, and restore them on an empty machine. Needs weed
 	@scripts/backup-test.sh

@@ -9,7 +9,7 @@ to=$(realpath -m "${1:-build/share/jindou/demo}")
 cd apps/demo
 
 changed() {
-  find src static styles package-lock.json tsconfig.json ../js-client/src \
+  find src static styles package-lock.json tsconfig.json ../js-client/{src,jindou-push.js} \
     ../../scripts/build-demo.sh -newer "$to/index.html" -print -quit
 }
 
@@ -47,4 +47,4 @@ bundle jindou-chat=src/main.ts app=src/login/main.tsx --alias:jindou-styles="$st
   --banner:js="$(notices)" --outdir="$to"
 gzip -9nkf "$to/jindou-chat.js"
 # The page comes last, because its time marks a complete build.
-cp static/icon.svg static/index.html "$to/"
+cp ../js-client/jindou-push.js static/{icon.svg,app.webmanifest,index.html} "$to/"

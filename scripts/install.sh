@@ -48,6 +48,7 @@ declare -A more_packages=(
   [profile]=valgrind              # bench/instructions.sh
   [fuzz]=libclang-rt-19-dev        # libFuzzer and its sanitizers
   [python]=python3-venv           # api-fuzz.sh
+  [firefox]=firefox-esr           # push-test.sh
   [lint]="clang-tidy-22 shellcheck flake8" # lint.sh
   [package]="dpkg-dev fakeroot file" # deb.sh
   [root]="debootstrap systemd-container" # deb-test.sh, unit-test.sh

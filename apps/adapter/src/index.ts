@@ -7,6 +7,7 @@ import { sdkLink } from './sdk/link.js';
 import type { Chat, Options } from './types.js';
 
 export * from '../../js-client/src/exports.js';
+export * from '../../js-client/src/web_push.js';
 export type { Chat, Options } from './types.js';
 
 const lastSessionOf = new WeakMap<bundled.WKSDK, Session>();

@@ -346,8 +346,10 @@ export class Client extends ModerationClient implements Chat {
     return this.session.persistence.close();
   }
 
-  logout(): Promise<readonly ChatMessage[]> {
-    return this.session.persistence.logout();
+  async logout(): Promise<readonly ChatMessage[]> {
+    const others: unknown[] = [];
+    this.session.listeners.emit('logout', (work) => others.push(work));
+    return (await Promise.all([this.session.persistence.logout(), ...others]))[0];
   }
 
   private stateOf(chat: ChatId) {

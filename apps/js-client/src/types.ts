@@ -226,6 +226,8 @@ export interface Events {
   /** The user has left a chat, was removed from it, or has deleted it. */
   removed: ChatId;
   status: Status;
+  /** `logout` was called. It waits for each promise that a listener passes to this function. */
+  logout: (work: Promise<unknown>) => void;
   /** Work in the background has failed. The client retries it by itself. */
   error: unknown;
 }

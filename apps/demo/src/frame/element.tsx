@@ -7,6 +7,7 @@ import { Store } from '../store';
 import { type Texts, translator } from '../text/language';
 import { Frame } from './app';
 import { connectHost, type Connection, type GetToken, hasEnded } from './connection';
+import { startPush } from './notifications';
 import { type Place, type Route, type Settings, type State, stateOf } from './session';
 
 interface Properties {
@@ -21,7 +22,7 @@ const properties = ['getToken', 'texts', 'renderMessage', 'connector'] as const;
 
 /** The properties that mirror an attribute. Every element has `lang` already. */
 const mirrored = { server: 'server', tokenUrl: 'token-url', person: 'person', group: 'group',
-  theme: 'theme' };
+  theme: 'theme', pushWorker: 'push-worker' };
 
 /** A constructed sheet needs no exception in a Content-Security-Policy. */
 const sheet = new CSSStyleSheet();
@@ -90,6 +91,11 @@ export class ChatElement extends HTMLElement {
     return this.#state?.chat;
   }
 
+  /** The Web Push of the client. It is undefined without the attribute `push-worker`. */
+  get push(): State['push'] {
+    return this.chat && this.#state?.push;
+  }
+
   /** Opens a chat of the inbox. Without `chat`, it returns to the list. */
   open(chat?: ChatId): void {
     this.#updateIfScheduled();
@@ -141,11 +147,11 @@ export class ChatElement extends HTMLElement {
     if (!this.#scheduled)
       return;
     this.#scheduled = false;
-    this.#followSource();
-    this.#followChat();
     const language = this.closest('[lang]:not([lang=""])')?.getAttribute('lang');
     const t = translator(language ?? navigator.language, this.#given.texts);
     this.#t = t.key === this.#t.key ? this.#t : t;
+    this.#followSource();
+    this.#followChat();
     const settings = { t: this.#t, single: !!this.#only, renderMessage: this.#given.renderMessage };
     const session = this.#state && { ...this.#state, ...this.#place, ...settings };
     render(this.isConnected && <Frame session={session} theme={this.#text('theme')} t={this.#t} />,
@@ -172,6 +178,8 @@ export class ChatElement extends HTMLElement {
       return;
     this.#state
       = stateOf(connector?.() ?? connectHost(server, tokenUrl, () => this.#given.getToken));
+    this.#state.push = startPush(this.#state.chat,
+      { worker: this.#text('push-worker'), text: this.#t('pushText') }, (x) => this.#open(x));
     this.#state.chat.subscribe(() => this.#report());
     this.#state.chat.on('error', (error) => this.#emit('error', { error }));
   }

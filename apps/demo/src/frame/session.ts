@@ -1,5 +1,6 @@
 // All state of one element. A page can have many elements, so none of it is in a module.
 import type { Chat, ChatId, ChatMessage } from '@jindou/client';
+import type { WebPush } from '@jindou/client/push';
 import { createContext } from 'preact';
 import { useContext } from 'preact/hooks';
 
@@ -43,6 +44,7 @@ export interface State extends Connection, Dialogs, Toasts {
   search: Store<{ text: string; within?: ChatId }>;
   /** The group whose members are on the screen. */
   shownGroup: Store<ChatId | undefined>;
+  push?: WebPush;
 }
 
 export type Session = Settings & Place & State;

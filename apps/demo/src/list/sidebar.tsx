@@ -4,6 +4,7 @@ import { useLayoutEffect, useRef } from 'preact/hooks';
 import { BlockList } from '../dialogs/blocks';
 import { NewChat } from '../dialogs/new_chat';
 import { ProfileDialog } from '../dialogs/profile';
+import { PushSwitch } from '../frame/notifications';
 import { useSession } from '../frame/session';
 import { isComposing, moveFocus } from '../frame/shortcuts';
 import { Avatar } from '../parts/avatar';
@@ -58,6 +59,7 @@ function Account() {
         <Avatar id={chat.uid} profile={profile} size="small" />
         <bdi class="name">{profile.name}</bdi>
       </button>
+      <PushSwitch />
       <slot name="account" />
     </footer>
   );

@@ -1,6 +1,8 @@
 // The user and the open chat are in the fragment of the URL, so links and the Back button work.
 import { type ChatId, person } from '@jindou/client';
 
+import { notifiedChat } from '../frame/notifications';
+
 export interface Fragment {
   /** Fills in the login form. */
   user?: string;
@@ -12,7 +14,7 @@ export function readFragment(): Fragment {
   const [to, group] = [fields.get('to'), fields.get('group')];
   const type = Number(fields.get('type')) || 2;
   return { user: fields.get('user') || undefined,
-    chat: group ? { id: group, type } : to ? person(to) : undefined };
+    chat: group ? { id: group, type } : to ? person(to) : notifiedChat() };
 }
 
 /** Only the step from the list to a chat enters the history. */

@@ -11,6 +11,7 @@ import { useStore } from '../store';
 import { type Fragment, readFragment, writeFragment } from './fragment';
 import { forgetLogin, type LoggedIn } from './log_in';
 import { Login } from './login';
+import { urlOf } from './setup';
 import { Switches, theme, useTexts } from './switches';
 
 declare module 'preact' {
@@ -69,6 +70,7 @@ function Inbox({ login: { uid, connector }, onEnd }: { login: LoggedIn; onEnd():
     <main>
       <h1 class="unseen">{t('title')}</h1>
       <jindou-chat ref={element} connector={connector} lang={t.locale} theme={theme.value} autofocus
+        push-worker={urlOf('jindou-push.js')}
         onjindou-unread={(e: CustomEvent<{ count: number }>) => setUnread(e.detail.count)}
         onjindou-open={(e: CustomEvent<Fragment>) =>
           element.current?.isConnected && writeFragment({ user: uid, chat: e.detail.chat })}>

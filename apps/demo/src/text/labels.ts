@@ -14,6 +14,13 @@ export const labels = {
   comma: [', ', '、'],
   loading: ['Loading', '加载中'],
 
+  // Push
+  notifications: ['Notifications', '通知'],
+  pushText: ['New message', '新消息'],
+  pushOn: ['This browser now gets notifications.', '此浏览器现在会收到通知。'],
+  pushDenied: ['Allow notifications for this site in the settings of your browser.',
+    '请在浏览器设置中允许此网站发送通知。'],
+
   // Login and connection
   uid: ['User ID', '用户 ID'],
   secret: ['Demo secret', '演示密钥'],

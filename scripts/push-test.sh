@@ -1,0 +1,22 @@
+#!/bin/bash
+# Sends Web Push to a real Firefox through a stand-in push service. Run it as root. Everything runs
+# in a new network namespace, so Firefox cannot reach the servers of its maker.
+# usage: scripts/push-test.sh
+#        JINDOU_BIN_DIR=directory  use these programs instead of building them
+set -euo pipefail
+cd "$(dirname "$0")/.."
+
+[ "$(id -u)" = 0 ] || { echo "push-test.sh: run as root" >&2 && exit 1; }
+scripts/install.sh firefox
+if [ -z "${JINDOU_BIN_DIR:-}" ]; then
+  scripts/install.sh test
+  scripts/build.sh release jindou-node
+  scripts/build-demo.sh
+fi
+scripts/npm-install.sh tests/e2e
+
+exec timeout --foreground --signal=KILL 600 \
+  unshare --net --mount --pid --fork --kill-child --mount-proc bash -ec '
+    ip link set lo up
+    node tests/e2e/firefox/web_push.mjs
+    exit'

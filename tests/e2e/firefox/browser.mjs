@@ -1,0 +1,66 @@
+// Drives Debian's Firefox with WebDriver BiDi. Playwright needs its own build of Firefox.
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+
+import WebSocket from 'ws';
+
+import { eventually } from '../support/eventually.mjs';
+
+export class Firefox {
+  #profile = mkdtempSync(join(tmpdir(), 'jindou-firefox-'));
+  #waiting = new Map();
+  #lastId = 0;
+
+  static async start(preferences) {
+    const self = new Firefox();
+    writeFileSync(join(self.#profile, 'user.js'), Object.entries(preferences)
+      .map(([name, value]) => `user_pref("${name}", ${JSON.stringify(value)});\n`).join(''));
+    self.child = spawn('firefox-esr', ['--headless', '--profile', self.#profile,
+      '--remote-debugging-port=0'], { env: { ...process.env, HOME: self.#profile } });
+    let output = '';
+    self.child.stdout.resume();
+    self.child.stderr.on('data', (bytes) => { output += bytes; });
+    const [, url] = await eventually(() => /BiDi listening on (\S+)\n/.exec(output), 'Firefox', 180_000);
+    self.socket = new WebSocket(`${url}/session`).on('message', (bytes) => {
+      const response = JSON.parse(bytes);
+      self.#waiting.get(response.id)?.(response);
+    });
+    await once(self.socket, 'open');
+    await self.#call('session.new', { capabilities: {} });
+    return self;
+  }
+
+  async #call(method, params) {
+    const id = ++this.#lastId;
+    this.socket.send(JSON.stringify({ id, method, params }));
+    const { result, message } = await new Promise((resolve) => this.#waiting.set(id, resolve));
+    if (!result)
+      throw new Error(`${method}: ${message}`);
+    return result;
+  }
+
+  /** Returns a tab. Its `run` calls a function in the page as if a click had caused it. */
+  async open(url) {
+    const { context } = await this.#call('browsingContext.create', { type: 'tab' });
+    await this.#call('browsingContext.navigate', { context, url, wait: 'complete' });
+    const run = async (code, ...args) => {
+      const { result, exceptionDetails } = await this.#call('script.evaluate', {
+        target: { context }, awaitPromise: true, userActivation: true,
+        expression: `(async () => JSON.stringify(await (${code})(...${JSON.stringify(args)}) ?? null))()` });
+      if (exceptionDetails)
+        throw new Error(exceptionDetails.text);
+      return JSON.parse(result.value);
+    };
+    return { run, close: () => this.#call('browsingContext.close', { context }) };
+  }
+
+  async close() {
+    this.socket.terminate();
+    this.child.kill();
+    await once(this.child, 'exit');
+    rmSync(this.#profile, { recursive: true, force: true, maxRetries: 5 });
+  }
+}
