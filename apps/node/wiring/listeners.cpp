@@ -90,6 +90,10 @@ std::string shared_folder(const std::string& name) {
   return (self.parent_path().parent_path() / "share/jindou" / name).string();
 }
 
+std::int64_t restore_time_ns(const local_replicas& x) {
+  return static_cast<std::int64_t>(x.lineage().restored_at) * 1'000'000;
+}
+
 std::vector<node_id> member_ids(const raft_snapshot& status) {
   std::vector<node_id> res;
   res.reserve(status.members.size());
@@ -220,8 +224,7 @@ actors::http::http_options node::impl::http_options_of() {
     = std::tie(monitor->ip, monitor->port);
   x.actions = actions_;
   x.cluster_id = replicas_->first_handshake().cluster_id;
-  x.restored_at_ns
-    = static_cast<std::int64_t>(replicas_->lineage().restored_at) * 1'000'000;
+  x.restored_at_ns = restore_time_ns(*replicas_);
   // Who reads no answer leaves time for what comes behind HTTP in a stop.
   x.times.stop = std::min(x.times.stop, ms(config_->node.shutdown_time) / 2);
   x.version = configs::version;

@@ -183,6 +183,15 @@ private:
       *storage::mark_facts_of(replica(), x, key, row.value().read_to)});
   }
 
+  template <listed_in<fetch_rows, fetch_push_owner> Query>
+  void respond(const fetch_each<Query>& x) {
+    std::vector<answer_of<Query>> res;
+    res.reserve(x.queries.size());
+    for (const auto& one : x.queries)
+      res.push_back(*storage::view_of(one, replica()));
+    x.answer->answer(std::move(res));
+  }
+
   template <class Query>
   void respond(const Query& x) {
     if constexpr (listed_in<Query, fetch_channel, fetch_members, fetch_rows,
