@@ -10,6 +10,7 @@ import { after, describe, test } from 'node:test';
 
 import { description } from '../../scripts/api-reference.mjs';
 import { Dice } from '../cluster/rig.mjs';
+import { BackEnd } from '../e2e/support/back_end.mjs';
 import { unusedBucket } from '../e2e/support/bucket.mjs';
 import { clientApiOn, clientCall, clientDescription, storedToken }
   from '../e2e/support/client_api.mjs';
@@ -23,6 +24,7 @@ import { clientChanges, clientChannelProbes, clientListProbes } from './client_p
 import { users } from './model.mjs';
 import { checkModerator } from './moderator.mjs';
 import { channelProbes, listProbes, readRuleProbes } from './probes.mjs';
+import { pushProbes } from './push.mjs';
 import { checkReportsAreHidden, clientReportProbes, managerReportProbes } from './reports.mjs';
 import { checkUserGroup } from './user_groups.mjs';
 import { World } from './world.mjs';
@@ -67,7 +69,7 @@ test('every route that takes a user is covered', () => {
   const demo = readFileSync(new URL('../../actors/http/api/demo/demo_service.cpp',
     import.meta.url), 'utf8').match(/(?<=\{")\/demo\/\w+/g);
   const covered = [...Object.keys({ ...changes, ...listProbes, ...channelProbes, ...managerBlockProbes }),
-    ...Object.keys(managerReportProbes), ...Object.values(exempt).flat()];
+    ...Object.keys({ ...managerReportProbes, ...pushProbes }), ...Object.values(exempt).flat()];
   assert.deepEqual([...described, ...demo].filter((x) => !covered.includes(x)), []);
   assert.deepEqual(covered.filter((x) => !description.paths[x] && !demo.includes(x)), []);
 });
@@ -109,7 +111,7 @@ test('every call of the client API has a probe, and needs the own token', async 
   const paths = Object.keys((await clientDescription(node)).paths);
   assert.deepEqual(paths.sort(),
     Object.keys({ ...clientListProbes, ...clientChannelProbes, ...clientChanges, ...clientBlockProbes,
-      ...clientReportProbes }).sort());
+      ...clientReportProbes, ...pushProbes }).sort());
 
   await node.must('/user/token', { uid: 'ann', token: 'former-token', device_flag: 1 });
   await node.addUsers('ann', 'ben', 'cem');
@@ -122,6 +124,16 @@ test('every call of the client API has a probe, and needs the own token', async 
       assert.match(`${status} ${body.msg}`, /^400 field \w+ is not allowed/, path);
     }
   }
+});
+
+test('a user changes only the own push registrations', async (t) => {
+  const back = await BackEnd.start(t);
+  const node = await NodeProcess.startFor(t, ...options, ...back.options, '--webhook.focus-events=msg.push');
+  const asManager = (uid, path, body) => node.must(path, { uid, ...body });
+  const asClient = async (uid, path, body) => (await clientCall(node, jwt({ sub: uid }), path, body)).body;
+  for (const ask of [asManager, asClient])
+    for (const [path, probe] of Object.entries(pushProbes))
+      await probe(node, ask, path);
 });
 
 async function compare(t, nodes, rules) {

@@ -148,8 +148,15 @@ test('the client API uses the certificate of the clients, if there is one', asyn
   assert.equal(got.JINDOU_CLIENT_API_TLS_ON, 'true');
 });
 
+test('all pods get the push keys of one Secret, which other users cannot read', async () => {
+  const { set, container } = await render({ ...existing, push: { existingSecret: 'keys' } });
+  assert.deepEqual(set.spec.template.spec.volumes.find((x) => x.name === 'push').secret,
+    { secretName: 'keys', defaultMode: 0o440 });
+  assert.equal(container.volumeMounts.find((x) => x.name === 'push').mountPath, '/etc/jindou/push');
+});
+
 test('the values of an older chart still work, and a bucket key has one source', async () => {
-  const older = { clientApi: null, jwt: null, files: null, moderation: null };
+  const older = { clientApi: null, jwt: null, files: null, push: null, moderation: null };
   assert.deepEqual((await render({ ...existing, ...older })).all, (await render(existing)).all);
   await assert.rejects(render({ files: { existingSecret: 'x' }, options: { 'files.access-key-id': 'y' } }),
     /sets JINDOU_FILES_ACCESS_KEY_ID itself/);

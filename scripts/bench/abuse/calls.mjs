@@ -11,6 +11,7 @@ const slowWords = range(31).map((i) => `${'1'.repeat(20)}x${i}`).join(' ');
 export const largePayload = JSON.stringify({ type: 1, content: `${'1'.repeat(64_000)} ${slowWords}` });
 const smallPayload = '{"type":1,"content":"hello"}';
 const profile = (n) => ({ name: `${n}`.padEnd(256, 'n'), extra: { text: 'x'.repeat(1_000) } });
+const pushDevice = (n) => ({ provider: 'webhook', token: `${n}`.padEnd(2_048, 't') });
 
 /** With these, the user stays below `rates.new-contacts-per-day`. */
 const invented = range(190).map((i) => `${i}`.padEnd(100, 'i'));
@@ -59,6 +60,7 @@ const readsOf = (x) => ({
   '/user/blocks': () => ({ limit: 100 }),
   '/user/blocked_groups': () => ({ limit: 100 }),
   '/file/limits': () => ({}),
+  '/push/info': () => ({}),
 });
 
 const chatWritesOf = (x) => ({
@@ -78,6 +80,8 @@ const chatWritesOf = (x) => ({
   '/user/block': (n) => ({ target_uid: members[499], blocked: 1 - n % 2 }),
   '/user/block_group': (n) => ({ ...large, blocked: 1 - n % 2 }),
   '/user/privacy': (n) => ({ hide_read_marks: n % 2 }),
+  '/push/register': (n) => pushDevice(n),
+  '/push/unregister': (n) => pushDevice(n),
   '/file/upload': () => ({ ...large, size: 1_000, content_type: 'image/png' }),
   '/file/forward': () => ({ ...person(members[0]), from_channel_id: large.channel_id,
     from_channel_type: large.channel_type, key: x.answers['/file/upload'].key }),

@@ -5,6 +5,7 @@ import { once } from 'node:events';
 import { setPriority } from 'node:os';
 import { setTimeout as sleep } from 'node:timers/promises';
 
+import { BackEnd } from '../../../tests/e2e/support/back_end.mjs';
 import { unusedBucket } from '../../../tests/e2e/support/bucket.mjs';
 import { clientApiOn, clientDescription } from '../../../tests/e2e/support/client_api.mjs';
 import { NodeProcess } from '../../../tests/e2e/support/node_process.mjs';
@@ -80,10 +81,12 @@ async function run(node, ask) {
   report(quiet, loaded, outcomes);
 }
 
+// The heavy user can register a device only if a push provider is on.
+const back = await BackEnd.start({ after() {} });
 const node = await NodeProcess.start(clientApiOn, '--moderation.on=true', '--search.on=true',
   '--client-api.groups-on=true', '--gateway.conn-idle-time=1h', '--storage.reserve-bytes=0',
   '--gateway.first-frame-time=30s', '--gateway.connect-timeout=60s',
-  ...unusedBucket, ...process.argv.slice(2));
+  ...back.options, '--webhook.focus-events=msg.push', ...unusedBucket, ...process.argv.slice(2));
 const heavy = fork(new URL('heavy_user.mjs', import.meta.url));
 const ended = once(heavy, 'exit');
 try {
@@ -98,4 +101,5 @@ try {
 } finally {
   heavy.kill();
   await node.discard();
+  back.down();
 }

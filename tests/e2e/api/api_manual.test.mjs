@@ -8,6 +8,7 @@ import { fileURLToPath } from 'node:url';
 
 import { calls, description, examplesOf } from '../../../scripts/api-reference.mjs';
 import { Api, group, messageIdField } from '../support/api.mjs';
+import { BackEnd } from '../support/back_end.mjs';
 import { unusedBucket } from '../support/bucket.mjs';
 import { Client } from '../support/client5.mjs';
 import { JsonClient } from '../support/json_client.mjs';
@@ -18,16 +19,17 @@ const { answers } = JSON.parse(read('../../golden/v2-answers.json'));
 const recorded = (request) =>
   JSON.parse(answers.find((x) => x.request === request).answer);
 
-let node, api;
+let node, api, closeBackEnd;
 
 before(async () => {
+  const back = await BackEnd.start({ after: (close) => { closeBackEnd = close; } });
   node = await NodeProcess.start('--auth.token-auth-on=false',
     '--log.level=debug', '--search.on=true', '--moderation.on=true', '--auth.strict-payloads=false',
-    '--moderation.shapes-on=false', ...unusedBucket);
+    '--moderation.shapes-on=false', ...unusedBucket, ...back.options, '--webhook.focus-events=msg.push');
   api = await Api.of(node);
 });
 
-after(() => node.discard());
+after(() => node.discard().finally(closeBackEnd));
 
 async function login(t, uid, changes) {
   const x = new Client(uid, 't', changes);
