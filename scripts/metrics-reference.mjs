@@ -47,6 +47,7 @@ const subjects = [
     intro: '[Monitoring](../operate/monitoring.md#pools-events-and-handlers) explains pools, events and\nhandlers.' },
   { title: 'HTTP, the shell and the console', names: /^(http_|client_api_|shell_|console_|receiving_move)/ },
   { title: 'Webhooks', names: /^(webhook|sends_(vetoed|replaced|unjudged))_/ },
+  { title: 'Push notifications', names: /^push_/ },
   { title: 'Edits, deletions and erased users',
     names: /^(messages_(edited|deleted)|user_erasures)_/ },
   { title: 'Read and delivery marks', names: /^marks_/ },

@@ -63,6 +63,11 @@ files:
   # bucket. Name the bucket in options.files.bucket-url.
   existingSecret: ""
 
+push:
+  # Name of a Secret with the key files for push notifications. The nodes see them
+  # in /etc/jindou/push. Name them in options.push, such as web-key-file.
+  existingSecret: ""
+
 moderation:
   # Name of a ConfigMap with the key words.txt, for moderation.words-file.
   wordsConfigMap: ""

@@ -1,6 +1,5 @@
-#include "actors/node_api/push_registrations.hpp"
-
 #include "actors/node_api/call_loop.hpp"
+#include "actors/node_api/push_registrations.hpp"
 #include "tests/unit/node/two_step_port.hpp"
 
 #include <cstdint>

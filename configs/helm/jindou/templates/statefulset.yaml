@@ -150,6 +150,9 @@ spec:
             {{- if (.Values.jwt).existingSecret }}
             - {name: jwt, mountPath: /etc/jindou/jwt, readOnly: true}
             {{- end }}
+            {{- if (.Values.push).existingSecret }}
+            - {name: push, mountPath: /etc/jindou/push, readOnly: true}
+            {{- end }}
             {{- if (.Values.moderation).wordsConfigMap }}
             - {name: words, mountPath: /etc/jindou/words, readOnly: true}
             {{- end }}
@@ -168,6 +171,9 @@ spec:
         {{- end }}
         {{- with (.Values.jwt).existingSecret }}
         {{- include "jindou.secretVolume" (list "jwt" . "jwt.secret") | nindent 8 }}
+        {{- end }}
+        {{- with (.Values.push).existingSecret }}
+        - {name: push, secret: {secretName: {{ quote . }}, defaultMode: 288}}
         {{- end }}
         {{- with (.Values.moderation).wordsConfigMap }}
         - {name: words, configMap: {name: {{ quote . }}}}
