@@ -17,9 +17,9 @@ bool is_one_word(std::string_view text) {
 /// Collects the settings, and remembers the first problem.
 class settings_parser {
 public:
-  settings_parser(const option_sections::push& x,
+  settings_parser(const option_values& x,
                   const provider_settings::read_fun& read)
-      : x_(x), read_(read) {
+      : x_(x.push), proxy_(x.push.proxy), read_(read) {
     // nop
   }
 
@@ -36,7 +36,7 @@ public:
     }
     if (!x_.fcm_key_file.empty())
       res.fcm = fcm();
-    if (!x_.proxy.empty())
+    if (!proxy_.empty())
       res.proxy = proxy();
     if (!problem_.empty())
       return problem_;
@@ -90,7 +90,7 @@ private:
   }
 
   webhooks::url proxy() {
-    auto res = webhooks::parse_url(x_.proxy);
+    auto res = webhooks::parse_url(proxy_);
     need(res && !res->tls, "proxy",
          "it must have the form http://[user:password@]host:port");
     return res ? *std::move(res) : webhooks::url{};
@@ -168,6 +168,7 @@ private:
   }
 
   const option_sections::push& x_;
+  const std::string& proxy_;
   const provider_settings::read_fun& read_;
   std::string problem_;
 };
@@ -175,7 +176,7 @@ private:
 } // namespace
 
 result<provider_settings, std::string>
-provider_settings::parse(const option_sections::push& x, const read_fun& read) {
+provider_settings::parse(const option_values& x, const read_fun& read) {
   return settings_parser{x, read}.parse();
 }
 

@@ -57,7 +57,7 @@ struct provider_settings {
   /// Errors: a sentence that begins with the name of the option. It quotes no
   /// secret.
   static result<provider_settings, std::string>
-  parse(const option_sections::push& x, const read_fun& read);
+  parse(const option_values& x, const read_fun& read);
 };
 
 } // namespace jindou::actors::device_push::providers

@@ -2,7 +2,7 @@
 
 #include "actors/device_push/providers/credentials.hpp"
 #include "actors/device_push/providers/http2_client.hpp"
-#include "actors/device_push/providers/public_addresses.hpp"
+#include "actors/net/public_addresses.hpp"
 #include "actors/device_push/providers/push_bodies.hpp"
 #include "actors/device_push/providers/response_table.hpp"
 #include "actors/device_push/providers/silent_hosts.hpp"
@@ -14,8 +14,6 @@
 #include "messages/metrics/metrics.hpp"
 
 #include <algorithm>
-#include <bit>
-#include <netinet/in.h>
 #include <random>
 
 namespace jindou::actors::device_push::providers {
@@ -26,18 +24,6 @@ void report_sender_exception(const std::exception& e) {
   log().error("[push-http-exception] the thread that calls the push providers "
               "has caught an exception and continues: {}",
               e.what());
-}
-
-/// Any other family gives the unspecified address, which is not public.
-boost::asio::ip::address ip_address_in(const sockaddr& x) {
-  namespace ip = boost::asio::ip;
-  if (x.sa_family == AF_INET)
-    return ip::address_v4{std::bit_cast<ip::address_v4::bytes_type>(
-      reinterpret_cast<const sockaddr_in&>(x).sin_addr)};
-  if (x.sa_family == AF_INET6)
-    return ip::address_v6{std::bit_cast<ip::address_v6::bytes_type>(
-      reinterpret_cast<const sockaddr_in6&>(x).sin6_addr)};
-  return {};
 }
 
 template <class Settings>
@@ -171,7 +157,7 @@ private:
     // With a proxy, the node connects only to the proxy.
     if (!request->proxy)
       request->may_connect = [more = with.private_networks](const sockaddr& y) {
-        return may_reach(ip_address_in(y), more);
+        return may_reach(y, more);
       };
     web_pool_.add(
       {request, [this, x, origin = to->origin()](const response& y) {

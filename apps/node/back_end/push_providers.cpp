@@ -25,16 +25,16 @@ std::optional<std::string> push_key_in(const std::string& path) {
 
 /// `known` takes the place of one file, unless its text is empty.
 result<provider_settings, start_error>
-read_push_settings(const option_sections::push& x, const path_and_text& known) {
+read_push_settings(const option_values& x, const path_and_text& known) {
   auto res = provider_settings::parse(x, [&](const std::string& path) {
     return path == known.first && !known.second.empty() ? known.second
                                                         : push_key_in(path);
   });
   if (!res)
     return start_error{configs::exit_config, res.error()};
-  if (!calls_a_provider(x))
+  if (!calls_a_provider(x.push))
     return *std::move(res);
-  auto trust = actors::load_trust(x.ca_file);
+  auto trust = actors::load_trust(x.push.ca_file);
   if (!trust)
     return start_error{configs::exit_config, "push.ca-file: " + trust.error()};
   res->trust = *std::move(trust);
@@ -48,7 +48,7 @@ result<void, start_error> check_push_providers(const option_values& x) {
   path_and_text web_key{x.push.web_key_file, ""};
   if (!web_key.first.empty() && access(web_key.first.c_str(), F_OK) != 0)
     web_key.second = signing_key::create_p256_text();
-  if (auto res = read_push_settings(x.push, web_key); !res)
+  if (auto res = read_push_settings(x, web_key); !res)
     return res.error();
   return {};
 }
@@ -64,7 +64,7 @@ std::size_t push_connections_max(const option_values& x) {
 result<void, start_error>
 push_providers::open(const option_values& x, std::shared_ptr<metrics> stats,
                      std::function<std::int64_t()> now_ms) {
-  auto settings = read_push_settings(x.push, {});
+  auto settings = read_push_settings(x, {});
   if (!settings)
     return settings.error();
   if (settings->web)
@@ -79,7 +79,7 @@ result<void, start_error>
 push_providers::reload(const option_values& chosen) const {
   if (!sender_)
     return {};
-  auto settings = read_push_settings(chosen.push, web_key_);
+  auto settings = read_push_settings(chosen, web_key_);
   if (!settings)
     return settings.error();
   sender_->use(*std::move(settings));

@@ -160,18 +160,34 @@ TEST(push_credentials_test, drops_only_the_access_token_that_fcm_rejected) {
   EXPECT_TRUE(x.begin_request(10));
 }
 
+/// Turns on Web Push and APNs, with the key file "key".
+option_values good_push_options() {
+  option_values res;
+  res.push.web_key_file = res.push.apns_key_file = "key";
+  res.push.web_contact = res.push.web_url = "https://a.example";
+  res.push.apns_key_id = res.push.apns_team_id = res.push.apns_topic = "x";
+  return res;
+}
+
+std::optional<std::string> read_test_key(const std::string& path) {
+  return path == "key" ? std::optional{pem_of_new_key("P-256")} : std::nullopt;
+}
+
+TEST(provider_settings_test, applies_reloaded_key_ids) {
+  auto x = good_push_options();
+  const auto first = *provider_settings::parse(x, read_test_key);
+  EXPECT_TRUE(first.apns_sandbox->key == first.apns->key);
+  EXPECT_EQ(first.apns_sandbox->key_id, "x");
+  x.push.apns_key_id = "y";
+  x.push.apns_sandbox_key_file = "key";
+  x.push.apns_sandbox_key_id = "z";
+  const auto second = *provider_settings::parse(x, read_test_key);
+  EXPECT_EQ(second.apns->key_id, "y");
+  EXPECT_EQ(second.apns_sandbox->key_id, "z");
+}
+
 TEST(provider_settings_test, names_the_option_that_is_wrong) {
   using push = option_sections::push;
-  const auto read = [key = pem_of_new_key("P-256")](const std::string& path) {
-    return path == "key" ? std::optional{key} : std::nullopt;
-  };
-  push good;
-  good.web_key_file = good.apns_key_file = "key";
-  good.web_contact = good.web_url = "https://a.example";
-  good.apns_key_id = good.apns_team_id = good.apns_topic = "x";
-  const auto all = provider_settings::parse(good, read);
-  ASSERT_TRUE(all);
-  EXPECT_TRUE(all->apns_sandbox->key == all->apns->key);
   const std::tuple<std::string push::*, const char*, const char*> wrong[]{
     {&push::web_key_file, "missing", "push.web-key-file: missing: the file"},
     {&push::web_contact, "a@b.example", "push.web-contact"},
@@ -185,9 +201,9 @@ TEST(provider_settings_test, names_the_option_that_is_wrong) {
     {&push::fcm_key_file, "key", "push.fcm-key-file: key: it must be the JSON"},
     {&push::proxy, "a.example:3128", "push.proxy"}};
   for (const auto& [option, value, message] : wrong) {
-    auto x = good;
-    x.*option = value;
-    const auto res = provider_settings::parse(x, read);
+    auto x = good_push_options();
+    x.push.*option = value;
+    const auto res = provider_settings::parse(x, read_test_key);
     ASSERT_FALSE(res) << message;
     EXPECT_TRUE(res.error().starts_with(message)) << res.error();
   }

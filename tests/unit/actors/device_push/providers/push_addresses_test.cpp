@@ -1,8 +1,9 @@
 #include "actors/device_push/providers/endpoint_rules.hpp"
-#include "actors/device_push/providers/public_addresses.hpp"
+#include "actors/net/public_addresses.hpp"
 #include "actors/device_push/providers/silent_hosts.hpp"
 #include "messages/options.hpp"
 
+#include <boost/asio/ip/tcp.hpp>
 #include <gtest/gtest.h>
 
 namespace jindou::actors::device_push::providers {
@@ -10,8 +11,8 @@ namespace jindou::actors::device_push::providers {
 namespace {
 
 bool reaches(const char* address, std::string_view exceptions = "") {
-  return may_reach(boost::asio::ip::make_address(address),
-                   *address_list::parse(exceptions));
+  const boost::asio::ip::tcp::endpoint x{boost::asio::ip::make_address(address), 443};
+  return may_reach(*x.data(), *address_list::parse(exceptions));
 }
 
 TEST(push_addresses_test, refuses_special_networks_and_multicast) {

@@ -1,6 +1,9 @@
-#include "actors/device_push/providers/public_addresses.hpp"
+#include "actors/net/public_addresses.hpp"
 
-namespace jindou::actors::device_push::providers {
+#include <bit>
+#include <netinet/in.h>
+
+namespace jindou::actors {
 
 bool may_reach(const boost::asio::ip::address& x,
                const address_list& exceptions) {
@@ -23,4 +26,17 @@ bool may_reach(const boost::asio::ip::address& x,
              && (plain.is_v4() || global_v6.contains(plain)));
 }
 
-} // namespace jindou::actors::device_push::providers
+bool may_reach(const sockaddr& x, const address_list& exceptions) {
+  using boost::asio::ip::address_v4;
+  using boost::asio::ip::address_v6;
+  if (x.sa_family == AF_INET)
+    return may_reach(address_v4{std::bit_cast<address_v4::bytes_type>(
+                       reinterpret_cast<const sockaddr_in&>(x).sin_addr)},
+                     exceptions);
+  return x.sa_family == AF_INET6
+         && may_reach(address_v6{std::bit_cast<address_v6::bytes_type>(
+                        reinterpret_cast<const sockaddr_in6&>(x).sin6_addr)},
+                      exceptions);
+}
+
+} // namespace jindou::actors
