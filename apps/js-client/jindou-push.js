@@ -24,7 +24,8 @@ async function openChat({ navigate = self.origin, uid, channel_id: id, channel_t
   const tab = tabs.find(({ url }) => url.split('#')[0] === page);
   if (!tab)
     return self.clients.openWindow(navigate);
-  tab.postMessage({ jindouOpen: { uid, chat: { id, type: Number(type) } } });
+  if (id) // A push of `push test` has no chat.
+    tab.postMessage({ jindouOpen: { uid, chat: { id, type: Number(type) } } });
   return tab.focus();
 }
 
