@@ -56,8 +56,8 @@ struct provider_settings {
   /// Checks the options and parses the key files. Pure.
   /// Errors: a sentence that begins with the name of the option. It quotes no
   /// secret.
-  static result<provider_settings, std::string>
-  parse(const option_values& x, const read_fun& read);
+  static result<provider_settings, std::string> parse(const option_values& x,
+                                                      const read_fun& read);
 };
 
 } // namespace jindou::actors::device_push::providers

@@ -1,6 +1,6 @@
 #include "actors/device_push/providers/endpoint_rules.hpp"
-#include "actors/net/public_addresses.hpp"
 #include "actors/device_push/providers/silent_hosts.hpp"
+#include "actors/net/public_addresses.hpp"
 #include "messages/options.hpp"
 
 #include <boost/asio/ip/tcp.hpp>
@@ -11,7 +11,8 @@ namespace jindou::actors::device_push::providers {
 namespace {
 
 bool reaches(const char* address, std::string_view exceptions = "") {
-  const boost::asio::ip::tcp::endpoint x{boost::asio::ip::make_address(address), 443};
+  const boost::asio::ip::tcp::endpoint x{boost::asio::ip::make_address(address),
+                                         443};
   return may_reach(*x.data(), *address_list::parse(exceptions));
 }
 
