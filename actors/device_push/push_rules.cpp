@@ -74,7 +74,8 @@ bool can_cause_push(const channel_key& channel, std::uint16_t flags) {
 
 void thin_out(std::vector<arrival>& all) {
   std::map<channel_key, kept_arrivals> channels;
-  for (auto x = all.rbegin(); x != all.rend(); ++x) {
+  for (auto i = all.size(); i > 0; --i) {
+    auto* x = &all[i - 1];
     auto& kept = channels[x->push.message->channel];
     if (!kept.needs(*x)) {
       kept.oldest->push.first_seq = x->push.first_seq;
@@ -82,7 +83,7 @@ void thin_out(std::vector<arrival>& all) {
       continue;
     }
     ++kept.count;
-    kept.oldest = &*x;
+    kept.oldest = x;
     if (std::ranges::count(kept.senders, x->push.message->from_uid) == 0)
       kept.senders.emplace_back(x->push.message->from_uid);
   }

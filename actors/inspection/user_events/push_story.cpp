@@ -101,7 +101,8 @@ bool add_push_story(table& to, const table& events, const std::string& channel,
     return false;
   // One device that got the push counts more than a later failure of another.
   auto best = rows.front();
-  for (auto x = rows.rbegin(); x != rows.rend(); ++x) {
+  for (auto i = rows.size(); i > 0; --i) {
+    const auto* x = &rows[i - 1];
     to.notes.push_back(x->note());
     if (x->cell("event") == "push_sent")
       best = *x;

@@ -44,7 +44,7 @@ async function groupOf(...subscribers) {
 }
 
 const mention = (content, ...uids) => ({ payload: textPayload(content, { mention: { uids } }) });
-const mute = (user, channel) => user.ok('/conversation/setting', { ...channel, mute: 1 });
+const mute = (user, channel) => user.ok('/conversation/settings', { ...channel, mute: 1 });
 const causesOf = async (uid) =>
   (await ask(node, `events ${uid} --event push`)).rows.map((x) => x.cause).reverse();
 
@@ -155,7 +155,7 @@ describe('the timing', { concurrency: true }, () => {
 describe('no push', { concurrency: true }, () => {
   const changes = {
     read: (user, _, group) => user.ok('/conversations/clearUnread', group),
-    recalled: (_, message) => node.must('/message/delete', message),
+    recalled: (_, message, group) => node.must('/message/delete', { ...group, message_ids: [message.message_id] }),
     blocked: (user) => user.ok('/user/block', { target_uid: 'ann', blocked: 1 }),
     muted: (user, _, group) => mute(user, group),
     banned: ({ uid }) => ask(node, `ban ${uid}`),
@@ -174,7 +174,8 @@ describe('no push', { concurrency: true }, () => {
   it('has the text from before an edit', async () => {
     const user = await userWith('edited', 'fcm');
     await betweenAttempts(user, (message) =>
-      node.must('/message/edit', { ...message, payload: textPayload('second') }));
+      node.must('/message/update', { ...message, payload: textPayload('second'), request_id: 'r',
+        expected_version: '0', expected_content_epoch: '0' }));
     assert.equal((await user.device.next()).body, 'ann: second');
   });
 

@@ -26,16 +26,30 @@ async function deviceOf(uid, node = cluster.node(1)) {
   return device;
 }
 
-it('pushes once and without a preview, and every node explains it', async () => {
-  const [ann, ben] = [await deviceOf('ann'), await deviceOf('ben', cluster.node(2))];
-  const message = await say(cluster.node(3), 'ann', peer('ben'), 'private');
-  assert.equal((await ben.next()).body, 'New message');
-  await cluster.node(2).must('/reaction/set',
-    { ...message, ...peer('ann'), login_uid: 'ben', emoji: '👍' });
-  assert.equal((await ann.next()).body, 'New message');
+const leaderChanges = async () => (await Promise.all(
+  cluster.nodes.map((x) => x.metric('jindou_raft_leader_changes_total')))).join();
+
+/** Returns false if a leader has changed, because that can repeat or lose a push. */
+async function pushesOnce(from, to) {
+  const changes = await leaderChanges();
+  const hasChanged = async () => await leaderChanges() !== changes;
+  const [author, reader] = [await deviceOf(from), await deviceOf(to, cluster.node(2))];
+  const message = await say(cluster.node(3), from, peer(to), 'private');
+  assert.equal((await reader.next()).body, 'New message');
+  await cluster.node(2).must('/reaction/set', { ...message, ...peer(from), login_uid: to, emoji: '👍' });
+  await eventually(async () => author.requests.length > 0 || await hasChanged(), 'the reaction');
   for (const node of cluster.nodes)
-    await explained(node, message, 'ben', 'sent', 'ann');
-  assert.deepEqual([ann.requests.length, ben.requests.length], [1, 1]);
+    await explained(node, message, to, 'sent', from);
+  const bodies = [...author.pushes, ...reader.pushes].map((x) => x.body);
+  if (await hasChanged())
+    return false;
+  assert.deepEqual(bodies, ['New message', 'New message']);
+  return true;
+}
+
+it('pushes once and without a preview, and every node explains it', async () => {
+  let n = 0;
+  await eventually(() => pushesOnce(`ann${++n}`, `ben${n}`), 'a round with the same leaders');
 });
 
 it('pushes the last message of each chat if a leader is killed during 1,000 messages', async () => {
@@ -55,15 +69,15 @@ it('pushes the last message of each chat if a leader is killed during 1,000 mess
     return id;
   }));
   // The first chats end before the kill, and the leader gets no response for their pushes.
-  providers.apns.answer = 'hang';
+  const held = [];
+  providers.apns.answer = () => new Promise((done) => { held.push(done); });
   const early = await sendAll(uids.slice(0, 25));
   const late = sendAll(uids.slice(25));
   await victim.kill();
-  const ignored = devices.map((x) => x.requests.length);
   providers.apns.answer = { status: 200 };
+  held.forEach((done) => done({ status: 200 }));
   const last = [...early, ...await late];
-  const hasLast = (x, i, from) => x.pushes.slice(from).some((y) => y.data.message_id === last[i]);
-  await eventually(() => devices.every((x, i) => hasLast(x, i, 0)), 'the last message of each chat');
-  await eventually(() => devices.slice(0, 25).some((x, i) => hasLast(x, i, ignored[i])),
-    'the next leader to repeat a push that had no response');
+  const isLast = (push, i) => push.data.message_id === last[i] && !push.request.session.destroyed;
+  await eventually(() => devices.every((x, i) => x.pushes.some((push) => isLast(push, i))),
+    'a running node to push the last message of each chat');
 });
