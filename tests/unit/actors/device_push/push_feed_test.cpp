@@ -12,6 +12,7 @@ using namespace std::chrono_literals;
 class push_feed_test : public webhooks::feed_world {
 protected:
   push_feed_test() {
+    response = 200;
     start();
   }
 
@@ -35,6 +36,8 @@ protected:
     return std::stoull(logs[1].values.at("device-push"));
   }
 
+  /// The fake back end uses this status for the member `badge`.
+  unsigned& response = status_of_bad;
   bool connected = false;
   errc store_error = errc::none;
   std::shared_ptr<push_stats> stats = std::make_shared<push_stats>();
@@ -81,16 +84,16 @@ private:
 };
 
 TEST_F(push_feed_test, keeps_the_position_until_the_provider_has_responded) {
-  status = hang;
+  response = hang;
   const auto index = say().index;
   pass(3'000);
   EXPECT_LT(position(), index);
-  status = 500;
+  response = 500;
   start();
   pass(3'000);
   EXPECT_EQ(requests, 2U);
   EXPECT_GE(position(), index) << "a retry does not hold the position";
-  status = 200;
+  response = 200;
   pass(10'000);
   EXPECT_EQ(taken.size(), 1U);
   EXPECT_EQ(reads_while_idle(), 0U);
@@ -110,7 +113,7 @@ TEST_F(push_feed_test, leaves_waiting_messages_to_the_next_leader) {
 }
 
 TEST_F(push_feed_test, ends_the_retries_after_an_hour) {
-  status = 500;
+  response = 500;
   say();
   pass(7'200'000);
   EXPECT_LE(requests, 9U);
