@@ -59,10 +59,13 @@ private:
   }
 
   void answer(const fetch_push_facts& x) const {
-    const push_facts::item item{false, "+"};
-    const push_facts facts{
-      .error = store_error, .may_read = true, .items = {4, item}};
-    x.answer->answer(std::vector(x.questions.size(), facts));
+    std::vector<push_facts> res;
+    for (const auto& question : x.questions) {
+      res.push_back({.error = store_error, .may_read = true});
+      for (const auto& one : question.items)
+        res.back().items.push_back({false, one.is_reaction ? "+" : ""});
+    }
+    x.answer->answer(std::move(res));
   }
 
   void ask_applier(look_up_ptr query) override {
