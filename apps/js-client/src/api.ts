@@ -1,9 +1,12 @@
 // Calls the client API, with a fresh token, on a node that responds.
+import { ChatError } from './chat_error.js';
 import { backoff, retryAfterMs } from './logic/backoff.js';
 import { objectIn, textOr } from './logic/payloads.js';
 import { claimsOf, lifeOf, renewalPoint, Tokens } from './logic/tokens.js';
 import { WriteOrder } from './logic/write_order.js';
 import type { Options } from './types.js';
+
+export { ChatError };
 
 const responseWaitMs = 10_000;
 const attemptsMax = 4;
@@ -18,27 +21,6 @@ const urlOf = (address: string, path: string) => address.replace(/\/+$/, '') + p
 
 /** The client API writes a flag as 0 or 1. */
 export const flag = (value?: boolean) => value === undefined ? undefined : Number(value);
-
-/** The failure of a call. */
-export class ChatError extends Error {
-  /**
-   * `status` is the HTTP status, or 0 if there was no response. `code` is the code of the node,
-   * or one of `network`, `no_token`, `other_user`, `closed`, `not_watching`, `upload_failed`,
-   * `cancelled`, `unknown_file`, `unsupported_picture`, `storage` and `unsent`.
-   * `retryAfterMs` is the wait that the node has asked for, or 0.
-   */
-  constructor(readonly status: number, readonly code: string, message: string,
-    readonly retryAfterMs = 0) {
-    super(message);
-    this.name = 'ChatError';
-  }
-
-  /** Is true if the same call can succeed later. */
-  get temporary(): boolean {
-    const { code, status } = this;
-    return code !== 'closed' && (status === 0 || status === 429 || status >= 500);
-  }
-}
 
 /** Returns true if background work must not repeat the call that has failed with `error`. */
 export const isFinal = (error: unknown): boolean =>

@@ -1,6 +1,6 @@
 import { ChatError, flag, otherUser } from './api.js';
 import type { CallPath, CallRequest, CallResponse } from './calls.js';
-import { isPicture, payloadOfFile } from './logic/attachments.js';
+import { payloadOfFile } from './logic/attachments.js';
 import { chatKey, chatOf, named, type Named, person, personType, randomId } from './logic/ids.js';
 import { messageOfRow, type MessageRow, recalled } from './logic/messages.js';
 import { typingCommand } from './logic/notices.js';
@@ -8,8 +8,6 @@ import { commandType, mentionField, replyTo, textType, toBase64, utf8 } from './
 import { reuse } from './logic/reuse.js';
 import { ModerationClient } from './moderation.js';
 import { roles } from './sync/directory.js';
-import { cleaned, measured } from './sync/pictures.js';
-import { upload } from './sync/uploads.js';
 import type {
   Chat, ChatId, ChatMessage, ChatSummary, Events, FileOptions, Member, Payload, Presence, Profile,
   ProfileChanges, Reaction, Receipt, Role, SearchPage, SendOptions, Settings, Status, Timeline,
@@ -152,18 +150,11 @@ export class Client extends ModerationClient implements Chat {
 
   async sendFile(chat: ChatId, given: Blob, options: FileOptions = {}): Promise<ChatMessage> {
     const { api, options: { cleanPictures } } = this.session;
-    const file = await this.prepared(given, options);
-    const key = await upload(api, chat, file, options);
-    const small = cleanPictures && isPicture(key, file) ? await measured(file) : undefined;
-    // If only the thumbnail fails, the picture is its own preview.
-    const thumbnail = small?.thumbnail && await upload(api, chat, small.thumbnail,
-      { signal: options.signal }).catch(() => undefined);
-    if (cleanPictures && options.signal?.aborted)
-      throw new ChatError(400, 'cancelled', 'the upload was cancelled');
-    const ownName: string | undefined = options.name ?? (given as File).name;
-    const name = file.type === given.type ? ownName : ownName?.replace(/(\.\w+)?$/, '.jpg');
-    return this.send(chat, { ...payloadOfFile(key, file, { ...options, ...small?.sides, name }),
-      thumbnail, content: options.caption || undefined }, options);
+    const { uploadAttachment } = await import('./sync/send_file.js');
+    const { key, file, thumbnail, details } =
+      await uploadAttachment(api, chat, given, options, cleanPictures);
+    return this.send(chat, { ...payloadOfFile(key, file, details), thumbnail,
+      content: options.caption || undefined }, options);
   }
 
   async forward(message: ChatMessage, chat: ChatId): Promise<ChatMessage> {
@@ -182,7 +173,9 @@ export class Client extends ModerationClient implements Chat {
   }
 
   async upload(chat: ChatId, file: Blob, options: UploadOptions = {}): Promise<string> {
-    return upload(this.session.api, chat, await this.prepared(file, options), options);
+    const { api, options: { cleanPictures } } = this.session;
+    const { uploadFile } = await import('./sync/send_file.js');
+    return (await uploadFile(api, chat, file, options, cleanPictures)).key;
   }
 
   link(chat: ChatId, key: string, name?: string): Promise<string> {
@@ -356,10 +349,6 @@ export class Client extends ModerationClient implements Chat {
 
   private marked(message: ChatMessage): ChatMessage {
     return this.session.account.blocks.mark(message);
-  }
-
-  private prepared(file: Blob, { original }: UploadOptions): Blob | Promise<Blob> {
-    return this.session.options.cleanPictures && !original ? cleaned(file) : file;
   }
 
   /** Returns the same object until it changes, which is what UI libraries expect. */

@@ -17,7 +17,7 @@ export function connectChat(
   const api = new ClientApi(address, token, all);
   const Socket = all.WebSocket ?? globalThis.WebSocket;
   if (!Socket)
-    throw new TypeError('there is no global WebSocket, so connectChat needs options.WebSocket');
+    throw new TypeError('connectChat needs options.WebSocket');
   const session = new Session(api, all, (x) => socketLink(x, Socket));
   const chat = new Client(session);
   session.connection.start();

@@ -1,6 +1,6 @@
 // Writes the minified bundles of the package to build/bundle, unless they are up to date.
 import { mkdirSync, readdirSync, renameSync, statSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
@@ -21,20 +21,22 @@ function write(name, text) {
 }
 
 if (isStale()) {
-  const { buildSync, transformSync } = await import('esbuild');
+  const { buildSync } = await import('esbuild');
   const { minify } = await import('terser');
   const { innerNames } = await import('./inner_names.mjs');
-  const target = 'es2020';
-  const { outputFiles: [map, script] } = buildSync({
-    entryPoints: [entry], outdir: folder, write: false, sourcemap: 'external', bundle: true,
-    format: 'esm', target, minify: true, mangleProps: RegExp(`^(${innerNames(entry).join('|')})$`),
-  });
-  // After esbuild, terser saves another 3 percent.
-  const small = await minify(script.text, { module: true, ecma: 2020, compress: { passes: 2 },
-    sourceMap: { content: map.text, includeSources: true, url: 'index.js.map' } });
+  const options = { entryPoints: [entry], outdir: folder, write: false, bundle: true, minify: true,
+    target: 'es2020', mangleProps: RegExp(`^(${innerNames(entry).join('|')})$`) };
+  const { outputFiles } = buildSync(
+    { ...options, format: 'esm', splitting: true, chunkNames: '[name]', sourcemap: 'external' });
+  const texts = new Map(outputFiles.map((x) => [basename(x.path), x.text]));
   mkdirSync(folder, { recursive: true });
-  write('index.js.map', small.map);
-  write('index.js', small.code);
-  write('index.cjs',
-    transformSync(small.code, { format: 'cjs', target, minifyWhitespace: true }).code);
+  for (const [name, text] of [...texts].filter(([x]) => x.endsWith('.js'))) {
+    const url = `${name}.map`;
+    // After esbuild, terser saves another 3 percent.
+    const { code, map } = await minify(text, { module: true, ecma: 2020, compress: { passes: 2 },
+      sourceMap: { content: texts.get(url), includeSources: true, url } });
+    write(url, map);
+    write(name, code);
+  }
+  write('index.cjs', buildSync({ ...options, format: 'cjs' }).outputFiles[0].text);
 }

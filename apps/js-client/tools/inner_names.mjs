@@ -8,10 +8,15 @@ const publicTypes = ['ChatError', 'ChatStorage'];
 const isPublic = (x) => publicFiles.test(x.getSourceFile().fileName)
   || !!ts.findAncestor(x, (y) => publicTypes.includes(y.name?.text));
 
-/** Neither a member of a class nor a function is part of a request or of stored data. */
+const isTagged = (x) => ts.getJSDocTags(x).some((tag) => tag.tagName.text === 'inner');
+
+/**
+ * No member of a class, and no function, is part of a request or of stored data. The tag `@inner`
+ * says the same about the fields of a type.
+ */
 const isInner = (x) => !x.getSourceFile().isDeclarationFile && !isPublic(x)
   && (ts.isClassLike(x.parent) || ts.isParameterPropertyDeclaration(x, x.parent)
-    || ts.isMethodSignature(x)
+    || ts.isMethodSignature(x) || !!ts.findAncestor(x, isTagged)
     || (ts.isPropertySignature(x) && !!x.type && ts.isFunctionTypeNode(x.type)));
 
 /**

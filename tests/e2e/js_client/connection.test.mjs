@@ -1,6 +1,6 @@
 // Tests the transport, the tokens and the platforms of `@jindou/client` against one node.
 import assert from 'node:assert/strict';
-import { readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { after, before, describe, it } from 'node:test';
 import { runInNewContext } from 'node:vm';
 import { gzipSync } from 'node:zlib';
@@ -17,8 +17,9 @@ const { becomes, chatNode, Line, numbered, person, say, sign, textsOf } = adapte
 const loadWith = (more) => runInNewContext(`${script}; jindou.connectChat`,
   { setTimeout, clearTimeout, setInterval, clearInterval, queueMicrotask, ...more });
 
-it('has at most 25 kB with gzip', (t) => {
-  const bytes = gzipSync(readFileSync(`${bundleFolder}/index.js`), { level: 9 }).length;
+it('loads at most 25 kB with gzip before the first upload', (t) => {
+  const bytes = readdirSync(bundleFolder).filter((x) => x.endsWith('.js') && x !== 'send_file.js')
+    .reduce((sum, x) => sum + gzipSync(readFileSync(`${bundleFolder}/${x}`)).length, 0);
   t.diagnostic(`${bytes} bytes`);
   assert.ok(bytes <= 25_000, `${bytes} bytes`);
 });

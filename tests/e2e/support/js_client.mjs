@@ -2,7 +2,6 @@
 import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { runInThisContext } from 'node:vm';
 import WebSocket from 'ws';
 
 import { becomes, repository, sign } from './adapter.mjs';
@@ -15,7 +14,7 @@ export const script = `var jindou = ((module) => {
 ${readFileSync(join(bundleFolder, 'index.cjs'), 'utf8')}
 return module.exports; })({});`;
 
-export const jindou = runInThisContext(`(() => { ${script}; return jindou; })()`);
+export const jindou = await import(join(bundleFolder, 'index.js'));
 
 /**
  * Connects a user until the end of the test `t`. The result is the chat, with lists of what it

@@ -3,7 +3,7 @@ import type { ChatId, ChatMessage, Member } from '../types.js';
 import type { Connection } from './connection.js';
 import type { Sender } from './sender.js';
 
-/** A message on its way to the node. */
+/** A message on its way to the node. @inner */
 export interface Outgoing {
   readonly chat: ChatId;
   readonly clientMsgNo: string;
@@ -22,6 +22,7 @@ export interface Ack {
   readonly seq: number;
 }
 
+/** @inner */
 export interface Link {
   readonly connection: Connection;
   readonly sender: Sender;

@@ -38,7 +38,7 @@ export function attachmentIn(payload: Payload): Attachment | undefined {
     ...picture && isFileKey(thumbnail) && isInline(thumbnail) && { thumbnail } };
 }
 
-export const isPicture = (key: string, file: { type: string }): boolean =>
+const isPicture = (key: string, file: { type: string }): boolean =>
   file.type.startsWith('image/') && isInline(key);
 
 export function payloadOfFile(key: string, file: { type: string; size: number },

@@ -9,6 +9,7 @@ const pagesMax = 10;
  */
 export const newChatMs = 600_000;
 
+/** @inner */
 export interface Attempt {
   clientMsgNo: string;
   from: string;

@@ -34,6 +34,7 @@ interface Saved {
   resent?: boolean;
 }
 
+/** @inner */
 interface Entry {
   saved: Saved;
   /** The storage has taken the message. */

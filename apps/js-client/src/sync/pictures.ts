@@ -1,5 +1,5 @@
 // Prepares a picture for its upload.
-import { ChatError } from '../api.js';
+import { ChatError } from '../chat_error.js';
 import { withoutMetadata } from '../logic/metadata.js';
 
 /** A bubble is about 320 CSS pixels wide, and most screens have two pixels for each. */

@@ -1,10 +1,10 @@
 // Puts a file into the bucket. The node only signs the address.
-import { ChatError, type ClientApi } from '../api.js';
-import { backoff } from '../logic/backoff.js';
-import { named } from '../logic/ids.js';
+import type { ClientApi } from '../api.js';
+import { ChatError } from '../chat_error.js';
 import type { ChatId, UploadOptions } from '../types.js';
 
 const attemptsMax = 3;
+const pauseMs = 250;
 
 interface Ticket {
   key: string;
@@ -47,7 +47,7 @@ export async function upload(
   };
   checkSignal();
   const ticket = await api.call<Ticket>('/file/upload',
-    { ...named(chat), size: file.size, content_type: file.type });
+    { channel_id: chat.id, channel_type: chat.type, size: file.size, content_type: file.type });
   const send = typeof XMLHttpRequest === 'undefined' ? put : putWithProgress;
   for (let attempt = 1; ; attempt += 1) {
     checkSignal();
@@ -60,6 +60,6 @@ export async function upload(
       status ? `the bucket has responded with status ${status}` : 'the bucket has not responded');
     if (!error.temporary || attempt >= attemptsMax)
       throw error;
-    await new Promise((done) => setTimeout(done, backoff(attempt)));
+    await new Promise((done) => setTimeout(done, attempt * pauseMs));
   }
 }

@@ -1,0 +1,20 @@
+/** The failure of a call. */
+export class ChatError extends Error {
+  /**
+   * `status` is the HTTP status, or 0 if there was no response. `code` is the code of the node,
+   * or one of `network`, `no_token`, `other_user`, `closed`, `not_watching`, `upload_failed`,
+   * `cancelled`, `unknown_file`, `unsupported_picture`, `storage` and `unsent`.
+   * `retryAfterMs` is the wait that the node has asked for, or 0.
+   */
+  constructor(readonly status: number, readonly code: string, message: string,
+    readonly retryAfterMs = 0) {
+    super(message);
+    this.name = 'ChatError';
+  }
+
+  /** Is true if the same call can succeed later. */
+  get temporary(): boolean {
+    const { code, status } = this;
+    return code !== 'closed' && (status === 0 || status === 429 || status >= 500);
+  }
+}
