@@ -1,4 +1,5 @@
 // Calls the client API, with a fresh token, on a node that responds.
+import type { CallPath, CallRequest } from './calls.js';
 import { ChatError } from './chat_error.js';
 import { backoff, retryAfterMs } from './logic/backoff.js';
 import { objectIn, textOr } from './logic/payloads.js';
@@ -31,6 +32,9 @@ export const otherUser = () =>
 
 /** `rejected` is true if the node has rejected the last token, so that a cached one is useless. */
 export type TokenSource = (request: { readonly rejected: boolean }) => string | Promise<string>;
+
+/** A path with the body that the OpenAPI description gives it. */
+export type Call = { [Path in CallPath]: [path: Path, body: CallRequest<Path>] }[CallPath];
 
 export class ClientApi {
   uid: string;
@@ -88,6 +92,7 @@ export class ClientApi {
    * Retries temporary failures. Every call of the client API is safe to repeat. A write waits
    * while a node can still execute an earlier write to the same thing.
    */
+  call<Result>(...call: [...Call, attempts?: number]): Promise<Result>;
   call<Result>(path: string, body: object, attempts = attemptsMax): Promise<Result> {
     return this.writes.run(path, body,
       (onUnanswered) => this.attempt<Result>(path, body, attempts, onUnanswered));

@@ -1,4 +1,4 @@
-import { ChatError, flag, otherUser } from './api.js';
+import { type Call, ChatError, flag, otherUser } from './api.js';
 import type { CallPath, CallRequest, CallResponse } from './calls.js';
 import { payloadOfFile } from './logic/attachments.js';
 import { chatKey, chatOf, named, type Named, person, personType, randomId } from './logic/ids.js';
@@ -324,7 +324,7 @@ export class Client extends ModerationClient implements Chat {
   }
 
   call<Path extends CallPath>(path: Path, body: CallRequest<Path>): Promise<CallResponse<Path>> {
-    return this.session.api.call(path, body);
+    return this.session.api.call(...[path, body] as Call);
   }
 
   refresh(): void {

@@ -1,4 +1,4 @@
-import { flag } from './api.js';
+import { type Call, flag } from './api.js';
 import { chatOf, named, type Named } from './logic/ids.js';
 import type {
   BlockedUser, Features, GroupChanges, Moderation, Privacy, ReportReason,
@@ -40,7 +40,7 @@ export class ModerationClient implements Moderation {
   }
 
   async blockGroup(group: ChatId, blocked: boolean): Promise<void> {
-    await this.session.api.call('/user/block_group', { ...named(group), blocked: flag(blocked) });
+    await this.session.api.call('/user/block_group', { ...named(group), blocked: Number(blocked) });
   }
 
   async loadBlockedGroups(): Promise<readonly ChatId[]> {
@@ -94,14 +94,14 @@ export class ModerationClient implements Moderation {
       loader.state.react({ message_seq: message.seq, uid: member ?? api.uid, emoji, seq });
   }
 
-  protected async changeMembers(path: string, group: ChatId, body: object): Promise<void> {
-    await this.session.api.call(path, { ...named(group), ...body });
+  protected async changeMembers(path: Call[0], group: ChatId, body: object): Promise<void> {
+    await this.session.api.call(...[path, { ...named(group), ...body }] as Call);
     this.session.directory.membersChanged(group);
   }
 
   private async changeBlock(uid: string, blocked: boolean): Promise<void> {
     const { api, account, list } = this.session;
-    await api.call('/user/block', { target_uid: uid, blocked: flag(blocked) });
+    await api.call('/user/block', { target_uid: uid, blocked: Number(blocked) });
     account.noteBlock(uid, blocked);
     list.request();
   }

@@ -29,7 +29,8 @@ const featuresOf = (row: Record<string, unknown>): Features => ({
 });
 
 /** Returns the list `field` of all pages of a call that takes `after`. */
-export async function allPages<Row>(api: ClientApi, path: string, field: string,
+export async function allPages<Row>(api: ClientApi,
+  path: '/user/blocks' | '/user/blocked_groups' | '/conversation/drafts', field: string,
   keyOf: (row: Row) => string): Promise<Row[]> {
   const rows: Row[] = [];
   for (let more = true; more;) {
