@@ -22,9 +22,7 @@ struct size_exception {
   std::string why;
 };
 
-const std::vector<size_exception> file_exceptions{
-  {"apps/js-client/src/openapi.ts", "it is generated"},
-};
+const std::vector<size_exception> file_exceptions{};
 
 /// Files with a function that may be longer; an unused one fails the test.
 const std::vector<size_exception> function_exceptions{
