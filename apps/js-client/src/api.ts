@@ -1,9 +1,13 @@
 // Calls the client API, with a fresh token, on a node that responds.
+import type { CallPath, CallRequest } from './calls.js';
+import { ChatError } from './chat_error.js';
 import { backoff, retryAfterMs } from './logic/backoff.js';
 import { objectIn, textOr } from './logic/payloads.js';
 import { claimsOf, lifeOf, renewalPoint, Tokens } from './logic/tokens.js';
 import { WriteOrder } from './logic/write_order.js';
 import type { Options } from './types.js';
+
+export { ChatError };
 
 const responseWaitMs = 10_000;
 const attemptsMax = 4;
@@ -19,27 +23,6 @@ const urlOf = (address: string, path: string) => address.replace(/\/+$/, '') + p
 /** The client API writes a flag as 0 or 1. */
 export const flag = (value?: boolean) => value === undefined ? undefined : Number(value);
 
-/** The failure of a call. */
-export class ChatError extends Error {
-  /**
-   * `status` is the HTTP status, or 0 if there was no response. `code` is the code of the node,
-   * or one of `network`, `no_token`, `other_user`, `closed`, `not_watching`, `upload_failed`,
-   * `cancelled`, `unknown_file`, `unsupported_picture`, `storage` and `unsent`.
-   * `retryAfterMs` is the wait that the node has asked for, or 0.
-   */
-  constructor(readonly status: number, readonly code: string, message: string,
-    readonly retryAfterMs = 0) {
-    super(message);
-    this.name = 'ChatError';
-  }
-
-  /** Is true if the same call can succeed later. */
-  get temporary(): boolean {
-    const { code, status } = this;
-    return code !== 'closed' && (status === 0 || status === 429 || status >= 500);
-  }
-}
-
 /** Returns true if background work must not repeat the call that has failed with `error`. */
 export const isFinal = (error: unknown): boolean =>
   !(error instanceof ChatError && (error.temporary || error.status === 401));
@@ -49,6 +32,9 @@ export const otherUser = () =>
 
 /** `rejected` is true if the node has rejected the last token, so that a cached one is useless. */
 export type TokenSource = (request: { readonly rejected: boolean }) => string | Promise<string>;
+
+/** A path with the body that the OpenAPI description gives it. */
+export type Call = { [Path in CallPath]: [path: Path, body: CallRequest<Path>] }[CallPath];
 
 export class ClientApi {
   uid: string;
@@ -106,6 +92,7 @@ export class ClientApi {
    * Retries temporary failures. Every call of the client API is safe to repeat. A write waits
    * while a node can still execute an earlier write to the same thing.
    */
+  call<Result>(...call: [...Call, attempts?: number]): Promise<Result>;
   call<Result>(path: string, body: object, attempts = attemptsMax): Promise<Result> {
     return this.writes.run(path, body,
       (onUnanswered) => this.attempt<Result>(path, body, attempts, onUnanswered));
