@@ -6,7 +6,7 @@ set -euo pipefail
 cd "$(dirname "$0")/.."
 
 to=$(realpath -m "${1:-build/share/jindou/demo}")
-cd apps/demo
+cd apps/element
 
 changed() {
   find src static styles package-lock.json tsconfig.json ../js-client/{src,jindou-push.js} \

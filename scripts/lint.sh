@@ -153,7 +153,7 @@ main() {
   lint_typescript apps/console || code=1
   lint_typescript apps/js-client || code=1
   lint_typescript apps/adapter || code=1
-  lint_typescript apps/demo || code=1
+  lint_typescript apps/element || code=1
   lint_typescript examples/marketplace || code=1
   lint_python "$files" || code=1
   lint_cpp "$files" || code=1

@@ -50,7 +50,7 @@ stage_asan() {
 # Against the programs of the build folder $1, for at most $2 seconds.
 run_clients() {
   scripts/build-demo.sh "$1/share/jindou/demo"
-  (cd apps/demo && npm test)
+  (cd apps/element && npm test)
   scripts/build-console.sh "$1/share/jindou/console"
   scripts/npm-install.sh apps/adapter
   scripts/npm-install.sh apps/js-client
