@@ -560,6 +560,54 @@ export interface paths {
         readonly patch?: never;
         readonly trace?: never;
     };
+    readonly "/push/info": {
+        readonly parameters: {
+            readonly query?: never;
+            readonly header?: never;
+            readonly path?: never;
+            readonly cookie?: never;
+        };
+        readonly get?: never;
+        readonly put?: never;
+        readonly post: operations["getPushInfo"];
+        readonly delete?: never;
+        readonly options?: never;
+        readonly head?: never;
+        readonly patch?: never;
+        readonly trace?: never;
+    };
+    readonly "/push/register": {
+        readonly parameters: {
+            readonly query?: never;
+            readonly header?: never;
+            readonly path?: never;
+            readonly cookie?: never;
+        };
+        readonly get?: never;
+        readonly put?: never;
+        readonly post: operations["registerForPush"];
+        readonly delete?: never;
+        readonly options?: never;
+        readonly head?: never;
+        readonly patch?: never;
+        readonly trace?: never;
+    };
+    readonly "/push/unregister": {
+        readonly parameters: {
+            readonly query?: never;
+            readonly header?: never;
+            readonly path?: never;
+            readonly cookie?: never;
+        };
+        readonly get?: never;
+        readonly put?: never;
+        readonly post: operations["unregisterFromPush"];
+        readonly delete?: never;
+        readonly options?: never;
+        readonly head?: never;
+        readonly patch?: never;
+        readonly trace?: never;
+    };
     readonly "/reaction/set": {
         readonly parameters: {
             readonly query?: never;
@@ -2124,6 +2172,101 @@ export interface operations {
                 };
                 content: {
                     readonly "application/json": components["schemas"]["Page"];
+                };
+            };
+            readonly 503: components["responses"]["ClientError"];
+            readonly "4XX": components["responses"]["ClientError"];
+        };
+    };
+    readonly getPushInfo: {
+        readonly parameters: {
+            readonly query?: never;
+            readonly header?: never;
+            readonly path?: never;
+            readonly cookie?: never;
+        };
+        readonly requestBody: {
+            readonly content: {
+                readonly "application/json": Record<string, unknown>;
+            };
+        };
+        readonly responses: {
+            readonly 200: {
+                headers: {
+                    readonly "X-WK-Content-Epoch"?: string;
+                    readonly [name: string]: unknown;
+                };
+                content: {
+                    readonly "application/json": {
+                        readonly providers: readonly string[];
+                        readonly web_key: string;
+                    };
+                };
+            };
+            readonly 503: components["responses"]["ClientError"];
+            readonly "4XX": components["responses"]["ClientError"];
+        };
+    };
+    readonly registerForPush: {
+        readonly parameters: {
+            readonly query?: never;
+            readonly header?: never;
+            readonly path?: never;
+            readonly cookie?: never;
+        };
+        readonly requestBody: {
+            readonly content: {
+                readonly "application/json": {
+                    readonly auth?: string;
+                    readonly data_only?: number;
+                    readonly device_flag?: number;
+                    readonly fallback?: string;
+                    readonly fid?: string;
+                    readonly p256dh?: string;
+                    readonly provider: "webpush" | "apns" | "fcm" | "webhook";
+                    readonly sandbox?: number;
+                    readonly token?: string;
+                };
+            };
+        };
+        readonly responses: {
+            readonly 200: {
+                headers: {
+                    readonly "X-WK-Content-Epoch"?: string;
+                    readonly [name: string]: unknown;
+                };
+                content: {
+                    readonly "application/json": components["schemas"]["Status"];
+                };
+            };
+            readonly 503: components["responses"]["ClientError"];
+            readonly "4XX": components["responses"]["ClientError"];
+        };
+    };
+    readonly unregisterFromPush: {
+        readonly parameters: {
+            readonly query?: never;
+            readonly header?: never;
+            readonly path?: never;
+            readonly cookie?: never;
+        };
+        readonly requestBody: {
+            readonly content: {
+                readonly "application/json": {
+                    readonly fid?: string;
+                    readonly provider: "webpush" | "apns" | "fcm" | "webhook";
+                    readonly token?: string;
+                };
+            };
+        };
+        readonly responses: {
+            readonly 200: {
+                headers: {
+                    readonly "X-WK-Content-Epoch"?: string;
+                    readonly [name: string]: unknown;
+                };
+                content: {
+                    readonly "application/json": components["schemas"]["Status"];
                 };
             };
             readonly 503: components["responses"]["ClientError"];

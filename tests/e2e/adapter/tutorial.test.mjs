@@ -79,7 +79,7 @@ it('puts the element into a page', async (t) => {
   }));
 
   await alice.click('New chat');
-  await alice.page.locator('dialog input').first().fill('bob');
+  await alice.page.locator('dialog').getByRole('textbox').first().fill('bob');
   await alice.page.keyboard.press('Enter');
   await alice.say('hello');
   await becomes(() => bob.page.title(), '(1) Chat');
