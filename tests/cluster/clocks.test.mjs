@@ -5,11 +5,13 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { after, test } from 'node:test';
 
+import { BackEnd } from '../e2e/support/back_end.mjs';
 import { unusedBucket } from '../e2e/support/bucket.mjs';
 import { ClientApi, clientApiOn } from '../e2e/support/client_api.mjs';
 import { Cluster } from '../e2e/support/cluster.mjs';
 import { nowInSeconds, outcomeOf, secretFile, signJwt } from '../e2e/support/jwt.mjs';
 import { eventually, NodeProcess } from '../e2e/support/node_process.mjs';
+import { registrationsOf } from '../e2e/support/push_registrations.mjs';
 import { ask } from '../e2e/support/shell.mjs';
 import { Machine } from './machine.mjs';
 
@@ -54,6 +56,25 @@ test('a sole member checks JWTs by its wall clock after a long stop', async (t) 
   await cluster.run();
   assert.equal(await outcomeOf(node, 'ann', tokenAt('ann', 0)), 1);
   assert.equal(await outcomeOf(node, 'ann', old), 2);
+});
+
+test('the leader deletes a push registration after 270 days', async (t) => {
+  const cluster = await clusterWith(t, [-271 * day], ...(await BackEnd.start(t)).options,
+    '--webhook.focus-events=msg.push', '--retention.interval=1s');
+  const node = cluster.node(1);
+  const register = (token) =>
+    node.must('/push/register', { uid: 'ann', provider: 'webhook', token, fallback: token });
+  await register('old');
+  cluster.machines[0].set({ clockSeconds: -269 * day });
+  await node.stop();
+  await cluster.run();
+  await register('newer');
+  await node.stop();
+  cluster.machines[0].set({});
+  rmSync(join(node.dataFolder, 'trusted-time'), { force: true });
+  await cluster.run();
+  await eventually(() => node.metric('jindou_push_registrations_expired_total'), 'the deletion', 120_000);
+  assert.deepEqual((await registrationsOf(node, 'ann')).map((x) => x.fallback), ['newer']);
 });
 
 test('a member that is two days ahead uses the time of the others', async (t) => {

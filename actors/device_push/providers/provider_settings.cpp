@@ -144,7 +144,12 @@ private:
     const auto& path = x_.fcm_key_file;
     auto text = text_in(option, path);
     text.erase(0, text.starts_with("\xef\xbb\xbf") ? 3 : 0);
-    const auto all = jwt::parse_object(text).value_or(jwt::json_node{});
+    const auto parsed = jwt::parse_object(text);
+    need(parsed.has_value(), option,
+         path
+           + ": it must be the JSON key of a service account, but it is not "
+             "valid JSON");
+    const auto all = parsed.value_or(jwt::json_node{});
     const auto field = [&](const char* name) {
       auto res = all.text_of(name).value_or("");
       need(!res.empty(), option,

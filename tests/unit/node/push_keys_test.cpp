@@ -62,7 +62,7 @@ TEST_F(push_keys_test, applies_reloaded_ids_of_the_keys_for_apns) {
   fresh.push.apns_key_id = "first";
   fresh.push.apns_sandbox_key_id = "second";
   const auto used = actors::device_push::providers::provider_settings::parse(
-    configs::taken_over(config, fresh).push,
+    configs::taken_over(config, fresh),
     [](const std::string&) { return random_web_key(); });
   ASSERT_TRUE(used);
   EXPECT_EQ(used->apns->key_id, "first");
