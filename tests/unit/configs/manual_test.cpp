@@ -58,7 +58,7 @@ TEST(manual_test, helps_with_every_option) {
 TEST(manual_test, stays_within_eighty_columns) {
   std::istringstream lines{manual() + help()};
   // This default is longer, and a value cannot continue on the next line.
-  const auto hosts = option_values{}.push.web_hosts;
+  const auto hosts = jindou::option_values{}.push.web_hosts;
   for (std::string line; std::getline(lines, line);)
     EXPECT_TRUE(line.size() <= 80 || line.find(hosts) != line.npos) << line;
 }
