@@ -8,7 +8,7 @@ import { Icon } from '../parts/icon';
 import { Toast } from '../parts/toast';
 import { useChanges, useStore } from '../store';
 import type { Translate } from '../text/language';
-import { previewOf } from '../text/previews';
+import { nameOf, previewOf } from '../text/previews';
 import { hasEnded } from './connection';
 import { ConnectionBar } from './connection_bar';
 import { type Session, SessionContext, useSession } from './session';
@@ -22,7 +22,7 @@ function Announcer() {
   useEffect(() => chat.on('message', (x) => {
     const isElsewhere = single && chatKey(route.value.chat ?? x.chat) !== chatKey(x.chat);
     if (!x.mine && !x.blocked && !chat.summary(x.chat).mute && !isElsewhere)
-      setText(`${chat.profile(x.from).name}: ${previewOf(t, x)}`);
+      setText(`${nameOf(t, chat, x.from)}: ${previewOf(t, x)}`);
   }), [t, single]);
   return <p class="unseen" aria-live="polite">{text}</p>;
 }
