@@ -17,8 +17,12 @@ constexpr std::chrono::seconds test_time_max{4};
 
 /// A device that registers again for the other environment of APNs begins
 /// without a rest.
+std::string limits_key_of(const std::string& id, bool sandbox) {
+  return sandbox ? id + 's' : id;
+}
+
 std::string limits_key_of(const push_registration& x) {
-  return x.sandbox ? x.id + 's' : x.id;
+  return limits_key_of(x.id, x.sandbox);
 }
 
 providers::device device_of(const push_registration& x) {
@@ -95,13 +99,28 @@ void push_attempts::postpone(chat_push x, std::int64_t due_ms) {
     services_.note(dropped, skip_cause::overflow);
 }
 
+/// Thousands of pushes can wait for the limit of one device. They wait again
+/// without a check, or their checks would delay the pushes of all users.
 std::vector<chat_push> push_attempts::take_due(std::size_t most) {
   const auto now_ms = services_.feeds.steady_ms();
   std::vector<chat_push> res;
   ++turn_;
   for (std::size_t i = 0; i < running_at_.size(); ++i) {
     const auto x = static_cast<push_provider>((turn_ + i) % running_at_.size());
-    waiting_.take_due(x, now_ms, std::min(most - res.size(), room_at(x)), res);
+    const auto end = std::min(most, res.size() + room_at(x));
+    while (res.size() < end) {
+      std::vector<chat_push> one;
+      waiting_.take_due(x, now_ms, 1, one);
+      if (one.empty())
+        break;
+      const auto& id = one.front().device;
+      const auto free_ms = std::max(limits_.free_from(limits_key_of(id, false)),
+                                    limits_.free_from(limits_key_of(id, true)));
+      if (free_ms > now_ms)
+        postpone(std::move(one.front()), free_ms);
+      else
+        res.push_back(std::move(one.front()));
+    }
   }
   return res;
 }

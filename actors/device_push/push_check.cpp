@@ -56,6 +56,11 @@ private:
     x.decision.chosen.reset();
   }
 
+  static void skip_without_device(checked_push& x) {
+    for (auto& one : std::exchange(x.push.all, {}))
+      x.decision.skipped.emplace_back(std::move(one), skip_cause::no_device);
+  }
+
   void fail_all() {
     for (auto* x : std::exchange(open_, {}))
       fail(*x);
@@ -89,11 +94,11 @@ waiting<void> push_checker::add_devices() {
     x.devices = std::move((*found)[i]);
     if (const auto& id = x.push.device; !id.empty())
       std::erase_if(x.devices, [&id](const auto& y) { return y.id != id; });
-    if (x.devices.empty())
-      for (auto& one : std::exchange(x.push.all, {}))
-        x.decision.skipped.emplace_back(std::move(one), skip_cause::no_device);
+    // A retry causes an event, so it needs the facts about erasures first.
+    if (x.devices.empty() && x.push.device.empty())
+      skip_without_device(x);
   }
-  std::erase_if(open_, [](const auto* x) { return x->devices.empty(); });
+  std::erase_if(open_, [](const auto* x) { return x->push.all.empty(); });
 }
 
 waiting<void> push_checker::add_decisions() {
@@ -110,10 +115,12 @@ waiting<void> push_checker::add_decisions() {
     co_return fail_all();
   const auto now = services_.now();
   for (std::size_t i = 0; i < open_.size(); ++i)
-    if (const auto& facts = (*found)[i]; facts.error == errc::none)
-      open_[i]->decision = decide(open_[i]->push, facts, now);
-    else
+    if (const auto& facts = (*found)[i]; facts.error != errc::none)
       fail(*open_[i]);
+    else if (open_[i]->devices.empty() && !facts.erased)
+      skip_without_device(*open_[i]);
+    else
+      open_[i]->decision = decide(open_[i]->push, facts, now);
   keep_chosen();
 }
 
@@ -185,9 +192,15 @@ waiting<void> push_checker::add_badges() {
   const auto has_badge = [](const push_registration& x) {
     return x.provider != push_provider::webpush;
   };
+  std::map<std::string_view, const checked_push*> first_of_user;
   for (auto* x : open_) {
     if (std::ranges::none_of(x->devices, has_badge))
       continue;
+    if (const auto [first, is_new] = first_of_user.emplace(x->push.uid, x);
+        !is_new) {
+      x->what.badge = first->second->what.badge;
+      continue;
+    }
     std::vector<badge_chat> chats;
     fetch_badge_page query{x->push.uid, {}, {}};
     for (std::size_t n = 0; n < badge_pages_max; ++n) {

@@ -26,8 +26,11 @@ void retry_queue::replace_with(chat_push& x) {
     return;
   const auto& older = found->second->push.all.front();
   auto& newer = x.all.front();
-  if (std::pair{older.message->sent_ms, older.message->seq}
-      > std::pair{newer.message->sent_ms, newer.message->seq})
+  // A reaction never replaces a message.
+  const auto rank_of = [](const push_message& y) {
+    return std::tuple{!y.is_reaction, y.sent_ms, y.seq};
+  };
+  if (rank_of(*older.message) > rank_of(*newer.message))
     return;
   if (!older.message->is_reaction)
     newer.first_seq = std::min(newer.first_seq, older.first_seq);

@@ -1,6 +1,7 @@
 #include "storage/state/applier/push_views.hpp"
 
 #include "messages/basics/channel_id.hpp"
+#include "messages/tables/push_tables.hpp"
 #include "messages/tables/reaction_tables.hpp"
 #include "messages/tables/social_tables.hpp"
 #include "messages/users/erasure_job.hpp"
@@ -45,6 +46,20 @@ result<bool> has_erasure(state& of, std::string_view prefix,
   return !found->empty();
 }
 
+/// A uid can be used again after its erasure. Its new user then has a row of
+/// changes, which each registration writes and only an erasure deletes.
+result<bool> is_erased_receiver(state& of, const std::string& uid) {
+  const auto running = has_erasure(of, running_erasure_prefix, uid);
+  if (!running || *running)
+    return running;
+  const auto changes = of.rows().find<keyed::push_changes_row>(uid);
+  if (!changes)
+    return changes.error();
+  if (*changes)
+    return false;
+  return has_erasure(of, finished_erasure_prefix, uid);
+}
+
 result<void> add_receiver_facts(const push_question& x, state& of,
                                 push_facts& to) {
   const auto chat = of.rows().find<conversation_row>(x.uid, x.channel);
@@ -56,7 +71,7 @@ result<void> add_receiver_facts(const push_question& x, state& of,
   if (!muted)
     return muted.error();
   to.muted = *muted;
-  const auto erased = has_erasure(of, running_erasure_prefix, x.uid);
+  const auto erased = is_erased_receiver(of, x.uid);
   if (!erased)
     return erased.error();
   to.erased = *erased;

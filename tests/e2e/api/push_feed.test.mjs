@@ -190,7 +190,12 @@ describe('no push', { concurrency: true }, () => {
     assert.equal(erased.device.requests.length, 0);
   });
 
-  it('and no event names a sender who was erased between two attempts', async () => {
+  it('and no event names a user who was erased between two attempts', async () => {
+    const gone = await userWith('gone', 'fcm');
+    await betweenAttempts(gone, () => node.erase(gone.uid));
+    const erasedSkips = () => node.metric('jindou_push_skipped_total{cause="erased"}');
+    const skips = await eventually(erasedSkips, 'the check of the receiver');
+    assert.ok((await causesOf(gone.uid)).every((x) => x === 'retried'));
     const user = await userWith('survivor', 'fcm');
     let answer;
     user.device.answers.push(() => new Promise((done) => { answer = done; }));
@@ -198,7 +203,7 @@ describe('no push', { concurrency: true }, () => {
     await user.device.next();
     await node.erase('leaver');
     answer(fcmError(401, 'UNAUTHENTICATED'));
-    await eventually(() => node.metric('jindou_push_skipped_total{cause="erased"}'), 'the check');
+    await eventually(async () => await erasedSkips() > skips, 'the check of the sender');
     assert.ok((await causesOf(user.uid)).every((x) => x === 'retried'));
     assert.equal(user.device.requests.length, 1);
   });

@@ -106,6 +106,26 @@ TEST_F(push_attempts_test, postpones_the_61st_push_of_a_minute) {
   EXPECT_EQ(due_at(60'000).size(), 1U);
 }
 
+TEST_F(push_attempts_test, checks_no_push_of_a_device_that_is_at_its_limit) {
+  for (message_seq i = 1; i <= 200; ++i) {
+    now_ms = i == 1 ? 0 : 1'000;
+    auto x = message(i);
+    x.channel.id = std::to_string(i);
+    start(std::move(x));
+  }
+  start(due_at(60'000).at(0));
+  EXPECT_TRUE(due_at(60'000).empty());
+  EXPECT_FALSE(due_at(61'000).empty());
+}
+
+TEST_F(push_attempts_test, repeats_a_message_after_a_newer_reaction) {
+  start(message(1));
+  respond({action::retry, 10'000, 500});
+  start({"ben", test::pushed_group, {test::waiting_reaction(2)}});
+  respond({action::retry, 10'000, 500});
+  EXPECT_EQ(test::pushed_ranges(due_at(10'000).at(0).all), "1");
+}
+
 TEST_F(push_attempts_test, queues_only_the_pushes_of_a_provider_that_hangs) {
   for (std::size_t i = 0; i < providers::attempts_max + 2; ++i)
     start(message(1), std::to_string(i));
