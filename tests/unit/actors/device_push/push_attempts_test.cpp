@@ -16,8 +16,9 @@ protected:
   push_attempts_test() {
     feeds.steady_ms = [this] { return now_ms; };
     feeds.run = [](const std::function<void()>& f) { f(); };
-    feeds.post = [this](auto, auto, auto done) { posts.push_back(done); };
-    services.send = [this](const providers::push_job& job, auto done) {
+    feeds.post
+      = [this](auto, const auto&, const auto& done) { posts.push_back(done); };
+    services.send = [this](const providers::push_job& job, const auto& done) {
       jobs.push_back(job);
       open.push_back(done);
     };
