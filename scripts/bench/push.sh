@@ -8,14 +8,14 @@ set -euo pipefail
 cd "$(dirname "$0")/../.."
 
 . scripts/bench/programs.sh
-[ -d tests/e2e/node_modules ] || scripts/npm-install.sh tests/e2e >&2
+scripts/npm-install.sh tests/e2e >&2
 mkdir -p build/bench
 work=$(mktemp -d build/bench/push.XXXXXX) # on the disk of the project: fsync counts
 . scripts/bench/node.sh
 
 users=${USERS:-2000}
 # A real provider runs on other machines, so the stand-ins get the lowest priority.
-exec 8< <(exec nice -n 19 node scripts/bench/push.mjs serve "$work" "${PROVIDER:-webpush}" \
+exec 8< <(exec chrt --idle 0 node scripts/bench/push.mjs serve "$work" "${PROVIDER:-webpush}" \
   $((users * 11 / 10)) 9>&-)
 providers=$!
 trap 'stop_node; kill "$providers"; rm -rf "$work"' EXIT
