@@ -53,6 +53,21 @@ const shell_command* registry::find(std::string_view name) const {
   return i == all_.end() ? nullptr : &*i;
 }
 
+namespace {
+
+/// Adds the commands about users and channels.
+void add_chat_commands(registry& all, const node_parts& of) {
+  add_user_commands(all, of);
+  add_event_commands(all, of);
+  add_channel_commands(all, of);
+  add_names_command(all, of);
+  add_reactions_command(all, of);
+  add_receipts_command(all, of);
+  add_presence_command(all, of);
+}
+
+} // namespace
+
 registry all_commands(const node_parts& of) {
   registry all;
   add_health_commands(all, of);
@@ -67,13 +82,7 @@ registry all_commands(const node_parts& of) {
   add_find_command(all, of);
   add_message_commands(all, of);
   add_trace_commands(all, of);
-  add_user_commands(all, of);
-  add_event_commands(all, of);
-  add_channel_commands(all, of);
-  add_names_command(all, of);
-  add_reactions_command(all, of);
-  add_receipts_command(all, of);
-  add_presence_command(all, of);
+  add_chat_commands(all, of);
   add_hold_commands(all, of);
   add_cluster_commands(all, of);
   add_member_command(all, of);
