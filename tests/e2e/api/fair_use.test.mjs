@@ -124,6 +124,14 @@ test('adding and removing invented members counts as many calls', async () => {
   }
 });
 
+test('a search counts by the size of its hits', async () => {
+  const lea = await user('lea');
+  await send('lea', person('lea'), text(`needle ${'a'.repeat(160_000)}`));
+  const earlier = await node.metric('jindou_client_api_extra_calls_total');
+  assert.equal((await lea.ok('/message/search', { payload: { content: 'needle' } })).total, 1);
+  assert.ok(await node.metric('jindou_client_api_extra_calls_total') - earlier >= 10);
+});
+
 test('a user who has searched for too long gets 429, and others still search', async () => {
   const [mal, fay] = [await user('mal'), await user('fay')];
   const words = range(31).map((i) => `${'1'.repeat(20)}x${i}`).join(' ');

@@ -32,6 +32,10 @@ constexpr std::size_t hits_bytes_max = 32 << 20;
 /// Larger ones go to its side thread, so that other requests need not wait.
 constexpr std::size_t small_hit_bytes_max = 4 << 10;
 
+/// Checking and highlighting this much of a hit takes about as long as reading
+/// a row, so the user is charged a row for it.
+constexpr std::size_t hit_bytes_per_row = 64;
+
 /// A request, with the keys that the node searches.
 struct keyed_search {
   user_search request;
@@ -149,6 +153,7 @@ private:
                                                      const stored_message& x,
                                                      std::string streamed) {
     const auto bytes = x.body.payload.size() + streamed.size();
+    call_.work.rows_read += bytes / hit_bytes_per_row;
     std::function work{[by = search_, channel, x, text = std::move(streamed)] {
       return hit_json(by->request, by->keys, {channel, x, text});
     }};
