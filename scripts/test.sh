@@ -106,12 +106,21 @@ stage_clients() {
 
 # Real clusters through each kind of failure, once, through member changes, and
 # against models of who may read, and of edits, deletions, erasure and search.
+# These tests mostly wait, so two lists of them run at the same time.
 stage_cluster() {
-  timeout 1200 node --test tests/access/access.test.mjs
-  timeout 1200 node --test --test-concurrency=2 tests/cluster/{campaign,failover,clock_jump}.test.mjs
-  timeout 1200 node --test tests/cluster/clocks.test.mjs
-  timeout 1200 node --test tests/cluster/members.test.mjs
-  JINDOU_SEED=${JINDOU_SEED:-24} timeout 1200 node --test tests/cluster/model.test.mjs
+  local code=0
+  mkdir -p "$logs"
+  {
+    timeout 1200 node --test tests/cluster/clocks.test.mjs
+    timeout 1200 node --test tests/cluster/members.test.mjs
+    JINDOU_SEED=${JINDOU_SEED:-24} timeout 1200 node --test tests/cluster/model.test.mjs
+  } >"$logs/cluster-second.log" 2>&1 &
+  timeout 1200 node --test tests/access/access.test.mjs || code=1
+  timeout 1200 node --test --test-concurrency=2 \
+    tests/cluster/{campaign,failover,clock_jump}.test.mjs || code=1
+  wait $! || code=1
+  cat "$logs/cluster-second.log"
+  return "$code"
 }
 
 run_stage() {
