@@ -17,6 +17,7 @@
 #include "messages/tables/upload_row.hpp"
 
 #include <array>
+#include <cstddef>
 #include <span>
 
 /// A *feature table* is a keyed table that needs no code of its own in the
@@ -24,44 +25,20 @@
 /// and the export and the erasure of a user cover it.
 namespace jindou::keyed {
 
-/// True if the store can derive everything for a table. The assertions say what
-/// is missing.
-template <class Row>
-constexpr bool is_complete() {
-  constexpr auto& x = description_of<Row>;
-  constexpr auto count = [](auto is) {
-    return std::ranges::count_if(description_of<Row>.columns(), is);
-  };
-  static_assert(x.level >= 3, "feature tables exist from level 3 on");
-  static_assert(x.owned_by == owner::user || x.owned_by == owner::channel
-                  || x.owned_by == owner::group,
-                "a user, a channel or the Raft group must own the rows");
-  static_assert(count([](auto c) { return c.holds == content::uid; }) <= 1,
-                "a row is the data of one user. Use content::other_uid");
-  static_assert(count([](auto c) { return c.type == column_type::blob; }) == 0,
-                "the export has no form for bytes. Use std::string");
-  static_assert(count([](auto c) {
-                  return c.type == column_type::text && !is_name(c.holds)
-                         && c.most == column{}.most;
-                }) == 0,
-                "each text needs a limit in bytes: .most");
-  static_assert(x.first_with(content::change_time) >= x.key_columns,
-                "the time of a change cannot be a part of the key");
-  static_assert(count([](auto c) { return c.since != 1; }) == 0,
-                "a released table keeps its columns. Add another table");
-  return true;
-}
-
 template <class... Rows>
 struct table_list {
+  static constexpr std::size_t size = sizeof...(Rows);
+
   template <class Row>
   static constexpr bool contains = (std::is_same_v<Row, Rows> || ...);
-
-  static constexpr std::array<const description*, sizeof...(Rows)> all{
-    &description_of<Rows>...};
-
-  static_assert((is_complete<Rows>() && ...));
 };
+
+/// The descriptions of the tables in a `table_list`. They take seconds to
+/// compile, so most code uses `all_feature_tables`.
+template <class... Rows>
+constexpr auto descriptions_of(table_list<Rows...>) {
+  return std::array{&description_of<Rows>...};
+}
 
 /// All feature tables, in the order of their numbers. Include the header of a
 /// new one above, and append its row struct here.

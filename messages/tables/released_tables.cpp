@@ -9,11 +9,13 @@ namespace jindou::keyed {
 
 namespace {
 
+constexpr auto declared_tables = descriptions_of(feature_tables{});
+
 /// Hashes everything that the declarations of one feature level say (FNV-1a).
 class level_fingerprint {
 public:
   explicit constexpr level_fingerprint(feature_level level) {
-    for (const auto* x : feature_tables::all)
+    for (const auto* x : declared_tables)
       if (x->level == level)
         add_table(*x);
   }
@@ -59,7 +61,7 @@ static_assert(released_tables.back().level + 1 >= newest_feature_level,
 static_assert(std::ranges::all_of(released_tables,
                                   [](released_level x) {
                                     return std::ranges::count(
-                                             feature_tables::all, x.level,
+                                             declared_tables, x.level,
                                              &description::level)
                                            == x.table_count;
                                   }),

@@ -26,7 +26,7 @@ std::string user_text_in(const keyed::description& of,
 
 text_list all_texts(member_store& in) {
   text_list res;
-  for (const auto* of : test_tables::all) {
+  for (const auto* of : test_descriptions) {
     const auto rows = *in.replica().rows().values({of}, SIZE_MAX);
     for (const auto& row : rows)
       res.push_back(user_text_in(*of, row));
@@ -98,7 +98,7 @@ TEST_F(table_coverage_test, exports_only_the_rows_of_the_user) {
 }
 
 TEST_F(table_coverage_test, exports_no_other_user_for_a_forged_cursor) {
-  export_cursor at{1, ~std::uint32_t{0}, keyed::feature_tables::all.size()};
+  export_cursor at{1, ~std::uint32_t{0}, keyed::feature_tables::size};
   at.after.id = as_text(keyed::drop_rows<memo_row>("ben", "a").prefix);
   EXPECT_EQ(exported("cat", 1'000, at), text_list{});
 }

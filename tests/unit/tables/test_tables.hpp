@@ -12,7 +12,7 @@ namespace jindou::test {
 using keyed::content;
 
 constexpr keyed::table test_table(std::size_t n) {
-  return keyed::feature_table(keyed::feature_tables::all.size() + n);
+  return keyed::feature_table(keyed::feature_tables::size + n);
 }
 
 /// What a user keeps about another one.
@@ -94,9 +94,10 @@ struct title_row {
 };
 
 using test_tables = keyed::table_list<memo_row, vote_row, title_row>;
+inline constexpr auto test_descriptions = descriptions_of(test_tables{});
 
 inline const bool has_test_tables
-  = (keyed::add_tables_of_test(test_tables::all), true);
+  = (keyed::add_tables_of_test(test_descriptions), true);
 
 } // namespace jindou::test
 
