@@ -1,12 +1,10 @@
 #include "apps/move/json_values.hpp"
 
 #include "messages/basics/channel_id.hpp"
+#include "messages/basics/percent_encoding.hpp"
 
 #include <nlohmann/json.hpp>
 #include <spdlog/fmt/fmt.h>
-
-#include <curl/curl.h>
-#include <memory>
 
 namespace jindou::moving {
 
@@ -69,13 +67,6 @@ std::string query_of(const channel_key& x) {
 
 std::string name_of(const channel_key& x) {
   return shortened(x.id) + " (type " + std::to_string(x.type) + ")";
-}
-
-std::string percent_encoded(const std::string& text) {
-  std::unique_ptr<char, void (*)(void*)> res{
-    curl_easy_escape(nullptr, text.data(), static_cast<int>(text.size())),
-    curl_free};
-  return res ? res.get() : "";
 }
 
 } // namespace jindou::moving

@@ -46,7 +46,4 @@ json json_of(const channel_key& x);
 std::string query_of(const channel_key& x);
 std::string name_of(const channel_key& x);
 
-/// Returns `text` encoded for use in the path or the query of a URL.
-std::string percent_encoded(const std::string& text);
-
 } // namespace jindou::moving

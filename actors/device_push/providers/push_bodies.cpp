@@ -1,6 +1,7 @@
 #include "actors/device_push/providers/push_bodies.hpp"
 
 #include "messages/basics/hex.hpp"
+#include "messages/basics/percent_encoding.hpp"
 #include "messages/wire/json_text.hpp"
 
 namespace jindou::actors::device_push::providers {
@@ -33,24 +34,13 @@ text_pairs shown_parts(const content& x) {
   return {{"title", x.title}, {"body", x.body}, {"tag", x.tag}};
 }
 
-std::string fragment_value(std::string_view text) {
-  constexpr std::string_view plain
-    = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-._~";
-  std::string res;
-  for (const auto& c : text)
-    if (plain.find(c) != std::string_view::npos)
-      res += c;
-    else
-      res += '%' + hex_of(as_bytes(std::string_view{&c, 1}));
-  return res;
-}
-
 std::string link_to_chat(const content& x, std::string_view page) {
   std::string res{page};
   auto separator = '#';
   for (const auto& [name, value] : x.data)
     if (name == "channel_id" || name == "channel_type")
-      res += std::exchange(separator, '&') + name + '=' + fragment_value(value);
+      res
+        += std::exchange(separator, '&') + name + '=' + percent_encoded(value);
   return res;
 }
 

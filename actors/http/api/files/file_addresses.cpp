@@ -1,6 +1,7 @@
 #include "actors/http/api/files/file_addresses.hpp"
 
 #include "actors/http/api/files/file_keys.hpp"
+#include "messages/basics/percent_encoding.hpp"
 
 namespace jindou::actors::http {
 

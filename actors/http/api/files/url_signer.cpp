@@ -2,6 +2,7 @@
 
 #include "actors/jwt/keys.hpp"
 #include "messages/basics/hex.hpp"
+#include "messages/basics/percent_encoding.hpp"
 #include "messages/wire/sha256.hpp"
 
 #include <array>
@@ -63,22 +64,6 @@ std::string url_signer::sign(bucket_request x) const {
                     + '\n' + hex_of(wire::sha256(as_bytes(request))));
   return bucket_.scheme + bucket_.host + path + '?' + query
          + "&X-Amz-Signature=" + hex_of(as_bytes(signature));
-}
-
-std::string percent_encoded(std::string_view text) {
-  constexpr std::string_view digits = "0123456789ABCDEF";
-  constexpr std::string_view unreserved
-    = "abcdefghijklmnopqrstuvwxyz-._~"
-      "ABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789";
-  std::string res;
-  for (const auto c : text) {
-    const std::size_t byte = static_cast<unsigned char>(c);
-    if (unreserved.find(c) != std::string_view::npos)
-      res += c;
-    else
-      res += {'%', digits[byte / 16], digits[byte % 16]};
-  }
-  return res;
 }
 
 } // namespace jindou::actors::http

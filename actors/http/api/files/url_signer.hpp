@@ -41,7 +41,4 @@ private:
   std::string signing_key_;
 };
 
-/// Encodes every byte except letters, digits and `-._~` (RFC 3986).
-std::string percent_encoded(std::string_view text);
-
 } // namespace jindou::actors::http
