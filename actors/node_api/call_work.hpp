@@ -17,6 +17,8 @@ struct call_work {
   std::size_t rows_read = 0;
   /// The size of the messages that were read.
   std::size_t bytes_read = 0;
+  /// The size of the search hits that were checked and highlighted.
+  std::size_t bytes_searched = 0;
   /// The size of the commands that were proposed. It does not include messages.
   std::size_t bytes_written = 0;
 };

@@ -5,6 +5,7 @@
 
 #include <exception>
 #include <optional>
+#include <unistd.h>
 
 namespace jindou::actors {
 
@@ -38,6 +39,13 @@ void run_or_drop(const std::function<void()>& work) {
 }
 
 } // namespace
+
+void lower_priority_of_this_thread() {
+  // It still gets a tenth of the share of another thread.
+  constexpr int nice_steps = 10;
+  // On Linux, each thread has its own value. A failure costs only latency.
+  [[maybe_unused]] thread_local const auto done = ::nice(nice_steps);
+}
 
 void post_to_side_thread(boost::asio::execution_context& loop,
                          std::function<void()> work) {

@@ -17,6 +17,10 @@ namespace jindou::actors {
 void post_to_side_thread(boost::asio::execution_context& loop,
                          std::function<void()> work);
 
+/// Lets the system prefer all other threads of the node to the calling one,
+/// from now on.
+void lower_priority_of_this_thread();
+
 /// Returns the result of a long computation, without holding the event loop of
 /// the call. The call can end first, so `work` must own all its data.
 /// Errors: `errc::unknown` at the deadline, `errc::lost` if it was dropped.

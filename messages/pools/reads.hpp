@@ -107,6 +107,8 @@ struct read_rows {
   /// their records. Their positions are 0.
   std::vector<stored_message> revised = {};
   std::size_t revised_bytes = 0;
+  /// The records of the first positions, while a large page is read in steps.
+  std::vector<shared_bytes> records = {};
 };
 using read_rows_ptr = std::shared_ptr<read_rows>;
 

@@ -3,7 +3,7 @@
 # moderation.on allow. Compares the P99 of other users' SENDs, history reads and
 # searches with and without that user. It fails if a P99 more than doubles.
 # usage: scripts/bench/abuse.sh [NODE OPTION ...]
-#        ROUNDS=6, SECONDS_LONG=10 (of each run), RATE=100 (of each kind, per second),
+#        ROUNDS=3, SECONDS_LONG=40 (of each run), RATE=100 (of each kind, per second),
 #        ONLY (a regular expression: the user makes only these calls and frames),
 #        JINDOU_BIN_DIR (uses these programs, and builds nothing)
 set -euo pipefail

@@ -58,12 +58,14 @@ result<bool> reader::sound(byte_span record) {
 }
 
 result<void> reader::read_some(std::span<const position> positions,
-                               std::size_t bytes_max, byte_vector& block,
-                               std::vector<window>& out) {
+                               std::size_t bytes_max, std::size_t bytes_enough,
+                               byte_vector& block, std::vector<window>& out) {
   auto tx = transaction::begin(db_, transaction::kind::read);
   if (!tx)
     return tx.error();
   for (auto pos : positions) {
+    if (block.size() >= bytes_enough)
+      break;
     auto found = row_.bind(pos).step();
     if (!found)
       return found.error();
@@ -88,14 +90,16 @@ result<void> reader::read_some(std::span<const position> positions,
 }
 
 result<std::vector<shared_bytes>>
-reader::records(std::span<const position> positions, std::size_t bytes_max) {
+reader::records(std::span<const position> positions, std::size_t bytes_max,
+                std::size_t bytes_enough) {
   auto block = std::make_shared<byte_vector>();
   std::vector<window> windows;
   windows.reserve(positions.size());
-  while (!positions.empty()) {
+  while (!positions.empty() && block->size() < bytes_enough) {
     auto some
       = positions.first(std::min(positions.size(), rows_per_transaction));
-    if (auto done = read_some(some, bytes_max, *block, windows); !done)
+    if (auto done = read_some(some, bytes_max, bytes_enough, *block, windows);
+        !done)
       return done.error();
     positions = positions.subspan(some.size());
   }

@@ -5,6 +5,7 @@
 #include "storage/start/damage_list.hpp"
 #include "storage/start/store_start.hpp"
 
+#include <cstdint>
 #include <map>
 #include <span>
 #include <string_view>
@@ -25,10 +26,12 @@ public:
 
   /// Returns the records at these positions, in the order asked; empty where
   /// the row is damaged or gone. All share one block of memory.
-  /// Shape:  ascending positions are read fastest.
+  /// Shape:  ascending positions are read fastest. The result ends early once
+  ///         it has `bytes_enough`.
   /// Errors: `fault::full` when the records pass `bytes_max` together.
-  result<std::vector<shared_bytes>> records(std::span<const position> positions,
-                                            std::size_t bytes_max);
+  result<std::vector<shared_bytes>>
+  records(std::span<const position> positions, std::size_t bytes_max,
+          std::size_t bytes_enough = SIZE_MAX);
 
   /// Returns which of the messages at these positions is the last one that
   /// `uid` sent, counted from 1; 0 = none of them. Looks no further back, and
@@ -52,8 +55,8 @@ private:
   explicit reader(connection db);
 
   result<void> read_some(std::span<const position> positions,
-                         std::size_t bytes_max, byte_vector& block,
-                         std::vector<window>& out);
+                         std::size_t bytes_max, std::size_t bytes_enough,
+                         byte_vector& block, std::vector<window>& out);
   result<raft::entry> entry_at(position pos, group_id group,
                                raft::log_index index, damage_list& damage);
   result<bool> is_of(position pos, std::string_view uid);

@@ -9,10 +9,20 @@
 #include "storage/read_entries.hpp"
 #include "storage/state/state.hpp"
 
+#include <caf/send.hpp>
+
 #include <algorithm>
 #include <exception>
 
 namespace jindou::storage {
+
+namespace {
+
+/// A reader copies this much in about half a millisecond. Other requests then
+/// get a turn, so that a page of large messages does not delay them.
+constexpr std::size_t page_bytes_per_step = 256 << 10;
+
+} // namespace
 
 reader_actor::behavior_type
 reading(reader_actor::stateful_pointer<reader_state> self,
@@ -23,7 +33,7 @@ reading(reader_actor::stateful_pointer<reader_state> self,
     return caf::exit_reason::unhandled_exception;
   });
   return {
-    [self](const read_rows_ptr& x) { self->state.on_read(*x); },
+    [self](const read_rows_ptr& x) { self->state.on_read(x); },
     [self](const read_entries_ptr& x) { self->state.on_read(*x); },
     [self](const log_page_request_ptr& x) { self->state.on_log_page(x); },
     [self](const search_own_ptr& x) { self->state.on_search(x); },
@@ -37,15 +47,21 @@ void reader_state::start(reader_options options) {
 
 /// A page that lacks damaged messages goes on behind them: the applier knows
 /// where.
-void reader_state::on_read(const read_rows& x) {
-  ++reads_;
-  options_.counters->add(counter::history_reads);
+void reader_state::on_read(const read_rows_ptr& rows) {
+  auto& x = *rows;
+  if (x.records.empty()) {
+    ++reads_;
+    options_.counters->add(counter::history_reads);
+  }
   auto& request = *x.request;
-  auto part = read(x);
-  if (!part)
-    return request.answer->answer(part.error());
-  auto rest = rest_of(request.range, x.seqs, part->messages.size());
-  add_part(request.so_far, *std::move(part), request.range.which);
+  if (auto failure = read_step(x); failure != errc::none)
+    return request.answer->answer(failure);
+  if (x.records.size() < x.positions.size())
+    return caf::send_as(caf::actor_cast<caf::actor>(self_->current_sender()),
+                        reader_actor{self_}, rows);
+  auto part = page_of(x);
+  auto rest = rest_of(request.range, x.seqs, part.messages.size());
+  add_part(request.so_far, std::move(part), request.range.which);
   if (!rest || request.so_far.missing.size() >= limits::history_rows_max)
     return request.answer->answer(std::move(request.so_far));
   request.range = *std::move(rest);
@@ -68,7 +84,7 @@ std::string reader_state::on_status() const {
   return "reads " + std::to_string(reads_) + "\n";
 }
 
-jindou::result<history> reader_state::read(const read_rows& x) {
+errc reader_state::read_step(read_rows& x) {
   JINDOU_ASSERT(x.positions.size() == x.seqs.size());
   if (x.positions.size() > limits::history_rows_max)
     return errc::too_large;
@@ -80,16 +96,26 @@ jindou::result<history> reader_state::read(const read_rows& x) {
   auto bytes = scaled_to_memory(limits::history_bytes_max, memory.limit());
   for (auto& m : x.request->so_far.messages)
     bytes -= std::min(bytes, m.record.size());
+  for (const auto& one : x.records)
+    bytes -= std::min(bytes, one.size());
   if (x.revised_bytes > bytes)
     return errc::too_large;
-  auto records = options_.store->records(x.positions, bytes - x.revised_bytes);
+  auto records
+    = options_.store->records(std::span{x.positions}.subspan(x.records.size()),
+                              bytes - x.revised_bytes, page_bytes_per_step);
   if (!records)
     return errc_of(records.error());
-  std::size_t read_bytes = x.revised_bytes;
-  for (const auto& one : *records)
+  std::size_t read_bytes = x.records.empty() ? x.revised_bytes : 0;
+  for (auto& one : *records) {
     read_bytes += one.size();
+    x.records.push_back(std::move(one));
+  }
   memory.note(read_bytes);
-  auto res = history_of(x.request->range.channel, x.seqs, *records, x.revised);
+  return errc::none;
+}
+
+history reader_state::page_of(const read_rows& x) {
+  auto res = history_of(x.request->range.channel, x.seqs, x.records, x.revised);
   res.last_seq = x.last_seq;
   res.own_seq = x.own_seq;
   if (!res.missing.empty() && x.removals == options_.damage->removals())

@@ -37,7 +37,7 @@ public:
   }
 
   void start(reader_options options);
-  void on_read(const read_rows& x);
+  void on_read(const read_rows_ptr& rows);
   void on_read(const read_entries& x);
   void on_log_page(const log_page_request_ptr& x);
   void on_search(const search_own_ptr& x);
@@ -47,7 +47,8 @@ public:
   void fail() const;
 
 private:
-  jindou::result<history> read(const read_rows& x);
+  errc read_step(read_rows& x);
+  history page_of(const read_rows& x);
   void note_missing(const read_rows& x, const history& part);
   errc errc_of(const error& why) const;
 

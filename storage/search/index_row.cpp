@@ -49,12 +49,23 @@ std::string with_stream_text(std::string_view text, std::string_view streamed) {
   return (search::normalized(streamed) + stream_text_end).append(text);
 }
 
-bool text_matches(std::string_view text,
-                  std::span<const std::vector<std::string>> terms) {
-  for (const auto& of_key : terms) {
-    auto end = text.find(key_text_end);
-    if (search::has_terms(text.substr(0, end), of_key))
-      return true;
+std::optional<bool>
+text_matches(std::string_view text,
+             std::span<const std::vector<std::string>> terms, term_place& at,
+             const std::function<bool()>& pauses) {
+  for (std::size_t key = 0; key < terms.size(); ++key) {
+    const auto end = text.find(key_text_end);
+    const std::span of_key{terms[key]};
+    while (key == at.key) {
+      if (of_key.empty()
+          || !search::has_terms(text.substr(0, end),
+                                of_key.subspan(at.term, 1)))
+        at = {key + 1, 0};
+      else if (++at.term == of_key.size())
+        return true;
+      else if (pauses())
+        return std::nullopt;
+    }
     if (end == std::string_view::npos)
       return false;
     text.remove_prefix(end + 1);

@@ -3,6 +3,7 @@
 #include "messages/pools/views.hpp"
 
 #include <cstdint>
+#include <functional>
 #include <optional>
 #include <span>
 #include <string>
@@ -46,8 +47,18 @@ std::optional<index_row> index_row_of(const stored_message& x,
 /// Returns the `text` of a row with another text of its streams.
 std::string with_stream_text(std::string_view text, std::string_view streamed);
 
-/// True if the `text` of a row matches `text_query::terms`.
-bool text_matches(std::string_view text,
-                  std::span<const std::vector<std::string>> terms);
+/// The next term to look for in the text of a row.
+struct term_place {
+  std::size_t key = 0;
+  std::size_t term = 0;
+};
+
+/// True if the `text` of a row matches `text_query::terms`. Between two terms
+/// of a key, it calls `pauses`. If that returns true, it returns nothing, and a
+/// further call with the same `at` continues.
+std::optional<bool>
+text_matches(std::string_view text,
+             std::span<const std::vector<std::string>> terms, term_place& at,
+             const std::function<bool()>& pauses);
 
 } // namespace jindou::storage

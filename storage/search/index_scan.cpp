@@ -3,6 +3,7 @@
 #include "storage/search/index_tables.hpp"
 
 #include <algorithm>
+#include <utility>
 #include <vector>
 
 namespace jindou::storage {
@@ -17,15 +18,18 @@ constexpr std::size_t scanned_bytes_per_row = 64;
 class index_scan {
 public:
   index_scan(index_file& file, const text_query& query, std::uint64_t now,
-             scan_progress& progress)
-      : file_(file), query_(query), now_(now), at_(progress) {
-    for (const auto& of_key : query.terms)
-      terms_ += of_key.size();
+             scan_progress& progress, const std::function<bool()>& must_end)
+      : file_(file),
+        query_(query),
+        now_(now),
+        at_(progress),
+        must_end_(must_end) {
+    // nop
   }
 
   /// Scans the rest of the current channel. Returns false if it has ended
   /// early.
-  bool scan(const std::function<bool()>& must_end) {
+  bool scan() {
     const auto& [key, after] = query_.channels[at_.channel];
     std::int64_t no = 0;
     message_seq hidden_to = 0;
@@ -41,14 +45,13 @@ public:
       if (!more || !*more)
         return true;
       const auto seq = static_cast<std::uint32_t>(number(id));
+      const auto found = matches(seq);
+      if (!found)
+        return false;
       at_.last_seq = seq - 1;
-      if (matches())
+      if (*found)
         add({number(time), at_.channel, seq});
-      bytes_ += scanned_bytes_per_row;
-      if (bytes_ < scanned_bytes_per_check)
-        continue;
-      bytes_ = 0;
-      if (must_end())
+      if (pauses_after(scanned_bytes_per_row + text_bytes_))
         return false;
     }
   }
@@ -79,7 +82,19 @@ private:
            + " FROM message WHERE id > ? AND id <= ? ORDER BY id DESC";
   }
 
-  bool matches() {
+  bool pauses_after(std::size_t bytes) {
+    bytes_ += bytes;
+    if (bytes_ < scanned_bytes_per_check)
+      return false;
+    bytes_ = 0;
+    return must_end_();
+  }
+
+  /// Returns nothing at a pause. Many terms in a long text take milliseconds.
+  std::optional<bool> matches(std::uint32_t seq) {
+    if (std::exchange(at_.paused_seq, 0) != seq)
+      at_.next_term = {};
+    text_bytes_ = 0;
     if ((sender_ != 0 && number(sender) != sender_)
         || (topic_ != 0 && number(topic) != topic_)
         || (!query_.types.empty()
@@ -87,9 +102,14 @@ private:
       return false;
     if (!query_.terms.empty()) {
       auto all = as_text(rows_.blob(text));
-      bytes_ += all.size() * terms_;
-      if (!text_matches(all, query_.terms))
-        return false;
+      text_bytes_ = all.size();
+      const auto found = text_matches(all, query_.terms, at_.next_term, [this] {
+        return pauses_after(text_bytes_);
+      });
+      if (!found)
+        at_.paused_seq = seq;
+      if (!found || !*found)
+        return found;
     }
     auto sent = number(time);
     auto end = number(expires);
@@ -113,13 +133,14 @@ private:
   const text_query& query_;
   std::uint64_t now_;
   scan_progress& at_;
+  const std::function<bool()>& must_end_;
   std::uint64_t sender_ = name_digest(query_.from_uid);
   std::uint64_t topic_ = name_digest(query_.topic);
   statement channel_{
     file_.db(),
     "SELECT no, hidden_to FROM channel WHERE name = ? AND type = ?"};
   statement rows_{file_.db(), rows_sql()};
-  std::size_t terms_ = 0;
+  std::size_t text_bytes_ = 0; // of the current row
   std::size_t bytes_ = 0;
 };
 
@@ -128,12 +149,13 @@ private:
 std::optional<text_hits> scan_index(index_file& file, const text_query& query,
                                     std::uint64_t now, scan_progress& progress,
                                     const std::function<bool()>& must_end) {
-  index_scan all{file, query, now, progress};
+  index_scan all{file, query, now, progress, must_end};
   while (progress.channel < query.channels.size() && !file.failure()) {
-    if (must_end() || !all.scan(must_end))
+    if (must_end() || !all.scan())
       return std::nullopt;
     ++progress.channel;
     progress.last_seq = UINT32_MAX;
+    progress.paused_seq = 0;
   }
   return all.finish();
 }

@@ -2,6 +2,7 @@
 
 #include "messages/search/search_port.hpp"
 #include "storage/search/index_file.hpp"
+#include "storage/search/index_row.hpp"
 
 #include <compare>
 #include <cstdint>
@@ -27,6 +28,10 @@ struct scan_progress {
   /// that channel that is left.
   std::uint32_t channel = 0;
   std::uint32_t last_seq = UINT32_MAX;
+  /// If the scan has paused within a row: its sequence number, and the next
+  /// term.
+  std::uint32_t paused_seq = 0;
+  term_place next_term;
   /// A heap of the newest hits, with the oldest of them on top.
   std::vector<ranked_hit> newest;
   std::uint64_t total = 0;

@@ -25,6 +25,13 @@ waiting<result<T>> render_aside(http_call& call, std::function<T()> work) {
     co_await call.pause(turn_pause);
   if (is_user)
     turns[call.caller.user().uid] = turn;
+  // The client API has a side thread of its own. Its work must not take a core
+  // from the short requests of other users.
+  if (call.dialect == api_dialect::client)
+    work = [all = std::move(work)] {
+      lower_priority_of_this_thread();
+      return all();
+    };
   call.renew_deadline();
   auto res = co_await compute_aside(call, std::move(work));
   call.renew_deadline();

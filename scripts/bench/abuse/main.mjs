@@ -13,8 +13,9 @@ import { processorNs } from '../../../tests/e2e/support/thread_files.mjs';
 import { callsOf, heavyUid, storeHistory } from './calls.mjs';
 import { actions, logInTeams } from './normal_users.mjs';
 
-const rounds = Number(process.env.ROUNDS ?? 6);
-const runMs = 1_000 * Number(process.env.SECONDS_LONG ?? 10);
+const rounds = Number(process.env.ROUNDS ?? 3);
+// The limits let the heavy user make each call about once in this time.
+const runMs = 1_000 * Number(process.env.SECONDS_LONG ?? 40);
 const rate = Number(process.env.RATE ?? 100);
 const ratioMax = 2;
 
@@ -68,7 +69,7 @@ async function run(node, ask) {
   const ids = await storeHistory(node);
   const users = await logInTeams(node, Math.ceil(rate / 10));
   await ask('prepare', { clientApi: node.clientApi, tcp: node.tcp, ids });
-  await measure(node, users, runMs / 4); // The first message of a chat takes longer.
+  await measure(node, users, 2_500); // The first message of a chat takes longer.
   const [quiet, loaded] = [[], []];
   let outcomes;
   for (let round = 0; round < rounds; ++round) {
@@ -76,7 +77,7 @@ async function run(node, ask) {
     await ask('start');
     loaded.push(await measure(node, users, runMs));
     outcomes = await ask('stop');
-    await sleep(runMs / 5); // The node finishes its work for the heavy user.
+    await sleep(2_000); // The node finishes its work for the heavy user.
   }
   report(quiet, loaded, outcomes);
 }

@@ -19,6 +19,22 @@ option_values options_of_public_service() {
 
 } // namespace
 
+TEST(fair_share_test, runs_two_reads_of_a_user_at_a_time) {
+  using http::call_budget;
+  using enum call_budget::kind;
+  call_budget all;
+  const auto runs = [&all](const char* uid, call_budget::kind what) {
+    return all.begin(uid, {}, 0, true, what) == call_budget::verdict::run;
+  };
+  EXPECT_TRUE(runs("a", read) && runs("a", read));
+  EXPECT_FALSE(runs("a", read));
+  EXPECT_TRUE(runs("a", write) && runs("b", read));
+  all.end("a", write);
+  EXPECT_FALSE(runs("a", read));
+  all.end("a", read);
+  EXPECT_TRUE(runs("a", read));
+}
+
 TEST(fair_share_test, a_bucket_has_a_token_exactly_after_its_wait) {
   for (const rate limit : {rate{20, 100}, rate{3, 1}, rate{7, 0}}) {
     token_bucket x;
@@ -43,8 +59,10 @@ TEST(fair_share_test, a_paid_call_runs_although_it_has_used_up_the_budget) {
 
 TEST(fair_share_test, only_much_work_counts_as_further_calls) {
   using http::call_budget;
-  EXPECT_EQ(call_budget::extra_calls({200, 100'000, 1'000}, 100'000), 0U);
-  EXPECT_EQ(call_budget::extra_calls({500, 3 << 20, 20 << 10}, 7 << 18), 17U);
+  EXPECT_EQ(call_budget::extra_calls({200, 100'000, 10'000, 1'000}, 100'000),
+            0U);
+  EXPECT_EQ(
+    call_budget::extra_calls({500, 3 << 20, 32 << 10, 20 << 10}, 7 << 18), 19U);
 }
 
 TEST(fair_share_test, one_user_cannot_take_all_watches) {

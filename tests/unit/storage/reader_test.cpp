@@ -118,6 +118,25 @@ TEST_F(reader_test, reads_more_rows_than_one_transaction_holds) {
     ASSERT_EQ(payload(rec), "m");
 }
 
+TEST_F(reader_test, serves_a_small_page_before_the_rest_of_a_large_one) {
+  const std::string large(100'000, 'm');
+  ASSERT_TRUE(drv.flush({drv.append(3, std::vector(6, large))}));
+  const auto aut = sys.spawn(reading, reader_options{store, counters, {}});
+  std::vector<std::size_t> sizes;
+  for (const auto& positions : {std::vector<position>{4, 5, 6, 7, 8, 9}, {1}}) {
+    auto page = std::make_shared<read_rows>(read_rows{positions, positions});
+    page->request = std::make_shared<history_request>();
+    page->request->range.channel = {2, "g"};
+    page->request->answer = make_reply<history>(
+      [&sizes](auto x) { sizes.push_back(x ? x->messages.size() : 0); });
+    self->send(aut, std::move(page));
+  }
+  settle();
+  EXPECT_EQ(sizes, (std::vector<std::size_t>{1, 6}));
+  self->send_exit(aut, caf::exit_reason::kill);
+  settle();
+}
+
 TEST_F(reader_test, refuses_an_answer_above_its_bound) {
   std::vector<position> wanted{1, 2, 3};
   auto res = store->records(wanted, 200);

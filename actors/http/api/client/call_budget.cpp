@@ -6,24 +6,29 @@ std::size_t call_budget::extra_calls(const call_work& x,
                                      std::size_t response_bytes) {
   return (x.rows_read / rows_read_per_call)
          + (x.bytes_read / bytes_read_per_call)
+         + (x.bytes_searched / bytes_searched_per_call)
          + (x.bytes_written / bytes_written_per_call)
          + (response_bytes / response_bytes_per_call);
 }
 
 call_budget::verdict call_budget::begin(const std::string& uid,
                                         const rate& limit, std::int64_t now_ms,
-                                        bool paid) {
+                                        bool paid, kind what) {
   auto& x = use_of(uid, limit, now_ms);
-  if (x.running >= running_max)
+  const auto reads = what == kind::read ? 1U : 0U;
+  if (x.running >= running_max || x.running_reads + reads > running_reads_max)
     return verdict::wait;
   if (!paid && x.calls.take(limit, 1, now_ms) == 0)
     return verdict::reject;
   ++x.running;
+  x.running_reads += reads;
   return verdict::run;
 }
 
-void call_budget::end(const std::string& uid) {
-  --users_.at(uid).running;
+void call_budget::end(const std::string& uid, kind what) {
+  auto& x = users_.at(uid);
+  --x.running;
+  x.running_reads -= what == kind::read ? 1U : 0U;
 }
 
 bool call_budget::admit(const std::string& uid, std::size_t calls,

@@ -20,14 +20,21 @@ public:
   /// the store or the memory.
   static constexpr std::size_t running_max = 8;
 
+  /// A read can keep a core busy, and is charged only at its end. With more of
+  /// them at once, a burst of one user would delay the requests of all others.
+  static constexpr std::size_t running_reads_max = 2;
+
+  enum class kind : std::uint8_t { write, read };
+
   /// So many bytes of a request or of a response count as one more call.
   static constexpr std::size_t request_bytes_per_call = 32 << 10;
   static constexpr std::size_t response_bytes_per_call = 256 << 10;
 
-  /// So much work of the store counts as one more call. Each of the two reads
+  /// So much work of the store counts as one more call. Each of the first three
   /// takes about a millisecond.
   static constexpr std::size_t rows_read_per_call = 250;
   static constexpr std::size_t bytes_read_per_call = 1 << 20;
+  static constexpr std::size_t bytes_searched_per_call = 16 << 10;
   static constexpr std::size_t bytes_written_per_call = 4 << 10;
 
   /// Returns how many further calls a finished call counts as.
@@ -39,8 +46,8 @@ public:
   /// Asks to start a call. After `run`, the caller must call `end`. A call
   /// is `paid` if `admit` has already counted it.
   verdict begin(const std::string& uid, const rate& limit, std::int64_t now_ms,
-                bool paid = false);
-  void end(const std::string& uid);
+                bool paid = false, kind what = kind::write);
+  void end(const std::string& uid, kind what = kind::write);
 
   /// Counts `calls` more, and lets the user owe them. Returns false, and counts
   /// nothing, if the user has no call left.
@@ -64,6 +71,7 @@ private:
   struct use {
     token_bucket calls;
     std::size_t running = 0;
+    std::size_t running_reads = 0;
   };
 
   use& use_of(const std::string& uid, const rate& limit, std::int64_t now_ms);

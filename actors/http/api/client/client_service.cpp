@@ -35,13 +35,17 @@ constexpr std::chrono::seconds flood_delay{1};
 constexpr std::size_t rated_names_max = 16'384;
 
 /// The longest pause of a call that waits for other calls of its user.
-constexpr std::chrono::milliseconds turn_pause_max{64};
+constexpr std::chrono::milliseconds turn_pause_max{16};
 
 /// Returns a short name for the token of a request. Nobody can use up the rate
 /// of this name without knowing the token.
 std::string name_of_credentials(const client_headers& x,
                                 const salted_hash& hash) {
   return std::to_string(hash(x.authorization) + 31 * hash(x.uid));
+}
+
+call_budget::kind kind_of(const route& row) {
+  return row.writes ? call_budget::kind::write : call_budget::kind::read;
 }
 
 /// Checks the request against the row, and runs the handler.
@@ -184,8 +188,8 @@ private:
     const auto end = node_call::clock::now() + options_.times.request;
     for (std::chrono::milliseconds pause{1}; node_call::clock::now() < end;
          pause = std::min(2 * pause, turn_pause_max)) {
-      const auto turn
-        = budget_.begin(x.login.uid, user_rate(), steady_ms(), x.paid);
+      const auto turn = budget_.begin(x.login.uid, user_rate(), steady_ms(),
+                                      x.paid, kind_of(*x.row));
       if (turn != call_budget::verdict::wait)
         co_return turn == call_budget::verdict::run;
       co_await x.pause(pause);
@@ -207,7 +211,7 @@ private:
                   x.row->user_path, e.what());
       res = reject(x, unavailable("internal error"));
     }
-    budget_.end(x.login.uid);
+    budget_.end(x.login.uid, kind_of(*x.row));
     charge_extra(x, call_budget::extra_calls(call.work, res.body.size()));
     res.content_epoch = shared_.epoch;
     co_return res;

@@ -32,9 +32,8 @@ constexpr std::size_t hits_bytes_max = 32 << 20;
 /// Larger ones go to its side thread, so that other requests need not wait.
 constexpr std::size_t small_hit_bytes_max = 4 << 10;
 
-/// Checking and highlighting this much of a hit takes about as long as reading
-/// a row, so the user is charged a row for it.
-constexpr std::size_t hit_bytes_per_row = 64;
+/// The HTTP thread copies a page of this size in less than a millisecond.
+constexpr std::size_t small_page_bytes_max = 256 << 10;
 
 /// A request, with the keys that the node searches.
 struct keyed_search {
@@ -124,8 +123,20 @@ public:
     co_return result<void>{};
   }
 
-  std::string json = "[";
-  std::size_t count = 0;
+  std::size_t count() const {
+    return shown_.size();
+  }
+
+  /// Adds the hits to `out`, and returns the whole response.
+  waiting<result<std::string>> finish(json_object out) {
+    std::function work{
+      [out = std::move(out), all = std::move(shown_)]() mutable {
+        return out.array("messages", all, std::identity{}).end();
+      }};
+    if (bytes_ <= small_page_bytes_max)
+      co_return work();
+    co_return co_await render_aside(call_, std::move(work));
+  }
 
 private:
   waiting<result<void>> add_one(const channel_key& channel,
@@ -139,21 +150,22 @@ private:
         co_return streams.error();
       streamed = search::stream_text(streams->front());
     }
-    const auto one = co_await render(channel, x, std::move(streamed));
+    auto one = co_await render(channel, x, std::move(streamed));
     if (!one)
       co_return one.error();
-    if (*one)
-      json.append(count++ == 0 ? "" : ",").append(**one);
+    if (auto& json = *one) {
+      bytes_ += json->size();
+      shown_.push_back(*std::move(json));
+    }
     auto most = scaled_to_memory(hits_bytes_max, call_.options.memory->limit());
-    co_return count > 1 && json.size() > most ? errc::too_large
-                                              : result<void>{};
+    co_return count() > 1 && bytes_ > most ? errc::too_large : result<void>{};
   }
 
   waiting<result<std::optional<std::string>>> render(const channel_key& channel,
                                                      const stored_message& x,
                                                      std::string streamed) {
     const auto bytes = x.body.payload.size() + streamed.size();
-    call_.work.rows_read += bytes / hit_bytes_per_row;
+    call_.work.bytes_searched += bytes;
     std::function work{[by = search_, channel, x, text = std::move(streamed)] {
       return hit_json(by->request, by->keys, {channel, x, text});
     }};
@@ -164,6 +176,8 @@ private:
 
   http_call& call_;
   std::shared_ptr<const keyed_search> search_;
+  std::vector<std::string> shown_;
+  std::size_t bytes_ = 0;
 };
 
 /// Errors: with `errc::rate_limited`, it sets `wait_ms`.
@@ -193,12 +207,12 @@ waiting<result<std::string>> run_search(http_call& call, user_search asked,
   auto cost = whole_ms(std::chrono::steady_clock::now() - began);
   json_object out;
   out.number("cost", static_cast<std::uint64_t>(cost))
-    .number("total", hits->total - (hits->page.size() - page.count))
+    .number("total", hits->total - (hits->page.size() - page.count()))
     .number("limit", request.query.limit)
     .number("page", request.page);
   if (hits->incomplete)
     out.json("incomplete", "true");
-  co_return out.json("messages", page.json += ']').end();
+  co_return co_await page.finish(std::move(out));
 }
 
 api_error search_failure(errc e, const node_functions& node) {

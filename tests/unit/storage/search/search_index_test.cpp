@@ -170,6 +170,23 @@ TEST_F(search_index_test, finds_the_same_in_many_turns_as_in_one) {
   EXPECT_EQ(found->page, at_once.page);
 }
 
+TEST_F(search_index_test, pauses_between_the_terms_of_a_long_text) {
+  for (const auto* words : {"a b c d ", "a b c e ", "e b c d "})
+    source.send(1, words + std::string(40'000, '1'));
+  const auto query = query_for("a b c d");
+  auto ends = true;
+  const storage::search_deadlines until{[] { return false; },
+                                        [&ends] { return ends = !ends; }};
+  storage::search_progress progress;
+  auto found = index->search(query, until, progress);
+  int turns = 1;
+  for (; !found && turns < 100; ++turns)
+    found = index->search(query, until, progress);
+  ASSERT_TRUE(found);
+  EXPECT_GE(turns, 9); // one for each term that is looked for
+  EXPECT_EQ(found->page, (std::vector<text_hits::hit>{{0, 1}}));
+}
+
 TEST_F(search_index_test, equals_the_store_and_keeps_no_removed_text) {
   std::mt19937 random{36};
   for (int step = 0; step < 5'000; ++step)
