@@ -27,8 +27,10 @@ std::size_t record_bytes_of(const push_content& x) {
 /// subscriber.
 void keep_those_here(std::vector<subscriber_set::part>& parts,
                      const subscriber_set& all, const session_table& sessions) {
+  constexpr std::size_t lookups_per_scanned_session = 24;
   if (all.size()
-      < 4 * (sessions.session_count() + limits::receivers_per_push_max))
+      < lookups_per_scanned_session
+          * (sessions.session_count() + limits::receivers_per_push_max))
     return;
   std::vector<std::string> uids;
   sessions.for_each([&](const session_ptr& x) {
