@@ -193,13 +193,13 @@ waiting<void> announce_receipts(node_call& call, const notice_ports& to,
   for (const auto& x : some)
     queries.push_back(
       {x.channel, x.raised, {}, to.since_join, to.hides_members});
-  const auto found = co_await call.read_all(std::move(queries));
-  for (std::size_t i = 0; i < found.size(); ++i) {
-    if (!found[i]) {
-      to.stats->add(counter::notices_dropped);
-      continue;
-    }
-    for (const auto& [sender, receipts] : *found[i]) {
+  const auto found = co_await call.read_each(std::move(queries));
+  if (!found) {
+    to.stats->add(counter::notices_dropped, some.size());
+    co_return;
+  }
+  for (std::size_t i = 0; i < some.size(); ++i) {
+    for (const auto& [sender, receipts] : (*found)[i]) {
       const auto shown = profile_channel_of(some[i].channel, sender);
       push_to_users(to, {sender},
                     notice_payload(some[i].what, shown, {}, receipts));

@@ -71,10 +71,30 @@ std::shared_ptr<chat_change_listener> notice_service::listener() const {
   return inlet_;
 }
 
+void notice_service::expect(const std::vector<chat_change>& all,
+                            connection_id by) {
+  for (const auto& x : all)
+    expected_.insert_or_assign(x, by);
+}
+
+void notice_service::stop_expecting(const std::vector<chat_change>& all) {
+  for (const auto& x : all)
+    expected_.erase(x);
+}
+
+bool notice_service::is_known_to_all(const chat_change& x) {
+  const auto expected = expected_.extract(x);
+  if (expected.empty())
+    return false;
+  std::vector<session_ptr> all;
+  ports_.sessions->append_sessions(x.uid, all);
+  return all.size() == 1 && all.front()->id() == expected.mapped();
+}
+
 void notice_service::add(std::vector<chat_change> all) {
   const auto now = notice_schedule::clock::now();
   for (auto& x : all)
-    if (!schedule_.add(std::move(x), now))
+    if (!is_known_to_all(x) && !schedule_.add(std::move(x), now))
       ports_.stats->add(counter::notices_dropped);
   start_senders();
 }

@@ -6,6 +6,7 @@
 
 #include <atomic>
 #include <cstddef>
+#include <map>
 #include <memory>
 #include <thread>
 #include <vector>
@@ -27,9 +28,21 @@ public:
   /// Returns the object that takes the changes. It may outlive the service.
   std::shared_ptr<chat_change_listener> listener() const;
 
+  /// Other work that causes notices can run on the same thread.
+  const call_loop& loop() const {
+    return loop_;
+  }
+
+  /// Says that the connection `by` is about to cause changes, and knows their
+  /// result. Each of them then gets no notice once, if the user has no other
+  /// connection here. Only for the thread of `loop`.
+  void expect(const std::vector<chat_change>& all, connection_id by);
+  void stop_expecting(const std::vector<chat_change>& all);
+
 private:
   class inlet;
 
+  bool is_known_to_all(const chat_change& x);
   void add(std::vector<chat_change> all);
   void start_senders();
   std::vector<chat_change> take_due();
@@ -38,6 +51,7 @@ private:
 
   notice_ports ports_;
   notice_schedule schedule_{changes_max};
+  std::map<chat_change, connection_id> expected_;
   /// The number of running calls of `send_due`.
   std::size_t senders_ = 0;
   bool wakes_up_ = false;

@@ -57,6 +57,14 @@ struct sending {
   /// Ends the batches but `rest`, of which events are left.
   void answer_all_but(const user_delivery_ptr& rest) const;
 
+  /// Takes out a command that its handler responds to.
+  void remove(std::size_t i) {
+    items.erase(items.begin() + static_cast<std::ptrdiff_t>(i));
+    frames.erase(frames.begin() + static_cast<std::ptrdiff_t>(i));
+    if (frames.empty())
+      gone = {true}; // A failure leaves no frame to retry or to quarantine.
+  }
+
   /// Whether a frame was handed on or answered.
   bool is_gone(std::size_t i) const {
     return i < gone.size() && gone[i];
@@ -111,6 +119,10 @@ void refuse_login(const user_services& services, const login& x, errc why);
 constexpr std::uint8_t negotiated(std::uint8_t offered) {
   return offered < wire::latest_version ? offered : wire::latest_version;
 }
+
+/// Checks the signature of an encrypted SEND, and appends its plain payload.
+errc decrypt_payload(const wire::send_frame& f, const session_identity& from,
+                     byte_vector& to);
 
 /// Writes the SENDACKs of messages that came with `from` to its session, in one
 /// append: event SendAck, which ends their OnSend. `committed_us`: see

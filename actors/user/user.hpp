@@ -66,6 +66,7 @@ public:
 private:
   friend class jwt_handler;
   friend class moderation_handler;
+  friend class mark_handler;
   friend class watch_handler;
 
   /// A device record under way.

@@ -3,6 +3,7 @@
 #include "actors/user/device_policy.hpp"
 #include "actors/user/user.hpp"
 #include "actors/user/user_jwt.hpp"
+#include "actors/user/user_marks.hpp"
 #include "actors/user/user_moderation.hpp"
 #include "actors/user/user_rejections.hpp"
 #include "actors/user/user_slots.hpp"
@@ -31,6 +32,26 @@ void user_services::report(const session& x, bool is_online) const {
              x.silent_s()});
 }
 
+void user_services::build_send_chain() {
+  auto chain = std::make_shared<handler_chain<sending>>(
+    handler_chain<sending>{event_type::on_send, *stats,
+                           config->scheduler.handler_time}
+      .add("permission", &user_state::check_send_ban));
+  if (marks)
+    chain->add("marks", &mark_handler::run);
+  chain->add("rates", &user_state::check_rates)
+    .add("decrypt", &user_state::decrypt)
+    .add("limits", &user_state::check_limits);
+  if (watch)
+    chain->add("presence", &watch_handler::run);
+  if (moderation::restricts_sends(config->moderation))
+    chain->add("moderation", &moderation_handler::check_sends);
+  if (veto)
+    chain->add("webhook", &user_state::ask_back_end);
+  chain->add("submit", &user_state::submit);
+  on_send = std::move(chain);
+}
+
 void user_services::build_chains() {
   auto steps = std::make_shared<handler_chain<login>>(
     handler_chain<login>{event_type::connect, *stats,
@@ -47,21 +68,7 @@ void user_services::build_chains() {
     .add("conflicts", &user_state::settle_conflicts)
     .add("establish", &user_state::establish);
   connect = std::move(steps);
-  auto chain = std::make_shared<handler_chain<sending>>(
-    handler_chain<sending>{event_type::on_send, *stats,
-                           config->scheduler.handler_time}
-      .add("permission", &user_state::check_send_ban)
-      .add("rates", &user_state::check_rates)
-      .add("decrypt", &user_state::decrypt)
-      .add("limits", &user_state::check_limits));
-  if (watch)
-    chain->add("presence", &watch_handler::run);
-  if (moderation::restricts_sends(config->moderation))
-    chain->add("moderation", &moderation_handler::check_sends);
-  if (veto)
-    chain->add("webhook", &user_state::ask_back_end);
-  chain->add("submit", &user_state::submit);
-  on_send = std::move(chain);
+  build_send_chain();
   logins = {*stats, event_type::connect};
   sends = {*stats, event_type::on_send};
   on_connect = {*stats, event_type::on_connect, "bookkeeping"};
@@ -203,6 +210,16 @@ void submit_to(const user_services_ptr& services, const sending& x,
 
 } // namespace
 
+errc decrypt_payload(const wire::send_frame& f, const session_identity& from,
+                     byte_vector& to) {
+  auto& cipher = cipher_of_this_thread();
+  cipher.use(from.keys);
+  const auto key = cipher.sign(f);
+  if (f.msg_key != std::string_view{key.data(), key.size()})
+    return errc::bad_payload;
+  return cipher.decrypt(as_bytes(f.payload), to);
+}
+
 step user_state::check_send_ban(sending& x) {
   auto& self = *x.self;
   auto failed = self.fetch_error_ != errc::none || x.late;
@@ -277,19 +294,12 @@ step user_state::decrypt(sending& x) {
     bytes += f->payload.size();
   x.plain = std::make_shared<byte_vector>();
   x.plain->reserve(bytes); // views into it must stay
-  auto& cipher = cipher_of_this_thread();
-  cipher.use(x.who->keys);
   for (std::size_t i = 0; i < x.items.size(); ++i) {
     auto& item = x.items[i];
     if (item.verdict != errc::none)
       continue;
-    auto& f = *x.frames[i];
-    auto key = cipher.sign(f);
     auto begin = x.plain->size();
-    if (f.msg_key != std::string_view{key.data(), key.size()})
-      item.verdict = errc::bad_payload;
-    else
-      item.verdict = cipher.decrypt(as_bytes(f.payload), *x.plain);
+    item.verdict = decrypt_payload(*x.frames[i], *x.who, *x.plain);
     item.payload = as_text(byte_span{*x.plain}.subspan(begin));
   }
   return step::next();

@@ -31,6 +31,7 @@ namespace jwt {
 class verifier;
 } // namespace jwt
 
+class mark_service;
 class session_table;
 struct login;
 struct member_sessions;
@@ -56,6 +57,8 @@ struct user_services {
   /// otherwise the result for the SENDACK. Empty if the client API is off.
   std::function<errc(connection_id, std::string uid, std::string_view payload)>
     watch;
+  /// Takes the command `markRead`. Null if the client API is off.
+  std::shared_ptr<mark_service> marks;
   /// Wall clock, milliseconds since 1970: for what others read.
   std::function<std::int64_t()> now_ms;
   /// Milliseconds that never step: for rates, deadlines and intervals.
@@ -121,6 +124,9 @@ struct user_services {
 
   /// Builds the chains and single handlers of the pool in `stats`.
   void build_chains();
+
+private:
+  void build_send_chain();
 };
 
 using user_services_ptr = std::shared_ptr<const user_services>;

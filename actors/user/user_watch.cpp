@@ -32,10 +32,7 @@ step watch_handler::run(sending& x) {
       services.user_events->record(rejected_send_event(
         *x.from->content.from, frame, item.message_id, verdict));
     }
-    x.items.erase(x.items.begin() + static_cast<std::ptrdiff_t>(i));
-    x.frames.erase(x.frames.begin() + static_cast<std::ptrdiff_t>(i));
-    if (x.frames.empty())
-      x.gone = {true}; // A failure leaves no frame to retry or to quarantine.
+    x.remove(i);
     acknowledge(services, *x.from, {item});
   }
   return step::next();

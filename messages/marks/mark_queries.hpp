@@ -33,11 +33,15 @@ struct mark_facts {
   bool hides_reading = false;
 };
 
-/// Shape: the response follows the order of `channels`.
+struct chat_of_user {
+  std::string uid;
+  channel_key channel;
+};
+
+/// Shape: the response follows the order of `chats`.
 /// Errors: those of a Raft group that cannot be read.
 struct fetch_mark_facts {
-  std::string uid;
-  std::vector<channel_key> channels;
+  std::vector<chat_of_user> chats;
   std::uint32_t members_max = 0;
   reply_ptr<std::vector<mark_facts>> answer;
 };
@@ -53,12 +57,7 @@ struct fully_read {
 /// Shape: the response follows the order of `chats`. It has no value if the
 /// user may not read the chat, or if only a count can tell.
 struct fetch_fully_read {
-  struct chat {
-    std::string uid;
-    channel_key channel;
-  };
-
-  std::vector<chat> chats;
+  std::vector<chat_of_user> chats;
   reply_ptr<std::vector<std::optional<fully_read>>> answer;
 };
 

@@ -26,7 +26,7 @@ replica_store::replica_store(const replica_context& shared,
       damage_(shared.damage),
       group_(from.row.group),
       channels_(shared, mark_),
-      rows_(tables_.keyed(), mark_),
+      rows_(tables_.keyed(), mark_, shared.rows),
       removal_(*this, shared.damage),
       dedupe_(ring_, mark_.rep),
       sealed_applied_(mark_.applied) {

@@ -14,7 +14,7 @@ struct state_options {
   std::string path;
   std::string vfs;
   std::uint32_t cache_kib = 16'384;
-  /// Bound of what clean channels take in memory.
+  /// Bound of what clean channels take in memory, and separately cached rows.
   std::size_t clean_bytes_max = 64 << 20;
   /// For replicas whose log has not said it yet.
   duplicate_window dedupe;
@@ -64,6 +64,7 @@ private:
   std::shared_ptr<damage_list> damage_;
   state_tables tables_;
   clean_channels clean_;
+  row_cache rows_;
   duplicate_window dedupe_;
   std::uint64_t salt_;
   std::map<group_id, std::unique_ptr<replica_store>> replicas_;

@@ -15,9 +15,11 @@
 #include <optional>
 #include <string>
 
-namespace jindou::actors::http {
-
+namespace jindou::actors {
 class mark_queue;
+} // namespace jindou::actors
+
+namespace jindou::actors::http {
 
 /// A request whose caller is not known, or does not matter. It gives no access
 /// to stored data.

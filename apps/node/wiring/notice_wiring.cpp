@@ -1,5 +1,6 @@
 #include "apps/node/wiring/notice_wiring.hpp"
 
+#include "actors/http/api/marks/mark_requests.hpp"
 #include "apps/node/node_impl.hpp"
 
 #include <chrono>
@@ -37,6 +38,9 @@ notice_services::notice_services(actors::node_port& node,
                                  bool restarted)
     : self_(self),
       changes_(node, ports),
+      marks_(std::make_shared<actors::mark_service>(
+        changes_, ports.stats, config.receipts.members_max,
+        actors::http::parse_mark_command)),
       watching_(node, ports, config, restarted) {
   // nop
 }
@@ -50,6 +54,7 @@ std::shared_ptr<chat_change_listener> notice_services::changes() const {
 }
 
 void notice_services::attach(actors::user_services& to) const {
+  to.marks = marks_;
   to.watch = std::bind_front(&actors::watching::watch_inlet::watch, watches());
   to.on_online = [inlet = watches(), webhooks = to.on_online](const auto& x) {
     inlet->on_own_change(x);

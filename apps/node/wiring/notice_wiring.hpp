@@ -1,5 +1,6 @@
 #pragma once
 
+#include "actors/marks/mark_service.hpp"
 #include "actors/notices/notice_service.hpp"
 #include "actors/user/user_options.hpp"
 #include "actors/watching/watch_service.hpp"
@@ -26,12 +27,13 @@ public:
     return watching_.inlet();
   }
 
-  /// Lets the user actors pass on logins, logouts and watch lists.
+  /// Lets the user actors pass on logins, logouts, watch lists and marks.
   void attach(actors::user_services& to) const;
 
 private:
   node_id self_;
   actors::notice_service changes_;
+  std::shared_ptr<actors::mark_service> marks_;
   actors::watching::watch_service watching_;
 };
 

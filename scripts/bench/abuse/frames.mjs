@@ -12,6 +12,9 @@ const largeFrameBurst = 60;
 
 const watchList = JSON.stringify({ type: 99, cmd: 'watchPresence', param: {
   channels: members.slice(0, 200).map((uid) => ({ channel_id: uid, channel_type: 1, uid })) } });
+const marks = JSON.stringify({ type: 99, cmd: 'markRead', param: {
+  channels: members.slice(0, 100).map((uid) => ({ channel_id: uid, channel_type: 1, read_seq: 1 })) } });
+const system = { channel_id: '____system', channel_type: 1 };
 const noPersist = { flags: 1 };
 
 function frameOf(kind, ...parts) {
@@ -28,8 +31,8 @@ const makers = {
   'SEND stored': (x) => send(x, largePayload, large),
   'SEND noPersist': (x) => send(x, largePayload, large, noPersist),
   'SEND command': (x) => send(x, largePayload, large, { flags: 4 }),
-  'SEND watchPresence': (x) => send(x, watchList, { channel_id: '____system', channel_type: 1 },
-    noPersist),
+  'SEND watchPresence': (x) => send(x, watchList, system, noPersist),
+  'SEND markRead': (x) => send(x, marks, system, noPersist),
   SUB: (x) => x.subFrame(large.channel_id, 2, 0),
   UNSUB: (x) => x.subFrame(large.channel_id, 2, 1),
   PING: () => Buffer.from([type.ping << 4]),

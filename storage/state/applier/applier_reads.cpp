@@ -62,6 +62,8 @@ void applier_reads::answer_fetch(const Fetch& what, data_owner owner) {
   auto index = replicas_.of_owner(owner);
   if (!index)
     return what.answer->answer(index.error());
+  const auto held
+    = requires { what.queries; } ? replicas_.hold() : std::nullopt;
   auto view = view_of(what, replicas_[*index]);
   if (!view)
     return what.answer->answer(replicas_.failed(*index, view.error()));

@@ -17,7 +17,7 @@ jindou::result<T> read_marked_chat(served_replicas& all, const std::string& uid,
   const auto own = all.of_owner(data_owner::user(uid));
   if (!own)
     return own.error();
-  const auto row = all[*own].rows().find<conversation_row>(uid, channel);
+  const auto row = all[*own].rows().find_cached<conversation_row>(uid, channel);
   if (!row)
     return all.failed(*own, row.error());
   const auto other = all.of_owner(data_owner::channel(channel));
@@ -36,7 +36,7 @@ jindou::result<bool> hides_read_marks(served_replicas& all,
     return own.error();
   if (all[*own].mark().feature_level < fourth_feature_level)
     return false;
-  const auto row = all[*own].rows().find<keyed::privacy_row>(uid);
+  const auto row = all[*own].rows().find_cached<keyed::privacy_row>(uid);
   if (!row)
     return all.failed(*own, row.error());
   return row->value_or(keyed::privacy_row{}).hide_read_marks;
@@ -47,15 +47,19 @@ jindou::result<bool> hides_read_marks(served_replicas& all,
 jindou::result<std::vector<mark_facts>> marks_of(const fetch_mark_facts& what,
                                                  served_replicas& all) {
   const auto held = all.hold();
-  const auto hides = hides_read_marks(all, what.uid);
-  if (!hides)
-    return hides.error();
   std::vector<mark_facts> res;
-  res.reserve(what.channels.size());
-  for (const auto& key : what.channels) {
+  res.reserve(what.chats.size());
+  jindou::result<bool> hides = false;
+  const std::string* previous_uid = nullptr;
+  for (const auto& x : what.chats) {
+    if (previous_uid == nullptr || *previous_uid != x.uid)
+      hides = hides_read_marks(all, x.uid);
+    if (!hides)
+      return hides.error();
+    previous_uid = &x.uid;
     auto one = read_marked_chat<mark_facts>(
-      all, what.uid, key, [&](state& in, const auto& row) {
-        return mark_facts_of(in, what, key,
+      all, x.uid, x.channel, [&](state& in, const auto& row) {
+        return mark_facts_of(in, x, what.members_max,
                              row ? std::optional{row->read_to} : std::nullopt);
       });
     if (!one)

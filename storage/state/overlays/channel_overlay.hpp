@@ -9,12 +9,16 @@
 
 namespace jindou::storage {
 
+class row_cache;
+
 /// The objects that all replicas of one applier share.
 struct replica_context {
   state_tables& tables;
   clean_channels& clean;
   /// The list to which corrupt rows are reported. May be null.
   damage_list* damage;
+  /// May be null.
+  row_cache* rows = nullptr;
 };
 
 /// Gives access to the current channels of one replica, by combining the data

@@ -115,6 +115,23 @@ result<void> keyed_overlay::scan(const row_range& x, const row_visitor& visit) {
   return {};
 }
 
+result<std::optional<row_values>>
+keyed_overlay::cached_values(const row_range& x) {
+  if (cache_ == nullptr)
+    return keyed_tables::cached_values(x);
+  auto& number = cached_[x.of->id];
+  if (number == 0)
+    number = cache_->new_table();
+  if (row_cache::known_row known; cache_->find(number, x.start, known))
+    return known;
+  auto res = keyed_tables::cached_values(x);
+  if (!res)
+    return res;
+  const auto& row = *res;
+  cache_->add(number, x.start, row ? &*row : nullptr);
+  return res;
+}
+
 keyed_overlay::changed_table&
 keyed_overlay::changes_of(const keyed::description& x) {
   JINDOU_ASSERT(has_table(x));
@@ -128,6 +145,8 @@ void keyed_overlay::put_values(const keyed::description& into, row_values row) {
     open_bytes_ += std::get<byte_vector>(row.back()).size();
   const auto key = std::span{row}.first(into.key_columns);
   const row_values own_key{key.begin(), key.end()};
+  if (const auto cached = cached_.find(into.id); cached != cached_.end())
+    cache_->update(cached->second, key, &row);
   changes_of(into).set(own_key, std::move(row));
 }
 
@@ -140,8 +159,13 @@ void keyed_overlay::drop_values(const keyed::description& from,
   });
   in.forget(first, last);
   in.set(prefix, std::nullopt);
-  if (prefix.size() < from.key_columns)
+  if (prefix.size() < from.key_columns) {
     in.has_dropped_prefix = true;
+    cached_.erase(from.id);
+  } else if (const auto cached = cached_.find(from.id);
+             cached != cached_.end()) {
+    cache_->update(cached->second, prefix, nullptr);
+  }
 }
 
 result<std::vector<revision_key>>

@@ -3,6 +3,7 @@
 #include "storage/schema/replica_rows.hpp"
 #include "storage/state/keyed_queries.hpp"
 #include "storage/state/overlays/overlay.hpp"
+#include "storage/state/overlays/row_cache.hpp"
 #include "storage/state_change.hpp"
 
 #include <cstddef>
@@ -16,13 +17,16 @@ namespace jindou::storage {
 /// uses one without changes.
 class keyed_overlay final : public keyed_tables {
 public:
-  /// `mark` must live as long as this object.
-  keyed_overlay(keyed_queries& stored, const cut_row& mark)
-      : stored_(stored), mark_(mark) {
+  /// `mark` must live as long as this object. A `cache` is right only if all
+  /// changes of the replica pass through this object.
+  keyed_overlay(keyed_queries& stored, const cut_row& mark,
+                row_cache* cache = nullptr)
+      : stored_(stored), mark_(mark), cache_(cache) {
     // nop
   }
 
   result<void> scan(const row_range& x, const row_visitor& visit) override;
+  result<std::optional<row_values>> cached_values(const row_range& x) override;
   void put_values(const keyed::description& into, row_values row) override;
   void drop_values(const keyed::description& from, row_values prefix) override;
   result<std::vector<revision_key>> revisions(const revision_range& x) override;
@@ -52,6 +56,9 @@ private:
 
   keyed_queries& stored_;
   const cut_row& mark_;
+  row_cache* cache_;
+  /// Only the tables that can have rows in the cache.
+  std::map<table, row_cache::table_number> cached_;
   /// Only the tables that have changes.
   std::map<table, changed_table> changed_;
   std::size_t open_bytes_ = 0;

@@ -146,11 +146,11 @@ result<bool> is_reader(state& in, const channel_key& key, const channel* found,
                        const std::string& uid) {
   if (found == nullptr || !needs_reader_facts(key, uid))
     return may_read(key, uid);
-  auto subscribed = in.rows().has<member_row>(found->row.chan_no,
-                                              command::list::subscriber, uid);
-  if (!subscribed)
-    return subscribed;
-  return may_read(key, uid, {.subscribed = *subscribed});
+  const auto row = in.rows().find_cached<member_row>(
+    found->row.chan_no, command::list::subscriber, uid);
+  if (!row)
+    return row.error();
+  return may_read(key, uid, {.subscribed = row->has_value()});
 }
 
 result<message_seq> joined_after(state& in, const channel_key& key,
@@ -171,16 +171,17 @@ message_seq last_markable(const channel& x) {
 
 result<receipt> receipt_of(state& in, const channel_key& channel,
                            const std::string& uid) {
-  auto row = in.rows().find<keyed::receipt_row>(channel, uid);
+  auto row = in.rows().find_cached<keyed::receipt_row>(channel, uid);
   if (!row)
     return row.error();
   const auto& x = *row;
   return x ? receipt{uid, x->read_seq, x->delivered_seq} : receipt{uid};
 }
 
-result<mark_facts> mark_facts_of(state& in, const fetch_mark_facts& what,
-                                 const channel_key& key,
+result<mark_facts> mark_facts_of(state& in, const chat_of_user& what,
+                                 std::uint32_t members_max,
                                  std::optional<message_seq> read_to) {
+  const auto& key = what.channel;
   auto found = in.channels().find(key.type, key.id);
   if (!found)
     return found.error();
@@ -196,7 +197,7 @@ result<mark_facts> mark_facts_of(state& in, const fetch_mark_facts& what,
   if (!denied)
     return denied.error();
   mark_facts res{true, of.row.chan_no, last_markable(of), read_to, *denied};
-  if (!has_receipts(key, &of, what.members_max))
+  if (!has_receipts(key, &of, members_max))
     return res;
   auto stored = receipt_of(in, key, what.uid);
   if (!stored)

@@ -31,8 +31,8 @@ result<receipt> receipt_of(state& in, const channel_key& channel,
 
 /// Returns the facts of one channel of a query. `in` stores the channel, and
 /// `read_to` is the position of the user's conversation.
-result<mark_facts> mark_facts_of(state& in, const fetch_mark_facts& what,
-                                 const channel_key& key,
+result<mark_facts> mark_facts_of(state& in, const chat_of_user& what,
+                                 std::uint32_t members_max,
                                  std::optional<message_seq> read_to);
 
 /// Returns the positions of a conversation if it certainly has no unread

@@ -90,3 +90,16 @@ test('one call marks many chats, and a forbidden one does not stop the others', 
   assert.deepEqual((await api.ann.ok('/channel/receipts', small)).receipts.map((x) => x.uid),
     ['ann', 'cat']);
 });
+
+test('the only device of a reader gets no notice of its own command, unless some is unread', async () => {
+  const [whole, part] = [await group('whole', uids, 'ann'), await group('part', uids, 'ann', 'ann')];
+  for (const chat of [whole, part]) {
+    const text = JSON.stringify({ type: 99, cmd: 'markRead', param: { ...chat, read_seq: 1 } });
+    const ack = await devices.cat.send(text, '____system', 1, { flags: 1 });
+    assert.deepEqual([ack.reason, ack.seq], [1, 1]);
+    assert.deepEqual((await notice('ann', 'syncReceipts', chat)).receipts, [receipt('cat', 1, 1)]);
+    assert.equal((await row('cat', chat)).readed_to_msg_seq, 1);
+  }
+  assert.equal((await notice('cat', 'unreadClear', part)).unread, 1);
+  assert.deepEqual(notices('cat', 'unreadClear', whole), []);
+});

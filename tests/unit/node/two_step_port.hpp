@@ -176,11 +176,11 @@ private:
   }
 
   void respond(const fetch_mark_facts& x) {
-    const auto& key = x.channels.at(0);
-    const auto row
-      = *replica().rows().find<storage::conversation_row>(x.uid, key);
-    x.answer->answer(std::vector{
-      *storage::mark_facts_of(replica(), x, key, row.value().read_to)});
+    const auto& chat = x.chats.at(0);
+    const auto row = *replica().rows().find<storage::conversation_row>(
+      chat.uid, chat.channel);
+    x.answer->answer(std::vector{*storage::mark_facts_of(
+      replica(), chat, x.members_max, row.value().read_to)});
   }
 
   template <listed_in<fetch_rows, fetch_push_owner> Query>

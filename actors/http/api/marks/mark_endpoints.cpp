@@ -1,9 +1,9 @@
 #include "actors/http/api/json/json_text.hpp"
-#include "actors/http/api/marks/mark_queue.hpp"
 #include "actors/http/api/marks/mark_requests.hpp"
 #include "actors/http/api/request_fields.hpp"
 #include "actors/http/api/routes.hpp"
 #include "actors/http/api/social/social_actions.hpp"
+#include "actors/marks/mark_steps.hpp"
 #include "actors/node_api/social_reads.hpp"
 #include "actors/notices/notice_message.hpp"
 #include "messages/metrics/counter.hpp"
@@ -21,59 +21,24 @@ namespace jindou::actors::http {
 
 namespace {
 
-/// True if a replica that lags would still give the right result. Positions and
-/// the last message only rise, and the read lease covers the removal of
-/// members.
-bool decides_marks(const std::vector<asked_mark>& asked,
-                   const std::vector<mark_facts>& known) {
-  return std::ranges::equal(asked, known, [](const auto& x, const auto& facts) {
-    return facts.readable && x.delivered_seq <= facts.last_seq;
-  });
-}
-
 /// A client marks messages that it has received, so this node usually has them
 /// and needs no read barrier.
 waiting<result<std::vector<mark_facts>>>
 read_mark_facts(http_call& call, const marks_request& request) {
-  fetch_mark_facts query{
-    request.uid, {}, call.options.config->receipts.members_max, {}};
-  for (const auto& x : request.marks)
-    query.channels.push_back(x.channel);
-  const auto has_lease = [&call](auto x) { return call.has_read_lease(x); };
-  if (call.in_cluster() && std::ranges::all_of(owner_of(query), has_lease)) {
-    auto local = co_await call.read_local(query);
-    if (local && decides_marks(request.marks, *local))
+  fetch_mark_facts query{{}, call.options.config->receipts.members_max, {}};
+  ask_for_facts(request.uid, request.marks, query);
+  if (call.in_cluster()) {
+    auto local = co_await read_local_facts(call, query);
+    if (decides_marks(request.marks, local))
       co_return local;
   }
   co_return co_await call.read(std::move(query));
 }
 
-/// Each of the two rows is compared by itself, so a retry repairs a call that
-/// has changed only one.
-marks_by_group changes_of_marks(const http_call& call,
-                                const marks_request& request,
-                                const std::vector<mark_facts>& facts) {
-  marks_by_group res;
-  const auto& uid = request.uid;
-  for (std::size_t i = 0; i < facts.size(); ++i) {
-    const auto& x = request.marks[i];
-    auto own = conversation_mark_of(uid, x, facts[i]);
-    auto shared = receipt_mark_of(uid, x, facts[i]);
-    if (own || shared)
-      call.options.counters->add(counter::marks);
-    if (own)
-      res[call.group_of(data_owner::user(uid))].conversations.push_back(
-        *std::move(own));
-    if (shared)
-      res[call.group_of(data_owner::channel(x.channel))].receipts.push_back(
-        *std::move(shared));
-  }
-  return res;
-}
-
 waiting<result<void>> store_marks(http_call& call, marks_by_group all) {
   if (!call.shared.marks)
-    call.shared.marks = std::make_shared<mark_queue>(call, call.request.gate);
+    call.shared.marks
+      = std::make_shared<mark_queue>(call, call.request.gate, pace_of_calls);
   return call.shared.marks->store(call, std::move(all));
 }
 
@@ -101,7 +66,9 @@ json_response put_marks(http_call& call, marks_request request) {
       rejected.push_back(request.marks[i].named);
   if (!request.is_list && !rejected.empty())
     co_return not_accessible();
-  if (auto all = changes_of_marks(call, request, *facts); !all.empty()) {
+  if (auto all = changes_of_marks(call, request.uid, request.marks, *facts,
+                                  *call.options.counters);
+      !all.empty()) {
     if (auto done = co_await store_marks(call, std::move(all)); !done) {
       call.options.counters->add(counter::mark_calls_failed);
       co_return social_failure(call, done.error());

@@ -34,11 +34,6 @@ asked_mark read_listed_mark(json_fields& x, const std::string& uid) {
   return res;
 }
 
-/// Every stored sequence number has 32 bits.
-std::uint32_t up_to_last(message_seq x, const mark_facts& facts) {
-  return static_cast<std::uint32_t>(std::min(x, facts.last_seq));
-}
-
 } // namespace
 
 marks_request parse_marks(json_fields& x) {
@@ -62,25 +57,21 @@ marks_request parse_marks(json_fields& x) {
   return res;
 }
 
-std::optional<command::conversation_mark>
-conversation_mark_of(const std::string& uid, const asked_mark& x,
-                     const mark_facts& facts) {
-  const auto seq = up_to_last(x.read_seq, facts);
-  if (facts.denied || seq <= facts.read_to.value_or(0))
-    return std::nullopt;
-  return command::conversation_mark{uid, x.channel, seq, !facts.read_to};
-}
-
-std::optional<command::receipt_mark> receipt_mark_of(const std::string& uid,
-                                                     const asked_mark& x,
-                                                     const mark_facts& facts) {
-  const auto read = facts.hides_reading ? 0 : up_to_last(x.read_seq, facts);
-  const auto delivered = up_to_last(x.delivered_seq, facts);
-  if (!facts.stored
-      || (read <= facts.stored->read_seq
-          && delivered <= facts.stored->delivered_seq))
-    return std::nullopt;
-  return command::receipt_mark{facts.chan_no, uid, read, delivered};
+result<std::vector<asked_mark>> parse_mark_command(std::string_view payload,
+                                                   const std::string& uid) {
+  constexpr std::int64_t command_type = 99;
+  constexpr std::string_view name = "markRead";
+  json_fields x{payload};
+  if (x.number("type", 0, command_type) != command_type
+      || x.text("cmd", name.size()) != name)
+    return errc::unsupported;
+  x.act_for(uid);
+  auto param = x.object("param");
+  auto res = parse_marks(param).marks;
+  if (!x.good())
+    return errc::forbidden_payload;
+  std::erase_if(res, [](const auto& one) { return one.channel.id.empty(); });
+  return res;
 }
 
 channel_key parse_receipts(json_fields& x) {

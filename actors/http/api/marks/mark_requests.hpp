@@ -1,28 +1,17 @@
 #pragma once
 
 #include "actors/http/api/json/json_body.hpp"
-#include "messages/marks/mark_queries.hpp"
-#include "messages/marks/marks_put.hpp"
+#include "actors/marks/mark_effects.hpp"
 
 #include <cstddef>
-#include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
-/// The requests for read and delivery marks, and their effects. Pure.
+/// The requests for read and delivery marks. Pure.
 namespace jindou::actors::http {
 
-/// The mark of one chat, as the user has sent it.
-struct asked_mark {
-  channel_key named;
-  /// The stored id. It is empty if the name cannot be that of a user's chat.
-  channel_key channel;
-  message_seq read_seq = 0;
-  /// It is at least `read_seq`.
-  message_seq delivered_seq = 0;
-};
-
-/// POST /message/readed.
+/// POST /message/readed, and the command `markRead`.
 struct marks_request {
   static constexpr std::size_t marks_max = 100;
 
@@ -34,15 +23,12 @@ struct marks_request {
 
 marks_request parse_marks(json_fields& x);
 
-/// Returns the change of the user's conversation, unless there is none.
-std::optional<command::conversation_mark>
-conversation_mark_of(const std::string& uid, const asked_mark& x,
-                     const mark_facts& facts);
-
-/// Returns the change of the user's receipt, unless there is none.
-std::optional<command::receipt_mark> receipt_mark_of(const std::string& uid,
-                                                     const asked_mark& x,
-                                                     const mark_facts& facts);
+/// Parses the payload of a message from `uid` to the system account. It leaves
+/// out the marks that cannot name a chat of the user.
+/// Errors: `errc::unsupported` if it is not the command `markRead`, and
+///         `errc::forbidden_payload` if its `param` is malformed.
+result<std::vector<asked_mark>> parse_mark_command(std::string_view payload,
+                                                   const std::string& uid);
 
 /// POST /channel/receipts. Returns the stored id, or a foreign chat.
 channel_key parse_receipts(json_fields& x);

@@ -83,8 +83,8 @@ export const chatStates: Record<string, Explanation> = {
   not_marked: [['Not delivered yet', '尚未送达'], [
     'The app of the member has reported only earlier messages.', '该成员的应用只报告过更早的消息。'], 'warn'],
   never_marked: [['Never reported', '从未报告'], [
-    'The member has not opened the app since, or the app does not call /message/readed.',
-    '该成员此后未打开应用，或应用没有调用 /message/readed。'], 'warn'],
+    'The member has not opened the app since, or the app does not report read marks.',
+    '该成员此后未打开应用，或应用没有上报已读标记。'], 'warn'],
   joined_later: [['Joined later', '加入较晚'], [
     'The member cannot see this message.', '该成员看不到此消息。'], 'plain'],
 

@@ -1,12 +1,12 @@
 #pragma once
 
-#include "actors/http/api/marks/mark_batches.hpp"
+#include "actors/marks/mark_batches.hpp"
 #include "actors/node_api/node_call.hpp"
 
 #include <map>
 #include <memory>
 
-namespace jindou::actors::http {
+namespace jindou::actors {
 
 using marks_by_group = std::map<group_id, command::marks_put>;
 
@@ -15,7 +15,8 @@ using marks_by_group = std::map<group_id, command::marks_put>;
 class mark_queue : public std::enable_shared_from_this<mark_queue> {
 public:
   /// `call` is any call of the loop `gate`.
-  mark_queue(const node_call& call, std::shared_ptr<loop_gate> gate);
+  mark_queue(const node_call& call, std::shared_ptr<loop_gate> gate,
+             mark_pace pace);
 
   /// Waits until this node has applied the marks. A Raft group that is down
   /// fails only the calls that have marks for it.
@@ -32,4 +33,4 @@ private:
   bool pauses_ = false;
 };
 
-} // namespace jindou::actors::http
+} // namespace jindou::actors

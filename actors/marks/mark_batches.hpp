@@ -11,12 +11,28 @@
 #include <map>
 #include <vector>
 
-namespace jindou::actors::http {
+namespace jindou::actors {
 
-/// Merges the marks of many calls into few log entries, and decides when they
-/// are proposed. An idle node proposes a mark at once. A busy one proposes
-/// about 500 entries per second, however many marks they carry. That limits the
-/// disk flushes, and the work of trimming the entries later. Pure.
+/// How often a busy node proposes marks. Fewer log entries need fewer disk
+/// flushes, and less work to trim them later.
+struct mark_pace {
+  /// The pause after an entry that has room for more marks.
+  std::chrono::milliseconds pause_per_entry;
+  /// The entries of a round share a disk flush. A larger round would make a
+  /// SEND wait while it is applied.
+  std::size_t entries_per_round;
+  /// With many Raft groups, the rounds grow so that no mark waits longer.
+  std::size_t rounds_max;
+};
+
+/// An HTTP call holds a connection while it waits, for at most about 70 ms.
+constexpr mark_pace pace_of_calls{std::chrono::milliseconds{2}, 8, 4};
+
+/// A command holds nothing, so it can wait for about half a second.
+constexpr mark_pace pace_of_commands{std::chrono::milliseconds{16}, 4, 8};
+
+/// Merges the marks of many requests into few log entries, and decides when
+/// they are proposed. An idle node proposes a mark at once. Pure.
 class mark_batches {
 public:
   using callback = std::function<void(result<void>)>;
@@ -39,6 +55,10 @@ public:
     std::chrono::milliseconds pause{0};
   };
 
+  explicit mark_batches(mark_pace pace) : pace_(pace) {
+    // nop
+  }
+
   bool is_full() const {
     return waiting_ >= waiting_max;
   }
@@ -51,10 +71,11 @@ public:
   round take();
 
 private:
+  mark_pace pace_;
   std::deque<batch> batches_;
   /// The newest batch of each group.
   std::map<group_id, batch*> open_;
   std::size_t waiting_ = 0;
 };
 
-} // namespace jindou::actors::http
+} // namespace jindou::actors

@@ -1,4 +1,4 @@
-#include "actors/http/api/marks/mark_queue.hpp"
+#include "actors/marks/mark_queue.hpp"
 
 #include "messages/log/command.hpp"
 #include "messages/raft/cache_validity.hpp"
@@ -6,7 +6,7 @@
 #include <utility>
 #include <vector>
 
-namespace jindou::actors::http {
+namespace jindou::actors {
 
 namespace {
 
@@ -21,8 +21,9 @@ waiting<void> propose_marks(node_call call, mark_batches::batch x) {
 
 } // namespace
 
-mark_queue::mark_queue(const node_call& call, std::shared_ptr<loop_gate> gate)
-    : origin_(call.next_call()), gate_(std::move(gate)) {
+mark_queue::mark_queue(const node_call& call, std::shared_ptr<loop_gate> gate,
+                       mark_pace pace)
+    : origin_(call.next_call()), gate_(std::move(gate)), batches_(pace) {
   // nop
 }
 
@@ -58,4 +59,4 @@ void mark_queue::run_round() {
                       [self = shared_from_this()] { self->run_round(); });
 }
 
-} // namespace jindou::actors::http
+} // namespace jindou::actors

@@ -1,21 +1,16 @@
-#include "actors/http/api/marks/mark_batches.hpp"
+#include "actors/marks/mark_batches.hpp"
 
 #include <algorithm>
 #include <iterator>
 #include <utility>
 
-namespace jindou::actors::http {
+namespace jindou::actors {
 
 namespace {
 
-constexpr std::chrono::milliseconds pause_per_entry{2};
-
-/// The entries of a round share a disk flush. A larger round would make a SEND
-/// wait while it is applied.
-constexpr std::size_t entries_per_round = 8;
-
-/// With many Raft groups, the rounds grow so that no mark waits longer.
-constexpr std::size_t rounds_max = 4;
+/// A longer pause cannot save an entry when they are full. This one limits a
+/// node to about 500 entries per second.
+constexpr std::chrono::milliseconds pause_per_full_entry{2};
 
 } // namespace
 
@@ -35,16 +30,19 @@ void mark_batches::add(group_id group, command::marks_put x, callback done,
 
 mark_batches::round mark_batches::take() {
   round res;
-  const auto most = std::max(entries_per_round, open_.size() / rounds_max);
+  const auto most
+    = std::max(pace_.entries_per_round, open_.size() / pace_.rounds_max);
   for (; !batches_.empty() && res.batches.size() < most; batches_.pop_front()) {
     auto& x = batches_.front();
-    if (open_.at(x.group) == &x)
+    const auto has_room = open_.at(x.group) == &x;
+    if (has_room)
       open_.erase(x.group);
+    if (res.batches.size() < pace_.entries_per_round)
+      res.pause += has_room ? pace_.pause_per_entry : pause_per_full_entry;
     waiting_ -= x.marks.size();
     res.batches.push_back(std::move(x));
   }
-  res.pause = pause_per_entry * std::min(res.batches.size(), entries_per_round);
   return res;
 }
 
-} // namespace jindou::actors::http
+} // namespace jindou::actors

@@ -1,0 +1,43 @@
+#pragma once
+
+#include "messages/marks/mark_queries.hpp"
+#include "messages/marks/marks_put.hpp"
+
+#include <optional>
+#include <span>
+#include <string>
+
+/// What a read or delivery mark changes. Pure.
+namespace jindou::actors {
+
+/// The mark of one chat, as the user has sent it.
+struct asked_mark {
+  channel_key named;
+  /// The stored id. It is empty if the name cannot be that of a user's chat.
+  channel_key channel;
+  message_seq read_seq = 0;
+  /// It is at least `read_seq`.
+  message_seq delivered_seq = 0;
+};
+
+/// Adds the chats of a user's marks to a query.
+void ask_for_facts(const std::string& uid, std::span<const asked_mark> marks,
+                   fetch_mark_facts& to);
+
+/// True if facts from a replica that lags still give the right result.
+/// Positions and the last message only rise, and the read lease covers the
+/// removal of members.
+bool decides_marks(std::span<const asked_mark> marks,
+                   std::span<const mark_facts> known);
+
+/// Returns the change of the user's conversation, unless there is none.
+std::optional<command::conversation_mark>
+conversation_mark_of(const std::string& uid, const asked_mark& x,
+                     const mark_facts& facts);
+
+/// Returns the change of the user's receipt, unless there is none.
+std::optional<command::receipt_mark> receipt_mark_of(const std::string& uid,
+                                                     const asked_mark& x,
+                                                     const mark_facts& facts);
+
+} // namespace jindou::actors
