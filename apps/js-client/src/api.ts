@@ -45,7 +45,7 @@ export class ClientApi {
   onOtherUser?: () => void;
   private readonly addresses: readonly string[];
   private readonly tokens = new Tokens((rejected) => this.fetchToken(rejected), Date.now);
-  private readonly writes =
+  readonly writes =
     new WriteOrder(() => (globalThis.performance ?? Date).now(), (ms) => this.sleep(ms));
   /** The functions that end the running requests and waits, with the code of their failure. */
   private readonly aborts = new Map<() => void, string>();
@@ -93,9 +93,9 @@ export class ClientApi {
    * while a node can still execute an earlier write to the same thing.
    */
   call<Result>(...call: [...Call, attempts?: number]): Promise<Result>;
-  call<Result>(path: string, body: object, attempts = attemptsMax): Promise<Result> {
+  call<Result>(path: string, body: object, attempts?: number): Promise<Result> {
     return this.writes.run(path, body,
-      (onUnanswered) => this.attempt<Result>(path, body, attempts, onUnanswered));
+      (onUnanswered) => this.attempt<Result>(path, body, onUnanswered, attempts));
   }
 
   /** Makes a call that outlives `close` and the page. Its result is ignored. */
@@ -117,8 +117,9 @@ export class ClientApi {
     clearTimeout(this.renewal);
   }
 
-  private async attempt<Result>(path: string, body: object, attempts: number,
-    onUnanswered: () => void): Promise<Result> {
+  /** Makes the attempts of a call whose turn in `writes` has come. */
+  async attempt<Result>(path: string, body: object, onUnanswered: () => void,
+    attempts = attemptsMax): Promise<Result> {
     let renewed = false;
     for (let failures = 0; ;) {
       try {

@@ -1,12 +1,12 @@
 import type { ClientApi } from './api.js';
-import type { Ack, Link, Outgoing } from './link/link.js';
+import type { Command, Ack, Link, Outgoing } from './link/link.js';
 import { Listeners } from './listeners.js';
 import { chatKey, chatOf, type Named, person, personType } from './logic/ids.js';
 import type { ReceiptRow } from './logic/marks.js';
 import { type Envelope, messageOf } from './logic/messages.js';
 import { commandOf, type Notice } from './logic/notices.js';
 import { success } from './logic/outbox.js';
-import { textOr, utf8 } from './logic/payloads.js';
+import { commandType, textOr, utf8 } from './logic/payloads.js';
 import { typingMs } from './logic/typing.js';
 import { Persistence } from './storage/persistence.js';
 import { Account } from './sync/account.js';
@@ -68,10 +68,12 @@ export class Session implements Host {
       onMembers: (group, members) => guard(() => this.mirror?.showMembers(group, members)),
     });
     this.files = new Files(api, this);
-    this.marks = new MarkReporter(api, this, () => this.list.all().map((x) => x.state));
+    const command: Command = (cmd, param) => this.sender.resultOf(this.sender.send(
+      person('____system'), utf8(JSON.stringify({ type: commandType, cmd, param })), false));
+    this.marks = new MarkReporter(api, this, () => this.list.all().map((x) => x.state),
+      this.account, command);
     this.watcher = new Watcher(this, {
-      command: (to, payload) =>
-        this.sender.resultOf(this.sender.send(to, utf8(JSON.stringify(payload)), false)),
+      command,
       onPresence: (uid) => {
         this.changed();
         guard(() => this.mirror?.showProfile(person(uid)));

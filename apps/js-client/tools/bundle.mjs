@@ -33,7 +33,8 @@ if (isStale()) {
   for (const [name, text] of [...texts].filter(([x]) => x.endsWith('.js'))) {
     const url = `${name}.map`;
     // After esbuild, terser saves another 3 percent.
-    const { code, map } = await minify(text, { module: true, ecma: 2020, compress: { passes: 2 },
+    const { code, map } = await minify(text, { module: true, ecma: 2020,
+      compress: { passes: 2, hoist_funs: true, pure_getters: true },
       sourceMap: { content: texts.get(url), includeSources: true, url } });
     write(url, map);
     write(name, code);

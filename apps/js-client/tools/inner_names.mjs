@@ -31,8 +31,8 @@ export function innerNames(entry) {
   const kept = new Set();
   const note = (name, declarations) =>
     (declarations?.length && declarations.every(isInner) ? inner : kept).add(name);
-  const noteIn = (type, { text }) =>
-    note(text, type?.getNonNullableType().getProperty(text)?.declarations);
+  const noteIn = (type, { text }) => note(text, (type?.isUnion() ? type.types : [type])
+    .flatMap((x) => x?.getNonNullableType().getProperty(text)?.declarations ?? []));
   /** The type whose members an object literal sets. */
   const targetOf = (literal) => {
     const { parent } = literal;

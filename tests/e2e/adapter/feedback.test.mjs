@@ -21,7 +21,7 @@ describe('the adapter', { concurrency: true }, () => {
 
   after(() => Promise.all([node.discard(), bucket.stop()]));
 
-  it('reports the marks of all chats in one call, and shows receipts', async (t) => {
+  it('reports the marks of all chats together, and shows receipts', async (t) => {
     const [ann] = await users(t, 'ann');
     const team = await ann.createGroup('Team', ['ben', 'cem']);
     const direct = await say(ann, person('ben'), 'one');
@@ -43,7 +43,7 @@ describe('the adapter', { concurrency: true }, () => {
     await becomes(() => [direct, first, second].map((x) => ann.receipt(x)), [
       { read: ['ben'], delivered: [], waiting: [] }, { read: ['ben'], delivered: [], waiting: ['cem'] },
       { read: [], delivered: ['ben'], waiting: ['cem'] }]);
-    assert.deepEqual(calls, [2, 2]);
+    assert.deepEqual(calls, [2], 'only the marks at the close need a call');
     assert.deepEqual((await history(ann)).map(({ remoteExtra: x }) => [x.readedCount, x.unreadCount]),
       [[1, 1], [0, 2]]);
   });

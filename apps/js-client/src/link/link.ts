@@ -22,6 +22,9 @@ export interface Ack {
   readonly seq: number;
 }
 
+/** Sends a command to the node itself. @inner */
+export type Command = (cmd: string, param: object) => Promise<Ack>;
+
 /** @inner */
 export interface Link {
   readonly connection: Connection;

@@ -23,7 +23,7 @@ export interface SenderObserver {
 export class Sender {
   readonly outbox = new Outbox<Outgoing>();
   /** The commands whose SENDACK somebody waits for, by `clientSeq`. */
-  private readonly awaited = new Map<number, (reason: number) => void>();
+  private readonly awaited = new Map<number, (ack: Ack) => void>();
   private lastSeq = 0;
   private timer?: ReturnType<typeof setTimeout>;
 
@@ -36,15 +36,15 @@ export class Sender {
     return message;
   }
 
-  /** Returns the reason code for a message that was just sent, and is not stored. */
-  resultOf({ clientSeq }: Outgoing): Promise<number> {
+  /** Returns the result of a message that was just sent, and is not stored. */
+  resultOf({ clientSeq }: Outgoing): Promise<Ack> {
     return new Promise((resolve) => {
-      const done = (reason: number) => {
+      const done = (ack: Ack) => {
         clearTimeout(timer);
         this.awaited.delete(clientSeq);
-        resolve(reason);
+        resolve(ack);
       };
-      const timer = setTimeout(() => done(systemError), ackWaitMs);
+      const timer = setTimeout(() => done(failure(systemError)), ackWaitMs);
       this.awaited.set(clientSeq, done);
     });
   }
@@ -53,7 +53,7 @@ export class Sender {
   acknowledge(clientSeq: number, ack: Ack): boolean {
     const done = this.awaited.get(clientSeq);
     if (done) {
-      done(ack.reason);
+      done(ack);
       return false;
     }
     if (!this.outbox.retries(clientSeq, ack.reason, Date.now())) {
@@ -92,7 +92,7 @@ export class Sender {
 
   stop(): void {
     clearTimeout(this.timer);
-    this.awaited.forEach((done) => done(systemError));
+    this.awaited.forEach((done) => done(failure(systemError)));
   }
 
   protected make(chat: ChatId, bytes: Uint8Array, stored: boolean,

@@ -50,6 +50,8 @@ export async function allPages<Row>(api: ClientApi,
  */
 export class Account {
   features = featuresOf({});
+  /** Is true if marks can be sent on the connection. Each login finds it out again. */
+  takesMarks = false;
   readonly blocks = new Blocks();
   private readonly outdated = new Set<Part>();
 
@@ -97,7 +99,9 @@ export class Account {
 
   private async askFeatures(): Promise<Features> {
     try {
-      return featuresOf(await this.api.call('/features', {}));
+      const row = await this.api.call<Record<string, unknown>>('/features', {});
+      this.takesMarks = !!row.marks;
+      return featuresOf(row);
     } catch (error) {
       if (!isFinal(error))
         throw error;

@@ -1,7 +1,10 @@
 import { type ClientApi, isFinal } from '../api.js';
+import type { Command } from '../link/link.js';
 import type { ChatState } from '../logic/chat_state.js';
 import { named } from '../logic/ids.js';
 import type { Mark } from '../logic/marks.js';
+import { rateLimit, systemError } from '../logic/outbox.js';
+import type { Account } from './account.js';
 import { pageRowsMax } from './chat_loader.js';
 import { type Host, Job } from './job.js';
 
@@ -19,7 +22,7 @@ interface Due {
 const bodyOf = (all: readonly Due[]) =>
   ({ channels: all.map(({ state, mark }) => ({ ...named(state.chat), ...mark })) });
 
-/** Reports the read and delivery marks of all chats, in one call every 2 seconds. */
+/** Reports the read and delivery marks of all chats, in one request every 2 seconds. */
 export class MarkReporter {
   private readonly job: Job;
   private reporting = false;
@@ -31,7 +34,8 @@ export class MarkReporter {
   };
 
   constructor(private readonly api: ClientApi, private readonly host: Host,
-    private readonly states: () => ChatState[]) {
+    private readonly states: () => ChatState[], private readonly account: Account,
+    private readonly command: Command) {
     this.job = new Job(host, periodMs - collectMs, () => {
       this.reporting = true;
       return this.report().finally(() => { this.reporting = false; });
@@ -58,6 +62,23 @@ export class MarkReporter {
     });
   }
 
+  /** Uses the open connection, which costs the node much less, and otherwise the call. */
+  private send(body: object): Promise<unknown> {
+    const { api, account } = this;
+    return api.writes.run(path, body, async (onUnanswered) => {
+      if (account.takesMarks && this.host.connected()) {
+        const { reason, seq } = await this.command('markRead', body);
+        if (seq > 0)
+          return; // Only a node that has stored the marks responds with a number.
+        if (reason === systemError)
+          onUnanswered();
+        else if (reason !== rateLimit)
+          account.takesMarks = false; // During an upgrade, this node can be an earlier one.
+      }
+      await api.attempt(path, body, onUnanswered);
+    });
+  }
+
   private async report(): Promise<void> {
     await new Promise((done) => setTimeout(done, collectMs));
     if (!this.host.connected())
@@ -65,7 +86,7 @@ export class MarkReporter {
     for (const due = this.due(); due.length > 0;) {
       const batch = due.splice(0, pageRowsMax);
       const confirm = () => batch.forEach((x) => x.state.marks.confirm(x.mark));
-      await this.api.call(path, bodyOf(batch)).then(confirm, (error: unknown) => {
+      await this.send(bodyOf(batch)).then(confirm, (error: unknown) => {
         if (isFinal(error))
           confirm();
         throw error;

@@ -1,12 +1,9 @@
 import { ChatError } from '../api.js';
-import { person } from '../logic/ids.js';
+import type { Command } from '../link/link.js';
 import { rateLimit, success, systemError } from '../logic/outbox.js';
-import { commandType } from '../logic/payloads.js';
 import { Watches } from '../logic/watches.js';
 import type { ChatId, Payload, Watch } from '../types.js';
 import { type Host, Job } from './job.js';
-
-const systemAccount = person('____system');
 
 /** The node answers a list within its `presence-interval`, which is 5 seconds by default. */
 const confirmMs = 10_000;
@@ -15,8 +12,7 @@ const confirmMs = 10_000;
 const repeatMs = 300_000;
 
 export interface WatcherLinks {
-  /** Sends a command, and returns the reason code of its SENDACK. */
-  command(to: ChatId, payload: Payload): Promise<number>;
+  command: Command;
   onPresence(uid: string): void;
 }
 
@@ -72,8 +68,7 @@ export class Watcher {
       this.watches.expire(round).forEach((x) => this.links.onPresence(x));
     }, confirmMs);
     this.timers.add(timer);
-    const reason = await this.links.command(systemAccount,
-      { type: commandType, cmd: 'watchPresence', param: { channels } });
+    const { reason } = await this.links.command('watchPresence', { channels });
     if (reason !== success) {
       const status = reason === rateLimit ? 429 : reason === systemError ? 503 : 403;
       throw new ChatError(status, 'not_watching', `watchPresence has got reason ${reason}`);
