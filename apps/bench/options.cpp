@@ -59,6 +59,16 @@ void add_feature_options(CLI::App& to, chat_options& o) {
     ->needs(api);
   to.add_flag("--watching", o.watching, "Every user watches 20 others")
     ->needs(api);
+  to.add_option_function<std::string>(
+      "--secret-file",
+      [&o](const std::string& file) {
+        std::string fault;
+        if (o.http.jwt_secret = read_jwt_secret(file, fault); !fault.empty())
+          throw CLI::ValidationError{fault};
+      },
+      "The server's jwt.secret-file. The users then behave as @jindou/client "
+      "does, and --addr must be the WebSocket address")
+    ->needs(api);
   to.add_flag("--store", o.store,
               "Measure the growth of the store, once its log is trimmed")
     ->needs("--monitor");

@@ -4,7 +4,8 @@
 # usage: scripts/bench/features.sh
 #        ROUNDS=3 DURATION=30s WARMUP=5s USERS=10000 RATE=1000
 #        MARKED=100 (the receivers in chats of up to so many members send marks)
-#        OLD=folder compares the load without the client API with another build
+#        OLD=folder also measures another build, such as release 0.4.0
+#        STORE=0 does not measure the growth of the store, which takes a minute
 #        JINDOU_BIN_DIR (uses these programs, and builds nothing)
 set -euo pipefail
 cd "$(dirname "$0")/../.."
@@ -38,6 +39,7 @@ chat() {
   [ $# = 0 ] || with=(--client-api.addr="$api")
   start_node "$webhooks" "${with[@]}"
   [ $# = 0 ] || with=(--client-api "$api")
+  [ "${STORE:-1}" = 0 ] || [[ $name = old_* ]] || with+=(--store)
   bench chat --users "${USERS:-10000}" --steps 0 --pid "$node" \
     --monitor "127.0.0.1:$monitor" "${with[@]}" "$@" >"$work/report" ||
     { cat "$work/report" >&2 && exit 1; }
@@ -50,29 +52,8 @@ chat() {
   ' "$work/report" "$work/$name"
 }
 
-# Measures the processor time of a one-to-one SEND with its RECV, in microseconds.
-one_to_one() {
-  echo "--- one-to-one" >&2
-  start_node "$webhooks"
-  local before
-  before=$(processor_ns)
-  bench pairs >/dev/null
-  echo $((($(processor_ns) - before) / 1000 / $(metric jindou_messages_stored_total))) \
-    >>"$work/send"
-  stop_node
-  rm -rf "$data"
-}
-
-processor_ns() {
-  cat /proc/"$node"/task/*/schedstat | awk '{ all += $1 } END { printf "%.0f", all }'
-}
-
 median() {
   sort -g "$work/$1" | awk '{ x[NR] = $1 } END { print x[int(NR / 2) + 1] }'
-}
-
-range() {
-  sort -g "$work/$1" | awk 'NR == 1 { low = $1 } END { print $1 - low }'
 }
 
 # Prints the figure $2 as $1, and its ratio to the figure $3.
@@ -86,53 +67,43 @@ target() {
   if awk "BEGIN { exit !($2) }"; then echo "  met: $1"; else echo "  MISSED: $1" && missed=1; fi
 }
 
-marks=(--marks "${MARKED:-100}")
+features=(--marks "${MARKED:-100}" --reactions --watching)
 for _ in $(seq "${ROUNDS:-3}"); do
-  [ -z "${OLD:-}" ] || node_program=$OLD/jindou-node chat old
+  if [ -n "${OLD:-}" ]; then
+    node_program=$OLD/jindou-node
+    chat old_plain
+    chat old_all "${features[@]}"
+  fi
   node_program=$bin/jindou-node
-  chat off
-  one_to_one
-  chat api --store
-  chat marks "${marks[@]}"
-  chat all "${marks[@]}" --reactions --watching --store
+  chat plain
+  chat all "${features[@]}"
 done
 
-paste "$work"/{marks.server,api.server,marks.marks} |
-  awk '{ print ($1 - $2) * 10000 / $3 }' >"$work/mark"
+# Compares the variants $1 and $2.
+compare() {
+  show "processor, plain, % of a core" "$1.server" "$1.server"
+  show "processor with the features" "$2.server" "$1.server"
+  for x in marks reactions client_calls notices; do
+    show "$x per second" "$2.$x" "$2.sent"
+  done
+  for x in ack.p50 ack.p99 recv.p99; do
+    show "$x, ms" "$2.$x" "$1.$x"
+  done
+  show "load generator, % of a core" "$2.generator" "$1.generator"
+}
 
-echo "Processor time, % of a core"
-show "client API off" off.server off.server
 if [ -n "${OLD:-}" ]; then
-  show "client API off, $OLD" old.server off.server
-  more="$(median off.server) - $(median old.server)"
-  target "within the spread of the other build" \
-    "$more <= $(range off.server) || $more <= $(range old.server)"
+  echo "$OLD"
+  compare old_plain old_all
 fi
-show "client API on" api.server off.server
-show "with marks" marks.server off.server
-show "with marks, reactions and watching" all.server off.server
-
-echo "Processor time, microseconds"
-show "a message of the chat load" api.server_per_message api.server_per_message
-show "a one-to-one SEND alone" send api.server_per_message
-show "a mark with its notices" mark api.server_per_message
-target "a mark costs at most a message of the chat load" \
-  "$(median mark) <= $(median api.server_per_message)"
-target "a mark costs at most a one-to-one SEND" "$(median mark) <= $(median send)"
-
-echo "Growth of the store after the trim, bytes per message"
-show "client API on" api.store_per_message api.store_per_message
-show "with marks, reactions and watching" all.store_per_message api.store_per_message
-target "at most 30 % more" "$(median all.store_per_message) <= 1.3 * $(median api.store_per_message)"
-
-echo "With marks, reactions and watching"
-for x in marks reactions client_calls notices; do
-  show "$x per second" "all.$x" all.sent
-done
-for x in ack.p50 ack.p99 recv.p99; do
-  show "$x, ms" "all.$x" "api.$x"
-done
-show "client_call.p99, ms" all.client_call.p99 all.ack.p99
-show "load generator, % of a core" all.generator api.generator
+echo "This build"
+compare plain all
+show "mark_command.p99, ms" all.mark_command.p99 all.mark_command.p99
+target "at most 60 % more processor time" "$(median all.server) <= 1.6 * $(median plain.server)"
+if [ "${STORE:-1}" != 0 ]; then
+  show "store, bytes per message" all.store_per_message plain.store_per_message
+  target "at most 30 % more disk space" \
+    "$(median all.store_per_message) <= 1.3 * $(median plain.store_per_message)"
+fi
 echo "the hypervisor took $(stolen_percent) % of the processors"
 exit "$missed"

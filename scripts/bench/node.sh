@@ -1,7 +1,7 @@
 # shellcheck shell=bash
 # Sourced by scripts that load a node of their own; $work is their folder.
 # shellcheck disable=SC2034 # used by who sources this
-node= tcp= http= monitor= data=
+node= tcp= websocket= http= monitor= data=
 run_slowly=() # what the node runs under
 node_program=${JINDOU_BIN_DIR:-build/bin}/jindou-node
 node_arguments=()
@@ -60,10 +60,10 @@ start_node() {
   for try in 1 2 3 4 5; do
     base=$((20000 + RANDOM % 10000))
     data=$(mktemp -d "$work/data.XXXXXX")
-    tcp=$base http=$((base + 1)) monitor=$((base + 2))
+    tcp=$base http=$((base + 1)) monitor=$((base + 2)) websocket=$((base + 3))
     node_arguments=(--node.data-dir="$data" --log.level=warn
       --gateway.tcp-addr="127.0.0.1:$tcp"
-      --gateway.ws-addr="127.0.0.1:$((base + 3))"
+      --gateway.ws-addr="127.0.0.1:$websocket"
       --gateway.connections-per-ip-max=100000
       --http.addr="127.0.0.1:$http" --monitor.addr="127.0.0.1:$monitor" \
       --inspection.addr=127.0.0.1:0 "$@")
@@ -97,6 +97,12 @@ figure() {
 metric() {
   curl -s --noproxy '*' "http://127.0.0.1:$monitor/metrics" |
     awk -v n="$1" '$1 == n { printf "%.0f", $2 }'
+}
+
+# Prints the sum of the series that match the pattern $1.
+sum_of() {
+  curl -s --noproxy '*' "http://127.0.0.1:$monitor/metrics" |
+    awk -v p="$1" '$1 ~ p { sum += $2 } END { printf "%f\n", sum }'
 }
 
 # Prints $1 with median and spread of the numbers in file $2, and that median

@@ -15,18 +15,12 @@ work=$(mktemp -d build/bench/push.XXXXXX) # on the disk of the project: fsync co
 
 users=${USERS:-2000}
 # A real provider runs on other machines, so the stand-ins get the lowest priority.
-exec 8< <(exec chrt --idle 0 node scripts/bench/push.mjs serve "$work" "${PROVIDER:-webpush}" \
+exec 8< <(exec chrt --idle 0 node scripts/bench/push.mjs serve_half "$work" "${PROVIDER:-webpush}" \
   $((users * 11 / 10)) 9>&-)
 providers=$!
 trap 'stop_node; kill "$providers"; rm -rf "$work"' EXIT
 trap 'exit 130' INT TERM
 read -r _ <&8
-
-# Prints the sum of the series that match the pattern $1.
-sum_of() {
-  curl -s --noproxy '*' "http://127.0.0.1:$monitor/metrics" |
-    awk -v p="$1" '$1 ~ p { sum += $2 } END { printf "%f\n", sum }'
-}
 
 # Runs the load once. $1 is without, good or hanging.
 measure() {

@@ -35,8 +35,10 @@ client-api      client-api.sh    History reads in the client API and in the mana
 cluster         cluster.sh       One node and three nodes. Argument: sizing or replace
 console         console.sh       Pages of the web console. Argument: number of messages
 features        features.sh      The chat load with read marks, reactions and watching
+group-size      group-size.sh    The same jobs in groups of 10,000 and of 100,000 members
 instructions    instructions.sh  Instructions per message. Argument: --save
 peers           peers.sh         The same load on mosquitto and nats-server. Argument: --json
+product         product.sh       The chat load with the whole product, as our client uses it
 push            push.sh          The chat load without push, with push and with a provider that hangs
 reconnect       reconnect.sh     Presence notices while 10,000 watched users reconnect
 retention       retention.sh     SENDs while old messages are removed. Arguments: node options

@@ -1,5 +1,9 @@
 #include "apps/bench/network/accounts.hpp"
 
+#include "actors/jwt/token.hpp"
+#include "apps/bench/network/web_format.hpp"
+#include "configs/strict_load.hpp"
+
 #include <boost/asio/io_context.hpp>
 #include <boost/beast/core/flat_buffer.hpp>
 #include <boost/beast/core/tcp_stream.hpp>
@@ -7,6 +11,7 @@
 #include <nlohmann/json.hpp>
 
 #include <algorithm>
+#include <ctime>
 #include <memory>
 
 namespace beast = boost::beast;
@@ -78,12 +83,41 @@ std::string make_calls(const http_access& access,
 }
 
 std::string token_of(const http_access& access, std::string_view uid) {
-  return access.given() ? "token-" + std::string{uid} : std::string{};
+  if (access.jwt_secret.empty())
+    return access.given() ? "token-" + std::string{uid} : std::string{};
+  static const auto issued = std::time(nullptr); // A client keeps its token.
+  const json claims{{"sub", uid},
+                    {"name", "User " + std::string{uid}},
+                    {"iat", issued},
+                    {"exp", issued + 3'600}};
+  return actors::jwt::sign_hs256(access.jwt_secret, claims.dump());
+}
+
+client::login login_of(const http_access& access, const std::string& uid) {
+  client::login res{uid, token_of(access, uid), "bench-" + uid};
+  if (!access.jwt_secret.empty())
+    res.format = std::make_shared<web_format>();
+  return res;
+}
+
+http_call call_as(const http_access& access, const std::string& uid,
+                  std::string path, std::string body) {
+  return {std::move(path), std::move(body),
+          access.jwt_secret.empty() ? uid : "", token_of(access, uid)};
+}
+
+std::string read_jwt_secret(const std::string& file, std::string& fault) {
+  const auto text = configs::read_file(file);
+  const auto keys
+    = text ? actors::jwt::parse_secrets(*text) : text.error().text;
+  if (!keys)
+    fault = file + ": " + keys.error();
+  return keys ? keys->front().material : "";
 }
 
 std::string make_users(const http_access& access,
                        const std::vector<std::string>& uids, bool master) {
-  if (!access.given())
+  if (!access.given() || !access.jwt_secret.empty())
     return {};
   std::vector<http_call> calls;
   for (auto& uid : uids) {

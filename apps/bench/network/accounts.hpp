@@ -1,6 +1,7 @@
 #pragma once
 
 #include "apps/bench/network/http_lane.hpp"
+#include "apps/client/connection/im_connection.hpp"
 
 #include <functional>
 #include <string>
@@ -21,6 +22,16 @@ std::string make_calls(const http_access& access,
 
 /// The token that this program gives a uid; empty without HTTP.
 std::string token_of(const http_access& access, std::string_view uid);
+
+client::login login_of(const http_access& access, const std::string& uid);
+
+/// Returns a call of the client API with the token of `uid`.
+http_call call_as(const http_access& access, const std::string& uid,
+                  std::string path, std::string body);
+
+/// Returns the first secret of a server's `jwt.secret-file`.
+/// Errors: says in `fault` why there is none.
+std::string read_jwt_secret(const std::string& file, std::string& fault);
 
 /// Gives every uid its token. Returns what went wrong, or nothing.
 /// With `master`, the devices are master devices, as phones are.

@@ -19,7 +19,6 @@ namespace jindou::bench {
 namespace {
 
 constexpr std::uint64_t chat_p99_max_ns = 50'000'000;
-constexpr std::int64_t heartbeat_ns = 60'000'000'000;
 constexpr std::size_t fill_window = 512;
 constexpr std::uint64_t messages_per_reaction = 20;
 
@@ -147,6 +146,7 @@ private:
     events.on_sendack = [this](const wire::sendack_frame& f) { on_sendack(f); };
     crowd_ = std::make_unique<crowd>(kit_, options_.http, options_.server,
                                      std::move(online), std::move(events));
+    features_.connections = crowd_.get();
     crowd_->start();
     kit_.io.run();
     ping_due_ns_ = now_ns();
@@ -243,6 +243,8 @@ private:
       due_ns_ += static_cast<std::int64_t>(
         1e9 * mix_.pause(static_cast<double>(rate_)));
     }
+    const std::int64_t heartbeat_ns
+      = options_.like_our_client() ? 10'000'000'000 : 60'000'000'000;
     for (; ping_due_ns_ <= now; ping_due_ns_ += heartbeat_ns / options_.users)
       crowd_->link(pings_++ % options_.users).ping();
     at_time(std::min(due_ns_, ping_due_ns_), [this] { keep_pace(); });
@@ -256,10 +258,7 @@ private:
       return;
     if (e.what != chat_event::kind::history)
       return send(e, planned_ns);
-    reads_.read_history({"/channel/messagesync",
-                         channel_fields(e) + R"(,"limit":20,"login_uid":")"
-                           + chat_uid(e.user) + "\"}"},
-                        planned_ns);
+    reads_.read_history(e, planned_ns);
   }
 
   void send(const chat_event& e, std::int64_t planned_ns) {
@@ -289,6 +288,8 @@ private:
   // -- receiving --------------------------------------------------------------
 
   void on_sendack(const wire::sendack_frame& f) {
+    if (features_.on_sendack(f))
+      return;
     if (f.reason == 1)
       return arrive(f.client_seq, 0, ack_);
     ++refused_;
@@ -297,7 +298,7 @@ private:
 
   void on_recv(client::im_connection& link, const wire::recv_frame& f) {
     if (f.from_uid.empty())
-      return features_.on_notice();
+      return features_.on_notice(number_in(link.who().uid), f);
     // Only a sample is decrypted, so that the generator stays cheap.
     if (recv_.count() % 16 == 0) {
       const auto plain = link.open(f);

@@ -31,6 +31,12 @@ struct chat_options {
   bool watching = false;
   /// If true, the growth of the store is measured. It needs `monitor`.
   bool store = false;
+
+  /// If true, the users also read through the client API, fetch the reactions
+  /// of which they get a notice, and send a PING every 10 seconds.
+  bool like_our_client() const {
+    return !http.jwt_secret.empty();
+  }
 };
 
 /// Runs the load of a chat service at a fixed rate, and then searches for the

@@ -2,6 +2,8 @@
 
 #include "apps/bench/network/chat_mix.hpp"
 #include "apps/bench/network/idle.hpp"
+#include "apps/bench/network/web_format.hpp"
+#include "messages/basics/channel_id.hpp"
 
 #include <chrono>
 #include <thread>
@@ -18,6 +20,12 @@ std::uint32_t members_in(const wire::recv_frame& f) {
     return 2;
   const auto last = f.channel_id.substr(f.channel_id.find('-'));
   return number_in(last) - number_in(f.channel_id) + 1;
+}
+
+/// The start of a JSON object that names a channel.
+std::string chat_fields(std::string_view id, std::string_view type) {
+  return R"({"channel_id":")" + std::string{id} + R"(","channel_type":)"
+         + std::string{type};
 }
 
 } // namespace
@@ -83,8 +91,7 @@ void chat_features::on_message(std::uint32_t user, const wire::recv_frame& f,
   const auto marks = members_in(f) <= options_.marked_members_max;
   if (!marks && !reacts)
     return;
-  const auto chat = R"({"channel_id":")" + std::string{f.channel_id}
-                    + R"(","channel_type":)" + std::to_string(f.channel_type);
+  const auto chat = chat_fields(f.channel_id, std::to_string(f.channel_type));
   if (reacts) {
     ++reactions_;
     post(user, "/reaction/set",
@@ -105,6 +112,52 @@ void chat_features::on_message(std::uint32_t user, const wire::recv_frame& f,
     report_due_marks();
 }
 
+void chat_features::on_notice(std::uint32_t user, const wire::recv_frame& f) {
+  ++notices_;
+  if (!options_.like_our_client()
+      || json_member(f.payload, R"("cmd":)") != "syncMessageReaction")
+    return;
+  const auto chat = chat_fields(json_member(f.payload, R"("channel_id":)"),
+                                json_member(f.payload, R"("channel_type":)"));
+  auto& position = feeds_.try_emplace({user, chat}, "0").first->second;
+  post(user, "/reaction/sync", chat + R"(,"seq":)" + position + "}", &position);
+}
+
+void chat_features::send_marks(std::uint32_t user, std::string body) {
+  if (!node_takes_commands_)
+    return post(user, "/message/readed", std::move(body));
+  const auto payload = R"({"type":99,"cmd":"markRead","param":)" + body + "}";
+  const auto number = "c" + std::to_string(++last_command_);
+  commands_[last_command_] = {user, std::move(body), now_ns()};
+  wire::send_frame f;
+  f.flags.no_persist = true;
+  f.client_seq = last_command_;
+  f.client_msg_no = number;
+  f.channel_id = well_known::system_uid;
+  f.channel_type = channel_type::person;
+  f.payload = payload;
+  auto& link = connections->link(chat_mix::seat_of(user));
+  link.send(f);
+  link.flush();
+}
+
+/// Only a node that has stored the marks responds with a sequence number.
+bool chat_features::on_sendack(const wire::sendack_frame& f) {
+  auto sent = commands_.extract(f.client_seq);
+  if (sent.empty())
+    return false;
+  auto& x = sent.mapped();
+  if (f.reason != 1) {
+    ++rejected_;
+  } else if (f.message_seq != 0) {
+    command_latency_.add(static_cast<std::uint64_t>(now_ns() - x.planned_ns));
+  } else {
+    node_takes_commands_ = false;
+    send_marks(x.user, std::move(x.body));
+  }
+  return true;
+}
+
 void chat_features::report_due_marks() {
   for (; !due_.empty() && due_.begin()->first <= now_ns();
        due_.erase(due_.begin())) {
@@ -115,7 +168,7 @@ void chat_features::report_due_marks() {
       body += chat + R"(,"read_seq":)" + std::to_string(seq) + "},";
     body.back() = ']';
     marks_ += static_cast<double>(mine.mapped().size());
-    post(user, "/message/readed", body + "}");
+    send_marks(user, body + "}");
   }
   if (due_.empty())
     return;
@@ -129,12 +182,11 @@ void chat_features::report_due_marks() {
 
 /// A connection is opened only when it is needed, because the node closes one
 /// that stays silent.
-void chat_features::post(std::uint32_t user, std::string path,
-                         std::string body) {
-  const auto uid = chat_uid(user);
+void chat_features::post(std::uint32_t user, std::string path, std::string body,
+                         std::string* position) {
   waiting_.push_back(
-    {{std::move(path), std::move(body), uid, token_of(options_.http, uid)},
-     now_ns()});
+    {call_as(options_.http, chat_uid(user), std::move(path), std::move(body)),
+     now_ns(), position});
   if (++unanswered_ > lanes_.size() && lanes_.size() < connections_max)
     lanes_.emplace_back(std::make_unique<lane>(*this))->http.connect();
   dispatch();
@@ -152,12 +204,18 @@ void chat_features::dispatch() {
 
 void chat_features::finish(const job& done, std::string_view body) {
   --unanswered_;
-  rejected_ += body.find("channel_id") == std::string_view::npos ? 0 : 1;
+  // The rows of a feed have the member `seq` too, and come first.
+  constexpr std::string_view seq = R"("seq":)";
+  if (done.position != nullptr)
+    *done.position = json_member(body.substr(body.rfind(seq)), seq);
+  else if (body.find("channel_id") != std::string_view::npos)
+    ++rejected_;
   latency_.add(static_cast<std::uint64_t>(now_ns() - done.planned_ns));
 }
 
 void chat_features::begin_run() {
   latency_.clear();
+  command_latency_.clear();
   marks_ = reactions_ = notices_ = 0;
 }
 
@@ -170,6 +228,7 @@ void chat_features::end_run(double seconds, report& to) const {
   to.at("chat.notices", "RECVs/s").runs.push_back(notices_ / seconds);
   to.at("chat.client_calls", "calls/s").runs.push_back(calls / seconds);
   to.add_quantiles("chat.client_call", latency_);
+  to.add_quantiles("chat.mark_command", command_latency_);
 }
 
 } // namespace jindou::bench

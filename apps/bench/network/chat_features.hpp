@@ -1,6 +1,7 @@
 #pragma once
 
 #include "apps/bench/network/chat.hpp"
+#include "apps/bench/network/crowd.hpp"
 #include "messages/wire/frame.hpp"
 
 #include <boost/asio/steady_timer.hpp>
@@ -21,8 +22,8 @@ namespace jindou::bench {
 /// Returns the bytes that the store then uses.
 double settled_store_bytes(const chat_options& options);
 
-/// The calls that the users of the chat benchmark make to the client API: read
-/// marks and reactions.
+/// The read marks and the reactions of the users of the chat benchmark. Marks
+/// go to the client API if the node does not take them on the connections.
 class chat_features {
 public:
   /// A call waits if this many are unanswered. The wait is part of its latency.
@@ -36,13 +37,14 @@ public:
   /// the next marks, and with `reacts` also reacts to it.
   void on_message(std::uint32_t user, const wire::recv_frame& f, bool reacts);
 
-  void on_notice() {
-    ++notices_;
-  }
+  void on_notice(std::uint32_t user, const wire::recv_frame& f);
+
+  /// Returns false unless `f` is the response to marks.
+  bool on_sendack(const wire::sendack_frame& f);
 
   /// The marks that are not sent yet, and the calls without a response.
   std::size_t unfinished() const {
-    return unreported_.size() + unanswered_;
+    return unreported_.size() + commands_.size() + unanswered_;
   }
 
   std::uint64_t rejected() const {
@@ -52,15 +54,28 @@ public:
   void begin_run();
   void end_run(double seconds, report& to) const;
 
+  /// The connections of the online users.
+  crowd* connections = nullptr;
+
 private:
   struct job {
     http_call call;
+    std::int64_t planned_ns = 0;
+    /// For a read of a feed of reactions: where its new position goes.
+    std::string* position = nullptr;
+  };
+
+  struct sent_marks {
+    std::uint32_t user = 0;
+    std::string body;
     std::int64_t planned_ns = 0;
   };
   struct lane;
 
   void report_due_marks();
-  void post(std::uint32_t user, std::string path, std::string body);
+  void send_marks(std::uint32_t user, std::string body);
+  void post(std::uint32_t user, std::string path, std::string body,
+            std::string* position = nullptr);
   void dispatch();
   void finish(const job& done, std::string_view body);
 
@@ -72,6 +87,12 @@ private:
   std::map<std::uint32_t, std::map<std::string, std::uint32_t>> unreported_;
   /// The users with unreported marks, by the time of their next report.
   std::multimap<std::int64_t, std::uint32_t> due_;
+  /// The commands without a SENDACK. Their numbers are above those of messages.
+  std::map<std::uint32_t, sent_marks> commands_;
+  std::uint32_t last_command_ = 1U << 31;
+  bool node_takes_commands_ = true;
+  /// For each user and chat, the position in the feed of reactions.
+  std::map<std::pair<std::uint32_t, std::string>, std::string> feeds_;
   std::vector<std::unique_ptr<lane>> lanes_;
   std::deque<lane*> free_; // in turn, so that the server closes none as idle
   std::deque<job> waiting_;
@@ -79,6 +100,7 @@ private:
   std::uint64_t rejected_ = 0;
   // of the current run
   histogram latency_;
+  histogram command_latency_;
   double marks_ = 0;
   double reactions_ = 0;
   double notices_ = 0;

@@ -31,7 +31,11 @@ void await_webhooks(const chat_options& options) {
 
 struct chat_reads::lane final : http_lane::owner {
   explicit lane(chat_reads& reads)
-      : self(reads), http(reads.kit_.io, reads.options_.http, *this) {
+      : self(reads),
+        http(reads.kit_.io,
+             reads.options_.like_our_client() ? reads.options_.client_api
+                                              : reads.options_.http,
+             *this) {
     // nop
   }
 
@@ -65,9 +69,9 @@ struct chat_reads::visitor final : client::im_connection::listener {
       return; // the server closes the connection
     logged_in = true;
     const auto& uid = link.who().uid;
-    auto body = R"({"msg_count":10,"uid":")" + uid + "\"}";
-    self.waiting_.push_back(
-      {{"/conversation/sync", std::move(body)}, planned_ns, uid});
+    auto call
+      = self.read_of(uid, "uid", "/conversation/sync", R"({"msg_count":10)");
+    self.waiting_.push_back({std::move(call), planned_ns, uid});
     self.dispatch();
   }
 
@@ -107,7 +111,18 @@ void chat_reads::connect() {
     lanes_.emplace_back(std::make_unique<lane>(*this))->http.connect();
 }
 
-void chat_reads::read_history(http_call call, std::int64_t planned_ns) {
+/// The manager API needs the user in the field `field`.
+http_call chat_reads::read_of(const std::string& uid, const std::string& field,
+                              const std::string& path,
+                              const std::string& fields) const {
+  if (options_.like_our_client())
+    return call_as(options_.http, uid, path, fields + "}");
+  return {path, fields + ",\"" + field + R"(":")" + uid + "\"}"};
+}
+
+void chat_reads::read_history(const chat_event& e, std::int64_t planned_ns) {
+  auto call = read_of(chat_uid(e.user), "login_uid", "/channel/messagesync",
+                      channel_fields(e) + R"(,"limit":20)");
   ++unanswered;
   waiting_.push_back({std::move(call), planned_ns, {}});
   dispatch();
@@ -119,8 +134,7 @@ void chat_reads::visit(const std::string& uid, std::int64_t planned_ns) {
     return; // the latency of the previous visit shows this overload
   ++unanswered;
   x = std::make_unique<visitor>(*this, planned_ns);
-  x->link.start(options_.server,
-                {uid, token_of(options_.http, uid), "bench-" + uid});
+  x->link.start(options_.server, login_of(options_.http, uid));
 }
 
 void chat_reads::dispatch() {

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "apps/bench/network/chat.hpp"
+#include "apps/bench/network/chat_mix.hpp"
 
 #include <deque>
 #include <functional>
@@ -29,7 +30,7 @@ public:
 
   void connect();
 
-  void read_history(http_call call, std::int64_t planned_ns);
+  void read_history(const chat_event& e, std::int64_t planned_ns);
 
   /// Logs in, syncs the conversations and logs out.
   void visit(const std::string& uid, std::int64_t planned_ns);
@@ -49,6 +50,8 @@ private:
   struct lane;
   struct visitor;
 
+  http_call read_of(const std::string& uid, const std::string& field,
+                    const std::string& path, const std::string& fields) const;
   void dispatch();
   void finish(const job& done, std::string_view body);
 

@@ -67,11 +67,7 @@ client::im_connection& crowd::link(std::size_t i) {
 void crowd::start_next() {
   if (members_.size() == uids_.size())
     return;
-  auto& uid = uids_[members_.size()];
-  client::login who;
-  who.uid = uid;
-  who.token = token_of(access_, uid);
-  who.device_id = "bench-" + uid;
+  auto who = login_of(access_, uids_[members_.size()]);
   members_.push_back(std::make_unique<member>(*this));
   members_.back()->link.start(server_, std::move(who));
 }

@@ -38,8 +38,9 @@ void http_lane::post(const http_call& call) {
   request_.set(http::field::content_type, "application/json");
   if (!access_.manager_token.empty())
     request_.set("token", access_.manager_token);
-  if (!call.uid.empty()) {
+  if (!call.token.empty())
     request_.set(http::field::authorization, "Bearer " + call.token);
+  if (!call.uid.empty()) {
     request_.set("X-Uid", call.uid);
     request_.set("X-Device-Flag", "0");
   }

@@ -18,6 +18,9 @@ struct http_access {
   std::string address;
   client::endpoint server;
   std::string manager_token;
+  /// If it is not empty, users log in as `@jindou/client` does: with a JWT that
+  /// this secret signs, and with JSON-RPC over a WebSocket.
+  std::string jwt_secret = {};
 
   bool given() const {
     return !address.empty();
@@ -28,7 +31,7 @@ struct http_access {
 struct http_call {
   std::string path;
   std::string body;
-  /// For a call of the client API: the user and its stored token.
+  /// For a call of the client API: the user and its token. A JWT needs no uid.
   std::string uid = {};
   std::string token = {};
 };

@@ -1,18 +1,14 @@
 #include "apps/bench/network/logins.hpp"
 
-#include "actors/jwt/token.hpp"
 #include "apps/bench/network/idle.hpp"
 #include "apps/bench/outcome.hpp"
 #include "apps/client/connection/im_connection.hpp"
 #include "apps/client/words.hpp"
-#include "configs/strict_load.hpp"
 
 #include <boost/asio/post.hpp>
-#include <nlohmann/json.hpp>
 
 #include <algorithm>
 #include <array>
-#include <ctime>
 #include <memory>
 #include <thread>
 
@@ -101,26 +97,16 @@ private:
 using login_kinds = std::array<std::vector<client::login>, 2>;
 
 login_kinds prepare_logins(const logins_options& options, std::string& fault) {
-  const auto text = configs::read_file(options.secret_file);
-  const auto keys
-    = text ? actors::jwt::parse_secrets(*text) : text.error().text;
-  if (!keys) {
-    fault = options.secret_file + ": " + keys.error();
+  auto signer = options.http;
+  signer.jwt_secret = read_jwt_secret(options.secret_file, fault);
+  if (!fault.empty())
     return {};
-  }
   login_kinds res;
   std::vector<std::string> uids;
-  const auto now = std::time(nullptr);
   for (std::size_t i = 0; i < options.users; ++i) {
     const auto& uid = uids.emplace_back("login" + std::to_string(i));
-    const nlohmann::json claims{{"sub", uid},
-                                {"name", "User " + uid},
-                                {"iat", now},
-                                {"exp", now + 3'600}};
     res[0].push_back({uid, token_of(options.http, uid), "bench"});
-    res[1].push_back(
-      {uid, actors::jwt::sign_hs256(keys->front().material, claims.dump()),
-       "bench"});
+    res[1].push_back({uid, token_of(signer, uid), "bench"});
   }
   fault = make_users(options.http, uids);
   return res;

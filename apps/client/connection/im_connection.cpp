@@ -35,6 +35,13 @@ void im_connection::start(const endpoint& to, login who) {
 
 // -- sending ------------------------------------------------------------------
 
+errc im_connection::write(const wire::frame& f) {
+  if (!login_.format)
+    return wire::encode(f, version_, stream_.outgoing());
+  login_.format->encode(f, stream_.outgoing());
+  return errc::none;
+}
+
 void im_connection::on_open() {
   auto pair = wire::make_key_pair();
   if (!pair)
@@ -48,7 +55,7 @@ void im_connection::on_open() {
   f.token = login_.token;
   f.client_timestamp = now_ms();
   f.client_key = pair->public_key;
-  if (wire::encode(f, version_, stream_.outgoing()) != errc::none)
+  if (write(f) != errc::none)
     return end("uid or token is too long");
   stream_.flush();
 }
@@ -57,7 +64,7 @@ errc im_connection::send(wire::send_frame f) {
   if (!ready_)
     return errc::unavailable;
   if (!keys_)
-    return wire::encode(f, version_, stream_.outgoing());
+    return write(f);
   auto& text = kit_.ciphertext;
   text.clear();
   kit_.cipher.use(*keys_);
@@ -65,7 +72,7 @@ errc im_connection::send(wire::send_frame f) {
   f.payload = as_text(text);
   auto msg_key = kit_.cipher.sign(f);
   f.msg_key = {msg_key.data(), msg_key.size()};
-  return wire::encode(f, version_, stream_.outgoing());
+  return write(f);
 }
 
 void im_connection::acknowledge(const wire::recv_frame& f) {
@@ -73,11 +80,11 @@ void im_connection::acknowledge(const wire::recv_frame& f) {
   ack.flags = f.flags;
   ack.message_id = f.message_id;
   ack.message_seq = f.message_seq;
-  wire::encode(ack, version_, stream_.outgoing());
+  write(ack);
 }
 
 void im_connection::ping() {
-  wire::encode(wire::ping_frame{}, version_, stream_.outgoing());
+  write(wire::ping_frame{});
   flush();
 }
 
@@ -91,7 +98,10 @@ void im_connection::flush() {
 std::size_t im_connection::on_bytes(byte_span input) {
   std::size_t taken = 0;
   reading_ = true;
-  while (stream_.is_open()) {
+  if (login_.format)
+    taken
+      = login_.format->decode(input, [this](const auto& f) { on_frame(f); });
+  while (!login_.format && stream_.is_open()) {
     auto res = wire::decode(input.subspan(taken), version_);
     if (auto* f = std::get_if<wire::decoded>(&res)) {
       taken += f->bytes;

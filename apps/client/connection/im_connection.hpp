@@ -8,11 +8,27 @@
 
 #include <array>
 #include <cstdint>
+#include <functional>
+#include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
 
 namespace jindou::client {
+
+/// Replaces the binary protocol of one connection.
+class wire_format {
+public:
+  virtual ~wire_format() = default;
+
+  virtual void encode(const wire::frame& f, byte_vector& out) = 0;
+
+  /// Passes the frames at the front of `input` to `take`, and returns the
+  /// number of bytes that it has used.
+  virtual std::size_t
+  decode(byte_span input, const std::function<void(const wire::frame&)>& take)
+    = 0;
+};
 
 /// Who logs in, and how.
 struct login {
@@ -21,6 +37,8 @@ struct login {
   std::string device_id;
   std::uint8_t device_flag = 0;
   std::uint8_t version = wire::latest_version;
+  /// Null for the binary protocol.
+  std::shared_ptr<wire_format> format = nullptr;
 };
 
 /// One client of the IM protocol: logs in, sends, receives. Versions 1 to 5,
@@ -85,6 +103,7 @@ private:
   std::size_t on_bytes(byte_span input) override;
   void on_closed(std::string_view why) override;
 
+  errc write(const wire::frame& f);
   void on_frame(const wire::frame& f);
   void on_connack(const wire::connack_frame& f);
   bool take_key(const wire::connack_frame& f);

@@ -1,0 +1,139 @@
+#include "apps/bench/network/web_format.hpp"
+
+#include "actors/net/websocket_framing.hpp"
+#include "messages/wire/base64.hpp"
+
+#include <spdlog/fmt/fmt.h>
+
+#include <charconv>
+#include <variant>
+
+namespace jindou::bench {
+
+namespace {
+
+namespace websocket = actors::websocket;
+
+constexpr std::string_view upgrade_request
+  = "GET / HTTP/1.1\r\nHost: localhost\r\nUpgrade: websocket\r\n"
+    "Connection: Upgrade\r\nSec-WebSocket-Version: 13\r\n"
+    "Sec-WebSocket-Key: MDEyMzQ1Njc4OWFiY2RlZg==\r\n\r\n";
+
+template <class Number>
+void read_member(std::string_view text, std::string_view name, Number& to) {
+  const auto digits = json_member(text, name);
+  to = 0;
+  std::from_chars(digits.data(), digits.data() + digits.size(), to);
+}
+
+std::string json_rpc_text(const wire::frame& f) {
+  if (const auto* x = std::get_if<wire::recvack_frame>(&f))
+    return fmt::format(
+      R"({{"method":"recvack","params":{{"header":{{"noPersist":{},)"
+      R"("redDot":{},"syncOnce":false}},"messageId":"{}","messageSeq":{}}}}})",
+      x->flags.no_persist, !x->flags.no_persist, x->message_id, x->message_seq);
+  if (const auto* x = std::get_if<wire::send_frame>(&f))
+    return fmt::format(
+      R"({{"id":"{}","method":"send","params":{{"header":{{"noPersist":{},)"
+      R"("redDot":{}}},"channelId":"{}","channelType":{},"clientMsgNo":"{}",)"
+      R"("payload":"{}"}}}})",
+      x->client_seq, x->flags.no_persist, x->flags.red_dot, x->channel_id,
+      x->channel_type, x->client_msg_no,
+      wire::base64_encode(as_bytes(x->payload)));
+  if (const auto* x = std::get_if<wire::connect_frame>(&f))
+    return fmt::format(
+      R"({{"id":"connect","method":"connect","params":{{"uid":"{}",)"
+      R"("token":"{}","deviceFlag":1,"deviceId":"{}"}}}})",
+      x->uid, x->token, x->device_id);
+  return R"({"id":"ping","method":"ping"})";
+}
+
+void take_recv(std::string_view text,
+               const std::function<void(const wire::frame&)>& take) {
+  wire::recv_frame f;
+  f.flags.no_persist = json_member(text, R"("noPersist":)") == "true";
+  read_member(text, R"("messageId":)", f.message_id);
+  read_member(text, R"("messageSeq":)", f.message_seq);
+  read_member(text, R"("channelType":)", f.channel_type);
+  f.client_msg_no = json_member(text, R"("clientMsgNo":)");
+  f.channel_id = json_member(text, R"("channelId":)");
+  f.from_uid = json_member(text, R"("fromUid":)");
+  const auto payload
+    = wire::base64_decode(json_member(text, R"("payload":)")).value_or("");
+  f.payload = payload;
+  take(f);
+}
+
+/// An error has no reason code, so it is read as reason 0.
+void take_text(std::string_view text,
+               const std::function<void(const wire::frame&)>& take) {
+  if (json_member(text, R"("method":)") == "recv")
+    return take_recv(text, take);
+  const auto id = json_member(text, R"("id":)");
+  if (id == "connect") {
+    wire::connack_frame f;
+    read_member(text, R"("reasonCode":)", f.reason);
+    take(f);
+  } else if (!id.empty() && id != "ping") {
+    wire::sendack_frame f;
+    read_member(text, R"("id":)", f.client_seq);
+    read_member(text, R"("messageSeq":)", f.message_seq);
+    read_member(text, R"("reasonCode":)", f.reason);
+    take(f);
+  }
+}
+
+} // namespace
+
+std::string_view json_member(std::string_view text, std::string_view name) {
+  const auto at = text.find(name);
+  if (at == std::string_view::npos)
+    return {};
+  text.remove_prefix(at + name.size());
+  if (text.starts_with('"'))
+    return text.substr(1, text.find('"', 1) - 1);
+  return text.substr(0, text.find_first_of(",}"));
+}
+
+void web_format::encode(const wire::frame& f, byte_vector& out) {
+  const auto append = [&out](std::string_view x) {
+    out.insert(out.end(), as_bytes(x).begin(), as_bytes(x).end());
+  };
+  if (std::holds_alternative<wire::connect_frame>(f))
+    append(upgrade_request);
+  const auto text = json_rpc_text(f);
+  const auto head = out.size();
+  // A mask of zeros changes no byte, and costs the node as much as any other.
+  constexpr std::size_t mask_bytes = 4;
+  out.resize(head + websocket::head_size(text.size()) + mask_bytes);
+  websocket::write_head(websocket::opcode::text, text.size(), &out[head]);
+  out[head + 1] |= std::byte{0x80};
+  append(text);
+}
+
+/// The node sends the benchmark no fragments, and no text of 64 KiB or more.
+std::size_t
+web_format::decode(byte_span input,
+                   const std::function<void(const wire::frame&)>& take) {
+  auto rest = as_text(input);
+  if (!upgraded_) {
+    const auto end = rest.find("\r\n\r\n");
+    if (end == std::string_view::npos)
+      return 0;
+    rest.remove_prefix(end + 4);
+    upgraded_ = true;
+  }
+  const auto byte_at = [&rest](std::size_t i) -> std::size_t {
+    return i < rest.size() ? static_cast<unsigned char>(rest[i]) : 0;
+  };
+  for (;;) {
+    const std::size_t head = byte_at(1) < 126 ? 2 : 4;
+    const auto size = head == 2 ? byte_at(1) : (byte_at(2) << 8) + byte_at(3);
+    if (rest.size() < head + size)
+      return input.size() - rest.size();
+    take_text(rest.substr(head, size), take);
+    rest.remove_prefix(head + size);
+  }
+}
+
+} // namespace jindou::bench

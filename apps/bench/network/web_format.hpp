@@ -1,0 +1,28 @@
+#pragma once
+
+#include "apps/client/connection/im_connection.hpp"
+
+#include <string>
+#include <string_view>
+
+namespace jindou::bench {
+
+/// Returns the value of the first member `name` in a JSON text, without its
+/// quotes, or nothing. It is fast, and right only for the benchmark's own
+/// texts. Shape: `name` has its quotes and the colon. The value has no escapes.
+std::string_view json_member(std::string_view text, std::string_view name);
+
+/// JSON-RPC over a WebSocket, with the texts that `@jindou/client` sends.
+class web_format final : public client::wire_format {
+public:
+  void encode(const wire::frame& f, byte_vector& out) override;
+  std::size_t
+  decode(byte_span input,
+         const std::function<void(const wire::frame&)>& take) override;
+
+private:
+  /// True once the response to the WebSocket handshake has arrived.
+  bool upgraded_ = false;
+};
+
+} // namespace jindou::bench
