@@ -5,10 +5,11 @@
 # whatever walks over all actors or all rows. The longest matching folder decides,
 # and a folder that is in neither list is hot. An entry can also be a single source.
 set(jindou_cold_folders
-    actors/device_push/providers # OpenSSL and libcurl do the work
+    actors/device_push # OpenSSL, libcurl and the store do the work
     actors/http/api/blocks
+    actors/http/api/catch_up
     actors/http/api/channels
-    actors/http/api/client/openapi
+    actors/http/api/client
     actors/http/api/console
     actors/http/api/demo
     actors/http/api/edits
@@ -21,17 +22,19 @@ set(jindou_cold_folders
     actors/http/api/push
     actors/http/api/search # the store does the work
     actors/http/api/social
+    actors/http/api/streams
     actors/http/api/users
     actors/http/webhooks/account_source.cpp
     actors/http/webhooks/changes
     actors/http/webhooks/client # libcurl does the work
     actors/http/webhooks/notify/skipped_list.cpp # only for rejected messages
     actors/inspection
-    actors/inspection/trace_queries/why.cpp # these two run once for each command
-    actors/inspection/trace_queries/why_table.cpp
-    actors/jwt/keys.cpp # OpenSSL does the work
+    actors/jwt # OpenSSL does the work
+    actors/marks
     actors/net/tls_context.cpp
     actors/node_api/reports
+    actors/notices
+    actors/watching
     apps/bench/commands.cpp # these three define the command line
     apps/bench/options.cpp
     apps/bench/outcome.cpp
@@ -67,7 +70,6 @@ set(jindou_cold_folders
     tests/vectors)
 set(jindou_hot_folders
     actors/inspection/census
-    actors/inspection/trace_queries
     apps/client/connection # the load generator uses it
 )
 foreach(folder IN LISTS jindou_cold_folders jindou_hot_folders)

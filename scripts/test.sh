@@ -4,7 +4,7 @@
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
-all_stages="install format build tidy unit lint e2e clients cluster asan"
+all_stages="install format build tidy unit e2e clients cluster lint asan"
 # Decoders and whatever shares memory between threads: those marked SANITIZED in
 # tests/CMakeLists.txt. `make sanitize` runs the others too, and real processes.
 asan_tests=${ASAN_TESTS:-messages actors}
@@ -145,15 +145,24 @@ summary() {
   done
 }
 
-# Most stages wait more than they work: what they leave of one core compiles the
-# tests with sanitizers.
-asan_builder=
-build_asan_behind() {
+# Most stages wait more than they work. What they leave of one core compiles the
+# tests with sanitizers, and later runs the linters.
+declare -A behind=()
+start_behind() {
+  local name=$1
+  shift
   set -m # a process group of its own, so that all of it can be ended
-  JINDOU_JOBS=1 nice -n 19 scripts/test.sh --asan-build >"$logs/asan-build.log" 2>&1 &
-  asan_builder=$!
+  JINDOU_JOBS=1 nice -n 19 scripts/test.sh "$@" >"$logs/$name-behind.log" 2>&1 &
+  behind[$name]=$!
   set +m
-  trap 'kill -- "-$asan_builder" 2>/dev/null || true' EXIT
+  trap 'kill -- "${behind[@]/#/-}" 2>/dev/null || true' EXIT
+}
+
+# Waits for the work that runs behind for a stage. Fails if there is none, or if it has failed.
+await_behind() {
+  local job=${behind[$1]:-}
+  unset "behind[$1]"
+  [ -n "$job" ] && wait "$job"
 }
 
 main() {
@@ -162,9 +171,14 @@ main() {
   local name stages=${*:-$all_stages}
   for name in $stages; do
     if [ "$name" = tidy ] && [[ $stages = *asan* ]]; then
-      build_asan_behind
-    elif [ "$name" = asan ] && [ -n "$asan_builder" ]; then
-      wait "$asan_builder" || true # the stage builds again and says why
+      start_behind asan --asan-build
+    elif [ "$name" = cluster ] && [[ $stages = *cluster*lint* ]]; then
+      start_behind lint --stage lint
+    fi
+    # After a failure behind, the stage repeats the work and says why.
+    if await_behind "$name" && [ "$name" = lint ]; then
+      echo "lint: ok, beside the stage cluster" | tee -a "$logs/stages"
+      continue
     fi
     if ! run_stage "$name"; then
       summary
