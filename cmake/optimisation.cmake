@@ -1,38 +1,18 @@
 # Decides, folder by folder, which code is optimised. The optimiser takes about half
 # of the compile time, and most of the code runs only at the start or for an operator.
 
-# Hot code is what messages, history reads and conversation reads pass through, and
-# whatever walks over all actors or all rows. The longest matching folder decides,
-# and a folder that is in neither list is hot. An entry can also be a single source.
+# Hot code is what a SEND passes through, and loops over many bytes, actors or rows. The
+# longest matching folder decides, and a folder that is in neither list is hot. An entry
+# can also be a single source.
 set(jindou_cold_folders
     actors/device_push # OpenSSL, libcurl and the store do the work
-    actors/http/api/blocks
-    actors/http/api/catch_up
-    actors/http/api/channels
-    actors/http/api/client
-    actors/http/api/console
-    actors/http/api/demo
-    actors/http/api/edits
-    actors/http/api/files # OpenSSL does the work
-    actors/http/api/import
-    actors/http/api/marks # the store and the channels do the work of these two
-    actors/http/api/reactions
-    actors/http/api/reports
-    actors/http/api/node
-    actors/http/api/push
-    actors/http/api/search # the store does the work
-    actors/http/api/social
-    actors/http/api/streams
-    actors/http/api/users
-    actors/http/webhooks/account_source.cpp
-    actors/http/webhooks/changes
-    actors/http/webhooks/client # libcurl does the work
-    actors/http/webhooks/notify/skipped_list.cpp # only for rejected messages
+    actors/http/api
+    actors/http/webhooks
     actors/inspection
     actors/jwt # OpenSSL does the work
     actors/marks
     actors/net/tls_context.cpp
-    actors/node_api/reports
+    actors/node_api
     actors/notices
     actors/watching
     apps/bench/commands.cpp # these three define the command line
@@ -60,15 +40,23 @@ set(jindou_cold_folders
     storage/offline/page_check.cpp # SQLite does the work
     storage/repair
     storage/schema
-    storage/snapshots/snapshot_actors.cpp # these three run once for each chunk
-    storage/snapshots/snapshot_receiver.cpp
-    storage/snapshots/snapshot_sender.cpp
+    storage/snapshots # SQLite does the work
     storage/start
-    storage/users/user_records.cpp # user_scan.cpp walks over the rows for these two
-    storage/users/user_removal.cpp
+    storage/state/reads/catch_up_reads.cpp
+    storage/state/reads/mark_reads.cpp
+    storage/state/reads/reaction_reads.cpp
+    storage/state/reads/repair_reads.cpp
+    storage/state/reads/social_reads.cpp
+    storage/state/rules/apply_group_controls.cpp
+    storage/state/rules/apply_reactions.cpp
+    storage/state/rules/apply_reports.cpp
+    storage/state/rules/apply_social.cpp
+    storage/state/rules/apply_streams.cpp
+    storage/users # SQLite does the work
     tests/benchmarks/in_process_commands.cpp
     tests/vectors)
 set(jindou_hot_folders
+    actors/http/api/json
     actors/inspection/census
     apps/client/connection # the load generator uses it
 )
