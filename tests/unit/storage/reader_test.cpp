@@ -124,7 +124,8 @@ TEST_F(reader_test, serves_a_small_page_before_the_rest_of_a_large_one) {
   const auto aut = sys.spawn(reading, reader_options{store, counters, {}});
   std::vector<std::size_t> sizes;
   for (const auto& positions : {std::vector<position>{4, 5, 6, 7, 8, 9}, {1}}) {
-    auto page = std::make_shared<read_rows>(read_rows{positions, positions});
+    auto page = std::make_shared<read_rows>();
+    page->positions = page->seqs = positions;
     page->request = std::make_shared<history_request>();
     page->request->range.channel = {2, "g"};
     page->request->answer = make_reply<history>(
