@@ -296,7 +296,7 @@ describe('the storage of @jindou/client', { concurrency: true }, () => {
     for (const page of tabs) {
       page.on('pageerror', (x) => problems.push(x));
       page.on('websocket', (x) => x.on('framesent', ({ payload }) =>
-        /"method":"send"/.test(payload) && sends.push(payload)));
+        /"method":"send".*"noPersist":false/.test(payload) && sends.push(payload)));
     }
     const inBoth = (work, value) => Promise.all(tabs.map((x) => x.evaluate(work, value)));
     const view = (id) => [globalThis.chat.summary(id).draft,
