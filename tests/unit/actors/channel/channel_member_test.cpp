@@ -199,7 +199,7 @@ TEST_F(channel_member_test, reads_the_last_sequence_number_of_a_snapshot) {
 }
 
 TEST_F(channel_member_test, scans_few_sessions_instead_of_many_members) {
-  for (int i = 0; i < 1'000; ++i)
+  for (int i = 0; i < 3'000; ++i)
     script->channels[g].subscribers.push_back(std::to_string(i));
   log_in("b");
   log_in("stranger", 2);
@@ -207,7 +207,7 @@ TEST_F(channel_member_test, scans_few_sessions_instead_of_many_members) {
   settle();
   ASSERT_EQ(pushed_uids(), texts{"b"});
   settled(send("a", g, {message("2")}));
-  EXPECT_EQ(pushed_uids().size(), 1'003u) << "the sending node pushes to all";
+  EXPECT_EQ(pushed_uids().size(), 3'003u) << "the sending node pushes to all";
   for (auto& x : pushes)
     EXPECT_EQ(x.lane == pushes[0].lane,
               std::ranges::count(*x.receivers, "b") == 1);

@@ -33,7 +33,7 @@ TEST(push_bodies_test, escapes_the_channel_in_the_link) {
   EXPECT_EQ(
     shown_in(web_push_text(with_texts("T", "B"), "https://a.example/?x"),
              "navigate"),
-    "https://a.example/?x#channel_id=a%26b%20%c3%a4&channel_type=2");
+    "https://a.example/?x#channel_id=a%26b%20%C3%A4&channel_type=2");
 }
 
 TEST(push_bodies_test, cuts_the_body_between_characters) {
