@@ -141,13 +141,16 @@ void chat_features::send_marks(std::uint32_t user, std::string body) {
   link.flush();
 }
 
-/// Only a node that has stored the marks responds with a sequence number.
+/// Only a node that has stored the marks responds with a sequence number. An
+/// earlier release takes the command as a message, or forbids its payload.
 bool chat_features::on_sendack(const wire::sendack_frame& f) {
   auto sent = commands_.extract(f.client_seq);
   if (sent.empty())
     return false;
   auto& x = sent.mapped();
-  if (f.reason != 1) {
+  const auto reason = static_cast<wire::reason>(f.reason);
+  if (reason != wire::reason::success
+      && reason != wire::reason::not_allow_send) {
     ++rejected_;
   } else if (f.message_seq != 0) {
     command_latency_.add(static_cast<std::uint64_t>(now_ns() - x.planned_ns));
