@@ -47,6 +47,10 @@ mark_service::mark_service(notice_service& notices, metrics_ptr stats,
   // nop
 }
 
+bool mark_service::admits_payload(const std::string& uid, std::size_t bytes) {
+  return byte_rates_.take(user_byte_rate, uid, bytes, steady_ms()) == bytes;
+}
+
 void mark_service::take(mark_command x) {
   const auto weight = weight_of(x);
   if (rates_.take(user_rate, x.uid, weight, steady_ms()) != weight)

@@ -33,6 +33,10 @@ public:
   /// The marks of one user. A command without marks counts as one.
   static constexpr rate user_rate{100, 500};
 
+  /// The bytes of one user that are searched for commands. That work comes
+  /// before all other limits.
+  static constexpr rate user_byte_rate{32 << 10, 128 << 10};
+
   /// Reads a payload that a user has sent to the system account. The command
   /// has the body of an HTTP call, so its parser is a part of that API.
   /// Errors: `errc::unsupported` if it is not the command `markRead`.
@@ -44,6 +48,10 @@ public:
                std::uint32_t members_max, parser read_command);
 
   const parser parse;
+
+  /// Counts a payload that may be a command. Returns false if it must be taken
+  /// as a message. Any thread may call this.
+  bool admits_payload(const std::string& uid, std::size_t bytes);
 
   /// Any thread may call this.
   /// Errors: the command fails with `errc::rate_limited` beyond `user_rate`,
@@ -64,6 +72,7 @@ private:
   metrics_ptr stats_;
   std::uint32_t members_max_;
   rate_table rates_{rated_users_max};
+  rate_table byte_rates_{rated_users_max};
   /// The marks of the commands that have no response yet.
   std::atomic<std::size_t> open_marks_{0};
   /// True while the timer of the next round runs. A command then wakes nobody.

@@ -15,7 +15,7 @@ namespace jindou::actors {
 
 namespace {
 
-/// No rate limit has applied when the payload is decrypted and parsed.
+/// This is enough for 100 chats with ids of about 150 bytes.
 constexpr std::size_t mark_command_bytes_max = 32 << 10;
 
 bool may_be_mark_command(const wire::send_frame& f, errc verdict) {
@@ -26,9 +26,11 @@ bool may_be_mark_command(const wire::send_frame& f, errc verdict) {
 }
 
 /// Errors: those of `mark_service::parser`.
-result<std::vector<asked_mark>> marks_in(const mark_service& service,
+result<std::vector<asked_mark>> marks_in(mark_service& service,
                                          const wire::send_frame& f,
                                          const session_identity& from) {
+  if (!service.admits_payload(from.uid, f.payload.size()))
+    return errc::unsupported;
   byte_vector plain;
   if (from.encrypted && decrypt_payload(f, from, plain) != errc::none)
     return errc::unsupported; // The handler `decrypt` rejects it.

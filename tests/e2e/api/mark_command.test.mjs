@@ -14,7 +14,7 @@ let node;
 before(async () => {
   node = await NodeProcess.start('--cluster.groups=4', clientApiOn, '--moderation.on=true',
     '--rates.user-per-second=1', '--rates.user-burst=2', '--auth.client-commands=typing');
-  await node.addUsers('ann', 'ben', 'cem', 'dan', 'eve', 'fay', 'gil', 'ida');
+  await node.addUsers('ann', 'ben', 'cem', 'dan', 'eve', 'fay', 'gil', 'ida', 'joe');
 });
 after(() => node.discard());
 
@@ -95,10 +95,18 @@ test('a malformed command and too many marks are rejected', async () => {
   const fay = await node.login('fay');
   assert.deepEqual(await command(fay, { channels: 'all' }), { reason: 11, seq: 0 });
   const channels = Array.from({ length: 100 }, (_, i) => ({ ...person(`u${i}`), read_seq: 1 }));
-  const all = await Promise.all(Array.from({ length: 20 }, () => command(fay, { channels })));
+  const all = await Promise.all(Array.from({ length: 12 }, () => command(fay, { channels })));
   assert.deepEqual([...new Set(all.map((x) => x.reason))], [1, 22]);
   assert.equal(await node.metric('jindou_marks_failed_commands_total'),
     1 + all.filter((x) => x.reason === 22).length);
+});
+
+test('a flood of large commands meets the limits for SENDs', async () => {
+  const joe = await node.login('joe');
+  const param = { channels: [], padding: 'x'.repeat(20_000) };
+  const all = await Promise.all(Array.from({ length: 40 }, () => command(joe, param)));
+  assert.deepEqual(all[0], stored);
+  assert.ok(all.some((x) => x.reason === 22));
 });
 
 test('the other devices of the reader get the unread count, and the sender the receipt', async () => {
