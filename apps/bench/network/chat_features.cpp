@@ -14,6 +14,9 @@ namespace {
 
 constexpr std::int64_t mark_interval_ns = 2'000'000'000;
 
+/// After this time, the node may have closed a connection that is not used.
+constexpr std::int64_t lane_silence_max_ns = 4'000'000'000;
+
 /// The members of the chat in which a message has arrived.
 std::uint32_t members_in(const wire::recv_frame& f) {
   if (f.channel_type == 1)
@@ -56,6 +59,7 @@ struct chat_features::lane final : http_lane::owner {
   }
 
   void on_open() override {
+    free_since_ns = now_ns();
     self.free_.push_back(this);
     self.dispatch();
   }
@@ -72,6 +76,7 @@ struct chat_features::lane final : http_lane::owner {
   chat_features& self;
   http_lane http;
   job current;
+  std::int64_t free_since_ns = 0;
 };
 
 chat_features::chat_features(client::thread_kit& kit,
@@ -200,6 +205,10 @@ void chat_features::dispatch() {
     return;
   auto* x = free_.front();
   free_.pop_front();
+  if (now_ns() - x->free_since_ns > lane_silence_max_ns) {
+    x->http.close();
+    return x->http.connect();
+  }
   x->current = std::move(waiting_.front());
   waiting_.pop_front();
   x->http.post(x->current.call);
