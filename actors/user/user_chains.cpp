@@ -135,6 +135,27 @@ void reject_forbidden_payloads(const user_services& services,
   }
 }
 
+/// A large message holds the threads of all users for milliseconds, so it
+/// counts as several SENDs. The first of a batch always passes, whatever the
+/// burst.
+void charge_large_sends(const user_services& services, token_bucket& sends,
+                        std::vector<submit_item>& items) {
+  constexpr std::size_t bytes_per_send = 16 << 10;
+  const auto limit = services.send_rate();
+  auto is_first = true;
+  for (auto& item : items) {
+    const auto more = item.payload.size() / bytes_per_send;
+    if (more == 0 || item.verdict != errc::none || !limit.limited())
+      continue;
+    if (std::exchange(is_first, false)) {
+      sends.charge(limit, more, services.steady_ms());
+    } else if (!sends.admit(limit, more, services.steady_ms())) {
+      item.verdict = errc::rate_limited;
+      services.stats->add(counter::sends_rate_limited);
+    }
+  }
+}
+
 /// One cipher per thread: its contexts are dear, its keys are set per use.
 wire::cipher& cipher_of_this_thread() {
   thread_local wire::cipher one;
@@ -275,7 +296,8 @@ step user_state::check_rates(sending& x) {
   auto wanted = static_cast<std::size_t>(
     std::count_if(x.items.begin(), x.items.end(), good));
   auto allowed = x.self->admitted(ip_of(*x.from->content.from), wanted);
-  if (allowed == wanted)
+  const auto& services = *x.self->services_;
+  if (allowed == wanted && !services.config->moderation.on)
     return step::next();
   for (auto& item : x.items) {
     if (good(item) && allowed == 0)
@@ -283,6 +305,8 @@ step user_state::check_rates(sending& x) {
     else if (good(item))
       --allowed;
   }
+  if (services.config->moderation.on)
+    charge_large_sends(services, x.self->bucket_, x.items);
   return step::next();
 }
 

@@ -62,7 +62,7 @@ export class MarkReporter {
     });
   }
 
-  /** Uses the open connection, which costs the node much less, and otherwise the call. */
+  /** Uses the open connection, which costs the node less, and otherwise the call. */
   private send(body: object): Promise<unknown> {
     const { api, account } = this;
     return api.writes.run(path, body, async (onUnanswered) => {
