@@ -102,7 +102,7 @@ waiting<void> mark_service::read_and_store(std::vector<mark_command> all) {
   }
 }
 
-/// A command whose `facts` are missing or doubtful reads them again by itself.
+/// If `facts` are missing or may be outdated, the command makes its own query.
 /// So a Raft group that is down fails only the commands that need it.
 waiting<void> mark_service::store(mark_command x,
                                   std::vector<mark_facts> facts) {

@@ -2,7 +2,7 @@
 # Runs the chat load with the whole product, as @jindou/client uses it: JWT logins, JSON-RPC
 # over WebSocket, the client API, marks, reactions, presence, moderation and Web Push.
 # usage: scripts/bench/product.sh [NODE OPTION ...]
-#        USERS="1000 10000" (online, and each sends a message every 10 s)
+#        USERS="1000 3000" (online, and each sends a message every 10 s)
 #        RUNS=3 DURATION=10s WARMUP=15s
 #        JINDOU_BIN_DIR (uses these programs, and builds nothing)
 set -euo pipefail
@@ -19,7 +19,7 @@ trap 'stop_node; [ -z "$provider" ] || kill "$provider"; rm -rf "$work"' EXIT
 trap 'exit 130' INT TERM
 (umask 077 && openssl rand -hex 32 >"$work/jwt.secret")
 
-for users in ${USERS:-1000 10000}; do
+for users in ${USERS:-1000 3000}; do
   # A real provider runs on other machines, so the stand-in gets a low priority.
   exec 8< <(exec nice -n 10 node scripts/bench/push.mjs serve_all "$work" $((users * 11 / 10)) 9>&-)
   provider=$!
