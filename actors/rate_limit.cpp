@@ -28,7 +28,6 @@ void token_bucket::meet(const rate& limit) {
     = std::min(missing_, static_cast<std::int64_t>(limit.depth()) * 1'000);
 }
 
-/// Brings the bucket up to date. Returns the whole tokens in it.
 std::size_t token_bucket::fill(const rate& limit, std::int64_t now_ms) {
   meet(limit);
   missing_ = filled(limit, now_ms);

@@ -51,9 +51,11 @@ public:
   /// Says whether nothing is missing, so that forgetting it changes nothing.
   bool full(const rate& limit, std::int64_t now_ms) const;
 
+  /// Brings the bucket up to date. Returns the whole tokens in it.
+  std::size_t fill(const rate& limit, std::int64_t now_ms);
+
 private:
   void meet(const rate& limit);
-  std::size_t fill(const rate& limit, std::int64_t now_ms);
   std::int64_t filled(const rate& limit, std::int64_t now_ms) const;
 
   /// Thousandths of a token that are missing.

@@ -18,15 +18,15 @@ namespace {
 /// The I/O thread never runs the actors for a read of more than this.
 constexpr std::size_t local_read_bytes_max = 8 << 10;
 
-/// Returns how many frames of `x` count toward the share of the connection.
-std::size_t counted_frames(const client_input::batch& x, const session& of,
-                           frame_share& share) {
+/// Returns what of `x` counts toward the share of the user.
+read_frames counted_frames(const client_input::batch& x, const session& of,
+                           due_acks& due) {
   auto acks = x.cut.acks.size();
   for (const auto& event : x.cut.events)
     acks += std::holds_alternative<wire::recvack_frame>(event) ? 1 : 0;
-  if (acks != 0)
-    acks = share.surplus_of(acks, of.load().out.frames);
-  return x.cut.sends + x.cut.idle + x.refused.size() + acks;
+  return {x.cut.sends + x.cut.idle + x.refused.size() + acks,
+          x.cut.read.frame_bytes,
+          acks == 0 ? 0 : due.count(acks, of.load().out.frames)};
 }
 
 } // namespace
@@ -208,8 +208,9 @@ bool client_session::pass_on(client_input::batch x) {
   loop_->stats().add(counter::frames_in, x.cut.read.frames);
   if (const auto& config = *loop_->options().config;
       config.moderation.on && x.cut.verdict == errc::none
-      && !share_.admits(config, counted_frames(x, *this, share_),
-                        x.cut.read.frame_bytes, last_input_ms_)) {
+      && !loop_->state().shares.admits(config, identity()->uid,
+                                       counted_frames(x, *this, acks_),
+                                       last_input_ms_)) {
     x.cut.verdict = errc::malformed;
     x.violation = "too many frames for moderation.on";
   }

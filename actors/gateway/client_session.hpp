@@ -126,7 +126,7 @@ private:
   std::int64_t read_us_ = 0; // the same by a finer clock
   std::int64_t last_output_ms_ = 0;
   send_pace pace_;
-  frame_share share_;
+  due_acks acks_;
   const std::uint32_t accepted_s_;
   login_window::ticket login_ticket_ = 0;
   phase phase_ = phase::handshake;

@@ -6,60 +6,80 @@
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>
+#include <string_view>
 
 namespace jindou::actors {
 
-/// Limits the input of one connection under `moderation.on`. A rejected SEND
-/// costs time too, so a client that ignores its limits must be closed. Pure.
-class frame_share {
+/// Tells the RECVACKs that one connection owes from those that it invents.
+/// Pure.
+class due_acks {
 public:
-  /// The frames that a connection may send beyond the user's limit of SENDs.
-  static constexpr rate spare{10, 500};
-
   /// Counts `acks` RECVACKs of a connection that has got `frames_out` frames so
-  /// far. Returns how many of them cannot be a response, even if the client
-  /// acknowledges each frame twice.
-  std::size_t surplus_of(std::size_t acks, std::uint64_t frames_out) {
+  /// far. Returns how many of them can be a response, if the client
+  /// acknowledges each frame up to twice.
+  std::size_t count(std::size_t acks, std::uint64_t frames_out) {
     const auto due = std::min<std::uint64_t>(acks, (2 * frames_out) - acks_);
     acks_ += due;
-    return acks - due;
+    return due;
   }
 
-  /// Counts `frames` other than due RECVACKs, and the `bytes` of their batch.
-  /// Returns false if they are too many.
-  bool admits(const option_values& config, std::size_t frames,
-              std::size_t bytes, std::int64_t now_ms) {
+private:
+  std::uint64_t acks_ = 0;
+};
+
+/// The frames of one read.
+struct read_frames {
+  std::size_t frames = 0;
+  std::size_t bytes = 0;
+  /// So many of the frames are RECVACKs that the connection owes.
+  std::size_t due = 0;
+};
+
+/// Limits the input of each user under `moderation.on`. A rejected SEND costs
+/// time too, so a client that ignores its limits must be closed. The limit is
+/// for all connections of a user together, so a new one brings no new burst.
+/// Any thread.
+class frame_shares {
+public:
+  /// Returns false if `x` exceeds the limit. Due RECVACKs do not count, so that
+  /// the messages of others cannot close a connection.
+  bool admits(const option_values& config, std::string_view uid,
+              const read_frames& x, std::int64_t now_ms) {
     const rate sends{config.rates.user_per_second, config.rates.user_burst};
     if (!config.moderation.on || !sends.limited())
       return true;
     const rate limit{sends.per_second + spare.per_second,
                      sends.depth() + spare.burst};
-    if (frames_.take(limit, frames, now_ms) != frames)
+    const auto frames = x.frames - x.due;
+    if (frames != 0 && frames_.take(limit, uid, frames, now_ms) != frames)
       return false;
-    const auto most = config.moderation.payload_bytes_max;
-    if (most == 0)
-      return true;
-    // Encryption and base64 make an allowed payload less than twice as large.
-    const auto each
-      = static_cast<std::uint32_t>(((2 * most) + other_bytes) / block_bytes);
-    const rate size{each * sends.per_second,
-                    (each * sends.depth()) + spare_blocks};
+    const rate size{blocks_per_send * sends.per_second,
+                    (blocks_per_send * sends.depth()) + spare_blocks};
+    const auto bytes = x.bytes - std::min(x.bytes, x.due * ack_bytes_max);
     const auto blocks = bytes / block_bytes;
-    return blocks_.take(size, blocks, now_ms) == blocks;
+    return blocks == 0 || blocks_.take(size, uid, blocks, now_ms) == blocks;
   }
 
 private:
+  /// The frames that a user may send beyond the limit of SENDs.
+  static constexpr rate spare{50, 1'000};
+
+  /// This is enough for a RECVACK in JSON-RPC.
+  static constexpr std::size_t ack_bytes_max = 256;
+
   static constexpr std::size_t block_bytes = 4 << 10;
 
-  /// For each SEND, a connection may also send so much in other frames.
-  static constexpr std::size_t other_bytes = 64 << 10;
+  /// A SEND of the limit has up to 20 KiB, because a larger one counts as
+  /// several. The rest is for other frames.
+  static constexpr std::uint32_t blocks_per_send = (64 << 10) / block_bytes;
 
   /// A few frames of the maximum size get their SENDACK with the reason.
   static constexpr std::uint32_t spare_blocks = (4 << 20) / block_bytes;
 
-  token_bucket frames_;
-  token_bucket blocks_;
-  std::uint64_t acks_ = 0;
+  static constexpr std::size_t users_max = 200'000;
+
+  rate_table frames_{users_max};
+  rate_table blocks_{users_max};
 };
 
 } // namespace jindou::actors

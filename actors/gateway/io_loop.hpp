@@ -2,6 +2,7 @@
 
 #include "actors/gateway/bulk_line.hpp"
 #include "actors/gateway/connection_gate.hpp"
+#include "actors/gateway/frame_share.hpp"
 #include "actors/gateway/gateway_options.hpp"
 #include "actors/gateway/login_scheduler.hpp"
 #include "actors/log_limit.hpp"
@@ -70,6 +71,7 @@ struct gateway_state {
 
   const gateway_options options;
   connection_gate gate;
+  frame_shares shares;
   std::atomic<std::uint64_t> accepted{0}; // connections
   /// Whom a new connection of `peer` counts for: the client, of whom we hear
   /// later if it comes through a proxy.

@@ -146,17 +146,27 @@ test('a user who has searched for too long gets 429, and others still search', a
   assert.equal((await fay.ok('/message/search', { payload: { content: 'lunch' } })).total, 1);
 });
 
-test('a connection with too many frames is closed, but may acknowledge every message', async () => {
+test('the connections of a user share one limit of frames', async () => {
+  const frames = {
+    ping: () => Buffer.from([0x70]),
+    recvack: () => Buffer.from([0x60, 12, ...range(12)]),
+    send: (x) => x.sendFrame(text('hi'), 'nowhere', 2),
+  };
+  for (const [uid, frameOf] of Object.entries(frames)) {
+    await node.addUsers(uid);
+    const all = await Promise.all(range(4).map(() => node.login(uid)));
+    for (const x of all) // One connection alone may send so many.
+      x.socket.write(Buffer.concat(range(900).map(() => frameOf(x))));
+    await eventually(() => all.some((x) => x.closed), `a close after ${uid}`);
+  }
+});
+
+test('the RECVACKs of messages do not count as frames', async () => {
   await node.addUsers('hal');
-  const recvack = Buffer.from([0x60, 12, ...range(12)]);
-  const ping = Buffer.from([0x70]);
-  const [honest, ...others] = await Promise.all(range(4).map(() => node.login('hal')));
-  const frames = [() => ping, () => recvack, () => others[2].sendFrame(text('hi'), 'nowhere', 2)];
-  others.forEach((x, i) => x.socket.write(Buffer.concat(range(i === 2 ? 3_000 : 900).map(frames[i]))));
-  await eventually(() => others.every((x) => x.closed), 'the closes');
-  await Promise.all(range(700).map(() => node.must('/message/send',
+  const honest = await node.login('hal');
+  await Promise.all(range(1_500).map(() => node.must('/message/send',
     { from_uid: 'bot', ...person('hal'), header: { no_persist: 1 }, payload: btoa('{}') })));
-  await eventually(() => honest.recvs.length === 700, 'the messages');
+  await eventually(() => honest.recvs.length === 1_500, 'the messages');
   assert.equal((await honest.send(text('hi'), 'hal')).reason, 1);
 });
 

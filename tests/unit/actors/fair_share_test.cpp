@@ -11,7 +11,6 @@ namespace {
 option_values options_of_public_service() {
   option_values res;
   res.moderation.on = true;
-  res.moderation.payload_bytes_max = 64 << 10;
   res.rates.user_per_second = 5;
   res.rates.user_burst = 30;
   return res;
@@ -33,6 +32,21 @@ TEST(fair_share_test, runs_two_reads_of_a_user_at_a_time) {
   EXPECT_FALSE(runs("a", read));
   all.end("a", read);
   EXPECT_TRUE(runs("a", read));
+}
+
+TEST(fair_share_test, runs_one_call_at_a_time_after_half_of_the_burst) {
+  using enum http::call_budget::verdict;
+  http::call_budget x;
+  const rate limit{20, 100};
+  ASSERT_EQ(x.begin("ann", limit, 0), run);
+  x.charge("ann", 49, limit, 0);
+  EXPECT_EQ(x.begin("ann", limit, 0), run);
+  EXPECT_EQ(x.begin("ann", limit, 0), wait);
+  x.end("ann");
+  EXPECT_EQ(x.begin("ann", limit, 0), wait);
+  x.end("ann");
+  EXPECT_EQ(x.begin("ann", limit, 0), run);
+  EXPECT_EQ(x.begin("ann", limit, 100), run) << "the budget has grown again";
 }
 
 TEST(fair_share_test, a_bucket_has_a_token_exactly_after_its_wait) {
@@ -81,26 +95,37 @@ TEST(fair_share_test, one_user_cannot_take_all_watches) {
 TEST(fair_share_test, admits_the_largest_allowed_sends_for_ever) {
   const auto config = options_of_public_service();
   constexpr std::size_t frame_bytes = 90'000;
-  frame_share x;
-  ASSERT_TRUE(x.admits(config, 30, 30 * frame_bytes, 0));
-  for (std::int64_t ms = 200; ms < 3'600'000; ms += 200)
-    ASSERT_TRUE(x.admits(config, 2, frame_bytes, ms)) << ms;
+  frame_shares x;
+  ASSERT_TRUE(x.admits(config, "ann", {30, 30 * frame_bytes}, 0));
+  // Such a SEND counts as six.
+  for (std::int64_t ms = 1'200; ms < 3'600'000; ms += 1'200)
+    ASSERT_TRUE(x.admits(config, "ann", {60, 4 * frame_bytes}, ms)) << ms;
 }
 
 TEST(fair_share_test, rejects_too_many_frames_or_bytes_only_with_moderation) {
   auto config = options_of_public_service();
-  EXPECT_TRUE(frame_share{}.admits(config, 530, 4 << 20, 0));
-  EXPECT_FALSE(frame_share{}.admits(config, 531, 0, 0));
-  EXPECT_FALSE(frame_share{}.admits(config, 10, 10 << 20, 0));
+  frame_shares x;
+  EXPECT_TRUE(x.admits(config, "ann", {1'030, 4 << 20}, 0));
+  EXPECT_FALSE(x.admits(config, "ann", {1, 0}, 0));
+  EXPECT_TRUE(x.admits(config, "ben", {10, 5 << 20}, 0));
+  EXPECT_FALSE(x.admits(config, "ben", {10, 5 << 20}, 0));
+  EXPECT_TRUE(x.admits(config, "ben", {1, 100}, 0)) << "a small frame";
   config.moderation.on = false;
-  EXPECT_TRUE(frame_share{}.admits(config, 100'000, 100 << 20, 0));
+  EXPECT_TRUE(x.admits(config, "ann", {100'000, 100 << 20}, 0));
 }
 
 TEST(fair_share_test, counts_only_recvacks_that_answer_nothing) {
-  frame_share x;
-  EXPECT_EQ(x.surplus_of(15, 10), 0U);
-  EXPECT_EQ(x.surplus_of(15, 10), 10U);
-  EXPECT_EQ(x.surplus_of(2, 11), 0U);
+  due_acks x;
+  EXPECT_EQ(x.count(15, 10), 15U);
+  EXPECT_EQ(x.count(15, 10), 5U);
+  EXPECT_EQ(x.count(2, 11), 2U);
+}
+
+TEST(fair_share_test, admits_any_number_of_due_recvacks_but_no_padded_ones) {
+  const auto config = options_of_public_service();
+  frame_shares x;
+  EXPECT_TRUE(x.admits(config, "ann", {100'000, 20 << 20, 100'000}, 0));
+  EXPECT_FALSE(x.admits(config, "ann", {20, 20 << 20, 20}, 0));
 }
 
 } // namespace jindou::actors

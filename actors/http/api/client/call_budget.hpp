@@ -24,6 +24,10 @@ public:
   /// them at once, a burst of one user would delay the requests of all others.
   static constexpr std::size_t running_reads_max = 2;
 
+  /// A call keeps at most so many queries in the queue of the applier. They
+  /// take about a third of a millisecond.
+  static constexpr std::size_t queries_at_once = 10;
+
   enum class kind : std::uint8_t { write, read };
 
   /// So many bytes of a request or of a response count as one more call.

@@ -138,14 +138,16 @@ TEST(client_api_test, reads_the_credentials_of_a_request) {
 TEST(client_api_test, lets_calls_of_one_user_wait_for_each_other) {
   using verdict = call_budget::verdict;
   call_budget budget;
-  const rate limit{1, call_budget::running_max + 1};
+  const rate limit{1, 100};
   for (std::size_t i = 0; i < call_budget::running_max; ++i)
     EXPECT_EQ(budget.begin("ann", limit, 0), verdict::run);
   EXPECT_EQ(budget.begin("ann", limit, 0), verdict::wait);
   EXPECT_EQ(budget.begin("ben", limit, 0), verdict::run);
   budget.end("ann");
   EXPECT_EQ(budget.begin("ann", limit, 0), verdict::run);
-  budget.end("ann");
+  for (std::size_t i = 0; i < call_budget::running_max; ++i)
+    budget.end("ann");
+  budget.charge("ann", 99 - call_budget::running_max, limit, 0);
   EXPECT_EQ(budget.begin("ann", limit, 0), verdict::reject);
   budget.charge("ann", 5, limit, 0);
   EXPECT_EQ(budget.begin("ann", limit, 5'999), verdict::reject);

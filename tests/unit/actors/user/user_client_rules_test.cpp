@@ -60,6 +60,36 @@ TEST_F(user_client_rules_test, passes_a_watch_list_to_no_channel) {
   EXPECT_EQ(submitted_to.size(), 2U);
 }
 
+TEST_F(user_client_rules_test, counts_a_large_send_as_several_with_moderation) {
+  edit(services->config)->rates.user_per_second = 1;
+  edit(services->config)->rates.user_burst = 5;
+  const auto from = log_in("u", "t");
+  std::uint32_t seq = 0;
+  // Sends one batch, and returns how many SENDs passed.
+  const auto passed = [&](std::initializer_list<std::size_t> sizes) {
+    std::vector<user_event> batch;
+    for (const auto size : sizes)
+      batch.emplace_back(plain_send("a", std::string(size, 'x'), ++seq));
+    const auto earlier = stats->value(counter::sends_rate_limited);
+    deliver("u", from, std::move(batch));
+    settle();
+    return sizes.size() - (stats->value(counter::sends_rate_limited) - earlier);
+  };
+  constexpr std::size_t unit = 16 << 10;
+  EXPECT_EQ(passed({4 * unit, 4 * unit, 4 * unit}), 3U);
+  edit(services->config)->moderation.on = true;
+  now += 60'000;
+  EXPECT_EQ(passed({unit - 1, unit - 1, unit - 1, unit - 1, unit - 1}), 5U);
+  now += 60'000;
+  EXPECT_EQ(passed({4 * unit, 4 * unit, 1}), 2U);
+  now += 60'000;
+  EXPECT_EQ(passed({9 * unit}), 1U) << "it is larger than the burst";
+  now += 5'000;
+  EXPECT_EQ(passed({1}), 0U);
+  now += 1'000;
+  EXPECT_EQ(passed({1}), 1U);
+}
+
 TEST_F(user_client_rules_test, hides_streams_only_from_old_binary_apps) {
   for (std::uint8_t version = 1; version < 5; ++version) {
     EXPECT_TRUE(logs_in_without_streams(version, 0)) << "app";
