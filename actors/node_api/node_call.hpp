@@ -7,8 +7,10 @@
 #include "actors/recording/traces.hpp"
 #include "messages/limits.hpp"
 
+#include <algorithm>
 #include <bitset>
 #include <chrono>
+#include <cstdint>
 #include <memory>
 #include <optional>
 #include <string>
@@ -81,12 +83,21 @@ public:
       if (auto here = co_await pass_for_read(groups); !here)
         co_return results(all.size(), here.error());
     }
-    const auto replies = expect<answer_of<Query>>(all.size());
-    for (std::size_t i = 0; i < all.size(); ++i) {
-      all[i].answer = replies.reply(i);
-      send(std::move(all[i]));
+    results res;
+    res.reserve(all.size());
+    while (res.size() < all.size()) {
+      const auto count = std::min(queries_at_once, all.size() - res.size());
+      const auto replies = expect<answer_of<Query>>(count);
+      for (std::size_t i = 0; i < count; ++i) {
+        auto& query = all[res.size() + i];
+        query.answer = replies.reply(i);
+        send(std::move(query));
+      }
+      auto some = co_await replies.all();
+      for (auto& x : some)
+        res.push_back(std::move(x));
     }
-    co_return co_await replies.all();
+    co_return res;
   }
 
   /// Like `read_all`, for many small queries, such as one row each for many
@@ -252,6 +263,10 @@ public:
   /// The functions of this class count queries and proposals. Add the rows of
   /// a query that can return many.
   call_work work;
+
+  /// `read_all` sends so many queries, and then waits for their results. The
+  /// work of others must wait for those that are in the applier's queue.
+  std::size_t queries_at_once = SIZE_MAX;
 
 private:
   using group_set = std::bitset<limits::slots + 1>;

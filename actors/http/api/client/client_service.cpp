@@ -202,6 +202,7 @@ private:
     http_call call{static_cast<const node_call&>(x),
                    static_cast<const http_context&>(x), shared_,
                    api_caller{std::move(who)}, api_dialect::client};
+    call.queries_at_once = call_budget::queries_at_once;
     http_answer res;
     try {
       auto done = co_await run_for_user(*x.row, call);

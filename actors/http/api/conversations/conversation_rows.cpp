@@ -162,11 +162,21 @@ waiting<result<shown_streams>> prepare_recents(http_call& call,
   co_return members;
 }
 
-waiting<errc> add_element(http_call& call, std::string_view uid,
-                          const shown_conversation& x, history& found,
-                          std::string& out) {
+/// The rows of a response. They are joined at the end, because a growing text
+/// would be copied several times on the HTTP thread.
+struct row_list {
+  std::vector<std::string> rows = {};
+  std::size_t bytes = 0;
+  /// The number of conversations that it covers. A dropped one has no row.
+  std::size_t count = 0;
+};
+
+/// `earlier_bytes` is the size of the rows before this one.
+waiting<result<std::string>> row_of(http_call& call, std::string_view uid,
+                                    const shown_conversation& x, history& found,
+                                    std::size_t earlier_bytes) {
   auto show = x.show;
-  if (out.size()
+  if (earlier_bytes
       > scaled_to_memory(messages_bytes_max, call.options.memory->limit()))
     show.count = 0;
   auto streams = co_await prepare_recents(call, x.of.channel, show, found);
@@ -175,35 +185,40 @@ waiting<errc> add_element(http_call& call, std::string_view uid,
   if (!x.changes.empty())
     show.count
       = newest_that_fit(recents_in(found, show), *streams, recents_bytes_max);
-  out += out.size() > 1 ? "," : "";
+  result<std::string> res = errc::lost;
   if (const auto shown = recents_in(found, show);
       is_large_conversation(shown) || is_large_for_user(call, shown)) {
     large_conversation all{std::string{uid}, x.of, found, show,
                            *std::move(streams)};
-    const auto e
-      = co_await append_large_conversation(call, std::move(all), out);
-    if (e != errc::none)
-      co_return e;
+    res = co_await large_conversation_json(call, std::move(all));
   } else {
-    out += conversation_json(uid, x.of, found, show, *streams);
+    res = conversation_json(uid, x.of, found, show, *streams);
   }
-  if (!x.changes.empty())
-    add_changes(x, found, out);
-  if (found.last_reaction == 0 && found.last_mention == 0)
-    co_return errc::none;
-  co_return co_await add_reaction_state(call, uid, x.of, found, out);
+  if (res && !x.changes.empty())
+    add_changes(x, found, *res);
+  if (res && (found.last_reaction != 0 || found.last_mention != 0))
+    if (const auto e
+        = co_await add_reaction_state(call, uid, x.of, found, *res);
+        e != errc::none)
+      co_return e;
+  co_return res;
 }
 
-/// Like `add_element`. After a long row of a user, other calls run first.
-waiting<errc> add_in_turn(http_call& call, std::string_view uid,
-                          const shown_conversation& x, history& found,
-                          std::string& out) {
-  constexpr std::size_t short_row_bytes_max = 32 << 10;
-  const auto begin = out.size();
-  const auto res = co_await add_element(call, uid, x, found, out);
-  if (call.caller.is_user() && out.size() - begin > short_row_bytes_max)
-    co_await call.pause(std::chrono::milliseconds{0});
-  co_return res;
+waiting<result<std::string>> join_rows(http_call& call, row_list all) {
+  // The HTTP thread copies this much in about a millisecond.
+  constexpr std::size_t small_bytes_max = 2 << 20;
+  const auto bytes = all.bytes;
+  std::function work{[rows = std::move(all.rows), bytes]() mutable {
+    std::string res = "[";
+    res.reserve(bytes + 2);
+    for (auto& x : rows)
+      res.append(res.size() > 1 ? "," : "").append(std::exchange(x, {}));
+    res += ']';
+    return res;
+  }};
+  if (bytes <= small_bytes_max)
+    co_return work();
+  co_return co_await render_aside(call, std::move(work));
 }
 
 /// A conversation has no messages if its Raft group is down.
@@ -212,9 +227,8 @@ bool is_dropped(const history& found, empty_rows empty) {
          && empty == empty_rows::dropped;
 }
 
-bool is_full_page(const rendered_rows& x, empty_rows empty) {
-  return empty == empty_rows::kept_or_error
-         && x.json.size() >= page_bytes_enough;
+bool is_full_page(const row_list& x, empty_rows empty) {
+  return empty == empty_rows::kept_or_error && x.bytes >= page_bytes_enough;
 }
 
 /// What all rows of a response share.
@@ -226,8 +240,8 @@ struct rows_of_user {
 
 /// Adds the rows of `wave` to `to`, until that is a full page.
 waiting<errc> add_wave(http_call& call, rows_of_user of,
-                       std::span<const shown_conversation> wave,
-                       rendered_rows& to) {
+                       std::span<const shown_conversation> wave, row_list& to) {
+  constexpr std::size_t short_row_bytes_max = 32 << 10;
   call.renew_deadline();
   auto found = co_await read_wave(call, of.uid, wave, of.empty);
   if (!found)
@@ -237,10 +251,15 @@ waiting<errc> add_wave(http_call& call, rows_of_user of,
     auto& one = (*found)[i];
     if (is_dropped(one, of.empty))
       continue;
-    const auto e = co_await add_in_turn(call, of.uid, wave[i], one, to.json);
-    if (e != errc::none)
-      co_return e;
-    add_settings(*of.settings, wave[i].of.channel, to.json);
+    auto row = co_await row_of(call, of.uid, wave[i], one, to.bytes);
+    if (!row)
+      co_return row.error();
+    add_settings(*of.settings, wave[i].of.channel, *row);
+    const auto bytes = to.rows.emplace_back(*std::move(row)).size();
+    to.bytes += bytes + 1;
+    // After a long row of a user, other calls run first.
+    if (call.caller.is_user() && bytes > short_row_bytes_max)
+      co_await call.pause(std::chrono::milliseconds{0});
   }
   co_return errc::none;
 }
@@ -255,7 +274,7 @@ waiting<result<rendered_rows>> render_rows(http_call& call, std::string uid,
   if (!settings)
     co_return settings.error();
   const auto is_page = empty == empty_rows::kept_or_error;
-  rendered_rows res;
+  row_list res;
   while (res.count < all.size() && !is_full_page(res, empty)) {
     // The waves of a page grow, so that it reads little more than it can show.
     const auto most = is_page ? std::min(res.count + 1, histories_at_once)
@@ -268,8 +287,11 @@ waiting<result<rendered_rows>> render_rows(http_call& call, std::string uid,
     if (is_page && call.work.bytes_read >= page_read_bytes_enough)
       break;
   }
-  res.json += ']';
-  co_return res;
+  const auto count = res.count;
+  auto json = co_await join_rows(call, std::move(res));
+  if (!json)
+    co_return json.error();
+  co_return rendered_rows{*std::move(json), count};
 }
 
 } // namespace

@@ -34,7 +34,7 @@ conversation_rows(http_call& call, std::string uid,
                   std::vector<shown_conversation> all, empty_rows empty);
 
 struct rendered_rows {
-  std::string json = "[";
+  std::string json;
   /// It covers so many of the first conversations.
   std::size_t count = 0;
 };

@@ -16,16 +16,16 @@ bool is_large_conversation(std::span<const stored_message> shown) {
   return bytes > small_bytes_max;
 }
 
-waiting<errc> append_large_conversation(http_call& call, large_conversation x,
-                                        std::string& to) {
+waiting<result<std::string>> large_conversation_json(http_call& call,
+                                                     large_conversation x) {
+  constexpr std::size_t further_bytes = 32 << 10;
   std::function<std::string()> work = [all = std::move(x)] {
-    return conversation_json(all.uid, all.of, all.found, all.show, all.streams);
+    auto res
+      = conversation_json(all.uid, all.of, all.found, all.show, all.streams);
+    res.reserve(res.size() + further_bytes);
+    return res;
   };
-  const auto text = co_await render_aside(call, std::move(work));
-  if (!text)
-    co_return text.error();
-  to += *text;
-  co_return errc::none;
+  co_return co_await render_aside(call, std::move(work));
 }
 
 } // namespace jindou::actors::http

@@ -22,8 +22,9 @@ struct large_conversation {
 /// True if the HTTP thread would need more than about 4 ms for these messages.
 bool is_large_conversation(std::span<const stored_message> shown);
 
-/// Appends the JSON of `x` to `to`.
-waiting<errc> append_large_conversation(http_call& call, large_conversation x,
-                                        std::string& to);
+/// Returns the JSON of `x`. It has room for further members, so that adding
+/// them does not copy it.
+waiting<result<std::string>> large_conversation_json(http_call& call,
+                                                     large_conversation x);
 
 } // namespace jindou::actors::http

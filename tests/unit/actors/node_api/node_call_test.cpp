@@ -152,6 +152,24 @@ TEST_F(node_call_test, reads_a_row_each_with_one_query_for_each_group) {
   }
 }
 
+TEST_F(node_call_test, sends_further_queries_only_after_the_results) {
+  const std::vector<fetch_note> all(7, {"a", {}});
+  auto call = loop.call();
+  call.queries_at_once = 3;
+  const auto found = loop.run(call.read_all(all));
+  EXPECT_EQ(
+    std::ranges::count_if(found, [](auto& x) { return x && *x == "value"; }),
+    7);
+  applier_hangs = true;
+  loop.start(
+    [](node_call& x, std::vector<fetch_note> queries) -> waiting<void> {
+      co_await x.read_all(std::move(queries));
+    }(call, all));
+  auto other = loop.call();
+  ASSERT_TRUE(loop.run(other.catch_up(other.all_groups())));
+  EXPECT_EQ(unanswered.size(), 3U);
+}
+
 TEST_F(node_call_test, reads_nothing_if_it_cannot_catch_up) {
   barrier_hangs = true;
   auto call = loop.call(std::chrono::seconds{0});
