@@ -1,14 +1,12 @@
 // The connections of the heavy user of the abuse benchmark.
 import assert from 'node:assert/strict';
+import { setTimeout as sleep } from 'node:timers/promises';
 
 import { Client, type } from '../../../tests/e2e/support/client5.mjs';
 import { heavyUid, large, largePayload, members } from './calls.mjs';
 
-/** These are a little below the limits of `moderation.on`, so that no connection is closed. */
-const connectionsMax = 18;
-const framesPerSecond = 14;
-const frameBurst = 400;
-const largeFrameBurst = 60;
+/** With the one that sends, and one that is closing, the user has all 20 allowed connections. */
+const receivers = 18;
 
 const watchList = JSON.stringify({ type: 99, cmd: 'watchPresence', param: {
   channels: members.slice(0, 200).map((uid) => ({ channel_id: uid, channel_type: 1, uid })) } });
@@ -56,18 +54,20 @@ class Connection extends Client {
     [this.frames, this.acks, this.subacks, this.events] = [[], [], [], []];
   }
 
-  /** Sends `count` random frames, of which at most `largeMax` are large. */
-  sendSome(count, largeMax) {
-    let largeLeft = largeMax;
-    for (let i = 0; i < count && this.choices.length > 0; ++i) {
-      const frame = this.choices[Math.floor(Math.random() * this.choices.length)];
-      if (frame.length < 4_096 || largeLeft-- > 0)
-        this.socket.write(frame);
-    }
+  /** Repeats `kinds` until the node closes the connection. */
+  async flood(kinds) {
+    // With the small frames nine more times, the limits of frames and of bytes end together.
+    const small = kinds.filter((x) => x.length < 4_096);
+    const frames = [kinds, ...Array(9).fill(small)].flat();
+    for (let i = 0; !this.closed && this.socket.writable; ++i)
+      await new Promise((done) => { this.socket.write(frames[i % frames.length], () => setImmediate(done)); });
   }
 }
 
-/** Keeps all connections that the user may have, and replaces one of them each second. */
+/**
+ * Keeps the connections that receive the user's messages. Each second, one more logs in and uses
+ * up the user's limits of frames and bytes.
+ */
 export class Connections {
   all = [];
 
@@ -78,43 +78,33 @@ export class Connections {
 
   async open() {
     const x = new Connection(heavyUid, `${heavyUid}-token`, { deviceFlag: 1, count: this.count });
-    const { reason } = await x.login(this.address);
-    this.count(`CONNACK ${reason}`);
-    if (reason !== 1)
-      return x.close();
-    x.choices = Object.keys(makers).filter((name) => this.only.test(name))
-      .map((name) => makers[name](x));
-    this.all.push(x);
+    assert.equal((await x.login(this.address)).reason, 1, 'a login of the heavy user was rejected');
     return x;
   }
 
   async openAll() {
-    while (this.all.length < connectionsMax)
-      assert.ok(await this.open(), 'a login of the heavy user was rejected');
-  }
-
-  async replaceOldest() {
-    const fresh = await this.open();
-    if (fresh)
-      this.all.shift().close();
-    fresh?.sendSome(frameBurst, largeFrameBurst);
+    while (this.all.length < receivers)
+      this.all.push(await this.open());
   }
 
   /** Returns a function that stops the frames. */
   start() {
-    let [turn, login] = [0, undefined];
-    const timers = [
-      setInterval(() => this.all[turn++ % this.all.length].sendSome(1, 1),
-        Math.ceil(1_000 / framesPerSecond / connectionsMax)),
-      setInterval(() => {
-        if (this.only.test('CONNECT'))
-          login ??= this.replaceOldest().then(() => { login = undefined; });
-      }, 1_000),
-    ];
+    const names = Object.keys(makers).filter((name) => this.only.test(name));
+    let going = names.length > 0;
+    const floods = (async () => {
+      while (going) {
+        const [second, x] = [sleep(1_000), await this.open()];
+        await x.flood(names.map((name) => makers[name](x)));
+        this.count('closed');
+        names.push(names.shift()); // The first frames get what the limit of SENDs allows.
+        x.close();
+        await second;
+      }
+    })();
     return async () => {
-      timers.forEach(clearInterval);
-      await login;
-      assert.ok(this.all.every((x) => !x.closed), 'the node has closed a connection');
+      going = false;
+      await floods;
+      assert.ok(this.all.every((x) => !x.closed), 'the node has closed a receiving connection');
     };
   }
 }

@@ -2,7 +2,6 @@
 import assert from 'node:assert/strict';
 import { fork } from 'node:child_process';
 import { once } from 'node:events';
-import { setPriority } from 'node:os';
 import { setTimeout as sleep } from 'node:timers/promises';
 
 import { BackEnd } from '../../../tests/e2e/support/back_end.mjs';
@@ -88,11 +87,12 @@ const node = await NodeProcess.start(clientApiOn, '--moderation.on=true', '--sea
   '--client-api.groups-on=true', '--gateway.conn-idle-time=1h', '--storage.reserve-bytes=0',
   '--gateway.first-frame-time=30s', '--gateway.connect-timeout=60s',
   ...back.options, '--webhook.focus-events=msg.push', ...unusedBucket, ...process.argv.slice(2));
-const heavy = fork(new URL('heavy_user.mjs', import.meta.url));
+// A real client has its own machine, so this one gets only the time that is left. With a nice
+// value alone, Linux would let it finish its time slice while the node waits.
+const heavy = fork(new URL('heavy_user.mjs', import.meta.url),
+  { execPath: 'chrt', execArgv: ['--idle', '0', process.execPath] });
 const ended = once(heavy, 'exit');
 try {
-  // A real client has its own machine, so this one gets only the time that is left.
-  setPriority(heavy.pid, 19);
   await run(node, async (name, argument) => {
     heavy.send([name, argument]);
     const [outcomes] = await Promise.race([once(heavy, 'message'), ended.then(() => [])]);
