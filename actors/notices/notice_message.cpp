@@ -1,6 +1,7 @@
 #include "actors/notices/notice_message.hpp"
 
 #include "messages/wire/json_text.hpp"
+#include "messages/wire/strict_payload.hpp"
 
 #include <string_view>
 #include <utility>
@@ -8,9 +9,6 @@
 namespace jindou::actors {
 
 namespace {
-
-/// The `type` of a payload that the SDKs pass to their command listeners.
-constexpr unsigned command_payload_type = 99;
 
 std::string_view command_name_of(chat_change::kind x) {
   switch (x) {
@@ -57,7 +55,7 @@ std::string notice_payload(chat_change::kind what, const channel_key& shown,
   if (what == kind::receipts)
     param.array("receipts", receipts, receipt_json);
   return wire::json_object{}
-    .number("type", command_payload_type)
+    .number("type", wire::command_payload_type)
     .text("cmd", command_name_of(what))
     .json("param", param.end())
     .end();

@@ -3,6 +3,7 @@
 #include "messages/basics/channel_id.hpp"
 #include "messages/limits.hpp"
 #include "messages/wire/json_reader.hpp"
+#include "messages/wire/strict_payload.hpp"
 
 #include <algorithm>
 #include <charconv>
@@ -11,9 +12,6 @@
 namespace jindou::actors::watching {
 
 namespace {
-
-/// The `type` of a payload that the SDKs treat as a command.
-constexpr std::uint8_t command_type = 99;
 
 /// Returns 0 unless `digits` is a whole number from 0 to 255.
 std::uint8_t byte_in(std::string_view digits) {
@@ -49,7 +47,7 @@ public:
 
   bool number(std::string_view digits) override {
     if (is_at(place::root, "type"))
-      has_type_ = byte_in(digits) == command_type;
+      has_type_ = byte_in(digits) == wire::command_payload_type;
     else if (is_at(place::entry, "channel_type"))
       channel_.type = byte_in(digits);
     return other_value();
@@ -164,7 +162,7 @@ std::string online_status_payload(const channel_key& named,
   param.text("channel_id", named.id).number("channel_type", named.type);
   add_presence(param, uid, x);
   return wire::json_object{}
-    .number("type", command_type)
+    .number("type", wire::command_payload_type)
     .text("cmd", "onlineStatus")
     .json("param", param.end())
     .end();

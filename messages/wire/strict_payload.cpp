@@ -15,8 +15,6 @@ namespace jindou::wire {
 
 namespace {
 
-constexpr std::uint16_t command_payload_type = 99;
-
 /// Rejects a sign, a fraction and an exponent, because Android reads 99.5 and
 /// 9.9e1 as 99.
 std::optional<std::uint16_t> payload_type_in(std::string_view digits) {

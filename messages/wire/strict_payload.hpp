@@ -9,6 +9,9 @@
 /// accepts only text in which every parser finds the same `type` and `cmd`.
 namespace jindou::wire {
 
+/// The `type` of a payload that the SDKs pass to their command listeners.
+constexpr std::uint8_t command_payload_type = 99;
+
 /// The maximum nesting depth of a payload. The JSON parser of Android is
 /// recursive. The payloads of the SDKs have fewer than ten levels.
 constexpr std::size_t payload_depth_max = 100;

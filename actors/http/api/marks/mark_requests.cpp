@@ -2,6 +2,7 @@
 
 #include "actors/http/api/request_fields.hpp"
 #include "messages/basics/channel_id.hpp"
+#include "messages/wire/strict_payload.hpp"
 
 #include <algorithm>
 #include <cstdint>
@@ -59,7 +60,7 @@ marks_request parse_marks(json_fields& x) {
 
 result<std::vector<asked_mark>> parse_mark_command(std::string_view payload,
                                                    const std::string& uid) {
-  constexpr std::int64_t command_type = 99;
+  constexpr std::int64_t command_type = wire::command_payload_type;
   constexpr std::string_view name = "markRead";
   json_fields x{payload};
   if (x.number("type", 0, command_type) != command_type
