@@ -1,3 +1,4 @@
+#include "messages/tables/table_checks.hpp"
 #include "storage/users/user_records.hpp"
 #include "storage/users/user_removal.hpp"
 #include "tests/support/found_places.hpp"
@@ -12,6 +13,8 @@
 // declared.
 
 namespace jindou::test {
+
+static_assert(keyed::are_complete(test_tables{}));
 
 namespace {
 
