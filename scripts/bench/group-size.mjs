@@ -8,6 +8,7 @@ import { httpCall } from '../../tests/e2e/support/http_call.mjs';
 import { JsonClient } from '../../tests/e2e/support/json_client.mjs';
 import { eventually, NodeProcess } from '../../tests/e2e/support/node_process.mjs';
 import { processorNs } from '../../tests/e2e/support/thread_files.mjs';
+import { forAll } from './for-all.mjs';
 
 const setting = (name, usual) => Number(process.env[name] ?? usual);
 const sizes = [setting('MEMBERS', 100_000) / 10, setting('MEMBERS', 100_000)];
@@ -30,14 +31,6 @@ class Member extends JsonClient {
     super.takeRecv(x);
     delivered += Number(this.recvs.pop().content.type === 1);
   }
-}
-
-async function forAll(all, f) {
-  const rest = all.values();
-  await Promise.all(range(64).map(async () => {
-    for (const x of rest)
-      await f(x);
-  }));
 }
 
 /** Waits until the node has nothing to do, or has only the work of an idle node. */

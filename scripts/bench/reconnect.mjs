@@ -5,6 +5,7 @@ import { Cluster } from '../../tests/e2e/support/cluster.mjs';
 import { JsonClient } from '../../tests/e2e/support/json_client.mjs';
 import { eventually, NodeProcess } from '../../tests/e2e/support/node_process.mjs';
 import { processorNs } from '../../tests/e2e/support/thread_files.mjs';
+import { forAll } from './for-all.mjs';
 
 const setting = (name, usual) => Number(process.env[name] ?? usual);
 const groupSize = setting('WATCHED', 20) + 1;
@@ -55,14 +56,6 @@ class User {
     return this.client.send('____system', 1,
       { type: 99, cmd: 'watchPresence', param: { channels } }, { header: { noPersist: true } });
   }
-}
-
-async function forAll(all, f) {
-  const rest = all.values();
-  await Promise.all(Array.from({ length: 64 }, async () => {
-    for (const x of rest)
-      await f(x);
-  }));
 }
 
 async function untilInformed(users) {

@@ -25,12 +25,6 @@ std::uint32_t members_in(const wire::recv_frame& f) {
   return number_in(last) - number_in(f.channel_id) + 1;
 }
 
-/// The start of a JSON object that names a channel.
-std::string chat_fields(std::string_view id, std::string_view type) {
-  return R"({"channel_id":")" + std::string{id} + R"(","channel_type":)"
-         + std::string{type};
-}
-
 } // namespace
 
 double settled_store_bytes(const chat_options& options) {
@@ -96,7 +90,8 @@ void chat_features::on_message(std::uint32_t user, const wire::recv_frame& f,
   const auto marks = members_in(f) <= options_.marked_members_max;
   if (!marks && !reacts)
     return;
-  const auto chat = chat_fields(f.channel_id, std::to_string(f.channel_type));
+  const auto chat
+    = channel_fields(f.channel_id, std::to_string(f.channel_type));
   if (reacts) {
     ++reactions_;
     post(user, "/reaction/set",
@@ -122,8 +117,9 @@ void chat_features::on_notice(std::uint32_t user, const wire::recv_frame& f) {
   if (!options_.like_our_client()
       || json_member(f.payload, R"("cmd":)") != "syncMessageReaction")
     return;
-  const auto chat = chat_fields(json_member(f.payload, R"("channel_id":)"),
-                                json_member(f.payload, R"("channel_type":)"));
+  const auto chat
+    = channel_fields(json_member(f.payload, R"("channel_id":)"),
+                     json_member(f.payload, R"("channel_type":)"));
   auto& position = feeds_.try_emplace({user, chat}, "0").first->second;
   post(user, "/reaction/sync", chat + R"(,"seq":)" + position + "}", &position);
 }

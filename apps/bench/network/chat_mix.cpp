@@ -33,9 +33,13 @@ std::string channel_of(const chat_event& e) {
   return "g" + std::to_string(e.room.first) + "-" + std::to_string(e.room.last);
 }
 
+std::string channel_fields(std::string_view id, std::string_view type) {
+  return R"({"channel_id":")" + std::string{id} + R"(","channel_type":)"
+         + std::string{type};
+}
+
 std::string channel_fields(const chat_event& e) {
-  return R"({"channel_id":")" + channel_of(e) + R"(","channel_type":)"
-         + (e.room.group ? "2" : "1");
+  return channel_fields(channel_of(e), e.room.group ? "2" : "1");
 }
 
 std::string payload_of(std::string_view number, bool typing) {

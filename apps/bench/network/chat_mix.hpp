@@ -38,6 +38,7 @@ std::uint32_t number_in(std::string_view name);
 std::string channel_of(const chat_event& e);
 
 /// The start of a JSON object that names the channel.
+std::string channel_fields(std::string_view id, std::string_view type);
 std::string channel_fields(const chat_event& e);
 
 /// The payload of a typing notice, or of the message with a client number.
