@@ -164,8 +164,9 @@ test('the connections of a user share one limit of frames', async () => {
 test('the RECVACKs of messages do not count as frames', async () => {
   await node.addUsers('hal');
   const honest = await node.login('hal');
-  await Promise.all(range(1_500).map(() => node.must('/message/send',
-    { from_uid: 'bot', ...person('hal'), header: { no_persist: 1 }, payload: btoa('{}') })));
+  for (let sent = 0; sent < 1_500; sent += 100)
+    await Promise.all(range(100).map(() => node.must('/message/send',
+      { from_uid: 'bot', ...person('hal'), header: { no_persist: 1 }, payload: btoa('{}') })));
   await eventually(() => honest.recvs.length === 1_500, 'the messages');
   assert.equal((await honest.send(text('hi'), 'hal')).reason, 1);
 });
