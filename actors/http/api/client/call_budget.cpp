@@ -16,14 +16,15 @@ call_budget::verdict call_budget::begin(const std::string& uid,
                                         bool paid, kind what) {
   auto& x = use_of(uid, limit, now_ms);
   const auto reads = what == kind::read ? 1U : 0U;
+  const auto left = limit.limited() ? x.calls.fill(limit, now_ms) : SIZE_MAX;
+  if (!paid && left == 0)
+    return verdict::reject;
   // The work of a call is charged at its end, so each running call can overdraw
   // the budget. A user who has used half of the burst runs one at a time.
-  const auto has_used_much = x.calls.fill(limit, now_ms) < limit.depth() / 2;
-  if (x.running >= (limit.limited() && has_used_much ? 1 : running_max)
+  if (x.running >= (left < limit.depth() / 2 ? 1 : running_max)
       || x.running_reads + reads > running_reads_max)
     return verdict::wait;
-  if (!paid && x.calls.take(limit, 1, now_ms) == 0)
-    return verdict::reject;
+  x.calls.charge(limit, paid ? 0 : 1, now_ms);
   ++x.running;
   x.running_reads += reads;
   return verdict::run;
