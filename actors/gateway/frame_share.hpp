@@ -69,7 +69,7 @@ private:
 
   static constexpr std::size_t block_bytes = 4 << 10;
 
-  /// A SEND of the limit has up to 20 KiB, because a larger one counts as
+  /// A SEND of the limit has up to 12 KiB, because a larger one counts as
   /// several. The rest is for other frames.
   static constexpr std::uint32_t blocks_per_send = (64 << 10) / block_bytes;
 

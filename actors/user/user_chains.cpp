@@ -140,7 +140,7 @@ void reject_forbidden_payloads(const user_services& services,
 /// burst.
 void charge_large_sends(const user_services& services, token_bucket& sends,
                         std::vector<submit_item>& items) {
-  constexpr std::size_t bytes_per_send = 16 << 10;
+  constexpr std::size_t bytes_per_send = 8 << 10;
   const auto limit = services.send_rate();
   auto is_first = true;
   for (auto& item : items) {

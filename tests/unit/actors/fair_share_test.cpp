@@ -97,8 +97,8 @@ TEST(fair_share_test, admits_the_largest_allowed_sends_for_ever) {
   constexpr std::size_t frame_bytes = 90'000;
   frame_shares x;
   ASSERT_TRUE(x.admits(config, "ann", {30, 30 * frame_bytes}, 0));
-  // Such a SEND counts as six.
-  for (std::int64_t ms = 1'200; ms < 3'600'000; ms += 1'200)
+  // Such a SEND counts as eleven.
+  for (std::int64_t ms = 2'200; ms < 3'600'000; ms += 2'200)
     ASSERT_TRUE(x.admits(config, "ann", {60, 4 * frame_bytes}, ms)) << ms;
 }
 

@@ -75,7 +75,7 @@ TEST_F(user_client_rules_test, counts_a_large_send_as_several_with_moderation) {
     settle();
     return sizes.size() - (stats->value(counter::sends_rate_limited) - earlier);
   };
-  constexpr std::size_t unit = 16 << 10;
+  constexpr std::size_t unit = 8 << 10;
   EXPECT_EQ(passed({4 * unit, 4 * unit, 4 * unit}), 3U);
   edit(services->config)->moderation.on = true;
   now += 60'000;
