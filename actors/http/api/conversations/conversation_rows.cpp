@@ -12,6 +12,7 @@
 #include <algorithm>
 #include <chrono>
 #include <functional>
+#include <ranges>
 #include <span>
 #include <utility>
 
@@ -209,12 +210,12 @@ waiting<result<std::string>> join_rows(http_call& call, row_list all) {
   constexpr std::size_t small_bytes_max = 2 << 20;
   const auto bytes = all.bytes;
   std::function work{[rows = std::move(all.rows), bytes]() mutable {
-    std::string res = "[";
-    res.reserve(bytes + 2);
-    for (auto& x : rows)
-      res.append(res.size() > 1 ? "," : "").append(std::exchange(x, {}));
-    res += ']';
-    return res;
+    std::string out;
+    out.reserve(bytes + 2);
+    // Each row is freed once it is copied, so the text is never there twice.
+    const auto take = [&rows](auto i) { return std::exchange(rows[i], {}); };
+    return json_array(std::views::iota(std::size_t{0}, rows.size()), take,
+                      std::move(out));
   }};
   if (bytes <= small_bytes_max)
     co_return work();
