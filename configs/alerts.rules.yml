@@ -109,6 +109,30 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }}: the disk of the store is nearly full"
+      - alert: JindouFilesFull
+        expr: jindou_files_full > 0
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }}: uploads are rejected for lack of disk space"
+      - alert: JindouFileDeletionOff
+        expr: >-
+          jindou_file_deletions_waiting > 0
+          and ignoring (reason) jindou_file_deletion_paused{reason="no_delete_url"} > 0
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }}: files stay in the bucket, because files.delete-url is empty"
+      - alert: JindouFileDeletionPaused
+        expr: jindou_file_deletion_paused{reason="restore"} > 0
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }}: the deletion of files is paused after a restore"
+      - alert: JindouFileDeletionStuck
+        expr: >-
+          jindou_file_deletion_oldest_seconds >= 24 * 3600
+          unless ignoring (reason) jindou_file_deletion_paused{reason!="operator"} > 0
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }}: the deletion of a file has waited for a day"
       - alert: JindouReportsWaiting
         expr: jindou_reports_oldest_seconds >= 12 * 3600
         labels: {severity: warning}

@@ -115,7 +115,7 @@ stage_cluster() {
   } >"$logs/cluster-second.log" 2>&1 &
   timeout 1200 node --test tests/access/access.test.mjs || code=1
   timeout 1200 node --test --test-concurrency=2 \
-    tests/cluster/{campaign,failover,clock_jump}.test.mjs || code=1
+    tests/cluster/{files,campaign,failover,clock_jump}.test.mjs || code=1
   wait $! || code=1
   cat "$logs/cluster-second.log"
   return "$code"

@@ -14,6 +14,8 @@
 #include "actors/sessions/presence/online_users.hpp"
 #include "actors/sessions/session_table.hpp"
 #include "messages/actors.hpp"
+#include "messages/files/file_page.hpp"
+#include "messages/files/file_status.hpp"
 #include "messages/metrics/metrics.hpp"
 #include "messages/options.hpp"
 #include "messages/peers/member_request.hpp"
@@ -76,6 +78,12 @@ struct node_parts {
   std::function<bool(const std::string& uid)> is_system_account;
   /// Returns the address of a file that a report names, or "" without a bucket.
   std::function<std::string(const std::string& key)> evidence_url;
+  std::shared_ptr<const file_status> files = std::make_shared<file_status>();
+  /// These two block on the disk or the bucket. An error is the cause in words.
+  std::function<result<file_page, std::string>(const std::string& prefix,
+                                               const std::string& after)>
+    list_files;
+  std::function<result<void, std::string>(const std::string& key)> remove_file;
   /// True while the node only receives a move from WuKongIM v2.
   std::function<bool()> receives_move = [] { return false; };
   std::shared_ptr<const watch> watching = std::make_shared<const watch>(stats);

@@ -8,6 +8,7 @@
 #include "actors/inspection/commands/node_commands.hpp"
 #include "actors/inspection/commands/pool_commands.hpp"
 #include "actors/inspection/commands/trace_commands.hpp"
+#include "actors/inspection/files/file_commands.hpp"
 #include "actors/inspection/history/history_commands.hpp"
 #include "actors/inspection/social/social_commands.hpp"
 #include "actors/inspection/stored/stored_commands.hpp"
@@ -55,7 +56,7 @@ const shell_command* registry::find(std::string_view name) const {
 
 namespace {
 
-/// Adds the commands about users and channels.
+/// Adds the commands about users, channels and files.
 void add_chat_commands(registry& all, const node_parts& of) {
   add_user_commands(all, of);
   add_event_commands(all, of);
@@ -64,6 +65,7 @@ void add_chat_commands(registry& all, const node_parts& of) {
   add_reactions_command(all, of);
   add_receipts_command(all, of);
   add_presence_command(all, of);
+  add_file_commands(all, of);
 }
 
 } // namespace

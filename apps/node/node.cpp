@@ -1,4 +1,6 @@
 #include "apps/node/back_end/push_providers.hpp"
+#include "apps/node/backup/file_backups.hpp"
+#include "apps/node/files/file_sweeper.hpp"
 #include "apps/node/monitoring/action_file.hpp"
 #include "apps/node/monitoring/alert_sender.hpp"
 #include "apps/node/monitoring/alert_wiring.hpp"
@@ -8,6 +10,7 @@
 #include "apps/node/start/memory_meter.hpp"
 #include "apps/node/start/secret_file.hpp"
 #include "apps/node/wiring/channel_links.hpp"
+#include "messages/rate_limits.hpp"
 #include "storage/start/damage_list.hpp"
 #include "storage/store_health.hpp"
 
@@ -38,6 +41,17 @@ void end_all(const std::shared_ptr<Directory>& of) {
       std::this_thread::sleep_for(std::chrono::milliseconds{1});
 }
 
+std::string origin_in(const auto& list) {
+  return list ? list->origin : std::string{};
+}
+
+backup_parts with_files(backup_runner& runner, const shared_options& config,
+                        const std::shared_ptr<file_status>& status) {
+  auto files = std::make_shared<file_backups>(config, status);
+  runner.include_files(files);
+  return {runner, std::move(files)};
+}
+
 void close_if_present(const auto& part) {
   if (part)
     part->close();
@@ -57,6 +71,7 @@ node::impl::build(const std::function<void()>& before_serving) {
   if (auto ok = open_store(); !ok)
     return ok;
   add_upkeep_alerts(*watch_, *config_, *replicas_, backup_scheduler_);
+  add_file_alerts(*watch_, file_status_);
   actions_ = open_action_file(config_->node.data_dir);
   if (peers_)
     share_presence(*system_);
@@ -80,6 +95,8 @@ node::impl::build(const std::function<void()>& before_serving) {
   if (auto ok = start_user_tasks(); !ok)
     return ok;
   change_finisher_ = start_change_finisher(*port_, stats_);
+  file_sweeper_ = start_file_sweeper(
+    {config_, *port_, stats_, replicas_->ages(), file_status_});
   before_serving();
   if (auto ok = open_listeners(); !ok)
     return ok;
@@ -102,6 +119,8 @@ void node::impl::look_at_resources() {
                                 + push_connections_max(*config_));
   if (!config_->client_api.addr.empty())
     files_.add_client_api(config_->client_api.connections_max);
+  if (!config_->files.dir.empty())
+    files_.add_transfers(rate_limits::node_transfers.amount);
   if (config_->gateway.connections_max > files_.clients)
     spdlog::warn("[few-open-files] the process may open only {} files, so at "
                  "most {} clients can connect instead of {}. Raise the limit "
@@ -119,14 +138,12 @@ result<void, start_error> node::impl::open_store() {
   port_ = std::make_unique<whole_node_port>(*system_, *replicas_, *this,
                                             config_->node.data_dir);
   backup_scheduler_ = std::make_shared<backup_scheduler>(
-    config_, replicas_->lineage(), replicas_->backups(),
+    config_, replicas_->lineage(),
+    with_files(replicas_->backups(), config_, file_status_),
     [this, of = replicas_->slots()->cache_validity] {
       return built_ && of->serves();
     },
-    [host = replicas_->host()] {
-      const auto list = host->snapshot()->list;
-      return list ? list->origin : std::string{};
-    });
+    [host = replicas_->host()] { return origin_in(host->snapshot()->list); });
   watch_ = std::make_shared<actors::inspection::watch>(
     stats_,
     [book = replicas_->damaged_messages(), of = replicas_->shared_health(),
@@ -228,6 +245,7 @@ void node::impl::stop_serving(std::chrono::steady_clock::time_point deadline) {
   stopping_ = true;
   alert_sender_ = nullptr;
   change_finisher_.request_stop();
+  file_sweeper_.request_stop();
   spdlog::info("[node-stopping] node is shutting down and finishing the "
                "requests in progress");
   auto in_waves = gateway_ && serves_with_peers();
@@ -271,6 +289,7 @@ void node::impl::stop() {
   search_ = nullptr;
   user_tasks_ = nullptr;
   change_finisher_ = {};
+  file_sweeper_ = {};
   close_if_present(actions_);
   notices_ = nullptr;
   end_actor(std::exchange(sweeper_, nullptr));

@@ -115,6 +115,11 @@ private:
   std::chrono::steady_clock::time_point started_
     = std::chrono::steady_clock::now();
   file_shares files_;
+  std::shared_ptr<file_status> file_status_ = std::make_shared<file_status>();
+  /// Null without `files.dir`.
+  std::shared_ptr<actors::http::disk_files> disk_files_;
+  /// Empty if the client API is off.
+  std::string client_api_url_;
   bool demo_there_ = false;
   std::string demo_secret_;
   std::string token_file_;
@@ -135,6 +140,7 @@ private:
   push_offer push_;
   std::unique_ptr<user_tasks> user_tasks_;
   std::jthread change_finisher_;
+  std::jthread file_sweeper_;
   /// Null unless the client API is on.
   std::unique_ptr<notice_services> notices_;
   /// Null if `search.on` is false.

@@ -6,6 +6,7 @@
 #include "apps/node/commands/backup_commands.hpp"
 #include "apps/node/commands/check_and_export.hpp"
 #include "apps/node/commands/check_bucket.hpp"
+#include "apps/node/commands/check_files.hpp"
 #include "apps/node/commands/compare_stores.hpp"
 #include "apps/node/monitoring/alert_sender.hpp"
 #include "apps/node/move/move_check.hpp"
@@ -200,6 +201,8 @@ std::optional<int> maintain(const configs::options& chosen) {
     return shrink_store(chosen);
   if (chosen.maintenance.check_bucket)
     return check_bucket(chosen);
+  if (chosen.maintenance.check_files)
+    return check_files(chosen);
   if (!chosen.maintenance.check_store.empty())
     return check_store(chosen);
   if (!chosen.maintenance.compare_stores.empty())

@@ -48,6 +48,8 @@ std::vector<std::string> verbs_of(const maintenance_options& x) {
     res.emplace_back("--shrink");
   if (x.check_bucket)
     res.emplace_back("--check-bucket");
+  if (x.check_files)
+    res.emplace_back("--check-files");
   return res;
 }
 
@@ -94,6 +96,9 @@ public:
       return wrong_usage("--alone requires --restore-from");
     if (asked.maintenance.accept_incomplete && !asked.maintenance.alone)
       return wrong_usage("--accept-incomplete requires --alone");
+    if (asked.maintenance.without_files
+        && asked.maintenance.restore_from.empty())
+      return wrong_usage("--without-files requires --restore-from");
     if (has_channel_ && asked.maintenance.export_from.empty())
       return wrong_usage("--channel requires --export");
     if (auto all = verbs_of(asked.maintenance); all.size() > 1)
@@ -206,6 +211,10 @@ private:
       asked.maintenance.shrink = true;
     else if (name == "check-bucket")
       asked.maintenance.check_bucket = true;
+    else if (name == "check-files")
+      asked.maintenance.check_files = true;
+    else if (name == "without-files")
+      asked.maintenance.without_files = true;
     else if (name == "alone")
       asked.maintenance.alone = true;
     else if (name == "accept-incomplete")

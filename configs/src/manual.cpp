@@ -63,16 +63,22 @@ environment:
 commands (each one exits instead of running a node):
   --check-config       Check the options and the files that they name.
   --check-bucket       Upload a small file to files.bucket-url, read it, and
-                       check the bucket's limits and its CORS rule.
+                       check the bucket's limits and its CORS rule. Then
+                       delete the file through files.delete-url.
+  --check-files        List the files that messages, profiles or reports use,
+                       but that files.dir or the bucket lacks. Stop the node
+                       first.
   --dump-config        Print the value and the origin of every option, in the
                        format of a configuration file. Secrets are hidden.
   --manual             Print a configuration file with the description and the
                        default of every option.
   --from-wk-yaml FILE  Convert a wk.yaml and the WK_ variables of WuKongIM v2
                        into a configuration file for jindou, and print it.
-  --backup-to DIR      Ask the running node to back up its store into DIR.
-                       DIR must be empty or must not exist.
-  --restore-from DIR   Restore the backup in DIR into node.data-dir.
+  --backup-to DIR      Ask the running node to back up its store and files.dir
+                       into DIR. DIR must be empty or must not exist.
+  --restore-from DIR   Restore the backup in DIR into node.data-dir, and add
+                       its files to files.dir.
+  --without-files      With --restore-from: do not restore the files.
   --alone              With --restore-from: restore the backup of a cluster
                        member as a single node.
   --accept-incomplete  With --alone: restore the backup although its member had
@@ -106,8 +112,9 @@ exit codes:
          the shutdown took longer than node.shutdown-time.
   2      The arguments are wrong.
   65     --backup-to made a backup that may be corrupt or incomplete,
-         --check-store or --export found corruption, or --compare-stores found
-         no complete store.
+         --restore-from restored the store but not all files, --check-store or
+         --export found corruption, --check-files found a missing file, or
+         --compare-stores found no complete store.
   74     The disk failed, or the store or a backup is corrupt.
   78     The configuration is wrong, or the bootstrap node of a cluster has
          lost its data.

@@ -5,11 +5,13 @@
 #include "messages/basics/bucket_url.hpp"
 #include "messages/basics/origins.hpp"
 #include "messages/basics/visible_text.hpp"
+#include "messages/files/file_status.hpp"
 #include "messages/moderation/number_list.hpp"
 #include "messages/peers/peer_address.hpp"
 
 #include <algorithm>
 #include <array>
+#include <filesystem>
 #include <utility>
 
 namespace jindou::configs {
@@ -83,13 +85,57 @@ verdict check_client_api(const options& x) {
   return may_listen_at("client-api.addr", x.client_api.addr);
 }
 
+/// An empty text is fine.
+verdict may_be_files_url(const std::string& key, const std::string& text,
+                         const std::string& example) {
+  if (text.empty() || parse_bucket_url(text))
+    return {};
+  return about(key, "must be a URL such as " + example
+                      + ", without a user or a query. Its path may have "
+                        "letters, digits and -._~");
+}
+
+/// True if `inner` is the folder `outer`, or lies in it.
+bool is_within_folder(const std::string& inner, const std::string& outer) {
+  const auto plain = [](const std::string& path) {
+    std::error_code unknown;
+    return (std::filesystem::absolute(path, unknown) / "")
+      .lexically_normal()
+      .string();
+  };
+  return plain(inner).starts_with(plain(outer));
+}
+
+verdict check_files_dir(const options& x) {
+  const auto folder = files_folder_of(x);
+  if (folder.empty())
+    return {};
+  const auto& backups = x.backup.dir;
+  if (is_within_folder(x.node.data_dir, folder)
+      || (!backups.empty() && is_within_folder(backups, folder)))
+    return about("files.dir",
+                 "must be a folder of its own, such as \"files\". "
+                 "It must not contain node.data-dir or backup.dir");
+  if (file_store_of(x.files) == file_store::disk
+      && peer::configured_members(x).size() > 1)
+    return about("files.dir",
+                 "works only on a single node, because the other nodes of "
+                 "cluster.members would not have the files. Set "
+                 "files.bucket-url instead");
+  return {};
+}
+
 verdict check_section(const option_sections::files& x) {
+  const std::string bucket = "https://s3.example.com/chat";
+  for (const auto& found :
+       {may_be_files_url("files.public-url", x.public_url,
+                         "https://chat.example.com/files"),
+        may_be_files_url("files.bucket-url", x.bucket_url, bucket),
+        may_be_files_url("files.delete-url", x.delete_url, bucket)})
+    if (!found)
+      return found;
   if (x.bucket_url.empty())
     return {};
-  if (!parse_bucket_url(x.bucket_url))
-    return about("files.bucket-url",
-                 "must be a URL such as https://s3.example.com/chat, without a "
-                 "user or a query. Its path may have letters, digits and -._~");
   if (x.access_key_id.empty() || x.secret_access_key.empty())
     return about(x.access_key_id.empty() ? "files.access-key-id"
                                          : "files.secret-access-key",
@@ -290,7 +336,8 @@ result<void, config_error> validate(const options& x) {
         check_section(x.http), check_client_api(x), check_section(x.monitor),
         check_section(x.inspection), check_section(x.message_retry),
         check_section(x.storage), check_section(x.backup), check_jwt(x),
-        check_section(x.files), check_section(x.moderation)})
+        check_section(x.files), check_files_dir(x),
+        check_section(x.moderation)})
     if (!found)
       return found;
   return distinct_listeners(x);

@@ -21,7 +21,9 @@ struct maintenance_options {
   /// What is restored becomes a new cluster of one.
   bool alone = false;
   bool accept_incomplete = false;
+  bool without_files = false;
   bool shrink = false;
+  bool check_files = false;
   bool check_bucket = false;
   std::string check_store;
   std::vector<std::string> compare_stores;

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "messages/files/file_tables.hpp"
 #include "messages/tables/catch_up_tables.hpp"
 #include "messages/tables/command_tables.hpp"
 #include "messages/tables/declaration.hpp"
@@ -52,7 +53,8 @@ using feature_tables = table_list<
   blocked_group_row, privacy_row, new_contact_row, report_row, report_list_row,
   filed_report_row, report_part_row, daily_reports_row, removed_member_row,
   successor_row, forwarded_file_row, push_registration_row, push_owner_row,
-  push_changes_row, silenced_member_row>;
+  push_changes_row, silenced_member_row, file_hold_row, file_use_row,
+  file_due_row, file_totals_row>;
 
 template <class Row>
 constexpr bool is_feature_table = feature_tables::contains<Row>;

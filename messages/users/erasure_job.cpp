@@ -3,6 +3,7 @@
 #include "messages/basics/channel_id.hpp"
 #include "messages/basics/hex.hpp"
 #include "messages/basics/little_endian.hpp"
+#include "messages/files/file_keys.hpp"
 #include "messages/wire/sha256.hpp"
 
 #include <algorithm>
@@ -46,6 +47,8 @@ void add_job_value(std::string_view field, const named_value& x,
     to.uid = x.value;
   } else if (field == "all") {
     to.totals = read_counts(value);
+  } else if (field == "files") {
+    to.files_prefix = x.value;
   } else if (field.starts_with('n')) {
     to.confirmed.insert(decimal_in_name<node_id>(field.substr(1)));
   } else if (field.starts_with('g')) {
@@ -139,9 +142,19 @@ command::any erasure_job::confirmation(node_id node) const {
   return command::control_put{name + 'n' + std::to_string(node), "1"};
 }
 
-std::vector<command::any> erasure_job::end_of_hiding() const {
-  return {command::control_put{name + "all", with_counts({}, counts())},
-          command::control_drop{name + "uid"}};
+std::vector<command::any> erasure_job::end_of_hiding(bool has_files) const {
+  std::vector<command::any> res;
+  if (has_files)
+    res.emplace_back(
+      command::control_put{name + "files", files_prefix_of(uid)});
+  res.emplace_back(
+    command::control_put{name + "all", with_counts({}, counts())});
+  res.emplace_back(command::control_drop{name + "uid"});
+  return res;
+}
+
+std::vector<command::any> erasure_job::end_of_file_scans() const {
+  return {command::control_drop{name + "files"}};
 }
 
 std::vector<command::any> erasure_job::removal() const {

@@ -21,6 +21,7 @@
 ///     erasing/KEY/START/uid   the uid, until all data is hidden
 ///     erasing/KEY/START/g5    the progress of the leader of group 5
 ///     erasing/KEY/START/all   the counts, from when all data is hidden
+///     erasing/KEY/START/files the prefix of files that need a second scan
 ///     erasing/KEY/START/n2    node 2 has erased the data from its files
 ///     erased/KEY              the result, which replaces all of the above
 ///
@@ -96,6 +97,8 @@ struct erasure_job {
   std::set<node_id> confirmed = {};
   /// The names of all its values.
   std::vector<std::string> values = {};
+  /// The `files_prefix_of` the user, until no forward can add a hold any more.
+  std::string files_prefix = {};
 
   bool is_hiding() const {
     return !uid.empty();
@@ -121,7 +124,8 @@ struct erasure_job {
 
   /// The following return commands for the leader of `home`. The job stays
   /// valid if only the first few of them are applied.
-  std::vector<command::any> end_of_hiding() const;
+  std::vector<command::any> end_of_hiding(bool has_files = false) const;
+  std::vector<command::any> end_of_file_scans() const;
   std::vector<command::any> removal() const;
 
   /// Stores the result. `results` are the results that `home` already has.

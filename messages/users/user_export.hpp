@@ -67,10 +67,17 @@ struct exported_feature_row {
   keyed::row_values values;
 };
 
+/// A file with a managed key that the user has uploaded, and that is not
+/// deleted.
+struct exported_file {
+  std::string key;
+  std::uint64_t size = 0;
+};
+
 using exported_record
   = std::variant<exported_user, exported_device, exported_conversation,
                  exported_membership, exported_settings, exported_list_entry,
-                 exported_message, exported_feature_row>;
+                 exported_message, exported_feature_row, exported_file>;
 
 /// Where an export continues. It is valid on every node.
 struct export_cursor {

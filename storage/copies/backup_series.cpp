@@ -1,5 +1,6 @@
 #include "storage/copies/backup_series.hpp"
 
+#include "storage/copies/file_list.hpp"
 #include "storage/plain_file.hpp"
 #include "storage/start/start_rows.hpp"
 
@@ -78,7 +79,9 @@ std::string_view backup_series::entry::state() const {
     return "foreign";
   if (suspect)
     return "suspect";
-  return verified == 0 ? "unverified" : "good";
+  if (verified == 0)
+    return "unverified";
+  return files.is_partial ? "partial" : "good";
 }
 
 backup_series::backup_series(std::string dir, node_id node, store_lineage store)
@@ -113,7 +116,8 @@ backup_series::newest_first(std::int64_t now) const {
                    .suspect = *rest != '\0',
                    .whole = !is_absent(manifest),
                    .stamp = stamp_of_file(manifest)
-                            + stamp_of_file(copy_store_path(i->path()))});
+                            + stamp_of_file(copy_store_path(i->path()))
+                            + stamp_of_file(copy_file_list_path(i->path()))});
     if (struct stat x{}; ::stat(copy_store_path(i->path()).c_str(), &x) == 0)
       res.back().bytes = static_cast<std::uint64_t>(x.st_size);
   }
@@ -124,6 +128,8 @@ backup_series::newest_first(std::int64_t now) const {
 /// Finds out which store has made a complete backup. A backup of this store
 /// stays one, because corruption can change the name of the store in it.
 void backup_series::inspect(entry& x) const {
+  if (auto manifest = read_manifest(x.path))
+    x.files = manifest->files;
   auto lineage = lineage_of_copy(x.path);
   if (!lineage)
     x.damage = damage_text(lineage.error());
@@ -189,6 +195,10 @@ backup_series::verify_next(std::int64_t now, const progress_fun& go_on) {
   });
   if (cancelled)
     return std::nullopt;
+  if (sound)
+    if (auto listed_sound = verify_file_list(x->path, sound->files);
+        !listed_sound)
+      sound = listed_sound.error();
   x->verified = now;
   // The earlier error may have been temporary, so a backup can recover.
   auto was_sound = std::exchange(x->damage, {}).empty();
@@ -211,6 +221,10 @@ backup_series::summary backup_series::look() const {
     if (!x.damage.empty()) {
       res.corrupt.push_back(x.path);
     } else if (x.made_by == owner::own) {
+      if (res.newest.empty()) {
+        res.newest = x.path;
+        res.files = x.files;
+      }
       res.whole = std::max(res.whole, x.begun);
       res.good = std::max(res.good, x.suspect ? 0 : x.begun);
       res.good_count += x.suspect ? 0 : 1;
@@ -248,12 +262,15 @@ result<void> backup_series::prune(std::size_t keep) {
   // The numbers of newer backups that stay: the good ones, those that are good
   // or suspect, and all including the corrupt ones.
   std::array<std::size_t, 3> newer{};
+  auto has_complete = false;
   auto stays = [&](const entry& x) {
     if ((newcomer && !x.suspect)
         || (x.whole && (x.made_by != owner::own || !verified)))
       return true;
     auto rank = x.rank();
-    if (!x.whole || newer[rank] >= keep)
+    auto is_last_complete = x.is_good() && !x.files.is_partial
+                            && !std::exchange(has_complete, true);
+    if (!x.whole || (newer[rank] >= keep && !is_last_complete))
       return false;
     std::for_each(newer.begin() + rank, newer.end(), [](auto& n) { ++n; });
     return true;

@@ -70,6 +70,9 @@ public:
     std::string foreign;
     /// The paths of the corrupt or unreadable backups, newest first.
     std::vector<std::string> corrupt;
+    /// The path of the backup that began at `whole`, and its files.
+    std::string newest;
+    listed_files files;
   };
 
   summary look() const;
@@ -78,10 +81,10 @@ public:
   struct listed {
     std::string path;
     std::int64_t begun = 0;
-    /// One of "unfinished", "corrupt", "foreign", "suspect", "unverified" and
-    /// "good".
+    /// One of "unfinished", "corrupt", "foreign", "suspect", "unverified",
+    /// "partial" and "good". A partial one is good, but lacks files.
     std::string_view state;
-    /// The size of its copy of the store.
+    /// The size of its copy of the store, without the files.
     std::uint64_t bytes = 0;
   };
 
@@ -95,7 +98,8 @@ public:
 
   /// Removes unfinished backups. If all backups are verified, it also removes
   /// each one for which `keep` newer ones exist that are at least as reliable.
-  /// It never removes a backup that is too corrupt to name its store.
+  /// It never removes a backup that is too corrupt to name its store, or the
+  /// newest good one that has all files.
   result<void> prune(std::size_t keep);
 
 private:
@@ -112,6 +116,7 @@ private:
     /// When the checksum was last verified, or 0.
     std::int64_t verified = 0;
     std::uint64_t bytes = 0;
+    listed_files files = {};
 
     /// Returns 0 for a good backup, 1 for a suspect and 2 for a corrupt one.
     int rank() const;

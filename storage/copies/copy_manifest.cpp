@@ -36,6 +36,28 @@ result<std::uint64_t> number_in(std::string_view text, std::string_view name) {
   return res;
 }
 
+std::string lines_of(const listed_files& x) {
+  if (x == listed_files{})
+    return {};
+  return "\nfiles " + std::to_string(x.count) + "\nfiles-bytes "
+         + std::to_string(x.bytes) + "\nfiles-crc32c "
+         + std::to_string(x.list_crc) + "\nfiles-partial "
+         + (x.is_partial ? "1" : "0");
+}
+
+result<listed_files> files_in_manifest(std::string_view text) {
+  if (text.find("\nfiles") == std::string_view::npos)
+    return listed_files{};
+  const std::array all{number_in(text, "files"), number_in(text, "files-bytes"),
+                       number_in(text, "files-crc32c"),
+                       number_in(text, "files-partial")};
+  for (const auto& x : all)
+    if (!x)
+      return x.error();
+  return listed_files{*all[0], *all[1], static_cast<std::uint32_t>(*all[2]),
+                      *all[3] != 0};
+}
+
 result<copy_manifest> sum_up(plain_file& file, const chunk_fun& each) {
   copy_manifest res;
   for (byte_vector chunk(1 << 20);;) {
@@ -67,8 +89,9 @@ std::string date_of(const copy_manifest& x) {
 }
 
 std::string render(const copy_manifest& x) {
+  // The files precede `made`, so that a truncated manifest cannot hide them.
   return std::string{first_line} + "bytes " + std::to_string(x.bytes)
-         + "\ncrc32c " + std::to_string(x.crc) + "\nmade "
+         + "\ncrc32c " + std::to_string(x.crc) + lines_of(x.files) + "\nmade "
          + std::to_string(x.made) + "\ndate " + date_of(x) + "\n";
 }
 
@@ -87,7 +110,10 @@ result<copy_manifest> parse_manifest(std::string_view saved) {
   auto made = number_in(text, "made");
   if (!made)
     return made.error();
-  return copy_manifest{*bytes, static_cast<std::uint32_t>(*crc), *made};
+  auto files = files_in_manifest(text);
+  if (!files)
+    return files.error();
+  return copy_manifest{*bytes, static_cast<std::uint32_t>(*crc), *made, *files};
 }
 
 std::string copy_store_path(const std::string& dir) {
@@ -96,6 +122,14 @@ std::string copy_store_path(const std::string& dir) {
 
 std::string copy_manifest_path(const std::string& dir) {
   return dir + "/backup.txt";
+}
+
+std::string copy_files_path(const std::string& dir) {
+  return dir + "/files";
+}
+
+std::string copy_file_list_path(const std::string& dir) {
+  return dir + "/files.list";
 }
 
 result<copy_manifest> read_manifest(const std::string& dir) {
@@ -161,10 +195,18 @@ void drop_copy(const std::string& dir) {
   for (auto suffix : {"", "-wal", "-shm"})   // of who has looked into it
     ::unlink((copy_store_path(dir) + suffix).c_str());
   drop_secrets(dir);
+  drop_copied_files(dir);
+}
+
+void drop_copied_files(const std::string& dir) {
+  ::unlink(copy_file_list_path(dir).c_str());
+  std::error_code ignored;
+  std::filesystem::remove_all(copy_files_path(dir), ignored);
 }
 
 result<copy_manifest> seal_copy(const std::string& dir, std::uint64_t now_ms,
-                                const progress_fun& progress) {
+                                const progress_fun& progress,
+                                const listed_files& files) {
   auto store = plain_file::open(copy_store_path(dir), plain_file::mode::read);
   if (!store)
     return store.error();
@@ -180,7 +222,7 @@ result<copy_manifest> seal_copy(const std::string& dir, std::uint64_t now_ms,
   });
   if (!summed)
     return summed;
-  copy_manifest res{summed->bytes, summed->crc, now_ms};
+  copy_manifest res{summed->bytes, summed->crc, now_ms, files};
   auto file
     = plain_file::open(copy_manifest_path(dir), plain_file::mode::create);
   if (!file)

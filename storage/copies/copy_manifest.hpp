@@ -14,6 +14,18 @@ namespace jindou::storage {
 using progress_fun
   = std::function<bool(std::uint64_t done, std::uint64_t total)>;
 
+/// Describes the users' files in a backup. Earlier releases saved none.
+struct listed_files {
+  std::uint64_t count = 0;
+  std::uint64_t bytes = 0;
+  /// The checksum of their list, which has the checksum of each file.
+  std::uint32_t list_crc = 0;
+  /// True if `files.dir` had further files, which the backup lacks.
+  bool is_partial = false;
+
+  bool operator==(const listed_files&) const = default;
+};
+
 /// What a backup says of itself. It is written last: a directory without one
 /// holds no whole backup.
 struct copy_manifest {
@@ -21,6 +33,7 @@ struct copy_manifest {
   std::uint32_t crc = 0;
   /// When it was finished, milliseconds since 1970.
   std::uint64_t made = 0;
+  listed_files files = {};
 
   friend bool operator==(const copy_manifest&, const copy_manifest&) = default;
 };
@@ -40,6 +53,8 @@ result<copy_manifest> parse_manifest(std::string_view saved);
 /// Files of a backup.
 std::string copy_store_path(const std::string& dir);
 std::string copy_manifest_path(const std::string& dir);
+std::string copy_files_path(const std::string& dir);
+std::string copy_file_list_path(const std::string& dir);
 
 /// Errors: `fault::not_found`; `corrupt` for a directory without a good one.
 result<copy_manifest> read_manifest(const std::string& dir);
@@ -64,9 +79,13 @@ result<void> make_copy_folder(const std::string& dir);
 /// Takes out what a failed backup left, so that the directory will do again.
 void drop_copy(const std::string& dir);
 
+/// Deletes only the users' files of a backup, and their list.
+void drop_copied_files(const std::string& dir);
+
 /// Synchronises the copied store, sums it up, and writes the manifest.
 /// Errors: those of the disk; `fault::io` when `progress` gives it up.
 result<copy_manifest> seal_copy(const std::string& dir, std::uint64_t now_ms,
-                                const progress_fun& progress);
+                                const progress_fun& progress,
+                                const listed_files& files = {});
 
 } // namespace jindou::storage

@@ -123,27 +123,38 @@ result<void> finish(data_folder& folder, const std::string& data_dir) {
   return sync_folder(data_dir);
 }
 
-result<restored_store> fill(data_folder& folder, const std::string& backup_dir,
-                            const std::string& data_dir,
+struct restore_folders {
+  std::string backup;
+  std::string data;
+  std::string files;
+};
+
+result<restored_store> fill(data_folder& folder, const restore_folders& dirs,
                             const progress_fun& progress,
                             const restore_target& to) {
-  auto manifest = read_manifest(backup_dir);
+  auto manifest = read_manifest(dirs.backup);
   if (!manifest)
     return manifest.error();
   auto path = folder.restoring_path();
   auto done
-    = copy_store(copy_store_path(backup_dir), path, *manifest, progress);
+    = copy_store(copy_store_path(dirs.backup), path, *manifest, progress);
   if (!done)
     return done.error();
   auto uuid = adopt(path, to);
   if (!uuid)
     return uuid.error();
-  auto differing = restore_secrets(backup_dir, data_dir);
+  auto files
+    = dirs.files.empty() || manifest->files.count == 0
+        ? result<restored_files>{restored_files{}}
+        : restore_files(dirs.backup, manifest->files, dirs.files, progress);
+  if (!files)
+    return files.error();
+  auto differing = restore_secrets(dirs.backup, dirs.data);
   if (!differing)
     return differing.error();
-  if (done = finish(folder, data_dir); !done)
+  if (done = finish(folder, dirs.data); !done)
     return done.error();
-  return restored_store{*uuid, manifest->bytes, *differing};
+  return restored_store{*uuid, manifest->bytes, *differing, *files};
 }
 
 } // namespace
@@ -151,7 +162,8 @@ result<restored_store> fill(data_folder& folder, const std::string& backup_dir,
 result<restored_store> restore(const std::string& backup_dir,
                                const std::string& data_dir,
                                const progress_fun& progress,
-                               const restore_target& to) {
+                               const restore_target& to,
+                               const std::string& files_dir) {
   auto folder = data_folder::open(data_dir);
   if (!folder)
     return folder.error();
@@ -162,7 +174,7 @@ result<restored_store> restore(const std::string& backup_dir,
   auto path = folder->restoring_path();
   if (auto done = begin(path, data_dir); !done)
     return done.error();
-  auto res = fill(*folder, backup_dir, data_dir, progress, to);
+  auto res = fill(*folder, {backup_dir, data_dir, files_dir}, progress, to);
   if (!res) { // the sign stays, but takes no space
     drop_log(path);
     std::error_code ignored;

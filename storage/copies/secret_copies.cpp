@@ -29,7 +29,7 @@ bool is_secret_name(const fs::path& name) {
          && text.find_first_of({'\n', '\r', '\0'}) == std::string::npos
          && std::ranges::count(name, "..") + std::ranges::count(name, ".") == 0
          && !text.starts_with("store.db") && text != "backup.txt"
-         && text != secret_list_name;
+         && text != "files" && text != "files.list" && text != secret_list_name;
 }
 
 result<std::string> read_small_file(const fs::path& path) {

@@ -1,5 +1,6 @@
 #include "storage/users/user_records.hpp"
 
+#include "messages/files/file_keys.hpp"
 #include "messages/tables/feature_rows.hpp"
 #include "messages/wire/frame.hpp"
 #include "storage/state/formats/stream_holders.hpp"
@@ -97,6 +98,8 @@ void user_records::add_feature_rows(user_scan& scan) {
   for (auto all = keyed::all_feature_tables(); at_.stage < all.size();
        next_stage()) {
     const auto& of = *all[at_.stage];
+    if (of.id == keyed::file_hold_row::declared.id && !add_files(scan))
+      return;
     if (!is_exported(of))
       continue;
     auto range = exported_rows(of, scan.uid());
@@ -115,6 +118,27 @@ void user_records::add_feature_rows(user_scan& scan) {
       return;
   }
   at_ = {at_.part + 1};
+}
+
+/// Returns true after the user's last file. The cursor has the last key.
+bool user_records::add_files(user_scan& scan) {
+  using keyed::file_hold_row;
+  const auto prefix = files_prefix_of(scan.uid());
+  while (!full() && !scan.exhausted()) {
+    // No holder follows this one, so the range begins at the next key.
+    auto found = scan.or_absent(scan.rows().list(
+      rows_with<file_hold_row>().after(std::max(prefix, at_.after.id),
+                                       keyed::holder_kind::report, "~"),
+      1));
+    scan.count_reads(1);
+    if (found.empty() || !found.front().id.key.starts_with(prefix))
+      return true;
+    const auto& x = found.front();
+    at_.after.id = x.id.key;
+    if (x.phase != keyed::hold_phase::deleted)
+      add(exported_file{x.id.key, x.size}, x.id.key.size());
+  }
+  return false;
 }
 
 /// Returns true if the channel is finished.

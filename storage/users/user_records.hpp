@@ -49,6 +49,7 @@ private:
   void add_conversations(user_scan& scan, std::uint8_t kind);
   void add_channels(user_scan& scan);
   void add_feature_rows(user_scan& scan);
+  bool add_files(user_scan& scan);
   bool add_channel(user_scan& scan, user_channel& in);
   void add_memberships(const user_channel& in);
   void add_list(user_scan& scan, const user_channel& in, command::list which);

@@ -16,6 +16,8 @@ import { clientApiOn, clientCall, clientDescription, storedToken }
   from '../e2e/support/client_api.mjs';
 import { secretOf } from '../e2e/support/console.mjs';
 import { Cluster } from '../e2e/support/cluster.mjs';
+import { putFile } from '../e2e/support/file_store.mjs';
+import { httpCall } from '../e2e/support/http_call.mjs';
 import { nowInSeconds, secretFile, signJwt } from '../e2e/support/jwt.mjs';
 import { NodeProcess } from '../e2e/support/node_process.mjs';
 import { clientBlockProbes, managerBlockProbes } from './blocks.mjs';
@@ -48,6 +50,7 @@ const exempt = {
   'serve the operator': ['/user/export', '/import/devices', '/import/state'],
   'manage a group with all rights': ['/channel/create', '/channel/role', '/channel/silence',
     '/channel/join'],
+  'serve only the manager, whose login_uid only names a chat': ['/file/delete'],
   'end the run': ['/user/erase'],
 };
 
@@ -75,7 +78,7 @@ test('every route that takes a user is covered', () => {
 });
 
 test('http.read-rule-on covers every route with a login_uid', () => {
-  const checkedElsewhere = ['/channel/join', '/report/create', '/file/forward',
+  const checkedElsewhere = ['/channel/join', '/report/create', '/file/forward', '/file/delete',
     '/channel/create', '/channel/get', '/channel/messageupdates',
     '/file/link', '/file/upload', '/message/extra/sync', '/reaction/set', '/reaction/sync'];
   const described = Object.keys(description.paths).filter((x) => Object.values(description.paths[x])
@@ -124,6 +127,40 @@ test('every call of the client API has a probe, and needs the own token', async 
       assert.match(`${status} ${body.msg}`, /^400 field \w+ is not allowed/, path);
     }
   }
+});
+
+test('only the manager deletes a file, and only a signed address transfers one', async (t) => {
+  const node = await NodeProcess.startFor(t, ...options.filter((x) => !unusedBucket.includes(x)),
+    '--files.dir=files');
+  await node.addUsers('ann', 'ben', 'cem');
+  const ask = async (uid, path, peer, more) => (await clientCall(node, storedToken(uid), path,
+    { channel_id: peer, channel_type: 1, ...more })).body;
+  const upload = await ask('ann', '/file/upload', 'ben', { size: 1 });
+  const other = await ask('cem', '/file/upload', 'cem', { size: 1 });
+  const { key } = upload;
+  const link = (await ask('ben', '/file/link', 'ann', { keys: [key] })).files[0].url;
+  const status = async (url, method, headers) =>
+    (await fetch(url, { method, headers, body: method === 'PUT' ? 'x' : undefined })).status;
+  const bare = link.split('?')[0];
+  const callers = [storedToken('ann'), storedToken('ben'), ...Object.values(badTokens(node))];
+  const rejectsAll = async (method, ...urls) => {
+    for (const url of urls)
+      for (const headers of callers)
+        assert.equal(await status(url, method, headers), 403, `${method} ${url}`);
+  };
+  await rejectsAll('PUT', bare, link, other.url.replace(other.key, key));
+  await putFile(upload, 'x');
+  const { files } = await ask('cem', '/file/link', 'cem', { keys: [other.key, key] });
+  assert.deepEqual(files.map((x) => x.key), [other.key]);
+  for (const method of ['GET', 'HEAD'])
+    await rejectsAll(method, bare, upload.url, files[0].url.replace(other.key, key));
+  assert.equal(await status(link, 'DELETE'), 405);
+
+  for (const headers of [storedToken('ann'), { token: secretOf(node, 'moderate') }, {}])
+    for (const [address, expected] of [[node.clientApi, 404], [node.http, 401]])
+      assert.equal((await httpCall(address, '/file/delete', { headers, body: JSON.stringify({ key }) }))
+        .status, expected);
+  assert.equal(await status(link, 'GET'), 200);
 });
 
 test('a user changes only the own push registrations', async (t) => {

@@ -10,8 +10,10 @@ export default [
   { file: 'api/callers.test.mjs', test: 'tells an app which features are on',
     reason: newUid, replace: [['member_lists: 1, rename: 1 }', "member_lists: 1, rename: 1, uid: 'app' }"]] },
   { file: 'api/file_stores.test.mjs', test: '--check-bucket accepts each store with its own kind',
-    reason: '--check-bucket passed a store that obeys x-amz-copy-source. Its new step leaves an empty file.',
-    replace: [['bucket.objects.size], [0, 1]', 'bucket.objects.size], [0, 2]']] },
+    reason: '--check-bucket passed a store that obeys x-amz-copy-source. Its new step leaves an empty file, '
+      + 'and it warns if files.delete-url is empty.',
+    replace: [['bucket.objects.size], [0, 1]', 'bucket.objects.size], [0, 2]'],
+      ['/^ok .*', '/^(ok|warning deletion:) .*']] },
   { file: 'js_client/types.test.mjs', test: 'has the types of the calls that the node describes',
     reason: newUid, copy: ['apps/js-client/src/openapi.ts'] },
   { file: 'operation/metrics_page.test.mjs', test: 'the metrics reference is up to date',

@@ -1,6 +1,7 @@
 #include "tests/fuzz/log_records.hpp"
 
 #include "messages/users/social_rules.hpp"
+#include "tests/support/managed_files.hpp"
 
 #include <algorithm>
 
@@ -82,6 +83,9 @@ std::vector<command::any> some_commands() {
     c::push_put{{"u1", "i1", push_provider::apns, "token"}},
     c::push_claim{{"i1", "u1", 1}},
     c::push_drop{"i1", "u1", 1},
+    c::hold_put{test::picture_in(group), 5, "u1", true, true},
+    c::holds_revoke{{test::picture_in(group)}, true},
+    c::holds_sweep{{{test::picture_in(group), 1, c::sweep_result::expired}}},
     c::profile_put{{1, "u1"}, "u1", {"name", "logo", "{}"}, 1},
     c::group_create{made, "u1", "u1", {"u1", "u2"}, 1, {"name"}},
     c::group_add{made, "u1", {"u3"}, 3},

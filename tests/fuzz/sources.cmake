@@ -3,7 +3,7 @@ set(targets
     link_frames link_stream shell_tables
     addresses apply_log blocks config crypto forwarded frame_stream frames
     client_payloads grpc_responses
-    client_requests
+    client_requests file_inputs
     http_body http_head http_query journal json_frames json_stream json_text log_tail
     jwt_inputs
     member_records move_inputs presence_updates raft_records session_journals wk_yaml
@@ -106,7 +106,7 @@ list(APPEND decoders
      storage/state/reads/reaction_reads.cpp
      actors/http/api/social/social_requests.cpp messages/log/commands/social_commands.cpp
      messages/users/social_rules.cpp storage/state/reads/social_reads.cpp
-     actors/http/api/files/file_keys.cpp actors/http/api/files/file_requests.cpp
+     actors/http/api/files/file_requests.cpp
      messages/basics/bucket_url.cpp
      actors/http/api/marks/mark_requests.cpp storage/state/reads/mark_reads.cpp
      messages/reactions/emoji.cpp
@@ -120,6 +120,12 @@ list(APPEND decoders
 
 list(APPEND decoders
      actors/http/api/messages/brief_form.cpp messages/moderation/number_list.cpp)
+
+list(APPEND decoders
+     actors/http/server/transfers/byte_range.cpp
+     actors/http/server/transfers/transfer_address.cpp messages/basics/percent_encoding.cpp
+     messages/files/file_keys.cpp messages/files/file_status.cpp messages/files/file_tables.cpp
+     messages/files/payload_keys.cpp storage/state/reads/file_reads.cpp)
 
 # `apply` reaches every rule, so a new file of rules needs no entry here.
 file(GLOB rules RELATIVE "${PROJECT_SOURCE_DIR}" "${PROJECT_SOURCE_DIR}/storage/state/rules/*.cpp")

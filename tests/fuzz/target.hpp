@@ -40,6 +40,7 @@ extern const target http_head;
 extern const target http_body;
 extern const target client_requests;
 extern const target http_query;
+extern const target file_inputs;
 extern const target addresses;
 extern const target forwarded;
 extern const target webhook_answers;

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "messages/users/social_rules.hpp"
+#include "tests/support/managed_files.hpp"
 #include "tests/support/twin_driver.hpp"
 
 #include <string>
@@ -99,6 +100,25 @@ inline command::any random_fourth_level_command(random_commands& from,
                   : random_report_command(from, group, uid);
 }
 
+/// Returns a random command for the logo of a group, or for its hold.
+inline command::any random_file_command(random_commands& from,
+                                        const channel_key& group) {
+  const keyed::hold_id id{picture_of("ann", from.below(3)),
+                          keyed::file_holder::of_profile(group)};
+  switch (from.below(8)) {
+  case 0:
+    return command::holds_revoke{{id}, from.below(2) == 0};
+  case 1:
+    return command::holds_sweep{{{id, from.below(500)}}};
+  case 2:
+  case 3:
+  case 4:
+    return command::profile_put{group, {}, {.logo = id.key}};
+  default:
+    return command::hold_put{id, 5, {}, from.below(4) != 0, true};
+  }
+}
+
 inline command::any random_flags(random_commands& from,
                                  const channel_key& group) {
   return command::channel_put{
@@ -120,7 +140,7 @@ inline command::any random_social_command(random_commands& from) {
   auto text = [&from] { return std::string(from.below(3), 'x'); };
   const auto owner = "u" + std::to_string(from.below(2));
   const auto group = new_user_group(owner, std::to_string(from.below(2)));
-  switch (from.below(18)) {
+  switch (from.below(19)) {
   case 0:
     return command::group_create{group, owner, owner, {owner, uid()}, 1};
   case 1:
@@ -145,6 +165,8 @@ inline command::any random_social_command(random_commands& from) {
     return random_marks(from, group);
   case 11:
     return command::settings_put{uid(), group, from.below(2) == 0, {}, text()};
+  case 12:
+    return random_file_command(from, group);
   default:
     return random_fourth_level_command(from, group, uid());
   }

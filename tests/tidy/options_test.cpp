@@ -65,6 +65,7 @@ std::string readers() {
     if (ends_with(x.path, "pp")
         && (starts_with(x.path, "apps/node/") || starts_with(x.path, "actors/")
             || starts_with(x.path, "storage/")
+            || x.path == "messages/files/file_status.cpp"
             || x.path == "messages/log/state/duplicate_window.cpp"
             || x.path == "messages/log/state/retention.cpp"
             || x.path == "messages/moderation/send_rules.cpp"

@@ -1,6 +1,7 @@
 #include "actors/basics/recording/user_history.hpp"
 
 #include "actors/basics/recording/history_pool.hpp"
+#include "actors/basics/recording/upload_history.hpp"
 #include "messages/basics/channel_id.hpp"
 #include "messages/limits.hpp"
 
@@ -28,6 +29,7 @@ bool is_selected(const history_event& x, const history_query& by,
   if (!by.kind.empty()
       && by.kind != history_kind_names[static_cast<std::size_t>(x.kind)]
       && (by.kind != "rejected" || !is_rejection(x.kind))
+      && (by.kind != "upload" || !is_rejected_upload(x))
       && (by.kind != "push" || !is_push(x.kind)))
     return false;
   const std::string_view text = by.match;
@@ -168,10 +170,18 @@ found_events user_history::find(const history_query& query) const {
     }
     kept.emplace(key, copy_of_event(x));
   };
+  const auto transfers = query.uid.empty() ? "" : transfers_name_of(query.uid);
+  const history_pool::visitor keep_transfer = [&](history_event x) {
+    x.uid = query.uid;
+    if (is_failed_transfer(x))
+      keep(x);
+  };
   for (const auto& one : shards_)
     for (const auto& events : one->pools) {
       const std::lock_guard guard{one->mx};
       events.visit(query.uid, keep);
+      if (!transfers.empty())
+        events.visit(transfers, keep_transfer);
     }
   for (auto& [key, x] : kept)
     res.newest.push_back(std::move(x));
@@ -190,9 +200,13 @@ user_history::rejections_since(std::int64_t from_ms) const {
 void user_history::erase(
   const std::function<bool(std::string_view uid)>& is_erased) {
   const auto names_user = [&](const history_event& x) {
-    return std::ranges::any_of(
-      std::array{x.uid, receiver_in(x), field_in(x)},
-      [&](std::string_view uid) { return !uid.empty() && is_erased(uid); });
+    // The hash of a failed transfer does not say whether its user is erased.
+    return is_failed_transfer(x)
+           || std::ranges::any_of(
+             std::array{x.uid, receiver_in(x), field_in(x)},
+             [&](std::string_view uid) {
+               return !uid.empty() && is_erased(uid);
+             });
   };
   for (const auto& one : shards_)
     for (auto& events : one->pools) {

@@ -4,11 +4,11 @@
 #include "actors/basics/control_state/named_tokens.hpp"
 #include "actors/basics/recording/admin_action.hpp"
 #include "actors/basics/recording/traces.hpp"
-#include "actors/basics/recording/user_history.hpp"
 #include "actors/http/api/console/console_role.hpp"
 #include "actors/http/server/http_listener.hpp"
 #include "actors/pools/user/veto.hpp"
 #include "actors/sessions/presence/online_users.hpp"
+#include "messages/files/file_status.hpp"
 #include "messages/moderation/word_list.hpp"
 #include "messages/pools/session.hpp"
 #include "messages/raft/feature_level.hpp"
@@ -134,18 +134,19 @@ struct http_options : server_options {
   moderation::shared_words_ptr words;
   /// Says whether the node only receives a move. May be null.
   std::shared_ptr<const move_state> move;
+  std::shared_ptr<file_status> files = std::make_shared<file_status>();
   route_addresses addresses;
   /// Folder of the demo page; empty: there is none. The client API serves only
   /// the script of the chat element from it.
   std::string demo_folder;
   /// The secret that the signer of that page asks for. Empty turns it off.
   std::string demo_secret;
-  /// The URL of this node's client API for that page. Empty if it is off.
+  /// The URL of this node's client API, for that page and for the addresses of
+  /// files. Empty if it is off.
   std::string demo_client_api;
   console_parts console;
   /// Remembers what became of messages.
   traces_ptr traces = no_traces();
-  user_history_ptr user_events = no_user_history();
   /// For `http_call`, through which endpoints read and change stored data.
   node_port* port = nullptr;
   node_functions node;

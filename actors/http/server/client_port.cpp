@@ -206,6 +206,8 @@ client_headers http_connection::client_part() {
     = shared_.proxies.empty() ? place_ : shared_.client_of(peer_, forwarded_),
     .body_bytes = parser_->chunked() ? shared_.body_bytes_max()
                                      : parser_->content_length().value_or(0),
+    .host = head[boost::beast::http::field::host],
+    .is_https = tls_ || head["X-Forwarded-Proto"].starts_with("https"),
   };
 }
 

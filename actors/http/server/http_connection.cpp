@@ -6,6 +6,7 @@
 #include "actors/basics/net/tls_stream.hpp"
 #include "actors/http/server/query.hpp"
 #include "actors/http/server/request_head.hpp"
+#include "actors/http/server/transfers/file_transfer.hpp"
 #include "messages/raft/cache_validity.hpp"
 
 #include <boost/asio/redirect_error.hpp>
@@ -68,6 +69,15 @@ bool can_keep(const http_shared& shared, const http_answer& answer) {
   return answer.body.size() <= low_memory_answer_bytes
          || shared.options.memory->note(answer.body.size())
               != memory_gate::level::critical;
+}
+
+/// The signature of an upload limits its size.
+std::uint64_t body_limit_for(const http_shared& shared, std::string_view head) {
+  constexpr std::string_view method = "PUT ";
+  const auto is_upload
+    = shared.transfers && head.starts_with(method)
+      && head.substr(method.size()).starts_with(transfer_path);
+  return is_upload ? UINT64_MAX : shared.body_bytes_max();
 }
 
 unsigned status_of(boost::system::error_code why) {
@@ -164,7 +174,6 @@ http_connection::wait_for_request(std::chrono::milliseconds limit) {
 waiting<bool> http_connection::serve_one() {
   parser_.emplace();
   parser_->header_limit(shared_.header_bytes_max());
-  parser_->body_limit(shared_.body_bytes_max());
   watch(shared_.options.times.header);
   auto ec = co_await read_head();
   if (ec)
@@ -172,6 +181,11 @@ waiting<bool> http_connection::serve_one() {
   if (auto bad = fault_of_head(parser_->get()); bad != 0)
     co_return co_await write_status(bad);
   auto asked = request();
+  if (shared_.transfers && asked.path.starts_with(transfer_path)) {
+    file_transfer transfer{*this};
+    co_return co_await transfer.run(asked.path.substr(transfer_path.size()),
+                                    asked.query);
+  }
   asked.accept = parser_->get()[wire_http::field::accept];
   if (port_ == http_port::monitor
       || (port_ == http_port::client && asked.method == "GET"))
@@ -247,6 +261,7 @@ waiting<http_connection::error_code> http_connection::read_head() {
   }
   if (!has_plain_lines(text_of(buffer_).substr(0, *size)))
     co_return wire_http::error::bad_field;
+  parser_->body_limit(body_limit_for(shared_, text_of(buffer_)));
   ec = parse_buffer();
   // Of the whole header and no more: the parser adds the client's trailers to
   // it.
@@ -324,16 +339,21 @@ waiting<void> http_connection::linger() {
   if (tls_ && socket_.is_open())
     tls_->say_end();
   socket_.shutdown(asio::ip::tcp::socket::shutdown_send, ec);
-  auto end = std::chrono::steady_clock::now() + linger_time;
+  // A rejected upload has as much time as an accepted one.
+  const auto is_upload = rejected_upload_bytes_ > 0;
+  auto end = std::chrono::steady_clock::now()
+             + (is_upload ? transfer_pace::time_max : linger_time);
   auto read = part_bytes;
   // A client must not keep the thread busy with an endless stream.
   auto left = port_ == http_port::client
                 ? 4 * shared_.body_bytes_max() + part_bytes
                 : SIZE_MAX;
+  // TLS adds to its size.
+  left = std::max(left, rejected_upload_bytes_ + (rejected_upload_bytes_ / 8));
   while (!ec && !shared_.stopping && left > 0
          && std::chrono::steady_clock::now() < end) {
     if (read >= part_bytes) {
-      watch(part_time);
+      watch(is_upload ? shared_.options.times.body : part_time);
       read = 0;
     }
     const auto n
@@ -358,8 +378,10 @@ void http_connection::await_expiry(std::chrono::milliseconds limit) {
     if (ec || !self
         || self->watchdog_.expiry() > std::chrono::steady_clock::now())
       return;
-    self->timed_out_ = true;
-    self->socket_.cancel(ec);
+    if (!self->keeps_pace_ || !self->keeps_pace_()) {
+      self->timed_out_ = true;
+      self->socket_.cancel(ec);
+    }
     self->await_expiry(std::chrono::seconds{1});
   });
 }

@@ -12,6 +12,7 @@
 
 #include <chrono>
 #include <cstdint>
+#include <functional>
 #include <memory>
 #include <optional>
 #include <string>
@@ -65,6 +66,8 @@ public:
   bool note_arrivals(std::int64_t now);
 
 private:
+  friend class file_transfer;
+
   using error_code = boost::system::error_code;
   using request_parser
     = boost::beast::http::request_parser<boost::beast::http::string_body>;
@@ -99,7 +102,8 @@ private:
 
   // -- answers ----------------------------------------------------------------
   http_answer reject_for_memory();
-  std::string head_of(const http_answer& answer, bool keep_alive) const;
+  std::string head_of(const http_answer& answer, bool keep_alive,
+                      std::uint64_t body_bytes) const;
   void note_refusal(const http_answer& answer);
   waiting<bool> write(http_answer answer, bool keep_alive);
   waiting<bool> write_status(unsigned status);
@@ -107,7 +111,8 @@ private:
   waiting<bool> refuse(error_code why);
   waiting<void> linger();
 
-  /// Cancels what the socket waits for after `limit`.
+  /// Cancels what the socket waits for after `limit`, or later if
+  /// `keeps_pace_` is set.
   void watch(std::chrono::milliseconds limit);
   void await_expiry(std::chrono::milliseconds limit);
   void unwatch();
@@ -132,8 +137,12 @@ private:
   std::string place_;
   std::optional<request_parser> parser_;
   std::optional<std::string> forwarded_; // see `http_shared::complain`
-  bool receiving_ = false;               // a request, or waits for one
-  bool serving_ = false;                 // from a request's first byte on
+  /// While it is set, the time limit ends only when this returns false.
+  std::function<bool()> keeps_pace_;
+  /// The size up to which `linger` reads a rejected upload, or 0.
+  std::uint64_t rejected_upload_bytes_ = 0;
+  bool receiving_ = false; // a request, or waits for one
+  bool serving_ = false;   // from a request's first byte on
   bool listed_as_busy_ = false;
   bool timed_out_ = false;
   bool anonymous_ = true;

@@ -46,6 +46,8 @@ public:
     shared_.service = std::move(service);
     shared_.gate = std::make_shared<loop_gate>(io_);
     shared_.arrivals = arrival_clock{boot_clock_ms()};
+    if (options.for_clients && options.disk)
+      shared_.transfers = std::make_unique<transfer_service>(options.disk);
   }
 
   ~loop() {
@@ -76,6 +78,8 @@ public:
     launch(accept(api_, shared_.options.for_clients ? http_port::client
                                                     : http_port::api));
     launch(accept(monitor_, http_port::monitor));
+    if (shared_.transfers)
+      launch(shared_.transfers->watch_space());
     tick_arrivals();
     thread_ = std::thread{[this] { io_.run(); }};
   }
@@ -85,6 +89,8 @@ public:
       return;
     post_stop();
     thread_.join();
+    if (shared_.transfers)
+      shared_.transfers->stop();
     shared_.gate->close();
   }
 

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "actors/basics/recording/user_history.hpp"
 #include "messages/basics/result.hpp"
 #include "messages/limits.hpp"
 #include "messages/memory_gate.hpp"
@@ -17,6 +18,7 @@ struct ssl_ctx_st; // SSL_CTX
 
 namespace jindou::actors::http {
 
+class disk_files;
 class http_service;
 
 /// Time limits of a connection.
@@ -26,7 +28,8 @@ struct time_limits {
   std::chrono::milliseconds idle{121'000};
   /// From the first byte of a request to the end of its header.
   std::chrono::milliseconds header{10'000};
-  /// From the end of the header to the end of the body.
+  /// From the end of the header to the end of the body. The transfer of a file
+  /// has this time for each 16 KiB.
   std::chrono::milliseconds body{30'000};
   /// For writing an answer.
   std::chrono::milliseconds write{30'000};
@@ -50,6 +53,7 @@ struct server_options {
   std::size_t monitor_connections_max = 128;
   time_limits times;
   metrics_ptr counters;
+  user_history_ptr user_events = no_user_history();
   /// Decides whether the node has memory for more load.
   memory_gate_ptr memory = std::make_shared<memory_gate>();
   /// If true, the API port is that of the client API, and there is no monitor
@@ -58,6 +62,8 @@ struct server_options {
   /// Returns the certificate for a new connection to the client API. If it is
   /// empty, that port has no TLS.
   std::function<std::shared_ptr<ssl_ctx_st>()> certificate;
+  /// Null without `files.dir`. Only the client API serves these files.
+  std::shared_ptr<disk_files> disk;
 };
 
 /// The HTTP side of a node: two ports and the one thread that serves them. The

@@ -71,8 +71,8 @@ void count_response(metrics& to, http_port port, unsigned status) {
 
 /// Nothing in it is the caller's text. Beast's serializer would take seconds to
 /// compile for these few lines.
-std::string http_connection::head_of(const http_answer& answer,
-                                     bool keep_alive) const {
+std::string http_connection::head_of(const http_answer& answer, bool keep_alive,
+                                     std::uint64_t body_bytes) const {
   auto out = fmt::format("HTTP/1.1 {} {}\r\n", answer.status,
                          phrase_of(answer.status));
   if (!answer.content_type.empty())
@@ -95,7 +95,7 @@ std::string http_connection::head_of(const http_answer& answer,
   if (keep_alive && idle > 0)
     out += fmt::format("Keep-Alive: timeout={}\r\n", idle);
   if (answer.status != 204 && answer.status != 304)
-    out += fmt::format("Content-Length: {}\r\n", answer.body.size());
+    out += fmt::format("Content-Length: {}\r\n", body_bytes);
   out += "\r\n";
   return out;
 }
@@ -122,7 +122,7 @@ waiting<bool> http_connection::write(http_answer answer, bool keep_alive) {
   if (is_refusal(answer.status))
     note_refusal(answer);
   keep_alive = keep_alive && !shared_.stopping;
-  auto head = head_of(answer, keep_alive);
+  auto head = head_of(answer, keep_alive, answer.body.size());
   if (parser_->get().method() == wire_http::verb::head)
     answer.body.clear();
   watch(shared_.options.times.write);

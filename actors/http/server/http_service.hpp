@@ -29,6 +29,9 @@ struct client_headers {
   std::string address = {};
   /// The size of the body. For chunks that are not all read, it is the limit.
   std::uint64_t body_bytes = 0;
+  std::string_view host = {};
+  /// True if the client has used TLS, with the node or with a proxy.
+  bool is_https = false;
 };
 
 /// One HTTP request. Its string views stay valid until the response is ready.

@@ -7,6 +7,7 @@
 #include "actors/http/server/connection_places.hpp"
 #include "actors/http/server/http_listener.hpp"
 #include "actors/http/server/http_service.hpp"
+#include "actors/http/server/transfers/transfer_service.hpp"
 
 #include <boost/asio/ip/tcp.hpp>
 
@@ -42,6 +43,8 @@ struct http_shared {
   address_list header_required;
   connection_places<http_connection*> places;
   rate_table handshakes{16'384};
+  /// Null unless this is the client API of a node with `files.dir`.
+  std::unique_ptr<transfer_service> transfers;
 
   /// Returns the size limit of a request's body.
   std::size_t body_bytes_max() const;

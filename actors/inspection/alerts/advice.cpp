@@ -67,6 +67,14 @@ constexpr std::pair<std::string_view, std::string_view> alert_advice[]{
    "command again by itself."},
   {"JindouDiskFilling", "Enlarge the disk, or free some space. Old backups and "
                         "logs may be on the same disk."},
+  {"JindouFilesFull",
+   "Enlarge the disk, or free some space. Uploads then work again."},
+  {"JindouFileDeletionOff",
+   "Set files.delete-url, and test it with `jindou-node --check-bucket`."},
+  {"JindouFileDeletionPaused", "Run `files resume`, unless another running "
+                               "service uses the same files."},
+  {"JindouFileDeletionStuck", "Run `files`. If deletion is not paused, run "
+                              "`recent warnings` to see why it fails."},
   {"JindouReportsWaiting",
    "Run `reports`, or open the page Reports of the console, and resolve them."},
   {"JindouPushFailing", "Run `events --event push_failed` to see the reason, "

@@ -2,6 +2,7 @@
 
 #include "actors/inspection/alerts/member_trend.hpp"
 #include "actors/inspection/commands/member_commands.hpp"
+#include "messages/files/file_status.hpp"
 #include "messages/peers/peer_address.hpp"
 
 #include <spdlog/fmt/fmt.h>
@@ -172,6 +173,11 @@ result<peer::address, std::string> address_of(node_id node,
 /// Returns why this node cannot request the change `x`, or "". The Raft host
 /// checks everything that depends on the member list.
 std::string obstacle_to(const member_request& x, const node_parts& of) {
+  if (x.kind == what::add
+      && file_store_of(of.config->files) == file_store::disk)
+    return "this node stores files on its own disk (files.dir), where other "
+           "members could not read them. Move the files to a bucket, set "
+           "files.bucket-url, and repeat this command.";
   const auto& given = of.config->cluster;
   if (of.raft()->members.empty() && (given.members.empty() || given.id.empty()))
     return fmt::format(

@@ -1,7 +1,9 @@
 #include "actors/inspection/port/dispatcher.hpp"
 
 #include "actors/basics/log.hpp"
+#include "actors/inspection/actor_name.hpp"
 #include "actors/inspection/history/action_list.hpp"
+#include "messages/users/erasure_job.hpp"
 
 #include <openssl/crypto.h>
 
@@ -91,6 +93,10 @@ std::string command_for_log(const request& x) {
   constexpr std::size_t bytes_max = 500;
   if (x.command == "resolve")
     return without_moderator_note(x.line).substr(0, bytes_max);
+  // The log outlasts an erasure, so it must not name the erased user.
+  if (x.command == "files" && x.arguments.size() > 1)
+    return "files " + x.arguments[0] + " for the user with the hash "
+           + erasure_key(read_uid(x.arguments[1]));
   if (x.line.size() <= bytes_max)
     return x.line;
   auto res = x.command;

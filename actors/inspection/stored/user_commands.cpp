@@ -1,5 +1,6 @@
 #include "actors/inspection/actor_name.hpp"
 #include "actors/inspection/commands/member_commands.hpp"
+#include "actors/inspection/files/file_commands.hpp"
 #include "actors/inspection/social/social_facts.hpp"
 #include "actors/inspection/social/social_lists.hpp"
 #include "actors/inspection/stored/stored_commands.hpp"
@@ -101,10 +102,11 @@ waiting<table> show_stored_user(shell_call& call) {
     co_return co_await list_named_conversations(call, uid);
   if (part == "blocks")
     co_return co_await list_blocks(call, uid);
+  if (part == "uploads")
+    co_return co_await list_rejected_uploads(call, uid);
   if (!part.empty() && part != "devices")
-    co_return ended(
-      outcome::usage,
-      "expected `devices`, `conversations` or `blocks` after the uid");
+    co_return ended(outcome::usage, "expected `devices`, `conversations`, "
+                                    "`blocks` or `uploads` after the uid");
   // The other facts are useful even if this read fails.
   const auto kept_ban = co_await has_kept_ban(call, uid);
   const auto view = [&](browsed found) {
@@ -118,9 +120,10 @@ waiting<table> show_stored_user(shell_call& call) {
   };
   const browse query{browse::subject::user, {0, uid}};
   auto res = co_await browse_table(call, query, view);
-  if (part.empty())
-    res = co_await with_user_facts(call, std::move(res), uid);
-  co_return res;
+  if (!part.empty())
+    co_return res;
+  res = co_await with_user_facts(call, std::move(res), uid);
+  co_return co_await with_upload_facts(call, std::move(res), uid);
 }
 
 waiting<table> list_users(shell_call& call) {
@@ -147,7 +150,7 @@ void add_user_commands(registry& to, const node_parts& of) {
   add_user_list_command(to, of);
   shell_command x;
   x.name = "user";
-  x.usage = "UID [devices|conversations|blocks]";
+  x.usage = "UID [devices|conversations|blocks|uploads]";
   x.sentence = "Show the name and flags of a stored user, or a list";
   x.example = "user alice devices";
   x.arguments_min = 1;

@@ -43,8 +43,12 @@ table table_of_history(const node_parts& of) {
 
 std::vector<std::string> row_of_event(node_id node, const found_event& x) {
   const auto is_send = x.kind == history_kind::send_rejected;
-  const channel_key channel{x.channel_type,
-                            stored_channel_id(x.uid, x.target, x.channel_type)};
+  // A call can name a chat by both of its users.
+  const auto has_both
+    = x.kind == history_kind::call_rejected && split_channel_id(x.target);
+  const channel_key channel{
+    x.channel_type,
+    has_both ? x.target : stored_channel_id(x.uid, x.target, x.channel_type)};
   return {std::to_string(node),
           std::to_string(x.at_ms),
           std::to_string(x.no),
@@ -107,11 +111,12 @@ void run_events(const node_parts& of, const request& asked,
   if (!asked.arguments.empty() && query.uid.empty())
     return answer->answer(ended(outcome::usage, "the uid must not be empty"));
   if (!query.kind.empty() && query.kind != "rejected" && query.kind != "push"
+      && query.kind != "upload"
       && std::ranges::count(history_kind_names, query.kind) == 0)
     return answer->answer(ended(
       outcome::usage, "--event must be login, disconnect, login_rejected, "
                       "send_rejected, call_rejected, rejected, push_sent, "
-                      "push_skipped, push_failed or push"));
+                      "push_skipped, push_failed, push or upload"));
   answer_dated_page(of, asked, [&] { return local_events(of, query); }, answer);
 }
 
@@ -191,8 +196,8 @@ void add_event_commands(registry& to, const node_parts& of) {
   list.arguments_max = 1;
   list.options
     = {{"event", type::text, 1, 40,
-        "Only this kind of event. `rejected` selects all rejections, and "
-        "`push` all pushes"},
+        "Only this kind of event. `rejected` selects all rejections, "
+        "`push` all pushes, and `upload` the rejected uploads"},
        {"cause", type::text, 1, 40, "Only events with this cause"},
        {"match", type::text, 1, limits::name_bytes_max,
         "Only events with this uid, client message number or message id"},

@@ -1,9 +1,11 @@
 #include "actors/node_api/reports/report_reads.hpp"
 
 #include "actors/basics/log.hpp"
+#include "actors/node_api/files/hold_reads.hpp"
 #include "actors/node_api/reports/report_queue.hpp"
 #include "actors/node_api/reports/report_rows.hpp"
 #include "messages/basics/visible_text.hpp"
+#include "messages/files/file_keys.hpp"
 
 #include <algorithm>
 #include <charconv>
@@ -52,6 +54,30 @@ first_listed_reports(node_call& call, report_list_row after,
   });
   res.resize(std::min(res.size(), limit));
   co_return res;
+}
+
+/// Removes the files that an erasure or /file/delete has taken from the report.
+waiting<result<void>> drop_revoked_files(node_call& call, const std::string& id,
+                                         report_evidence& from) {
+  std::vector<std::vector<std::string>*> lists{&from.profile.file_keys};
+  if (from.message)
+    lists.push_back(&from.message->file_keys);
+  for (auto& x : from.earlier)
+    lists.push_back(&x.file_keys);
+  const auto group = group_in_report_id(id).value_or(0);
+  std::vector<hold_place> places;
+  for (const auto* keys : lists)
+    for (const auto& key : *keys)
+      if (is_managed_key(key))
+        places.push_back(hold_place::in_report(group, id, key));
+  const auto holds = co_await read_holds(call, places);
+  if (!holds)
+    co_return holds.error();
+  for (std::size_t i = 0; i < places.size(); ++i)
+    if (const auto& x = (*holds)[i]; !x || !x->is_live())
+      for (auto* keys : lists)
+        std::erase(*keys, places[i].id.key);
+  co_return result<void>{};
 }
 
 } // namespace
@@ -115,6 +141,9 @@ waiting<result<report>> read_report(node_call& call, shared_options config,
   auto found = co_await find_reports(call, std::move(one), shows);
   if (!found || found->empty())
     co_return found ? errc::not_found : found.error();
+  if (auto& x = found->front(); x.evidence)
+    if (auto done = co_await drop_revoked_files(call, x.id, *x.evidence); !done)
+      co_return done.error();
   log().info("[report-read] {} has read the report {}, {} its evidence",
              visible(reader), found->front().id, shows ? "with" : "without");
   co_return std::move(found->front());

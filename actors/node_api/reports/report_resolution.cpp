@@ -1,3 +1,4 @@
+#include "actors/node_api/files/hold_writes.hpp"
 #include "actors/node_api/message_search.hpp"
 #include "actors/node_api/reads.hpp"
 #include "actors/node_api/reports/report_queue.hpp"
@@ -5,6 +6,8 @@
 #include "actors/node_api/reports/report_rows.hpp"
 #include "actors/node_api/writes.hpp"
 #include "messages/basics/channel_id.hpp"
+#include "messages/files/file_keys.hpp"
+#include "messages/files/payload_keys.hpp"
 #include "messages/log/state/revision.hpp"
 #include "messages/metrics/counter.hpp"
 #include "messages/users/read_rule.hpp"
@@ -78,6 +81,9 @@ private:
     const auto found = co_await find_messages(call_, wanted);
     if (!found || found->empty())
       co_return found ? result<void>{} : found.error();
+    // This comes first, because a retry no longer finds a recalled message.
+    if (auto done = co_await revoke_files(x.channel, found->front()); !done)
+      co_return done;
     auto deleted = deletion_of(found->front());
     // A stream without a sender can also belong to another message.
     if (!deleted.streamed.empty()) {
@@ -95,6 +101,28 @@ private:
     if (done)
       stats_.add(counter::messages_deleted, done->front().changed);
     co_return first_error(done);
+  }
+
+  /// Takes those files from the chat that the sender has brought there.
+  waiting<result<void>> revoke_files(const channel_key& chat,
+                                     const stored_message& x) {
+    const auto list = managed_key_list_of(x.body.payload);
+    std::vector<hold_place> places;
+    for (auto& key : split_key_list(list ? *list : ""))
+      places.push_back(hold_place::in_chat(chat, std::move(key)));
+    auto found = co_await read_holds(call_, std::move(places));
+    if (!found)
+      co_return found.error();
+    std::vector<file_hold> holds;
+    for (auto& one : *found)
+      if (one)
+        holds.push_back(*std::move(one));
+    const command::holds_revoke how{{}, false, user_hash_of(x.body.from_uid)};
+    const auto changed = co_await revoke_holds(call_, std::move(holds), how);
+    if (!changed)
+      co_return changed.error();
+    stats_.add(counter::file_holds_revoked, *changed);
+    co_return result<void>{};
   }
 
   waiting<result<void>> raise_flag(channel_key channel, std::uint32_t flag) {

@@ -1,12 +1,12 @@
 #include "actors/node_api/reports/report_rows.hpp"
 
 #include "messages/basics/hex.hpp"
+#include "messages/files/payload_keys.hpp"
 #include "messages/wire/sha256.hpp"
 
 #include <spdlog/fmt/fmt.h>
 
 #include <charconv>
-#include <sstream>
 #include <utility>
 
 namespace jindou::actors {
@@ -18,38 +18,16 @@ using keyed::report_place;
 
 constexpr std::size_t group_digits = 3;
 
-std::string joined_file_keys(const std::vector<std::string>& all) {
-  std::string res;
-  for (const auto& x : all)
-    res.append(x).push_back(' ');
-  return res;
-}
-
-std::vector<std::string> split_file_keys(const std::string& text) {
-  std::vector<std::string> res;
-  std::istringstream in{text};
-  for (std::string key; in >> key;)
-    res.push_back(key);
-  return res;
-}
-
 report_part_row part_of_message(report_place at, const copied_message& x) {
-  return {at,
-          x.from_uid,
-          {},
-          x.payload,
-          joined_file_keys(x.file_keys),
-          x.message_id,
-          x.seq,
-          x.time,
-          x.is_recalled,
-          x.is_cut};
+  return {
+    at,           x.from_uid, {},     x.payload,     key_list_of(x.file_keys),
+    x.message_id, x.seq,      x.time, x.is_recalled, x.is_cut};
 }
 
 copied_message message_in_part(report_part_row x) {
   return {
     std::move(x.uid),  x.message_id,  x.seq,    x.time,
-    std::move(x.text), x.is_recalled, x.is_cut, split_file_keys(x.file_keys)};
+    std::move(x.text), x.is_recalled, x.is_cut, split_key_list(x.file_keys)};
 }
 
 void take_report_part(report& to, report_evidence& seen, report_part_row x) {
@@ -68,7 +46,7 @@ void take_report_part(report& to, report_evidence& seen, report_part_row x) {
     break;
   case report_place::logo:
     seen.profile.logo = std::move(x.text);
-    seen.profile.file_keys = split_file_keys(x.file_keys);
+    seen.profile.file_keys = split_key_list(x.file_keys);
     break;
   case report_place::extra:
     seen.profile.extra = std::move(x.text);
@@ -117,7 +95,7 @@ command::report_put filing_of(const report& x) {
      {},
      x.target,
      profile.logo,
-     joined_file_keys(profile.file_keys)},
+     key_list_of(profile.file_keys)},
     {report_place::extra, {}, x.target, profile.extra},
   };
   if (seen.message)

@@ -43,6 +43,8 @@ struct channel_services {
   std::function<bool()> takes_mentions;
   /// True if the log can take the `list_version` of a command.
   std::function<bool()> takes_list_versions = [] { return false; };
+  /// True if the log can take the file keys of a message.
+  std::function<bool()> takes_file_keys = [] { return false; };
   /// True if the log can take `contacts_charge`.
   std::function<bool()> takes_contacts = [] { return false; };
   /// Hands a part of a fan-out to the pusher pool.

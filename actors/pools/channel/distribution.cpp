@@ -3,6 +3,7 @@
 #include "actors/pools/channel/channel_options.hpp"
 #include "actors/pools/channel/push_items.hpp"
 #include "messages/basics/channel_id.hpp"
+#include "messages/files/payload_keys.hpp"
 #include "messages/log/commands/command.hpp"
 #include "messages/log/state/sent_id.hpp"
 #include "messages/metrics/counter.hpp"
@@ -66,6 +67,27 @@ errc encode_with_mentions(const channel_services& services,
                         found.is_shortened ? 1 : 0);
   }
   return command::encode(x, out);
+}
+
+/// Adds the managed keys of a stored message's payload, and encodes it.
+errc encode_message(const channel_services& services,
+                    const channel_key& channel, command::append_message x,
+                    const submit_item& item, byte_vector& out) {
+  const auto keys = item.flags.no_persist ? result<std::string>{std::string{}}
+                                          : managed_key_list_of(x.payload);
+  if (!keys)
+    return keys.error();
+  if (!keys->empty()) {
+    // Without its list, the message would lose its files. Another node can have
+    // learned of the level earlier.
+    if (!services.takes_file_keys())
+      return errc::unavailable;
+    x.flags |= command::append_flags::file_keys;
+    x.file_keys = *keys;
+  }
+  return services.takes_mentions
+           ? encode_with_mentions(services, channel, x, item, out)
+           : command::encode(x, out);
 }
 
 /// The id as it was sent; empty if the stored one tells it.
@@ -137,10 +159,7 @@ void distribution::build(const channel_services& services,
       record.flags |= command::append_flags::list_version;
       record.list_version = list_version;
     }
-    item.verdict
-      = services.takes_mentions
-          ? encode_with_mentions(services, b.channel, record, item, *to)
-          : command::encode(record, *to);
+    item.verdict = encode_message(services, b.channel, record, item, *to);
     if (item.verdict != errc::none)
       stored = false; // an empty record keeps the order and is not pushed
     is_stored.push_back(stored);

@@ -24,10 +24,10 @@ void backup_command::start_if_due(
   const std::vector<storage::backup_series::listed>& all, std::int64_t now) {
   const auto given = config_->backup;
   const auto newest = std::ranges::find_if(all, [](const auto& x) {
-    return x.state == "good" || x.state == "unverified";
+    return x.state == "good" || x.state == "partial" || x.state == "unverified";
   });
-  if (given.command.empty() || newest == all.end() || newest->state != "good"
-      || !plan_.due(newest->begun, now))
+  if (given.command.empty() || newest == all.end()
+      || newest->state == "unverified" || !plan_.due(newest->begun, now))
     return;
   backup_ = *newest;
   child_command command{

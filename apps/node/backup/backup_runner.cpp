@@ -1,5 +1,6 @@
 #include "apps/node/backup/backup_runner.hpp"
 
+#include "apps/node/backup/file_backups.hpp"
 #include "apps/node/start/start_deadline.hpp"
 #include "apps/node/start/store_fault.hpp"
 #include "messages/wire/json_text.hpp"
@@ -13,7 +14,6 @@
 #include <algorithm>
 #include <chrono>
 #include <filesystem>
-#include <sys/stat.h>
 
 namespace jindou::app {
 
@@ -53,13 +53,6 @@ std::uint64_t wall_clock() {
   return static_cast<std::uint64_t>(ms);
 }
 
-bool same_disk(const std::string& one, const std::string& other) {
-  struct stat a{};
-  struct stat b{};
-  return stat(one.c_str(), &a) == 0 && stat(other.c_str(), &b) == 0
-         && a.st_dev == b.st_dev;
-}
-
 bool is_under_way(backup_state::step x) {
   return x == backup_state::step::copying || x == backup_state::step::checking;
 }
@@ -79,6 +72,10 @@ std::string backup_json(const backup_state& x) {
     out.text("damage", x.damage);
   if (x.behind)
     out.text("behind", behind_words);
+  if (x.files != 0)
+    out.number("files", x.files);
+  if (!x.partial.empty())
+    out.text("partial", x.partial);
   out.close();
   return std::string{as_text(bytes)};
 }
@@ -130,6 +127,13 @@ void backup_runner::show(backup_state::step at, std::uint64_t done,
   state_.total = total;
 }
 
+bool backup_runner::show_and_go_on(backup_state::step at, std::uint64_t done,
+                                   std::uint64_t total) {
+  show(at, done, total);
+  std::lock_guard guard{mutex_};
+  return !stopping_;
+}
+
 void backup_runner::fail(const storage::error& why) {
   auto text = words_of(why);
   spdlog::error("[backup-failed] backup failed: {}", text);
@@ -147,7 +151,7 @@ void backup_runner::end(backup_state::step at) {
     then_(last);
   std::lock_guard guard{mutex_};
   state_.at = at;
-  if (last.good() && !then_)
+  if (last.good() && last.partial.empty() && !then_)
     last_good_ = wall_clock();
 }
 
@@ -166,22 +170,55 @@ storage::result<void> backup_runner::make(const std::string& dir) {
     return done;
   catch_up();
   await_erasure();
-  if (auto done = copy(dir); !done)
-    return done;
+  const auto files = copy_with_files(dir);
+  if (!files)
+    return files.error();
   if (auto done = storage::save_secrets(data_dir_, secrets_, dir); !done)
     return done;
   auto sealed = storage::seal_copy(
-    dir, wall_clock(), [this](std::uint64_t done, std::uint64_t total) {
-      show(backup_state::step::checking, done, total);
-      std::lock_guard guard{mutex_};
-      return !stopping_;
-    });
+    dir, wall_clock(),
+    [this](std::uint64_t done, std::uint64_t total) {
+      return show_and_go_on(backup_state::step::checking, done, total);
+    },
+    *files);
   if (!sealed)
     return sealed.error();
-  spdlog::info("[backup-done] backup of {} bytes in {}", sealed->bytes, dir);
+  spdlog::info("[backup-done] backup of {} bytes and {} files in {}",
+               sealed->bytes, files->count, dir);
   tell_damage(dir);
   end(backup_state::step::done);
   return {};
+}
+
+/// The store comes first, and the sweeper waits from before it. So each file
+/// that the copied store needs is still there when the files are copied.
+storage::result<storage::listed_files>
+backup_runner::copy_with_files(const std::string& dir) {
+  std::optional<file_backups::sweeper_pause> pause;
+  if (files_)
+    pause.emplace(*files_);
+  if (auto done = copy(dir); !done)
+    return done.error();
+  if (!files_)
+    return storage::listed_files{};
+  const auto store_bytes = state().total;
+  const auto saved = files_->save(
+    dir, target_free_min_, [&](std::uint64_t done, std::uint64_t total) {
+      return show_and_go_on(backup_state::step::copying, store_bytes + done,
+                            store_bytes + total);
+    });
+  if (!saved)
+    return saved.error();
+  const auto& lack = saved->lack;
+  auto why = lack ? words_of(*lack) : std::string{};
+  if (!why.empty())
+    spdlog::error("[backup-partial] the backup in {} has the store, but lacks "
+                  "files: {}. Keep the last complete backup.",
+                  dir, why);
+  std::lock_guard guard{mutex_};
+  state_.files = saved->listed.count;
+  state_.partial = std::move(why);
+  return saved->listed;
 }
 
 /// Without a majority the copy is made all the same: it is how the last member
@@ -235,7 +272,7 @@ storage::result<void> backup_runner::check_space(const std::string& dir) const {
   if (code)
     return {};
   auto there = fs::space(dir, code).available;
-  auto kept = same_disk(dir, data_dir_) ? free_min_ : 0;
+  auto kept = share_file_system(dir, data_dir_) ? free_min_ : 0;
   if (code || there > size + std::max(kept, target_free_min_))
     return {};
   auto text = dir + " has room for " + std::to_string(there >> 20)

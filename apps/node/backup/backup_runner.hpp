@@ -2,6 +2,7 @@
 
 #include "actors/node_api/call_loop.hpp"
 #include "messages/actors.hpp"
+#include "storage/copies/copy_manifest.hpp"
 #include "storage/copies/copy_queue.hpp"
 
 #include <condition_variable>
@@ -13,6 +14,8 @@
 #include <vector>
 
 namespace jindou::app {
+
+class file_backups;
 
 /// How far a backup is.
 struct backup_state {
@@ -28,6 +31,10 @@ struct backup_state {
   std::string damage;
   /// The other members did not say that this one had everything.
   bool behind = false;
+  /// The number of the users' files in the backup.
+  std::uint64_t files = 0;
+  /// Says why the backup lacks files, or is empty. Its store can still be good.
+  std::string partial = {};
 
   bool good() const {
     return at == step::done && damage.empty() && !behind;
@@ -78,6 +85,11 @@ public:
     secrets_ = std::move(paths);
   }
 
+  /// Has each backup hold the users' files. Call it before the first backup.
+  void include_files(std::shared_ptr<file_backups> files) {
+    files_ = std::move(files);
+  }
+
   /// Begins a backup into an absolute path. Returns why not; empty: it has
   /// begun. Any thread; does not block. It leaves `free_min` bytes of its disk,
   /// and tells `then` how it has ended, in its thread.
@@ -100,6 +112,10 @@ private:
   void fail(const storage::error& why);
   storage::result<void> check_space(const std::string& dir) const;
   storage::result<void> copy(const std::string& dir);
+  storage::result<storage::listed_files>
+  copy_with_files(const std::string& dir);
+  bool show_and_go_on(backup_state::step at, std::uint64_t done,
+                      std::uint64_t total);
   storage::result<void> make(const std::string& dir);
   storage::result<void> await(storage::copy_order& order);
   void catch_up();
@@ -115,6 +131,7 @@ private:
   std::function<bool(std::int64_t)> is_erased_;
   std::optional<actors::call_loop> loop_;
   std::vector<std::string> secrets_;
+  std::shared_ptr<file_backups> files_;
   mutable std::mutex mutex_;
   backup_state state_;
   std::uint64_t last_good_ = 0;

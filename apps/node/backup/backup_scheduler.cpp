@@ -1,6 +1,7 @@
 #include "apps/node/backup/backup_scheduler.hpp"
 
 #include "actors/inspection/alerts/disk_alerts.hpp"
+#include "apps/node/backup/file_backups.hpp"
 #include "apps/node/start/store_fault.hpp"
 
 #include <spdlog/spdlog.h>
@@ -27,7 +28,9 @@ std::string_view result_word(const backup_state& x) {
   case backup_state::step::none:
     return "none";
   case backup_state::step::done:
-    return x.good() ? "good" : "suspect";
+    if (!x.good())
+      return "suspect";
+    return x.partial.empty() ? "good" : "partial";
   case backup_state::step::failed:
     return "failed";
   default:
@@ -39,11 +42,12 @@ std::string_view result_word(const backup_state& x) {
 
 backup_scheduler::backup_scheduler(shared_options config,
                                    storage::store_lineage store,
-                                   backup_runner& backups,
+                                   backup_parts parts,
                                    std::function<bool()> serves,
                                    std::function<std::string()> cluster_origin)
     : config_(std::move(config)),
-      backups_(backups),
+      backups_(parts.runner),
+      files_(std::move(parts.files)),
       serves_(std::move(serves)),
       cluster_origin_(std::move(cluster_origin)),
       series_(config_->backup.dir, config_->node.id, std::move(store)),
@@ -86,6 +90,9 @@ std::chrono::milliseconds backup_scheduler::step() {
     verify_and_prune(now);
     return 0ms;
   }
+  if (!under_way_.valid())
+    files_->check_if_due(series_.look(), now,
+                         [this] { return pause_verification(); });
   if (command_.is_running() || (plan_ && plan_->due(now)))
     return 250ms;
   return std::min(10'000ms, times_.interval_s * 250ms);
@@ -118,11 +125,15 @@ void backup_scheduler::verify_and_prune(std::int64_t now) {
     prune_due_ = false;
     return prune(config_->backup.keep);
   }
-  auto go_on = [this](std::uint64_t, std::uint64_t) {
-    return stopped_.wait_for(verification_pause) != std::future_status::ready;
-  };
+  auto go_on
+    = [this](std::uint64_t, std::uint64_t) { return pause_verification(); };
   if (auto loss = series_.verify_next(now, go_on))
     note(*loss, now);
+}
+
+/// Returns false if the scheduler must stop.
+bool backup_scheduler::pause_verification() const {
+  return stopped_.wait_for(verification_pause) != std::future_status::ready;
 }
 
 void backup_scheduler::note(const storage::backup_series::loss& x,
@@ -158,6 +169,10 @@ void backup_scheduler::publish(std::int64_t now) {
   next.backup_fault = plan_ ? plan_->fault(now) : "";
   if (next.backup_fault.empty() && !found.corrupt.empty())
     next.backup_fault = found.corrupt.front() + " is corrupt";
+  if (next.backup_fault.empty())
+    next.backup_fault = files_->fault(found);
+  files_->publish(found, next.size.used + next.size.reusable);
+  next.files = found.files.count;
   next.backups_good = found.good_count;
   next.backups_corrupt = found.corrupt.size();
   next.all
@@ -280,15 +295,19 @@ void backup_scheduler::add_gauges(metrics& to) const {
       "checksum.",
       "state=\"" + std::string{state.first} + '"',
       [this, state] { return static_cast<double>(last().*state.second); });
-  to.gauge("jindou_backup_missing",
-           "1 if the last scheduled backup failed or is suspect, or if a "
-           "scheduled backup is corrupt, has disappeared or is overdue. "
-           "Otherwise 0, also when scheduled backups are off.",
-           "", [this] { return last().backup_fault.empty() ? 0.0 : 1.0; });
+  to.gauge(
+    "jindou_backup_missing",
+    "1 if the last scheduled backup failed, is suspect or lacks files, or if a "
+    "scheduled backup is corrupt, has disappeared or is overdue. "
+    "Otherwise 0, also when scheduled backups are off.",
+    "", [this] { return last().backup_fault.empty() ? 0.0 : 1.0; });
   add_alert_gauges(to);
 }
 
 void backup_scheduler::add_alert_gauges(metrics& to) const {
+  to.gauge("jindou_backup_files",
+           "Number of files from files.dir in the newest scheduled backup.", "",
+           [this] { return static_cast<double>(last().files); });
   to.gauge("jindou_backup_command_failed",
            "1 if the last run of backup.command failed. Otherwise 0.", "",
            [this] { return last().command_fault.empty() ? 0.0 : 1.0; });

@@ -23,6 +23,12 @@
 
 namespace jindou::app {
 
+/// What makes a backup. `files` is also the one of `runner`.
+struct backup_parts {
+  backup_runner& runner;
+  std::shared_ptr<file_backups> files;
+};
+
 /// Makes the scheduled backups that the `[backup]` options configure, verifies
 /// them, removes old ones, starts `backup.command`, and measures the size of
 /// the store. It has its own thread, because all of this work blocks on disk
@@ -44,6 +50,8 @@ public:
     std::string command_fault;
     /// The numbers of good and of corrupt scheduled backups.
     std::size_t backups_good = 0, backups_corrupt = 0;
+    /// The number of the users' files in the newest scheduled backup.
+    std::uint64_t files = 0;
     /// The scheduled backups. A pointer, because reports are copied often.
     std::shared_ptr<const std::vector<storage::backup_series::listed>> all;
   };
@@ -52,7 +60,7 @@ public:
   /// not serving may lag, so its backup could lack messages. `cluster_origin`
   /// returns the origin of the current member list, or "" if there is none.
   backup_scheduler(shared_options config, storage::store_lineage store,
-                   backup_runner& backups, std::function<bool()> serves,
+                   backup_parts parts, std::function<bool()> serves,
                    std::function<std::string()> cluster_origin);
   ~backup_scheduler();
 
@@ -77,6 +85,7 @@ private:
   void start_due_work(std::int64_t now);
   void scan(std::int64_t now);
   void verify_and_prune(std::int64_t now);
+  bool pause_verification() const;
   void note(const storage::backup_series::loss& x, std::int64_t now);
   void publish(std::int64_t now);
   void begin_backup(std::int64_t now);
@@ -86,6 +95,7 @@ private:
 
   shared_options config_;
   backup_runner& backups_;
+  std::shared_ptr<file_backups> files_;
   std::function<bool()> serves_;
   std::function<std::string()> cluster_origin_;
   storage::backup_series series_;

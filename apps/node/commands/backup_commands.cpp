@@ -6,6 +6,7 @@
 #include "apps/node/start/secret_file.hpp"
 #include "apps/node/start/store_fault.hpp"
 #include "configs/src/command_line.hpp"
+#include "messages/files/file_status.hpp"
 #include "messages/peers/peer_address.hpp"
 #include "messages/wire/json_reader.hpp"
 #include "messages/wire/json_text.hpp"
@@ -175,14 +176,21 @@ int report_backup(const std::string& dir, std::uint64_t total,
                  "system, but that path does not exist here. A systemd service "
                  "or a container has its own /tmp and other directories.\n",
                  dir.c_str());
-  std::printf("backup of %llu bytes in %s\n",
-              static_cast<unsigned long long>(total), dir.c_str());
+  auto content = std::to_string(total) + " bytes";
+  if (auto files = state.number_of("files"); files != 0)
+    content += " and " + std::to_string(files) + " files";
+  std::printf("backup of %s in %s\n", content.c_str(), dir.c_str());
+  auto partial = state.text_of("partial");
+  if (!partial.empty())
+    complain("keep your older backups, because this one lacks files: "
+             + partial);
   auto behind = state.text_of("behind");
   if (!behind.empty())
     complain(behind);
   auto damage = state.text_of("damage");
   if (damage.empty())
-    return behind.empty() ? configs::exit_ok : configs::exit_damaged;
+    return behind.empty() && partial.empty() ? configs::exit_ok
+                                             : configs::exit_damaged;
   complain(
     "keep your older backups, because the store that was copied is corrupt: "
     + damage);
@@ -216,6 +224,52 @@ int follow(const configs::options& chosen, const std::string& token,
   }
 }
 
+/// Returns the files that a restore must bring back. The restore itself reports
+/// a backup whose manifest cannot be read.
+storage::listed_files files_to_restore(const configs::options& chosen) {
+  const auto manifest = storage::read_manifest(chosen.maintenance.restore_from);
+  if (!manifest || chosen.maintenance.without_files)
+    return {};
+  return manifest->files;
+}
+
+/// Returns the exit code.
+int report_restored_files(const storage::listed_files& wanted,
+                          const storage::restored_files& x,
+                          const std::string& dir) {
+  if (wanted.count != 0)
+    std::printf("added %llu files to %s, which already had %llu\n",
+                static_cast<unsigned long long>(x.added), dir.c_str(),
+                static_cast<unsigned long long>(x.kept));
+  if (x.corrupt != 0)
+    complain("the store is restored, but not " + std::to_string(x.corrupt)
+             + " files that are corrupt in the backup. --check-store lists "
+               "them");
+  if (wanted.is_partial)
+    complain("the store is restored, but the backup lacks files. "
+             "--check-files lists those that are missing now");
+  return x.corrupt != 0 || wanted.is_partial ? configs::exit_damaged
+                                             : configs::exit_ok;
+}
+
+void warn_of_secrets(const configs::options& chosen,
+                     const storage::restored_store& done) {
+  for (const auto& x : done.differing_secrets)
+    complain("kept " + x
+             + ", which differs from the backup. If other programs use the "
+               "secret of the backup, copy it over this file");
+  const auto& signing = chosen.webhook.secret_file;
+  if (!signing.empty() && access(signing.c_str(), F_OK) != 0)
+    complain(signing
+             + " is missing. Put the webhook secret there, or the node creates "
+               "a new one that your back end does not know");
+  const auto& web_key = chosen.push.web_key_file;
+  if (!web_key.empty() && access(web_key.c_str(), F_OK) != 0)
+    complain(web_key
+             + " is missing. Put the Web Push key there, or the node creates a "
+               "new one, and each browser must subscribe again");
+}
+
 } // namespace
 
 int backup_to(const configs::options& chosen) {
@@ -239,6 +293,14 @@ int backup_to(const configs::options& chosen) {
 }
 
 int restore_from(const configs::options& chosen) {
+  const auto files = files_to_restore(chosen);
+  if (files.count != 0 && file_store_of(chosen.files) != file_store::disk) {
+    complain("the backup has " + std::to_string(files.count)
+             + " files, but this node does not keep files on its disk. Set "
+               "files.dir and no files.bucket-url, or add --without-files");
+    return configs::exit_config;
+  }
+  const auto files_dir = files.count == 0 ? "" : files_folder_of(chosen);
   progress_line line;
   auto& dir = chosen.node.data_dir;
   auto show = [&](std::uint64_t x, std::uint64_t all) {
@@ -254,7 +316,8 @@ int restore_from(const configs::options& chosen) {
   const auto next_second = std::chrono::floor<std::chrono::seconds>(now) + 1s;
   const auto end = std::chrono::steady_clock::now() + (next_second - now);
   to.revokes_before_s = next_second.count();
-  auto done = storage::restore(chosen.maintenance.restore_from, dir, show, to);
+  auto done = storage::restore(chosen.maintenance.restore_from, dir, show, to,
+                               files_dir);
   line.end();
   if (!done) {
     complain(words_of(done.error()));
@@ -264,21 +327,8 @@ int restore_from(const configs::options& chosen) {
   std::printf("restored %llu bytes into %s as %s\n",
               static_cast<unsigned long long>(done->bytes), dir.c_str(),
               done->data_uuid.c_str());
-  for (const auto& x : done->differing_secrets)
-    complain("kept " + x
-             + ", which differs from the backup. If other programs use the "
-               "secret of the backup, copy it over this file");
-  const auto& signing = chosen.webhook.secret_file;
-  if (!signing.empty() && access(signing.c_str(), F_OK) != 0)
-    complain(signing
-             + " is missing. Put the webhook secret there, or the node creates "
-               "a new one that your back end does not know");
-  const auto& web_key = chosen.push.web_key_file;
-  if (!web_key.empty() && access(web_key.c_str(), F_OK) != 0)
-    complain(web_key
-             + " is missing. Put the Web Push key there, or the node creates a "
-               "new one, and each browser must subscribe again");
-  return configs::exit_ok;
+  warn_of_secrets(chosen, *done);
+  return report_restored_files(files, done->files, files_dir);
 }
 
 int shrink_store(const configs::options& chosen) {

@@ -5,6 +5,7 @@
 #include "configs/src/resources.hpp"
 #include "messages/basics/visible_text.hpp"
 #include "storage/copies/copy_manifest.hpp"
+#include "storage/copies/file_check.hpp"
 #include "storage/offline/export_printer.hpp"
 #include "storage/offline/page_check.hpp"
 #include "storage/offline/store_check.hpp"
@@ -64,6 +65,23 @@ void print_checksum(const storage::result<storage::copy_manifest>& x,
               storage::date_of(*x).c_str());
 }
 
+void check_saved_files(const std::string& dir, const storage::listed_files& all,
+                       damage_lines& damage) {
+  if (all.is_partial)
+    damage("the backup lacks files that files.dir had");
+  const auto before = damage.count;
+  const auto done = storage::verify_files(
+    dir, all, {},
+    [&](const storage::listed_file&, const std::string& what) { damage(what); },
+    [] { return true; });
+  if (!done)
+    damage(words_of(done.error()));
+  if (all.count != 0 && damage.count == before)
+    std::puts(fmt::format("{} files of {} bytes: the checksums are right",
+                          all.count, all.bytes)
+                .c_str());
+}
+
 /// Speeds up the store check by loading a file into the kernel's page cache, up
 /// to half of the memory that it may use. SQLite checks single pages from the
 /// end of the file backwards, which is much slower than sequential reads. Read
@@ -119,6 +137,8 @@ int check_store(const configs::options& chosen) {
   auto pages = checking.get();
   if (sum)
     print_checksum(*sum, damage);
+  if (const auto manifest = storage::read_manifest(dir))
+    check_saved_files(dir, manifest->files, damage);
   if (!census || !pages)
     return give_up(dir, census ? pages.error() : census.error());
   for (const auto& what : pages->damage)

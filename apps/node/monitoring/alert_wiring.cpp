@@ -1,6 +1,7 @@
 #include "apps/node/monitoring/alert_wiring.hpp"
 
 #include "actors/inspection/alerts/disk_alerts.hpp"
+#include "actors/inspection/alerts/file_alerts.hpp"
 #include "storage/store_health.hpp"
 
 #include <chrono>
@@ -22,6 +23,12 @@ void add_upkeep_alerts(actors::inspection::watch& to,
     return actors::inspection::failed_backup_command(
       from->last().command_fault);
   });
+}
+
+void add_file_alerts(actors::inspection::watch& to,
+                     std::shared_ptr<const file_status> of) {
+  to.add_rules(
+    [from = std::move(of)] { return actors::inspection::file_alerts(*from); });
 }
 
 std::vector<actors::inspection::alert>

@@ -1,8 +1,11 @@
 // Sets up the inspection port for `jindou-shell`: the parts of the node that
 // shell commands can inspect, and the secrets that grant access.
 
+#include "actors/http/api/files/file_addresses.hpp"
 #include "actors/http/api/node/connection_list.hpp"
-#include "actors/http/api/reports/report_json.hpp"
+#include "actors/http/server/transfers/disk_files.hpp"
+#include "apps/node/files/file_listing.hpp"
+#include "apps/node/files/file_remover.hpp"
 #include "apps/node/node_impl.hpp"
 #include "apps/node/search/search_service.hpp"
 #include "configs/src/option_table.hpp"
@@ -47,9 +50,20 @@ auto status_function(caf::actor_system& system) {
   };
 }
 
-auto evidence_url_function(shared_options config, actors::node_port& port) {
-  return [config = std::move(config), &port](const std::string& key) {
-    return actors::http::evidence_url(key, config->files, port.external_ms());
+auto evidence_url_function(shared_options config, actors::node_port& port,
+                           const actors::http::disk_files* disk,
+                           std::string client_api) {
+  return [config = std::move(config), &port, disk,
+          origin = std::move(client_api)](const std::string& key) {
+    using actors::http::download_signer;
+    const auto& files = config->files;
+    if (file_store_of(files) == file_store::bucket)
+      return download_signer{files, port.external_ms()}.url_of(key);
+    if (disk == nullptr)
+      return std::string{};
+    const actors::http::disk_location at{
+      actors::http::files_url_of(files, origin), disk->given().secret};
+    return download_signer{at, port.external_ms()}.url_of(key);
   };
 }
 
@@ -62,11 +76,35 @@ std::vector<inspection::option_value> values_of(const option_values& running) {
   return res;
 }
 
+inspection::store_state store_state_of(const local_replicas& replicas,
+                                       const backup_scheduler& backups) {
+  const auto& health = replicas.health();
+  return {health.free_bytes, health.no_space,
+          replicas.condition().damaged_groups(), backups.last().backup_age_s};
+}
+
 void add_replica_parts(inspection::node_parts& to, const local_replicas& from) {
   to.node = from.node();
   to.cluster_id = from.first_handshake().cluster_id;
   to.quarantine = from.quarantine_orders();
   to.others = from.actors();
+}
+
+/// Shape: `to` has its `config` and its `port`.
+void add_file_parts(inspection::node_parts& to,
+                    std::shared_ptr<const file_status> status) {
+  to.files = std::move(status);
+  to.list_files = [config = to.config, port = to.port](const auto& prefix,
+                                                       const auto& after) {
+    return list_files(*config, prefix, after, port->external_ms());
+  };
+  to.remove_file = [config = to.config, port = to.port, files = to.files](
+                     const std::string& key) -> result<void, std::string> {
+    if (files->running_backups > 0
+        && file_store_of(config->files) == file_store::disk)
+      return std::string{"a backup is copying the files"};
+    return remove_file(*config, key, port->external_ms());
+  };
 }
 
 void name_pushers_among_others(inspection::node_parts& of) {
@@ -164,15 +202,11 @@ inspection::node_parts node::impl::node_parts_of() {
   x.config = config_;
   x.port = port_.get();
   x.is_system_account = [this](auto& uid) { return accounts_->contains(uid); };
-  x.evidence_url = evidence_url_function(config_, *port_);
+  x.evidence_url = evidence_url_function(config_, *port_, disk_files_.get(),
+                                         client_api_url_);
   x.receives_move = [this] { return move_->only_receives(); };
   x.options = [this] { return values_of(*config_); };
-  x.store = [this] {
-    auto& health = replicas_->health();
-    return inspection::store_state{health.free_bytes, health.no_space,
-                                   replicas_->condition().damaged_groups(),
-                                   backup_scheduler_->last().backup_age_s};
-  };
+  x.store = [this] { return store_state_of(*replicas_, *backup_scheduler_); };
   x.backups = [this] { return backup_scheduler_->describe(); };
   if (search_)
     x.search = [this] { return search_->status(); };
@@ -182,6 +216,7 @@ inspection::node_parts node::impl::node_parts_of() {
   x.watching = watch_;
   x.ask_status = status_function(*system_);
   add_replica_parts(x, *replicas_);
+  add_file_parts(x, file_status_);
   name_pushers_among_others(x);
   x.relay = shell_relay_;
   add_cluster_parts(x, replicas_->host(), peers_);

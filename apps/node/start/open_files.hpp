@@ -17,11 +17,19 @@ struct file_shares {
   std::uint64_t monitor = 0;
   std::uint64_t shells = 0;
   std::uint64_t client_api = 0;
+  /// The open files of uploads and downloads.
+  std::uint64_t transfers = 0;
 
   /// Gives the client API up to a quarter of the share of the clients.
   constexpr void add_client_api(std::uint64_t wanted) {
     client_api = std::min(wanted, clients / 4);
     clients -= client_api;
+  }
+
+  /// Gives transfers one file for each connection of the client API, at most.
+  constexpr void add_transfers(std::uint64_t wanted) {
+    transfers = std::min(wanted, client_api);
+    clients -= transfers;
   }
 };
 

@@ -1,7 +1,7 @@
 #include "apps/node/start/start_advice.hpp"
 
 #include "actors/basics/http_client/url.hpp"
-#include "actors/http/api/files/store_kind.hpp"
+#include "actors/http/api/files/bucket_warnings.hpp"
 #include "apps/node/cluster/member_secrets.hpp"
 #include "configs/src/address.hpp"
 #include "messages/peers/peer_address.hpp"
@@ -116,7 +116,7 @@ std::vector<std::string> option_warnings(const configs::options& x) {
     out.emplace_back("http.manager-token-file has no effect, because "
                      "http.manager-token is set");
   add_jwt_warnings(x, out);
-  if (auto text = actors::http::store_warning(x.files); !text.empty())
+  for (auto& text : actors::http::bucket_warnings(x.files))
     out.push_back(std::move(text));
   if (x.cluster.private_network && x.cluster.tls_cert_file.empty()
       && !peer::configured_ids(x).empty())

@@ -7,6 +7,7 @@
 #include "apps/node/back_end/push_wiring.hpp"
 #include "apps/node/cluster/member_secrets.hpp"
 #include "apps/node/cluster/peer_tls.hpp"
+#include "apps/node/files/disk_wiring.hpp"
 #include "apps/node/replicas/replica_options.hpp"
 #include "apps/node/start/start_advice.hpp"
 #include "apps/node/start/store_fault.hpp"
@@ -104,7 +105,8 @@ public:
          {&start_checker::check_token, &start_checker::check_webhook,
           &start_checker::check_jwt, &start_checker::check_peer_tls,
           &start_checker::check_gateway_tls, &start_checker::check_words,
-          &start_checker::check_push, &start_checker::check_listeners})
+          &start_checker::check_push, &start_checker::check_files_dir,
+          &start_checker::check_listeners})
       if (auto good = (this->*step)(); !good)
         return good;
     return {};
@@ -220,6 +222,22 @@ private:
     const auto& text = good.error().text;
     return configs::config_error{
       .key = text.substr(0, text.find_first_of(" :")), .text = text};
+  }
+
+  start_verdict check_files_dir() const {
+    const auto folder = files_folder_of(x_);
+    if (folder.empty())
+      return {};
+    if (file_store_of(x_.files) == file_store::disk
+        && x_.client_api.addr.empty())
+      return wrong_option(
+        "files.dir",
+        "the client API serves these files, so client-api.addr must be set");
+    if (const auto code = folder_errno(folder, true); code != 0)
+      return wrong_option("files.dir",
+                          "cannot write to " + folder + ": "
+                            + std::generic_category().message(code));
+    return check_secret("inspection.secret-dir", files_secret_file(x_));
   }
 
   start_verdict check_words() const {

@@ -1,6 +1,11 @@
 #include "apps/node/users/user_eraser.hpp"
 
+#include "actors/basics/recording/upload_history.hpp"
+#include "actors/node_api/files/erased_files.hpp"
+#include "actors/node_api/files/hold_writes.hpp"
 #include "apps/node/wiring/node_core.hpp"
+#include "messages/files/file_keys.hpp"
+#include "messages/metrics/counter.hpp"
 
 #include <spdlog/spdlog.h>
 
@@ -87,11 +92,45 @@ user_eraser::stepped user_eraser::step(const erasure_job& job,
   mine.scanning.reset();
   if (job.is_leftover())
     return leads(job.home) ? write(job, job.removal()) : no_job_work;
+  if (!job.files_prefix.empty() && leads(job.home))
+    return scan_files_again(job, mine);
   if (!job.confirmed.contains(options_.own_id))
     return confirm(job, mine);
-  if (leads(job.home) && job.pending(options_.members()).empty())
+  if (leads(job.home) && job.files_prefix.empty()
+      && job.pending(options_.members()).empty())
     return finish(job);
   return no_job_work;
+}
+
+// -- files --------------------------------------------------------------------
+
+user_eraser::stepped user_eraser::end_hiding(const erasure_job& job) {
+  auto call = loop_.call();
+  const auto found
+    = loop_.run(actors::revoke_files_of_user(call, files_prefix_of(job.uid)));
+  if (!found)
+    return found.error();
+  options_.counters->add(counter::file_holds_revoked, found->changed_holds);
+  return write(job, job.end_of_hiding(found->has_holds));
+}
+
+/// A forward can have read a hold just before it was revoked.
+user_eraser::stepped user_eraser::scan_files_again(const erasure_job& job,
+                                                   local_work& mine) {
+  const auto now = clock::now();
+  mine.forwards_end_at
+    = mine.forwards_end_at.value_or(now + actors::hold_write_time);
+  if (now < *mine.forwards_end_at)
+    return no_job_work;
+  mine.forwards_end_at.reset();
+  auto call = loop_.call();
+  const auto found
+    = loop_.run(actors::revoke_late_copies(call, job.files_prefix));
+  if (!found)
+    return found.error();
+  options_.counters->add(counter::file_holds_revoked, found->changed_holds);
+  return found->changed_holds == 0 ? write(job, job.end_of_file_scans())
+                                   : no_job_pause;
 }
 
 // -- erasing ------------------------------------------------------------------
@@ -115,8 +154,10 @@ user_eraser::stepped user_eraser::confirm(const erasure_job& job,
 
 void user_eraser::erase_events(const erasure_job& job,
                                const local_work& mine) const {
+  const auto of_transfers = actors::transfers_name_of(mine.uid);
   options_.user_events->erase([&](std::string_view uid) {
-    return mine.uid.empty() ? erasure_key(uid) == job.key : uid == mine.uid;
+    return mine.uid.empty() ? erasure_key(uid) == job.key
+                            : uid == mine.uid || uid == of_transfers;
   });
 }
 

@@ -71,6 +71,8 @@ private:
     /// Units: ms since 1970.
     std::int64_t applied_ms = 0;
     clock::time_point retry_at;
+    /// When no forward of a revoked file can be running any more.
+    std::optional<clock::time_point> forwards_end_at;
   };
 
   /// The pause after a step, or nothing if the job has no work for this node.
@@ -100,6 +102,8 @@ private:
                                group_id group);
   void save_rounds(const std::vector<const erasure_job*>& jobs);
   void retry_later(const erasure_job& job, errc why);
+  stepped end_hiding(const erasure_job& job);
+  stepped scan_files_again(const erasure_job& job, local_work& mine);
   stepped confirm(const erasure_job& job, local_work& mine);
   void erase_events(const erasure_job& job, const local_work& mine) const;
   stepped finish(const erasure_job& job);

@@ -41,7 +41,7 @@ user_eraser::stepped user_eraser::hide(const erasure_job& job,
     return current->walks ? continue_scan(job, mine)
                           : begin_walk(job, *current);
   if (job.round(options_.groups()) == 0)
-    return leads(job.home) ? write(job, job.end_of_hiding()) : no_job_work;
+    return leads(job.home) ? end_hiding(job) : no_job_work;
   return begin_next_group(job);
 }
 

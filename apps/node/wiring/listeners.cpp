@@ -1,5 +1,6 @@
 // The listeners of a node: sockets for clients, HTTP for back ends, metrics.
 
+#include "apps/node/files/disk_wiring.hpp"
 #include "apps/node/node_impl.hpp"
 #include "apps/node/start/told_address.hpp"
 #include "messages/scheduling/scheduler.hpp"
@@ -282,6 +283,7 @@ auto open_client_api(actors::http::http_options x,
   const auto address = configs::parse_address(chosen.client_api.addr);
   std::tie(x.api_address, x.api_port) = std::tie(address->ip, address->port);
   x.for_clients = true;
+  x.demo_client_api = client_api_url(chosen, address->port);
   x.times.header = ms(chosen.gateway.connect_timeout);
   x.times.idle = std::min(x.times.idle, ms(chosen.gateway.conn_idle_time));
   if (chosen.client_api.tls_on)
@@ -292,11 +294,22 @@ auto open_client_api(actors::http::http_options x,
 } // namespace
 
 result<void, start_error> node::impl::open_listeners() {
+  const auto disk
+    = open_disk_files({.config = config_,
+                       .status = file_status_,
+                       .now_ms = [this] { return port_->external_ms(); },
+                       .transfers_max = files_.transfers},
+                      replicas_->host()->snapshot()->members.size());
+  if (!disk)
+    return disk.error();
+  disk_files_ = *disk;
   gateway_ = std::make_unique<actors::gateway>(gateway_options_of());
   if (auto why = gateway_->start(); !why.empty())
     return start_error{1, why};
   auto options = http_options_of();
   options.console = console_parts_of();
+  options.files = file_status_;
+  options.disk = disk_files_;
   // The client API comes first, because the chat page needs its port.
   if (!config_->client_api.addr.empty() && !config_->node.receive_move) {
     auto of_clients = options;
@@ -307,8 +320,9 @@ result<void, start_error> node::impl::open_listeners() {
     if (!listener)
       return start_error{1, listener.error()};
     client_api_ = *std::move(listener);
-    options.demo_client_api = client_api_url(*config_, client_api_->api_port());
+    client_api_url_ = client_api_url(*config_, client_api_->api_port());
   }
+  options.demo_client_api = client_api_url_;
   options.demo_secret = demo_secret_;
   auto http = actors::http::serve_api(options);
   if (!http)

@@ -38,6 +38,9 @@ actors::channel_services node_core::channel_services_of() {
   x.takes_list_versions = [host = replicas_->host()] {
     return host->snapshot()->has_level(fourth_feature_level);
   };
+  x.takes_file_keys = [host = replicas_->host()] {
+    return host->snapshot()->has_level(fifth_feature_level);
+  };
   x.takes_contacts = x.takes_list_versions; // Both need the same level.
   x.push = [pool = pushers_](const push_delivery_ptr& p) { pool->push(p); };
   x.sessions = sessions_;

@@ -161,6 +161,8 @@ bool write_body(const append_message& x, byte_vector& bytes) {
     out.value(x.mentions);
   if ((x.flags & append_flags::list_version) != 0)
     out.number(x.list_version);
+  if ((x.flags & append_flags::file_keys) != 0)
+    out.value(x.file_keys);
   return out.fits();
 }
 
@@ -324,6 +326,8 @@ result<append_message> read_append(byte_span rec) {
     res.mentions = texts.text(texts.number<std::uint32_t>());
   if ((res.flags & append_flags::list_version) != 0)
     res.list_version = texts.number<std::uint64_t>();
+  if ((res.flags & append_flags::file_keys) != 0)
+    res.file_keys = texts.text(texts.number<std::uint32_t>());
   if (!texts.done() || (res.chan_no != 0 && !res.channel_id.empty()))
     return errc::corrupt;
   return res;

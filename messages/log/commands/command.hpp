@@ -3,6 +3,7 @@
 #include "messages/basics/bytes.hpp"
 #include "messages/basics/ids.hpp"
 #include "messages/basics/result.hpp"
+#include "messages/files/file_commands.hpp"
 #include "messages/log/commands/command_parts.hpp"
 #include "messages/log/commands/group_commands.hpp"
 #include "messages/log/commands/pending_commands.hpp"
@@ -85,6 +86,9 @@ enum class op : std::uint8_t {
   push_put = 50,
   push_claim = 51,
   push_drop = 52,
+  hold_put = 53,
+  holds_revoke = 54,
+  holds_sweep = 55,
 };
 
 /// Makes or overwrites a channel record. With `only_if_missing` an existing
@@ -360,7 +364,8 @@ struct any
         settings_put, upload_charge, marks_put, reaction_put, reaction_drop,
         flag_put, pending_put, pending_drop, block_put, contacts_charge,
         report_put, report_close, report_expire, group_join, group_silence,
-        group_settings, group_disband, push_put, push_claim, push_drop> {
+        group_settings, group_disband, push_put, push_claim, push_drop,
+        hold_put, holds_revoke, holds_sweep> {
   using variant::variant;
 
   any() = default;

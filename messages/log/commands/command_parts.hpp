@@ -57,6 +57,8 @@ constexpr std::uint16_t mentions = 512;
 constexpr std::uint16_t of_third_level = replaced | mentions;
 /// The record has a `list_version`. It needs feature level 4.
 constexpr std::uint16_t list_version = 1'024;
+/// The record has a list of file keys. It needs feature level 5.
+constexpr std::uint16_t file_keys = 2'048;
 } // namespace append_flags
 
 /// The command that stores a message in a channel and gives it a sequence
@@ -104,8 +106,11 @@ struct append_message {
   /// `append_flags::mentions` is set, as a u32 size and its bytes after that.
   std::string_view mentions = {};
   /// For a command: the version of the lists whose subscribers get it, or 0. It
-  /// is encoded only if `append_flags::list_version` is set, as the last u64.
+  /// is encoded only if `append_flags::list_version` is set, as a u64.
   std::uint64_t list_version = 0;
+  /// The managed keys of the payload (`managed_key_list_of`). They are encoded
+  /// only if `append_flags::file_keys` is set, last and like the mentions.
+  std::string_view file_keys = {};
 
   friend bool operator==(const append_message&, const append_message&)
     = default;

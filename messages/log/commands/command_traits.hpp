@@ -98,6 +98,9 @@ constexpr auto all_traits = std::to_array<traits>({
   {op::push_put, 4, notifies::nobody, erased::if_rejected},
   {op::push_claim, 4, notifies::nobody, erased::if_rejected},
   {op::push_drop, 4, notifies::nobody, erased::always},
+  {op::hold_put, 5, notifies::nobody, erased::never},
+  {op::holds_revoke, 5, notifies::nobody, erased::never},
+  {op::holds_sweep, 5, notifies::nobody, erased::never},
 });
 
 /// The last command of each level that a release has, from the first level on.
@@ -158,6 +161,8 @@ constexpr auto essential_ops = std::to_array<op>({
   op::control_drop,
   op::table_drop,
   op::allowed_drop,
+  op::holds_revoke,
+  op::holds_sweep,
 });
 
 /// True for one of `essential_ops`, and for an entry that is no command.

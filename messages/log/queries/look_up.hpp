@@ -2,6 +2,7 @@
 
 #include "messages/basics/ids.hpp"
 #include "messages/basics/reply.hpp"
+#include "messages/files/file_queries.hpp"
 #include "messages/log/queries/browse.hpp"
 #include "messages/log/queries/catch_up_queries.hpp"
 #include "messages/log/queries/data_owner.hpp"
@@ -384,7 +385,8 @@ struct look_up {
     fetch_successors, fetch_push_facts, fetch_badge_page,
     fetch_each<fetch_rows>, fetch_each<fetch_member_facts>,
     fetch_each<fetch_sender_facts>, fetch_push_owner,
-    fetch_each<fetch_push_owner>, fetch_old_push_rows>
+    fetch_each<fetch_push_owner>, fetch_old_push_rows, fetch_holds,
+    fetch_each<fetch_holds>, fetch_due_holds, fetch_file_totals>
     what;
 };
 

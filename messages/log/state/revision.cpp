@@ -43,10 +43,14 @@ result<command::message_edit> edit_of(const channel_key& channel,
   edited.payload = wish.payload;
   // The checksum of the first payload must not outlive that payload.
   edited.flags &= static_cast<std::uint16_t>(
-    ~(command::append_flags::replaced | command::append_flags::mentions));
+    ~(command::append_flags::replaced | command::append_flags::mentions
+      | command::append_flags::file_keys));
   edited.mentions = wish.mentions;
   if (!wish.mentions.empty())
     edited.flags |= command::append_flags::mentions;
+  edited.file_keys = wish.file_keys;
+  if (!wish.file_keys.empty())
+    edited.flags |= command::append_flags::file_keys;
   if (auto why = command::encode(edited, res.message); why != errc::none)
     return why;
   return res;

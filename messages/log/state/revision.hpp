@@ -39,6 +39,8 @@ struct edit_wish {
   std::string_view request_id;
   /// The mention list of the payload, or "".
   std::string_view mentions = {};
+  /// The list of its managed file keys, or "".
+  std::string_view file_keys = {};
 };
 
 /// Returns the command that edits the message `x` of `channel`.

@@ -13,6 +13,7 @@
 #include "storage/state/applier/reader_ranges.hpp"
 #include "storage/state/formats/stream_origins.hpp"
 #include "storage/state/reads/catch_up_reads.hpp"
+#include "storage/state/reads/file_reads.hpp"
 #include "storage/state/reads/mark_reads.hpp"
 #include "storage/state/reads/message_lookup.hpp"
 #include "storage/state/reads/push_reads.hpp"

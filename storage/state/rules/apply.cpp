@@ -6,6 +6,7 @@
 #include "messages/raft/feature_level.hpp"
 #include "messages/raft/membership.hpp"
 #include "storage/state/formats/deletion_mark.hpp"
+#include "storage/state/rules/apply_files.hpp"
 #include "storage/state/rules/apply_marks.hpp"
 #include "storage/state/rules/apply_push.hpp"
 #include "storage/state/rules/apply_reactions.hpp"
@@ -63,6 +64,8 @@ result<applied> applying::run(byte_span rec) {
       return report_rules{state_, head_, res_}.on(cmd);
     else if constexpr (requires(push_rules rules) { rules.on(cmd); })
       return push_rules{state_, head_, res_}.on(cmd);
+    else if constexpr (requires(file_rules rules) { rules.on(cmd); })
+      return file_rules{state_, head_, res_}.on(cmd);
     else if constexpr (requires(table_rules rules) { rules.on(cmd); })
       return table_rules{state_, head_, res_}.on(cmd);
     else if constexpr (requires(pending_changes rules) { rules.on(cmd); })

@@ -7,6 +7,7 @@
 #include "storage/state/rules/apply_retention.hpp"
 #include "storage/state/rules/apply_revisions.hpp"
 #include "storage/state/rules/applying.hpp"
+#include "storage/state/rules/file_holds.hpp"
 
 #include <algorithm>
 
@@ -49,12 +50,17 @@ bool was_sent_alike(const command::append_message& x,
   return x.payload == y.payload;
 }
 
-/// Stores the mentions of the channel's last message, and begins its streams.
-result<void> add_rows_of_message(state& in, channel& to,
+/// Stores the mentions and the files of the channel's last message, and begins
+/// its streams.
+result<void> add_rows_of_message(state& in, const record::head& head,
+                                 channel& to,
                                  const command::append_message& x) {
   const auto seq = to.head.last_seq;
   if (!x.mentions.empty())
     if (auto done = add_mentions(in, to, seq, x); !done)
+      return done;
+  if (!x.file_keys.empty())
+    if (auto done = file_holds{in, head}.replace_uses(to.row, seq, x); !done)
       return done;
   if ((x.setting & wire::setting::stream) != 0)
     return begin_stream(in, to.row.chan_no, seq, x);
@@ -121,7 +127,7 @@ result<void> applying::on(const command::append_message& x) {
   store(*to, x, hash);
   if (stored_seq_ == 1)
     pending_.first_message(to->row.key);
-  return add_rows_of_message(state_, *to, x);
+  return add_rows_of_message(state_, head_, *to, x);
 }
 
 result<bool> applying::is_duplicate(channel& to,

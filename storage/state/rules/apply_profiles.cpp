@@ -3,6 +3,7 @@
 #include "storage/state/rules/apply_revisions.hpp"
 #include "storage/state/rules/apply_social.hpp"
 #include "storage/state/rules/apply_tables.hpp"
+#include "storage/state/rules/file_holds.hpp"
 #include "storage/state/rules/pending_changes.hpp"
 
 // Applies the commands for profiles and conversation settings. `table_rules`
@@ -52,6 +53,11 @@ result<bool> social_rules::store_profile(const command::profile_put& x) {
   if (auto done = table_rules{state_, head_, res_}.on(keyed::put_row(row));
       !done)
     return done.error();
+  if (res_.error == errc::none && row.logo != old.logo)
+    if (auto done = file_holds{state_, head_}.replace_uses(
+          {keyed::file_holder::of_profile(x.channel)}, {row.logo});
+        !done)
+      return done.error();
   return res_.error == errc::none
          && (row.name != old.name || row.logo != old.logo
              || row.extra != old.extra

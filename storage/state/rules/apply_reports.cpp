@@ -1,7 +1,9 @@
 #include "storage/state/rules/apply_reports.hpp"
 
+#include "messages/files/payload_keys.hpp"
 #include "messages/log/state/revision.hpp"
 #include "messages/tables/feature_rows.hpp"
+#include "storage/state/rules/file_holds.hpp"
 
 #include <algorithm>
 #include <array>
@@ -35,11 +37,17 @@ report_parts_with_id(const command::report_put& x) {
   return res;
 }
 
-void replace_report_parts(state& in, const std::string& id,
-                          const std::vector<keyed::report_part_row>& parts) {
+result<void>
+replace_report_parts(state& in, const record::head& head, const std::string& id,
+                     const std::vector<keyed::report_part_row>& parts) {
   in.rows().drop<keyed::report_part_row>(id);
-  for (const auto& part : parts)
+  std::string keys;
+  for (const auto& part : parts) {
     in.rows().put(part);
+    keys += part.file_keys;
+  }
+  return file_holds{in, head}.replace_uses({{keyed::holder_kind::report, id}},
+                                           split_key_list(keys));
 }
 
 } // namespace
@@ -67,8 +75,8 @@ result<void> report_rules::on(const command::report_put& x) {
   if (*keeps)
     rows.drop<keyed::report_part_row>(x.id,
                                       keyed::report_place::moderator_note);
-  else
-    replace_report_parts(state_, x.id, parts);
+  else if (auto done = replace_report_parts(state_, head_, x.id, parts); !done)
+    return done;
   rows.put(filed);
   list({x.id, x.kind, x.reason, x.message_id, x.seq,
         *keeps ? (*old)->copied : head_.time, head_.time,
@@ -146,9 +154,8 @@ result<void> report_rules::on(const command::report_expire& x) {
   unlist(**found);
   rows.drop<keyed::report_row>(x.id);
   rows.drop<keyed::filed_report_row>(x.id);
-  rows.drop<keyed::report_part_row>(x.id);
   res_.changed = 1;
-  return {};
+  return replace_report_parts(state_, head_, x.id, {});
 }
 
 void report_rules::list(const keyed::report_row& x) {

@@ -7,6 +7,7 @@
 #include "storage/state/reads/revision_reads.hpp"
 #include "storage/state/rules/apply_reactions.hpp"
 #include "storage/state/rules/apply_revisions.hpp"
+#include "storage/state/rules/file_holds.hpp"
 #include "storage/state/rules/finished_streams.hpp"
 
 #include <algorithm>
@@ -80,8 +81,11 @@ result<void> drop_streamed(state& in, chan_t chan_no,
   return drop_stream_origin(in, chan_no, client_msg_no);
 }
 
-result<void> drop_rows_of(state& in, const channel_row& of, message_seq seq,
+result<void> drop_rows_of(state& in, const record::head& head,
+                          const channel_row& of, message_seq seq,
                           const std::string& client_msg_no) {
+  if (auto done = file_holds{in, head}.drop_uses(of.key, seq, seq); !done)
+    return done;
   if (auto done = drop_reactions_and_mentions(in, of.key, seq, seq); !done)
     return done;
   if (auto done = drop_finished_streams(in, of.key, seq, seq); !done)
@@ -153,6 +157,10 @@ result<void> retention_rules::on(const command::messages_remove& x) {
   auto& row = (*found)->row;
   if (x.to > row.hidden_to || x.to - row.removed_to > removed_rows_max)
     return refuse(errc::invalid_argument);
+  if (auto gone
+      = file_holds{state_, head_}.drop_uses(row.key, row.removed_to + 1, x.to);
+      !gone)
+    return gone;
   if (auto gone = remove_messages(state_, **found, x.to); !gone)
     return gone;
   for (const auto& client_msg_no : x.streamed)
@@ -189,7 +197,8 @@ result<void> retention_rules::on(const command::message_expire& x) {
     return marked;
   state_.channels().touch(**found);
   state_.removal().drop_row(*at);
-  if (auto gone = drop_rows_of(state_, (*found)->row, x.seq, x.client_msg_no);
+  if (auto gone
+      = drop_rows_of(state_, head_, (*found)->row, x.seq, x.client_msg_no);
       !gone)
     return gone;
   if (auto marked = marks_.expiry((*found)->row.key); !marked)

@@ -4,6 +4,7 @@
 #include "storage/state/formats/expired_seqs.hpp"
 #include "storage/state/rules/apply_reactions.hpp"
 #include "storage/state/rules/apply_retention.hpp"
+#include "storage/state/rules/file_holds.hpp"
 
 #include <string>
 #include <utility>
@@ -147,6 +148,9 @@ result<void> revision_rules::edit(channel& in, const command::message_edit& x,
     return refuse(errc::too_large);
   if (auto done = replace_mentions(state_, in, x.seq, body); !done)
     return done;
+  if (auto done = file_holds{state_, head_}.replace_uses(in.row, x.seq, body);
+      !done)
+    return done;
   res_.changed = version + 1;
   state_.rows().put(edit_request_row{in.row.chan_no, x.seq, x.request_id,
                                      x.payload_digest, res_.changed,
@@ -193,7 +197,7 @@ result<void> revision_rules::delete_message(channel& in,
   state_.channels().touch(in);
   if (*old)
     state_.rows().drop<edit_request_row>(in.row.chan_no, x.seq);
-  if (auto done = drop_rows_of(state_, in.row, x.seq, x.streamed); !done)
+  if (auto done = drop_rows_of(state_, head_, in.row, x.seq, x.streamed); !done)
     return done;
   res_.changed |= 1U << item;
   return revise(in,

@@ -3,6 +3,7 @@
 #include "messages/basics/hash.hpp"
 #include "messages/tables/feature_rows.hpp"
 #include "storage/state/rules/apply_revisions.hpp"
+#include "storage/state/rules/file_holds.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -112,7 +113,11 @@ result<void> table_rules::on(const command::table_drop& x) {
     return {};
   state_.rows().drop_values(*in, *std::move(prefix));
   res_.changed = 1;
-  return {};
+  if (in->id != keyed::profile_row::declared.id)
+    return {};
+  const auto profile = keyed::channel_in(old->front(), 1);
+  return file_holds{state_, head_}.replace_uses(
+    {keyed::file_holder::of_profile(profile)}, {});
 }
 
 } // namespace jindou::storage

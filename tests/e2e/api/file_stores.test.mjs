@@ -25,16 +25,34 @@ const check = (...options) => new Promise((done) => {
 test('--check-bucket accepts each store with its own kind', async (t) => {
   for (const store of ['s3', 'oss', 'cos', 'b2']) {
     const bucket = await bucketFor(t, { store });
-    const [code, text] = await check(...bucket.options, `--files.store=${store}`);
+    const [code, text] = await check(...bucket.deletingOptions, `--files.store=${store}`);
     assert.match(text, store === 'b2' ? /^warning .*can replace a sent file.*\n$/ : /^$/, store);
-    assert.deepEqual([code, bucket.objects.size], [0, 1], store);
+    assert.deepEqual([code, bucket.objects.size], [0, 0], store);
   }
 });
 
 test('--check-bucket accepts a bucket whose proxy drops x-amz-copy-source', async (t) => {
   const bucket = await bucketFor(t, { onCopySource: 'ignore' });
-  assert.deepEqual(await check(...bucket.options), [0, '']);
-  assert.deepEqual([...bucket.objects.values()].map((x) => x.body.length > 0), [true, false]);
+  assert.deepEqual([await check(...bucket.deletingOptions), bucket.objects.size], [[0, ''], 0]);
+});
+
+test('--check-bucket deletes nothing without files.delete-url', async (t) => {
+  const bucket = await bucketFor(t);
+  const [code, text] = await check(...bucket.options);
+  assert.match(text, /^warning deletion: files.delete-url is empty.*\n$/);
+  assert.deepEqual([code, bucket.objects.size, bucket.deletions], [0, 1, []]);
+});
+
+test('--check-bucket finds a delete-url of a proxy or of another folder', async (t) => {
+  for (const status of [200, 204, 404]) {
+    const proxy = await bucketFor(t, { serve: async (_, res) => res.writeHead(status).end() });
+    const [code, text] = await check(...(await bucketFor(t)).options, `--files.delete-url=${proxy.url}`);
+    assert.match(text, new RegExp(`^WRONG +deletion: status ${status}, which is not the response of a`, 'm'));
+    assert.equal(code, 1);
+  }
+  const { options, url } = await bucketFor(t);
+  assert.match((await check(...options, `--files.delete-url=${url}/other`))[1],
+    /^WRONG +download after the deletion: .* same bucket and folder/m);
 });
 
 test('--check-bucket names what is wrong', async (t) => {
@@ -44,10 +62,13 @@ test('--check-bucket names what is wrong', async (t) => {
     [{ store: 'cos' }, /second upload: a sender can replace a sent file/],
     [{ isPrivate: false }, /Make the bucket private\n.*ignores the signed length/],
     [{ onCopySource: 'obey' }, /^WRONG .*obeys an unsigned x-amz-copy-source.*4\.21.*proxy.*\n$/],
+    [{ onDelete: 'reject' }, /deletion: status 403 \(AccessDenied\).* files.delete-url/],
+    [{ onDelete: 'ignore' }, /deletion: the file is still there/],
+    [{ onDelete: 'not-found' }, /deletion: status 404, which is not the response of a bucket/],
     [{ cors: { ...cors, origin: 'https://other.example' } }, /chat.example: .* allow this origin/],
     [{ cors: { ...cors, methods: 'GET' } }, /must allow the method PUT/],
     [{ cors: { ...cors, headers: 'Content-Type' } }, /must allow the header if-none-match/]]) {
-    const [code, text] = await check(...(await bucketFor(t, changes)).options);
+    const [code, text] = await check(...(await bucketFor(t, changes)).deletingOptions);
     assert.match(text, expected);
     assert.equal(code, 1);
   }
@@ -81,6 +102,13 @@ test('OSS gets an upload with the safe type, and only once', async (t) => {
     assert.deepEqual([res.headers.get('content-type'), await res.text()], [served, '<a>']);
   }
   assert.doesNotMatch(node.output, /files\.store/);
+});
+
+test('a node warns at its start of a quoted key id, and does not log it', async (t) => {
+  const { url } = await bucketFor(t);
+  const node = await NodeProcess.startFor(t, ...bucketOptions(url, "'hush'"));
+  await node.says(/\[option-doubtful\] files.access-key-id begins or ends with a quote/);
+  assert.doesNotMatch(node.output, /hush/);
 });
 
 test('a node with B2 warns at its start', async (t) => {

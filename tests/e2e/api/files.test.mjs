@@ -158,7 +158,8 @@ describe('files on three nodes', () => {
     assert.deepEqual(await as('ben').ok('/file/forward', forward(key, team, user('fay'))), { key });
     assert.deepEqual(await download('fay', user('ben'), key), ['image/png', 'inline', 'first']);
     assert.equal(await linked('fay', user('ann'), key), false);
-    await as('fay').ok('/file/forward', forward(key, user('ben'), user('gus')));
+    await as('fay').ok('/file/forward', { ...forward(key, user('ben'), user('gus')), tracked: 1 });
+    await node().must('/message/send', { ...user('gus'), from_uid: 'fay', payload: btoa(key) });
     assert.equal(await linked('gus', user('fay'), key), true);
 
     assert.equal((await node().post('/user/erase', { uid: 'fay' })).status < 300, true);
@@ -179,7 +180,9 @@ describe('files on three nodes', () => {
       ['eve', user('ann'), user('eve'), '404 file_not_found'],
       ['ben', club, user('ann@eve'), '403 channel_not_accessible'],
       ['ben', club, user('gus'), '403 not_allowed'],
-      ['ben', user(''), user('ann'), '400 invalid_request']])
+      ['ben', user(''), user('ann'), '400 invalid_request'],
+      ['ben', user('x'.repeat(1_025)), user('ann'), '400 invalid_request'],
+      ['ben', club, user('x'.repeat(1_025)), '400 invalid_request']])
       assert.equal(await as(uid).outcome('/file/forward', forward(key, from, to)), outcome, uid);
     assert.equal(await linked('gus', user('ben'), key), false);
   });

@@ -140,6 +140,41 @@ tests:
             exp_annotations:
               summary: "n1: the command after a backup has failed"
 
+  - name: each waiting deletion of a file has one alert
+    interval: 15s
+    input_series:
+      - series: jindou_file_deletion_oldest_seconds{instance="n1"}
+        values: 86400x10
+      - series: jindou_file_deletion_paused{instance="n1",reason="operator"}
+        values: 1x10
+      - series: jindou_file_deletion_paused{instance="n1",reason="no_delete_url"}
+        values: 0x10
+      - series: jindou_file_deletions_waiting{instance="n1"}
+        values: 1x10
+      - series: jindou_file_deletion_oldest_seconds{instance="n2"}
+        values: 86400x10
+      - series: jindou_file_deletion_paused{instance="n2",reason="no_delete_url"}
+        values: 1x10
+      - series: jindou_file_deletions_waiting{instance="n2"}
+        values: 1x10
+      - series: jindou_file_deletion_paused{instance="n3",reason="no_delete_url"}
+        values: 1x10
+      - series: jindou_file_deletions_waiting{instance="n3"}
+        values: 0x10
+    alert_rule_test:
+      - alertname: JindouFileDeletionStuck
+        eval_time: 2m
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: n1}
+            exp_annotations:
+              summary: "n1: the deletion of a file has waited for a day"
+      - alertname: JindouFileDeletionOff
+        eval_time: 2m
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: n2}
+            exp_annotations:
+              summary: "n2: files stay in the bucket, because files.delete-url is empty"
+
   - name: a report that waits
     interval: 15s
     input_series:

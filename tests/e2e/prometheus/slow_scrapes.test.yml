@@ -46,6 +46,16 @@ tests:
         values: 2x20
       - series: jindou_retention_held_groups{instance="n1"}
         values: 1x20
+      - series: jindou_files_full{instance="n1"}
+        values: 1x20
+      - series: jindou_file_deletion_oldest_seconds{instance="n1"}
+        values: 86400x20
+      - series: jindou_file_deletions_waiting{instance="n2"}
+        values: 1x20
+      - series: jindou_file_deletion_paused{instance="n2",reason="no_delete_url"}
+        values: 1x20
+      - series: jindou_file_deletion_paused{instance="n3",reason="restore"}
+        values: 1x20
       - series: jindou_reports_oldest_seconds{instance="n1"}
         values: 43200x20
       - series: jindou_push_failing_seconds{instance="n1",provider="apns"}
@@ -101,6 +111,10 @@ tests:
           - {labels: '{alertname="JindouBackupCommandFailed"}', value: 1}
           - {labels: '{alertname="JindouDiskFilling"}', value: 1}
           - {labels: '{alertname="JindouRetentionHeld"}', value: 1}
+          - {labels: '{alertname="JindouFilesFull"}', value: 1}
+          - {labels: '{alertname="JindouFileDeletionOff"}', value: 1}
+          - {labels: '{alertname="JindouFileDeletionPaused"}', value: 1}
+          - {labels: '{alertname="JindouFileDeletionStuck"}', value: 1}
           - {labels: '{alertname="JindouReportsWaiting"}', value: 1}
           - {labels: '{alertname="JindouPushFailing"}', value: 1}
           - {labels: '{alertname="JindouMessagesDamaged"}', value: 1}

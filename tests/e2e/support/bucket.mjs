@@ -1,4 +1,4 @@
-// A small S3 bucket on loopback, for presigned PUT and GET requests. It verifies
+// A small S3 bucket on loopback, for presigned PUT, GET, DELETE and list requests. It verifies
 // their signatures, and lets pages of every origin make them.
 import { createHash, createHmac } from 'node:crypto';
 import { once } from 'node:events';
@@ -14,7 +14,7 @@ const secret = 'test/secret+of-the-bucket';
 export const bucketOptions = (url, id = keyId, key = secret) => [`--files.bucket-url=${url}`,
   `--files.access-key-id=${id}`, `--files.secret-access-key=${key}`];
 
-/** For tests that only ask for addresses. The node never connects to a bucket. */
+/** For tests that only ask for addresses. Without files.delete-url, the node never connects to it. */
 export const unusedBucket = bucketOptions('http://bucket.invalid/chat');
 
 const hmac = (key, text) => createHmac('sha256', key).update(text).digest();
@@ -53,6 +53,12 @@ export class Bucket {
   isPrivate = true;
   /** What it does with an unsigned `x-amz-copy-source`: 'reject', 'ignore' or 'obey'. */
   onCopySource = 'reject';
+  /** What it does with a DELETE: 'obey', 'reject', or like a proxy 'ignore' and 'not-found'. */
+  onDelete = 'obey';
+  /** The keys of all signed DELETE requests, in their order. */
+  deletions = [];
+  /** A page of a listing has at most so many keys. */
+  keysPerPage = 1_000;
   /** Maps a key to { type, body }. */
   objects = new Map();
   server = createServer((req, res) => this.serve(req, res).catch(() => res.destroy()));
@@ -65,6 +71,9 @@ export class Bucket {
   }
 
   get options() { return bucketOptions(this.url); }
+
+  /** With these options, the node also deletes files. */
+  get deletingOptions() { return [...this.options, `--files.delete-url=${this.url}`]; }
 
   async stop() {
     closeServer(this.server);
@@ -82,6 +91,10 @@ export class Bucket {
         { 'access-control-allow-methods': methods, 'access-control-allow-headers': headers }).end();
     if (this.isPrivate && !isSigned(req, url))
       return reject(res, 403, 'SignatureDoesNotMatch');
+    if (req.method === 'DELETE')
+      return this.delete(key, res);
+    if (url.searchParams.has('list-type'))
+      return key === '' ? this.list(url.searchParams, res) : reject(res, 404, 'NoSuchKey');
     return req.method === 'PUT' ? this.put(key, req.headers, body, res) : this.get(key, url, res);
   }
 
@@ -102,13 +115,31 @@ export class Bucket {
     return res.end();
   }
 
+  delete(key, res) {
+    this.deletions.push(key);
+    if (this.onDelete === 'reject')
+      return reject(res, 403, 'AccessDenied');
+    if (this.onDelete === 'obey')
+      this.objects.delete(key);
+    return res.writeHead(this.onDelete === 'not-found' ? 404 : 204).end();
+  }
+
+  list(query, res) {
+    const keys = [...this.objects.keys()].sort()
+      .filter((x) => x.startsWith(query.get('prefix') ?? '') && x > (query.get('start-after') ?? ''));
+    const page = keys.slice(0, Math.min(this.keysPerPage, Number(query.get('max-keys') ?? 1_000)));
+    return res.end(`<ListBucketResult><IsTruncated>${page.length < keys.length}</IsTruncated>${
+      page.map((x) => `<Contents><Key>${x}</Key></Contents>`).join('')}</ListBucketResult>`);
+  }
+
   get(key, url, res) {
     const stored = this.objects.get(key);
     if (this.store === 'oss' && url.searchParams.has('response-content-type'))
       return reject(res, 400, 'InvalidRequest');
     if (!stored)
-      return res.writeHead(404).end();
+      return reject(res, 404, 'NoSuchKey');
     res.setHeader('content-type', stored.type);
+    res.setHeader('etag', `"${createHash('md5').update(stored.body).digest('hex')}"`);
     for (const [name, value] of url.searchParams)
       if (name.startsWith('response-'))
         res.setHeader(name.slice('response-'.length), value);

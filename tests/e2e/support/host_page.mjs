@@ -18,6 +18,8 @@ export class HostSite {
   routes = new Map();
   /** Further sources for `connect-src`. */
   connects = [];
+  /** The same for `img-src`. */
+  images = [];
 
   /** `node` needs `signerOptions`. */
   static async start(node) {
@@ -67,8 +69,8 @@ export class HostSite {
       return response.writeHead(404).end();
     return response.writeHead(200, { 'Content-Type': types[pathname.split('.')[1]],
       'Content-Security-Policy': `default-src 'none'; script-src 'self' ${this.api}; `
-        + `style-src 'self'; img-src data: blob:; connect-src 'self' ${this.api} ws://${this.node.ws} `
-        + `${this.connects.join(' ')}; `
+        + `style-src 'self'; img-src data: blob: ${this.images.join(' ')}; `
+        + `connect-src 'self' ${this.api} ws://${this.node.ws} ${this.connects.join(' ')}; `
         + "form-action 'none'; require-trusted-types-for 'script'; trusted-types 'none'",
     }).end(this.#files.get(pathname));
   }

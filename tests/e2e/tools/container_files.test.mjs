@@ -12,8 +12,9 @@ import { binFolder } from '../support/node_process.mjs';
 
 const project = new URL('../../../', import.meta.url);
 const files = ['docs/operate/docker.md', 'docs/get-started/moving-from-wukongim-v2.md',
-  'docs/operate/production.md', 'configs/production/compose.yaml',
-  'configs/production/start-node.sh',
+  'docs/operate/production.md', 'docs/operate/upgrading.md',
+  ...['compose.base.yaml', 'compose.disk.yaml', 'compose.yaml', 'start-node.sh']
+    .map((x) => `configs/production/${x}`),
   ...readdirSync(new URL('configs/docker', project))
     .filter((x) => !x.startsWith('.')).map((x) => `configs/docker/${x}`)];
 

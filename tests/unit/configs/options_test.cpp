@@ -97,6 +97,44 @@ TEST(options_test, needs_a_plain_url_and_an_access_key_for_a_bucket) {
   EXPECT_EQ(blamed(x), "");
 }
 
+TEST(options_test, needs_plain_urls_for_files) {
+  options x;
+  x.files.public_url = "chat.example/files";
+  EXPECT_EQ(blamed(x), "files.public-url");
+  x.files.public_url = "https://chat.example/files/";
+  x.files.delete_url = "https://s3.example/chat?a";
+  EXPECT_EQ(blamed(x), "files.delete-url");
+  x.files.delete_url = "https://s3.example/chat";
+  EXPECT_EQ(blamed(x), "");
+}
+
+TEST(options_test, needs_a_folder_of_its_own_for_files) {
+  options x;
+  x.node.data_dir = "/srv/chat/data";
+  x.backup.dir = "/mnt/backups";
+  for (const auto* dir : {".", "a/..", "..", "/", "/srv/chat/", "/mnt"}) {
+    x.files.dir = dir;
+    EXPECT_EQ(blamed(x), "files.dir") << dir;
+  }
+  for (const auto* dir : {"files", "../dat", "/mnt/files"}) {
+    x.files.dir = dir;
+    EXPECT_EQ(blamed(x), "") << dir;
+  }
+}
+
+TEST(options_test, rejects_files_on_the_disk_of_a_cluster_member) {
+  options x;
+  x.files.dir = "files";
+  x.cluster.id = "c";
+  x.cluster.members = "1@127.0.0.1:5401";
+  EXPECT_EQ(blamed(x), "");
+  x.cluster.members += ",2@127.0.0.1:5402,3@127.0.0.1:5403";
+  EXPECT_EQ(blamed(x), "files.dir");
+  x.files.bucket_url = "https://s3.example/chat";
+  x.files.access_key_id = x.files.secret_access_key = "a";
+  EXPECT_EQ(blamed(x), "");
+}
+
 TEST(options_test, starts_with_the_ports_of_an_older_file) {
   options x;
   x.http.addr = x.inspection.addr;

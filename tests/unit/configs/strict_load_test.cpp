@@ -183,6 +183,8 @@ TEST(strict_load_test, loads_the_file_that_make_run_uses) {
   EXPECT_TRUE(x.search.on);
   EXPECT_TRUE(x.demo.on && x.demo.signer_on && x.client_api.groups_on);
   EXPECT_TRUE(x.moderation.on);
+  EXPECT_EQ(x.files.dir, "files");
+  x.files.dir.clear();
   x.moderation.on = false;
   x.search.on = false;
   x.demo = {};

@@ -1,4 +1,5 @@
 #include "apps/node/backup/backup_runner.hpp"
+#include "apps/node/backup/file_backups.hpp"
 #include "tests/support/caught_lines.hpp"
 #include "tests/support/temp_folder.hpp"
 
@@ -68,6 +69,38 @@ TEST_F(backup_runner_test, took_a_copy_whose_sync_failed_for_a_good_one) {
   std::ofstream{order->path} << "a copy";
   order->done.set_value({});
   EXPECT_EQ(end_of_it().at, backup_state::step::failed);
+}
+
+TEST_F(backup_runner_test, pauses_the_sweeper_from_before_the_copy_to_its_end) {
+  const auto status = std::make_shared<file_status>();
+  runner->include_files(
+    std::make_shared<file_backups>(shared_options{}, status));
+  ASSERT_EQ(runner->start(folder / "copy"), "");
+  auto order = next_order();
+  EXPECT_EQ(status->running_backups, 1);
+  order->done.set_value(storage::error{storage::fault::io, 0, 0, "failed"});
+  EXPECT_EQ(end_of_it().at, backup_state::step::failed);
+  EXPECT_EQ(status->running_backups, 0);
+}
+
+TEST_F(backup_runner_test, reserves_space_for_what_no_scheduled_backup_has) {
+  const auto status = std::make_shared<file_status>();
+  option_values options;
+  options.node.data_dir = folder.path();
+  options.files.dir = "files";
+  options.backup.dir = folder / "backups";
+  file_backups files{shared_options{options}, status};
+  const auto reserved_after = [&](const std::string& dir) {
+    EXPECT_TRUE(storage::make_copy_folder(dir));
+    EXPECT_TRUE(files.save(dir, 0, [](auto, auto) { return true; }));
+    status->uploaded_bytes += 5;
+    files.publish({}, 1'000);
+    return status->next_backup_bytes.load();
+  };
+  status->uploaded_bytes = 70;
+  EXPECT_EQ(reserved_after(folder / "elsewhere"), 1'075U);
+  EXPECT_TRUE(status->backups_share_disk);
+  EXPECT_EQ(reserved_after(folder / "backups/first"), 1'005U);
 }
 
 TEST_F(backup_runner_test, copied_text_that_the_node_was_about_to_erase) {

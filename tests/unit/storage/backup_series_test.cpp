@@ -18,7 +18,7 @@ protected:
   static constexpr std::int64_t now = 100;
 
   /// Makes a backup whose store holds only its identity and some padding.
-  void make(std::int64_t begun) const {
+  void make(std::int64_t begun, const listed_files& files = {}) const {
     auto dir = path(begun);
     ASSERT_TRUE(make_copy_folder(dir));
     auto db = connection::open({.path = copy_store_path(dir), .create = true});
@@ -26,7 +26,7 @@ protected:
                         "CREATE TABLE store_meta(name, value);"
                         "INSERT INTO store_meta VALUES ('data_uuid', 'own');"
                         "CREATE TABLE log AS SELECT zeroblob(20000)"));
-    ASSERT_TRUE(seal_copy(dir, 1, go_on));
+    ASSERT_TRUE(seal_copy(dir, 1, go_on, files));
   }
 
   void spoil(std::int64_t begun, std::streamoff offset) const {
@@ -55,6 +55,24 @@ protected:
 };
 
 } // namespace
+
+TEST_F(backup_series_test, keeps_the_last_backup_that_has_all_files) {
+  for (int i : {1, 2, 3, 4, 5})
+    make(i, {.is_partial = i > 2});
+  EXPECT_EQ(rotate(2), "245");
+  EXPECT_EQ(series.list().front().state, "partial");
+  EXPECT_TRUE(series.look().files.is_partial);
+  make(6);
+  EXPECT_EQ(rotate(2), "56");
+  EXPECT_FALSE(series.look().files.is_partial);
+}
+
+TEST_F(backup_series_test, takes_a_backup_without_its_list_for_corrupt) {
+  make(1);
+  make(2, {.count = 1});
+  EXPECT_EQ(rotate(1), "12");
+  EXPECT_EQ(series.look().corrupt, std::vector{path(2)});
+}
 
 TEST_F(backup_series_test, removed_a_sound_backup_and_kept_corrupt_ones) {
   for (int i : {1, 2, 3, 4, 5})

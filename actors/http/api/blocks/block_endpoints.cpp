@@ -64,7 +64,7 @@ std::string blocked_user_json(const std::string& uid,
                               const logo_links& links) {
   json_object res;
   res.text("uid", uid).text("name", profile.name).text("logo", profile.logo);
-  links.add_to(res, {channel_type::person, uid}, profile.logo);
+  links.add_to(res, {channel_type::person, uid});
   return res.end();
 }
 
@@ -90,10 +90,11 @@ json_response list_blocks(http_call& call, own_page_request request) {
   if (!profiles)
     co_return social_failure(call, profiles.error());
   auto next = profiles->begin();
-  const logo_links links{call.options.config->files,
-                         call.options.port->external_ms()};
+  const auto links = co_await read_logo_links(call, *profiles);
+  if (!links)
+    co_return social_failure(call, links.error());
   auto json_of = [&](const list_member& x) {
-    return blocked_user_json(x.uid, *next++, links);
+    return blocked_user_json(x.uid, *next++, *links);
   };
   co_return json_object{}
     .array("blocks", *page, json_of)

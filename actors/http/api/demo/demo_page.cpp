@@ -157,11 +157,25 @@ std::vector<std::string> demo_destinations(const http_options& x) {
   return res;
 }
 
+/// Without `files.public-url`, a file has the origin at which the page has
+/// called the client API.
+std::vector<std::string> demo_file_urls(const http_options& x) {
+  const auto& files = x.config->files;
+  const auto store = file_store_of(files);
+  if (store == file_store::none)
+    return {};
+  if (store == file_store::bucket)
+    return {files.bucket_url};
+  if (!files.public_url.empty())
+    return {files.public_url};
+  return client_api_urls(x);
+}
+
 } // namespace
 
 std::string demo_policy(std::vector<std::string> urls,
-                        const std::string& bucket_url) {
-  urls.push_back(bucket_url);
+                        const std::vector<std::string>& file_urls) {
+  urls.insert(urls.end(), file_urls.begin(), file_urls.end());
   std::set<std::string> sources;
   for (const auto& url : urls)
     sources.insert(policy_source_of(url));
@@ -169,8 +183,13 @@ std::string demo_policy(std::vector<std::string> urls,
   // The picture of a profile can be on any HTTPS server.
   std::string res = "default-src 'none'; script-src 'self'; style-src 'self'; "
                     "manifest-src 'self'; img-src 'self' data: https:";
-  if (const auto bucket = policy_source_of(bucket_url); !bucket.empty())
-    res += ' ' + bucket + "; media-src " + bucket;
+  std::string stores;
+  for (const auto& url : file_urls) {
+    const auto source = policy_source_of(url);
+    stores += ' ' + (source.empty() ? "'self'" : source);
+  }
+  if (!stores.empty())
+    res += stores + "; media-src" + stores;
   res += "; base-uri 'none'; form-action 'none'; frame-ancestors 'none'; "
          "require-trusted-types-for 'script'; connect-src 'self'";
   for (const auto& source : sources)
@@ -182,7 +201,7 @@ http_answer serve_demo_page(const http_context& call, const demo_files& files) {
   auto res = demo_page_part(call, files);
   res.header_lines = "Content-Security-Policy: "
                      + demo_policy(demo_destinations(call.options),
-                                   call.options.config->files.bucket_url)
+                                   demo_file_urls(call.options))
                      + "\r\nReferrer-Policy: no-referrer\r\n"
                        "Cache-Control: no-store\r\n";
   return res;

@@ -10,9 +10,9 @@ namespace jindou::actors::http {
 
 /// Returns the Content-Security-Policy of the chat page. The page may connect
 /// to its own origin and to those of `urls`. It may also transfer files to and
-/// from `bucket_url`, unless that is empty.
+/// from those of `file_urls`.
 std::string demo_policy(std::vector<std::string> urls,
-                        const std::string& bucket_url = {});
+                        const std::vector<std::string>& file_urls = {});
 
 /// Responds with a file of the chat page, its setup, or a token of the signer.
 http_answer serve_demo_page(const http_context& call, const demo_files& files);

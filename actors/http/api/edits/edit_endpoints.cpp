@@ -6,6 +6,7 @@
 #include "actors/http/api/request_fields.hpp"
 #include "actors/http/api/routes.hpp"
 #include "messages/basics/channel_id.hpp"
+#include "messages/files/payload_keys.hpp"
 #include "messages/log/state/revision.hpp"
 #include "messages/metrics/counter.hpp"
 #include "messages/reactions/mentions.hpp"
@@ -49,6 +50,18 @@ std::string mentions_of_edit(const http_call& call, std::string_view payload) {
   return std::move(found.list);
 }
 
+result<std::string, api_error> file_keys_of_edit(const http_call& call,
+                                                 std::string_view payload) {
+  auto res = managed_key_list_of(payload);
+  if (!res)
+    return invalid_request("field payload names more than 100 files");
+  if (!res->empty())
+    if (auto ready = need_level_of(call, command::op::hold_put, "a file");
+        !ready)
+      return ready.error();
+  return *std::move(res);
+}
+
 /// Leaves the check of the version to the command. Only the command can know
 /// whether the request is a retry.
 waiting<result<proposal_list, api_error>> prepare_edit(http_call& call,
@@ -69,9 +82,12 @@ waiting<result<proposal_list, api_error>> prepare_edit(http_call& call,
         !allowed)
       co_return allowed.error();
   const auto mentions = mentions_of_edit(call, request.payload);
-  auto edit = edit_of(
-    request.channel, found->front(),
-    {request.payload, request.expected_version, request.request_id, mentions});
+  const auto keys = file_keys_of_edit(call, request.payload);
+  if (!keys)
+    co_return keys.error();
+  auto edit = edit_of(request.channel, found->front(),
+                      {request.payload, request.expected_version,
+                       request.request_id, mentions, *keys});
   proposal_list res;
   const auto fits = static_cast<bool>(edit);
   if (fits)

@@ -1,9 +1,12 @@
 #include "actors/http/api/files/bucket_check.hpp"
 
-#include "actors/http/api/files/file_keys.hpp"
+#include "actors/http/api/files/bucket_deletion.hpp"
+#include "actors/http/api/files/bucket_warnings.hpp"
 #include "messages/basics/bucket_url.hpp"
 #include "messages/basics/channel_id.hpp"
 #include "messages/basics/origins.hpp"
+#include "messages/basics/text_encoding.hpp"
+#include "messages/files/file_keys.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -14,32 +17,17 @@ namespace {
 
 constexpr std::string_view probe_content = "jindou-node --check-bucket\n";
 
+/// Two steps upload to further keys, which end with these.
+constexpr auto longer_probe_suffix = ".png";
+constexpr auto copied_probe_suffix = ".gif";
+
 /// A store must not serve this type as it was announced.
 constexpr std::string_view probe_type = "text/html";
-
-constexpr std::string_view bucket_in_host_advice
-  = "This store needs the name of the bucket in the host of files.bucket-url";
 
 constexpr std::string_view copy_source_advice
   = "the store obeys an unsigned x-amz-copy-source, so a user can copy the "
     "files of others, and exceed the limits. Update the store (SeaweedFS: 4.21 "
     "or later), or let a proxy drop all headers that begin with x-amz-";
-
-constexpr std::pair<std::string_view, std::string_view> store_code_advice[]{
-  {"SignatureDoesNotMatch",
-   "Check files.secret-access-key and files.region. A proxy must pass the "
-   "host and the path on unchanged"},
-  {"InvalidAccessKeyId", "Check files.access-key-id"},
-  {"AuthorizationQueryParametersError", "Check files.region"},
-  {"AuthorizationHeaderMalformed", "Check files.region"},
-  {"NoSuchBucket", "Create the bucket, or correct files.bucket-url"},
-  {"SecondLevelDomainForbidden", bucket_in_host_advice},
-  {"PathStyleDomainForbidden", bucket_in_host_advice},
-  {"RequestTimeTooSkewed", "Check the clock of this machine"},
-  {"NotImplemented", "Check files.store"},
-  {"AccessDenied", "Check the bucket's name in files.bucket-url, that the "
-                   "access key may put and get objects, and the clock"},
-};
 
 bool store_accepts(const bucket_response& x) {
   return x.status >= 200 && x.status < 300;
@@ -54,41 +42,12 @@ std::string store_header(const bucket_response& x, const std::string& name) {
   return found == x.headers.end() ? "" : found->second;
 }
 
-/// The rest of an error can repeat the signature, so it is never shown.
-std::string store_code_in(std::string_view body) {
-  constexpr std::string_view tag = "<Code>";
-  const auto at = body.find(tag);
-  if (at == std::string_view::npos)
-    return {};
-  body = body.substr(at + tag.size(), 64);
-  return std::string{body.substr(0, body.find('<'))};
-}
-
-std::string_view store_advice(long status, std::string_view code) {
-  for (const auto& [known, advice] : store_code_advice)
-    if (known == code)
-      return advice;
-  if (status >= 300 && status < 400)
-    return "Clients follow no redirect. Check files.bucket-url";
-  return "Check files.bucket-url and files.store, and the log of the store";
-}
-
-std::string store_failure(const bucket_response& x) {
-  if (x.status == 0)
-    return "no response from files.bucket-url: " + x.body;
-  const auto code = store_code_in(x.body);
-  return "status " + std::to_string(x.status)
-         + (code.empty() ? "" : " (" + code + ')') + ". "
-         + std::string{store_advice(x.status, code)};
-}
-
 /// True if a CORS header, which is a list with commas, allows `wanted`.
 bool cors_allows(const bucket_response& x, const std::string& what,
                  std::string_view wanted) {
-  const auto list
-    = in_lower_case(store_header(x, "access-control-allow-" + what));
+  const auto list = lower_case(store_header(x, "access-control-allow-" + what));
   const auto entries = entries_of_list(list);
-  return std::ranges::any_of(entries, [name = in_lower_case(wanted)](auto one) {
+  return std::ranges::any_of(entries, [name = lower_case(wanted)](auto one) {
     return one == name || one == "*";
   });
 }
@@ -126,7 +85,7 @@ public:
   }
 
   std::vector<bucket_finding> run() && {
-    if (auto text = store_warning(options_.files); !text.empty())
+    for (auto& text : bucket_warnings(options_.files))
       add(grade::warning, std::move(text));
     if (check_upload()) {
       check_download();
@@ -135,6 +94,7 @@ public:
       check_length();
       check_copy();
       check_origins();
+      check_deletion();
     }
     return std::move(findings_);
   }
@@ -211,7 +171,7 @@ private:
 
   /// It needs another key, because the store rejects each upload of the first.
   void check_length() {
-    auto longer = upload_probe(key_ + ".png", probe_content);
+    auto longer = upload_probe(key_ + longer_probe_suffix, probe_content);
     longer.body += probe_content;
     for (auto& [name, value] : longer.headers)
       if (name == "Content-Length")
@@ -224,7 +184,7 @@ private:
   /// The upload is empty, because some stores reject a copy that has a body.
   void check_copy() {
     const std::string step = "upload that copies a file: ";
-    const auto key = key_ + ".gif";
+    const auto key = key_ + copied_probe_suffix;
     bucket_response got;
     // A store that obeys the header can also reject a wrong name of the bucket.
     for (const auto& source : copy_sources_of(options_.files, key_)) {
@@ -280,7 +240,7 @@ private:
   std::string missing_for_upload(const std::string& origin) const {
     std::string names = "content-type";
     if (const auto x = store_kind_of(options_.files).guard_header; !x.empty())
-      names += ',' + in_lower_case(x);
+      names += ',' + lower_case(x);
     const auto got = send_({"OPTIONS",
                             upload_.url,
                             {{"Origin", origin},
@@ -295,6 +255,33 @@ private:
       if (!cors_allows(got, "headers", name))
         return "the header " + std::string{name};
     return {};
+  }
+
+  void check_listing() {
+    const auto got = list_in_bucket(options_.files, {key_}, now_ms_, send_);
+    if (got && std::ranges::count(got->keys, key_) != 0)
+      add(grade::ok, "listing: it has the file");
+    else
+      add(grade::warning,
+          "listing: " + (got ? "it lacks the file" : got.error())
+            + ". Only the shell command `files erase` lists files");
+  }
+
+  void check_deletion() {
+    if (options_.files.delete_url.empty())
+      return add(grade::warning,
+                 "deletion: files.delete-url is empty, so the node deletes no "
+                 "files, and the file of this check stays");
+    check_listing();
+    for (const auto* suffix : {"", longer_probe_suffix, copied_probe_suffix})
+      if (const auto done
+          = delete_from_bucket(options_.files, key_ + suffix, now_ms_, send_);
+          !done)
+        return add(grade::wrong, "deletion: " + done.error());
+    // A store also confirms the deletion of a key that it has never had.
+    expect_rejection("download after the deletion", download_,
+                     "the file is still there. files.delete-url must name the "
+                     "same bucket and folder as files.bucket-url");
   }
 
   const option_values& options_;

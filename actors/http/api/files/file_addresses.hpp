@@ -2,22 +2,21 @@
 
 #include "actors/http/api/files/store_kind.hpp"
 #include "actors/http/api/files/url_signer.hpp"
+#include "actors/http/server/transfers/transfer_address.hpp"
 
 #include <chrono>
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <utility>
+#include <variant>
 #include <vector>
 
 /// Makes the addresses of files, in the form that the store accepts. Pure.
 namespace jindou::actors::http {
 
 constexpr std::chrono::seconds upload_url_life{600};
-
-/// The address of a download changes once in this time, so a browser can cache
-/// the file. Each address is also valid for at least this time.
-constexpr std::chrono::seconds download_period{3'600};
 
 using header_list = std::vector<std::pair<std::string, std::string>>;
 
@@ -39,22 +38,40 @@ signed_upload upload_of(const announced_file& x,
                         const option_sections::files& files,
                         std::int64_t now_ms);
 
-/// Returns the type with which the store must serve the file.
-std::string_view served_type_of(std::string_view key);
+/// What the addresses of the files on the node's disk need.
+struct disk_location {
+  /// The result of `files_url_of`.
+  std::string url;
+  std::string secret;
+};
+
+signed_upload upload_of(const announced_file& x, const disk_location& disk,
+                        std::int64_t now_ms);
+
+/// Returns the scheme and the host of a request, unless its host is invalid.
+std::optional<std::string> origin_of(std::string_view host, bool is_https);
+
+/// Returns the text before the key in the address of a file on the disk.
+/// `origin` is that of the client API. `files.public-url` wins over it.
+std::string files_url_of(const option_sections::files& files,
+                         std::string_view origin);
 
 /// Signs the downloads of one response. All nodes make the same addresses.
 class download_signer {
 public:
   /// Shape: as for `upload_of`.
   download_signer(const option_sections::files& files, std::int64_t now_ms);
+  download_signer(disk_location disk, std::int64_t now_ms);
 
   /// A browser saves the file as `name`.
   /// Shape: `key` is well-formed.
   std::string url_of(std::string_view key, std::string_view name = {}) const;
 
 private:
-  url_signer signer_;
-  bool overrides_type_;
+  std::variant<url_signer, disk_location> store_;
+  bool overrides_type_ = false;
+  /// When an address of the disk expires. Units: seconds since 1970.
+  std::uint64_t expires_ = 0;
 };
 
 } // namespace jindou::actors::http

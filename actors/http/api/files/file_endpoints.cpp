@@ -1,14 +1,16 @@
-#include "actors/http/api/files/file_addresses.hpp"
-#include "actors/http/api/files/file_keys.hpp"
+#include "actors/http/api/files/call_addresses.hpp"
+#include "actors/http/api/files/chat_files.hpp"
 #include "actors/http/api/files/file_requests.hpp"
-#include "actors/http/api/files/forwarded_files.hpp"
+#include "actors/http/api/files/upload_events.hpp"
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/http/api/request_fields.hpp"
 #include "actors/http/api/routes.hpp"
 #include "actors/http/api/social/social_actions.hpp"
 #include "actors/http/api/write_rights.hpp"
+#include "actors/node_api/files/hold_writes.hpp"
 #include "actors/node_api/read_access.hpp"
 #include "actors/node_api/write_access.hpp"
+#include "messages/files/file_keys.hpp"
 #include "messages/metrics/counter.hpp"
 #include "messages/tables/feature_rows.hpp"
 
@@ -17,8 +19,8 @@
 #include <array>
 #include <utility>
 
-// The endpoints that sign addresses of the bucket. The node never connects to
-// the bucket itself.
+// The endpoints that sign the addresses of files, and make and revoke their
+// holds.
 
 namespace jindou::actors::http {
 
@@ -35,8 +37,8 @@ bool acts_for_user(std::string_view uid) {
 file_check need_file_access(http_call& call, const file_options& files,
                             const std::string& uid,
                             const channel_key& channel) {
-  if (files.bucket_url.empty())
-    co_return api_error{403, "files_off", "the server has no bucket for files"};
+  if (file_store_of(files) == file_store::none)
+    co_return api_error{403, "files_off", "the server has no store for files"};
   if (is_foreign_chat(channel))
     co_return not_accessible();
   if (acts_for_user(uid))
@@ -64,7 +66,8 @@ file_check charge_upload(http_call& call, const file_options& files,
                       "starts again at midnight UTC"};
 }
 
-file_check admit_upload(http_call& call, const file_options& files,
+/// A forward has the size 0.
+file_check check_upload(http_call& call, const file_options& files,
                         const upload_request& x) {
   if (auto ok = co_await need_file_access(call, files, x.uid, x.channel); !ok)
     co_return ok;
@@ -74,6 +77,9 @@ file_check admit_upload(http_call& call, const file_options& files,
                         "a file can have at most "
                           + std::to_string(files.bytes_max) + " bytes"};
   }
+  if (x.size > 0)
+    if (auto ok = need_disk_space(call, x.size); !ok)
+      co_return ok;
   if (!acts_for_user(x.uid))
     co_return result<void, api_error>{};
   // An allow list must not keep its owner from uploading a profile picture.
@@ -87,24 +93,47 @@ file_check admit_upload(http_call& call, const file_options& files,
   co_return co_await charge_upload(call, files, x);
 }
 
-json_response sign_upload(http_call& call, upload_request x) {
-  const auto& files = call.options.config->files;
-  if (auto ok = co_await admit_upload(call, files, x); !ok)
-    co_return ok.error();
+file_check admit_upload(http_call& call, const file_options& files,
+                        const upload_request& x) {
+  auto res = co_await check_upload(call, files, x);
+  if (!res)
+    note_rejected_upload(call, x, res.error());
+  co_return res;
+}
+
+/// Returns the key of a new file. From feature level 5 on, its chat has a hold.
+waiting<result<std::string>> add_file(http_call& call,
+                                      const upload_request& x) {
   std::array<unsigned char, file_key_part_bytes> random{};
   if (RAND_bytes(random.data(), static_cast<int>(random.size())) != 1)
-    co_return message_error_of(errc::unavailable);
-  const auto key = new_file_key(x.uid, x.channel, x.content_type,
-                                std::as_bytes(std::span{random}));
-  const auto put = upload_of({key, x.size, x.content_type}, files,
-                             call.options.port->external_ms());
+    co_return errc::unavailable;
+  auto key = new_file_key(x.uid, x.channel, x.content_type,
+                          std::as_bytes(std::span{random}));
+  if (!call.options.node.has_level(fifth_feature_level))
+    co_return key;
+  const auto at = hold_place::in_chat(x.channel, as_managed_key(key));
+  std::vector<command::any> one;
+  one.emplace_back(
+    command::hold_put{at.id, x.size, user_hash_of(x.uid), x.is_tracked, true});
+  if (auto done = first_error(co_await call.propose(at.owner, one)); !done)
+    co_return done.error();
+  co_return std::string{at.id.key};
+}
+
+json_response sign_upload(http_call& call, upload_request x) {
+  if (auto ok = co_await admit_upload(call, call.options.config->files, x); !ok)
+    co_return ok.error();
+  const auto key = co_await add_file(call, x);
+  if (!key)
+    co_return social_failure(call, key.error());
+  const auto put = upload_for(call, {*key, x.size, x.content_type});
   json_object headers;
   for (const auto& [name, value] : put.headers)
     headers.text(name, value);
   call.options.counters->add(counter::file_uploads);
   call.options.counters->add(counter::file_upload_bytes, x.size);
   co_return json_object{}
-    .text("key", key)
+    .text("key", *key)
     .text("url", put.url)
     .text("method", "PUT")
     .json("headers", headers.end())
@@ -126,7 +155,7 @@ json_response sign_links(http_call& call, link_request x) {
     = co_await files_of_channel(call, x.channel, std::move(keys));
   if (!known)
     co_return social_failure(call, known.error());
-  const download_signer signer{files, call.options.port->external_ms()};
+  const auto signer = download_signer_for(call);
   std::vector<std::string> links;
   std::vector<std::string> rejected;
   for (const auto& file : x.files) {
@@ -147,6 +176,11 @@ json_response sign_links(http_call& call, link_request x) {
     .end();
 }
 
+api_error no_source_file() {
+  return {404, "file_not_found",
+          "the key is not that of a file in from_channel_id"};
+}
+
 file_check need_source_file(http_call& call, const file_options& files,
                             const file_forward_request& x) {
   if (auto ok = co_await need_file_access(call, files, x.uid, x.from); !ok)
@@ -156,12 +190,40 @@ file_check need_source_file(http_call& call, const file_options& files,
   if (!known)
     co_return social_failure(call, known.error());
   if (known->empty())
-    co_return api_error{404, "file_not_found",
-                        "the key is not that of a file in from_channel_id"};
+    co_return no_source_file();
   co_return result<void, api_error>{};
 }
 
-/// The bucket gets no copy, so the call counts as an upload of 0 bytes.
+file_check forward_managed_file(http_call& call,
+                                const file_forward_request& x) {
+  const auto to = hold_place::in_chat(x.to, x.key);
+  std::vector<hold_copy> one;
+  one.push_back({places_for_readers(x.from, x.key), to.id, user_hash_of(x.uid),
+                 x.is_tracked});
+  const auto done = co_await copy_holds(call, to.owner, std::move(one));
+  if (!done)
+    co_return social_failure(call, done.error());
+  if (done->front() == errc::not_found)
+    co_return no_source_file();
+  if (done->front() != errc::none)
+    co_return not_allowed("the file was removed from this channel");
+  call.options.counters->add(counter::file_forwards);
+  co_return result<void, api_error>{};
+}
+
+file_check forward_older_file(http_call& call, const file_forward_request& x) {
+  if (shown_type_of(x.key, x.to))
+    co_return result<void, api_error>{};
+  const auto put
+    = keyed::put_row(keyed::forwarded_file_row{x.to, x.key, x.uid});
+  const std::vector<command::any> one{put};
+  if (auto done = first_error(co_await call.propose(owner_of(put), one)); !done)
+    co_return social_failure(call, done.error());
+  call.options.counters->add(counter::file_forwards);
+  co_return result<void, api_error>{};
+}
+
+/// The store gets no copy, so the call counts as an upload of 0 bytes.
 json_response forward_file(http_call& call, file_forward_request x) {
   const auto& files = call.options.config->files;
   if (auto ok = co_await need_source_file(call, files, x); !ok)
@@ -169,40 +231,68 @@ json_response forward_file(http_call& call, file_forward_request x) {
   const upload_request as_upload{x.uid, x.to};
   if (auto ok = co_await admit_upload(call, files, as_upload); !ok)
     co_return ok.error();
-  if (!shown_type_of(x.key, x.to)) {
-    const auto put
-      = keyed::put_row(keyed::forwarded_file_row{x.to, x.key, x.uid});
-    const std::vector<command::any> one{put};
-    const auto done = first_error(co_await call.propose(owner_of(put), one));
-    if (!done)
-      co_return social_failure(call, done.error());
-    call.options.counters->add(counter::file_forwards);
-  }
+  auto* forward
+    = is_managed_key(x.key) ? forward_managed_file : forward_older_file;
+  if (auto ok = co_await forward(call, x); !ok)
+    co_return ok.error();
   co_return json_object{}.text("key", x.key).end();
+}
+
+/// Returns the number of holds that it has revoked.
+waiting<result<std::size_t>> revoke_file(http_call& call,
+                                         const file_delete_request& x) {
+  if (x.channel) {
+    const auto at = hold_place::in_chat(*x.channel, x.key);
+    std::vector<file_hold> one{{{.id = at.id}, call.group_of(at.owner)}};
+    co_return co_await revoke_holds(call, std::move(one));
+  }
+  std::size_t res = 0;
+  for (hold_pages pages{x.key}; !pages.ended();) {
+    auto page = co_await pages.next(call);
+    if (!page)
+      co_return page.error();
+    std::erase_if(*page, [&x](const auto& y) { return y.id.key != x.key; });
+    const auto changed = co_await revoke_holds(call, *std::move(page));
+    if (!changed)
+      co_return changed.error();
+    res += *changed;
+  }
+  co_return res;
+}
+
+json_response delete_file(http_call& call, file_delete_request x) {
+  call.order = "delete the file " + x.key
+               + (x.channel ? " from one channel" : " everywhere");
+  const auto changed = co_await revoke_file(call, x);
+  if (!changed)
+    co_return social_failure(call, changed.error());
+  call.options.counters->add(counter::file_holds_revoked, *changed);
+  co_return json_object{}.number("revoked", *changed).end();
 }
 
 http_answer describe_file_limits(const http_context& call) {
   const auto& files = call.options.config->files;
-  return {200, json_object{}
-                 .number("enabled", files.bucket_url.empty() ? 0 : 1)
-                 .number("bytes_max", files.bytes_max)
-                 .number("daily_bytes_max", files.daily_bytes_max)
-                 .number("daily_uploads_max", files.daily_uploads_max)
-                 .end()};
+  const auto tracks = call.options.node.has_level(fifth_feature_level);
+  return {200,
+          json_object{}
+            .number("enabled", file_store_of(files) == file_store::none ? 0 : 1)
+            .number("bytes_max", files.bytes_max)
+            .number("daily_bytes_max", files.daily_bytes_max)
+            .number("daily_uploads_max", files.daily_uploads_max)
+            .number("tracked", tracks ? 1 : 0)
+            .end()};
 }
 
 } // namespace
 
 std::span<const route> file_routes() {
   static constexpr user_field upload_fields[]{
-    {"channel_id"}, {"channel_type"}, {"size"}, {"content_type"}};
+    {"channel_id"}, {"channel_type"}, {"size"}, {"content_type"}, {"tracked"}};
   static constexpr user_field link_fields[]{
     {"channel_id"}, {"channel_type"}, {"keys", 100}, {"names"}};
-  static constexpr user_field forward_fields[]{{"channel_id"},
-                                               {"channel_type"},
-                                               {"from_channel_id"},
-                                               {"from_channel_type"},
-                                               {"key"}};
+  static constexpr user_field forward_fields[]{
+    {"channel_id"},        {"channel_type"}, {"from_channel_id"},
+    {"from_channel_type"}, {"key"},          {"tracked"}};
   static constexpr route rows[]{
     route::read("/file/limits", describe_file_limits)
       .for_users(user_access::own_data),
@@ -215,6 +305,7 @@ std::span<const route> file_routes() {
     route::read("/file/link", steps<parse_link, sign_links>)
       .coded()
       .for_users(user_access::named_channel, link_fields),
+    route::write("/file/delete", steps<parse_file_delete, delete_file>).coded(),
   };
   return rows;
 }

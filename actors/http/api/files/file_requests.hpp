@@ -4,6 +4,7 @@
 #include "messages/basics/ids.hpp"
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -18,6 +19,9 @@ struct upload_request {
   std::uint64_t size = 0;
   /// Printable ASCII without leading, trailing or repeated spaces.
   std::string content_type = {};
+  /// The caller promises that the key will stand in clear text in a stored
+  /// message of the channel, or in its logo.
+  bool is_tracked = false;
 };
 
 upload_request parse_upload(json_fields& x);
@@ -46,8 +50,18 @@ struct file_forward_request {
   channel_key to;
   channel_key from;
   std::string key;
+  bool is_tracked = false;
 };
 
 file_forward_request parse_file_forward(json_fields& x);
+
+/// POST /file/delete.
+struct file_delete_request {
+  std::string key;
+  /// It has its stored id. Without it, the file is taken from all holders.
+  std::optional<channel_key> channel = {};
+};
+
+file_delete_request parse_file_delete(json_fields& x);
 
 } // namespace jindou::actors::http

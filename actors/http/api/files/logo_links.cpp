@@ -1,21 +1,69 @@
 #include "actors/http/api/files/logo_links.hpp"
 
-#include "actors/http/api/files/file_keys.hpp"
+#include "actors/http/api/files/call_addresses.hpp"
+#include "actors/node_api/files/hold_writes.hpp"
+#include "actors/node_api/social_reads.hpp"
+#include "messages/files/file_keys.hpp"
+
+#include <utility>
 
 namespace jindou::actors::http {
 
-logo_links::logo_links(const option_sections::files& files,
-                       std::int64_t now_ms) {
-  if (!files.bucket_url.empty())
-    signer_.emplace(files, now_ms);
+namespace {
+
+/// The profile comes first, because it nearly always has the hold. A logo from
+/// a JWT has only that of its upload.
+std::vector<hold_place> places_of_logo(const channel_key& profile,
+                                       const std::string& logo) {
+  return {hold_place::in_profile(profile, logo),
+          hold_place::in_chat(files_channel_of(profile), logo)};
 }
 
-void logo_links::add_to(json_object& to, const channel_key& profile,
-                        std::string_view logo) const {
-  if (!signer_ || logo.empty())
-    return;
-  if (shown_type_of(logo, files_channel_of(profile)))
-    to.text("logo_url", signer_->url_of(logo));
+} // namespace
+
+void logo_links::add_to(json_object& to, const channel_key& profile) const {
+  if (const auto found = urls.find(profile); found != urls.end())
+    to.text("logo_url", found->second);
+}
+
+waiting<result<logo_links>>
+read_logo_links(http_call& call, const std::vector<keyed::profile_row>& all) {
+  logo_links res;
+  if (file_store_of(call.options.config->files) == file_store::none)
+    co_return res;
+  std::vector<std::vector<hold_place>> places(all.size());
+  for (std::size_t i = 0; i < all.size(); ++i)
+    if (is_managed_key(all[i].logo))
+      places[i] = places_of_logo(all[i].channel, all[i].logo);
+  const auto holds = co_await first_live_holds(call, std::move(places));
+  if (!holds)
+    co_return holds.error();
+  const auto signer = download_signer_for(call);
+  for (std::size_t i = 0; i < all.size(); ++i)
+    if (const auto& x = all[i];
+        (*holds)[i]
+        || (!x.logo.empty()
+            && shown_type_of(x.logo, files_channel_of(x.channel))))
+      res.urls.emplace(x.channel, signer.url_of(x.logo));
+  co_return res;
+}
+
+waiting<result<void>> hold_logo(http_call& call, channel_key profile,
+                                std::string logo) {
+  if (!is_managed_key(logo))
+    co_return result<void>{};
+  std::vector<channel_key> one{profile};
+  const auto old = co_await read_profiles(call, std::move(one));
+  if (!old || old->front().logo == logo)
+    co_return old ? result<void>{} : old.error();
+  std::vector<hold_copy> copies;
+  copies.push_back(
+    {places_of_logo(profile, logo), hold_place::in_profile(profile, logo).id});
+  const auto done
+    = co_await copy_holds(call, data_owner::channel(profile), copies);
+  if (!done)
+    co_return done.error();
+  co_return done->front() == errc::none ? result<void>{} : errc::not_found;
 }
 
 } // namespace jindou::actors::http

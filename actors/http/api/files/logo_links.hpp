@@ -1,29 +1,33 @@
 #pragma once
 
-#include "actors/http/api/files/file_addresses.hpp"
+#include "actors/http/api/http_call.hpp"
 #include "actors/http/api/json/json_text.hpp"
-#include "messages/basics/ids.hpp"
+#include "messages/tables/social_tables.hpp"
 
-#include <cstdint>
-#include <optional>
-#include <string_view>
+#include <map>
+#include <string>
+#include <vector>
 
+/// The uploaded pictures of profiles.
 namespace jindou::actors::http {
 
-/// Signs the addresses of uploaded profile pictures for one response. Pure.
-class logo_links {
-public:
-  /// Shape: `now_ms` is `node_port::external_ms`.
-  logo_links(const option_sections::files& files, std::int64_t now_ms);
+/// The signed addresses of the pictures in one response.
+struct logo_links {
+  /// By the channels of the profiles.
+  std::map<channel_key, std::string> urls;
 
-  /// Adds the field `logo_url` if `logo` is a key of the profile's own channel.
-  /// With any other key, a user could read the files of other chats.
-  void add_to(json_object& to, const channel_key& profile,
-              std::string_view logo) const;
-
-private:
-  /// It is empty if the node has no bucket.
-  std::optional<download_signer> signer_;
+  /// Adds the field `logo_url` if the profile has an uploaded picture.
+  void add_to(json_object& to, const channel_key& profile) const;
 };
+
+/// Signs each logo that is a file of its profile's own channel. With any other
+/// key, a user could read the files of other chats.
+waiting<result<logo_links>>
+read_logo_links(http_call& call, const std::vector<keyed::profile_row>& all);
+
+/// Gives a profile the hold for its next logo, if that is a managed key.
+/// Errors: `not_found` if that is not a file of the profile's own channel.
+waiting<result<void>> hold_logo(http_call& call, channel_key profile,
+                                std::string logo);
 
 } // namespace jindou::actors::http

@@ -86,6 +86,10 @@ struct export_line {
     return res.end();
   }
 
+  std::string operator()(const exported_file& x) const {
+    return begin("file").text("key", x.key).number("size", x.size).end();
+  }
+
   /// Each column is a member. A channel is shown as in the other lines.
   std::string operator()(const exported_feature_row& x) const {
     using keyed::content;

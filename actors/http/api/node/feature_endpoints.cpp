@@ -27,7 +27,7 @@ std::string features_json(const http_call& call) {
     .number("drafts", bit(social))
     .number("edits", bit(level(second_feature_level)))
     .number("edit_age_seconds", edit_age.count())
-    .number("files", bit(!config->files.bucket_url.empty()))
+    .number("files", bit(file_store_of(config->files) != file_store::none))
     .number("group_controls",
             bit(level(fourth_feature_level) && config->client_api.groups_on))
     .number("groups", bit(social && config->client_api.groups_on))

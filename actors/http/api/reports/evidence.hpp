@@ -2,24 +2,27 @@
 
 #include "actors/node_api/reports/report.hpp"
 #include "messages/pools/views.hpp"
-#include "messages/tables/social_tables.hpp"
 
 #include <cstddef>
+#include <set>
+#include <string>
+#include <vector>
 
 /// Makes the copies that a report keeps. Pure.
 namespace jindou::actors::http {
 
-/// Copies a message of `channel`. It cuts a long payload between two
-/// characters, but finds the keys of files in the whole payload.
+/// Copies a message without its files. It cuts a long payload between two
+/// characters.
 copied_message copy_as_evidence(const stored_message& x,
-                                const channel_key& channel,
                                 std::size_t payload_bytes_max);
 
-/// Returns the first keys in a message that were not made for `channel`. They
-/// belong into the evidence only if they were forwarded to it.
-std::vector<std::string> foreign_file_keys_in(const stored_message& x,
-                                              const channel_key& channel);
+/// Returns the keys that the whole payload names.
+std::vector<std::string> named_file_keys(const stored_message& x);
 
-copied_profile copy_as_evidence(const keyed::profile_row& x);
+/// Returns the keys that the evidence of a message keeps. `known` are the files
+/// of its chat. With any other key, a user could make a moderator open any
+/// file.
+std::vector<std::string> evidence_keys(std::vector<std::string> named,
+                                       const std::set<std::string>& known);
 
 } // namespace jindou::actors::http

@@ -1,3 +1,4 @@
+#include "actors/http/api/files/call_addresses.hpp"
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/http/api/reports/report_filing.hpp"
 #include "actors/http/api/reports/report_json.hpp"
@@ -92,8 +93,11 @@ json_response show_report(http_call& call, std::string id) {
     = co_await read_report(call, call.options.config, id, reader);
   if (!found)
     co_return report_failure(call, found.error());
-  co_return report_json(*found, call.options.config->files,
-                        call.options.port->external_ms());
+  co_return report_json(*found, [&call](const std::string& key) {
+    return file_store_of(call.options.config->files) == file_store::none
+             ? std::string{}
+             : download_signer_for(call).url_of(key);
+  });
 }
 
 report_resolution parse_resolution(json_fields& x) {

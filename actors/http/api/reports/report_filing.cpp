@@ -1,14 +1,16 @@
 #include "actors/http/api/reports/report_filing.hpp"
 
-#include "actors/http/api/files/forwarded_files.hpp"
+#include "actors/http/api/files/chat_files.hpp"
 #include "actors/http/api/reports/evidence.hpp"
 #include "actors/http/api/request_fields.hpp"
 #include "actors/http/api/steps.hpp"
+#include "actors/node_api/files/hold_writes.hpp"
 #include "actors/node_api/message_search.hpp"
 #include "actors/node_api/reads.hpp"
 #include "actors/node_api/reports/report_reads.hpp"
 #include "actors/node_api/reports/report_rows.hpp"
 #include "messages/basics/channel_id.hpp"
+#include "messages/files/file_keys.hpp"
 #include "messages/metrics/counter.hpp"
 #include "messages/rate_limits.hpp"
 #include "messages/tables/feature_rows.hpp"
@@ -37,19 +39,41 @@ waiting<result<message_seq>> hidden_from_reporter(http_call& call,
   co_return message_seq{std::max(range.deleted_at, range.joined_after)};
 }
 
-/// Adds the files that were forwarded to `channel` to the copy of `x`.
-waiting<result<void>> add_forwarded_files(http_call& call,
-                                          const stored_message& x,
-                                          const channel_key& channel,
-                                          copied_message& copy) {
-  const auto found = co_await files_of_channel(
-    call, channel, foreign_file_keys_in(x, channel));
-  if (!found)
-    co_return found.error();
-  for (const auto& key : *found)
-    if (copy.file_keys.size() < files_per_message_max)
-      copy.file_keys.push_back(key);
-  co_return result<void>{};
+/// Gives the report its own holds for the files of `chat` among `named`, and
+/// returns their keys. It leaves out a file that has just been recalled.
+waiting<result<std::vector<std::string>>>
+hold_evidence(http_call& call, const report& x, channel_key chat,
+              std::vector<std::string> named) {
+  const auto known = co_await files_of_channel(call, chat, named);
+  if (!known)
+    co_return known.error();
+  auto res = evidence_keys(std::move(named), *known);
+  const keyed::file_holder holder{keyed::holder_kind::report, x.id};
+  std::vector<hold_copy> copies;
+  for (const auto& key : res)
+    if (is_managed_key(key))
+      copies.push_back({places_for_readers(chat, key), {key, holder}});
+  const auto done
+    = co_await copy_holds(call, data_owner::user(x.reporter), copies);
+  if (!done)
+    co_return done.error();
+  for (std::size_t i = 0; i < copies.size(); ++i)
+    if ((*done)[i] != errc::none)
+      std::erase(res, copies[i].target.key);
+  co_return res;
+}
+
+waiting<result<copied_message>> copy_with_files(http_call& call,
+                                                const report& x,
+                                                const stored_message& message,
+                                                std::size_t payload_bytes_max) {
+  auto keys
+    = co_await hold_evidence(call, x, x.channel, named_file_keys(message));
+  if (!keys)
+    co_return keys.error();
+  auto res = copy_as_evidence(message, payload_bytes_max);
+  res.file_keys = *std::move(keys);
+  co_return res;
 }
 
 /// Finds out what is reported, and copies the message if it is one.
@@ -69,14 +93,15 @@ waiting<result<void>> add_report_target(http_call& call, report& x,
   const auto found = co_await find_messages(call, wanted);
   if (!found || found->empty() || found->front().seq <= hidden)
     co_return found ? errc::not_found : found.error();
-  auto copy
-    = copy_as_evidence(found->front(), x.channel, reported_payload_bytes_max);
-  x.seq = copy.seq;
-  if (!copy.from_uid.empty())
-    x.target = {channel_type::person, copy.from_uid};
-  seen.message = std::move(copy);
-  co_return co_await add_forwarded_files(call, found->front(), x.channel,
-                                         *seen.message);
+  auto copy = co_await copy_with_files(call, x, found->front(),
+                                       reported_payload_bytes_max);
+  if (!copy)
+    co_return copy.error();
+  x.seq = copy->seq;
+  if (!copy->from_uid.empty())
+    x.target = {channel_type::person, copy->from_uid};
+  seen.message = *std::move(copy);
+  co_return result<void>{};
 }
 
 waiting<result<void>> add_earlier_messages(http_call& call, const report& x,
@@ -90,10 +115,11 @@ waiting<result<void>> add_earlier_messages(http_call& call, const report& x,
   if (!found)
     co_return found.error();
   for (const auto& one : found->messages) {
-    auto& copy = seen.earlier.emplace_back(
-      copy_as_evidence(one, x.channel, earlier_payload_bytes_max));
-    if (auto ok = co_await add_forwarded_files(call, one, x.channel, copy); !ok)
-      co_return ok;
+    auto copy
+      = co_await copy_with_files(call, x, one, earlier_payload_bytes_max);
+    if (!copy)
+      co_return copy.error();
+    seen.earlier.push_back(*std::move(copy));
   }
   co_return result<void>{};
 }
@@ -107,8 +133,14 @@ waiting<result<void>> add_target_profile(http_call& call, const report& x,
   auto found = co_await call.read(std::move(query));
   if (!found)
     co_return found.error();
-  for (const auto& row : keyed::rows_as<profile_row>(*std::move(found)))
-    seen.profile = copy_as_evidence(row);
+  for (const auto& row : keyed::rows_as<profile_row>(*std::move(found))) {
+    std::vector<std::string> logo{row.logo};
+    auto keys = co_await hold_evidence(call, x, files_channel_of(x.target),
+                                       std::move(logo));
+    if (!keys)
+      co_return keys.error();
+    seen.profile = {row.name, row.logo, row.extra, *std::move(keys)};
+  }
   co_return result<void>{};
 }
 

@@ -1,6 +1,5 @@
 #include "actors/http/api/reports/report_json.hpp"
 
-#include "actors/http/api/files/file_addresses.hpp"
 #include "actors/http/api/json/json_text.hpp"
 
 #include <set>
@@ -37,13 +36,9 @@ std::set<std::string> file_keys_of(const report_evidence& x) {
 }
 
 std::string evidence_json(const report_evidence& x,
-                          const option_sections::files& files,
-                          std::int64_t now_ms) {
+                          const evidence_url_fun& url_of) {
   const auto file_json = [&](const std::string& key) {
-    return json_object{}
-      .text("key", key)
-      .text("url", evidence_url(key, files, now_ms))
-      .end();
+    return json_object{}.text("key", key).text("url", url_of(key)).end();
   };
   return json_object{}
     .json("message", x.message ? copied_message_json(*x.message) : "null")
@@ -88,13 +83,11 @@ std::string report_page_json(const report_page& x) {
     .end();
 }
 
-std::string report_json(const report& x, const option_sections::files& files,
-                        std::int64_t now_ms) {
+std::string report_json(const report& x, const evidence_url_fun& url_of) {
   auto res = report_entry_json(x);
   res.pop_back();
   return res + ",\"evidence\":"
-         + (x.evidence ? evidence_json(*x.evidence, files, now_ms) : "null")
-         + '}';
+         + (x.evidence ? evidence_json(*x.evidence, url_of) : "null") + '}';
 }
 
 std::string resolved_reports_json(const std::vector<resolved_report>& all) {
@@ -105,14 +98,6 @@ std::string resolved_reports_json(const std::vector<resolved_report>& all) {
       .end();
   };
   return json_object{}.array("resolved", all, json_of).end();
-}
-
-std::string evidence_url(const std::string& key,
-                         const option_sections::files& files,
-                         std::int64_t now_ms) {
-  if (files.bucket_url.empty())
-    return {};
-  return download_signer{files, now_ms}.url_of(key);
 }
 
 } // namespace jindou::actors::http

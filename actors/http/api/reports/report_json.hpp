@@ -2,7 +2,7 @@
 
 #include "actors/node_api/reports/report_queue.hpp"
 
-#include <cstdint>
+#include <functional>
 #include <string>
 #include <vector>
 
@@ -15,18 +15,13 @@ std::string report_entry_json(const report& x);
 /// Returns the response of `/report/list`.
 std::string report_page_json(const report_page& x);
 
+/// Returns the address of a file, or "" if files are off.
+using evidence_url_fun = std::function<std::string(const std::string& key)>;
+
 /// Returns the response of `/report/get`, with addresses for the files.
-/// Shape: `now_ms` is `node_port::external_ms`.
-std::string report_json(const report& x, const option_sections::files& files,
-                        std::int64_t now_ms);
+std::string report_json(const report& x, const evidence_url_fun& url_of);
 
 /// Returns the response of `/report/resolve`.
 std::string resolved_reports_json(const std::vector<resolved_report>& all);
-
-/// Returns an address that is valid for an hour, or "" without a bucket.
-/// Shape: `key` is one of the `file_keys` of some evidence.
-std::string evidence_url(const std::string& key,
-                         const option_sections::files& files,
-                         std::int64_t now_ms);
 
 } // namespace jindou::actors::http

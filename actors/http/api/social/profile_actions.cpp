@@ -58,10 +58,6 @@ read_descriptions(http_call& call, const channels_request& request) {
   co_return res;
 }
 
-logo_links logo_links_of(const http_call& call) {
-  return {call.options.config->files, call.options.port->external_ms()};
-}
-
 std::string description_json(const logo_links& links,
                              const channel_description& x) {
   const auto bit = [](bool set) { return set ? 1U : 0U; };
@@ -71,7 +67,7 @@ std::string description_json(const logo_links& links,
     .number("channel_type", x.of.named.type)
     .text("name", x.profile.name)
     .text("logo", x.profile.logo);
-  links.add_to(res, x.of.named, x.profile.logo);
+  links.add_to(res, x.of.named);
   return res.json("extra", x.profile.extra.empty() ? "{}" : x.profile.extra)
     .number("hide_presence", bit(x.profile.hide_presence))
     .number("member_count", chat ? 0 : x.facts.member_count)
@@ -93,7 +89,7 @@ std::string member_json(const list_member& x, const profile_row& profile,
                         const member_facts& facts, const logo_links& links) {
   json_object res;
   res.text("uid", x.uid).text("name", profile.name).text("logo", profile.logo);
-  links.add_to(res, {channel_type::person, x.uid}, profile.logo);
+  links.add_to(res, {channel_type::person, x.uid});
   return res.number("role", static_cast<unsigned>(facts.role))
     .number("silenced", facts.denied ? 1 : 0)
     .number("joined_at_ms", x.since)
@@ -121,6 +117,13 @@ json_response put_profile(http_call& call, command::profile_put x) {
   }
   if (auto why = objection_to_words(call, x.change.name.value_or("")))
     co_return *std::move(why);
+  const auto logo = x.change.logo.value_or("");
+  if (auto held = co_await hold_logo(call, x.channel, logo); !held)
+    co_return held.error() == errc::not_found
+      ? api_error{404, "file_not_found",
+                  "logo is not the key of a file that was uploaded to this "
+                  "channel"}
+      : social_failure(call, held.error());
   const auto owner = data_owner::channel(x.channel);
   co_return co_await propose_change(call, owner, std::move(x));
 }
@@ -130,7 +133,13 @@ json_response describe_channels(http_call& call, channels_request request) {
   const auto all = co_await read_descriptions(call, request);
   if (!all)
     co_return social_failure(call, all.error());
-  const auto json_of = std::bind_front(description_json, logo_links_of(call));
+  std::vector<profile_row> profiles;
+  for (const auto& x : *all)
+    profiles.push_back(x.profile);
+  const auto links = co_await read_logo_links(call, profiles);
+  if (!links)
+    co_return social_failure(call, links.error());
+  const auto json_of = std::bind_front(description_json, std::cref(*links));
   co_return json_object{}.array("channels", *all, json_of).end();
 }
 
@@ -158,11 +167,13 @@ json_response list_members(http_call& call, members_request request) {
   const auto profiles = co_await read_profiles(call, std::move(users));
   if (!profiles)
     co_return social_failure(call, profiles.error());
+  const auto links = co_await read_logo_links(call, *profiles);
+  if (!links)
+    co_return social_failure(call, links.error());
   auto profile = profiles->begin();
   auto place = facts->begin();
-  const auto links = logo_links_of(call);
   auto json_of = [&](const list_member& x) {
-    return member_json(x, *profile++, *place++, links);
+    return member_json(x, *profile++, *place++, *links);
   };
   co_return json_object{}
     .array("members", *members, json_of)

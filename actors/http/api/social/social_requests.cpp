@@ -270,7 +270,9 @@ api_error social_error_of(errc e, std::string_view limit) {
             "this call needs a finalized upgrade. Upgrade all nodes, and run "
             "`upgrade finalize` in jindou-shell"};
   default:
-    if (e == errc::too_large && !limit.empty())
+    if (e == errc::too_large && limit.empty())
+      return invalid_request("an id or a text is too long");
+    if (e == errc::too_large)
       return {409, "limit_reached", std::string{limit}};
     return {503, "unavailable", std::string{to_string(e)}};
   }

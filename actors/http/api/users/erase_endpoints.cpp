@@ -1,10 +1,11 @@
-#include "actors/http/api/files/file_keys.hpp"
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/http/api/request_fields.hpp"
 #include "actors/http/api/routes.hpp"
 #include "actors/http/api/users/token_revocation.hpp"
+#include "actors/node_api/files/erased_files.hpp"
 #include "actors/node_api/write_access.hpp"
 #include "actors/node_api/writes.hpp"
+#include "messages/files/file_keys.hpp"
 #include "messages/metrics/counter.hpp"
 #include "messages/users/erasure_job.hpp"
 #include "messages/users/kept_ban.hpp"
@@ -75,6 +76,17 @@ json_object erasure_json(std::string_view uid, unsigned status,
   return res;
 }
 
+/// Leaves `files_pending` out if this node cannot read a Raft group.
+waiting<std::string> with_pending_files(http_call& call, json_object json,
+                                        std::string uid, bool is_hiding) {
+  result<std::size_t> count = std::size_t{0};
+  if (call.options.node.has_level(fifth_feature_level))
+    count = co_await count_pending_files(call, files_prefix_of(uid), is_hiding);
+  if (count)
+    json.number("files_pending", *count);
+  co_return json.end();
+}
+
 /// The response has the status `while_hiding` if reads can still show data of
 /// the user, and 200 otherwise.
 waiting<result<http_answer>>
@@ -82,25 +94,27 @@ report_erasure(http_call& call, const std::string& uid, unsigned while_hiding) {
   auto job = co_await read_job(call, uid);
   if (!job)
     co_return job.error();
+  const auto is_hiding = *job && (*job)->is_hiding();
+  const auto status = is_hiding ? while_hiding : 200;
+  auto json = erasure_json(uid, status, "none", {}, {});
   if (const auto& x = *job) {
-    const auto status = x->is_hiding() ? while_hiding : 200;
-    auto json
-      = erasure_json(uid, status, x->is_hiding() ? "hiding" : "erasing",
-                     x->counts(), x->pending(call.options.node.data_holders()));
-    co_return http_answer{status,
-                          json.text("started_at", time_text(x->started)).end()};
-  }
-  auto values
-    = co_await read_erasure_values(call, finished_erasure_prefix, uid);
-  if (!values)
+    json
+      = erasure_json(uid, status, is_hiding ? "hiding" : "erasing", x->counts(),
+                     x->pending(call.options.node.data_holders()));
+    json.text("started_at", time_text(x->started));
+  } else if (auto values
+             = co_await read_erasure_values(call, finished_erasure_prefix, uid);
+             !values) {
     co_return values.error();
-  if (values->empty())
-    co_return http_answer{200, erasure_json(uid, 200, "none", {}, {}).end()};
-  const auto done = finished_erasure_in(values->front().value);
-  co_return http_answer{200, erasure_json(uid, 200, "done", done.counts, {})
-                               .text("started_at", time_text(done.started))
-                               .text("finished_at", time_text(done.finished))
-                               .end()};
+  } else if (!values->empty()) {
+    const auto done = finished_erasure_in(values->front().value);
+    json = erasure_json(uid, status, "done", done.counts, {});
+    json.text("started_at", time_text(done.started))
+      .text("finished_at", time_text(done.finished));
+  }
+  auto body
+    = co_await with_pending_files(call, std::move(json), uid, is_hiding);
+  co_return http_answer{status, std::move(body)};
 }
 
 waiting<result<std::string>> erasure_status(http_call& call, std::string uid) {

@@ -59,6 +59,8 @@ const identifying = [
   'option',
   'path',
   'place',
+  'holder',
+  'id',
 ];
 
 const idOf = (row: Row) =>

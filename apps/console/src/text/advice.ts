@@ -115,6 +115,22 @@ export const advice: Record<keyof typeof alerts, Phrase> = {
     'Enlarge the disk, or free some space. Old backups and logs may be on the same disk.',
     '请扩容磁盘或释放空间。旧的备份和日志可能也在这块磁盘上。',
   ],
+  JindouFilesFull: [
+    'Enlarge the disk, or free some space. Uploads then work again.',
+    '请扩容磁盘或释放空间。之后上传即可恢复。',
+  ],
+  JindouFileDeletionOff: [
+    'Set files.delete-url, and test it with jindou-node --check-bucket.',
+    '请设置 files.delete-url，并用 jindou-node --check-bucket 测试。',
+  ],
+  JindouFileDeletionPaused: [
+    'Resume the deletion, unless another running service uses the same files.',
+    '如果没有其他运行中的服务使用同一批文件，请恢复删除。',
+  ],
+  JindouFileDeletionStuck: [
+    'Resume the deletion if it is paused. Otherwise the warnings say why it fails.',
+    '如果删除已暂停，请恢复。否则请在警告中查看失败原因。',
+  ],
   JindouReportsWaiting: [
     'Resolve the open reports on the Reports page.',
     '请在“举报”页处理未结的举报。',

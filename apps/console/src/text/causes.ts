@@ -1,9 +1,11 @@
 // The causes in the user history. docs/operate/support.md has the same list.
+import { uploadCauses } from './files';
 import type { Phrase } from './language';
 import { loginCauses } from './login_causes';
 
 export const causes: Record<string, [name: Phrase, advice: Phrase]> = {
   ...loginCauses,
+  ...uploadCauses,
   // Messages
   not_on_allow_list: [
     ['Not on the allow list', '不在白名单中'],

@@ -1,5 +1,6 @@
 // The console's own texts: titles, buttons and explanations.
 import { changes } from './changes';
+import { files } from './files';
 import type { Phrase } from './language';
 import { reports } from './reports';
 import { social } from './social';
@@ -7,6 +8,7 @@ import { support } from './support';
 
 export const labels = {
   ...changes,
+  ...files,
   ...reports,
   ...social,
   ...support,
@@ -256,7 +258,10 @@ export const labels = {
   cannotStop: ['Not safe to stop', '现在停止不安全'],
 
   // Operations
-  operationsAbout: ['Webhooks, backups, options and logs', 'Webhook、备份、配置与日志'],
+  operationsAbout: [
+    'Webhooks, backups, files, options and logs',
+    'Webhook、备份、文件、配置与日志',
+  ],
   webhooks: ['Webhooks', 'Webhook'],
   backlog: ['Backlog', '积压'],
   noWebhooks: ['No webhook is enabled.', '没有启用 Webhook。'],

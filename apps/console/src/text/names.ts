@@ -159,6 +159,24 @@ export const names = {
   finalized: ['Finalized', '已完成'],
   upgraded: ['Upgraded', '已升级'],
 
+  // Files
+  uploads_today: ['Uploads today (UTC)', '今日上传次数（UTC）'],
+  uploaded_today: ['Uploaded today (UTC)', '今日上传量（UTC）'],
+  used_space: ['Used space', '已用空间'],
+  files: ['Files', '文件数'],
+  waiting_deletions: ['Waiting deletions', '等待删除'],
+  age_of_oldest: ['Longest wait', '最久等待'],
+  store: ['Store', '存储方式'],
+  location: ['Location', '位置'],
+  deletion: ['Deletion', '删除'],
+  delete_delay: ['Delay of a deletion', '删除延迟'],
+  holder: ['Holder', '使用方'],
+  phase: ['Phase', '阶段'],
+  uses: ['Uses', '引用数'],
+  permanent: ['Permanent', '永久保留'],
+  revoked: ['Revoked', '已撤销'],
+  until: ['Kept until', '保留至'],
+
   // Operations
   receiver: ['Receiver', '接收地址'],
   waiting: ['Waiting', '等待中'],

@@ -97,6 +97,7 @@ export const states = {
   problem: ['Problem', '有问题', 'bad'],
   good: ['Good', '完好', 'good'],
   suspect: ['Suspect', '可疑', 'warn'],
+  partial: ['Lacks files', '缺少文件', 'warn'],
   failed: ['Failed', '失败', 'bad'],
   unverified: ['Unverified', '未校验', 'plain'],
   unfinished: ['Unfinished', '未完成', 'warn'],

@@ -22,8 +22,8 @@ export const support = {
   repeated: ['{0} times', '{0} 次'],
   rejections: ['Rejections by reason', '按原因统计的拒绝'],
   rejectionsAbout: [
-    'Logins, messages and calls of clients. Calls of the back end are not included.',
-    '客户端的登录、消息和调用。不包括后端的调用。',
+    'Logins, messages and calls of clients. Of the back end, only uploads for users count.',
+    '客户端的登录、消息和调用。后端的调用只统计代用户发起的上传。',
   ],
   noRejections: ['The nodes remember no rejection in this time.', '各节点在此期间没有拒绝记录。'],
   byReason: ['By reason', '按原因查看'],

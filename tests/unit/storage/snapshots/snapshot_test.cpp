@@ -6,6 +6,7 @@
 #include "storage/retention/eraser.hpp"
 #include "storage/snapshots/chunk.hpp"
 #include "storage/snapshots/spool.hpp"
+#include "tests/support/managed_files.hpp"
 #include "tests/support/random_revisions.hpp"
 #include "tests/unit/storage/snapshots/snapshot_store.hpp"
 
@@ -97,6 +98,15 @@ protected:
     source.run(source.make(command::push_put{{"ben", "id"}}));
     source.run(source.make(command::push_claim{{"id", "ben"}}));
     add_finished_stream(group);
+    add_files(group);
+  }
+
+  void add_files(const channel_key& group) {
+    for (const std::uint64_t n : {0, 1})
+      source.run(source.make(
+        command::hold_put{test::picture_in(group, n), 5, {}, true, true}));
+    const auto list = test::picture_of("ann") + ' ';
+    source.run(source.make(test::message_with_files(group, "ann", list)));
   }
 
   void add_finished_stream(const channel_key& group) {

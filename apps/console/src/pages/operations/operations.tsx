@@ -4,18 +4,29 @@ import { Heading } from '../../parts/heading';
 import { NodeSelect } from '../../parts/node_select';
 import { t } from '../../text/language';
 import { Backups } from './backups';
+import { Files } from './files';
 import { Options } from './options';
 import { Quarantine, Recent } from './recent';
 import { Webhooks } from './webhooks';
 
-const tabs = ['webhooks', 'backups', 'options', 'warnings', 'actions', 'quarantine'] as const;
+const tabs = [
+  'webhooks',
+  'backups',
+  'files',
+  'options',
+  'warnings',
+  'actions',
+  'quarantine',
+] as const;
 
-export function OperationsPage({ node, filter }: Params) {
+export function OperationsPage({ node, filter, id }: Params) {
   const tab = chosen('tab', tabs);
   return (
     <>
       <Heading title={t('operations')} about={t('operationsAbout')}>
-        <NodeSelect otherwise={tab === 'options' ? t('thisNode') : undefined} />
+        {tab !== 'files' && (
+          <NodeSelect otherwise={tab === 'options' ? t('thisNode') : undefined} />
+        )}
       </Heading>
       <Choice
         tabs
@@ -26,6 +37,7 @@ export function OperationsPage({ node, filter }: Params) {
       />
       {tab === 'webhooks' && <Webhooks node={node} />}
       {tab === 'backups' && <Backups node={node} />}
+      {tab === 'files' && <Files fileKey={id} />}
       {tab === 'options' && <Options node={node} filter={filter} />}
       {(tab === 'warnings' || tab === 'actions') && <Recent which={tab} node={node} />}
       {tab === 'quarantine' && <Quarantine node={node} />}

@@ -27,6 +27,8 @@ function causeOf({ alert, subject, target, node }: Row) {
       return href('node', { id: node });
     case 'backup':
       return href('operations', { tab: 'backups' });
+    case 'files':
+      return href('operations', { tab: 'files' });
     case 'webhook':
       return href('operations', { tab: 'webhooks' });
     default:

@@ -1,6 +1,6 @@
 import { usePages } from '../../api/paging';
 import { every, useCommand } from '../../api/polling';
-import type { Row } from '../../api/table';
+import type { Kind, Row } from '../../api/table';
 import { option, userWord } from '../../api/words';
 import { go, href, type Params } from '../../frame/routes';
 import { Action } from '../../parts/action';
@@ -17,6 +17,7 @@ import { Text } from '../../parts/text';
 import { UidList } from '../../parts/uid_list';
 import { UserEvents } from '../../parts/user_events';
 import { Value } from '../../parts/value';
+import { format } from '../../text/format';
 import { t, translate } from '../../text/language';
 import { terms } from '../../text/terms';
 
@@ -38,7 +39,7 @@ function Connections({ user }: { user: string }) {
 }
 
 function Events({ user }: { user: string }) {
-  const filter = chosen('filter', ['', 'rejected', 'push']);
+  const filter = chosen('filter', ['', 'rejected', 'push', 'upload']);
   const tools = (
     <Choice
       param="filter"
@@ -48,6 +49,7 @@ function Events({ user }: { user: string }) {
         ['', t('allEvents')],
         ['rejected', t('onlyRejections')],
         ['push', t('onlyPushes')],
+        ['upload', t('onlyUploads')],
       ]}
     />
   );
@@ -143,6 +145,13 @@ function Conversations({ user }: { user: string }) {
   );
 }
 
+/** Shows how much of a daily limit is used. An empty limit means none. */
+const quota = (name: string, limit: string, kind: Kind) => ({
+  name,
+  show: (x: Row) =>
+    x[limit] ? t('partOf', format(x[name], kind), format(x[limit], kind)) : format(x[name], kind),
+});
+
 function Controls({ user, facts }: { user: string; facts: Row }) {
   return (
     <>
@@ -204,6 +213,8 @@ export function UserPage({ uid = '' }: Params) {
                 'system',
                 'hide_presence',
                 'hide_read_marks',
+                quota('uploads_today', 'uploads_limit', 'number'),
+                quota('uploaded_today', 'uploaded_limit', 'bytes'),
               ]}
             />
           </>

@@ -1,8 +1,8 @@
 #include "actors/http/api/demo/demo_page.hpp"
 #include "actors/http/api/files/file_addresses.hpp"
-#include "actors/http/api/files/file_keys.hpp"
 #include "actors/http/api/files/file_requests.hpp"
 #include "messages/basics/bucket_url.hpp"
+#include "messages/files/file_keys.hpp"
 #include "tests/support/edit_options.hpp"
 #include "tests/unit/actors/http/http_fixture.hpp"
 
@@ -73,10 +73,13 @@ TEST(files_test, rejects_a_bucket_url_that_a_client_would_rewrite) {
 }
 
 TEST(files_test, lets_the_chat_page_use_the_bucket) {
-  const auto policy = demo_policy({}, "http://b:1/chat");
+  const auto policy = demo_policy({}, {"http://b:1/chat"});
   EXPECT_NE(policy.find("https: http://b:1; media-src http://b:1;"),
             std::string::npos);
   EXPECT_TRUE(policy.ends_with("connect-src 'self' http://b:1"));
+  EXPECT_NE(
+    demo_policy({}, {"../api", "http://c"}).find("media-src 'self' http://c;"),
+    std::string::npos);
   EXPECT_EQ(demo_policy({}).find("media-src"), std::string::npos);
 }
 
@@ -126,7 +129,7 @@ TEST_F(file_endpoints_test, applies_reloaded_bucket_and_limits) {
     EXPECT_NE(signed_upload.find(x), std::string::npos) << signed_upload;
   edit(options.config)->files.bytes_max = 8;
   EXPECT_EQ(post("/file/upload", body).status, 413U);
-  ASSERT_EQ(idle_node_.proposals.size(), 1U);
+  ASSERT_EQ(idle_node_.proposals.size(), 2U); // The second one is the hold.
   EXPECT_EQ(std::get<command::upload_charge>(idle_node_.proposals[0].second),
             (command::upload_charge{"ann", 9, 70, 5}));
 }

@@ -1,12 +1,13 @@
-#include "actors/http/api/files/file_keys.hpp"
+#include "messages/files/file_keys.hpp"
 
 #include "messages/basics/channel_id.hpp"
 #include "messages/basics/hex.hpp"
+#include "messages/basics/text_encoding.hpp"
 #include "messages/wire/sha256.hpp"
 
 #include <algorithm>
 
-namespace jindou::actors::http {
+namespace jindou {
 
 namespace {
 
@@ -40,27 +41,22 @@ constexpr media_type shown_media_types[]{
 
 constexpr std::size_t key_part_digits = 2 * file_key_part_bytes;
 
+constexpr std::size_t channel_part_at = key_part_digits + 1;
+
 std::string hashed_key_part(const std::string& text) {
   const auto sum = wire::sha256(as_bytes(text));
-  return hex_of(byte_span{sum}.first(file_key_part_bytes)) + '/';
+  return hex_of(byte_span{sum}.first(file_key_part_bytes));
 }
 
-std::string channel_key_part(const channel_key& x) {
-  return hashed_key_part("channel/" + std::to_string(x.type) + '/' + x.id);
-}
-
-/// Removes the digits of one part from `key`, if it begins with them.
-bool take_key_part(std::string_view& key) {
-  if (std::min(key.find_first_not_of("0123456789abcdef"), key.size())
-      != key_part_digits)
-    return false;
-  key.remove_prefix(key_part_digits);
-  return true;
+bool fits_key_at(std::size_t i, char c) {
+  if (i % channel_part_at == key_part_digits)
+    return c == '/';
+  return (c >= '0' && c <= '9') || (c >= 'a' && c <= 'f');
 }
 
 std::string_view extension_for(std::string_view content_type) {
   const auto name
-    = in_lower_case(content_type.substr(0, content_type.find_first_of("; ")));
+    = lower_case(content_type.substr(0, content_type.find_first_of("; ")));
   const auto* found
     = std::ranges::find(shown_media_types, name, &media_type::name);
   return found == std::end(shown_media_types) ? "" : found->extension;
@@ -68,8 +64,17 @@ std::string_view extension_for(std::string_view content_type) {
 
 } // namespace
 
-std::string files_prefix_of(std::string_view uid) {
+std::string user_hash_of(std::string_view uid) {
   return hashed_key_part("user/" + std::string{uid});
+}
+
+std::string channel_hash_of(const channel_key& channel) {
+  return hashed_key_part("channel/" + std::to_string(channel.type) + '/'
+                         + channel.id);
+}
+
+std::string files_prefix_of(std::string_view uid) {
+  return user_hash_of(uid) + '/';
 }
 
 channel_key files_channel_of(channel_key profile) {
@@ -80,26 +85,41 @@ channel_key files_channel_of(channel_key profile) {
 
 std::string new_file_key(std::string_view uid, const channel_key& channel,
                          std::string_view content_type, byte_span random) {
-  return files_prefix_of(uid) + channel_key_part(channel) + hex_of(random)
+  return files_prefix_of(uid) + channel_hash_of(channel) + '/' + hex_of(random)
          + std::string{extension_for(content_type)};
 }
 
+std::string as_managed_key(std::string key) {
+  key.insert(channel_part_at, managed_key_mark);
+  return key.erase(channel_part_at + key_part_digits, managed_key_mark.size());
+}
+
 bool is_file_key(std::string_view key) {
-  for (const std::string_view separator : {"/", "/", ""}) {
-    if (!take_key_part(key) || !key.starts_with(separator))
-      return false;
-    key.remove_prefix(separator.size());
-  }
-  return key.empty()
-         || std::ranges::find(shown_media_types, key, &media_type::extension)
-              != std::end(shown_media_types);
+  return !key.empty() && size_of_leading_key(key) == key.size();
+}
+
+bool is_managed_key(std::string_view key) {
+  return is_file_key(key)
+         && key.substr(channel_part_at).starts_with(managed_key_mark);
+}
+
+std::size_t size_of_leading_key(std::string_view text) {
+  if (text.size() < file_key_bytes_min || text[key_part_digits] != '/')
+    return 0;
+  for (std::size_t i = 0; i < file_key_bytes_min; ++i)
+    if (!fits_key_at(i, text[i]))
+      return 0;
+  // No extension begins with another one.
+  for (const auto& x : shown_media_types)
+    if (text.substr(file_key_bytes_min).starts_with(x.extension))
+      return file_key_bytes_min + x.extension.size();
+  return file_key_bytes_min;
 }
 
 std::optional<std::string_view> shown_type_of(std::string_view key,
                                               const channel_key& channel) {
   if (!is_file_key(key)
-      || !key.substr(key_part_digits + 1)
-            .starts_with(channel_key_part(channel)))
+      || !key.substr(channel_part_at).starts_with(channel_hash_of(channel)))
     return std::nullopt;
   return shown_type_of(key);
 }
@@ -111,12 +131,4 @@ std::string_view shown_type_of(std::string_view key) {
   return "";
 }
 
-std::string in_lower_case(std::string_view text) {
-  std::string res{text};
-  for (auto& c : res)
-    if (c >= 'A' && c <= 'Z')
-      c = static_cast<char>(c - 'A' + 'a');
-  return res;
-}
-
-} // namespace jindou::actors::http
+} // namespace jindou

@@ -9,8 +9,9 @@
 
 namespace jindou::actors::http {
 
-/// Returns those of `keys` that were made for `channel`, or were forwarded to
-/// it. It reads the store only for well-formed keys of other channels.
+/// Returns those of `keys` whose files the readers of `channel` may get. A
+/// managed key needs a live hold. An older one must have been made for
+/// `channel`, or have been forwarded to it.
 waiting<result<std::set<std::string>>>
 files_of_channel(node_call& call, channel_key channel,
                  std::vector<std::string> keys);

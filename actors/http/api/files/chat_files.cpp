@@ -1,6 +1,7 @@
-#include "actors/http/api/files/forwarded_files.hpp"
+#include "actors/http/api/files/chat_files.hpp"
 
-#include "actors/http/api/files/file_keys.hpp"
+#include "actors/node_api/files/hold_reads.hpp"
+#include "messages/files/file_keys.hpp"
 #include "messages/tables/feature_rows.hpp"
 
 #include <utility>
@@ -12,14 +13,23 @@ files_of_channel(node_call& call, channel_key channel,
                  std::vector<std::string> keys) {
   using keyed::forwarded_file_row;
   std::set<std::string> res;
+  std::vector<std::vector<hold_place>> places;
   std::vector<fetch_rows> queries;
   for (const auto& key : keys) {
-    if (shown_type_of(key, channel))
+    if (is_managed_key(key))
+      places.push_back(places_for_readers(channel, key));
+    else if (shown_type_of(key, channel))
       res.insert(key);
     else if (is_file_key(key))
       queries.push_back(keyed::query_rows(
         keyed::rows_with<forwarded_file_row>(channel, key), 1));
   }
+  auto holds = co_await first_live_holds(call, std::move(places));
+  if (!holds)
+    co_return holds.error();
+  for (auto& x : *holds)
+    if (x)
+      res.insert(std::move(x->id.key));
   if (queries.empty())
     co_return res;
   auto found = co_await call.read_each(std::move(queries));

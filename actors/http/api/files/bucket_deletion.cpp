@@ -1,0 +1,135 @@
+#include "actors/http/api/files/bucket_deletion.hpp"
+
+#include "messages/files/file_keys.hpp"
+
+#include <algorithm>
+#include <utility>
+
+namespace jindou::actors::http {
+
+namespace {
+
+constexpr std::string_view delete_url_option = "files.delete-url";
+
+/// The request is sent at once, but the clock of the store can differ.
+constexpr std::chrono::seconds own_request_life{600};
+
+url_signer signer_for(option_sections::files files, std::string url,
+                      std::int64_t now_ms) {
+  files.bucket_url = std::move(url);
+  return {files, std::chrono::system_clock::time_point{
+                   std::chrono::milliseconds{now_ms}}};
+}
+
+bool says_no_such_key(const bucket_response& x) {
+  return x.status == 404 && store_code_in(x.body) == "NoSuchKey";
+}
+
+std::string deletion_failure(const bucket_response& x) {
+  const auto is_page = x.status == 404 || (x.status >= 200 && x.status < 300);
+  if (is_page && store_code_in(x.body).empty())
+    return "status " + std::to_string(x.status)
+           + ", which is not the response of a bucket. files.delete-url must "
+             "reach the store itself, and not a proxy that answers for it";
+  return store_failure(x, delete_url_option);
+}
+
+/// A listing is a request to the bucket itself, so it needs these two parts of
+/// `files.delete-url`.
+struct bucket_and_folder {
+  std::string url;
+  /// It is empty, or ends with a slash.
+  std::string folder;
+};
+
+/// The URL does not say whether the bucket's name is in its path or its host.
+std::vector<bucket_and_folder> possible_buckets_of(const bucket_url& x) {
+  const auto origin = x.scheme + x.host;
+  if (x.path.empty())
+    return {{origin, ""}};
+  const auto path = x.path.substr(1) + '/';
+  const auto name = path.substr(0, path.find('/') + 1);
+  return {{origin + '/' + name, path.substr(name.size())}, {origin, path}};
+}
+
+bool is_bucket_listing(const bucket_response& x) {
+  return x.status == 200
+         && x.body.find("</ListBucketResult>") != std::string::npos;
+}
+
+result<file_page, std::string> page_in_listing(std::string_view body,
+                                               const std::string& folder,
+                                               const key_range& range) {
+  file_page res;
+  res.has_more = body.find("<IsTruncated>true<") != std::string_view::npos;
+  const auto tag = "<Key>" + folder;
+  for (auto at = body.find(tag); at != std::string_view::npos;
+       at = body.find(tag)) {
+    body.remove_prefix(at + tag.size());
+    const auto key = body.substr(0, body.find('<'));
+    // The keys will be deleted, so the store's own filter is not trusted.
+    if (is_file_key(key) && key.starts_with(range.prefix) && key > range.after)
+      res.keys.emplace_back(key);
+  }
+  std::ranges::sort(res.keys);
+  if (res.has_more && res.keys.empty())
+    return std::string{"a whole page of the listing has no file of the user"};
+  return res;
+}
+
+} // namespace
+
+result<void, std::string>
+delete_from_bucket(const option_sections::files& files, std::string_view key,
+                   std::int64_t now_ms, const send_probe_fun& send) {
+  if (!parse_bucket_url(files.delete_url))
+    return std::string{"files.delete-url is empty or invalid"};
+  const auto signer = signer_for(files, files.delete_url, now_ms);
+  const auto got
+    = send({"DELETE", signer.sign({"DELETE", key, own_request_life})});
+  if (says_no_such_key(got))
+    return {};
+  if (got.status != 204 && got.status != 200)
+    return deletion_failure(got);
+  // A proxy can answer every request with a success. Only a store then says
+  // that the file is missing.
+  const auto left = send({"GET",
+                          signer.sign({"GET", key, own_request_life}),
+                          {{"Range", "bytes=0-0"}}});
+  // AWS denies the read of a missing file to a key that may not list files.
+  if (says_no_such_key(left)
+      || (left.status == 403 && store_code_in(left.body) == "AccessDenied"))
+    return {};
+  if (left.status == 206 || left.headers.contains("etag"))
+    return std::string{"the file is still there after its deletion. "
+                       "files.delete-url must reach the store itself"};
+  return deletion_failure(left);
+}
+
+result<file_page, std::string>
+list_in_bucket(const option_sections::files& files, const key_range& range,
+               std::int64_t now_ms, const send_probe_fun& send) {
+  const auto url = parse_bucket_url(files.delete_url);
+  if (!url)
+    return std::string{"files.delete-url is empty or invalid"};
+  std::string failure;
+  for (const auto& x : possible_buckets_of(*url)) {
+    bucket_request list{"GET", "", own_request_life};
+    list.query = {{"list-type", "2"},
+                  {"max-keys", std::to_string(listed_files_max)},
+                  {"prefix", x.folder + range.prefix}};
+    if (!range.after.empty())
+      list.query["start-after"] = x.folder + range.after;
+    const auto got
+      = send({"GET", signer_for(files, x.url, now_ms).sign(std::move(list))});
+    if (is_bucket_listing(got))
+      return page_in_listing(got.body, x.folder, range);
+    if (failure.empty())
+      failure = deletion_failure(got);
+    if (got.status == 0)
+      break;
+  }
+  return failure;
+}
+
+} // namespace jindou::actors::http

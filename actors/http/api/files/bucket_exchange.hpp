@@ -1,0 +1,39 @@
+#pragma once
+
+#include "actors/http/api/files/file_addresses.hpp"
+
+#include <functional>
+#include <map>
+#include <string>
+#include <string_view>
+
+/// A request of the node to the bucket, and what the response means. Pure.
+namespace jindou::actors::http {
+
+struct bucket_probe {
+  std::string method;
+  std::string url;
+  header_list headers = {};
+  std::string body = {};
+};
+
+struct bucket_response {
+  /// It is 0 if there was no response. `body` then says why.
+  long status = 0;
+  /// The names are in lower case.
+  std::map<std::string, std::string> headers = {};
+  std::string body = {};
+};
+
+using send_probe_fun = std::function<bucket_response(const bucket_probe&)>;
+
+/// Returns the code of an S3 error, such as `NoSuchKey`, or "". The rest of an
+/// error can repeat the signature, so it is never shown.
+std::string store_code_in(std::string_view body);
+
+/// Says what has failed, and what to check. `url_option` is the name of the
+/// option with the address of the request.
+std::string store_failure(const bucket_response& x,
+                          std::string_view url_option = "files.bucket-url");
+
+} // namespace jindou::actors::http

@@ -1,0 +1,74 @@
+#include "actors/http/server/transfers/disk_files.hpp"
+
+#include "actors/http/server/transfers/transfer_rules.hpp"
+
+#include <algorithm>
+#include <filesystem>
+#include <system_error>
+#include <utility>
+
+namespace jindou::actors::http {
+
+disk_files::reservation::reservation(disk_files& of, std::uint64_t size)
+    : of_(of), size_(size), unwritten_(size) {
+  of_.running_ += size;
+  of_.unwritten_ += size;
+}
+
+disk_files::reservation::~reservation() {
+  of_.running_ -= size_;
+  of_.unwritten_ -= unwritten_;
+}
+
+void disk_files::reservation::note_written(std::uint64_t bytes) {
+  unwritten_ -= bytes;
+  of_.unwritten_ -= bytes;
+}
+
+disk_files::disk_files(parts x) : given_(std::move(x)) {
+  // nop
+}
+
+bool disk_files::admits(std::uint64_t size) {
+  return note_result(size, fits(size, 0));
+}
+
+bool disk_files::admits_reserved(std::uint64_t size) {
+  return note_result(size, fits(size, size));
+}
+
+void disk_files::check_space() {
+  auto size = rejected_size_.load();
+  const auto is_full = file_store_of(given_.config->files) == file_store::disk
+                       && !fits(std::max<std::uint64_t>(size, 1), 0);
+  if (is_full || rejected_size_.compare_exchange_strong(size, 0))
+    given_.status->is_full = is_full;
+}
+
+/// If the disk does not report its space, the upload finds the real error.
+bool disk_files::fits(std::uint64_t size, std::uint64_t reserved) const {
+  // A write between the two reads then counts twice, and not never.
+  const auto unwritten = unwritten_ - reserved;
+  std::error_code unknown;
+  const auto disk = std::filesystem::space(given_.folder, unknown);
+  const file_space space{
+    .free = disk.available,
+    .store_free_min = given_.config->storage.free_bytes_min,
+    .running = running_ - reserved,
+    .unwritten = unwritten,
+    .has_backups = given_.status->backups_share_disk,
+    .next_backup = given_.status->next_backup_bytes,
+    .backup_free_min = given_.config->backup.free_bytes_min,
+  };
+  return unknown || space.fits(size);
+}
+
+bool disk_files::note_result(std::uint64_t size, bool has_space) {
+  if (!has_space) {
+    rejected_size_ = size;
+    given_.status->is_full = true;
+  }
+  return has_space;
+}
+
+} // namespace jindou::actors::http

@@ -1,0 +1,85 @@
+#include "actors/http/server/transfers/transfer_address.hpp"
+
+#include "actors/http/server/query.hpp"
+#include "actors/sessions/jwt/keys.hpp"
+#include "messages/basics/hex.hpp"
+#include "messages/basics/percent_encoding.hpp"
+#include "messages/files/file_keys.hpp"
+
+#include <openssl/crypto.h>
+
+#include <charconv>
+#include <optional>
+
+namespace jindou::actors::http {
+
+namespace {
+
+/// Only the last part can contain a line break, so no two grants have the same
+/// text. Returns "" if OpenSSL fails.
+std::string signature_of_grant(const transfer_grant& x,
+                               std::string_view secret) {
+  const auto is_upload = x.kind == transfer_kind::upload;
+  std::string text = is_upload ? "PUT\n" : "GET\n";
+  text.append(x.key).append("\n").append(std::to_string(x.expires));
+  text.append("\n").append(is_upload ? std::to_string(x.size) : x.name);
+  return hex_of(as_bytes(jwt::hs256_of(secret, text)));
+}
+
+std::optional<std::uint64_t> number_in_query(std::string_view query,
+                                             std::string_view name) {
+  const auto text = query_value(query, name).value_or("");
+  const auto* end = text.data() + text.size();
+  std::uint64_t res = 0;
+  const auto read = std::from_chars(text.data(), end, res);
+  if (read.ec != std::errc{} || read.ptr != end)
+    return std::nullopt;
+  return res;
+}
+
+} // namespace
+
+std::string signed_target_of(const transfer_grant& x, std::string_view secret) {
+  auto res = x.key + "?expires=" + std::to_string(x.expires);
+  if (x.kind == transfer_kind::upload)
+    res += "&size=" + std::to_string(x.size);
+  else if (!x.name.empty())
+    res += "&name=" + percent_encoded(x.name);
+  return res + "&signature=" + signature_of_grant(x, secret);
+}
+
+result<transfer_grant, address_problem> grant_of(transfer_kind kind,
+                                                 std::string_view key,
+                                                 std::string_view query,
+                                                 std::string_view secret) {
+  if (!is_file_key(key))
+    return address_problem::invalid_key;
+  const auto is_upload = kind == transfer_kind::upload;
+  const auto expires = number_in_query(query, "expires");
+  const auto size = is_upload ? number_in_query(query, "size") : 0;
+  if (!expires || !size)
+    return address_problem::invalid_signature;
+  transfer_grant res{kind, std::string{key}, *expires, *size};
+  if (!is_upload)
+    res.name = query_value(query, "name").value_or("");
+  const auto given = query_value(query, "signature").value_or("");
+  const auto right = signature_of_grant(res, secret);
+  if (right.empty() || given.size() != right.size()
+      || CRYPTO_memcmp(given.data(), right.data(), right.size()) != 0)
+    return address_problem::invalid_signature;
+  return res;
+}
+
+std::string_view served_type_of(std::string_view key) {
+  const auto type = shown_type_of(key);
+  return type.empty() ? "application/octet-stream" : type;
+}
+
+std::string disposition_of(std::string_view key, std::string_view name) {
+  std::string res = shown_type_of(key).empty() ? "attachment" : "inline";
+  if (!name.empty())
+    res += "; filename*=UTF-8''" + percent_encoded(name);
+  return res;
+}
+
+} // namespace jindou::actors::http

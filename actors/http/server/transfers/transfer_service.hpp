@@ -1,0 +1,57 @@
+#pragma once
+
+#include "actors/basics/log_limit.hpp"
+#include "actors/basics/net/loop_gate.hpp"
+#include "actors/basics/rate_limits/rate_limit.hpp"
+#include "actors/http/server/transfers/disk_files.hpp"
+#include "actors/http/server/transfers/transfer_rules.hpp"
+
+#include <boost/asio/thread_pool.hpp>
+
+#include <functional>
+#include <memory>
+#include <string>
+#include <string_view>
+#include <system_error>
+
+namespace jindou::actors::http {
+
+/// What the uploads and downloads of a listener share. Only the thread of the
+/// listener calls it.
+class transfer_service {
+public:
+  explicit transfer_service(std::shared_ptr<disk_files> files);
+
+  disk_files& files() const {
+    return *files_;
+  }
+
+  transfer_places& places() {
+    return places_;
+  }
+
+  /// Runs `work` on a disk thread, and returns its result.
+  waiting<std::error_code> on_disk(std::function<std::error_code()> work);
+
+  /// Keeps `file_status::is_full` current, until the loop ends.
+  waiting<void> watch_space();
+
+  /// Delays the response to an address that gets very many rejections.
+  waiting<void> slow_down_flood(std::string address);
+
+  /// Logs a disk error, at most once in ten seconds.
+  void note_disk_error(std::string_view action, std::error_code why);
+
+  /// Waits for the disk threads. Call it after the loop has stopped and before
+  /// the loop is destroyed, because their work refers to its coroutines.
+  void stop();
+
+private:
+  std::shared_ptr<disk_files> files_;
+  transfer_places places_;
+  rate_table unpaid_{16'384};
+  log_limit disk_errors_{10'000};
+  boost::asio::thread_pool threads_;
+};
+
+} // namespace jindou::actors::http

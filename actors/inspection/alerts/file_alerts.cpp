@@ -1,0 +1,36 @@
+#include "actors/inspection/alerts/file_alerts.hpp"
+
+#include <spdlog/fmt/fmt.h>
+
+namespace jindou::actors::inspection {
+
+std::vector<alert> file_alerts(const file_status& x) {
+  constexpr std::uint64_t hours_max = 24;
+  const auto pause = x.pause.load();
+  const auto waiting = x.waiting_deletions.load();
+  const auto hours = x.deletion_waited_s / 3'600;
+  std::vector<alert> res;
+  if (x.is_full)
+    res.push_back({"JindouFilesFull", "files",
+                   "the node rejects uploads, because the disk of files.dir "
+                   "has too little free space"});
+  // Each of these three names another cause, so only one of them applies.
+  if (pause == deletion_pause::after_restore)
+    res.push_back({"JindouFileDeletionPaused", "files",
+                   "no file is deleted, because the store was restored"});
+  else if (pause == deletion_pause::no_delete_url && waiting > 0)
+    res.push_back({"JindouFileDeletionOff", "files",
+                   fmt::format("waiting deletions: {}. The files stay in the "
+                               "bucket, because files.delete-url is empty",
+                               waiting)});
+  else if (pause != deletion_pause::no_delete_url && hours >= hours_max)
+    res.push_back(
+      {"JindouFileDeletionStuck", "files",
+       fmt::format("a deletion has waited {} hours (threshold: {} hours){}",
+                   hours, hours_max,
+                   pause == deletion_pause::by_operator ? ". Deletion is paused"
+                                                        : "")});
+  return res;
+}
+
+} // namespace jindou::actors::inspection

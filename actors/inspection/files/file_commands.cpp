@@ -1,0 +1,136 @@
+#include "actors/inspection/files/file_commands.hpp"
+
+#include "actors/inspection/files/file_tables.hpp"
+#include "actors/inspection/stored/stored_reads.hpp"
+#include "actors/inspection/user_events/event_commands.hpp"
+#include "actors/node_api/files/deletion_pause.hpp"
+#include "actors/node_api/files/hold_reads.hpp"
+#include "messages/files/file_keys.hpp"
+#include "messages/tables/feature_rows.hpp"
+
+#include <utility>
+
+namespace jindou::actors::inspection {
+
+namespace {
+
+/// The role `look` may run this, because it already sees who writes in which
+/// chat. It needs the whole key, and gets no address.
+waiting<table> show_file_holds(shell_call& call) {
+  const auto& key = call.asked.arguments[0];
+  if (!is_file_key(key))
+    co_return ended(outcome::usage,
+                    "expected the key of a file: three parts of 32 hex digits "
+                    "with slashes between them, and its extension");
+  hold_table holds{key, call.of.config->files};
+  for (hold_pages pages{key, true}; is_managed_key(key) && !pages.ended();) {
+    const auto some = co_await pages.next(call);
+    if (!some)
+      co_return failed_read(some.error());
+    for (const auto& x : *some)
+      holds.add(x);
+  }
+  auto res = std::move(holds).end();
+  add_stale_fact(res, call.stale());
+  co_return res;
+}
+
+waiting<table> show_file_store(shell_call& call) {
+  const auto pause = co_await read_deletion_pause(call, call.of.config);
+  if (!pause)
+    co_return failed_read(pause.error());
+  auto res = file_store_table(*call.of.config, *call.of.files, *pause);
+  add_stale_fact(res, call.stale());
+  co_return res;
+}
+
+waiting<table> switch_file_deletion(shell_call& call, bool pauses) {
+  if (const auto done = co_await store_deletion_pause(call, pauses); !done)
+    co_return ended(outcome::failed, "the change may not have taken effect ("
+                                       + std::string{to_string(done.error())}
+                                       + "). Run the command again.");
+  co_return co_await show_file_store(call);
+}
+
+waiting<table> run_files_command(shell_call& call) {
+  const auto& words = call.asked.arguments;
+  const auto action = words.empty() ? "status" : words[0];
+  if (action == "erase" && words.size() == 2)
+    co_return co_await erase_unheld_files(call);
+  if (words.size() < 2 && action == "status")
+    co_return co_await show_file_store(call);
+  if (words.size() < 2 && (action == "pause" || action == "resume"))
+    co_return co_await switch_file_deletion(call, action == "pause");
+  co_return ended(outcome::usage,
+                  "expected `status`, `pause`, `resume` or `erase UID`");
+}
+
+void add_file_store_command(registry& to, const node_parts& of) {
+  shell_command x;
+  x.name = "files";
+  x.usage = "[status|pause|resume|erase UID]";
+  x.sentence = "Show the space that files use, or control their deletion";
+  x.example = "files";
+  x.forms
+    = {{"status", "Show the store, its files and the waiting deletions",
+        "files status"},
+       {"pause", "Delete no files until `files resume`", "files pause"},
+       {"resume", "Delete files again, also after a restore", "files resume"},
+       {"erase UID", "Delete the files of an erased user that have no hold",
+        "files erase mallory"}};
+  x.admin_arguments = {"pause", "resume", "erase"};
+  x.arguments_max = 2;
+  x.options = {{"after", option::type::text, 1, 128,
+                "The key after which `files erase` continues"}};
+  x.complete = first_words_of(x.forms);
+  x.run = as_call(of, run_files_command);
+  to.add(std::move(x));
+}
+
+} // namespace
+
+void add_file_commands(registry& to, const node_parts& of) {
+  add_file_store_command(to, of);
+  shell_command x;
+  x.name = "file";
+  x.usage = "KEY";
+  x.sentence = "Show who holds a file, and until when";
+  x.example = "file 5d0c7e1b9a3f48c2b6e4d8a07f1c3e59/"
+              "00000000000000008b2f6c4e1a7d9035/"
+              "c41e9b07d3a65f28e0b7149c6d2a8f53.png";
+  x.arguments_min = 1;
+  x.arguments_max = 1;
+  x.run = as_call(of, show_file_holds);
+  to.add(std::move(x));
+}
+
+waiting<table> with_upload_facts(shell_call& call, table x, std::string uid) {
+  using keyed::upload_row;
+  if (x.end != outcome::ok
+      || file_store_of(call.of.config->files) == file_store::none)
+    co_return x;
+  auto query = keyed::query_rows(keyed::row_with<upload_row>(uid));
+  auto rows = co_await call.read(std::move(query));
+  if (!rows) {
+    x.notes.emplace_back("The user's uploads cannot be read. See `raft`.");
+    co_return x;
+  }
+  const auto last
+    = rows->empty() ? upload_row{} : keyed::take_row<upload_row>(rows->front());
+  for (auto& one :
+       upload_facts(last, call.of.config->files, call.of.port->cluster_ms()))
+    x.facts.push_back(std::move(one));
+  co_return x;
+}
+
+waiting<table> list_rejected_uploads(shell_call& call, std::string uid) {
+  request events;
+  events.arguments = {"user:" + uid};
+  events.options = call.asked.options;
+  events.options["event"] = "upload";
+  events.limit = call.asked.limit;
+  auto res = co_await read_events(call, std::move(events));
+  co_return co_await with_upload_facts(call, std::move(res), std::move(uid));
+}
+
+} // namespace jindou::actors::inspection

@@ -1,0 +1,90 @@
+#include "actors/node_api/files/erased_files.hpp"
+
+#include "actors/node_api/files/hold_writes.hpp"
+
+#include <functional>
+#include <set>
+#include <utility>
+
+namespace jindou::actors {
+
+namespace {
+
+using hold_filter = std::function<bool(const file_hold&)>;
+
+bool is_of_erased_user(const file_hold& x) {
+  return x.revoked == keyed::revocation::erased;
+}
+
+/// Returns the keys of the holds that pass the filter.
+waiting<result<std::set<std::string>>>
+keys_of_holds(node_call& call, std::string prefix, hold_filter is_wanted) {
+  std::set<std::string> res;
+  for (hold_pages pages{std::move(prefix)}; !pages.ended();) {
+    auto page = co_await pages.next(call);
+    if (!page)
+      co_return page.error();
+    for (auto& x : *page)
+      if (is_wanted(x))
+        res.insert(std::move(x.id.key));
+  }
+  co_return res;
+}
+
+waiting<result<revoked_files>>
+revoke_for_erasure(node_call& call, std::string prefix, hold_filter is_wanted) {
+  revoked_files res;
+  const command::holds_revoke how{.ids = {}, .is_erasure = true};
+  for (hold_pages pages{std::move(prefix)}; !pages.ended();) {
+    auto page = co_await pages.next(call);
+    if (!page)
+      co_return page.error();
+    res.has_holds = res.has_holds || !page->empty();
+    std::erase_if(*page, [&is_wanted](const file_hold& x) {
+      return is_of_erased_user(x) || !is_wanted(x);
+    });
+    const auto changed = co_await revoke_holds(call, *std::move(page), how);
+    if (!changed)
+      co_return changed.error();
+    res.changed_holds += *changed;
+  }
+  co_return res;
+}
+
+} // namespace
+
+waiting<result<revoked_files>> revoke_files_of_user(node_call& call,
+                                                    std::string prefix) {
+  return revoke_for_erasure(call, std::move(prefix),
+                            [](const file_hold&) { return true; });
+}
+
+waiting<result<revoked_files>> revoke_late_copies(node_call& call,
+                                                  std::string prefix) {
+  if (auto done = co_await settle_logs(call); !done)
+    co_return done.error();
+  auto fresh = call.next_call();
+  const auto keys = co_await keys_of_holds(fresh, prefix, is_of_erased_user);
+  if (!keys)
+    co_return keys.error();
+  const hold_filter has_erased_key
+    = [&keys](const file_hold& x) { return keys->contains(x.id.key); };
+  co_return co_await revoke_for_erasure(fresh, prefix, has_erased_key);
+}
+
+waiting<result<std::size_t>>
+count_pending_files(const node_call& call, std::string prefix, bool is_hiding) {
+  // A group without a leader must not hide the state of an erasure.
+  auto local = call.next_call();
+  local.tolerate_lag({});
+  const hold_filter is_pending = [is_hiding](const file_hold& x) {
+    return (is_hiding || is_of_erased_user(x))
+           && x.phase <= keyed::hold_phase::dead;
+  };
+  const auto keys = co_await keys_of_holds(local, prefix, is_pending);
+  if (!keys)
+    co_return keys.error();
+  co_return keys->size();
+}
+
+} // namespace jindou::actors

@@ -1,0 +1,164 @@
+#include "actors/node_api/files/hold_sweep.hpp"
+
+#include "messages/log/commands/command.hpp"
+#include "messages/options.hpp"
+#include "messages/raft/cache_validity.hpp"
+
+#include <algorithm>
+#include <iterator>
+#include <utility>
+
+namespace jindou::actors {
+
+namespace {
+
+using dead_files = std::map<std::string, dead_file>;
+
+/// Most files have one hold, and one that keeps the file ends the search.
+constexpr std::size_t first_holds_per_group = 4;
+
+bool has_hold(const std::vector<file_hold>& in, const file_hold& x) {
+  return std::ranges::any_of(in, [&x](const file_hold& y) {
+    return y.group == x.group && y.id == x.id && y.version == x.version;
+  });
+}
+
+/// Adds the response to `query`. Returns true if it needs a further page.
+bool add_found_holds(dead_file& to, const fetch_holds& query,
+                     const std::vector<file_hold>& found) {
+  // The prefix also matches the same key with an extension.
+  for (const auto& x : found) {
+    if (x.id.key != query.prefix)
+      return false;
+    to.is_kept = to.is_kept || x.keeps_file();
+    to.all.push_back(x);
+  }
+  return found.size() == query.limit;
+}
+
+waiting<result<void>> add_all_holds(node_call& call, dead_files& to) {
+  std::vector<fetch_holds> queries;
+  for (const auto owner : call.data_groups())
+    for (const auto& x : to)
+      queries.push_back(
+        {call.group_of(owner), {x.first}, x.first, first_holds_per_group});
+  while (!queries.empty()) {
+    const auto found = co_await call.read_each(queries);
+    if (!found)
+      co_return found.error();
+    std::vector<fetch_holds> more;
+    for (std::size_t i = 0; i < queries.size(); ++i) {
+      if (!add_found_holds(to[queries[i].prefix], queries[i], (*found)[i]))
+        continue;
+      more.push_back(query_after(queries[i], (*found)[i]));
+      more.back().limit = std::min(4 * queries[i].limit, fetched_holds_max);
+    }
+    std::erase_if(more, [&to](const auto& x) { return to[x.prefix].is_kept; });
+    queries = std::move(more);
+  }
+  co_return result<void>{};
+}
+
+} // namespace
+
+waiting<std::vector<file_hold>>
+read_due_holds(node_call& call, keyed::hold_phase phase, std::uint64_t until) {
+  // Each command names the version that it has seen, so old data does no harm.
+  auto local = call.next_call();
+  local.tolerate_lag({});
+  std::vector<fetch_due_holds> queries;
+  for (const auto owner : call.data_groups())
+    queries.push_back(
+      {call.group_of(owner), phase, until, command::holds_per_command_max});
+  auto found = co_await local.read_all(std::move(queries));
+  std::vector<file_hold> res;
+  for (auto& x : found)
+    if (x)
+      std::ranges::move(*x, std::back_inserter(res));
+  co_return res;
+}
+
+sweep_finding finding_of(const file_hold& x, command::sweep_result result) {
+  return {x.group, {x.id, x.version, result}};
+}
+
+waiting<result<void>> store_findings(node_call& call,
+                                     std::vector<sweep_finding> all) {
+  std::ranges::stable_sort(all, {}, &sweep_finding::group);
+  proposal_list commands;
+  command::holds_sweep next;
+  for (auto x = all.begin(); x != all.end(); ++x) {
+    next.holds.push_back(std::move(x->what));
+    if (x + 1 == all.end() || x[1].group != x->group
+        || next.holds.size() == command::holds_per_command_max)
+      commands.add(data_owner::group(x->group), std::exchange(next, {}));
+  }
+  call.renew_deadline();
+  co_return first_error(co_await call.propose_all(std::move(commands)));
+}
+
+std::vector<sweep_finding>
+released_holds::update(const std::vector<file_hold>& due, time_point now) {
+  std::vector<sweep_finding> res;
+  const auto before = std::exchange(first_seen_, {});
+  for (const auto& x : due) {
+    const std::tuple state{x.group, x.id, x.version};
+    const auto known = before.find(state);
+    const auto since = known == before.end() ? now : known->second;
+    first_seen_.emplace(state, since);
+    if (now - since >= released_hold_wait)
+      res.push_back(finding_of(x, command::sweep_result::expired));
+  }
+  return res;
+}
+
+bool dead_file::may_be_deleted() const {
+  return !is_kept && std::ranges::any_of(taken, [this](const file_hold& x) {
+    return has_hold(all, x);
+  });
+}
+
+waiting<result<dead_files>> read_dead_files(const node_call& call,
+                                            std::vector<file_hold> dead) {
+  const auto began_ms = boot_clock_ms();
+  dead_files res;
+  for (auto& x : dead) {
+    auto& file = res[x.id.key];
+    file.taken.push_back(std::move(x));
+  }
+  auto writing = call.next_call();
+  if (auto done = co_await settle_logs(writing); !done)
+    co_return done.error();
+  auto reading = call.next_call();
+  reading.queries_at_once = 4;
+  if (auto done = co_await add_all_holds(reading, res); !done)
+    co_return done.error();
+  if (boot_clock_ms() - began_ms > whole_ms(dead_check_time))
+    co_return errc::unknown;
+  co_return res;
+}
+
+void deletion_findings::add_deleted(const dead_file& x) {
+  using enum command::sweep_result;
+  // A hold in this phase shows that the file was counted before.
+  auto is_counted
+    = std::ranges::count(x.all, keyed::hold_phase::deleted, &file_hold::phase)
+      > 0;
+  for (const auto& one : x.all) {
+    if (!has_hold(x.taken, one))
+      first.push_back(finding_of(one, file_deleted));
+    else if (one.phase != keyed::hold_phase::dead
+             || std::exchange(is_counted, true))
+      last.push_back(finding_of(one, file_deleted));
+    else
+      last.push_back(finding_of(one, file_deleted_and_counted));
+  }
+}
+
+void deletion_findings::add_taken(const dead_file& x,
+                                  command::sweep_result result) {
+  for (const auto& one : x.taken)
+    last.push_back(finding_of(one, result));
+}
+
+} // namespace jindou::actors

@@ -1,0 +1,170 @@
+// The texts about stored files, and the causes of rejected uploads.
+import type { Phrase } from './language';
+
+export const files = {
+  files: ['Files', '文件'],
+  filesHint: [
+    'The announced sizes of all uploads. Files from before feature level 5 are not counted.',
+    '按上传时声明的大小统计。不包括功能级别 5 之前的文件。',
+  ],
+  filesFull: [
+    'The node rejects uploads, because its disk has too little free space.',
+    '磁盘剩余空间不足，节点正在拒绝上传。',
+  ],
+  pauseFiles: ['Pause deletion', '暂停删除'],
+  pauseEffect: ['No node deletes a file until you resume.', '恢复之前，所有节点都不会删除文件。'],
+  resumeFiles: ['Resume deletion', '恢复删除'],
+  resumeEffect: [
+    'Deletes the files that this store no longer needs. Do not do this in a restored copy if a ' +
+      'running service uses the same files.',
+    '删除本存储不再需要的文件。如果这是从备份恢复的副本，且仍有运行中的服务使用同一批文件，请勿执行。',
+  ],
+  holds: ['Who holds a file?', '谁在使用该文件？'],
+  holdsHint: [
+    'A file stays while a chat, a profile or a report holds it.',
+    '只要有聊天、资料或举报在使用，文件就会保留。',
+  ],
+  fileKey: ['Key of the file', '文件的 Key'],
+  onlyUploads: ['Failed uploads', '仅上传失败'],
+  partOf: ['{0} of {1}', '{0} / {1}'],
+} as const satisfies Record<string, Phrase>;
+
+export const deletionStates: Record<string, Phrase> = {
+  on: ['On', '已启用'],
+  no_delete_url: ['Off: files.delete-url is empty', '未启用：files.delete-url 为空'],
+  paused: ['Paused', '已暂停'],
+  paused_after_restore: ['Paused after a restore', '从备份恢复后已暂停'],
+};
+
+/** The stores, and the words in the row of a hold. */
+export const fileTerms: Record<string, Phrase> = {
+  none: ['None: files are off', '无：文件功能未启用'],
+  disk: ['Disk of the node', '节点磁盘'],
+  bucket: ['Bucket', '存储桶'],
+  chat: ['Chat', '聊天'],
+  user_profile: ['Profile of a user', '用户资料'],
+  channel_profile: ['Profile of a group', '群组资料'],
+  report: ['Report', '举报'],
+  unsent: ['Not sent', '尚未发送'],
+  used: ['In use', '使用中'],
+  released: ['Released', '已释放'],
+  dead: ['Ended', '已结束'],
+  barred: ['Barred', '已禁止'],
+  deleted: ['Deleted', '已删除'],
+  yes: ['Yes', '是'],
+  no: ['No', '否'],
+  erased: ['By an erasure', '因用户被抹除'],
+};
+
+export const fileStates: Record<string, [name: Phrase, meaning: Phrase]> = {
+  used: [
+    ['In use', '使用中'],
+    [
+      'The file stays while a hold has a use or is permanent.',
+      '只要仍被使用或被永久保留，文件就不会删除。',
+    ],
+  ],
+  unsent: [
+    ['Not sent', '尚未发送'],
+    [
+      'The file waits for its message. Without one, it is deleted.',
+      '文件在等待消息。没有消息则会被删除。',
+    ],
+  ],
+  released: [
+    ['Released', '已释放'],
+    [
+      'Nobody gets an address, and the file will be deleted.',
+      '任何人都无法再获取地址，文件将被删除。',
+    ],
+  ],
+  deleting: [
+    ['Being deleted', '删除中'],
+    ['The file waits for its deletion.', '文件正在等待删除。'],
+  ],
+  deleted: [
+    ['Deleted', '已删除'],
+    ['The file is deleted.', '文件已删除。'],
+  ],
+  no_hold: [
+    ['No hold', '无人使用'],
+    [
+      'Nobody gets an address. The file is deleted, has never existed, or is newer than the ' +
+        'restored backup.',
+      '任何人都无法获取地址。文件已删除、从未存在，或晚于所恢复的备份。',
+    ],
+  ],
+  unmanaged: [
+    ['Not managed', '不受管理'],
+    [
+      'The key is from before feature level 5. The node does not know who uses the file, and ' +
+        'never deletes it by itself.',
+      '该 Key 来自功能级别 5 之前。节点不知道谁在使用该文件，也不会自行删除它。',
+    ],
+  ],
+};
+
+export const uploadCauses: Record<string, [name: Phrase, advice: Phrase]> = {
+  file_too_large: [
+    ['File is too large', '文件过大'],
+    ['The row names the maximum size.', '该行指出了大小上限。'],
+  ],
+  files_off: [
+    ['Files are off', '文件功能未启用'],
+    ['The server has no store for files. Ask an operator.', '服务器没有文件存储。请联系运维人员。'],
+  ],
+  files_full: [
+    ['No space for files', '文件空间不足'],
+    [
+      'An operator must free disk space. Messages still work.',
+      '运维人员需要释放磁盘空间。消息不受影响。',
+    ],
+  ],
+  file_not_found: [
+    ['No such file', '文件不存在'],
+    ['The forwarded file is no longer in its chat.', '被转发的文件已不在原聊天中。'],
+  ],
+  address_expired: [
+    ['Upload began too late', '上传开始得太晚'],
+    [
+      'An upload must begin within 10 minutes. The app must ask for a new address.',
+      '上传必须在 10 分钟内开始。应用需要重新获取地址。',
+    ],
+  ],
+  length_required: [
+    ['Upload has no length', '上传缺少长度'],
+    [
+      'The app, or a proxy, sends the file without Content-Length.',
+      '应用或代理发送文件时没有带 Content-Length。',
+    ],
+  ],
+  wrong_length: [
+    ['File has another size', '文件大小不符'],
+    [
+      'The app has announced one size and sent another. Tell its developers.',
+      '应用声明的大小与实际发送的不同。请告知其开发者。',
+    ],
+  ],
+  incomplete_upload: [
+    ['Upload was interrupted', '上传被中断'],
+    [
+      'The connection ended before the end of the file. The app can retry.',
+      '连接在文件传完之前断开。应用可以重试。',
+    ],
+  ],
+  too_slow: [
+    ['Upload has stalled', '上传停滞'],
+    ['The network of the user is too slow. The app can retry.', '用户的网络太慢。应用可以重试。'],
+  ],
+  file_exists: [
+    ['File was already uploaded', '文件已上传过'],
+    [
+      'The app has repeated an upload that had succeeded. This is harmless.',
+      '应用重复了已经成功的上传。这没有影响。',
+    ],
+  ],
+  disk_error: [
+    ['Disk has failed', '磁盘故障'],
+    ['The node cannot write the file. Ask an operator.', '节点无法写入文件。请联系运维人员。'],
+  ],
+};

@@ -1,0 +1,148 @@
+#include "apps/node/backup/file_backups.hpp"
+
+#include "apps/node/start/store_fault.hpp"
+#include "storage/copies/file_check.hpp"
+
+#include <spdlog/spdlog.h>
+
+#include <algorithm>
+#include <chrono>
+#include <filesystem>
+#include <optional>
+#include <sys/stat.h>
+#include <utility>
+
+namespace jindou::app {
+
+namespace {
+
+std::optional<dev_t> device_of_path(const std::string& path) {
+  std::error_code ignored;
+  for (auto x = std::filesystem::absolute(path, ignored);;
+       x = x.parent_path()) {
+    if (struct stat found{}; ::stat(x.c_str(), &found) == 0)
+      return found.st_dev;
+    if (!x.has_relative_path())
+      return std::nullopt;
+  }
+}
+
+/// Counts the results of a check. A failing disk must not flood the log.
+struct file_check_results {
+  std::uint64_t repaired = 0;
+  std::uint64_t corrupt = 0;
+  std::string first_repaired;
+  std::string first_corrupt;
+
+  void add(const std::string& problem, const storage::result<void>& repair) {
+    if (repair && repaired++ == 0)
+      first_repaired = problem;
+    if (!repair && corrupt++ == 0)
+      first_corrupt = problem + ", and " + words_of(repair.error());
+  }
+
+  void log() const {
+    if (repaired != 0)
+      spdlog::warn("[backup-files-repaired] the node has copied {} corrupt "
+                   "files of a backup again. The first: {}. Check the disk of "
+                   "backup.dir.",
+                   repaired, first_repaired);
+    if (corrupt != 0)
+      spdlog::error("[backup-files-corrupt] the node cannot repair {} corrupt "
+                    "files of a backup. The first: {}. Check the disk of "
+                    "backup.dir.",
+                    corrupt, first_corrupt);
+  }
+};
+
+} // namespace
+
+bool share_file_system(const std::string& one, const std::string& other) {
+  const auto device = device_of_path(one);
+  return device && device == device_of_path(other);
+}
+
+file_backups::file_backups(shared_options config,
+                           std::shared_ptr<file_status> status)
+    : config_(std::move(config)), status_(std::move(status)) {
+  // nop
+}
+
+std::string file_backups::folder() const {
+  if (file_store_of(config_->files) != file_store::disk)
+    return {};
+  return files_folder_of(*config_);
+}
+
+storage::result<storage::saved_files>
+file_backups::save(const std::string& dir, std::uint64_t free_min,
+                   const storage::progress_fun& progress) {
+  const auto from = folder();
+  if (from.empty())
+    return storage::saved_files{};
+  // Messages stop at the minimum, and uploads at twice the minimum. So the
+  // copies of accepted uploads fit, and they stop no message.
+  if (share_file_system(dir, config_->node.data_dir))
+    free_min = std::max(free_min, config_->storage.free_bytes_min / 2 * 3);
+  const auto now_ms = std::chrono::system_clock::now().time_since_epoch()
+                      / std::chrono::milliseconds{1};
+  const auto parent = dir + "/..";
+  const auto series = config_->backup.dir;
+  const auto uploaded = status_->uploaded_bytes.load();
+  auto res = storage::back_up_files(
+    {from, dir, storage::previous_backup_of(dir, {series, parent}, now_ms),
+     free_min},
+    progress);
+  if (std::error_code ignored;
+      res && std::filesystem::equivalent(parent, series, ignored))
+    measured_ = std::make_shared<const unsaved_files::measured>(
+      unsaved_files::measured{res->unsaved_bytes, uploaded});
+  return res;
+}
+
+void file_backups::publish(const storage::backup_series::summary& found,
+                           std::uint64_t store_bytes) const {
+  const auto from = folder();
+  const auto series = config_->backup.dir;
+  unsaved_files files{status_->uploaded_bytes, status_->bytes,
+                      found.files.bytes};
+  if (const auto last = measured_.load())
+    files.last = *last;
+  const auto applies = !from.empty() && !series.empty();
+  status_->next_backup_bytes = applies ? store_bytes + files.bytes() : 0;
+  status_->backups_share_disk = applies && share_file_system(from, series);
+}
+
+void file_backups::check_if_due(const storage::backup_series::summary& found,
+                                std::int64_t now,
+                                const std::function<bool()>& go_on) {
+  const auto day = now / std::chrono::seconds{std::chrono::days{1}}.count();
+  const auto from = folder();
+  if (found.files.count == 0 || from.empty()
+      || std::exchange(checked_day_, day) == day)
+    return;
+  file_check_results results;
+  // The verification of the backup reports a corrupt list.
+  static_cast<void>(storage::verify_files(
+    found.newest, found.files, storage::file_part::of_day(found.files, day),
+    [&](const storage::listed_file& x, const std::string& problem) {
+      // An operator can delete the backup during the check.
+      if (storage::read_manifest(found.newest))
+        results.add(problem, storage::repair_file(found.newest, from, x));
+    },
+    go_on));
+  results.log();
+  if (results.corrupt != 0)
+    corrupt_backup_ = found.newest;
+}
+
+std::string
+file_backups::fault(const storage::backup_series::summary& found) const {
+  if (found.files.is_partial)
+    return found.newest + " lacks files. The log says why at [backup-partial]";
+  if (!corrupt_backup_.empty() && storage::read_manifest(corrupt_backup_))
+    return corrupt_backup_ + " has corrupt files";
+  return {};
+}
+
+} // namespace jindou::app

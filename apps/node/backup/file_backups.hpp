@@ -1,0 +1,79 @@
+#pragma once
+
+#include "apps/node/backup/unsaved_files.hpp"
+#include "messages/files/file_status.hpp"
+#include "messages/options.hpp"
+#include "storage/copies/backup_series.hpp"
+#include "storage/copies/file_backup.hpp"
+
+#include <atomic>
+#include <cstdint>
+#include <functional>
+#include <memory>
+#include <string>
+
+namespace jindou::app {
+
+/// The part of the backups that concerns `files.dir`. It does nothing while the
+/// files are in a bucket or off.
+class file_backups {
+public:
+  file_backups(shared_options config, std::shared_ptr<file_status> status);
+
+  // -- for the thread of a backup ---------------------------------------------
+
+  /// The sweeper deletes nothing from the disk while this object exists.
+  class sweeper_pause {
+  public:
+    explicit sweeper_pause(const file_backups& of) : status_(*of.status_) {
+      ++status_.running_backups;
+    }
+
+    sweeper_pause(const sweeper_pause&) = delete;
+    sweeper_pause& operator=(const sweeper_pause&) = delete;
+
+    ~sweeper_pause() {
+      --status_.running_backups;
+    }
+
+  private:
+    file_status& status_;
+  };
+
+  /// Adds the files to the backup in `dir`, and leaves `free_min` bytes free.
+  /// Errors: `fault::io` if `progress` returns false.
+  storage::result<storage::saved_files>
+  save(const std::string& dir, std::uint64_t free_min,
+       const storage::progress_fun& progress);
+
+  // -- for the thread of the scheduler ----------------------------------------
+
+  /// Tells the uploads how much space the next scheduled backup needs.
+  void publish(const storage::backup_series::summary& found,
+               std::uint64_t store_bytes) const;
+
+  /// Verifies the day's part of the files in the newest backup, and repairs
+  /// them. It does so once per day and start.
+  /// Units: `now` is in seconds since 1970.
+  void check_if_due(const storage::backup_series::summary& found,
+                    std::int64_t now, const std::function<bool()>& go_on);
+
+  /// Says why the files in the backups need attention, or returns "".
+  std::string fault(const storage::backup_series::summary& found) const;
+
+private:
+  /// Returns the path of `files.dir`, or "" if the node does not use it.
+  std::string folder() const;
+
+  shared_options config_;
+  std::shared_ptr<file_status> status_;
+  std::atomic<std::shared_ptr<const unsaved_files::measured>> measured_;
+  std::int64_t checked_day_ = -1;
+  /// The last backup in which the check left corrupt files.
+  std::string corrupt_backup_;
+};
+
+/// True if two paths lie on one file system, or will when they are created.
+bool share_file_system(const std::string& one, const std::string& other);
+
+} // namespace jindou::app

@@ -1,0 +1,44 @@
+#include "apps/node/monitoring/file_gauges.hpp"
+
+#include <string>
+#include <utility>
+
+namespace jindou::app {
+
+void add_file_gauges(metrics& to,
+                     const std::shared_ptr<const file_status>& of) {
+  const auto add = [&](const char* name, const char* help, auto member) {
+    to.gauge(name, help, "", [of, member] {
+      return static_cast<double>(((*of).*member).load());
+    });
+  };
+  add("jindou_files",
+      "Number of announced uploads whose files are not deleted, without those "
+      "from before feature level 5. All nodes count the same files.",
+      &file_status::files);
+  add("jindou_files_bytes",
+      "Announced size in bytes of the files that jindou_files counts.",
+      &file_status::bytes);
+  add("jindou_files_full",
+      "1 while the node rejects uploads, because the disk of files.dir has too "
+      "little free space. Otherwise 0.",
+      &file_status::is_full);
+  add("jindou_file_deletions_waiting",
+      "Number of holds whose files could be deleted now. It counts at most "
+      "1,000 in each Raft group.",
+      &file_status::waiting_deletions);
+  add("jindou_file_deletion_oldest_seconds",
+      "Time in seconds for which the oldest deletion of a file has waited.",
+      &file_status::deletion_waited_s);
+  using enum deletion_pause;
+  for (const auto& [pause, reason] : {std::pair{no_delete_url, "no_delete_url"},
+                                      std::pair{by_operator, "operator"},
+                                      std::pair{after_restore, "restore"}})
+    to.gauge("jindou_file_deletion_paused",
+             "1 while no file is deleted for this reason. The label reason is "
+             "no_delete_url, operator or restore.",
+             "reason=\"" + std::string{reason} + '"',
+             [of, why = pause] { return of->pause == why ? 1.0 : 0.0; });
+}
+
+} // namespace jindou::app

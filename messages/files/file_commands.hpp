@@ -1,0 +1,98 @@
+#pragma once
+
+#include "messages/files/file_tables.hpp"
+
+#include <cstddef>
+#include <cstdint>
+#include <string>
+#include <vector>
+
+/// The commands for the holds of files. Messages, profiles and reports only add
+/// uses to a hold that exists. So a key that a user merely names gives nothing.
+namespace jindou::command {
+
+/// Makes or revives a hold, for an upload or from a live hold of another
+/// holder. Shape: it enters the log at most `hold_write_time` after the read of
+/// that
+///        other hold began.
+/// Errors: `not_allowed` if the hold is revoked, `invalid_argument` if the key
+///         is not managed.
+struct hold_put {
+  keyed::hold_id id;
+  std::uint64_t size = 0;
+  /// See `file_hold_row::added_by`.
+  std::string added_by = {};
+  /// If it is false, the hold becomes permanent.
+  bool is_tracked = true;
+  bool is_upload = false;
+
+  static void fields(auto& x, auto& f) {
+    keyed::hold_id::fields(x.id, f);
+    f.number(x.size).name(x.added_by).flag(x.is_tracked).flag(x.is_upload);
+  }
+
+  bool operator==(const hold_put&) const = default;
+};
+
+/// A command names at most so many holds. They change about 400 rows.
+constexpr std::size_t holds_per_command_max = 128;
+
+/// Revokes holds. The result's `changed` counts those that it has changed.
+struct holds_revoke {
+  std::vector<keyed::hold_id> ids;
+  /// An erasure leaves the current logo of a group alone.
+  bool is_erasure = false;
+  /// If it is not empty, only the files that the user with this hash has
+  /// uploaded or brought to the holder are revoked.
+  std::string only_from = {};
+
+  static void fields(auto& x, auto& f) {
+    f.items(x.ids, holds_per_command_max).flag(x.is_erasure).name(x.only_from);
+  }
+
+  bool operator==(const holds_revoke&) const = default;
+};
+
+/// What the sweeper has found out about a hold. The values are written to disk.
+enum class sweep_result : std::uint8_t {
+  /// An unsent hold was not used in time.
+  unused,
+  /// A released hold has waited long enough.
+  expired,
+  /// Another hold keeps the file of a dead hold.
+  file_kept,
+  /// The deletion has failed, so the hold moves to the end of the queue.
+  postponed,
+  file_deleted,
+  /// The same for one hold of each file, which counts it in `file_totals_row`.
+  file_deleted_and_counted,
+};
+
+struct swept_hold {
+  keyed::hold_id id;
+  /// The hold is left alone if it no longer has this `file_hold_row::version`.
+  std::uint64_t version = 0;
+  sweep_result result = sweep_result::unused;
+
+  static void fields(auto& x, auto& f) {
+    keyed::hold_id::fields(x.id, f);
+    f.number(x.version).up_to(x.result, sweep_result::file_deleted_and_counted);
+  }
+
+  bool operator==(const swept_hold&) const = default;
+};
+
+/// Moves holds to their next phases. The result's `changed` counts them.
+/// Without any, it only makes sure that all earlier entries of the log are
+/// decided.
+struct holds_sweep {
+  std::vector<swept_hold> holds = {};
+
+  static void fields(auto& x, auto& f) {
+    f.items(x.holds, holds_per_command_max);
+  }
+
+  bool operator==(const holds_sweep&) const = default;
+};
+
+} // namespace jindou::command

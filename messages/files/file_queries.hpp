@@ -1,0 +1,63 @@
+#pragma once
+
+#include "messages/basics/reply.hpp"
+#include "messages/files/file_tables.hpp"
+#include "messages/log/queries/data_owner.hpp"
+
+#include <cstddef>
+#include <cstdint>
+#include <string>
+#include <vector>
+
+/// The queries for the holds of one Raft group.
+namespace jindou {
+
+/// A hold, and where it lies.
+struct file_hold : keyed::file_hold_row {
+  group_id group = 0;
+  /// The holder, if it is a chat that has used the file and the query asks.
+  channel_key chat = {};
+};
+
+/// A response has at most so many holds, whatever the query's `limit` is.
+constexpr std::size_t fetched_holds_max = 1'000;
+
+/// Asks for the first `limit` holds from `from` on, in the order of their ids.
+struct fetch_holds {
+  group_id group = 0;
+  keyed::hold_id from;
+  /// The response ends at the first key that does not begin with this.
+  std::string prefix;
+  std::size_t limit = 0;
+  bool with_chats = false;
+  reply_ptr<std::vector<file_hold>> answer = {};
+};
+
+/// Asks for the holds in `phase` that have waited longest, as far as their
+/// `waits_from` is at most `until`.
+struct fetch_due_holds {
+  group_id group = 0;
+  keyed::hold_phase phase = keyed::hold_phase::unsent;
+  std::uint64_t until = 0;
+  std::size_t limit = 0;
+  reply_ptr<std::vector<file_hold>> answer = {};
+};
+
+struct fetch_file_totals {
+  group_id group = 0;
+  reply_ptr<std::vector<keyed::file_totals_row>> answer = {};
+};
+
+inline data_owner owner_of(const fetch_holds& x) {
+  return data_owner::group(x.group);
+}
+
+inline data_owner owner_of(const fetch_due_holds& x) {
+  return data_owner::group(x.group);
+}
+
+inline data_owner owner_of(const fetch_file_totals& x) {
+  return data_owner::group(x.group);
+}
+
+} // namespace jindou

@@ -1,0 +1,77 @@
+#include "storage/state/reads/file_reads.hpp"
+
+#include <algorithm>
+#include <utility>
+
+namespace jindou::storage {
+
+namespace {
+
+result<void> add_chats(std::vector<file_hold>& to, state& of) {
+  for (auto& x : to) {
+    if (x.chan_no == 0)
+      continue;
+    const auto found = of.channels().find(x.chan_no);
+    if (!found)
+      return found.error();
+    if (*found != nullptr)
+      x.chat = (*found)->row.key;
+  }
+  return {};
+}
+
+} // namespace
+
+result<std::vector<file_hold>> view_of(const fetch_holds& what, state& of) {
+  using keyed::file_hold_row;
+  const auto limit = std::clamp<std::size_t>(what.limit, 1, fetched_holds_max);
+  const auto& from = what.from;
+  std::vector<file_hold> res;
+  auto done = of.rows().scan(
+    rows_with<file_hold_row>().from(from.key, from.holder.kind, from.holder.id),
+    [&](row_values& values) {
+      auto x = keyed::take_row<file_hold_row>(values);
+      if (!x.id.key.starts_with(what.prefix))
+        return false;
+      res.push_back({std::move(x), what.group});
+      return res.size() < limit;
+    });
+  if (done && what.with_chats)
+    done = add_chats(res, of);
+  if (!done)
+    return done.error();
+  return res;
+}
+
+result<std::vector<file_hold>> view_of(const fetch_due_holds& what, state& of) {
+  using keyed::file_due_row;
+  const auto limit = std::clamp<std::size_t>(what.limit, 1, fetched_holds_max);
+  std::vector<keyed::hold_id> ids;
+  const auto done = of.rows().scan(
+    rows_with<file_due_row>(what.phase), [&](row_values& values) {
+      auto x = keyed::take_row<file_due_row>(values);
+      if (x.waits_from > what.until)
+        return false;
+      ids.push_back(std::move(x.id));
+      return ids.size() < limit;
+    });
+  if (!done)
+    return done.error();
+  std::vector<file_hold> res;
+  for (const auto& id : ids) {
+    auto found = of.rows().find<keyed::file_hold_row>(id.key, id.holder.kind,
+                                                      id.holder.id);
+    if (!found)
+      return found.error();
+    if (auto& row = *found)
+      res.push_back({*std::move(row), what.group});
+  }
+  return res;
+}
+
+result<std::vector<keyed::file_totals_row>> view_of(const fetch_file_totals&,
+                                                    state& of) {
+  return of.rows().list(rows_with<keyed::file_totals_row>());
+}
+
+} // namespace jindou::storage

@@ -1,0 +1,16 @@
+#pragma once
+
+#include "messages/files/file_queries.hpp"
+#include "storage/state/state.hpp"
+
+#include <vector>
+
+/// Responds to the queries for the holds of files.
+namespace jindou::storage {
+
+result<std::vector<file_hold>> view_of(const fetch_holds& what, state& of);
+result<std::vector<file_hold>> view_of(const fetch_due_holds& what, state& of);
+result<std::vector<keyed::file_totals_row>>
+view_of(const fetch_file_totals& what, state& of);
+
+} // namespace jindou::storage

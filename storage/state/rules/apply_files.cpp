@@ -1,0 +1,147 @@
+#include "storage/state/rules/apply_files.hpp"
+
+#include "messages/files/file_keys.hpp"
+
+#include <utility>
+
+namespace jindou::storage {
+
+namespace {
+
+bool is_revoked_by(const keyed::file_hold_row& hold,
+                   const command::holds_revoke& x) {
+  using keyed::revocation;
+  if (!x.only_from.empty() && !was_brought_by(hold, x.only_from))
+    return false;
+  if (!x.is_erasure)
+    return hold.revoked == revocation::none;
+  const auto is_logo_of_group
+    = hold.id.holder.kind == keyed::holder_kind::channel_profile
+      && hold.is_live() && hold.uses > 0;
+  return hold.revoked != revocation::erased && !is_logo_of_group;
+}
+
+/// Two sweepers can report the same, and one can be late.
+bool fits_phase(command::sweep_result found, keyed::hold_phase phase) {
+  using enum command::sweep_result;
+  using enum keyed::hold_phase;
+  switch (found) {
+  case unused:
+    return phase == unsent;
+  case expired:
+    return phase == released;
+  case file_kept:
+  case postponed:
+    return phase == dead || phase == deleted;
+  case file_deleted:
+    return phase >= dead;
+  case file_deleted_and_counted:
+    return phase == dead;
+  }
+  return false;
+}
+
+} // namespace
+
+result<void> file_rules::on(const command::hold_put& x) {
+  constexpr auto id_bytes = keyed::file_holder::id_bytes;
+  if (!is_managed_key(x.id.key) || x.id.holder.id.size() != id_bytes
+      || x.added_by.size() > id_bytes || x.size > INT64_MAX)
+    return refuse(errc::invalid_argument);
+  const auto old = holds_.find(x.id);
+  if (!old)
+    return old.error();
+  auto row = old->value_or(keyed::file_hold_row{
+    .id = x.id, .size = x.size, .created = head_.log_time});
+  if (row.revoked != keyed::revocation::none)
+    return refuse(errc::not_allowed);
+  // Otherwise a user could make a moderator revoke the file of another user.
+  if (!*old || !row.is_live())
+    row.added_by = x.added_by;
+  row.is_permanent = row.is_permanent || !x.is_tracked;
+  row.awaits_use = true;
+  row.waits_from = head_.log_time;
+  holds_.change(*old, std::move(row));
+  res_.changed = 1;
+  return x.is_upload && !*old ? count_file(keyed::hold_phase::unsent, x.size)
+                              : result<void>{};
+}
+
+result<void> file_rules::on(const command::holds_revoke& x) {
+  for (const auto& id : x.ids) {
+    const auto old = holds_.find(id);
+    if (!old)
+      return old.error();
+    if (!*old || !is_revoked_by(**old, x))
+      continue;
+    auto row = **old;
+    row.revoked
+      = x.is_erasure ? keyed::revocation::erased : keyed::revocation::revoked;
+    holds_.change(*old, std::move(row));
+    ++res_.changed;
+  }
+  return {};
+}
+
+result<void> file_rules::on(const command::holds_sweep& x) {
+  for (const auto& one : x.holds) {
+    const auto found = holds_.find(one.id);
+    if (!found)
+      return found.error();
+    const auto& old = *found;
+    if (!old || old->version != one.version
+        || !fits_phase(one.result, old->phase))
+      continue;
+    if (one.result == command::sweep_result::file_deleted_and_counted)
+      if (auto done = count_file(keyed::hold_phase::deleted, old->size); !done)
+        return done;
+    sweep(*old, one.result);
+    ++res_.changed;
+  }
+  return {};
+}
+
+void file_rules::sweep(const keyed::file_hold_row& old,
+                       command::sweep_result found) {
+  using enum command::sweep_result;
+  using enum keyed::hold_phase;
+  const auto now = head_.log_time;
+  const auto may_get_upload
+    = old.phase != deleted
+      && now < old.created + keyed::file_hold_row::upload_ms_max;
+  if (found == unused)
+    move_to(old, released, now);
+  else if (found == expired)
+    move_to(old, dead, now);
+  else if (found == postponed)
+    move_to(old, old.phase, now);
+  else if (found == file_kept && old.revoked != keyed::revocation::none)
+    move_to(old, barred, now);
+  else if (found != file_kept && may_get_upload)
+    move_to(old, deleted, old.created);
+  else
+    holds_.drop(old);
+}
+
+void file_rules::move_to(const keyed::file_hold_row& old,
+                         keyed::hold_phase phase, std::uint64_t waits_from) {
+  auto row = old;
+  row.phase = phase;
+  row.waits_from = waits_from;
+  row.awaits_use = false;
+  holds_.store(old, std::move(row));
+}
+
+result<void> file_rules::count_file(keyed::hold_phase event,
+                                    std::uint64_t size) {
+  const auto found = state_.rows().find<keyed::file_totals_row>(event);
+  if (!found)
+    return found.error();
+  auto row = found->value_or(keyed::file_totals_row{event});
+  ++row.files;
+  row.bytes += size;
+  state_.rows().put(row);
+  return {};
+}
+
+} // namespace jindou::storage

@@ -1,0 +1,26 @@
+#pragma once
+
+#include "storage/state/rules/file_holds.hpp"
+#include "storage/state/rules/rule_context.hpp"
+
+namespace jindou::storage {
+
+/// Applies the commands that make, revoke and sweep the holds of files.
+class file_rules : public rule_context {
+public:
+  using rule_context::rule_context;
+
+  result<void> on(const command::hold_put& x);
+  result<void> on(const command::holds_revoke& x);
+  result<void> on(const command::holds_sweep& x);
+
+private:
+  void sweep(const keyed::file_hold_row& old, command::sweep_result found);
+  void move_to(const keyed::file_hold_row& old, keyed::hold_phase phase,
+               std::uint64_t waits_from);
+  result<void> count_file(keyed::hold_phase event, std::uint64_t size);
+
+  file_holds holds_{state_, head_};
+};
+
+} // namespace jindou::storage

@@ -1,0 +1,179 @@
+#include "storage/state/rules/file_holds.hpp"
+
+#include "messages/files/file_keys.hpp"
+#include "messages/files/payload_keys.hpp"
+
+#include <algorithm>
+#include <utility>
+
+namespace jindou::storage {
+
+namespace {
+
+keyed::hold_phase phase_by_uses(const keyed::file_hold_row& x) {
+  using enum keyed::hold_phase;
+  if (x.revoked != keyed::revocation::none)
+    return std::max(x.phase, released);
+  if (x.is_permanent || x.uses > 0)
+    return used;
+  return x.awaits_use ? unsent : released;
+}
+
+bool has_due_row(const keyed::file_hold_row& x) {
+  return x.phase != keyed::hold_phase::used
+         && x.phase != keyed::hold_phase::barred;
+}
+
+bool accepts_use(const keyed::file_hold_row& x, const file_holds::user& by) {
+  if (x.is_live())
+    return true;
+  return x.keeps_file() && x.revoked == keyed::revocation::none
+         && (by.holder.kind != keyed::holder_kind::chat
+             || was_brought_by(x, user_hash_of(by.from_uid)));
+}
+
+} // namespace
+
+bool was_brought_by(const keyed::file_hold_row& x, std::string_view user_hash) {
+  return x.id.key.starts_with(user_hash) || x.added_by == user_hash;
+}
+
+// -- uses ---------------------------------------------------------------------
+
+bool file_holds::has_tables() const {
+  return state_.mark().feature_level >= fifth_feature_level;
+}
+
+result<void> file_holds::replace_uses(const user& by,
+                                      const std::vector<std::string>& keys) {
+  if (!has_tables())
+    return {};
+  const auto old = uses_of(by.holder, by.seq, by.seq);
+  if (!old)
+    return old.error();
+  for (auto key = keys.begin(); key != keys.end(); ++key)
+    if (std::find(keys.begin(), key, *key) == key
+        && std::ranges::count(*old, *key, &keyed::file_use_row::key) == 0)
+      if (auto done = add_use(by, *key); !done)
+        return done;
+  for (const auto& x : *old)
+    if (std::ranges::count(keys, x.key) == 0)
+      if (auto done = drop_use(x); !done)
+        return done;
+  return {};
+}
+
+result<void> file_holds::replace_uses(const channel_row& in, message_seq seq,
+                                      const command::append_message& x) {
+  return replace_uses(
+    {keyed::file_holder::of_chat(in.key), seq, in.chan_no, x.from_uid},
+    split_key_list(x.file_keys));
+}
+
+result<void> file_holds::drop_uses(const channel_key& in, message_seq first,
+                                   message_seq last) {
+  if (!has_tables())
+    return {};
+  const auto all = uses_of(keyed::file_holder::of_chat(in), first, last);
+  if (!all)
+    return all.error();
+  for (const auto& x : *all)
+    if (auto done = drop_use(x); !done)
+      return done;
+  return {};
+}
+
+result<std::vector<keyed::file_use_row>>
+file_holds::uses_of(const keyed::file_holder& holder, message_seq first,
+                    message_seq last) {
+  using keyed::file_use_row;
+  std::vector<file_use_row> res;
+  const auto done = state_.rows().scan(
+    rows_with<file_use_row>(holder.kind, holder.id).from(first, std::string{}),
+    [&res, last](row_values& values) {
+      auto x = keyed::take_row<file_use_row>(values);
+      if (x.seq > last)
+        return false;
+      res.push_back(std::move(x));
+      return true;
+    });
+  if (!done)
+    return done.error();
+  return res;
+}
+
+result<void> file_holds::add_use(const user& by, const std::string& key) {
+  const auto old = find({key, by.holder});
+  if (!old)
+    return old.error();
+  if (!*old || !accepts_use(**old, by))
+    return {};
+  auto row = **old;
+  ++row.uses;
+  row.awaits_use = false;
+  row.chan_no = by.chan_no;
+  change(*old, std::move(row));
+  state_.rows().put(keyed::file_use_row{by.holder, by.seq, key});
+  return {};
+}
+
+result<void> file_holds::drop_use(const keyed::file_use_row& x) {
+  state_.rows().drop<keyed::file_use_row>(x.holder.kind, x.holder.id, x.seq,
+                                          x.key);
+  const auto old = find({x.key, x.holder});
+  if (!old)
+    return old.error();
+  // The sweeper deletes a revoked hold before its uses end.
+  if (!*old || (*old)->revoked != keyed::revocation::none)
+    return {};
+  auto row = **old;
+  row.uses -= std::min<std::uint64_t>(row.uses, 1);
+  change(*old, std::move(row));
+  return {};
+}
+
+// -- holds --------------------------------------------------------------------
+
+result<std::optional<keyed::file_hold_row>>
+file_holds::find(const keyed::hold_id& id) {
+  return state_.rows().find<keyed::file_hold_row>(id.key, id.holder.kind,
+                                                  id.holder.id);
+}
+
+void file_holds::change(const std::optional<keyed::file_hold_row>& old,
+                        keyed::file_hold_row row) {
+  row.version = head_.index;
+  row.phase = phase_by_uses(row);
+  if (row.phase == keyed::hold_phase::released && old && old->is_live())
+    row.waits_from = head_.log_time;
+  if (row.phase == keyed::hold_phase::released
+      && row.revoked == keyed::revocation::erased)
+    row.waits_from = 0;
+  store(old, std::move(row));
+}
+
+void file_holds::store(const std::optional<keyed::file_hold_row>& old,
+                       keyed::file_hold_row row) {
+  if (old)
+    drop_due_row(*old);
+  if (!old || old->phase != row.phase)
+    row.changed = head_.log_time;
+  state_.rows().put(row);
+  if (has_due_row(row))
+    state_.rows().put(
+      keyed::file_due_row{row.phase, row.waits_from, std::move(row.id)});
+}
+
+void file_holds::drop(const keyed::file_hold_row& old) {
+  drop_due_row(old);
+  const auto& holder = old.id.holder;
+  state_.rows().drop<keyed::file_hold_row>(old.id.key, holder.kind, holder.id);
+}
+
+void file_holds::drop_due_row(const keyed::file_hold_row& of) {
+  if (has_due_row(of))
+    state_.rows().drop<keyed::file_due_row>(of.phase, of.waits_from, of.id.key,
+                                            of.id.holder.kind, of.id.holder.id);
+}
+
+} // namespace jindou::storage

@@ -1,0 +1,76 @@
+#pragma once
+
+#include "messages/files/file_tables.hpp"
+#include "messages/log/entries/record.hpp"
+#include "storage/state/state.hpp"
+
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace jindou::storage {
+
+/// Changes the holds of files and their uses, for one log entry. It finds no
+/// channel, so a pointer to one stays valid. Below feature level 5, the uses
+/// change nothing.
+class file_holds {
+public:
+  /// What uses files: a message, a profile or a report.
+  struct user {
+    keyed::file_holder holder;
+    message_seq seq = 0;
+    chan_t chan_no = 0;
+    /// The sender of a message.
+    std::string_view from_uid = {};
+  };
+
+  file_holds(state& in, const record::head& head) : state_(in), head_(head) {
+    // nop
+  }
+
+  /// Makes `keys` the files that `by` uses. A key without a hold counts for
+  /// nothing. A released hold is revived, but a message revives only the files
+  /// that its sender has brought.
+  result<void> replace_uses(const user& by,
+                            const std::vector<std::string>& keys);
+
+  /// The same for the message `seq` of a channel.
+  result<void> replace_uses(const channel_row& in, message_seq seq,
+                            const command::append_message& x);
+
+  /// Ends the uses of the messages from `first` to `last`.
+  result<void> drop_uses(const channel_key& in, message_seq first,
+                         message_seq last);
+
+  result<std::optional<keyed::file_hold_row>> find(const keyed::hold_id& id);
+
+  /// Stores a change by anything but the sweeper. The phase follows from the
+  /// uses and the flags of `row`.
+  void change(const std::optional<keyed::file_hold_row>& old,
+              keyed::file_hold_row row);
+
+  /// Stores `row` with its phase.
+  void store(const std::optional<keyed::file_hold_row>& old,
+             keyed::file_hold_row row);
+
+  void drop(const keyed::file_hold_row& old);
+
+private:
+  bool has_tables() const;
+  result<std::vector<keyed::file_use_row>>
+  uses_of(const keyed::file_holder& holder, message_seq first,
+          message_seq last);
+  result<void> add_use(const user& by, const std::string& key);
+  result<void> drop_use(const keyed::file_use_row& x);
+  void drop_due_row(const keyed::file_hold_row& of);
+
+  state& state_;
+  const record::head& head_;
+};
+
+/// True if the user with that hash has uploaded the file, or has brought it to
+/// the holder.
+bool was_brought_by(const keyed::file_hold_row& x, std::string_view user_hash);
+
+} // namespace jindou::storage
