@@ -229,7 +229,7 @@ export class ClientApi {
   }
 
   /** Ends early if the client is closed. */
-  private sleep(ms: number): Promise<void> {
+  sleep(ms: number): Promise<void> {
     return new Promise((done) => {
       const end = () => {
         clearTimeout(timer);

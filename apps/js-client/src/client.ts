@@ -1,11 +1,19 @@
 import { ChatError, flag, otherUser } from './api.js';
 import type { CallPath, CallRequest, CallResponse } from './calls.js';
 import { Getters } from './getters.js';
-import { payloadOfFile } from './logic/attachments.js';
+import { cleanName, payloadWithoutKey } from './logic/attachments.js';
 import { chatOf, named, personType, randomId } from './logic/ids.js';
 import { messageOfRow, recalled } from './logic/messages.js';
 import { typingCommand } from './logic/notices.js';
-import { commandType, mentionField, replyTo, textType, toBase64, utf8 } from './logic/payloads.js';
+import {
+  bytesOf,
+  commandType,
+  mentionField,
+  replyTo,
+  textType,
+  toBase64,
+} from './logic/payloads.js';
+import { cancelled } from './storage/waiting_files.js';
 import { roles } from './sync/directory.js';
 import type {
   Chat,
@@ -24,8 +32,6 @@ import type {
 } from './types.js';
 
 const searchRows = 20;
-
-const bytesOf = (payload: Payload): Uint8Array => utf8(JSON.stringify(payload));
 
 /** The actions of `Chat`. */
 export class Client extends Getters implements Chat {
@@ -69,61 +75,64 @@ export class Client extends Getters implements Chat {
   }
 
   send(chat: ChatId, content: string | object, options: SendOptions = {}) {
-    const quoted = options.replyTo;
-    return this.sendPayload(chat, {
-      ...(typeof content === 'string' ? { type: textType, content } : content),
-      ...(quoted && { reply: replyTo(quoted, this.profile(quoted.from).name) }),
-      ...(options.mention && { mention: mentionField(options.mention) }),
-    });
+    return this.sendPayload(chat, this.payloadOf(content, options));
   }
 
-  async sendFile(chat: ChatId, given: Blob, options: FileOptions = {}): Promise<ChatMessage> {
-    const {
-      api,
-      options: { cleanPictures },
-    } = this.session;
-    const { uploadAttachment } = await import('./sync/send_file.js');
-    const { key, file, thumbnail, details } = await uploadAttachment(
-      api,
-      chat,
-      given,
-      options,
-      cleanPictures,
-    );
-    return this.send(
-      chat,
-      { ...payloadOfFile(key, file, details), thumbnail, content: options.caption || undefined },
-      options,
-    );
+  queueFile(chat: ChatId, data: Blob, options: Omit<FileOptions, 'signal'> = {}): ChatMessage {
+    const { files, outbox } = this.session.persistence;
+    const { width, height, original, tracked = true, onProgress, caption } = options;
+    const { type, size } = data;
+    const name = cleanName(options.name ?? (data as File).name);
+    const details = { name, type, size, width, height, original, tracked };
+    const content = { ...payloadWithoutKey(details), content: caption || undefined };
+    const payload = this.payloadOf(content, options);
+    const clientMsgNo = randomId();
+    this.needOpen();
+    files.all.set(clientMsgNo, { chat, details, data, onProgress, memoryOnly: !outbox });
+    return this.sendPayload(chat, payload, clientMsgNo);
   }
 
-  async forward(message: ChatMessage, chat: ChatId): Promise<ChatMessage> {
-    if (message.recalled || message.shortened)
-      throw new ChatError(400, 'invalid_request', 'the message is recalled, or is only a preview');
-    const allow = (key: string) =>
-      this.session.api.call('/file/forward', {
+  async sendFile(chat: ChatId, data: Blob, options: FileOptions = {}): Promise<ChatMessage> {
+    const { signal } = options;
+    if (signal?.aborted) throw cancelled();
+    const message = this.queueFile(chat, data, options);
+    const discard = () => void this.discard(message);
+    signal?.addEventListener('abort', discard);
+    const result = await new Promise<ChatMessage | ChatError | undefined>((onEnd) =>
+      this.session.persistence.files.change(message.key, { onEnd }),
+    );
+    signal?.removeEventListener('abort', discard);
+    if (!(result instanceof ChatError)) return result ?? message;
+    // The caller still has the file, and can call again.
+    await this.discard(message);
+    throw result;
+  }
+
+  async forward(message: ChatMessage, chat: ChatId, { tracked = true } = {}) {
+    if (message.recalled || message.shortened || message.upload)
+      throw new ChatError(400, 'invalid_request', 'the message is recalled, or is not complete');
+    const { api, files } = this.session;
+    const allow = async (key: string) =>
+      api.call('/file/forward', {
         ...named(chat),
         key,
         from_channel_id: message.chat.id,
         from_channel_type: message.chat.type,
+        ...(tracked && (await files.tracks()) && { tracked: 1 }),
       });
-    if (message.file) await allow(message.file.key);
-    // Without this permission, `previewUrl` returns the address of the picture.
-    if (message.file?.thumbnail) await allow(message.file.thumbnail).catch(() => undefined);
     const payload = message.stream ? undefined : message.payload;
-    return this.send(
-      chat,
-      payload ? { ...payload, reply: undefined, mention: undefined } : message.text,
-    );
+    if (!payload) return this.send(chat, message.text);
+    const copy: Record<string, unknown> = { ...payload, reply: undefined, mention: undefined };
+    if (message.file) await allow(message.file.key);
+    // Without its thumbnail, the picture is its own preview.
+    if (message.file?.thumbnail)
+      await allow(message.file.thumbnail).catch(() => delete copy.thumbnail);
+    return this.send(chat, copy);
   }
 
   async upload(chat: ChatId, file: Blob, options: UploadOptions = {}): Promise<string> {
-    const {
-      api,
-      options: { cleanPictures },
-    } = this.session;
     const { uploadFile } = await import('./sync/send_file.js');
-    return (await uploadFile(api, chat, file, options, cleanPictures)).key;
+    return (await uploadFile(this.session, chat, file, options)).key;
   }
 
   link(chat: ChatId, key: string, name?: string): Promise<string> {
@@ -245,7 +254,8 @@ export class Client extends Getters implements Chat {
   }
 
   async changeLogo(chat: ChatId, picture: Blob, options: UploadOptions = {}): Promise<void> {
-    await this.changeProfile(chat, { logo: await this.upload(chat, picture, options) });
+    const logo = await this.upload(chat, picture, { ...options, tracked: options.tracked ?? true });
+    await this.changeProfile(chat, { logo });
   }
 
   async deleteChat(chat: ChatId): Promise<void> {
@@ -319,9 +329,21 @@ export class Client extends Getters implements Chat {
     return (await Promise.all([this.session.persistence.logout(), ...others]))[0];
   }
 
-  private sendPayload(chat: ChatId, payload: Payload, clientMsgNo?: string): ChatMessage {
+  private payloadOf(content: string | object, { replyTo: quoted, mention }: SendOptions): Payload {
+    return {
+      ...(typeof content === 'string' ? { type: textType, content } : content),
+      ...(quoted && { reply: replyTo(quoted, this.profile(quoted.from).name) }),
+      ...(mention && { mention: mentionField(mention) }),
+    };
+  }
+
+  private needOpen(): void {
     if (this.status === 'closed') throw new ChatError(0, 'closed', 'the chat is closed');
     if (this.status === 'other_user') throw otherUser();
+  }
+
+  private sendPayload(chat: ChatId, payload: Payload, clientMsgNo?: string): ChatMessage {
+    this.needOpen();
     const { sender, mirror, listeners } = this.session;
     const packet = sender.send(chat, bytesOf(payload), true, clientMsgNo);
     const state = this.stateOf(chat);

@@ -1731,6 +1731,7 @@ export interface operations {
                     readonly from_channel_id: components["schemas"]["Name"];
                     readonly from_channel_type: components["schemas"]["Byte"];
                     readonly key: components["schemas"]["Name"];
+                    readonly tracked?: components["schemas"]["Flag"];
                 };
             };
         };
@@ -1774,6 +1775,7 @@ export interface operations {
                         readonly daily_bytes_max: number;
                         readonly daily_uploads_max: number;
                         readonly enabled: number;
+                        readonly tracked: number;
                     };
                 };
             };
@@ -1835,6 +1837,7 @@ export interface operations {
                     readonly channel_type: components["schemas"]["Byte"];
                     readonly content_type?: string;
                     readonly size: number;
+                    readonly tracked?: components["schemas"]["Flag"];
                 };
             };
         };

@@ -177,6 +177,7 @@ export class Session implements Host {
     this.files.stop();
     this.watcher.stop();
     this.sender.stop();
+    this.persistence.files.stop();
     this.persistence.outbox?.stop();
     this.link.close?.();
   }
@@ -331,6 +332,7 @@ export class Session implements Host {
     const { state } = this.list.of(chat);
     state.pending.delete(clientMsgNo); // A message that is sent again moves to the end.
     state.pending.set(clientMsgNo, { ...message, key: clientMsgNo, state: 'sending' });
+    this.persistence.files.change(clientMsgNo);
     state.typing.sent();
     this.changed();
   }
@@ -340,13 +342,14 @@ export class Session implements Host {
   }
 
   onResult({ chat, clientMsgNo }: Pick<Outgoing, 'chat' | 'clientMsgNo'>, ack: Ack): void {
-    const { reason, id, seq, held } = ack;
+    const { reason, id, seq, held, fileError } = ack;
     this.persistence.waiting.noteResult(clientMsgNo, ack);
-    this.persistence.outbox?.finish(clientMsgNo, reason, held);
+    this.persistence.outbox?.finish(clientMsgNo, ack);
     const result: Partial<ChatMessage> =
       reason === success
         ? { state: 'sent', id, seq }
-        : { state: 'failed', reason, ...(held && { held }) };
+        : { state: 'failed', reason, ...(held && { held }), ...(fileError && { fileError }) };
     this.touch(chat, ({ state }) => state.acknowledge(clientMsgNo, result));
+    this.persistence.files.finish(clientMsgNo, ack);
   }
 }

@@ -1,7 +1,10 @@
 // The public interface of the client. All values are immutable.
 import type { CallPath, CallRequest, CallResponse } from './calls.js';
+import type { Attachment, FileOptions, Upload, UploadOptions } from './file_types.js';
 import type { Moderation } from './moderation_types.js';
 import type { ChatStorage } from './storage/storage.js';
+
+export type * from './file_types.js';
 
 /** A channel. For type 1 (person), `id` is the other user. Type 2 is a group. */
 export interface ChatId {
@@ -31,18 +34,6 @@ export interface Quote {
 export interface Mention {
   readonly uids: readonly string[];
   readonly all: boolean;
-}
-
-/** A picture or a file in the bucket. The sender has stated all values. Unknown ones are 0. */
-export interface Attachment {
-  readonly key: string;
-  readonly name: string;
-  readonly size: number;
-  readonly picture: boolean;
-  readonly width: number;
-  readonly height: number;
-  /** The key of a small copy of the picture. */
-  readonly thumbnail?: string;
 }
 
 export interface MessageRef {
@@ -80,24 +71,6 @@ export interface SendOptions {
   readonly mention?: Partial<Mention>;
 }
 
-export interface UploadOptions {
-  /** Gets a number from 0 to 1. It is called only in browsers. */
-  readonly onProgress?: (part: number) => void;
-  readonly signal?: AbortSignal;
-  /** Uploads a picture with its metadata, in spite of `Options.cleanPictures`. */
-  readonly original?: boolean;
-}
-
-export interface FileOptions extends SendOptions, UploadOptions {
-  /** The default is the name of the `File`. */
-  readonly name?: string;
-  /** Becomes the `text` of the message. */
-  readonly caption?: string;
-  /** The size of a picture in pixels, with which receivers can reserve its place. */
-  readonly width?: number;
-  readonly height?: number;
-}
-
 export interface ChatMessage {
   /** Is unique in its chat, and stays the same when a message is acknowledged. */
   readonly key: string;
@@ -114,6 +87,8 @@ export interface ChatMessage {
   readonly state: 'sending' | 'sent' | 'failed';
   /** The reason code of a failed message. With 0, the message may have been sent. */
   readonly reason?: number;
+  /** With the reason -1, the file is the cause. This is then the code of its `ChatError`. */
+  readonly fileError?: string;
   /** Is true if the message has failed only because it is older than `Options.confirmAfterMs`. */
   readonly held?: boolean;
   /** The field `content`, the text of a stream, or the whole payload if it is plain text. */
@@ -129,6 +104,8 @@ export interface ChatMessage {
   /** Is true if a preview has only the start of the text. See `Options.previewBytes`. */
   readonly shortened?: boolean;
   readonly file?: Attachment;
+  /** An own message has this in place of `file`, until the file is uploaded. */
+  readonly upload?: Upload;
   readonly edited: boolean;
   readonly recalled: boolean;
   /** Counts the edits and the recall. */
@@ -267,7 +244,7 @@ export interface Options {
    * then cannot slow the start. By default, it gets whole messages.
    */
   readonly previewBytes?: number;
-  /** Keeps unsent messages and drafts. The default is IndexedDB, except in the adapter. */
+  /** Keeps unsent messages, files and drafts. The default is IndexedDB, except in the adapter. */
   readonly storage?: ChatStorage | false;
   /** A message that has waited this long is `held`, and only `resend` sends it. */
   readonly confirmAfterMs?: number;
@@ -319,7 +296,7 @@ export interface Chat extends Moderation {
   receipt(message: ChatMessage): Receipt | undefined;
   /** Is undefined if the user is not watched, the watch is forbidden, or this device is offline. */
   presence(uid: string): Presence | undefined;
-  /** The size of the largest file that the user can send. It is 0 without a bucket. */
+  /** The size of the largest file that the user can send. It is 0 if files are off. */
   fileBytesMax(): number;
   /** The address of a message's file. It is undefined while it loads, and empty if it has none. */
   fileUrl(message: ChatMessage): string | undefined;
@@ -340,10 +317,19 @@ export interface Chat extends Moderation {
 
   /** Sends a text or another payload. While offline, the message waits in state `sending`. */
   send(chat: ChatId, content: string | object, options?: SendOptions): ChatMessage;
-  /** Uploads a picture or a file, and then sends a message with its key. */
+  /** The same for a picture or a file. It is uploaded when the earlier messages are sent. */
+  queueFile(chat: ChatId, file: Blob, options?: Omit<FileOptions, 'signal'>): ChatMessage;
+  /**
+   * Calls `queueFile`, and waits for the upload. If that fails, it discards the message and throws.
+   * The result has no `file` if the message is held, or stays in the storage after `close`.
+   */
   sendFile(chat: ChatId, file: Blob, options?: FileOptions): Promise<ChatMessage>;
   /** Sends a copy of a message to `chat`, without its quote and mentions. It uploads nothing. */
-  forward(message: ChatMessage, chat: ChatId): Promise<ChatMessage>;
+  forward(
+    message: ChatMessage,
+    chat: ChatId,
+    options?: Pick<UploadOptions, 'tracked'>,
+  ): Promise<ChatMessage>;
   /** Only uploads, for a payload of your own. Returns the key. */
   upload(chat: ChatId, file: Blob, options?: UploadOptions): Promise<string>;
   /** Returns an address for a key, which lasts an hour. A browser saves the file as `name`. */

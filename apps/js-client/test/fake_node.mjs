@@ -17,10 +17,13 @@ export function memory({ plain = false } = {}) {
   const [values, locks, listeners] = [new Map(), new Map(), new Set()];
   const storage = {
     values,
-    read: async (prefix) => [...values].filter(([key]) => key.startsWith(prefix)),
+    read: async (prefix) => [...values].filter(([key]) => key.startsWith(prefix))
+      .map(([key, x]) => [key, x instanceof Blob ? '' : x]),
     write: async (key, value) => value ? values.set(key, value) : values.delete(key),
   };
   return plain ? storage : { ...storage,
+    readFile: async (key) => values.get(key),
+    writeFile: async (key, file) => values.set(key, file),
     lock: (name, work) => locks.set(name, Promise.resolve(locks.get(name)).then(work)).get(name),
     announce: (text) => listeners.forEach((x) => queueMicrotask(() => x(text))),
     listen: (listener) => listeners.add(listener) && (() => listeners.delete(listener)),

@@ -44,8 +44,11 @@ it('a photo loses its location, and its thumbnail follows it', async (t) => {
   const page = await browser.newPage();
   await page.goto(`${bucket.url}/page`); // Any page of another origin than the node
   await page.addScriptTag({ content: script });
+  const tracked = [];
+  page.on('request', (x) => x.url().endsWith('/file/upload') && tracked.push(x.postDataJSON().tracked));
   const { shown, bytes } = await page.evaluate(sendPhoto, { url: node.url, token: sign('ann') });
   assert.deepEqual(shown, [[800, 1200, true], [427, 640, true]]);
+  assert.deepEqual(tracked, [1, 1]);
   await becomes(() => ben.heard.length, 1);
   const [message] = ben.heard;
   const { key, thumbnail, width, height, size } = message.file;

@@ -51,6 +51,11 @@ export class SdkSender extends Sender {
     patches.onUndo(() => chatManager.sendingQueues.clear());
   }
 
+  override replace(message: Outgoing, bytes: Uint8Array): void {
+    super.replace(message, bytes);
+    (message as SdkOutgoing).packet.payload = bytes;
+  }
+
   protected override make(chat: ChatId, bytes: Uint8Array, stored: boolean, clientMsgNo?: string) {
     const { Channel, MessageContent } = this.library;
     const packet = this.sdk.chatManager.getSendPacketWithOptions(

@@ -1,15 +1,19 @@
 // Shows the picture or the file of a message. Its address comes from the node, not the sender.
-import type { Attachment as File, ChatMessage } from '@jindou/client';
-import { useState } from 'preact/hooks';
+import type { Attachment as File, ChatMessage, Upload } from '@jindou/client';
+import { useEffect, useState } from 'preact/hooks';
 
 import { useSession } from '../frame/session';
 import { Dialog } from '../parts/dialog';
 import { Icon } from '../parts/icon';
 import { useChanges } from '../store';
 import { sizeText } from '../text/previews';
+import { PicturePreview } from './picture_preview';
 
 /** The sender states the size of a picture, so its frame has limits in both directions. */
 const frame = { min: 96, max: 320 };
+
+/** A node with too many transfers rejects a download. The picture loads again after each pause. */
+const retryPausesMs = [1000, 3000, 8000];
 
 interface Props {
   message: ChatMessage;
@@ -48,11 +52,28 @@ function Viewer({ message, file, url: thumbnail }: Props) {
   );
 }
 
+/** `attempt` grows some time after each failure of `url`. After the last one, it is `broken`. */
+function useRetries(url?: string) {
+  const [state, setState] = useState({ url, attempt: 0, failed: false });
+  const { attempt, failed } = state.url === url ? state : { attempt: 0, failed: false };
+  const pauseMs = retryPausesMs[attempt];
+  useEffect(() => {
+    const next = () => setState({ url, attempt: attempt + 1, failed: false });
+    const timer = failed && pauseMs ? setTimeout(next, pauseMs) : undefined;
+    return () => clearTimeout(timer);
+  }, [url, attempt, failed, pauseMs]);
+  return {
+    attempt,
+    broken: failed && !pauseMs,
+    onError: () => setState({ url, attempt, failed: true }),
+  };
+}
+
 export function Attachment(props: Props) {
   const { message, file, url } = props;
   const { t, dialog } = useSession();
-  const [broken, setBroken] = useState('');
-  if (file.picture && url !== '' && url !== broken) {
+  const { attempt, broken, onError } = useRetries(url);
+  if (file.picture && url !== '' && !broken) {
     return (
       <button
         class="photo"
@@ -60,11 +81,33 @@ export function Attachment(props: Props) {
         disabled={!url}
         aria-label={`${t('photo')} ${file.name}`}
         onClick={() => dialog.set(() => <Viewer {...props} />)}>
-        {url && <img src={url} alt="" loading="lazy" onError={() => setBroken(url)} />}
+        {url && <img key={attempt} src={url} alt="" loading="lazy" onError={onError} />}
       </button>
     );
   }
   return <Download message={message} file={file} url={url} />;
+}
+
+/** The file of an own message, until it is uploaded. */
+export function WaitingFile({ upload, failed }: { upload: Upload; failed: boolean }) {
+  const { t } = useSession();
+  const { name, type, size, data, progress } = upload;
+  return (
+    <span class="file upload">
+      {data && type.startsWith('image/') ? (
+        <PicturePreview file={data} name={t('photo')} />
+      ) : (
+        <span class="file-icon">
+          <Icon name={failed ? 'alert' : 'file'} />
+        </span>
+      )}
+      <span class="heading">
+        <bdi class="name">{name || t('file')}</bdi>
+        <span class="subtitle">{sizeText(size)}</span>
+        {!failed && <progress value={progress} aria-label={t('sending')} />}
+      </span>
+    </span>
+  );
 }
 
 function Download({ message, file, url: known }: Props) {

@@ -64,7 +64,7 @@ export function Composer({ id, target, onTarget }: Props) {
   const targeted = target && (messages.find((x) => x.key === target.message.key) ?? target.message);
   const suggestions = useSuggestions(id, field, text, onInput);
   const { uploads, offered } = useUploads(id);
-  const hasFiles = !editing && uploads.unsent.length > 0;
+  const hasFiles = !editing && uploads.value.length > 0;
   const isCaption = !editing && !!uploads.captioned;
   const prompt = t(!hasUser ? 'connecting' : isCaption ? 'addCaption' : 'write');
   const hasMentions = can.profiles && id.type !== 1;

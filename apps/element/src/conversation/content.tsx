@@ -11,7 +11,7 @@ import { parseMarkdown, type Tree } from '../text/markdown';
 import { isUid, mentionFinder, wordsForAll } from '../text/mentions';
 import { hasStacks, readable } from '../text/plain';
 import { isMarkdown, previewOf } from '../text/previews';
-import { Attachment } from './attachment';
+import { Attachment, WaitingFile } from './attachment';
 import { focusMessage } from './focus';
 import { drawn, withLinks } from './rich_text';
 
@@ -122,10 +122,11 @@ export function Content({ message: x, url }: { message: ChatMessage; url?: strin
   const { t } = useSession();
   // An edit folds the text again, because the new one would be laid out all at once.
   const text = <Text key={x.version} message={x} />;
-  if (x.file)
+  if (x.file || x.upload)
     return (
       <>
-        <Attachment message={x} file={x.file} url={url} />
+        {x.file && <Attachment message={x} file={x.file} url={url} />}
+        {x.upload && <WaitingFile upload={x.upload} failed={x.state === 'failed'} />}
         {x.text !== '' && text}
       </>
     );

@@ -6,7 +6,7 @@ import { Icon } from '../parts/icon';
 /** Twice the size on the screen, for dense displays. */
 const pixelsMax = 320;
 
-async function draw(file: File, canvas: HTMLCanvasElement) {
+async function draw(file: Blob, canvas: HTMLCanvasElement) {
   const bitmap = await createImageBitmap(file);
   const scale = Math.min(1, pixelsMax / Math.max(bitmap.width, bitmap.height));
   canvas.width = Math.ceil(bitmap.width * scale);
@@ -17,7 +17,7 @@ async function draw(file: File, canvas: HTMLCanvasElement) {
   bitmap.close();
 }
 
-export function PicturePreview({ file }: { file: File }) {
+export function PicturePreview({ file, name }: { file: Blob; name: string }) {
   const canvas = useRef<HTMLCanvasElement>(null);
   const [broken, setBroken] = useState(false);
   useEffect(() => {
@@ -26,6 +26,6 @@ export function PicturePreview({ file }: { file: File }) {
   return broken ? (
     <Icon name="photo" />
   ) : (
-    <canvas ref={canvas} class="picture-preview" role="img" aria-label={file.name} />
+    <canvas ref={canvas} class="picture-preview" role="img" aria-label={name} />
   );
 }

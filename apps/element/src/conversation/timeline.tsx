@@ -148,7 +148,7 @@ export function Timeline({ id, onTarget }: { id: ChatId; onTarget: (x: Target) =
         tabStop={x === tabStop}
         mayRecall={mayRecall(x)}
         mayReport={mayReport(x)}
-        mayDiscard={x.state === 'sending' && chat.status === 'online'}
+        mayDiscard={x.state === 'sending' && chat.status === 'online' && !x.upload}
         mayRemoveReactions={isManager && groupControls}
       />
     </>

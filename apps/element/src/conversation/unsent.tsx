@@ -4,7 +4,7 @@ import type { ChatMessage } from '@jindou/client';
 import { type Session, useSession } from '../frame/session';
 import { Icon } from '../parts/icon';
 import { useChanges } from '../store';
-import { reasonText } from '../text/failures';
+import { fileErrorText, reasonText } from '../text/failures';
 import type { Translate } from '../text/language';
 
 /** Tells the user if the message can arrive in spite of this. */
@@ -16,7 +16,8 @@ export async function discard({ chat, toast }: Session, message: ChatMessage): P
 
 function noteOf(t: Translate, x: ChatMessage): string {
   if (x.held) return t('heldQuestion');
-  if (x.state === 'sending') return t('waiting');
+  if (x.state === 'sending') return t(x.upload?.memoryOnly ? 'keepOpen' : 'waiting');
+  if (x.fileError) return `${t('notSent')} ${fileErrorText(t, x.fileError)}`;
   return x.reason ? `${t('notSent')} ${reasonText(t, x.reason)}` : t('perhapsNotSent');
 }
 
@@ -25,8 +26,10 @@ export function Unsent({ message: x }: { message: ChatMessage }) {
   const { chat, t } = session;
   useChanges(chat);
   const waits = x.state === 'sending';
-  // With a connection, the line would flash below every message.
-  if (waits && chat.status === 'online') return null;
+  const isGone =
+    x.fileError === 'file_not_found' || (x.fileError === 'file_lost' && !x.upload?.data);
+  // With a connection, the line would flash below every text.
+  if (waits && chat.status === 'online' && !x.upload) return null;
   return (
     <p
       class={waits ? 'waiting' : x.held ? 'failure held' : 'failure'}
@@ -40,7 +43,7 @@ export function Unsent({ message: x }: { message: ChatMessage }) {
         {noteOf(t, x)}
       </span>
       <span class="choices">
-        {!waits && (
+        {!waits && !isGone && (
           <button class="link" onClick={() => chat.resend(x)}>
             {t(x.held ? 'sendNow' : 'retry')}
           </button>

@@ -1,47 +1,30 @@
-// The files that wait above the text field. They stay there while the user is in another chat.
+// The files above the text field, which are not sent yet. They stay during a visit to another chat.
 import { type Chat, ChatError, type ChatId, chatKey, type FileOptions } from '@jindou/client';
 import { useEffect, useRef } from 'preact/hooks';
 
 import { useSession } from '../frame/session';
 import { Icon, IconButton } from '../parts/icon';
 import { Store, useChanges } from '../store';
-import { failureText } from '../text/failures';
 import { sizeText } from '../text/previews';
 import { PicturePreview } from './picture_preview';
 
 const filesMax = 10;
 
-interface Upload {
-  file: File;
-  control: AbortController;
-  /** From 0 to 1. It is undefined until the user sends the file, and after a failure. */
-  progress?: number;
-  failure?: unknown;
-  /** The caption and the quote. They stay for the next attempt. */
-  options?: FileOptions;
-}
+const isPicture = (file: File) => file.type.startsWith('image/');
 
-const isPicture = ({ file }: Upload) => file.type.startsWith('image/');
-
-class Uploads extends Store<readonly Upload[]> {
-  private queue = Promise.resolve();
-
+class Uploads extends Store<readonly { file: File }[]> {
   constructor(
     private readonly chat: Chat,
     private readonly id: ChatId,
     private readonly showFailure: (error: unknown) => void,
   ) {
     super([]);
-    chat.on('status', (x) => x === 'closed' && this.value.forEach((y) => this.remove(y)));
-  }
-
-  get unsent(): Upload[] {
-    return this.value.filter((x) => x.progress === undefined);
+    chat.on('status', (x) => x === 'closed' && this.set([]));
   }
 
   /** The picture that gets the text of the field as its caption. */
-  get captioned(): Upload | undefined {
-    return this.unsent.find((x) => isPicture(x) && !x.options?.caption);
+  get captioned() {
+    return this.value.find((x) => isPicture(x.file));
   }
 
   add(files: Iterable<File>): void {
@@ -50,43 +33,21 @@ class Uploads extends Store<readonly Upload[]> {
         this.showFailure(new ChatError(413, 'file_too_large', file.name));
       else if (this.value.length >= filesMax)
         this.showFailure(new ChatError(400, 'too_many_files', file.name));
-      else this.set([...this.value, { file, control: new AbortController() }]);
+      else this.set([...this.value, { file }]);
     }
   }
 
-  remove(upload: Upload): void {
-    upload.control.abort();
-    this.set(this.value.filter((x) => x !== upload));
-  }
-
-  /** Uploads one file after the other, so that their messages keep that order. */
+  /** Puts the files into the outbox. Only one of them gets the caption and the quote. */
   send(options: FileOptions): void {
-    const first = this.captioned ?? this.unsent[0];
-    if (first) first.options = { ...options, ...(first.options?.caption && first.options) };
-    for (const upload of this.unsent) {
-      this.change(upload, { progress: 0, failure: undefined });
-      this.queue = this.queue
-        .then(async () => {
-          await this.chat.sendFile(this.id, upload.file, {
-            ...upload.options,
-            signal: upload.control.signal,
-            onProgress: (x) => this.change(upload, { progress: x }),
-          });
-          this.remove(upload);
-        })
-        .catch((failure: unknown) => this.change(upload, { progress: undefined, failure }));
-    }
-  }
-
-  private change(upload: Upload, changes: Partial<Upload>): void {
-    Object.assign(upload, changes);
-    this.set(this.value);
+    const first = this.captioned ?? this.value[0];
+    for (const x of this.value) this.chat.queueFile(this.id, x.file, x === first ? options : {});
+    this.set([]);
   }
 }
 
 const uploadsOf = new WeakMap<Chat, Map<string, Uploads>>();
 
-/** Also takes the files that the user pastes or drops. `offered` is false without a bucket. */
+/** Also takes the files that the user pastes or drops. `offered` is false if files are off. */
 export function useUploads(id: ChatId): { uploads: Uploads; offered: boolean } {
   const { chat, can, root, showFailure } = useSession();
   const all = uploadsOf.get(chat) ?? new Map<string, Uploads>();
@@ -138,25 +99,20 @@ export function UploadList({ uploads }: { uploads: Uploads }) {
   return (
     <ul class="uploads">
       {uploads.value.map((x) => (
-        <li key={x.control}>
-          {isPicture(x) ? <PicturePreview file={x.file} /> : <Icon name="file" />}
+        <li key={x}>
+          {isPicture(x.file) ? (
+            <PicturePreview file={x.file} name={x.file.name} />
+          ) : (
+            <Icon name="file" />
+          )}
           <span class="heading">
             <bdi class="name">{x.file.name}</bdi>
-            {x.options?.caption && <bdi class="subtitle">{x.options.caption}</bdi>}
-            {x.progress !== undefined ? (
-              <progress value={x.progress} aria-label={t('sending')} />
-            ) : x.failure ? (
-              <span class="problem" role="alert">
-                {failureText(t, x.failure)}
-              </span>
-            ) : (
-              <span class="subtitle">{sizeText(x.file.size)}</span>
-            )}
+            <span class="subtitle">{sizeText(x.file.size)}</span>
           </span>
           <IconButton
             icon="close"
             label={t('removeMember', x.file.name)}
-            onClick={() => uploads.remove(x)}
+            onClick={() => uploads.set(uploads.value.filter((y) => y !== x))}
           />
         </li>
       ))}

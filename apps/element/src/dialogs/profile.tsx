@@ -130,7 +130,7 @@ export function ProfileDialog({ id }: { id: ChatId }) {
     const changes = {
       name: renames ? name.trim() : undefined,
       hidePresence: hides,
-      logo: logo === photo?.url ? await chat.upload(id, photo.blob) : logo,
+      logo: logo === photo?.url ? await chat.upload(id, photo.blob, { tracked: true }) : logo,
     };
     await explained(chat.changeProfile(id, changes), { not_allowed: 'nameRefused' });
   }

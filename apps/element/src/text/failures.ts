@@ -14,6 +14,9 @@ const ofCodes = new Map<string, Label>([
   ['invalid_picture', 'invalidPicture'],
   ['file_too_large', 'fileTooLarge'],
   ['too_many_files', 'tooManyFiles'],
+  ['files_full', 'filesFull'],
+  ['file_not_found', 'fileGone'],
+  ['file_lost', 'fileLost'],
   ['upload_failed', 'uploadFailed'],
   ['unsupported_picture', 'unsupportedPicture'],
   ['not_a_picture', 'notAPicture'],
@@ -41,6 +44,9 @@ export function failureText(t: Translate, error: unknown): string {
   const label = ofCodes.get(error.code) ?? (error.temporary ? 'unreachable' : undefined);
   return label ? t(label) : t('failed', error.message);
 }
+
+/** Explains the `fileError` of a message. */
+export const fileErrorText = (t: Translate, code: string) => t(ofCodes.get(code) ?? 'uploadFailed');
 
 const ofReasons = new Map<number, Label>([
   [3, 'notMember'],

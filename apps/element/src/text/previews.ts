@@ -18,8 +18,9 @@ export function previewOf(t: Translate, x: ChatMessage): string {
   if (x.blocked) return t('folded');
   if (isMarkdown(x)) return oneLine(withoutMarkdown(startOf(x.text, 200))) || '…';
   const text = oneLine(x.text);
-  if (!x.file) return text || t('unsupported');
-  return (x.file.picture ? t('photo') : oneLine(x.file.name) || t('file')) + (text && `: ${text}`);
+  const file = x.file ?? (x.upload && { ...x.upload, picture: x.upload.type.startsWith('image/') });
+  if (!file) return text || t('unsupported');
+  return (file.picture ? t('photo') : oneLine(file.name) || t('file')) + (text && `: ${text}`);
 }
 
 export const nameOf = (t: Translate, chat: Chat, uid: string) =>

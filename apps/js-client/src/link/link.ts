@@ -22,6 +22,8 @@ export interface Ack {
   readonly seq: number;
   /** The client has not sent the message, because it is too old. */
   readonly held?: boolean;
+  /** The client has not sent the message because of its file. This is the code of the error. */
+  readonly fileError?: string;
 }
 
 /** Sends a command to the node itself. */

@@ -1,5 +1,5 @@
 import { chatKey, randomId } from '../logic/ids.js';
-import { ackWaitMs, Outbox, rateLimit, systemError, undecided } from '../logic/outbox.js';
+import { ackWaitMs, noFile, Outbox, rateLimit, systemError, undecided } from '../logic/outbox.js';
 import type { ChatId } from '../types.js';
 import type { Connection } from './connection.js';
 import type { Ack, Outgoing } from './link.js';
@@ -11,6 +11,8 @@ export const payloadDecodeError = 9;
 
 /** The result of a message that the node has not stored. */
 export const failure = (reason: number): Ack => ({ reason, id: '', seq: 0 });
+
+export const fileFailure = (fileError: string): Ack => ({ ...failure(noFile), fileError });
 
 const held: Ack = { ...failure(undecided), held: true };
 
@@ -92,9 +94,19 @@ export class Sender {
 
   /** Fails a message that has waited too long. */
   hold(clientSeq: number): void {
+    this.fail(clientSeq, held);
+  }
+
+  /** Gives a message a result that is not from the node. */
+  fail(clientSeq: number, ack: Ack): void {
     const message = this.outbox.remove(clientSeq);
-    if (message) this.reject(message, held);
+    if (message) this.reject(message, ack);
     this.flush();
+  }
+
+  /** Changes the payload of a message that waits. */
+  replace(message: Outgoing, bytes: Uint8Array): void {
+    Object.assign(message, { bytes });
   }
 
   /** Sends all that has no result again, on a new connection. */
@@ -112,6 +124,8 @@ export class Sender {
     }
     for (const message of this.outbox.take(Date.now(), (x) => this.observer.allows(x))) {
       try {
+        // The keys of a file have made the payload longer.
+        if (message.bytes.length > payloadBytesMax) throw new RangeError();
         this.connection.transmit(message);
       } catch {
         this.outbox.remove(message.clientSeq);

@@ -6,6 +6,20 @@ const pictureType = 2;
 const fileType = 8;
 const nameLengthMax = 200;
 
+/** `/file/link` takes this many keys. */
+const keysMax = 100;
+
+/** What an upload needs besides the bytes. It is stored, so later releases must read it. */
+export interface FileDetails {
+  name: string;
+  type: string;
+  size: number;
+  width?: number;
+  height?: number;
+  original?: boolean;
+  tracked: boolean;
+}
+
 const keyForm = /^[0-9a-f]{32}\/[0-9a-f]{32}\/[0-9a-f]{32}(\.[a-z0-9]{1,4})?$/;
 
 export const isFileKey = (x: unknown): x is string => typeof x === 'string' && keyForm.test(x);
@@ -42,6 +56,19 @@ export function attachmentIn(payload: Payload): Attachment | undefined {
     ...(picture && isFileKey(thumbnail) && isInline(thumbnail) && { thumbnail }),
   };
 }
+
+/** Returns the values of a payload that are keys, at any depth. Its text is not such a value. */
+export function keysIn(payload?: Payload): string[] {
+  const words = JSON.stringify({ ...payload, content: undefined, reply: undefined }).split('"');
+  return [...new Set(words.filter(isFileKey))].slice(0, keysMax);
+}
+
+/** The payload of a file that is not uploaded yet. It never goes to the node. */
+export const payloadWithoutKey = ({ name, type, size }: FileDetails): Payload => ({
+  type: type.startsWith('image/') ? pictureType : fileType,
+  name,
+  size,
+});
 
 const isPicture = (key: string, file: { type: string }): boolean =>
   file.type.startsWith('image/') && isInline(key);

@@ -2,6 +2,8 @@ import { backoff } from './backoff.js';
 
 /** The reason of a message that may have been sent. The node never answers with it. */
 export const undecided = 0;
+/** The reason of a message whose file the node does not have. It is not a code of the node. */
+export const noFile = -1;
 export const success = 1;
 export const systemError = 15;
 export const rateLimit = 22;

@@ -1,7 +1,7 @@
 // Reads and writes payloads. Another user can send any bytes, so nothing here throws on input.
 import type { ChatMessage, Mention, Payload, Quote } from '../types.js';
 import { attachmentIn } from './attachments.js';
-import { textIn } from './encoding.js';
+import { textIn, utf8 } from './encoding.js';
 
 export { fromBase64, textIn, toBase64, utf8 } from './encoding.js';
 
@@ -18,6 +18,8 @@ export const isObject = (x: unknown): x is Payload =>
   typeof x === 'object' && x !== null && !Array.isArray(x);
 
 export const textOr = (x: unknown, other = ''): string => (typeof x === 'string' ? x : other);
+
+export const bytesOf = (payload: Payload): Uint8Array => utf8(JSON.stringify(payload));
 
 export function objectIn(text: string): Payload | undefined {
   try {

@@ -3,8 +3,8 @@ import type { Options } from '../types.js';
 import { UserStorage } from './storage.js';
 
 /**
- * Removes the unsent messages, drafts and chats of `options.uid` from the storage, as `logout`
- * does, but without a chat. Without a uid, it removes those of all users.
+ * Removes the unsent messages, files, drafts and chats of `options.uid` from the storage, as
+ * `logout` does, but without a chat. Without a uid, it removes those of all users.
  */
 export function clearStorage(
   address: string | readonly string[],

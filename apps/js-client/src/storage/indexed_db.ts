@@ -1,3 +1,4 @@
+import { textOr } from '../logic/payloads.js';
 import type { ChatStorage } from './storage.js';
 
 const table = 'entries';
@@ -51,8 +52,11 @@ export function indexedDbStorage(name: string): ChatStorage {
         'readonly',
         (x) => [x.getAllKeys(range), x.getAll(range)] as const,
       );
-      return keys.result.map((key, i) => [key as string, values.result[i] as string]);
+      // A file has no text.
+      return keys.result.map((key, i) => [key as string, textOr(values.result[i])]);
     },
+    readFile: async (key) => (await run('readonly', (x) => x.get(key))).result as Blob | undefined,
+    writeFile: (key, file) => run('readwrite', (x) => x.put(file, key)),
     write: (key, value) => run('readwrite', (x) => (value ? x.put(value, key) : x.delete(key))),
     // A page without HTTPS has no locks. The node then drops the second copy of a message.
     lock: (key, work) => navigator.locks?.request(name + key, work),

@@ -1,6 +1,9 @@
 // What the stored outbox knows about a message, and where the storage keeps it.
+import type { Ack } from '../link/link.js';
+import type { FileDetails } from '../logic/attachments.js';
 import { systemError, undecided } from '../logic/outbox.js';
 import type { ChatId } from '../types.js';
+import type { UserStorage } from './storage.js';
 
 /** An unsent message in the storage. Later releases must be able to read it. */
 export interface Saved {
@@ -19,7 +22,23 @@ export interface Saved {
   held?: boolean;
   /** The user has called `resend`, so only a message that is found is held back. */
   resent?: boolean;
+  /** The message has a file. Until that is uploaded, the payload has no key. */
+  file?: FileDetails;
+  fileError?: string;
+  /** When the payload has got its keys, if that was not at `time`. */
+  keysTime?: number;
 }
+
+/**
+ * A message with a file is wrapped. A tab of 0.5.0 can share the storage, and would otherwise send
+ * the payload without a key.
+ */
+export const recordOf = (saved: Saved): object => (saved.file ? { withFile: saved } : saved);
+
+export type StoredRecord = Saved & Partial<DiscardMark> & { withFile?: Saved };
+
+/** `absent` if a message must be sent, its result if not, or nothing to try again. */
+export type Checked = Ack | 'absent' | 'held' | undefined;
 
 /** Stands beside a message from the call of `discard` until that tab has got the lock. */
 export interface DiscardMark {
@@ -40,6 +59,9 @@ export interface Entry {
   saved: Saved;
   /** The storage has taken the message. */
   stored?: boolean;
+  /** The file was offered to the storage, and the storage has taken it. */
+  fileWritten?: boolean;
+  fileStored?: boolean;
   /** Another tab has removed it from the storage, so it is not stored again. */
   removed?: boolean;
   /** It was read from the storage. */
@@ -53,6 +75,10 @@ export const keyOf = (clientMsgNo = '') => `outbox ${clientMsgNo}`;
 
 /** One read finds a message and its mark. */
 export const markKeyOf = (clientMsgNo: string) => `${keyOf(clientMsgNo)} discarded`;
+
+/** Returns the messages and marks of one client message number, or all. */
+export const readOutbox = async (storage: UserStorage, clientMsgNo?: string) =>
+  (await storage.read<StoredRecord>(keyOf(clientMsgNo)))?.map((x): StoredRecord => x.withFile ?? x);
 
 export const mayBeStored = ({ tried, reason = undecided }: Saved) =>
   !!tried && (reason === undecided || reason === systemError);

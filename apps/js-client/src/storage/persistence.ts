@@ -7,6 +7,7 @@ import { UserStorage, within } from './storage.js';
 import { StoredChats } from './stored_chats.js';
 import { StoredOutbox } from './stored_outbox.js';
 import { Waiting } from './waiting.js';
+import { WaitingFiles } from './waiting_files.js';
 
 /** `close` goes on sending for at most this long. */
 const closeWaitMs = 10_000;
@@ -15,6 +16,7 @@ const closeWaitMs = 10_000;
 export class Persistence {
   readonly drafts: Drafts;
   readonly waiting: Waiting;
+  readonly files: WaitingFiles;
   /** Is undefined without a storage. */
   readonly outbox?: StoredOutbox;
   private readonly chats?: StoredChats;
@@ -36,6 +38,7 @@ export class Persistence {
     this.storage = new UserStorage(storage, (x) => session.failed(x));
     this.drafts = new Drafts(session, this.storage);
     this.waiting = new Waiting(session);
+    this.files = new WaitingFiles(session);
     if (!storage) {
       this.earlier = {};
       return;
@@ -72,7 +75,7 @@ export class Persistence {
   }
 
   allows(outgoing: Outgoing): boolean {
-    if (!this.outbox) return this.waiting.allows(outgoing);
+    if (!this.outbox) return this.waiting.allows(outgoing) && this.files.allows(outgoing);
     return this.opened && !this.moving && this.outbox.allows(outgoing);
   }
 
@@ -209,9 +212,14 @@ export class Persistence {
     // The calls of a storage keep their order, so this waits for all writes.
     await storage.soon(Promise.all([chats, storage.read('none')]));
     const unsent = this.unsent();
-    const lost = unsent.filter(
-      (x) => x.state === 'sending' && !(storage.active && this.outbox?.isStored(x.key)),
-    ).length;
+    const isKept = (x: ChatMessage) => storage.active && this.outbox?.isStored(x.key);
+    const lost = unsent.filter((x) => x.state === 'sending' && !isKept(x)).length;
+    this.files.all.forEach((file, key) =>
+      file.onEnd?.(
+        unsent.find((x) => x.key === key && isKept(x)) ??
+          new ChatError(0, 'closed', 'the chat is closed'),
+      ),
+    );
     if (lost > 0)
       session.listeners.emit('error', new ChatError(0, 'unsent', `unsent messages: ${lost}`));
     return unsent;

@@ -8,6 +8,9 @@ export interface ChatStorage {
   read(prefix: string): Promise<readonly (readonly [string, string])[]>;
   /** Without `value`, it deletes the key. */
   write(key: string, value?: string): Promise<unknown>;
+  /** Keeps a waiting file. `read` must list its key with an empty text, and `write` deletes it. */
+  writeFile?(key: string, file: Blob): Promise<unknown>;
+  readFile?(key: string): Promise<Blob | undefined>;
   /** Runs `work` while no other tab runs work with this `name`. Only tabs need it. */
   lock?(name: string, work: () => Promise<void>): unknown;
   /** Passes a text to the listeners of the other tabs. Only tabs need it. */
@@ -24,6 +27,9 @@ const anyUser = '"';
 
 /** The names of the claims that can have the uid. It is the only key that has no user. */
 const claimsKey = 'jindou uid claims';
+
+/** The file of a value has the key of that value, and then this. */
+export const fileSuffix = ' file';
 
 /** Returns the result of `work`, or nothing if that takes longer than `ms`. */
 export function within<Result>(ms: number, work: Promise<Result>): Promise<Result | undefined> {
@@ -77,14 +83,37 @@ export class UserStorage {
     });
   }
 
+  keys(start: string): Promise<string[] | undefined> {
+    const { prefix } = this;
+    return this.guard(async (storage) =>
+      (await storage.read(prefix + start)).map(([key]) => key.slice(prefix.length)),
+    );
+  }
+
+  /** Returns the file that belongs to the value `key`. */
+  readFile(key: string): Promise<Blob | undefined> {
+    return this.guard((storage) => storage.readFile?.(this.prefix + key + fileSuffix));
+  }
+
+  /** Returns true if the storage has taken the file. */
+  writeFile(key: string, file: Blob): Promise<boolean | undefined> {
+    return this.guard(async (storage) => {
+      await storage.writeFile?.(this.prefix + key + fileSuffix, file);
+      return !!storage.writeFile;
+    });
+  }
+
   /** Moves the values here that this user has written under the wrong guess `uid`. */
   async takeFrom(uid: string, owns: (writer?: Claims) => boolean): Promise<void> {
     const from = JSON.stringify(uid);
     await this.guard(async (storage) => {
       for (const [key, text] of await storage.read(from)) {
         const value = objectIn(text);
-        if (owns(value?.writer as Claims) && (await this.write(key.slice(from.length), value)))
-          await storage.write(key);
+        const own = key.slice(from.length);
+        if (!value || !owns(value.writer as Claims) || !(await this.write(own, value))) continue;
+        const file = await storage.readFile?.(key + fileSuffix);
+        if (file) await this.writeFile(own, file).then(() => storage.write(key + fileSuffix));
+        await storage.write(key);
       }
     });
   }
@@ -101,9 +130,9 @@ export class UserStorage {
   }
 
   /** Waits for the lock `name`, and holds it until `released`. */
-  async lock(name: string, released: Promise<void>): Promise<void> {
+  async lock(name: string, released: Promise<void>, ms = waitMs): Promise<void> {
     await within(
-      waitMs,
+      ms,
       new Promise<unknown>((go) => {
         void this.guard((storage) =>
           storage.lock?.(this.prefix + name, () => {

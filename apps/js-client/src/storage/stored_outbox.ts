@@ -9,19 +9,25 @@ import type { Session } from '../session.js';
 import { pageRowsMax } from '../sync/chat_loader.js';
 import type { ChatId } from '../types.js';
 import {
+  type Checked,
   type Claim,
-  type DiscardMark,
   type Entry,
   keyOf,
   markKeyOf,
   mayBeStored,
+  readOutbox,
+  recordOf,
   type Saved,
 } from './outbox_entries.js';
-import type { UserStorage } from './storage.js';
+import { fileSuffix, type UserStorage } from './storage.js';
+import { StoredFiles } from './stored_files.js';
 
 /** For this long after its first attempt, a tab relies on the duplicate window of the node. */
 const trustMs = 60_000;
 const retryMs = 2000;
+
+/** A tab waits this long for the upload of another tab. It then uploads the file too. */
+const uploadWaitMs = 120_000;
 
 /** While more messages than this are unsent, one that fails is removed from the storage. */
 const entriesMax = 2000;
@@ -29,6 +35,7 @@ const entriesMax = 2000;
 /** Keeps unsent messages in the storage, and decides whether this tab may send one. */
 export class StoredOutbox {
   private readonly entries = new Map<string, Entry>();
+  private readonly files: StoredFiles;
   private lastTime = 0;
   private adopting = false;
   private listening?: Promise<(() => void) | undefined>;
@@ -36,23 +43,29 @@ export class StoredOutbox {
   constructor(
     private readonly session: Session,
     private readonly storage: UserStorage,
-  ) {}
+  ) {
+    this.files = new StoredFiles(session, storage);
+  }
 
   /** Takes a new message, or a failed one that is sent again. */
   add(chat: ChatId, clientMsgNo: string, bytes: Uint8Array): void {
     if (this.adopting) return;
-    const before = this.entries.get(clientMsgNo)?.saved;
+    const { saved: before, fileStored, removed } = this.entries.get(clientMsgNo) ?? {};
     this.lastTime = Math.max(Date.now(), this.lastTime + 1);
     const entry = {
+      ...(fileStored && !removed && { fileStored, fileWritten: true }),
       saved: {
         chat,
         clientMsgNo,
         payload: toBase64(bytes),
         ...this.position(chat),
+        file: this.session.persistence.files.all.get(clientMsgNo)?.details,
         ...before,
+        keysTime: before?.keysTime ?? before?.time,
         time: this.lastTime,
         reason: undefined,
         held: undefined,
+        fileError: undefined,
         resent: !!before,
       },
     };
@@ -61,17 +74,18 @@ export class StoredOutbox {
   }
 
   /** Takes the result of a message. */
-  finish(clientMsgNo: string, reason: number, held?: boolean): void {
+  finish(clientMsgNo: string, { reason, held, fileError }: Ack): void {
     const entry = this.entries.get(clientMsgNo);
     if (!entry) return;
     const { claim } = entry;
     entry.claim = undefined;
-    Object.assign(entry.saved, { reason, held });
+    Object.assign(entry.saved, { reason, held, fileError });
     const drops =
       reason === success || reason === payloadDecodeError || this.entries.size > entriesMax;
     if (drops) this.entries.delete(clientMsgNo);
     // Another tab may look only after this write.
     void (drops ? this.storage.write(keyOf(clientMsgNo)) : this.save(entry)).then(claim?.release);
+    if (drops && entry.saved.file) void this.storage.write(keyOf(clientMsgNo) + fileSuffix);
   }
 
   /** Another tab can discard or send the message before the next attempt, so that checks again. */
@@ -87,7 +101,9 @@ export class StoredOutbox {
     if (!entry) return false;
     const key = keyOf(clientMsgNo);
     const read = async () =>
-      (await storage.soon(storage.read<Saved>(key)))?.filter((x) => x.clientMsgNo === clientMsgNo);
+      (await storage.soon(readOutbox(storage, clientMsgNo)))?.filter(
+        (x) => x.clientMsgNo === clientMsgNo,
+      );
     const before = failed ? read() : undefined;
     // The page can end before it gets the lock. Another tab can be writing a waiting message now.
     void (failed
@@ -111,12 +127,16 @@ export class StoredOutbox {
   }
 
   isStored(clientMsgNo: string): boolean {
-    return !!this.entries.get(clientMsgNo)?.stored;
+    const entry = this.entries.get(clientMsgNo);
+    return !!entry?.stored && !this.files.isAtRisk(entry);
   }
 
   /** Stores the messages from before the user was known, and follows the other tabs. */
   start(): void {
-    this.entries.forEach((x) => x.restored || void this.save(x));
+    this.entries.forEach(
+      (x) => x.restored || void this.save(Object.assign(x, { fileWritten: false })),
+    );
+    void this.files.removeLeftovers();
     this.listening ??= this.storage.listen((key) => this.onDiscarded(key.slice(keyOf().length)));
   }
 
@@ -133,7 +153,7 @@ export class StoredOutbox {
   async restore(): Promise<void> {
     const { session, entries } = this;
     const known = new Set(entries.keys());
-    const all = (await this.storage.read<Saved & Partial<DiscardMark>>(keyOf())) ?? [];
+    const all = (await readOutbox(this.storage)) ?? [];
     for (const clientMsgNo of all.flatMap((x) => x.discarded ?? [])) {
       known.add(clientMsgNo);
       this.onDiscarded(clientMsgNo);
@@ -186,10 +206,12 @@ export class StoredOutbox {
   }
 
   private adopt(saved: Saved): void {
-    const { chat, clientMsgNo, payload, reason, time } = saved;
+    const { chat, clientMsgNo, payload, reason, time, fileError } = saved;
     const { session } = this;
     const bytes = fromBase64(payload);
-    this.entries.set(clientMsgNo, { saved, stored: true, restored: true });
+    const entry = { saved, stored: true, restored: true };
+    this.entries.set(clientMsgNo, entry);
+    this.files.adopt(entry);
     this.lastTime = Math.max(this.lastTime, time);
     // Whether a message that was tried is held depends on the history.
     const held =
@@ -205,6 +227,7 @@ export class StoredOutbox {
           state: 'failed',
           reason: reason ?? undecided,
           ...(held && { held }),
+          ...(fileError && { fileError }),
         });
     }
   }
@@ -228,8 +251,10 @@ export class StoredOutbox {
   }
 
   private async remove(clientMsgNo: string): Promise<void> {
-    if (await this.storage.write(keyOf(clientMsgNo)))
-      await this.storage.write(markKeyOf(clientMsgNo));
+    const { storage } = this;
+    const key = keyOf(clientMsgNo);
+    if (await storage.write(key))
+      await Promise.all([storage.write(markKeyOf(clientMsgNo)), storage.write(key + fileSuffix)]);
   }
 
   /** `unsent` is true if the attempt of this claim has certainly not stored the message. */
@@ -260,8 +285,13 @@ export class StoredOutbox {
       new Promise((x) => {
         claim.release = x;
       }),
+      entry.saved.file && uploadWaitMs,
     );
-    const result = !lost() && (await this.check(entry));
+    const check = async () => (lost() ? undefined : this.check(entry));
+    const save = () => storage.soon(this.save(entry));
+    let result = await check();
+    if (result === 'absent' && !lost() && !persistence.waiting.isTooOld(entry.saved.time))
+      result = await this.files.prepare(entry, outgoing, { check, save });
     if (lost() || this.session.stopped) return;
     if (
       result === 'held' ||
@@ -277,7 +307,7 @@ export class StoredOutbox {
       }
       saved.resent = false;
       entry.triedHere = true;
-      await storage.soon(this.save(entry));
+      await save();
       claim.ready = true;
     } else if (typeof result === 'object') {
       sender.finish(outgoing.clientSeq, result);
@@ -291,25 +321,22 @@ export class StoredOutbox {
     if (claim.ready && !claim.used && !lost()) this.giveUpClaim(entry, true);
   }
 
-  /** Returns `absent` if the message must be sent, its result if not, or nothing to try again. */
-  private async check(entry: Entry): Promise<Ack | 'absent' | 'held' | undefined> {
+  private async check(entry: Entry): Promise<Checked> {
     const { clientMsgNo } = entry.saved;
-    const all = await this.storage.soon(
-      this.storage.read<Saved & Partial<DiscardMark>>(keyOf(clientMsgNo)),
-    );
+    const all = await this.storage.soon(readOutbox(this.storage, clientMsgNo));
     if (all?.some((x) => x.discarded === clientMsgNo)) this.onDiscarded(clientMsgNo);
     if (all && entry.stored && !entry.removed) {
       const current = all.find((x) => x.clientMsgNo === clientMsgNo);
       entry.removed = !current;
       entry.saved = current ?? entry.saved;
     }
-    const {
-      removed,
-      triedHere,
-      saved: { tried, reason, held, resent },
-    } = entry;
+    // Another tab has not found a file that this tab has in its memory.
+    if (entry.saved.fileError === 'file_lost' && !entry.restored)
+      entry.saved.reason = entry.saved.fileError = undefined;
+    const { removed, triedHere } = entry;
+    const { tried, reason, held, resent, fileError } = entry.saved;
     if (!this.entries.has(clientMsgNo)) return undefined;
-    if (reason !== undefined) return held ? 'held' : failure(reason);
+    if (reason !== undefined) return held ? 'held' : { ...failure(reason), fileError };
     if (!removed && (!tried || (triedHere && Math.abs(Date.now() - tried) < trustMs)))
       return 'absent';
     const found = await this.lookUp(entry);
@@ -352,7 +379,9 @@ export class StoredOutbox {
   }
 
   private async save(entry: Entry): Promise<void> {
-    if (!entry.removed && (await this.storage.write(keyOf(entry.saved.clientMsgNo), entry.saved)))
-      entry.stored = true;
+    if (entry.removed) return;
+    const written = this.storage.write(keyOf(entry.saved.clientMsgNo), recordOf(entry.saved));
+    void this.files.keep(entry);
+    if (await written) entry.stored = true;
   }
 }

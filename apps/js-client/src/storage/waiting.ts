@@ -52,6 +52,7 @@ export class Waiting {
     const message = state.pending.get(key);
     if (!message || message.state === 'sent' || sender.isOnTheWire(key)) return 'too_late';
     const mayBeStored = sender.withdraw(key) || this.uncertain.has(key);
+    this.session.persistence.files.drop(key);
     this.session.touch(chat, () => state.discard(key));
     return mayBeStored ? 'uncertain' : 'discarded';
   }

@@ -20,6 +20,8 @@ const idOf = ({ chat, key, name }: Wanted) => JSON.stringify([chatKey(chat), key
 /** The size limit of the node, and the addresses of the files that the application shows. */
 export class Files {
   private limit = { bytesMax: 0, wanted: false, stale: true };
+  /** Whether the node offers `tracked`, once that is known for this login. */
+  private tracking?: boolean;
   private readonly links = new Map<string, { url: string; renewAt: number }>();
   private readonly wanted = new Map<string, Wanted>();
   private readonly job: Job;
@@ -35,6 +37,11 @@ export class Files {
     if (!this.limit.wanted) this.job.request();
     this.limit.wanted = true;
     return this.limit.bytesMax;
+  }
+
+  /** Returns true if the node can delete a file after its last use. */
+  async tracks(): Promise<boolean> {
+    return (this.tracking ??= !!(await this.api.call('/file/limits', {})).tracked);
   }
 
   /** Returns the known address, and asks for a new one if that is missing or old. */
@@ -60,6 +67,7 @@ export class Files {
   /** The node can have other options now, and the user can have joined a group again. */
   loggedIn(): void {
     this.limit.stale = true;
+    this.tracking = undefined;
     [...this.links].filter(([, x]) => !x.url).forEach(([id]) => this.links.delete(id));
     this.job.request();
   }

@@ -1,43 +1,62 @@
 // All that uploads. It is a separate file of the bundle, which is loaded at the first upload.
-import type { ClientApi } from '../api.js';
 import { ChatError } from '../chat_error.js';
+import { isFileKey, payloadOfFile } from '../logic/attachments.js';
+import { bytesOf, contentOf } from '../logic/payloads.js';
+import type { Session } from '../session.js';
 import type { ChatId, FileOptions, UploadOptions } from '../types.js';
 import { cleaned, measured } from './pictures.js';
 import { upload } from './uploads.js';
 
-/** Returns the key, and the file as it was uploaded. `cleans` removes the metadata. */
+/** The payload of a message with the keys of its file, and the time of the upload. */
+export interface Uploaded {
+  bytes: Uint8Array;
+  time: number;
+}
+
+/** Returns the key, and the file as it was uploaded. */
 export async function uploadFile(
-  api: ClientApi,
+  { api, files, options: { cleanPictures } }: Session,
   chat: ChatId,
   given: Blob,
   options: UploadOptions,
-  cleans?: boolean,
 ) {
-  const file = cleans && !options.original ? await cleaned(given) : given;
-  return { key: await upload(api, chat, file, options), file };
+  const file = cleanPictures && !options.original ? await cleaned(given) : given;
+  const tracked = options.tracked && (await files.tracks());
+  return { key: await upload(api, chat, file, { ...options, tracked }), file, tracked };
 }
 
-/** The same for the file of a message, which also gets its name, its size and a thumbnail. */
+/** Uploads the file of a message and its thumbnail. `bytes` is the payload without their keys. */
 export async function uploadAttachment(
-  api: ClientApi,
+  session: Session,
   chat: ChatId,
   given: Blob,
+  bytes: Uint8Array,
   options: FileOptions,
-  cleans?: boolean,
-) {
-  const { key, file } = await uploadFile(api, chat, given, options, cleans);
+): Promise<Uploaded> {
+  const { api } = session;
+  const { signal } = options;
+  const { key, file, tracked } = await uploadFile(session, chat, given, options).catch(
+    async (error: unknown) => {
+      // If the node does not respond either, the device is offline, and that error counts.
+      if (error instanceof ChatError && error.code === 'upload_failed' && error.status === 0)
+        await api.call('/file/limits', {}, 1);
+      throw error;
+    },
+  );
+  if (!isFileKey(key)) throw new ChatError(400, 'upload_failed', 'the key has an unknown form');
   // Only the key of a file that a browser may show has an extension.
   const small =
-    cleans && file.type.startsWith('image/') && key.includes('.')
+    session.options.cleanPictures && file.type.startsWith('image/') && key.includes('.')
       ? await measured(file)
       : undefined;
   // If only the thumbnail fails, the picture is its own preview.
   const thumbnail =
     small?.thumbnail &&
-    (await upload(api, chat, small.thumbnail, { signal: options.signal }).catch(() => undefined));
-  if (cleans && options.signal?.aborted)
-    throw new ChatError(400, 'cancelled', 'the upload was cancelled');
-  const ownName: string | undefined = options.name ?? (given as File).name;
-  const name = file.type === given.type ? ownName : ownName?.replace(/(\.\w+)?$/, '.jpg');
-  return { key, file, thumbnail, details: { ...options, ...small?.sides, name } };
+    (await upload(api, chat, small.thumbnail, { signal, tracked }).catch(() => undefined));
+  const name = file.type === given.type ? options.name : options.name?.replace(/(\.\w+)?$/, '.jpg');
+  const fields = payloadOfFile(key, file, { ...options, ...small?.sides, name });
+  return {
+    bytes: bytesOf({ ...contentOf(bytes).payload, ...fields, thumbnail }),
+    time: Date.now(),
+  };
 }

@@ -1,11 +1,19 @@
-// Puts a file into the bucket. The node only signs the address.
+// Puts a file at the address that the node has signed, in a bucket or on the node's disk.
 import type { ClientApi } from '../api.js';
 import type { CallResponse } from '../calls.js';
 import { ChatError } from '../chat_error.js';
+import { backoff } from '../logic/backoff.js';
 import type { ChatId, UploadOptions } from '../types.js';
 
 const attemptsMax = 3;
-const pauseMs = 250;
+
+/** With status 429 or 503, the server has too many transfers. These attempts take about 30 s. */
+const busyAttemptsMax = 9;
+
+/** A connection can die without an error. An attempt without progress ends after this time. */
+const stallMs = 60_000;
+
+const insufficientStorage = 507;
 
 type Ticket = CallResponse<'/file/upload'>;
 
@@ -17,12 +25,18 @@ function putWithProgress({ url, method, headers }: Ticket, file: Blob, options: 
   return new Promise<number>((done) => {
     const request = new XMLHttpRequest();
     const abort = () => request.abort();
+    let stall = setTimeout(abort, stallMs);
     request.open(method, url);
     // A browser sets the length itself.
     for (const [name, value] of Object.entries(headers).filter(([x]) => x !== 'Content-Length'))
       request.setRequestHeader(name, value);
-    request.upload.onprogress = (x) => options.onProgress?.(x.total ? x.loaded / x.total : 0);
+    request.upload.onprogress = (x) => {
+      clearTimeout(stall);
+      stall = setTimeout(abort, stallMs);
+      options.onProgress?.(x.total ? x.loaded / x.total : 0);
+    };
     request.onloadend = () => {
+      clearTimeout(stall);
       options.signal?.removeEventListener('abort', abort);
       done(request.status);
     };
@@ -37,7 +51,7 @@ const put = ({ url, method, headers }: Ticket, body: Blob, { signal }: UploadOpt
     () => 0,
   );
 
-/** Returns the key of the file. */
+/** Returns the key of the file. Set `options.tracked` only if the node offers it. */
 export async function upload(
   api: ClientApi,
   chat: ChatId,
@@ -53,6 +67,7 @@ export async function upload(
     channel_type: chat.type,
     size: file.size,
     content_type: file.type,
+    ...(options.tracked && { tracked: 1 }),
   });
   const send = typeof XMLHttpRequest === 'undefined' ? put : putWithProgress;
   for (let attempt = 1; ; attempt += 1) {
@@ -64,10 +79,11 @@ export async function upload(
       return ticket.key;
     const error = new ChatError(
       status,
-      'upload_failed',
-      status ? `the bucket has responded with status ${status}` : 'the bucket has not responded',
+      status === insufficientStorage ? 'files_full' : 'upload_failed',
+      status ? `the upload has got status ${status}` : 'the upload has got no response',
     );
-    if (!error.temporary || attempt >= attemptsMax) throw error;
-    await new Promise((done) => setTimeout(done, attempt * pauseMs));
+    const isBusy = status === 429 || status === 503;
+    if (!error.temporary || attempt >= (isBusy ? busyAttemptsMax : attemptsMax)) throw error;
+    await api.sleep(backoff(attempt));
   }
 }
