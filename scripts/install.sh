@@ -17,7 +17,9 @@ require_supported_system() {
 jindou builds on Debian 12 and 13. This system is ${name:-$(uname -s)}.
 Start the chat page in containers instead (docs/operate/production.md):
 
-  cd configs/production && docker compose up -d --wait
+  cd configs/production
+  echo COMPOSE_FILE=compose.disk.yaml >>.env
+  docker compose up -d --wait
 
 If you have installed the compiler and the libraries yourself, set JINDOU_SKIP_INSTALL=1.
 TEXT

@@ -1,9 +1,11 @@
 #!/bin/bash
-# Runs the commands of docs/operate/production.md and nginx.md, and chats in Chromium. It needs
-# what image-test.sh needs, and SeaweedFS on the PATH as `weed`. Debian's Caddy and that
-# program replace the two official images. The tests have no route to the internet.
+# Runs the commands of docs/operate/production.md and nginx.md, also as an upgrade from release
+# 0.5.0, and chats in Chromium. It needs what image-test.sh needs, and SeaweedFS on the PATH as
+# `weed`. That program and Debian's Caddy and rclone replace the official images. The tests have
+# no route to the internet.
 # usage: scripts/production-test.sh [flags of node --test]
 #        CADDY=program  use this Caddy instead of Debian's
+#        OLD=file.deb   use this package of release 0.5.0 instead of building it
 #        PACKAGE, COMPOSE and BASE are as in image-test.sh
 set -euo pipefail
 cd "$(dirname "$0")/.."
@@ -11,6 +13,11 @@ cd "$(dirname "$0")/.."
 weed=$(command -v weed) || { echo "production-test.sh: put weed on the PATH" >&2 && exit 1; }
 scripts/install.sh test
 scripts/npm-install.sh tests/e2e
+RELEASE=$(scripts/export-release.sh 0.5.0)
+[ -n "${OLD:-}" ] || OLD=$RELEASE/$("$RELEASE/scripts/deb.sh")
+[ -n "${PACKAGE:-}" ] || PACKAGE=$(scripts/deb.sh)
+PACKAGE=$(realpath -e "$PACKAGE")
+export RELEASE PACKAGE
 # shellcheck source=scripts/images.sh
 source scripts/images.sh
 
@@ -19,7 +26,14 @@ mkdir "$work/programs"
 cp "$weed" "$work/programs/weed"
 [ -z "${CADDY:-}" ] || cp "$CADDY" "$work/programs/caddy"
 build "${flags[@]}" --target installed -t test-installed .
-for name in proxy bucket machine; do
-  build -f tests/deployments/production/Dockerfile --target "$name" -t "test-$name" "$work/programs"
+install -D "$OLD" "$work/old/jindou.deb"
+old=(--build-arg BASE_IMAGE=test-base --build-context "package=$work/old")
+build "${old[@]}" -t test-old-jindou .
+build "${old[@]}" --target installed -t test-old-installed .
+others=(-f tests/deployments/production/Dockerfile)
+for name in proxy bucket rclone machine; do
+  build "${others[@]}" --target "$name" -t "test-$name" "$work/programs"
 done
+build "${others[@]}" --build-arg INSTALLED=test-old-installed --target machine \
+  -t test-old-machine "$work/programs"
 run_tests tests/deployments/production "$@"

@@ -1,62 +1,32 @@
-# A complete chat service: a node, Caddy for TLS, and SeaweedFS for pictures and files.
-# See docs/operate/production.md.
+# The set-up of release 0.5.0, with SeaweedFS for pictures and files. It keeps this name,
+# so that `git pull` does not change an existing installation.
 #
-#   echo CHAT_HOST=chat.example.com >>.env    # without it: http://localhost:8000
-#   docker compose up -d --wait
+# For a new installation, use compose.disk.yaml. See docs/operate/production.md.
 name: jindou-production
 
 services:
   proxy:
     extends:
-      file: compose.ports.yaml
+      file: compose.base.yaml
       service: proxy${CHAT_HOST:+-public}
-    image: ${CADDY_IMAGE:-caddy:2}
-    command: [caddy, run, --config, /etc/caddy/Caddyfile, --adapter, caddyfile]
-    environment:
-      # Compose does not notice a change in a mounted file. Raise this number with each
-      # change of the Caddyfile, so that `docker compose up` recreates the container.
-      CADDYFILE_REVISION: "2"
     networks: [default, bucket]
-    volumes:
-      - ./Caddyfile:/etc/caddy/Caddyfile:ro
-      - certificates:/data
     depends_on:
       jindou: {condition: service_healthy}
-    restart: unless-stopped
 
   jindou:
-    image: jindou
-    build:
-      context: ../..
-      target: jindou
-    pull_policy: never
-    entrypoint: [/bin/sh, /start-node.sh]
-    # Options of the node, and the variables of its backup command.
+    extends: {file: compose.base.yaml, service: jindou}
     env_file:
       - {path: .env, required: false}
-    environment:
-      CHAT_HOST: ${CHAT_HOST:-}
-      # start-node.sh writes this file.
-      JINDOU_CONFIG_FILE: /tmp/node.conf
-      JINDOU_CLIENT_API_ADDR: 0.0.0.0:5002
-      # No client port is published, so only containers can connect to them.
-      JINDOU_GATEWAY_TRUSTED_PROXIES: 10.0.0.0/8,172.16.0.0/12,192.168.0.0/16
-      JINDOU_CONSOLE_REMOTE_ON: "true"
-      RESTIC_CACHE_DIR: /tmp/restic
-    ports:
-      - 127.0.0.1:5300:5300 # the web console, metrics and probes
+    # The node connects to the bucket only if files.delete-url is set.
+    networks: [default, bucket]
     volumes:
-      - ./start-node.sh:/start-node.sh:ro
-      - ./node.conf:/etc/jindou/node.conf:ro
-      - ./local:/etc/jindou/local:ro
       - bucket-key:/etc/jindou/bucket:ro
-      - data:/var/lib/jindou
-      - backups:/var/backups/jindou
     depends_on:
       bucket: {condition: service_healthy}
-    restart: unless-stopped
-    # This must be longer than node.shutdown-time.
-    stop_grace_period: 30s
+
+  rclone:
+    extends: {file: compose.base.yaml, service: rclone}
+    networks: [default, bucket]
 
   bucket:
     image: ${SEAWEEDFS_IMAGE:-chrislusf/seaweedfs:4.44}

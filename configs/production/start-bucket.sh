@@ -1,6 +1,6 @@
 #!/bin/sh
-# Starts SeaweedFS with the bucket `files`. The first start creates the bucket, and
-# writes the secret of the access key `jindou` to KEY_DIR/bucket.secret.
+# Starts SeaweedFS with the bucket `files`, for the set-ups of release 0.5.0. The first start
+# creates the bucket, and writes the secret of the access key `jindou` to KEY_DIR/bucket.secret.
 # usage: start-bucket.sh DATA_DIR KEY_DIR LISTEN_IP [OWNER_OF_THE_SECRET]
 set -eu
 umask 077
@@ -11,7 +11,7 @@ secret=$2/bucket.secret
 [ $# -lt 4 ] || chown "$4" "$secret"
 key=$(cat "$secret")
 cat >s3.json <<JSON
-{"identities": [{"name": "jindou", "actions": ["Read:files", "Write:files"],
+{"identities": [{"name": "jindou", "actions": ["Read:files", "Write:files", "List:files"],
   "credentials": [{"accessKey": "jindou", "secretKey": "$key"}]}]}
 JSON
 

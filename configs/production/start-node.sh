@@ -21,15 +21,36 @@ case $CHAT_HOST in
     page=https://$CHAT_HOST/ ;;
 esac
 sed "$edits" /etc/jindou/node.conf >"$JINDOU_CONFIG_FILE"
-key=$(cat /etc/jindou/bucket/bucket.secret)
-echo "secret-access-key = \"$key\"" >>"$JINDOU_CONFIG_FILE"
+
+# Only the set-up of release 0.5.0 mounts this folder.
+if [ -d /etc/jindou/bucket ]; then
+  key=$(cat /etc/jindou/bucket/bucket.secret)
+  sed -i '/^; Only for new set-ups/,$d' "$JINDOU_CONFIG_FILE"
+  cat >>"$JINDOU_CONFIG_FILE" <<END
+[files]
+bucket-url = "${page}files"
+access-key-id = "jindou"
+secret-access-key = "$key"
+END
+fi
 [ $# -eq 0 ] || exec "$@"
 
 secret=/var/lib/jindou/jwt.secret
 [ -s $secret ] || { od -An -v -N32 -tx1 /dev/urandom | tr -d ' \n' && echo; } >$secret
 if [ -n "${RESTIC_REPOSITORY:-}" ] && [ -z "${JINDOU_BACKUP_COMMAND:-}" ]; then
-  export JINDOU_BACKUP_COMMAND="{ restic cat config >/dev/null || restic init; } &&\
- restic unlock && restic backup . && restic forget --group-by '' --keep-within 7d --prune"
+  export JINDOU_BACKUP_COMMAND="/bin/sh -e /tmp/copy-backup.sh"
+  cat >/tmp/copy-backup.sh <<'END'
+restic cat config >/dev/null || restic init
+restic unlock
+# Without --parent and --ignore-ctime, restic would read all files each time, because
+# each backup has a new directory and new hard links.
+last=$(restic snapshots --json | grep -o '"short_id":"[0-9a-f]*' | tail -n 1 | cut -d '"' -f 4)
+# The node does not start without the files in `local` that its options name. A file
+# that it cannot read is not one of them, and must not fail the backup.
+find /etc/jindou/local ! -readable -prune >/tmp/unreadable
+restic backup --ignore-ctime --parent "$last" --exclude-file /tmp/unreadable . /etc/jindou/local
+restic forget --group-by '' --keep-within 7d --prune
+END
 fi
 echo "The chat page is at $page"
 exec jindou-node

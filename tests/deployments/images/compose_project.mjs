@@ -12,7 +12,7 @@ export const clone = fileURLToPath(new URL('../../..', import.meta.url));
 /** The keys of a service that are applied or checked here, or that no test depends on. */
 const knownKeys = ['build', 'command', 'container_name', 'depends_on', 'entrypoint',
   'environment', 'healthcheck', 'image', 'network_mode', 'networks', 'ports', 'profiles',
-  'pull_policy', 'restart', 'stop_grace_period', 'volumes'];
+  'pull_policy', 'restart', 'stop_grace_period', 'user', 'volumes'];
 
 /** The targets from which scripts/image-test.sh builds the images. */
 const targets = { 'jindou': 'jindou', 'jindou:drop-in': 'drop-in' };
@@ -49,7 +49,7 @@ export class Project {
       assert.equal(target, targets[service.image]);
     }
     const container = new Container(service.image, {
-      env: service.environment, entrypoint: service.entrypoint,
+      env: service.environment, entrypoint: service.entrypoint, user: service.user,
       command: service.command ?? [], mounts: this.mountsOf(service),
       readOnly: service.volumes?.filter((x) => x.read_only).map((x) => x.target),
       beside: this.containers[service.network_mode?.replace('service:', '')] });
@@ -62,7 +62,7 @@ export class Project {
 
   /** Does what `docker compose up --wait` does. Returns the containers. */
   async up() {
-    const names = Object.keys(this.services);
+    const names = Object.keys(this.services).filter((x) => !this.services[x].profiles);
     const all = names.map((name) => this.create(name));
     for (const name of names)
       await this.start(name);

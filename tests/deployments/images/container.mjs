@@ -73,14 +73,15 @@ export class Container {
    * `mounts` maps paths in the container to paths of the host, and `readOnly` lists some
    * of the former. `beside` is a container whose network namespace this one shares.
    */
-  constructor(image, { env = {}, entrypoint, command = [], mounts = {}, readOnly = [], beside } = {}) {
+  constructor(image,
+    { env = {}, entrypoint, command = [], mounts = {}, readOnly = [], beside, user } = {}) {
     this.readOnly = readOnly;
     this.settings = settingsOf(image);
     const { User, Env, Entrypoint, Volumes } = this.settings;
     this.root = run('buildah', 'mount', run('buildah', 'from', '--pull-never', image));
-    [this.uid, this.gid] = (User || '0:0').split(':');
+    [this.uid, this.gid = '0'] = (user || User || '0').split(':');
     const home = readFileSync(join(this.root, 'etc/passwd'), 'utf8').split('\n')
-      .map((x) => x.split(':')).find((x) => x[2] === this.uid)[5];
+      .map((x) => x.split(':')).find((x) => x[2] === this.uid)?.[5] ?? '/';
     this.env = [`HOME=${home}`, ...Env, ...Object.entries(env).map((x) => x.join('='))];
     this.command = [...entrypoint ?? Entrypoint ?? [], ...command];
     this.mounts = { ...mounts };

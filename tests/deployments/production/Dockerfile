@@ -1,5 +1,7 @@
 # The images of scripts/production-test.sh.
 
+ARG INSTALLED=test-installed
+
 # Replaces the official image of Caddy.
 FROM test-base AS proxy
 RUN apt-get update && apt-get install -y --no-install-recommends caddy
@@ -14,8 +16,13 @@ RUN apt-get update && apt-get install -y --no-install-recommends busybox \
 COPY weed /usr/local/bin/
 ENV PATH=/busybox:/usr/local/bin:/usr/bin
 
+# Replaces the official image of rclone.
+FROM test-base AS rclone
+RUN apt-get update && apt-get install -y --no-install-recommends rclone
+ENTRYPOINT ["rclone"]
+
 # A server with the Debian package and nginx.
-FROM test-installed AS machine
+FROM ${INSTALLED} AS machine
 RUN apt-get update && apt-get install -y --no-install-recommends nginx openssl curl python3-minimal \
-  libpython3-stdlib
+  libpython3-stdlib rclone sudo
 COPY weed /usr/local/bin/

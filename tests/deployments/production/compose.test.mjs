@@ -1,24 +1,27 @@
 // Follows docs/operate/production.md. Each test continues with the state of the one before.
 import assert from 'node:assert/strict';
-import { existsSync, readFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { after, test } from 'node:test';
+import { after, before, test } from 'node:test';
 
-import { Container, Network, hostAddress, volume } from '../images/container.mjs';
-import { engine, readProject, shell } from './docker.mjs';
-import { blocksOf, host, tokensIn } from './guide.mjs';
-import { publicPortsIn, Site } from './site.mjs';
+import { cwd, engine, newMachine, publicSite, readProject, service, shell, signTokens } from './docker.mjs';
+import { blocksOf, host, spansOf } from './guide.mjs';
+import { providerOptions, providerUrl, startProvider } from './provider.mjs';
+import { Site, uploadHasBegun } from './site.mjs';
 
 const steps = (heading) => blocksOf('production', heading);
-const service = (name) => engine.project.containers[name];
 const secret = (name) => service('jindou').must('cat', `/var/lib/jindou/${name}`);
-const signTokens = async () => tokensIn(await shell(steps('Go live')[2]));
 const portsOf = ({ services }) => Object.values(services).flatMap((x) => x.ports ?? [])
   .map((x) => `${x.host_ip ?? '*'}:${x.published}`).sort();
 
 let site;
-let photo;
+const photos = [];
 let provider;
+
+before(async () => {
+  await newMachine();
+  await shell(steps('Choose the set-up')[0]);
+});
 
 after(() => Promise.all([engine.project?.down(), provider?.stop('SIGKILL')]));
 
@@ -30,7 +33,8 @@ test('only a host name makes ports public, and then only 80 and 443', () => {
 test('without a host name, two users exchange a photo on localhost', async (t) => {
   const password = await shell(steps('Try it on your computer')[0]);
   const local = new Site('http://localhost:8000');
-  await local.sendPhoto(await local.openTabs(t, [password, password]));
+  await local.showsOldAndNewPhotos(t, [password, password], photos);
+  assert.deepEqual(Object.keys(engine.project.containers).sort(), ['jindou', 'proxy']);
 });
 
 test('a URL instead of a host name stops the node with an explanation', async () => {
@@ -43,28 +47,22 @@ test('a URL instead of a host name stops the node with an explanation', async ()
 test('with a host name, they exchange one behind TLS, with tokens of the example signer', async (t) => {
   const [start, check] = steps('Go live');
   await shell(start);
-  const ca = join(volume('jindou-production_certificates'), 'caddy/pki/authorities/local/root.crt');
-  await service('proxy').until(() => existsSync(ca), 'the certificate authority');
-  assert.equal(JSON.parse(await shell(check, { CURL_CA_BUNDLE: ca })).signer_on, false);
-  site = new Site(`https://${host}`, readFileSync(ca));
+  site = await publicSite();
+  writeFileSync(join(cwd, 'ca.crt'), site.ca);
+  assert.equal(JSON.parse(await shell(check, { CURL_CA_BUNDLE: 'ca.crt' })).signer_on, false);
   const tokens = await signTokens();
   const tabs = await site.openTabs(t, tokens);
-  photo = await site.sendPhoto(tabs);
+  await site.showsPhoto(tabs[1], photos[0], 0);
+  photos.push(await site.sendPhoto(tabs));
   await site.checkFiles(tokens[0], tabs[0]);
   // The address of the test in the network of the proxy's published port.
   const client = service('proxy').address.replace(/\d+$/, '1');
   assert.ok((await service('jindou').must('jindou-shell', '-e', 'connections')).includes(client));
 });
 
-test('the bucket gets no header and no parameter that the node has not signed', async () => {
+test('the proxy streams a file of the largest size to the node', async () => {
   const [token] = await signTokens();
-  await site.checkUnsignedHeaders(token);
-  await site.checkUnsignedParameters(token);
-});
-
-test('the bucket has only its two S3 ports in its network', async () => {
-  const table = await service('bucket').must('cat', '/proc/net/tcp', '/proc/net/tcp6');
-  assert.deepEqual(publicPortsIn(table), new Set([8333, 18333]));
+  await site.checkLargeUpload(token, () => uploadHasBegun(service('jindou')));
 });
 
 test('the manager API and the signer are not published', async () => {
@@ -86,34 +84,47 @@ test('moderation is on, with its secret and a list of words', async (t) => {
   await service('jindou').until(() => service('jindou').output.includes('[node-reloaded]'), 'a reload');
 });
 
-test('after the loss of the data and of the local backups, a bucket restores the chat', async (t) => {
-  provider = new Container('test-bucket', {
-    env: { AWS_ACCESS_KEY_ID: 'your-key-id', AWS_SECRET_ACCESS_KEY: 'your-secret-key' },
-    command: ['weed', 'server', '-s3', '-ip=127.0.0.1', '-s3.ip.bind=0.0.0.0', '-volume.max=100'] });
-  provider.join(new Network());
-  provider.publish(hostAddress, 9000, 8333);
-  await (await provider.start()).healthy(['CMD', 'wget', '-qO-', 'http://127.0.0.1:8333/status']);
-  const loseBackups = 'docker compose down; docker volume rm -f jindou-production_backups';
+test('after the loss of the machine, an empty one has the photos and the list of words', async (t) => {
+  provider = await startProvider();
   // Without a backup, the node makes one at its start.
-  await shell(loseBackups);
+  await shell('docker compose down; docker volume rm -f jindou-production_backups');
+  await shell('(umask 077; echo only for root >local/notes.txt)');
   const [configure, list] = steps('Copy the backups to another machine');
-  await shell(configure.replace('https://s3.example.com', `http://${hostAddress}:9000`));
+  await shell(configure.replace('https://s3.example.com', providerUrl));
   await service('jindou').until(() => service('jindou').output.includes('[backup-command-done]'), 'restic');
   assert.match(await shell(list), /^1 snapshots/m);
-  const before = [await secret('jwt.secret'), await secret('manager.token')];
+  const secrets = async () => [await secret('jwt.secret'), await secret('manager.token')];
+  const [oldSecrets, options] = [await secrets(), readFileSync(join(cwd, '.env'))];
 
-  await shell(loseBackups);
+  await newMachine();
+  writeFileSync(join(cwd, '.env'), options);
   for (const block of steps('Restore'))
     await shell(block);
-  assert.deepEqual([await secret('jwt.secret'), await secret('manager.token')], before);
-  const [, bob] = await site.openTabs(t, await signTokens());
-  await site.showsPhoto(bob, photo);
+  assert.deepEqual(await secrets(), oldSecrets);
+  assert.equal(await shell('cat local/words.txt'), 'swindle');
+  site = await publicSite();
+  await site.showsOldAndNewPhotos(t, await signTokens(), photos);
+});
+
+test('the files move to the bucket of a provider', async () => {
+  const [token] = await signTokens();
+  const key = new URL(await site.upload(token, 'text/plain', 'moved')).pathname.slice('/files/'.length);
+  const [names, copy, , start] = blocksOf('upgrading', 'Move the files');
+  const [remove] = spansOf('upgrading', 'Move the files', '| On the disk');
+  await shell(`${names.replace('https://s3.example.com', providerUrl)
+    .replace(/from=(\S+) to=(\S+)/, 'from=$2 to=$1')}${copy}
+    echo '${providerOptions}JINDOU_FILES_DELETE_URL=${providerUrl}/chat' >>.env
+    ${start}${remove}`);
+  const { files: [{ url }] } = await site.call(token, '/file/link',
+    { channel_id: 'bob', channel_type: 1, keys: [key] });
+  assert.ok(url.startsWith(providerUrl));
+  assert.equal(await (await fetch(url)).text(), 'moved');
 });
 
 test('a failed request leaves no token and no signature in the log of the proxy', async () => {
   await service('jindou').stop();
-  const { status } = await site.request('GET', '/demo/setup?x=hidden', { headers: { token: 'hidden' } });
-  assert.equal(status, 502);
-  await service('proxy').until(() => service('proxy').output.includes('"status":502'), 'the log line');
+  for (const path of ['/demo/setup', '/files/a/b/c'])
+    assert.equal((await site.request('GET', `${path}?x=hidden`, { headers: { token: 'hidden' } })).status, 502);
+  await service('proxy').until(() => service('proxy').output.split('"status":502').length > 2, 'the log lines');
   assert.doesNotMatch(service('proxy').output, /hidden/);
 });

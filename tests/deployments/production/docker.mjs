@@ -2,23 +2,35 @@
 // back into this process, which imitates the engine.
 import assert from 'node:assert/strict';
 import { execFile, execFileSync } from 'node:child_process';
-import { rmSync } from 'node:fs';
+import { existsSync, readFileSync, rmSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { promisify } from 'node:util';
 
-import { Project, clone } from '../images/compose_project.mjs';
+import { Project } from '../images/compose_project.mjs';
 import { folder, volume } from '../images/container.mjs';
+import { blocksOf, current, host, tokensIn } from './guide.mjs';
+import { Site } from './site.mjs';
 
 export const cwd = join(folder, 'configs/production');
-execFileSync('sh', ['-ec', `git ls-files -co --exclude-standard Dockerfile examples configs/production |
-  xargs cp --parents -t "$0"`, folder], { cwd: clone });
 
-export const readProject = (env) =>
-  new Project(cwd, { CADDY_IMAGE: 'test-proxy', SEAWEEDFS_IMAGE: 'test-bucket', ...env }, []);
+/** Does what `git clone` or `git pull` does: the operator's own files stay. */
+export const checkOut = (sources) => execFileSync('sh', ['-ec', `
+  tar -c --exclude=.env --exclude='local/[!.]*' --exclude=node_modules \\
+    Dockerfile examples/token-signer configs/production | tar -x -C "$0"`, folder], { cwd: sources });
 
-export const engine = { project: undefined };
+/** `image` replaces the image `jindou` until the next `docker compose build`. */
+export const engine = { project: undefined, image: undefined };
+export const service = (name) => engine.project.containers[name];
+
+export function readProject(env) {
+  const project = new Project(cwd, { CADDY_IMAGE: 'test-proxy', SEAWEEDFS_IMAGE: 'test-bucket',
+    RCLONE_IMAGE: 'test-rclone', ...env }, []);
+  if (engine.image)
+    Object.assign(project.services.jindou, { image: engine.image, build: undefined });
+  return project;
+}
 
 /** Every container must stop by itself, and not by the engine's SIGKILL. */
 async function down() {
@@ -26,47 +38,98 @@ async function down() {
     assert.equal(code, 0);
 }
 
-async function recreate() {
+/** Leaves an empty machine with a new clone. */
+export async function newMachine(sources = current) {
   await down();
-  return engine.project = readProject();
+  for (const name of ['volumes', 'configs'])
+    rmSync(join(folder, name), { recursive: true, force: true });
+  checkOut(sources);
 }
 
-async function runOnce(name, ...command) {
-  const project = await recreate();
-  for (const other of Object.keys(project.services[name].depends_on))
-    project.create(other);
-  const container = project.create(name, { command, ports: [] });
+/** Returns the site behind TLS, when Caddy has a certificate for it. */
+export async function publicSite() {
+  const ca = join(volume('jindou-production_certificates'), 'caddy/pki/authorities/local/root.crt');
+  await service('proxy').until(() => existsSync(ca), 'the certificate authority');
+  const site = new Site(`https://${host}`, readFileSync(ca));
+  await service('proxy').until(() => site.request('GET', '/').catch(() => false), 'the certificate');
+  return site;
+}
+
+async function up() {
+  await down();
+  engine.project = readProject();
+  await engine.project.up();
+}
+
+/** Removes the options of `docker compose run` from `words`, and applies them to a service. */
+function applyOptions(words, { services }) {
+  const options = {};
+  while (words[0].startsWith('-'))
+    options[words.shift()] = words.shift();
+  const { '--user': user, '-v': mount, ...unknown } = options;
+  assert.deepEqual(unknown, {});
+  const [source, target] = mount?.split(':') ?? [];
+  const settings = services[words[0]];
+  return { user: user ?? settings.user,
+    volumes: [...settings.volumes, ...mount ? [{ type: 'bind', source, target }] : []] };
+}
+
+/** Runs one more container beside the running ones. It first starts those that it depends on. */
+async function runOnce(words, env) {
+  const project = readProject(env);
+  const { containers, networks } = engine.project ??= project;
+  Object.assign(project, { containers, networks });
+  const changes = applyOptions(words, project);
+  const [name, ...command] = words;
+  for (const other of Object.keys(project.services[name].depends_on ?? {}))
+    containers[other] ??= project.create(other);
+  project.containers = { ...containers };
+  const container = project.create(name, { ...changes, command, ports: [] });
   await project.start(name);
   assert.equal(await container.ended(), 0, container.output);
+  container.disconnect();
   return container.output;
 }
 
-const exec = (name, ...command) => engine.project.containers[name].must(...command);
+const exec = ([name, ...command]) => service(name).must(...command);
 
 const commands = {
-  'compose up -d --wait': async () => void await (await recreate()).up(),
+  'compose up -d --wait': up,
+  'compose up -d --force-recreate': up,
   'compose down': down,
+  'compose stop': async (names) => {
+    for (const name of names)
+      assert.equal(await service(name).stop(), 0);
+  },
+  'compose pull': (names) => assert.deepEqual(names.filter((x) => !readProject().services[x]), []),
+  'compose build': () => { engine.image = undefined; },
   'compose exec -T': exec,
   'compose exec': exec,
   'compose run --rm': runOnce,
-  'volume rm -f': (name) => rmSync(volume(name), { recursive: true }),
+  'volume rm -f': ([name]) => rmSync(volume(name), { recursive: true }),
 };
 
+// A request has the exported variables of rclone, an empty word, and the arguments.
 const socket = join(folder, 'engine');
 createServer(async (request, response) => {
-  const words = (await text(request)).split('\0').slice(0, -1);
+  const all = (await text(request)).split('\0').slice(0, -1);
+  const env = Object.fromEntries(all.slice(0, all.indexOf('')).map((x) => x.split(/=(.*)/s)));
+  const words = all.slice(all.indexOf('') + 1);
   try {
     const name = Object.keys(commands).find((x) => `${words.join(' ')} `.startsWith(`${x} `));
-    response.end(`${await commands[name](...words.slice(name.split(' ').length)) ?? ''}\n`);
+    response.end(`${await commands[name](words.slice(name.split(' ').length), env) ?? ''}\n`);
   } catch (error) {
     response.writeHead(500).end(`docker ${words.join(' ')}: ${error.stack}`);
   }
 }).listen(socket).unref();
 
-const prelude = `docker() { printf '%s\\0' "$@" |
+const prelude = `docker() { { env -0 | sed -zn '/^RCLONE_/p'; printf '%s\\0' '' "$@"; } |
   curl -sS --fail-with-body --unix-socket ${socket} --data-binary @- http://localhost/; }\n`;
 
 /** Runs a block of commands that must succeed, and returns its output. */
 export const shell = (block, env) => promisify(execFile)('bash', ['-ec', prelude + block],
   { cwd, env: { PATH: process.env.PATH, HOME: folder, ...env } })
   .then((x) => x.stdout.trim(), (e) => assert.fail(`${block}\n${e.stdout}${e.stderr}`));
+
+/** Returns tokens for alice and bob. */
+export const signTokens = async () => tokensIn(await shell(blocksOf('production', 'Go live')[2]));

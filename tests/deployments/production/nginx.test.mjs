@@ -1,49 +1,30 @@
-// Follows docs/operate/nginx.md in a system that has the Debian package.
+// Follows docs/operate/nginx.md. Each test continues with the state of the one before.
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
-import { fileURLToPath } from 'node:url';
 
-import { Container, Network } from '../images/container.mjs';
-import { blocksOf, host, tokensIn } from './guide.mjs';
-import { publicPortsIn, Site } from './site.mjs';
+import { blocksOf, host } from './guide.mjs';
+import { Machine } from './machine.mjs';
+import { publicPortsIn, uploadHasBegun } from './site.mjs';
 
-const machine = new Container('test-machine', { command: ['sleep', 'infinity'],
-  mounts: { '/usr/local/sbin': fileURLToPath(new URL('tools', import.meta.url)) },
-  readOnly: ['/usr/local/sbin'] });
+let machine;
 let site;
 let tokens;
+const photos = [];
 
 before(async () => {
-  machine.join(new Network());
-  for (const port of [80, 443])
-    machine.publish('127.0.0.1', port, port);
-  await machine.start();
-  tokens = tokensIn(await machine.must('bash', '-ec', blocksOf('nginx').join('')));
-  site = new Site(`https://${host}`,
-    await machine.must('cat', `/etc/letsencrypt/live/${host}/fullchain.pem`));
+  machine = await Machine.start('test-machine');
+  site = await machine.follow(['Get a certificate', 'Configure the node', 'Configure nginx']);
+  tokens = await machine.signTokens();
 });
 
 after(() => machine.remove());
 
 test('two users exchange a photo behind TLS', async (t) => {
   const tabs = await site.openTabs(t, tokens);
-  await site.sendPhoto(tabs);
+  photos.push(await site.sendPhoto(tabs));
   await site.checkFiles(tokens[0], tabs[0]);
   const sessions = await machine.must('jindou-shell', '-e', 'connections');
   assert.ok(sessions.includes(machine.address.replace(/\d+$/, '1')), sessions);
-  assert.doesNotMatch(await machine.must('cat', '/var/log/nginx/jindou.log'), /Signature/);
-});
-
-test('the bucket gets no header and no parameter that the node has not signed', async () => {
-  await site.checkUnsignedHeaders(tokens[0]);
-  await site.checkUnsignedParameters(tokens[0]);
-});
-
-test('--check-bucket finds that an upload cannot copy a file', async () => {
-  const output = await machine.must('sh', '-ec', `echo 127.0.0.1 ${host} >>/etc/hosts
-    SSL_CERT_FILE=/etc/letsencrypt/live/${host}/fullchain.pem \\
-      jindou-node --config-file=/etc/jindou/node.conf --check-bucket`);
-  assert.match(output, /^ok +upload that copies a file: x-amz-copy-source has no effect$/m);
 });
 
 test('the manager API and the signer are not published', async () => {
@@ -58,4 +39,41 @@ test('only nginx listens for other machines', async () => {
 
 test('certbot can renew the certificate', async () => {
   assert.equal((await fetch(`http://${host}/.well-known/acme-challenge/test`)).status, 200);
+});
+
+test('after the loss of the machine, an empty one shows the photo', async (t) => {
+  const offSite = (heading) => blocksOf('off-site-backups', heading);
+  const [prepare, create] = offSite('Prepare the bucket');
+  // `make backup-test` uses a bucket. Here, the repository is a folder that outlasts the machine.
+  await machine.shell(prepare, `printf '%s\\n' '#!/bin/sh' \\
+      'RESTIC_PASSWORD=a exec restic --no-cache -r /mnt/repository "$@"' >/etc/jindou/restic`,
+  create, 'chown -R jindou: /mnt/repository',
+  // Without a backup, the node makes one at its start.
+  'systemctl stop jindou-node; rm -rf /var/backups/jindou/*',
+  `sed -i '/^\\[backup\\]/a command = "/etc/jindou/copy-backup"' /etc/jindou/node.conf`,
+  ...offSite('Copy each backup'));
+  await machine.until(async () =>
+    (await machine.must('cat', '/var/log/jindou-node.log')).includes('[backup-command-done]'), 'restic');
+  await machine.shell(...offSite('Check the copies'));
+
+  await machine.remove();
+  machine = await Machine.start('test-machine');
+  await machine.shell(...offSite('Restore on an empty machine'));
+  site = await machine.follow(['Get a certificate', 'Configure nginx']);
+  tokens = await machine.signTokens();
+  await site.showsOldAndNewPhotos(t, tokens, photos);
+});
+
+test('nginx streams a file of the largest size to the node', () =>
+  site.checkLargeUpload(tokens[0], () => uploadHasBegun(machine)));
+
+test('no log of nginx has the query of a file, not even after a failure', async () => {
+  await machine.shell('systemctl stop jindou-node');
+  assert.equal((await site.request('GET', '/files/a/b/c?x=hidden')).status, 502);
+  await fetch(`http://${host}/files/a/b/c?x=hidden`, { redirect: 'manual' });
+  const logs = await machine.until(async () => {
+    const text = await machine.shell('cat /var/log/nginx/*.log');
+    return text.includes('/files/a/b/c 502') && text.includes('/files/a/b/c 308') && text;
+  }, 'the log lines');
+  assert.doesNotMatch(logs, /\/files\/\S*\?/);
 });

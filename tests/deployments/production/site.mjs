@@ -4,17 +4,25 @@ import { createHash } from 'node:crypto';
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import http from 'node:http';
+import http2 from 'node:http2';
 import https from 'node:https';
 import { buffer } from 'node:stream/consumers';
 
 import { becomes, ChatTab } from '../../e2e/support/chat_page.mjs';
 import { launchBrowser } from '../../e2e/support/console.mjs';
 
-const digestOf = (bytes) => createHash('sha256').update(bytes).digest('hex');
+const chat = { channel_id: 'bob', channel_type: 1 };
+
+/** The client can remove metadata from the beginning of a photo. */
+const digestOf = (bytes) => createHash('sha256').update(bytes.subarray(-9_000_000)).digest('hex');
 
 /** Returns the ports in the text of /proc/net/tcp that do not listen on 127.0.0.1. */
 export const publicPortsIn = (table) => new Set([...table.matchAll(/: (\w+):(\w+) \S+ 0A /g)]
   .filter((x) => x[1] !== '0100007F').map((x) => parseInt(x[2], 16)));
+
+/** True if the node on `machine` has written more than 1 MiB of an unfinished upload. */
+export const uploadHasBegun = async (machine) =>
+  await machine.must('find', '/var/lib/jindou/files/.incoming', '-size', '+1M') !== '';
 
 /** Returns a JPEG file of about 10 MB. Noise cannot be compressed. */
 async function takePhoto({ page }) {
@@ -30,15 +38,16 @@ async function takePhoto({ page }) {
 }
 
 export class Site {
-  /** `ca` is the certificate that must have signed that of the site. */
-  constructor(origin, ca) {
-    Object.assign(this, { origin, ca });
+  /** `ca` must have signed the certificate of the site. `filesOrigin` is that of a provider's bucket. */
+  constructor(origin, ca, filesOrigin = origin) {
+    Object.assign(this, { origin, ca, filesOrigin });
   }
 
   /** Sends the path as it is, which `fetch` would not do. */
-  async request(method, path, { headers, body } = {}) {
-    const request = (this.ca ? https : http).request(this.origin,
-      { method, path: path.replace(this.origin, ''), headers, ca: this.ca, agent: false });
+  async request(method, url, { headers, body } = {}) {
+    const origin = url.startsWith(this.filesOrigin) ? this.filesOrigin : this.origin;
+    const request = (origin.startsWith('https') ? https : http).request(origin,
+      { method, path: url.replace(origin, ''), headers, ca: this.ca, agent: false });
     const [response] = await once(request.end(body), 'response');
     return { status: response.statusCode, headers: response.headers, body: await buffer(response) };
   }
@@ -73,25 +82,76 @@ export class Site {
     await alice.shows('.uploads', photo.name);
     await alice.page.click('.send');
     await becomes(() => bob.page.locator('.photo').count(), sent + 1);
-    await this.showsPhoto(bob, digestOf(photo.buffer));
+    await this.showsPhoto(bob, digestOf(photo.buffer), sent);
     assert.deepEqual([...alice.problems, ...bob.problems], []);
     assert.deepEqual([...alice.urls, ...bob.urls].filter((x) =>
-      x.startsWith('http') && !x.startsWith(`${this.origin}/`)), []);
+      x.startsWith('http') && ![this.origin, this.filesOrigin].includes(new URL(x).origin)), []);
     return digestOf(photo.buffer);
   }
 
-  async showsPhoto(tab, digest) {
-    const image = tab.page.locator('.photo img').last();
-    await becomes(() => image.evaluate((x) => x.naturalWidth), 4000);
-    assert.equal(digestOf((await this.request('GET', await image.getAttribute('src'))).body), digest);
+  async showsPhoto(tab, digest, index) {
+    const loads = (image) => becomes(() => image.evaluate((x) => x.naturalWidth > 0), true);
+    const thumbnail = tab.page.locator('.photo').nth(index);
+    await thumbnail.click();
+    const original = tab.page.locator('dialog a.link[href]');
+    const url = await original.getAttribute('href');
+    await loads(tab.page.locator(`.viewed[src="${url}"]`));
+    assert.equal(digestOf((await this.request('GET', url)).body), digest);
+    await tab.page.keyboard.press('Escape');
+    await loads(thumbnail.locator('img'));
+  }
+
+  /** Checks the photos of the chat in new tabs. Then sends another, and adds it to `digests`. */
+  async showsOldAndNewPhotos(t, tokens, digests) {
+    const tabs = await this.openTabs(t, tokens);
+    for (const [i, digest] of digests.entries())
+      await this.showsPhoto(tabs[1], digest, i);
+    digests.push(await this.sendPhoto(tabs));
+  }
+
+  /** Sends a picture without a browser, with the manager API of `machine`. Returns its digest. */
+  async postPicture(token, machine) {
+    const body = readFileSync(new URL('../../../docs/images/chat.png', import.meta.url));
+    const { key, url, headers } = await this.announce(token, 'image/png', body.length);
+    assert.equal((await this.request('PUT', url, { headers, body })).status, 200);
+    const payload = btoa(JSON.stringify({ type: 2, url: key, name: 'chat.png', size: body.length }));
+    await machine.must('sh', '-ec', `wget -qO- --header "token: $(cat /var/lib/jindou/manager.token)" \\
+      --post-data "$0" 127.0.0.1:5001/message/send`, JSON.stringify({ ...chat, from_uid: 'alice', payload }));
+    return digestOf(body);
   }
 
   /** Asks for the addresses of a new file as alice. `link` is the one for downloading it. */
-  async announce(token, type, size) {
-    const channel = { channel_id: 'bob', channel_type: 1 };
-    const upload = await this.call(token, '/file/upload', { ...channel, size, content_type: type });
-    const { files } = await this.call(token, '/file/link', { ...channel, keys: [upload.key] });
+  async announce(token, type, size, more) {
+    const upload = await this.call(token, '/file/upload', { ...chat, size, content_type: type, ...more });
+    const { files } = await this.call(token, '/file/link', { ...chat, keys: [upload.key] });
     return { ...upload, link: files[0].url };
+  }
+
+  /** Both limits of a proxy are off: it neither rejects a large body nor waits for its end. */
+  async checkLargeUpload(token, hasBegun) {
+    const { bytes_max: size } = await this.call(token, '/file/limits', {});
+    const { url, headers, link } = await this.announce(token, 'video/mp4', size);
+    const request = https.request(url, { method: 'PUT', headers, ca: this.ca, agent: false });
+    request.write(Buffer.alloc(size - 4));
+    await becomes(hasBegun, true);
+    const [response] = await once(request.end('last'), 'response');
+    assert.equal(response.resume().statusCode, 200);
+    const part = await this.request('GET', link, { headers: { range: `bytes=${size - 4}-` } });
+    assert.deepEqual([part.status, `${part.body}`], [206, 'last']);
+    // The node rejects a repeated upload before its body. A browser must see that, and no 502.
+    for (let i = 0; i < 5; i += 1)
+      assert.equal(await this.putWithHttp2(url, headers, Buffer.alloc(size)), 412);
+  }
+
+  async putWithHttp2(url, headers, body) {
+    const session = http2.connect(this.origin, { ca: this.ca, maxSessionMemory: 1_000 });
+    try {
+      const request = session.request({ ...headers, ':method': 'PUT', ':path': url.replace(this.origin, '') });
+      request.end(body);
+      return (await once(request, 'response', { signal: AbortSignal.timeout(30_000) }))[0][':status'];
+    } finally {
+      session.destroy();
+    }
   }
 
   /** Uploads a file with the headers `more` besides the signed ones, and returns its link. */
@@ -149,11 +209,10 @@ export class Site {
     const disguised = await this.upload(token, 'image/png', markup);
     const { status, headers } = await this.request('GET', disguised);
     assert.deepEqual([status, headers['x-content-type-options'], headers['content-security-policy']],
-      [200, 'nosniff', "sandbox; default-src 'none'"]);
+      [200, 'nosniff', "sandbox allow-same-origin; default-src 'none'; media-src 'self'"]);
     const other = await page.context().newPage();
     await other.goto(disguised);
     assert.notEqual(await other.title(), 'ran');
-    assert.equal(await other.evaluate('window.origin'), 'null');
 
     // The sandbox must not prevent a download that the user has asked for.
     const link = await this.upload(token, 'text/html', markup);
@@ -164,10 +223,10 @@ export class Site {
 
     const unsigned = link.split('?')[0];
     for (const method of ['GET', 'PUT', 'DELETE'])
-      assert.ok([403, 404].includes((await this.request(method, unsigned)).status), method);
-    const preflight = await this.request('OPTIONS', unsigned, { headers: { origin: 'https://app.test',
+      assert.ok([403, 404, 405].includes((await this.request(method, unsigned)).status), method);
+    const preflight = await this.request('OPTIONS', unsigned, { headers: { origin: this.origin,
       'access-control-request-method': 'PUT', 'access-control-request-headers': 'if-none-match' } });
-    assert.match(preflight.headers['access-control-allow-origin'], /^(\*|https:\/\/app\.test)$/);
+    assert.ok(['*', this.origin].includes(preflight.headers['access-control-allow-origin']));
   }
 
   async checkScript() {
@@ -181,14 +240,16 @@ export class Site {
 
   /** Not even the right manager token reaches the manager API, or the signer. */
   async checkClosedPaths(token) {
-    const requests = [['GET', '/connz'], ['GET', '/metrics'], ['GET', '/console/'], ['GET', '/files/'],
-      ['GET', '/files'], ['POST', '/demo/token'], ...['', '/client', '/demo', '/demo/..',
+    const requests = [['GET', '/connz'], ['GET', '/metrics'], ['GET', '/console/'],
+      ['POST', '/demo/token'], ...['', '/client', '/demo', '/demo/..',
         '/demo/%2e%2e', '/client/..'].map((x) => ['POST', `${x}/user/token`])];
     for (const [method, path] of requests) {
       const { status } = await this.request(method, path,
         { headers: { token }, body: method === 'POST' ? '{"uid":"eve","token":"t"}' : undefined });
       assert.equal(status, 404, path);
     }
+    for (const path of ['/files', '/files/'])
+      assert.ok((await this.request('GET', path, { headers: { token } })).status >= 300, path);
     const redirect = await fetch(this.origin.replace('https', 'http'), { redirect: 'manual' });
     assert.equal(redirect.headers.get('location'), `${this.origin}/`);
   }

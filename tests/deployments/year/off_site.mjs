@@ -2,6 +2,7 @@
 // It replaces only the values that the page asks the reader to replace.
 import assert from 'node:assert/strict';
 import { execFileSync, spawn } from 'node:child_process';
+import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
 import { copyFileSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
@@ -21,6 +22,8 @@ const procedures = new Map(proceduresOf('operate/off-site-backups', ['sh', 'ini'
   .map((x) => [x.name.split(': ')[1], x.blocks]));
 let machine;
 let bucket;
+const chat = { login_uid: 'ann', channel_id: 'g1', channel_type: 2 };
+const picture = { body: randomBytes(100_000) };
 
 const alerts = [];
 createServer(async (request, response) => {
@@ -67,11 +70,27 @@ async function startTheBucket() {
     { input: 's3.bucket.create -name jindou-backups\n' });
 }
 
+async function uploadAPicture() {
+  machine.configure('[client-api]\naddr = "127.0.0.1:5002"');
+  machine.configure('[files]\ndir = "files"');
+  await machine.run('systemctl restart jindou-node');
+  const { key, url, headers } = await ledger.post('/file/upload',
+    { ...chat, size: picture.body.length, content_type: 'image/png' });
+  picture.key = key;
+  assert.ok((await fetch(url, { method: 'PUT', headers: { ...headers, connection: 'close' }, body: picture.body })).ok);
+}
+
+async function checkThePicture() {
+  const { files } = await ledger.post('/file/link', { ...chat, keys: [picture.key] });
+  assert.ok(picture.body.equals(Buffer.from(await (await fetch(files[0].url)).arrayBuffer())));
+}
+
 async function copyTheFirstBackup() {
   await boot('first');
   await machine.follow('installation: Install the Debian package');
   await ledger.open((await machine.run('cat /var/lib/jindou/manager.token')).trim());
   await ledger.send(1000);
+  await uploadAPicture();
   await follow('Prepare the bucket');
   await follow('Copy each backup');
   await alerted(/has started/);
@@ -91,6 +110,8 @@ async function freezeTheBucket() {
   // The next backup may have begun before the last message.
   const before = await copies();
   await until('a later copy', async () => await copies() >= before + 2);
+  assert.match(await machine.run('cat /var/backups/jindou/node-1-command.log'),
+    /^Files: +0 new, +\d+ changed, +1 unmodified/m, 'restic did not read the picture again');
 }
 
 async function fillTheDisk() {
@@ -109,6 +130,7 @@ async function restoreOnAnEmptyMachine() {
   await boot('second');
   await follow('Restore on an empty machine');
   await ledger.check();
+  await checkThePicture();
   await ledger.send(100);
   await until('a copy from the new machine', async () => await copies() > 0);
 }

@@ -1,0 +1,101 @@
+// Installs release 0.5.0 with Compose, and upgrades it with the commands of its own manual. Each test
+// continues with the state of the one before.
+import assert from 'node:assert/strict';
+import { appendFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { after, test } from 'node:test';
+
+import { hostAddress } from '../images/container.mjs';
+import { checkOut, cwd, engine, newMachine, publicSite, service, shell, signTokens } from './docker.mjs';
+import { blocksOf, current, fromShippedBucket, host, released, spansOf } from './guide.mjs';
+import { providerOptions, providerUrl, startProvider } from './provider.mjs';
+import { publicPortsIn, Site } from './site.mjs';
+
+const addOptions = (lines) => appendFileSync(join(cwd, '.env'), lines);
+
+let site;
+let tokens;
+let photos;
+
+after(() => engine.project?.down());
+
+async function installOldRelease(heading, options = '') {
+  await newMachine(released);
+  engine.image = 'test-old-jindou';
+  if (options)
+    addOptions(options);
+  await shell(blocksOf('production', heading, released)[0]);
+  tokens = await signTokens();
+}
+
+async function upgrade() {
+  const [pull, ...commands] = spansOf('production', 'Configure and operate it', '[Upgrade]', released);
+  assert.equal(pull, 'git pull');
+  checkOut(current);
+  await shell(commands.join('\n'));
+  assert.match(service('jindou').output, /\[store-upgraded\]/);
+}
+
+test('with the bucket of a provider, old pictures show and new ones work', async (t) => {
+  const provider = await startProvider();
+  t.after(() => provider.remove());
+  // A page behind TLS could not load files from this provider, which has no certificate.
+  await installOldRelease('Try it on your computer', providerOptions);
+  site = new Site('http://localhost:8000', undefined, providerUrl);
+  await service('proxy').until(() => site.request('GET', '/').catch(() => false), 'the proxy');
+  photos = [await site.postPicture(tokens[0], service('jindou'))];
+  await upgrade();
+  const password = await service('jindou').must('cat', '/var/lib/jindou/demo.secret');
+  await site.showsOldAndNewPhotos(t, [password, password], photos);
+});
+
+test('with the shipped bucket, old pictures show and new ones work', async (t) => {
+  await installOldRelease('Go live');
+  site = await publicSite();
+  photos = [await site.postPicture(tokens[0], service('jindou'))];
+  const options = () => shell(`docker compose exec jindou grep -v -e '^;' -e '^$' /tmp/node.conf`);
+  const oldOptions = await options();
+  await upgrade();
+  assert.equal(await options(), oldOptions, 'git pull must change no option');
+  await publicSite();
+  await site.showsOldAndNewPhotos(t, tokens, photos);
+});
+
+test('no file of the bucket runs as a page, and it gets nothing that the node has not signed', async (t) => {
+  await site.checkFiles(tokens[0], (await site.openTabs(t, tokens))[0]);
+  await site.checkUnsignedHeaders(tokens[0]);
+  await site.checkUnsignedParameters(tokens[0]);
+});
+
+test('the bucket has only its two S3 ports in its network', async () => {
+  const table = await service('bucket').must('cat', '/proc/net/tcp', '/proc/net/tcp6');
+  assert.deepEqual(publicPortsIn(table), new Set([8333, 18333]));
+});
+
+test('with files.delete-url, a file without a message leaves the bucket', async () => {
+  writeFileSync(join(cwd, 'local/ca.crt'), site.ca);
+  addOptions(`SSL_CERT_FILE=/etc/jindou/local/ca.crt
+JINDOU_FILES_UNSENT_AGE=5s
+JINDOU_FILES_DELETE_DELAY=1s\n`);
+  const [option, start, check] = blocksOf('upgrading', 'Let the node delete files')[0].split('\n');
+  await shell(`${option}\n${start}`);
+  await publicSite();
+  appendFileSync(join(service('jindou').root, 'etc/hosts'), `${hostAddress} ${host}\n`);
+  assert.match(await shell(check), /^ok +download after the deletion/m);
+
+  const { url, headers, link } = await site.announce(tokens[0], 'text/plain', 5, { tracked: 1 });
+  assert.equal((await site.request('PUT', url, { headers, body: 'hello' })).status, 200);
+  await service('jindou').until(async () => (await site.request('GET', link)).status === 404, 'the deletion');
+});
+
+test('the files move to the disk', async (t) => {
+  const [, copy, , start] = blocksOf('upgrading', 'Move the files');
+  const [down, , line] = spansOf('upgrading', 'Move the files', '| The disk');
+  await shell([fromShippedBucket('| Compose | `http'), copy, down,
+    `sed -i /^JINDOU_FILES_/d .env; echo ${line} >>.env`, start,
+    spansOf('upgrading', 'Move the files', '| In SeaweedFS')[0],
+    'docker compose exec jindou jindou-shell -e "files resume"'].join('\n'));
+  assert.equal(service('bucket'), undefined);
+  await publicSite();
+  await site.showsOldAndNewPhotos(t, tokens, photos);
+});

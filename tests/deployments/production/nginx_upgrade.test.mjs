@@ -1,0 +1,62 @@
+// Installs release 0.5.0 with nginx, and upgrades it with the commands of its own manual. Each test
+// continues with the state of the one before.
+import assert from 'node:assert/strict';
+import { after, before, test } from 'node:test';
+
+import { blocksOf, fromShippedBucket, released, spansOf } from './guide.mjs';
+import { Machine } from './machine.mjs';
+import { publicPortsIn } from './site.mjs';
+
+let machine;
+let site;
+let tokens;
+const photos = [];
+
+before(async () => {
+  machine = await Machine.start('test-old-machine');
+  site = await machine.follow(
+    ['Get a certificate', 'Start the bucket', 'Configure the node', 'Configure nginx'], released);
+  tokens = await machine.signTokens();
+  photos.push(await site.postPicture(tokens[0], machine));
+});
+
+after(() => machine.remove());
+
+test('after the upgrade of the package, old pictures show and new ones work', async (t) => {
+  assert.match(await machine.shell('jindou-node --version'), / 0\.5\.0 /);
+  await machine.shell(...blocksOf('upgrading', 'Upgrade a single node', released));
+  assert.match(await machine.must('cat', '/var/log/jindou-node.log'), /\[store-upgraded\]/);
+  await site.showsOldAndNewPhotos(t, tokens, photos);
+});
+
+test('with the new files of nginx, the bucket gets nothing that the node has not signed', async (t) => {
+  await machine.shell(...blocksOf('upgrading', 'Update the bucket with nginx'));
+  await machine.follow(['Upgrade']);
+  const tabs = await site.openTabs(t, tokens);
+  await site.showsPhoto(tabs[1], photos[0], 0);
+  await site.checkFiles(tokens[0], tabs[0]);
+  await site.checkUnsignedHeaders(tokens[0]);
+  await site.checkUnsignedParameters(tokens[0]);
+  assert.doesNotMatch(await machine.shell('cat /var/log/nginx/*.log'), /Signature/);
+  const table = await machine.must('cat', '/proc/net/tcp', '/proc/net/tcp6');
+  assert.deepEqual(publicPortsIn(table), new Set([80, 443]));
+});
+
+test('--check-bucket finds that the node can delete a file, and that no upload can copy one', async () => {
+  const output = await machine.shell(blocksOf('upgrading', 'Let the node delete files')[1]);
+  assert.match(output, /^ok +upload that copies a file: x-amz-copy-source has no effect$/m);
+  assert.match(output, /^ok +download after the deletion/m);
+});
+
+test('the files move to the disk', async (t) => {
+  const [, , copy, , start] = blocksOf('upgrading', 'Move the files');
+  const [dir, url, route] = spansOf('upgrading', 'Move the files', '| The disk').slice(-3);
+  await machine.shell(fromShippedBucket('| nginx, after'), copy,
+    `sed -i '/^\\[files\\]/q' /etc/jindou/node.conf`,
+    `printf '%s\\n' '${dir}' '${url}' >>/etc/jindou/node.conf; rm ${route}`,
+    ...blocksOf('nginx', 'Upgrade'), start,
+    // Only systemd puts the folder of the bucket below `private`.
+    spansOf('upgrading', 'Move the files', '| In SeaweedFS')[1].replace('private/', ''),
+    'jindou-shell -e "files resume"');
+  await site.showsOldAndNewPhotos(t, tokens, photos);
+});
