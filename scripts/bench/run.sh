@@ -35,6 +35,8 @@ client-api      client-api.sh    History reads in the client API and in the mana
 cluster         cluster.sh       One node and three nodes. Argument: sizing or replace
 console         console.sh       Pages of the web console. Argument: number of messages
 features        features.sh      The chat load with read marks, reactions and watching
+file-backups    file-backups.sh  A first and a second backup of small files, also with restic
+files           files.sh         Downloads beside nginx, and SENDs beside 100 slow transfers
 group-size      group-size.sh    The same jobs in groups of 10,000 and of 100,000 members
 instructions    instructions.sh  Instructions per message. Argument: --save
 peers           peers.sh         The same load on mosquitto and nats-server. Argument: --json
