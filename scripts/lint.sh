@@ -2,9 +2,10 @@
 # Checks the files that came after the first release: clang-tidy for C++, ESLint
 # for JavaScript, tsc and ESLint for TypeScript, flake8 for Python, shellcheck for
 # scripts. Older ones stay as they are, under new names, too.
-# A C++ source takes some 8 s of a core, so those found good are noted by their
-# content in scripts/linted: commit it with them. Of the older sources it checks that
-# each compiles alone, which batches do not show.
+# C++ sources are checked in batches, and those with a finding again alone. That takes
+# some 15 s of a core, so those found good are noted by their content in scripts/linted:
+# commit it with them. It also checks that each source compiles alone, which batches
+# do not show.
 # usage: scripts/lint.sh [--new]   (only the new files, for at most ten minutes)
 set -euo pipefail
 cd "$(dirname "$0")/.."
@@ -52,9 +53,22 @@ sources_of() {
 }
 
 # -Wshadow is the one warning that builds in batches cannot give.
+with_tidy() {
+  with_jemalloc "$@" clang-tidy-22 --extra-arg=-Wno-everything \
+    --extra-arg=-Wshadow --quiet --exclude-header-filter="$older_headers" "${tidy_more[@]}"
+}
+
 tidy() {
-  with_jemalloc clang-tidy-22 -p build/lint --extra-arg=-Wno-everything \
-    --extra-arg=-Wshadow --quiet --exclude-header-filter="$older_headers" "$1" 2>/dev/null
+  local tidy_more=(-p build/lint "$1")
+  with_tidy 2>/dev/null
+}
+
+# Notes those of the files on standard input that pass in a batch.
+tidy_in_batches() {
+  local tidy_more=() due=build/lint/due
+  with_sums | not_in "$noted" >"$due"
+  with_tidy timeout "$seconds" scripts/lint-batches.py build/lint "$(scripts/jobs.sh)" \
+    <"$due" >>"$noted"
 }
 
 alone() {
@@ -76,6 +90,11 @@ for name in sys.stdin.read().splitlines():
     print(hashlib.sha1(b"blob %d\0" % len(text) + text).hexdigest(), name)'
 }
 
+# Prints those lines of `with_sums` whose checksum list $1 lacks.
+not_in() {
+  awk 'FILENAME == ARGV[1] { good[$1]; next } !($1 in good)' "$1" -
+}
+
 # Runs check $1 on a line of `with_sums`, which is $3. Notes a good file in list $2.
 check_one() {
   local sum=${3%% *} file=${3#* }
@@ -92,7 +111,7 @@ check_all() {
   local code=0 sums=build/lint/sums
   touch "$2"
   with_sums >"$sums" || return 1
-  awk 'FILENAME == ARGV[1] { good[$1]; next } !($1 in good)' "$2" "$sums" |
+  not_in "$2" <"$sums" |
     xargs -r -d '\n' -n 1 -P "$(scripts/jobs.sh)" \
       bash -c 'check_one "$@"' - "$1" "$2" || code=1
   cut -d ' ' -f 1 "$sums" | { grep -xFf "$2" || true; } | sort -u -o "$2"
@@ -104,15 +123,15 @@ lint_cpp() {
   # A list of the new files would be longer than an argument may be. This one cannot grow.
   older_headers="/($(older_files | grep -E '\.(hpp|def)$' | paste -sd '|'))\$"
   export deadline older_headers
-  export -f with_jemalloc tidy alone check_one
+  export -f with_jemalloc with_tidy tidy alone check_one
   cmake --preset lint >/dev/null || return 1
+  sources_of "$1" | tidy_in_batches || return 1
   sources_of "$1" | check_all tidy "$noted"
 }
 
-# Those that are not in list $1.
-check_older_sources() {
+check_each_alone() {
   sed -n "s|^ *\"file\": \"$PWD/\([^\"]*\)\".*|\1|p" build/lint/compile_commands.json |
-    sort -u | grep -vxFf "$1" | check_all alone build/lint/alone
+    sort -u | check_all alone build/lint/alone
 }
 
 # The workspace in `apps` checks its own JavaScript.
@@ -155,7 +174,7 @@ main() {
   lint_typescript examples/marketplace || code=1
   lint_python "$files" || code=1
   lint_cpp "$files" || code=1
-  [ "${1:-}" = --new ] || check_older_sources "$files" || code=1
+  [ "${1:-}" = --new ] || check_each_alone || code=1
   rm -f "$files"
   return "$code"
 }
