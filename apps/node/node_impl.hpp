@@ -104,6 +104,7 @@ private:
   actors::http::route_addresses addresses() const;
   void add_gauges();
   void add_known_gauges();
+  void add_load_gauges();
   void add_pool_gauges();
   void start_history();
   void look_at_resources();

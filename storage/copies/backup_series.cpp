@@ -66,6 +66,10 @@ bool backup_series::entry::is_good() const {
   return whole && made_by == owner::own && !suspect && damage.empty();
 }
 
+bool backup_series::entry::is_complete() const {
+  return is_good() && !files.is_partial;
+}
+
 bool backup_series::entry::is_unverified() const {
   return whole && made_by != owner::foreign && verified == 0;
 }
@@ -226,8 +230,10 @@ backup_series::summary backup_series::look() const {
         res.files = x.files;
       }
       res.whole = std::max(res.whole, x.begun);
-      res.good = std::max(res.good, x.suspect ? 0 : x.begun);
-      res.good_count += x.suspect ? 0 : 1;
+      if (x.suspect)
+        continue;
+      res.good = std::max(res.good, x.begun);
+      ++res.good_count;
     } else if (!x.suspect && res.good == 0 && res.foreign.empty()) {
       res.foreign = x.path;
     }
@@ -268,8 +274,8 @@ result<void> backup_series::prune(std::size_t keep) {
         || (x.whole && (x.made_by != owner::own || !verified)))
       return true;
     auto rank = x.rank();
-    auto is_last_complete = x.is_good() && !x.files.is_partial
-                            && !std::exchange(has_complete, true);
+    auto is_last_complete
+      = x.is_complete() && !std::exchange(has_complete, true);
     if (!x.whole || (newer[rank] >= keep && !is_last_complete))
       return false;
     std::for_each(newer.begin() + rank, newer.end(), [](auto& n) { ++n; });

@@ -121,6 +121,7 @@ private:
     /// Returns 0 for a good backup, 1 for a suspect and 2 for a corrupt one.
     int rank() const;
     bool is_good() const;
+    bool is_complete() const;
     bool is_unverified() const;
     std::string_view state() const;
   };

@@ -238,14 +238,18 @@ std::string previous_backup_of(const std::string& dir,
   if (::stat(dir.c_str(), &target) != 0)
     return {};
   std::vector<std::pair<copy_manifest, std::string>> found;
+  const auto consider = [&](const std::string& path) {
+    if (!can_link_from(path, target))
+      return;
+    if (const auto x = read_manifest(path);
+        x && x->files.count != 0 && x->made <= now_ms)
+      found.emplace_back(*x, path);
+  };
   for (const auto& parent : parents) {
     std::error_code code;
     for (std::filesystem::directory_iterator i{parent, code};
          !code && i != end(i); i.increment(code))
-      if (can_link_from(i->path(), target))
-        if (const auto x = read_manifest(i->path());
-            x && x->files.count != 0 && x->made <= now_ms)
-          found.emplace_back(*x, i->path());
+      consider(i->path());
   }
   std::ranges::sort(found, std::greater{},
                     [](const auto& x) { return x.first.made; });

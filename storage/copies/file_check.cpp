@@ -44,6 +44,13 @@ result<void> read_original(const std::string& path, const file_sum& wanted,
   return {};
 }
 
+const char* problem_of(const result<file_sum>& unexpected) {
+  if (unexpected)
+    return " differs from its checksum";
+  return unexpected.error().what == fault::not_found ? " is missing"
+                                                     : " cannot be read";
+}
+
 } // namespace
 
 file_part file_part::of_day(const listed_files& all, std::uint64_t day) {
@@ -80,12 +87,7 @@ result<void> verify_files(const std::string& backup_dir,
       path, [&](byte_span some, std::uint64_t) { return charge(some.size()); });
     if (!running || (sum && *sum == x.sum))
       return running;
-    if (sum)
-      on_bad(x, path + " differs from its checksum");
-    else if (sum.error().what == fault::not_found)
-      on_bad(x, path + " is missing");
-    else
-      on_bad(x, path + " cannot be read");
+    on_bad(x, path + problem_of(sum));
     return running;
   });
 }

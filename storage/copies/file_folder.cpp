@@ -50,13 +50,18 @@ each_stored_key(const std::string& dir,
       x.insert(0, prefix).push_back('/');
     return res;
   };
-  const auto root = dir + '/';
+  const auto keys_in = [&](const std::string& chat) {
+    auto res = sorted_names_in(dir + '/' + chat, on_unreadable);
+    for (auto& x : res)
+      x.insert(0, chat);
+    std::erase_if(res, [](const auto& x) { return !is_file_key(x); });
+    return res;
+  };
   for (const auto& user : folders_in(""))
     for (const auto& chat : folders_in(user))
-      for (const auto& name : sorted_names_in(root + chat, on_unreadable))
-        if (const auto key = chat + name; is_file_key(key))
-          if (auto done = on_key(key); !done)
-            return done;
+      for (const auto& key : keys_in(chat))
+        if (auto done = on_key(key); !done)
+          return done;
   return {};
 }
 

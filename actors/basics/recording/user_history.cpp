@@ -80,6 +80,19 @@ found_event copy_of_event(const history_event& x) {
           std::string{x.label}};
 }
 
+using kept_events = std::map<decltype(history_query::before), found_event>;
+
+/// Adds `x` to `kept` if it is among the `limit` newest events.
+void keep_newest(kept_events& kept, const history_event& x, std::size_t limit) {
+  const std::pair key{x.at_ms, x.no};
+  if (kept.size() >= limit) {
+    if (kept.empty() || key < kept.begin()->first)
+      return;
+    kept.erase(kept.begin());
+  }
+  kept.emplace(key, copy_of_event(x));
+}
+
 } // namespace
 
 struct user_history::shard {
@@ -158,17 +171,12 @@ found_events user_history::find(const history_query& query) const {
   if (std::from_chars(query.match.data(), end, id).ptr != end)
     id = 0;
   found_events res;
-  std::map<decltype(query.before), found_event> kept;
+  kept_events kept;
   const history_pool::visitor keep = [&](const history_event& x) {
     if (!is_selected(x, query, id))
       return;
-    const std::pair key{x.at_ms, x.no};
-    if (++res.total > query.limit) {
-      if (kept.empty() || key < kept.begin()->first)
-        return;
-      kept.erase(kept.begin());
-    }
-    kept.emplace(key, copy_of_event(x));
+    ++res.total;
+    keep_newest(kept, x, query.limit);
   };
   const auto transfers = query.uid.empty() ? "" : transfers_name_of(query.uid);
   const history_pool::visitor keep_transfer = [&](history_event x) {

@@ -13,6 +13,10 @@ namespace {
 /// A page of all groups then takes the applier about 10 ms.
 constexpr std::size_t holds_per_page = 128;
 
+std::optional<file_hold> if_live(std::optional<file_hold> x) {
+  return x && x->is_live() ? std::move(x) : std::nullopt;
+}
+
 } // namespace
 
 hold_place hold_place::in_chat(const channel_key& channel, std::string key) {
@@ -79,8 +83,7 @@ first_live_holds(node_call& call, std::vector<std::vector<hold_place>> lists) {
     if (!found)
       co_return found.error();
     for (std::size_t n = 0; n < open.size(); ++n)
-      if (auto& x = (*found)[n]; x && x->is_live())
-        res[open[n]] = std::move(x);
+      res[open[n]] = if_live(std::move((*found)[n]));
   }
 }
 

@@ -225,8 +225,8 @@ void node::impl::add_gauges() {
   start_history();
   add_known_gauges();
   add_pool_gauges();
-  add_file_gauges(*stats_, file_status_);
   add_version_gauge(*stats_);
+  add_file_gauges(*stats_, file_status_);
   add_user_history_gauge(*stats_, user_events_);
   add_scheduler_gauge(*stats_, system_.get());
   backup_scheduler_->add_gauges(*stats_);
@@ -235,6 +235,10 @@ void node::impl::add_gauges() {
   if (peers_)
     add_member_gauges(*stats_, replicas_->host(), peers_, watch_);
   add_store_gauges(*stats_, replicas_.get());
+  add_load_gauges();
+}
+
+void node::impl::add_load_gauges() {
   auto add = [this](const char* name, const char* help, const char* labels,
                     std::function<double()> read) {
     stats_->gauge(name, help, labels, std::move(read));

@@ -94,18 +94,14 @@ waiting<bool> file_transfer::send(const outgoing_file& file, byte_range part,
       step = step.first(cached);
     else if (!step.empty())
       ec = co_await on_disk([&] { return file.read(offset, step); });
-    if (ec && !head.empty()) {
-      co_await reject(disk_failure("read", ec), {});
-      co_return false;
-    }
+    if (ec)
+      co_return co_await fail_download(ec, head.empty());
     if (!head.empty()) {
       counters_.add(counter::client_api_requests);
-      counters_.add(counter::file_downloads, part.size > 0 ? 1 : 0);
+      counters_.add(counter::file_downloads,
+                    std::min<std::uint64_t>(part.size, 1));
     }
-    if (ec)
-      service_.note_disk_error("read", ec);
-    if (ec
-        || co_await connection_.write_all(head, {step.data(), step.size()})) {
+    if (co_await connection_.write_all(head, {step.data(), step.size()})) {
       counters_.add(counter::file_transfers_failed);
       co_return false;
     }
@@ -117,6 +113,17 @@ waiting<bool> file_transfer::send(const outgoing_file& file, byte_range part,
                                  boost::asio::use_awaitable);
   }
   co_return true;
+}
+
+/// After the header, only the end of the connection can report the failure.
+waiting<bool> file_transfer::fail_download(std::error_code why,
+                                           bool has_sent_header) {
+  const auto failure = disk_failure("read", why);
+  if (has_sent_header)
+    counters_.add(failure.counted);
+  else
+    co_await reject(failure, {});
+  co_return false;
 }
 
 /// Estimates what the client has received. Finished writes alone would not show

@@ -74,6 +74,7 @@ private:
   http_answer describe(const outgoing_file& file, const byte_range& part) const;
   waiting<bool> send(const outgoing_file& file, byte_range part,
                      std::string head);
+  waiting<bool> fail_download(std::error_code why, bool has_sent_header);
   std::int64_t delivered_bytes() const;
 
   http_connection& connection_;
