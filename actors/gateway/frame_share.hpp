@@ -3,6 +3,7 @@
 #include "actors/basics/rate_limits/rate_limit.hpp"
 #include "messages/options.hpp"
 #include "messages/rate_limits.hpp"
+#include "messages/users/exempt_users.hpp"
 
 #include <algorithm>
 #include <cstddef>
@@ -47,7 +48,7 @@ public:
   bool admits(const option_values& config, std::string_view uid,
               const read_frames& x, std::int64_t now_ms) {
     const rate sends{config.rates.user_per_second, config.rates.user_burst};
-    if (!config.moderation.on || !sends.limited())
+    if (!config.moderation.on || !sends.limited() || is_exempt(config, uid))
       return true;
     const rate limit{rate_limits::user_frames.amount(sends.per_second),
                      rate_limits::user_frames.burst(sends.depth())};

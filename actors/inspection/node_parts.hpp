@@ -84,6 +84,7 @@ struct node_parts {
                                                const std::string& after)>
     list_files;
   std::function<result<void, std::string>(const std::string& key)> remove_file;
+  bool has_jwt_login = false;
   /// True while the node only receives a move from WuKongIM v2.
   std::function<bool()> receives_move = [] { return false; };
   std::shared_ptr<const watch> watching = std::make_shared<const watch>(stats);

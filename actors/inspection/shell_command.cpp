@@ -92,6 +92,7 @@ registry all_commands(const node_parts& of) {
   add_config_command(all, of);
   add_kick_command(all, of);
   add_ban_commands(all, of);
+  add_erase_command(all, of);
   add_report_commands(all, of);
   add_revocations_command(all, of);
   add_quarantine_command(all, of);

@@ -257,7 +257,8 @@ result<submit_outcome> outcome_of_submit(const submit_batch* back, errc e) {
     return e;
   if (back == nullptr || back->items.empty())
     return errc::lost;
-  return submit_outcome{back->items[0].verdict, back->items[0].message_id};
+  const auto& item = back->items[0];
+  return submit_outcome{item.verdict, item.message_id, item.cause};
 }
 
 } // namespace

@@ -23,6 +23,7 @@ namespace jindou::actors {
 struct submit_outcome {
   errc verdict = errc::none;
   jindou::message_id message_id = 0;
+  rejection_cause cause = rejection_cause::none;
 };
 
 /// Returns the indexes of `groups` in lists of at most `most`. All indexes of a

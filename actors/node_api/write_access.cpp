@@ -20,18 +20,20 @@ struct write_case {
   sender_facts of_channel = {};
   sender_facts of_person = {};
 
-  errc verdict(const permission::sender& who, bool allow_list_off) const {
+  ruling verdict(const permission::sender& who, bool allow_list_off) const {
     auto res = permission::of_channel(channel.type, of_channel.flags);
     if (res == errc::none && !person.empty() && !who.system_account)
       res = permission::of_person(
         of_person.lists, {channel.type, allow_list_off, of_channel.subscribed});
     if (res != errc::none
         || !permission::asks_channel(who, channel.type, channel.id))
-      return res;
+      return permission::by_channel(res, false);
     const auto& lists = of_channel.lists;
     res = permission::of_group(
       {lists.denied, of_channel.subscribed, !lists.allows_some, lists.allowed});
-    return res == errc::none && lists.only_reads ? errc::not_allowed : res;
+    return res == errc::none && lists.only_reads
+             ? permission::in_read_only_group
+             : permission::by_channel(res, of_channel.silenced);
   }
 };
 
@@ -60,7 +62,7 @@ read_write_cases(node_call& call, const std::string& uid,
 }
 
 /// Lists do not apply to a system account, and every user may write to one.
-waiting<result<std::vector<errc>>>
+waiting<result<std::vector<ruling>>>
 excuse_system_accounts(node_call& call, const std::string& uid,
                        std::vector<write_case> all, bool allow_list_off) {
   std::vector<fetch_sender_facts> queries;
@@ -73,7 +75,7 @@ excuse_system_accounts(node_call& call, const std::string& uid,
     co_return found.error();
   const permission::sender who{
     uid, false, found->back().lists.allowed || uid == well_known::system_uid};
-  std::vector<errc> res;
+  std::vector<ruling> res;
   for (std::size_t i = 0; i < all.size(); ++i) {
     if ((*found)[i].lists.allowed || all[i].person == well_known::system_uid)
       all[i].person.clear();
@@ -84,26 +86,26 @@ excuse_system_accounts(node_call& call, const std::string& uid,
 
 } // namespace
 
-waiting<errc> check_bans(node_call& call, std::string uid) {
+waiting<ruling> rule_on_bans(node_call& call, std::string uid) {
   fetch_user query{std::move(uid), -1, {}};
   const auto user = co_await call.read(std::move(query));
-  if (!user)
-    co_return user.error();
-  if ((user->channel_flags & command::channel_flags::ban) != 0)
-    co_return errc::banned;
-  co_return (user->channel_flags & command::channel_flags::send_ban) != 0
-    ? errc::send_banned
-    : errc::none;
+  co_return user ? permission::of_user(user->channel_flags)
+                 : ruling{user.error()};
 }
 
-waiting<result<std::vector<errc>>> may_write(node_call& call, std::string uid,
-                                             std::vector<channel_key> channels,
-                                             bool allow_list_off) {
-  const auto ban = co_await check_bans(call, uid);
+waiting<errc> check_bans(node_call& call, std::string uid) {
+  const auto res = co_await rule_on_bans(call, std::move(uid));
+  co_return res.error;
+}
+
+waiting<result<std::vector<ruling>>>
+may_write(node_call& call, std::string uid, std::vector<channel_key> channels,
+          bool allow_list_off) {
+  const auto ban = co_await rule_on_bans(call, uid);
   if (ban == errc::banned || ban == errc::send_banned)
-    co_return std::vector<errc>(channels.size(), ban);
+    co_return std::vector<ruling>(channels.size(), ban);
   if (ban != errc::none)
-    co_return ban;
+    co_return ban.error;
   auto all = co_await read_write_cases(call, uid, std::move(channels));
   if (!all)
     co_return all.error();
@@ -111,7 +113,7 @@ waiting<result<std::vector<errc>>> may_write(node_call& call, std::string uid,
   if (std::ranges::all_of(*all, [&](const write_case& x) {
         return x.verdict({uid}, allow_list_off) == errc::none;
       }))
-    co_return std::vector<errc>(all->size(), errc::none);
+    co_return std::vector<ruling>(all->size());
   co_return co_await excuse_system_accounts(call, uid, *std::move(all),
                                             allow_list_off);
 }

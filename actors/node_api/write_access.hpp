@@ -1,6 +1,7 @@
 #pragma once
 
 #include "actors/node_api/node_call.hpp"
+#include "messages/basics/rejection_cause.hpp"
 
 #include <string>
 #include <vector>
@@ -10,14 +11,17 @@ namespace jindou::actors {
 /// Returns `errc::banned` or `errc::send_banned` if the user has such a ban.
 waiting<errc> check_bans(node_call& call, std::string uid);
 
+/// Like `check_bans`, with the cause.
+waiting<ruling> rule_on_bans(node_call& call, std::string uid);
+
 /// Answers whether a user may write in channels: with a message, an edit or a
 /// reaction. It applies the bans of the user and the rules of `permission`,
 /// which a channel actor applies to a SEND. It counts toward no rate limit.
 /// `allow_list_off` is the option `auth.whitelist-off-of-person`.
 /// Shape: `channels` have stored ids, and are no command channels. The result
 /// has `errc::none` or the reason for each of them.
-waiting<result<std::vector<errc>>> may_write(node_call& call, std::string uid,
-                                             std::vector<channel_key> channels,
-                                             bool allow_list_off);
+waiting<result<std::vector<ruling>>>
+may_write(node_call& call, std::string uid, std::vector<channel_key> channels,
+          bool allow_list_off);
 
 } // namespace jindou::actors

@@ -75,6 +75,11 @@ std::string_view cause_of_error(errc why) {
   }
 }
 
+std::string_view cause_of_ruling(ruling why) {
+  return why.cause == rejection_cause::none ? cause_of_error(why.error)
+                                            : to_string(why.cause);
+}
+
 std::string_view cause_of_jwt(jwt::rejection why) {
   using enum jwt::rejection;
   if (why == banned || why == busy || why == store_unavailable)

@@ -2,6 +2,7 @@
 
 #include "actors/basics/recording/history_event.hpp"
 #include "actors/sessions/jwt/rejection.hpp"
+#include "messages/basics/rejection_cause.hpp"
 #include "messages/pools/session.hpp"
 #include "messages/pools/views.hpp"
 
@@ -25,6 +26,7 @@ history_event rejected_send_event(const session& from,
                                   errc why);
 
 std::string_view cause_of_error(errc why);
+std::string_view cause_of_ruling(ruling why);
 std::string_view cause_of_jwt(jwt::rejection why);
 
 /// Says why `token` is not the stored token of the device in `user`.

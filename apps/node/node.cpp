@@ -1,12 +1,10 @@
 #include "apps/node/back_end/push_providers.hpp"
 #include "apps/node/backup/file_backups.hpp"
-#include "apps/node/files/file_sweeper.hpp"
 #include "apps/node/monitoring/action_file.hpp"
 #include "apps/node/monitoring/alert_sender.hpp"
 #include "apps/node/monitoring/alert_wiring.hpp"
 #include "apps/node/move/move_wiring.hpp"
 #include "apps/node/node_impl.hpp"
-#include "apps/node/repair/change_finisher.hpp"
 #include "apps/node/start/memory_meter.hpp"
 #include "apps/node/start/secret_file.hpp"
 #include "apps/node/wiring/channel_links.hpp"
@@ -57,6 +55,11 @@ void close_if_present(const auto& part) {
     part->close();
 }
 
+void stop_if_present(const auto& x) {
+  if (x)
+    x->stop();
+}
+
 } // namespace
 
 using namespace std::chrono_literals;
@@ -66,7 +69,7 @@ using namespace std::chrono_literals;
 result<void, start_error>
 node::impl::build(const std::function<void()>& before_serving) {
   look_at_resources();
-  if (auto ok = words_.load(config_->moderation.words_file); !ok)
+  if (auto ok = words_.load(config_->moderation); !ok)
     return start_error{1, ok.error().text};
   if (auto ok = open_store(); !ok)
     return ok;
@@ -92,11 +95,8 @@ node::impl::build(const std::function<void()>& before_serving) {
   if (auto ok = open_links(); !ok)
     return ok;
   open_search();
-  if (auto ok = start_user_tasks(); !ok)
+  if (auto ok = start_background_tasks(); !ok)
     return ok;
-  change_finisher_ = start_change_finisher(*port_, stats_);
-  file_sweeper_ = start_file_sweeper(
-    {config_, *port_, stats_, replicas_->ages(), file_status_});
   before_serving();
   if (auto ok = open_listeners(); !ok)
     return ok;
@@ -119,6 +119,8 @@ void node::impl::look_at_resources() {
                                 + push_connections_max(*config_));
   if (!config_->client_api.addr.empty())
     files_.add_client_api(config_->client_api.connections_max);
+  if (!config_->console.moderator_addr.empty())
+    files_.add_moderators();
   if (!config_->files.dir.empty())
     files_.add_transfers(rate_limits::node_transfers.amount);
   if (config_->gateway.connections_max > files_.clients)
@@ -263,9 +265,13 @@ void node::impl::stop_serving(std::chrono::steady_clock::time_point deadline) {
                                / 2,
                              [this] { return serves_with_peers(); });
   if (client_api_)
-    client_api_->begin_stop(); // The two listeners share the time.
+    client_api_->begin_stop(); // The listeners share the time.
+  if (moderators_)
+    moderators_->begin_stop();
   if (http_)
     http_->stop();
+  if (moderators_)
+    moderators_->stop();
   if (client_api_)
     client_api_->stop();
   auto quiet = !users_ || wait_until_quiet(deadline);
@@ -303,16 +309,14 @@ void node::impl::stop() {
   port_ = nullptr;
   probe_ = nullptr;
   http_probe_ = nullptr;
-  if (pushers_)
-    pushers_->stop();
-  if (backup_scheduler_)
-    backup_scheduler_->stop();
+  stop_if_present(pushers_);
+  stop_if_present(backup_scheduler_);
   if (replicas_)
     replicas_->stop(*system_);
   close_if_present(member_);
   close_if_present(peers_); // of a start that failed; receivers hold actors
-  http_ = nullptr;
-  client_api_ = nullptr;
+  for (auto* listener : {&http_, &client_api_, &moderators_})
+    listener->reset();
   user_services_ = nullptr;
   channel_services_ = nullptr;
   replicas_ = nullptr;

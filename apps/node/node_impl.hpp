@@ -87,7 +87,7 @@ private:
   result<void, start_error> open_back_end();
   result<void, start_error> open_jwt_login();
   result<void, start_error> open_links();
-  result<void, start_error> start_user_tasks();
+  result<void, start_error> start_background_tasks();
   result<void, start_error> open_listeners();
   actors::gateway_options gateway_options_of();
   void open_search();
@@ -104,7 +104,6 @@ private:
   actors::http::route_addresses addresses() const;
   void add_gauges();
   void add_known_gauges();
-  void add_load_gauges();
   void add_pool_gauges();
   void start_history();
   void look_at_resources();
@@ -157,6 +156,8 @@ private:
   std::unique_ptr<actors::gateway> gateway_;
   /// Null if the client API is off.
   std::unique_ptr<actors::http::http_listener> client_api_;
+  /// Null without `console.moderator-addr`.
+  std::unique_ptr<actors::http::http_listener> moderators_;
   std::unique_ptr<actors::inspection::shell_port> shells_;
   /// Set at the end of the start, when the node has created all its secrets.
   std::atomic<bool> built_{false};

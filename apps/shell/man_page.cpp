@@ -52,7 +52,7 @@ std::string man_page(const CLI::App& app, std::string_view notes) {
   append_item(res, "operate.secret, look.secret, moderate.secret",
               "The secrets in the node's data directory. operate.secret allows "
               "all commands. look.secret allows only commands that read. "
-              "moderate.secret allows only the commands for reports.");
+              "moderate.secret allows only the commands for moderation.");
   append_item(res, "~/.jindou_shell", "The history of interactive sessions.");
   return res;
 }

@@ -17,6 +17,7 @@ namespace {
 /// and most paths may differ. A name that ends with `.` or `-` is a prefix.
 constexpr std::string_view cluster_wide_names[]{
   "auth.",
+  "client-api.closed-on",
   "client-api.edit-age",
   "client-api.groups-",
   "client-api.history",
@@ -56,6 +57,7 @@ constexpr std::string_view cluster_wide_names[]{
   "push.preview-on",
   "push.reactions-on",
   "push.web-",
+  "rates.exempt-uids",
   "receipts.",
   "retention.delete-wait",
   "retention.expire-on",

@@ -82,6 +82,10 @@ verdict check_client_api(const options& x) {
                    + std::string{*wrong} + '"');
   if (!x.client_api.addr.empty() && !x.auth.token_auth_on)
     return about("client-api.addr", "needs auth.token-auth-on = true");
+  if (x.client_api.closed_on && x.auth.whitelist_off_of_person)
+    return about("auth.whitelist-off-of-person",
+                 "must be false with client-api.closed-on. Otherwise every "
+                 "user can write to every other user");
   return may_listen_at("client-api.addr", x.client_api.addr);
 }
 
@@ -317,6 +321,7 @@ listen_addresses addresses_to_listen_at(const options& x) {
      {"http.addr", x.http.addr},
      {"client-api.addr", x.client_api.addr},
      {"monitor.addr", x.monitor.addr},
+     {"console.moderator-addr", x.console.moderator_addr},
      {x.cluster.listen_addr.empty() ? "cluster.members" : "cluster.listen-addr",
       cluster_listener(x)}}};
 }
@@ -334,6 +339,7 @@ result<void, config_error> validate(const options& x) {
         check_section(x.gateway),
         uses_gateway_certificate(x) ? has_files_for_tls(x.gateway) : verdict{},
         check_section(x.http), check_client_api(x), check_section(x.monitor),
+        may_listen_at("console.moderator-addr", x.console.moderator_addr),
         check_section(x.inspection), check_section(x.message_retry),
         check_section(x.storage), check_section(x.backup), check_jwt(x),
         check_section(x.files), check_files_dir(x),

@@ -50,7 +50,7 @@ struct options : option_values {
 /// Key and address of each listener without which a node does not start; empty:
 /// not asked for. Shells are none: where their port is taken, it goes on.
 using listen_addresses
-  = std::array<std::pair<std::string_view, std::string>, 8>;
+  = std::array<std::pair<std::string_view, std::string>, 9>;
 listen_addresses addresses_to_listen_at(const options& x);
 
 /// Checks what the bounds of single values cannot say, such as that two

@@ -70,6 +70,9 @@ void adjust_defaults_for_clients(configuration& x) {
   if ((has_client_api || uses_jwt(x.values))
       && !is_given(x, "auth.visitors-on"))
     x.values.auth.visitors_on = false;
+  if (x.values.client_api.closed_on
+      && !is_given(x, "auth.whitelist-off-of-person"))
+    x.values.auth.whitelist_off_of_person = false;
 }
 
 /// The defaults that `moderation.on` changes, each as its option and its value.

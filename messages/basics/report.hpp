@@ -38,10 +38,10 @@ constexpr std::array<std::string_view, 7> report_reason_names{
   "child_safety", "other",      "blocked"};
 
 /// What a moderator does about a report.
-enum class report_action : std::uint8_t { recall, mute, ban, disband };
+enum class report_action : std::uint8_t { recall, mute, ban, disband, purge };
 
-constexpr std::array<std::string_view, 4> report_action_names{"recall", "mute",
-                                                              "ban", "disband"};
+constexpr std::array<std::string_view, 5> report_action_names{
+  "recall", "mute", "ban", "disband", "purge"};
 
 /// A set of actions, with one bit for each.
 using report_actions = std::uint8_t;

@@ -144,7 +144,7 @@ struct file_hold_row {
 /// One use of a hold: by a message, by a logo, or by the evidence of a report.
 struct file_use_row {
   file_holder holder;
-  /// It is 0 unless the holder is a chat.
+  /// The message of a chat, the filing of a report, or 0.
   message_seq seq = 0;
   std::string key = {};
 

@@ -17,6 +17,7 @@ enum class payload_part : std::uint8_t {
   payload,
   type,
   content,
+  file_name,
   entities,
   entity,
   mention,
@@ -41,6 +42,7 @@ struct payload_member {
 constexpr payload_member payload_members[]{
   {"type", payload_part::payload, payload_part::type},
   {"content", payload_part::payload, payload_part::content},
+  {"name", payload_part::payload, payload_part::file_name},
   {"entities", payload_part::payload, payload_part::entities},
   {"mention", payload_part::payload, payload_part::mention},
   {"reply", payload_part::payload, payload_part::reply},
@@ -154,6 +156,8 @@ public:
     note_scalar(x);
     if (next_ == payload_part::content)
       found_.content.append(x).push_back('\n');
+    else if (next_ == payload_part::file_name)
+      found_.name.append(x).push_back('\n');
     return take(value_bit::text);
   }
 

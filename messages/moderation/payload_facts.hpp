@@ -23,6 +23,8 @@ struct payload_facts {
   /// All strings in `content`. A payload that is UTF-8 but no JSON object
   /// counts as its own content, because apps show it as text.
   std::string content;
+  /// The member `name`, which is the name of a file.
+  std::string name;
 };
 
 /// Parses a client's payload. Pure.

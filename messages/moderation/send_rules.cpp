@@ -2,6 +2,7 @@
 
 #include "messages/moderation/number_list.hpp"
 #include "messages/moderation/payload_facts.hpp"
+#include "messages/moderation/shown_markdown.hpp"
 #include "messages/moderation/word_list.hpp"
 #include "messages/users/social_rules.hpp"
 
@@ -12,6 +13,18 @@ namespace {
 bool reads_payloads(const send_options& rules) {
   return rules.shapes_on || !rules.reserved_types.empty()
          || rules.mention_all_members_max != 0;
+}
+
+/// Markdown is checked in every message, because each app decides for itself
+/// which messages it renders. Other apps show the source.
+std::uint32_t line_for_payload(const word_list& words,
+                               const payload_facts& facts) {
+  auto res = words.line_for(facts.content);
+  if (res != 0 || words.rule() != word_rule::whole_words)
+    return res;
+  if (const auto shown = shown_markdown(facts.content); shown != facts.content)
+    res = words.line_for(shown);
+  return res != 0 ? res : words.line_for(facts.name);
 }
 
 } // namespace
@@ -44,8 +57,9 @@ payload_verdict judge_payload(const send_options& rules, const word_list* words,
     return {errc::reserved_type};
   if (rules.shapes_on && facts.has_bad_shape)
     return {errc::bad_shape};
-  if (words != nullptr && words->matches(facts.content))
-    return {errc::forbidden_word};
+  if (const auto line = words != nullptr ? line_for_payload(*words, facts) : 0;
+      line != 0)
+    return {.error = errc::forbidden_word, .word_line = line};
   return {.needs_role = facts.mentions_all && to == channel_type::group
                         && rules.mention_all_members_max != 0};
 }

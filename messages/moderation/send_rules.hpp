@@ -34,6 +34,8 @@ struct payload_verdict {
   errc error = errc::none;
   /// If true, the message must also pass `may_mention_all`.
   bool needs_role = false;
+  /// For `forbidden_word`, the line of the word list that has matched.
+  std::uint32_t word_line = 0;
 };
 
 /// Checks the payload of a message to a channel of the type `to`. `words` may

@@ -20,6 +20,19 @@ public:
   /// Returns the index of each term that occurs in `text`.
   std::unordered_set<std::uint32_t> find_all(std::string_view text) const;
 
+  /// Calls `f(end, term)` for each place in `text` at which a term ends, with
+  /// the index of the longest one. Stops when `f` returns false.
+  template <class F>
+  void visit_longest(std::string_view text, F f) const {
+    std::uint32_t at = 0;
+    for (std::size_t i = 0; i < text.size(); ++i) {
+      at = follow(at, text[i]);
+      const auto hit = nodes_[at].match;
+      if (hit != 0 && !f(i + 1, nodes_[hit].term))
+        return;
+    }
+  }
+
 private:
   static constexpr std::uint32_t no_term = UINT32_MAX;
 

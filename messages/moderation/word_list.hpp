@@ -1,7 +1,8 @@
 #pragma once
 
 #include "messages/basics/result.hpp"
-#include "messages/moderation/term_finder.hpp"
+#include "messages/moderation/whole_words.hpp"
+#include "messages/moderation/word_beginnings.hpp"
 
 #include <atomic>
 #include <cstddef>
@@ -9,43 +10,52 @@
 #include <memory>
 #include <string>
 #include <string_view>
+#include <variant>
 #include <vector>
 
 namespace jindou::moderation {
 
-/// The keywords of `moderation.words-file`. A text matches a keyword if a
-/// search for that keyword would find it (`messages/search/search_text.hpp`).
-/// Pure.
+/// How a list is read and matched. `moderation.whole-words-on` chooses it.
+enum class word_rule : std::uint8_t { beginnings, whole_words };
+
+constexpr std::size_t keywords_max(word_rule x) {
+  return x == word_rule::whole_words ? 100'000 : 10'000;
+}
+
+/// Enough for `keywords_max` lines of 40 characters in UTF-16. The automaton
+/// needs up to 21 bytes for each byte of a keyword.
+constexpr std::size_t file_bytes_max(word_rule x) {
+  return (x == word_rule::whole_words ? 8UL : 2UL) << 20U;
+}
+
+/// The keywords of `moderation.words-file`. Pure.
 class word_list {
 public:
-  static constexpr std::size_t keywords_max = 10'000;
-  static constexpr std::size_t keyword_bytes_max = 256;
-  /// Enough for `keywords_max` lines of 100 characters in UTF-16.
-  static constexpr std::size_t file_bytes_max = 2 << 20;
-
   /// Reads the content of a file, in any encoding of `as_utf8`.
-  /// Errors: a sentence that names the line and the solution, but no keyword.
-  static result<word_list, std::string> parse(std::string_view content);
+  /// Errors: a sentence that names the cause and the solution, but no keyword.
+  static result<word_list, std::string> parse(std::string_view content,
+                                              word_rule rule);
 
-  /// True if `text` has all words of one keyword.
-  bool matches(std::string_view text) const;
+  /// Returns the line of the file whose keyword `text` has, or 0.
+  std::uint32_t line_for(std::string_view text) const;
 
   /// Returns the number of distinct keywords.
-  std::size_t size() const {
-    return size_;
+  std::size_t size() const;
+
+  word_rule rule() const;
+
+  /// Returns a sentence for each of the first unclear lines.
+  const std::vector<std::string>& warnings() const {
+    return warnings_;
   }
 
 private:
-  using terms = std::vector<std::string>;
-  using term_numbers = std::vector<std::uint32_t>;
+  using matcher = std::variant<word_beginnings, whole_words>;
 
-  word_list(const std::vector<terms>& keywords, const terms& all);
+  word_list(matcher keywords, std::vector<std::string> warnings);
 
-  term_finder finder_;
-  /// Each keyword is listed under its rarest term. So a word that many keywords
-  /// share does not make a text with that word expensive.
-  std::vector<std::vector<term_numbers>> by_term_;
-  std::size_t size_;
+  matcher keywords_;
+  std::vector<std::string> warnings_;
 };
 
 /// The current word list of a node, which a reload replaces. It never holds

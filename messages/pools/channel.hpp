@@ -2,6 +2,7 @@
 
 #include "messages/basics/bytes.hpp"
 #include "messages/basics/ids.hpp"
+#include "messages/basics/rejection_cause.hpp"
 #include "messages/basics/reply.hpp"
 #include "messages/log/commands/command_parts.hpp"
 #include "messages/log/entries/store.hpp"
@@ -53,6 +54,9 @@ struct submit_item {
   // -- the answer
   // --------------------------------------------------------------
   errc verdict = errc::none;
+  rejection_cause cause = rejection_cause::none;
+  /// For `errc::forbidden_word`, the line of the word list that has matched.
+  std::uint32_t word_line = 0;
   /// Given even to refused messages.
   jindou::message_id message_id = 0;
   /// 0 for refused messages and for noPersist.

@@ -55,6 +55,8 @@ struct channel_view {
   std::vector<std::string> allowed;
   /// It rises with each change of a list.
   std::uint64_t list_version = 0;
+  /// A user has created the channel. It is read together with the lists.
+  bool user_group = false;
 };
 
 /// What a user has of one channel: how far it has read.

@@ -4,6 +4,7 @@
 #include "messages/tables/catch_up_tables.hpp"
 #include "messages/tables/command_tables.hpp"
 #include "messages/tables/declaration.hpp"
+#include "messages/tables/evidence_tables.hpp"
 #include "messages/tables/forwarded_file_row.hpp"
 #include "messages/tables/group_tables.hpp"
 #include "messages/tables/join_row.hpp"
@@ -54,7 +55,8 @@ using feature_tables = table_list<
   filed_report_row, report_part_row, daily_reports_row, removed_member_row,
   successor_row, forwarded_file_row, push_registration_row, push_owner_row,
   push_changes_row, silenced_member_row, file_hold_row, file_use_row,
-  file_due_row, file_totals_row>;
+  file_due_row, file_totals_row, report_copy_row, kept_subject_row,
+  group_creator_row, kept_removal_row, invitation_rule_row, invitation_row>;
 
 template <class Row>
 constexpr bool is_feature_table = feature_tables::contains<Row>;

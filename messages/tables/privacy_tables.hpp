@@ -75,4 +75,51 @@ struct new_contact_row {
   }
 };
 
+/// Who may add `uid` to groups. It is not in `privacy_row`, because that table
+/// has a released format.
+struct invitation_rule_row {
+  std::string uid;
+  /// True if only the users to whom `uid` has written may do so.
+  bool only_contacts_add = false;
+
+  static constexpr declaration declared{
+    .id = feature_table(49),
+    .name = "invitation_rule",
+    .key_columns = 1,
+    .owned_by = owner::user,
+    .level = fifth_feature_level,
+  };
+
+  static constexpr void columns(auto& x, auto&& f) {
+    f({"uid", content::uid}, x.uid);
+    f({"only_contacts_add"}, x.only_contacts_add);
+  }
+};
+
+/// A group to which `uid` has added `peer`, who had never written to `uid`. All
+/// rows of a user have the same day. Only `invitations_charge` writes them.
+struct invitation_row {
+  std::string uid;
+  std::string peer;
+  channel_key channel;
+  /// Units: days since 1970, in UTC.
+  std::uint64_t day = 0;
+
+  static constexpr declaration declared{
+    .id = feature_table(50),
+    .name = "invitation",
+    .key_columns = 4,
+    .owned_by = owner::user,
+    .level = fifth_feature_level,
+  };
+
+  static constexpr void columns(auto& x, auto&& f) {
+    f({"uid", content::uid}, x.uid);
+    f({"peer", content::other_uid}, x.peer);
+    f({"type"}, x.channel.type);
+    f({"id", content::channel_id}, x.channel.id);
+    f({"day"}, x.day);
+  }
+};
+
 } // namespace jindou::keyed

@@ -38,13 +38,20 @@ T decimal_in_name(std::string_view text) {
   return res;
 }
 
+std::string uid_field_for(erasure_exceptions x) {
+  const auto bits = (x.keeps_reports ? 1 : 0) + (x.keeps_removals ? 2 : 0);
+  return bits == 0 ? "uid" : "uid" + std::to_string(bits);
+}
+
 /// `field` is the last segment of the value's name.
 void add_job_value(std::string_view field, const named_value& x,
                    erasure_job& to) {
   le_reader value{as_bytes(x.value)};
   to.values.push_back(x.name);
-  if (field == "uid") {
+  if (field.starts_with("uid")) {
+    const auto bits = decimal_in_name<unsigned>(field.substr(3));
     to.uid = x.value;
+    to.kept = {(bits & 1U) != 0, (bits & 2U) != 0};
   } else if (field == "all") {
     to.totals = read_counts(value);
   } else if (field == "files") {
@@ -67,9 +74,10 @@ std::string erasure_key(std::string_view uid) {
 }
 
 std::vector<command::any> start_of_erasure(const std::string& uid,
-                                           std::uint64_t now) {
+                                           std::uint64_t now,
+                                           erasure_exceptions kept) {
   auto name = std::string{running_erasure_prefix} + erasure_key(uid) + '/'
-              + std::to_string(now) + "/uid";
+              + std::to_string(now) + '/' + uid_field_for(kept);
   return {command::control_put{std::move(name), uid}, command::user_drop{uid}};
 }
 
@@ -149,7 +157,7 @@ std::vector<command::any> erasure_job::end_of_hiding(bool has_files) const {
       command::control_put{name + "files", files_prefix_of(uid)});
   res.emplace_back(
     command::control_put{name + "all", with_counts({}, counts())});
-  res.emplace_back(command::control_drop{name + "uid"});
+  res.emplace_back(command::control_drop{name + uid_field_for(kept)});
   return res;
 }
 

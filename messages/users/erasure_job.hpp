@@ -18,7 +18,9 @@
 /// user's Raft group, which is called its home. Each value has one writer, so
 /// no write needs a lock:
 ///
-///     erasing/KEY/START/uid   the uid, until all data is hidden
+///     erasing/KEY/START/uid   the uid, until all data is hidden. From feature
+///     level 5 on, the name can end
+///                             with a digit for the `erasure_exceptions`
 ///     erasing/KEY/START/g5    the progress of the leader of group 5
 ///     erasing/KEY/START/all   the counts, from when all data is hidden
 ///     erasing/KEY/START/files the prefix of files that need a second scan
@@ -48,10 +50,19 @@ constexpr std::uint32_t erasure_rounds_max = 5;
 /// Returns the first 32 hex digits of the SHA-256 of a uid.
 std::string erasure_key(std::string_view uid);
 
+/// What an erasure leaves, so that it frees no offender.
+struct erasure_exceptions {
+  /// Open reports about the user keep their evidence until they are closed.
+  bool keeps_reports = false;
+  /// The user's removals from groups stay under a hash.
+  bool keeps_removals = false;
+};
+
 /// Returns the commands that start a job and delete the user's tokens.
 /// Units: `now` in ms since 1970.
 std::vector<command::any> start_of_erasure(const std::string& uid,
-                                           std::uint64_t now);
+                                           std::uint64_t now,
+                                           erasure_exceptions kept = {});
 
 struct erasure_counts {
   std::uint64_t messages = 0;
@@ -99,6 +110,7 @@ struct erasure_job {
   std::vector<std::string> values = {};
   /// The `files_prefix_of` the user, until no forward can add a hold any more.
   std::string files_prefix = {};
+  erasure_exceptions kept = {};
 
   bool is_hiding() const {
     return !uid.empty();

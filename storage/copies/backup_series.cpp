@@ -56,6 +56,13 @@ std::string damage_text(const error& x) {
   return x.context + ": " + std::generic_category().message(x.os_errno);
 }
 
+result<void> remove_backup_folder(const std::string& path) {
+  drop_copy(path);
+  if (::rmdir(path.c_str()) != 0)
+    return system_error(errno, "remove " + path);
+  return {};
+}
+
 } // namespace
 
 int backup_series::entry::rank() const {
@@ -265,13 +272,16 @@ result<void> backup_series::prune(std::size_t keep) {
   // marked as suspect are removed.
   auto newcomer = !look().foreign.empty();
   auto verified = !has_unverified();
+  auto is_protected = [&](const entry& x) {
+    return (newcomer && !x.suspect)
+           || (x.whole && (x.made_by != owner::own || !verified));
+  };
   // The numbers of newer backups that stay: the good ones, those that are good
   // or suspect, and all including the corrupt ones.
   std::array<std::size_t, 3> newer{};
   auto has_complete = false;
   auto stays = [&](const entry& x) {
-    if ((newcomer && !x.suspect)
-        || (x.whole && (x.made_by != owner::own || !verified)))
+    if (is_protected(x))
       return true;
     auto rank = x.rank();
     auto is_last_complete
@@ -282,13 +292,10 @@ result<void> backup_series::prune(std::size_t keep) {
     return true;
   };
   for (auto& x : std::exchange(known_, {})) {
-    if (stays(x)) {
+    if (stays(x))
       known_.push_back(std::move(x));
-      continue;
-    }
-    drop_copy(x.path);
-    if (::rmdir(x.path.c_str()) != 0)
-      res = system_error(errno, "remove " + x.path);
+    else if (auto done = remove_backup_folder(x.path); !done)
+      res = done;
   }
   return res;
 }

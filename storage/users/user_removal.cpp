@@ -87,7 +87,8 @@ std::vector<command::any> leave_lists(const user_channel& in,
 
 /// Conversations have their own command, which also works at level 2. That of
 /// reactions also changes their count and their feed.
-command::any removal_of(const keyed::description& from, const row_values& row) {
+command::any plain_removal_of(const keyed::description& from,
+                              const row_values& row) {
   if (from.id == keyed::reaction_row::declared.id) {
     auto copy = row;
     auto x = keyed::take_row<keyed::reaction_row>(copy);
@@ -196,6 +197,20 @@ void user_removal::drop_rows(removal_step& out) {
     if (is_full(out) || !drop_rows_of(*tables[tables_done_], out))
       return;
   stage_ = stage::notes;
+}
+
+/// The replicas decide what stays, because a report can be closed at any time.
+command::any user_removal::removal_of(const keyed::description& from,
+                                      const row_values& row) const {
+  if (kept_.keeps_reports
+      && (from.id == keyed::report_part_row::declared.id
+          || from.id == keyed::report_copy_row::declared.id
+          || from.id == keyed::kept_subject_row::declared.id))
+    return command::report_erase{std::get<std::string>(row[0]), scan_.uid()};
+  if (kept_.keeps_removals && from.id == keyed::removed_member_row::declared.id)
+    return command::removal_keep{keyed::channel_in(row, 1), scan_.uid(),
+                                 started_};
+  return plain_removal_of(from, row);
 }
 
 /// Returns true if the table is finished.

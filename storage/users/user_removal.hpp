@@ -1,6 +1,7 @@
 #pragma once
 
 #include "messages/log/commands/command.hpp"
+#include "messages/users/erasure_job.hpp"
 #include "storage/users/user_finder.hpp"
 
 #include <cstddef>
@@ -47,6 +48,13 @@ public:
     found_rows_ = std::move(x.rows);
   }
 
+  /// Leaves what `kept` names. Units: `started` is that of the job.
+  /// Shape: before the first step.
+  void keep(erasure_exceptions kept, std::uint64_t started) {
+    kept_ = kept;
+    started_ = started;
+  }
+
   bool busy() const {
     return stage_ != stage::finished;
   }
@@ -71,11 +79,15 @@ private:
   bool delete_messages(user_channel& in, removal_step& out);
   void leave_channel(const user_channel& in, removal_step& out) const;
   void drop_rows(removal_step& out);
+  command::any removal_of(const keyed::description& from,
+                          const row_values& row) const;
   bool drop_rows_of(const keyed::description& of, removal_step& out);
   void drop_notes(removal_step& out);
 
   user_scan scan_;
   bool first_round_;
+  erasure_exceptions kept_;
+  std::uint64_t started_ = 0;
   stage stage_ = stage::account;
   chan_t chan_no_ = 1;
   /// The last visited message of that channel.

@@ -38,7 +38,7 @@ after(() => rmSync(folder, { recursive: true }));
 const { secret, option } = secretFile(folder);
 const jwt = (claims, key = secret) => ({ authorization: `Bearer ${signJwt(key, claims)}` });
 const options = ['--search.on=true', '--demo.on=true', '--storage.reserve-bytes=0',
-  ...unusedBucket, '--moderation.on=true',
+  ...unusedBucket, '--moderation.on=true', '--console.moderator-addr=127.0.0.1:0',
   clientApiOn, '--client-api.calls-per-second=0', option, '--jwt.failures-per-minute=0'];
 
 /** The routes that take a user and that the read rule does not concern. */
@@ -51,6 +51,7 @@ const exempt = {
   'manage a group with all rights': ['/channel/create', '/channel/role', '/channel/silence',
     '/channel/join'],
   'serve only the manager, whose login_uid only names a chat': ['/file/delete'],
+  'serve the moderators, which checkReportsAreHidden tests': ['/report/list', '/report/dismiss'],
   'end the run': ['/user/erase'],
 };
 

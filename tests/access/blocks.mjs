@@ -50,9 +50,12 @@ const ownDataProbes = (ask) => ({
   '/user/blocked_groups': async (w, path, uid) =>
     [(await ask(w, uid, path)).body.groups.map((x) => x.channel_id), [`not for ${uid}`]],
   async '/user/privacy'(w, path, uid) {
-    const setting = { hide_read_marks: w.diceFor(`${path} ${uid}`).pick([0, 1]) };
+    const dice = w.diceFor(`${path} ${uid}`);
+    const setting = { hide_read_marks: dice.pick([0, 1]), only_contacts_add: dice.pick([0, 1]) };
     await ask(w, uid, path, setting);
-    return [(await ask(w, uid, path)).body, setting];
+    const { body } = await ask(w, uid, path);
+    await ask(w, uid, path, { only_contacts_add: 0 }); // Later changes add any user to groups.
+    return [body, setting];
   },
   // Each draft of the other probes ends in the uid of its user too.
   async '/conversation/drafts'(w, path, uid) {

@@ -97,7 +97,9 @@ export const clientChannelProbes = {
     (await w.client(uid, path, { ...keyFor(x, uid), draft: `by ${uid}` })).status,
     x.mayRead(uid) ? 200 : 403],
   '/channel/get': async (w, path, uid, x) => [
-    (await w.client(uid, path, { channels: [keyFor(x, uid)] })).body.channels
+    (await w.client(uid, path, { channels: [
+      // `via` opens no channel, whichever it names.
+      { ...keyFor(x, uid), via: { channel_id: uid, channel_type: 1 } }] })).body.channels
       .map((one) => one.draft),
     x.mayRead(uid) ? [`by ${uid}`] : []],
   async '/channel/members'(w, path, uid, x) {

@@ -26,6 +26,8 @@ export class Channel {
   joins = new Map();
   /** Maps each user who has ever left to the number of commands before the first join. */
   leavers = new Map();
+  /** Each is a message number and a uid that was a subscriber then, and has left since. */
+  attended = new Set();
   /** For each command: the users who had left when it was sent. */
   absent = [];
 
@@ -74,6 +76,9 @@ export class Channel {
     for (const uid of this.subscribers)
       if (!uids.includes(uid) && !this.leavers.has(uid) && this.type !== live)
         this.leavers.set(uid, this.joinOf(uid).commands);
+    for (const uid of [...this.subscribers].filter((x) => !uids.includes(x) && this.type !== live))
+      for (let seq = this.joins.get(uid).messages + 1; seq <= this.messages.length; ++seq)
+        this.attended.add(`${seq} ${uid}`);
     this.subscribers = new Set(uids);
   }
 

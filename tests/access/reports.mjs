@@ -1,4 +1,5 @@
-// The probes for reports. Evidence must have only what the reporter may read.
+// The probes for reports. Evidence must have only what the reporter may read, or what was sent
+// during a membership that has ended. tests/e2e/api/evidence.test.mjs has the edges of such a time.
 import assert from 'node:assert/strict';
 
 import { shown, textOf } from './probes.mjs';
@@ -24,11 +25,17 @@ async function evidenceOf(w, report_id) {
 /** Reports the last message, and compares the evidence with the user's history. */
 const reportProbe = (name, ask) => async (w, path, uid, x) => {
   const visible = x.mayRead(uid) ? shown(w, x, uid) : [];
-  if (visible.length > 0 && isLeftOut(w, name, uid, x))
+  const hasLeft = x.leavers.has(uid);
+  if ((visible.length > 0 || hasLeft) && isLeftOut(w, name, uid, x))
     return [];
   const channel_id = x.type === 1 && x.mayRead(uid) ? x.ends.find((end) => end !== uid) : x.id;
   const { status, body } = await ask(w, uid, path,
     { ...x.key, channel_id, message_id: x.lastId, reason: 'spam' });
+  if (hasLeft) {
+    const isDue = visible.length > 0 || x.attended.has(`${x.messages.length} ${uid}`);
+    return [status === 200 ? (await evidenceOf(w, body.report_id)).at(-1) : status,
+      isDue || status === 200 ? x.messages.at(-1) : 404];
+  }
   const rejection = x.mayRead(uid) ? 404 : 403;
   return [status === 200 ? await evidenceOf(w, body.report_id) : status,
     visible.length > 0 ? [uid, ...visible.slice(-1 - earlierMax)] : rejection];
@@ -45,7 +52,7 @@ export const clientReportProbes = {
 
 /** No user reaches the calls of the moderators, and no export shows another user's report. */
 export async function checkReportsAreHidden(w, uid) {
-  for (const call of ['list', 'get', 'resolve']) {
+  for (const call of ['list', 'get', 'resolve', 'dismiss']) {
     assert.equal((await w.client(uid, `/report/${call}`)).status, 404, call);
     assert.equal((await w.call(`/report/${call}`, {}, `${uid}-token`)).status, 401, call);
   }

@@ -11,6 +11,7 @@ import { clientApiOn } from '../e2e/support/client_api.mjs';
 import { Cluster, freeAddresses } from '../e2e/support/cluster.mjs';
 import { isStored, putFile, startStore } from '../e2e/support/file_store.mjs';
 import { eventually, NodeProcess } from '../e2e/support/node_process.mjs';
+import { ask } from '../e2e/support/shell.mjs';
 import { Machine } from './machine.mjs';
 import { Dice } from './rig.mjs';
 
@@ -29,6 +30,7 @@ class FileWorld {
   urls = new Map();
   /** The keys that may have been revoked somewhere, and the key prefixes of erased users. */
   revoked = new Set();
+  unsureLogos = new Set();
   names = 0;
   /** Counts the events that have succeeded. */
   done = {};
@@ -85,8 +87,14 @@ class FileWorld {
     edit: async (uid, chat) => this.must('/message/update', { ...chat, expected_version: '0',
       message_id: (await this.anyMessage(chat)).message_idstr, expected_content_epoch: '0',
       request_id: `${++this.names}`, payload: btoa(await this.upload(uid, chat)) }),
-    logo: async (uid, chat) =>
-      this.must('/channel/profile', { ...chat, logo: (await this.anyMessage(chat)).key }),
+    logo: async (uid, chat) => {
+      const { key } = await this.anyMessage(chat);
+      // The node also accepts a key that the chat has just lost.
+      this.unsureLogos.add(key);
+      await this.must('/channel/profile', { ...chat, logo: key });
+      if ((await this.must('/file/link', { ...chat, keys: [key] })).files.length === 1)
+        this.unsureLogos.delete(key);
+    },
     report: async (uid, chat) => {
       const { message_idstr: message_id, key } = await this.anyMessage(chat);
       const { report_id } = await this.must('/report/create',
@@ -127,7 +135,8 @@ class FileWorld {
     for (const chat of chats) {
       const { logo, logo_url } = (await this.must('/channel/get',
         { login_uid: 'host', channels: [chat] })).channels[0];
-      assert.ok(!logo || this.isRevoked(logo) || await isStored(logo_url), `the logo ${logo}`);
+      if (logo && !this.isRevoked(logo) && !this.unsureLogos.has(logo))
+        assert.ok(logo_url && await isStored(logo_url), `the logo ${logo}`);
       for (const { key } of (await this.messagesOf(chat)).filter((x) => !this.isRevoked(x.key))) {
         const { files } = await this.must('/file/link', { ...chat, keys: [key] });
         assert.equal(files.length, 1, `${chat.channel_id} gives no address of ${key}`);
@@ -218,7 +227,12 @@ async function run(t, nodes, more) {
     await w.must('/channel/profile', { ...chat, logo: '' });
   }
   const reported = [...await w.keysOfReports()].sort();
-  await until(async () => (await w.storedKeys()).length <= reported.length, 'the last deletions');
+  await until(async () => (await w.storedKeys()).length <= reported.length, 'the last deletions')
+    .catch(async () => {
+      const left = (await w.storedKeys()).filter((x) => !reported.includes(x));
+      for (const line of ['files', ...left.slice(0, 3).map((x) => `file ${x}`)])
+        t.diagnostic(JSON.stringify(await ask(nodes[0], line)));
+    });
   assert.deepEqual(await w.storedKeys(), reported);
 }
 

@@ -3,12 +3,19 @@ const newUid = '/features did not tell a client its uid, so logins with jwt.uid-
 const pinsFormat = (test) => ({ file: 'storage/golden_data.test.mjs', test,
   reason: 'The test pins the store format of its release.',
   replace: [['const newestFormat = 10;', 'const newestFormat = 11;']] });
+const pinsPrivacy = (file, test) => ({ file, test,
+  reason: 'The test pins the response of /user/privacy, which has the new field only_contacts_add.',
+  replace: [0, 1].map((x) => [`), { hide_read_marks: ${x} }`, `), { hide_read_marks: ${x}, only_contacts_add: 0 }`]) });
 
 export default [
   { file: 'api/api_manual.test.mjs', test: 'the node serves the description from the source tree',
     reason: newUid, copy: ['actors/http/api/openapi.json'] },
   { file: 'api/callers.test.mjs', test: 'tells an app which features are on',
-    reason: newUid, replace: [['member_lists: 1, rename: 1 }', "member_lists: 1, rename: 1, uid: 'app' }"]] },
+    reason: `${newUid} It also names three new features.`, replace: [['member_lists: 1, rename: 1 }',
+      "member_lists: 1, rename: 1, closed: 0, only_contacts_add: 1, uploaded_logos_only: 0, uid: 'app' }"]] },
+  pinsPrivacy('api/blocks.test.mjs',
+    'shows hidden read marks only as delivered, and still lowers the unread count'),
+  pinsPrivacy('clients/demo_moderation.test.mjs', 'a user uploads a profile picture and hides read marks'),
   { file: 'api/file_stores.test.mjs', test: '--check-bucket accepts each store with its own kind',
     reason: '--check-bucket passed a store that obeys x-amz-copy-source. Its new step leaves an empty file, '
       + 'and it warns if files.delete-url is empty.',
@@ -19,6 +26,9 @@ export default [
   { file: 'operation/metrics_page.test.mjs', test: 'the metrics reference is up to date',
     reason: 'The test pins the page of its release, which lacks the new jindou_store_available_bytes.',
     copy: ['docs/reference/metrics.md'] },
+  { file: 'security/console_access.test.mjs', test: 'pages and data have a strict policy and are not cached',
+    reason: 'The console did not show a reported profile picture that is a data: address.',
+    replace: [['doesNotMatch(policy,', `doesNotMatch(policy.replace("img-src 'self' data:", ''),`]] },
   ...[3, 6, 8, 9].flatMap((format) => ['stopped', 'killed'].map((how) => pinsFormat(
     `the data of a ${how} node of store format ${format} > gets the newest format at the start`))),
   ...[6, 8, 9].map((format) => pinsFormat(`a cluster keeps store format ${format} until it is finalized`)),

@@ -18,6 +18,6 @@ inline const target* const all_targets[]
      &raft_records,    &member_records,    &wk_yaml,
      &move_inputs,     &session_journals,  &grpc_responses,
      &client_payloads, &jwt_inputs,        &search_and_users,
-     &client_requests, &file_inputs};
+     &client_requests, &file_inputs,       &word_lists};
 
 } // namespace jindou::fuzz

@@ -8,7 +8,7 @@ set(targets
     jwt_inputs
     member_records move_inputs presence_updates raft_records session_journals wk_yaml
     proxy records remote_pushes rows search_and_users
-    webhook_answers websocket_request websocket_stream)
+    webhook_answers websocket_request websocket_stream word_lists)
 set(sources golden.cpp log_records.cpp)
 foreach(target ${targets})
   list(APPEND sources ${target}.cpp)
@@ -119,7 +119,11 @@ list(APPEND decoders
      messages/users/read_rule.cpp storage/state/reads/table_reads.cpp)
 
 list(APPEND decoders
-     actors/http/api/messages/brief_form.cpp messages/moderation/number_list.cpp)
+     actors/http/api/messages/brief_form.cpp messages/moderation/number_list.cpp
+     messages/moderation/json_words.cpp messages/moderation/shown_markdown.cpp
+     messages/moderation/term_finder.cpp messages/moderation/whole_words.cpp
+     messages/moderation/word_beginnings.cpp messages/moderation/word_forms.cpp
+     messages/moderation/word_lines.cpp messages/moderation/word_list.cpp)
 
 list(APPEND decoders
      actors/http/server/transfers/byte_range.cpp

@@ -58,6 +58,7 @@ extern const target journal;
 extern const target rows;
 extern const target search_and_users;
 extern const target client_payloads;
+extern const target word_lists;
 
 /// The target of this program, where there is one program per target.
 const target& chosen_target();

@@ -40,11 +40,23 @@ inline command::any random_report_command(random_commands& from,
   const keyed::report_part_row message{.place = keyed::report_place::message,
                                        .uid = uid,
                                        .is_recalled = from.below(2) == 0};
-  switch (from.below(4)) {
+  switch (from.below(8)) {
   case 0:
     return command::report_close{id, 1, std::string(from.below(2), 'x')};
   case 1:
     return command::report_expire{id, from.below(2) == 0 ? 0 : UINT64_MAX};
+  case 4:
+  case 5:
+    return command::report_file{
+      {.id = id,
+       .reporter = uid,
+       .parts = {{keyed::report_place::target, {}, {1, uid}}}},
+      static_cast<std::uint32_t>(from.below(12)),
+      {{message}}};
+  case 6:
+    return command::report_erase{id, uid};
+  case 7:
+    return command::removal_keep{group, uid, UINT64_MAX};
   default:
     return command::report_put{
       .id = id, .reporter = uid, .parts = {{.channel = group}, message}};
@@ -166,7 +178,9 @@ inline command::any random_social_command(random_commands& from) {
   case 11:
     return command::settings_put{uid(), group, from.below(2) == 0, {}, text()};
   case 12:
-    return random_file_command(from, group);
+    return from.below(8) == 0
+             ? command::invitations_charge{uid(), group, {uid()}, 2}
+             : random_file_command(from, group);
   default:
     return random_fourth_level_command(from, group, uid());
   }

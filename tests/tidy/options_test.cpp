@@ -69,6 +69,7 @@ std::string readers() {
             || x.path == "messages/log/state/duplicate_window.cpp"
             || x.path == "messages/log/state/retention.cpp"
             || x.path == "messages/moderation/send_rules.cpp"
+            || x.path == "messages/users/exempt_users.hpp"
             || starts_with(x.path, "cluster/")))
       all += x.text;
   return all;

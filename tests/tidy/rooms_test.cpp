@@ -60,6 +60,7 @@ const std::vector<std::string> actor_layers{
 const std::map<std::string, names> may_use{
   {"messages", {"caf"}},
   {"messages/tls", {"openssl"}},
+  {"messages/moderation", {"utf8proc.h"}},
   {"messages/reactions", {"utf8proc.h"}},
   {"messages/search", {"utf8proc.h"}},
   {"messages/wire", {"openssl", "nlohmann"}},

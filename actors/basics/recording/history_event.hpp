@@ -50,7 +50,8 @@ struct history_head {
   /// How often it has happened. The other members describe the last time.
   std::uint64_t count = 1;
   /// A push is about the message `seq`. It also replaces the pushes of the
-  /// messages from `first_seq` on. Both are 0 for a reaction.
+  /// messages from `first_seq` on. Both are 0 for a reaction. In a rejection,
+  /// `seq` is the line of the word list that has matched, or 0.
   std::uint32_t first_seq = 0, seq = 0;
   /// The reason code or the HTTP status that the client has received, or 0. For
   /// a push, it is the provider's status.

@@ -177,6 +177,7 @@ void traces::answered(connection_id from, std::span<const submit_item> items,
           *++to = x.message_id;
           *++to = x.seq << 16 | trace_word{x.flags.no_persist} << 8
                   | trace_word{x.flags.sync_once} << 9
+                  | static_cast<trace_word>(x.cause) << 10
                   | static_cast<trace_word>(x.verdict);
         }
       });
@@ -359,7 +360,8 @@ answers_trace::answers_trace(const trace& x) {
     auto rest = x.words[i + 2];
     items.push_back({x.words[i], x.words[i + 1], rest >> 16,
                      static_cast<errc>(rest & 0xff), (rest >> 8 & 1) != 0,
-                     (rest >> 8 & 2) != 0});
+                     (rest >> 8 & 2) != 0,
+                     static_cast<rejection_cause>(rest >> 10 & 0x3f)});
   }
 }
 

@@ -158,6 +158,7 @@ struct answer_trace {
   errc verdict = errc::none;
   bool no_persist = false;
   bool sync_once = false;
+  rejection_cause cause = rejection_cause::none;
 };
 
 struct answers_trace {

@@ -56,6 +56,11 @@ http_answer plain_rejection(unsigned status, std::string_view text) {
           json_object{}.text("msg", text).number("status", status).end()};
 }
 
+api_error with_cause(api_error x, std::string_view cause) {
+  x.cause = cause;
+  return x;
+}
+
 api_error invalid_request(std::string text) {
   return {400, "invalid_request", std::move(text)};
 }
@@ -86,15 +91,16 @@ api_error unavailable(std::string text, std::string detail) {
 }
 
 api_error needs_finalize(std::string_view action) {
-  return unavailable(std::string{action}
-                     + " needs `upgrade finalize` in jindou-shell");
+  auto text = std::string{action} + " needs `upgrade finalize` in jindou-shell";
+  return with_cause(unavailable(std::move(text)), "needs_upgrade");
 }
 
 api_error error_of(errc e) {
   if (e == errc::needs_upgrade)
     return needs_finalize("this call");
   if (e == errc::disk_full) // Back ends retry if `msg` begins like this.
-    return unavailable("unavailable: the disk is full");
+    return with_cause(unavailable("unavailable: the disk is full"),
+                      "disk_full");
   const auto is_temporary
     = is_fault(e) || (retryable(e) && e != errc::rate_limited);
   std::string name{to_string(e)};
@@ -114,9 +120,13 @@ api_error message_error_of(errc e) {
     return {409, "idempotency_conflict",
             "the request_id was used with another version or payload"};
   case errc::too_large:
-    return {429, "resource_exhausted", "the message has no version left"};
+    return with_cause(
+      {429, "resource_exhausted", "the message has no version left"},
+      "limit_reached");
   case errc::disk_full:
     return error_of(e);
+  case errc::needs_upgrade:
+    return with_cause(unavailable(std::string{to_string(e)}), to_string(e));
   default:
     return unavailable(std::string{to_string(e)});
   }

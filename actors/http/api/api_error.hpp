@@ -27,6 +27,15 @@ struct api_error {
   std::string_view summary = {};
   /// The time after which the call can succeed, if it is known.
   std::int64_t wait_ms = 0;
+  /// The cause for the user history, if `code` would mislead. It must be
+  /// static.
+  std::string_view cause = {};
+  /// The line of the word list that has matched. Only the user history has it.
+  std::uint32_t word_line = 0;
+
+  std::string_view cause_or_code() const {
+    return cause.empty() ? code : cause;
+  }
 };
 
 /// How the manager API shows the errors of a call.
@@ -47,6 +56,9 @@ http_answer response_for_user(const api_error& x);
 
 /// Returns `{"msg":...,"status":...}`, for a rejection before a handler runs.
 http_answer plain_rejection(unsigned status, std::string_view text);
+
+/// Returns `x` with a cause for the user history.
+api_error with_cause(api_error x, std::string_view cause);
 
 /// Returns the error with status 400.
 api_error invalid_request(std::string text);

@@ -1,6 +1,7 @@
 #include "actors/http/api/content_rules.hpp"
 
 #include "actors/node_api/social_reads.hpp"
+#include "actors/sessions/session_events.hpp"
 #include "messages/metrics/counter.hpp"
 #include "messages/moderation/send_rules.hpp"
 
@@ -10,14 +11,18 @@ namespace jindou::actors::http {
 
 namespace {
 
-api_error broken_content_rule(const http_call& call, errc why) {
+api_error broken_content_rule(const http_call& call, errc why,
+                              std::uint32_t word_line = 0) {
   call.options.counters->add(why == errc::forbidden_word
                                ? counter::words_rejected
                                : counter::moderation_rejected);
   std::string text{moderation::rejection_text(why)};
-  return why == errc::payload_too_large || why == errc::bad_shape
-           ? invalid_request(std::move(text))
-           : not_allowed(std::move(text));
+  auto res = why == errc::payload_too_large || why == errc::bad_shape
+               ? invalid_request(std::move(text))
+               : not_allowed(std::move(text));
+  res.cause = cause_of_error(why);
+  res.word_line = word_line;
+  return res;
 }
 
 } // namespace
@@ -25,9 +30,10 @@ api_error broken_content_rule(const http_call& call, errc why) {
 std::optional<api_error> objection_to_words(const http_call& call,
                                             std::string_view text) {
   const auto words = moderation::current(call.options.words);
-  if (!call.caller.is_user() || !words || !words->matches(text))
+  const auto line = call.caller.is_user() && words ? words->line_for(text) : 0;
+  if (line == 0)
     return std::nullopt;
-  return broken_content_rule(call, errc::forbidden_word);
+  return broken_content_rule(call, errc::forbidden_word, line);
 }
 
 waiting<std::optional<api_error>> objection_to_content(http_call& call,
@@ -40,7 +46,7 @@ waiting<std::optional<api_error>> objection_to_content(http_call& call,
   const auto found
     = moderation::judge_payload(rules, words.get(), channel.type, payload);
   if (found.error != errc::none)
-    co_return broken_content_rule(call, found.error);
+    co_return broken_content_rule(call, found.error, found.word_line);
   if (!found.needs_role)
     co_return std::nullopt;
   const auto facts = co_await read_member_facts(call, std::move(channel),

@@ -97,6 +97,9 @@ struct console_parts {
   std::string why_off = "the web console is off";
   /// The folder of the static files.
   std::string folder;
+  /// Returns the URL of the folder from which the pages may load users'
+  /// pictures, or "" if the node stores no files.
+  std::function<std::string()> files_source = [] { return std::string{}; };
   /// Must return true before the functions below are called.
   std::function<bool()> has_shell;
   std::function<console_role(const std::string& secret)> role_of;
@@ -162,5 +165,11 @@ serve_api(const http_options& options);
 /// Shape: `options.for_clients` is true.
 result<std::unique_ptr<http_listener>, std::string>
 serve_client_api(const http_options& options);
+
+/// Starts a server that responds only with the web console, and only to
+/// moderators.
+/// Shape: `options.for_moderators` is true.
+result<std::unique_ptr<http_listener>, std::string>
+serve_moderators(const http_options& options);
 
 } // namespace jindou::actors::http

@@ -1,13 +1,15 @@
 #pragma once
 
 #include "actors/http/api/http_call.hpp"
+#include "messages/basics/rejection_cause.hpp"
 
 #include <string>
 
 namespace jindou::actors::http {
 
-/// Returns the error of a call that is rejected for the reason `e` of a SEND.
-api_error rejected_like_send(errc e);
+/// Returns the error of a call that is rejected for the reason of a SEND. The
+/// user history then shows the same cause as for that SEND.
+api_error rejected_like_send(ruling why);
 
 /// Checks `may_write` for one channel.
 waiting<result<void, api_error>>

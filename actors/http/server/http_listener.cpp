@@ -68,6 +68,8 @@ public:
       shared_.proxies.add(*required);
       shared_.header_required = *std::move(required);
     }
+    if (o.for_moderators)
+      return open(monitor_, o.monitor_address, o.monitor_port);
     auto failed = open(api_, o.api_address, o.api_port);
     if (!failed.empty() || o.for_clients)
       return failed;

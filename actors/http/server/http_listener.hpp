@@ -59,6 +59,9 @@ struct server_options {
   /// If true, the API port is that of the client API, and there is no monitor
   /// port.
   bool for_clients = false;
+  /// If true, there is no API port, and the monitor port is that of the
+  /// moderators' console.
+  bool for_moderators = false;
   /// Returns the certificate for a new connection to the client API. If it is
   /// empty, that port has no TLS.
   std::function<std::shared_ptr<ssl_ctx_st>()> certificate;

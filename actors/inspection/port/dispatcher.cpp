@@ -97,6 +97,9 @@ std::string command_for_log(const request& x) {
   if (x.command == "files" && x.arguments.size() > 1)
     return "files " + x.arguments[0] + " for the user with the hash "
            + erasure_key(read_uid(x.arguments[1]));
+  if (x.command == "erase")
+    return "erase the user with the hash "
+           + erasure_key(read_uid(x.arguments.at(0)));
   if (x.line.size() <= bytes_max)
     return x.line;
   auto res = x.command;
@@ -129,7 +132,8 @@ void set_timing(request& x, const request_timing& now) {
 table not_for_moderators() {
   auto res = ended(outcome::refused,
                    "moderate.secret allows only the commands `reports`, "
-                   "`report` and `resolve`. See jindou-shell --help.");
+                   "`report`, `resolve`, `dismiss`, `unmute` and `unban`. See "
+                   "jindou-shell --help.");
   res.facts = {{"role", "moderate"}};
   return res;
 }

@@ -1,4 +1,7 @@
+#include "actors/inspection/actor_name.hpp"
+#include "actors/inspection/commands/member_commands.hpp"
 #include "actors/inspection/shell_call.hpp"
+#include "actors/inspection/stored/report_context.hpp"
 #include "actors/inspection/stored/report_tables.hpp"
 #include "actors/inspection/stored/stored_commands.hpp"
 #include "actors/inspection/stored/stored_reads.hpp"
@@ -6,8 +9,8 @@
 #include <algorithm>
 #include <utility>
 
-// The commands `reports`, `report` and `resolve`. They are the only ones that
-// `moderate.secret` allows.
+// The commands `reports`, `report`, `resolve` and `dismiss`. Besides `unban`
+// and `unmute`, they are the only ones that `moderate.secret` allows.
 
 namespace jindou::actors::inspection {
 
@@ -26,21 +29,54 @@ table no_such_report() {
                "there is no such report. It may have expired. See `reports`.");
 }
 
-waiting<table> run_reports(shell_call& call) {
-  const auto& asked = call.asked;
+/// Errors: what was expected.
+result<report_selection, std::string> selection_asked(const request& asked) {
   const auto state = report_term<report_state>(
     report_state_names, asked.arguments.empty() ? "open" : asked.arguments[0]);
   if (!state)
-    co_return ended(outcome::usage, "expected `open` or `closed`");
+    return std::string{"expected `open` or `closed`"};
+  const auto order = text_option(asked, "order");
+  const auto reason = text_option(asked, "reason");
+  const auto subject = text_option(asked, "kind");
+  const auto sorted = report_term<report_order>(report_order_names, order);
+  report_selection res{*state,
+                       sorted.value_or(report_order::oldest),
+                       report_term<report_reason>(report_reason_names, reason),
+                       report_term<report_kind>(report_kind_names, subject),
+                       text_option(asked, "reporter"),
+                       text_option(asked, "target")};
+  if (!order.empty() && !sorted)
+    return std::string{"--order must be `oldest` or `serious`"};
+  if (!reason.empty() && !res.reason)
+    return std::string{"--reason must be child_safety, violence, sexual, "
+                       "harassment, spam, other or blocked"};
+  if (!subject.empty() && !res.kind)
+    return std::string{"--kind must be `message`, `user` or `group`"};
+  return res;
+}
+
+waiting<table> run_reports(shell_call& call) {
+  const auto& asked = call.asked;
+  const auto by = selection_asked(asked);
+  if (!by)
+    co_return ended(outcome::usage, by.error());
   const auto page
-    = co_await list_reports(call, *state, text_option(asked, after_option.name),
+    = co_await list_reports(call, *by, text_option(asked, after_option.name),
                             std::min(asked.limit, reports_at_once_max));
   if (!page && page.error() == errc::invalid_argument)
     co_return ended(outcome::usage,
                     "--after must be the value `next` of the previous page");
   if (!page)
     co_return failed_read(page.error());
-  auto res = reports_table(page->reports);
+  const auto now = co_await read_report_context(call, page->reports);
+  auto res = reports_table(page->reports, now);
+  if (page->total)
+    res.facts = {{"matches", std::to_string(*page->total), kind::number},
+                 {"partial", yes_or_no(page->is_partial)}};
+  if (page->is_partial)
+    res.notes.push_back("Only about the oldest "
+                        + std::to_string(searched_reports_max)
+                        + " reports were searched. Close some of them.");
   add_next_fact(res, page->next);
   add_stale_fact(res, call.stale());
   co_return res;
@@ -55,7 +91,15 @@ waiting<table> run_report(shell_call& call) {
   if (call.stale())
     co_return ended(outcome::failed, "the report is not shown, because another "
                                      "node may have erased its evidence");
-  co_return report_table(*found, call.of.evidence_url);
+  const std::vector<report> one{*found};
+  const auto now = co_await read_report_context(call, one);
+  co_return report_table(*found, call.of.evidence_url, now);
+}
+
+table unfinished_resolution(errc why) {
+  return ended(outcome::failed, "the reports may not be resolved ("
+                                  + std::string{to_string(why)}
+                                  + "). Run the command again.");
 }
 
 waiting<table> run_resolve(shell_call& call) {
@@ -63,23 +107,42 @@ waiting<table> run_resolve(shell_call& call) {
   const auto actions = report_actions_in(words[0]);
   if (!actions)
     co_return ended(outcome::usage,
-                    "expected `dismiss`, or any of `recall`, `mute`, `ban` and "
-                    "`disband` with commas between them");
+                    "expected `dismiss`, or any of `recall`, `purge`, `mute`, "
+                    "`ban` and `disband` with commas between them");
   if (call.of.receives_move())
     co_return ended(outcome::failed,
                     "this node only receives a move from WuKongIM v2");
   report_resolution wanted{{words.begin() + 1, words.end()},
                            *actions,
-                           text_option(call.asked, "note")};
+                           text_option(call.asked, "note"),
+                           call.asked.as == role::moderate
+                             && call.of.raft()->has_level(fifth_feature_level)};
   const auto done
     = co_await resolve_reports(call, call.of.stats, std::move(wanted));
   if (done)
     co_return resolved_table(*done);
   if (done.error() == errc::not_found)
     co_return no_such_report();
-  co_return ended(outcome::failed, "the reports may not be resolved ("
-                                     + std::string{to_string(done.error())}
-                                     + "). Run the command again.");
+  co_return unfinished_resolution(done.error());
+}
+
+waiting<table> run_dismiss(shell_call& call) {
+  const std::string uid{read_uid(call.asked.arguments[0])};
+  if (uid.empty())
+    co_return ended(outcome::usage, "the uid must not be empty");
+  if (call.of.receives_move())
+    co_return ended(outcome::failed,
+                    "this node only receives a move from WuKongIM v2");
+  const auto done = co_await dismiss_reports_of(call, call.of.stats, uid);
+  if (!done)
+    co_return unfinished_resolution(done.error());
+  table res;
+  res.facts = {{"reporter", uid},
+               {"dismissed", std::to_string(done->count), kind::number},
+               {"more", yes_or_no(done->has_more)}};
+  if (done->has_more)
+    res.notes.emplace_back("More reports can be left. Run the command again.");
+  co_return res;
 }
 
 shell_command moderator_command(std::string_view name, role needs) {
@@ -94,7 +157,7 @@ void add_resolve_command(registry& to, const node_parts& of) {
   auto x = moderator_command("resolve", role::operate);
   x.usage = "ACTIONS ID...";
   x.sentence = "Close reports. ACTIONS is dismiss, or any of "
-               "recall,mute,ban,disband";
+               "recall,purge,mute,ban,disband";
   x.example = "resolve recall,ban 5f0c2a9e7b1d4c38a6e0f3b2d9c8a714";
   x.arguments_min = 2;
   x.arguments_max = 1 + resolved_ids_max;
@@ -102,6 +165,28 @@ void add_resolve_command(registry& to, const node_parts& of) {
                 "A note that is stored with the reports"}};
   x.run = as_call(of, run_resolve);
   to.add(std::move(x));
+}
+
+void add_dismiss_command(registry& to, const node_parts& of) {
+  auto x = moderator_command("dismiss", role::operate);
+  x.usage = "REPORTER";
+  x.sentence = "Close all open reports that a user has filed, without actions";
+  x.example = "dismiss mallory";
+  x.arguments_min = x.arguments_max = 1;
+  x.run = as_call(of, run_dismiss);
+  to.add(std::move(x));
+}
+
+std::vector<option> report_list_options() {
+  constexpr auto text = option::type::text;
+  constexpr auto most = static_cast<std::int64_t>(limits::name_bytes_max);
+  return {
+    after_option,
+    {"order", text, 1, most, "`oldest`, or `serious` for the worst first"},
+    {"reason", text, 1, most, "Only this reason, such as `spam`"},
+    {"kind", text, 1, most, "Only reports of a `message`, `user` or `group`"},
+    {"reporter", text, 1, most, "Only reports that this uid has filed"},
+    {"target", text, 1, most, "Only reports about this uid or group id"}};
 }
 
 } // namespace
@@ -112,7 +197,7 @@ void add_report_commands(registry& to, const node_parts& of) {
   list.sentence = "List the reports of users, oldest first, without evidence";
   list.example = "reports open";
   list.arguments_max = 1;
-  list.options = {after_option};
+  list.options = report_list_options();
   list.limit = browsed_rows_usual;
   list.run = as_call(of, run_reports);
   to.add(std::move(list));
@@ -125,6 +210,7 @@ void add_report_commands(registry& to, const node_parts& of) {
   one.run = as_call(of, run_report);
   to.add(std::move(one));
   add_resolve_command(to, of);
+  add_dismiss_command(to, of);
 }
 
 } // namespace jindou::actors::inspection

@@ -11,10 +11,13 @@ void add_user_commands(registry& to, const node_parts& of);
 /// Adds `channels` and `channel`.
 void add_channel_commands(registry& to, const node_parts& of);
 
-/// Adds `ban` and `unban`.
+/// Adds `ban`, `unban` and `unmute`.
 void add_ban_commands(registry& to, const node_parts& of);
 
-/// Adds `reports`, `report` and `resolve`.
+/// Adds `erase`.
+void add_erase_command(registry& to, const node_parts& of);
+
+/// Adds `reports`, `report`, `resolve` and `dismiss`.
 void add_report_commands(registry& to, const node_parts& of);
 
 /// Adds `revocations`.

@@ -201,6 +201,7 @@ void message_traces::answer(const trace& x) {
     p->id = one.id;
     p->seq = one.seq;
     p->verdict = one.verdict;
+    p->cause = one.cause;
     p->no_persist = one.no_persist;
     p->sync_once = one.sync_once;
     auto& known = by_id_[one.id];

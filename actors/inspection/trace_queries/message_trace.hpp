@@ -51,6 +51,7 @@ struct message_progress {
   message_id reported_id = 0;
   message_seq seq = 0;
   errc verdict = errc::none;
+  rejection_cause cause = rejection_cause::none;
   bool no_persist = false;
   bool sync_once = false;
 

@@ -1,6 +1,7 @@
 #include "actors/inspection/trace_queries/why_table.hpp"
 
 #include "actors/inspection/actor_name.hpp"
+#include "actors/sessions/session_events.hpp"
 #include "messages/moderation/send_rules.hpp"
 
 #include <algorithm>
@@ -26,6 +27,8 @@ constexpr std::pair<errc, std::string_view> rejection_sentences[]{
   {errc::denied, "The sender is on the deny list."},
   {errc::not_allowed, "The sender is not on the allow list."},
   {errc::not_subscribed, "The sender is not a subscriber of the channel."},
+  {errc::banned, "The sender is banned."},
+  {errc::rate_limited, "The sender exceeded a rate limit."},
   {errc::send_banned, "The sender is banned from sending to any channel."},
   {errc::vetoed, "The back end rejected the message."},
   {errc::forbidden_payload,
@@ -36,19 +39,26 @@ constexpr std::pair<errc, std::string_view> rejection_sentences[]{
   {errc::disk_full, "The disk of the store was full."},
 };
 
+constexpr std::pair<rejection_cause, std::string_view> cause_sentences[]{
+  {rejection_cause::read_only,
+   "The group is read-only. Only its owner and administrators may write."},
+  {rejection_cause::silenced, "The sender is silenced in this group."},
+  {rejection_cause::muted, "A moderator has muted the sender."},
+  {rejection_cause::channel_banned, "The channel is banned."},
+  {rejection_cause::channel_rate_limited, "The channel exceeded a rate limit."},
+};
+
 std::string rejection_sentence(const message_trace& x, const std::string& by) {
+  for (const auto& [rule, sentence] : cause_sentences)
+    if (rule == x.cause)
+      return std::string{sentence};
   for (const auto& [error, sentence] : rejection_sentences)
     if (error == x.verdict)
       return std::string{sentence};
   if (const auto text = moderation::rejection_text(x.verdict); !text.empty())
     return std::string{text};
   const auto where = by == "log" ? "the Raft log" : "the " + by + " actor";
-  const std::string who = by == "user" ? "The sender" : "The channel";
   switch (x.verdict) {
-  case errc::banned:
-    return who + " is banned.";
-  case errc::rate_limited:
-    return who + " exceeded a rate limit.";
   case errc::busy:
     return "The queue of " + where + " was full.";
   case errc::unavailable:
@@ -68,6 +78,8 @@ void explain_rejection(table& to, const message_trace& x) {
     by = "log";
   to.facts.push_back({"reason", std::string{to_string(x.verdict)}});
   to.facts.push_back({"rejected_by", by});
+  to.facts.push_back(
+    {"cause", std::string{cause_of_ruling({x.verdict, x.cause})}});
   to.notes.push_back(rejection_sentence(x, by));
 }
 

@@ -41,6 +41,12 @@ table table_of_history(const node_parts& of) {
 
 // -- events -------------------------------------------------------------------
 
+std::string reason_of_event(const found_event& x) {
+  if (is_push(x.kind))
+    return x.label;
+  return x.seq == 0 ? "" : "line " + std::to_string(x.seq);
+}
+
 std::vector<std::string> row_of_event(node_id node, const found_event& x) {
   const auto is_send = x.kind == history_kind::send_rejected;
   // A call can name a chat by both of its users.
@@ -65,8 +71,8 @@ std::vector<std::string> row_of_event(node_id node, const found_event& x) {
           unless_zero(x.id),
           is_send || is_push(x.kind) ? "" : x.label,
           unless_zero(x.first_seq),
-          unless_zero(x.seq),
-          is_push(x.kind) ? x.label : ""};
+          is_push(x.kind) ? unless_zero(x.seq) : "",
+          reason_of_event(x)};
 }
 
 table local_events(const node_parts& of, const history_query& query) {

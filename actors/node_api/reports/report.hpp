@@ -25,6 +25,12 @@ struct copied_message {
   bool is_cut = false;
   /// The keys of the channel's files that the whole payload has named.
   std::vector<std::string> file_keys = {};
+  /// When it was last edited, and when it was recalled, before this copy, or 0.
+  std::uint64_t edited = 0;
+  std::uint64_t recalled_at = 0;
+  /// The text that users see, if `is_cut` is true. It can be much longer than
+  /// `payload`, and can be any bytes too.
+  std::string shown_text = {};
 };
 
 /// The target's profile as it was when the report was filed.
@@ -36,12 +42,21 @@ struct copied_profile {
   std::vector<std::string> file_keys = {};
 };
 
-struct report_evidence {
+/// What one filing of a report has copied.
+struct evidence_copy {
+  std::uint64_t time = 0;
   /// The reported message.
   std::optional<copied_message> message = {};
   /// The messages before it, or the newest of the chat. The oldest is first.
   std::vector<copied_message> earlier = {};
   copied_profile profile = {};
+  /// It is 0 for a copy from before feature level 5.
+  std::uint32_t filing = 0;
+};
+
+/// The oldest copy, and those that later filings have added.
+struct report_evidence : evidence_copy {
+  std::vector<evidence_copy> additions = {};
 };
 
 struct report {
@@ -67,6 +82,11 @@ struct report {
   /// A closed report without actions is dismissed.
   report_actions actions = 0;
   std::string moderator_note = {};
+  /// The user who has created a reported group, if that is known.
+  std::string creator = {};
+  /// True if the target or the creator is erased. The report then keeps the uid
+  /// and the evidence until it is closed.
+  bool is_target_erased = false;
   /// Only `read_report` fills this in, and only if evidence may be shown.
   std::optional<report_evidence> evidence = {};
 };

@@ -2,10 +2,12 @@
 
 #include "actors/node_api/node_call.hpp"
 #include "actors/node_api/reports/report.hpp"
+#include "actors/node_api/reports/report_selection.hpp"
 #include "messages/metrics/metrics.hpp"
 #include "messages/options.hpp"
 
 #include <cstddef>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -16,16 +18,27 @@ namespace jindou::actors {
 /// The most reports in a page, and in one resolution.
 constexpr std::size_t reports_at_once_max = 100;
 
+/// A filter or the order `serious` covers the oldest reports up to this number.
+/// That is what 1,000 users may file in a day.
+constexpr std::size_t searched_reports_max = 20'000;
+
+/// One call of `dismiss_reports_of` closes at most so many reports.
+constexpr std::size_t dismissed_at_once_max = 1'000;
+
 struct report_page {
   std::vector<report> reports;
   /// The `after` of the next page, or "" if this is the last one.
   std::string next = {};
+  /// The number of matches on all pages, unless the selection is plain.
+  std::optional<std::size_t> total = {};
+  /// True if there are more reports than `searched_reports_max`.
+  bool is_partial = false;
 };
 
-/// Lists the reports with one state, oldest first and without evidence.
+/// Lists reports without their evidence.
 /// Shape: `after` is "" for the first page. A `limit` of 0 means the maximum.
 /// Errors: `errc::invalid_argument` if no page can have returned `after`.
-waiting<result<report_page>> list_reports(node_call& call, report_state state,
+waiting<result<report_page>> list_reports(node_call& call, report_selection by,
                                           std::string after, std::size_t limit);
 
 /// Reads a report, and logs that `reader` has read it. It has evidence unless
@@ -38,6 +51,8 @@ struct report_resolution {
   std::vector<std::string> ids;
   report_actions actions = 0;
   std::string note = {};
+  /// Marks a mute or a ban as a moderator's. It needs feature level 5.
+  bool marks_flags = false;
 };
 
 struct resolved_report {
@@ -45,6 +60,11 @@ struct resolved_report {
   /// The actions that fit this report, and were therefore run.
   report_actions actions = 0;
   channel_key target = {};
+  /// The messages that the action `purge` has deleted in this call.
+  std::size_t purged = 0;
+  /// True if `purge` has reached the limit of one call. The report then keeps
+  /// its state, and the caller must resolve it again.
+  bool has_more = false;
 };
 
 /// Runs the actions for each report, waits until they are visible on all nodes,
@@ -53,5 +73,15 @@ struct resolved_report {
 /// for no ids, too many, or a long note. Nothing has then changed.
 waiting<result<std::vector<resolved_report>>>
 resolve_reports(node_call& call, metrics_ptr stats, report_resolution x);
+
+struct dismissed_reports {
+  std::size_t count = 0;
+  /// True if the call has reached a limit, and must be repeated.
+  bool has_more = false;
+};
+
+/// Closes the open reports that one user has filed, without any action.
+waiting<result<dismissed_reports>>
+dismiss_reports_of(node_call& call, metrics_ptr stats, std::string reporter);
 
 } // namespace jindou::actors

@@ -4,6 +4,7 @@
 #include "actors/node_api/files/hold_reads.hpp"
 #include "actors/node_api/reports/report_queue.hpp"
 #include "actors/node_api/reports/report_rows.hpp"
+#include "actors/node_api/reports/report_search.hpp"
 #include "messages/basics/visible_text.hpp"
 #include "messages/files/file_keys.hpp"
 
@@ -56,14 +57,53 @@ first_listed_reports(node_call& call, report_list_row after,
   co_return res;
 }
 
+/// Returns the ids of a page of the stored list, and fills in `to.next`.
+waiting<result<std::vector<std::string>>>
+stored_page(node_call& call, report_state state, std::string after,
+            std::size_t limit, report_page& to) {
+  report_list_row from{state == report_state::open
+                         ? keyed::report_list::open
+                         : keyed::report_list::closed};
+  if (!read_report_cursor(after, from))
+    co_return errc::invalid_argument;
+  auto rows = co_await first_listed_reports(call, from, limit + 1);
+  if (!rows)
+    co_return rows.error();
+  if (rows->size() > limit) {
+    rows->pop_back();
+    to.next = report_cursor_at(rows->back());
+  }
+  std::vector<std::string> res;
+  for (auto& x : *rows)
+    res.push_back(std::move(x.id));
+  co_return res;
+}
+
+/// The same with a filter or another order.
+waiting<result<std::vector<std::string>>>
+selected_page(node_call& call, const report_selection& by, std::string after,
+              std::size_t limit, report_page& to) {
+  auto groups = call.data_groups();
+  if (!by.reporter.empty())
+    groups.assign(1, data_owner::user(by.reporter));
+  auto found = co_await search_reports(call, by.state, std::move(groups));
+  if (!found)
+    co_return found.error();
+  auto page = select_reports(std::move(found->all), by, after, limit);
+  if (!page)
+    co_return errc::invalid_argument;
+  to.next = std::move(page->next);
+  to.total = page->total;
+  to.is_partial = found->is_partial;
+  co_return std::move(page->ids);
+}
+
 /// Removes the files that an erasure or /file/delete has taken from the report.
 waiting<result<void>> drop_revoked_files(node_call& call, const std::string& id,
                                          report_evidence& from) {
-  std::vector<std::vector<std::string>*> lists{&from.profile.file_keys};
-  if (from.message)
-    lists.push_back(&from.message->file_keys);
-  for (auto& x : from.earlier)
-    lists.push_back(&x.file_keys);
+  std::vector<std::vector<std::string>*> lists;
+  for (auto* copy : copies_in(from))
+    std::ranges::copy(key_lists_in(*copy), std::back_inserter(lists));
   const auto group = group_in_report_id(id).value_or(0);
   std::vector<hold_place> places;
   for (const auto* keys : lists)
@@ -104,33 +144,24 @@ waiting<result<std::vector<report>>> find_reports(node_call& call,
   co_return res;
 }
 
-waiting<result<report_page>> list_reports(node_call& call, report_state state,
+waiting<result<report_page>> list_reports(node_call& call, report_selection by,
                                           std::string after,
                                           std::size_t limit) {
-  report_list_row from{state == report_state::open
-                         ? keyed::report_list::open
-                         : keyed::report_list::closed};
-  if (!read_report_cursor(after, from))
-    co_return errc::invalid_argument;
   if (limit == 0 || limit > reports_at_once_max)
     limit = reports_at_once_max;
-  auto rows = co_await first_listed_reports(call, from, limit + 1);
-  if (!rows)
-    co_return rows.error();
   report_page res;
-  if (rows->size() > limit) {
-    rows->pop_back();
-    res.next = report_cursor_at(rows->back());
-  }
-  std::vector<std::string> ids;
-  for (auto& x : *rows)
-    ids.push_back(std::move(x.id));
-  auto found = co_await find_reports(call, std::move(ids), false);
+  auto reading = by.is_plain() ? stored_page(call, by.state, after, limit, res)
+                               : selected_page(call, by, after, limit, res);
+  auto ids = co_await std::move(reading);
+  if (!ids)
+    co_return ids.error();
+  auto found = co_await find_reports(call, *std::move(ids), false);
   if (!found)
     co_return found.error();
   res.reports = *std::move(found);
   // Another call may have closed or reopened one between the two reads.
-  std::erase_if(res.reports, [&](const auto& x) { return x.state != state; });
+  std::erase_if(res.reports,
+                [&](const auto& x) { return x.state != by.state; });
   co_return res;
 }
 

@@ -1,17 +1,17 @@
-#include "actors/node_api/files/hold_writes.hpp"
 #include "actors/node_api/message_search.hpp"
 #include "actors/node_api/reads.hpp"
+#include "actors/node_api/reports/message_removal.hpp"
 #include "actors/node_api/reports/report_queue.hpp"
 #include "actors/node_api/reports/report_reads.hpp"
 #include "actors/node_api/reports/report_rows.hpp"
+#include "actors/node_api/reports/report_search.hpp"
+#include "actors/node_api/reports/user_purge.hpp"
 #include "actors/node_api/writes.hpp"
 #include "messages/basics/channel_id.hpp"
-#include "messages/files/file_keys.hpp"
-#include "messages/files/payload_keys.hpp"
-#include "messages/log/state/revision.hpp"
 #include "messages/metrics/counter.hpp"
 #include "messages/users/read_rule.hpp"
 
+#include <map>
 #include <set>
 #include <utility>
 
@@ -38,7 +38,7 @@ report_actions actions_that_fit(const report& x) {
     res |= bit_of(report_action::ban);
   // The flag `send_ban` has no effect on a group.
   if (can_be_restricted(x.target) && x.target.type == channel_type::person)
-    res |= bit_of(report_action::mute);
+    res |= bit_of(report_action::mute) | bit_of(report_action::purge);
   if (!x.channel.id.empty() && !has_two_ends(x.channel))
     res |= bit_of(report_action::disband);
   return res;
@@ -47,20 +47,26 @@ report_actions actions_that_fit(const report& x) {
 /// Runs the actions for the reports of one call, each once for its target.
 class action_runner {
 public:
-  action_runner(node_call& call, metrics& stats) : call_(call), stats_(stats) {
+  action_runner(node_call& call, metrics& stats, bool marks_flags)
+      : call_(call), stats_(stats), marks_flags_(marks_flags) {
     // nop
   }
 
-  waiting<result<void>> run(const report& x, report_actions chosen) {
+  waiting<result<resolved_report>> run(const report& x, report_actions chosen) {
     using enum report_action;
     for (const auto action : {recall, mute, ban, disband}) {
       if ((chosen & bit_of(action)) == 0)
         continue;
       call_.renew_deadline();
       if (auto done = co_await run_one(x, action); !done)
-        co_return done;
+        co_return done.error();
     }
-    co_return result<void>{};
+    resolved_report res{x.id, chosen, x.target};
+    // This comes last, so that a muted or banned user adds no messages to it.
+    if ((chosen & bit_of(purge)) != 0)
+      if (auto done = co_await purge_target(x, res); !done)
+        co_return done.error();
+    co_return res;
   }
 
 private:
@@ -81,47 +87,22 @@ private:
     const auto found = co_await find_messages(call_, wanted);
     if (!found || found->empty())
       co_return found ? result<void>{} : found.error();
-    // This comes first, because a retry no longer finds a recalled message.
-    if (auto done = co_await revoke_files(x.channel, found->front()); !done)
-      co_return done;
-    auto deleted = deletion_of(found->front());
-    // A stream without a sender can also belong to another message.
-    if (!deleted.streamed.empty()) {
-      fetch_streams query{x.channel, {deleted.streamed}, {}};
-      const auto shared = co_await call_.read(std::move(query));
-      if (!shared)
-        co_return shared.error();
-      if (!shared->front().empty())
-        deleted.streamed.clear();
-    }
-    std::vector<command::any> one;
-    one.emplace_back(command::messages_delete{x.channel, {deleted}});
-    const auto done
-      = co_await call_.propose(data_owner::channel(x.channel), one);
-    if (done)
-      stats_.add(counter::messages_deleted, done->front().changed);
-    co_return first_error(done);
+    message_removal removal{std::string{found->front().body.from_uid}};
+    removal.add(x.channel, found->front());
+    const auto done = co_await removal.run(call_, stats_);
+    co_return done ? result<void>{} : done.error();
   }
 
-  /// Takes those files from the chat that the sender has brought there.
-  waiting<result<void>> revoke_files(const channel_key& chat,
-                                     const stored_message& x) {
-    const auto list = managed_key_list_of(x.body.payload);
-    std::vector<hold_place> places;
-    for (auto& key : split_key_list(list ? *list : ""))
-      places.push_back(hold_place::in_chat(chat, std::move(key)));
-    auto found = co_await read_holds(call_, std::move(places));
-    if (!found)
-      co_return found.error();
-    std::vector<file_hold> holds;
-    for (auto& one : *found)
-      if (one)
-        holds.push_back(*std::move(one));
-    const command::holds_revoke how{{}, false, user_hash_of(x.body.from_uid)};
-    const auto changed = co_await revoke_holds(call_, std::move(holds), how);
-    if (!changed)
-      co_return changed.error();
-    stats_.add(counter::file_holds_revoked, *changed);
+  waiting<result<void>> purge_target(const report& x, resolved_report& to) {
+    if (!purged_.contains(x.target)) {
+      call_.renew_deadline();
+      const auto done = co_await purge_user(call_, stats_, x, budget_);
+      if (!done)
+        co_return done.error();
+      to.purged = done->messages;
+      purged_[x.target] = done->has_more;
+    }
+    to.has_more = purged_[x.target];
     co_return result<void>{};
   }
 
@@ -133,8 +114,10 @@ private:
     if (!before || call_.stale())
       co_return before ? errc::unavailable : before.error();
     result<void> done;
+    const auto marked
+      = flag | (marks_flags_ ? command::channel_flags::marks_of(flag) : 0);
     if ((before->flags & flag) == 0)
-      done = co_await change_flag(call_, channel, before->flags, flag, true);
+      done = co_await change_flag(call_, channel, before->flags, marked, true);
     if (done && flag == command::channel_flags::ban
         && channel.type == channel_type::person)
       done = co_await end_banned_sessions(call_, channel.id);
@@ -143,7 +126,11 @@ private:
 
   node_call& call_;
   metrics& stats_;
+  bool marks_flags_;
   std::set<std::pair<channel_key, std::uint32_t>> raised_;
+  purge_budget budget_;
+  /// Says for each purged user whether more messages can be left.
+  std::map<channel_key, bool> purged_;
 };
 
 waiting<result<void>> close_reports(node_call& call, metrics& stats,
@@ -151,8 +138,9 @@ waiting<result<void>> close_reports(node_call& call, metrics& stats,
                                     const std::string& note) {
   proposal_list closings;
   for (const auto& x : all)
-    closings.add(data_owner::group(group_in_report_id(x.id).value_or(0)),
-                 command::report_close{x.id, x.actions, note});
+    if (!x.has_more)
+      closings.add(data_owner::group(group_in_report_id(x.id).value_or(0)),
+                   command::report_close{x.id, x.actions, note});
   const auto done = co_await call.propose_all(std::move(closings));
   if (!done)
     co_return done.error();
@@ -174,12 +162,13 @@ resolve_reports(node_call& call, metrics_ptr stats, report_resolution x) {
   if (found->size() != x.ids.size())
     co_return errc::not_found;
   std::vector<resolved_report> res;
-  action_runner runner{call, *stats};
+  action_runner runner{call, *stats, x.marks_flags};
   for (const auto& one : *found) {
     const report_actions chosen = x.actions & actions_that_fit(one);
-    if (auto done = co_await runner.run(one, chosen); !done)
+    auto done = co_await runner.run(one, chosen);
+    if (!done)
       co_return done.error();
-    res.push_back({one.id, chosen, one.target});
+    res.push_back(*std::move(done));
   }
   call.renew_deadline();
   if (call.has_changes())
@@ -188,6 +177,26 @@ resolve_reports(node_call& call, metrics_ptr stats, report_resolution x) {
   if (auto done = co_await close_reports(call, *stats, res, x.note); !done)
     co_return done.error();
   co_return res;
+}
+
+waiting<result<dismissed_reports>>
+dismiss_reports_of(node_call& call, metrics_ptr stats, std::string reporter) {
+  data_owners group(1, data_owner::user(reporter));
+  const auto found
+    = co_await search_reports(call, report_state::open, std::move(group));
+  if (!found || call.stale())
+    co_return found ? errc::unavailable : found.error();
+  std::vector<resolved_report> all;
+  for (const auto& x : found->all)
+    if (!reporter.empty() && x.reporter == reporter
+        && all.size() < dismissed_at_once_max)
+      all.push_back({x.id});
+  const std::string no_note;
+  if (auto done = co_await close_reports(call, *stats, all, no_note); !done)
+    co_return done.error();
+  co_return dismissed_reports{all.size(),
+                              all.size() == dismissed_at_once_max
+                                || (found->is_partial && !all.empty())};
 }
 
 } // namespace jindou::actors

@@ -13,50 +13,104 @@ namespace jindou::actors {
 
 namespace {
 
-using keyed::report_part_row;
+using keyed::report_copy_row;
 using keyed::report_place;
 
 constexpr std::size_t group_digits = 3;
 
-report_part_row part_of_message(report_place at, const copied_message& x) {
-  return {
-    at,           x.from_uid, {},     x.payload,     key_list_of(x.file_keys),
-    x.message_id, x.seq,      x.time, x.is_recalled, x.is_cut};
+report_copy_row row_of_message(report_place at, const copied_message& x) {
+  return {{at,
+           x.from_uid,
+           {},
+           x.payload,
+           key_list_of(x.file_keys),
+           x.message_id,
+           x.seq,
+           x.time,
+           x.is_recalled,
+           x.is_cut},
+          x.shown_text,
+          x.is_recalled ? x.recalled_at : x.edited};
 }
 
-copied_message message_in_part(report_part_row x) {
-  return {
-    std::move(x.uid),  x.message_id,  x.seq,    x.time,
-    std::move(x.text), x.is_recalled, x.is_cut, split_key_list(x.file_keys)};
+copied_message message_in_row(report_copy_row x) {
+  return {std::move(x.uid),
+          x.message_id,
+          x.seq,
+          x.time,
+          std::move(x.text),
+          x.is_recalled,
+          x.is_cut,
+          split_key_list(x.file_keys),
+          x.is_recalled ? 0 : x.changed,
+          x.is_recalled ? x.changed : 0,
+          std::move(x.shown_text)};
 }
 
-void take_report_part(report& to, report_evidence& seen, report_part_row x) {
+std::vector<report_copy_row> rows_of_copy(const evidence_copy& x,
+                                          const channel_key& target) {
+  const auto& profile = x.profile;
+  std::vector<report_copy_row> res{
+    {{report_place::name, {}, target, profile.name}},
+    {{report_place::logo,
+      {},
+      target,
+      profile.logo,
+      key_list_of(profile.file_keys)}},
+    {{report_place::extra, {}, target, profile.extra}},
+  };
+  if (x.message)
+    res.push_back(row_of_message(report_place::message, *x.message));
+  auto place = static_cast<unsigned>(report_place::first_earlier);
+  for (const auto& one : x.earlier)
+    res.push_back(row_of_message(static_cast<report_place>(place++), one));
+  return res;
+}
+
+void take_evidence_row(evidence_copy& to, report_copy_row x) {
   switch (x.place) {
-  case report_place::chat:
-    to.channel = std::move(x.channel);
-    break;
-  case report_place::target:
-    to.target = std::move(x.channel);
-    break;
-  case report_place::moderator_note:
-    to.moderator_note = std::move(x.text);
-    break;
   case report_place::name:
-    seen.profile.name = std::move(x.text);
+    to.profile.name = std::move(x.text);
     break;
   case report_place::logo:
-    seen.profile.logo = std::move(x.text);
-    seen.profile.file_keys = split_key_list(x.file_keys);
+    to.profile.logo = std::move(x.text);
+    to.profile.file_keys = split_key_list(x.file_keys);
     break;
   case report_place::extra:
-    seen.profile.extra = std::move(x.text);
+    to.profile.extra = std::move(x.text);
     break;
   case report_place::message:
-    seen.message = message_in_part(std::move(x));
+    to.message = message_in_row(std::move(x));
     break;
   default:
-    seen.earlier.push_back(message_in_part(std::move(x)));
+    to.earlier.push_back(message_in_row(std::move(x)));
   }
+}
+
+/// The rows come in the order of their filings.
+void take_report_row(report& to, std::vector<evidence_copy>& copies,
+                     report_copy_row x) {
+  if (x.place == report_place::chat) {
+    to.channel = std::move(x.channel);
+  } else if (x.place == report_place::target && x.uid.empty()) {
+    to.target = std::move(x.channel);
+  } else if (x.place == report_place::target) {
+    to.creator = std::move(x.uid);
+  } else if (x.place == report_place::moderator_note) {
+    to.moderator_note = std::move(x.text);
+  } else {
+    if (copies.empty() || copies.back().filing != x.filing)
+      copies.push_back({.time = x.copied, .filing = x.filing});
+    take_evidence_row(copies.back(), std::move(x));
+  }
+}
+
+command::report_put filing_without_evidence(const report& x) {
+  command::report_put res{x.id,   x.reporter,   x.kind, x.reason,
+                          x.note, x.message_id, x.seq};
+  res.parts = {{report_place::chat, {}, x.channel},
+               {report_place::target, {}, x.target}};
+  return res;
 }
 
 } // namespace
@@ -83,27 +137,42 @@ std::optional<group_id> group_in_report_id(std::string_view id) {
 }
 
 command::report_put filing_of(const report& x) {
-  command::report_put res{x.id,   x.reporter,   x.kind, x.reason,
-                          x.note, x.message_id, x.seq};
+  auto res = filing_without_evidence(x);
+  for (const keyed::report_part_row& row :
+       rows_of_copy(x.evidence.value_or(report_evidence{}), x.target))
+    res.parts.push_back(row);
+  return res;
+}
+
+command::report_file added_filing_of(const report& x) {
   const auto seen = x.evidence.value_or(report_evidence{});
-  const auto& profile = seen.profile;
-  res.parts = {
-    {report_place::chat, {}, x.channel},
-    {report_place::target, {}, x.target},
-    {report_place::name, {}, x.target, profile.name},
-    {report_place::logo,
-     {},
-     x.target,
-     profile.logo,
-     key_list_of(profile.file_keys)},
-    {report_place::extra, {}, x.target, profile.extra},
-  };
-  if (seen.message)
-    res.parts.push_back(part_of_message(report_place::message, *seen.message));
-  auto place = static_cast<unsigned>(report_place::first_earlier);
-  for (const auto& one : seen.earlier)
-    res.parts.push_back(
-      part_of_message(static_cast<report_place>(place++), one));
+  command::report_file res{filing_without_evidence(x), seen.filing,
+                           rows_of_copy(seen, x.target)};
+  if (!x.creator.empty())
+    res.copies.push_back({{report_place::target, x.creator}});
+  return res;
+}
+
+std::vector<evidence_copy*> copies_in(report_evidence& x) {
+  std::vector<evidence_copy*> res{&x};
+  for (auto& one : x.additions)
+    res.push_back(&one);
+  return res;
+}
+
+std::vector<const evidence_copy*> copies_in(const report_evidence& x) {
+  std::vector<const evidence_copy*> res{&x};
+  for (const auto& one : x.additions)
+    res.push_back(&one);
+  return res;
+}
+
+std::vector<std::vector<std::string>*> key_lists_in(evidence_copy& x) {
+  std::vector<std::vector<std::string>*> res{&x.profile.file_keys};
+  if (x.message)
+    res.push_back(&x.message->file_keys);
+  for (auto& one : x.earlier)
+    res.push_back(&one.file_keys);
   return res;
 }
 
@@ -121,11 +190,17 @@ report report_from(stored_report x, bool with_evidence) {
              .closed = head.closed,
              .expires = head.expires(),
              .actions = head.actions};
-  report_evidence seen;
+  res.is_target_erased = x.has_erased_subject;
+  std::vector<evidence_copy> copies;
   for (auto& part : x.parts)
-    take_report_part(res, seen, std::move(part));
-  if (with_evidence)
-    res.evidence = std::move(seen);
+    take_report_row(res, copies, {std::move(part), {}, 0, 0, head.copied});
+  for (auto& row : x.copies)
+    take_report_row(res, copies, std::move(row));
+  if (with_evidence && copies.empty())
+    res.evidence = report_evidence{};
+  else if (with_evidence)
+    res.evidence
+      = report_evidence{copies.front(), {copies.begin() + 1, copies.end()}};
   return res;
 }
 

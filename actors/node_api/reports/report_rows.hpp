@@ -16,6 +16,9 @@ constexpr std::size_t earlier_messages_max = 5;
 constexpr std::size_t earlier_payload_bytes_max = 1'024;
 constexpr std::size_t reported_payload_bytes_max
   = keyed::report_part_row::text_bytes_max;
+constexpr std::size_t earlier_text_bytes_max = 8'192;
+constexpr std::size_t reported_text_bytes_max
+  = keyed::report_copy_row::shown_text_bytes_max;
 constexpr std::size_t files_per_message_max = 10;
 
 /// Derives the id from the reporter, the chat and the message. A report of a
@@ -29,6 +32,16 @@ std::optional<group_id> group_in_report_id(std::string_view id);
 /// Returns the command that files a report.
 /// Shape: `x` has evidence within the limits above.
 command::report_put filing_of(const report& x);
+
+/// The same from feature level 5 on. `x.evidence` has the number of its filing.
+command::report_file added_filing_of(const report& x);
+
+/// Returns the oldest copy and the additions.
+std::vector<evidence_copy*> copies_in(report_evidence& x);
+std::vector<const evidence_copy*> copies_in(const report_evidence& x);
+
+/// Returns the lists of the keys that a copy has.
+std::vector<std::vector<std::string>*> key_lists_in(evidence_copy& x);
 
 /// The result has evidence if `with_evidence` is true.
 report report_from(stored_report x, bool with_evidence);

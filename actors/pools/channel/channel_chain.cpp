@@ -14,6 +14,27 @@
 
 namespace jindou::actors {
 
+namespace {
+
+/// Ends the chain, and leaves the cause for the history and the traces.
+step reject_batch(distribution& x, ruling why) {
+  for (auto& item : x.batch().items)
+    item.cause = why.cause;
+  return step::stop(why.error);
+}
+
+/// In a read-only group, only the members with a role may write.
+step check_role(distribution& x, channel_follower& of, std::uint32_t flags) {
+  if ((flags & command::channel_flags::read_only) == 0)
+    return step::next();
+  const auto res = of.need_role(x.from_uid, x.from->arrived_ns());
+  return res.what == step::kind::stop && res.error == errc::not_allowed
+           ? reject_batch(x, permission::in_read_only_group)
+           : res;
+}
+
+} // namespace
+
 void channel_services::build_chains() {
   auto make = [this](event_type event) {
     auto res = std::make_shared<handler_chain<distribution>>(
@@ -68,7 +89,8 @@ step channel_state::check_rate(distribution& x) {
       || self.bucket_.admit(limit, x.size, services.steady_ms()))
     return charge_only ? step::stop(errc::none) : step::next();
   services.stats->add(counter::sends_rate_limited, x.size);
-  return step::stop(errc::rate_limited);
+  return reject_batch(
+    x, {errc::rate_limited, rejection_cause::channel_rate_limited});
 }
 
 step channel_state::check_view(distribution& x) {
@@ -87,7 +109,7 @@ step channel_state::check_permission(distribution& x) {
                  ? 0
                  : self.follower_.lists.flags();
   if (auto e = permission::of_channel(key.type, flags); e != errc::none)
-    return step::stop(e);
+    return reject_batch(x, permission::by_channel(e, false));
   auto came = x.from->arrived_ns();
   auto sure = by_http || self.follower_.reader.knows_accounts(came);
   permission::sender who{x.from_uid, by_http,
@@ -109,11 +131,11 @@ step channel_state::check_permission(distribution& x) {
   if (!sure && (who.system_account || to_system || verdict != errc::none))
     return self.follower_.reader.ask_accounts(came);
   if (verdict != errc::none)
-    return step::stop(verdict);
-  if ((flags & command::channel_flags::read_only) == 0
-      || !permission::asks_channel(who, key.type, key.id))
-    return step::next();
-  return self.follower_.need_role(x.from_uid, came);
+    return reject_batch(
+      x, permission::by_channel(verdict, self.follower_.lists.is_user_group()));
+  return permission::asks_channel(who, key.type, key.id)
+           ? check_role(x, self.follower_, flags)
+           : step::next();
 }
 
 /// The first message of two people and of a customer does, and every command,

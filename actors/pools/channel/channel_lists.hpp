@@ -47,12 +47,16 @@ public:
   void edit(std::span<const command::any> commands,
             std::span<const command::applied> results, bool may_move);
 
-  /// Notes that a `group_create` has stored the channel's record.
+  /// Notes that a `group_create` has stored the record of a user group.
   void note_record();
 
   /// Returns the `command::channel_flags` of the channel record.
   std::uint32_t flags() const {
     return flags_;
+  }
+
+  bool is_user_group() const {
+    return is_user_group_;
   }
 
   /// Returns the version of the lists at the last `assign`. A command channel
@@ -99,6 +103,7 @@ private:
   bool is_receiver(std::string_view uid) const;
 
   std::uint32_t flags_ = 0;
+  bool is_user_group_ = false;
   std::uint64_t assigned_version_ = 0;
   subscriber_set subscribers_;
   subscriber_set denied_;

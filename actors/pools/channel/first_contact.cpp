@@ -4,6 +4,7 @@
 #include "actors/pools/channel/permission.hpp"
 #include "messages/log/commands/command.hpp"
 #include "messages/metrics/counter.hpp"
+#include "messages/users/exempt_users.hpp"
 
 #include <vector>
 
@@ -26,7 +27,7 @@ step channel_state::count_contact(distribution& x) {
     return step::next();
   const auto most = services.config->rates.new_contacts_per_day;
   if (most == 0 || !x.batch().from || !x.has_stored_items()
-      || !services.takes_contacts())
+      || !services.takes_contacts() || is_exempt(*services.config, x.from_uid))
     return step::next();
   const std::string peer{permission::person_to_ask(
     {x.from_uid, false, services.is_system(x.from_uid)}, key.type, key.id)};

@@ -22,6 +22,25 @@ errc of_channel(std::uint8_t type, std::uint32_t flags) {
   return errc::none;
 }
 
+ruling of_user(std::uint32_t flags) {
+  namespace flag = command::channel_flags;
+  if ((flags & flag::ban) != 0)
+    return {errc::banned};
+  if ((flags & flag::send_ban) == 0)
+    return {};
+  return {errc::send_banned, (flags & flag::muted_by_moderator) != 0
+                               ? rejection_cause::muted
+                               : rejection_cause::none};
+}
+
+ruling by_channel(errc verdict, bool is_user_group) {
+  if (verdict == errc::banned)
+    return {verdict, rejection_cause::channel_banned};
+  if (verdict == errc::denied && is_user_group)
+    return {verdict, rejection_cause::silenced};
+  return {verdict};
+}
+
 namespace {
 
 bool is_trusted(const sender& who) {

@@ -2,6 +2,7 @@
 
 #include "messages/basics/errc.hpp"
 #include "messages/basics/ids.hpp"
+#include "messages/basics/rejection_cause.hpp"
 #include "messages/pools/views.hpp"
 
 #include <cstdint>
@@ -16,6 +17,17 @@ namespace jindou::actors::permission {
 /// Rules about the channel alone, once per batch. `flags` are
 /// `command::channel_flags`; a missing record is no fault.
 errc of_channel(std::uint8_t type, std::uint32_t flags);
+
+/// Rules about the sender alone. `flags` are those of the channel (uid,
+/// person).
+ruling of_user(std::uint32_t flags);
+
+/// Adds the cause to a result of `of_channel` or `of_group`.
+ruling by_channel(errc verdict, bool is_user_group);
+
+/// The result for a member without a role in a read-only group.
+constexpr ruling in_read_only_group{errc::not_allowed,
+                                    rejection_cause::read_only};
 
 /// What is known of a sender before any list is read.
 struct sender {

@@ -1,5 +1,6 @@
 // Builds the chains of a user, and has the handlers of the OnSend chain.
 
+#include "actors/pools/channel/permission.hpp"
 #include "actors/pools/user/user.hpp"
 #include "actors/pools/user/user_jwt.hpp"
 #include "actors/pools/user/user_marks.hpp"
@@ -14,6 +15,7 @@
 #include "messages/moderation/payload_reading.hpp"
 #include "messages/moderation/send_rules.hpp"
 #include "messages/rate_limits.hpp"
+#include "messages/users/exempt_users.hpp"
 #include "messages/wire/json_text.hpp"
 
 namespace jindou::actors {
@@ -261,22 +263,21 @@ step user_state::check_send_ban(sending& x) {
     self.fetch_view(-1);
     return step::retry();
   }
-  auto verdict = errc::none;
-  if (stale || x.late)
-    verdict = errc::unavailable;
-  else if ((self.channel_flags_ & command::channel_flags::ban) != 0)
-    verdict = errc::banned; // the end of the session is on its way
-  else if ((self.channel_flags_ & command::channel_flags::send_ban) != 0)
-    verdict = errc::send_banned;
+  // After a ban, the end of the session is on its way.
+  const auto found = stale || x.late ? ruling{errc::unavailable}
+                                     : permission::of_user(self.channel_flags_);
   if (!x.verdicts) { // After the veto, the items exist and are checked again.
     x.items.clear(); // may run once more after a fault
     x.items.reserve(x.frames.size());
     for (auto* f : x.frames)
       x.items.push_back(item_of(*f));
   }
-  if (verdict != errc::none)
+  if (found.error != errc::none)
     for (auto& item : x.items)
-      item.verdict = item.verdict == errc::none ? verdict : item.verdict;
+      if (item.verdict == errc::none) {
+        item.verdict = found.error;
+        item.cause = found.cause;
+      }
   return step::next();
 }
 
@@ -286,7 +287,8 @@ std::size_t user_state::admitted(std::string_view ip, std::size_t n) {
   auto limit = services_->send_rate();
   auto& rates = services_->config->rates;
   rate by_address{rates.ip_per_second, rates.ip_burst};
-  if (!limit.limited() && !by_address.limited())
+  if ((!limit.limited() && !by_address.limited())
+      || is_exempt(*services_->config, uid_))
     return n;
   auto now = services_->steady_ms();
   auto allowed = n;
@@ -313,7 +315,8 @@ step user_state::check_rates(sending& x) {
     else if (good(item))
       --allowed;
   }
-  if (services.config->moderation.on)
+  if (services.config->moderation.on
+      && !is_exempt(*services.config, x.self->uid_))
     charge_large_sends(services, x.self->bucket_, x.items);
   return step::next();
 }

@@ -1,6 +1,7 @@
 // The handlers of the Connect chain.
 
 #include "actors/pools/user/user.hpp"
+#include "actors/pools/user/user_rejections.hpp"
 #include "actors/pools/user/user_slots.hpp"
 #include "actors/sessions/jwt/profile_claims.hpp"
 #include "actors/sessions/presence/member_sessions.hpp"
@@ -35,6 +36,18 @@ void welcome_when_known(const user_services& services, const login& x,
     to->welcome(connack);
   };
   services.member->presence->log_in(*to, make_reply<void>(std::move(known)));
+}
+
+/// Returns the change of the profile that the JWT of a login asks for.
+std::optional<command::profile_put>
+profile_of_login(const user_services& services, const login& x) {
+  if (!x.claims)
+    return std::nullopt;
+  const auto words = moderation::current(services.words);
+  if (const auto line = jwt::line_for_name(*x.claims, *x.view, words.get());
+      line != 0)
+    record_rejected_name(services, *x.from->content.from, line);
+  return jwt::profile_update(*x.claims, *x.view, words.get());
 }
 
 } // namespace
@@ -99,8 +112,7 @@ step user_state::establish(login& x) {
   self.services_->report(*session, true);
   welcome_when_known(*self.services_, x, std::move(connack));
   // The login does not wait for the profile. If it fails, the next one retries.
-  if (auto update
-      = x.claims ? jwt::profile_update(*x.claims, *x.view) : std::nullopt) {
+  if (auto update = profile_of_login(*self.services_, x)) {
     const auto owner = data_owner::channel(update->channel);
     static_cast<void>(self.propose_all({*std::move(update)}, owner));
   }

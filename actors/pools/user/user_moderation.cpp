@@ -7,6 +7,7 @@
 #include "messages/metrics/counter.hpp"
 #include "messages/moderation/payload_reading.hpp"
 #include "messages/moderation/send_rules.hpp"
+#include "messages/users/exempt_users.hpp"
 
 #include <caf/send.hpp>
 
@@ -45,6 +46,7 @@ void judge_sends(const user_services& services, sending& x) {
                                                      known_facts(x.items[i]))
                          : moderation::payload_verdict{errc::forbidden_channel};
     reject_by_rule(services, x.items[i], found.error);
+    x.items[i].word_line = found.word_line;
     if (found.needs_role)
       x.needs_role.push_back(i);
   }
@@ -54,6 +56,8 @@ void judge_sends(const user_services& services, sending& x) {
 
 step moderation_handler::limit_connections(login& x) {
   const auto& services = *x.self->services_;
+  if (is_exempt(*services.config, x.who.uid))
+    return step::next();
   // Other nodes do not tell the device id. So a session there counts, unless a
   // master device ends it by its flag.
   const auto stays_elsewhere = [&](const online_device& old) {
@@ -74,6 +78,8 @@ step moderation_handler::limit_connections(login& x) {
 step moderation_handler::limit_logins(login& x) {
   constexpr auto logins_of_user = declared_rate<rate_limits::user_logins>;
   const auto& services = *x.self->services_;
+  if (is_exempt(*services.config, x.who.uid))
+    return step::next();
   return services.login_rates->take(logins_of_user, x.who.uid, 1,
                                     services.steady_ms())
              == 1

@@ -3,6 +3,7 @@
 #include "actors/basics/recording/history_pool.hpp"
 #include "actors/sessions/jwt/token.hpp"
 #include "actors/sessions/session_events.hpp"
+#include "messages/metrics/counter.hpp"
 
 #include <algorithm>
 
@@ -42,6 +43,8 @@ void record_rejected_items(user_history& to,
     i += count - 1;
     auto event = event_at(i);
     event.count = count;
+    event.cause = cause_of_ruling({items[i].verdict, items[i].cause});
+    event.seq = items[i].word_line;
     if (items[i].veto_reason != 0)
       event.code = items[i].veto_reason;
     to.record(event);
@@ -62,6 +65,16 @@ void record_rejected_login(const user_services& services, const login& x,
     event, x.view && x.view->exists ? uid_proof::stored : uid_proof::none);
 }
 
+void record_rejected_name(const user_services& services, const session& from,
+                          std::uint32_t word_line) {
+  services.stats->add(counter::words_rejected);
+  auto event = session_event(from, history_kind::call_rejected,
+                             cause_of_error(errc::forbidden_word));
+  event.label = "login: the claim name of the JWT is not stored";
+  event.seq = word_line;
+  services.user_events->record(event);
+}
+
 void record_rejected_sends(const user_services& services, const sending& x) {
   record_rejected_items(*services.user_events, x.items, [&](std::size_t i) {
     return rejected_send_event(*x.from->content.from, *x.frames[i],
@@ -77,12 +90,7 @@ void record_rejected_sends(const user_services& services, const session& from,
     frame.channel_type = x.channel.type;
     frame.channel_id = x.channel_id;
     frame.client_msg_no = item.client_msg_no;
-    auto res = rejected_send_event(from, frame, item.message_id, item.verdict);
-    if (item.verdict == errc::banned)
-      res.cause = "channel_banned";
-    else if (item.verdict == errc::rate_limited)
-      res.cause = "channel_rate_limited";
-    return res;
+    return rejected_send_event(from, frame, item.message_id, item.verdict);
   });
 }
 

@@ -5,11 +5,23 @@
 
 namespace jindou::actors::jwt {
 
-std::optional<command::profile_put> profile_update(const claims& x,
-                                                   const user_view& view) {
-  if (!x.name && !x.picture)
+std::uint32_t line_for_name(const claims& x, const user_view& view,
+                            const moderation::word_list* words) {
+  if (words == nullptr || words->rule() != moderation::word_rule::whole_words
+      || !x.name || *x.name == view.claimed_name)
+    return 0;
+  // The stored name is shorter, and has no control characters between words.
+  const auto stored = profile_from_claims(x.uid, x.name, std::nullopt, 0);
+  return words->line_for(stored.change.name.value_or(""));
+}
+
+std::optional<command::profile_put>
+profile_update(const claims& x, const user_view& view,
+               const moderation::word_list* words) {
+  const auto name = line_for_name(x, view, words) == 0 ? x.name : std::nullopt;
+  if (!name && !x.picture)
     return std::nullopt;
-  auto res = profile_from_claims(x.uid, x.name, x.picture,
+  auto res = profile_from_claims(x.uid, name, x.picture,
                                  static_cast<std::uint64_t>(x.issued_s));
   const keyed::profile_row last{.channel = {},
                                 .claimed_name = view.claimed_name,

@@ -2,17 +2,26 @@
 
 #include "actors/sessions/jwt/claims.hpp"
 #include "messages/log/commands/social_commands.hpp"
+#include "messages/moderation/word_list.hpp"
 #include "messages/tables/table_commands.hpp"
 
 #include <optional>
 
 namespace jindou::actors::jwt {
 
+/// Returns the line of the word list that forbids the claim `name`, or 0. A
+/// name that an earlier token has set is not checked again. `words` may be
+/// null.
+std::uint32_t line_for_name(const claims& x, const user_view& view,
+                            const moderation::word_list* words);
+
 /// Returns the command that updates the user's profile, if the claims `name`
-/// and `picture` change it. So a later login writes nothing. Pure. Shape:
-/// the view was read with `fetch_user::with_revocation`.
-std::optional<command::profile_put> profile_update(const claims& x,
-                                                   const user_view& view);
+/// and `picture` change it. So a later login writes nothing. It leaves out a
+/// name that `words` forbids. Pure.
+/// Shape: the view was read with `fetch_user::with_revocation`.
+std::optional<command::profile_put>
+profile_update(const claims& x, const user_view& view,
+               const moderation::word_list* words);
 
 /// Returns the command that notes the user's first login, if this is one. A JWT
 /// creates no record of its user, and the succession in user groups needs to

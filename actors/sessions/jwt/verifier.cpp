@@ -3,6 +3,7 @@
 #include "actors/basics/log.hpp"
 #include "actors/sessions/jwt/explanation.hpp"
 #include "messages/metrics/counter.hpp"
+#include "messages/rate_limits.hpp"
 #include "messages/users/revocation.hpp"
 #include "messages/wire/sha256.hpp"
 
@@ -24,8 +25,9 @@ bool lacks_key(const verdict& x) {
 
 verifier::verifier(verifier_parts parts)
     : parts_(std::move(parts)),
-      failures_(parts_.config->jwt.failures_per_minute) {
-  // nop
+      failures_(parts_.config->jwt.failures_per_minute),
+      expired_checks_(rate_limits::expired_tokens.amount) {
+  static_assert(rate_limits::expired_tokens.period == rate_limits::minute);
 }
 
 // -- the steps of a login -----------------------------------------------------
@@ -78,7 +80,9 @@ verdict verifier::accept(claims_ptr x, const user_view& view,
 rejection verifier::reject(rejection why, std::string_view ip,
                            std::string_view token) {
   ++rejections_[static_cast<std::size_t>(why)];
-  if (errc_of(why) == errc::auth_failed)
+  // An expired token is no guess, and a whole office can have one after a
+  // night.
+  if (errc_of(why) == errc::auth_failed && why != rejection::expired)
     note_failure(ip);
   std::unique_lock guard{mx_};
   const auto others = lines_.admit(why, parts_.steady_ms());
@@ -122,23 +126,41 @@ verdict verifier::check_now(claims_ptr x) const {
   return x;
 }
 
-verdict verifier::check(std::string_view token) {
-  const auto parsed = parse_token(token);
+/// True if the token says that it has expired, and its address has had too many
+/// signature checks of such tokens. The token fails with any signature.
+bool verifier::skips_signature(const token_parts& x,
+                               std::string_view ip) const {
+  std::unique_lock guard{mx_};
+  if (!expired_checks_.is_blocked(ip, parts_.steady_ms()))
+    return false;
+  guard.unlock();
+  const auto unverified
+    = parse_claims(x.payload, parts_.config->jwt, x.signed_with->family);
+  return unverified
+         && check_times(**unverified, parts_.now_ms()) == rejection::expired;
+}
+
+verdict verifier::check(const request& x) {
+  const auto parsed = parse_token(x.token);
   if (!parsed)
     return parsed.error();
+  if (skips_signature(*parsed, x.ip))
+    return rejection::expired;
   std::unique_lock guard{mx_};
   const auto keys = keys_;
   guard.unlock();
   parts_.stats->add(counter::jwt_verifications);
   if (const auto good = check_signature(*parsed, *keys); !good)
-    return good.error() == rejection::unknown_key ? without_key(*parsed)
+    return good.error() == rejection::unknown_key ? without_key(*parsed, x.ip)
                                                   : good.error();
   auto res = parse_claims(parsed->payload, parts_.config->jwt,
                           parsed->signed_with->family);
   if (!res)
     return res;
-  const auto digest = wire::sha256(as_bytes(token));
+  const auto digest = wire::sha256(as_bytes(x.token));
   guard.lock();
+  if (check_times(**res, parts_.now_ms()) == rejection::expired)
+    expired_checks_.note_failure(x.ip, parts_.steady_ms());
   if (keys == keys_) // Otherwise its key may have been removed meanwhile.
     cache_.add(digest, *res);
   guard.unlock();
@@ -147,20 +169,23 @@ verdict verifier::check(std::string_view token) {
 
 /// A token that no key could make valid gets its final rejection at once, and
 /// causes no fetch. An old token of a removed key is the usual case.
-verdict verifier::without_key(const token_parts& x) const {
+verdict verifier::without_key(const token_parts& x, std::string_view ip) {
   const auto& rules = parts_.config->jwt;
   if (rules.jwks_file.empty() && rules.jwks_url.empty())
     return rejection::wrong_algorithm;
   const auto unverified = parse_claims(x.payload, rules, x.signed_with->family);
   if (!unverified)
     return unverified.error();
-  return check_times(**unverified, parts_.now_ms())
-    .value_or(rejection::unknown_key);
+  const auto wrong = check_times(**unverified, parts_.now_ms());
+  // `reject` does not count this cause, but this token may be forged.
+  if (wrong == rejection::expired)
+    note_failure(ip);
+  return wrong.value_or(rejection::unknown_key);
 }
 
 void verifier::work_on(request x) {
   // Earlier tokens in the queue may have used up the failures of the address.
-  auto res = is_blocked(x.ip) ? rejection::too_many_failures : check(x.token);
+  auto res = is_blocked(x.ip) ? rejection::too_many_failures : check(x);
   if (!lacks_key(res) || !parts_.fetch_keys)
     return finish(x, std::move(res));
   const auto now = parts_.steady_ms();
@@ -238,6 +263,7 @@ std::int64_t verifier::step() {
     sweep_at_ms_ = now + (5 * idle_step_ms);
     const std::lock_guard guard{mx_};
     failures_.sweep(now);
+    expired_checks_.sweep(now);
   }
   return waiting_for_keys_.empty() ? idle_step_ms : waiting_step_ms;
 }
@@ -271,7 +297,7 @@ void verifier::on_fetched(result<key_list, std::string> set) {
     use_fetched(*std::move(set), failed_before);
   }
   for (const auto& x : std::exchange(waiting_for_keys_, {})) {
-    auto res = check(x.token);
+    auto res = check(x);
     const auto is_final = !lacks_key(res) || (good && x.caused_fetch);
     finish(x, is_final ? std::move(res) : rejection::keys_unavailable);
   }

@@ -119,8 +119,9 @@ private:
 
   void warn_of_future_revocation();
   verdict check_now(claims_ptr x) const;
-  verdict check(std::string_view token);
-  verdict without_key(const token_parts& x) const;
+  verdict check(const request& x);
+  bool skips_signature(const token_parts& x, std::string_view ip) const;
+  verdict without_key(const token_parts& x, std::string_view ip);
   void work_on(request x);
   void finish(const request& x, verdict res);
   bool replace_keys(key_list fresh, bool secrets);
@@ -136,6 +137,8 @@ private:
   std::shared_ptr<const key_list> keys_ = std::make_shared<key_list>();
   claims_cache cache_;
   failure_limit failures_;
+  /// Counts the signature checks of expired tokens.
+  failure_limit expired_checks_;
   log_limits<rejection> lines_{10'000};
   log_limit future_warnings_{60'000};
 

@@ -235,37 +235,32 @@ void node::impl::add_gauges() {
   if (peers_)
     add_member_gauges(*stats_, replicas_->host(), peers_, watch_);
   add_store_gauges(*stats_, replicas_.get());
-  add_load_gauges();
-}
-
-void node::impl::add_load_gauges() {
-  auto add = [this](const char* name, const char* help, const char* labels,
-                    std::function<double()> read) {
-    stats_->gauge(name, help, labels, std::move(read));
+  auto add = [this](const char* name, const char* help, auto read) {
+    stats_->gauge(name, help, "",
+                  [read] { return static_cast<double>(read()); });
   };
-  auto as_double = [](auto x) { return static_cast<double>(x); };
   add("jindou_connections",
       "Number of open client connections on this node, including those that "
       "have not logged in.",
-      "", [=, this] { return as_double(gateway_->connection_count()); });
+      [this] { return gateway_->connection_count(); });
   add("jindou_memory_limit_bytes",
       "Bytes of memory that the node may use: the lowest of "
       "node.memory-bytes-max, the limit of its cgroup and the memory of the "
       "machine.",
-      "", [=, this] { return as_double(memory_->limit()); });
+      [this] { return memory_->limit(); });
   add("jindou_memory_used_bytes",
       "Bytes of memory that count toward jindou_memory_limit_bytes, without "
       "the page cache. The node rejects load before it reaches the limit.",
-      "", [=, this] { return as_double(memory_->used()); });
+      [this] { return memory_->used(); });
   add("jindou_recv_bytes",
       "Bytes of memory held by messages that wait to be sent to clients or "
       "wait for a RECVACK.",
-      "", [=] { return as_double(actors::recv_memory::bytes()); });
+      actors::recv_memory::bytes);
   add("jindou_sessions", "Number of logged-in client sessions on this node.",
-      "", [=, this] { return as_double(sessions_->session_count()); });
+      [this] { return sessions_->session_count(); });
   add("jindou_online_users",
-      "Number of users that have at least one session on this node.", "",
-      [=, this] { return as_double(sessions_->user_count()); });
+      "Number of users that have at least one session on this node.",
+      [this] { return sessions_->user_count(); });
 }
 
 } // namespace jindou::app

@@ -204,6 +204,7 @@ inspection::node_parts node::impl::node_parts_of() {
   x.is_system_account = [this](auto& uid) { return accounts_->contains(uid); };
   x.evidence_url = evidence_url_function(config_, *port_, disk_files_.get(),
                                          client_api_url_);
+  x.has_jwt_login = jwt_.verifier() != nullptr;
   x.receives_move = [this] { return move_->only_receives(); };
   x.options = [this] { return values_of(*config_); };
   x.store = [this] { return store_state_of(*replicas_, *backup_scheduler_); };
@@ -230,7 +231,7 @@ inspection::node_parts node::impl::node_parts_of() {
 /// running, because messages do not depend on this port.
 void node::impl::open_shell_port() {
   if (config_->inspection.addr.empty() && !member_
-      && !why_console_is_off().empty())
+      && !why_console_is_off().empty() && !moderators_)
     return;
   auto closed = [this](const std::string& why) {
     spdlog::warn("[shell-closed] cannot open the inspection port {}, so "

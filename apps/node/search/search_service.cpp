@@ -4,6 +4,7 @@
 #include "apps/node/replicas/local_replicas.hpp"
 #include "messages/metrics/counter.hpp"
 #include "messages/search/search_payload.hpp"
+#include "messages/users/exempt_users.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -58,7 +59,9 @@ search_service::search_service(const shared_options& config,
   // nop
 }
 
-actors::rate search_service::user_share() const {
+actors::rate search_service::user_share(const std::string& uid) const {
+  if (is_exempt(*config_, uid))
+    return {};
   const auto& x = config_->client_api;
   return search_turns::share_of({x.calls_per_second, x.call_burst});
 }
@@ -66,7 +69,7 @@ actors::rate search_service::user_share() const {
 void search_service::ask(text_search x) {
   std::unique_lock lock{mutex_};
   const auto wait_ms
-    = turns_.wait_ms(x.user, user_share(), actors::steady_ms());
+    = turns_.wait_ms(x.user, user_share(x.user), actors::steady_ms());
   if (wait_ms == 0 && turns_.size() < queued_searches_max) {
     turns_.add({std::move(x), clock::now()});
     wake_.notify_one();
@@ -121,7 +124,7 @@ void search_service::serve(queued_search x, const std::stop_token& stop) {
   const auto user = x.request.user;
   const auto answer = x.request.answer;
   std::unique_lock lock{mutex_};
-  turns_.charge(user, used, user_share(), actors::steady_ms());
+  turns_.charge(user, used, user_share(user), actors::steady_ms());
   if (continues)
     return turns_.end_turn(user, std::move(x));
   turns_.end_turn(user, std::nullopt);

@@ -36,7 +36,7 @@ private:
   std::optional<queued_search> take(const std::stop_token& stop,
                                     clock::time_point until);
   void serve(queued_search x, const std::stop_token& stop);
-  actors::rate user_share() const;
+  actors::rate user_share(const std::string& uid) const;
 
   shared_options config_;
   metrics_ptr counters_;

@@ -28,6 +28,11 @@ std::string sibling_program(const std::string& name) {
                     search == nullptr ? "" : search);
 }
 
+double ms_since(std::chrono::steady_clock::time_point begin) {
+  const auto elapsed = std::chrono::steady_clock::now() - begin;
+  return std::chrono::duration<double, std::milli>{elapsed}.count();
+}
+
 } // namespace
 
 void node::impl::announce() const {
@@ -47,6 +52,8 @@ void node::impl::announce() const {
   x.monitor = with_port(config_->monitor.addr, http_->monitor_port());
   if (client_api_)
     x.client_api = with_port(config_->client_api.addr, client_api_->api_port());
+  if (const auto& addr = config_->console.moderator_addr; moderators_)
+    x.moderators = with_port(addr, moderators_->monitor_port());
   x.client_api_tls = config_->client_api.tls_on;
   x.client = sibling_program("jindou-client");
   x.shell = sibling_program("jindou-shell");
@@ -61,9 +68,7 @@ void node::impl::announce() const {
     x.demo_secret_file = demo_secret_file(*config_).path;
   x.console_off = why_console_is_off();
   x.receives_move = config_->node.receive_move;
-  x.start_ms = std::chrono::duration<double, std::milli>(
-                 std::chrono::steady_clock::now() - started_)
-                 .count();
+  x.start_ms = ms_since(started_);
   std::fputs(banner(x).c_str(), stdout);
   std::fflush(stdout);
   if (!member_)

@@ -157,6 +157,8 @@ std::string banner(const banner_facts& x) {
   if (x.demo && x.demo_secret_file.empty())
     res += fmt::format("  demo page http://{}/demo/\n", x.http);
   res += console_lines(x);
+  if (!x.moderators.empty())
+    res += fmt::format("  moderators http://{}/console/\n", x.moderators);
   res += look_inside(x);
   if (x.receives_move)
     return res + copy_command(x);

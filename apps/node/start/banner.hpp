@@ -47,6 +47,8 @@ struct banner_facts {
   bool client_api_tls = false;
   /// True for the less optimised programs of `make run`.
   bool quick_build = false;
+  /// The address of the moderators' console. Empty if it is off.
+  std::string moderators = {};
 };
 
 /// Returns where a listener is, whose port may have been chosen by the system.

@@ -19,6 +19,13 @@ struct file_shares {
   std::uint64_t client_api = 0;
   /// The open files of uploads and downloads.
   std::uint64_t transfers = 0;
+  std::uint64_t moderators = 0;
+
+  /// Gives the moderators' console as many connections as the monitor port.
+  constexpr void add_moderators() {
+    moderators = std::min(monitor, clients);
+    clients -= moderators;
+  }
 
   /// Gives the client API up to a quarter of the share of the clients.
   constexpr void add_client_api(std::uint64_t wanted) {

@@ -244,8 +244,14 @@ private:
     const auto& path = x_.moderation.words_file;
     if (path.empty() || is_unseen({path}))
       return {};
-    const auto words = read_words_file(path);
-    return words ? start_verdict{} : words.error();
+    const auto words = read_words_file(x_.moderation);
+    if (!words)
+      return words.error();
+    const auto place = "moderation.words-file: " + path + ": ";
+    if (warn_)
+      for (const auto& text : words->warnings())
+        warn_(place + text);
+    return {};
   }
 
   start_verdict check_peer_tls() const {

@@ -9,10 +9,13 @@
 namespace jindou::app {
 
 result<moderation::word_list, configs::config_error>
-read_words_file(const std::string& path) {
+read_words_file(const option_sections::moderation& rules) {
   using moderation::word_list;
-  const auto text = configs::read_file(path, word_list::file_bytes_max);
-  auto words = text ? word_list::parse(*text) : text.error().text;
+  const auto& path = rules.words_file;
+  const auto rule = rules.whole_words_on ? moderation::word_rule::whole_words
+                                         : moderation::word_rule::beginnings;
+  const auto text = configs::read_file(path, moderation::file_bytes_max(rule));
+  auto words = text ? word_list::parse(*text, rule) : text.error().text;
   if (words)
     return *std::move(words);
   const std::string key = "moderation.words-file";
@@ -20,12 +23,16 @@ read_words_file(const std::string& path) {
     .key = key, .text = key + ": " + path + ": " + words.error()};
 }
 
-result<void, configs::config_error> node_words::load(const std::string& path) {
+result<void, configs::config_error>
+node_words::load(const option_sections::moderation& rules) {
+  const auto& path = rules.words_file;
   if (path.empty())
     return {};
-  auto words = read_words_file(path);
+  auto words = read_words_file(rules);
   if (!words)
     return words.error();
+  for (const auto& text : words->warnings())
+    spdlog::warn("[words-unclear] {}: {}", path, text);
   const auto count = words->size();
   if (!current_)
     current_ = std::make_shared<moderation::shared_words>();

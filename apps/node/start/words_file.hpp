@@ -2,6 +2,7 @@
 
 #include "configs/src/config_error.hpp"
 #include "messages/moderation/word_list.hpp"
+#include "messages/options.hpp"
 
 #include <memory>
 #include <string>
@@ -10,14 +11,15 @@ namespace jindou::app {
 
 /// Reads and checks the file of `moderation.words-file`.
 result<moderation::word_list, configs::config_error>
-read_words_file(const std::string& path);
+read_words_file(const option_sections::moderation& rules);
 
 /// The word list that the user actors and the HTTP calls of a node share.
 class node_words {
 public:
   /// Reads the file, at the start and at a reload. After an error, the previous
-  /// list stays in use. An empty `path` means that there is no list.
-  result<void, configs::config_error> load(const std::string& path);
+  /// list stays in use. It logs the warnings about single lines.
+  result<void, configs::config_error>
+  load(const option_sections::moderation& rules);
 
   moderation::shared_words_ptr shared() const {
     return current_;

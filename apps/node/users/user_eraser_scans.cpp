@@ -88,10 +88,10 @@ user_eraser::stepped user_eraser::begin_scans(const erasure_job& first,
         : nullptr;
   for (const auto* job : jobs) {
     const auto part = job->part_of(group);
+    storage::user_removal walk{store_, group, job->uid, part.rounds == 0};
+    walk.keep(job->kept, job->started);
     work_[job->name].scanning.emplace(
-      scan{group, part,
-           storage::user_removal{store_, group, job->uid, part.rounds == 0},
-           finder});
+      scan{group, part, std::move(walk), finder});
   }
   return no_job_pause;
 }

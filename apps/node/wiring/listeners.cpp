@@ -1,5 +1,6 @@
 // The listeners of a node: sockets for clients, HTTP for back ends, metrics.
 
+#include "actors/http/api/files/file_addresses.hpp"
 #include "apps/node/files/disk_wiring.hpp"
 #include "apps/node/node_impl.hpp"
 #include "apps/node/start/told_address.hpp"
@@ -119,6 +120,9 @@ actors::http::console_parts node::impl::console_parts_of() {
   actors::http::console_parts x;
   x.why_off = why_console_is_off();
   x.folder = shared_folder("console");
+  x.files_source = [this] {
+    return actors::http::download_folder_of(config_->files, client_api_url_);
+  };
   // HTTP starts before the shell port and stops before it.
   x.has_shell = [this] { return built_ && shells_ != nullptr; };
   x.role_of = [this](const std::string& secret) {
@@ -177,6 +181,12 @@ ask_member(const std::shared_ptr<actors::inspection::shell_relay>& relay,
   };
 }
 
+/// Shape: `configs` has checked the address.
+std::pair<std::string, std::uint16_t> ip_and_port(const std::string& address) {
+  const auto x = configs::parse_address(address);
+  return {x->ip, x->port};
+}
+
 } // namespace
 
 actors::http::node_functions node::impl::node_functions_of() {
@@ -218,11 +228,9 @@ actors::http::node_functions node::impl::node_functions_of() {
 actors::http::http_options node::impl::http_options_of() {
   actors::http::http_options x;
   x.config = config_;
-  auto api = configs::parse_address(config_->http.addr); // checked by configs
-  auto monitor = configs::parse_address(config_->monitor.addr);
-  std::tie(x.api_address, x.api_port) = std::tie(api->ip, api->port);
+  std::tie(x.api_address, x.api_port) = ip_and_port(config_->http.addr);
   std::tie(x.monitor_address, x.monitor_port)
-    = std::tie(monitor->ip, monitor->port);
+    = ip_and_port(config_->monitor.addr);
   x.actions = actions_;
   x.cluster_id = replicas_->first_handshake().cluster_id;
   x.restored_at_ns = restore_time_ns(*replicas_);
@@ -239,6 +247,7 @@ actors::http::http_options node::impl::http_options_of() {
   x.tokens = tokens_;
   x.jwt = jwt_.verifier();
   x.move = move_;
+  x.files = file_status_;
   x.words = words_.shared();
   x.push = push_.shared();
   if (!config_->node.receive_move)
@@ -291,6 +300,16 @@ auto open_client_api(actors::http::http_options x,
   return actors::http::serve_client_api(x);
 }
 
+/// `x` has the options of the manager API.
+auto open_moderators(actors::http::http_options x, std::size_t connections) {
+  const auto address = configs::parse_address(x.config->console.moderator_addr);
+  std::tie(x.monitor_address, x.monitor_port)
+    = std::tie(address->ip, address->port);
+  x.for_moderators = true;
+  x.monitor_connections_max = connections;
+  return actors::http::serve_moderators(x);
+}
+
 } // namespace
 
 result<void, start_error> node::impl::open_listeners() {
@@ -308,7 +327,6 @@ result<void, start_error> node::impl::open_listeners() {
     return start_error{1, why};
   auto options = http_options_of();
   options.console = console_parts_of();
-  options.files = file_status_;
   options.disk = disk_files_;
   // The client API comes first, because the chat page needs its port.
   if (!config_->client_api.addr.empty() && !config_->node.receive_move) {
@@ -323,6 +341,12 @@ result<void, start_error> node::impl::open_listeners() {
     client_api_url_ = client_api_url(*config_, client_api_->api_port());
   }
   options.demo_client_api = client_api_url_;
+  if (!config_->console.moderator_addr.empty()) {
+    auto listener = open_moderators(options, files_.moderators);
+    if (!listener)
+      return start_error{1, listener.error()};
+    moderators_ = *std::move(listener);
+  }
   options.demo_secret = demo_secret_;
   auto http = actors::http::serve_api(options);
   if (!http)

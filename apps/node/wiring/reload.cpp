@@ -42,7 +42,7 @@ void node::impl::reload(const configs::options& given) {
   push_.compare_key_file(*config_);
   if (auto ok = jwt_.reload(*config_); !ok)
     wrong = ok.error().text;
-  if (auto ok = words_.load(config_->moderation.words_file); !ok)
+  if (auto ok = words_.load(config_->moderation); !ok)
     wrong = ok.error().text;
   if (auto ok = reload_shell_secrets(); !ok)
     wrong = ok.error().text;

@@ -89,6 +89,10 @@ enum class op : std::uint8_t {
   hold_put = 53,
   holds_revoke = 54,
   holds_sweep = 55,
+  report_file = 56,
+  report_erase = 57,
+  removal_keep = 58,
+  invitations_charge = 59,
 };
 
 /// Makes or overwrites a channel record. With `only_if_missing` an existing
@@ -105,7 +109,7 @@ struct channel_put {
   bool operator==(const channel_put&) const = default;
 };
 
-/// Like `channel_put`, but sets or clears only the bits of `flag`.
+/// Like `channel_put`, but changes only `flag`. See `after_change`.
 struct flag_put {
   channel_key channel;
   std::uint32_t flag = 0;
@@ -113,8 +117,7 @@ struct flag_put {
 
   /// Returns the command that has the same effect on a record with `flags`.
   channel_put applied_to(std::uint32_t flags) const {
-    return {channel,
-            (on ? flags | flag : flags & ~flag) | channel_flags::exists};
+    return {channel, channel_flags::after_change(flags, flag, on)};
   }
 
   static void fields(auto& x, auto& f) {
@@ -338,19 +341,6 @@ struct event_put {
   bool operator==(const event_put&) const = default;
 };
 
-/// Removes a user from the allow list of a channel, unless that would leave the
-/// list empty. An empty allow list restricts nobody.
-struct allowed_drop {
-  channel_key channel;
-  std::string uid;
-
-  static void fields(auto& x, auto& f) {
-    f.channel(x.channel).name(x.uid);
-  }
-
-  bool operator==(const allowed_drop&) const = default;
-};
-
 /// One of them, in the order of `op`. A struct can be declared ahead.
 struct any
     : std::variant<
@@ -365,7 +355,8 @@ struct any
         flag_put, pending_put, pending_drop, block_put, contacts_charge,
         report_put, report_close, report_expire, group_join, group_silence,
         group_settings, group_disband, push_put, push_claim, push_drop,
-        hold_put, holds_revoke, holds_sweep> {
+        hold_put, holds_revoke, holds_sweep, report_file, report_erase,
+        removal_keep, invitations_charge> {
   using variant::variant;
 
   any() = default;

@@ -141,6 +141,27 @@ constexpr std::uint32_t exists = 32;
 constexpr std::uint32_t read_only = 128;
 /// Users can join a user group by themselves.
 constexpr std::uint32_t open = 256;
+/// These *marks* say that a moderator has set `send_ban` or `ban`, by resolving
+/// a report. Any other write of that flag clears its mark. They need feature
+/// level 5.
+constexpr std::uint32_t muted_by_moderator = 512;
+constexpr std::uint32_t banned_by_moderator = 1'024;
+
+/// Returns the marks that belong to the bits of `flags`.
+constexpr std::uint32_t marks_of(std::uint32_t flags) {
+  return ((flags & send_ban) != 0 ? muted_by_moderator : 0)
+         | ((flags & ban) != 0 ? banned_by_moderator : 0);
+}
+
+/// Returns `before` with `flag` set or cleared. If `flag` includes its mark,
+/// the change is a moderator's, and leaves a flag that somebody else has set.
+constexpr std::uint32_t after_change(std::uint32_t before, std::uint32_t flag,
+                                     bool on) {
+  const auto mark = marks_of(flag);
+  if ((flag & mark) != 0 && (before & flag) == (flag & ~mark))
+    return before | exists;
+  return (before & ~(flag | mark)) | (on ? flag : 0) | exists;
+}
 } // namespace channel_flags
 
 /// The member lists of a channel. The values are written to disk, so never

@@ -101,6 +101,10 @@ constexpr auto all_traits = std::to_array<traits>({
   {op::hold_put, 5, notifies::nobody, erased::never},
   {op::holds_revoke, 5, notifies::nobody, erased::never},
   {op::holds_sweep, 5, notifies::nobody, erased::never},
+  {op::report_file, 5, notifies::nobody, erased::always},
+  {op::report_erase, 5, notifies::nobody, erased::always},
+  {op::removal_keep, 5, notifies::nobody, erased::always},
+  {op::invitations_charge, 5, notifies::nobody, erased::never},
 });
 
 /// The last command of each level that a release has, from the first level on.
@@ -163,6 +167,8 @@ constexpr auto essential_ops = std::to_array<op>({
   op::allowed_drop,
   op::holds_revoke,
   op::holds_sweep,
+  op::report_erase,
+  op::removal_keep,
 });
 
 /// True for one of `essential_ops`, and for an entry that is no command.

@@ -75,4 +75,21 @@ struct group_disband {
   bool operator==(const group_disband&) const = default;
 };
 
+/// Deletes a `removed_member_row` for an erasure. If the user was removed
+/// before `before` and is no member again, a `kept_removal_row` replaces it. It
+/// needs feature level 5.
+struct removal_keep {
+  channel_key channel;
+  std::string uid;
+  /// The start of the erasure, which also removes the user from open groups.
+  /// Units: ms since 1970.
+  std::uint64_t before = 0;
+
+  static void fields(auto& x, auto& f) {
+    f.channel(x.channel).name(x.uid).number(x.before);
+  }
+
+  bool operator==(const removal_keep&) const = default;
+};
+
 } // namespace jindou::command

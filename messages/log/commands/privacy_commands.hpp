@@ -46,4 +46,22 @@ struct contacts_charge {
   bool operator==(const contacts_charge&) const = default;
 };
 
+/// Counts that `uid` adds `peers` to `group`, on the day of the entry. A group
+/// counts once a day for each peer, so a retry costs nothing.
+/// Errors: `too_many_contacts` if a peer would exceed `groups_max`. None is
+///         then counted.
+struct invitations_charge {
+  std::string uid;
+  channel_key group;
+  std::vector<std::string> peers;
+  std::uint32_t groups_max = 0;
+
+  static void fields(auto& x, auto& f) {
+    f.name(x.uid).channel(x.group);
+    f.names(x.peers, group_members_max).number(x.groups_max);
+  }
+
+  bool operator==(const invitations_charge&) const = default;
+};
+
 } // namespace jindou::command

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "messages/tables/report_tables.hpp"
+#include "messages/tables/evidence_tables.hpp"
 
 #include <cstddef>
 #include <cstdint>
@@ -36,6 +36,38 @@ struct report_put {
   bool operator==(const report_put&) const = default;
 };
 
+/// Like `report_put`, but adds the evidence to that of earlier filings. If the
+/// report is open, it only adds evidence, and that counts toward the daily
+/// limit. Shape: `report.parts` has only the chat and the target.
+struct report_file {
+  report_put report;
+  /// The evidence is left out unless this is above the report's last filing. So
+  /// two equal calls at once add it only once.
+  std::uint32_t filing = 1;
+  std::vector<keyed::report_copy_row> copies = {};
+
+  static void fields(auto& x, auto& f) {
+    report_put::fields(x.report, f);
+    f.number(x.filing).items(x.copies, report_put::parts_max);
+  }
+
+  bool operator==(const report_file&) const = default;
+};
+
+/// Erases a user from a report. If the report is open and about that user or a
+/// group that the user has created, it postpones that until the report is
+/// closed.
+struct report_erase {
+  std::string id;
+  std::string uid;
+
+  static void fields(auto& x, auto& f) {
+    f.name(x.id).name(x.uid);
+  }
+
+  bool operator==(const report_erase&) const = default;
+};
+
 /// Closes a report. A closed one keeps its time of closing, gains the actions,
 /// and keeps its note unless there is a new one. An unknown id has no effect.
 /// Errors: `invalid_argument` if the note is too long.
@@ -51,8 +83,8 @@ struct report_close {
   bool operator==(const report_close&) const = default;
 };
 
-/// Deletes a report if it has expired at `time`. A user may have reopened it
-/// since the leader has looked.
+/// Deletes a report if it has expired at `time`, or only its oldest evidence if
+/// it has newer. A user may have reopened it since the leader has looked.
 struct report_expire {
   std::string id;
   /// Units: ms since 1970.

@@ -81,6 +81,19 @@ struct messages_delete {
   bool operator==(const messages_delete&) const = default;
 };
 
+/// Removes a user from the allow list of a channel, unless that would leave the
+/// list empty. An empty allow list restricts nobody.
+struct allowed_drop {
+  channel_key channel;
+  std::string uid;
+
+  static void fields(auto& x, auto& f) {
+    f.channel(x.channel).name(x.uid);
+  }
+
+  bool operator==(const allowed_drop&) const = default;
+};
+
 /// Deletes the record and the devices of a user.
 struct user_drop {
   std::string uid;

@@ -46,6 +46,8 @@ struct sender_facts {
   std::uint32_t flags = 0;
   bool subscribed = false;
   person_view lists = {};
+  /// The sender is on the deny list of a user group.
+  bool silenced = false;
 };
 
 /// Asks what decides whether `uid` may write in a channel. The deny list of the

@@ -12,6 +12,12 @@
 
 namespace jindou::storage {
 
+result<bool> is_user_group(state& in, const channel_key& channel) {
+  if (channel.type != channel_type::group)
+    return false;
+  return in.rows().has<keyed::user_group_row>(channel);
+}
+
 result<member_facts> member_facts_of(state& in, const channel_key& channel,
                                      std::string_view uid) {
   using command::list;

@@ -158,6 +158,10 @@ result<channel_view> view_of(const fetch_channel& what, state& of) {
   res.list_version = row.list_version;
   if (!what.with_lists)
     return res;
+  const auto marked = is_user_group(of, what.channel);
+  if (!marked)
+    return marked.error();
+  res.user_group = *marked;
   auto counts = row.counts;
   std::vector<std::string>* lists[]
     = {&res.subscribers, &res.denied, &res.allowed};
@@ -219,7 +223,11 @@ result<sender_facts> view_of(const fetch_sender_facts& what, state& of) {
     row.chan_no, command::list::subscriber, what.uid);
   if (!subscribed)
     return subscribed.error();
-  return sender_facts{row.flags, *subscribed, *lists};
+  const auto silenced
+    = lists->denied ? is_user_group(of, what.channel) : result<bool>{false};
+  if (!silenced)
+    return silenced.error();
+  return sender_facts{row.flags, *subscribed, *lists, *silenced};
 }
 
 result<std::vector<conversation_view>> view_of(const fetch_conversations& what,

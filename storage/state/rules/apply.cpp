@@ -32,6 +32,14 @@ bool has_command(const cut_row& mark, const record::head& head) {
          <= std::max(mark.feature_level, first_feature_level);
 }
 
+/// Earlier releases cannot decode later commands, and all replicas must agree.
+jindou::result<command::any>
+decode_at_level(const cut_row& mark, const record::head& head, byte_span rec) {
+  if (!has_command(mark, head))
+    return errc::corrupt;
+  return command::decode(rec);
+}
+
 } // namespace
 
 result<applied> applying::run(byte_span rec) {
@@ -44,10 +52,7 @@ result<applied> applying::run(byte_span rec) {
     auto x = command::decode_append(rec);
     return finish(x ? on(*x) : refuse(x.error()));
   }
-  // Earlier releases cannot decode later commands, and all replicas must agree.
-  if (!has_command(state_.mark(), head_))
-    return finish(refuse(errc::corrupt));
-  auto x = command::decode(rec);
+  auto x = decode_at_level(state_.mark(), head_, rec);
   if (!x)
     return finish(refuse(x.error()));
   social_rules social{state_, head_, res_, *this};

@@ -2,6 +2,7 @@
 
 #include "messages/files/file_keys.hpp"
 
+#include <algorithm>
 #include <utility>
 
 namespace jindou::storage {
@@ -19,6 +20,19 @@ bool is_revoked_by(const keyed::file_hold_row& hold,
     = hold.id.holder.kind == keyed::holder_kind::channel_profile
       && hold.is_live() && hold.uses > 0;
   return hold.revoked != revocation::erased && !is_logo_of_group;
+}
+
+/// True if the holder is an open report that postpones the uploader's erasure.
+result<bool> is_kept_by_report(state& in, const keyed::hold_id& x) {
+  if (x.holder.kind != keyed::holder_kind::report)
+    return false;
+  const auto all
+    = in.rows().list(rows_with<keyed::kept_subject_row>(x.holder.id));
+  if (!all)
+    return all.error();
+  return std::ranges::any_of(*all, [&x](const auto& one) {
+    return x.key.starts_with(files_prefix_of(one.uid));
+  });
 }
 
 /// Two sweepers can report the same, and one can be late.
@@ -72,7 +86,11 @@ result<void> file_rules::on(const command::holds_revoke& x) {
     const auto old = holds_.find(id);
     if (!old)
       return old.error();
-    if (!*old || !is_revoked_by(**old, x))
+    const auto is_kept
+      = x.is_erasure ? is_kept_by_report(state_, id) : result<bool>{false};
+    if (!is_kept)
+      return is_kept.error();
+    if (!*old || *is_kept || !is_revoked_by(**old, x))
       continue;
     auto row = **old;
     row.revoked

@@ -1,6 +1,8 @@
 #include "messages/tables/feature_rows.hpp"
+#include "messages/users/erasure_job.hpp"
 #include "storage/state/reads/social_reads.hpp"
 #include "storage/state/rules/apply_social.hpp"
+#include "storage/state/rules/apply_tables.hpp"
 #include "storage/state/rules/applying.hpp"
 #include "storage/state/rules/pending_changes.hpp"
 
@@ -17,6 +19,10 @@ using keyed::removed_member_row;
 
 bool social_rules::has_group_controls() const {
   return state_.mark().feature_level >= fourth_feature_level;
+}
+
+bool social_rules::has_kept_removals() const {
+  return state_.mark().feature_level >= fifth_feature_level;
 }
 
 /// Earlier releases give a user on the deny list all rights of the role.
@@ -36,7 +42,10 @@ result<void> social_rules::on(const command::group_join& x) {
     return facts.error();
   if (const auto e = may_join(*facts); e != errc::none || facts->subscribed)
     return refuse(e);
-  const auto removed = state_.rows().has<removed_member_row>(x.channel, x.uid);
+  auto removed = state_.rows().has<removed_member_row>(x.channel, x.uid);
+  if (removed && !*removed && has_kept_removals())
+    removed = state_.rows().has<keyed::kept_removal_row>(x.channel,
+                                                         erasure_key(x.uid));
   if (!removed)
     return removed.error();
   if (*removed || x.uid.empty())
@@ -79,6 +88,8 @@ result<void> social_rules::note_removed(const channel_key& from,
       rows.drop<removed_member_row>(from, uid);
     else if (!uid.empty())
       rows.put(removed_member_row{from, uid, head_.time});
+    if (uid == by && has_kept_removals())
+      rows.drop<keyed::kept_removal_row>(from, erasure_key(uid));
     has_more = has_more || uid != by;
   }
   if (!has_more)
@@ -91,6 +102,23 @@ result<void> social_rules::note_removed(const channel_key& from,
        std::span{*all}.first(all->size() - removed_member_row::kept_max))
     rows.drop<removed_member_row>(from, old.uid);
   return {};
+}
+
+result<void> social_rules::on(const command::removal_keep& x) {
+  const auto found = state_.rows().find<removed_member_row>(x.channel, x.uid);
+  if (!found || !*found)
+    return found ? result<void>{} : found.error();
+  const auto facts = member_facts_of(state_, x.channel, x.uid);
+  if (!facts)
+    return facts.error();
+  state_.rows().drop<removed_member_row>(x.channel, x.uid);
+  res_.changed = 1;
+  if (facts->subscribed || (*found)->time >= x.before)
+    return {};
+  // The erasure succeeds even if the group has too many of these rows.
+  command::applied ignored;
+  return table_rules{state_, head_, ignored}.on(
+    keyed::put_row(keyed::kept_removal_row{x.channel, erasure_key(x.uid)}));
 }
 
 // -- who may write ------------------------------------------------------------

@@ -3,11 +3,23 @@
 #include "storage/state/rules/apply_tables.hpp"
 #include "storage/state/rules/applying.hpp"
 
+#include <algorithm>
 #include <set>
+#include <vector>
 
-// Applies blocks, and the daily limit of new contacts.
+// Applies blocks, and the daily limits of new contacts and invitations.
 
 namespace jindou::storage {
+
+namespace {
+
+/// Takes the time of an entry. `log_time` would stay on one day for long after
+/// a clock was set too far.
+constexpr std::uint64_t day_of_charge(std::uint64_t time_ms) {
+  return time_ms / 86'400'000;
+}
+
+} // namespace
 
 result<void> social_rules::on(const command::block_put& x) {
   constexpr auto deny = command::list::deny;
@@ -33,15 +45,13 @@ result<void> social_rules::on(const command::block_put& x) {
 
 result<void> table_rules::on(const command::contacts_charge& x) {
   using keyed::new_contact_row;
-  constexpr std::uint64_t ms_per_day = 86'400'000;
   std::set<std::string> fresh{x.peers.begin(), x.peers.end()};
   if (x.uid.empty() || fresh.contains(""))
     return refuse(errc::invalid_argument);
   auto known = state_.rows().list(rows_with<new_contact_row>(x.uid));
   if (!known)
     return known.error();
-  // `log_time` would stay on one day for long after a clock was set too far.
-  const auto day = head_.time / ms_per_day;
+  const auto day = day_of_charge(head_.time);
   if (!known->empty() && known->front().day != day) {
     state_.rows().drop<new_contact_row>(x.uid);
     known->clear();
@@ -52,6 +62,35 @@ result<void> table_rules::on(const command::contacts_charge& x) {
     return refuse(errc::too_many_contacts);
   for (const auto& peer : fresh)
     state_.rows().put(new_contact_row{x.uid, peer, day});
+  res_.changed = static_cast<std::uint32_t>(fresh.size());
+  return {};
+}
+
+result<void> table_rules::on(const command::invitations_charge& x) {
+  using keyed::invitation_row;
+  const std::set<std::string> peers{x.peers.begin(), x.peers.end()};
+  if (x.uid.empty() || x.group.id.empty() || peers.contains(""))
+    return refuse(errc::invalid_argument);
+  const auto day = day_of_charge(head_.time);
+  const auto first = state_.rows().list(rows_with<invitation_row>(x.uid), 1);
+  if (!first)
+    return first.error();
+  if (!first->empty() && first->front().day != day)
+    state_.rows().drop<invitation_row>(x.uid);
+  std::vector<invitation_row> fresh;
+  for (const auto& peer : peers) {
+    const auto known
+      = state_.rows().list(rows_with<invitation_row>(x.uid, peer));
+    if (!known)
+      return known.error();
+    if (std::ranges::count(*known, x.group, &invitation_row::channel) != 0)
+      continue;
+    if (known->size() >= x.groups_max)
+      return refuse(errc::too_many_contacts);
+    fresh.push_back({x.uid, peer, x.group, day});
+  }
+  for (const auto& row : fresh)
+    state_.rows().put(row);
   res_.changed = static_cast<std::uint32_t>(fresh.size());
   return {};
 }

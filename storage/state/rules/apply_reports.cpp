@@ -4,6 +4,7 @@
 #include "messages/log/state/revision.hpp"
 #include "messages/tables/feature_rows.hpp"
 #include "storage/state/rules/file_holds.hpp"
+#include "storage/state/rules/report_evidence.hpp"
 
 #include <algorithm>
 #include <array>
@@ -50,15 +51,31 @@ replace_report_parts(state& in, const record::head& head, const std::string& id,
                                            split_key_list(keys));
 }
 
+keyed::filed_report_row filed_row_of(const command::report_put& x,
+                                     std::uint64_t time) {
+  return {x.id, x.reporter, std::string{to_string(x.reason)}, x.note, time};
+}
+
+bool is_valid_report(const command::report_put& x) {
+  return !x.reporter.empty() && is_within_limits(filed_row_of(x, 0))
+         && std::ranges::all_of(report_parts_with_id(x),
+                                is_within_limits<keyed::report_part_row>);
+}
+
+bool is_valid_report(const command::report_file& x) {
+  return is_valid_report(x.report)
+         && std::ranges::all_of(x.copies, [&x](keyed::report_copy_row row) {
+              row.id = x.report.id;
+              return is_within_limits(row);
+            });
+}
+
 } // namespace
 
 result<void> report_rules::on(const command::report_put& x) {
-  const keyed::filed_report_row filed{
-    x.id, x.reporter, std::string{to_string(x.reason)}, x.note, head_.time};
-  const auto parts = report_parts_with_id(x);
-  if (x.reporter.empty() || !is_within_limits(filed)
-      || !std::ranges::all_of(parts, is_within_limits<keyed::report_part_row>))
+  if (!is_valid_report(x))
     return refuse(errc::invalid_argument);
+  const auto parts = report_parts_with_id(x);
   auto& rows = state_.rows();
   const auto old = rows.find<keyed::report_row>(x.id);
   if (!old)
@@ -77,11 +94,65 @@ result<void> report_rules::on(const command::report_put& x) {
                                       keyed::report_place::moderator_note);
   else if (auto done = replace_report_parts(state_, head_, x.id, parts); !done)
     return done;
-  rows.put(filed);
+  rows.put(filed_row_of(x, head_.time));
   list({x.id, x.kind, x.reason, x.message_id, x.seq,
         *keeps ? (*old)->copied : head_.time, head_.time,
         change_number_of(head_.index, 0)});
   return {};
+}
+
+result<void> report_rules::on(const command::report_file& x) {
+  if (!is_valid_report(x))
+    return refuse(errc::invalid_argument);
+  const auto old = state_.rows().find<keyed::report_row>(x.report.id);
+  if (!old)
+    return old.error();
+  stored_evidence evidence{state_, head_, x.report.id};
+  const auto is_new = evidence.accepts(x.filing);
+  if (!is_new)
+    return is_new.error();
+  const auto is_open = *old && (*old)->state == report_state::open;
+  if (is_open && !*is_new)
+    return {};
+  if (const auto admitted = charge(x.report); !admitted || !*admitted)
+    return admitted ? refuse(errc::too_large) : admitted.error();
+  if (auto done = *is_new ? evidence.add(x) : result<void>{}; !done)
+    return done;
+  return is_open ? result<void>{} : open(x.report, *old);
+}
+
+/// Files or reopens a report, and leaves its evidence alone.
+result<void> report_rules::open(const command::report_put& x,
+                                const std::optional<keyed::report_row>& old) {
+  auto& rows = state_.rows();
+  if (old)
+    unlist(*old);
+  rows.drop<keyed::report_part_row>(x.id, keyed::report_place::moderator_note);
+  for (const auto& part : report_parts_with_id(x))
+    rows.put(part);
+  rows.put(filed_row_of(x, head_.time));
+  list({x.id, x.kind, x.reason, x.message_id, x.seq,
+        old ? old->copied : head_.time, head_.time,
+        change_number_of(head_.index, 0)});
+  return {};
+}
+
+result<void> report_rules::on(const command::report_erase& x) {
+  auto& rows = state_.rows();
+  const auto found = rows.find<keyed::report_row>(x.id);
+  if (!found || !*found || x.uid.empty())
+    return found ? result<void>{} : found.error();
+  stored_evidence evidence{state_, head_, x.id};
+  const auto is_subject = evidence.is_subject(x.uid);
+  if (!is_subject)
+    return is_subject.error();
+  if (*is_subject && (*found)->state == report_state::open) {
+    rows.put(keyed::kept_subject_row{x.id, x.uid});
+    return {};
+  }
+  const auto erased = evidence.erase(x.uid);
+  res_.changed = erased && *erased ? 1 : 0;
+  return erased ? result<void>{} : erased.error();
 }
 
 /// It uses `time`, because `log_time` would stay on one day for long after a
@@ -126,7 +197,7 @@ result<void> report_rules::on(const command::report_close& x) {
   row.actions |= x.actions;
   list(row);
   res_.changed = was_open ? 1 : 0;
-  return {};
+  return stored_evidence{state_, head_, x.id}.erase_kept_subjects();
 }
 
 /// The note is about the target, so it is erased with the target.
@@ -151,11 +222,26 @@ result<void> report_rules::on(const command::report_expire& x) {
   const auto found = rows.find<keyed::report_row>(x.id);
   if (!found || !*found || (*found)->expires() > x.time)
     return found ? result<void>{} : found.error();
-  unlist(**found);
+  auto row = **found;
+  unlist(row);
+  stored_evidence evidence{state_, head_, x.id};
+  const auto has_ended
+    = row.state == report_state::closed
+      && row.closed + keyed::report_row::kept_after_closing_ms <= x.time;
+  const auto oldest = evidence.expire(has_ended ? UINT64_MAX : x.time);
+  if (!oldest)
+    return oldest.error();
+  row.copied = *oldest;
+  if (*oldest != 0) {
+    list(row);
+    res_.changed = 0;
+    return {};
+  }
   rows.drop<keyed::report_row>(x.id);
+  rows.drop<keyed::report_part_row>(x.id);
   rows.drop<keyed::filed_report_row>(x.id);
   res_.changed = 1;
-  return replace_report_parts(state_, head_, x.id, {});
+  return {};
 }
 
 void report_rules::list(const keyed::report_row& x) {

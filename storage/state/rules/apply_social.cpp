@@ -71,6 +71,8 @@ result<void> social_rules::on(const command::group_create& x) {
     return done;
   state_.rows().put(keyed::user_group_row{x.channel, head_.time});
   state_.rows().put(role_row{x.channel, x.owner, member_role::owner});
+  if (state_.mark().feature_level >= fifth_feature_level)
+    state_.rows().put(keyed::group_creator_row{x.channel, x.owner});
   if (x.groups_max != 0)
     state_.rows().put(keyed::created_group_row{x.owner, x.channel});
   if (auto stored = store_profile({x.channel, {}, x.profile}); !stored)
@@ -281,6 +283,8 @@ result<void> social_rules::review_roles() {
   // Nobody can join such a group.
   if (has_group_controls() && (!open || is_empty))
     state_.rows().drop<keyed::removed_member_row>(key);
+  if (has_kept_removals() && (!open || is_empty))
+    state_.rows().drop<keyed::kept_removal_row>(key);
   return drop_former_roles(key, open);
 }
 

@@ -32,6 +32,7 @@ public:
   result<void> on(const command::flag_put& x);
   result<void> on(const command::block_put& x);
   result<void> on(const command::group_join& x);
+  result<void> on(const command::removal_keep& x);
   result<void> on(const command::group_silence& x);
   result<void> on(const command::group_settings& x);
   result<void> on(const command::group_disband& x);
@@ -58,6 +59,7 @@ private:
   result<void> choose_owner(const channel_key& of, chan_t chan_no);
   result<void> add_event(keyed::channel_event_row x, const uid_list& uids);
   bool has_group_controls() const;
+  bool has_kept_removals() const;
   result<member_facts> rights_of(const channel_key& in, std::string_view uid);
   result<void> note_removed(const channel_key& from, const std::string& by,
                             const uid_list& uids);

@@ -4,6 +4,7 @@
 #include "messages/tables/feature_rows.hpp"
 #include "storage/state/rules/apply_revisions.hpp"
 #include "storage/state/rules/file_holds.hpp"
+#include "storage/state/rules/report_evidence.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -113,6 +114,11 @@ result<void> table_rules::on(const command::table_drop& x) {
     return {};
   state_.rows().drop_values(*in, *std::move(prefix));
   res_.changed = 1;
+  if (in->id == keyed::report_part_row::declared.id
+      || in->id == keyed::report_copy_row::declared.id)
+    return stored_evidence{state_, head_,
+                           std::get<std::string>(old->front()[0])}
+      .release_unnamed_files();
   if (in->id != keyed::profile_row::declared.id)
     return {};
   const auto profile = keyed::channel_in(old->front(), 1);

@@ -15,6 +15,7 @@ public:
   result<void> on(const command::table_drop& x);
   result<void> on(const command::upload_charge& x);
   result<void> on(const command::contacts_charge& x);
+  result<void> on(const command::invitations_charge& x);
 
 private:
   const keyed::description* table_at_level(std::uint8_t id) const;

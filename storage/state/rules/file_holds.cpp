@@ -72,9 +72,13 @@ result<void> file_holds::replace_uses(const channel_row& in, message_seq seq,
 
 result<void> file_holds::drop_uses(const channel_key& in, message_seq first,
                                    message_seq last) {
-  if (!has_tables())
-    return {};
-  const auto all = uses_of(keyed::file_holder::of_chat(in), first, last);
+  return has_tables() ? drop_uses(keyed::file_holder::of_chat(in), first, last)
+                      : result<void>{};
+}
+
+result<void> file_holds::drop_uses(const keyed::file_holder& of,
+                                   message_seq first, message_seq last) {
+  const auto all = uses_of(of, first, last);
   if (!all)
     return all.error();
   for (const auto& x : *all)

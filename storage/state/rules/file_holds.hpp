@@ -43,6 +43,10 @@ public:
   result<void> drop_uses(const channel_key& in, message_seq first,
                          message_seq last);
 
+  /// The same for any holder. A report numbers its uses by its filings.
+  result<void> drop_uses(const keyed::file_holder& of, message_seq first,
+                         message_seq last);
+
   result<std::optional<keyed::file_hold_row>> find(const keyed::hold_id& id);
 
   /// Stores a change by anything but the sweeper. The phase follows from the

@@ -117,7 +117,7 @@ describe('the adapter in a public chat', { concurrency: true }, () => {
   test('a user hides read marks, uploads a picture, and ends a watch by a block', async (t) => {
     const [hal, ida] = await usersOf(t, 'hal', 'ida');
     await hal.changePrivacy({ hideReadMarks: true });
-    assert.deepEqual(await hal.loadPrivacy(), { hideReadMarks: true });
+    assert.deepEqual(await hal.loadPrivacy(), { hideReadMarks: true, onlyContactsAdd: false });
     await say(hal, person('ida'), 'hello');
     await hal.changeLogo(person('hal'), new Blob(['dots'], { type: 'image/png' }));
     await becomes(() => !!ida.profile('hal').logoUrl, true);

@@ -180,7 +180,7 @@ it('shows hidden read marks only as delivered, and still lowers the unread count
   const [ann, ben] = await newUsers();
   const marksOfAnn = async () => (await ben.ok('/channel/receipts', peer(ann.uid))).receipts[0];
   await write(ben, ann.uid);
-  assert.deepEqual(await ann.ok('/user/privacy'), { hide_read_marks: 0 });
+  assert.deepEqual(await ann.ok('/user/privacy'), { hide_read_marks: 0, only_contacts_add: 0 });
   await new ClientApi(ben.node, ann.uid).ok('/user/privacy', { hide_read_marks: 1 });
   await ann.ok('/message/readed', { ...peer(ben.uid), read_seq: 1 });
   const hidden = { uid: ann.uid, read_seq: 0, delivered_seq: 1 };
@@ -188,7 +188,7 @@ it('shows hidden read marks only as delivered, and still lowers the unread count
   assert.deepEqual((await eventually(() => noticesOf(ben.device, 'syncReceipts')[0], 'the notice'))
     .receipts, [hidden]);
   assert.equal((await rowOf(ann, peer(ben.uid))).unread, 0);
-  assert.deepEqual(await ann.ok('/user/privacy'), { hide_read_marks: 1 });
+  assert.deepEqual(await ann.ok('/user/privacy'), { hide_read_marks: 1, only_contacts_add: 0 });
 
   await ann.ok('/user/privacy', { hide_read_marks: 0 });
   await ann.ok('/message/readed', { ...peer(ben.uid), read_seq: 1 });

@@ -99,8 +99,8 @@ function describeStore(kind) {
       (await as('ben').ok('/channel/get', { channels: [chat] })).channels[0].logo_url;
     const message = await send('ann', group, file.key);
     await node.must('/channel/profile', { ...group, logo: file.key });
-    assert.equal(await as('ben').outcome('/channel/profile', { ...user('ben'), logo: file.key }),
-      '404 file_not_found');
+    await as('ben').ok('/channel/profile', { ...user('ben'), logo: file.key });
+    assert.equal(await logoOf(user('ben')), undefined);
     await recall(message);
     await sweep();
     await node.must('/channel/profile', { ...group, logo: file.key, name: 'Team' });

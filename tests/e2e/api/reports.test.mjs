@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import { readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { after, before, test } from 'node:test';
+import { setTimeout as sleep } from 'node:timers/promises';
 
 import { Machine } from '../../cluster/machine.mjs';
 import { BackEnd } from '../support/back_end.mjs';
@@ -36,6 +37,9 @@ const onDisk = (text) => ['store.db-wal', 'store.db']
   .some((x) => readFileSync(join(node.dataFolder, x)).includes(text));
 const leavesDisk = (text) => eventually(() => !onDisk(text), `the erasure of ${text}`, 60_000);
 const alerts = async () => (await run([...toNode(node), '-e', 'alerts'])).out;
+
+/** A membership covers the messages of its last millisecond. */
+const nextMillisecond = () => sleep(2);
 
 async function group(channel_id, ...subscribers) {
   await node.must('/channel', { channel_id, channel_type: 2, subscribers });
@@ -137,9 +141,10 @@ test('wrong reports are rejected, and the client API has no call of the moderato
   const room = await group('room', 'ann', 'ben', 'eve');
   const message_id = await say('eve', room, 'hi');
   await node.must('/channel/subscriber_remove', { ...room, subscribers: ['ben'] });
+  await nextMillisecond();
   for (const [uid, fields, expected] of [
     ['cem', { ...room, message_id }, '403 channel_not_accessible'],
-    ['ben', room, '403 channel_not_accessible'],
+    ['ben', { ...room, message_id: await say('eve', room, 'after his removal') }, '404 message_not_found'],
     ['cem', user('ben@eve'), '403 channel_not_accessible'],
     ['ann', { ...room, channel_id: 'room____cmd' }, '403 channel_not_accessible'],
     ['ann', { ...user('eve'), message_id }, '404 message_not_found'],
@@ -156,7 +161,7 @@ test('wrong reports are rejected, and the client API has no call of the moderato
     assert.equal(await statusOf(`/report/${call}`, body), status, JSON.stringify(body));
 });
 
-test('a repeat changes nothing while the report is open, and reopens a closed one', async () => {
+test('a repeat without new evidence changes nothing, and reopens a closed report', async () => {
   const message_id = await say('eve', user('dan'), 'threat');
   const id = await file('dan', { ...user('eve'), message_id, note: 'first' });
   const first = await get(id);

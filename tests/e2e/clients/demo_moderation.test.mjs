@@ -179,7 +179,7 @@ test('a user uploads a profile picture and hides read marks', async (t) => {
   await fay.click('Save');
   await becomes(() => fay.page.locator('.self img').evaluate((x) => [x.src.split(':')[0], x.naturalWidth]),
     ['http', 192]);
-  assert.deepEqual(await node.must('/user/privacy', { uid: 'fay' }), { hide_read_marks: 1 });
+  assert.deepEqual(await node.must('/user/privacy', { uid: 'fay' }), { hide_read_marks: 1, only_contacts_add: 0 });
 
   // With fingerprint protection, a canvas returns other pixels than it has got.
   await fay.page.evaluate(() => {

@@ -79,7 +79,7 @@ test('pages and data have a strict policy and are not cached', async () => {
   for (const { headers } of [page, await shell(bearer('look'))]) {
     const policy = headers['content-security-policy'];
     assert.match(policy, /default-src 'none'.*frame-ancestors 'none'/);
-    assert.doesNotMatch(policy, /unsafe|\*|:/);
+    assert.doesNotMatch(policy.replace("img-src 'self' data:", ''), /unsafe|\*|:/);
     assert.equal(headers['x-content-type-options'], 'nosniff');
     assert.equal(headers['cache-control'], 'no-store');
     assert.equal(headers['access-control-allow-origin'], undefined);

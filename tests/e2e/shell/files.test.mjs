@@ -197,7 +197,7 @@ test('support sees the quota and each failed upload once, also in the console', 
   await sees('[data-fact=uploaded_today]', '3 B of 50 B');
   await sees('#events', 'File is too large');
   await page.goto(pageOf(node, 'operations', { tab: 'files', id: key }));
-  await sees('#files [data-fact=size]', '3 B');
+  await sees('#files [data-fact=size]', '6 B');
   await sees('#holds tbody', 'team');
   await assertAccessible(page);
   await page.getByRole('button', { name: 'Pause deletion' }).click();

@@ -76,6 +76,7 @@ test('a moderator has one page, reads evidence as text, and bans', async () => {
   const [lines, faults] = [[], []];
   page.on('pageerror', (e) => faults.push(e.message));
   page.on('request', (x) => x.url().endsWith('/shell') && lines.push(x.postDataJSON().line));
+  await page.route('http://bucket.invalid/**', (x) => x.abort());
   await logIn(page, node, 'moderate', 'Mia');
   await page.goto(pageOf(node, 'cluster'));
   const eve = page.locator('[data-target="1/eve"]');

@@ -78,6 +78,15 @@ TEST_F(sources_test, changes_unsafe_defaults_with_the_client_api) {
                        "gateway.tls-cert-file"));
 }
 
+TEST_F(sources_test, a_closed_service_needs_the_allow_lists) {
+  const std::string on = "--client-api.closed-on=true";
+  EXPECT_TRUE(started({}).auth.whitelist_off_of_person);
+  EXPECT_FALSE(started({}, {on}).auth.whitelist_off_of_person);
+  EXPECT_TRUE(
+    has_part(ended({}, {on, "--auth.whitelist-off-of-person=true"}).text,
+             "must be false with client-api.closed-on"));
+}
+
 TEST_F(sources_test, changes_defaults_with_moderation_on) {
   const std::string on = "--moderation.on=true";
   EXPECT_EQ(started({}).moderation.channel_types, "");

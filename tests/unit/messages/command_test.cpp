@@ -162,6 +162,14 @@ std::vector<golden> goldens() {
     {holds_revoke{{{"k"}}, true, "u"}, "01010001006b00000001010075"},
     {holds_sweep{{{{"k"}, 2, sweep_result::postponed}}},
      "01010001006b000000020000000000000003"},
+    {invitations_charge{"u", g1, {"v"}, 2},
+     "010100750202006731010001007602000000"},
+    {report_file{{.id = "r", .reporter = "u"}, 2, {{{}, "s", 3}}},
+     "010100720100750005000000000000000000000000000000000000000002"
+     "000000010000000000000000000000000000000000000000000000000000"
+     "0000000000000000000000000001000000730300000000000000"},
+    {report_erase{"r", "u"}, "01010072010075"},
+    {removal_keep{{2, "g1"}, "u", 3}, "0102020067310100750300000000000000"},
   };
 }
 
@@ -217,7 +225,7 @@ TEST(command_test, covers_every_alternative_with_its_own_code) {
   EXPECT_EQ(command::op_of(command::conversations_drop{}),
             command::op::conversations_drop);
   EXPECT_EQ(command::op_of(command::event_put{}), command::op::event_put);
-  EXPECT_EQ(command::op_count, 52U);
+  EXPECT_EQ(command::op_count, 59U);
 }
 
 TEST(command_test, appends_the_owner_and_the_offset_of_an_event) {

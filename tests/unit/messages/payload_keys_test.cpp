@@ -39,14 +39,23 @@ TEST(payload_keys_test, marks_a_managed_key_in_its_channel_part) {
   EXPECT_FALSE(shown_type_of(key, {2, "team"})) << "it needs a hold";
 }
 
+std::vector<std::string> payloads_with(const std::string& key) {
+  return {key,
+          R"({"url":")" + key + R"("})",
+          "Look at " + key + ". Nice",
+          "https://chat.example/files/" + key + "?a=b",
+          "abc" + key + "def",
+          with_slashes(key, "\\/"),
+          with_slashes(key, R"(\\\/)"),
+          with_slashes(key, "\\u002F"),
+          with_slashes(key, "%2F"),
+          std::regex_replace(key, std::regex{"0"}, "\\u0030"),
+          key + ' ' + key};
+}
+
 TEST(payload_keys_test, finds_a_key_wherever_a_payload_has_it) {
   for (const auto& key : {managed_key(1), managed_key(2, "text/html")})
-    for (const auto& payload :
-         {key, R"({"url":")" + key + R"("})", "Look at " + key + ". Nice",
-          "https://chat.example/files/" + key + "?a=b", "abc" + key + "def",
-          with_slashes(key, "\\/"), with_slashes(key, "\\\\\\/"),
-          with_slashes(key, "\\u002F"), with_slashes(key, "%2F"),
-          std::regex_replace(key, std::regex{"0"}, "\\u0030"), key + ' ' + key})
+    for (const auto& payload : payloads_with(key))
       EXPECT_EQ(*managed_key_list_of(payload), key + ' ') << payload;
 }
 

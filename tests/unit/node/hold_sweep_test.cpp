@@ -67,7 +67,7 @@ protected:
   }
 
   /// Returns the files that the sweeper deletes.
-  result<keys> sweep(std::vector<file_hold> dead) {
+  result<keys> sweep(const std::vector<file_hold>& dead) {
     const auto files = loop.run(actors::read_dead_files(loop.call(), dead));
     if (!files)
       return files.error();

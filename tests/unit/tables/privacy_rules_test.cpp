@@ -6,7 +6,7 @@
 #include <utility>
 #include <vector>
 
-// Tests the limits of blocks and of new contacts.
+// Tests the limits of blocks, new contacts and invitations.
 
 namespace jindou::test {
 
@@ -26,6 +26,13 @@ struct privacy_rules_test : testing::Test, erasure_world {
 
   errc contact(const char* uid, std::vector<std::string> peers) {
     return run(command::contacts_charge{uid, std::move(peers), 3}).error;
+  }
+
+  errc invite(const char* uid, const char* group,
+              std::vector<std::string> peers) {
+    return run(
+             command::invitations_charge{uid, {2, group}, std::move(peers), 2})
+      .error;
   }
 };
 
@@ -60,6 +67,37 @@ TEST_F(privacy_rules_test, counts_contacts_anew_on_another_day) {
   ++node.make.head().time;
   EXPECT_EQ(contact("ann", {"d", "e", "f"}), errc::none);
   EXPECT_EQ(contact("ann", {"a"}), errc::too_many_contacts);
+}
+
+TEST_F(privacy_rules_test, counts_each_group_once_for_each_invited_user) {
+  EXPECT_EQ(invite("ann", "g1", {"a", "a"}), errc::none);
+  EXPECT_EQ(invite("ann", "g1", {"a", "b"}), errc::none);
+  node.state_checkpoint();
+  EXPECT_EQ(invite("ann", "g2", {"a", "c"}), errc::none);
+  EXPECT_EQ(invite("ann", "g3", {"a"}), errc::too_many_contacts);
+  EXPECT_EQ(invite("ann", "g1", {"a"}), errc::none);
+  EXPECT_EQ(invite("ann", "g3", {"b"}), errc::none);
+  EXPECT_EQ(invite("ben", "g3", {"a"}), errc::none);
+  EXPECT_EQ(invite("ann", "g3", {""}), errc::invalid_argument);
+}
+
+TEST_F(privacy_rules_test, counts_no_invitation_of_a_rejected_command) {
+  EXPECT_EQ(invite("ann", "g1", {"a", "z"}), errc::none);
+  EXPECT_EQ(invite("ann", "g2", {"z"}), errc::none);
+  EXPECT_EQ(invite("ann", "g3", {"a", "z"}), errc::too_many_contacts);
+  EXPECT_EQ(invite("ann", "g4", {"a"}), errc::none);
+}
+
+TEST_F(privacy_rules_test, counts_invitations_again_on_another_day) {
+  for (const auto* group : {"g1", "g2"})
+    EXPECT_EQ(invite("ann", group, {"a"}), errc::none);
+  node.state_checkpoint();
+  node.make.head().time += day_ms - 1;
+  EXPECT_EQ(invite("ann", "g3", {"a"}), errc::too_many_contacts);
+  ++node.make.head().time;
+  for (const auto* group : {"g3", "g4"})
+    EXPECT_EQ(invite("ann", group, {"a"}), errc::none);
+  EXPECT_EQ(invite("ann", "g1", {"a"}), errc::too_many_contacts);
 }
 
 } // namespace

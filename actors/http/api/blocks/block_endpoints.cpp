@@ -4,16 +4,19 @@
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/http/api/reports/report_filing.hpp"
 #include "actors/http/api/routes.hpp"
+#include "actors/http/api/social/hidden_profiles.hpp"
 #include "actors/http/api/social/social_actions.hpp"
 #include "actors/node_api/social_reads.hpp"
+#include "actors/node_api/writes.hpp"
+#include "messages/basics/channel_id.hpp"
 #include "messages/metrics/counter.hpp"
 #include "messages/tables/feature_rows.hpp"
 
 #include <utility>
 #include <vector>
 
-// The endpoints with which users block other users and groups, and hide their
-// read marks.
+// The endpoints with which users block other users and groups, and change their
+// privacy settings.
 
 namespace jindou::actors::http {
 
@@ -83,10 +86,12 @@ json_response list_blocks(http_call& call, own_page_request request) {
   const auto more = page->size() > request.limit;
   if (more)
     page->pop_back();
-  std::vector<channel_key> users;
+  std::vector<wanted_profile> users;
   for (const auto& x : *page)
-    users.push_back({channel_type::person, x.uid});
-  const auto profiles = co_await read_profiles(call, std::move(users));
+    users.push_back(
+      {{channel_type::person, x.uid},
+       {channel_type::person, person_channel_id(request.uid, x.uid)}});
+  const auto profiles = co_await read_visible_profiles(call, std::move(users));
   if (!profiles)
     co_return social_failure(call, profiles.error());
   auto next = profiles->begin();
@@ -139,32 +144,50 @@ json_response list_blocked_groups(http_call& call, own_page_request request) {
     .end();
 }
 
-std::string privacy_json(const keyed::privacy_row& x) {
-  return json_object{}
-    .number("hide_read_marks", x.hide_read_marks ? 1 : 0)
-    .end();
+/// Returns a row with the defaults if the user has none.
+template <class Row>
+waiting<result<Row>> read_own_row(http_call& call, const std::string& uid) {
+  auto query = keyed::query_rows(keyed::row_with<Row>(uid));
+  auto found = co_await call.read(std::move(query));
+  if (!found)
+    co_return found.error();
+  co_return found->empty() ? Row{} : keyed::take_row<Row>(found->front());
+}
+
+waiting<result<void>> store_privacy(http_call& call, const privacy_request& x) {
+  std::vector<command::any> all;
+  if (x.only_contacts_add)
+    all.emplace_back(
+      keyed::put_row(keyed::invitation_rule_row{x.uid, *x.only_contacts_add}));
+  if (x.hide_read_marks) {
+    // A mark reads this row without a barrier, on any node.
+    call.note_change(data_owner::user(x.uid));
+    all.emplace_back(
+      keyed::put_row(keyed::privacy_row{x.uid, *x.hide_read_marks}));
+  }
+  if (all.empty())
+    co_return result<void>{};
+  co_return co_await propose_for(call, x.uid, std::move(all));
 }
 
 json_response put_privacy(http_call& call, privacy_request x) {
-  using keyed::privacy_row;
-  if (!x.hide_read_marks) {
-    auto query = keyed::query_rows(keyed::row_with<privacy_row>(x.uid));
-    auto found = co_await call.read(std::move(query));
-    if (!found)
-      co_return social_failure(call, found.error());
-    co_return privacy_json(found->empty()
-                             ? privacy_row{}
-                             : keyed::take_row<privacy_row>(found->front()));
-  }
-  const privacy_row row{x.uid, *x.hide_read_marks};
-  // A mark reads this row without a barrier, on any node.
-  call.note_change(data_owner::user(x.uid));
-  command::any change = keyed::put_row(row);
-  const auto done
-    = co_await propose_change(call, data_owner::user(x.uid), std::move(change));
-  if (!done)
-    co_return done.error();
-  co_return privacy_json(row);
+  if (x.only_contacts_add && !call.options.node.has_level(fifth_feature_level))
+    co_return social_failure(call, errc::needs_upgrade);
+  const auto marks = co_await read_own_row<keyed::privacy_row>(call, x.uid);
+  if (!marks)
+    co_return social_failure(call, marks.error());
+  const auto rule
+    = co_await read_own_row<keyed::invitation_rule_row>(call, x.uid);
+  if (!rule)
+    co_return social_failure(call, rule.error());
+  if (const auto done = co_await store_privacy(call, x); !done)
+    co_return social_failure(call, done.error());
+  co_return json_object{}
+    .number("hide_read_marks",
+            x.hide_read_marks.value_or(marks->hide_read_marks) ? 1 : 0)
+    .number("only_contacts_add",
+            x.only_contacts_add.value_or(rule->only_contacts_add) ? 1 : 0)
+    .end();
 }
 
 } // namespace
@@ -173,7 +196,8 @@ std::span<const route> block_routes() {
   static constexpr user_field block_fields[]{{"target_uid"}, {"blocked"}};
   static constexpr user_field group_block_fields[]{
     {"channel_id"}, {"channel_type"}, {"blocked"}};
-  static constexpr user_field privacy_fields[]{{"hide_read_marks"}};
+  static constexpr user_field privacy_fields[]{{"hide_read_marks"},
+                                               {"only_contacts_add"}};
   static constexpr route rows[]{
     route::write("/user/block", steps<parse_block, put_block>)
       .coded()

@@ -43,6 +43,8 @@ privacy_request parse_privacy(json_fields& x) {
   privacy_request res{parse_uid(x)};
   x.number("hide_read_marks", 0, 1);
   res.hide_read_marks = x.optional_flag("hide_read_marks");
+  x.number("only_contacts_add", 0, 1);
+  res.only_contacts_add = x.optional_flag("only_contacts_add");
   return res;
 }
 

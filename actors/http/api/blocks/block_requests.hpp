@@ -36,6 +36,7 @@ own_page_request parse_own_page(json_fields& x);
 struct privacy_request {
   std::string uid;
   std::optional<bool> hide_read_marks = {};
+  std::optional<bool> only_contacts_add = {};
 };
 
 privacy_request parse_privacy(json_fields& x);

@@ -3,9 +3,12 @@
 #include "actors/http/api/social/social_actions.hpp"
 #include "actors/node_api/reads.hpp"
 #include "actors/node_api/writes.hpp"
+#include "actors/services/watching/presence_store.hpp"
 #include "messages/basics/channel_id.hpp"
 #include "messages/metrics/counter.hpp"
+#include "messages/rate_limits.hpp"
 #include "messages/tables/feature_rows.hpp"
+#include "messages/users/exempt_users.hpp"
 
 #include <utility>
 
@@ -13,9 +16,10 @@ namespace jindou::actors::http {
 
 namespace {
 
-waiting<result<void, api_error>>
-need_unblocked_group(http_call& call, const channel_key& group,
-                     const std::vector<std::string>& uids) {
+using invitation_check = waiting<result<void, api_error>>;
+
+invitation_check need_unblocked_group(http_call& call, const channel_key& group,
+                                      const std::vector<std::string>& uids) {
   std::vector<fetch_rows> queries;
   queries.reserve(uids.size());
   for (const auto& uid : uids)
@@ -58,6 +62,103 @@ waiting<result<void>> count_new_contacts(http_call& call,
   co_return co_await propose_for(call, own, std::move(one));
 }
 
+/// Returns those of `uids` who have never written to the caller, and who are
+/// not yet members of the group.
+waiting<result<std::vector<std::string>>>
+find_strangers(http_call& call, const channel_key& group,
+               const std::vector<std::string>& uids) {
+  const auto& own = call.caller.user().uid;
+  std::vector<presence_question> questions;
+  std::vector<fetch_member_facts> queries;
+  for (const auto& uid : uids) {
+    questions.push_back(
+      {uid, own, {channel_type::person, person_channel_id(own, uid)}});
+    queries.push_back({group, uid, {}});
+  }
+  const auto places = co_await call.read_each(std::move(queries));
+  if (!places)
+    co_return places.error();
+  const auto chats
+    = co_await watching::read_presence_facts(call, std::move(questions));
+  std::vector<std::string> res;
+  for (std::size_t i = 0; i < uids.size(); ++i) {
+    if (chats[i].error != errc::none)
+      co_return chats[i].error;
+    if (!chats[i].has_written && !(*places)[i].subscribed)
+      res.push_back(uids[i]);
+  }
+  co_return res;
+}
+
+/// Returns those of `uids` who have set `only_contacts_add`.
+waiting<result<std::vector<std::string>>>
+find_guarded(http_call& call, const std::vector<std::string>& uids) {
+  using keyed::invitation_rule_row;
+  std::vector<fetch_rows> queries;
+  queries.reserve(uids.size());
+  for (const auto& uid : uids)
+    queries.push_back(
+      keyed::query_rows(keyed::row_with<invitation_rule_row>(uid)));
+  auto found = co_await call.read_each(std::move(queries));
+  if (!found)
+    co_return found.error();
+  std::vector<std::string> res;
+  for (auto& rows : *found)
+    for (auto& x : keyed::rows_as<invitation_rule_row>(std::move(rows)))
+      if (x.only_contacts_add)
+        res.push_back(std::move(x.uid));
+  co_return res;
+}
+
+invitation_check need_consent(http_call& call, const channel_key& group,
+                              const std::vector<std::string>& uids) {
+  if (auto open = co_await need_unblocked_group(call, group, uids); !open)
+    co_return open;
+  if (!call.options.node.has_level(fifth_feature_level))
+    co_return result<void, api_error>{};
+  const auto guarded = co_await find_guarded(call, uids);
+  if (!guarded)
+    co_return social_failure(call, guarded.error());
+  const auto strangers = co_await find_strangers(call, group, *guarded);
+  if (!strangers)
+    co_return social_failure(call, strangers.error());
+  if (strangers->empty())
+    co_return result<void, api_error>{};
+  call.options.counters->add(counter::invitations_rejected);
+  auto why = not_allowed(strangers->front()
+                         + " can be added only by contacts, and has never "
+                           "written to the user");
+  why.summary = "a new member can be added only by contacts";
+  co_return why;
+}
+
+invitation_check charge_strangers(http_call& call, const channel_key& group,
+                                  const std::vector<std::string>& uids) {
+  constexpr auto most = rate_limits::stranger_groups.amount;
+  if (!call.options.config->moderation.strict_on
+      || !call.options.node.has_level(fifth_feature_level))
+    co_return result<void, api_error>{};
+  auto strangers = co_await find_strangers(call, group, uids);
+  if (!strangers)
+    co_return social_failure(call, strangers.error());
+  if (strangers->empty())
+    co_return result<void, api_error>{};
+  const auto& own = call.caller.user().uid;
+  std::vector<command::any> one;
+  one.emplace_back(
+    command::invitations_charge{own, group, *std::move(strangers), most});
+  const auto counted = co_await propose_for(call, own, std::move(one));
+  if (counted)
+    co_return result<void, api_error>{};
+  if (counted.error() != errc::too_many_contacts)
+    co_return social_failure(call, counted.error());
+  call.options.counters->add(counter::invitations_rejected);
+  co_return api_error{409, "limit_reached",
+                      "a user can add somebody who has never written to that "
+                      "user to at most "
+                        + std::to_string(most) + " groups a day"};
+}
+
 } // namespace
 
 waiting<result<void, api_error>>
@@ -67,11 +168,13 @@ admit_invitation(http_call& call, channel_key group,
       || !call.options.node.has_level(fourth_feature_level))
     co_return result<void, api_error>{};
   std::erase(uids, call.caller.user().uid);
-  if (auto open = co_await need_unblocked_group(call, group, uids); !open)
-    co_return open;
+  if (auto agreed = co_await need_consent(call, group, uids); !agreed)
+    co_return agreed;
+  if (is_exempt(*call.options.config, call.caller.user().uid))
+    co_return result<void, api_error>{};
   const auto counted = co_await count_new_contacts(call, uids);
   if (counted)
-    co_return result<void, api_error>{};
+    co_return co_await charge_strangers(call, group, uids);
   if (counted.error() != errc::too_many_contacts)
     co_return social_failure(call, counted.error());
   call.options.counters->add(counter::new_contacts_rejected);

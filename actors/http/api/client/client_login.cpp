@@ -7,6 +7,7 @@
 #include "actors/sessions/jwt/explanation.hpp"
 #include "actors/sessions/session_events.hpp"
 #include "actors/sessions/stored_token.hpp"
+#include "messages/users/exempt_users.hpp"
 
 #include <utility>
 
@@ -53,7 +54,8 @@ authenticate_by_jwt(node_call& call, http_context x,
   jwt::credentials token{given.token, std::nullopt, x.request.client.address};
   if (!given.uid.empty())
     token.uid = given.uid;
-  const auto claims = co_await jwt::authenticate(call, *x.options.jwt, token);
+  const auto claims
+    = co_await jwt::authenticate(call, *x.options.jwt, token, x.options.words);
   if (!claims)
     co_return error_of_jwt(x, claims.error(), found, given.token);
   found.failure = {};
@@ -129,7 +131,9 @@ authenticate_any_device(node_call& call, http_context x, std::string uid,
   co_return reject_stored_token(x, false, unused);
 }
 
-rate call_rate_of(const http_options& options) {
+rate call_rate_of(const http_options& options, std::string_view uid) {
+  if (is_exempt(*options.config, uid))
+    return {};
   const auto& x = options.config->client_api;
   return {x.calls_per_second, x.call_burst};
 }

@@ -30,6 +30,6 @@ authenticate_any_device(node_call& call, http_context x, std::string uid,
                         std::string token);
 
 /// Returns the limit on the calls of one user.
-rate call_rate_of(const http_options& options);
+rate call_rate_of(const http_options& options, std::string_view uid);
 
 } // namespace jindou::actors::http

@@ -13,9 +13,11 @@
 #include "actors/http/api/routes.hpp"
 #include "actors/http/server/browser_request.hpp"
 #include "messages/metrics/counter.hpp"
+#include "messages/users/exempt_users.hpp"
 
 #include <algorithm>
 #include <exception>
+#include <map>
 #include <memory>
 #include <utility>
 
@@ -105,33 +107,53 @@ private:
     return {x.begin_call(), x, row};
   }
 
-  rate user_rate() const {
-    return call_rate_of(options_);
+  rate user_rate(const attempt& x) const {
+    return call_rate_of(options_, x.login.uid);
+  }
+
+  /// Before its check, a token has the rate of the user whom it last proved.
+  rate token_rate(const std::string& name) const {
+    const auto found = exempt_tokens_.find(name);
+    return call_rate_of(options_, found == exempt_tokens_.end()
+                                    ? std::string_view{}
+                                    : found->second);
+  }
+
+  /// `uid` is empty if the token was rejected.
+  void note_token(const std::string& name, const std::string& uid) {
+    if (exempt_tokens_.size() >= rated_names_max)
+      exempt_tokens_.clear();
+    if (is_exempt(*options_.config, uid))
+      exempt_tokens_[name] = uid;
+    else
+      exempt_tokens_.erase(name);
   }
 
   /// Limits the rate of a token first, because its check reads the store.
   waiting<result<user_caller, api_error>> identify(attempt& x) {
     const auto name = name_of_credentials(x.request.client, hash_);
+    const auto limit = token_rate(name);
     if (!x.paid && !x.request.client.authorization.empty()
-        && tokens_.take(user_rate(), name, 1, steady_ms()) == 0)
-      co_return too_many_calls(tokens_.wait_ms(user_rate(), name, steady_ms()));
+        && tokens_.take(limit, name, 1, steady_ms()) == 0)
+      co_return too_many_calls(tokens_.wait_ms(limit, name, steady_ms()));
     auto who = co_await authenticate_client(x, x, x.login);
     if (who)
       x.login.uid = who->uid;
+    note_token(name, who ? who->uid : std::string{});
     co_return who;
   }
 
   api_error budget_is_used(const attempt& x) {
     return too_many_calls(
-      budget_.wait_ms(x.login.uid, user_rate(), steady_ms()));
+      budget_.wait_ms(x.login.uid, user_rate(x), steady_ms()));
   }
 
   /// The token owes as much as its user, so that either limit knows the wait.
   void charge_extra(const attempt& x, std::size_t calls) {
     if (calls == 0)
       return;
-    budget_.charge(x.login.uid, calls, user_rate(), steady_ms());
-    tokens_.charge(user_rate(), name_of_credentials(x.request.client, hash_),
+    budget_.charge(x.login.uid, calls, user_rate(x), steady_ms());
+    tokens_.charge(user_rate(x), name_of_credentials(x.request.client, hash_),
                    calls, steady_ms());
     options_.counters->add(counter::client_api_extra_calls, calls);
   }
@@ -172,7 +194,7 @@ private:
   admit_large_body(const route* row, const http_request& request) {
     auto x = attempt_of(row, request);
     const auto who = co_await identify(x);
-    if (who && budget_.admit(who->uid, 1, user_rate(), steady_ms())) {
+    if (who && budget_.admit(who->uid, 1, user_rate(x), steady_ms())) {
       charge_extra(x, request.client.body_bytes
                         / rate_limits::request_bytes_per_call);
       co_return std::nullopt;
@@ -186,7 +208,7 @@ private:
     const auto end = node_call::clock::now() + options_.times.request;
     for (std::chrono::milliseconds pause{1}; node_call::clock::now() < end;
          pause = std::min(2 * pause, turn_pause_max)) {
-      const auto turn = budget_.begin(x.login.uid, user_rate(), steady_ms(),
+      const auto turn = budget_.begin(x.login.uid, user_rate(x), steady_ms(),
                                       x.paid, kind_of(*x.row));
       if (turn != call_budget::verdict::wait)
         co_return turn == call_budget::verdict::run;
@@ -244,6 +266,8 @@ private:
   call_budget budget_;
   salted_hash hash_;
   rate_table tokens_{rated_names_max};
+  /// The uids of the tokens of `rates.exempt-uids`, by `name_of_credentials`.
+  std::map<std::string, std::string> exempt_tokens_;
   rate_table unpaid_{rated_names_max};
 };
 

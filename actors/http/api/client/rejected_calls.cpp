@@ -64,7 +64,8 @@ void record_rejected_call(http_context call, const route* row,
     return;
   history_event x;
   x.kind = history_kind::call_rejected;
-  x.cause = login.failure.empty() ? why.code : login.failure;
+  x.cause = login.failure.empty() ? why.cause_or_code() : login.failure;
+  x.seq = why.word_line;
   x.code = static_cast<std::uint16_t>(why.status);
   x.address = call.request.client.address;
   const auto label = label_of_call(row, login, why);

@@ -19,8 +19,8 @@ waiting<void> try_to_store(node_call& call, data_owner owner, command::any x) {
 
 } // namespace
 
-waiting<verdict> authenticate(node_call& call, verifier& by,
-                              credentials given) {
+waiting<verdict> authenticate(node_call& call, verifier& by, credentials given,
+                              moderation::shared_words_ptr words) {
   using needs = login_check::needs;
   login_check check;
   auto next = check.advance(by, given);
@@ -42,7 +42,8 @@ waiting<verdict> authenticate(node_call& call, verifier& by,
   check.advance(by, given, &*view);
   if (!check.outcome)
     co_return check.outcome;
-  if (auto update = profile_update(**check.outcome, *view))
+  const auto list = moderation::current(words);
+  if (auto update = profile_update(**check.outcome, *view, list.get()))
     co_await try_to_store(call, data_owner::channel(update->channel), *update);
   if (auto note = first_login_note(**check.outcome, *view))
     co_await try_to_store(call, command::owner_of(*note), *note);

@@ -37,18 +37,22 @@ constexpr std::chrono::milliseconds console_command_time{5'500};
 constexpr std::size_t console_line_bytes_max = 4'096;
 constexpr std::size_t console_name_bytes_max = 64;
 
-constexpr std::string_view console_header_lines
-  = "Content-Security-Policy: default-src 'none'; script-src 'self'; "
-    "style-src 'self'; img-src 'self'; connect-src 'self'; base-uri 'none'; "
-    "form-action 'none'; frame-ancestors 'none'\r\n"
-    "Cross-Origin-Opener-Policy: same-origin\r\n"
-    "Cross-Origin-Resource-Policy: same-origin\r\n"
-    "Referrer-Policy: same-origin\r\n"
-    "Cache-Control: no-store\r\n";
+/// `pictures` has further sources for `img-src`, each after a space.
+std::string console_header_lines(std::string_view pictures = {}) {
+  return "Content-Security-Policy: default-src 'none'; script-src 'self'; "
+         "style-src 'self'; img-src 'self'"
+         + std::string{pictures}
+         + "; connect-src 'self'; base-uri 'none'; "
+           "form-action 'none'; frame-ancestors 'none'\r\n"
+           "Cross-Origin-Opener-Policy: same-origin\r\n"
+           "Cross-Origin-Resource-Policy: same-origin\r\n"
+           "Referrer-Policy: same-origin\r\n"
+           "Cache-Control: no-store\r\n";
+}
 
 http_answer console_answer(unsigned status, std::string body = {}) {
   http_answer res{status, std::move(body)};
-  res.header_lines = console_header_lines;
+  res.header_lines = console_header_lines();
   return res;
 }
 
@@ -101,7 +105,8 @@ public:
     admission res{.open = true, .from_browser = true};
     if (!options_.console.why_off.empty())
       res.answer = console_error(403, "console_off", options_.console.why_off);
-    else if (!hosts_.allows(*head.browser))
+    // The moderators' port is public, so DNS rebinding gains nothing there.
+    else if (!options_.for_moderators && !hosts_.allows(*head.browser))
       res.answer = reject(421, "foreign_host",
                           "the web console is not served under this host "
                           "name. Add the name to the option console.hosts");
@@ -141,6 +146,10 @@ private:
       return console_error(404, "not_found", "there is no such file");
     auto res = console_answer(200, file->bytes);
     res.content_type = file->content_type;
+    // Evidence has pictures, but none is loaded from an address of a user.
+    const auto files = options_.console.files_source();
+    res.header_lines
+      = console_header_lines(files.empty() ? " data:" : " data: " + files);
     return res;
   }
 
@@ -230,8 +239,10 @@ private:
                  "console from {} ({} similar lines suppressed)",
                  x.client, *others);
     return console_error(401, "wrong_secret",
-                         "this is not look.secret, operate.secret or "
-                         "moderate.secret");
+                         options_.for_moderators
+                           ? "this address accepts only moderate.secret"
+                           : "this is not look.secret, operate.secret or "
+                             "moderate.secret");
   }
 
   http_answer log_in(const http_request& x) {

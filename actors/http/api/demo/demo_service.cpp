@@ -185,7 +185,7 @@ waiting<http_answer> demo_service::serve_alias(const demo_alias& alias,
     co_return who.error();
   const auto cost
     = 1 + (x.request.body.size() / rate_limits::request_bytes_per_call);
-  const auto limit = call_rate_of(options_);
+  const auto limit = call_rate_of(options_, who->uid);
   if (!budget_.admit(who->uid, cost, limit, steady_ms()))
     co_return response_for_user(
       too_many_calls(budget_.wait_ms(who->uid, limit, steady_ms())));

@@ -85,7 +85,7 @@ waiting<std::optional<api_error>>
 apply_veto(http_call& call, edit_request& request, const stored_message& x) {
   auto verdict = co_await ask_veto(call, request, x);
   if (verdict.error != errc::none) {
-    auto why = rejected_like_send(verdict.error);
+    auto why = rejected_like_send({verdict.error});
     why.reason = verdict.reason;
     co_return why;
   }
@@ -99,16 +99,17 @@ apply_veto(http_call& call, edit_request& request, const stored_message& x) {
   co_return objection_to_payload(call, request.payload);
 }
 
-waiting<errc> check_channel_rate(http_call& call, const channel_key& channel) {
+waiting<ruling> check_channel_rate(http_call& call,
+                                   const channel_key& channel) {
   if (call.options.config->rates.channel_per_second == 0)
-    co_return errc::none;
+    co_return ruling{};
   std::vector<submit_batch> one(1);
   one[0].channel = channel;
   one[0].from_uid = call.caller.user().uid;
   one[0].items.resize(1);
   one[0].charge_only = true;
   const auto outcomes = co_await call.submit_all(std::move(one), no_traces());
-  co_return outcomes.front().verdict;
+  co_return ruling{outcomes.front().verdict, outcomes.front().cause};
 }
 
 } // namespace
@@ -125,9 +126,9 @@ waiting<result<void, api_error>> check_user_edit(http_call& call,
     co_return *std::move(why);
   const auto& uid = call.caller.user().uid;
   // The edits of a banned user must not reach the veto.
-  auto e = co_await check_bans(call, uid);
+  auto e = co_await rule_on_bans(call, uid);
   if (e == errc::none)
-    e = co_await check_send_rates(call);
+    e = {co_await check_send_rates(call)};
   if (e == errc::none && call.options.veto)
     if (auto why = co_await apply_veto(call, request, x))
       co_return *std::move(why);

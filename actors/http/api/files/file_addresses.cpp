@@ -64,6 +64,14 @@ std::string files_url_of(const option_sections::files& files,
   return std::string{origin}.append(transfer_path);
 }
 
+std::string download_folder_of(const option_sections::files& files,
+                               std::string_view origin) {
+  if (file_store_of(files) == file_store::disk)
+    return files_url_of(files, origin);
+  const auto url = parse_bucket_url(files.bucket_url);
+  return url ? url->scheme + url->host + url->path + '/' : "";
+}
+
 download_signer::download_signer(const option_sections::files& files,
                                  std::int64_t now_ms)
     : store_(

@@ -56,6 +56,11 @@ std::optional<std::string> origin_of(std::string_view host, bool is_https);
 std::string files_url_of(const option_sections::files& files,
                          std::string_view origin);
 
+/// Returns the text with which all addresses of `download_signer` begin, or ""
+/// if the node stores no files. `origin` is that of the client API.
+std::string download_folder_of(const option_sections::files& files,
+                               std::string_view origin);
+
 /// Signs the downloads of one response. All nodes make the same addresses.
 class download_signer {
 public:

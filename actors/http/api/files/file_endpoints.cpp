@@ -13,6 +13,7 @@
 #include "messages/files/file_keys.hpp"
 #include "messages/metrics/counter.hpp"
 #include "messages/tables/feature_rows.hpp"
+#include "messages/users/exempt_users.hpp"
 
 #include <openssl/rand.h>
 
@@ -49,7 +50,8 @@ file_check need_file_access(http_call& call, const file_options& files,
 
 file_check charge_upload(http_call& call, const file_options& files,
                          const upload_request& x) {
-  if (files.daily_bytes_max == 0 && files.daily_uploads_max == 0)
+  if ((files.daily_bytes_max == 0 && files.daily_uploads_max == 0)
+      || is_exempt(*call.options.config, x.uid))
     co_return result<void, api_error>{};
   std::vector<command::any> one;
   one.emplace_back(command::upload_charge{x.uid, x.size, files.daily_bytes_max,
@@ -84,7 +86,7 @@ file_check check_upload(http_call& call, const file_options& files,
     co_return result<void, api_error>{};
   // An allow list must not keep its owner from uploading a profile picture.
   if (x.channel == files_channel_of({channel_type::person, x.uid})) {
-    if (const auto ban = co_await check_bans(call, x.uid); ban != errc::none)
+    if (const auto ban = co_await rule_on_bans(call, x.uid); ban != errc::none)
       co_return rejected_like_send(ban);
   } else if (auto ok = co_await need_right_to_write(call, x.uid, x.channel);
              !ok) {

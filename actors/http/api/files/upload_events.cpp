@@ -18,7 +18,7 @@ void note_rejected_upload(const http_call& call, const upload_request& x,
   label.append(why.summary.empty() ? why.text : why.summary);
   history_event event;
   event.kind = history_kind::call_rejected;
-  event.cause = why.code;
+  event.cause = why.cause_or_code();
   event.code = static_cast<std::uint16_t>(why.status);
   event.uid = x.uid;
   event.label = label;

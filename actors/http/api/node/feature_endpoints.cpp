@@ -24,6 +24,7 @@ std::string features_json(const http_call& call) {
     res.text("uid", call.caller.user().uid);
   return res.number("blocks", bit(privacy && config->moderation.on))
     .number("catch_up", bit(social))
+    .number("closed", bit(config->client_api.closed_on))
     .number("drafts", bit(social))
     .number("edits", bit(level(second_feature_level)))
     .number("edit_age_seconds", edit_age.count())
@@ -34,6 +35,7 @@ std::string features_json(const http_call& call) {
     .text("history", config->client_api.history)
     .number("marks", bit(social))
     .number("member_lists", bit(config->client_api.member_lists_on))
+    .number("only_contacts_add", bit(level(fifth_feature_level)))
     .number("presence", bit(social && config->client_api.watches_max != 0))
     .number("privacy", bit(privacy))
     .number("profiles", bit(social))
@@ -42,6 +44,7 @@ std::string features_json(const http_call& call) {
     .number("reports",
             bit(config->moderation.on && level(fourth_feature_level)))
     .number("search", bit(config->search.on))
+    .number("uploaded_logos_only", bit(config->moderation.strict_on))
     .end();
 }
 

@@ -9,6 +9,8 @@
 #include <spdlog/fmt/fmt.h>
 
 #include <algorithm>
+#include <array>
+#include <optional>
 #include <utility>
 
 // The endpoint with which users file reports, and those of the moderators.
@@ -51,22 +53,44 @@ json_response create_report(http_call& call, report x) {
 }
 
 struct report_list_request {
-  report_state state = report_state::open;
+  report_selection by;
   std::string after;
   std::size_t limit = 0;
 };
 
+/// Returns nothing if the field is missing or empty.
+template <class Enum, std::size_t N>
+std::optional<Enum>
+read_report_term(json_fields& x, const char* field,
+                 const std::array<std::string_view, N>& names) {
+  const auto name = x.text(field, report_word_bytes_max);
+  const auto res = report_term<Enum>(names, name);
+  auto text = std::string{field} + " must be ";
+  for (const auto& one : names) {
+    if (&one != names.data())
+      text += &one == &names.back() ? " or " : ", ";
+    text += one;
+  }
+  x.refuse_if(!res && !name.empty(), text);
+  return res;
+}
+
 report_list_request parse_report_list(json_fields& x) {
-  const auto name = x.text("state", report_word_bytes_max);
-  const auto state = report_term<report_state>(report_state_names, name);
-  x.refuse_if(!state && !name.empty(), "state must be open or closed");
-  return {state.value_or(report_state::open),
-          x.text("after", report_word_bytes_max),
+  report_selection by;
+  by.state = read_report_term<report_state>(x, "state", report_state_names)
+               .value_or(by.state);
+  by.order = read_report_term<report_order>(x, "order", report_order_names)
+               .value_or(by.order);
+  by.reason = read_report_term<report_reason>(x, "reason", report_reason_names);
+  by.kind = read_report_term<report_kind>(x, "kind", report_kind_names);
+  by.reporter = x.text("reporter_uid", limits::name_bytes_max);
+  by.target = x.text("target_id", limits::name_bytes_max);
+  return {std::move(by), x.text("after", report_word_bytes_max),
           static_cast<std::size_t>(x.number("limit", 0, reports_at_once_max))};
 }
 
 json_response show_report_page(http_call& call, report_list_request x) {
-  const auto page = co_await list_reports(call, x.state, x.after, x.limit);
+  const auto page = co_await list_reports(call, x.by, x.after, x.limit);
   if (page)
     co_return report_page_json(*page);
   co_return page.error() == errc::invalid_argument
@@ -106,7 +130,8 @@ report_resolution parse_resolution(json_fields& x) {
               "report_ids must have 1 to 100 ids");
   for (const auto& name : x.names("actions")) {
     const auto action = report_term<report_action>(report_action_names, name);
-    x.refuse_if(!action, "actions can have recall, mute, ban and disband");
+    x.refuse_if(!action,
+                "actions can have recall, purge, mute, ban and disband");
     if (action)
       res.actions |= bit_of(*action);
   }
@@ -125,11 +150,29 @@ std::string describe_resolution(const report_resolution& x) {
 
 json_response resolve_as_manager(http_call& call, report_resolution x) {
   call.order = describe_resolution(x);
+  x.marks_flags = call.options.node.has_level(fifth_feature_level);
   const auto done
     = co_await resolve_reports(call, call.options.counters, std::move(x));
   if (!done)
     co_return report_failure(call, done.error());
   co_return resolved_reports_json(*done);
+}
+
+std::string parse_reporter(json_fields& x) {
+  return needed_name(x, "reporter_uid");
+}
+
+json_response dismiss_as_manager(http_call& call, std::string reporter) {
+  call.order = "dismiss the reports of " + reporter;
+  call.order_names.push_back({channel_type::person, reporter});
+  const auto done
+    = co_await dismiss_reports_of(call, call.options.counters, reporter);
+  if (!done)
+    co_return error_of(done.error(), call.options.node);
+  co_return json_object{}
+    .number("dismissed", done->count)
+    .number("more", done->has_more ? 1 : 0)
+    .end();
 }
 
 } // namespace
@@ -145,11 +188,13 @@ std::span<const route> report_routes() {
   static constexpr route rows[]{
     route::write("/report/create", steps<parse_new_report, create_report>)
       .coded()
-      .for_users(user_access::named_channel, create_fields),
+      .for_users(user_access::any_channel, create_fields),
     route::read("/report/list", steps<parse_report_list, show_report_page>)
       .coded(),
     route::read("/report/get", steps<parse_report_id, show_report>).coded(),
     route::write("/report/resolve", steps<parse_resolution, resolve_as_manager>)
+      .coded(),
+    route::write("/report/dismiss", steps<parse_reporter, dismiss_as_manager>)
       .coded(),
   };
   return rows;

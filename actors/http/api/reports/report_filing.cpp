@@ -1,148 +1,20 @@
 #include "actors/http/api/reports/report_filing.hpp"
 
-#include "actors/http/api/files/chat_files.hpp"
 #include "actors/http/api/reports/evidence.hpp"
-#include "actors/http/api/request_fields.hpp"
+#include "actors/http/api/reports/evidence_reads.hpp"
 #include "actors/http/api/steps.hpp"
-#include "actors/node_api/files/hold_writes.hpp"
-#include "actors/node_api/message_search.hpp"
-#include "actors/node_api/reads.hpp"
 #include "actors/node_api/reports/report_reads.hpp"
 #include "actors/node_api/reports/report_rows.hpp"
 #include "messages/basics/channel_id.hpp"
-#include "messages/files/file_keys.hpp"
 #include "messages/metrics/counter.hpp"
 #include "messages/rate_limits.hpp"
 #include "messages/tables/feature_rows.hpp"
 
-#include <algorithm>
 #include <utility>
 
 namespace jindou::actors::http {
 
 namespace {
-
-/// Returns the last message that the reporter may not read. The limits of a
-/// user also apply when the back end files the report.
-waiting<result<message_seq>> hidden_from_reporter(http_call& call,
-                                                  const report& x) {
-  if (is_foreign_chat(x.channel))
-    co_return errc::not_subscribed;
-  fetch_reader_ranges query{
-    x.reporter, {x.channel}, is_since_join(*call.options.config), {}};
-  const auto found = co_await call.read(std::move(query));
-  if (!found)
-    co_return found.error();
-  const auto& range = found->front();
-  if (range.access != errc::none)
-    co_return range.access;
-  co_return message_seq{std::max(range.deleted_at, range.joined_after)};
-}
-
-/// Gives the report its own holds for the files of `chat` among `named`, and
-/// returns their keys. It leaves out a file that has just been recalled.
-waiting<result<std::vector<std::string>>>
-hold_evidence(http_call& call, const report& x, channel_key chat,
-              std::vector<std::string> named) {
-  const auto known = co_await files_of_channel(call, chat, named);
-  if (!known)
-    co_return known.error();
-  auto res = evidence_keys(std::move(named), *known);
-  const keyed::file_holder holder{keyed::holder_kind::report, x.id};
-  std::vector<hold_copy> copies;
-  for (const auto& key : res)
-    if (is_managed_key(key))
-      copies.push_back({places_for_readers(chat, key), {key, holder}});
-  const auto done
-    = co_await copy_holds(call, data_owner::user(x.reporter), copies);
-  if (!done)
-    co_return done.error();
-  for (std::size_t i = 0; i < copies.size(); ++i)
-    if ((*done)[i] != errc::none)
-      std::erase(res, copies[i].target.key);
-  co_return res;
-}
-
-waiting<result<copied_message>> copy_with_files(http_call& call,
-                                                const report& x,
-                                                const stored_message& message,
-                                                std::size_t payload_bytes_max) {
-  auto keys
-    = co_await hold_evidence(call, x, x.channel, named_file_keys(message));
-  if (!keys)
-    co_return keys.error();
-  auto res = copy_as_evidence(message, payload_bytes_max);
-  res.file_keys = *std::move(keys);
-  co_return res;
-}
-
-/// Finds out what is reported, and copies the message if it is one.
-waiting<result<void>> add_report_target(http_call& call, report& x,
-                                        report_evidence& seen,
-                                        message_seq hidden) {
-  if (x.message_id == 0) {
-    const auto is_user = x.channel.type == channel_type::person;
-    x.kind = is_user ? report_kind::user : report_kind::group;
-    x.target = x.channel;
-    if (is_user)
-      x.target.id = peer_channel_id(x.channel, x.reporter);
-    co_return result<void>{};
-  }
-  const message_query wanted{
-    .channel = x.channel, .ids = {x.message_id}, .with_deleted = true};
-  const auto found = co_await find_messages(call, wanted);
-  if (!found || found->empty() || found->front().seq <= hidden)
-    co_return found ? errc::not_found : found.error();
-  auto copy = co_await copy_with_files(call, x, found->front(),
-                                       reported_payload_bytes_max);
-  if (!copy)
-    co_return copy.error();
-  x.seq = copy->seq;
-  if (!copy->from_uid.empty())
-    x.target = {channel_type::person, copy->from_uid};
-  seen.message = *std::move(copy);
-  co_return result<void>{};
-}
-
-waiting<result<void>> add_earlier_messages(http_call& call, const report& x,
-                                           report_evidence& seen,
-                                           message_seq hidden) {
-  if (x.seq == hidden + 1)
-    co_return result<void>{};
-  const history_range range{x.channel, hidden + 1, x.seq == 0 ? 0 : x.seq - 1,
-                            earlier_messages_max};
-  const auto found = co_await read_applied(call, range);
-  if (!found)
-    co_return found.error();
-  for (const auto& one : found->messages) {
-    auto copy
-      = co_await copy_with_files(call, x, one, earlier_payload_bytes_max);
-    if (!copy)
-      co_return copy.error();
-    seen.earlier.push_back(*std::move(copy));
-  }
-  co_return result<void>{};
-}
-
-waiting<result<void>> add_target_profile(http_call& call, const report& x,
-                                         report_evidence& seen) {
-  using keyed::profile_row;
-  if (x.target.id.empty())
-    co_return result<void>{};
-  auto query = keyed::query_rows(keyed::row_with<profile_row>(x.target));
-  auto found = co_await call.read(std::move(query));
-  if (!found)
-    co_return found.error();
-  for (const auto& row : keyed::rows_as<profile_row>(*std::move(found))) {
-    std::vector<std::string> logo{row.logo};
-    auto keys = co_await hold_evidence(call, x, files_channel_of(x.target),
-                                       std::move(logo));
-    if (!keys)
-      co_return keys.error();
-    seen.profile = {row.name, row.logo, row.extra, *std::move(keys)};
-  }
-  co_return result<void>{};
-}
 
 /// The command checks the limit again. This check keeps a user who has reached
 /// it from writing evidence into the log.
@@ -160,39 +32,59 @@ waiting<result<void>> need_daily_report(http_call& call, const report& x) {
   co_return result<void>{};
 }
 
-waiting<result<void>> add_evidence(http_call& call, report& x,
-                                   message_seq hidden) {
-  auto& seen = x.evidence.emplace();
-  auto done = co_await add_report_target(call, x, seen, hidden);
+/// Numbers the filing in `copy`. Returns false if the report is open and would
+/// gain nothing.
+bool prepare_filing(evidence_copy& copy, const report* old) {
+  copy.filing = 1;
+  if (old == nullptr || !old->evidence)
+    return true;
+  const auto all = copies_in(*old->evidence);
+  copy.filing = all.back()->filing + 1;
+  return old->state != report_state::open
+         || (all.size() < keyed::report_copy_row::filings_max
+             && adds_evidence(copy, *old->evidence));
+}
+
+waiting<result<void>> propose_filing(http_call& call, report& x, bool adds) {
+  auto ready = co_await need_daily_report(call, x);
+  if (ready && x.evidence)
+    ready = co_await hold_evidence(call, x, *x.evidence);
+  if (!ready)
+    co_return ready;
+  std::vector<command::any> one;
+  if (adds)
+    one.emplace_back(added_filing_of(x));
+  else
+    one.emplace_back(filing_of(x));
+  const auto done = co_await call.propose(data_owner::user(x.reporter), one);
   if (done)
-    done = co_await add_earlier_messages(call, x, seen, hidden);
-  if (done)
-    done = co_await add_target_profile(call, x, seen);
-  co_return done;
+    call.options.counters->add(counter::reports_filed, done->front().changed);
+  co_return first_error(done);
 }
 
 /// Errors: `errc::too_large` beyond the daily limit.
 waiting<result<void>> store_report(http_call& call, report& x) {
-  const auto hidden = co_await hidden_from_reporter(call, x);
-  if (!hidden)
-    co_return hidden.error();
-  const auto owner = data_owner::user(x.reporter);
-  x.id = report_id_of(x, call.group_of(owner));
+  const auto view = co_await reporter_view::read(call, x.reporter, x.channel);
+  if (!view)
+    co_return view.error();
+  x.id = report_id_of(x, call.group_of(data_owner::user(x.reporter)));
+  const auto adds = call.options.node.has_level(fifth_feature_level);
   std::vector<std::string> ids{x.id};
-  const auto old = co_await find_reports(call, std::move(ids), false);
-  if (!old || (!old->empty() && old->front().state == report_state::open))
-    co_return old ? result<void>{} : old.error();
-  auto ready = co_await need_daily_report(call, x);
-  if (ready)
-    ready = co_await add_evidence(call, x, *hidden);
-  if (!ready)
-    co_return ready;
-  std::vector<command::any> one;
-  one.emplace_back(filing_of(x));
-  const auto done = co_await call.propose(owner, one);
-  if (done)
-    call.options.counters->add(counter::reports_filed, done->front().changed);
-  co_return first_error(done);
+  const auto found = co_await find_reports(call, std::move(ids), adds);
+  if (!found)
+    co_return found.error();
+  const auto* old = found->empty() ? nullptr : &found->front();
+  const auto is_open = old != nullptr && old->state == report_state::open;
+  if (is_open && !adds)
+    co_return result<void>{};
+  auto done = co_await add_evidence(call, x, *view);
+  if (done && x.evidence && prepare_filing(*x.evidence, old))
+    done = co_await propose_filing(call, x, adds);
+  // A retry must succeed, even if it can add nothing.
+  if (is_open && !done
+      && (done.error() == errc::too_large || done.error() == errc::not_found))
+    co_return result<void>{};
+  co_return done;
 }
 
 } // namespace

@@ -1,6 +1,7 @@
 #include "actors/http/api/reports/report_json.hpp"
 
 #include "actors/http/api/json/json_text.hpp"
+#include "actors/node_api/reports/report_rows.hpp"
 
 #include <set>
 #include <utility>
@@ -22,33 +23,49 @@ std::string copied_message_json(const copied_message& x) {
     .base64("payload", x.payload)
     .number("recalled", x.is_recalled ? 1 : 0)
     .number("truncated", x.is_cut ? 1 : 0)
+    .number("edited_at_ms", x.edited)
+    .number("recalled_at_ms", x.recalled_at)
+    .text("shown_text", x.shown_text)
     .end();
 }
 
-std::set<std::string> file_keys_of(const report_evidence& x) {
-  std::set<std::string> res{x.profile.file_keys.begin(),
-                            x.profile.file_keys.end()};
-  if (x.message)
-    res.insert(x.message->file_keys.begin(), x.message->file_keys.end());
-  for (const auto& one : x.earlier)
-    res.insert(one.file_keys.begin(), one.file_keys.end());
+std::set<std::string> file_keys_of(report_evidence x) {
+  std::set<std::string> res;
+  for (auto* copy : copies_in(x))
+    for (const auto* keys : key_lists_in(*copy))
+      res.insert(keys->begin(), keys->end());
   return res;
 }
 
-std::string evidence_json(const report_evidence& x,
-                          const evidence_url_fun& url_of) {
-  const auto file_json = [&](const std::string& key) {
-    return json_object{}.text("key", key).text("url", url_of(key)).end();
-  };
-  return json_object{}
-    .json("message", x.message ? copied_message_json(*x.message) : "null")
+json_object copy_json(const std::optional<copied_message>& message,
+                      const evidence_copy& x) {
+  json_object res;
+  res.json("message", message ? copied_message_json(*message) : "null")
     .array("earlier", x.earlier, copied_message_json)
     .json("profile", json_object{}
                        .text("name", x.profile.name)
                        .text("logo", x.profile.logo)
                        .text("extra", x.profile.extra)
-                       .end())
+                       .end());
+  return res;
+}
+
+/// A reader who ignores `filings` gets the message as it was first reported,
+/// and the newest copy of the rest.
+std::string evidence_json(const report_evidence& x,
+                          const evidence_url_fun& url_of) {
+  const auto file_json = [&](const std::string& key) {
+    return json_object{}.text("key", key).text("url", url_of(key)).end();
+  };
+  const auto filing_json = [](const evidence_copy* one) {
+    return copy_json(one->message, *one)
+      .number("copied_at_ms", one->time)
+      .end();
+  };
+  const auto all = copies_in(x);
+  return copy_json(x.message, *all.back())
     .array("files", file_keys_of(x), file_json)
+    .array("filings", all, filing_json)
     .end();
 }
 
@@ -73,14 +90,17 @@ std::string report_entry_json(const report& x) {
     .number("expires_at_ms", x.expires)
     .json("actions", actions_json(x.actions))
     .text("moderator_note", x.moderator_note)
+    .text("creator_uid", x.creator)
+    .number("target_erased", x.is_target_erased ? 1 : 0)
     .end();
 }
 
 std::string report_page_json(const report_page& x) {
-  return json_object{}
-    .array("reports", x.reports, report_entry_json)
-    .text("next", x.next)
-    .end();
+  json_object res;
+  res.array("reports", x.reports, report_entry_json).text("next", x.next);
+  if (x.total)
+    res.number("total", *x.total).number("partial", x.is_partial ? 1 : 0);
+  return res.end();
 }
 
 std::string report_json(const report& x, const evidence_url_fun& url_of) {
@@ -92,10 +112,11 @@ std::string report_json(const report& x, const evidence_url_fun& url_of) {
 
 std::string resolved_reports_json(const std::vector<resolved_report>& all) {
   const auto json_of = [](const resolved_report& x) {
-    return json_object{}
-      .text("report_id", x.id)
-      .json("actions", actions_json(x.actions))
-      .end();
+    json_object res;
+    res.text("report_id", x.id).json("actions", actions_json(x.actions));
+    if ((x.actions & bit_of(report_action::purge)) != 0)
+      res.number("purged", x.purged).number("more", x.has_more ? 1 : 0);
+    return res.end();
   };
   return json_object{}.array("resolved", all, json_of).end();
 }

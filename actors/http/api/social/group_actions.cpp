@@ -7,7 +7,9 @@
 #include "actors/node_api/social_reads.hpp"
 #include "actors/node_api/write_access.hpp"
 #include "actors/node_api/writes.hpp"
+#include "actors/sessions/session_events.hpp"
 #include "messages/basics/channel_id.hpp"
+#include "messages/users/exempt_users.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -41,14 +43,25 @@ group_check need_reachable(http_call& call, std::vector<std::string> uids) {
     co_return social_failure(call, found.error());
   for (std::size_t i = 0; i < uids.size(); ++i) {
     if ((*found)[i] == errc::send_banned)
-      co_return not_allowed("a user who may not send cannot add members");
+      co_return with_cause(
+        not_allowed("a user who may not send cannot add members"),
+        cause_of_ruling((*found)[i]));
     if ((*found)[i] == errc::none)
       continue;
     auto why = not_allowed("the user may not send messages to " + uids[i]);
     why.summary = "the user may not send messages to a new member";
+    why.cause = cause_of_ruling((*found)[i]);
     co_return why;
   }
   co_return result<void, api_error>{};
+}
+
+group_check admit_creation(http_call& call, const command::group_create& x) {
+  if (auto ok = co_await need_allowed_change(call, x.channel, x.profile); !ok)
+    co_return ok;
+  if (auto ok = co_await need_reachable(call, x.uids); !ok)
+    co_return ok;
+  co_return co_await admit_invitation(call, x.channel, x.uids);
 }
 
 /// The replicas check the role, because a former owner may retry a handover.
@@ -106,9 +119,12 @@ group_check need_group_rights(http_call& call, channel_key group,
     co_return social_failure(call, e);
   if (!may_use_groups(call))
     co_return groups_are_off();
-  if (const auto e = co_await check_bans(call, call.caller.user().uid);
-      e != errc::none)
-    co_return social_failure(call, e == errc::banned ? errc::send_banned : e);
+  const auto ban = co_await rule_on_bans(call, call.caller.user().uid);
+  if (ban == errc::banned || ban == errc::send_banned)
+    co_return with_cause(social_failure(call, errc::send_banned),
+                         cause_of_ruling(ban));
+  if (ban != errc::none)
+    co_return social_failure(call, ban.error);
   co_return result<void, api_error>{};
 }
 
@@ -118,16 +134,14 @@ json_response create_group(http_call& call, command::group_create x) {
   if (auto why = objection_to_words(call, x.profile.name.value_or("")))
     co_return *std::move(why);
   x.by = acting_user(call);
-  if (call.caller.is_user())
+  if (call.caller.is_user() && !is_exempt(*call.options.config, x.by))
     x.groups_max = call.options.config->client_api.groups_per_user_max;
   const auto facts = co_await read_member_facts(call, x.channel, x.owner);
   if (!facts)
     co_return social_failure(call, facts.error());
   result<void> done = errc::request_reused;
   if (!facts->user_group) {
-    if (auto allowed = co_await need_reachable(call, x.uids); !allowed)
-      co_return allowed.error();
-    if (auto ok = co_await admit_invitation(call, x.channel, x.uids); !ok)
+    if (auto ok = co_await admit_creation(call, x); !ok)
       co_return ok.error();
     done
       = co_await change_group(call, x.channel, event_type::channel_create, x);

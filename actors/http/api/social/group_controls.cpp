@@ -36,6 +36,9 @@ json_response put_group_settings(http_call& call, command::group_settings x) {
   x.by = acting_user(call);
   if (auto allowed = co_await need_group_rights(call, x.channel); !allowed)
     co_return allowed.error();
+  if (x.open.value_or(false) && call.options.config->client_api.closed_on)
+    co_return not_allowed("no group can be open, because client-api.closed-on "
+                          "is on");
   co_return co_await control_group(call, x.channel, event_type::channel_update,
                                    x);
 }
@@ -44,7 +47,10 @@ json_response put_group_settings(http_call& call, command::group_settings x) {
 json_response join_group(http_call& call, command::group_join x) {
   if (!may_use_groups(call))
     co_return groups_are_off();
-  const auto facts = co_await read_member_facts(call, x.channel, x.uid);
+  auto facts = co_await read_member_facts(call, x.channel, x.uid);
+  // The group may have been opened before the service was closed.
+  if (facts && call.options.config->client_api.closed_on)
+    facts->flags &= ~std::uint32_t{command::channel_flags::open};
   if (const auto e = facts ? may_join(*facts) : facts.error(); e != errc::none)
     co_return social_failure(call, e);
   if (facts->subscribed)

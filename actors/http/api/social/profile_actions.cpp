@@ -2,10 +2,15 @@
 #include "actors/http/api/files/logo_links.hpp"
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/http/api/login_uid_rule.hpp"
+#include "actors/http/api/social/hidden_profiles.hpp"
+#include "actors/http/api/social/profile_rules.hpp"
 #include "actors/http/api/social/social_actions.hpp"
 #include "actors/node_api/read_access.hpp"
 #include "actors/node_api/reads.hpp"
 #include "actors/node_api/social_reads.hpp"
+#include "actors/node_api/write_access.hpp"
+#include "actors/sessions/session_events.hpp"
+#include "messages/metrics/counter.hpp"
 
 #include <algorithm>
 #include <functional>
@@ -29,15 +34,15 @@ struct channel_description {
 
 waiting<result<std::vector<channel_description>>>
 read_descriptions(http_call& call, const channels_request& request) {
-  std::vector<channel_key> named;
+  std::vector<wanted_profile> named;
   std::vector<channel_key> stored;
   std::vector<fetch_member_facts> queries;
   for (const auto& x : request.channels) {
-    named.push_back(x.named);
+    named.push_back({x.named, x.via});
     stored.push_back(x.stored);
     queries.push_back({x.stored, request.uid, {}});
   }
-  auto profiles = co_await read_profiles(call, std::move(named));
+  auto profiles = co_await read_visible_profiles(call, std::move(named));
   if (!profiles)
     co_return profiles.error();
   auto settings = co_await read_settings(call, request.uid, std::move(stored));
@@ -58,7 +63,7 @@ read_descriptions(http_call& call, const channels_request& request) {
   co_return res;
 }
 
-std::string description_json(const logo_links& links,
+std::string description_json(const logo_links& links, bool closed,
                              const channel_description& x) {
   const auto bit = [](bool set) { return set ? 1U : 0U; };
   const auto chat = has_two_ends(x.of.stored);
@@ -76,7 +81,7 @@ std::string description_json(const logo_links& links,
             bit((x.facts.flags & command::channel_flags::disband) != 0))
     .number("read_only",
             bit((x.facts.flags & command::channel_flags::read_only) != 0))
-    .number("open", bit(x.facts.is_open()))
+    .number("open", bit(x.facts.is_open() && !closed))
     .number("role", static_cast<unsigned>(x.facts.role))
     .number("silenced", bit(!chat && x.facts.denied))
     .number("mute", bit(x.settings.mute))
@@ -96,11 +101,38 @@ std::string member_json(const list_member& x, const profile_row& profile,
     .end();
 }
 
+bool has_strict_profiles(const http_call& call) {
+  return !call.caller.is_manager() && call.options.config->moderation.strict_on;
+}
+
 } // namespace
 
 bool hides_members(const http_call& call, const member_facts& of) {
   return call.caller.is_user() && !of.user_group
          && !call.options.config->client_api.member_lists_on;
+}
+
+waiting<result<void, api_error>>
+need_allowed_change(http_call& call, channel_key of,
+                    const command::profile_change& x) {
+  if (!has_strict_profiles(call))
+    co_return result<void, api_error>{};
+  const auto ban = co_await rule_on_bans(call, call.caller.user().uid);
+  const auto muted = ban == errc::banned || ban == errc::send_banned;
+  if (ban != errc::none && !muted)
+    co_return social_failure(call, ban.error);
+  std::vector<channel_key> one{of};
+  auto old = co_await read_profiles(call, std::move(one));
+  if (!old)
+    co_return social_failure(call, old.error());
+  old->front().channel = std::move(of); // A missing profile has none.
+  auto why = objection_to_change(old->front(), x, muted);
+  if (!why)
+    co_return result<void, api_error>{};
+  call.options.counters->add(counter::profiles_rejected);
+  if (muted)
+    why->cause = cause_of_ruling(ban);
+  co_return *std::move(why);
 }
 
 json_response put_profile(http_call& call, command::profile_put x) {
@@ -117,13 +149,17 @@ json_response put_profile(http_call& call, command::profile_put x) {
   }
   if (auto why = objection_to_words(call, x.change.name.value_or("")))
     co_return *std::move(why);
+  if (auto ok = co_await need_allowed_change(call, x.channel, x.change); !ok)
+    co_return ok.error();
   const auto logo = x.change.logo.value_or("");
-  if (auto held = co_await hold_logo(call, x.channel, logo); !held)
-    co_return held.error() == errc::not_found
-      ? api_error{404, "file_not_found",
-                  "logo is not the key of a file that was uploaded to this "
-                  "channel"}
-      : social_failure(call, held.error());
+  const auto held = co_await hold_logo(call, x.channel, logo);
+  if (!held && held.error() != errc::not_found)
+    co_return social_failure(call, held.error());
+  // Otherwise the logo can be any text, which gets no address.
+  if (!held && has_strict_profiles(call))
+    co_return api_error{404, "file_not_found",
+                        "logo is not the key of a file that was uploaded to "
+                        "this channel"};
   const auto owner = data_owner::channel(x.channel);
   co_return co_await propose_change(call, owner, std::move(x));
 }
@@ -139,7 +175,9 @@ json_response describe_channels(http_call& call, channels_request request) {
   const auto links = co_await read_logo_links(call, profiles);
   if (!links)
     co_return social_failure(call, links.error());
-  const auto json_of = std::bind_front(description_json, std::cref(*links));
+  const auto json_of
+    = std::bind_front(description_json, std::cref(*links),
+                      call.options.config->client_api.closed_on);
   co_return json_object{}.array("channels", *all, json_of).end();
 }
 

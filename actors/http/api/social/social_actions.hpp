@@ -46,6 +46,11 @@ waiting<result<void, api_error>>
 need_group_rights(http_call& call, channel_key group,
                   errc (*rule)(const member_facts&) = may_manage);
 
+/// Applies `moderation.strict-on` to a client's change of a profile.
+waiting<result<void, api_error>>
+need_allowed_change(http_call& call, channel_key of,
+                    const command::profile_change& x);
+
 /// False for a client if `client-api.groups-on` is off.
 bool may_use_groups(const http_call& call);
 api_error groups_are_off();

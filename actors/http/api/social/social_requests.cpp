@@ -103,6 +103,15 @@ bool cannot_have_profile(const channel_key& x) {
              && x.id.find('@') != std::string::npos);
 }
 
+/// Returns the stored id of the field `via`, or an empty one.
+channel_key read_via(json_fields& x, const std::string& uid) {
+  auto fields = x.object("via");
+  auto named = read_channel(fields);
+  if (is_blank(named.id) || named.type == 0 || cannot_have_profile(named))
+    return {};
+  return stored_channel(std::move(named), uid, channel_use::read);
+}
+
 void need_valid_uid(json_fields& x, std::string_view uid) {
   x.refuse_if(has_special_characters(uid) || !is_speakable(uid),
               "a uid must not contain @, #, & or control characters, nor end "
@@ -149,11 +158,13 @@ channels_request parse_channels(json_fields& x) {
               "field channels has more than 100 elements");
   for (std::size_t i = 0; i < all.size() && x.good(); ++i) {
     auto named = read_named_channel(all[i]);
+    auto via = read_via(all[i], res.uid);
     if (x.skip_fault() || cannot_have_profile(named))
       continue;
     auto stored = stored_channel(named, res.uid, channel_use::read);
     if (res.uid.empty() || !has_two_ends(stored) || may_read(stored, res.uid))
-      res.channels.push_back({std::move(named), std::move(stored)});
+      res.channels.push_back(
+        {std::move(named), std::move(stored), std::move(via)});
   }
   return res;
 }
@@ -266,9 +277,10 @@ api_error social_error_of(errc e, std::string_view limit) {
   case errc::disk_full:
     return error_of(e);
   case errc::needs_upgrade:
-    return {503, "unavailable",
-            "this call needs a finalized upgrade. Upgrade all nodes, and run "
-            "`upgrade finalize` in jindou-shell"};
+    return with_cause(
+      unavailable("this call needs a finalized upgrade. Upgrade all nodes, and "
+                  "run `upgrade finalize` in jindou-shell"),
+      "needs_upgrade");
   default:
     if (e == errc::too_large && limit.empty())
       return invalid_request("an id or a text is too long");

@@ -25,6 +25,8 @@ struct wanted_channel {
   channel_key named;
   /// The channel that stores the messages. It can be a foreign chat.
   channel_key stored;
+  /// See `wanted_profile::via`.
+  channel_key via = {};
 };
 
 /// POST /channel/get.

@@ -44,12 +44,13 @@ waiting<bool> file_transfer::run(std::string_view key, std::string_view query) {
   using boost::beast::http::verb;
   connection_.unwatch();
   if (head_.method() == verb::options)
-    return answer_preflight();
+    co_return co_await answer_preflight();
   if (head_.method() == verb::put)
     grant_.kind = transfer_kind::upload;
   else if (head_.method() != verb::get && head_.method() != verb::head)
-    return reject({405, "invalid_request", "the method must be GET or PUT"},
-                  "Allow: GET, HEAD, PUT, OPTIONS\r\n");
+    co_return co_await reject(
+      {405, "invalid_request", "the method must be GET or PUT"},
+      "Allow: GET, HEAD, PUT, OPTIONS\r\n");
   const auto is_upload = grant_.kind == transfer_kind::upload;
   auto problem = check_address(key, query);
   if (!problem && is_upload)
@@ -57,8 +58,10 @@ waiting<bool> file_transfer::run(std::string_view key, std::string_view query) {
   if (!problem)
     problem = take_place();
   if (problem)
-    return reject(*problem);
-  return is_upload ? upload() : download();
+    co_return co_await reject(*problem);
+  if (is_upload)
+    co_return co_await upload();
+  co_return co_await download();
 }
 
 file_transfer::outcome file_transfer::check_address(std::string_view key,

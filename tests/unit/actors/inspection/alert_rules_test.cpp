@@ -5,6 +5,7 @@
 #include "actors/inspection/alerts/push_alerts.hpp"
 #include "actors/inspection/alerts/setup_alerts.hpp"
 #include "actors/inspection/alerts/webhook_view.hpp"
+#include "actors/inspection/alerts/file_alerts.hpp"
 
 #include <gtest/gtest.h>
 
@@ -16,6 +17,21 @@ using namespace jindou;
 using namespace jindou::actors::inspection;
 
 namespace {
+
+std::set<std::string> rules_about_files() {
+  using enum deletion_pause;
+  std::set<std::string> res;
+  file_status x;
+  x.is_full = true;
+  x.waiting_deletions = 1;
+  x.deletion_waited_s = 100'000;
+  for (const auto pause : {none, no_delete_url, after_restore}) {
+    x.pause = pause;
+    for (const auto& one : file_alerts(x))
+      res.emplace(one.rule);
+  }
+  return res;
+}
 
 /// The metrics of one minute in which no alert rule is violated.
 struct quiet_minute {
@@ -204,6 +220,7 @@ TEST(alert_rules_test, names_its_rules_as_the_file_for_prometheus_does) {
   ours.emplace(differing_jwt_keys(with_jwt_keys(2)).at(0).rule);
   ours.emplace(filling_disk(0, 1, 1).at(0).rule);
   ours.emplace(failed_backup_command("failed").at(0).rule);
+  ours.merge(rules_about_files());
   std::erase_if(ours,
                 [](const auto& rule) { return advice_for(rule).empty(); });
   std::set<std::string> theirs;
@@ -211,7 +228,7 @@ TEST(alert_rules_test, names_its_rules_as_the_file_for_prometheus_does) {
   for (std::string line; std::getline(in, line);)
     if (auto at = line.find("alert: "); at != line.npos)
       theirs.insert(line.substr(at + 7));
-  EXPECT_EQ(ours.size(), 29u);
+  EXPECT_EQ(ours.size(), 33u);
   EXPECT_EQ(theirs.erase("JindouNodeDown"), 1U); // A node cannot raise it.
   EXPECT_EQ(ours, theirs);
 }

@@ -15,7 +15,7 @@ std::vector<std::string> shown_copy(std::string payload, bool is_cut) {
   x.evidence.emplace().message = copied_message{
     .from_uid = "eve", .payload = std::move(payload), .is_cut = is_cut};
   const auto row = report_table(x, {}).rows.at(0);
-  return {row.end() - 3, row.end()};
+  return {row.begin() + 4, row.begin() + 7};
 }
 
 TEST(report_tables_test, shows_a_copy_as_text_only_if_it_is_utf8) {
@@ -26,6 +26,23 @@ TEST(report_tables_test, shows_a_copy_as_text_only_if_it_is_utf8) {
   EXPECT_EQ(shown_copy("a\xe4\xb8", false), (cells{"whole", "base64", "YeS4"}));
   EXPECT_EQ(shown_copy("\xffxyz", true),
             (cells{"truncated", "base64", "/3h5eg=="}));
+}
+
+TEST(report_tables_test, marks_the_rows_of_a_later_filing) {
+  report x;
+  auto& seen = x.evidence.emplace();
+  seen.message = copied_message{.from_uid = "eve", .payload = "a"};
+  seen.additions.push_back(
+    {.time = 9,
+     .message = copied_message{.from_uid = "eve", .payload = "b", .edited = 8},
+     .profile = {.name = "Eva"}});
+  const report_context now{{{{channel_type::person, "eve"}, "Eve"}}};
+  std::vector<std::string> lines;
+  for (const auto& row : report_table(x, {}, now).rows)
+    lines.push_back(row.at(0) + ',' + row.at(6) + ',' + row.at(8) + ','
+                    + row.at(9) + ',' + row.back());
+  EXPECT_EQ(lines, (std::vector<std::string>{"message,a,Eve,,", "name,Eva,,,9",
+                                             "message,b,Eve,8,9"}));
 }
 
 TEST(report_tables_test, parses_lists_of_actions) {

@@ -30,7 +30,7 @@ protected:
   }
 
   send_options rules;
-  word_list words = *word_list::parse("scam");
+  word_list words = *word_list::parse("scam", word_rule::beginnings);
 };
 
 } // namespace
@@ -89,6 +89,20 @@ TEST_F(send_rules_test, looks_for_words_only_in_the_content) {
                         R"({"content":[{"text":"scam"}]})", "a plain scam"})
     EXPECT_EQ(judge(x).error, errc::forbidden_word) << x;
   EXPECT_EQ(with(R"("content":"hi","url":"scam")"), errc::none);
+}
+
+TEST_F(send_rules_test, checks_file_names_and_markdown_only_for_whole_words) {
+  const std::string hidden[]{R"("name":"my_scam.pdf")",
+                             R"("content":"s**c**am")"};
+  for (const auto& x : hidden)
+    EXPECT_EQ(with(x), errc::none) << x;
+  words = *word_list::parse("# list\nscam", word_rule::whole_words);
+  for (const auto& x : hidden) {
+    EXPECT_EQ(with(x), errc::forbidden_word) << x;
+    EXPECT_EQ(judge('{' + x + '}').word_line, 2U) << x;
+  }
+  EXPECT_EQ(with(R"x("content":"[](scam)")x"), errc::forbidden_word);
+  EXPECT_EQ(with(R"("name":"scampi.pdf","own":{"name":"scam"})"), errc::none);
 }
 
 TEST_F(send_rules_test, needs_the_role_only_for_a_mention_of_all_in_a_group) {

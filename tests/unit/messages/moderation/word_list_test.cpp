@@ -11,8 +11,12 @@ namespace jindou::moderation {
 
 namespace {
 
+auto parse_beginnings(std::string_view file) {
+  return word_list::parse(file, word_rule::beginnings);
+}
+
 std::string error_of_words(std::string_view file) {
-  const auto words = word_list::parse(file);
+  const auto words = parse_beginnings(file);
   return words ? "" : words.error();
 }
 
@@ -26,13 +30,13 @@ std::string random_words(std::mt19937& random, std::size_t size) {
 } // namespace
 
 TEST(word_list_test, matches_as_a_search_does) {
-  const auto words = word_list::parse("scam\nfree money\n赌博\nStraße\n");
+  const auto words = parse_beginnings("scam\nfree money\n赌博\nStraße\n");
   ASSERT_TRUE(words);
   for (const auto* text : {"a SCAM!", "scammer", "ｓｃａｍ", "sc\u200bam",
                            "money for free", "网上赌博吧", "STRASSE"})
-    EXPECT_TRUE(words->matches(text)) << text;
+    EXPECT_NE(words->line_for(text), 0U) << text;
   for (const auto* text : {"", "newscam", "free", "money", "赌", "sca m"})
-    EXPECT_FALSE(words->matches(text)) << text;
+    EXPECT_EQ(words->line_for(text), 0U) << text;
 }
 
 TEST(word_list_test, agrees_with_search_on_overlapping_keywords) {
@@ -50,7 +54,8 @@ TEST(word_list_test, agrees_with_search_on_overlapping_keywords) {
                  || search::has_terms(search::normalized(text),
                                       search::terms_of(keyword));
     }
-    ASSERT_EQ(word_list::parse(file)->matches(text), expected) << file << text;
+    ASSERT_EQ(parse_beginnings(file)->line_for(text) != 0, expected)
+      << file << text;
   }
 }
 
@@ -60,12 +65,14 @@ TEST(word_list_test, reads_the_files_of_editors_and_spreadsheets) {
        {"ab\ncd"sv, "\ufeffab\r\ncd\r\n"sv, "ab\rcd\r"sv,
         "# one, two\n\n  ab \ncd\nAB\n"sv, "\"ab\",,\n,,\n\"cd\";\n"sv,
         "\xff\xfe\x61\0b\0\n\0c\0d\0"sv}) {
-    const auto words = word_list::parse(file);
+    const auto words = parse_beginnings(file);
     ASSERT_TRUE(words) << file;
     EXPECT_EQ(words->size(), 2U) << file;
-    EXPECT_TRUE(words->matches("ab") && words->matches("cd")) << file;
+    EXPECT_NE(words->line_for("ab"), 0U) << file;
+    EXPECT_NE(words->line_for("cd"), 0U) << file;
+    EXPECT_TRUE(words->warnings().empty()) << file;
   }
-  EXPECT_FALSE(word_list::parse("\n# none\n")->matches("none"));
+  EXPECT_EQ(parse_beginnings("\n# none\n")->line_for("none"), 0U);
 }
 
 TEST(word_list_test, names_the_line_that_it_cannot_use) {
@@ -75,14 +82,26 @@ TEST(word_list_test, names_the_line_that_it_cannot_use) {
     EXPECT_TRUE(error_of_words("ok\r\n" + line).starts_with("line 2 ")) << line;
 }
 
+TEST(word_list_test, warns_of_list_syntax_and_keeps_its_meaning) {
+  for (const std::string line :
+       {"- ab", "'ab'", "ab|cd", "ab # note", "ab (note)", "ab*", "!ab", "["}) {
+    const auto words = parse_beginnings("ok\n" + line);
+    ASSERT_EQ(words->warnings().size(), 1U) << line;
+    EXPECT_TRUE(words->warnings().front().starts_with("line 2 ")) << line;
+    EXPECT_EQ(words->line_for("ab"), 0U) << line;
+    EXPECT_EQ(words->line_for(line), 2U) << line;
+  }
+}
+
 TEST(word_list_test, rejects_more_keywords_than_the_limit) {
   std::string file;
-  for (std::size_t i = 0; i < word_list::keywords_max; ++i)
+  for (std::size_t i = 0; i < keywords_max(word_rule::beginnings); ++i)
     file += std::to_string(i) + '\n';
   EXPECT_EQ(error_of_words(file), "");
   EXPECT_EQ(error_of_words(file + "x"),
             "the file has more than 10000 keywords");
-  EXPECT_EQ(error_of_words(std::string(word_list::file_bytes_max + 1, '\n')),
+  EXPECT_EQ(error_of_words(
+              std::string(file_bytes_max(word_rule::beginnings) + 1, '\n')),
             "the file has more than 2 MiB");
 }
 

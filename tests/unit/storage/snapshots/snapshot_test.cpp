@@ -92,6 +92,8 @@ protected:
         keyed::mentioned_user_row{group, 1, "ben"},
         keyed::blocked_group_row{"cat", group}, keyed::privacy_row{"ben", true},
         keyed::new_contact_row{"ann", "ben", 1},
+        keyed::invitation_rule_row{"ben", true},
+        keyed::invitation_row{"ann", "ben", group, 1},
         keyed::forwarded_file_row{group, "key", "ben"});
     source.run(source.make(command::report_put{
       .id = "new", .reporter = "ben", .parts = {{.channel = group}}}));
@@ -99,6 +101,17 @@ protected:
     source.run(source.make(command::push_claim{{"id", "ben"}}));
     add_finished_stream(group);
     add_files(group);
+    add_evidence(group);
+  }
+
+  void add_evidence(const channel_key& group) {
+    source.run(source.make(
+      command::report_file{{.id = "new", .reporter = "ben"},
+                           1,
+                           {{{keyed::report_place::target, "ann"}}}}));
+    source.run(source.make(command::report_erase{"new", "ann"}));
+    source.run(
+      source.make(keyed::put_row(keyed::kept_removal_row{group, "1"})));
   }
 
   void add_files(const channel_key& group) {

@@ -46,6 +46,16 @@ TEST_F(first_contact_test, applies_reloaded_limit_to_first_messages_only) {
   EXPECT_EQ(charges(), 1);
 }
 
+TEST_F(first_contact_test, applies_reloaded_exempt_uids) {
+  edit(shared->config)->rates.new_contacts_per_day = 5;
+  edit(shared->config)->rates.exempt_uids = "ann";
+  EXPECT_EQ(write_to("ben"), errc::none);
+  EXPECT_EQ(charges(), 0);
+  edit(shared->config)->rates.exempt_uids = "cem";
+  EXPECT_EQ(write_to("cem"), errc::none);
+  EXPECT_EQ(charges(), 1);
+}
+
 TEST_F(first_contact_test, proposes_no_message_if_the_count_fails) {
   edit(shared->config)->rates.new_contacts_per_day = 5;
   script->refuse = errc::unknown;

@@ -1,6 +1,7 @@
 #include "actors/basics/json/base64url.hpp"
 #include "actors/sessions/jwt/verifier.hpp"
 #include "messages/metrics/counter.hpp"
+#include "messages/rate_limits.hpp"
 
 #include <gtest/gtest.h>
 #include <openssl/ec.h>
@@ -127,6 +128,28 @@ TEST_F(jwt_verifier_test, failures_block_their_address_and_not_the_user) {
   EXPECT_EQ(log_in(ann), "too_many_failures");
   EXPECT_EQ(log_in(ann, "10.0.0.2"), "ann");
   EXPECT_EQ(log_in(ann), "ann"); // It is in the cache now.
+}
+
+TEST_F(jwt_verifier_test, expired_tokens_block_no_address_and_cost_little) {
+  constexpr auto most = rate_limits::expired_tokens.amount;
+  now = 6'000'000;
+  for (std::uint32_t i = 0; i < 2 * most; ++i) {
+    const auto token = sign_hs256(secret, payload_of(std::to_string(i)));
+    ASSERT_EQ(log_in(token), "expired");
+    by.reject(rejection::expired, "10.0.0.1");
+  }
+  EXPECT_EQ(stats->value(counter::jwt_verifications), most);
+  const std::string fresh = R"({"iat":6000,"exp":7000,"sub":"ann"})";
+  EXPECT_EQ(log_in(sign_hs256(secret + "x", fresh)), "bad_signature");
+  EXPECT_EQ(log_in(sign_hs256(secret, fresh)), "ann");
+}
+
+TEST_F(jwt_verifier_test, a_forged_token_counts_even_if_it_has_expired) {
+  now = 6'000'000;
+  EXPECT_EQ(log_in(sign_hs256(secret + "x", payload_of("a"))), "bad_signature");
+  for (int i = 0; i < 3; ++i)
+    EXPECT_EQ(log_in(token_of_key("invented")), "expired");
+  EXPECT_TRUE(by.is_blocked("10.0.0.1"));
 }
 
 TEST_F(jwt_verifier_test, limits_the_tokens_that_wait) {

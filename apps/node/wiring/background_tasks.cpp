@@ -1,14 +1,17 @@
-// Connects the erasure and the export of users to the rest of the node.
+// Starts the work beside the requests: the erasure and the export of users, the
+// repair of unfinished changes, and the deletion of files.
 
 #include "apps/node/node_impl.hpp"
 #include "apps/node/start/store_fault.hpp"
 #include "apps/node/users/user_task_options.hpp"
+#include "apps/node/files/file_sweeper.hpp"
+#include "apps/node/repair/change_finisher.hpp"
 
 #include <utility>
 
 namespace jindou::app {
 
-result<void, start_error> node::impl::start_user_tasks() {
+result<void, start_error> node::impl::start_background_tasks() {
   auto tasks = user_tasks::start(
     {config_, *port_, stats_, replicas_->shared_health(), online_,
      replicas_->node(), peers_ ? replicas_->host() : nullptr, user_events_,
@@ -23,6 +26,9 @@ result<void, start_error> node::impl::start_user_tasks() {
     "cluster report the same jobs.",
     "",
     [this] { return static_cast<double>(user_tasks_->running_erasures()); });
+  change_finisher_ = start_change_finisher(*port_, stats_);
+  file_sweeper_ = start_file_sweeper(
+    {config_, *port_, stats_, replicas_->ages(), file_status_});
   return {};
 }
 

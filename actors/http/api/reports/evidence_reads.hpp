@@ -1,0 +1,19 @@
+#pragma once
+
+#include "actors/http/api/reports/reporter_view.hpp"
+#include "actors/node_api/reports/report.hpp"
+
+/// Collects the evidence of a new filing.
+namespace jindou::actors::http {
+
+/// Finds out what `x` reports, and sets its kind, target, creator and evidence.
+/// Errors: `not_found` if `view` lacks the reported message.
+waiting<result<void>> add_evidence(node_call& call, report& x,
+                                   const reporter_view& view);
+
+/// Gives the report its own holds for the files of `copy`. It removes the key
+/// of a file that has just been recalled.
+waiting<result<void>> hold_evidence(node_call& call, const report& x,
+                                    evidence_copy& copy);
+
+} // namespace jindou::actors::http

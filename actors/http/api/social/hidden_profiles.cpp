@@ -1,0 +1,65 @@
+#include "actors/http/api/social/hidden_profiles.hpp"
+
+#include "actors/http/api/social/profile_rules.hpp"
+#include "actors/node_api/social_reads.hpp"
+#include "actors/services/watching/presence_store.hpp"
+
+#include <utility>
+
+namespace jindou::actors::http {
+
+namespace {
+
+/// Returns the indexes of the users who are hidden from the caller.
+waiting<result<std::vector<std::size_t>>>
+find_hidden_users(http_call& call, const std::vector<wanted_profile>& all) {
+  const auto& own = call.caller.user().uid;
+  std::vector<std::size_t> others;
+  std::vector<fetch_sender_facts> queries;
+  std::vector<presence_question> questions;
+  for (std::size_t i = 0; i < all.size(); ++i) {
+    const auto& [of, via] = all[i];
+    if (of.type != channel_type::person || of.id == own)
+      continue;
+    others.push_back(i);
+    queries.push_back({of, own, {}});
+    // Without a watcher, the question reads no channel.
+    questions.push_back({of.id, via.id.empty() ? std::string{} : own, via});
+  }
+  const auto users = co_await call.read_each(std::move(queries));
+  if (!users)
+    co_return users.error();
+  const auto chats
+    = co_await watching::read_presence_facts(call, std::move(questions));
+  std::vector<std::size_t> res;
+  for (std::size_t i = 0; i < others.size(); ++i) {
+    if (chats[i].error != errc::none)
+      co_return chats[i].error;
+    if (!(*users)[i].lists.allowed && !has_met(all[others[i]].via, chats[i]))
+      res.push_back(others[i]);
+  }
+  co_return res;
+}
+
+} // namespace
+
+waiting<result<std::vector<keyed::profile_row>>>
+read_visible_profiles(http_call& call, std::vector<wanted_profile> all) {
+  std::vector<channel_key> channels;
+  channels.reserve(all.size());
+  for (const auto& x : all)
+    channels.push_back(x.of);
+  auto res = co_await read_profiles(call, std::move(channels));
+  if (!res || call.caller.is_manager()
+      || !call.options.config->client_api.closed_on)
+    co_return res;
+  // The check follows the read, so it returns nothing from after a removal.
+  const auto hidden = co_await find_hidden_users(call, all);
+  if (!hidden)
+    co_return hidden.error();
+  for (const auto i : *hidden)
+    (*res)[i] = {};
+  co_return res;
+}
+
+} // namespace jindou::actors::http

@@ -1,0 +1,104 @@
+#include "actors/inspection/actor_name.hpp"
+#include "actors/inspection/commands/member_commands.hpp"
+#include "actors/inspection/shell_call.hpp"
+#include "actors/inspection/stored/stored_commands.hpp"
+#include "actors/node_api/erasure.hpp"
+#include "messages/basics/channel_id.hpp"
+#include "messages/files/file_keys.hpp"
+#include "messages/limits.hpp"
+#include "messages/metrics/counter.hpp"
+
+#include <span>
+#include <utility>
+
+// The command `erase`, which starts the same job as /user/erase.
+
+namespace jindou::actors::inspection {
+
+namespace {
+
+/// Errors: what was expected.
+result<erasure_request, std::string>
+erasure_asked(const std::vector<std::string>& words) {
+  erasure_request res{std::string{read_uid(words[0])}};
+  if (res.uid.empty() || res.uid.size() > limits::name_bytes_max
+      || has_special_characters(res.uid) || is_command_channel(res.uid))
+    return "a uid has 1 to " + std::to_string(limits::name_bytes_max)
+           + " bytes, has no @, # or &, and does not end in ____cmd";
+  if (res.uid == well_known::system_uid)
+    return std::string{"the system account cannot be erased"};
+  for (const auto& word : std::span{words}.subspan(1)) {
+    if (word == "keep_ban")
+      res.keeps_ban = true;
+    else if (word == "keep_reports")
+      res.keeps_reports = true;
+    else
+      return std::string{"expected `keep_ban` or `keep_reports` after the uid"};
+  }
+  return res;
+}
+
+erasure_setting erasure_setting_of(const node_parts& of,
+                                   const std::string& uid) {
+  erasure_setting res{newest_feature_level, of.port->cluster_ms()};
+  const auto groups = of.raft();
+  while (res.level > first_feature_level && !groups->has_level(res.level))
+    --res.level;
+  if (of.has_jwt_login)
+    res.revocation.push_back(
+      jwt_revocation_of(*of.port, uid, of.config->jwt.life_max));
+  return res;
+}
+
+table unfinished_erasure(errc why) {
+  if (why == errc::needs_upgrade)
+    return ended(outcome::failed, "this erasure needs a higher feature level. "
+                                  "Run `upgrade finalize` first.");
+  if (why == errc::too_large)
+    return ended(outcome::failed,
+                 std::to_string(running_erasures_max)
+                   + " users are being erased. Retry when one is done.");
+  return ended(outcome::failed, "the erasure may not have started ("
+                                  + std::string{to_string(why)}
+                                  + "). Run the command again.");
+}
+
+waiting<table> run_erase(shell_call& call) {
+  const auto wanted = erasure_asked(call.asked.arguments);
+  if (!wanted)
+    co_return ended(outcome::usage, wanted.error());
+  if (call.of.receives_move())
+    co_return ended(outcome::failed,
+                    "this node only receives a move from WuKongIM v2");
+  // With stale data, the erasure could miss a ban that it must keep.
+  auto strict = call.next_call(call.writes_until());
+  auto setting = erasure_setting_of(call.of, wanted->uid);
+  const auto kept = co_await start_erasure(strict, *wanted, std::move(setting));
+  if (!kept)
+    co_return unfinished_erasure(kept.error());
+  call.of.stats->add(counter::bans_kept, *kept ? 1 : 0);
+  table res;
+  res.facts = {{"uid", wanted->uid},
+               {"ban_kept", yes_or_no(*kept)},
+               {"files_prefix", files_prefix_of(wanted->uid)}};
+  res.notes.emplace_back("The erasure has started, and continues in the "
+                         "background. /user/erase_status shows its progress.");
+  co_return res;
+}
+
+} // namespace
+
+void add_erase_command(registry& to, const node_parts& of) {
+  shell_command x;
+  x.name = "erase";
+  x.needs = role::operate;
+  x.usage = "UID [keep_ban] [keep_reports]";
+  x.sentence = "Erase a user with all messages. This cannot be undone";
+  x.example = "erase mallory keep_ban keep_reports";
+  x.arguments_min = 1;
+  x.arguments_max = 3;
+  x.run = as_call(of, run_erase);
+  to.add(std::move(x));
+}
+
+} // namespace jindou::actors::inspection

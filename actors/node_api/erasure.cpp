@@ -1,0 +1,115 @@
+#include "actors/node_api/erasure.hpp"
+
+#include "actors/node_api/write_access.hpp"
+#include "actors/node_api/writes.hpp"
+#include "messages/users/kept_ban.hpp"
+#include "messages/users/revocation.hpp"
+
+#include <algorithm>
+#include <utility>
+
+namespace jindou::actors {
+
+namespace {
+
+/// Stores the user's ban under a hash, before the job clears the flag. Returns
+/// false for a user who is not banned.
+waiting<result<bool>> keep_ban(node_call& call, std::string uid,
+                               feature_level level) {
+  const auto ban = co_await check_bans(call, uid);
+  if (ban == errc::none || ban == errc::send_banned)
+    co_return false;
+  if (ban != errc::banned || level < fourth_feature_level)
+    co_return ban == errc::banned ? errc::needs_upgrade : ban;
+  std::vector<command::any> put;
+  put.emplace_back(command::control_put{kept_ban_name(uid), "1"});
+  if (auto done = co_await propose_for(call, uid, std::move(put)); !done)
+    co_return done.error();
+  co_return true;
+}
+
+waiting<result<std::vector<command::any>>>
+commands_of_erasure(node_call& call, std::string uid, erasure_exceptions kept,
+                    std::int64_t now_ms) {
+  const auto job = co_await read_erasure_job(call, uid);
+  if (!job)
+    co_return job.error();
+  std::vector<command::any> joining{command::user_drop{uid}};
+  if (const auto& x = *job; x && x->is_hiding())
+    co_return joining;
+  // The limit is not worth a barrier in all groups.
+  const fetch_named_values query{std::string{running_erasure_prefix}, 0, {}};
+  const auto all = co_await call.read_local(query);
+  if (!all)
+    co_return all.error();
+  if (erasure_jobs_in(*all).size() >= running_erasures_max)
+    co_return errc::too_large;
+  co_return start_of_erasure(uid, static_cast<std::uint64_t>(now_ms), kept);
+}
+
+/// The tokens must be gone on all nodes first, or a client could log in again.
+waiting<result<void>> close_erased_sessions(node_call& call, std::string uid) {
+  call.note_change(data_owner::user(uid));
+  if (auto visible = co_await call.wait_until_visible(); !visible)
+    co_return visible;
+  call.renew_deadline();
+  end_sessions all;
+  co_return co_await call.ask_user(uid, std::move(all));
+}
+
+} // namespace
+
+command::any jwt_revocation_of(const node_port& node, const std::string& uid,
+                               std::chrono::nanoseconds life_max) {
+  // The two differ while no majority of the clocks agrees. A time that is too
+  // late can be lifted, but one that is too early would leave tokens valid.
+  return revoke_tokens(uid, std::max(node.external_ms(), node.cluster_ms()),
+                       life_max);
+}
+
+waiting<result<bool>> start_erasure(node_call& call, erasure_request request,
+                                    erasure_setting node) {
+  const auto& uid = request.uid;
+  const auto has_exceptions = node.level >= fifth_feature_level;
+  if (node.level < second_feature_level
+      || (request.keeps_reports && !has_exceptions))
+    co_return errc::needs_upgrade;
+  result<bool> kept_ban = false;
+  if (request.keeps_ban)
+    kept_ban = co_await keep_ban(call, uid, node.level);
+  if (!kept_ban)
+    co_return kept_ban;
+  const erasure_exceptions kept{request.keeps_reports,
+                                request.keeps_ban && has_exceptions};
+  auto commands = co_await commands_of_erasure(call, uid, kept, node.now_ms);
+  if (!commands)
+    co_return commands.error();
+  commands->insert(commands->end(), node.revocation.begin(),
+                   node.revocation.end());
+  auto done = co_await propose_for(call, uid, *std::move(commands));
+  if (done)
+    done = co_await close_erased_sessions(call, uid);
+  co_return done ? kept_ban : done.error();
+}
+
+waiting<result<std::vector<named_value>>>
+read_erasure_values(node_call& call, std::string_view prefix,
+                    const std::string& uid) {
+  return call.read(fetch_named_values{std::string{prefix} + erasure_key(uid),
+                                      call.group_of(data_owner::user(uid)),
+                                      {}});
+}
+
+waiting<result<std::optional<erasure_job>>> read_erasure_job(node_call& call,
+                                                             std::string uid) {
+  auto values = co_await read_erasure_values(call, running_erasure_prefix, uid);
+  if (!values)
+    co_return values.error();
+  std::optional<erasure_job> res;
+  for (auto& x : erasure_jobs_in(*values))
+    if (!x.is_leftover() && (x.is_hiding() || !res || !res->is_hiding()))
+      res = std::move(x);
+  co_return res;
+}
+
+} // namespace jindou::actors

@@ -1,0 +1,54 @@
+#pragma once
+
+#include "actors/node_api/node_call.hpp"
+#include "messages/users/erasure_job.hpp"
+
+#include <chrono>
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+/// Starts the erasure of a user, for the manager API and the shell.
+namespace jindou::actors {
+
+struct erasure_request {
+  std::string uid;
+  /// A ban stays under a hash of the uid. From feature level 5 on, so do the
+  /// user's removals from groups.
+  bool keeps_ban = false;
+  /// See `erasure_exceptions`.
+  bool keeps_reports = false;
+};
+
+/// What an erasure needs to know of the node.
+struct erasure_setting {
+  /// The highest feature level that all Raft groups have.
+  feature_level level = first_feature_level;
+  /// `node_port::cluster_ms`.
+  std::int64_t now_ms = 0;
+  /// The command that revokes the user's JWTs, if JWT login is on.
+  std::vector<command::any> revocation = {};
+};
+
+/// Returns the command that revokes the JWTs of a user from an earlier second.
+command::any jwt_revocation_of(const node_port& node, const std::string& uid,
+                               std::chrono::nanoseconds life_max);
+
+/// Stores the job, deletes the user's tokens and closes the connections. A call
+/// for a user whose job is still hiding joins that job. Returns true if it has
+/// kept a ban.
+/// Errors: `needs_upgrade`, and `too_large` if too many jobs are running.
+waiting<result<bool>> start_erasure(node_call& call, erasure_request request,
+                                    erasure_setting node);
+
+/// Reads the values with `prefix` that the user's group stores of the erasure.
+waiting<result<std::vector<named_value>>>
+read_erasure_values(node_call& call, std::string_view prefix,
+                    const std::string& uid);
+
+/// Returns the newest unfinished job of a user.
+waiting<result<std::optional<erasure_job>>> read_erasure_job(node_call& call,
+                                                             std::string uid);
+
+} // namespace jindou::actors
