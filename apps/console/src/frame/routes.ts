@@ -45,6 +45,10 @@ const paramNames = [
   'address',
   'flag',
   'idle',
+  'reason',
+  'kind',
+  'reporter',
+  'target',
 ] as const;
 
 export type PageName = (typeof pageNames)[number];

@@ -78,6 +78,7 @@ const texts: Record<string, Show> = {
   flags: (x) => x.split(',').map((one) => <Badge key={one}>{translate(terms, one)}</Badge>),
   ban: flag('yes'),
   send_ban: flag('yes'),
+  read_only: flag('yes'),
   disband: flag('yes'),
   alive: flag('no'),
   can_stop: flag('no'),

@@ -16,10 +16,27 @@ export const causes: Record<string, [name: Phrase, advice: Phrase]> = {
     ],
   ],
   on_deny_list: [
-    ['Blocked by the receiver', '已被接收方拉黑'],
+    ['Blocked or on a deny list', '已被拉黑或在黑名单中'],
     [
-      'The sender is on the deny list of the receiver or the channel.',
-      '发送者在接收者或频道的黑名单中。',
+      'The receiver has blocked the sender, or the back end has put the sender on the deny list ' +
+        'of the receiver or the channel.',
+      '接收者拉黑了发送者，或者后端把发送者加入了接收者或频道的黑名单。',
+    ],
+  ],
+  silenced: [
+    ['Silenced in the group', '在群内被禁言'],
+    [
+      'The owner, an administrator or the back end has silenced the user in this group, and can ' +
+        'undo that.',
+      '群主、管理员或后端在该群内禁言了该用户，也可以解除禁言。',
+    ],
+  ],
+  read_only: [
+    ['Group is read-only', '群为只读'],
+    [
+      'Only the owner and the administrators may write. They can change that in the settings of ' +
+        'the group.',
+      '只有群主和管理员可以发言。他们可以在群设置中更改。',
     ],
   ],
   not_a_member: [
@@ -54,13 +71,25 @@ export const causes: Record<string, [name: Phrase, advice: Phrase]> = {
   ],
   send_banned: [
     ['User may not send', '用户已被全局禁言'],
-    ['The back end has set send_ban for this user.', '后端为该用户设置了 send_ban。'],
+    [
+      'The back end has set send_ban for this user. Before upgrade finalize, the mute of a ' +
+        'moderator also has this cause.',
+      '后端为该用户设置了 send_ban。在执行 upgrade finalize 之前，审核员的禁言也显示为该原因。',
+    ],
+  ],
+  muted_by_moderator: [
+    ['Muted by a moderator', '被审核员禁言'],
+    [
+      'A moderator has muted the user after a report. A moderator or an operator can lift that.',
+      '审核员在处理举报时禁言了该用户。审核员或运维人员可以解除。',
+    ],
   ],
   channel_banned: [
     ['Channel is banned', '频道已被封禁'],
     [
-      'An operator or the back end must lift the ban of the channel.',
-      '需要由运维人员或后端解除频道封禁。',
+      'An operator or the back end can lift the ban, and so can a moderator if a moderator has ' +
+        'set it.',
+      '运维人员或后端可以解除封禁。如果是审核员封禁的，审核员也可以解除。',
     ],
   ],
   disbanded: [
@@ -131,8 +160,8 @@ export const causes: Record<string, [name: Phrase, advice: Phrase]> = {
   forbidden_word: [
     ['Forbidden word', '含有违禁词'],
     [
-      'The text matches a line of moderation.words-file.',
-      '文本匹配了 moderation.words-file 中的一行。',
+      'A text or a name matches moderation.words-file. The row names the line of that file.',
+      '文本或名称匹配了 moderation.words-file。该记录注明了文件中的行号。',
     ],
   ],
   forbidden_mention: [
@@ -140,13 +169,6 @@ export const causes: Record<string, [name: Phrase, advice: Phrase]> = {
     [
       'In a group of this size, only the owner and the administrators may mention all.',
       '在这种规模的群里，只有群主和管理员可以提及所有人。',
-    ],
-  ],
-  unsupported: [
-    ['Unsupported channel type', '不支持的频道类型'],
-    [
-      'The app uses a channel type that the node does not accept.',
-      '应用使用了节点不接受的频道类型。',
     ],
   ],
 
@@ -233,7 +255,10 @@ export const causes: Record<string, [name: Phrase, advice: Phrase]> = {
   ],
   not_allowed: [
     ['Not allowed', '不允许该操作'],
-    ['The user lacks the right for this change.', '用户没有执行该更改的权限。'],
+    [
+      'The user lacks the right for this change, or an option forbids it. The row says which.',
+      '用户没有执行该更改的权限，或者某个配置项禁止该更改。该记录注明了具体原因。',
+    ],
   ],
   invalid_request: [
     ['Invalid request', '请求无效'],

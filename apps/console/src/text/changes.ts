@@ -29,6 +29,15 @@ export const changes = {
   ],
   unban: ['Unban', '解除封禁'],
   unbanEffect: ['Lets the user log in again.', '允许该用户重新登录。'],
+  unmute: ['Unmute', '解除禁言'],
+  unmuteEffect: ['Lets the user send messages again.', '允许该用户重新发送消息。'],
+  erase: ['Erase', '抹除'],
+  eraseEffect: [
+    'Erases the user with all messages and files. A ban stays, and open reports keep their ' +
+      'evidence. This cannot be undone.',
+    '抹除该用户及其所有消息和文件。封禁会保留，待处理的举报会保留证据。此操作无法撤销。',
+  ],
+  typeErase: ['Type “erase” to confirm', '输入“erase”以确认'],
 
   hold: ['Hold', '暂停'],
   holdEffect: [

@@ -34,8 +34,9 @@ export const labels = {
   loginTitle: ['jindou console', 'jindou 控制台'],
   loginHint: [
     'Enter the content of look.secret, operate.secret or moderate.secret. ' +
-      'They are in the node’s data directory.',
-    '请输入 look.secret、operate.secret 或 moderate.secret 的内容。这些文件位于节点的数据目录中。',
+      'They are in the node’s data directory. The address for moderators accepts only the last.',
+    '请输入 look.secret、operate.secret 或 moderate.secret 的内容。这些文件位于节点的数据目录中。' +
+      '审核员专用地址只接受 moderate.secret。',
   ],
   secret: ['Secret', '密钥'],
   yourName: ['Your name, for the audit log (optional)', '你的名字，用于审计日志（可选）'],

@@ -42,7 +42,11 @@ export const loginCauses: Record<string, [name: Phrase, advice: Phrase]> = {
   ],
   user_banned: [
     ['User is banned', '用户已被封禁'],
-    ['An operator or the back end must lift the ban.', '需要由运维人员或后端解除封禁。'],
+    [
+      'An operator or the back end can lift the ban, and so can a moderator if a moderator has ' +
+        'set it.',
+      '运维人员或后端可以解除封禁。如果是审核员封禁的，审核员也可以解除。',
+    ],
   ],
   invalid_name: [
     ['Invalid uid or device id', 'UID 或设备 ID 无效'],

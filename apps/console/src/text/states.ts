@@ -67,7 +67,7 @@ export const states = {
   send_banned: ['Sending banned', '已全局禁言', 'bad'],
   disbanded: ['Disbanded', '已解散', 'bad'],
   denied: ['On the deny list', '在黑名单中', 'bad'],
-  not_allowed: ['Not on the allow list', '不在白名单中', 'bad'],
+  not_allowed: ['Not allowed', '不允许', 'bad'],
   not_subscribed: ['Not a member', '不是成员', 'bad'],
   not_found: ['Not found', '不存在', 'bad'],
   invalid_argument: ['Invalid argument', '参数无效', 'bad'],

@@ -103,6 +103,7 @@ export function ChannelPage({ name = '' }: Params) {
                     'ban',
                     'disband',
                     'send_ban',
+                    'read_only',
                     'large',
                     'allow_stranger',
                     'created',

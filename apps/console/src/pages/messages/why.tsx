@@ -39,7 +39,10 @@ const Push = ({ facts }: { facts: Row }) =>
 function Result({ table, linked }: { table: Table; linked?: boolean }) {
   const { tone, title, meaning } = verdictOf(table.facts);
   const { about = 'receiver', user, from, reason = '', unknown_because: gap = '' } = table.facts;
-  const detail = lookUp(missingEvidence, gap) ?? lookUp(rejections, reason);
+  const detail =
+    lookUp(missingEvidence, gap) ??
+    lookUp(rejections, table.facts.cause) ??
+    lookUp(rejections, reason);
   return (
     <>
       <div class={`verdict ${tone}`} role="status" data-answer={table.facts.answer}>

@@ -5,7 +5,9 @@ import { useState } from 'preact/hooks';
 import { asFailure } from '../../api/http';
 import { currentSession, mayModerate, run } from '../../api/session';
 import type { Row, Table } from '../../api/table';
+import { href } from '../../frame/routes';
 import { toast } from '../../frame/toast';
+import { type Change, proposed } from '../../parts/action';
 import { Badge } from '../../parts/badge';
 import { ChannelLink, UserLink } from '../../parts/links';
 import { FailureText } from '../../parts/panel';
@@ -22,19 +24,37 @@ export function nameAndType(channel = ''): [string, string] {
 }
 
 /** A moderator gets no link, because that role has no other page. */
-export function ReportedName({ channel }: { channel?: string }) {
-  const [name, type] = nameAndType(channel);
-  if (!name) return <>{t('erasedUser')}</>;
-  if (currentSession()?.role === 'moderate') return <Text value={name} />;
-  return type === '1' && !name.includes('@') ? (
-    <UserLink uid={name} />
-  ) : (
-    <ChannelLink name={channel} />
-  );
+function ReportedId({ channel }: { channel?: string }) {
+  const [id, type] = nameAndType(channel);
+  if (!id) return <>{t('erasedUser')}</>;
+  if (currentSession()?.role === 'moderate') return <Text value={id} />;
+  return type === '1' && !id.includes('@') ? <UserLink uid={id} /> : <ChannelLink name={channel} />;
 }
+
+/** Anybody can choose any name, so the id always follows it. */
+export const ReportedName = ({ channel, name }: { channel?: string; name?: string }) =>
+  name ? (
+    <>
+      <Text value={name} /> (<ReportedId channel={channel} />)
+    </>
+  ) : (
+    <ReportedId channel={channel} />
+  );
+
+/** A button for a command that `moderate.secret` allows too. */
+export const ModeratorAction = (change: Change) => (
+  <button
+    type="button"
+    class="small"
+    data-change={change.label}
+    onClick={() => proposed.set(change)}>
+    {t(change.label)}
+  </button>
+);
 
 export function Report({ row, children }: { row: Row; children: ComponentChildren }) {
   const [details, setDetails] = useState<Table>();
+  const reporter = `${row.reporter}/1`;
   const show = () =>
     run(`report ${row.id}`).then(setDetails, (e) =>
       toast('bad', <FailureText failure={asFailure(e)} />),
@@ -47,13 +67,24 @@ export function Report({ row, children }: { row: Row; children: ComponentChildre
         <b>{translate(reportKinds, row.kind)}</b>
         <span class="hint">{format(row.opened, 'time')}</span>
         <span>
-          {t('reportedBy')}: <ReportedName channel={`${row.reporter}/1`} />
+          {t('reportedBy')}: <ReportedName channel={reporter} name={row.reporter_name} />{' '}
+          {row.reporter && (
+            <a data-by-reporter href={href('reports', { reporter: row.reporter })}>
+              {t('reportsOfReporter')}
+            </a>
+          )}
         </span>
         {row.channel && (
           <span>
-            {t('reportedIn')}: <ReportedName channel={row.channel} />
+            {t('reportedIn')}: <ReportedName channel={row.channel} name={row.channel_name} />
           </span>
         )}
+        {row.creator && (
+          <span>
+            {t('groupCreator')}: <ReportedName channel={`${row.creator}/1`} />
+          </span>
+        )}
+        {row.target_erased === 'yes' && <Badge>{t('accountErased')}</Badge>}
         {row.actions &&
           row.actions.split(',').map((x) => (
             <Badge key={x} tone="info">

@@ -4,7 +4,7 @@ import { useState } from 'preact/hooks';
 import { usePages } from '../../api/paging';
 import { every } from '../../api/polling';
 import { mayModerate } from '../../api/session';
-import type { Row } from '../../api/table';
+import { numberIn, type Row, type Table } from '../../api/table';
 import { option } from '../../api/words';
 import { toast } from '../../frame/toast';
 import { type Change, proposed } from '../../parts/action';
@@ -13,7 +13,9 @@ import { Heading } from '../../parts/heading';
 import { Card, Loaded } from '../../parts/panel';
 import { t, translate } from '../../text/language';
 import { reportActions } from '../../text/reports';
+import { filterOptions, Filters, WithoutReports } from './filters';
 import { nameAndType, Report, ReportedName } from './report';
+import { Restrictions } from './restrictions';
 
 /** The command `resolve` takes this many reports. */
 const reportsPerPage = 50;
@@ -34,10 +36,16 @@ function byTarget(rows: Row[]) {
 /** Returns the actions that would change something for one of the reports. */
 const actionsFor = (rows: Row[]) => [
   ...(rows.some((x) => x.kind === 'message') ? ['recall'] : []),
-  ...(rows.some((x) => x.target?.endsWith('/1')) ? ['mute'] : []),
+  ...(rows.some((x) => x.target?.endsWith('/1')) ? ['purge', 'mute'] : []),
   ...(rows.some((x) => x.target) ? ['ban'] : []),
   ...(rows.some((x) => x.channel && nameAndType(x.channel)[1] !== '1') ? ['disband'] : []),
 ];
+
+function announce({ rows }: Table) {
+  const purged = rows.reduce((sum, x) => sum + numberIn(x.purged), 0);
+  if (rows.some((x) => x.more === 'yes')) toast('bad', t('moreToPurge', purged));
+  else toast('good', t(purged > 0 ? 'closedAndPurged' : 'reportsClosed', rows.length, purged));
+}
 
 function resolution(rows: Row[], actions: string[]): Change {
   const danger = actions.length > 0;
@@ -48,7 +56,7 @@ function resolution(rows: Row[], actions: string[]): Change {
     danger,
     fields: [{ name: 'note', label: 'optionalNote', optional: true }],
     line: ({ note }) => `resolve ${actions.join(',') || 'dismiss'} ${ids}${option('note', note)}`,
-    onDone: () => toast('good', t('reportsClosed', rows.length)),
+    onDone: announce,
   };
 }
 
@@ -96,12 +104,15 @@ function Target({ rows, decides }: { rows: Row[]; decides: boolean }) {
   const title = (
     <>
       {name && `${t(type === '1' ? 'reportedUser' : 'reportedGroup')} `}
-      <ReportedName channel={rows[0]?.target} />
+      <ReportedName channel={rows[0]?.target} name={rows[0]?.target_name} />
     </>
   );
   return (
     <div class="target" data-target={`${type}/${name}`}>
-      <Card title={title} hint={t('reportCount', rows.length)}>
+      <Card
+        title={title}
+        hint={t('reportCount', rows.length)}
+        tools={<Restrictions row={rows[0] ?? {}} />}>
         {rows.map(({ id = '' }, i) => (
           <Report key={id} row={rows[i] ?? {}}>
             {decides && (
@@ -122,7 +133,9 @@ function Target({ rows, decides }: { rows: Row[]; decides: boolean }) {
 
 export function ReportsPage() {
   const tab = chosen('tab', ['open', 'closed']);
-  const answer = usePages(`reports ${tab}`, every.slow, 'after', reportsPerPage);
+  const order = option('order', tab === 'open' ? 'serious' : '');
+  const line = `reports ${tab}${order}${filterOptions()}`;
+  const answer = usePages(line, every.slow, 'after', reportsPerPage);
   return (
     <>
       <Heading title={t('reports')} about={t(mayModerate() ? 'reportsAbout' : 'needsModerate')}>
@@ -136,7 +149,9 @@ export function ReportsPage() {
           ]}
         />
       </Heading>
+      <Filters open={tab === 'open'} />
       <section id="reports">
+        {answer.table?.facts.partial === 'yes' && <p class="notice">{t('partialQueue')}</p>}
         <Loaded answer={answer} empty={t('noReports')}>
           {(table) =>
             byTarget(table.rows).map(([key, rows]) => (
@@ -144,6 +159,7 @@ export function ReportsPage() {
             ))
           }
         </Loaded>
+        {answer.table?.rows.length === 0 && <WithoutReports />}
       </section>
     </>
   );

@@ -167,6 +167,16 @@ function Controls({ user, facts }: { user: string; facts: Row }) {
       ) : (
         <Action danger label="ban" effect="banEffect" line={`ban ${user}`} />
       )}
+      {facts.send_ban === 'yes' && (
+        <Action label="unmute" effect="unmuteEffect" line={`unmute ${user}`} />
+      )}
+      <Action
+        danger
+        label="erase"
+        effect="eraseEffect"
+        line={`erase ${user} keep_ban keep_reports`}
+        fields={[{ name: 'word', label: 'typeErase', pattern: 'erase' }]}
+      />
     </>
   );
 }
