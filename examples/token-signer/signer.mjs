@@ -28,7 +28,7 @@ async function deleteAccount(uid) {
   const { JINDOU_API = 'http://127.0.0.1:5001', MANAGER_TOKEN_FILE } = process.env;
   const { ok, status } = await fetch(`${JINDOU_API}/user/erase`, {
     method: 'POST', headers: { token: secretIn(MANAGER_TOKEN_FILE) },
-    body: JSON.stringify({ uid, keep_ban: 1 }), signal: AbortSignal.timeout(30_000) });
+    body: JSON.stringify({ uid, keep_ban: 1, keep_reports: 1 }), signal: AbortSignal.timeout(30_000) });
   if (!ok) throw new Error(`/user/erase has returned status ${status}`);
 }
 

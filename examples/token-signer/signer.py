@@ -27,7 +27,7 @@ def delete_account(uid):
     deleted.add(uid)
     time.sleep(1)  # The erasure revokes only the tokens of earlier seconds.
     url = os.getenv("JINDOU_API", "http://127.0.0.1:5001") + "/user/erase"
-    body = json.dumps({"uid": uid, "keep_ban": 1}).encode()
+    body = json.dumps({"uid": uid, "keep_ban": 1, "keep_reports": 1}).encode()
     try:
         call = urllib.request.Request(url, body, {"token": secret_in("MANAGER_TOKEN_FILE")})
         urllib.request.urlopen(call, timeout=30).close()

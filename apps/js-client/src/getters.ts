@@ -1,4 +1,4 @@
-import { chatKey, person } from './logic/ids.js';
+import { chatKey, person, personType } from './logic/ids.js';
 import { reuse } from './logic/reuse.js';
 import { ModerationClient } from './moderation.js';
 import type {
@@ -71,7 +71,9 @@ export class Getters extends ModerationClient {
     });
   }
 
-  profile(uid: string): Profile {
+  profile(uid: string, via?: ChatId): Profile {
+    // In a one-to-one chat only a message counts, and `marked` notes those.
+    if (via && via.type !== personType) this.session.directory.met(uid, via);
     return this.session.directory.profile(person(uid));
   }
 
@@ -124,6 +126,7 @@ export class Getters extends ModerationClient {
   }
 
   protected marked(message: ChatMessage): ChatMessage {
+    this.session.directory.met(message.from, message.chat);
     return this.session.account.blocks.mark(message);
   }
 

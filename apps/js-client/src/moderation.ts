@@ -60,11 +60,14 @@ export class ModerationClient implements Moderation {
 
   async loadPrivacy(): Promise<Privacy> {
     const row = await this.session.api.call('/user/privacy', {});
-    return { hideReadMarks: !!row.hide_read_marks };
+    return { hideReadMarks: !!row.hide_read_marks, onlyContactsAdd: !!row.only_contacts_add };
   }
 
-  async changePrivacy({ hideReadMarks }: Partial<Privacy>): Promise<void> {
-    await this.session.api.call('/user/privacy', { hide_read_marks: flag(hideReadMarks) });
+  async changePrivacy({ hideReadMarks, onlyContactsAdd }: Partial<Privacy>): Promise<void> {
+    await this.session.api.call('/user/privacy', {
+      hide_read_marks: flag(hideReadMarks),
+      only_contacts_add: flag(onlyContactsAdd),
+    });
   }
 
   async join(group: ChatId): Promise<void> {

@@ -18,6 +18,12 @@ export interface Features {
   readonly search: boolean;
   /** `edit` and `recall`. */
   readonly edits: boolean;
+  /** Only the back end decides who meets whom, and no group is open. */
+  readonly closed: boolean;
+  /** The setting of this name in `Privacy`. */
+  readonly onlyContactsAdd: boolean;
+  /** A new `logo` must be a key from `upload`, and not an address. */
+  readonly uploadedLogosOnly: boolean;
 }
 
 export interface BlockedUser extends Pick<Profile, 'name' | 'logo' | 'logoUrl'> {
@@ -29,6 +35,8 @@ export type ReportReason = 'spam' | 'harassment' | 'sexual' | 'violence' | 'chil
 export interface Privacy {
   /** If this is true, others see the user's read marks only as delivered. */
   readonly hideReadMarks: boolean;
+  /** If this is true, only those to whom the user has written can add the user to groups. */
+  readonly onlyContactsAdd: boolean;
 }
 
 export type GroupChanges = Partial<Pick<Profile, 'readOnly' | 'open'>>;

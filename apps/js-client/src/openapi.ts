@@ -994,7 +994,11 @@ export interface operations {
         readonly requestBody: {
             readonly content: {
                 readonly "application/json": {
-                    readonly channels: readonly components["schemas"]["Channel"][];
+                    readonly channels: readonly {
+                        readonly channel_id: components["schemas"]["Name"];
+                        readonly channel_type: components["schemas"]["Byte"];
+                        readonly via?: components["schemas"]["Channel"];
+                    }[];
                 };
             };
         };
@@ -1692,6 +1696,7 @@ export interface operations {
                     readonly "application/json": {
                         readonly blocks: number;
                         readonly catch_up: number;
+                        readonly closed?: number;
                         readonly drafts: number;
                         readonly edit_age_seconds: number;
                         readonly edits: number;
@@ -1701,6 +1706,7 @@ export interface operations {
                         readonly history: string;
                         readonly marks: number;
                         readonly member_lists?: number;
+                        readonly only_contacts_add?: number;
                         readonly presence: number;
                         readonly privacy: number;
                         readonly profiles: number;
@@ -1709,6 +1715,7 @@ export interface operations {
                         readonly reports: number;
                         readonly search: number;
                         readonly uid?: string;
+                        readonly uploaded_logos_only?: number;
                     };
                 };
             };
@@ -2550,6 +2557,7 @@ export interface operations {
             readonly content: {
                 readonly "application/json": {
                     readonly hide_read_marks?: number;
+                    readonly only_contacts_add?: number;
                 };
             };
         };
@@ -2562,6 +2570,7 @@ export interface operations {
                 content: {
                     readonly "application/json": {
                         readonly hide_read_marks: number;
+                        readonly only_contacts_add?: number;
                     };
                 };
             };

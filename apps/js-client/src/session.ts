@@ -74,13 +74,17 @@ export class Session implements Host {
           this.listeners.emit('reaction', { chat, seq });
         },
         onRow: (chat, changes) => this.onRow(chat, changes),
-        onRemoved: (chat) => this.listeners.emit('removed', chat),
+        onRemoved: (chat) => {
+          this.directory.left(chat);
+          this.listeners.emit('removed', chat);
+        },
         onSynced: () => this.onSynced(),
       },
       options.previewBytes,
       options.paging,
     );
     this.directory = new Directory(api, this, {
+      isClosed: () => this.account.features.closed,
       onProfile: (chat) => guard(() => this.mirror?.showProfile(chat)),
       onMembers: (group, members) => guard(() => this.mirror?.showMembers(group, members)),
     });
@@ -141,6 +145,7 @@ export class Session implements Host {
     const { state } = this.list.of(chat);
     const { blocks } = this.account;
     const last = state.last && blocks.mark(state.last);
+    if (last) this.directory.met(last.from, chat);
     return {
       ...this.directory.knownProfile(chat),
       ...state.settings,
@@ -210,7 +215,7 @@ export class Session implements Host {
   }
 
   private onSynced(): void {
-    this.directory.renewLogos();
+    this.directory.synced();
     this.persistence.afterSync();
     if (this.connected()) this.enter('online');
   }
@@ -235,6 +240,7 @@ export class Session implements Host {
   private onReleased(message: ChatMessage, sentHere: boolean): void {
     this.changed();
     this.watcher.onMessage(message.from, message.chat);
+    this.directory.met(message.from, message.chat);
     // A message with the flag syncOnce was passed on when it was pushed.
     if (message.flags.syncOnce || commandOf(message).kind === 'forged' || this.status === 'closed')
       return;

@@ -287,7 +287,8 @@ export interface Chat extends Moderation {
   timeline(chat: ChatId): Timeline;
   /** Is undefined while it loads, and null if it does not exist or the user may not read it. */
   message(chat: ChatId, seq: number): ChatMessage | null | undefined;
-  profile(uid: string): Profile;
+  /** A closed service needs a common chat as `via`, except for a loaded sender or member. */
+  profile(uid: string, via?: ChatId): Profile;
   members(group: ChatId): readonly Member[];
   /** The uids of the other users who are typing. */
   typing(chat: ChatId): readonly string[];

@@ -222,6 +222,7 @@ export class Provider {
       page.messages?.forEach((x) => reactions.set(x.message_seq, grouped(x.reactions ?? [])));
       const shown = rows.filter((x) => !x.flags.command);
       messages.push(...shown);
+      shown.forEach((x) => this.sources.directory.met(x.from, chat));
       const edge = rows.at(step > 0 ? -1 : 0)?.seq;
       start = edge === undefined ? 0 : edge + step;
       left = page.more && start > 0 ? left - shown.length : 0;

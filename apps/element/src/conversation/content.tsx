@@ -38,7 +38,7 @@ function WithMentions({ message, parts }: { message: ChatMessage; parts: readonl
   useChanges(chat);
   const uids = useMemo(() => mention?.uids.filter(isUid) ?? [], [mention]);
   const wordsOf = (some: readonly string[]) => [
-    ...some.flatMap((x) => [x, chat.profile(x).name]),
+    ...some.flatMap((x) => [x, chat.profile(x, message.chat).name]),
     ...(mention?.all ? wordsForAll : []),
   ];
   const own = mine ? [] : wordsOf(uids.filter((x) => x === chat.uid));

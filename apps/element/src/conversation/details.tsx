@@ -36,12 +36,14 @@ function GroupSettings({ id }: { id: ChatId }) {
             onChange={(on) => attempt(chat.changeGroup(id, { readOnly: on }))}>
             {t('readOnly')}
           </Switch>
-          <Switch
-            icon="enter"
-            on={open}
-            onChange={(on) => attempt(chat.changeGroup(id, { open: on }))}>
-            {t('openGroup')}
-          </Switch>
+          {!chat.features().closed && (
+            <Switch
+              icon="enter"
+              on={open}
+              onChange={(on) => attempt(chat.changeGroup(id, { open: on }))}>
+              {t('openGroup')}
+            </Switch>
+          )}
         </>
       )}
     </>

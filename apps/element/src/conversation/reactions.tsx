@@ -42,7 +42,7 @@ function ReactionList({ message }: { message: ChatMessage }) {
           ({ emoji, uid }) => (
             <PersonRow
               id={uid}
-              profile={chat.profile(uid)}
+              profile={chat.profile(uid, message.chat)}
               subtitle={`${emoji} · @${uid}`}
               action={t('remove')}
               onClick={() => run(chat.removeReaction(message, uid))}
@@ -67,7 +67,7 @@ export function Reactions({ message, mayRemove }: { message: ChatMessage; mayRem
         const names =
           uids
             .slice(0, namesMax)
-            .map((x) => nameOf(t, chat, x))
+            .map((x) => nameOf(t, chat, x, message.chat))
             .join(t('comma')) + (uids.length > namesMax ? '…' : '');
         return (
           <button

@@ -41,7 +41,7 @@ function Readers({ message }: { message: ChatMessage }) {
                   (uid) => uid,
                   (uid) => (
                     <li class="member">
-                      <Avatar id={uid} profile={chat.profile(uid)} size="small" />
+                      <Avatar id={uid} profile={chat.profile(uid, message.chat)} size="small" />
                       <span class="heading">
                         <bdi class="name">{chat.profile(uid).name}</bdi>
                         <span class="subtitle">@{uid}</span>

@@ -1,4 +1,4 @@
-import { canReadCanvas, ChatError, type ChatId } from '@jindou/client';
+import { canReadCanvas, ChatError, type ChatId, type Privacy } from '@jindou/client';
 import { useEffect, useRef, useState } from 'preact/hooks';
 
 import { useSession } from '../frame/session';
@@ -81,26 +81,34 @@ function PhotoButton({ onPhoto }: { onPhoto: (x: Photo) => void }) {
   );
 }
 
-/** Returns the switch for the user's read marks, and the function that saves it. */
-function useReadMarks(isOwn: boolean) {
+/** Returns the switches for the user's privacy settings, and the function that saves them. */
+function usePrivacy(isOwn: boolean) {
   const { chat, t } = useSession();
-  const [stored, setStored] = useState<boolean>();
-  const [chosen, choose] = useState<boolean>();
+  const [stored, setStored] = useState<Privacy>();
+  const [chosen, choose] = useState<Partial<Privacy>>();
   useEffect(() => {
-    if (isOwn && chat.features().privacy)
-      // After a failure, the switch is missing.
-      chat.loadPrivacy().then(
-        (x) => setStored(!x.hideReadMarks),
-        () => undefined,
-      );
+    // After a failure, the switches are missing.
+    if (isOwn && chat.features().privacy) chat.loadPrivacy().then(setStored, () => undefined);
   }, [chat, isOwn]);
+  const shown = stored && { ...stored, ...chosen };
   return {
-    field: stored !== undefined && (
-      <Switch on={chosen ?? stored} onChange={choose}>
-        {t('showReadMarks')}
-      </Switch>
+    fields: shown && (
+      <>
+        <Switch
+          on={!shown.hideReadMarks}
+          onChange={(on) => choose({ ...chosen, hideReadMarks: !on })}>
+          {t('showReadMarks')}
+        </Switch>
+        {chat.features().onlyContactsAdd && chat.features().groups && (
+          <Switch
+            on={shown.onlyContactsAdd}
+            onChange={(on) => choose({ ...chosen, onlyContactsAdd: on })}>
+            {t('onlyContactsAdd')}
+          </Switch>
+        )}
+      </>
     ),
-    save: async () => chosen !== undefined && chat.changePrivacy({ hideReadMarks: !chosen }),
+    save: async () => chosen && chat.changePrivacy(chosen),
   };
 }
 
@@ -113,10 +121,13 @@ export function ProfileDialog({ id }: { id: ChatId }) {
   const [logo, setLogo] = useState(before.logo);
   const [photo, setPhoto] = useState<Photo>();
   const [hides, setHides] = useState<boolean>();
-  const readMarks = useReadMarks(isOwn);
+  const privacy = usePrivacy(isOwn);
   const renames = !isOwn || chat.features().rename;
-  const uploaded = photo?.url ?? (before.logoUrl && before.logo);
-  const offered = uploaded ? [...choices, uploaded] : choices;
+  // The ready-made pictures are addresses too.
+  const { uploadedLogosOnly } = chat.features();
+  const readyMade = uploadedLogosOnly ? [''] : choices;
+  const own = photo?.url ?? ((uploadedLogosOnly || before.logoUrl) && before.logo);
+  const offered = own ? [...readyMade, own] : readyMade;
   const faceOf = (x: string) => ({
     name,
     logo: x,
@@ -126,7 +137,7 @@ export function ProfileDialog({ id }: { id: ChatId }) {
   async function submit() {
     if (logo && logo !== before.logo && !isPicture(logo))
       throw new ChatError(400, 'invalid_picture', 'invalid address');
-    await readMarks.save();
+    await privacy.save();
     const changes = {
       name: renames ? name.trim() : undefined,
       hidePresence: hides,
@@ -172,22 +183,24 @@ export function ProfileDialog({ id }: { id: ChatId }) {
           }}
         />
       )}
-      <label class="field">
-        {t('pictureUrl')}
-        <input
-          value={offered.includes(logo) ? '' : logo}
-          placeholder="https://"
-          maxLength={1024}
-          inputMode="url"
-          onInput={(e) => setLogo(e.currentTarget.value.trim())}
-        />
-      </label>
+      {!uploadedLogosOnly && (
+        <label class="field">
+          {t('pictureUrl')}
+          <input
+            value={offered.includes(logo) ? '' : logo}
+            placeholder="https://"
+            maxLength={1024}
+            inputMode="url"
+            onInput={(e) => setLogo(e.currentTarget.value.trim())}
+          />
+        </label>
+      )}
       {isOwn && (
         <Switch on={!(hides ?? before.hidePresence)} onChange={(on) => setHides(!on)}>
           {t('showPresence')}
         </Switch>
       )}
-      {readMarks.field}
+      {privacy.fields}
     </Dialog>
   );
 }

@@ -51,12 +51,12 @@ function Announcer() {
 }
 
 function Welcome() {
-  const { t } = useSession();
+  const { chat, t } = useSession();
   return (
     <div class="conversation welcome">
       <div class="empty">
         <Icon name="chat" />
-        <h2>{t('chooseChat')}</h2>
+        <h2>{t(chat.features().closed ? 'chooseListedChat' : 'chooseChat')}</h2>
       </div>
       <Shortcuts />
     </div>

@@ -58,9 +58,11 @@ function AllChats() {
   return (
     <div class="empty">
       <p>{t('noChats')}</p>
-      <button class="button primary" onClick={() => dialog.set(() => <NewChat />)}>
-        {t('newChat')}
-      </button>
+      {!chat.features().closed && (
+        <button class="button primary" onClick={() => dialog.set(() => <NewChat />)}>
+          {t('newChat')}
+        </button>
+      )}
     </div>
   );
 }
@@ -86,7 +88,7 @@ function Account() {
 
 export function Sidebar() {
   const { chat, t, dialog, search } = useSession();
-  const { privacy } = chat.features();
+  const { privacy, closed } = chat.features();
   const { text, within } = useStore(search);
   useLayoutEffect(() => () => search.set({ text: '' }), [search]);
   return (
@@ -103,12 +105,14 @@ export function Sidebar() {
             onClick={() => dialog.set(() => <BlockList />)}
           />
         )}
-        <IconButton
-          icon="plus"
-          class="soft"
-          label={t('newChat')}
-          onClick={() => dialog.set(() => <NewChat />)}
-        />
+        {!closed && (
+          <IconButton
+            icon="plus"
+            class="soft"
+            label={t('newChat')}
+            onClick={() => dialog.set(() => <NewChat />)}
+          />
+        )}
       </header>
       <SearchField />
       <div class="rows">{text.trim() || within ? <SearchResults /> : <AllChats />}</div>

@@ -50,9 +50,10 @@ async function completeProfile(chat: Chat, uid: string) {
     channels: [own],
   } = await chat.call('/channel/get', { channels: [{ channel_id: uid, channel_type: 1 }] });
   if (own && !own.name && !own.logo) {
+    const { uploaded_logos_only: uploadedOnly } = await chat.call('/features', {});
     await chat.changeProfile(person(uid), {
       name: uid.replace(/^[a-z]/, (x) => x.toUpperCase()),
-      logo: pictureFor(uid),
+      logo: uploadedOnly ? undefined : pictureFor(uid),
     });
   }
 }

@@ -66,6 +66,7 @@ export const labels = {
   // The list of chats, and search
   chats: ['Chats', '聊天'],
   noChats: ['No chats yet', '还没有聊天'],
+  chooseListedChat: ['Choose a chat', '选择一个聊天'],
   chooseChat: ['Choose a chat, or start a new one', '选择一个聊天，或发起新的聊天'],
   unreadCount: ['{0} unread', '{0} 条未读'],
   draft: ['Draft', '草稿'],
@@ -152,6 +153,10 @@ export const labels = {
   lastSeenYesterday: ['last seen yesterday at {0}', '最后在线 昨天 {0}'],
   lastSeenOn: ['last seen on {0}', '最后在线 {0}'],
   showPresence: ['Show when I am online', '显示我的在线状态'],
+  onlyContactsAdd: [
+    'Only people I have written to can add me to groups',
+    '仅允许我发过消息的人将我加入群聊',
+  ],
   showReadMarks: ['Show when I have read a message', '显示我的已读状态'],
 
   // Pictures and files
@@ -316,8 +321,8 @@ export const labels = {
     '服务器不允许此修改。消息可能已超过可编辑时间，或包含违禁词。',
   ],
   nameRefused: [
-    'The server does not allow this change. The name may have a forbidden word.',
-    '服务器不允许此修改。名称可能包含违禁词。',
+    'The server does not allow this change. You may be muted, or the name has a forbidden word.',
+    '服务器不允许此修改。名称可能包含违禁词，或者你已被禁言。',
   ],
   notAPicture: ['This file is not a picture.', '此文件不是图片。'],
   messageGone: ['This message no longer exists.', '这条消息已不存在。'],

@@ -23,8 +23,8 @@ export function previewOf(t: Translate, x: ChatMessage): string {
   return (file.picture ? t('photo') : oneLine(file.name) || t('file')) + (text && `: ${text}`);
 }
 
-export const nameOf = (t: Translate, chat: Chat, uid: string) =>
-  uid ? oneLine(chat.profile(uid).name) : t('system');
+export const nameOf = (t: Translate, chat: Chat, uid: string, via?: ChatId) =>
+  uid ? oneLine(chat.profile(uid, via).name) : t('system');
 
 /** Returns an empty text if nobody is typing. */
 export function typingText(t: Translate, chat: Chat, id: ChatId): string {
@@ -33,7 +33,7 @@ export function typingText(t: Translate, chat: Chat, id: ChatId): string {
   if (id.type === 1) return t('typing');
   return others.length
     ? t('manyTyping', others.length + 1)
-    : t('oneTyping', nameOf(t, chat, first));
+    : t('oneTyping', nameOf(t, chat, first, id));
 }
 
 export function sizeText(bytes: number): string {

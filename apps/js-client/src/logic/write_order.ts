@@ -29,7 +29,9 @@ export function thingsOf(path: string, body: Body): string[] {
     case '/user/block':
       return [nameOf(path, body, body.target_uid)];
     case '/user/privacy':
-      return body.hide_read_marks === undefined ? [] : [nameOf(path, body)];
+      return (body.hide_read_marks ?? body.only_contacts_add) === undefined
+        ? []
+        : [nameOf(path, body)];
     case '/conversations/clearUnread':
     case '/conversations/setUnread':
     case '/conversations/delete':

@@ -26,6 +26,9 @@ const featuresOf = (row: Partial<CallResponse<'/features'>>): Features => ({
   groups: !!row.groups,
   search: !!row.search,
   edits: !!row.edits,
+  closed: !!row.closed,
+  onlyContactsAdd: !!row.only_contacts_add,
+  uploadedLogosOnly: !!row.uploaded_logos_only,
 });
 
 type PagedPath = '/user/blocks' | '/user/blocked_groups' | '/conversation/drafts';

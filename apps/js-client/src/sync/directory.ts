@@ -1,7 +1,8 @@
 import { ChatError, type ClientApi } from '../api.js';
 import type { CallResponse } from '../calls.js';
-import { chatKey, chatOf, named, person } from '../logic/ids.js';
+import { chatKey, chatOf, named, person, personType } from '../logic/ids.js';
 import { LogoLinks } from '../logic/logo_links.js';
+import { Meetings } from '../logic/meetings.js';
 import { reuse } from '../logic/reuse.js';
 import type { ChatId, Member, Profile, Role } from '../types.js';
 import { pageRowsMax } from './chat_loader.js';
@@ -18,6 +19,8 @@ type ProfileRow = CallResponse<'/channel/get'>['channels'][number];
 type MemberRow = CallResponse<'/channel/members'>['members'][number];
 
 export interface DirectoryObserver {
+  /** Says whether the node needs `via` for the profile of a user. */
+  isClosed(): boolean;
   onProfile(chat: ChatId): void;
   onMembers(group: ChatId, members: readonly Member[]): void;
 }
@@ -45,14 +48,20 @@ const profileOf = (row: ProfileRow): Profile => ({
   disbanded: !!row.disband,
 });
 
+const isEmpty = (row: ProfileRow): boolean =>
+  !row.name && !row.logo && !row.hide_presence && Object.keys(row.extra).length === 0;
+
 /** The profiles and member lists that the application has asked for. */
 export class Directory {
   readonly profiles = new Map<string, { chat: ChatId; profile: Profile }>();
   private readonly groups = new Map<string, { chat: ChatId; members: readonly Member[] }>();
   private readonly logos = new LogoLinks();
+  private readonly meetings = new Meetings();
   private readonly wantedProfiles = new Map<string, ChatId>();
   private readonly wantedGroups = new Map<string, ChatId>();
   private readonly job: Job;
+  /** Is true if profiles were loaded without `via`, perhaps before the features were known. */
+  private askedPlainly = false;
   private batch?: { chats: ChatId[]; loaded: Promise<void> };
 
   constructor(
@@ -91,6 +100,23 @@ export class Directory {
     return profile;
   }
 
+  /** Notes that a user has written in a chat, or is a member. That can reveal the profile. */
+  met(uid: string, chat: ChatId): void {
+    if (this.observer.isClosed() && this.meetings.note(uid, chat)) this.profileChanged(person(uid));
+  }
+
+  left(chat: ChatId): void {
+    this.meetings.forget(chat);
+  }
+
+  /** Call it when the features are known. */
+  synced(): void {
+    this.renewLogos();
+    if (!this.askedPlainly || !this.observer.isClosed()) return;
+    this.askedPlainly = false;
+    for (const { chat } of this.profiles.values()) this.profileChanged(chat);
+  }
+
   /** Shows a stored profile until the current one is loaded. */
   restore(chat: ChatId, profile: Profile): void {
     this.remember(chat, profile);
@@ -127,7 +153,7 @@ export class Directory {
   }
 
   /** Reads the profiles again whose pictures have addresses that will soon expire. */
-  renewLogos(): void {
+  private renewLogos(): void {
     if (!this.logos.expire(Date.now())) return;
     for (const { chat, profile } of this.profiles.values()) {
       if (profile.logoUrl) this.profileChanged(chat);
@@ -142,8 +168,22 @@ export class Directory {
   }
 
   private async loadProfiles(chats: readonly ChatId[]): Promise<void> {
-    const { channels } = await this.api.call('/channel/get', { channels: chats.map(named) });
-    for (const row of channels) {
+    const closed = this.observer.isClosed();
+    this.askedPlainly ||= !closed;
+    const asked = chats.flatMap((x) =>
+      closed && x.type === personType
+        ? this.meetings.viasOf(x.id).map((via) => ({ ...named(x), via: named(via) }))
+        : [named(x)],
+    );
+    const rows = new Map<string, ProfileRow>();
+    while (asked.length > 0) {
+      const page = await this.api.call('/channel/get', { channels: asked.splice(0, pageRowsMax) });
+      for (const row of page.channels) {
+        const key = chatKey(chatOf(row));
+        if (!rows.has(key) || !isEmpty(row)) rows.set(key, row);
+      }
+    }
+    for (const row of rows.values()) {
       const chat = chatOf(row);
       this.remember(chat, { ...profileOf(row), ...this.logos.take(chat, row, Date.now()) });
     }
@@ -167,6 +207,7 @@ export class Directory {
       const known = this.profiles.get(chatKey(person(uid)))?.profile;
       if (known && (known.name !== name || known.logo !== logo))
         this.remember(person(uid), { ...known, name, logo, logoUrl });
+      this.met(uid, group);
     }
     this.observer.onMembers(group, members);
     this.host.changed();
