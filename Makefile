@@ -1,7 +1,7 @@
 # The scripts and CMake do the work. `make help` prints the comments that begin with ##.
 .PHONY: build run test format lint cluster docs bench deb clean help sanitize vectors \
   crash power cluster-campaign model-campaign upgrade-test compatibility-test move-live fuzz api-fuzz \
-  deb-test image-test production-test helm-test year backup-test push-test cluster-manual
+  deb-test image-test production-test proxy-test helm-test year backup-test push-test cluster-manual
 
 ##@ Every day
 
@@ -84,6 +84,10 @@ image-test: ## Build and run both images and the compose files. PACKAGE=FILE V2=
 
 production-test: ## Follow the two production guides with Caddy, nginx and SeaweedFS. PACKAGE=FILE
 	@scripts/production-test.sh
+
+proxy-test: build ## Moderate in Chromium behind the shipped Caddyfile and nginx.conf. Needs caddy and nginx
+	@scripts/npm-install.sh tests/e2e
+	@node --test tests/deployments/proxies/moderators.test.mjs
 
 helm-test: ## Test the Helm chart, and its pods in network namespaces. Needs helm
 	@scripts/helm-test.sh $(ARGS)

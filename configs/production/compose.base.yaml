@@ -11,7 +11,7 @@ x-proxy: &proxy
 # Compose does not notice a change in a mounted file. Raise this number with each
 # change of the Caddyfile, so that `docker compose up` recreates the container.
 x-revision: &revision
-  CADDYFILE_REVISION: "3"
+  CADDYFILE_REVISION: "4"
 
 services:
   proxy:
@@ -19,6 +19,7 @@ services:
     environment:
       <<: *revision
       SITE_ADDRESS: http://localhost:8000
+      MODERATOR_CONSOLE: ${MODERATOR_CONSOLE:-off}
     ports:
       - 127.0.0.1:8000:8000
 
@@ -28,6 +29,7 @@ services:
     environment:
       <<: *revision
       SITE_ADDRESS: https://${CHAT_HOST:-}
+      MODERATOR_CONSOLE: ${MODERATOR_CONSOLE:-off}
     ports:
       - 80:80 # for the certificate, and a redirect to HTTPS
       - 443:443
@@ -41,6 +43,7 @@ services:
     entrypoint: [/bin/sh, /start-node.sh]
     environment:
       CHAT_HOST: ${CHAT_HOST:-}
+      MODERATOR_CONSOLE: ${MODERATOR_CONSOLE:-off}
       # start-node.sh writes this file.
       JINDOU_CONFIG_FILE: /tmp/node.conf
       JINDOU_CLIENT_API_ADDR: 0.0.0.0:5002

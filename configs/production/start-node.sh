@@ -22,6 +22,14 @@ case $CHAT_HOST in
 esac
 sed "$edits" /etc/jindou/node.conf >"$JINDOU_CONFIG_FILE"
 
+case ${MODERATOR_CONSOLE:-off} in
+  on) export JINDOU_CONSOLE_MODERATOR_ADDR=0.0.0.0:5302 ;;
+  off) ;;
+  *)
+    echo "MODERATOR_CONSOLE must be on or off. It is: $MODERATOR_CONSOLE" >&2
+    exit 78 ;;
+esac
+
 # Only the set-up of release 0.5.0 mounts this folder.
 if [ -d /etc/jindou/bucket ]; then
   key=$(cat /etc/jindou/bucket/bucket.secret)
