@@ -1,11 +1,11 @@
 // Starts the work beside the requests: the erasure and the export of users, the
 // repair of unfinished changes, and the deletion of files.
 
+#include "apps/node/files/file_sweeper.hpp"
 #include "apps/node/node_impl.hpp"
+#include "apps/node/repair/change_finisher.hpp"
 #include "apps/node/start/store_fault.hpp"
 #include "apps/node/users/user_task_options.hpp"
-#include "apps/node/files/file_sweeper.hpp"
-#include "apps/node/repair/change_finisher.hpp"
 
 #include <utility>
 

@@ -1,11 +1,11 @@
 #include "actors/inspection/alerts/advice.hpp"
 #include "actors/inspection/alerts/alert_rules.hpp"
 #include "actors/inspection/alerts/disk_alerts.hpp"
+#include "actors/inspection/alerts/file_alerts.hpp"
 #include "actors/inspection/alerts/jwt_alerts.hpp"
 #include "actors/inspection/alerts/push_alerts.hpp"
 #include "actors/inspection/alerts/setup_alerts.hpp"
 #include "actors/inspection/alerts/webhook_view.hpp"
-#include "actors/inspection/alerts/file_alerts.hpp"
 
 #include <gtest/gtest.h>
 
