@@ -233,6 +233,12 @@ if (old.level > 1) {
     }));
 }
 
+/** Removes the fields of a report that a node of level 4 does not return. */
+function withoutNewerFields(x) {
+  const newerFields = ['creator_uid', 'target_erased', 'filings', 'edited_at_ms', 'recalled_at_ms', 'shown_text'];
+  return JSON.parse(JSON.stringify(x, (name, value) => (newerFields.includes(name) ? undefined : value)));
+}
+
 // The load of the scenarios breaks the rules of moderation, so this test has none.
 if (old.level >= 4)
   test('both releases share the data of level 4, and finalize keeps it', async (t) => {
@@ -244,7 +250,7 @@ if (old.level >= 4)
     await cluster.run();
     const owners = [];
     const readAll = (node) => Promise.all(owners.map(async (x) =>
-      ({ ...await readPublic(node, x), ...await readExpiring(node, x) })));
+      withoutNewerFields({ ...await readPublic(node, x), ...await readExpiring(node, x) })));
     let expected = [];
     const writeAt = async (node) => {
       assert.deepEqual(await readAll(node), expected);

@@ -29,6 +29,12 @@ export default [
   { file: 'security/console_access.test.mjs', test: 'pages and data have a strict policy and are not cached',
     reason: 'The console did not show a reported profile picture that is a data: address.',
     replace: [['doesNotMatch(policy,', `doesNotMatch(policy.replace("img-src 'self' data:", ''),`]] },
+  { file: 'api/reports.test.mjs', test: 'wrong reports are rejected, and the client API has no call of the moderators',
+    reason: 'A member who was insulted and then removed could not report the group.',
+    replace: [["    ['ben', room, '403 channel_not_accessible'],\n", '']] },
+  { file: 'api/files.test.mjs', test: 'files on three nodes > forwards a file from chat to chat, and to nobody else',
+    reason: 'An erasure took the file of another user from a chat, if the erased user had forwarded it.',
+    replace: [["keys: [key] })).files.length === 0, 'the erasure')", "keys: [key] })).files.length === 1, 'the file')"]] },
   ...[3, 6, 8, 9].flatMap((format) => ['stopped', 'killed'].map((how) => pinsFormat(
     `the data of a ${how} node of store format ${format} > gets the newest format at the start`))),
   ...[6, 8, 9].map((format) => pinsFormat(`a cluster keeps store format ${format} until it is finalized`)),
