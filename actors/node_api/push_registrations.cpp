@@ -44,6 +44,60 @@ waiting<void> drop_replaced_rows(node_call& call, push_registration fresh,
   [[maybe_unused]] const auto done = co_await call.propose_all(std::move(all));
 }
 
+using registration_lists = std::vector<std::vector<push_registration>>;
+
+void add_push_options(std::vector<push_registration>& to,
+                      const std::vector<keyed::push_options_row>& all) {
+  for (const auto& x : all)
+    if (const auto own = std::ranges::find(to, x.id, &push_registration::id);
+        own != to.end())
+      own->options = x.options;
+}
+
+/// Most members of a large group have no registration, so it asks only for the
+/// options of the others.
+waiting<result<registration_lists>>
+read_with_options(node_call& call, std::vector<std::string> uids) {
+  using keyed::push_options_row;
+  using keyed::push_registration_row;
+  std::vector<fetch_rows> queries;
+  queries.reserve(uids.size());
+  for (const auto& uid : uids)
+    queries.push_back(
+      keyed::query_rows(keyed::rows_with<push_registration_row>(uid)));
+  auto found = co_await call.read_each(std::move(queries));
+  if (!found)
+    co_return found.error();
+  registration_lists res(uids.size());
+  std::vector<fetch_rows> further;
+  for (std::size_t i = 0; i < uids.size(); ++i) {
+    for (auto& x : (*found)[i])
+      res[i].push_back({keyed::take_row<push_registration_row>(x)});
+    if (!res[i].empty())
+      further.push_back(
+        keyed::query_rows(keyed::rows_with<push_options_row>(uids[i])));
+  }
+  if (further.empty())
+    co_return res;
+  auto options = co_await call.read_each(std::move(further));
+  if (!options)
+    co_return options.error();
+  auto next = options->begin();
+  for (auto& of_user : res)
+    if (!of_user.empty())
+      add_push_options(of_user,
+                       keyed::rows_as<push_options_row>(std::move(*next++)));
+  co_return res;
+}
+
+/// A Raft group below feature level 5 knows only `push_put`.
+command::any put_command_of(const push_registration& x) {
+  const keyed::push_registration_row& row = x;
+  if (x.options == keyed::push_options{})
+    return command::push_put{row};
+  return command::push_options_put{row, x.options};
+}
+
 } // namespace
 
 std::string push_id_of(push_provider provider, std::string_view token) {
@@ -53,32 +107,26 @@ std::string push_id_of(push_provider provider, std::string_view token) {
 
 waiting<result<std::vector<push_registration>>>
 read_stored_registrations(node_call& call, std::string uid) {
-  auto query = keyed::query_rows(keyed::rows_with<push_registration>(uid));
-  auto found = co_await call.read(std::move(query));
+  std::vector<std::string> uids{std::move(uid)};
+  auto found = co_await read_with_options(call, std::move(uids));
   if (!found)
     co_return found.error();
-  co_return keyed::rows_as<push_registration>(*std::move(found));
+  co_return std::move(found->front());
 }
 
 waiting<result<std::vector<std::vector<push_registration>>>>
 read_registrations(node_call& call, std::vector<std::string> uids,
                    std::uint64_t now) {
-  std::vector<fetch_rows> queries;
-  queries.reserve(uids.size());
-  for (const auto& uid : uids)
-    queries.push_back(
-      keyed::query_rows(keyed::rows_with<push_registration>(uid)));
-  auto found = co_await call.read_each(std::move(queries));
+  auto found = co_await read_with_options(call, std::move(uids));
   if (!found)
     co_return found.error();
-  std::vector<std::vector<push_registration>> stored;
+  auto& stored = *found;
   std::vector<fetch_push_owner> tokens;
-  for (auto& rows : *found)
-    for (const auto& x : stored.emplace_back(
-           keyed::rows_as<push_registration>(std::move(rows))))
+  for (const auto& of_user : stored)
+    for (const auto& x : of_user)
       tokens.push_back({x.id, {}});
   if (tokens.empty())
-    co_return stored;
+    co_return found;
   const auto owners = co_await call.read_each(std::move(tokens));
   if (!owners)
     co_return owners.error();
@@ -104,7 +152,7 @@ waiting<result<bool>> write_registration(node_call& call, push_registration x) {
   if (old != before->end() && is_recent_repeat(*old, x) && owner->uid == x.uid
       && owner->registered == old->registered)
     co_return false;
-  const command::any put = command::push_put{x};
+  const auto put = put_command_of(x);
   if (const auto done = first_error(
         co_await propose_push_command(call, data_owner::user(x.uid), put));
       !done)

@@ -12,7 +12,7 @@
 /// below feature level 4 has none. Times are milliseconds since 1970.
 namespace jindou::actors {
 
-using push_registration = keyed::push_registration_row;
+using jindou::push_registration;
 
 /// Returns the id of a registration. It reveals nothing of the token.
 std::string push_id_of(push_provider provider, std::string_view token);

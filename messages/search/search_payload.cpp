@@ -172,14 +172,14 @@ private:
   bool escaping_ = false;
 };
 
+} // namespace
+
 std::string text_of_stream(const stream_state& x) {
   if (!x.text.empty())
     return std::string{as_text(x.text)};
   auto snapshot = read_fields(x.snapshot);
   return std::string{snapshot ? snapshot->text("text") : ""};
 }
-
-} // namespace
 
 std::vector<std::string> payload_keys(std::string_view option) {
   std::vector<std::string> res;

@@ -57,6 +57,9 @@ std::optional<payload_fields> fields_of(const command::append_message& x,
 /// True if the streams of a message include the event `stream.finish`.
 bool is_finished(std::span<const stream_state> streams);
 
+/// Returns the text of a stream, or the member `text` of its snapshot.
+std::string text_of_stream(const stream_state& x);
+
 /// Returns the text of those streams of a message that have ended and have had
 /// no private event, with a line break between them.
 std::string stream_text(std::span<const stream_state> streams);

@@ -56,7 +56,8 @@ using feature_tables = table_list<
   successor_row, forwarded_file_row, push_registration_row, push_owner_row,
   push_changes_row, silenced_member_row, file_hold_row, file_use_row,
   file_due_row, file_totals_row, report_copy_row, kept_subject_row,
-  group_creator_row, kept_removal_row, invitation_rule_row, invitation_row>;
+  group_creator_row, kept_removal_row, invitation_rule_row, invitation_row,
+  push_options_row>;
 
 template <class Row>
 constexpr bool is_feature_table = feature_tables::contains<Row>;

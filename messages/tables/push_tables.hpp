@@ -102,6 +102,50 @@ struct push_registration_row {
   bool operator==(const push_registration_row&) const = default;
 };
 
+/// The fields of a registration that exist from feature level 5 on.
+struct push_options {
+  static constexpr std::size_t topic_bytes_max = 255;
+  static constexpr std::size_t page_bytes_max = 512;
+
+  /// The app asks for pushes that set the badge or replace a notification.
+  bool updates = false;
+  /// The app reads its pushes with expo-notifications.
+  bool expo = false;
+  /// The bundle id for APNs. Empty means the first of `push.apns-topic`.
+  std::string topic = {};
+  /// The page that a click opens in a browser. Empty means `push.web-url`.
+  std::string page = {};
+
+  bool operator==(const push_options&) const = default;
+};
+
+/// The options of the registration with the same key, unless all have their
+/// defaults. The rules write and delete both rows together.
+struct push_options_row {
+  std::string uid;
+  std::string id = {};
+  push_options options = {};
+
+  static constexpr declaration declared{
+    .id = feature_table(51),
+    .name = "push_options",
+    .key_columns = 2,
+    .owned_by = owner::user,
+    .level = fifth_feature_level,
+  };
+
+  static constexpr void columns(auto& x, auto&& f) {
+    f({"uid", content::uid}, x.uid);
+    f({"registration_id", content::plain, 0, push_id_bytes}, x.id);
+    f({"updates"}, x.options.updates);
+    f({"expo"}, x.options.expo);
+    f({"topic", content::plain, 0, push_options::topic_bytes_max},
+      x.options.topic);
+    f({"page", content::user_text, 0, push_options::page_bytes_max},
+      x.options.page);
+  }
+};
+
 /// The user who has registered a token last. The row is in the Raft group of
 /// `owner_of_push_id`, so all users of one token meet in one log.
 struct push_owner_row {
@@ -160,3 +204,14 @@ struct push_changes_row {
 };
 
 } // namespace jindou::keyed
+
+namespace jindou {
+
+/// A registration with its options.
+struct push_registration : keyed::push_registration_row {
+  keyed::push_options options = {};
+
+  bool operator==(const push_registration&) const = default;
+};
+
+} // namespace jindou

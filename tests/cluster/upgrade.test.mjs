@@ -273,6 +273,38 @@ if (old.level >= 4)
     await writeAt(cluster.node(2));
   });
 
+if (old.level === 4)
+  test('a page gets pushes before finalize, and its own address after it', async (t) => {
+    const providers = await PushProviders.start();
+    t.after(() => providers.close());
+    const cluster = await Cluster.plan(['--cluster.groups=2', ...providers.options(undefined,
+      { interval: '0s', 'apns-topic': 'com.example.chat,com.example.driver' })]);
+    t.after(() => cluster.discard());
+    begin(cluster);
+    await cluster.run();
+    const first = cluster.node(1);
+    const upgrade = (node) => cluster.restart(Object.assign(node, { program: newer }).id);
+    const browser = providers.device('webpush', { page: 'https://shop.example/inbox' });
+    const register = ({ registration }) => first.must('/push/register', { uid: 'ben', ...registration });
+    const opensAt = async (address) => {
+      await register(browser);
+      await first.must('/message/send',
+        { header: { red_dot: 1 }, from_uid: 'ann', channel_id: 'ben', channel_type: 1, payload: 'e30=' });
+      await retry(() => assert.equal(browser.pushes.at(-1)?.navigate.split('#')[0], address));
+    };
+    await upgrade(first);
+    await opensAt('https://chat.example/app');
+    await register(providers.device('apns', { topic: 'com.example.chat', updates: 1 }));
+    const later = [{ format: 'expo' }, { topic: 'com.example.driver' }].map((x) => providers.device('apns', x));
+    for (const device of later)
+      await assert.rejects(register(device), /finalize/);
+    for (const node of cluster.nodes.slice(1))
+      await upgrade(node);
+    await retry(() => ask(first, 'upgrade finalize'));
+    await retry(() => Promise.all(later.map(register)));
+    await opensAt('https://shop.example/inbox');
+  });
+
 test('JWT login begins with level 3, and respects earlier logouts', async (t) => {
   const cluster = await Cluster.plan(['--cluster.groups=2']);
   t.after(() => cluster.discard());

@@ -86,6 +86,7 @@ std::vector<command::any> some_commands() {
     c::report_close{"r1", 4, "note"},
     c::report_expire{"r1", UINT64_MAX},
     c::push_put{{"u1", "i1", push_provider::apns, "token"}},
+    c::push_options_put{{"u1", "i1"}, {true, true, "topic", "page"}},
     c::push_claim{{"i1", "u1", 1}},
     c::push_drop{"i1", "u1", 1},
     c::hold_put{test::picture_in(group), 5, "u1", true, true},

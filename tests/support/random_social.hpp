@@ -72,6 +72,10 @@ inline command::any random_push_command(random_commands& from,
     return command::push_claim{{id, uid, from.below(3)}};
   case 1:
     return command::push_drop{id, uid, from.below(3)};
+  case 2:
+    return command::push_options_put{
+      {.uid = uid, .id = id, .token = id, .registered = from.below(3)},
+      {.updates = true, .page = id}};
   default:
     return command::push_put{
       {.uid = uid, .id = id, .token = id, .registered = from.below(3)}};

@@ -6,6 +6,7 @@
 #include "actors/inspection/stored/stored_commands.hpp"
 #include "actors/inspection/stored/stored_reads.hpp"
 #include "actors/inspection/stored/user_conversations.hpp"
+#include "actors/inspection/stored/user_pushes.hpp"
 #include "actors/node_api/kept_bans.hpp"
 
 #include <algorithm>
@@ -104,9 +105,12 @@ waiting<table> show_stored_user(shell_call& call) {
     co_return co_await list_blocks(call, uid);
   if (part == "uploads")
     co_return co_await list_rejected_uploads(call, uid);
+  if (part == "push")
+    co_return co_await list_push_registrations(call, uid);
   if (!part.empty() && part != "devices")
-    co_return ended(outcome::usage, "expected `devices`, `conversations`, "
-                                    "`blocks` or `uploads` after the uid");
+    co_return ended(outcome::usage,
+                    "expected `devices`, `push`, `conversations`, "
+                    "`blocks` or `uploads` after the uid");
   // The other facts are useful even if this read fails.
   const auto kept_ban = co_await has_kept_ban(call, uid);
   const auto view = [&](browsed found) {
@@ -123,6 +127,7 @@ waiting<table> show_stored_user(shell_call& call) {
   if (!part.empty())
     co_return res;
   res = co_await with_user_facts(call, std::move(res), uid);
+  res = co_await with_push_facts(call, std::move(res), uid);
   co_return co_await with_upload_facts(call, std::move(res), uid);
 }
 
@@ -150,7 +155,7 @@ void add_user_commands(registry& to, const node_parts& of) {
   add_user_list_command(to, of);
   shell_command x;
   x.name = "user";
-  x.usage = "UID [devices|conversations|blocks|uploads]";
+  x.usage = "UID [devices|push|conversations|blocks|uploads]";
   x.sentence = "Show the name and flags of a stored user, or a list";
   x.example = "user alice devices";
   x.arguments_min = 1;

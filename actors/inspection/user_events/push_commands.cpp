@@ -8,8 +8,8 @@
 #include "actors/node_api/push_registrations.hpp"
 #include "actors/node_api/reads.hpp"
 #include "actors/node_api/social_reads.hpp"
+#include "actors/services/push_notifications/push_mentions.hpp"
 #include "actors/services/push_notifications/push_rules.hpp"
-#include "messages/reactions/mentions.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -81,9 +81,8 @@ waiting<std::string_view> cause_in_message(shell_call& call, asked_push x) {
   const auto& message = found->messages.front().body;
   if (message.from_uid == x.uid)
     co_return "own_message";
-  co_return device_push::can_cause_push(x.channel, message.flags)
-    ? ""
-    : "not_pushable";
+  co_return device_push::can_cause_push(x.channel, message) ? ""
+                                                            : "not_pushable";
 }
 
 /// Returns what in the store explains now that no event exists, or "".
@@ -105,11 +104,12 @@ waiting<std::string_view> cause_in_store(shell_call& call, asked_push x) {
     co_return "";
   if (found->messages.front().deleted)
     co_return "recalled";
-  const auto mentions = mentions_in(found->messages.front().body.payload);
+  const auto mentions
+    = device_push::push_mentions_in(found->messages.front().body.payload);
   const auto group = co_await read_member_facts(call, x.channel, "");
   const auto is_left_out
     = group && group->member_count > call.of.config->push.members_max
-      && std::ranges::count(split_mentions(mentions.list), x.uid) == 0;
+      && std::ranges::count(mentions.uids, x.uid) == 0;
   co_return is_left_out ? "large_group" : "";
 }
 

@@ -31,11 +31,14 @@ constexpr std::pair<std::string_view, std::string_view> push_sentences[]{
   {"overflow", "Too many pushes were waiting, so the node dropped this one."},
   {"unavailable", "The node could not read its store."},
   {"own_message", "The user has sent the message."},
-  {"not_pushable", "Only a message with redDot in a chat causes a push. "
-                   "Commands and imports cause none."},
+  {"not_pushable",
+   "Only a message with redDot in a chat causes a push. "
+   "Commands, imports and the system lines of groups cause none."},
   {"large_group", "The group has more than push.members-max members, and the "
-                  "user is not mentioned by uid."},
-  {"no_record", "The push still waits, or no node remembers it."},
+                  "user is not mentioned by uid. An owner's mention of all "
+                  "causes a push there, at a limited rate."},
+  {"no_record", "The push still waits, perhaps for the end of a stream, or no "
+                "node remembers it."},
 };
 
 std::string push_sentence_of(std::string_view cause) {

@@ -41,14 +41,32 @@ void change_router::observe(std::shared_ptr<apply_observer> x) {
 }
 
 void change_router::make_notices(std::shared_ptr<chat_change_listener> x) {
+  std::lock_guard guard{mx_};
   owned_notices_ = std::move(x);
-  notices_ = owned_notices_.get();
+  notices_ = static_cast<chat_change_listener*>(this);
+}
+
+void change_router::watch_chats(chat_watcher x) {
+  std::lock_guard guard{mx_};
+  chat_watchers_.push_back(std::move(x));
+  notices_ = static_cast<chat_change_listener*>(this);
+}
+
+void change_router::on_changes(std::vector<chat_change> all) {
+  std::unique_lock guard{mx_};
+  for (auto& one : chat_watchers_)
+    one(all);
+  auto* last = owned_notices_.get();
+  guard.unlock();
+  if (last != nullptr)
+    last->on_changes(std::move(all));
 }
 
 void change_router::close() {
   std::lock_guard guard{mx_};
   pools_ = nullptr;
   watchers_.clear();
+  chat_watchers_.clear();
   replacement_watchers_.clear();
 }
 

@@ -5,6 +5,7 @@
 #include "actors/pools/pusher/recent_revisions.hpp"
 #include "actors/sessions/session_table.hpp"
 #include "messages/log/changes/applied_listener.hpp"
+#include "messages/log/changes/chat_change.hpp"
 #include "messages/metrics/metrics.hpp"
 
 #include <array>
@@ -20,13 +21,17 @@ namespace jindou::actors {
 /// node. A running channel actor gets every notification for its channel. A new
 /// actor is started only for messages that may have a receiver on this node, or
 /// that were sent on this node. Thread-safe.
-class change_router final : public applied_listener {
+class change_router final : public applied_listener,
+                            private chat_change_listener {
 public:
   /// A callback that is informed of a command that the applier has applied.
   using watcher = std::function<void(const command::any&, bool replayed)>;
 
   /// A callback that is informed when a snapshot has replaced a replica.
   using replacement_watcher = std::function<void(group_id)>;
+
+  /// A callback that is informed of the applied changes of chats.
+  using chat_watcher = std::function<void(const std::vector<chat_change>&)>;
 
   explicit change_router(traces_ptr traces = no_traces());
 
@@ -50,7 +55,10 @@ public:
     return recorder_.get();
   }
 
-  /// Sets the result of `notices`. Call it at most once.
+  /// Registers `x` to be called for every later change of a chat.
+  void watch_chats(chat_watcher x);
+
+  /// Sets the listener that gets these changes last. Call it at most once.
   void make_notices(std::shared_ptr<chat_change_listener> x);
 
   chat_change_listener* notices() const override {
@@ -88,6 +96,7 @@ private:
     bool may_have_receiver(const channel_key& x) const;
   };
 
+  void on_changes(std::vector<chat_change> all) override;
   std::shared_ptr<const pools> opened();
   void add_lists(const pools& of, channel_news& x, lease& to,
                  const read_fun& read) const;
@@ -98,7 +107,9 @@ private:
   std::shared_ptr<const pools> pools_;
   const std::unique_ptr<change_recorder> recorder_;
   std::shared_ptr<chat_change_listener> owned_notices_;
+  /// It is null while nothing needs the changes of chats.
   std::atomic<chat_change_listener*> notices_{nullptr};
+  std::vector<chat_watcher> chat_watchers_;
   std::vector<watcher> watchers_;
   std::vector<replacement_watcher> replacement_watchers_;
   /// For each slot, the `lists_mark_of` its version at the last replacement.

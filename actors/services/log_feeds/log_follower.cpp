@@ -1,5 +1,7 @@
 #include "actors/services/log_feeds/log_follower.hpp"
 
+#include <algorithm>
+#include <ranges>
 #include <utility>
 
 namespace jindou::actors::webhooks {
@@ -37,6 +39,12 @@ log_window_ptr log_follower::open(const logged_message& x) {
   return res;
 }
 
+log_window_ptr log_follower::park(const logged_message& x) {
+  const auto& res = windows_.at(x.group);
+  (res->parked.size() < parked_max ? res->parked : res->open).insert(x.index);
+  return res;
+}
+
 bool log_follower::note_loss(log_window& x) const {
   x.lost = x.lost || !positions_.leads(x.group);
   return x.lost;
@@ -47,13 +55,19 @@ void log_follower::read() {
   x.page.cursors = positions_.cursors();
   if (x.page.cursors.empty())
     return;
+  next_look_ms_ = services_.steady_ms() + poll_interval_ms;
   for (auto& one : x.page.cursors) {
     auto& in = windows_[one.group];
-    if (!in || in->lost)
+    if (!in || in->lost) {
       in = std::make_shared<log_window>(log_window{one.group, one.passed});
+      in->parked = in->inherited = positions_.progress(one.group).parked;
+    }
+    if (!in->inherited.empty()) {
+      reading_ = true;
+      return services_.loop->start(read_inherited(in));
+    }
     one.passed = in->read;
   }
-  next_look_ms_ = services_.steady_ms() + poll_interval_ms;
   if (services_.logs_end_at(x.page.cursors))
     return;
   x.messages_max = followed_page_size;
@@ -77,10 +91,34 @@ waiting<void> log_follower::read_page(log_page_request query) {
   }
 }
 
+waiting<void> log_follower::read_inherited(log_window_ptr in) {
+  const auto index = *in->inherited.begin();
+  log_page_request query;
+  query.page.cursors.push_back({in->group, index - 1});
+  query.messages_max = 1;
+  auto page = co_await services_.call().read_local(std::move(query));
+  reading_ = false;
+  if (!page)
+    co_return;
+  next_look_ms_ = 0;
+  in->inherited.erase(index);
+  in->close(index);
+  std::erase_if(page->messages, [index](auto& x) { return x.index != index; });
+  on_page_(*page);
+}
+
 void log_follower::advance(const log_window& x, bool had_messages) {
-  if (!x.lost)
-    positions_.pass(x.group, x.open.empty() ? x.read : *x.open.begin() - 1,
-                    had_messages);
+  if (x.lost)
+    return;
+  positions_.pass(x.group, x.open.empty() ? x.read : *x.open.begin() - 1,
+                  had_messages);
+  auto& done = positions_.progress(x.group);
+  const std::ranges::subrange passed{x.parked.begin(),
+                                     x.parked.upper_bound(done.passed)};
+  if (std::ranges::equal(passed, done.parked))
+    return;
+  done.parked = {passed.begin(), passed.end()};
+  positions_.note_held(x.group);
 }
 
 } // namespace jindou::actors::webhooks

@@ -21,9 +21,14 @@ struct log_window {
   bool lost = false;
   /// True if an entry was closed since the position last moved.
   bool has_closed = false;
+  /// Unfinished entries that the position may pass.
+  std::set<record::log_index> parked = {};
+  /// Those of them that an earlier leader has left, and that are not read yet.
+  std::set<record::log_index> inherited = {};
 
   void close(record::log_index index) {
     open.erase(index);
+    parked.erase(index);
     has_closed = true;
   }
 };
@@ -34,8 +39,8 @@ using log_window_ptr = std::shared_ptr<log_window>;
 /// devices each have one, with a position of their own.
 class log_follower {
 public:
-  /// `on_page` must call `open` for each message that it does not finish at
-  /// once.
+  /// `on_page` must call `open` or `park` for each message that it does not
+  /// finish at once.
   log_follower(const feed_services& services, hook which,
                const std::vector<log_cursor>& at_start,
                std::function<void(const log_page&)> on_page);
@@ -46,6 +51,18 @@ public:
 
   /// Keeps the position before `x`, until the result closes that entry.
   log_window_ptr open(const logged_message& x);
+
+  /// Like `open`, for work that takes long. The position passes `x`, and is
+  /// saved with its index. So the next leader reads `x` again, but not the
+  /// finished messages after it. Beyond `parked_max`, it only opens `x`.
+  log_window_ptr park(const logged_message& x);
+
+  /// Of one Raft group. Each adds about 10 bytes to the saved position.
+  static constexpr std::size_t parked_max = 200;
+
+  bool is_reading() const {
+    return reading_;
+  }
 
   /// Returns true if this node has lost the leadership of the Raft group since
   /// it began to read the entries that `x` tracks. The loss is recorded in `x`,
@@ -59,6 +76,7 @@ public:
 private:
   void read();
   waiting<void> read_page(log_page_request query);
+  waiting<void> read_inherited(log_window_ptr in);
   void advance(const log_window& x, bool had_messages);
 
   const feed_services& services_;

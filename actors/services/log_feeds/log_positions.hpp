@@ -52,8 +52,8 @@ public:
   /// True if `reports` is true and this node still leads the group.
   bool leads(group_id group) const;
 
-  /// Returns what is reported of a group. After a change to its held channels,
-  /// call `note_held`.
+  /// Returns what is reported of a group. After a change to its held channels
+  /// or parked entries, call `note_held`.
   log_progress& progress(group_id group) {
     return places_.at(group).done;
   }

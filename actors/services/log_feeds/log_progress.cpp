@@ -14,6 +14,8 @@ record::log_index log_progress::complete_to() const {
 }
 
 void log_progress::merge(const log_progress& other) {
+  if (other.passed >= passed)
+    parked = other.parked;
   for (const auto& [number, x] : other.held)
     held.try_emplace(number, held_channel{passed});
   passed = std::max(passed, other.passed);
@@ -41,13 +43,17 @@ std::string log_progress::encode() const {
     res += ' ' + std::to_string(passed);
   for (const auto& [number, x] : held)
     res += ' ' + std::to_string(number) + ':' + std::to_string(x.passed);
-  if (accepted_ms != 0)
+  if (accepted_ms != 0 || !parked.empty())
     res += '@' + std::to_string(accepted_ms);
+  for (const auto index : parked)
+    res += '+' + std::to_string(index);
   return res;
 }
 
 log_progress log_progress::decode(std::string_view text,
                                   record::log_index applied) {
+  const auto plus = text.find('+');
+  auto indexes = plus == std::string_view::npos ? "" : text.substr(plus + 1);
   text = text.substr(0, text.find('@'));
   record::log_index complete = 0;
   log_progress res;
@@ -59,9 +65,12 @@ log_progress log_progress::decode(std::string_view text,
     valid = take_number(text, number) && take_number(text, x.passed);
     res.held[number] = x;
   }
-  if (valid && res.complete_to() == complete)
-    return res;
-  return {std::min(complete, applied)};
+  if (!valid || res.complete_to() != complete)
+    res = {std::min(complete, applied)};
+  for (record::log_index x = 0; take_number(indexes, x);)
+    if (x > 0 && x <= res.passed)
+      res.parked.insert(x);
+  return res;
 }
 
 std::int64_t log_progress::accepted_ms_of(std::string_view text) {

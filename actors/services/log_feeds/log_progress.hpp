@@ -6,6 +6,7 @@
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 
@@ -52,6 +53,9 @@ struct log_progress {
   /// a message of the group, or 0. It is saved only for the other nodes, so
   /// `decode` leaves it out.
   std::int64_t accepted_ms = 0;
+  /// The log indexes up to `passed` whose work is not finished. See
+  /// `log_follower::park`.
+  std::set<record::log_index> parked = {};
 
   /// Returns the log index up to which all channels are reported.
   record::log_index complete_to() const;
@@ -66,8 +70,9 @@ struct log_progress {
   /// Returns the value to save.
   /// Shape: `complete_to()`. If channels are held, then also `passed` and a
   /// pair `channel:index` for each, separated by spaces. Then `@` and
-  /// `accepted_ms`, unless that is 0. Retention and release 0.2.0 read only the
-  /// first number, which is always safe.
+  /// `accepted_ms`, and `+index` for each parked entry, unless there is
+  /// neither. Retention and release 0.2.0 read only the first number, which is
+  /// always safe. Releases up to 0.5.0 ignore the parked entries.
   std::string encode() const;
 
   /// Reads a saved value of a log that ends at `applied`. If the part after the

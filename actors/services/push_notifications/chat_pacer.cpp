@@ -14,14 +14,14 @@ int worth_of(const waiting_list& all, waiting_list::const_iterator x) {
   if (x->message->is_reaction)
     return 0;
   if (x + 1 == all.end())
-    return 4;
+    return 5;
   const auto is_covered = std::any_of(x + 1, all.end(), [x](const auto& y) {
-    return !y.message->is_reaction && (y.mentioned || !x->mentioned)
+    return !y.message->is_reaction && y.urgency() >= x->urgency()
            && y.message->from_uid == x->message->from_uid;
   });
   if (is_covered)
     return 1;
-  return x->mentioned ? 3 : 2;
+  return 2 + x->urgency();
 }
 
 /// The oldest message stays, or a busy chat would never become due.

@@ -1,7 +1,7 @@
 #include "actors/services/push_notifications/push_attempts.hpp"
 
+#include "actors/services/push_notifications/providers/push_devices.hpp"
 #include "actors/services/push_notifications/providers/response_table.hpp"
-#include "actors/services/push_notifications/push_content.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -11,29 +11,15 @@ namespace jindou::actors::device_push {
 namespace {
 
 using providers::action;
+using providers::push_kind;
 
 /// The shell waits 5 seconds for a command.
 constexpr std::chrono::seconds test_time_max{4};
 
-/// A device that registers again for the other environment of APNs begins
+/// A device that registers again for another environment or app of APNs begins
 /// without a rest.
-std::string limits_key_of(const std::string& id, bool sandbox) {
-  return sandbox ? id + 's' : id;
-}
-
-std::string limits_key_of(const push_registration& x) {
-  return limits_key_of(x.id, x.sandbox);
-}
-
-providers::device device_of(const push_registration& x) {
-  auto at = providers::service::webpush;
-  if (x.provider == push_provider::apns)
-    at = providers::service::apns;
-  else if (x.provider == push_provider::fcm)
-    at = providers::service::fcm;
-  return {
-    at,     x.token,   x.is_fid,    x.p256dh,
-    x.auth, x.sandbox, x.data_only, static_cast<std::int64_t>(x.registered)};
+std::string rest_key_of(const push_registration& x) {
+  return x.id + (x.sandbox ? 's' : 'p') + x.options.topic;
 }
 
 push_result result_of(action x) {
@@ -76,27 +62,47 @@ std::size_t push_attempts::room_at(push_provider x) const {
 }
 
 void push_attempts::start(chat_push x, const push_registration& to,
-                          providers::content what) {
+                          providers::content what, push_effect effect) {
   const auto now_ms = services_.feeds.steady_ms();
-  const auto key = limits_key_of(to);
   x.device = to.id;
   x.provider = to.provider;
   x.failed_reads = 0;
-  if (limits_.is_resting(key, now_ms))
+  if (limits_.is_resting(rest_key_of(to), now_ms))
     return services_.note(x, skip_cause::resting);
-  const auto free_ms = limits_.free_from(key);
-  if (free_ms > now_ms || room_at(to.provider) == 0)
-    return postpone(std::move(x), std::max(free_ms, now_ms));
-  waiting_.replace_with(x);
-  limits_.note_attempt(key, now_ms);
-  if (what.body.empty())
-    what.body = to.fallback;
-  send({std::move(x), to, std::move(what)});
+  if (const auto free_ms = limits_.free_from(to.id); free_ms > now_ms)
+    return wait_for_device(std::move(x), free_ms);
+  if (room_at(to.provider) == 0) {
+    const auto due_ms = now_ms + (x.shown ? shown_pushes::delay_ms : 0);
+    return postpone(std::move(x), due_ms);
+  }
+  if (!x.shown)
+    waiting_.replace_with(x);
+  limits_.note_attempt(to.id, now_ms);
+  for (auto* text : {&what.title, &what.body})
+    if (text->empty())
+      *text = to.fallback;
+  attempt res{std::move(x), to, std::move(what)};
+  if (!providers::takes(to, push_kind::badge))
+    effect.counted = nullptr;
+  res.is_followed = effect.counted || providers::takes(to, push_kind::replace);
+  if (res.is_followed)
+    res.cleared = shown_.begin(res.push, effect);
+  res.preview = effect.preview;
+  send(std::move(res));
 }
 
 void push_attempts::postpone(chat_push x, std::int64_t due_ms) {
+  if (x.shown)
+    return shown_.postpone(x, due_ms);
   for (const auto& dropped : waiting_.add(std::move(x), due_ms))
     services_.note(dropped, skip_cause::overflow);
+}
+
+/// A provider can pause a device for hours. If its push held the log position,
+/// a restart would repeat the pushes of all users since then.
+void push_attempts::wait_for_device(chat_push x, std::int64_t due_ms) {
+  x.all.front().hold = nullptr;
+  postpone(std::move(x), due_ms);
 }
 
 /// Thousands of pushes can wait for the limit of one device. They wait again
@@ -113,11 +119,9 @@ std::vector<chat_push> push_attempts::take_due(std::size_t most) {
       waiting_.take_due(x, now_ms, 1, one);
       if (one.empty())
         break;
-      const auto& id = one.front().device;
-      const auto free_ms = std::max(limits_.free_from(limits_key_of(id, false)),
-                                    limits_.free_from(limits_key_of(id, true)));
+      const auto free_ms = limits_.free_from(one.front().device);
       if (free_ms > now_ms)
-        postpone(std::move(one.front()), free_ms);
+        wait_for_device(std::move(one.front()), free_ms);
       else
         res.push_back(std::move(one.front()));
     }
@@ -128,18 +132,19 @@ std::vector<chat_push> push_attempts::take_due(std::size_t most) {
 /// The callbacks hold only a number, because they pass through other threads.
 void push_attempts::send(attempt x) {
   const auto number = ++last_number_;
-  const auto& [push, to, what, tested]
-    = running_.emplace(number, std::move(x)).first->second;
+  const auto& sent = running_.emplace(number, std::move(x)).first->second;
+  const auto& push = sent.push;
+  const auto& to = sent.to;
   ++running_at_[static_cast<std::size_t>(to.provider)];
   if (to.provider == push_provider::webhook)
     return services_.feeds.post(
-      webhooks::hook::push, webhook_body_of(to, what),
+      webhooks::hook::push, providers::webhook_body(to, sent.what),
       [this, number, retries = push.retries](const outbound::response& got) {
         const auto jitter = std::uniform_real_distribution<>{}(random_);
         on_outcome(number, webhook_outcome_of(retries, got, jitter));
       });
   services_.send(
-    {device_of(to), what, push.retries, push.after_renewal},
+    {providers::device_of(to), sent.what, push.retries, push.after_renewal},
     [this, number, run = services_.feeds.run](const providers::outcome& got) {
       run([this, number, got] { on_outcome(number, got); });
     });
@@ -155,23 +160,40 @@ void push_attempts::on_outcome(std::uint64_t number,
   if (x.tested)
     x.tested(got);
   services_.note(x.push, result_of(got.next), got);
+  x.push.retries += got.next == action::retry ? 1 : 0;
+  if (x.is_followed)
+    note_shown(x, got);
   follow(std::move(x), got);
 }
 
+void push_attempts::note_shown(const attempt& x,
+                               const providers::outcome& got) {
+  const auto now = services_.now();
+  if (got.next != action::done)
+    return shown_.reject(x.push, x.cleared,
+                         result_of(got.next) == push_result::retried
+                           ? std::optional{now.steady_ms + got.delay_ms}
+                           : std::nullopt);
+  const auto is_badge = x.what.kind == push_kind::badge;
+  if (x.push.shown)
+    ++(is_badge ? services_.stats->badges : services_.stats->replacements);
+  shown_.accept(x.push, is_badge ? std::nullopt : std::optional{x.preview}, now,
+                now.steady_ms
+                  + whole_ms(services_.feeds.config->push.interval));
+}
+
 void push_attempts::follow(attempt x, const providers::outcome& got) {
-  constexpr unsigned too_many_requests = 429;
   const auto until_ms = services_.feeds.steady_ms() + got.delay_ms;
-  if (got.status == too_many_requests)
-    limits_.pause_until(limits_key_of(x.to), until_ms);
+  if (got.throttled)
+    limits_.pause_until(x.to.id, until_ms);
   if (got.next == action::rest || (x.tested && got.next == action::done)) {
-    limits_.rest_until(limits_key_of(x.to), until_ms);
+    limits_.rest_until(rest_key_of(x.to), until_ms);
   } else if (got.next == action::remove) {
     ++removals_;
     services_.feeds.loop->start(remove(std::move(x.to)));
-  } else if (!x.tested && result_of(got.next) == push_result::retried) {
-    x.push.all.front().hold = nullptr;
-    x.push.retries += got.next == action::retry ? 1 : 0;
-    postpone(std::move(x.push), until_ms);
+  } else if (!x.tested && !x.push.shown
+             && result_of(got.next) == push_result::retried) {
+    wait_for_device(std::move(x.push), until_ms);
   }
 }
 

@@ -4,6 +4,7 @@
 #include "actors/services/push_notifications/device_limits.hpp"
 #include "actors/services/push_notifications/push_check.hpp"
 #include "actors/services/push_notifications/retry_queue.hpp"
+#include "actors/services/push_notifications/updates/shown_pushes.hpp"
 
 #include <random>
 
@@ -13,13 +14,14 @@ namespace jindou::actors::device_push {
 /// ask for. A push that must wait comes back from `take_due` for a new check.
 class push_attempts {
 public:
-  explicit push_attempts(const push_services& services)
-      : services_(services), random_(services.feeds.node) {
+  push_attempts(const push_services& services, shown_pushes& shown)
+      : services_(services), shown_(shown), random_(services.feeds.node) {
     // nop
   }
 
   /// Shape: `x` has one message.
-  void start(chat_push x, const push_registration& to, providers::content what);
+  void start(chat_push x, const push_registration& to, providers::content what,
+             push_effect effect = {});
 
   /// Lets a push to one registration wait.
   void postpone(chat_push x, std::int64_t due_ms);
@@ -46,15 +48,22 @@ private:
     providers::content what;
     /// Gets the result of a test.
     providers::outcome_fun tested = {};
+    /// True if `shown_pushes` knows of the attempt, and what it has returned.
+    bool is_followed = false;
+    shown_pushes::cleared_chats cleared = {};
+    std::uint64_t preview = 0;
   };
 
   std::size_t room_at(push_provider x) const;
+  void wait_for_device(chat_push x, std::int64_t due_ms);
   void send(attempt x);
+  void note_shown(const attempt& x, const providers::outcome& got);
   void on_outcome(std::uint64_t number, const providers::outcome& got);
   void follow(attempt x, const providers::outcome& got);
   waiting<void> remove(push_registration x);
 
   const push_services& services_;
+  shown_pushes& shown_;
   device_limits limits_;
   retry_queue waiting_;
   std::map<std::uint64_t, attempt> running_;

@@ -2,9 +2,12 @@
 
 #include "actors/node_api/reads.hpp"
 #include "actors/node_api/social_reads.hpp"
-#include "actors/services/push_notifications/push_content.hpp"
+#include "actors/services/push_notifications/providers/push_devices.hpp"
+#include "actors/services/push_notifications/updates/update_rules.hpp"
+#include "messages/search/search_payload.hpp"
 
 #include <algorithm>
+#include <iterator>
 #include <map>
 #include <utility>
 
@@ -40,12 +43,9 @@ public:
 private:
   using message_key = std::pair<channel_key, message_seq>;
 
-  /// What the receivers of one message share.
-  struct shown_message {
-    std::optional<skip_cause> gone = {};
-    bool failed = false;
-    std::string preview = {};
-  };
+  /// What the receivers of one message share. Nothing if it cannot be read.
+  using current_messages
+    = std::map<message_key, std::optional<current_message>>;
 
   static const push_message& chosen_in(const checked_push& x) {
     return *x.push.all[*x.decision.chosen].message;
@@ -72,8 +72,15 @@ private:
 
   waiting<void> add_devices();
   waiting<void> add_decisions();
-  waiting<std::map<message_key, shown_message>> read_messages();
+  waiting<current_messages> read_messages();
+  waiting<std::optional<current_message>> current_of(channel_key channel,
+                                                     history found);
+  static void add_ring(checked_push& x, const current_message& now,
+                       const push_texts& texts);
+  void add_update(checked_push& x, const current_message& now,
+                  const push_texts& texts) const;
   waiting<void> add_contents();
+  waiting<result<std::vector<channel_key>>> read_counted(std::string uid);
   waiting<void> add_badges();
 
   const push_services& services_;
@@ -98,7 +105,9 @@ waiting<void> push_checker::add_devices() {
     if (x.devices.empty() && x.push.device.empty())
       skip_without_device(x);
   }
-  std::erase_if(open_, [](const auto* x) { return x->push.all.empty(); });
+  std::erase_if(open_, [](const auto* x) {
+    return x->push.all.empty() || (x->push.shown && x->devices.empty());
+  });
 }
 
 waiting<void> push_checker::add_decisions() {
@@ -106,28 +115,33 @@ waiting<void> push_checker::add_decisions() {
   for (const auto* x : open_) {
     auto& question = query.questions.emplace_back(
       push_question{x->push.uid, x->push.channel});
+    question.with_count = x->push.shown && x->push.shown->counted;
     for (const auto& one : x->push.all)
       question.items.push_back(
         {one.message->seq, one.message->from_uid, one.message->is_reaction});
   }
-  const auto found = co_await call_.read(std::move(query));
+  auto found = co_await call_.read(std::move(query));
   if (!found)
     co_return fail_all();
   const auto now = services_.now();
-  for (std::size_t i = 0; i < open_.size(); ++i)
-    if (const auto& facts = (*found)[i]; facts.error != errc::none)
-      fail(*open_[i]);
-    else if (open_[i]->devices.empty() && !facts.erased)
-      skip_without_device(*open_[i]);
+  for (std::size_t i = 0; i < open_.size(); ++i) {
+    auto& x = *open_[i];
+    x.facts = std::move((*found)[i]);
+    if (x.facts.error != errc::none)
+      fail(x);
+    else if (x.push.shown)
+      x.decision.chosen = 0;
+    else if (x.devices.empty() && !x.facts.erased)
+      skip_without_device(x);
     else
-      open_[i]->decision = decide(open_[i]->push, facts, now);
+      x.decision = decide(x.push, x.facts, now);
+  }
   keep_chosen();
 }
 
 /// Reads each chosen message once, as it is now.
-waiting<std::map<push_checker::message_key, push_checker::shown_message>>
-push_checker::read_messages() {
-  std::map<message_key, shown_message> res;
+waiting<push_checker::current_messages> push_checker::read_messages() {
+  current_messages res;
   for (const auto* x : open_)
     res.try_emplace({x->push.channel, chosen_in(*x).seq});
   std::vector<history_range> ranges;
@@ -136,23 +150,70 @@ push_checker::read_messages() {
     ranges.push_back({key.first, key.second, key.second, 1});
   for (auto& x : ranges)
     x.with_deleted = true;
-  const auto found = co_await read_applied_all(call_, ranges);
+  auto found = co_await read_applied_all(call_, ranges);
   auto page = found.begin();
-  for (auto& [key, x] : res) {
-    const auto& one = *page++;
-    if (!one)
-      x.failed = true;
-    else if (one->messages.empty())
-      x.gone = skip_cause::expired;
-    else if (one->messages.front().deleted)
-      x.gone = skip_cause::recalled;
-    else if (services_.feeds.config->push.preview_on)
-      x.preview = preview_of(one->messages.front().body.payload);
+  for (auto& [key, x] : res)
+    if (auto& one = *page++)
+      x = co_await current_of(key.first, *std::move(one));
+  co_return res;
+}
+
+waiting<std::optional<current_message>>
+push_checker::current_of(channel_key channel, history found) {
+  if (found.messages.empty())
+    co_return current_message{skip_cause::expired};
+  const auto& x = found.messages.front();
+  current_message res{{}, std::string{x.body.from_uid}};
+  // Clients hide an expired message also without `retention.expire-on`.
+  const auto end_ms = x.time + (std::uint64_t{x.body.expire} * 1'000);
+  if (x.deleted)
+    res.gone = skip_cause::recalled;
+  else if (x.body.expire != 0
+           && std::cmp_less_equal(end_ms, services_.feeds.now_ms()))
+    res.gone = skip_cause::expired;
+  if (res.gone || !services_.feeds.config->push.preview_on)
+    co_return res;
+  std::vector<stream_state> streams;
+  if (search::has_streams(x.body)) {
+    auto query = streams_query(channel, x.seq, x.body.client_msg_no);
+    auto all = co_await call_.read_local(std::move(query));
+    if (!all)
+      co_return std::nullopt;
+    streams = std::move(all->front());
   }
+  res.preview = preview_of(x.body.payload, streams);
   co_return res;
 }
 
 /// If the chosen message is gone, the older ones stay for the next check.
+void push_checker::add_ring(checked_push& x, const current_message& now,
+                            const push_texts& texts) {
+  const auto at = x.push.all.begin()
+                  + static_cast<std::ptrdiff_t>(x.decision.chosen.value_or(0));
+  if (!now.gone) {
+    x.what = content_of(*at->message, x.push.uid, texts, at->is_mention());
+    return;
+  }
+  x.decision.skipped.emplace_back(std::move(*at), *now.gone);
+  x.push.all.erase(at);
+  x.decision.chosen.reset();
+}
+
+void push_checker::add_update(checked_push& x, const current_message& now,
+                              const push_texts& texts) const {
+  using providers::push_kind;
+  const auto& to = x.devices.front();
+  x.what = update_content_of(x.push, x.facts, now, texts);
+  if (providers::takes(to, push_kind::replace)
+      && needs_replacement(x.push, x.facts, now, services_.feeds.now_ms()))
+    x.what.kind = push_kind::replace;
+  else if (providers::takes(to, push_kind::badge) && x.push.shown
+           && x.push.shown->counted && !x.facts.counts)
+    x.what.kind = push_kind::badge;
+  else
+    x.decision.chosen.reset();
+}
+
 waiting<void> push_checker::add_contents() {
   std::vector<channel_key> named;
   for (const auto* x : open_) {
@@ -167,53 +228,62 @@ waiting<void> push_checker::add_contents() {
   const auto preview_on = services_.feeds.config->push.preview_on;
   for (std::size_t i = 0; i < open_.size(); ++i) {
     auto& x = *open_[i];
-    const auto& shown = messages.at({x.push.channel, chosen_in(x).seq});
-    if (shown.failed) {
+    const auto& now = messages.at({x.push.channel, chosen_in(x).seq});
+    if (!now) {
       fail(x);
-    } else if (shown.gone) {
-      const auto at
-        = x.push.all.begin() + static_cast<std::ptrdiff_t>(*x.decision.chosen);
-      x.decision.skipped.emplace_back(std::move(*at), *shown.gone);
-      x.push.all.erase(at);
-      x.decision.chosen.reset();
-    } else {
-      x.what
-        = content_of(chosen_in(x), x.push.uid,
-                     {(*profiles)[2 * i].name, (*profiles)[(2 * i) + 1].name,
-                      shown.preview, preview_on ? x.decision.emoji : ""});
+      continue;
     }
+    const push_texts texts{(*profiles)[2 * i].name,
+                           (*profiles)[(2 * i) + 1].name, now->preview,
+                           preview_on ? x.decision.emoji : ""};
+    x.effect.preview = digest_of(now->preview);
+    if (x.push.shown)
+      add_update(x, *now, texts);
+    else
+      add_ring(x, *now, texts);
   }
   keep_chosen();
 }
 
-/// Web Push has no badge. The pages are read one after the other, so that a
-/// SEND never waits for more than one.
+/// The pages are read one after the other, so that a SEND never waits for more
+/// than one.
+waiting<result<std::vector<channel_key>>>
+push_checker::read_counted(std::string uid) {
+  std::vector<badge_chat> chats;
+  fetch_badge_page query{std::move(uid), {}, {}};
+  for (std::size_t n = 0; n < badge_pages_max; ++n) {
+    call_.renew_deadline();
+    auto page = co_await call_.read_local(query);
+    if (!page)
+      co_return page.error();
+    std::ranges::move(page->chats, std::back_inserter(chats));
+    query.after = page->next;
+    if (query.after.id.empty())
+      break;
+  }
+  co_return counted_among(std::move(chats));
+}
+
+/// Web Push has no badge.
 waiting<void> push_checker::add_badges() {
   const auto has_badge = [](const push_registration& x) {
     return x.provider != push_provider::webpush;
   };
-  std::map<std::string_view, const checked_push*> first_of_user;
+  std::map<std::string_view, decltype(push_effect::counted)> of_user;
   for (auto* x : open_) {
     if (std::ranges::none_of(x->devices, has_badge))
       continue;
-    if (const auto [first, is_new] = first_of_user.emplace(x->push.uid, x);
-        !is_new) {
-      x->what.badge = first->second->what.badge;
-      continue;
+    auto& counted = of_user[x->push.uid];
+    if (!counted) {
+      auto found = co_await read_counted(x->push.uid);
+      if (!found) {
+        fail(*x);
+        continue;
+      }
+      counted = std::make_shared<std::vector<channel_key>>(*std::move(found));
     }
-    std::vector<badge_chat> chats;
-    fetch_badge_page query{x->push.uid, {}, {}};
-    for (std::size_t n = 0; n < badge_pages_max; ++n) {
-      call_.renew_deadline();
-      const auto page = co_await call_.read_local(query);
-      if (!page)
-        break;
-      chats.insert(chats.end(), page->chats.begin(), page->chats.end());
-      query.after = page->next;
-      if (query.after.id.empty())
-        break;
-    }
-    x->what.badge = badge_of(std::move(chats));
+    x->effect.counted = counted;
+    x->what.badge = static_cast<std::uint32_t>(counted->size());
   }
 }
 
@@ -230,6 +300,11 @@ read_usable_devices(const push_services& services, node_call& call,
         return !services.is_on[static_cast<std::size_t>(x.provider)];
       });
   co_return res;
+}
+
+fetch_streams streams_query(const channel_key& channel, message_seq seq,
+                            std::string_view client_msg_no) {
+  return {channel, {std::string{client_msg_no}}, {}, {seq}};
 }
 
 waiting<void> check_pushes(const push_services& services,

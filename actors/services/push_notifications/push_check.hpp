@@ -14,6 +14,8 @@ struct checked_push {
   push_decision decision = {};
   /// It is set if a message is chosen.
   providers::content what = {};
+  push_effect effect = {};
+  push_facts facts = {};
   /// True if the store could not be read. Nothing is chosen then.
   bool failed = false;
 };
@@ -23,6 +25,10 @@ struct checked_push {
 waiting<result<std::vector<std::vector<push_registration>>>>
 read_usable_devices(const push_services& services, node_call& call,
                     std::vector<std::string> uids);
+
+/// Returns the query for the streams of one message.
+fetch_streams streams_query(const channel_key& channel, message_seq seq,
+                            std::string_view client_msg_no);
 
 /// Makes the checks that precede each attempt, and builds the content. It sees
 /// every change that any node had acknowledged when it began.

@@ -3,19 +3,21 @@
 #include "actors/services/push_notifications/providers/push_bodies.hpp"
 #include "messages/basics/channel_id.hpp"
 #include "messages/basics/hex.hpp"
+#include "messages/log/state/stream_result.hpp"
 #include "messages/search/search_payload.hpp"
 #include "messages/users/read_rule.hpp"
-#include "messages/wire/json_text.hpp"
 #include "messages/wire/sha256.hpp"
 
 namespace jindou::actors::device_push {
 
 namespace {
 
-/// A device replaces a notification that has the same tag.
-std::string chat_tag_of(const channel_key& channel, const std::string& uid) {
-  const auto text
-    = uid + '\0' + std::to_string(channel.type) + '\0' + channel.id;
+/// A device replaces a notification that has the same tag. A mention has its
+/// own, so that later messages leave it on the screen.
+std::string chat_tag_of(const channel_key& channel, const std::string& uid,
+                        bool is_mention) {
+  const auto text = uid + '\0' + (is_mention ? "@" : "")
+                    + std::to_string(channel.type) + '\0' + channel.id;
   return hex_of(wire::sha256(as_bytes(text))).substr(0, 32);
 }
 
@@ -35,28 +37,30 @@ std::string channel_id_for(const channel_key& channel, std::string_view uid) {
   return std::string{ends->first == uid ? ends->second : ends->first};
 }
 
-std::string preview_of(std::string_view payload) {
-  constexpr std::int64_t text_type = 1;
+std::string preview_of(std::string_view payload,
+                       std::span<const stream_state> streams) {
   constexpr std::size_t bytes_max = 512;
+  const auto* stream = shown_among(streams);
+  auto res = stream != nullptr ? search::text_of_stream(*stream) : "";
   const std::array<std::string, 1> keys{"content"};
-  const auto fields = search::read_fields(payload, keys);
-  if (!fields || fields->type != text_type)
-    return {};
-  return providers::whole_characters(
-    std::string{fields->text(keys[0]).substr(0, bytes_max + 1)}, bytes_max);
+  if (res.empty())
+    if (const auto fields = search::read_fields(payload, keys))
+      res = fields->text(keys[0]).substr(0, bytes_max + 1);
+  return providers::whole_characters(res, bytes_max);
 }
 
 providers::content content_of(const push_message& x, const std::string& uid,
-                              const push_texts& texts) {
+                              const push_texts& texts, bool is_mention) {
   const auto channel_id = channel_id_for(x.channel, uid);
-  const auto& sender
-    = texts.sender_name.empty() ? x.from_uid : texts.sender_name;
+  auto sender = texts.sender_name;
+  if (sender.empty() && x.from_uid != well_known::system_uid)
+    sender = x.from_uid;
   providers::content res;
   res.body = shown_text_of(texts);
-  if (has_two_ends(x.channel)) {
+  if (has_two_ends(x.channel) || texts.channel_name.empty()) {
     res.title = sender;
   } else {
-    res.title = texts.channel_name.empty() ? channel_id : texts.channel_name;
+    res.title = texts.channel_name;
     if (!res.body.empty() && !sender.empty())
       res.body.insert(0, sender + ": ");
   }
@@ -68,29 +72,10 @@ providers::content content_of(const push_message& x, const std::string& uid,
               {"message_seq", std::to_string(x.seq)}};
   if (x.is_reaction)
     res.data.emplace_back("reaction", "1");
-  res.tag = chat_tag_of(x.channel, uid);
+  if (is_mention)
+    res.data.emplace_back("mention", "1");
+  res.tag = chat_tag_of(x.channel, uid, is_mention);
   return res;
-}
-
-std::string webhook_body_of(const keyed::push_registration_row& to,
-                            const providers::content& what) {
-  const auto shown = providers::fitted(what, [](const providers::content& x) {
-    wire::json_object data;
-    for (const auto& [name, value] : x.data)
-      data.text(name, value);
-    return wire::json_object{}
-      .text("title", x.title)
-      .text("body", x.body)
-      .text("tag", x.tag)
-      .number("badge", x.badge)
-      .json("data", data.end())
-      .end();
-  });
-  return wire::json_object{}
-    .text("token", to.token)
-    .number("device_flag", to.device_flag)
-    .members_of(shown)
-    .end();
 }
 
 } // namespace jindou::actors::device_push

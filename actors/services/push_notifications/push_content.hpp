@@ -2,6 +2,9 @@
 
 #include "actors/services/push_notifications/providers/push_job.hpp"
 #include "actors/services/push_notifications/push_work.hpp"
+#include "messages/log/state/message_event.hpp"
+
+#include <span>
 
 /// Builds what a push shows. Pure.
 namespace jindou::actors::device_push {
@@ -10,9 +13,10 @@ namespace jindou::actors::device_push {
 /// that is the other uid.
 std::string channel_id_for(const channel_key& channel, std::string_view uid);
 
-/// Returns the first 512 bytes of the `content` of a text message, and "" for
-/// any other payload.
-std::string preview_of(std::string_view payload);
+/// Returns the first 512 bytes of the text of a message's stream, or else of
+/// the member `content` of its payload. Without both, it returns "".
+std::string preview_of(std::string_view payload,
+                       std::span<const stream_state> streams = {});
 
 /// The current texts of a message. Each can be empty.
 struct push_texts {
@@ -22,13 +26,9 @@ struct push_texts {
   std::string emoji = {};
 };
 
-/// Returns the content of a push to `uid`, without the badge. Its body is empty
-/// if the registration's fallback must be shown.
+/// Returns the content of a push to `uid`, without the badge. Its title and its
+/// body are empty if the registration's fallback must be shown.
 providers::content content_of(const push_message& x, const std::string& uid,
-                              const push_texts& texts);
-
-/// Returns the body of the webhook `msg.push`.
-std::string webhook_body_of(const keyed::push_registration_row& to,
-                            const providers::content& what);
+                              const push_texts& texts, bool is_mention = false);
 
 } // namespace jindou::actors::device_push

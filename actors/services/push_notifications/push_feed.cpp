@@ -1,6 +1,7 @@
 #include "actors/services/push_notifications/push_feed.hpp"
 
 #include <algorithm>
+#include <iterator>
 #include <utility>
 
 namespace jindou::actors::device_push {
@@ -14,13 +15,17 @@ constexpr std::int64_t check_pause_ms = 1'000;
 /// A push is dropped after the store has failed for about so many seconds.
 constexpr unsigned failed_reads_max = 60;
 
+/// A stop starts pushes for this long. A slow provider must not use up the time
+/// in which a cluster node hands over its Raft groups and its clients.
+constexpr std::int64_t stop_pushes_ms = 3'000;
+
 } // namespace
 
 push_feed::push_feed(push_services services,
                      const std::vector<log_cursor>& at_start)
     : services_(std::move(services)),
-      intake_(services_, at_start, pacer_),
-      attempts_(services_) {
+      intake_(services_, at_start, pacer_, *changes_),
+      attempts_(services_, shown_) {
   // nop
 }
 
@@ -43,14 +48,20 @@ push_test_fun push_feed::test_inlet() {
 
 void push_feed::step(bool stopping) {
   intake_.step(stopping);
-  services_.stats->waiting_bytes = pacer_.bytes() + attempts_.waiting_bytes();
-  if (stopping || checking_)
+  services_.stats->waiting_bytes
+    = intake_.waiting_bytes() + pacer_.bytes() + attempts_.waiting_bytes();
+  services_.stats->remembered_bytes = shown_.bytes();
+  if (checking_)
     return;
-  // Retries get at most half of a batch, so that they never stop new pushes.
-  auto due = attempts_.take_due((batch_size_ + 1) / 2);
-  const auto room = std::max<std::size_t>(1, batch_size_ - due.size());
-  for (auto& x : pacer_.take_due(services_.feeds.steady_ms(), room))
-    due.push_back(std::move(x));
+  take_changes();
+  const auto now_ms = services_.feeds.steady_ms();
+  if (stopping && !stop_ms_) {
+    stop_ms_ = now_ms + stop_pushes_ms;
+    shown_.hurry(now_ms);
+  }
+  if (stop_ms_ && now_ms > *stop_ms_)
+    return;
+  auto due = take_due();
   if (due.empty())
     return;
   std::vector<checked_push> all;
@@ -63,14 +74,57 @@ void push_feed::step(bool stopping) {
   services_.feeds.loop->start(check_and_send(std::move(all)));
 }
 
+/// No check runs now. So a change that a check has missed finds the push that
+/// the check has started.
+void push_feed::take_changes() {
+  const auto found = changes_->take();
+  if (found.dropped > 0)
+    services_.stats->add(skip_cause::overflow, found.dropped);
+  const auto now_ms = services_.feeds.steady_ms();
+  for (const auto& [channel, uid] : found.all) {
+    shown_.on_change(channel, uid, now_ms);
+    if (uid.empty())
+      intake_.on_change(channel);
+  }
+}
+
+/// Retries get at most half of a batch and updates a quarter, so that they
+/// never stop new pushes. Updates are last, because a new push can replace one.
+std::vector<chat_push> push_feed::take_due() {
+  const auto now = services_.now();
+  auto res = attempts_.take_due((batch_size_ + 1) / 2);
+  auto updates = shown_.take_due(now, (batch_size_ + 3) / 4);
+  const auto room
+    = batch_size_ - std::min(batch_size_ - 1, res.size() + updates.size());
+  for (auto& x : pacer_.take_due(stop_ms_ ? INT64_MAX : now.steady_ms, room)) {
+    if (stop_ms_)
+      for (auto& one : x.all)
+        one.due_ms = 0;
+    res.push_back(std::move(x));
+  }
+  std::ranges::move(updates, std::back_inserter(res));
+  return res;
+}
+
 waiting<void> push_feed::check_and_send(std::vector<checked_push> all) {
   co_await check_pushes(services_, all);
   checking_ = false;
   batch_size_ = std::ranges::any_of(all, &checked_push::failed)
                   ? (batch_size_ + 1) / 2
                   : std::min(2 * batch_size_, fetch_push_facts::questions_max);
-  for (auto& x : all)
-    carry_out(x);
+  for (auto& x : all) {
+    auto& failures = x.push.failed_reads;
+    failures = x.failed ? failures + 1 : 0;
+    if (failures > failed_reads_max) {
+      services_.note(x.push, skip_cause::unavailable);
+      x.push.all.clear();
+      failures = 0;
+    }
+    if (x.push.shown)
+      carry_out_update(x);
+    else
+      carry_out(x);
+  }
 }
 
 void push_feed::carry_out(checked_push& x) {
@@ -79,24 +133,36 @@ void push_feed::carry_out(checked_push& x) {
   auto pause_ms
     = x.failed ? check_pause_ms : std::min(check_pause_ms, interval_ms);
   services_.note(push, x.decision.skipped);
-  push.failed_reads = x.failed ? push.failed_reads + 1 : 0;
-  if (push.failed_reads > failed_reads_max) {
-    services_.note(push, skip_cause::unavailable);
-    push.all.clear();
-    push.failed_reads = 0;
-  }
   if (x.decision.chosen) {
-    push.all = {merged_into(push.all, *x.decision.chosen)};
+    const auto chosen = take_chosen(push.all, *x.decision.chosen);
+    auto one = push;
+    one.all = {chosen};
     for (const auto& to : x.devices)
-      attempts_.start(push, to, x.what);
-    push.all.clear();
+      attempts_.start(one, to, x.what, x.effect);
     pause_ms = interval_ms;
+  } else if (x.failed && stop_ms_) {
+    left_.push_back(push);
+    push.all.clear();
   }
   const auto next_ms = services_.feeds.steady_ms() + pause_ms;
   if (push.device.empty())
     pacer_.finish(std::move(push), next_ms);
   else if (!push.all.empty())
     attempts_.postpone(std::move(push), next_ms);
+}
+
+void push_feed::carry_out_update(checked_push& x) {
+  if (x.push.all.empty())
+    return;
+  const auto later_ms = services_.feeds.steady_ms() + check_pause_ms;
+  const auto is_badge = x.what.kind == providers::push_kind::badge;
+  if (x.devices.empty() && !x.failed)
+    shown_.forget(x.push);
+  else if (x.decision.chosen && shown_.needs(x.push, is_badge))
+    attempts_.start(std::move(x.push), x.devices.front(), x.what, x.effect);
+  // The push that has overtaken a replacement can still fail.
+  else if (x.failed || (x.decision.chosen && !is_badge))
+    shown_.postpone(x.push, later_ms);
 }
 
 } // namespace jindou::actors::device_push

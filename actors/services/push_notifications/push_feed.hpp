@@ -15,6 +15,12 @@ public:
   std::function<void(command::reaction_put)> reaction_inlet();
   push_test_fun test_inlet();
 
+  const std::shared_ptr<change_inbox>& inbox() const {
+    return changes_;
+  }
+
+  /// When it is `stopping`, the pushes do not wait for their delay or interval.
+  /// The position then passes them, and the next start repeats none.
   void step(bool stopping) override;
 
   bool started() const override {
@@ -22,21 +28,31 @@ public:
   }
 
   bool drained() const override {
-    return !checking_ && attempts_.is_idle() && intake_.positions().saved();
+    return !checking_ && intake_.is_idle() && attempts_.is_idle()
+           && intake_.positions().saved();
   }
 
 private:
+  void take_changes();
+  std::vector<chat_push> take_due();
   waiting<void> check_and_send(std::vector<checked_push> all);
   void carry_out(checked_push& x);
+  void carry_out_update(checked_push& x);
 
   push_services services_;
+  std::shared_ptr<change_inbox> changes_ = std::make_shared<change_inbox>();
   chat_pacer pacer_;
+  shown_pushes shown_;
   push_intake intake_;
   push_attempts attempts_;
   /// One Raft group that cannot be read fails a whole batch. So a failure
   /// halves the size, until the pushes of the other groups pass.
   std::size_t batch_size_ = fetch_push_facts::questions_max;
   bool checking_ = false;
+  /// Once the feed is stopping, no check starts after this time.
+  std::optional<std::int64_t> stop_ms_;
+  /// The pushes whose check has failed during the stop. They hold the position.
+  std::vector<chat_push> left_;
 };
 
 } // namespace jindou::actors::device_push

@@ -1,6 +1,9 @@
 #include "actors/services/push_notifications/push_intake.hpp"
 
-#include "messages/reactions/mentions.hpp"
+#include "actors/node_api/reads.hpp"
+#include "actors/services/push_notifications/push_check.hpp"
+#include "actors/services/push_notifications/push_mentions.hpp"
+#include "messages/search/search_payload.hpp"
 #include "messages/users/read_rule.hpp"
 
 #include <algorithm>
@@ -31,6 +34,9 @@ namespace {
 /// One step adds this many receivers, in about 2 ms. Then the webhooks can run.
 constexpr std::size_t receivers_per_step = 2'000;
 
+/// The streams of a message can have 2 MiB.
+constexpr std::size_t streams_at_once = 16;
+
 /// The number of reactions whose message is being read.
 constexpr std::size_t open_reactions_max = 1'000;
 
@@ -42,6 +48,17 @@ push_message push_message_of(const channel_key& channel,
   if (x.body.expire != 0)
     res.expires_ms = res.sent_ms + (std::int64_t{x.body.expire} * 1'000);
   return res;
+}
+
+arrival arrival_of(const logged_message& x) {
+  auto mentions = push_mentions_in(x.stored.body.payload);
+  auto message = push_message_of(x.channel, x.stored);
+  message.mentions_all = mentions.all && !has_two_ends(x.channel);
+  if (search::has_streams(x.stored.body))
+    message.streamed_as = x.stored.body.client_msg_no;
+  return {{.message = std::make_shared<push_message>(std::move(message)),
+           .first_seq = x.stored.seq},
+          std::move(mentions.uids)};
 }
 
 using member_lists = std::map<channel_key, arrival>;
@@ -77,9 +94,10 @@ waiting<void> read_member_lists(node_call call, webhooks::receiver_lists& from,
 
 push_intake::push_intake(const push_services& services,
                          const std::vector<log_cursor>& at_start,
-                         chat_pacer& pacer)
+                         chat_pacer& pacer, change_inbox& changes)
     : services_(services),
       pacer_(pacer),
+      changes_(changes),
       log_(services.feeds, webhooks::hook::push, at_start,
            [this](const log_page& x) { on_page(x); }),
       lists_(services.feeds) {
@@ -88,7 +106,22 @@ push_intake::push_intake(const push_services& services,
 
 void push_intake::step(bool stopping) {
   spread();
-  log_.step(stopping, !reads_members_ && arrived_.empty() && pacer_.has_room());
+  const auto has_room = reads_ == 0 && arrived_.empty() && pacer_.has_room();
+  log_.step(stopping, has_room);
+  if (stopping || !has_room)
+    return;
+  const auto now_ms = services_.feeds.steady_ms();
+  if (auto due = streams_.take_due(now_ms, streams_at_once); !due.empty()) {
+    ++reads_;
+    services_.feeds.loop->start(look_at_streams(std::move(due)));
+  }
+  // The other half of the pacer is for the usual messages.
+  if (pacer_.bytes() >= chat_pacer::bytes_max / 2)
+    return;
+  if (auto due = large_.take_due(now_ms)) {
+    ++reads_;
+    services_.feeds.loop->start(add_page_of(*std::move(due)));
+  }
 }
 
 void push_intake::drop_lost(chat_push& x) const {
@@ -100,30 +133,33 @@ void push_intake::drop_lost(chat_push& x) const {
 // -- messages -----------------------------------------------------------------
 
 void push_intake::on_page(const log_page& page) {
-  const auto oldest_ms = services_.feeds.now_ms() - push_age_ms_max;
+  const auto now = services_.now();
   std::vector<arrival> all;
   for (const auto& x : page.messages) {
-    if (!can_cause_push(x.channel, x.stored.body.flags))
+    const auto& body = x.stored.body;
+    if (!body.from_uid.empty())
+      changes_.add(x.channel, body.from_uid);
+    if (!can_cause_push(x.channel, body))
       continue;
-    if (std::cmp_less(x.stored.time, oldest_ms)) {
+    if (std::cmp_less(x.stored.time, now.wall_ms - push_age_ms_max)) {
       services_.stats->add(skip_cause::too_old);
       continue;
     }
-    auto& to = all.emplace_back();
-    to.push.message
-      = std::make_shared<push_message>(push_message_of(x.channel, x.stored));
-    to.push.hold = std::make_shared<log_hold>(log_.open(x), x.index);
-    to.push.first_seq = x.stored.seq;
-    const auto found = mentions_in(x.stored.body.payload);
-    for (const auto uid : split_mentions(found.list))
-      if (!uid.empty())
-        to.mentions.emplace_back(uid);
+    auto one = arrival_of(x);
+    const auto waits = search::has_streams(body) && streams_.has_room();
+    one.push.hold = std::make_shared<log_hold>(
+      waits ? log_.park(x) : log_.open(x), x.index);
+    if (waits)
+      streams_.add(std::move(one), now);
+    else
+      all.push_back(std::move(one));
   }
   thin_out(all);
-  reads_members_ = true;
+  ++reads_;
   services_.feeds.loop->start(add_members(std::move(all)));
 }
 
+/// Shape: the caller has counted it in `reads_`.
 waiting<void> push_intake::add_members(std::vector<arrival> all) {
   member_lists lists;
   for (const auto& x : all)
@@ -135,7 +171,6 @@ waiting<void> push_intake::add_members(std::vector<arrival> all) {
     co_await read_member_lists(call, lists_,
                                services_.feeds.config->push.members_max, lists);
   }
-  reads_members_ = false;
   for (auto& x : all) {
     if (const auto i = lists.find(x.push.message->channel); i != lists.end()) {
       x.members = i->second.members;
@@ -143,8 +178,11 @@ waiting<void> push_intake::add_members(std::vector<arrival> all) {
       if (!x.members && !x.is_large)
         services_.stats->add(skip_cause::unavailable);
     }
+    if (x.is_large && x.push.message->mentions_all)
+      co_await add_if_from_owner(x);
     arrived_.push_back(std::move(x));
   }
+  --reads_;
 }
 
 void push_intake::spread() {
@@ -171,9 +209,68 @@ void push_intake::add(std::string_view uid, waiting_push x, push_time now) {
   const auto age_ms
     = std::clamp<std::int64_t>(now.wall_ms - x.message->sent_ms, 0, delay_ms);
   x.due_ms = now.steady_ms;
-  if (age_ms < delay_ms && services_.is_connected(uid))
+  if ((age_ms < delay_ms || x.marks_from_ms != 0)
+      && services_.is_connected(uid)) {
     x.due_ms += delay_ms - age_ms;
+    // A user who watches a stream marks its message only once, at its start.
+    x.marks_from_ms = 0;
+  }
   pacer_.add(uid, std::move(x));
+}
+
+// -- streams ------------------------------------------------------------------
+
+/// Shape: the caller has counted it in `reads_`.
+waiting<void>
+push_intake::look_at_streams(std::vector<waiting_streams::message_ptr> all) {
+  std::vector<fetch_streams> queries;
+  queries.reserve(all.size());
+  for (const auto& x : all)
+    queries.push_back(streams_query(x->channel, x->seq, x->streamed_as));
+  auto call = services_.call();
+  call.tolerate_lag({});
+  const auto found = co_await call.read_all(std::move(queries));
+  std::vector<arrival> ended;
+  for (std::size_t i = 0; i < all.size(); ++i) {
+    if (!found[i])
+      continue;
+    if (auto x = streams_.note(*all[i], found[i]->front(), services_.now()))
+      ended.push_back(*std::move(x));
+  }
+  co_await add_members(std::move(ended));
+}
+
+// -- mentions of all in large groups ------------------------------------------
+
+waiting<void> push_intake::add_if_from_owner(arrival x) {
+  const auto& message = *x.push.message;
+  fetch_member_facts query{message.channel, message.from_uid, {}};
+  auto call = services_.feeds.call();
+  const auto sender = co_await call.read_local(std::move(query));
+  if (!sender)
+    services_.stats->add(skip_cause::unavailable);
+  else if (sender->role != keyed::member_role::owner
+           || log_.note_loss(*x.push.hold->in)
+           || !large_.add(std::move(x), services_.feeds.steady_ms()))
+    services_.stats->add(skip_cause::large_group);
+}
+
+/// Shape: the caller has counted it in `reads_`.
+waiting<void> push_intake::add_page_of(large_mentions::mention x) {
+  const auto push = x.what.push;
+  auto call = services_.call();
+  call.tolerate_lag({});
+  auto page = co_await read_subscribers(call, push.message->channel, x.after,
+                                        large_mentions::page_size);
+  --reads_;
+  const auto now = services_.now();
+  if (now.wall_ms - push.message->sent_ms > push_age_ms_max)
+    services_.stats->add(skip_cause::too_old);
+  else if (!page)
+    large_.put_back(std::move(x));
+  else
+    for (const auto& uid : large_.pass(std::move(x), *std::move(page)))
+      add(uid, push, now);
 }
 
 // -- reactions ----------------------------------------------------------------

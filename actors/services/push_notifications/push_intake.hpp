@@ -3,7 +3,10 @@
 #include "actors/services/log_feeds/log_follower.hpp"
 #include "actors/services/log_feeds/receiver_lists.hpp"
 #include "actors/services/push_notifications/chat_pacer.hpp"
+#include "actors/services/push_notifications/large_mentions.hpp"
 #include "actors/services/push_notifications/push_services.hpp"
+#include "actors/services/push_notifications/updates/change_inbox.hpp"
+#include "actors/services/push_notifications/waiting_streams.hpp"
 
 #include <deque>
 
@@ -14,13 +17,28 @@ namespace jindou::actors::device_push {
 class push_intake {
 public:
   push_intake(const push_services& services,
-              const std::vector<log_cursor>& at_start, chat_pacer& pacer);
+              const std::vector<log_cursor>& at_start, chat_pacer& pacer,
+              change_inbox& changes);
 
   void step(bool stopping);
 
   /// Takes a reaction that this node has applied. Reactions have no position,
   /// so a change of the leader can lose their pushes.
   void on_reaction(command::reaction_put x);
+
+  /// A message of the chat has changed, so its stream may have ended.
+  void on_change(const channel_key& channel) {
+    streams_.on_change(channel);
+  }
+
+  /// True if no message is on its way into the pacer.
+  bool is_idle() const {
+    return !log_.is_reading() && reads_ == 0 && arrived_.empty();
+  }
+
+  std::size_t waiting_bytes() const {
+    return streams_.bytes();
+  }
 
   /// Removes the untried messages of Raft groups that this node no longer
   /// leads. The next leader reads them again.
@@ -33,19 +51,26 @@ public:
 private:
   void on_page(const log_page& page);
   waiting<void> add_members(std::vector<arrival> all);
+  waiting<void> look_at_streams(std::vector<waiting_streams::message_ptr> all);
+  waiting<void> add_if_from_owner(arrival x);
+  waiting<void> add_page_of(large_mentions::mention x);
   waiting<void> add_reaction(command::reaction_put x);
   void spread();
   void add(std::string_view uid, waiting_push x, push_time now);
 
   const push_services& services_;
   chat_pacer& pacer_;
+  change_inbox& changes_;
   webhooks::log_follower log_;
   webhooks::receiver_lists lists_;
+  waiting_streams streams_;
+  large_mentions large_;
   std::deque<arrival> arrived_;
   /// The receivers of the first arrival that are not in the pacer yet.
   std::vector<std::string_view> receivers_;
   std::size_t reactions_ = 0;
-  bool reads_members_ = false;
+  /// The number of running reads of members and streams.
+  std::size_t reads_ = 0;
 };
 
 } // namespace jindou::actors::device_push

@@ -1,6 +1,7 @@
 #include "actors/services/push_notifications/push_rules.hpp"
 
 #include "messages/basics/channel_id.hpp"
+#include "messages/search/search_payload.hpp"
 #include "messages/users/read_rule.hpp"
 
 #include <algorithm>
@@ -16,7 +17,7 @@ struct kept_arrivals {
   static constexpr std::size_t newest = 2, senders_max = 4;
 
   bool needs(const arrival& x) const {
-    return count < newest || !x.mentions.empty()
+    return count < newest || !x.mentions.empty() || x.push.is_mention()
            || (senders.size() < senders_max
                && std::ranges::count(senders, x.push.message->from_uid) == 0);
   }
@@ -26,30 +27,16 @@ struct kept_arrivals {
   arrival* oldest = nullptr;
 };
 
-std::optional<skip_cause> objection_to_user(const push_facts& facts) {
-  if (facts.erased)
-    return skip_cause::erased;
-  if (facts.banned)
-    return skip_cause::banned;
-  if (!facts.may_read)
-    return skip_cause::not_member;
-  return std::nullopt;
-}
-
 std::optional<skip_cause> objection_to_push(const waiting_push& x,
                                             const push_facts& facts,
                                             const push_facts::item& item,
                                             std::int64_t wall_ms) {
   const auto& message = *x.message;
-  if (const auto res = objection_to_user(facts))
+  if (const auto res = objection_to_receiver(message, facts, item))
     return res;
-  if (message.seq <= facts.joined_after)
-    return skip_cause::not_member;
-  if (item.blocked)
-    return skip_cause::blocked;
   if (message.is_reaction && item.emoji.empty())
     return skip_cause::recalled;
-  if (!message.is_reaction && message.seq <= facts.read_to)
+  if (!message.is_reaction && has_read(x, facts))
     return skip_cause::read;
   if (facts.muted && !x.mentioned)
     return skip_cause::muted;
@@ -58,6 +45,19 @@ std::optional<skip_cause> objection_to_push(const waiting_push& x,
   if (wall_ms - message.sent_ms > push_age_ms_max)
     return skip_cause::too_old;
   return std::nullopt;
+}
+
+int rank_in_chat(const waiting_push& x) {
+  return x.message->is_reaction ? -1 : x.urgency();
+}
+
+bool is_group_line(const command::append_message& x) {
+  constexpr std::int64_t line_type = 1'100;
+  if (!x.from_uid.empty() && x.from_uid != well_known::system_uid)
+    return false;
+  const std::array<std::string, 1> keys{"type"};
+  const auto fields = search::read_fields(x.payload, keys);
+  return fields && fields->type == line_type;
 }
 
 } // namespace
@@ -70,6 +70,12 @@ bool can_cause_push(const channel_key& channel, std::uint16_t flags) {
          && channel.type != channel_type::live
          && channel.type != channel_type::data
          && channel.type != channel_type::temp;
+}
+
+bool can_cause_push(const channel_key& channel,
+                    const command::append_message& x) {
+  return can_cause_push(channel, x.flags)
+         && (has_two_ends(channel) || !is_group_line(x));
 }
 
 void thin_out(std::vector<arrival>& all) {
@@ -113,6 +119,26 @@ std::vector<std::string_view> receivers_of(const arrival& x) {
   return res;
 }
 
+std::optional<skip_cause> objection_to_receiver(const push_message& x,
+                                                const push_facts& facts,
+                                                const push_facts::item& item) {
+  if (facts.erased)
+    return skip_cause::erased;
+  if (facts.banned)
+    return skip_cause::banned;
+  if (!facts.may_read || x.seq <= facts.joined_after)
+    return skip_cause::not_member;
+  if (item.blocked)
+    return skip_cause::blocked;
+  return std::nullopt;
+}
+
+bool has_read(const waiting_push& x, const push_facts& facts) {
+  return x.message->seq <= (facts.marked_ms >= x.marks_from_ms
+                              ? facts.read_to
+                              : facts.deleted_to);
+}
+
 push_decision decide(chat_push& x, const push_facts& facts, push_time now) {
   push_decision res;
   auto is_due = false;
@@ -124,8 +150,8 @@ push_decision decide(chat_push& x, const push_facts& facts, push_time now) {
       continue;
     }
     is_due = is_due || all[i].due_ms <= now.steady_ms;
-    if (!res.chosen || !all[i].message->is_reaction
-        || x.all[*res.chosen].message->is_reaction) {
+    if (!res.chosen
+        || rank_in_chat(all[i]) >= rank_in_chat(x.all[*res.chosen])) {
       res.chosen = x.all.size();
       res.emoji = item.emoji;
     }
@@ -136,17 +162,23 @@ push_decision decide(chat_push& x, const push_facts& facts, push_time now) {
   return res;
 }
 
-waiting_push merged_into(std::span<const waiting_push> all,
-                         std::size_t chosen) {
+waiting_push take_chosen(std::vector<waiting_push>& all, std::size_t chosen) {
   auto res = all[chosen];
-  for (const auto& x : all)
-    if (!x.message->is_reaction)
-      res.first_seq = std::min(res.first_seq, x.first_seq);
   res.due_ms = 0;
+  std::vector<waiting_push> later;
+  for (std::size_t i = 0; i < all.size(); ++i) {
+    if (all[i].message->is_reaction)
+      continue;
+    if (i > chosen)
+      later.push_back(std::move(all[i]));
+    else
+      res.first_seq = std::min(res.first_seq, all[i].first_seq);
+  }
+  all = std::move(later);
   return res;
 }
 
-std::uint32_t badge_of(std::vector<badge_chat> all) {
+std::vector<channel_key> counted_among(std::vector<badge_chat> all) {
   constexpr std::size_t newest = 100;
   if (all.size() > newest) {
     std::nth_element(
@@ -154,8 +186,12 @@ std::uint32_t badge_of(std::vector<badge_chat> all) {
       [](const auto& x, const auto& y) { return x.last_id > y.last_id; });
     all.resize(newest);
   }
-  return static_cast<std::uint32_t>(
-    std::ranges::count(all, true, &badge_chat::counts));
+  std::vector<channel_key> res;
+  for (auto& x : all)
+    if (x.counts)
+      res.push_back(std::move(x.channel));
+  std::ranges::sort(res);
+  return res;
 }
 
 } // namespace jindou::actors::device_push

@@ -15,6 +15,10 @@ namespace jindou::actors::device_push {
 /// channel that appears in chat lists. `flags` are `command::append_flags`.
 bool can_cause_push(const channel_key& channel, std::uint16_t flags);
 
+/// The same for a whole message. The system line of a group causes no push.
+bool can_cause_push(const channel_key& channel,
+                    const command::append_message& x);
+
 /// A message from the log whose receivers are not known yet.
 struct arrival {
   /// What each receiver will get a copy of.
@@ -34,12 +38,6 @@ void thin_out(std::vector<arrival>& all);
 /// mentioned uids, which need not be members.
 std::vector<std::string_view> receivers_of(const arrival& x);
 
-/// Units: `steady_ms` is on the clock of `due_ms`, `wall_ms` is since 1970.
-struct push_time {
-  std::int64_t steady_ms = 0;
-  std::int64_t wall_ms = 0;
-};
-
 using skipped_pushes = std::vector<std::pair<waiting_push, skip_cause>>;
 
 struct push_decision {
@@ -50,15 +48,25 @@ struct push_decision {
   std::string emoji = {};
 };
 
+/// Returns why the receiver must not learn anything of the message `x`.
+std::optional<skip_cause> objection_to_receiver(const push_message& x,
+                                                const push_facts& facts,
+                                                const push_facts::item& item);
+
+bool has_read(const waiting_push& x, const push_facts& facts);
+
 /// Moves the messages that must cause no push out of `x`. If one of the others
-/// is due, it chooses the newest. It prefers any message to a reaction.
+/// is due, it chooses the newest of the most urgent. It prefers any message to
+/// a reaction.
 /// Shape: `facts.items` follows the order of `x.all`.
 push_decision decide(chat_push& x, const push_facts& facts, push_time now);
 
-/// Returns the message `chosen`, which now also stands for the older ones.
-waiting_push merged_into(std::span<const waiting_push> all, std::size_t chosen);
+/// Returns the message `chosen`, which now also stands for the older ones. Only
+/// the messages that have followed a mention stay in `all`.
+waiting_push take_chosen(std::vector<waiting_push>& all, std::size_t chosen);
 
-/// Counts the unmuted chats with unread messages among the newest 100.
-std::uint32_t badge_of(std::vector<badge_chat> all);
+/// Returns the unmuted chats with unread messages among the newest 100, sorted.
+/// The badge is their number.
+std::vector<channel_key> counted_among(std::vector<badge_chat> all);
 
 } // namespace jindou::actors::device_push

@@ -6,11 +6,12 @@ namespace jindou::actors::device_push {
 
 namespace {
 
-/// Adds `event` about the message `x` to the history of its receiver.
+/// Adds `event` about the message `x` to the history of its receiver. An
+/// update is left out, because it can be about an erased user.
 void record_push(user_history& to, const chat_push& of, const waiting_push& x,
                  history_event event) {
   constexpr std::size_t shown_id_digits = 8;
-  if (!to.is_on())
+  if (!to.is_on() || of.shown)
     return;
   const auto target = channel_id_for(of.channel, of.uid);
   const auto device = of.device.empty()

@@ -16,6 +16,8 @@ public:
   providers::endpoint_rules web_hosts = {};
   /// The public key of Web Push in base64url, or "" if that provider is off.
   std::string web_key = {};
+  /// The bundle ids that a registration for APNs may name.
+  std::vector<std::string> apns_topics = {};
 };
 
 } // namespace jindou::actors::device_push

@@ -46,6 +46,10 @@ public:
 
   /// The memory of all pushes that wait.
   std::atomic<std::size_t> waiting_bytes{0};
+  /// The memory of `shown_pushes`.
+  std::atomic<std::size_t> remembered_bytes{0};
+  /// The updates that were accepted.
+  std::atomic<std::uint64_t> badges{0}, replacements{0};
 
 private:
   struct provider {

@@ -7,6 +7,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <memory>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -32,13 +33,14 @@ enum class skip_cause : std::uint8_t {
   resting,
   overflow,
   unavailable,
+  large_group,
 };
 
 /// The names in the metrics and the shell, in the order of `skip_cause`.
-constexpr std::array<std::string_view, 13> skip_cause_names{
-  "no_device",  "read",     "recalled",   "expired", "too_old",
-  "not_member", "banned",   "erased",     "blocked", "muted",
-  "resting",    "overflow", "unavailable"};
+constexpr std::array<std::string_view, 14> skip_cause_names{
+  "no_device",  "read",     "recalled",    "expired",    "too_old",
+  "not_member", "banned",   "erased",      "blocked",    "muted",
+  "resting",    "overflow", "unavailable", "large_group"};
 
 /// A stored message, or a reaction to one. It has no text, because each attempt
 /// reads the current one.
@@ -48,13 +50,16 @@ struct push_message {
   message_id id = 0;
   /// The sender, or the user who has reacted.
   std::string from_uid = {};
-  /// Units: ms since 1970.
+  /// For a streamed message, the end of its wait. Units: ms since 1970.
   std::int64_t sent_ms = 0;
   std::int64_t expires_ms = INT64_MAX;
   bool is_reaction = false;
+  bool mentions_all = false;
+  /// The `client_msg_no` of a streamed message, and "" for any other.
+  std::string streamed_as = {};
 };
 
-/// While it lives, the log position stays before its message.
+/// While it lives, a new leader reads its message again.
 struct log_hold;
 
 /// A message that waits for its push to one user.
@@ -66,8 +71,46 @@ struct waiting_push {
   std::int64_t due_ms = 0;
   /// This push replaces those of the messages from this one on.
   message_seq first_seq = 0;
-  /// The message mentions the receiver by uid.
+  /// The message mentions the receiver by uid, or replies to the receiver.
   bool mentioned = false;
+  /// An earlier read mark has seen only the start of a stream, and does not
+  /// count. Units: ms since 1970.
+  std::int64_t marks_from_ms = 0;
+
+  /// 2 for a mention of the receiver, 1 for a mention of all, or else 0.
+  int urgency() const {
+    if (mentioned)
+      return 2;
+    return message->mentions_all ? 1 : 0;
+  }
+
+  /// A device shows the mentions of a chat apart from its other messages.
+  bool is_mention() const {
+    return urgency() > 0;
+  }
+};
+
+/// What a device has made of the last push of a chat.
+struct shown_state {
+  /// The `digest_of` the preview that it shows, or 0 without one.
+  std::uint64_t preview = 0;
+  /// When the push was sent. Units: ms since 1970.
+  std::int64_t since_ms = 0;
+  /// Its badge counts the chat.
+  bool counted = false;
+};
+
+/// What a push will change on a device that accepts it.
+struct push_effect {
+  std::uint64_t preview = 0;
+  /// The chats that its badge counts, sorted. Null if it sets no badge.
+  std::shared_ptr<const std::vector<channel_key>> counted = {};
+};
+
+/// Units: `steady_ms` is on the clock of `due_ms`, `wall_ms` is since 1970.
+struct push_time {
+  std::int64_t steady_ms = 0;
+  std::int64_t wall_ms = 0;
 };
 
 /// The messages of one chat, of which a user gets at most one as a push.
@@ -85,6 +128,9 @@ struct chat_push {
   bool after_renewal = false;
   /// How often the store has failed to give the facts.
   unsigned failed_reads = 0;
+  /// It is set for an *update*, which corrects an earlier push and never rings.
+  /// `all` then has the message of that push.
+  std::optional<shown_state> shown = {};
 };
 
 /// Returns an upper limit for the memory that `x` takes in a queue. It counts a
@@ -92,7 +138,8 @@ struct chat_push {
 inline std::size_t queued_bytes_of(const chat_push& x) {
   auto res = 512 + (2 * (x.uid.size() + x.channel.id.size()));
   for (const auto& one : x.all)
-    res += 320 + x.channel.id.size() + one.message->from_uid.size();
+    res += 360 + x.channel.id.size() + one.message->from_uid.size()
+           + one.message->streamed_as.size();
   return res;
 }
 

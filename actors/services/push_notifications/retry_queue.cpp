@@ -15,9 +15,27 @@ std::vector<chat_push> retry_queue::add(chat_push x, std::int64_t due_ms) {
   known->second = all_.insert(all_.end(), entry{std::move(x)});
   known->second->due = times.emplace(due_ms, known->second);
   std::vector<chat_push> dropped;
+  if (const auto oldest = excess_of(known->second->push.device))
+    dropped.push_back(remove(*oldest));
   while (bytes_ > bytes_max_)
     dropped.push_back(remove(all_.begin()));
   return dropped;
+}
+
+/// Returns the push that a device can lose best, if it has too many.
+std::optional<retry_queue::place>
+retry_queue::excess_of(const std::string& device) const {
+  const auto worth_of = [](const auto& x) {
+    const auto& one = x.second->push.all.front();
+    return std::pair{one.urgency(), one.message->sent_ms};
+  };
+  const auto first = by_key_.lower_bound({device, "", {}, false});
+  const auto last = std::find_if(first, by_key_.end(), [&device](auto& x) {
+    return std::get<0>(x.first) != device;
+  });
+  if (std::cmp_less_equal(std::distance(first, last), per_device_max))
+    return std::nullopt;
+  return std::ranges::min_element(first, last, {}, worth_of)->second;
 }
 
 void retry_queue::replace_with(chat_push& x) {

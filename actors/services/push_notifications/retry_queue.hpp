@@ -13,13 +13,17 @@ namespace jindou::actors::device_push {
 /// order, so that none delays another. Pure.
 class retry_queue {
 public:
+  /// So a device that is throttled cannot displace the pushes of others.
+  static constexpr std::size_t per_device_max = 100;
+
   explicit retry_queue(std::size_t bytes_max = 32 << 20)
       : bytes_max_(bytes_max) {
     // nop
   }
 
   /// Adds `x`. Of two pushes for one registration and chat, only the newer one
-  /// stays. Returns the oldest pushes if they had to make room.
+  /// stays, unless one of them is a mention. Returns the pushes that had to
+  /// make room: the oldest of that registration, or of all.
   /// Shape: `x` names a registration and has one message.
   std::vector<chat_push> add(chat_push x, std::int64_t due_ms);
 
@@ -39,7 +43,7 @@ private:
   struct entry;
   using place = std::list<entry>::iterator;
   using timetable = std::multimap<std::int64_t, place>;
-  using key = std::tuple<std::string, std::string, channel_key>;
+  using key = std::tuple<std::string, std::string, channel_key, bool>;
 
   struct entry {
     chat_push push;
@@ -47,10 +51,11 @@ private:
   };
 
   static key key_of(const chat_push& x) {
-    return {x.device, x.uid, x.channel};
+    return {x.device, x.uid, x.channel, x.all.front().is_mention()};
   }
 
   chat_push remove(place x);
+  std::optional<place> excess_of(const std::string& device) const;
 
   std::size_t bytes_max_;
   std::size_t bytes_ = 0;

@@ -1696,6 +1696,7 @@ export interface operations {
                     readonly "application/json": {
                         readonly blocks: number;
                         readonly catch_up: number;
+                        readonly channel_types?: readonly number[];
                         readonly closed?: number;
                         readonly drafts: number;
                         readonly edit_age_seconds: number;
@@ -2233,10 +2234,14 @@ export interface operations {
                     readonly device_flag?: number;
                     readonly fallback?: string;
                     readonly fid?: string;
+                    readonly format?: "" | "expo";
                     readonly p256dh?: string;
+                    readonly page?: string;
                     readonly provider: "webpush" | "apns" | "fcm" | "webhook";
                     readonly sandbox?: number;
                     readonly token?: string;
+                    readonly topic?: string;
+                    readonly updates?: number;
                 };
             };
         };

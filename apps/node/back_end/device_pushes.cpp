@@ -44,7 +44,23 @@ void add_provider_gauges(metrics& to, const push_stats_ptr& of, std::size_t i) {
            provider, [=] { return static_cast<double>(failing_s_of(of, i)); });
 }
 
+void add_update_gauges(metrics& to, const push_stats_ptr& of) {
+  for (const auto is_badge : {true, false})
+    to.gauge("jindou_push_updates_total",
+             "Pushes that a provider has accepted, and that correct an earlier "
+             "one. The label kind is badge or replace.",
+             push_label("kind", is_badge ? "badge" : "replace"), [=] {
+               return static_cast<double>(is_badge ? of->badges
+                                                   : of->replacements);
+             });
+  to.gauge("jindou_push_remembered_bytes",
+           "Memory in which this node keeps what devices show. At 32 MiB, it "
+           "forgets the oldest pushes, which then get no update.",
+           "", [of] { return static_cast<double>(of->remembered_bytes); });
+}
+
 void add_push_gauges(metrics& to, const push_stats_ptr& of) {
+  add_update_gauges(to, of);
   for (std::size_t i = 0; i < push_provider_names.size(); ++i)
     add_provider_gauges(to, of, i);
   const auto& causes = device_push::skip_cause_names;
@@ -58,8 +74,8 @@ void add_push_gauges(metrics& to, const push_stats_ptr& of) {
                  of->count(static_cast<device_push::skip_cause>(i)));
              });
   to.gauge("jindou_push_waiting_bytes",
-           "Memory of the pushes that wait for their time, for their provider "
-           "or for a retry. It is at most 64 MiB.",
+           "Memory of the pushes that wait for their time, for the end of a "
+           "stream, for their provider or for a retry. It is at most 72 MiB.",
            "", [of] { return static_cast<double>(of->waiting_bytes); });
 }
 
@@ -96,6 +112,8 @@ void device_pushes::add_feed(const back_end::parts& of,
       if (put != nullptr && !replayed)
         inlet(*put);
     });
+  of.router->watch_chats(
+    [inbox = feed->inbox()](const auto& all) { inbox->add(all); });
   to.adopt(actors::webhooks::hook::push, std::move(feed));
 }
 

@@ -97,6 +97,8 @@ result<void, start_error> push_offer::open(const option_values& x) {
   using actors::device_push::providers::endpoint_rules;
   auto setup = std::make_shared<push_setup>(push_setup{providers_in(x)});
   setup_ = setup;
+  setup->apns_topics
+    = actors::device_push::providers::topics_in(x.push.apns_topic);
   if (x.push.web_key_file.empty())
     return {};
   auto hosts = endpoint_rules::parse(x.push.web_hosts);

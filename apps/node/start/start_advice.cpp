@@ -2,6 +2,7 @@
 
 #include "actors/basics/http_client/url.hpp"
 #include "actors/http/api/files/bucket_warnings.hpp"
+#include "actors/services/push_notifications/providers/provider_settings.hpp"
 #include "apps/node/cluster/member_secrets.hpp"
 #include "configs/src/address.hpp"
 #include "messages/peers/peer_address.hpp"
@@ -118,6 +119,11 @@ std::vector<std::string> option_warnings(const configs::options& x) {
   add_jwt_warnings(x, out);
   for (auto& text : actors::http::bucket_warnings(x.files))
     out.push_back(std::move(text));
+  if (!x.push.web_key_file.empty()
+      && actors::device_push::providers::is_local_contact(x.push.web_contact))
+    out.emplace_back("push.web-contact is at localhost or .local. Apple "
+                     "rejects such an address, so Safari gets no push. Use an "
+                     "address at a public domain");
   if (x.cluster.private_network && x.cluster.tls_cert_file.empty()
       && !peer::configured_ids(x).empty())
     out.emplace_back("cluster.private-network is on, so the links between "

@@ -93,6 +93,7 @@ enum class op : std::uint8_t {
   report_erase = 57,
   removal_keep = 58,
   invitations_charge = 59,
+  push_options_put = 60,
 };
 
 /// Makes or overwrites a channel record. With `only_if_missing` an existing
@@ -356,7 +357,7 @@ struct any
         report_put, report_close, report_expire, group_join, group_silence,
         group_settings, group_disband, push_put, push_claim, push_drop,
         hold_put, holds_revoke, holds_sweep, report_file, report_erase,
-        removal_keep, invitations_charge> {
+        removal_keep, invitations_charge, push_options_put> {
   using variant::variant;
 
   any() = default;

@@ -105,6 +105,7 @@ constexpr auto all_traits = std::to_array<traits>({
   {op::report_erase, 5, notifies::nobody, erased::always},
   {op::removal_keep, 5, notifies::nobody, erased::always},
   {op::invitations_charge, 5, notifies::nobody, erased::never},
+  {op::push_options_put, 5, notifies::nobody, erased::if_rejected},
 });
 
 /// The last command of each level that a release has, from the first level on.

@@ -8,8 +8,8 @@
 /// The commands for the registrations of push notifications.
 namespace jindou::command {
 
-/// Adds or renews a registration, in the Raft group of its user. A new one
-/// beyond the limit replaces the oldest.
+/// Adds or renews a registration without options, in the Raft group of its
+/// user. A new one beyond the limit replaces the oldest.
 /// Errors: `too_large` beyond the changes of an hour, `invalid_argument` if a
 ///         text is too long.
 struct push_put {
@@ -20,6 +20,20 @@ struct push_put {
   }
 
   bool operator==(const push_put&) const = default;
+};
+
+/// As `push_put`, with options.
+struct push_options_put {
+  keyed::push_registration_row row;
+  keyed::push_options options = {};
+
+  static void fields(auto& x, auto& f) {
+    keyed::push_registration_row::fields(x.row, f);
+    f.flag(x.options.updates).flag(x.options.expo);
+    f.name(x.options.topic).name(x.options.page);
+  }
+
+  bool operator==(const push_options_put&) const = default;
 };
 
 /// Makes a user the owner of a token, in the Raft group of the token.

@@ -25,6 +25,8 @@ struct push_question {
   /// The stored id.
   channel_key channel;
   std::vector<item> items = {};
+  /// If true, the response has `push_facts::counts`.
+  bool with_count = false;
 };
 
 struct push_facts {
@@ -48,6 +50,12 @@ struct push_facts {
   message_seq read_to = 0;
   /// Shape: it follows the order of `push_question::items`.
   std::vector<item> items = {};
+  /// The receiver has deleted the chat up to this message.
+  message_seq deleted_to = 0;
+  /// When the receiver last read or deleted the chat. Units: ms since 1970.
+  std::int64_t marked_ms = 0;
+  /// The chat has unread messages and is not muted.
+  bool counts = false;
 };
 
 /// Shape: the response follows the order of `questions`.
@@ -65,10 +73,12 @@ struct badge_chat {
   message_id last_id = 0;
   /// The chat has unread messages and is not muted.
   bool counts = false;
+  /// It is set only if the chat counts.
+  channel_key channel = {};
 };
 
 struct badge_page {
-  /// Chats that have no message, or that the user may not read, are left out.
+  /// It has only chats that `/conversation/sync` lists.
   std::vector<badge_chat> chats = {};
   /// The next page continues after this channel. Its id is empty at the end.
   channel_key next = {};

@@ -71,6 +71,15 @@ void applier_reads::answer_fetch(const Fetch& what, data_owner owner) {
   what.answer->answer(std::move(*view));
 }
 
+template <class Fetch>
+void applier_reads::answer_for_pushes(const Fetch& what) {
+  auto view = push_view_of(what, replicas_,
+                           {begin_step(), is_since_join(*options_.config)});
+  if (lifetimes_.exhausted())
+    return pause([this, what] { answer_for_pushes(what); });
+  what.answer->answer(std::move(view));
+}
+
 // -- requests that depend on the lifetimes of messages ------------------------
 
 /// Returns null if messages do not expire on this node.
@@ -277,8 +286,8 @@ void applier_reads::on_look_up(const look_up_ptr& x) {
       what.answer->answer(reader_ranges_of(what, replicas_));
     else if constexpr (std::is_same_v<Fetch, fetch_presence>)
       what.answer->answer(presence_facts_of(what, replicas_));
-    else if constexpr (requires { push_view_of(what, replicas_); })
-      what.answer->answer(push_view_of(what, replicas_));
+    else if constexpr (listed_in<Fetch, fetch_push_facts, fetch_badge_page>)
+      answer_for_pushes(what);
     else if constexpr (std::is_same_v<Fetch, fetch_named_values>)
       on_fetch_named_values(what);
     else if constexpr (std::is_same_v<Fetch, start_checkpoint>)

@@ -65,6 +65,8 @@ private:
   void on_start_checkpoint(const start_checkpoint& what);
   template <class Fetch>
   void answer_in_steps(const Fetch& what);
+  template <class Fetch>
+  void answer_for_pushes(const Fetch& what);
   const reader_actor& next_reader();
   template <class Fetch>
   void answer_fetch(const Fetch& what, data_owner owner);

@@ -65,8 +65,11 @@ result<void> add_receiver_facts(const push_question& x, state& of,
   const auto chat = of.rows().find<conversation_row>(x.uid, x.channel);
   if (!chat)
     return chat.error();
-  if (const auto& row = *chat)
+  if (const auto& row = *chat) {
     to.read_to = std::max(row->read_to, row->deleted_at);
+    to.deleted_to = row->deleted_at;
+    to.marked_ms = static_cast<std::int64_t>(row->updated);
+  }
   const auto muted = has_muted(of, x.uid, x.channel);
   if (!muted)
     return muted.error();
@@ -180,12 +183,28 @@ push_facts push_facts_for(const push_question& x, served_replicas& replicas) {
   return res;
 }
 
+/// Returns the message up to which a reader has nothing unread.
+result<message_seq> nothing_unread_to(state& of, channel& in,
+                                      const std::string& uid,
+                                      listing_rules rules) {
+  const auto answered = answered_to(of, in, uid);
+  if (!answered || !rules.since_join)
+    return answered;
+  const auto joined = joined_after(of, in.row.key, uid);
+  return joined ? std::max(*answered, *joined) : joined;
+}
+
 /// Returns nothing for a chat that the user's list does not show. `counts` does
 /// not consider the user's settings yet.
-result<std::optional<badge_chat>>
-listed_chat_of(state& of, const std::string& uid, const conversation_view& x) {
+result<std::optional<badge_chat>> listed_chat_of(state& of,
+                                                 const std::string& uid,
+                                                 const conversation_view& x,
+                                                 listing_rules rules) {
   std::optional<badge_chat> res;
-  const auto end = end_of(x.channel, of);
+  auto end = end_of(x.channel, of);
+  // A lifetime costs the read of a record, so only unread messages get it.
+  if (end && end->newest() > x.read_to && rules.lifetimes != nullptr)
+    end = end_of(x.channel, of, rules.lifetimes);
   if (!end)
     return end.error();
   if (end->last_at == 0 || end->newest() <= x.deleted_at)
@@ -200,42 +219,54 @@ listed_chat_of(state& of, const std::string& uid, const conversation_view& x) {
     return res;
   if (end->newest() <= x.read_to)
     return res = {end->last_id, false};
-  const auto answered = answered_to(of, **found, uid);
-  if (!answered)
-    return answered.error();
-  return res = {end->last_id, end->newest() > *answered};
+  const auto seen = nothing_unread_to(of, **found, uid, rules);
+  if (!seen)
+    return seen.error();
+  return res = {end->last_id, end->newest() > *seen};
 }
 
 /// A Raft group that cannot be read costs only its chats.
 std::optional<badge_chat> badge_chat_of(served_replicas& replicas,
                                         const std::string& uid,
-                                        const conversation_view& x) {
+                                        const conversation_view& x,
+                                        listing_rules rules) {
   const auto index = replicas.of_owner(data_owner::channel(x.channel));
-  if (!index)
+  if (!index
+      || (x.channel.type == channel_type::person
+          && peer_channel_id(x.channel, uid) == well_known::system_uid))
     return std::nullopt;
-  const auto res = listed_chat_of(replicas[*index], uid, x);
+  const auto res = listed_chat_of(replicas[*index], uid, x, rules);
   if (res)
     return *res;
-  replicas.failed(*index, res.error());
+  if (rules.lifetimes == nullptr || !rules.lifetimes->exhausted())
+    replicas.failed(*index, res.error());
   return std::nullopt;
 }
 
 } // namespace
 
 jindou::result<std::vector<push_facts>>
-push_view_of(const fetch_push_facts& what, served_replicas& replicas) {
+push_view_of(const fetch_push_facts& what, served_replicas& replicas,
+             listing_rules rules) {
   std::vector<push_facts> res;
   res.reserve(what.questions.size());
   const auto held = replicas.hold();
-  for (const auto& x : what.questions)
-    res.push_back(push_facts_for(x, replicas));
+  for (const auto& x : what.questions) {
+    auto& facts = res.emplace_back(push_facts_for(x, replicas));
+    if (!x.with_count || facts.muted || facts.error != errc::none)
+      continue;
+    const auto chat = badge_chat_of(
+      replicas, x.uid, {x.channel, facts.read_to, facts.deleted_to}, rules);
+    facts.counts = chat && chat->counts;
+  }
   if (replicas.dead())
     return errc::disk_failed;
   return res;
 }
 
 jindou::result<badge_page> push_view_of(const fetch_badge_page& what,
-                                        served_replicas& replicas) {
+                                        served_replicas& replicas,
+                                        listing_rules rules) {
   const auto own = replicas.of_owner(owner_of(what));
   if (!own)
     return own.error();
@@ -250,7 +281,7 @@ jindou::result<badge_page> push_view_of(const fetch_badge_page& what,
   if (all->size() == fetch_badge_page::chats_max)
     res.next = all->back().channel;
   for (const auto& x : *all) {
-    const auto chat = badge_chat_of(replicas, what.uid, x);
+    const auto chat = badge_chat_of(replicas, what.uid, x, rules);
     if (!chat)
       continue;
     const auto muted = chat->counts
@@ -258,7 +289,9 @@ jindou::result<badge_page> push_view_of(const fetch_badge_page& what,
                          : result<bool>{false};
     if (!muted)
       return replicas.failed(*own, muted.error());
-    res.chats.push_back({chat->last_id, chat->counts && !*muted});
+    const auto counts = chat->counts && !*muted;
+    res.chats.push_back(
+      {chat->last_id, counts, counts ? x.channel : channel_key{}});
   }
   return res;
 }

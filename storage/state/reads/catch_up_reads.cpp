@@ -1,12 +1,12 @@
 #include "storage/state/reads/catch_up_reads.hpp"
 
+#include "messages/log/state/stream_result.hpp"
 #include "messages/wire/frame.hpp"
 #include "storage/state/formats/expired_seqs.hpp"
 #include "storage/state/formats/stream_holders.hpp"
 #include "storage/state/reads/reaction_reads.hpp"
 #include "storage/state/reads/revision_reads.hpp"
 #include "storage/state/rules/change_marks.hpp"
-#include "storage/state/rules/finished_streams.hpp"
 
 #include <algorithm>
 #include <set>

@@ -19,7 +19,12 @@ bool is_valid_push_row(const Row& x) {
 } // namespace
 
 result<void> push_rules::on(const command::push_put& x) {
-  if (!is_valid_push_row(x.row))
+  return on(command::push_options_put{x.row});
+}
+
+result<void> push_rules::on(const command::push_options_put& x) {
+  const keyed::push_options_row options{x.row.uid, x.row.id, x.options};
+  if (!is_valid_push_row(x.row) || !is_valid_push_row(options))
     return refuse(errc::invalid_argument);
   const auto found = state_.rows().find<keyed::push_changes_row>(x.row.uid);
   if (!found)
@@ -32,6 +37,23 @@ result<void> push_rules::on(const command::push_put& x) {
   state_.rows().put(counted);
   state_.rows().put(x.row);
   res_.changed = 1;
+  return replace_options(options);
+}
+
+/// Options that all have their defaults need no row.
+result<void> push_rules::replace_options(const keyed::push_options_row& x) {
+  if (state_.mark().feature_level < fifth_feature_level)
+    return {};
+  const auto old = state_.rows().find<keyed::push_options_row>(x.uid, x.id);
+  if (!old)
+    return old.error();
+  const auto before = old->value_or(keyed::push_options_row{}).options;
+  if (!before.page.empty() && before.page != x.options.page)
+    mark_deletion(state_, head_.index);
+  if (x.options != keyed::push_options{})
+    state_.rows().put(x);
+  else if (*old)
+    state_.rows().drop<keyed::push_options_row>(x.uid, x.id);
   return {};
 }
 
@@ -50,6 +72,7 @@ result<void> push_rules::make_room(const keyed::push_registration_row& x) {
     const auto oldest = std::ranges::min_element(*all, {}, &row::registered);
     state_.rows().drop<row>(x.uid, oldest->id);
     mark_deletion(state_, head_.index);
+    return replace_options({x.uid, oldest->id});
   }
   return {};
 }
@@ -76,13 +99,13 @@ result<void> push_rules::on(const command::push_drop& x) {
   const auto claim = rows.find<keyed::push_owner_row>(x.id);
   if (!claim)
     return claim.error();
-  if (*own && (*own)->registered <= x.until) {
-    rows.drop<keyed::push_registration_row>(x.uid, x.id);
-    res_.changed = 1;
-  }
   if (*claim && (*claim)->uid == x.uid && (*claim)->registered <= x.until)
     rows.drop<keyed::push_owner_row>(x.id);
-  return {};
+  if (!*own || (*own)->registered > x.until)
+    return {};
+  rows.drop<keyed::push_registration_row>(x.uid, x.id);
+  res_.changed = 1;
+  return replace_options({x.uid, x.id});
 }
 
 } // namespace jindou::storage

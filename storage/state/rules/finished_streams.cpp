@@ -1,10 +1,9 @@
 #include "storage/state/rules/finished_streams.hpp"
 
 #include "messages/log/state/revision.hpp"
+#include "messages/log/state/stream_result.hpp"
 #include "storage/state/formats/stream_holders.hpp"
 #include "storage/state/rules/change_marks.hpp"
-
-#include <algorithm>
 
 namespace jindou::storage {
 
@@ -18,20 +17,6 @@ bool numbers_streams(const state& in) {
 }
 
 } // namespace
-
-const stream_state* result_among(const std::vector<stream_state>& all) {
-  const auto has_main
-    = std::ranges::count(all, main_stream, &stream_state::key) > 0;
-  const auto shown = std::ranges::find_if(all, [has_main](const auto& x) {
-    return !x.has_had_private_event()
-           && (has_main ? x.key == main_stream : x.key != finish_stream);
-  });
-  const auto finished = std::ranges::any_of(all, [](const auto& x) {
-    return x.key == finish_stream && !x.has_had_private_event();
-  });
-  return shown != all.end() && (finished || has_ended(shown->status)) ? &*shown
-                                                                      : nullptr;
-}
 
 result<void> note_stream_end(state& in, const record::head& head,
                              const channel_row& of, const std::string& name,

@@ -11,11 +11,6 @@
 /// nothing is stored.
 namespace jindou::storage {
 
-/// Returns the stream that is the result of a message, or null if it has not
-/// finished. That is its main stream or, without one, the first other stream. A
-/// stream that has had a private event is never the result.
-const stream_state* result_among(const std::vector<stream_state>& all);
-
 /// Call this when the event `x` has ended one of the streams `name`.
 result<void> note_stream_end(state& in, const record::head& head,
                              const channel_row& of, const std::string& name,

@@ -17,7 +17,8 @@ before(async () => {
   providers = await PushProviders.start();
   backEnd = await BackEnd.start({ after: () => {} });
   node = await NodeProcess.start('--cluster.groups=2', clientApiOn, '--moderation.on=true',
-    '--client-api.calls-per-second=0', '--log.level=debug', ...backEnd.options,
+    '--client-api.calls-per-second=0', '--retention.expire-on=true', '--client-api.groups-on=true',
+    '--log.level=debug', ...backEnd.options,
     '--webhook.focus-events=msg.push', ...providers.options(undefined, {
       delay: `${delayMs}ms`, interval: `${intervalMs}ms`, 'members-max': 3, 'preview-on': true,
       'reactions-on': true }));
@@ -45,6 +46,11 @@ async function groupOf(...subscribers) {
 
 const mention = (content, ...uids) => ({ payload: textPayload(content, { mention: { uids } }) });
 const mute = (user, channel) => user.ok('/conversation/settings', { ...channel, mute: 1 });
+const edit = (message, content) => node.must('/message/update', { ...message, payload: textPayload(content),
+  request_id: 'r', expected_version: '0', expected_content_epoch: '0' });
+const recall = ({ message_id, ...chat }, more) =>
+  node.must('/message/delete', { ...chat, message_ids: [message_id], ...more });
+const ringOf = (device, fits) => eventually(() => device.pushes.find((x) => !x.data.update && fits(x)), 'a ring');
 const causesOf = async (uid) =>
   (await ask(node, `events ${uid} --event push`)).rows.map((x) => x.cause).reverse();
 
@@ -77,28 +83,37 @@ describe('the content', { concurrency: true }, () => {
       const group = await groupOf('sam', uid);
       await say(node, 'sam', group, '界'.repeat(200));
       const shared = await device.next();
-      assert.deepEqual([shared.title, shared.body], [group.channel_id, `Sam: ${'界'.repeat(170)}`]);
+      assert.deepEqual([shared.title, shared.body], ['Sam', '界'.repeat(170)]);
       assert.notEqual(shared.tag, direct.tag);
       await node.must('/channel/profile', { ...group, name: 'Team' });
       await say(node, 'sam', group, '', { payload: btoa('{"type":2,"content":"a picture"}') });
       const picture = await device.next();
-      assert.deepEqual([picture.title, picture.body, picture.tag], ['Team', 'Neu', shared.tag]);
+      assert.deepEqual([picture.title, picture.body, picture.tag], ['Team', 'Sam: a picture', shared.tag]);
+      await say(node, '____system', group, '', { payload: btoa('{"type":1100,"content":"a line"}') });
+      await say(node, '____system', group, '', { payload: btoa('{"type":77,"content":"Paid"}') });
+      assert.equal((await device.next()).body, 'Paid');
+      await say(node, 'sam', group, '', { payload: btoa('{"type":2}') });
+      assert.equal((await device.next()).body, 'Neu');
       assert.equal((await explained(node, message, uid, 'sent', 'sam')).push, 'sent');
     }));
   });
 
-  it('counts the unmuted chats with unread messages as the badge', async () => {
+  it('counts the same chats as /conversation/unread in the badge', async () => {
     const user = await userWith('badge');
     const badgeAfter = async (from) => {
       await say(node, from, peer(user.uid), 'hi');
-      return (await user.device.next()).badge;
+      return (await ringOf(user.device, (x) => x.data.from_uid === from)).badge;
     };
     assert.deepEqual([await badgeAfter('b1'), await badgeAfter('b2'), await badgeAfter('b3'),
       await badgeAfter('b4')], [1, 2, 3, 4]);
     await mute(user, peer('b1'));
     await user.ok('/conversations/clearUnread', peer('b2'));
     await say(node, user.uid, peer('b3'), 'an answer');
-    assert.equal(await badgeAfter('b5'), 2);
+    await say(node, '____system', peer(user.uid), 'a notice', { header: {} });
+    await say(node, 'b6', peer(user.uid), 'brief', { header: {}, expire: 1 });
+    await say(node, '____system', await groupOf(user.uid), '', { payload: btoa('{"type":1100}') });
+    await eventually(async () => (await user.ok('/conversation/unread', {})).chats === 2, 'the expiry');
+    assert.equal(await badgeAfter('b5'), 3);
   });
 
   it('posts msg.push for the provider webhook, and removes a token after status 410', async () => {
@@ -124,7 +139,7 @@ describe('the content', { concurrency: true }, () => {
     await node.must('/reaction/set', { ...message, login_uid: 'troll', emoji: '👎' });
     await fan.ok('/reaction/set', { ...message, emoji: '👍' });
     const push = await author.device.next();
-    assert.deepEqual([push.body, push.data.from_uid, push.data.reaction], ['fan: 👍 "news"', 'fan', '1']);
+    assert.deepEqual([push.body, push.data.from_uid, push.data.reaction], ['👍 "news"', 'fan', '1']);
     await eventually(async () => (await causesOf('author')).join() === 'blocked,sent', 'two events');
   });
 });
@@ -152,10 +167,165 @@ describe('the timing', { concurrency: true }, () => {
   });
 });
 
+describe('a mention', { concurrency: true }, () => {
+  const replyTo = (uid) => ({ payload: textPayload('reply', { reply: { from_uid: uid, message_seq: 1 } }) });
+
+  it('stays on the screen after small talk', async () => {
+    const { uid, device } = await userWith('named');
+    const group = await groupOf('ann', uid);
+    for (const [text, more] of [['a'], ['', mention('you', uid)], ['b'], ['c']])
+      await say(node, 'ann', group, text, more);
+    await ringOf(device, (x) => x.body === 'c');
+    const screen = new Map(device.pushes.map((x) => [x.tag, [x.body, x.data.mention]]));
+    assert.deepEqual([...screen.values()].sort(), [['c', undefined], ['you', '1']]);
+  });
+
+  it('can be a reply, which reaches no user whom a mention does not reach', async () => {
+    const users = await Promise.all(['asker', 'blocker', 'outsider'].map((x) => userWith(x)));
+    const [asker, blocker, outsider] = users;
+    const group = await groupOf('rude', 'asker', 'blocker', 'x');
+    await mute(asker, group);
+    await blocker.ok('/user/block', { target_uid: 'rude', blocked: 1 });
+    await explained(node, await say(node, 'rude', group, '', replyTo('blocker')), 'blocker', 'blocked');
+    await say(node, 'rude', group, '', replyTo('outsider'));
+    await eventually(async () => (await causesOf('outsider')).includes('not_member'), 'the event');
+    await say(node, 'rude', group, '', replyTo('asker'));
+    assert.equal((await asker.device.next()).data.mention, '1');
+    assert.deepEqual([blocker, outsider].map((x) => x.device.requests.length), [0, 0]);
+  });
+
+  it('of all rings a large group only from its owner, and six times an hour', async () => {
+    const [owner, first, last] = await Promise.all(['owner', 'm000', 'm119'].map((x) => userWith(x)));
+    const { channel_id } = await owner.ok('/channel/create', { name: 'Large', subscribers: ['m000', 'm119'], request_id: 'r' });
+    const group = { channel_id, channel_type: 2 };
+    await node.must('/channel/subscriber_add', { ...group,
+      subscribers: Array.from({ length: 118 }, (_, i) => `m${String(i + 1).padStart(3, '0')}`) });
+    const toAll = (from, text) => say(node, from, group, '', { payload: textPayload(text, { mention: { all: 1 } }) });
+    await toAll('m001', 'member');
+    for (let i = 1; i <= 7; ++i)
+      await toAll('owner', `all ${i}`);
+    for (const { device } of [first, last])
+      await ringOf(device, (x) => x.body === 'owner: all 6');
+    await say(node, 'owner', group, '', mention('end', 'm000'));
+    await ringOf(first.device, (x) => x.body === 'owner: end');
+    assert.deepEqual(first.device.pushes.filter((x) => /member|all 7/.test(x.body)), []);
+  });
+});
+
+describe('a streamed answer', () => {
+  it('rings once at its end, unless the user has watched it', async () => {
+    const users = await Promise.all(['away', 'left', 'watching'].map((x) => userWith(x)));
+    await node.login('watching');
+    await Promise.all(users.map(async (user) => {
+      const group = await groupOf('bot', user.uid);
+      const message = await say(node, 'bot', group, '', { is_stream: 1, client_msg_no: user.uid });
+      const event = (event_type, payload) =>
+        node.must('/message/event', { ...group, client_msg_no: user.uid, event_id: event_type, event_type, payload });
+      await event('stream.delta', { kind: 'text', delta: 'At nine.' });
+      if (user.uid !== 'away')
+        await user.ok('/conversations/clearUnread', group);
+      await say(node, 'ann', peer(user.uid), 'meanwhile');
+      assert.equal((await user.device.next()).body, 'meanwhile');
+      await event('stream.close');
+      await explained(node, message, user.uid, user.uid === 'watching' ? 'read' : 'sent');
+    }));
+    assert.deepEqual(users.map((x) => x.device.pushes.slice(1).map((push) => push.body)),
+      [['At nine.'], ['At nine.'], []]);
+  });
+});
+
+describe('an update', { concurrency: true }, () => {
+  const summary = (x) => [x.data.update, x.badge];
+  const reasons = {
+    reading: (user, group) => user.ok('/conversations/clearUnread', group),
+    answering: (user, group) => say(node, user.uid, group, 'an answer'),
+    muting: mute,
+    leaving: ({ uid }, group) => node.must('/channel/subscriber_remove', { ...group, subscribers: [uid] }),
+  };
+  for (const [name, change] of Object.entries(reasons))
+    it(`lowers the badge after ${name}`, async () => {
+      const user = await userWith(name);
+      const group = await groupOf('ann', name);
+      await say(node, 'ann', group, 'hi');
+      assert.equal((await user.device.next()).badge, 1);
+      await change(user, group);
+      assert.deepEqual(summary(await user.device.next()), ['badge', 0]);
+    });
+
+  const removals = {
+    recall,
+    purge: ({ channel_id }) => node.must('/channel/purge', { channel_id, channel_type: 2 }),
+    erasure: () => node.erase('author-of-erasure'),
+  };
+  for (const [name, remove] of Object.entries(removals))
+    it(`replaces a preview after its ${name}`, async () => {
+      const { uid, device } = await userWith(`reader-of-${name}`);
+      const from = `author-of-${name}`;
+      await node.addUsers(from);
+      const chat = name === 'erasure' ? peer(uid) : await groupOf(from, uid);
+      const message = await say(node, from, chat, 'secret');
+      const ring = await device.next();
+      await remove(message);
+      const push = await device.next();
+      assert.deepEqual([...summary(push), push.tag, push.body], ['replace', 0, ring.tag, 'New message']);
+      assert.ok(name !== 'erasure' || !JSON.stringify(push.json).includes(from));
+    });
+
+  it('replaces a preview after its expiry', async () => {
+    const { uid, device } = await userWith('reader-of-expiry');
+    // On a slow machine, a message can expire before its push.
+    await eventually(async () => {
+      const earlier = (await causesOf(uid)).length;
+      await say(node, 'ann', peer(uid), 'secret', { expire: 2 });
+      await eventually(async () => (await causesOf(uid)).length > earlier, 'the check');
+      return device.requests.length > 0;
+    }, 'a push');
+    const push = await eventually(() => device.pushes.find((x) => x.data.update), 'the update');
+    assert.deepEqual([...summary(push), push.body], ['replace', 0, 'New message']);
+  });
+
+  it('shows an edit, but not to a former member', async () => {
+    const [stays, goes] = await Promise.all([userWith('stays'), userWith('goes', 'webpush')]);
+    const group = await groupOf('ann', 'stays', 'goes');
+    const message = await say(node, 'ann', group, 'first');
+    await Promise.all([stays.device.next(), goes.device.next()]);
+    await node.must('/channel/subscriber_remove', { ...group, subscribers: ['goes'] });
+    await edit(message, 'second');
+    assert.equal((await stays.device.next()).body, 'second');
+    await recall(message);
+    assert.equal((await goes.device.next()).body, 'New message');
+  });
+
+  it('goes only to the devices that got the push and take its kind', async () => {
+    const user = await userWith('many');
+    const add = async (provider, fields) => {
+      const device = providers.device(provider, fields);
+      await user.ok('/push/register', device.registration);
+      return device;
+    };
+    const [browser, plain, asking, passedOn] = [await add('webpush'), await add('fcm', { data_only: 1 }),
+      await add('fcm', { data_only: 1, updates: 1 }), await add('apns')];
+    const group = await groupOf('ann', 'many');
+    const message = await say(node, 'ann', group, 'secret');
+    await Promise.all([user.device, browser, plain, asking, passedOn].map((x) => x.next()));
+    const late = await add('apns');
+    await node.must('/push/register', { ...passedOn.registration, uid: 'heir' });
+    await user.ok('/conversations/clearUnread', group);
+    await Promise.all([user.device.next(), asking.next()]);
+    await recall(message);
+    await Promise.all([user.device.next(), asking.next(), browser.next()]);
+    await say(node, 'ann', peer('many'), 'end');
+    await Promise.all([plain, late].map((device) => ringOf(device, (x) => x.body === 'end')));
+    assert.deepEqual([user.device, asking, browser, plain, late, passedOn]
+      .map((device) => device.pushes.flatMap((x) => x.data.update ?? []).join()),
+    ['badge,replace', 'badge,replace', 'replace', '', '', '']);
+  });
+});
+
 describe('no push', { concurrency: true }, () => {
   const changes = {
     read: (user, _, group) => user.ok('/conversations/clearUnread', group),
-    recalled: (_, message, group) => node.must('/message/delete', { ...group, message_ids: [message.message_id] }),
+    recalled: (_, message) => recall(message),
     blocked: (user) => user.ok('/user/block', { target_uid: 'ann', blocked: 1 }),
     muted: (user, _, group) => mute(user, group),
     banned: ({ uid }) => ask(node, `ban ${uid}`),
@@ -173,10 +343,8 @@ describe('no push', { concurrency: true }, () => {
 
   it('has the text from before an edit', async () => {
     const user = await userWith('edited', 'fcm');
-    await betweenAttempts(user, (message) =>
-      node.must('/message/update', { ...message, payload: textPayload('second'), request_id: 'r',
-        expected_version: '0', expected_content_epoch: '0' }));
-    assert.equal((await user.device.next()).body, 'ann: second');
+    await betweenAttempts(user, (message) => edit(message, 'second'));
+    assert.equal((await user.device.next()).body, 'second');
   });
 
   it('goes to an erased user or to the previous user of a device', async () => {
@@ -217,7 +385,7 @@ describe('no push', { concurrency: true }, () => {
       await explained(node, await say(node, 'ann', group, '', toAll), user.uid, cause);
       await say(node, 'ann', group, '', mention('you', user.uid, 'stranger'));
       await say(node, 'ann', group, 'later');
-      assert.equal((await user.device.next()).body, 'ann: you');
+      assert.equal((await user.device.next()).body, 'you');
     }
     await eventually(async () => (await causesOf('stranger')).includes('not_member'), 'the event');
     assert.equal(stranger.device.requests.length, 0);

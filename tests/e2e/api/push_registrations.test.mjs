@@ -21,7 +21,8 @@ const webKeyOf = async (x) => (await x.must('/push/info', {})).web_key;
 let providers;
 let tests = 0;
 
-const withOwnKey = (x) => providers.options(['webpush', 'apns', 'fcm'], { 'web-key-file': keyFileOf(x) });
+const withOwnKey = (x) => providers.options(['webpush', 'apns', 'fcm'],
+  { 'web-key-file': keyFileOf(x), 'apns-topic': 'com.example.chat,com.example.driver' });
 
 before(async () => {
   providers = await PushProviders.start();
@@ -72,6 +73,14 @@ it('rejects wrong fields with their cause', async () => {
     [/hex digits/, { provider: 'apns', token: '../x' }],
     [/device_flag/, phone('t', { device_flag: 3 })],
     [/fallback/, phone('t', { fallback: 'x'.repeat(129) })],
+    [/getDevicePushTokenAsync/, phone('ExponentPushToken[abc]')],
+    [/getDevicePushTokenAsync/, { provider: 'apns', token: 'ExpoPushToken[abc]' }],
+    [/format must be/, phone('t', { format: 'flutter' })],
+    [/push.apns-topic/, { provider: 'apns', token: 'ab', topic: 'com.example' }],
+    [/push.apns-topic/, { provider: 'apns', token: 'ab', topic: 'com.example.chat\r\nx: y' }],
+    ...['javascript:alert(1)', '/chat', 'https://a.example/#x', 'https://bank.example@a.example/',
+      'https://a.example\\.b.example/', 'https://a.example/a b', `https://a.example/${'a'.repeat(495)}`]
+      .map((page) => [/page/, { ...browser, page }]),
     [/on P-256/, { ...browser, p256dh: offCurve.toString('base64url') }],
     [/on P-256/, { ...browser, p256dh: undefined }],
     [/16 bytes/, { ...browser, auth: 'c2hvcnQ' }],
@@ -127,22 +136,50 @@ it('removes the registrations of a flag at a logout', async () => {
   assert.deepEqual(await phonesOf(ann), []);
 });
 
+it('removes the registrations of a flag with a new token, but only on request', async () => {
+  const [ann, ben] = await newUsers();
+  await ann.ok('/push/register', phone('old phone', { device_flag: 0 }));
+  await ann.ok('/push/register', phone('browser'));
+  await ben.ok('/push/register', phone('of ben', { device_flag: 0 }));
+  const fresh = { uid: ann.uid, device_flag: 0, device_level: 1 };
+  await node.must('/user/token', { ...fresh, token: 'rotated' });
+  assert.deepEqual(await phonesOf(ann), ['browser', 'old phone']);
+  await node.must('/user/token', { ...fresh, token: 'of the new phone', end_push: 1 });
+  assert.deepEqual([await phonesOf(ann), await phonesOf(ben)], [['browser'], ['of ben']]);
+});
+
+it('shows support the registrations, without a secret', async () => {
+  const [ann] = await newUsers();
+  const browser = providers.device('webpush', { page: 'http://localhost:5173/secret?secret' }).registration;
+  const apple = providers.device('apns', { topic: 'com.example.driver', sandbox: 1, format: 'expo' }).registration;
+  await ann.ok('/push/register', browser);
+  await ann.ok('/push/register', apple);
+  const { rows } = await ask(node, `user ${ann.uid} push`, 'look');
+  assert.deepEqual(rows.map((x) => [x.provider, x.service, x.app, x.options].join()).sort(),
+    ['apns,,com.example.driver,sandbox expo', 'webpush,127.0.0.1,localhost,']);
+  assert.doesNotMatch(JSON.stringify(rows), /secret|\w{20}/);
+  assert.equal((await ask(node, `user ${ann.uid}`, 'look')).push_devices, 2);
+});
+
 it('exports and logs no secret, and erases all rows of a user', async () => {
   const [ann] = await newUsers();
   const browser = providers.device('webpush').registration;
-  await ann.ok('/push/register', { ...browser, auth: Buffer.from(browser.auth, 'base64url').toString('base64') });
+  const page = 'https://a.example/inbox';
+  await ann.ok('/push/register', { ...browser, page, auth: Buffer.from(browser.auth, 'base64url').toString('base64') });
   const [row] = await registrationsOf(node, ann.uid);
   assert.deepEqual(Object.keys(row).sort(), ['data_only', 'device_flag', 'fallback', 'is_fid', 'provider',
     'registered_at', 'registration_id', 'sandbox', 'type', 'uid']);
   const secrets = [browser.token.split('/').at(-1), browser.auth, readFileSync(keyFileOf(node), 'utf8').trim()];
   assert.deepEqual(secrets.filter((x) => node.output.includes(x)), []);
+  const pages = async () => (await registrationsOf(node, ann.uid, 'push_options')).map((x) => x.page);
+  assert.deepEqual(await pages(), [page]);
   await node.erase(ann.uid);
-  assert.deepEqual(await phonesOf(ann), []);
+  assert.deepEqual([await phonesOf(ann), await pages()], [[], []]);
 });
 
 it('keeps its web key at a reload, and restores it with the registrations', async (t) => {
   const [ann] = await newUsers();
-  await ann.ok('/push/register', phone('saved'));
+  await ann.ok('/push/register', phone('saved', { format: 'expo' }));
   const [key, dir, restored] = [await webKeyOf(node), providers.path('backup'), new NodeProcess()];
   t.after(() => restored.discard());
   assert.equal(program(`--node.data-dir=${node.dataFolder}`, `--monitor.addr=${node.monitor}`,
@@ -157,6 +194,7 @@ it('keeps its web key at a reload, and restores it with the registrations', asyn
   await restored.run();
   assert.equal(await webKeyOf(restored), key);
   assert.equal((await registrationsOf(restored, ann.uid))[0].fallback, 'saved');
+  assert.equal((await registrationsOf(restored, ann.uid, 'push_options'))[0].expo, 1);
 });
 
 it('names the cause of a wrong configuration', () => {

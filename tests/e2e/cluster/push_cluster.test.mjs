@@ -52,6 +52,23 @@ it('pushes once and without a preview, and every node explains it', async () => 
   await eventually(() => pushesOnce(`ann${++n}`, `ben${n}`), 'a round with the same leaders');
 });
 
+it('lowers the badge after a read at any node', async () => {
+  let n = 0;
+  await eventually(async () => {
+    const [changes, uid] = [await leaderChanges(), `reader${++n}`];
+    const device = await deviceOf(uid);
+    for (const [i, node] of cluster.nodes.entries()) {
+      await say(node, `writer${i}`, peer(uid), 'hi');
+      await eventually(() => device.pushes.at(-1)?.badge === 1, 'the ring');
+      await node.must('/conversations/clearUnread', { uid, ...peer(`writer${i}`) });
+      await eventually(async () => device.pushes.at(-1).badge === 0 || await leaderChanges() !== changes, 'the badge');
+      if (await leaderChanges() !== changes)
+        return false;
+    }
+    return true;
+  }, 'a round with the same leaders');
+});
+
 it('pushes the last message of each chat if a leader is killed during 1,000 messages', async () => {
   const uids = Array.from({ length: 50 }, (_, i) => `user${i}`);
   const devices = await Promise.all(uids.map((uid) => deviceOf(uid)));

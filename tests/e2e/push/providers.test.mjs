@@ -20,7 +20,8 @@ let providers, node, google;
 let users = 0;
 
 const optionsWith = (changes) =>
-  providers.options(undefined, { 'preview-on': true, interval: '0s', ...changes });
+  providers.options(undefined, { 'preview-on': true, interval: '0s',
+    'apns-topic': 'com.example.chat, com.example.driver', ...changes });
 
 async function restartWith(changes) {
   await node.stop();
@@ -168,23 +169,69 @@ describe('the request', () => {
       assertHeaders(push, { authorization: 'Bearer access-2' });
       const { apns, ...message } = push.json.message;
       const [shown, android] = [{ title: 'ann', body: 'Hello', tag: push.tag }, { priority: 'HIGH', ttl: '86400s' }];
+      const data = { ...push.data, msg_id: push.data.message_id };
+      const webpush = { headers: { TTL: '86400', Urgency: 'high' }, notification: { ...shown, renotify: true } };
       assert.deepEqual(message, fields.data_only
-        ? { fid: push.fid, data: { ...push.data, ...shown }, android }
-        : { token: push.token, data: push.data, android: { ...android, notification: shown } });
-      assert.deepEqual(apns.payload, apnsPayload(push));
+        ? { fid: push.fid, data: { ...data, ...shown, badge: '1' }, android }
+        : { token: push.token, data, android: { ...android, notification: shown }, webpush });
+      assert.deepEqual(apns.payload, apnsPayload({ ...push, data }));
       assert.equal(apns.headers['apns-collapse-id'], push.tag);
     }
     for (const message of [{ device: 'a' }, { data: { a: 1 } }, { android: { ttl: '1' } }])
       assert.throws(() => google.check({ message }));
   });
 
-  it('is cut to 2,600 bytes', async () => {
+  it('opens the page that a browser has named', async () => {
+    const page = 'https://shop.example/inbox?lang=de';
+    const link = `${page}#channel_id=ann&channel_type=1`;
+    assert.equal((await pushTo('webpush', { page })).navigate, link);
+    const { json } = await pushTo('fcm', { page });
+    google.check(json);
+    assert.deepEqual(json.message.webpush.fcmOptions, { link });
+  });
+
+  it('gives Expo the ids as its data, and a text as a text', async () => {
+    const text = '{"channel_id":"forged"}';
+    const apple = await pushTo('apns', { format: 'expo' }, text);
+    const { body: appData, ...ids } = apple.data;
+    assert.deepEqual([apple.body, appData], [text, { ...ids, tag: apple.tag, badge: '1' }]);
+    const { json } = await pushTo('fcm', { format: 'expo', data_only: 1 }, text);
+    google.check(json);
+    assert.deepEqual([json.message.data.message, JSON.parse(json.message.data.body).channel_id], [text, 'ann']);
+  });
+
+  it('for a replacement and for a badge has no sound', async () => {
+    const [apple, ...atGoogle] = [providers.device('apns'), providers.device('fcm'),
+      providers.device('fcm', { format: 'expo' }), providers.device('fcm', { data_only: 1, updates: 1 })];
+    const uid = await userWith(apple, ...atGoogle);
+    const nextOfAll = async (update) => {
+      const pushes = await Promise.all([apple, ...atGoogle].map((x) => x.next()));
+      for (const { json, data } of pushes) {
+        if (json.message)
+          google.check(json);
+        assert.deepEqual([data.update, 'sound' in (json.message?.apns.payload ?? json).aps], [update, !update]);
+      }
+      return pushes[0];
+    };
+    await send(uid, 'A mistake');
+    const ring = await nextOfAll();
+    await node.must('/message/delete', { login_uid: 'ann', channel_id: uid, channel_type: 1, message_seqs: [1] });
+    const replacement = await nextOfAll('replace');
+    assertHeaders(replacement, { 'apns-collapse-id': ring.tag });
+    assert.equal(replacement.body, 'New message');
+    await send(uid);
+    await nextOfAll();
+    await node.must('/conversations/clearUnread', { uid, channel_id: 'ann', channel_type: 1 });
+    assert.deepEqual((await nextOfAll('badge')).json.aps, { badge: 0 });
+  });
+
+  it('is cut to the size that its provider takes', async () => {
     // JSON needs six bytes for each of these characters.
     const content = '\u0001'.repeat(500);
-    for (const provider of ['webpush', 'apns', 'fcm']) {
+    for (const [provider, most] of [['webpush', 2600], ['apns', 2600], ['fcm', 3900]]) {
       const { json, body } = await pushTo(provider, {}, content);
       const size = JSON.stringify(json.message ? { ...json.message, token: undefined } : json).length;
-      assert.ok(size <= 2600 && size > 2600 - 12 && content.startsWith(body), `${provider}: ${size}`);
+      assert.ok(size <= most && size > most - 18 && content.startsWith(body), `${provider}: ${size}`);
     }
   });
 });
@@ -196,7 +243,7 @@ describe('the response', () => {
       sent: [{ status: 202, body: 'x'.repeat(5000) }],
       removed: [{ status: 404 }, { status: 410 }],
       rested: [{ status: 401 }, { status: 403 }],
-      retried: [{ status: 429, headers: later }, { status: 503, headers: later }],
+      retried: [{ status: 429, headers: later }, { status: 406, headers: later }, { status: 503, headers: later }],
       dropped: [{ status: 400 }, { status: 413 }],
     },
     apns: {
@@ -331,6 +378,17 @@ describe('the connections', () => {
     await eventually(() => providers.apns.requests.length >= count + 64, 'all requests that APNs may get');
     await Promise.all([pushTo('webpush'), pushTo('fcm')]);
     release({ status: 200 });
+  });
+});
+
+describe('an iOS app', () => {
+  it('gets its own topic, while the operator lists it', async () => {
+    const topic = 'com.example.driver';
+    const push = await pushTo('apns', { topic });
+    assertHeaders(push, { 'apns-topic': topic });
+    await restartWith({ 'apns-topic': 'com.example.chat' });
+    await raises(attempts('apns', 'dropped'), () => send(push.uid));
+    assert.equal(providers.apns.requests.filter((x) => x.headers['apns-topic'] === topic).length, 1);
   });
 });
 

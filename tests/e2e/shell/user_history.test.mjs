@@ -53,7 +53,8 @@ before(async () => {
   for (const x of cluster.nodes) {
     x.more.push(file.option, `--webhook.veto-addr=${back.url}`, '--webhook.veto-timeout=4s',
       '--rates.user-per-second=1', '--rates.user-burst=10', `--jwt.jwks-file=${keySet}`,
-      '--jwt.issuer=us', '--jwt.audience=chat');
+      '--jwt.issuer=us', '--jwt.audience=chat', `--webhook.http-addr=${back.url}`,
+      '--webhook.focus-events=msg.push');
   }
   const browser = await launchBrowser();
   cleanUps.push(() => browser.close(), () => cluster.discard());
@@ -213,6 +214,15 @@ test('the error chart leads to the rejections by reason, and to their users', as
   await sees('#rejections tr', 'Rate limit of the sender');
   await page.click('#rejections >> text=Veto of the back end');
   await sees('#events tr', 'vera');
+});
+
+test('the page of a user lists the devices for pushes', async () => {
+  await two.must('/push/register', { uid: 'pia', provider: 'webhook', token: 'private', updates: 1 });
+  await page.goto(pageOf(one, 'user', { uid: 'pia' }));
+  await sees('#user', /Push devices\s*1/);
+  await page.getByText('Push devices').last().click();
+  await sees('#push tr', /webhook.*updates/);
+  assert.doesNotMatch(await page.content(), /private/);
 });
 
 test('an erasure removes the events of a user on all nodes', async () => {

@@ -128,8 +128,11 @@ function readApns({ bytes }) {
 
 function readFcm({ bytes }) {
   const json = JSON.parse(bytes);
-  const { title, body, tag, ...data } = { ...json.message.data, ...json.message.android.notification };
-  return { title, body, tag, data, badge: json.message.apns.payload.aps.badge, json };
+  const { data: all, android, apns } = json.message;
+  const { title, body, tag } = android.notification ?? { ...all, body: all.message ?? all.body };
+  const copies = ['title', 'body', 'message', 'tag', 'badge', 'msg_id', 'channelId'];
+  const data = Object.fromEntries(Object.entries(all).filter(([name]) => !copies.includes(name)));
+  return { title, body, tag, data, badge: apns.payload.aps.badge, json };
 }
 
 function makeTls(folder) {

@@ -66,6 +66,23 @@ TEST(start_advice_test, warns_of_a_short_token_and_of_an_unused_token_file) {
   EXPECT_TRUE(all[1].starts_with("http.manager-token-file has no effect"));
 }
 
+TEST(start_advice_test, warns_of_a_push_contact_that_apple_rejects) {
+  configs::options x;
+  x.push.web_key_file = "web.key";
+  for (const auto* local :
+       {"mailto:ops@localhost", "mailto:a@Box.LOCAL?subject=x",
+        "https://chat.localhost:8443/a"}) {
+    x.push.web_contact = local;
+    ASSERT_EQ(app::option_warnings(x).size(), 1U) << local;
+    EXPECT_TRUE(app::option_warnings(x)[0].starts_with("push.web-contact"));
+  }
+  for (const auto* good : {"mailto:localhost@example.com", "mailto:a@glocal",
+                           "https://example.com/a@b.local"}) {
+    x.push.web_contact = good;
+    EXPECT_TRUE(app::option_warnings(x).empty()) << good;
+  }
+}
+
 TEST(start_advice_test, warns_of_a_private_network_only_if_links_lack_tls) {
   configs::options x;
   x.cluster.private_network = true;

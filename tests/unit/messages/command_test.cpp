@@ -155,6 +155,9 @@ std::vector<golden> goldens() {
     {push_put{{"u", "i", push_provider::fcm, "t", true, "p", "a", false, true,
                2, "f", 3}},
      "0101007501006902010074010100700100610001020100660300000000000000"},
+    {push_options_put{{"u", "i"}, {true, false, "t", "p"}},
+     "01010075010069000000000000000000000000000000000000000000"
+     "0100010074010070"},
     {push_claim{{"i", "u", 2}}, "010100690100750200000000000000"},
     {push_drop{"i", "u", 2}, "010100690100750200000000000000"},
     {hold_put{{"k", {keyed::holder_kind::report, "h"}}, 2, "u", true, false},
@@ -225,7 +228,7 @@ TEST(command_test, covers_every_alternative_with_its_own_code) {
   EXPECT_EQ(command::op_of(command::conversations_drop{}),
             command::op::conversations_drop);
   EXPECT_EQ(command::op_of(command::event_put{}), command::op::event_put);
-  EXPECT_EQ(command::op_count, 59U);
+  EXPECT_EQ(command::op_count, 60U);
 }
 
 TEST(command_test, appends_the_owner_and_the_offset_of_an_event) {

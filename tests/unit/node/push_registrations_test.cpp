@@ -21,8 +21,8 @@ struct push_registrations_test : testing::Test {
 
   registration device_of(const std::string& uid,
                          const std::string& token = "phone") const {
-    registration res{uid, actors::push_id_of(push_provider::fcm, token),
-                     push_provider::fcm, token};
+    registration res{{uid, actors::push_id_of(push_provider::fcm, token),
+                      push_provider::fcm, token}};
     res.registered = now;
     return res;
   }
@@ -37,7 +37,7 @@ struct push_registrations_test : testing::Test {
     return loop.run(actors::remove_registration(call, x));
   }
 
-  /// Returns the uid of each registration that may get a push.
+  /// Returns the uid and the page of each registration that may get a push.
   std::string receivers() {
     auto call = loop.call();
     const auto all
@@ -45,7 +45,7 @@ struct push_registrations_test : testing::Test {
     std::string res;
     for (const auto& of_user : *all)
       for (const auto& x : of_user)
-        res += x.uid;
+        res += x.uid + x.options.page;
     return res;
   }
 
@@ -81,7 +81,7 @@ TEST_F(push_registrations_test, takes_a_token_back_with_an_equal_call) {
   node.restart();
   EXPECT_TRUE(*write(device_of("ann")));
   EXPECT_EQ(receivers(), "ann");
-  EXPECT_EQ(stored<registration>(), 1U);
+  EXPECT_EQ(stored<keyed::push_registration_row>(), 1U);
 }
 
 TEST_F(push_registrations_test, writes_an_equal_call_only_after_an_hour) {
@@ -93,6 +93,30 @@ TEST_F(push_registrations_test, writes_an_equal_call_only_after_an_hour) {
   auto changed = device_of("ann");
   changed.fallback = "Neue Nachricht";
   EXPECT_TRUE(*write(changed));
+  changed.options.updates = true;
+  EXPECT_TRUE(*write(changed));
+  EXPECT_FALSE(*write(changed));
+}
+
+TEST_F(push_registrations_test, gives_no_options_to_the_next_user_of_a_token) {
+  auto first = device_of("ben");
+  first.options.page = "https://ben.example/";
+  ASSERT_TRUE(write(first));
+  ASSERT_TRUE(write(device_of("ben", "tablet")));
+  EXPECT_EQ(receivers().size(), first.options.page.size() + 6);
+  ASSERT_TRUE(write(device_of("ann")));
+  EXPECT_EQ(receivers(), "annben");
+  EXPECT_EQ(stored<keyed::push_options_row>(), 0U);
+}
+
+TEST_F(push_registrations_test, stores_only_plain_ones_at_feature_level_4) {
+  node.reset(fourth_feature_level);
+  auto x = device_of("ann");
+  ASSERT_TRUE(write(x));
+  x.options.page = "https://ann.example/";
+  EXPECT_FALSE(write(x));
+  EXPECT_EQ(receivers(), "ann");
+  EXPECT_TRUE(*remove(x));
 }
 
 TEST_F(push_registrations_test, ends_a_registration_after_270_days) {

@@ -31,6 +31,11 @@ struct push_commands_test : testing::Test, erasure_world {
     return run(command::push_put{x}).error;
   }
 
+  errc put_page(const std::string& uid, const std::string& id,
+                const std::string& page) {
+    return run(command::push_options_put{{uid, id}, {.page = page}}).error;
+  }
+
   template <class Row>
   std::string ids() {
     std::string res;
@@ -100,6 +105,37 @@ TEST_F(push_commands_test, erases_a_removed_or_replaced_token_from_disk) {
   run(command::push_drop{"1", "ann", 1});
   erase();
   EXPECT_FALSE(files_hold("<token 1>"));
+}
+
+TEST_F(push_commands_test, keeps_no_options_without_their_registration) {
+  for (std::uint64_t i = 0; i < 10; ++i)
+    put_page("ann", std::to_string(i), "page");
+  put_page("ben", "b", "page");
+  node.state_checkpoint();
+  put("ann", "a", 1);
+  EXPECT_EQ(ids<keyed::push_options_row>(), "123456789b") << "the oldest";
+  put("ann", "1", 1);
+  run(command::push_drop{"2", "ann", 0});
+  run(command::push_drop{"3", "ben", 0});
+  EXPECT_EQ(ids<keyed::push_options_row>(), "3456789b");
+}
+
+TEST_F(push_commands_test, stores_no_options_of_a_rejected_registration) {
+  EXPECT_EQ(put_page("ann", "a", std::string(513, 'p')),
+            errc::invalid_argument);
+  for (int i = 0; i < 30; ++i)
+    put("ann", "a", 1);
+  EXPECT_EQ(put_page("ann", "a", "page"), errc::too_large);
+  EXPECT_EQ(ids<keyed::push_options_row>(), "");
+}
+
+TEST_F(push_commands_test, erases_a_replaced_page_from_disk) {
+  put_page("ann", "a", "<page 1>");
+  node.state_checkpoint();
+  put_page("ann", "a", "<page 2>");
+  erase();
+  EXPECT_FALSE(files_hold("<page 1>"));
+  EXPECT_TRUE(files_hold("<page 2>"));
 }
 
 TEST_F(push_commands_test, finds_the_old_rows_on_all_pages) {

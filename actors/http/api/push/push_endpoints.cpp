@@ -43,7 +43,24 @@ result<void, api_error> need_provider(const http_call& call,
   if (x.provider == push_provider::webpush)
     if (const auto good = setup->web_hosts.check(x.token); !good)
       return invalid_request(std::string{"the endpoint "}.append(good.error()));
+  if (!x.options.topic.empty()
+      && std::ranges::count(setup->apns_topics, x.options.topic) == 0)
+    return invalid_request("topic must be a bundle id from push.apns-topic");
   return need_level_of(call, command::op::push_put, "a push registration");
+}
+
+/// Until the upgrade is finalized, a device gets its pushes without options,
+/// unless they would then be useless.
+result<void, api_error> fit_options_to_level(const http_call& call,
+                                             keyed::push_options& x) {
+  if (call.options.node.has_level(fifth_feature_level))
+    return {};
+  if (x.expo
+      || (!x.topic.empty()
+          && x.topic != call.options.push->apns_topics.front()))
+    return needs_finalize("a push registration with a format or another topic");
+  x = {};
+  return {};
 }
 
 waiting<api_error> too_many_registrations(http_call& call, std::string uid) {
@@ -67,6 +84,8 @@ json_response register_device(http_call& call, register_request request) {
   auto& x = request.row;
   if (auto ready = need_provider(call, x); !ready)
     co_return ready.error();
+  if (auto fitted = fit_options_to_level(call, x.options); !fitted)
+    co_return fitted.error();
   if (!request.has_device_flag && call.caller.is_user())
     x.device_flag = call.caller.user().device_flag;
   x.registered = static_cast<std::uint64_t>(call.options.port->cluster_ms());
@@ -103,8 +122,9 @@ waiting<result<void>> unregister_device(http_call& call,
 std::span<const route> push_routes() {
   static constexpr user_field device_fields[]{{"provider"}, {"token"}, {"fid"}};
   static constexpr user_field register_fields[]{
-    {"provider"}, {"token"},     {"fid"},         {"p256dh"},  {"auth"},
-    {"sandbox"},  {"data_only"}, {"device_flag"}, {"fallback"}};
+    {"provider"}, {"token"},     {"fid"},         {"p256dh"},   {"auth"},
+    {"sandbox"},  {"data_only"}, {"device_flag"}, {"fallback"}, {"updates"},
+    {"format"},   {"topic"},     {"page"}};
   static constexpr route rows[]{
     route::read("/push/info", describe_push).for_users(user_access::own_data),
     route::write("/push/register", steps<parse_push_register, register_device>)

@@ -3,6 +3,7 @@
 #include "actors/basics/json/base64url.hpp"
 #include "actors/http/api/request_fields.hpp"
 #include "actors/node_api/push_registrations.hpp"
+#include "actors/services/push_notifications/providers/endpoint_rules.hpp"
 #include "actors/services/push_notifications/providers/signing_key.hpp"
 #include "messages/basics/text_encoding.hpp"
 #include "messages/wire/json_text.hpp"
@@ -28,7 +29,7 @@ push_provider read_push_provider(json_fields& x) {
 /// Reads the fields that say whose device is meant.
 push_registration read_push_device(json_fields& x) {
   constexpr auto bytes_max = push_registration::token_bytes_max;
-  push_registration res{needed_user(x, "uid")};
+  push_registration res{{needed_user(x, "uid")}};
   res.provider = read_push_provider(x);
   res.token = x.text("token", bytes_max);
   if (auto fid = x.text("fid", bytes_max); !fid.empty()) {
@@ -70,10 +71,44 @@ void read_subscription_keys(json_fields& x, push_registration& to) {
               "auth must be 16 bytes, in base64url");
 }
 
+/// Only Expo's own service can deliver to such a token.
+void reject_expo_token(json_fields& x) {
+  const auto token = x.text("token", push_registration::token_bytes_max);
+  x.refuse_if((token.starts_with("ExponentPushToken[")
+               || token.starts_with("ExpoPushToken["))
+                && read_push_provider(x) != push_provider::webhook,
+              "this token is for Expo's push service. Register the token of "
+              "getDevicePushTokenAsync with the format expo, or use the "
+              "provider webhook");
+}
+
+/// Ignores the fields that mean nothing for the provider, so that an app can
+/// send the same ones on all systems.
+keyed::push_options read_push_options(json_fields& x, push_provider at) {
+  keyed::push_options res;
+  res.updates = x.number("updates", 0, 1) == 1;
+  const auto format = x.name("format");
+  x.refuse_if(!format.empty() && format != "expo",
+              "format must be expo or empty");
+  res.expo = !format.empty()
+             && (at == push_provider::apns || at == push_provider::fcm);
+  if (at == push_provider::apns)
+    res.topic = x.text("topic", keyed::push_options::topic_bytes_max);
+  if (at == push_provider::webpush || at == push_provider::fcm)
+    res.page = x.text("page", keyed::push_options::page_bytes_max);
+  x.refuse_if(!res.page.empty()
+                && !device_push::providers::is_page_address(res.page),
+              "page must be an http or https URL without a user name and a "
+              "fragment");
+  return res;
+}
+
 } // namespace
 
 register_request parse_push_register(json_fields& x) {
+  reject_expo_token(x);
   auto row = read_push_device(x);
+  row.options = read_push_options(x, row.provider);
   if (row.provider == push_provider::webpush)
     read_subscription_keys(x, row);
   row.sandbox = x.number("sandbox", 0, 1) == 1;

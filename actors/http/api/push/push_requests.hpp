@@ -10,7 +10,7 @@ namespace jindou::actors::http {
 
 /// POST /push/register. The row lacks its time.
 struct register_request {
-  keyed::push_registration_row row;
+  push_registration row;
   /// If false, the flag of the caller applies.
   bool has_device_flag = false;
 };

@@ -18,6 +18,35 @@ namespace jindou::actors::http {
 
 namespace {
 
+/// Returns the commands that remove the push registrations with a device flag,
+/// or all. The owner of a token causes no push alone, and ends after 270 days.
+waiting<result<std::vector<command::any>>>
+push_drops_of(http_call& call, std::string uid,
+              std::optional<std::uint8_t> device_flag) {
+  const auto all = co_await read_stored_registrations(call, uid);
+  if (!all)
+    co_return all.error();
+  std::vector<command::any> res;
+  for (const auto& x : *all)
+    if (device_flag.value_or(x.device_flag) == x.device_flag)
+      res.emplace_back(command::push_drop{x.id, uid, x.registered});
+  co_return res;
+}
+
+/// It follows the new token, so that the old device cannot register again.
+waiting<result<void>> end_pushes(http_call& call, std::string uid,
+                                 std::uint8_t device_flag) {
+  if (auto visible = co_await call.wait_until_visible(); !visible)
+    co_return visible;
+  auto drops = co_await push_drops_of(call, uid, device_flag);
+  if (!drops)
+    co_return drops.error();
+  if (drops->empty())
+    co_return result<void>{};
+  call.note_change(data_owner::user(uid));
+  co_return co_await propose_for(call, uid, *std::move(drops));
+}
+
 /// Returns the status that the answer names: 200, or why the user gets no
 /// token.
 waiting<result<unsigned>> store_token(http_call& call,
@@ -43,6 +72,8 @@ waiting<result<unsigned>> store_token(http_call& call,
   event.level = request.level;
   event.token = std::move(request.token);
   auto done = co_await write_token(call, request.uid, std::move(event));
+  if (done && request.end_push)
+    done = co_await end_pushes(call, request.uid, request.device_flag);
   if (!done)
     co_return done.error();
   co_return 200U;
@@ -62,19 +93,16 @@ waiting<result<void>> quit_devices(http_call& call,
   const auto view = co_await call.read(std::move(query));
   if (!view)
     co_return view.error();
-  const auto pushed = co_await read_stored_registrations(call, uid);
-  if (!pushed)
-    co_return pushed.error();
+  const auto drops = co_await push_drops_of(call, uid, request.device_flag);
+  if (!drops)
+    co_return drops.error();
   // This comes first, so that no closed client can return with its JWT.
   std::vector<command::any> commands;
   add_jwt_revocation(call, uid, commands);
   for (auto& x : logout_commands(uid, request.device_flag, view->token_flags,
                                  call.options.jwt != nullptr))
     commands.push_back(std::move(x));
-  // The owner of a token causes no push alone, and ends after 270 days.
-  for (const auto& x : *pushed)
-    if (request.device_flag.value_or(x.device_flag) == x.device_flag)
-      commands.emplace_back(command::push_drop{x.id, uid, x.registered});
+  commands.insert(commands.end(), drops->begin(), drops->end());
   // An earlier attempt may have failed before its change was visible.
   call.note_change(data_owner::user(uid));
   if (!commands.empty())

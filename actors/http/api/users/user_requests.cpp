@@ -14,6 +14,7 @@ user_token_request parse_user_token(json_fields& x) {
     = static_cast<std::uint8_t>(x.number("device_flag", 0, UINT8_MAX));
   out.level = x.number("device_level", 0, UINT8_MAX) == 1 ? device_level::master
                                                           : device_level::slave;
+  out.end_push = x.flag("end_push");
   x.refuse_if(is_blank(out.uid), "uid must not be empty");
   x.refuse_if(out.token.empty(), "token must not be empty");
   x.refuse_if(has_special_characters(out.uid),

@@ -15,6 +15,8 @@ struct user_token_request {
   std::string token;
   std::uint8_t device_flag = 0;
   device_level level = device_level::slave;
+  /// Also remove the push registrations that have `device_flag`.
+  bool end_push = false;
 };
 
 /// POST /user/token.

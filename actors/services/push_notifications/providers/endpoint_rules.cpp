@@ -32,22 +32,36 @@ std::optional<outbound::url> parse_plain_url(std::string_view text) {
   return *std::move(res);
 }
 
+std::vector<std::string> entries_between_commas(std::string_view list) {
+  std::vector<std::string> res;
+  while (!list.empty()) {
+    const auto end = std::min(list.find(','), list.size());
+    if (const auto text = trimmed(list.substr(0, end)); !text.empty())
+      res.emplace_back(text);
+    list.remove_prefix(std::min(end + 1, list.size()));
+  }
+  return res;
+}
+
 } // namespace
+
+std::vector<std::string> topics_in(std::string_view list) {
+  return entries_between_commas(list);
+}
+
+bool is_page_address(std::string_view address) {
+  return parse_plain_url(address)
+         && address.find('#') == std::string_view::npos;
+}
 
 result<endpoint_rules, std::string>
 endpoint_rules::parse(std::string_view hosts) {
   endpoint_rules res;
-  while (!hosts.empty()) {
-    const auto end = std::min(hosts.find(','), hosts.size());
-    const auto text = trimmed(hosts.substr(0, end));
-    hosts.remove_prefix(std::min(end + 1, hosts.size()));
-    if (text.empty())
-      continue;
+  for (const auto& text : entries_between_commas(hosts)) {
     const auto star = text.starts_with("*.");
-    const auto x
-      = parse_plain_url("https://" + std::string{text.substr(star ? 2 : 0)});
+    const auto x = parse_plain_url("https://" + text.substr(star ? 2 : 0));
     if (!x || text.find_first_of("/?#") != std::string_view::npos)
-      return "'" + std::string{text}
+      return "'" + text
              + "' is not a host such as push.example.com, *.example.com or "
                "example.com:8443";
     res.entries_.push_back({star ? '.' + x->host : x->host, x->port});

@@ -6,6 +6,13 @@
 
 namespace jindou::actors::device_push::providers {
 
+/// Returns the bundle ids in `push.apns-topic`. Pure.
+std::vector<std::string> topics_in(std::string_view list);
+
+/// True if a click on a notification may open `address`. The node never
+/// connects to it. Pure.
+bool is_page_address(std::string_view address);
+
 /// The hosts and ports that an endpoint of Web Push may name. Pure.
 class endpoint_rules {
 public:

@@ -1,6 +1,7 @@
 #include "actors/services/push_notifications/providers/provider_settings.hpp"
 
 #include "actors/basics/json/json_tree.hpp"
+#include "messages/basics/text_encoding.hpp"
 
 #include <algorithm>
 
@@ -117,13 +118,19 @@ private:
     return web_settings{*key, contact, x_.web_url, hosts, networks};
   }
 
+  std::vector<std::string> topics() {
+    auto res = topics_in(x_.apns_topic);
+    need(!res.empty() && std::ranges::all_of(res, is_one_word), "apns-topic",
+         "APNs needs a bundle id, or several with commas between them");
+    return res;
+  }
+
   std::optional<apns_settings> apns() {
     auto key = p256_key("apns-key-file", x_.apns_key_file);
     if (!key)
       return std::nullopt;
     return apns_settings{*key, word("apns-key-id", x_.apns_key_id),
-                         word("apns-team-id", x_.apns_team_id),
-                         word("apns-topic", x_.apns_topic),
+                         word("apns-team-id", x_.apns_team_id), topics(),
                          address("apns-url", x_.apns_url, "/3/device/")};
   }
 
@@ -142,9 +149,7 @@ private:
   std::optional<fcm_settings> fcm() {
     constexpr auto option = "fcm-key-file";
     const auto& path = x_.fcm_key_file;
-    auto text = text_in(option, path);
-    text.erase(0, text.starts_with("\xef\xbb\xbf") ? 3 : 0);
-    const auto parsed = parse_object(text);
+    const auto parsed = parse_object(as_utf8(text_in(option, path)));
     need(parsed.has_value(), option,
          path
            + ": it must be the JSON key of a service account, but it is not "
@@ -179,6 +184,14 @@ private:
 };
 
 } // namespace
+
+bool is_local_contact(std::string_view contact) {
+  const auto page = outbound::parse_url(contact);
+  const auto mail = contact.substr(0, contact.find('?'));
+  const auto host
+    = '.' + lower_case(page ? page->host : mail.substr(mail.rfind('@') + 1));
+  return host.ends_with(".localhost") || host.ends_with(".local");
+}
 
 result<provider_settings, std::string>
 provider_settings::parse(const option_values& x, const read_fun& read) {

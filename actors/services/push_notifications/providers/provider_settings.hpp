@@ -25,7 +25,8 @@ struct apns_settings {
   signing_key key;
   std::string key_id;
   std::string team_id;
-  std::string topic;
+  /// The bundle ids. The first is the default.
+  std::vector<std::string> topics;
   /// The device's token completes the path.
   outbound::url address;
 };
@@ -38,6 +39,10 @@ struct fcm_settings {
   outbound::url token_address;
   outbound::url send_address;
 };
+
+/// True if Apple's service for Web Push rejects all requests with this value of
+/// `push.web-contact`. Pure.
+bool is_local_contact(std::string_view contact);
 
 /// The checked options and keys. A provider without a value is off.
 struct provider_settings {

@@ -29,6 +29,22 @@ struct device {
   bool data_only = false;
   /// The time of the latest registration, in ms since 1970.
   std::int64_t registered_ms = 0;
+  /// The app reads its pushes with expo-notifications.
+  bool expo = false;
+  /// The bundle id for APNs. Empty means the first of `push.apns-topic`.
+  std::string topic = {};
+  /// The page that a click opens in a browser. Empty means `push.web-url`.
+  std::string page = {};
+};
+
+/// What a push does on the device.
+enum class push_kind : std::uint8_t {
+  /// It shows a notification, with a sound.
+  ring,
+  /// It only sets the badge. The title and the body are not sent.
+  badge,
+  /// It takes the place of the notification with the same tag, without a sound.
+  replace,
 };
 
 /// What the device shows, and what its app receives.
@@ -40,6 +56,7 @@ struct content {
   std::vector<std::pair<std::string, std::string>> data = {};
   std::string tag = {};
   std::uint32_t badge = 0;
+  push_kind kind = push_kind::ring;
 };
 
 /// One attempt to send a push.
@@ -75,6 +92,8 @@ struct outcome {
   /// A short text for operators, such as "status 400 BadDeviceToken". It has no
   /// token and no path of an endpoint. Never show it to a client.
   std::string reason = {};
+  /// The provider wants no further push for this device for `delay_ms`.
+  bool throttled = false;
 };
 
 using outcome_fun = std::function<void(outcome)>;

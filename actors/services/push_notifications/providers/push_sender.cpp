@@ -143,7 +143,8 @@ private:
       stats_->add(counter::push_addresses_refused);
       return end(*x, {.reason = "the endpoint " + std::string{to.error()}});
     }
-    auto body = encrypt_for(x->job.to, web_push_text(x->job.what, with.page));
+    const auto& page = x->job.to.page.empty() ? with.page : x->job.to.page;
+    auto body = encrypt_for(x->job.to, web_push_text(x->job.what, page));
     if (body.empty())
       return end(*x, {.reason = "the ids are too long, or a key is invalid"});
     if (!silent_.admit(to->origin()))
@@ -173,12 +174,16 @@ private:
     if (to.token.find_first_not_of("0123456789abcdefABCDEF")
         != std::string::npos)
       return end(*x, {.reason = "the token does not consist of hex digits"});
-    auto request
-      = request_to(at.settings->address, "application/json", apns_body(what));
+    const auto& topics = at.settings->topics;
+    const auto& topic = to.topic.empty() ? topics.front() : to.topic;
+    if (std::ranges::count(topics, topic) == 0)
+      return end(*x, {.reason = "the app is no longer in push.apns-topic"});
+    auto request = request_to(at.settings->address, "application/json",
+                              apns_body(to, what));
     const auto& token = at.token.current(*at.settings, now_s());
     request->to.target += to.token;
     request->headers.push_back("authorization: bearer " + token);
-    request->headers.push_back("apns-topic: " + at.settings->topic);
+    request->headers.push_back("apns-topic: " + topic);
     for (auto& [name, value] : apns_headers(what, now_s()))
       request->headers.push_back(name.append(": ").append(value));
     at.client.send(

@@ -92,7 +92,9 @@ table_row fcm_row(unsigned status, const provider_error& x) {
 table_row row_for(const device& to, const outbound::response& x) {
   if (x.status == 0)
     return x.address_refused ? table_row::drop : table_row::back_off;
-  if (x.status == 429)
+  // The service of Edge throttles with status 406.
+  if (x.status == 429
+      || (x.status == 406 && x.retry_after_s > 0 && to.at == service::webpush))
     return table_row::throttled;
   if (to.at == service::webpush)
     return web_push_row(x.status);
@@ -104,15 +106,17 @@ table_row row_for(const device& to, const outbound::response& x) {
 
 outcome outcome_of(const push_job& job, const outbound::response& x,
                    double jitter) {
+  const auto row = row_for(job.to, x);
   const auto with = [&](action next, std::int64_t delay_ms = 0) {
-    return outcome{next, delay_ms, x.status, reason_of(x)};
+    return outcome{next, delay_ms, x.status, reason_of(x),
+                   row == table_row::throttled};
   };
   // No push is tried for so long. The limits only prevent an overflow.
   const auto asked_ms
     = std::clamp<std::int64_t>(x.retry_after_s, 0, 86'400) * 1'000;
   const auto doubled_ms = 10'000 << std::min(job.retries, 12U);
   const auto own_ms = static_cast<std::int64_t>(doubled_ms * (1 + jitter / 4));
-  switch (row_for(job.to, x)) {
+  switch (row) {
   case table_row::done:
     return with(action::done);
   case table_row::remove:

@@ -2,16 +2,18 @@
 
 #include "actors/basics/json/base64url.hpp"
 #include "actors/basics/json/json_tree.hpp"
+#include "actors/basics/net/pem_blocks.hpp"
 #include "actors/basics/net/trimmed.hpp"
 #include "messages/basics/hex.hpp"
+#include "messages/basics/text_encoding.hpp"
 #include "messages/wire/sha256.hpp"
 
 #include <openssl/core_names.h>
 #include <openssl/ec.h>
 #include <openssl/err.h>
 #include <openssl/evp.h>
+#include <openssl/obj_mac.h>
 #include <openssl/param_build.h>
-#include <openssl/pem.h>
 
 #include <algorithm>
 #include <array>
@@ -116,13 +118,24 @@ std::string key_lines_of(std::string_view text) {
 }
 
 key_ptr key_of_pem(const std::string& lines) {
-  const held<BIO> in{
-    BIO_new_mem_buf(lines.data(), static_cast<int>(lines.size())), BIO_vfree};
-  // Without this function, OpenSSL would ask for a password on the terminal.
-  const auto no_password = [](char*, int, int, void*) { return -1; };
-  return adopt(
-    in ? PEM_read_bio_PrivateKey(in.get(), nullptr, no_password, nullptr)
-       : nullptr);
+  for (const auto& [label, der] : pem_blocks(lines))
+    if (label.ends_with("PRIVATE KEY")) {
+      const auto* at = octets(der);
+      return adopt(
+        d2i_AutoPrivateKey(nullptr, &at, static_cast<long>(der.size())));
+    }
+  return nullptr;
+}
+
+/// Returns the key in the output of `web-push generate-vapid-keys --json`, in a
+/// JWK, or in a JWK set with one key.
+std::string key_text_in(const json_node& x) {
+  const auto* set = x.find("keys");
+  const auto& one
+    = set != nullptr && set->items.size() == 1 ? set->items.front() : x;
+  if (one.text_of("crv") == "P-256")
+    return one.text_of("d").value_or("");
+  return one.text_of("privateKey").value_or("");
 }
 
 /// Decodes hex, base64 or base64url. Returns "" for any other text.
@@ -181,16 +194,16 @@ std::string signing_key::create_p256_text() {
 
 result<signing_key, std::string>
 signing_key::parse_p256(std::string_view text) {
-  text.remove_prefix(text.starts_with("\xef\xbb\xbf") ? 3 : 0);
-  const auto object = parse_object(text);
-  const auto lines = key_lines_of(
-    object ? object->text_of("privateKey").value_or("") : std::string{text});
-  auto key = lines.find("-----BEGIN ") == std::string::npos
+  const auto utf8 = as_utf8(text);
+  const auto object = parse_object(utf8);
+  const auto lines = key_lines_of(object ? key_text_in(*object) : utf8);
+  auto key = lines.find(pem_begin) == std::string::npos
                ? key_of_scalar(scalar_in(lines))
                : key_of_pem(lines);
   if (!key || !is_on_p256(key.get()))
-    return std::string{"it has no private P-256 key. The key must be PEM "
-                       "without a password, or 32 bytes in base64url or hex"};
+    return std::string{
+      "it has no private P-256 key. The key must be PEM "
+      "without a password, a JWK, or 32 bytes in base64url or hex"};
   return signing_key{std::move(key)};
 }
 

@@ -25,7 +25,7 @@ public:
   static std::optional<signing_key> create_p256();
 
   /// Parses a P-256 key. `text` is PEM, or 32 bytes in base64url, base64 or
-  /// hex, or a JSON object that has one of these in `privateKey`.
+  /// hex, or a JSON object that has one of these in `privateKey`, or a JWK.
   /// Errors: a description of the problem, which never quotes `text`.
   static result<signing_key, std::string> parse_p256(std::string_view text);
 

@@ -153,6 +153,8 @@ export const labels = {
   noConversations: ['The user has no conversations.', '该用户没有会话。'],
   devices: ['Devices', '设备'],
   noDevices: ['The user has no devices.', '该用户没有设备。'],
+  push: ['Push devices', '推送设备'],
+  noPushDevices: ['No device is registered for pushes.', '没有注册推送的设备。'],
   liveEvents: ['Live events', '实时事件'],
   live: ['Live', '实时'],
   watch: ['Watch', '开始观察'],

@@ -74,7 +74,7 @@ export const pushCauses: Record<string, [name: Phrase, advice: Phrase]> = {
   ],
   muted: [
     ['Chat is muted', '会话已免打扰'],
-    ['Only a mention by uid causes a push.', '只有按 UID 提及才会推送。'],
+    ['Only a mention by uid or a reply causes a push.', '只有按 UID 提及或回复才会推送。'],
   ],
   resting: [
     ['Device rests', '设备暂停推送'],
@@ -98,19 +98,22 @@ export const pushCauses: Record<string, [name: Phrase, advice: Phrase]> = {
   not_pushable: [
     ['Message causes no push', '该消息不触发推送'],
     [
-      'It has no redDot, or it is a command, an import or not in a chat.',
-      '该消息没有 redDot，或属于命令、导入的消息，或不在会话中。',
+      'It has no redDot, or it is a command, an import, a system line or not in a chat.',
+      '该消息没有 redDot，或属于命令、导入的消息、系统提示，或不在会话中。',
     ],
   ],
   large_group: [
     ['Large group', '群成员过多'],
     [
-      'Above push.members-max, only a mention by uid causes a push.',
-      '成员数超过 push.members-max 时，只有按 UID 提及才会推送。',
+      'Above push.members-max, only a mention by uid, a reply or a mention of all by the owner causes a push.',
+      '成员数超过 push.members-max 时，只有按 UID 提及、回复或群主提及所有人才会推送。',
     ],
   ],
   no_record: [
     ['No record', '没有记录'],
-    ['The push still waits, or no node remembers it.', '推送仍在等待，或各节点已没有记录。'],
+    [
+      'The push still waits, perhaps for the end of a stream, or no node remembers it.',
+      '推送仍在等待（可能在等流式消息结束），或各节点已没有记录。',
+    ],
   ],
 };

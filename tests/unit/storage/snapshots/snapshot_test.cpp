@@ -97,7 +97,7 @@ protected:
         keyed::forwarded_file_row{group, "key", "ben"});
     source.run(source.make(command::report_put{
       .id = "new", .reporter = "ben", .parts = {{.channel = group}}}));
-    source.run(source.make(command::push_put{{"ben", "id"}}));
+    source.run(source.make(command::push_options_put{{"ben", "id"}, {true}}));
     source.run(source.make(command::push_claim{{"id", "ben"}}));
     add_finished_stream(group);
     add_files(group);

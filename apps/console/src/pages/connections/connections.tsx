@@ -2,10 +2,11 @@
 import { useLayoutEffect, useRef } from 'preact/hooks';
 
 import { every, useCommand } from '../../api/polling';
-import { numberIn, type Row } from '../../api/table';
+import type { Row } from '../../api/table';
 import { option } from '../../api/words';
 import { href, hrefWith, type Params, replace } from '../../frame/routes';
 import { chosen, type Options, Select } from '../../parts/choice';
+import { deviceKind, deviceKinds } from '../../parts/device_kind';
 import { Heading } from '../../parts/heading';
 import { type Custom, type Item, List, titleOf } from '../../parts/list';
 import { NodeSelect } from '../../parts/node_select';
@@ -17,12 +18,9 @@ import { say, t, translate } from '../../text/language';
 import { names } from '../../text/names';
 import { terms } from '../../text/terms';
 
-/** By device flag. */
-const devices = ['app', 'web', 'pc'];
-
 const device = (x: Row) => (
   <>
-    {translate(terms, devices[numberIn(x.flag)] ?? 'other')}
+    {deviceKind(x)}
     <span class="detail">
       <Text value={x.device} />
     </span>
@@ -84,7 +82,7 @@ function Filters(params: Params) {
     const form = new FormData(e.currentTarget as HTMLFormElement);
     replace(hrefWith(Object.fromEntries(textFilters.map(([x]) => [x, form.get(x) as string]))));
   };
-  const flags: Options = devices.map((x, flag) => [String(flag), translate(terms, x)]);
+  const flags: Options = deviceKinds.map((x, flag) => [String(flag), translate(terms, x)]);
   const idles: Options = [30, 60, 120].map((x) => [`${x}s`, t('idleFor', x)]);
   return (
     <form ref={fields} class="tools filters" onSubmit={apply}>

@@ -6,6 +6,7 @@ import { go, href, type Params } from '../../frame/routes';
 import { Action } from '../../parts/action';
 import { State } from '../../parts/badge';
 import { Choice, chosen, Filter } from '../../parts/choice';
+import { deviceKind } from '../../parts/device_kind';
 import { Facts } from '../../parts/facts';
 import { Heading } from '../../parts/heading';
 import { UserOrChannel } from '../../parts/links';
@@ -21,7 +22,7 @@ import { format } from '../../text/format';
 import { t, translate } from '../../text/language';
 import { terms } from '../../text/terms';
 
-const tabs = ['conversations', 'devices', 'blocks', 'deny', 'allow'] as const;
+const tabs = ['conversations', 'devices', 'push', 'blocks', 'deny', 'allow'] as const;
 
 // Below, `user` is the uid as a word of a command line.
 
@@ -75,6 +76,28 @@ function Devices({ user }: { user: string }) {
             'token',
             'updated',
             'sessions',
+          ]}
+        />
+      )}
+    </Panel>
+  );
+}
+
+function PushDevices({ user }: { user: string }) {
+  const answer = useCommand(`user ${user} push`, every.slow);
+  return (
+    <Panel id="push" answer={answer} empty={t('noPushDevices')}>
+      {(table) => (
+        <List
+          table={table}
+          columns={[
+            'provider',
+            { name: 'device', title: 'id' },
+            { name: 'flag', title: 'device', show: deviceKind },
+            'service',
+            'app',
+            'options',
+            'registered',
           ]}
         />
       )}
@@ -217,6 +240,7 @@ export function UserPage({ uid = '' }: Params) {
                 'last_seen',
                 'last_logout',
                 'devices',
+                'push_devices',
                 'ban',
                 'send_ban',
                 'allow_stranger',
@@ -237,6 +261,8 @@ export function UserPage({ uid = '' }: Params) {
         <Conversations user={user} />
       ) : tab === 'devices' ? (
         <Devices user={user} />
+      ) : tab === 'push' ? (
+        <PushDevices user={user} />
       ) : tab === 'blocks' ? (
         <Blocks user={user} />
       ) : (

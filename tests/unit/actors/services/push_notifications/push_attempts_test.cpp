@@ -14,7 +14,7 @@ using providers::action;
 class push_attempts_test : public testing::Test {
 protected:
   push_attempts_test() {
-    feeds.steady_ms = [this] { return now_ms; };
+    feeds.now_ms = feeds.steady_ms = [this] { return now_ms; };
     feeds.run = [](const std::function<void()>& f) { f(); };
     feeds.post
       = [this](auto, const auto&, const auto& done) { posts.push_back(done); };
@@ -28,7 +28,7 @@ protected:
              push_provider provider = push_provider::apns) {
     attempts.start(
       std::move(x),
-      {.uid = "ben", .id = device, .provider = provider, .fallback = "New"},
+      {{.uid = "ben", .id = device, .provider = provider, .fallback = "New"}},
       {});
   }
 
@@ -53,7 +53,8 @@ protected:
   std::vector<outbound::response_fun> posts;
   webhooks::feed_services feeds;
   push_services services{feeds, {}, {}};
-  push_attempts attempts{services};
+  shown_pushes shown;
+  push_attempts attempts{services, shown};
 };
 
 TEST_F(push_attempts_test, retries_after_the_delay_and_counts_the_attempts) {
@@ -79,9 +80,17 @@ TEST_F(push_attempts_test, does_not_repeat_a_push_after_a_newer_one) {
   EXPECT_TRUE(due_at(10'000).empty());
 }
 
+TEST_F(push_attempts_test, repeats_a_mention_after_newer_small_talk) {
+  start({"ben", test::pushed_group, {test::waiting_mention(1)}});
+  respond({action::retry, 10'000, 500});
+  start(message(2));
+  respond({action::done, 0, 200});
+  EXPECT_EQ(test::pushed_ranges(due_at(10'000).at(0).all), "1");
+}
+
 TEST_F(push_attempts_test, lets_new_pushes_wait_for_retry_after) {
   start(message(1));
-  respond({action::retry, 60'000, 429});
+  respond({action::retry, 60'000, 429, "", true});
   start(message(2));
   EXPECT_EQ(jobs.size(), 1U);
   EXPECT_TRUE(due_at(59'999).empty());

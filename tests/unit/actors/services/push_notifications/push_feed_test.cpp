@@ -1,5 +1,7 @@
 #include "actors/services/push_notifications/push_feed.hpp"
 #include "messages/tables/feature_rows.hpp"
+#include "messages/wire/frame.hpp"
+#include "tests/unit/actors/services/push_notifications/push_samples.hpp"
 #include "tests/unit/actors/webhooks/feed_world.hpp"
 
 namespace jindou::actors::device_push {
@@ -22,6 +24,7 @@ protected:
     of.stats = stats;
     auto x = std::make_unique<push_feed>(of, logs_now(webhooks::hook::push));
     react = x->reaction_inlet();
+    changes = x->inbox();
     restart(std::move(x));
   }
 
@@ -30,6 +33,22 @@ protected:
     res.stored.body.flags = command::append_flags::red_dot;
     res.stored.body.payload = R"({"type":1,"content":"hi"})";
     return res;
+  }
+
+  logged_message& begin_stream() {
+    auto& res = say({channel_type::person, "bot@ben"});
+    res.stored.body.from_uid = "bot";
+    res.stored.body.setting = wire::setting::stream;
+    res.stored.body.client_msg_no = "answer";
+    return res;
+  }
+
+  /// Stops the feed in the orderly way, and starts another.
+  void stop_and_start() {
+    stopping = true;
+    pass(0);
+    ASSERT_TRUE(tested->drained());
+    start();
   }
 
   record::log_index position() {
@@ -42,19 +61,31 @@ protected:
   errc store_error = errc::none;
   std::shared_ptr<push_stats> stats = std::make_shared<push_stats>();
   std::function<void(command::reaction_put)> react;
+  std::shared_ptr<change_inbox> changes;
+  std::vector<stream_state> streams;
+  /// The chat that ben has not read, if its id is set.
+  channel_key unread;
+  bool wants_updates = false;
+  std::size_t queries = 0;
 
 private:
   void answer(const fetch_each<fetch_rows>& x) const {
-    const push_registration row{.uid = "ben",
-                                .id = "1",
-                                .provider = push_provider::webhook,
-                                .fallback = "New",
-                                .registered = static_cast<std::uint64_t>(now)};
-    const auto own = keyed::rows_with<push_registration>(row.uid).start;
+    using keyed::push_options_row;
+    using keyed::push_registration_row;
+    const push_registration_row row{.uid = "ben",
+                                    .id = "1",
+                                    .provider = push_provider::webhook,
+                                    .fallback = "New",
+                                    .registered
+                                    = static_cast<std::uint64_t>(now)};
+    const push_options_row options{"ben", "1", {wants_updates}};
+    const auto own = keyed::rows_with<push_registration_row>(row.uid);
     std::vector<std::vector<keyed::row_values>> res;
     res.reserve(x.queries.size());
     for (const auto& one : x.queries)
-      res.emplace_back(one.range.start == own ? 1 : 0, keyed::values_of(row));
+      res.emplace_back(one.range.start == own.start ? 1 : 0,
+                       one.range.of == own.of ? keyed::values_of(row)
+                                              : keyed::values_of(options));
     x.answer->answer(std::move(res));
   }
 
@@ -62,6 +93,7 @@ private:
     std::vector<push_facts> res;
     for (const auto& question : x.questions) {
       res.push_back({.error = store_error, .may_read = true});
+      res.back().counts = question.channel == unread;
       for (const auto& one : question.items)
         res.back().items.push_back({false, one.is_reaction ? "+" : ""});
     }
@@ -70,6 +102,7 @@ private:
 
   void ask_applier(look_up_ptr query) override {
     const auto* x = &query->what;
+    queries += std::holds_alternative<log_page_request>(*x) ? 0 : 1;
     if (const auto* rows = std::get_if<fetch_each<fetch_rows>>(x))
       answer(*rows);
     else if (const auto* facts = std::get_if<fetch_push_facts>(x))
@@ -80,7 +113,9 @@ private:
     else if (const auto* group = std::get_if<fetch_member_facts>(x))
       group->answer->answer(member_facts{.member_count = 2});
     else if (const auto* chats = std::get_if<fetch_badge_page>(x))
-      chats->answer->answer(badge_page{});
+      chats->answer->answer(badge_page{{{1, !unread.id.empty(), unread}}});
+    else if (const auto* events = std::get_if<fetch_streams>(x))
+      events->answer->answer(std::vector(1, streams));
     else
       feed_world::ask_applier(std::move(query));
   }
@@ -113,6 +148,130 @@ TEST_F(push_feed_test, leaves_waiting_messages_to_the_next_leader) {
   logs[1].led = true;
   pass(1'000);
   EXPECT_EQ(requests, 1U);
+}
+
+TEST_F(push_feed_test, holds_no_position_for_a_throttled_device) {
+  response = 429;
+  say();
+  pass(1'000);
+  const auto index = say({channel_type::person, "ben@ann"}).index;
+  pass(3'000);
+  EXPECT_GE(position(), index);
+  response = 200;
+  pass(80'000);
+  EXPECT_EQ(taken.size(), 2U);
+}
+
+TEST_F(push_feed_test, sends_waiting_pushes_at_a_stop_and_repeats_none) {
+  connected = true;
+  say();
+  pass(200);
+  stop_and_start();
+  EXPECT_EQ(taken.size(), 1U);
+  pass(20'000);
+  EXPECT_EQ(taken.size(), 1U);
+}
+
+TEST_F(push_feed_test, starts_no_push_late_in_a_stop) {
+  response = hang;
+  for (int i = 0; i < 99; ++i)
+    say({channel_type::person, "ben@" + std::to_string(i)});
+  pass(200);
+  stopping = true;
+  pass(3'100);
+  const auto started = requests;
+  for (const auto& done : std::exchange(hanging, {}))
+    done({200});
+  pass(0);
+  EXPECT_LT(started, 99U);
+  EXPECT_EQ(requests, started);
+  EXPECT_TRUE(tested->drained());
+}
+
+TEST_F(push_feed_test, leaves_a_push_to_the_next_start_if_its_check_fails) {
+  store_error = errc::unavailable;
+  say();
+  pass(200);
+  stop_and_start();
+  store_error = errc::none;
+  pass(2'000);
+  EXPECT_EQ(taken.size(), 1U);
+}
+
+TEST_F(push_feed_test, rings_a_stream_once_across_restarts_and_no_other_again) {
+  test::edit(services.config)->push.preview_on = true;
+  const auto channel = begin_stream().channel;
+  say();
+  pass(3'000);
+  start();
+  pass(3'000);
+  stop_and_start();
+  pass(3'000);
+  ASSERT_EQ(taken.size(), 1U);
+  streams = test::one_stream(stream_status::closed, "At nine");
+  changes->add(channel, "");
+  pass(3'000);
+  start();
+  pass(90'000);
+  ASSERT_EQ(taken.size(), 2U);
+  EXPECT_EQ(taken[1]["body"], "At nine");
+  EXPECT_EQ(logs[1].values.at("device-push").find('+'), std::string::npos);
+}
+
+TEST_F(push_feed_test, rings_a_silent_stream_after_a_minute) {
+  begin_stream();
+  pass(59'000);
+  EXPECT_EQ(requests, 0U);
+  pass(2'000);
+  EXPECT_EQ(requests, 1U);
+}
+
+TEST_F(push_feed_test, lowers_the_badge_after_a_throttle_and_writes_nothing) {
+  wants_updates = true;
+  const auto chat = unread = say().channel;
+  pass(20'000);
+  const auto entries = logs[1].entries.size();
+  unread = {};
+  response = 429;
+  changes->add(chat, "ben");
+  pass(30'000);
+  EXPECT_EQ(requests, 2U);
+  response = 200;
+  pass(60'000);
+  ASSERT_EQ(taken.size(), 2U);
+  EXPECT_EQ(taken[0]["badge"], 1);
+  EXPECT_EQ(taken[1]["badge"], 0);
+  EXPECT_EQ(logs[1].entries.size(), entries);
+}
+
+TEST_F(push_feed_test, makes_no_query_for_a_mark_that_changes_no_badge) {
+  wants_updates = true;
+  const auto chat = say().channel;
+  pass(20'000);
+  queries = 0;
+  for (const auto* uid : {"ann", "ben"})
+    changes->add(chat, uid);
+  pass(20'000);
+  EXPECT_EQ(queries, 0U);
+}
+
+TEST_F(push_feed_test, gives_up_an_update_that_always_fails) {
+  wants_updates = true;
+  const auto chat = unread = say().channel;
+  pass(1'000);
+  unread = {};
+  response = 500;
+  changes->add(chat, "ben");
+  pass(14'400'000);
+  EXPECT_EQ(requests, 2U + shown_pushes::retries_max);
+}
+
+TEST(parked_entries_test, leave_the_position_readable_for_earlier_releases) {
+  using webhooks::log_progress;
+  const auto text = log_progress{.passed = 9, .parked = {3, 7}}.encode();
+  EXPECT_EQ(text, "9@0+3+7");
+  EXPECT_EQ(log_progress::decode(text, 9).encode(), text);
+  EXPECT_EQ(log_progress::decode("9@0+0+3+10+x+4", 9).encode(), "9@0+3");
 }
 
 TEST_F(push_feed_test, ends_the_retries_after_an_hour) {

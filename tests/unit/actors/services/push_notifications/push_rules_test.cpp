@@ -1,4 +1,5 @@
 #include "actors/services/push_notifications/push_content.hpp"
+#include "actors/services/push_notifications/push_mentions.hpp"
 #include "actors/services/push_notifications/push_rules.hpp"
 #include "tests/unit/actors/services/push_notifications/push_samples.hpp"
 
@@ -22,6 +23,20 @@ TEST(push_rules_test, considers_only_chat_messages_with_red_dot) {
        {channel_type::live, channel_type::data, channel_type::temp})
     EXPECT_FALSE(can_cause_push({type, "x"}, red_dot));
   EXPECT_FALSE(can_cause_push({channel_type::group, "x____cmd"}, red_dot));
+}
+
+TEST(push_rules_test, leaves_out_only_the_group_lines_of_the_system) {
+  const auto rings = [](std::string_view from, std::string_view payload) {
+    command::append_message x;
+    x.flags = command::append_flags::red_dot;
+    x.from_uid = from;
+    x.payload = payload;
+    return can_cause_push(pushed_group, x);
+  };
+  EXPECT_FALSE(rings("____system", R"({"type":1100})"));
+  EXPECT_FALSE(rings("", R"({"type":1100})"));
+  EXPECT_TRUE(rings("____system", R"({"type":1101})"));
+  EXPECT_TRUE(rings("ann", R"({"type":1100})"));
 }
 
 TEST(push_rules_test, names_all_members_but_the_sender) {
@@ -64,9 +79,10 @@ std::string decided(std::vector<waiting_push> all, push_facts facts,
   std::string text;
   for (const auto& [one, why] : res.skipped)
     text.append(skip_cause_names[static_cast<std::size_t>(why)]).append(" ");
-  return text
-         + (res.chosen ? pushed_ranges({merged_into(x.all, *res.chosen)})
-                       : "-");
+  if (!res.chosen)
+    return text + '-';
+  text += pushed_ranges({take_chosen(x.all, *res.chosen)});
+  return x.all.empty() ? text : text + ", then " + pushed_ranges(x.all);
 }
 
 TEST(push_rules_test, skips_a_push_for_each_objection) {
@@ -97,6 +113,29 @@ TEST(push_rules_test, lets_a_mention_pass_a_mute_but_not_a_block) {
   EXPECT_EQ(decided(all, {.may_read = true, .items = {{true}}}), "blocked 2");
 }
 
+TEST(push_rules_test, prefers_a_mention_to_later_small_talk) {
+  const auto to_all = test::with_message(
+    waiting_message(3), [](auto& x) { x.mentions_all = true; });
+  EXPECT_EQ(decided({waiting_message(1), test::waiting_mention(2), to_all,
+                     waiting_message(4)},
+                    {.may_read = true}),
+            "1-2, then 3 4");
+  EXPECT_EQ(decided({to_all, waiting_message(4)}, {.may_read = true}),
+            "3, then 4");
+  EXPECT_EQ(decided({to_all}, {.may_read = true, .muted = true}), "muted -");
+}
+
+TEST(push_rules_test, counts_only_a_mark_after_the_end_of_a_stream) {
+  std::vector all{waiting_message(1)};
+  all[0].marks_from_ms = 50;
+  push_facts facts{.may_read = true, .read_to = 1, .marked_ms = 49};
+  EXPECT_EQ(decided(all, facts), "1");
+  facts.marked_ms = 50;
+  EXPECT_EQ(decided(all, facts), "read -");
+  EXPECT_EQ(decided(all, {.may_read = true, .read_to = 1, .deleted_to = 1}),
+            "read -");
+}
+
 TEST(push_rules_test, gives_a_reader_the_delay_for_each_message) {
   const std::vector all{waiting_message(1, "ann", 10),
                         waiting_message(2, "ann", 20)};
@@ -120,13 +159,40 @@ TEST(push_rules_test, counts_the_badge_among_the_newest_100_chats) {
   std::vector<badge_chat> all;
   for (message_id id = 1; id <= 150; ++id)
     all.push_back({id, id <= 53});
-  EXPECT_EQ(badge_of(all), 3U);
+  EXPECT_EQ(counted_among(all).size(), 3U);
 }
 
-TEST(push_content_test, previews_only_the_content_of_a_text) {
+TEST(push_mentions_test, counts_a_reply_as_one_of_the_mentioned_uids) {
+  using uids = std::vector<std::string>;
+  EXPECT_EQ(push_mentions_in(R"({"reply":{"payload":{"from_uid":"x"},
+    "from_uid":"ben","from_name":"y"},"mention":{"uids":["cem"]}})")
+              .uids,
+            (uids{"cem", "ben"}));
+  for (const auto* other :
+       {R"({"reply":{"from_uid":["ben"]}})", R"({"reply":["from_uid","ben"]})",
+        R"({"a":{"reply":{"from_uid":"ben"}}})", R"({"reply":{"from_uid":""}})",
+        R"({"reply":1,"b":{"from_uid":"ben"}})", R"({"reply":{"from_uid":"b")"})
+    EXPECT_EQ(push_mentions_in(other).uids, uids{}) << other;
+  std::string full = R"({"reply":{"from_uid":"ben"},"mention":{"uids":[0)";
+  for (int i = 0; i < 50; ++i)
+    full += ",\"" + std::to_string(i) + '"';
+  EXPECT_EQ(push_mentions_in(full + "]}}").uids.size(), 50U);
+  EXPECT_TRUE(push_mentions_in(R"({"mention":{"all":1}})").all);
+}
+
+TEST(push_content_test, previews_no_private_stream) {
+  auto all = test::one_stream(stream_status::open, "b");
+  EXPECT_EQ(preview_of(R"({"content":"a"})", all), "b");
+  all[0].visibility = "private";
+  EXPECT_EQ(preview_of(R"({"content":"a"})", all), "a");
+}
+
+TEST(push_content_test, previews_the_content_of_any_type) {
   EXPECT_EQ(preview_of(R"({"type":1,"content":"a\nb"})"), "a\nb");
-  for (const auto* other : {R"({"type":2,"content":"a"})", R"({"content":"a"})",
-                            R"({"type":1,"content":7})", "plain", ""})
+  EXPECT_EQ(preview_of(R"({"type":2,"content":"caption"})"), "caption");
+  EXPECT_EQ(preview_of(R"({"type":"order","content":"Paid"})"), "Paid");
+  for (const auto* other :
+       {R"({"type":2,"url":"a"})", R"({"type":1,"content":7})", "plain", ""})
     EXPECT_EQ(preview_of(other), "") << other;
   const std::string start(511, 'a');
   EXPECT_EQ(preview_of(R"({"type":1,"content":")" + start + "é\"}"), start);
@@ -137,7 +203,11 @@ TEST(push_content_test, shows_names_or_ids_and_has_a_tag_for_each_receiver) {
   const auto named = content_of(*message, "ben", {"Team", "Ann", "hi"});
   EXPECT_EQ(named.title + '|' + named.body, "Team|Ann: hi");
   const auto plain = content_of(*message, "cem", {});
-  EXPECT_EQ(plain.title + '|' + plain.body, "team|");
+  EXPECT_EQ(plain.title + '|' + plain.body, "ann|");
+  const auto notice = waiting_message(7, "____system").message;
+  EXPECT_EQ(content_of(*notice, "ben", {"Team", "", "hi"}).body, "hi");
+  EXPECT_EQ(content_of(*notice, "ben", {}).title, "");
+  EXPECT_NE(content_of(*message, "ben", {}, true).tag, named.tag);
   EXPECT_NE(named.tag, plain.tag);
   const push_message direct{{channel_type::person, "ben@ann"}, 1, 1, "ann"};
   const auto own = content_of(direct, "ben", {"", "Ann", "hi", "+"});

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "actors/services/push_notifications/push_work.hpp"
+#include "messages/log/state/message_event.hpp"
 
 #include <memory>
 #include <string>
@@ -22,13 +23,36 @@ waiting_message(message_seq seq, std::string from = "ann",
           nullptr, due_ms, seq};
 }
 
+/// Returns `x` after `change` was applied to a copy of its message.
+inline actors::device_push::waiting_push
+with_message(actors::device_push::waiting_push x, const auto& change) {
+  auto changed = *x.message;
+  change(changed);
+  x.message = std::make_shared<decltype(changed)>(changed);
+  return x;
+}
+
+inline actors::device_push::waiting_push waiting_mention(message_seq seq) {
+  auto res = waiting_message(seq);
+  res.mentioned = true;
+  return res;
+}
+
 inline actors::device_push::waiting_push waiting_reaction(message_seq seq) {
-  auto res = waiting_message(seq, "cem");
-  auto changed = *res.message;
-  changed.is_reaction = true;
-  res.message = std::make_shared<decltype(changed)>(changed);
+  auto res = with_message(waiting_message(seq, "cem"),
+                          [](auto& x) { x.is_reaction = true; });
   res.first_seq = 0;
   return res;
+}
+
+/// Returns the streams of a message that has only the main one.
+inline std::vector<stream_state> one_stream(stream_status status,
+                                            const std::string& text) {
+  stream_state x;
+  x.key = main_stream;
+  x.status = status;
+  x.snapshot = R"({"text":")" + text + "\"}";
+  return {x};
 }
 
 /// Returns the ranges of messages, such as "1 2-4".

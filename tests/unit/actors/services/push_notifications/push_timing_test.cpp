@@ -1,7 +1,9 @@
 #include "actors/services/push_notifications/chat_pacer.hpp"
 #include "actors/services/push_notifications/device_limits.hpp"
+#include "actors/services/push_notifications/large_mentions.hpp"
 #include "actors/services/push_notifications/push_stats.hpp"
 #include "actors/services/push_notifications/retry_queue.hpp"
+#include "actors/services/push_notifications/waiting_streams.hpp"
 #include "tests/unit/actors/services/push_notifications/push_samples.hpp"
 
 #include <gtest/gtest.h>
@@ -48,9 +50,7 @@ TEST(chat_pacer_test, becomes_due_in_a_chat_that_never_pauses) {
 TEST(chat_pacer_test, lets_no_flood_replace_a_mention_or_another_sender) {
   chat_pacer x;
   x.add("ben", waiting_message(1, "troll"));
-  auto mention = waiting_message(2);
-  mention.mentioned = true;
-  x.add("ben", mention);
+  x.add("ben", test::waiting_mention(2));
   x.add("ben", waiting_message(3, "cem"));
   for (message_seq i = 4; i <= 9; ++i) {
     x.add("ben", waiting_message(i, "troll"));
@@ -113,6 +113,93 @@ TEST(retry_queue_test, drops_the_oldest_push_at_its_limit) {
   const auto dropped = x.add(push_to_device("c", 1), 20);
   ASSERT_EQ(dropped.size(), 1U);
   EXPECT_EQ(dropped[0].device, "a");
+}
+
+TEST(retry_queue_test, lets_one_device_lose_only_its_own_small_talk) {
+  retry_queue x{200 * queued_bytes_of(push_to_device("a", 1))};
+  x.add(push_to_device("other", 1), 0);
+  auto mention = push_to_device("slow", 1);
+  mention.all = {test::waiting_mention(1)};
+  x.add(mention, 0);
+  x.add(push_to_device("slow", 2), 0);
+  std::vector<message_seq> dropped;
+  for (message_seq i = 3; i <= 500; ++i) {
+    auto one = push_to_device("slow", i);
+    one.channel.id = std::to_string(i);
+    for (const auto& lost : x.add(one, 0)) {
+      EXPECT_EQ(lost.device, "slow");
+      dropped.push_back(lost.all[0].message->seq);
+    }
+  }
+  ASSERT_EQ(dropped.size(), 400U);
+  EXPECT_EQ(dropped.front(), 2U);
+}
+
+class waiting_streams_test : public testing::Test {
+protected:
+  waiting_streams_test() {
+    x.add({waiting_message(1)}, {});
+  }
+
+  /// Looks at the stream whenever that is due, and returns when its wait ends.
+  std::int64_t run_until(std::int64_t end_ms) {
+    for (; now_ms <= end_ms; now_ms += 100)
+      for (const auto& one : x.take_due(now_ms, 9))
+        if (const auto res = x.note(*one, streams, {now_ms, now_ms}))
+          return res->push.message->sent_ms;
+    return -1;
+  }
+
+  waiting_streams x;
+  std::vector<stream_state> streams = test::one_stream(stream_status::open, "");
+  std::int64_t now_ms = 0;
+};
+
+TEST_F(waiting_streams_test, ends_the_wait_soon_after_the_end_of_the_stream) {
+  EXPECT_EQ(run_until(3'000), -1);
+  streams[0].status = stream_status::closed;
+  x.on_change(test::pushed_group);
+  EXPECT_EQ(run_until(99'000), 3'100);
+  EXPECT_EQ(run_until(199'000), -1);
+  EXPECT_EQ(x.bytes(), 0U);
+}
+
+TEST_F(waiting_streams_test, ends_the_wait_a_minute_after_the_last_event) {
+  EXPECT_EQ(run_until(55'000), -1);
+  streams[0].text.resize(1);
+  EXPECT_EQ(run_until(999'000), 120'000);
+}
+
+TEST_F(waiting_streams_test, waits_for_an_hour_at_most) {
+  std::int64_t res = -1;
+  for (; res < 0 && now_ms < 9'000'000; res = run_until(now_ms + 20'000))
+    ++streams[0].seq;
+  EXPECT_EQ(res, 3'610'000);
+}
+
+TEST(large_mentions_test, allows_a_group_six_in_any_hour) {
+  large_mentions x;
+  for (std::int64_t i = 0; i < 6; ++i)
+    EXPECT_TRUE(x.add({waiting_message(1)}, i));
+  EXPECT_FALSE(x.add({waiting_message(1)}, 3'599'999));
+  EXPECT_TRUE(x.add({test::with_message(waiting_message(1),
+                                        [](auto& y) { y.channel.id = "b"; })},
+                    3'599'999));
+  EXPECT_TRUE(x.add({waiting_message(1)}, 3'600'000));
+  EXPECT_FALSE(x.add({waiting_message(1)}, 3'600'000));
+}
+
+TEST(large_mentions_test, passes_one_page_at_a_time) {
+  large_mentions x;
+  x.add({waiting_message(1), {"ben"}}, 0);
+  std::vector<list_member> page{{"ann"}, {"ben"}};
+  page.resize(large_mentions::page_size, {"cem"});
+  EXPECT_EQ(x.pass(x.take_due(0).value(), page).size(), 48U);
+  EXPECT_FALSE(x.take_due(99));
+  const auto next = x.take_due(100).value();
+  EXPECT_EQ(next.after, "cem");
+  EXPECT_EQ(x.pass(next, {{"dan"}}).size(), 1U);
+  EXPECT_FALSE(x.take_due(200));
 }
 
 TEST(device_limits_test, allows_60_attempts_in_any_minute) {

@@ -44,6 +44,14 @@ outbound::response granted(const std::string& token) {
   return {200, R"({"expires_in":3600,"access_token":")" + token + R"("})"};
 }
 
+/// Returns ASCII as Windows PowerShell writes it.
+std::string in_utf16(std::string_view text) {
+  std::string res = "\xff\xfe";
+  for (const auto c : text)
+    res.append({c, '\0'});
+  return res;
+}
+
 TEST(signing_key_test, reads_a_key_in_each_common_form) {
   const auto pem = pem_of_new_key("P-256");
   const auto key = *signing_key::parse_p256(pem);
@@ -52,7 +60,10 @@ TEST(signing_key_test, reads_a_key_in_each_common_form) {
   for (const auto& text :
        {with_line_ends(pem, "\r\n  "), with_line_ends(pem, "\\n"), line,
         "\xef\xbb\xbf# push\r\n " + line + " \r\n\n", hex_of(as_bytes(raw)),
-        wire::base64_encode(as_bytes(raw)),
+        wire::base64_encode(as_bytes(raw)), with_line_ends(pem, " "),
+        with_line_ends(pem, ""), '"' + with_line_ends(pem, "\\r\\n") + '"',
+        in_utf16(pem), in_utf16(line),
+        R"({"keys":[{"kty":"EC","crv":"P-256","d":")" + line + R"("}]})",
         R"({"publicKey":"x","privateKey":")" + line + R"("})"}) {
     const auto x = signing_key::parse_p256(text);
     ASSERT_TRUE(x) << text;
@@ -112,7 +123,7 @@ TEST(push_credentials_test, reuses_a_vapid_token_for_six_hours_per_origin) {
 }
 
 TEST(push_credentials_test, renews_the_token_of_apns_after_40_minutes) {
-  const apns_settings apple{new_push_key(), "K", "T", "", {}};
+  const apns_settings apple{new_push_key(), "K", "T", {}, {}};
   apns_token x;
   const auto first = x.current(apple, 100);
   EXPECT_EQ(x.current(apple, 2'499), first);
@@ -121,7 +132,7 @@ TEST(push_credentials_test, renews_the_token_of_apns_after_40_minutes) {
 }
 
 TEST(push_credentials_test, replaces_an_expired_token_once_in_20_minutes) {
-  const apns_settings apple{new_push_key(), "K", "T", "", {}};
+  const apns_settings apple{new_push_key(), "K", "T", {}, {}};
   apns_token x;
   const auto first = x.current(apple, 0);
   EXPECT_TRUE(x.renew(first, 10));
@@ -196,6 +207,7 @@ TEST(provider_settings_test, names_the_option_that_is_wrong) {
     {&push::web_hosts, "*", "push.web-hosts"},
     {&push::private_networks, "all", "push.private-networks"},
     {&push::apns_topic, "", "push.apns-topic"},
+    {&push::apns_topic, "com.a com.b", "push.apns-topic"},
     {&push::apns_url, "http://a.example", "push.apns-url"},
     {&push::apns_sandbox_key_file, "key", "push.apns-sandbox-key-id"},
     {&push::fcm_key_file, "key", "push.fcm-key-file: key: it must be the JSON"},

@@ -90,6 +90,16 @@ TEST(response_table_test, retries_429_and_no_response_for_all_providers) {
        {{0}, action::retry, 10'000}});
 }
 
+TEST(response_table_test, waits_if_edge_throttles_with_406) {
+  const outbound::response edge{.status = 406, .retry_after_s = 900};
+  expect_cells(service::webpush,
+               {{edge, action::retry, 900'000}, {{406}, action::drop}});
+  expect_cells(service::fcm, {{edge, action::drop}});
+  EXPECT_TRUE(outcome_of({}, edge, 0).throttled);
+  EXPECT_TRUE(outcome_of({}, {429}, 0).throttled);
+  EXPECT_FALSE(outcome_of({}, {503}, 0).throttled);
+}
+
 TEST(response_table_test, doubles_the_delay_and_adds_jitter) {
   const auto delay_ms = [](unsigned retries, double jitter) {
     return outcome_of({{}, {}, retries}, {500}, jitter).delay_ms;

@@ -1,0 +1,49 @@
+#pragma once
+
+#include "actors/services/push_notifications/push_rules.hpp"
+
+#include <deque>
+
+namespace jindou::actors::device_push {
+
+/// Paces the mentions of all in groups above `push.members-max`. Their members
+/// get the push page by page, so the pushes of other chats do not wait. Pure.
+class large_mentions {
+public:
+  /// All groups together get one page in this time: 500 members per second.
+  static constexpr std::int64_t page_ms = 100;
+  static constexpr std::size_t page_size = 50;
+
+  /// The number of mentions in an hour, of all groups.
+  static constexpr std::size_t hourly_max = 1'000;
+
+  struct mention {
+    arrival what;
+    /// The members up to this uid have got it.
+    std::string after = {};
+  };
+
+  /// Returns false beyond the limit of the group, or of all groups.
+  bool add(arrival x, std::int64_t now_ms);
+
+  /// Removes the mention whose turn it is, if a page is due.
+  std::optional<mention> take_due(std::int64_t now_ms);
+
+  /// Returns the receivers in `page`, which has the members after `x.after`.
+  /// Those whom the message names get their push in the usual way. Unless this
+  /// was the last page, `x` waits for its next turn.
+  std::vector<std::string> pass(mention x, std::vector<list_member> page);
+
+  /// Lets `x` wait for its next turn.
+  void put_back(mention x) {
+    waiting_.push_back(std::move(x));
+  }
+
+private:
+  /// The time and the group of each mention of the last hour.
+  std::deque<std::pair<std::int64_t, channel_key>> recent_;
+  std::deque<mention> waiting_;
+  std::int64_t next_ms_ = 0;
+};
+
+} // namespace jindou::actors::device_push

@@ -1,0 +1,31 @@
+#include "actors/services/push_notifications/updates/change_inbox.hpp"
+
+namespace jindou::actors::device_push {
+
+void change_inbox::add(const std::vector<chat_change>& all) {
+  using kind = chat_change::kind;
+  for (const auto& x : all)
+    if (x.what == kind::extras || x.what == kind::reading
+        || x.what == kind::settings || x.what == kind::listing)
+      add(x.channel, x.uid);
+}
+
+void change_inbox::add(const channel_key& channel, std::string_view uid) {
+  const std::lock_guard guard{mx_};
+  auto& all = held_.all;
+  if (!all.empty() && all.back().first == channel && all.back().second == uid)
+    return;
+  if (held_.bytes >= bytes_max) {
+    ++held_.dropped;
+    return;
+  }
+  held_.bytes += 128 + channel.id.size() + uid.size();
+  all.emplace_back(channel, uid);
+}
+
+change_inbox::contents change_inbox::take() {
+  const std::lock_guard guard{mx_};
+  return std::exchange(held_, {});
+}
+
+} // namespace jindou::actors::device_push
