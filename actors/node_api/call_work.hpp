@@ -14,6 +14,10 @@ struct call_work {
   static constexpr std::size_t bytes_per_member = 300;
   static constexpr std::size_t uid_copies = 4;
 
+  /// A line about a change of a group counts as four more calls. So a user who
+  /// keeps joining and leaving is no louder than one who sends messages.
+  static constexpr std::size_t bytes_per_line = std::size_t{16} << 10U;
+
   std::size_t rows_read = 0;
   /// The size of the messages that were read.
   std::size_t bytes_read = 0;

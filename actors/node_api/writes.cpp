@@ -99,24 +99,29 @@ waiting<result<void>> note_read(node_call& call, const std::string& uid,
 }
 
 waiting<result<void>> carry_out(node_call& call, channel_order order) {
+  co_return first_error(co_await carry_out_for_results(call, std::move(order)));
+}
+
+waiting<result<applied_list>> carry_out_for_results(node_call& call,
+                                                    channel_order order) {
   if (order.commands.empty())
-    co_return result<void>{};
+    co_return applied_list{};
   const auto owner = data_owner::channel(order.channel);
   call.note_change(owner);
   // The channel actor reads the last sequence number for new subscribers.
   if (auto here = co_await call.catch_up(owner); !here)
-    co_return here;
+    co_return here.error();
   if (auto done
       = co_await prepare_succession(call, order.channel, order.commands);
       !done)
-    co_return done;
+    co_return done.error();
   call.extend_deadline(time_per_command * order.commands.size());
   for (const auto& x : order.commands) {
     count_members<command::group_create>(call.work, x);
     count_members<command::group_add>(call.work, x);
     count_members<command::group_remove>(call.work, x);
   }
-  co_return first_error(co_await call.ask_channel(std::move(order)));
+  co_return co_await call.ask_channel(std::move(order));
 }
 
 waiting<result<void>> change_flag(node_call& call, channel_key channel,

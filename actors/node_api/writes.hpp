@@ -30,6 +30,11 @@ waiting<result<void>> note_read(node_call& call, const std::string& uid,
 /// commands is done at once. It calls `node_call::note_change`.
 waiting<result<void>> carry_out(node_call& call, channel_order order);
 
+/// The same, with the result of each command.
+/// Errors: only those of the proposal.
+waiting<result<applied_list>> carry_out_for_results(node_call& call,
+                                                    channel_order order);
+
 /// Sets or clears one flag of a channel, and keeps the others. `seen` has the
 /// flags that the caller has read. It calls `node_call::note_change`.
 /// Errors: `errc::busy` if other calls keep changing the flags.

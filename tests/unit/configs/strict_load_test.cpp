@@ -182,7 +182,7 @@ TEST(strict_load_test, loads_the_file_that_make_run_uses) {
   EXPECT_TRUE(validate(x));
   EXPECT_TRUE(x.search.on);
   EXPECT_TRUE(x.demo.on && x.demo.signer_on && x.client_api.groups_on);
-  EXPECT_TRUE(x.moderation.on);
+  EXPECT_TRUE(x.moderation.on && x.client_api.group_lines_on);
   EXPECT_EQ(x.files.dir, "files");
   x.files.dir.clear();
   x.moderation.on = false;

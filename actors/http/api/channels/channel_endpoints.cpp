@@ -2,6 +2,7 @@
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/http/api/request_fields.hpp"
 #include "actors/http/api/routes.hpp"
+#include "actors/http/api/social/line_writes.hpp"
 #include "actors/http/api/social/social_actions.hpp"
 #include "actors/http/server/query.hpp"
 #include "actors/node_api/reads.hpp"
@@ -84,7 +85,7 @@ constexpr route channel_rows[]{
     .for_users(user_access::named_channel, member_change_fields)
     .with_user_handler(steps<parse_group_add, add_to_group>),
   route::write("/channel/subscriber_remove",
-               steps<parse_subscriber_remove, carry_out, ok_json>)
+               steps<parse_subscriber_remove, carry_out_with_lines, ok_json>)
     .for_users(user_access::named_channel, member_change_fields)
     .with_user_handler(steps<parse_group_remove, remove_from_group>),
   route::write("/channel/subscriber_remove_all",

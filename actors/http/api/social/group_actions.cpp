@@ -2,11 +2,11 @@
 #include "actors/http/api/content_rules.hpp"
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/http/api/routes.hpp"
+#include "actors/http/api/social/line_writes.hpp"
 #include "actors/http/api/social/social_actions.hpp"
 #include "actors/node_api/reads.hpp"
 #include "actors/node_api/social_reads.hpp"
 #include "actors/node_api/write_access.hpp"
-#include "actors/node_api/writes.hpp"
 #include "actors/sessions/session_events.hpp"
 #include "messages/basics/channel_id.hpp"
 #include "messages/users/exempt_users.hpp"
@@ -104,7 +104,7 @@ waiting<result<void>> change_group(http_call& call, channel_key group,
                                    event_type event, command::any x) {
   channel_order order{std::move(group), event, {}, {}};
   order.commands.push_back(std::move(x));
-  if (auto done = co_await carry_out(call, std::move(order)); !done)
+  if (auto done = co_await carry_out_with_lines(call, std::move(order)); !done)
     co_return done;
   co_return co_await call.wait_until_visible();
 }
@@ -222,7 +222,7 @@ waiting<result<void>> carry_out_with_roles(http_call& call,
       uids.push_back(x.uid);
     move_to_first_part(order.commands, uids);
   }
-  co_return co_await carry_out(call, std::move(order));
+  co_return co_await carry_out_with_lines(call, std::move(order));
 }
 
 } // namespace jindou::actors::http

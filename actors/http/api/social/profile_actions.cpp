@@ -3,6 +3,7 @@
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/http/api/login_uid_rule.hpp"
 #include "actors/http/api/social/hidden_profiles.hpp"
+#include "actors/http/api/social/line_writes.hpp"
 #include "actors/http/api/social/profile_rules.hpp"
 #include "actors/http/api/social/social_actions.hpp"
 #include "actors/node_api/read_access.hpp"
@@ -160,8 +161,9 @@ json_response put_profile(http_call& call, command::profile_put x) {
     co_return api_error{404, "file_not_found",
                         "logo is not the key of a file that was uploaded to "
                         "this channel"};
-  const auto owner = data_owner::channel(x.channel);
-  co_return co_await propose_change(call, owner, std::move(x));
+  if (auto done = co_await propose_with_line(call, std::move(x)); !done)
+    co_return social_failure(call, done.error());
+  co_return ok_json();
 }
 
 json_response describe_channels(http_call& call, channels_request request) {

@@ -1,0 +1,121 @@
+#include "actors/http/api/social/line_writes.hpp"
+
+#include "actors/http/api/messages/outgoing.hpp"
+#include "actors/http/api/social/group_lines.hpp"
+#include "actors/node_api/reads.hpp"
+#include "actors/node_api/social_reads.hpp"
+#include "actors/node_api/writes.hpp"
+
+#include <algorithm>
+#include <utility>
+
+namespace jindou::actors::http {
+
+namespace {
+
+using group_lines = std::vector<group_line>;
+
+bool may_have_lines(const http_call& call, const channel_key& of) {
+  return call.options.config->client_api.group_lines_on
+         && of.type == channel_type::group;
+}
+
+waiting<result<bool>> is_small_user_group(http_call& call, channel_key group) {
+  const auto facts = co_await read_member_facts(call, std::move(group), {});
+  if (!facts)
+    co_return facts.error();
+  co_return facts->user_group && facts->member_count <= line_members_max;
+}
+
+waiting<result<group_lines>> plan_member_lines(http_call& call,
+                                               const channel_order& x) {
+  if (!may_have_lines(call, x.channel) || x.commands.empty())
+    co_return group_lines{};
+  if (std::holds_alternative<command::group_create>(x.commands.front()))
+    co_return member_lines({}, x.commands);
+  const auto wanted = co_await is_small_user_group(call, x.channel);
+  if (!wanted)
+    co_return wanted.error();
+  if (!*wanted)
+    co_return group_lines{};
+  const auto members
+    = co_await read_subscribers(call, x.channel, {}, line_members_max);
+  if (!members)
+    co_return members.error();
+  std::set<std::string> before;
+  for (const auto& one : *members)
+    before.insert(one.uid);
+  co_return member_lines(before, x.commands);
+}
+
+waiting<result<group_lines>> plan_name_line(http_call& call,
+                                            const command::profile_put& x) {
+  if (!may_have_lines(call, x.channel) || !x.change.name)
+    co_return group_lines{};
+  const auto wanted = co_await is_small_user_group(call, x.channel);
+  if (!wanted)
+    co_return wanted.error();
+  std::vector<channel_key> one{x.channel};
+  const auto old = co_await read_profiles(call, std::move(one));
+  if (!old)
+    co_return old.error();
+  group_lines res;
+  if (*wanted && x.change.name != old->front().name)
+    res.push_back({line_actions::renamed, x.by});
+  co_return res;
+}
+
+/// Of two equal calls at the same time, both plan a line. Only one of them
+/// changes something, which `done` shows.
+waiting<result<void>> write_lines(http_call& call, channel_key group,
+                                  group_lines lines,
+                                  const result<applied_list>& done) {
+  const auto outcome = first_error(done);
+  const auto has_changed = [](const auto& x) { return x.changed != 0; };
+  if (lines.empty() || !outcome || std::ranges::none_of(*done, has_changed))
+    co_return outcome;
+  send_request request;
+  request.flags.red_dot = true;
+  request.from_uid = well_known::system_uid;
+  request.channel_id = std::move(group.id);
+  request.channel_type = group.type;
+  std::vector<submit_batch> all;
+  for (const auto& x : lines) {
+    request.payload = payload_of(x);
+    request.client_msg_no = random_number_text();
+    all.push_back(submit_of(request));
+    call.work.bytes_written += call_work::bytes_per_line;
+  }
+  call.renew_deadline();
+  co_await call.submit_all(std::move(all), call.options.traces);
+  call.renew_deadline();
+  co_return outcome;
+}
+
+} // namespace
+
+waiting<result<void>> carry_out_with_lines(http_call& call,
+                                           channel_order order) {
+  auto lines = co_await plan_member_lines(call, order);
+  if (!lines)
+    co_return lines.error();
+  auto group = order.channel;
+  const auto done = co_await carry_out_for_results(call, std::move(order));
+  co_return co_await write_lines(call, std::move(group), *std::move(lines),
+                                 done);
+}
+
+waiting<result<void>> propose_with_line(http_call& call,
+                                        command::profile_put x) {
+  auto lines = co_await plan_name_line(call, x);
+  if (!lines)
+    co_return lines.error();
+  auto group = x.channel;
+  std::vector<command::any> one;
+  one.emplace_back(std::move(x));
+  const auto done = co_await call.propose(data_owner::channel(group), one);
+  co_return co_await write_lines(call, std::move(group), *std::move(lines),
+                                 done);
+}
+
+} // namespace jindou::actors::http

@@ -1,0 +1,19 @@
+#pragma once
+
+#include "actors/http/api/http_call.hpp"
+#include "messages/log/commands/command.hpp"
+
+/// The changes of channels after which `client-api.group-lines-on` writes a
+/// line into a user group. The line follows the change, so a failure loses only
+/// the line, and the call still succeeds.
+namespace jindou::actors::http {
+
+/// Like `carry_out`, for an order that can change the subscribers.
+waiting<result<void>> carry_out_with_lines(http_call& call,
+                                           channel_order order);
+
+/// Proposes the change of a profile.
+waiting<result<void>> propose_with_line(http_call& call,
+                                        command::profile_put x);
+
+} // namespace jindou::actors::http
