@@ -1,13 +1,30 @@
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/http/api/routes.hpp"
+#include "messages/moderation/send_rules.hpp"
 
 #include <chrono>
+#include <cstdint>
+#include <string>
+#include <vector>
 
 // Lets an app learn which features are on, so that it need not try them.
 
 namespace jindou::actors::http {
 
 namespace {
+
+/// A SEND to another type gets reason 11, which has many causes. With this
+/// list, an app can name the right one.
+void add_channel_types(json_object& to, const moderation::send_options& rules) {
+  if (rules.channel_types.empty())
+    return;
+  std::vector<unsigned> allowed;
+  for (unsigned type = 0; type <= UINT8_MAX; ++type)
+    if (moderation::allows_channel_type(rules, static_cast<std::uint8_t>(type)))
+      allowed.push_back(type);
+  to.array("channel_types", allowed,
+           [](unsigned type) { return std::to_string(type); });
+}
 
 std::string features_json(const http_call& call) {
   const auto& config = call.options.config;
@@ -22,6 +39,7 @@ std::string features_json(const http_call& call) {
   // claim.
   if (call.caller.is_user())
     res.text("uid", call.caller.user().uid);
+  add_channel_types(res, config->moderation);
   return res.number("blocks", bit(privacy && config->moderation.on))
     .number("catch_up", bit(social))
     .number("closed", bit(config->client_api.closed_on))
