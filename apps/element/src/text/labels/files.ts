@@ -1,0 +1,29 @@
+// The texts of pictures, files, sound and video.
+export const files = {
+  attach: ['Attach a picture or a file', '添加图片或文件'],
+  photo: ['Picture', '图片'],
+  file: ['File', '文件'],
+  addCaption: ['Add a caption', '添加说明'],
+  unsupportedPicture: [
+    'The location cannot be removed from this picture. Send it as JPEG or PNG.',
+    '无法移除此图片中的位置信息。请改用 JPEG 或 PNG 格式发送。',
+  ],
+  openOriginal: ['Open the original', '查看原图'],
+  fileMissing: ['This file is not available', '此文件不可用'],
+  fileGone: ['The file no longer exists on the server.', '服务器上已没有此文件。'],
+  fileLost: [
+    'This browser could not keep the file. Attach it again.',
+    '此浏览器未能保存该文件，请重新添加。',
+  ],
+  filesFull: [
+    'The server has no space for more files. Try again later.',
+    '服务器的文件存储空间已满，请稍后重试。',
+  ],
+  keepOpen: [
+    'Stay on this page until the file is sent. This browser cannot keep it.',
+    '文件发出前请不要离开此页面，此浏览器无法保存该文件。',
+  ],
+  fileTooLarge: ['The file is too large.', '文件太大。'],
+  tooManyFiles: ['You can send 10 files at a time.', '一次最多发送 10 个文件。'],
+  uploadFailed: ['The upload has failed. Send it again.', '上传失败，请重新发送。'],
+} as const;
