@@ -3,7 +3,7 @@
 
 /**
  * @typedef {{ navigate?: string, uid?: string, channel_id?: string, channel_type?: string }} Target
- * @typedef {{ title?: string, body?: string, tag?: string, navigate?: string, data?: Target }} Shown
+ * @typedef {NotificationOptions & { title?: string, navigate?: string, data?: Target }} Shown
  */
 
 // TypeScript cannot know which kind of worker `self` is.
@@ -24,23 +24,54 @@ function notificationOf({ data }) {
 
 // Safari takes the permission away if a push shows nothing, so every push is shown.
 pushWorker.addEventListener('push', (event) => {
-  const { title, body, tag, data, navigate } = notificationOf(event);
-  const options = { body, tag, renotify: Boolean(tag), data: { ...data, navigate } };
+  // A silent push replaces the preview of a recalled message.
+  const { title, body, tag, silent, data, navigate } = notificationOf(event);
+  const renotify = Boolean(tag) && !silent;
+  const options = { body, tag, silent, renotify, data: { ...data, navigate } };
   event.waitUntil(pushWorker.registration.showNotification(title || 'New message', options));
 });
 
 /**
- * Opens the chat in a tab that shows the page already, or otherwise in a new one.
+ * Is true if a tab shows a page. Its last slash may differ, and its query may have more fields.
+ * @param {URL} tab
+ * @param {URL} page
+ */
+function shows(tab, page) {
+  const pathOf = (/** @type {URL} */ x) => x.origin + x.pathname.replace(/\/$/, '');
+  let same = pathOf(tab) === pathOf(page);
+  page.searchParams.forEach((value, name) => {
+    same &&= tab.searchParams.getAll(name).includes(value);
+  });
+  return same;
+}
+
+/**
+ * Returns the best tab for a chat of `uid`, if there is one. An inbox holds a lock with its uid,
+ * because its address can be any: a router changes it, and a pop-up is on many pages.
+ * @param {URL} page
+ * @param {string | undefined} uid
+ */
+async function tabFor(page, uid) {
+  const [tabs, locks] = await Promise.all([
+    pushWorker.clients.matchAll({ type: 'window', includeUncontrolled: true }),
+    pushWorker.navigator.locks?.query().catch(() => undefined),
+  ]);
+  const inboxes = tabs.filter(({ id }) =>
+    locks?.held?.some((x) => x.clientId === id && x.name === `jindou-inbox ${uid}`),
+  );
+  const showsPage = (/** @type {Client} */ { url }) => shows(new URL(url), page);
+  return inboxes.find(showsPage) ?? inboxes[0] ?? tabs.find(showsPage);
+}
+
+/**
+ * Opens the chat in a tab that is open already, or otherwise in a new one.
  * @param {Target} target
  */
 async function openChat({ navigate = pushWorker.origin, uid, channel_id: id, channel_type: type }) {
-  const [page] = navigate.split('#');
-  const tabs = await pushWorker.clients.matchAll({ type: 'window', includeUncontrolled: true });
-  const tab = tabs.find(({ url }) => url.split('#')[0] === page);
-  if (!tab)
-    return pushWorker.clients.openWindow(navigate);
-  if (id) // A push of `push test` has no chat.
-    tab.postMessage({ jindouOpen: { uid, chat: { id, type: Number(type) } } });
+  const tab = await tabFor(new URL(navigate), uid);
+  if (!tab) return pushWorker.clients.openWindow(navigate);
+  // A push of `push test` has no chat.
+  if (id) tab.postMessage({ jindouOpen: { uid, chat: { id, type: Number(type) } } });
   return tab.focus();
 }
 

@@ -78,7 +78,7 @@ export class ClientApi {
   constructor(
     address: string | readonly string[],
     private readonly source: TokenSource,
-    private readonly options: Options = {},
+    readonly options: Options = {},
   ) {
     this.addresses = typeof address === 'string' ? [address] : address;
     if (!this.addresses?.length || typeof source !== 'function')

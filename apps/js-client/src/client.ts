@@ -2,7 +2,8 @@ import { ChatError, flag, otherUser } from './api.js';
 import type { CallPath, CallRequest, CallResponse } from './calls.js';
 import { Getters } from './getters.js';
 import { cleanName, payloadWithoutKey } from './logic/attachments.js';
-import { chatOf, named, personType, randomId } from './logic/ids.js';
+import { dataOf } from './logic/file_data.js';
+import { chatKey, chatOf, named, personType, randomId } from './logic/ids.js';
 import { messageOfRow, recalled } from './logic/messages.js';
 import { typingCommand } from './logic/notices.js';
 import {
@@ -20,6 +21,7 @@ import type {
   ChatId,
   ChatMessage,
   DiscardResult,
+  FileBytes,
   FileOptions,
   Payload,
   ProfileChanges,
@@ -78,13 +80,18 @@ export class Client extends Getters implements Chat {
     return this.sendPayload(chat, this.payloadOf(content, options));
   }
 
-  queueFile(chat: ChatId, data: Blob, options: Omit<FileOptions, 'signal'> = {}): ChatMessage {
+  queueFile(
+    chat: ChatId,
+    file: Blob | FileBytes,
+    options: Omit<FileOptions, 'signal'> = {},
+  ): ChatMessage {
     const { files, outbox } = this.session.persistence;
-    const { width, height, original, tracked = true, onProgress, caption } = options;
+    const { width, height, duration, original, tracked = true, onProgress, caption } = options;
+    const data = dataOf(file);
     const { type, size } = data;
-    const name = cleanName(options.name ?? (data as File).name);
+    const name = cleanName(options.name ?? (file as File).name);
     const details = { name, type, size, width, height, original, tracked };
-    const content = { ...payloadWithoutKey(details), content: caption || undefined };
+    const content = { ...payloadWithoutKey(details, duration), content: caption || undefined };
     const payload = this.payloadOf(content, options);
     const clientMsgNo = randomId();
     this.needOpen();
@@ -92,10 +99,14 @@ export class Client extends Getters implements Chat {
     return this.sendPayload(chat, payload, clientMsgNo);
   }
 
-  async sendFile(chat: ChatId, data: Blob, options: FileOptions = {}): Promise<ChatMessage> {
+  async sendFile(
+    chat: ChatId,
+    file: Blob | FileBytes,
+    options: FileOptions = {},
+  ): Promise<ChatMessage> {
     const { signal } = options;
     if (signal?.aborted) throw cancelled();
-    const message = this.queueFile(chat, data, options);
+    const message = this.queueFile(chat, file, options);
     const discard = () => void this.discard(message);
     signal?.addEventListener('abort', discard);
     const result = await new Promise<ChatMessage | ChatError | undefined>((onEnd) =>
@@ -126,13 +137,15 @@ export class Client extends Getters implements Chat {
     if (message.file) await allow(message.file.key);
     // Without its thumbnail, the picture is its own preview.
     if (message.file?.thumbnail)
-      await allow(message.file.thumbnail).catch(() => delete copy.thumbnail);
+      await allow(message.file.thumbnail).catch(() =>
+        Object.assign(copy, { thumbnail: undefined, cover: undefined }),
+      );
     return this.send(chat, copy);
   }
 
-  async upload(chat: ChatId, file: Blob, options: UploadOptions = {}): Promise<string> {
+  async upload(chat: ChatId, file: Blob | FileBytes, options: UploadOptions = {}): Promise<string> {
     const { uploadFile } = await import('./sync/send_file.js');
-    return (await uploadFile(this.session, chat, file, options)).key;
+    return (await uploadFile(this.session, chat, dataOf(file), options)).key;
   }
 
   link(chat: ChatId, key: string, name?: string): Promise<string> {
@@ -253,7 +266,11 @@ export class Client extends Getters implements Chat {
     this.session.directory.profileChanged(chat);
   }
 
-  async changeLogo(chat: ChatId, picture: Blob, options: UploadOptions = {}): Promise<void> {
+  async changeLogo(
+    chat: ChatId,
+    picture: Blob | FileBytes,
+    options: UploadOptions = {},
+  ): Promise<void> {
     const logo = await this.upload(chat, picture, { ...options, tracked: options.tracked ?? true });
     await this.changeProfile(chat, { logo });
   }
@@ -303,8 +320,14 @@ export class Client extends Getters implements Chat {
   async leave(group: ChatId, { forbidAdding = false } = {}): Promise<void> {
     await this.session.list.ready();
     if (forbidAdding) await this.blockGroup(group, true);
-    await this.call('/channel/subscriber_remove', { ...named(group), subscribers: [this.uid] });
-    this.session.list.remove(group, true);
+    const { leaving, list } = this.session;
+    leaving.add(chatKey(group));
+    try {
+      await this.call('/channel/subscriber_remove', { ...named(group), subscribers: [this.uid] });
+      list.remove(group, true);
+    } finally {
+      leaving.delete(chatKey(group));
+    }
   }
 
   call<Path extends CallPath>(path: Path, body: CallRequest<Path>): Promise<CallResponse<Path>> {

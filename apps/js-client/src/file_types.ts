@@ -9,8 +9,20 @@ export interface Attachment {
   readonly picture: boolean;
   readonly width: number;
   readonly height: number;
-  /** The key of a small copy of the picture. */
+  /** The key of a small copy of the picture, or of the cover of a video. */
   readonly thumbnail?: string;
+  /** Is set if the key has the extension of a sound or a video, which the node gives it. */
+  readonly media?: 'audio' | 'video';
+  /** The length of `media` in seconds, if the sender has stated it. */
+  readonly duration?: number;
+}
+
+/** A file on a platform that cannot make a `Blob`, such as React Native or a mini-program. */
+export interface FileBytes {
+  readonly bytes: ArrayBuffer | Uint8Array;
+  /** The media type, such as `image/jpeg`. */
+  readonly type: string;
+  readonly name?: string;
 }
 
 /** The file of an own message, until it is uploaded. */
@@ -19,16 +31,16 @@ export interface Upload {
   /** The media type, such as `image/png`. */
   readonly type: string;
   readonly size: number;
-  /** Is undefined while the storage is read, and if that does not have the file. */
+  /** Is undefined while the storage is read, if that lacks the file, and for `FileBytes`. */
   readonly data?: Blob;
-  /** From 0 to 1. It grows only in browsers, and only in the tab that uploads. */
+  /** From 0 to 1. It grows as `onProgress` says, and only in the tab that uploads. */
   readonly progress: number;
   /** Is true if no storage keeps the file, so that it is lost when the page closes. */
   readonly memoryOnly: boolean;
 }
 
 export interface UploadOptions {
-  /** Gets a number from 0 to 1. It is called only in browsers. */
+  /** Gets a number from 0 to 1. It needs `XMLHttpRequest`, and no `Options.fetch`. */
   readonly onProgress?: (part: number) => void;
   readonly signal?: AbortSignal;
   /** Uploads a picture with its metadata, in spite of `Options.cleanPictures`. */
@@ -41,11 +53,13 @@ export interface UploadOptions {
 }
 
 export interface FileOptions extends SendOptions, UploadOptions {
-  /** The default is the name of the `File`. */
+  /** The default is the name of the file. */
   readonly name?: string;
   /** Becomes the `text` of the message. */
   readonly caption?: string;
-  /** The size of a picture in pixels, with which receivers can reserve its place. */
+  /** The size of a picture or a video in pixels, with which receivers can reserve its place. */
   readonly width?: number;
   readonly height?: number;
+  /** The length of a sound or a video in seconds. */
+  readonly duration?: number;
 }

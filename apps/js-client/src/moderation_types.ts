@@ -24,6 +24,8 @@ export interface Features {
   readonly onlyContactsAdd: boolean;
   /** A new `logo` must be a key from `upload`, and not an address. */
   readonly uploadedLogosOnly: boolean;
+  /** If it is set, a message to another type of chat fails with reason 11 (NotAllowSend). */
+  readonly channelTypes?: readonly number[];
 }
 
 export interface BlockedUser extends Pick<Profile, 'name' | 'logo' | 'logoUrl'> {

@@ -8,6 +8,7 @@ import { commandOf, type Notice } from './logic/notices.js';
 import { success } from './logic/outbox.js';
 import { commandType, textOr, utf8 } from './logic/payloads.js';
 import { typingMs } from './logic/typing.js';
+import { soon } from './soon.js';
 import { Persistence } from './storage/persistence.js';
 import { Account } from './sync/account.js';
 import { ChatList } from './sync/chat_list.js';
@@ -44,6 +45,8 @@ export class Session implements Host {
   readonly mirror: Link['mirror'];
   /** The results of the getters since the last change. */
   readonly cache = new Map<string, unknown>();
+  /** The keys of the groups for which `leave` runs. A notice can overtake its response. */
+  readonly leaving = new Set<string>();
   private readonly link: Link;
   private readonly marks: MarkReporter;
   private notifying = false;
@@ -74,10 +77,7 @@ export class Session implements Host {
           this.listeners.emit('reaction', { chat, seq });
         },
         onRow: (chat, changes) => this.onRow(chat, changes),
-        onRemoved: (chat) => {
-          this.directory.left(chat);
-          this.listeners.emit('removed', chat);
-        },
+        onRemoved: (chat, left) => this.onRemoved(chat, left),
         onSynced: () => this.onSynced(),
       },
       options.previewBytes,
@@ -128,7 +128,7 @@ export class Session implements Host {
     this.cache.clear();
     if (this.notifying) return;
     this.notifying = true;
-    queueMicrotask(() => {
+    soon(() => {
       this.notifying = false;
       this.marks.check();
       this.persistence.check();
@@ -212,6 +212,13 @@ export class Session implements Host {
     this.directory.loggedIn((chat) => this.list.find(chat)?.state.listed ?? false);
     this.files.loggedIn();
     this.watcher.repeat();
+  }
+
+  private onRemoved(chat: ChatId, left: boolean): void {
+    this.directory.left(chat);
+    this.listeners.emit('removed', chat);
+    if (left && !this.leaving.has(chatKey(chat)))
+      this.listeners.emit('excluded', { chat, name: this.directory.knownProfile(chat).name });
   }
 
   private onSynced(): void {

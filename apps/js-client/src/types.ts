@@ -1,6 +1,6 @@
 // The public interface of the client. All values are immutable.
 import type { CallPath, CallRequest, CallResponse } from './calls.js';
-import type { Attachment, FileOptions, Upload, UploadOptions } from './file_types.js';
+import type { Attachment, FileBytes, FileOptions, Upload, UploadOptions } from './file_types.js';
 import type { Moderation } from './moderation_types.js';
 import type { ChatStorage } from './storage/storage.js';
 
@@ -218,6 +218,11 @@ export interface Events {
   reaction: { readonly chat: ChatId; readonly seq: number };
   /** The user has left a chat, was removed from it, or has deleted it. */
   removed: ChatId;
+  /**
+   * Follows `removed` if the user is no longer a member, and this client has not called `leave`.
+   * The user was removed, or has left on another device. `name` is the last known one.
+   */
+  excluded: { readonly chat: ChatId; readonly name: string };
   status: Status;
   /** `logout` was called. It waits for each promise that a listener passes to this function. */
   logout: (work: Promise<unknown>) => void;
@@ -235,7 +240,7 @@ export interface Options {
   readonly socketUrl?: string;
   /** The device flag of the login, for which a stored token is valid. The default is 1 (web). */
   readonly deviceFlag?: number;
-  /** Makes the HTTP requests in place of the global `fetch`. */
+  /** Makes the HTTP requests and the uploads in place of the global `fetch`. */
   readonly fetch?: (url: string, request: RequestInit) => Promise<Response>;
   /** Replaces the global `WebSocket`, which Node.js lacks before version 22. */
   readonly WebSocket?: SocketClass;
@@ -319,12 +324,16 @@ export interface Chat extends Moderation {
   /** Sends a text or another payload. While offline, the message waits in state `sending`. */
   send(chat: ChatId, content: string | object, options?: SendOptions): ChatMessage;
   /** The same for a picture or a file. It is uploaded when the earlier messages are sent. */
-  queueFile(chat: ChatId, file: Blob, options?: Omit<FileOptions, 'signal'>): ChatMessage;
+  queueFile(
+    chat: ChatId,
+    file: Blob | FileBytes,
+    options?: Omit<FileOptions, 'signal'>,
+  ): ChatMessage;
   /**
    * Calls `queueFile`, and waits for the upload. If that fails, it discards the message and throws.
    * The result has no `file` if the message is held, or stays in the storage after `close`.
    */
-  sendFile(chat: ChatId, file: Blob, options?: FileOptions): Promise<ChatMessage>;
+  sendFile(chat: ChatId, file: Blob | FileBytes, options?: FileOptions): Promise<ChatMessage>;
   /** Sends a copy of a message to `chat`, without its quote and mentions. It uploads nothing. */
   forward(
     message: ChatMessage,
@@ -332,7 +341,7 @@ export interface Chat extends Moderation {
     options?: Pick<UploadOptions, 'tracked'>,
   ): Promise<ChatMessage>;
   /** Only uploads, for a payload of your own. Returns the key. */
-  upload(chat: ChatId, file: Blob, options?: UploadOptions): Promise<string>;
+  upload(chat: ChatId, file: Blob | FileBytes, options?: UploadOptions): Promise<string>;
   /** Returns an address for a key, which lasts an hour. A browser saves the file as `name`. */
   link(chat: ChatId, key: string, name?: string): Promise<string>;
   /** Sends a failed message again. The node stores it at most once. */
@@ -360,7 +369,7 @@ export interface Chat extends Moderation {
   /** Changes the profile of a group, or the user's own with `person(uid)`. */
   changeProfile(chat: ChatId, changes: ProfileChanges): Promise<void>;
   /** Uploads a picture, and makes it the `logo` of that profile. */
-  changeLogo(chat: ChatId, picture: Blob, options?: UploadOptions): Promise<void>;
+  changeLogo(chat: ChatId, picture: Blob | FileBytes, options?: UploadOptions): Promise<void>;
   /** Hides a chat and its messages from this user, until it gets a new message. */
   deleteChat(chat: ChatId): Promise<void>;
   createGroup(name: string, uids: readonly string[]): Promise<ChatId>;

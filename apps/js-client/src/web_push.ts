@@ -1,6 +1,10 @@
-// The entry `@jindou/client/push`. It imports only types, so pages without push do not load it.
+// The entry `@jindou/client/push`. It shares no code with the main entry.
 import type { ChatError } from './api.js';
-import type { Chat } from './types.js';
+import { type Choice, storeChoice, storedChoice } from './push/choice.js';
+import { chatIn, followClicks, ownPage, withoutFragment } from './push/clicks.js';
+import type { Chat, ChatId } from './types.js';
+
+export { notifiedChat } from './push/clicks.js';
 
 /** With `denied`, the user has forbidden notifications in the settings of the browser. */
 export type PushState = 'unavailable' | 'denied' | 'off' | 'on';
@@ -12,9 +16,28 @@ export interface PushOptions {
   readonly text?: string;
   /** That of the chat, so that `/user/device_quit` ends the pushes too. The default is 1 (web). */
   readonly deviceFlag?: number;
+  /**
+   * The address that a click opens, without its fragment. The default is the path of the page on
+   * which the user has turned notifications on. With an empty text, it is `push.web-url`.
+   */
+  readonly page?: string;
+  /** Gets the chat of a clicked notification, also of the one that has opened this page. */
+  readonly open?: (chat: ChatId) => void;
+  /** Says that this page shows only one chat, so that clicks prefer a page with all chats. */
+  readonly oneChat?: boolean;
 }
 
+type PushChat = Pick<Chat, 'call' | 'on' | 'status' | 'subscribe' | 'summary' | 'uid'>;
+
+/** The `data` of a notification. That of `push test` has no chat. */
+type Shown = Partial<
+  Record<'uid' | 'channel_id' | 'channel_type' | 'message_seq' | 'reaction', string>
+>;
+
 const provider = 'webpush';
+
+/** A stream changes a chat many times a second, and listing notifications can ask the system. */
+const checkPauseMs = 500;
 
 /** A page with Trusted Types accepts the worker's address only from a policy. */
 let policy: { createScriptURL(url: string): string } | undefined;
@@ -54,9 +77,16 @@ async function unsubscribe(worker: string, closesNotifications: boolean) {
 
 const hasPush = () => 'PushManager' in globalThis && !!globalThis.navigator?.serviceWorker;
 
+/** Also forgets the user's choice, so that no later visit subscribes again. */
+async function turnOff(worker: string, closesNotifications: boolean) {
+  // The page can close during the next step, and a login can store the choice again meanwhile.
+  storeChoice(worker);
+  return await unsubscribe(worker, closesNotifications).finally(() => storeChoice(worker));
+}
+
 /** Ends the pushes to this browser, as `logout` does, but without a chat. */
 export async function endPush(worker: string): Promise<void> {
-  if (hasPush()) await unsubscribe(new URL(worker, location.href).href, true);
+  if (hasPush()) await turnOff(new URL(worker, location.href).href, true);
 }
 
 /** Keeps the browser's subscription and the node's registration in step. */
@@ -66,15 +96,18 @@ export class WebPush {
   private readonly worker: string;
   private readonly listeners = new Set<() => void>();
   /** Loaded before the click, because Safari lets a page subscribe only directly in its handler. */
-  private ready?: { manager: PushManager; key: Uint8Array<ArrayBuffer> };
+  private ready?: { registration: ServiceWorkerRegistration; key: Uint8Array<ArrayBuffer> };
   /** Each change waits for the previous one. */
   private last: Promise<unknown> = Promise.resolve();
   private loggedOut = false;
+  /** The checks for read notifications that are running or due. */
+  private checks = 0;
 
   constructor(
-    private readonly chat: Pick<Chat, 'call' | 'on' | 'status'>,
+    private readonly chat: PushChat,
     private readonly options: PushOptions,
   ) {
+    if (options.open) followClicks(chat, options.open, !options.oneChat);
     const usable = hasPush();
     this.worker = usable ? new URL(options.worker, location.href).href : '';
     if (!usable) return;
@@ -87,8 +120,9 @@ export class WebPush {
     chat.on('logout', (waitUntil) => {
       this.loggedOut = true;
       // This needs no call. The node removes the registration when the push service rejects it.
-      waitUntil(this.unsubscribe());
+      waitUntil(this.turnOff());
     });
+    chat.subscribe(() => void this.closeRead());
     renewIfOnline();
   }
 
@@ -103,14 +137,15 @@ export class WebPush {
   /** Asks for the permission, and registers this browser. Call it directly in a click handler. */
   async enablePush(): Promise<void> {
     if (!this.ready || this.loggedOut) throw new Error('this browser or node has no Web Push');
+    const page = ownPage();
     const subscribing = this.newSubscription();
     subscribing.catch(() => undefined); // It is awaited below, but perhaps not at once.
     await this.inTurn(async () => {
       try {
-        await this.register(await subscribing);
+        await this.register(await subscribing, page);
       } catch (error) {
         // Otherwise the next start would turn on what has failed here.
-        await this.unsubscribe();
+        await this.turnOff();
         throw error;
       }
     });
@@ -118,26 +153,79 @@ export class WebPush {
 
   /** It also works while the node is unreachable. */
   async disablePush(): Promise<void> {
-    const token = (await this.unsubscribe()) ?? (await this.inTurn(() => this.unsubscribe()));
+    const token = (await this.turnOff()) ?? (await this.inTurn(() => this.turnOff()));
     if (token) this.chat.call('/push/unregister', { provider, token }).catch(() => undefined);
   }
 
-  /** Registers an existing subscription again, which also takes it from an earlier user. */
+  /** Closes the notifications of a chat. Those of read messages close without this call. */
+  closeNotifications({ id, type }: ChatId): Promise<void> {
+    return this.closeIf((chat) => chat.id === id && chat.type === type);
+  }
+
+  private async closeRead(): Promise<void> {
+    if (this.state !== 'on') return;
+    const isRunning = this.checks > 0;
+    this.checks = isRunning ? 2 : 1;
+    if (isRunning) return;
+    for (; this.checks > 0; this.checks -= 1) {
+      // A reaction has the sequence number of an old message, and no read position of its own.
+      await this.closeIf(
+        (chat, x) => !x.reaction && Number(x.message_seq) <= this.chat.summary(chat).readTo,
+      );
+      await new Promise((resolve) => setTimeout(resolve, checkPauseMs));
+    }
+  }
+
+  private async closeIf(isDone: (chat: ChatId, data: Shown) => boolean): Promise<void> {
+    const all = await this.ready?.registration.getNotifications().catch(() => undefined);
+    for (const notification of all ?? []) {
+      const data = (notification.data ?? {}) as Shown;
+      const chat = chatIn(data.channel_id, data.channel_type);
+      if (chat && data.uid === this.chat.uid && isDone(chat, data)) notification.close();
+    }
+  }
+
+  /**
+   * Registers an existing subscription again, which also takes it from an earlier user. Replaces
+   * one that has an old key, or that the browser has lost.
+   */
   private async renew(): Promise<void> {
     const { web_key: text } = await this.chat.call('/push/info', {});
     if (!text) return;
     const key = Uint8Array.from(atob(text.replace(/-/g, '+').replace(/_/g, '/')), (x) =>
       x.charCodeAt(0),
     );
-    const { pushManager: manager } = await activeRegistration(this.worker);
-    this.ready = { manager, key };
-    let subscription = await manager.getSubscription();
+    const registration = await activeRegistration(this.worker);
+    this.ready = { registration, key };
+    let subscription = await registration.pushManager.getSubscription();
     const oldKey = subscription?.options.applicationServerKey;
-    if (!subscription || (oldKey && new Uint8Array(oldKey).join() !== key.join())) {
-      if (!(await this.unsubscribe())) return;
-      subscription = await this.newSubscription();
+    if (!subscription) {
+      subscription = await this.replaceLost();
+    } else if (oldKey && new Uint8Array(oldKey).join() !== key.join()) {
+      this.enterOff();
+      subscription = (await unsubscribe(this.worker, false)) ? await this.newSubscription() : null;
     }
-    await this.register(subscription);
+    if (!subscription) return;
+    // A new address for each page of a visit would use up the user's changes of registrations.
+    const page = this.ownChoice()?.page ?? (this.options.oneChat ? undefined : ownPage());
+    await this.register(subscription, page);
+  }
+
+  /** Returns a new subscription, if this user has notifications on and the browser will not ask. */
+  private async replaceLost(): Promise<PushSubscription | null> {
+    this.enterOff();
+    if (globalThis.Notification?.permission !== 'granted') storeChoice(this.worker);
+    if (!this.ownChoice()) return null;
+    const subscription = await this.newSubscription();
+    // The user can have turned them off meanwhile, also in another tab.
+    if (this.ownChoice()) return subscription;
+    await subscription.unsubscribe();
+    return null;
+  }
+
+  private ownChoice(): Choice | undefined {
+    const choice = storedChoice(this.worker);
+    return choice?.uid === this.chat.uid ? choice : undefined;
   }
 
   /** A node without the calls is no failure. */
@@ -147,32 +235,48 @@ export class WebPush {
   }
 
   private newSubscription(): Promise<PushSubscription> {
-    const { manager, key } = this.ready as NonNullable<typeof this.ready>;
-    return manager.subscribe({ userVisibleOnly: true, applicationServerKey: key });
+    const { registration, key } = this.ready as NonNullable<typeof this.ready>;
+    return registration.pushManager.subscribe({ userVisibleOnly: true, applicationServerKey: key });
   }
 
-  private async register(subscription: PushSubscription): Promise<void> {
+  private async register(subscription: PushSubscription, defaultPage?: string): Promise<void> {
     if (this.loggedOut) {
       await subscription.unsubscribe();
       return;
     }
-    const { deviceFlag = 1, text } = this.options;
-    await this.chat.call('/push/register', {
+    const { deviceFlag = 1, text, page: wanted = defaultPage } = this.options;
+    const page = wanted && withoutFragment(wanted);
+    storeChoice(this.worker, { uid: this.chat.uid, page });
+    const request = {
       provider,
       token: subscription.endpoint,
       ...subscription.toJSON().keys,
       device_flag: deviceFlag,
       fallback: text,
-    });
-    this.enter('on');
+    } as const;
+    try {
+      await this.chat.call('/push/register', { ...request, ...(page && { page }) });
+    } catch (error) {
+      // A node before 0.6.0 rejects the field, and a newer one rejects a very long address.
+      if (!page || (error as Partial<ChatError>).status !== 400) throw error;
+      await this.chat.call('/push/register', request);
+      console.warn('jindou: the node has rejected this page, so a click opens push.web-url', error);
+    }
+    // The user can have turned notifications off during the call.
+    if (await this.ready?.registration.pushManager.getSubscription()) this.enter('on');
+    void this.closeRead();
   }
 
   /** Returns the endpoint of the subscription, if there was one. */
-  private async unsubscribe(): Promise<string | undefined> {
+  private async turnOff(): Promise<string | undefined> {
     if (!this.worker) return undefined;
-    const endpoint = await unsubscribe(this.worker, this.loggedOut);
-    if (this.ready) this.enter(globalThis.Notification?.permission === 'denied' ? 'denied' : 'off');
+    const endpoint = await turnOff(this.worker, this.loggedOut);
+    if (this.ready) this.enterOff();
     return endpoint;
+  }
+
+  private enterOff(): void {
+    this.enter(globalThis.Notification?.permission === 'denied' ? 'denied' : 'off');
   }
 
   private enter(state: PushState): void {

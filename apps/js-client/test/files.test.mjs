@@ -31,23 +31,29 @@ class FileNode extends FakeNode {
       '/file/limits': () => ({ enabled: 1, bytes_max: 1000, ...limits }),
       '/file/upload': (x) => {
         const key = ['a', '0', `${keys += 1}`].map((y) => y.padStart(32, '0')).join('/')
-          + (x.content_type === 'image/png' ? '.png' : '');
+          + ({ 'image/png': '.png', 'audio/mp4': '.m4a' }[x.content_type] ?? '');
         return { key, url: key, method: 'PUT', headers: { 'If-None-Match': '*' } };
       },
       '/file/link': (x) => ({ files: [], rejected_keys: x.keys.filter((y) => !this.files.has(y)) }),
       '/file/forward': () => ({}),
       '/channel/profile': () => ({}),
     });
-    t.mock.method(globalThis, 'fetch', async (key, { body, signal }) => {
-      this.puts += 1;
-      const status = await Promise.race([this.statusFor(),
-        new Promise((done) => signal?.addEventListener('abort', () => done(0)))]);
-      if (status === 0)
-        throw new TypeError('fetch failed');
-      if (status === 200)
-        this.files.set(key, body);
-      return { status };
-    });
+  }
+
+  fetchOf(line) {
+    const call = super.fetchOf(line);
+    return (url, request) => request.method === 'PUT' ? this.put(url, request) : call(url, request);
+  }
+
+  async put(key, { body, signal }) {
+    this.puts += 1;
+    const status = await Promise.race([this.statusFor(),
+      new Promise((done) => signal?.addEventListener('abort', () => done(0)))]);
+    if (status === 0)
+      throw new TypeError('fetch failed');
+    if (status === 200)
+      this.files.set(key, body);
+    return { status };
   }
 
   /** Makes each PUT wait until the result is called. */
@@ -403,3 +409,38 @@ for (const offered of [1, undefined]) {
     assert.deepEqual(trackedOf('/file/forward'), [offered, offered, undefined]);
   });
 }
+
+it('keeps the duration of a sound while it waits in the storage', async (t) => {
+  const [node, storage] = [new FileNode(t), memory()];
+  const one = await node.start({ storage, offline: true });
+  one.queueFile(ben, new File(['la'], 'voice.m4a', { type: 'audio/mp4' }), { duration: 2.5 });
+  assert.equal(first(one).payload.duration, 2.5);
+  await one.close();
+  const two = await node.start({ storage });
+  const { payload, file } = two.summary(ben).last;
+  assert.deepEqual([payload.type, file.media, file.duration, await node.received()],
+    [8, 'audio', 2.5, ['[la]']]);
+});
+
+it('uploads only the bytes of a view, and stores them as a Blob', async (t) => {
+  const [node, storage] = [new FileNode(t), memory()];
+  const bytes = new TextEncoder().encode('secret|note|secret').subarray(7, 11);
+  const one = await node.start({ storage });
+  const { file } = await one.sendFile(ben, { bytes, type: 'text/plain', name: 'note.txt' });
+  assert.deepEqual([file.name, file.size, Buffer.from(node.files.get(file.key)).toString()],
+    ['note.txt', 4, 'note']);
+  one.cut();
+  one.queueFile(ben, { bytes: bytes.slice().buffer, type: 'text/plain' });
+  await one.close();
+  const two = await node.start({ storage });
+  assert.equal(await node.files.get(two.summary(ben).last.file.key).text(), 'note');
+});
+
+it('forwards a video without a cover that is gone', async (t) => {
+  const node = new FileNode(t);
+  const [url, cover] = ['.mp4', '.jpg'].map((x) => Array(3).fill('a'.repeat(32)).join('/') + x);
+  node.routes['/file/forward'] = (x) => x.key === cover ? refusal(404, 'file_not_found') : {};
+  const chat = await node.start();
+  const { payload } = await chat.forward(chat.send(ben, { type: 5, url, cover }), person('cem'));
+  assert.deepEqual(payload, { type: 5, url });
+});

@@ -109,3 +109,20 @@ test('only the key of a picture is a thumbnail', () => {
   assert.deepEqual([of(`${key}.jpg`), of(key), of('https://example.com/a.jpg'), of(`${key}.jpg`, 8)],
     [`${key}.jpg`, undefined, undefined, undefined]);
 });
+
+test('the key decides what is a sound or a video, also for the types of WuKongIM', () => {
+  const key = ['a', 'b', 'c'].map((x) => x.repeat(32)).join('/');
+  const of = (type, end, more) => {
+    const { media, duration, thumbnail, picture } = attachmentIn({ type, url: key + end, ...more });
+    return [media, duration, thumbnail, picture];
+  };
+  const none = undefined;
+  assert.deepEqual(of(4, '.amr', { timeTrad: 3 }), ['audio', 3, none, false]);
+  assert.deepEqual(of(5, '.mp4', { second: 9, cover: `${key}.jpg` }), ['video', 9, `${key}.jpg`, false]);
+  assert.deepEqual(of(5, '.mov', { cover: 'https://example.com/a.jpg' }), ['video', none, none, false]);
+  assert.deepEqual(of(2, '.webm'), ['video', none, none, false]);
+  assert.deepEqual(of(4, '', { name: 'a.mp3', duration: 3 }), [none, none, none, false]);
+  for (const duration of [0, -1, Infinity, NaN, '3', [3]])
+    assert.deepEqual(of(8, '.weba', { duration }), ['audio', none, none, false]);
+  assert.equal(attachmentIn({ type: 4, url: 'https://example.com/a.mp3' }), undefined);
+});

@@ -1,6 +1,6 @@
-// Writes the minified bundles of the package to build/bundle, unless they are up to date.
+// Writes the minified bundles of the package to the folder build, unless they are up to date.
 import { mkdirSync, readdirSync, renameSync, statSync, writeFileSync } from 'node:fs';
-import { basename, join } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
@@ -17,6 +17,7 @@ const isStale = () => ['src', 'tools'].some((name) =>
 function write(name, text) {
   const draft = join(root, 'build', `${process.pid}.part`);
   writeFileSync(draft, text);
+  mkdirSync(dirname(join(folder, name)), { recursive: true });
   renameSync(draft, join(folder, name));
 }
 
@@ -26,7 +27,13 @@ if (isStale()) {
     target: 'es2020' };
   const { outputFiles } = buildSync(
     { ...options, format: 'esm', splitting: true, chunkNames: '[name]', sourcemap: true });
-  mkdirSync(folder, { recursive: true });
   outputFiles.forEach((x) => write(basename(x.path), x.text));
+  // A mini-program cannot load a file later, and its `globalThis` can be undefined.
+  const mini = { ...options, entryPoints: [join(root, 'src/mini.ts')], target: 'es2017',
+    define: { globalThis: 'jindouGlobals' },
+    banner: { js: 'var jindouGlobals = typeof globalThis === "object" && globalThis || {};' } };
+  write('mini.mjs', buildSync({ ...mini, format: 'esm' }).outputFiles[0].text);
+  // WeChat's tools ignore `exports`. They copy the folder that `miniprogram` names.
+  write('../miniprogram/mini.js', buildSync({ ...mini, format: 'cjs' }).outputFiles[0].text);
   write('index.cjs', buildSync({ ...options, format: 'cjs' }).outputFiles[0].text);
 }

@@ -15,7 +15,7 @@ const { becomes, chatNode, Line, numbered, person, say, sign, textsOf } = adapte
 
 /** Loads the client where only the language, the timers and `more` exist. */
 const loadWith = (more) => runInNewContext(`${script}; jindou.connectChat`,
-  { setTimeout, clearTimeout, setInterval, clearInterval, queueMicrotask, ...more });
+  { setTimeout, clearTimeout, setInterval, clearInterval, ...more });
 
 it('loads at most 40 kB with gzip before the first upload', (t) => {
   const bytes = readdirSync(bundleFolder).filter((x) => x.endsWith('.js') && x !== 'send_file.js')
@@ -63,6 +63,20 @@ describe('@jindou/client', { concurrency: true }, () => {
       ['failed', 'failed', 'failed']);
     await say(cat, person('dan'), 'half a pair: \ud83d');
     assert.deepEqual(cat.statuses, ['online']);
+  });
+
+  it('tells a member of a removal, but not the device that has left', async (t) => {
+    const [owner, ...members] = await Promise.all(['pam', 'quy', 'ray'].map((x) => online(t, node.url, x)));
+    const team = await owner.createGroup('Team', ['quy', 'ray']);
+    const events = [];
+    for (const x of members) {
+      await becomes(() => x.chats().map((row) => row.name), ['Team']);
+      x.on('removed', () => events.push(`${x.uid} removed`));
+      x.on('excluded', ({ chat, name }) => events.push(`${x.uid} excluded ${name} ${chat.id === team.id}`));
+    }
+    await members[0].leave(team);
+    await owner.removeMembers(team, ['ray']);
+    await becomes(() => events, ['quy removed', 'ray removed', 'ray excluded Team true']);
   });
 
   it('follows a stream', async (t) => {

@@ -1,5 +1,6 @@
 import { chatKey, randomId } from '../logic/ids.js';
 import { ackWaitMs, noFile, Outbox, rateLimit, systemError, undecided } from '../logic/outbox.js';
+import { soon } from '../soon.js';
 import type { ChatId } from '../types.js';
 import type { Connection } from './connection.js';
 import type { Ack, Outgoing } from './link.js';
@@ -85,7 +86,7 @@ export class Sender {
     if (!item) return false;
     this.outbox.remove(item.packet.clientSeq);
     // The application can discard the next message of the chat in the same loop.
-    queueMicrotask(() => {
+    soon(() => {
       this.abandoned?.(item.packet, undecided);
       this.flush();
     });
@@ -129,7 +130,7 @@ export class Sender {
         this.connection.transmit(message);
       } catch {
         this.outbox.remove(message.clientSeq);
-        queueMicrotask(() => this.reject(message, failure(payloadDecodeError)));
+        soon(() => this.reject(message, failure(payloadDecodeError)));
       }
     }
     const { nextDeadline } = this.outbox;
@@ -167,7 +168,7 @@ export class Sender {
     }
     this.observer.onSending(message);
     if (fits && this.outbox.add(chatKey(message.chat), message)) this.flush();
-    else queueMicrotask(() => this.reject(message, failure(fits ? rateLimit : payloadDecodeError)));
+    else soon(() => this.reject(message, failure(fits ? rateLimit : payloadDecodeError)));
   }
 
   finish(clientSeq: number, ack: Ack): void {

@@ -4,6 +4,9 @@ import type { Attachment, Payload } from '../types.js';
 
 const pictureType = 2;
 const fileType = 8;
+
+/** The WuKongIM SDKs also send type 4 (voice) and type 5 (video). */
+const typesWithFile: readonly unknown[] = [pictureType, 4, 5, fileType];
 const nameLengthMax = 200;
 
 /** `/file/link` takes this many keys. */
@@ -27,7 +30,15 @@ export const isFileKey = (x: unknown): x is string => typeof x === 'string' && k
 /** Only the key of a file that a browser may show has an extension. */
 const isInline = (key: string) => key.includes('.');
 
+/** The extensions are those of messages/files/file_keys.cpp. */
+function mediaOf(key: string): Attachment['media'] {
+  if (/\.(mp3|m4a|aac|ogg|opus|weba|wav|flac|amr|3ga)$/.test(key)) return 'audio';
+  return /\.(mp4|webm|mov|ogv|mpg|mkv|3gp)$/.test(key) ? 'video' : undefined;
+}
+
 const countOr0 = (x: unknown) => (Number.isSafeInteger(x) ? Math.max(0, x as number) : 0);
+
+const secondsIn = (x: unknown) => (Number.isFinite(x) && Number(x) > 0 ? Number(x) : undefined);
 
 /** The classes Cc, Cs and Bidi_Control. Older versions of Hermes do not know their names. */
 const unwanted =
@@ -43,9 +54,12 @@ export function cleanName(name: unknown): string {
 }
 
 export function attachmentIn(payload: Payload): Attachment | undefined {
-  const { type, url: key, name, size, width, height, thumbnail } = payload;
-  if ((type !== pictureType && type !== fileType) || !isFileKey(key)) return undefined;
-  const picture = type === pictureType && isInline(key);
+  const { type, url: key, name, size, width, height } = payload;
+  if (!typesWithFile.includes(type) || !isFileKey(key)) return undefined;
+  const media = mediaOf(key);
+  const picture = type === pictureType && isInline(key) && !media;
+  const thumbnail = picture ? payload.thumbnail : media === 'video' && payload.cover;
+  const duration = media && secondsIn(payload.duration ?? payload.timeTrad ?? payload.second);
   return {
     key,
     name: cleanName(name),
@@ -53,7 +67,9 @@ export function attachmentIn(payload: Payload): Attachment | undefined {
     width: countOr0(width),
     height: countOr0(height),
     picture,
-    ...(picture && isFileKey(thumbnail) && isInline(thumbnail) && { thumbnail }),
+    ...(isFileKey(thumbnail) && isInline(thumbnail) && { thumbnail }),
+    ...(media && { media }),
+    ...(duration && { duration }),
   };
 }
 
@@ -64,10 +80,14 @@ export function keysIn(payload?: Payload): string[] {
 }
 
 /** The payload of a file that is not uploaded yet. It never goes to the node. */
-export const payloadWithoutKey = ({ name, type, size }: FileDetails): Payload => ({
+export const payloadWithoutKey = (
+  { name, type, size }: FileDetails,
+  duration?: number,
+): Payload => ({
   type: type.startsWith('image/') ? pictureType : fileType,
   name,
   size,
+  duration: secondsIn(duration),
 });
 
 const isPicture = (key: string, file: { type: string }): boolean =>
@@ -76,10 +96,9 @@ const isPicture = (key: string, file: { type: string }): boolean =>
 export function payloadOfFile(
   key: string,
   file: { type: string; size: number },
-  { name, width = 0, height = 0 }: { name?: string; width?: number; height?: number },
+  { name, width = 0, height = 0 }: Partial<FileDetails>,
 ): Payload {
   const common = { url: key, name: cleanName(name), size: file.size };
-  return isPicture(key, file)
-    ? { type: pictureType, ...common, width, height }
-    : { type: fileType, ...common };
+  if (isPicture(key, file)) return { type: pictureType, ...common, width, height };
+  return { type: fileType, ...common, ...(mediaOf(key) === 'video' && { width, height }) };
 }

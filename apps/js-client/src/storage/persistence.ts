@@ -1,6 +1,7 @@
 import { ChatError } from '../api.js';
 import type { Outgoing } from '../link/link.js';
 import type { Session } from '../session.js';
+import { soon } from '../soon.js';
 import type { ChatMessage, Status } from '../types.js';
 import { Drafts } from './drafts.js';
 import { UserStorage, within } from './storage.js';
@@ -45,7 +46,7 @@ export class Persistence {
     }
     this.outbox = new StoredOutbox(session, this.storage);
     if (keepChats) this.chats = new StoredChats(session, this.storage);
-    queueMicrotask(() => {
+    soon(() => {
       this.check();
       session.api.token(false).catch(() => undefined);
       void this.storage.soon(this.storage.readUidClaims()).then((names) => {

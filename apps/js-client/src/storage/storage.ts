@@ -1,4 +1,5 @@
 import { ChatError } from '../api.js';
+import { blobOf, type FileData } from '../logic/file_data.js';
 import type { Claims } from '../logic/identity.js';
 import { objectIn } from '../logic/payloads.js';
 
@@ -96,9 +97,9 @@ export class UserStorage {
   }
 
   /** Returns true if the storage has taken the file. */
-  writeFile(key: string, file: Blob): Promise<boolean | undefined> {
+  writeFile(key: string, file: FileData): Promise<boolean | undefined> {
     return this.guard(async (storage) => {
-      await storage.writeFile?.(this.prefix + key + fileSuffix, file);
+      await storage.writeFile?.(this.prefix + key + fileSuffix, blobOf(file));
       return !!storage.writeFile;
     });
   }

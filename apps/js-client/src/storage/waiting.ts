@@ -1,6 +1,7 @@
 import type { Ack, Outgoing } from '../link/link.js';
 import { success, systemError, undecided } from '../logic/outbox.js';
 import type { Session } from '../session.js';
+import { soon } from '../soon.js';
 import type { ChatId, ChatMessage, DiscardResult } from '../types.js';
 
 /** Discards unsent messages, and holds back those that have waited too long. */
@@ -23,7 +24,7 @@ export class Waiting {
     if (!message || !this.isTooOld(message.time)) return true;
     if (sender.outbox.find((x) => x.clientSeq === clientSeq)?.mayBeStored)
       this.uncertain.add(clientMsgNo);
-    queueMicrotask(() => sender.hold(clientSeq));
+    soon(() => sender.hold(clientSeq));
     return false;
   }
 

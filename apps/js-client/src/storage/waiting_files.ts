@@ -2,6 +2,7 @@ import { ChatError } from '../api.js';
 import type { Ack, Outgoing } from '../link/link.js';
 import { fileFailure } from '../link/sender.js';
 import type { FileDetails } from '../logic/attachments.js';
+import { type FileData, hasBytes } from '../logic/file_data.js';
 import { success } from '../logic/outbox.js';
 import { contentOf } from '../logic/payloads.js';
 import type { Session } from '../session.js';
@@ -18,7 +19,7 @@ export const cancelled = () => new ChatError(400, 'cancelled', 'the upload was c
 export interface WaitingFile extends Pick<UploadOptions, 'onProgress'> {
   chat: ChatId;
   details: FileDetails;
-  data?: Blob;
+  data?: FileData;
   /** Reads `data` from the storage. */
   load?: () => Promise<Blob | undefined>;
   progress?: number;
@@ -49,12 +50,13 @@ export class WaitingFiles {
     if (!file) return;
     const { chat, details, data, progress = 0, memoryOnly = false } = Object.assign(file, changes);
     const { name, type, size } = details;
+    const blob = data && !hasBytes(data) ? data : undefined;
     const { pending } = this.session.list.of(chat).state;
     const message = pending.get(clientMsgNo);
     if (message && !message.file)
       pending.set(clientMsgNo, {
         ...message,
-        upload: { name, type, size, data, progress, memoryOnly },
+        upload: { name, type, size, data: blob, progress, memoryOnly },
       });
     this.session.changed();
   }

@@ -2,6 +2,7 @@ import { type ClientApi, isFinal } from '../api.js';
 import type { CallResponse } from '../calls.js';
 import { Blocks } from '../logic/blocks.js';
 import { chatOf } from '../logic/ids.js';
+import { lastOf } from '../logic/last.js';
 import { reuse } from '../logic/reuse.js';
 import type { BlockedUser, Features } from '../moderation_types.js';
 import type { ChatId } from '../types.js';
@@ -16,7 +17,9 @@ export interface AccountObserver {
   onDrafts(drafts: readonly { chat: ChatId; draft: string }[]): void;
 }
 
-const featuresOf = (row: Partial<CallResponse<'/features'>>): Features => ({
+const featuresOf = (
+  row: Partial<CallResponse<'/features'>> & { channel_types?: readonly number[] },
+): Features => ({
   blocks: !!row.blocks,
   reports: !!row.reports,
   privacy: !!row.privacy,
@@ -29,6 +32,7 @@ const featuresOf = (row: Partial<CallResponse<'/features'>>): Features => ({
   closed: !!row.closed,
   onlyContactsAdd: !!row.only_contacts_add,
   uploadedLogosOnly: !!row.uploaded_logos_only,
+  ...(row.channel_types && { channelTypes: row.channel_types }),
 });
 
 type PagedPath = '/user/blocks' | '/user/blocked_groups' | '/conversation/drafts';
@@ -42,7 +46,7 @@ export async function allPages<Path extends PagedPath, Row>(
 ): Promise<Row[]> {
   const rows: Row[] = [];
   for (let more = true; more;) {
-    const last = rows.at(-1);
+    const last = lastOf(rows);
     const page = await api.call<PagedPath>(path, {
       after: last && keyOf(last),
       limit: pageRowsMax,

@@ -31,7 +31,8 @@ export interface ListObserver extends ChatObserver {
   beforeSync(): Promise<void>;
   /** The node has named a chat. `changes` says what has changed in it. */
   onRow(chat: ChatId, changes: readonly string[]): void;
-  onRemoved(chat: ChatId): void;
+  /** `left` is true if the user is no longer a member. */
+  onRemoved(chat: ChatId, left: boolean): void;
   /** Returns the draft that was typed on this device. */
   draft(chat: ChatId): string | undefined;
   /** Is true if unsent messages stay when the user is no longer a member. */
@@ -179,7 +180,7 @@ export class ChatList {
       if (this.observer.keepsUnsent)
         loader.state.pending.forEach((x, key) => x.state === 'sent' || pending.set(key, x));
     }
-    if (wasListed) this.observer.onRemoved(chat);
+    if (wasListed) this.observer.onRemoved(chat, left);
     this.host.changed();
   }
 

@@ -2,6 +2,7 @@ import { ChatError, type ClientApi, isFinal } from '../api.js';
 import type { CallResponse } from '../calls.js';
 import type { ChatState } from '../logic/chat_state.js';
 import { named } from '../logic/ids.js';
+import { lastOf } from '../logic/last.js';
 import { differs, recalled } from '../logic/messages.js';
 import type { ChatMessage } from '../types.js';
 import { FeedbackLoader } from './feedback_loader.js';
@@ -73,7 +74,7 @@ export class ChatLoader {
       if (around ? window.find(around) : window.loaded && !hasNewer) return;
       const start = around ? around + screenRows / 2 : 0;
       const { messages, more } = await this.page(start, towardOlder, screenRows);
-      const last = messages.at(-1)?.seq ?? 0;
+      const last = lastOf(messages)?.seq ?? 0;
       this.state.start(last);
       const end = Math.max(last, Math.min(start || Infinity, sequencer.released ?? 0));
       window.replace(messages, more, end);
@@ -150,7 +151,7 @@ export class ChatLoader {
   private async pageAfter(after: number, limit: number) {
     const known = this.state.sequencer.newest;
     const { messages, more, missing } = await this.page(after + 1, towardNewer, limit);
-    const last = Math.max(0, messages.at(-1)?.seq ?? 0, ...missing);
+    const last = Math.max(0, lastOf(messages)?.seq ?? 0, ...missing);
     return { messages, through: more && last > 0 ? last : Math.max(last, known) };
   }
 

@@ -1,6 +1,7 @@
 import { ChatError, type ClientApi } from '../api.js';
 import type { CallResponse } from '../calls.js';
 import { chatKey, chatOf, named, person, personType } from '../logic/ids.js';
+import { lastOf } from '../logic/last.js';
 import { LogoLinks } from '../logic/logo_links.js';
 import { Meetings } from '../logic/meetings.js';
 import { reuse } from '../logic/reuse.js';
@@ -194,7 +195,7 @@ export class Directory {
     for (let more = true; more && members.length < membersMax;) {
       const page = await this.api.call('/channel/members', {
         ...named(group),
-        after: members.at(-1)?.uid,
+        after: lastOf(members)?.uid,
       });
       members.push(...page.members.map((x) => this.memberOf(x)));
       more = page.more === 1 && page.members.length > 0;

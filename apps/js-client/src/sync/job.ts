@@ -1,5 +1,6 @@
 import { ChatError, isFinal } from '../api.js';
 import { backoff } from '../logic/backoff.js';
+import { soon } from '../soon.js';
 
 /** What the background work needs from the client. */
 export interface Host {
@@ -32,7 +33,7 @@ export class Job {
     this.wanted = true;
     if (this.busy || this.stopped || !this.host.connected()) return;
     this.busy = true;
-    queueMicrotask(() => void this.run());
+    soon(() => void this.run());
   }
 
   stop(): void {

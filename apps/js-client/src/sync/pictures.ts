@@ -1,6 +1,7 @@
 // Prepares a picture for its upload.
 import { canReadCanvas } from '../canvas.js';
 import { ChatError } from '../chat_error.js';
+import { blobOf, type FileData, hasBytes } from '../logic/file_data.js';
 import { withoutMetadata } from '../logic/metadata.js';
 
 /** A bubble is about 320 CSS pixels wide, and most screens have two pixels for each. */
@@ -20,13 +21,13 @@ const jpeg = 'image/jpeg';
  * It has no copy if the browser falsifies what a canvas contains.
  */
 async function redraw(
-  picture: Blob,
+  picture: FileData,
   side: number,
   type?: string,
 ): Promise<{ width?: number; height?: number; copy?: Blob }> {
   let bitmap: ImageBitmap | undefined;
   try {
-    bitmap = await createImageBitmap(picture);
+    bitmap = await createImageBitmap(blobOf(picture));
     const { width, height } = bitmap;
     if (!type || !(await canReadCanvas())) return { width, height };
     const scaled = (x: number) => Math.ceil((x * side) / Math.max(side, width, height));
@@ -44,21 +45,34 @@ async function redraw(
   }
 }
 
-/** Returns a picture without its metadata, and any other file unchanged. */
-export async function cleaned(file: Blob): Promise<Blob> {
-  if (!file.type.startsWith('image/')) return file;
+/** Returns nothing if the picture must be converted. */
+async function stripped(file: FileData): Promise<FileData | undefined> {
+  const { type } = file;
   // React Native cannot read the bytes of a `Blob`.
-  const parts = 'arrayBuffer' in file && withoutMetadata(new Uint8Array(await file.arrayBuffer()));
-  const result = parts
-    ? new Blob(parts, { type: file.type })
-    : (await redraw(file, convertedSide, jpeg)).copy;
+  const given = hasBytes(file) ? file.bytes : await file.arrayBuffer?.();
+  const parts = given && withoutMetadata(new Uint8Array(given));
+  if (!parts) return undefined;
+  if (!hasBytes(file)) return new Blob(parts, { type });
+  const all = new Uint8Array(parts.reduce((sum, x) => sum + x.length, 0));
+  let size = 0;
+  for (const part of parts) {
+    all.set(part, size);
+    size += part.length;
+  }
+  return { bytes: all.buffer, type, size };
+}
+
+/** Returns a picture without its metadata, and any other file unchanged. */
+export async function cleaned(file: FileData): Promise<FileData> {
+  if (!file.type.startsWith('image/')) return file;
+  const result = (await stripped(file)) ?? (await redraw(file, convertedSide, jpeg)).copy;
   if (!result)
     throw new ChatError(400, 'unsupported_picture', 'cannot remove the metadata of this picture');
   return result;
 }
 
 /** Returns the size of a picture, and a thumbnail if that saves bytes. A GIF keeps moving. */
-export async function measured(picture: Blob) {
+export async function measured(picture: FileData) {
   const { size, type } = picture;
   const wanted = size > thumbnailFromBytes && type !== 'image/gif';
   const { copy, ...sides } = await redraw(

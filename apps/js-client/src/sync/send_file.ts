@@ -1,6 +1,7 @@
 // All that uploads. It is a separate file of the bundle, which is loaded at the first upload.
 import { ChatError } from '../chat_error.js';
 import { isFileKey, payloadOfFile } from '../logic/attachments.js';
+import type { FileData } from '../logic/file_data.js';
 import { bytesOf, contentOf } from '../logic/payloads.js';
 import type { Session } from '../session.js';
 import type { ChatId, FileOptions, UploadOptions } from '../types.js';
@@ -17,7 +18,7 @@ export interface Uploaded {
 export async function uploadFile(
   { api, files, options: { cleanPictures } }: Session,
   chat: ChatId,
-  given: Blob,
+  given: FileData,
   options: UploadOptions,
 ) {
   const file = cleanPictures && !options.original ? await cleaned(given) : given;
@@ -29,7 +30,7 @@ export async function uploadFile(
 export async function uploadAttachment(
   session: Session,
   chat: ChatId,
-  given: Blob,
+  given: FileData,
   bytes: Uint8Array,
   options: FileOptions,
 ): Promise<Uploaded> {

@@ -3,6 +3,7 @@ import type { ClientApi } from '../api.js';
 import type { CallResponse } from '../calls.js';
 import { ChatError } from '../chat_error.js';
 import { backoff } from '../logic/backoff.js';
+import { type FileData, hasBytes } from '../logic/file_data.js';
 import type { ChatId, UploadOptions } from '../types.js';
 
 const attemptsMax = 3;
@@ -15,13 +16,15 @@ const stallMs = 60_000;
 
 const insufficientStorage = 507;
 
+type Body = Blob | ArrayBuffer;
+
 type Ticket = CallResponse<'/file/upload'>;
 
 /** OSS and COS reject a second upload with 409. On S3, that status means that nothing is stored. */
 const alreadyStored = ({ headers }: Ticket) => ('If-None-Match' in headers ? 412 : 409);
 
 /** Returns the HTTP status, or 0 if there was no response. Only this class reports progress. */
-function putWithProgress({ url, method, headers }: Ticket, file: Blob, options: UploadOptions) {
+function putWithProgress({ url, method, headers }: Ticket, body: Body, options: UploadOptions) {
   return new Promise<number>((done) => {
     const request = new XMLHttpRequest();
     const abort = () => request.abort();
@@ -41,21 +44,26 @@ function putWithProgress({ url, method, headers }: Ticket, file: Blob, options: 
       done(request.status);
     };
     options.signal?.addEventListener('abort', abort);
-    request.send(file);
+    request.send(body);
   });
 }
 
-const put = ({ url, method, headers }: Ticket, body: Blob, { signal }: UploadOptions) =>
-  fetch(url, { method, headers, body, signal }).then(
+function put(api: ClientApi, ticket: Ticket, file: FileData, options: UploadOptions) {
+  const body = hasBytes(file) ? file.bytes : file;
+  if (!api.options.fetch && typeof XMLHttpRequest !== 'undefined')
+    return putWithProgress(ticket, body, options);
+  const { url, method, headers } = ticket;
+  return (api.options.fetch ?? fetch)(url, { method, headers, body, signal: options.signal }).then(
     (x) => x.status,
     () => 0,
   );
+}
 
 /** Returns the key of the file. Set `options.tracked` only if the node offers it. */
 export async function upload(
   api: ClientApi,
   chat: ChatId,
-  file: Blob,
+  file: FileData,
   options: UploadOptions,
 ): Promise<string> {
   const checkSignal = () => {
@@ -69,10 +77,9 @@ export async function upload(
     content_type: file.type,
     ...(options.tracked && { tracked: 1 }),
   });
-  const send = typeof XMLHttpRequest === 'undefined' ? put : putWithProgress;
   for (let attempt = 1; ; attempt += 1) {
     checkSignal();
-    const status = await send(ticket, file, options);
+    const status = await put(api, ticket, file, options);
     checkSignal();
     // The response to an earlier attempt can have been lost.
     if ((status >= 200 && status < 300) || (status === alreadyStored(ticket) && attempt > 1))
