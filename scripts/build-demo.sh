@@ -9,7 +9,7 @@ to=$(realpath -m "${1:-build/share/jindou/demo}")
 cd apps/element
 
 changed() {
-  find src static styles tsconfig.json ../{package-lock,tsconfig.base}.json \
+  find src static styles tools tsconfig.json ../{package-lock,tsconfig.base}.json \
     ../js-client/{src,jindou-push.js} ../../scripts/build-demo.sh \
     -newer "$to/index.html" -print -quit
 }
@@ -18,35 +18,27 @@ if [ -f "$to/index.html" ] && [ -f "$to/jindou-chat.js.gz" ] && [ -z "$(changed)
   exit 0
 fi
 
-../../scripts/npm-install.sh apps --omit=dev
-# The shared lock keeps another installation from deleting the libraries during the build.
-exec 9<..
-flock --shared 9
-
-# The licences of the libraries ask for their notice in every copy.
-libraries=(preact markdown-it linkify-it entities mdurl punycode.js uc.micro)
-notices() {
-  local name
-  echo '/*! jindou is under the Apache License 2.0.'
-  for name in "${libraries[@]}"; do
-    printf '\n%s:\n' "$name"
-    cat "../node_modules/$name"/LICEN[CS]E*
-  done
-  echo '*/'
-}
-
-bundle() {
-  ../node_modules/.bin/esbuild --bundle --minify --target=es2022 --charset=utf8 \
-    --legal-comments=none --log-level=warning "$@"
-}
+# shellcheck source=apps/element/tools/bundler.sh
+source tools/bundler.sh
 
 rm -f "$to/index.html"
 mkdir -p "$to"
-styles=$(mktemp --suffix=.txt)
-trap 'rm -f "$styles"' EXIT
-bundle styles/index.css >"$styles"
-bundle jindou-chat=src/main.ts app=src/login/main.tsx --alias:jindou-styles="$styles" \
-  --banner:js="$(notices)" --outdir="$to"
-gzip -9nkf "$to/jindou-chat.js"
+
+# This script includes its parts, so that a product can serve a copy of this one file.
+scripts jindou-chat=src/main.ts --outdir="$to"
+scripts app=src/login/main.tsx --define:PARTS_FOLDER='"./"' --outdir="$to"
+
+# The port of the client API serves the folder `client`.
+rm -rf "$to/client"
+scripts jindou-chat=src/main.ts embed=src/embed/main.ts \
+  --define:PARTS_FOLDER='"./jindou-chat/"' --outdir="$to/client"
+cp static/embed.html "$to/client/"
+
+# The parts that src/lazy.ts loads. Only the first one has libraries.
+scripts markdown=src/text/markdown.ts --format=esm --outdir="$to/client/jindou-chat"
+bundle emojis=src/text/emojis.ts recorder=src/conversation/files/recorder.ts --format=esm \
+  --outdir="$to/client/jindou-chat"
+cp "$to"/client/jindou-chat/*.js "$to/"
+gzip -9nkf "$to/jindou-chat.js" "$to"/client/{,jindou-chat/}*.js
 # The page comes last, because its time marks a complete build.
 cp ../js-client/jindou-push.js static/{icon.svg,app.webmanifest,index.html} "$to/"

@@ -86,7 +86,8 @@ const files = new Map([
   ['/style.css', ['text/css', read('public/style.css')]],
   ['/main.js', ['text/javascript', read('build/main.js')]],
 ]);
-const policy = `default-src 'self'; img-src 'self' data:; script-src 'self' ${JINDOU_CLIENT_API}; `
+const policy = `default-src 'self'; script-src 'self' ${JINDOU_CLIENT_API}; `
+  + `img-src 'self' data: ${JINDOU_CLIENT_API}; media-src blob: ${JINDOU_CLIENT_API}; `
   + `connect-src 'self' ${JINDOU_CLIENT_API} ${JINDOU_SOCKET}`;
 
 const [host, port] = ADDRESS.split(':');

@@ -29,9 +29,19 @@ it('finds a circle of imports', () => {
 it('has no circle of imports', async () => {
   const { metafile: { inputs } } = await build({
     absWorkingDir: fileURLToPath(new URL('..', import.meta.url)),
-    entryPoints: ['src/main.ts', 'src/login/main.tsx'], outdir: 'build',
+    entryPoints: ['src/main.ts', 'src/login/main.tsx', 'src/embed/main.ts'], outdir: 'build',
     bundle: true, packages: 'external', metafile: true, write: false,
   });
   assert.ok(inputs['src/parts/dialog.tsx'].imports.some((x) => x.path === 'src/frame/session.ts'));
   assert.deepEqual(circlesIn(inputs), []);
+});
+
+it('has no Preact in a part, and no part in the first load', async () => {
+  const options = { absWorkingDir: fileURLToPath(new URL('..', import.meta.url)), outdir: 'build',
+    bundle: true, external: ['jindou-styles'], metafile: true, write: false };
+  const filesOf = async (entryPoints) => Object.keys((await build(
+    { ...options, entryPoints, define: { PARTS_FOLDER: '"./"' } })).metafile.inputs);
+  const parts = ['src/text/markdown.ts', 'src/text/emojis.ts', 'src/conversation/files/recorder.ts'];
+  assert.deepEqual((await filesOf(parts)).filter((x) => x.includes('preact')), []);
+  assert.deepEqual((await filesOf(['src/main.ts'])).filter((x) => parts.includes(x)), []);
 });

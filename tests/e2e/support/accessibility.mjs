@@ -1,4 +1,4 @@
-// Checks a page of the web console with axe-core.
+// Checks a page of the web console, or one with the chat element, with axe-core.
 import assert from 'node:assert/strict';
 import axe from 'axe-core';
 
@@ -7,16 +7,21 @@ async function violationsInBothThemes() {
   const { dataset } = document.documentElement;
   const chosen = dataset.theme;
   const res = [];
+  const chats = [...document.querySelectorAll('jindou-chat')];
+  const before = chats.map((x) => x.getAttribute('theme'));
+  const setThemes = async (themeOf) => chats.forEach((x, i) => { x.theme = themeOf(i); });
   // A theme changes only colours, so the other rules run once.
   for (const [theme, only] of [['light', {}],
     ['dark', { runOnly: ['color-contrast', 'link-in-text-block'] }]]) {
     dataset.theme = theme;
+    await setThemes(() => theme);
     const { violations } = await window.axe.run(
       { ...only, resultTypes: ['violations'], preload: false });
     res.push(...violations.flatMap(({ id, nodes }) =>
       nodes.map((x) => `${theme} ${id} ${x.target}: ${x.failureSummary}`)));
   }
   dataset.theme = chosen;
+  await setThemes((i) => before[i]);
   return res;
 }
 

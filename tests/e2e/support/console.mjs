@@ -7,13 +7,16 @@ import { chromium } from 'playwright-core';
 // when it is headless, which about doubles its processor time.
 const headlessShell = '/usr/bin/chromium-headless-shell';
 
-export const launchBrowser = () => chromium.launch({
+export const launchBrowser = (...flags) => chromium.launch({
   executablePath: process.env.JINDOU_CHROMIUM
     ?? (existsSync(headlessShell) ? headlessShell : '/usr/bin/chromium'),
   args: ['--no-sandbox', '--disable-gpu', '--disable-quic',
     '--no-first-run', '--disable-background-networking',
-    '--disable-component-update', '--disable-sync'],
+    '--disable-component-update', '--disable-sync', ...flags],
 });
+
+/** With these flags, Chromium records beeps and asks for no permission. */
+export const fakeMicrophone = ['--use-fake-device-for-media-stream', '--use-fake-ui-for-media-stream'];
 
 export const secretOf = (node, role) =>
   readFileSync(join(node.dataFolder, `${role}.secret`), 'utf8').trim();

@@ -11,6 +11,7 @@ const types = { html: 'text/html; charset=utf-8', css: 'text/css', js: 'text/jav
 
 export class HostSite {
   #files = new Map();
+  #sources = new Map();
   #pages = 0;
   /** Maps the uid in `/token?uid=` to the user who really gets the token. */
   aliases = new Map();
@@ -18,7 +19,7 @@ export class HostSite {
   routes = new Map();
   /** Further sources for `connect-src`. */
   connects = [];
-  /** The same for `img-src`. */
+  /** The same for `img-src` and `media-src`. */
   images = [];
 
   /** `node` needs `signerOptions`. */
@@ -40,14 +41,19 @@ export class HostSite {
     return `<jindou-chat server="${this.api}" token-url="/token?uid=${uid}" ${attributes}></jindou-chat>`;
   }
 
-  /** Opens a page with a strict policy. The script `js` runs before the element is defined. */
-  async open(t, browser, { html, css = '', js = '' }, options) {
+  /**
+   * Opens a page with a strict policy, whose `script-src` is `sources`. The script `js` runs before
+   * `script` defines the element.
+   */
+  async open(t, browser, { html, css = '', js = '', script = `${this.api}/jindou-chat.js`,
+    sources = `'self' ${this.api}` }, options) {
     const name = `/page${this.#pages += 1}`;
+    this.#sources.set(`${name}.html`, sources);
     this.#files.set(`${name}.css`, css).set(`${name}.js`, js).set(`${name}.html`, `<!doctype html>
       <html lang="en"><title>Shop</title><meta name="viewport" content="width=device-width">
       <link rel="stylesheet" href="${name}.css">
       <script type="module" src="${name}.js"></script>
-      <script type="module" src="${this.api}/jindou-chat.js"></script><body>${html}`);
+      <script type="module" src="${script}"></script><body>${html}`);
     const tab = await ChatTab.open(t, browser, options);
     await tab.page.goto(`${this.origin}${name}.html`);
     return tab;
@@ -68,8 +74,9 @@ export class HostSite {
     if (!this.#files.has(pathname))
       return response.writeHead(404).end();
     return response.writeHead(200, { 'Content-Type': types[pathname.split('.')[1]],
-      'Content-Security-Policy': `default-src 'none'; script-src 'self' ${this.api}; `
+      'Content-Security-Policy': `default-src 'none'; script-src ${this.#sources.get(pathname) ?? "'none'"}; `
         + `style-src 'self'; img-src data: blob: ${this.images.join(' ')}; `
+        + `media-src blob: ${this.images.join(' ')}; `
         + `connect-src 'self' ${this.api} ws://${this.node.ws} ${this.connects.join(' ')}; `
         + "form-action 'none'; require-trusted-types-for 'script'; trusted-types 'none'",
     }).end(this.#files.get(pathname));

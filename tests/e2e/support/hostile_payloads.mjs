@@ -61,9 +61,14 @@ export class HostilePayloads {
     const uid = () => this.pick([() => 'ann', () => this.text(), () => 'a'.repeat(this.lengthMax)])();
     const uids = () => this.below(2) ? [mostly(uid), mostly(uid)]
       : Array.from({ length: 300 }, () => this.text(20));
-    const file = () => ({ url: mostly(() => key + this.pick(['', '.png'])), thumbnail: sometimes(() => key),
+    const file = () => ({ url: mostly(() => key + this.pick(['', '.png', '.m4a', '.mp4'])),
+      thumbnail: sometimes(() => key), cover: sometimes(() => `${key}.png`),
+      duration: this.junk(), timeTrad: this.junk(), second: this.junk(),
       name: mostly(() => this.text(2000)), size: this.junk(), width: this.junk(), height: 2 ** 40 });
-    const type = this.pick([1, 1, 1, 1, 2, 8, 5000, '1', null]);
+    const type = this.pick([1, 1, 1, 1, 1, 2, 4, 5, 8, 1100, 5000, '1', null]);
+    const line = () => ({ action: mostly(() => this.pick(['created', 'members_added', 'members_removed'])),
+      operator_uid: mostly(uid), uids: mostly(uids), count: this.junk(),
+      extra: mostly(() => [{ name: mostly(() => this.text()) }, this.junk()]) });
     return JSON.stringify({
       type,
       content: mostly(() => this.pick(['', '@ann ']) + this.text()),
@@ -72,7 +77,8 @@ export class HostilePayloads {
       reply: sometimes(() => ({ message_seq: mostly(() => this.below(40)),
         message_id: sometimes(() => '1'), from_uid: mostly(uid), from_name: this.junk(),
         payload: mostly(() => ({ type: 1, content: this.text(2000) })) })),
-      ...(type === 2 || type === 8) && file(),
+      ...[2, 4, 5, 8].includes(type) && file(),
+      ...type === 1100 && line(),
     });
   }
 }

@@ -4,16 +4,20 @@ import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { useSession } from '../frame/session';
 import { isComposing } from '../frame/shortcuts';
 import { Boundary, Broken } from '../parts/boundary';
+import { onEscape } from '../parts/escape';
 import { Icon, IconButton } from '../parts/icon';
 import { explained } from '../text/failures';
 import { mentionIn } from '../text/mentions';
-import { nameOf, previewOf } from '../text/previews';
+import { nameOf } from '../text/names';
+import { previewOf } from '../text/previews';
+import { isEditable } from './actions';
 import type { Target } from './conversation';
 import { useDraft } from './draft';
 import { EmojiButton } from './emoji_picker';
-import { isEditable } from './message';
+import type { Recording } from './files/recorder';
+import { AttachButton, DropSign, UploadList, useUploads } from './files/uploads';
+import { canRecord, RecorderBar } from './files/voice';
 import { useSuggestions } from './suggestions';
-import { AttachButton, UploadList, useUploads } from './uploads';
 
 /** On a touch screen, the focus would open the keyboard, and that has no Shift+Enter. */
 const hasKeyboard = () => !matchMedia('(pointer: coarse)').matches;
@@ -25,10 +29,11 @@ interface Props {
 }
 
 function TargetText({ kind, message }: Target) {
-  const { chat, t } = useSession();
+  const session = useSession();
+  const { t } = session;
   return (
     <>
-      <b>{kind === 'edit' ? t('editing') : t('replyTo', nameOf(t, chat, message.from))}</b>
+      <b>{kind === 'edit' ? t('editing') : t('replyTo', nameOf(session, message.from))}</b>
       <span dir="auto">{previewOf(t, message)}</span>
     </>
   );
@@ -50,11 +55,12 @@ function TargetBar({ target, onCancel }: { target: Target; onCancel: () => void 
 }
 
 export function Composer({ id, target, onTarget }: Props) {
-  const { chat, can, t, root, route, mayFocus, showFailure } = useSession();
+  const { chat, can, t, has, root, route, mayFocus, showFailure } = useSession();
   const field = useRef<HTMLTextAreaElement>(null);
   const [draft, setDraft] = useDraft(id);
   const [edit, setEdit] = useState<{ of: Target; text: string }>();
   const [saving, setSaving] = useState(false);
+  const [records, setRecords] = useState(false);
   // The browser keeps a text under the uid of its author. Without one, it would be lost.
   const hasUser = chat.uid !== '';
   const editing = target?.kind === 'edit' ? target : undefined;
@@ -63,9 +69,10 @@ export function Composer({ id, target, onTarget }: Props) {
   /** The current copy, which has the version for an edit. */
   const targeted = target && (messages.find((x) => x.key === target.message.key) ?? target.message);
   const suggestions = useSuggestions(id, field, text, onInput);
-  const { uploads, offered } = useUploads(id);
+  const { uploads, offered, dragging } = useUploads(id);
   const hasFiles = !editing && uploads.value.length > 0;
   const isCaption = !editing && !!uploads.captioned;
+  const hasVoice = can.profiles && has('voice') && canRecord() && chat.fileBytesMax() > 0;
   const prompt = t(!hasUser ? 'connecting' : isCaption ? 'addCaption' : 'write');
   const hasMentions = can.profiles && id.type !== 1;
   const mentionOf = (content: string) =>
@@ -84,7 +91,7 @@ export function Composer({ id, target, onTarget }: Props) {
     if (target || (hasKeyboard() && !isElsewhere && mayFocus()))
       field.current?.focus({ preventScroll: true });
     wasShown.current = true;
-  }, [target, hasUser, mayFocus, root, route]);
+  }, [target, records, hasUser, mayFocus, root, route]);
   useEffect(() => {
     if (targeted?.recalled) onTarget();
     // eslint-disable-next-line react-hooks/exhaustive-deps -- Only the recall ends the reply or the edit.
@@ -139,6 +146,15 @@ export function Composer({ id, target, onTarget }: Props) {
     if (hasKeyboard()) field.current?.focus();
   }
 
+  function onRecorded({ file, duration }: Recording, sends: boolean) {
+    if (!sends) {
+      uploads.add([file], duration);
+      return;
+    }
+    chat.queueFile(id, file, { duration, replyTo: editing ? undefined : targeted });
+    if (!editing) onTarget();
+  }
+
   function insert(emoji: string) {
     const x = field.current as HTMLTextAreaElement;
     x.focus({ preventScroll: true });
@@ -152,9 +168,7 @@ export function Composer({ id, target, onTarget }: Props) {
     if (isComposing(event) || event.altKey || event.shiftKey || suggestions.takesKey(event)) return;
     if (event.key === 'Enter' && hasKeyboard()) {
       submit(event);
-    } else if (event.key === 'Escape') {
-      onTarget();
-    } else if (event.key === 'ArrowUp' && !text && !target && can.edit) {
+    } else if (event.key === 'ArrowUp' && !text && !target && can.edit && has('edits')) {
       const message = messages.filter(isEditable).at(-1);
       event.preventDefault();
       onTarget(message && { kind: 'edit', message });
@@ -162,15 +176,22 @@ export function Composer({ id, target, onTarget }: Props) {
   }
 
   return (
-    <form class="composer" onSubmit={submit}>
+    <form
+      class="composer"
+      part="composer"
+      onSubmit={submit}
+      onKeyDown={onEscape(target && (() => onTarget()))}>
+      {dragging && <DropSign />}
       {target && targeted && (
         <TargetBar target={{ ...target, message: targeted }} onCancel={() => onTarget()} />
       )}
       <UploadList uploads={uploads} />
-      <div class="entry">
+      {records && <RecorderBar onRecorded={onRecorded} onClose={() => setRecords(false)} />}
+      <div class="entry" hidden={records}>
         {suggestions.list}
         <textarea
           ref={field}
+          part="field"
           rows={1}
           dir="auto"
           value={text}
@@ -185,16 +206,30 @@ export function Composer({ id, target, onTarget }: Props) {
             suggestions.followCaret();
           }}
         />
-        {hasUser && <EmojiButton onClose={insert} />}
+        {hasUser && has('emojis') && <EmojiButton onClose={insert} />}
         {offered && !editing && <AttachButton onFiles={attach} />}
-        <IconButton
-          type="submit"
-          class="send"
-          icon={editing ? 'check' : 'send'}
-          label={t(editing ? 'save' : 'send')}
-          disabled={(!text.trim() && !hasFiles) || saving}
-          onMouseDown={(e) => e.preventDefault() /* keeps the keyboard of a phone open */}
-        />
+        {hasVoice && !text && !hasFiles && !editing ? (
+          <IconButton
+            key="record"
+            icon="microphone"
+            class="record"
+            part="record"
+            label={t('record')}
+            // The second half of a double click on "Send" must not open the microphone.
+            onClick={(e) => e.detail < 2 && setRecords(true)}
+          />
+        ) : (
+          <IconButton
+            key="send"
+            type="submit"
+            class="send"
+            part="send"
+            icon={editing ? 'check' : 'send'}
+            label={t(editing ? 'save' : 'send')}
+            disabled={(!text.trim() && !hasFiles) || saving}
+            onMouseDown={(e) => e.preventDefault() /* keeps the keyboard of a phone open */}
+          />
+        )}
       </div>
     </form>
   );

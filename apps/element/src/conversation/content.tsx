@@ -4,14 +4,15 @@ import type { ComponentChildren } from 'preact';
 import { useEffect, useMemo, useState } from 'preact/hooks';
 
 import { useSession } from '../frame/session';
+import { usePart } from '../lazy';
 import { useChanges } from '../store';
 import { linkFinder } from '../text/links';
 import { partAt, partsOf } from '../text/long_texts';
-import { parseMarkdown, type Tree } from '../text/markdown';
+import type { Tree } from '../text/markdown';
 import { isUid, mentionFinder, wordsForAll } from '../text/mentions';
 import { hasStacks, readable } from '../text/plain';
 import { isMarkdown, previewOf } from '../text/previews';
-import { Attachment, WaitingFile } from './attachment';
+import { Attachment, WaitingFile } from './files/attachment';
 import { focusMessage } from './focus';
 import { drawn, withLinks } from './rich_text';
 
@@ -82,12 +83,13 @@ function Text({ message: x }: { message: ChatMessage }) {
   const [wanted, want] = useState(0);
   const [reached, reach] = useState(0);
   const unfolded = wanted > 0;
+  // Until the parser has arrived, the text is shown as it was written.
+  const { code } = usePart('markdown', isMarkdown(x));
   const markdown = useMemo(() => {
     const source = unfolded ? x.text : partAt(x.text);
-    const trees = isMarkdown(x) ? parseMarkdown(source) : undefined;
+    const trees = code?.parseMarkdown(source);
     return trees?.length ? { length: source.length, view: markdownText(trees) } : undefined;
-    // eslint-disable-next-line react-hooks/exhaustive-deps -- Other changes of the message must not parse it again.
-  }, [x.text, isMarkdown(x), unfolded]);
+  }, [x.text, code, unfolded]);
   const { length, view } = useMemo(() => {
     if (markdown) return markdown;
     const parts = partsOf(x.text, reached);
@@ -126,7 +128,7 @@ export function Content({ message: x, url }: { message: ChatMessage; url?: strin
     return (
       <>
         {x.file && <Attachment message={x} file={x.file} url={url} />}
-        {x.upload && <WaitingFile upload={x.upload} failed={x.state === 'failed'} />}
+        {x.upload && <WaitingFile message={x} upload={x.upload} />}
         {x.text !== '' && text}
       </>
     );

@@ -7,7 +7,8 @@ import { Boundary, Broken } from '../parts/boundary';
 import { IconButton } from '../parts/icon';
 import { useStore } from '../store';
 import type { Label } from '../text/language';
-import { membersText, typingText } from '../text/previews';
+import { dotted, handleOf, typingText } from '../text/names';
+import { membersText } from '../text/previews';
 import { presenceText } from '../text/times';
 import { Composer } from './composer';
 import { Details } from './details';
@@ -23,16 +24,19 @@ export interface Target {
 }
 
 function Subtitle({ id }: { id: ChatId }) {
-  const { chat, t } = useSession();
-  const { name, memberCount } = chat.summary(id);
-  const typing = typingText(t, chat, id);
-  if (typing) return <p class="subtitle active">{typing}</p>;
-  if (id.type !== 1)
-    return <p class="subtitle">{memberCount > 0 ? membersText(t, memberCount) : t('group')}</p>;
-  const presence = chat.presence(id.id);
+  const session = useSession();
+  const { chat, t, titleOf } = session;
+  const summary = chat.summary(id);
+  const typing = typingText(session, id);
+  const presence = id.type === 1 && chat.presence(id.id);
+  const members = summary.memberCount > 0 ? membersText(t, summary.memberCount) : t('group');
   // Users choose their own names, so only the uid says who somebody is.
-  const parts = [name !== id.id && `@${id.id}`, presence && presenceText(t, presence)];
-  return <p class="subtitle">{parts.filter((x) => x).join(' · ')}</p>;
+  const handle = titleOf(summary) !== id.id && handleOf(session, id.id);
+  return (
+    <p class={typing ? 'subtitle active' : 'subtitle'} part="subtitle">
+      {typing || (id.type === 1 ? dotted(handle, presence && presenceText(t, presence)) : members)}
+    </p>
+  );
 }
 
 /** Takes the place of the text field. */
@@ -65,18 +69,19 @@ function usePolling(id: ChatId) {
 }
 
 function Heading({ id }: { id: ChatId }) {
-  const { chat } = useSession();
+  const { chat, titleOf } = useSession();
   const summary = chat.summary(id);
+  const name = titleOf(summary);
   return (
     <>
       <LiveAvatar
         id={id.id}
-        profile={summary}
+        profile={{ ...summary, name }}
         online={id.type === 1 && chat.presence(id.id)?.online}
       />
       <div class="heading">
-        <h2>
-          <bdi>{summary.name}</bdi>
+        <h2 part="title">
+          <bdi>{name}</bdi>
         </h2>
         <Subtitle id={id} />
       </div>
@@ -85,7 +90,7 @@ function Heading({ id }: { id: ChatId }) {
 }
 
 export function Conversation({ id }: { id: ChatId }) {
-  const { chat, can, t, openChat, single, search, isGuest } = useSession();
+  const { chat, can, t, has, titleOf, openChat, single, search, isGuest } = useSession();
   const [target, setTarget] = useState<Target>();
   const [showsDetails, showDetails] = useState(false);
   const header = useRef<HTMLElement>(null);
@@ -99,8 +104,8 @@ export function Conversation({ id }: { id: ChatId }) {
   }
   return (
     <>
-      <section class="conversation" aria-label={summary.name}>
-        <header ref={header}>
+      <section class="conversation" part="conversation" aria-label={titleOf(summary)}>
+        <header ref={header} part="header">
           {!single && (
             <IconButton icon="back" class="back" label={t('back')} onClick={() => openChat()} />
           )}
@@ -113,14 +118,15 @@ export function Conversation({ id }: { id: ChatId }) {
             }>
             <Heading id={id} />
           </Boundary>
-          {can.search && !single && (
+          <slot name="header" />
+          {can.search && has('search') && !single && (
             <IconButton
               icon="search"
               label={t('searchChat')}
               onClick={() => search.set({ text: '', within: { ...id } })}
             />
           )}
-          {can.profiles && (
+          {can.profiles && has('details') && (
             <IconButton
               icon="info"
               label={t('details')}
@@ -136,7 +142,7 @@ export function Conversation({ id }: { id: ChatId }) {
           <Composer id={id} target={target} onTarget={setTarget} />
         )}
       </section>
-      {showsDetails && <Details id={id} onClose={closeDetails} />}
+      {showsDetails && has('details') && <Details id={id} onClose={closeDetails} />}
     </>
   );
 }

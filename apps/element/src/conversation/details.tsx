@@ -4,12 +4,15 @@ import { useEffect, useRef } from 'preact/hooks';
 import { askToBlock, LeaveDialog } from '../dialogs/blocks';
 import { ProfileDialog } from '../dialogs/profile';
 import { report } from '../dialogs/report';
+import { useLayer } from '../frame/layers';
 import { useSession } from '../frame/session';
 import { Avatar } from '../parts/avatar';
 import { Boundary, Broken } from '../parts/boundary';
+import { onEscape } from '../parts/escape';
 import { Icon, IconButton, type IconName } from '../parts/icon';
 import { Switch } from '../parts/switch';
 import type { Label } from '../text/language';
+import { handleOf } from '../text/names';
 import { oneLine } from '../text/plain';
 import { membersText } from '../text/previews';
 import { Members } from './members';
@@ -52,7 +55,7 @@ function GroupSettings({ id }: { id: ChatId }) {
 
 function LastResorts({ id, role }: { id: ChatId; role?: Role }) {
   const session = useSession();
-  const { chat, t, dialog, confirm, attempt } = session;
+  const { chat, t, has, dialog, confirm, attempt } = session;
   const { blocks, reports, groupControls } = chat.features();
   const isPeer = id.type === 1 && id.id !== chat.uid;
   const asking = (icon: IconName, label: Label, question: Label, run: () => Promise<void>) =>
@@ -61,11 +64,13 @@ function LastResorts({ id, role }: { id: ChatId; role?: Role }) {
     <section>
       {isPeer &&
         blocks &&
+        has('blocks') &&
         (chat.isBlocked(id.id)
           ? item('block', t('unblock'), () => attempt(chat.unblock(id.id)), '')
           : item('block', t('block'), () => askToBlock(session, id.id)))}
       {(isPeer || id.type !== 1) &&
         reports &&
+        has('reports') &&
         item('flag', t(isPeer ? 'reportUser' : 'reportGroup'), () => report(session, id))}
       {role && item('leave', t('leave'), () => dialog.set(() => <LeaveDialog id={id} />))}
       {role === 'owner' &&
@@ -79,9 +84,11 @@ function LastResorts({ id, role }: { id: ChatId; role?: Role }) {
 
 /** The side panel with the profile, the settings and the members of a chat. */
 export function Details({ id, onClose }: { id: ChatId; onClose: () => void }) {
-  const { chat, can, t, attempt } = useSession();
+  const session = useSession();
+  const { chat, can, t, has, titleOf, attempt } = session;
   const panel = useRef<HTMLElement>(null);
   useEffect(() => panel.current?.focus(), []);
+  useLayer(true, onClose);
   const summary = chat.summary(id);
   const isGroup = id.type !== 1;
   const members = isGroup ? chat.members(id) : [];
@@ -103,23 +110,26 @@ export function Details({ id, onClose }: { id: ChatId; onClose: () => void }) {
   return (
     <aside
       class="details"
+      part="details"
       ref={panel}
       tabIndex={-1}
       aria-label={t('details')}
-      onKeyDown={(e) => e.key === 'Escape' && onClose()}>
+      onKeyDown={onEscape(onClose)}>
       <header>
         <h2>{t('details')}</h2>
         <IconButton icon="close" label={t('close')} onClick={onClose} />
       </header>
       <section class="identity">
         <Boundary of={summary} fallback={<Broken />}>
-          <Avatar id={id.id} profile={summary} size="large" />
+          <Avatar id={id.id} profile={{ ...summary, name: titleOf(summary) }} size="large" />
           <h3>
-            <bdi>{oneLine(summary.name)}</bdi>
+            <bdi>{oneLine(titleOf(summary))}</bdi>
           </h3>
         </Boundary>
-        <p class="subtitle">{isGroup ? membersText(t, summary.memberCount) : `@${id.id}`}</p>
-        {summary.open && !summary.disbanded && (
+        <p class="subtitle">
+          {isGroup ? membersText(t, summary.memberCount) : handleOf(session, id.id)}
+        </p>
+        {summary.open && !summary.disbanded && has('uids') && (
           <p class="hint">
             {t('joinHint')} <code>{id.id}</code>
           </p>

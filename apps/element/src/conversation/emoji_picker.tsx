@@ -1,17 +1,23 @@
 // All emojis to choose from, for the text field and for reactions.
 import { useEffect, useRef, useState } from 'preact/hooks';
 
+import { useLayer } from '../frame/layers';
 import { useSession } from '../frame/session';
+import { usePart } from '../lazy';
+import { onEscape } from '../parts/escape';
 import { IconButton } from '../parts/icon';
-import { emojiGroups, positionAfter } from '../text/emojis';
+import type * as Emojis from '../text/emojis';
 
-const groups = Object.entries(emojiGroups) as [keyof typeof emojiGroups, string[]][];
-const all = groups.flatMap(([, emojis]) => emojis);
+interface Props {
+  onPick: (emoji: string) => void;
+}
 
 /** It is one stop of the Tab key. The arrow keys move within it. */
-export function EmojiGrid({ onPick }: { onPick: (emoji: string) => void }) {
+function LoadedGrid({ emojiGroups, positionAfter, onPick }: Props & typeof Emojis) {
   const { t } = useSession();
   const box = useRef<HTMLDivElement>(null);
+  const groups = Object.entries(emojiGroups) as [keyof typeof emojiGroups, string[]][];
+  const all = groups.flatMap(([, emojis]) => emojis);
   const [active, setActive] = useState(all[0]);
   const buttons = () => [...(box.current?.querySelectorAll('button') ?? [])];
   useEffect(() => buttons()[0]?.focus({ preventScroll: true }), []);
@@ -47,6 +53,17 @@ export function EmojiGrid({ onPick }: { onPick: (emoji: string) => void }) {
   );
 }
 
+export function EmojiGrid({ onPick }: Props) {
+  const { t } = useSession();
+  const { code, failed } = usePart('emojis');
+  if (code) return <LoadedGrid {...code} onPick={onPick} />;
+  return (
+    <p class="empty" role="status">
+      {failed ? t('partFailed') : <span class="spinner" role="img" aria-label={t('loading')} />}
+    </p>
+  );
+}
+
 /** `onClose` gets the chosen emoji, or an empty text after Escape. It must take the focus. */
 export function EmojiButton({ onClose }: { onClose: (emoji: string) => void }) {
   const { t } = useSession();
@@ -56,6 +73,8 @@ export function EmojiButton({ onClose }: { onClose: (emoji: string) => void }) {
     setOpen(false);
     onClose(emoji);
   }
+
+  useLayer(open, close);
 
   function onFocusOut({ currentTarget, relatedTarget }: FocusEvent) {
     if (!(currentTarget as Node).contains(relatedTarget as Node)) setOpen(false);
@@ -67,13 +86,17 @@ export function EmojiButton({ onClose }: { onClose: (emoji: string) => void }) {
       class="emoji-button"
       onFocusOut={onFocusOut}
       onMouseDown={(e) => e.preventDefault()}
-      onKeyDown={(e) => open && e.key === 'Escape' && close()}>
+      onKeyDown={onEscape(open ? close : undefined)}>
       <IconButton
         icon="smile"
         label={t('emoji')}
         aria-haspopup="dialog"
         aria-expanded={open}
-        onClick={() => (open ? close() : setOpen(true))}
+        onClick={(e) => {
+          e.currentTarget.focus(); // Until the emojis have loaded, it gets the keys.
+          if (open) close();
+          else setOpen(true);
+        }}
       />
       {open && (
         <div class="emoji-picker" role="dialog" aria-label={t('emoji')}>

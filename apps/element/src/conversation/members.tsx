@@ -6,6 +6,7 @@ import { useSession } from '../frame/session';
 import { LiveAvatar } from '../parts/avatar';
 import { rowsOf } from '../parts/boundary';
 import { Icon, IconButton } from '../parts/icon';
+import { dotted, handleOf, shownName } from '../text/names';
 
 const pageRows = 100;
 const ranks = { owner: 0, admin: 1, member: 2 };
@@ -17,8 +18,10 @@ interface Props {
 }
 
 function MemberActions({ id, role, member }: Props & { member: Member }) {
-  const { chat, t, confirm, attempt } = useSession();
-  const { uid, name, silenced } = member;
+  const session = useSession();
+  const { chat, t, confirm, attempt } = session;
+  const { uid, silenced } = member;
+  const name = shownName(session, member);
   const isAdmin = member.role === 'admin';
   const handOver = () =>
     confirm(t('handOver'), t('handOverQuestion', name), () => chat.changeRole(id, uid, 'owner'));
@@ -51,7 +54,8 @@ function MemberActions({ id, role, member }: Props & { member: Member }) {
 }
 
 export function Members({ id, role }: Props) {
-  const { chat, t, openChat, single, dialog, shownGroup } = useSession();
+  const session = useSession();
+  const { chat, t, has, openChat, single, dialog, shownGroup } = session;
   const [rows, setRows] = useState(pageRows);
   useEffect(() => {
     shownGroup.set(id);
@@ -77,20 +81,22 @@ export function Members({ id, role }: Props) {
             <li>
               <button
                 class="member"
-                disabled={x.uid === chat.uid || single}
+                disabled={x.uid === chat.uid || single || !has('new-chat')}
                 onClick={() => openChat(person(x.uid))}>
                 <LiveAvatar
                   id={x.uid}
-                  profile={x}
+                  profile={{ ...x, name: shownName(session, x) }}
                   size="small"
                   online={chat.presence(x.uid)?.online}
                 />
                 <span class="heading">
-                  <bdi class="name">{x.name}</bdi>
+                  <bdi class="name">{shownName(session, x)}</bdi>
                   <span class="subtitle">
-                    @{x.uid}
-                    {x.role !== 'member' && ` · ${t(x.role)}`}
-                    {x.silenced && ` · ${t('silenced')}`}
+                    {dotted(
+                      handleOf(session, x.uid),
+                      x.role !== 'member' && t(x.role),
+                      x.silenced && t('silenced'),
+                    )}
                   </span>
                 </span>
               </button>

@@ -1,26 +1,26 @@
-import type { ChatMessage, Reaction } from '@jindou/client';
+import type { Reaction } from '@jindou/client';
 import { useMemo, useState } from 'preact/hooks';
 
-import { report } from '../dialogs/report';
 import { type Session, useSession } from '../frame/session';
 import { Avatar, toneOf } from '../parts/avatar';
 import { Boundary } from '../parts/boundary';
-import { CustomContent } from '../parts/custom_content';
-import { Icon, IconButton, type IconName } from '../parts/icon';
-import type { Label, Translate } from '../text/language';
-import { isText } from '../text/previews';
+import { useCustomSlot } from '../parts/custom_content';
+import { Icon } from '../parts/icon';
+import type { Translate } from '../text/language';
+import { isSystemLine } from '../text/system_lines';
 import { clockText } from '../text/times';
+import { ActionButtons, actionsOf, keysOf, removingActionsOf, type Rights } from './actions';
 import { Content } from './content';
 import type { Target } from './conversation';
 import { focusMessage } from './focus';
 import { Quote } from './quote';
 import { EmojiPicker, Reactions } from './reactions';
 import { type Counts, Ticks } from './receipts';
-import { discard, Unsent } from './unsent';
+import { SystemLine } from './system_line';
+import { Unsent } from './unsent';
 
 /** A message is rendered again only if one of these changes. */
-interface Props extends Counts {
-  message: ChatMessage;
+interface Props extends Counts, Rights {
   reactions: readonly Reaction[];
   /** The address of the message's thumbnail or file. */
   url?: string;
@@ -31,110 +31,10 @@ interface Props extends Counts {
   first: boolean;
   marked: boolean;
   tabStop: boolean;
-  mayRecall: boolean;
-  mayReport: boolean;
-  /** Is false if the line below the message has that button. */
-  mayDiscard: boolean;
   mayRemoveReactions: boolean;
   t: Translate;
   onTarget: (x: Target) => void;
 }
-
-interface Action {
-  label: Label;
-  icon: IconName;
-  keys: string[];
-  run: () => void;
-}
-
-export const isEditable = (x: ChatMessage) =>
-  x.mine && x.state === 'sent' && !x.stream && (isText(x) || (!!x.file && x.text !== ''));
-
-const isStanding = (x: ChatMessage) => x.state === 'sent' && !x.recalled;
-
-type Rights = Pick<Props, 'message' | 'mayRecall' | 'mayReport' | 'mayDiscard'>;
-
-/** The actions that also a message has that cannot be shown. */
-function removingActionsOf(session: Session, rights: Rights): Action[] {
-  const { message, mayRecall, mayReport, mayDiscard } = rights;
-  const { chat, confirm, t } = session;
-  const all: (Action | false)[] = [
-    mayDiscard && {
-      label: 'discard',
-      icon: 'trash',
-      keys: ['delete'],
-      run: () => void discard(session, message),
-    },
-    mayRecall &&
-      isStanding(message) && {
-        label: 'recall',
-        icon: 'trash',
-        keys: ['delete', 'backspace'],
-        run: () => confirm(t('recall'), t('recallQuestion'), () => chat.recall(message)),
-      },
-    // A sender cannot avoid a report by a quick recall.
-    mayReport && {
-      label: 'report',
-      icon: 'flag',
-      keys: ['!'],
-      run: () => report(session, message),
-    },
-  ];
-  return all.filter((x) => x !== false);
-}
-
-/** What the user can do with a message. Each action has a button and keys. */
-function actionsOf(session: Session, props: Props, pickEmoji: () => void): Action[] {
-  const { message, onTarget } = props;
-  const { can } = session;
-  const all: (Action | false)[] = !isStanding(message)
-    ? []
-    : [
-        can.profiles && { label: 'react', icon: 'smile', keys: ['+', '='], run: pickEmoji },
-        {
-          label: 'reply',
-          icon: 'reply',
-          keys: ['r'],
-          run: () => onTarget({ kind: 'reply', message }),
-        },
-        can.edit &&
-          isEditable(message) && {
-            label: 'edit',
-            icon: 'edit',
-            keys: ['e'],
-            run: () => onTarget({ kind: 'edit', message }),
-          },
-      ];
-  return [...all.filter((x) => x !== false), ...removingActionsOf(session, props)];
-}
-
-const keysOf =
-  ({ root }: Session, actions: Action[]) =>
-  (event: KeyboardEvent) => {
-    const action = actions.find(({ keys }) => keys.includes(event.key.toLowerCase()));
-    const isOwn = root.contains(event.target as Node); // A custom message has its own keys.
-    if (action && isOwn && !event.ctrlKey && !event.metaKey && !event.altKey) {
-      event.preventDefault();
-      action.run();
-    }
-  };
-
-const buttonsOf = (t: Translate, actions: Action[]) =>
-  actions.length > 0 && (
-    <div class="actions">
-      {actions.map(({ label, icon, run }) => (
-        <IconButton
-          key={label}
-          icon={icon}
-          label={t(label)}
-          onClick={(e) => {
-            focusMessage(e.currentTarget); // A dialog returns the focus to it.
-            run();
-          }}
-        />
-      ))}
-    </div>
-  );
 
 const streamLabels = {
   open: 'streamOpen',
@@ -157,9 +57,38 @@ function Marks(props: Props) {
   );
 }
 
-function render(session: Session, props: Props, picking: boolean, pick: (on: boolean) => void) {
+/** A user can copy a name and a picture, so the system account has a badge in place of both. */
+function Sender({ message: x, name, t }: Props) {
+  const { has } = useSession();
+  if (x.from)
+    return (
+      <bdi
+        class={`sender ${toneOf(x.from)}`}
+        part="sender"
+        title={has('uids') ? x.from : undefined}>
+        {name}
+      </bdi>
+    );
+  // An erasure also leaves no sender.
+  return x.recalled ? null : (
+    <span class="sender system-badge" part="sender">
+      <Icon name="shield" />
+      {t('system')}
+    </span>
+  );
+}
+
+interface Extras {
+  /** The slot with what the host page has drawn. */
+  slot?: string;
+  picking: boolean;
+  pick: (on: boolean) => void;
+}
+
+function render(session: Session, props: Props, { slot, picking, pick }: Extras) {
   const { message: x, name, logo, logoUrl, first, t } = props;
-  const actions = actionsOf(session, props, () => pick(true));
+  if (isSystemLine(x) && !slot) return <SystemLine message={x} tabStop={props.tabStop} />;
+  const actions = actionsOf(session, props, props.onTarget, () => pick(true));
   const showsSender = first && !x.mine && x.chat.type !== 1;
   const classes = Object.entries({
     message: true,
@@ -179,26 +108,26 @@ function render(session: Session, props: Props, picking: boolean, pick: (on: boo
       data-stream={x.stream}
       data-key={x.key}
       tabIndex={props.tabStop ? 0 : -1}
-      aria-label={name}
+      aria-label={x.from || !x.recalled ? name : t('recalled')}
       onKeyDown={keysOf(session, actions)}>
-      {showsSender && <Avatar id={x.from} profile={{ name, logo, logoUrl }} size="small" />}
-      <div class="bubble">
-        {showsSender && (
-          <bdi class={`sender ${toneOf(x.from)}`} title={x.from}>
-            {name}
-          </bdi>
-        )}
+      {showsSender && x.from && (
+        <Avatar id={x.from} profile={{ name, logo, logoUrl }} size="small" />
+      )}
+      <div class="bubble" part={x.mine ? 'message own' : 'message'}>
+        {showsSender && <Sender {...props} />}
         {x.reply && (
           <Boundary of={x}>
             <Quote of={x} />
           </Boundary>
         )}
-        <CustomContent message={x}>
+        {slot ? (
+          <slot name={slot} />
+        ) : (
           <Content message={{ ...x, blocked: false }} url={props.url} />
-        </CustomContent>
+        )}
         <Marks {...props} />
         {picking && !x.recalled && <EmojiPicker message={x} onClose={() => pick(false)} />}
-        {!picking && buttonsOf(t, actions)}
+        {!picking && <ActionButtons actions={actions} />}
       </div>
       {props.reactions.length > 0 && !x.recalled && (
         <Boundary of={props.reactions}>
@@ -249,7 +178,7 @@ export function BrokenMessage(props: Rights & Pick<Props, 'tabStop'>) {
       onKeyDown={keysOf(session, actions)}>
       <div class="bubble">
         <span class="text absent">{t('unsupported')}</span>
-        {buttonsOf(t, actions)}
+        <ActionButtons actions={actions} />
       </div>
     </article>
   );
@@ -260,10 +189,13 @@ export function Message(props: Props) {
   const [picking, pick] = useState(false);
   const [unfolded, unfold] = useState(false);
   const folded = props.message.blocked && !unfolded;
+  const slot = useCustomSlot(folded ? undefined : props.message);
   return useMemo(
     () =>
-      folded ? renderFolded(props, () => unfold(true)) : render(session, props, picking, pick),
+      folded
+        ? renderFolded(props, () => unfold(true))
+        : render(session, props, { slot, picking, pick }),
     // eslint-disable-next-line react-hooks/exhaustive-deps -- The props name all that the row shows.
-    [...(Object.values(props) as unknown[]), picking, folded],
+    [...(Object.values(props) as unknown[]), picking, folded, slot, session.has, session.single],
   );
 }

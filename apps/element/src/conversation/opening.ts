@@ -1,23 +1,38 @@
 // Loads the part of a chat that the user wants to see.
-import type { ChatId } from '@jindou/client';
+import { type Chat, type ChatId, chatKey } from '@jindou/client';
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 
 import { type Route, useSession } from '../frame/session';
+import type { Spot } from './scrolling';
 
 const retryMs = 3000;
 
 /** Without `at` and `leaves`, the goal is the first unread message. */
 interface Goal {
   at?: number;
+  /** Is set if the user returns to `at`, which then was this far below the top. */
+  offset?: number;
   /** The route that the user has left for the newest message. */
   leaves?: Route;
+}
+
+const spotsOf = new WeakMap<Chat, Map<string, Spot>>();
+
+/** Notes where the user has left a chat. Without `spot`, that was its end. */
+export function noteSpot(chat: Chat, id: ChatId, spot?: Spot) {
+  const all = spotsOf.get(chat) ?? new Map<string, Spot>();
+  spotsOf.set(chat, all);
+  if (spot) all.set(chatKey(id), spot);
+  else all.delete(chatKey(id));
 }
 
 /** `shown` is a new object whenever the messages for a new goal are loaded. */
 export function useOpening(id: ChatId) {
   const { chat, can, route } = useSession();
   const [newest, setNewest] = useState<Goal>();
-  const goal: Goal = newest?.leaves === route.value ? newest : route.value;
+  const [entry] = useState({ route: route.value, spot: spotsOf.get(chat)?.get(chatKey(id)) });
+  const spot = entry.route === route.value && !route.value.at ? entry.spot : undefined;
+  const goal: Goal = newest?.leaves === route.value ? newest : (spot ?? route.value);
   const [state, setState] = useState<{ shown?: Goal; failure?: unknown }>({});
   const [attempts, setAttempts] = useState(0);
   const retries = state.failure !== undefined && chat.status === 'online';

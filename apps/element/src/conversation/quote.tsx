@@ -7,15 +7,16 @@ import { useChanges } from '../store';
 import { quoteOf } from '../text/quotes';
 
 export function Quote({ of }: { of: ChatMessage }) {
-  const { chat, t, openChat } = useSession();
+  const session = useSession();
+  const { chat, has, openChat } = session;
   useChanges(chat);
-  const { seq, text, author } = quoteOf(t, chat, of);
+  const { seq, text, author } = quoteOf(session, of);
   return (
     <button
       class={`quote ${author ? toneOf(author.uid) : 'no-author'}`}
       disabled={!seq}
       onClick={() => openChat(of.chat, seq)}>
-      {author && <bdi title={author.uid}>{author.name}</bdi>}
+      {author && <bdi title={has('uids') ? author.uid : undefined}>{author.name}</bdi>}
       <span dir="auto">{text}</span>
     </button>
   );

@@ -2,14 +2,16 @@
 import type { Chat, ChatMessage } from '@jindou/client';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 
+import { useLayer } from '../frame/layers';
 import { type Session, useSession } from '../frame/session';
 import { rowsOf } from '../parts/boundary';
 import { Dialog, useFailure } from '../parts/dialog';
+import { onEscape } from '../parts/escape';
 import { IconButton } from '../parts/icon';
 import { PersonRow } from '../parts/person_row';
 import { useChanges } from '../store';
+import { dotted, handleOf, nameOf } from '../text/names';
 import { oneLine } from '../text/plain';
-import { nameOf } from '../text/previews';
 import { EmojiGrid } from './emoji_picker';
 import { focusMessage } from './focus';
 
@@ -28,7 +30,8 @@ const toggle = ({ chat, attempt }: Session, message: ChatMessage, emoji: string)
 
 /** Lets the owner and the administrators of a group remove the reactions of others. */
 function ReactionList({ message }: { message: ChatMessage }) {
-  const { chat, t } = useSession();
+  const session = useSession();
+  const { chat, t } = session;
   const { problem, run } = useFailure();
   const all = chat
     .reactions(message)
@@ -43,7 +46,7 @@ function ReactionList({ message }: { message: ChatMessage }) {
             <PersonRow
               id={uid}
               profile={chat.profile(uid, message.chat)}
-              subtitle={`${emoji} · @${uid}`}
+              subtitle={dotted(emoji, handleOf(session, uid))}
               action={t('remove')}
               onClick={() => run(chat.removeReaction(message, uid))}
             />
@@ -57,7 +60,7 @@ function ReactionList({ message }: { message: ChatMessage }) {
 
 export function Reactions({ message, mayRemove }: { message: ChatMessage; mayRemove: boolean }) {
   const session = useSession();
-  const { chat, can, t, dialog } = session;
+  const { chat, can, t, has, dialog } = session;
   useChanges(chat);
   const own = ownEmoji(chat, message);
   const shown = chat.reactions(message).filter((x, i) => i < kindsMax || x.emoji === own);
@@ -67,16 +70,17 @@ export function Reactions({ message, mayRemove }: { message: ChatMessage; mayRem
         const names =
           uids
             .slice(0, namesMax)
-            .map((x) => nameOf(t, chat, x, message.chat))
+            .map((x) => nameOf(session, x, message.chat))
             .join(t('comma')) + (uids.length > namesMax ? '…' : '');
         return (
           <button
             key={emoji}
             class="reaction"
+            part="reaction"
             aria-pressed={emoji === own}
             title={names}
             aria-label={`${emoji} ${uids.length} ${names}`}
-            disabled={!can.profiles}
+            disabled={!can.profiles || !has('reactions')}
             onClick={() => toggle(session, message, emoji)}>
             <bdi>{oneLine(emoji)}</bdi>
             {uids.length}
@@ -122,6 +126,8 @@ export function EmojiPicker({ message, onClose }: { message: ChatMessage; onClos
     onClose();
   }
 
+  useLayer(true, close);
+
   function onKeyDown(event: KeyboardEvent) {
     const step = event.key === 'ArrowRight' ? 1 : event.key === 'ArrowLeft' ? -1 : 0;
     const at = buttons().indexOf(event.target as HTMLButtonElement);
@@ -129,7 +135,7 @@ export function EmojiPicker({ message, onClose }: { message: ChatMessage; onClos
       buttons()
         .at((at + step) % buttons().length)
         ?.focus();
-    else if (event.key === 'Escape') close();
+    else onEscape(close)(event);
   }
 
   // Safari gives a clicked button no focus, so the row would close before the click.

@@ -3,9 +3,10 @@ import type { ChatId, ChatMessage } from '@jindou/client';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 
 import { useSession } from '../frame/session';
+import { Attention } from './attention';
 
 /** A message counts as seen when its end is on the screen. */
-const ends = '.message .marks, .message:is(.folded, .broken) .bubble';
+const ends = '.message .marks, .message:is(.folded, .broken, .system-line) .bubble';
 
 const seqOf = (end: Element) => Number(end.closest<HTMLElement>('.message')?.dataset.seq ?? 0);
 
@@ -18,19 +19,22 @@ interface Options {
 }
 
 export function useReading(id: ChatId, box: { current: HTMLElement | null }, options: Options) {
-  const { chat } = useSession();
+  const { chat, active } = useSession();
   const state = useRef({
     options,
+    active,
+    attention: undefined as Attention | undefined,
     observed: new Set<Element>(),
     seen: new Set<Element>(),
     observer: undefined as IntersectionObserver | undefined,
   }).current;
-  state.options = options;
+  Object.assign(state, { options, active });
 
   function mark() {
     const { messages, isPlaced, at = 0 } = state.options;
     const seqs = [...state.seen].map(seqOf).filter((x) => x > 0);
-    if (document.hidden || !isPlaced() || (seqs.length === 0 && messages.length > 0)) return;
+    if (state.active === false || !state.attention?.isPresent(!!state.active)) return;
+    if (!isPlaced() || (seqs.length === 0 && messages.length > 0)) return;
     const now = chat.timeline(id);
     const newest = Math.max(0, ...seqs);
     // Commands have no row. They are read together with the last message.
@@ -47,11 +51,11 @@ export function useReading(id: ChatId, box: { current: HTMLElement | null }, opt
         state.seen[x.isIntersecting && x.target.isConnected ? 'add' : 'delete'](x.target);
       mark();
     });
-    state.observer = observer;
-    document.addEventListener('visibilitychange', mark);
+    const attention = new Attention(mark);
+    Object.assign(state, { observer, attention });
     return () => {
       observer.disconnect();
-      document.removeEventListener('visibilitychange', mark);
+      attention.stop();
     };
     // eslint-disable-next-line react-hooks/exhaustive-deps -- `mark` reads its current options from `state`.
   }, []);

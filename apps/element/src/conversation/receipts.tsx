@@ -2,11 +2,12 @@
 import type { ChatMessage, Receipt } from '@jindou/client';
 
 import { useSession } from '../frame/session';
-import { Avatar } from '../parts/avatar';
 import { rowsOf } from '../parts/boundary';
 import { Dialog } from '../parts/dialog';
 import { Icon } from '../parts/icon';
+import { Identity } from '../parts/person_row';
 import { useChanges } from '../store';
+import { handleOf, nameOf } from '../text/names';
 
 const steps = ['read', 'delivered', 'waiting'] as const;
 const headings = { read: 'read', delivered: 'delivered', waiting: 'notDelivered' } as const;
@@ -24,7 +25,8 @@ export function countsOf(receipt?: Receipt): Counts {
 }
 
 function Readers({ message }: { message: ChatMessage }) {
-  const { chat, t } = useSession();
+  const session = useSession();
+  const { chat, t } = session;
   useChanges(chat);
   const receipt = chat.receipt(message);
   return (
@@ -41,11 +43,11 @@ function Readers({ message }: { message: ChatMessage }) {
                   (uid) => uid,
                   (uid) => (
                     <li class="member">
-                      <Avatar id={uid} profile={chat.profile(uid, message.chat)} size="small" />
-                      <span class="heading">
-                        <bdi class="name">{chat.profile(uid).name}</bdi>
-                        <span class="subtitle">@{uid}</span>
-                      </span>
+                      <Identity
+                        id={uid}
+                        profile={{ ...chat.profile(uid, message.chat), name: nameOf(session, uid) }}
+                        subtitle={handleOf(session, uid)}
+                      />
                     </li>
                   ),
                 )}

@@ -17,6 +17,14 @@ export function manages(chat: Chat, id: ChatId): boolean {
   );
 }
 
+/** Returns a test for the users whom this user can keep out of an open group, members or not. */
+export function barring(chat: Chat, id: ChatId): (uid: string) => boolean {
+  const { open, disbanded } = chat.summary(id);
+  if (!open || disbanded || !manages(chat, id)) return () => false;
+  const managers = chat.members(id).filter((x) => x.role !== 'member');
+  return (uid) => uid !== '' && !managers.some((x) => x.uid === uid);
+}
+
 /** Returns why the user cannot write in a chat, if that is known. */
 export function writingBarrier(chat: Chat, id: ChatId): Label | undefined {
   if (id.type === 1) return chat.isBlocked(id.id) ? 'youBlocked' : undefined;

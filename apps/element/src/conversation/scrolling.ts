@@ -15,6 +15,12 @@ export interface Screen extends Range {
   nearEnd: boolean;
 }
 
+/** The first message on the screen, and how far its bubble is below the top. */
+export interface Spot {
+  at: number;
+  offset: number;
+}
+
 interface Options {
   /** Is true if the last rendered message is the newest of the chat. */
   hasNewest: boolean;
@@ -101,11 +107,14 @@ export function useScrolling(options: Options) {
     note(x);
   }
 
-  /** Shows `element` in the middle. Without one, shows the first unread message or the end. */
-  function jump(element?: Element) {
+  /**
+   * Shows `element` at `offset` below the top, or else in the middle. Without one, shows the first
+   * unread message or the end.
+   */
+  function jump(element?: Element | null, offset?: number) {
     const x = box.current as HTMLElement;
     x.scrollTop = element
-      ? topIn(x, element) - Math.max(0, x.clientHeight - element.clientHeight) / 2
+      ? topIn(x, element) - (offset ?? Math.max(0, x.clientHeight - element.clientHeight) / 2)
       : 0;
     Object.assign(place, { follows: !element, anchor: undefined, top: x.scrollTop });
     restore();
@@ -126,6 +135,11 @@ export function useScrolling(options: Options) {
     onScroll,
     jump,
     restore,
+    /** Returns where the list stands, unless it follows the end. */
+    spot: (): Spot | undefined => {
+      const at = Number(place.anchor?.closest<HTMLElement>('.message')?.dataset.seq ?? 0);
+      return at > 0 && !place.follows ? { at, offset: place.anchorTop - place.top } : undefined;
+    },
     /** Keeps the reader at the fold of a text that is about to grow. */
     stay: () => {
       place.follows = false;

@@ -9,13 +9,14 @@ import { rowsOf } from '../parts/boundary';
 import { Icon } from '../parts/icon';
 import type { Translate } from '../text/language';
 import { queryBefore, wordFor } from '../text/mentions';
+import { handleOf } from '../text/names';
 
 const rowsMax = 6;
 
 const rowForAll = (t: Translate) => ({
   word: t('allWord'),
   name: t('everyone'),
-  hint: t('allWord'),
+  hint: `@${t('allWord')}`,
   picture: (
     <span class="avatar small tone-0">
       <Icon name="at" />
@@ -30,7 +31,8 @@ export function useSuggestions(
   text: string,
   onText: (text: string) => void,
 ) {
-  const { chat, can, t } = useSession();
+  const session = useSession();
+  const { chat, can, t } = session;
   const [caret, setCaret] = useState<number>();
   const [position, setPosition] = useState(0);
   const [closedAt, closeAt] = useState<string>();
@@ -48,7 +50,7 @@ export function useSuggestions(
       .map((x) => ({
         word: wordFor(x, members),
         name: x.name,
-        hint: x.uid,
+        hint: handleOf(session, x.uid),
         picture: <Avatar id={x.uid} profile={x} size="small" />,
       })),
     ...(members.length > 0 && fits('all', t('allWord')) ? [rowForAll(t)] : []),
@@ -75,6 +77,7 @@ export function useSuggestions(
     else if (event.key === 'Escape') closeAt(text);
     else return false;
     event.preventDefault();
+    event.stopPropagation();
     return true;
   }
 
@@ -97,7 +100,7 @@ export function useSuggestions(
             onClick={() => choose(x.word)}>
             {x.picture}
             <bdi class="name">{x.name}</bdi>
-            <span class="subtitle">@{x.hint}</span>
+            <span class="subtitle">{x.hint}</span>
           </li>
         ),
       )}

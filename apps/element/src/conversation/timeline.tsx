@@ -6,15 +6,15 @@ import { moveFocus } from '../frame/shortcuts';
 import { rowsOf } from '../parts/boundary';
 import { Icon, IconButton } from '../parts/icon';
 import { failureText } from '../text/failures';
-import { nameOf } from '../text/previews';
+import { nameOf } from '../text/names';
 import { dayOf, dayText } from '../text/times';
 import type { Target } from './conversation';
 import { useFocusKeeping } from './focus';
 import { BrokenMessage, Message } from './message';
-import { useOpening, usePaging } from './opening';
+import { noteSpot, useOpening, usePaging } from './opening';
 import { useReading } from './reading';
 import { countsOf } from './receipts';
-import { manages } from './rights';
+import { barring, manages } from './rights';
 import { type Screen, useScrolling } from './scrolling';
 import { type Range, sliceAround } from './slice';
 
@@ -22,7 +22,7 @@ import { type Range, sliceAround } from './slice';
 const runGapMs = 300_000;
 
 const continues = (a?: ChatMessage, b?: ChatMessage) =>
-  !!a && !!b && a.from === b.from && b.time - a.time < runGapMs && dayOf(a.time) === dayOf(b.time);
+  !!a?.from && a.from === b?.from && b.time - a.time < runGapMs && dayOf(a.time) === dayOf(b.time);
 
 function Spinner() {
   const { t } = useSession();
@@ -89,10 +89,17 @@ function usePlace(id: ChatId) {
       return;
     }
     view.placed = true;
-    const hit = box.current?.querySelector<HTMLElement>(`[data-seq="${view.hit}"]`) ?? undefined;
-    scrolling.jump(hit);
-    hit?.focus({ preventScroll: true });
+    const hit = box.current?.querySelector<HTMLElement>(`[data-seq="${view.hit}"]`);
+    const returns = shown?.offset !== undefined;
+    scrolling.jump(returns ? hit?.querySelector('.bubble') : hit, shown?.offset);
+    if (!returns) hit?.focus({ preventScroll: true });
   });
+  const isShown = !!shown;
+  useLayoutEffect(
+    () => (isShown ? () => noteSpot(chat, id, scrolling.spot()) : undefined),
+    // eslint-disable-next-line react-hooks/exhaustive-deps -- It runs when the user leaves the chat.
+    [isShown],
+  );
   useReading(id, box, {
     messages,
     at: shown?.at,
@@ -113,7 +120,8 @@ function useSending(id: ChatId, onSend: () => void) {
 }
 
 export function Timeline({ id, onTarget }: { id: ChatId; onTarget: (x: Target) => void }) {
-  const { chat, can, t, isGuest } = useSession();
+  const session = useSession();
+  const { chat, can, t, has, isGuest } = session;
   const { messages, loaded, hasOlder } = chat.timeline(id);
   const { unread } = chat.summary(id);
   const { box, shown, failure, start, end, hasNewest, line, ...place } = usePlace(id);
@@ -125,29 +133,34 @@ export function Timeline({ id, onTarget }: { id: ChatId; onTarget: (x: Target) =
 
   const isManager = manages(chat, id);
   const { reports, groupControls } = chat.features();
-  const mayReport = (x: ChatMessage) => reports && !x.mine && !!x.from;
-  const mayRecall = (x: ChatMessage) => can.edit && (x.mine || isManager);
+  const mayBar = barring(chat, id);
+  const rightsFor = (x: ChatMessage) => ({
+    message: x,
+    mayRecall: can.edit && has('edits') && (x.mine || isManager),
+    mayReport: reports && has('reports') && !x.mine && !!x.from,
+    mayBar: mayBar(x.from),
+  });
   const rowOf = (x: ChatMessage, i: number) => (
     <>
       {dayOf(x.time) !== dayOf(messages[i - 1]?.time ?? 0) && (
-        <p class="day">{dayText(t, x.time)}</p>
+        <p class="day" part="day">
+          {dayText(t, x.time)}
+        </p>
       )}
       {x.seq === line && <p class="unread-line">{t('newMessages')}</p>}
       <Message
-        message={x}
+        {...rightsFor(x)}
         onTarget={onTarget}
         t={t}
-        name={nameOf(t, chat, x.from)}
+        name={nameOf(session, x.from)}
         logo={chat.profile(x.from).logo}
         logoUrl={chat.profile(x.from).logoUrl}
         first={!continues(messages[i - 1], x) || x.seq === line}
         reactions={chat.reactions(x)}
         url={can.profiles ? chat.previewUrl(x) : ''}
         {...countsOf(can.profiles ? chat.receipt(x) : undefined)}
-        marked={x.seq === shown?.at}
+        marked={x.seq === shown?.at && shown.offset === undefined}
         tabStop={x === tabStop}
-        mayRecall={mayRecall(x)}
-        mayReport={mayReport(x)}
         mayDiscard={x.state === 'sending' && chat.status === 'online' && !x.upload}
         mayRemoveReactions={isManager && groupControls}
       />
@@ -158,6 +171,7 @@ export function Timeline({ id, onTarget }: { id: ChatId; onTarget: (x: Target) =
     <div class="timeline-frame" {...focusHandlers}>
       <div
         class="timeline"
+        part="messages"
         ref={box}
         onScroll={place.onScroll}
         role="log"
@@ -173,10 +187,8 @@ export function Timeline({ id, onTarget }: { id: ChatId; onTarget: (x: Target) =
             (x, i) => rowOf(x, start + i),
             (x) => (
               <BrokenMessage
-                message={x}
+                {...rightsFor(x)}
                 tabStop={x === tabStop}
-                mayRecall={mayRecall(x)}
-                mayReport={mayReport(x)}
                 mayDiscard={x.state !== 'sent'}
               />
             ),

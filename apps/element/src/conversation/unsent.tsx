@@ -14,10 +14,13 @@ export async function discard({ chat, toast }: Session, message: ChatMessage): P
     toast.set({ icon: 'alert', text: (t) => t(result === 'too_late' ? 'tooLate' : 'perhapsSent') });
 }
 
-function noteOf(t: Translate, x: ChatMessage): string {
+function noteOf(t: Translate, x: ChatMessage, allowedTypes?: readonly number[]): string {
   if (x.held) return t('heldQuestion');
   if (x.state === 'sending') return t(x.upload?.memoryOnly ? 'keepOpen' : 'waiting');
   if (x.fileError) return `${t('notSent')} ${fileErrorText(t, x.fileError)}`;
+  // Reason 11 has many causes, and its usual text would blame a word.
+  if (x.reason === 11 && allowedTypes?.includes(x.chat.type) === false)
+    return `${t('notSent')} ${t('typeRefused', x.chat.type)}`;
   return x.reason ? `${t('notSent')} ${reasonText(t, x.reason)}` : t('perhapsNotSent');
 }
 
@@ -40,7 +43,7 @@ export function Unsent({ message: x }: { message: ChatMessage }) {
             <Icon name={x.held ? 'clock' : 'alert'} />{' '}
           </>
         )}
-        {noteOf(t, x)}
+        {noteOf(t, x, chat.features().channelTypes)}
       </span>
       <span class="choices">
         {!waits && !isGone && (

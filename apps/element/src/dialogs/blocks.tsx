@@ -8,14 +8,18 @@ import { Dialog, useFailure } from '../parts/dialog';
 import { PersonRow } from '../parts/person_row';
 import { Switch } from '../parts/switch';
 import { explained } from '../text/failures';
+import { handleOf, nameOf, shownName } from '../text/names';
 
-export const askToBlock = ({ chat, confirm, t }: Session, uid: string) =>
-  confirm(t('block'), t('blockQuestion', chat.profile(uid).name), () =>
+export function askToBlock(session: Session, uid: string) {
+  const { chat, confirm, t } = session;
+  confirm(t('block'), t('blockQuestion', nameOf(session, uid)), () =>
     explained(chat.block(uid), { limit_reached: 'tooManyBlocks' }),
   );
+}
 
 export function BlockList() {
-  const { chat, t } = useSession();
+  const session = useSession();
+  const { chat, t, has } = session;
   const [groups, setGroups] = useState<readonly ChatId[]>([]);
   const { problem, run } = useFailure();
   const loadGroups = () => chat.loadBlockedGroups().then(setGroups);
@@ -31,8 +35,8 @@ export function BlockList() {
           (x) => (
             <PersonRow
               id={x.uid}
-              profile={x}
-              subtitle={`@${x.uid}`}
+              profile={{ ...x, name: shownName(session, x) }}
+              subtitle={handleOf(session, x.uid)}
               action={t('unblock')}
               onClick={() => run(chat.unblock(x.uid))}
             />
@@ -43,7 +47,7 @@ export function BlockList() {
             key={`group ${x.id}`}
             id={x.id}
             profile={{ name: t('group'), logo: '' }}
-            subtitle={x.id}
+            subtitle={has('uids') ? x.id : ''}
             action={t('unblock')}
             onClick={() => run(chat.blockGroup(x, false).then(loadGroups))}
           />

@@ -2,9 +2,11 @@ import { type ChatId, group, person } from '@jindou/client';
 import { useState } from 'preact/hooks';
 
 import { useSession } from '../frame/session';
+import { isComposing, moveFocus } from '../frame/shortcuts';
 import { Dialog } from '../parts/dialog';
 import { explained } from '../text/failures';
-import { addingFailures, checkedId, usePeople } from './people';
+import { checkedId, useTypedPeople } from './finding';
+import { addingFailures, PeopleList, UnknownWarning, usePeople } from './people';
 
 type Kind = 'person' | 'group' | 'join';
 
@@ -19,23 +21,34 @@ const joiningFailures = {
  * one by id.
  */
 export function NewChat() {
-  const { chat, can, t, openChat, dialog } = useSession();
+  const { chat, can, t, has, openChat, dialog } = useSession();
   const [kind, setKind] = useState<Kind>('person');
   const [text, setText] = useState('');
+  const peer = useTypedPeople([text]);
   const people = usePeople();
   const creates = kind === 'group' && can.groups;
   const kinds: Kind[] =
     can.groups && chat.features().groupControls ? ['person', 'group', 'join'] : ['person', 'group'];
+  const isWarned = creates ? people.isWarned : kind === 'person' && peer.unknown.length > 0;
+  const action = creates ? 'createGroup' : kind === 'join' ? 'joinGroup' : 'openChat';
+  const personLabel = has('uids') ? 'nameOrUid' : 'name';
 
-  async function chosenChat(): Promise<ChatId> {
-    if (creates) return explained(chat.createGroup(text.trim(), people.uids()), addingFailures);
-    const id = (kind === 'person' ? person : group)(checkedId(text));
+  /** Returns nothing if the user has got a warning. */
+  async function chosenChat(): Promise<ChatId | undefined> {
+    if (creates) {
+      const uids = await people.uids();
+      return uids && explained(chat.createGroup(text.trim(), uids), addingFailures);
+    }
+    if (kind === 'person') {
+      const uids = await peer.uidsOf();
+      return uids && person(checkedId(uids[0] ?? ''));
+    }
+    const id = group(checkedId(text));
     if (kind === 'join') await explained(chat.join(id), joiningFailures);
     return id;
   }
 
-  async function submit() {
-    const id = await chosenChat();
+  function open(id: ChatId) {
     dialog.set(undefined); // The text field cannot take the focus from an open dialog.
     openChat(id);
   }
@@ -43,8 +56,8 @@ export function NewChat() {
   return (
     <Dialog
       title={t('newChat')}
-      onSubmit={submit}
-      action={t(creates ? 'createGroup' : kind === 'join' ? 'joinGroup' : 'openChat')}>
+      onSubmit={() => chosenChat().then((id) => (id ? open(id) : false))}
+      action={t(isWarned ? 'anyway' : action)}>
       <div class="segments">
         {kinds.map((x) => (
           <label key={x}>
@@ -53,18 +66,34 @@ export function NewChat() {
           </label>
         ))}
       </div>
-      <label class="field">
-        {t(creates ? 'groupName' : kind === 'person' ? 'uid' : 'groupId')}
-        <input
-          value={text}
-          required
-          maxLength={creates ? 64 : 256}
-          autocapitalize="none"
-          spellcheck={false}
-          onInput={(e) => setText(e.currentTarget.value)}
-        />
-      </label>
-      {creates && people.fields}
+      <div class="fields" onKeyDown={(e) => isComposing(e) || moveFocus(e, 'input, button')}>
+        <label class="field">
+          {t(creates ? 'groupName' : kind === 'person' ? personLabel : 'groupId')}
+          <input
+            value={text}
+            required
+            maxLength={creates ? 64 : 256}
+            autocomplete="off"
+            autocapitalize="none"
+            spellcheck={false}
+            onInput={(e) => setText(e.currentTarget.value)}
+          />
+        </label>
+        {creates && people.fields}
+        {kind === 'person' && (
+          <>
+            <UnknownWarning unknown={peer.unknown} />
+            <PeopleList
+              text={text}
+              wrap={(x, identity) => (
+                <button type="button" class="member" onClick={() => open(person(x.uid))}>
+                  {identity}
+                </button>
+              )}
+            />
+          </>
+        )}
+      </div>
     </Dialog>
   );
 }

@@ -1,93 +1,148 @@
-// Chooses users. The node has no directory of users, so the others are named by their uids.
+// The fields and lists in which the user chooses people.
 import { ChatError, type ChatId } from '@jindou/client';
+import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
 
 import { useSession } from '../frame/session';
-import { Avatar } from '../parts/avatar';
 import { Broken, rowsOf } from '../parts/boundary';
 import { Dialog } from '../parts/dialog';
+import { Icon } from '../parts/icon';
+import { Identity } from '../parts/person_row';
 import { explained } from '../text/failures';
+import { handleOf, shownName } from '../text/names';
+import { distinct, type Person } from '../text/people';
+import { usePeopleSearch, useTypedPeople } from './finding';
 
 export const addingFailures = { not_allowed: 'cannotAdd', limit_reached: 'addingLimit' } as const;
 
-export function checkedId(text: string): string {
-  if (!text.trim() || /[@#&]/.test(text)) throw new ChatError(400, 'invalid_uid', 'invalid id');
-  return text.trim();
+/** The user types more letters to find the others. */
+const rowsMax = 50;
+
+export function UnknownWarning({ unknown }: { unknown: string[] }) {
+  const { t } = useSession();
+  return unknown.length > 0 ? (
+    <p class="warning" role="alert">
+      <Icon name="alert" />
+      {t('unknownPerson', unknown.join(t('comma')))}
+    </p>
+  ) : null;
 }
 
-/** Returns the fields of the choice, and a function that returns the uids or throws. */
-export function usePeople(except: readonly string[] = []) {
-  const { chat, t } = useSession();
-  const [ticked, setTicked] = useState<string[]>([]);
-  const [typed, setTyped] = useState('');
-  const contacts = chat
-    .chats()
-    .filter(({ chat: x }) => x.type === 1 && x.id !== chat.uid && !except.includes(x.id));
-  const toggle = (uid: string) =>
-    setTicked((all) => (all.includes(uid) ? all.filter((x) => x !== uid) : [...all, uid]));
+interface ListProps {
+  text: string;
+  /** Changes the people that fit `text` into those to show. */
+  arrange?: (people: Person[]) => Person[];
+  /** Puts a control around the picture and the name of a person. */
+  wrap: (person: Person, identity: ComponentChildren) => ComponentChildren;
+}
 
-  function uids(): string[] {
-    const all = new Set([
-      ...ticked,
-      ...typed
-        .split(/[,，]/)
-        .filter((x) => x.trim())
-        .map(checkedId),
-    ]);
-    if (all.size === 0) throw new ChatError(400, 'no_members', 'no members');
-    return [...all];
+export function PeopleList({ text, arrange = (x) => x, wrap }: ListProps) {
+  const session = useSession();
+  const { t, findPeople } = session;
+  const { people, isOffered, isSearching, failed } = usePeopleSearch(text);
+  const shown = arrange(people).slice(0, rowsMax);
+  if (!isOffered) return null;
+  return (
+    <fieldset>
+      <legend>{t(findPeople && text.trim() ? 'people' : 'contacts')}</legend>
+      <div class="contacts">
+        {rowsOf(
+          shown,
+          (x) => x.uid,
+          (x) =>
+            wrap(
+              x,
+              <Identity
+                id={x.uid}
+                profile={{ ...x, name: shownName(session, x) }}
+                subtitle={handleOf(session, x.uid)}
+              />,
+            ),
+          () => (
+            <Broken />
+          ),
+        )}
+        <p class="hint" role="status">
+          {isSearching && `${t('loading')}…`}
+          {failed && t('peopleSearchFailed')}
+          {!isSearching && !failed && shown.length === 0 && text.trim() && t('nobodyFits')}
+        </p>
+      </div>
+    </fieldset>
+  );
+}
+
+/** Chooses several users. `uids` returns nothing after a warning, and throws without a user. */
+export function usePeople(except: readonly string[] = []) {
+  const { t, has } = useSession();
+  const [ticked, setTicked] = useState<Person[]>([]);
+  const [typed, setTyped] = useState('');
+  const texts = typed.split(/[,，]/);
+  const { uidsOf, unknown } = useTypedPeople(texts);
+  const isTicked = (x: Person) => ticked.some((y) => y.uid === x.uid);
+
+  function toggle(x: Person) {
+    setTicked(isTicked(x) ? ticked.filter((y) => y.uid !== x.uid) : [...ticked, x]);
+    // The last text has served to find this person.
+    if (!isTicked(x)) setTyped(typed.replace(/[^,，]*$/, ''));
+  }
+
+  /** A ticked person stays in the list when the text changes. */
+  function arrange(people: Person[]) {
+    const first = people.filter((x) => !except.includes(x.uid)).slice(0, rowsMax - ticked.length);
+    const others = ticked.filter((x) => !first.some((y) => y.uid === x.uid));
+    return distinct(texts.at(-1)?.trim() ? [...first, ...others] : [...others, ...first]);
+  }
+
+  async function uids(): Promise<string[] | undefined> {
+    const named = await uidsOf();
+    const all = named && [...new Set([...ticked.map((x) => x.uid), ...named])];
+    if (all?.length === 0) throw new ChatError(400, 'no_members', 'no members');
+    return all;
   }
 
   const fields = (
     <>
       <label class="field">
-        {t('otherUids')}
+        {t(has('uids') ? 'otherUids' : 'otherNames')}
         <input
           value={typed}
-          placeholder="bob, carol"
+          autocomplete="off"
           autocapitalize="none"
           spellcheck={false}
           onInput={(e) => setTyped(e.currentTarget.value)}
         />
       </label>
-      {contacts.length > 0 && (
-        <fieldset>
-          <legend>{t('contacts')}</legend>
-          <div class="contacts">
-            {rowsOf(
-              contacts,
-              (x) => x.key,
-              (x) => (
-                <label class="member">
-                  <Avatar id={x.chat.id} profile={x} size="small" />
-                  <bdi class="name">{x.name}</bdi>
-                  <input
-                    type="checkbox"
-                    checked={ticked.includes(x.chat.id)}
-                    onChange={() => toggle(x.chat.id)}
-                  />
-                </label>
-              ),
-              () => (
-                <Broken />
-              ),
-            )}
-          </div>
-        </fieldset>
-      )}
+      <UnknownWarning unknown={unknown} />
+      <PeopleList
+        text={texts.at(-1) ?? ''}
+        arrange={arrange}
+        wrap={(x, identity) => (
+          <label class="member">
+            {identity}
+            <input type="checkbox" checked={isTicked(x)} onChange={() => toggle(x)} />
+          </label>
+        )}
+      />
     </>
   );
-  return { fields, uids };
+  return { fields, uids, isWarned: unknown.length > 0 };
 }
 
 export function AddMembers({ id }: { id: ChatId }) {
   const { chat, t } = useSession();
-  const { fields, uids } = usePeople(chat.members(id).map((x) => x.uid));
+  const { fields, uids, isWarned } = usePeople(chat.members(id).map((x) => x.uid));
+
+  async function submit() {
+    const chosen = await uids();
+    return chosen ? explained(chat.addMembers(id, chosen), addingFailures) : false;
+  }
+
   return (
     <Dialog
       title={t('addMembers')}
-      action={t('addMembers')}
-      onSubmit={async () => explained(chat.addMembers(id, uids()), addingFailures)}>
+      action={t(isWarned ? 'anyway' : 'addMembers')}
+      onSubmit={submit}>
       {fields}
     </Dialog>
   );

@@ -6,6 +6,7 @@ import { Dialog } from '../parts/dialog';
 import { Switch } from '../parts/switch';
 import { explained } from '../text/failures';
 import type { Label } from '../text/language';
+import { nameOf } from '../text/names';
 
 const reasons: [ReportReason, Label][] = [
   ['spam', 'spam'],
@@ -26,12 +27,14 @@ function subjectOf(target: ChatMessage | ChatId): [Label, string] {
 }
 
 function ReportDialog({ target }: { target: ChatMessage | ChatId }) {
-  const { chat, t, showSuccess } = useSession();
+  const session = useSession();
+  const { chat, t, has, showSuccess } = session;
   const [reason, setReason] = useState<ReportReason>();
   const [note, setNote] = useState('');
   const [blocks, setBlocks] = useState(false);
   const [title, uid] = subjectOf(target);
-  const mayBlock = uid !== '' && chat.features().blocks && (blocks || !chat.isBlocked(uid));
+  const mayBlock =
+    uid !== '' && has('blocks') && chat.features().blocks && (blocks || !chat.isBlocked(uid));
 
   // The block comes first, so that it also holds if the report is rejected.
   async function submit() {
@@ -69,7 +72,7 @@ function ReportDialog({ target }: { target: ChatMessage | ChatId }) {
       </label>
       {mayBlock && (
         <Switch on={blocks} onChange={setBlocks}>
-          {t('alsoBlock', chat.profile(uid).name)}
+          {t('alsoBlock', nameOf(session, uid))}
         </Switch>
       )}
       <p class="hint">{t('chat' in target ? 'reportMessageHint' : 'reportHint')}</p>

@@ -1,7 +1,9 @@
-import { chatKey, type ChatMessage } from '@jindou/client';
-import { useEffect, useMemo, useState } from 'preact/hooks';
+import { chatKey } from '@jindou/client';
+import { useEffect, useState } from 'preact/hooks';
 
 import { Conversation } from '../conversation/conversation';
+import { useRemovalNotice } from '../conversation/removal';
+import { partChanges } from '../lazy';
 import { Sidebar } from '../list/sidebar';
 import { Boundary, Broken } from '../parts/boundary';
 import { DialogHost } from '../parts/dialog';
@@ -9,54 +11,22 @@ import { Icon } from '../parts/icon';
 import { Toast } from '../parts/toast';
 import { useChanges, useStore } from '../store';
 import type { Translate } from '../text/language';
-import { nameOf, previewOf } from '../text/previews';
 import { hasEnded } from './connection';
 import { ConnectionBar } from './connection_bar';
+import { Launcher, type Popup } from './launcher';
+import { Announcer, Sound } from './news';
 import { type Session, SessionContext, useSession } from './session';
-import { keepTyping, Shortcuts, useShortcuts } from './shortcuts';
+import { isComposing, keepTyping, Shortcuts, useShortcuts } from './shortcuts';
 import { useWatching } from './watching';
 
-function Announcement({ message }: { message: ChatMessage }) {
-  const { chat, t } = useSession();
-  // A name that arrives later would make the screen reader say the message again.
-  const text = useMemo(
-    () => `${nameOf(t, chat, message.from)}: ${previewOf(t, message)}`,
-    // eslint-disable-next-line react-hooks/exhaustive-deps -- The screen reader must say a message only once.
-    [message],
-  );
-  return <>{text}</>;
-}
-
-/** Reads new messages to the user of a screen reader. */
-function Announcer() {
-  const { chat, single, route } = useSession();
-  const [message, announce] = useState<ChatMessage>();
-  useEffect(
-    () =>
-      chat.on('message', (x) => {
-        const isElsewhere = single && chatKey(route.value.chat ?? x.chat) !== chatKey(x.chat);
-        if (!x.mine && !x.blocked && !chat.summary(x.chat).mute && !isElsewhere) announce(x);
-      }),
-    [chat, route, single],
-  );
-  return (
-    <p class="unseen" aria-live="polite">
-      {message && (
-        <Boundary of={message}>
-          <Announcement message={message} />
-        </Boundary>
-      )}
-    </p>
-  );
-}
-
 function Welcome() {
-  const { chat, t } = useSession();
+  const { chat, t, has } = useSession();
+  const canStart = has('new-chat') && !chat.features().closed;
   return (
     <div class="conversation welcome">
       <div class="empty">
         <Icon name="chat" />
-        <h2>{t(chat.features().closed ? 'chooseListedChat' : 'chooseChat')}</h2>
+        <h2>{t(canStart ? 'chooseChat' : 'chooseListedChat')}</h2>
       </div>
       <Shortcuts />
     </div>
@@ -109,6 +79,8 @@ function Messenger() {
   const { chat, route, openChat, single } = useSession();
   const { chat: open } = useStore(route);
   useChanges(chat);
+  useChanges(partChanges);
+  useRemovalNotice();
   useShortcuts();
   useWatching(open);
   useEffect(
@@ -154,23 +126,55 @@ function useSystemTheme(): string {
   return dark ? 'dark' : 'light';
 }
 
-/** Without a session, the frame stays empty. The host page may still set `getToken`. */
-export function Frame({ session, theme, t }: { session?: Session; theme: string; t: Translate }) {
+interface Props {
+  /** Without it, the frame stays empty. The host page may still set `getToken`. */
+  session?: Session;
+  theme: string;
+  t: Translate;
+  sound: boolean;
+  popup?: Popup;
+}
+
+/** A closed pop-up has only its launcher, so it loads no messages and marks none as read. */
+export function Frame({ session, theme: chosen, t, sound, popup }: Props) {
   const system = useSystemTheme();
+  const theme = /^(light|dark)$/.test(chosen) ? chosen : system;
+  function onKeyDown(event: KeyboardEvent) {
+    if (!popup?.expanded || event.key !== 'Escape' || event.defaultPrevented) return;
+    if (isComposing(event) || session?.dialog.value) return;
+    event.preventDefault();
+    event.stopPropagation();
+    popup.toggle();
+  }
   return (
-    <div
-      class="frame"
-      lang={t.locale}
-      data-theme={/^(light|dark)$/.test(theme) ? theme : system}
-      tabIndex={-1}
-      onKeyDown={keepTyping}
-      onKeyUp={keepTyping}
-      onKeyPress={keepTyping}>
-      {session && (
-        <SessionContext.Provider value={session}>
-          <Messenger />
-        </SessionContext.Provider>
-      )}
-    </div>
+    <SessionContext.Provider value={session}>
+      <div class={popup ? 'popup' : 'inline'} onKeyDown={onKeyDown}>
+        {popup && <Launcher popup={popup} theme={theme} t={t} />}
+        {popup?.expanded !== false && (
+          <div
+            class="frame"
+            part="panel"
+            role={popup && 'dialog'}
+            aria-label={popup && t('unnamedChat')}
+            lang={t.locale}
+            data-theme={theme}
+            tabIndex={-1}
+            onKeyDown={keepTyping}
+            onKeyUp={keepTyping}
+            onKeyPress={keepTyping}>
+            {session ? (
+              <Messenger />
+            ) : (
+              popup && (
+                <div class="empty">
+                  <span class="spinner" role="img" aria-label={t('loading')} />
+                </div>
+              )
+            )}
+          </div>
+        )}
+      </div>
+      {session && sound && <Sound />}
+    </SessionContext.Provider>
   );
 }

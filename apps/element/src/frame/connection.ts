@@ -9,10 +9,9 @@ import {
 } from '@jindou/client';
 
 import { Store } from '../store';
+import type { GetToken } from './host';
 import { mistakePrinter } from './mistakes';
 import { fetchToken, type TokenFailure } from './token_url';
-
-export type GetToken = (why: Parameters<TokenSource>[0]) => string | null | Promise<string | null>;
 
 export interface Connection {
   chat: Chat;

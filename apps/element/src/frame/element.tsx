@@ -4,73 +4,29 @@ import { endPush } from '@jindou/client/push';
 import styles from 'jindou-styles';
 import { render } from 'preact';
 
+import { findPartsAlsoAt } from '../lazy';
 import { Store } from '../store';
-import { type Texts, translator } from '../text/language';
+import { translator } from '../text/language';
 import { Frame } from './app';
-import { connectHost, type Connection, type GetToken, hasEnded } from './connection';
-import { mistakeIn, mistakePrinter, urlsIn } from './mistakes';
+import { BackButton } from './back_button';
+import { connectHost, hasEnded } from './connection';
+import type { Details, JindouChatElement } from './host';
+import { ignoredChoice, mistakeIn, mistakePrinter, urlsIn } from './mistakes';
 import { startPush } from './notifications';
-import type { Place, Route, Settings, State } from './session';
+import { ElementWithProperties } from './properties';
+import type { Place, Route, Session, State } from './session';
+import { trimming } from './settings';
 import { stateOf } from './state';
 
-interface Properties {
-  getToken?: GetToken;
-  texts?: Texts;
-  renderMessage?: Settings['renderMessage'];
-  /** Takes the place of `server` and the token. Only the login of /demo/ uses it. */
-  connector?: () => Connection;
-}
-
-const properties = ['getToken', 'texts', 'renderMessage', 'connector'] as const;
-
-/** The properties that mirror an attribute. Every element has `lang` already. */
-const mirrored = {
-  server: 'server',
-  tokenUrl: 'token-url',
-  person: 'person',
-  group: 'group',
-  theme: 'theme',
-  pushWorker: 'push-worker',
-};
-
 /** A constructed sheet needs no exception in a Content-Security-Policy. */
-const sheet = new CSSStyleSheet();
-sheet.replaceSync(styles);
+let sheet: CSSStyleSheet | undefined;
 
 /** A framework can set an attribute or `getToken` a moment after it has mounted the element. */
 const setupWaitMs = 2000;
 
 const keyOf = (chat?: ChatId) => chat && chatKey(chat);
 
-export class ChatElement extends HTMLElement {
-  static readonly observedAttributes = [...Object.values(mirrored), 'lang'];
-
-  static {
-    for (const name of properties) {
-      Object.defineProperty(this.prototype, name, {
-        get(this: ChatElement) {
-          return this.#given[name];
-        },
-        set(this: ChatElement, value: unknown) {
-          Object.assign(this.#given, { [name]: value ?? undefined });
-          this.#schedule();
-        },
-      });
-    }
-    for (const [name, attribute] of Object.entries(mirrored)) {
-      Object.defineProperty(this.prototype, name, {
-        get(this: ChatElement) {
-          return this.#text(attribute);
-        },
-        set(this: ChatElement, value?: string | null) {
-          if (value === undefined || value === null) this.removeAttribute(attribute);
-          else this.setAttribute(attribute, value);
-        },
-      });
-    }
-  }
-
-  readonly #given: Properties = {};
+export class ChatElement extends ElementWithProperties implements JindouChatElement {
   readonly #place: Place;
   #state?: State;
   /** Says where `#state` has its server and its tokens from. */
@@ -86,17 +42,33 @@ export class ChatElement extends HTMLElement {
   #restarts = false;
   #wasUsed = false;
   /** The last value that each event has reported. */
-  readonly #reported: Record<string, string> = {};
+  readonly #reported: Partial<Record<keyof Details, string>> = {
+    toggle: '{"expanded":false}',
+    navigate: '{"canGoBack":false}',
+  };
+  readonly #history = new BackButton(window, (count) =>
+    this.#views()
+      .slice(-count)
+      .reverse()
+      .forEach((close) => close()),
+  );
+  readonly #onPopState = () => this.#history.moved();
+  /** Views open and close while the element renders. */
+  readonly #reportSoon = () => queueMicrotask(() => this.#report());
 
   constructor() {
     super();
     const root = this.attachShadow({ mode: 'open' });
+    if (!sheet) (sheet = new CSSStyleSheet()).replaceSync(styles);
     root.adoptedStyleSheets = [sheet];
     const route = new Store<Route>({});
+    const layers: Place['layers'] = new Store<readonly (() => void)[]>([]);
+    for (const x of [route, layers]) x.subscribe(this.#reportSoon);
     const pageHasNoFocus = () => [null, document.body].includes(document.activeElement as never);
     this.#place = {
       root,
       route,
+      layers,
       openChat: (chat, at) => this.#open(chat, at),
       restart: () => this.reconnect(),
       mayFocus: () =>
@@ -113,34 +85,43 @@ export class ChatElement extends HTMLElement {
       );
   }
 
-  /** The client. It is undefined while the element is not in a page, or lacks an attribute. */
   get chat(): Chat | undefined {
     if (this.isConnected) this.#updateIfScheduled();
     return this.#state?.chat;
   }
 
-  /** The Web Push of the client. It is undefined without the attribute `push-worker`. */
   get push(): State['push'] {
     return this.chat && this.#state?.push;
   }
 
-  /** Opens a chat of the inbox. Without `chat`, it returns to the list. */
-  open(chat?: ChatId): void {
-    this.#updateIfScheduled();
-    this.#open(chat);
+  get unread(): number {
+    return this.chat ? this.#unread() : 0;
   }
 
-  /**
-   * Disconnects, and removes what the browser has stored for the user. An element that has never
-   * known its user removes the data of all users of its server.
-   */
+  get canGoBack(): boolean {
+    this.#updateIfScheduled();
+    return this.#views().length > 0;
+  }
+
+  open(chat?: ChatId): void {
+    this.#updateIfScheduled();
+    this.#show(chat);
+  }
+
+  back(): boolean {
+    this.#updateIfScheduled();
+    const close = this.#views().at(-1);
+    close?.();
+    return !!close;
+  }
+
   async logOut(): Promise<void> {
-    this.#adoptProperties();
+    this.adoptProperties();
     if (this.chat) {
       await this.chat.logout();
       return;
     }
-    const [server, worker] = [this.#text('server').trim(), this.#text('push-worker')];
+    const [server, worker] = [this.server.trim(), this.pushWorker];
     const knowsUser = this.#former?.source === this.#wantedSource();
     const urls = server && !knowsUser && urlsIn(server);
     if (!server && !this.#former)
@@ -152,42 +133,24 @@ export class ChatElement extends HTMLElement {
     ]);
   }
 
-  /** Starts again with a new token, which can belong to another user. */
   reconnect(): void {
     this.#restarts = true;
-    this.#schedule();
+    this.changed();
   }
 
   connectedCallback(): void {
-    this.#adoptProperties();
-    this.#schedule();
+    this.adoptProperties();
+    addEventListener('popstate', this.#onPopState);
+    this.changed();
   }
 
   disconnectedCallback(): void {
-    this.#schedule();
-  }
-
-  attributeChangedCallback(): void {
-    this.#schedule();
-  }
-
-  /** A value that was set before the element was defined hides the setter. */
-  #adoptProperties(): void {
-    for (const name of [...properties, ...Object.keys(mirrored)]) {
-      if (Object.hasOwn(this, name)) {
-        const value: unknown = Reflect.get(this, name);
-        Reflect.deleteProperty(this, name);
-        Reflect.set(this, name, value);
-      }
-    }
-  }
-
-  #text(attribute: string): string {
-    return this.getAttribute(attribute) ?? '';
+    removeEventListener('popstate', this.#onPopState);
+    this.changed();
   }
 
   /** Waits for the other changes of the same task, so a move in the page keeps the connection. */
-  #schedule(): void {
+  protected changed(): void {
     this.#scheduled = true;
     queueMicrotask(() => this.#updateIfScheduled());
   }
@@ -196,24 +159,51 @@ export class ChatElement extends HTMLElement {
     if (!this.#scheduled) return;
     this.#scheduled = false;
     const language = this.closest('[lang]:not([lang=""])')?.getAttribute('lang');
-    const t = translator(language ?? navigator.language, this.#given.texts);
+    const t = translator(language ?? navigator.language, this.texts);
     this.#t = t.key === this.#t.key ? this.#t : t;
     this.#followSource();
     this.#followChat();
     this.#checkSetup();
-    const settings = { t: this.#t, single: !!this.#only, renderMessage: this.#given.renderMessage };
-    const session = this.#state && { ...this.#state, ...this.#place, ...settings };
+    if (this.#isFolded()) this.#state?.dialog.set(undefined);
+    const popup = { expanded: this.expanded, unread: this.#unread(), toggle: () => this.#toggle() };
     render(
-      this.isConnected && <Frame session={session} theme={this.#text('theme')} t={this.#t} />,
+      this.isConnected && (
+        <Frame
+          session={this.#session()}
+          theme={this.theme}
+          t={this.#t}
+          sound={this.sound}
+          popup={this.popup ? popup : undefined}
+        />
+      ),
       this.#place.root,
     );
     this.#report();
   }
 
+  #session(): Session | undefined {
+    return (
+      this.#state && {
+        ...this.#state,
+        ...this.#place,
+        ...trimming(this, this.#state.chat, this.#t, this.#printMistake),
+        t: this.#t,
+        single: !!this.#only,
+        active: this.#isFolded() ? false : this.active,
+        renderMessage: this.renderMessage,
+        findPeople: this.findPeople,
+      }
+    );
+  }
+
+  #isFolded(): boolean {
+    return this.popup && !this.expanded;
+  }
+
   /** A new `getToken` is no new source, because React makes a new function at each render. */
   #wantedSource(): unknown {
-    const { connector, getToken } = this.#given;
-    const [server, tokenUrl] = [this.#text('server').trim(), this.#text('token-url')];
+    const { connector, getToken, tokenUrl } = this;
+    const server = this.server.trim();
     return connector ?? (server && (getToken || tokenUrl) && JSON.stringify([server, tokenUrl]));
   }
 
@@ -230,35 +220,45 @@ export class ChatElement extends HTMLElement {
       this.#state = undefined;
       this.#open(undefined);
     }
-    const urls = urlsIn(this.#text('server').trim());
+    const urls = urlsIn(this.server.trim());
     const connection =
       !!source &&
-      (this.#given.connector?.() ??
-        (urls && connectHost(urls, this.#text('token-url'), () => this.#given.getToken)));
+      (this.connector?.() ?? (urls && connectHost(urls, this.tokenUrl, () => this.getToken)));
     if (!connection) return;
-    this.#state = stateOf(connection);
-    this.#state.push = startPush(
-      this.#state.chat,
-      { worker: this.#text('push-worker'), text: this.#t('pushText') },
-      (x) => this.#open(x),
+    if (urls && !this.connector) findPartsAlsoAt(urls);
+    const state = (this.#state = stateOf(connection));
+    state.push = startPush(
+      state.chat,
+      {
+        worker: this.pushWorker,
+        text: this.#t('pushText'),
+        page: this.pushPage || undefined,
+        oneChat: !!this.#wantedChat(),
+      },
+      (x) => this.#show(x),
     );
-    this.#state.chat.subscribe(() => this.#report());
-    this.#state.chat.on('error', (error) => this.#emit('error', { error }));
+    state.chat.subscribe(() => this.#report());
+    state.search.subscribe(this.#reportSoon);
+    state.chat.on('error', (error) => this.#emit('error', { error }));
   }
 
+  /** A closed pop-up needs no token yet, so that a page view need not create a visitor. */
   #checkSetup(): void {
-    const { connector, getToken } = this.#given;
+    const needsSource = !this.connector && !this.#isFolded();
     const mistake =
       this.isConnected &&
-      !connector &&
-      mistakeIn(this.#text('server').trim(), this.#text('token-url'), getToken);
+      (ignoredChoice(this.without, this.lostProperty()) ??
+        (needsSource && mistakeIn(this.server.trim(), this.tokenUrl, this.getToken)));
     clearTimeout(this.#setupTimer);
     if (mistake) this.#setupTimer = setTimeout(() => this.#printMistake(mistake), setupWaitMs);
   }
 
+  #wantedChat(): ChatId | undefined {
+    return this.person ? person(this.person) : this.group ? group(this.group) : undefined;
+  }
+
   #followChat(): void {
-    const [uid, id] = [this.#text('person'), this.#text('group')];
-    const only = uid ? person(uid) : id ? group(id) : undefined;
+    const only = this.#wantedChat();
     if (keyOf(only) === keyOf(this.#only)) return;
     this.#only = only;
     this.#state?.dialog.set(undefined);
@@ -274,21 +274,65 @@ export class ChatElement extends HTMLElement {
     if (keyOf(next) !== keyOf(before)) this.#emit('open', { chat: next });
   }
 
-  #report(): void {
-    const chat = this.#state?.chat;
-    const count =
-      !chat || hasEnded(chat) ? 0 : this.#only ? chat.summary(this.#only).unread : chat.unread();
-    const status = chat?.status ?? 'closed';
-    for (const [name, detail] of Object.entries({ status: { status }, unread: { count } })) {
-      const text = JSON.stringify(detail);
-      if (text !== this.#reported[name] && (chat || name in this.#reported)) {
-        this.#reported[name] = text;
-        this.#emit(name, detail);
-      }
-    }
+  /** Also opens the pop-up, unless it cannot show that chat. */
+  #show(chat?: ChatId): void {
+    if (this.popup && chat && keyOf(this.#wantedChat() ?? chat) === keyOf(chat))
+      this.expanded = true;
+    this.#open(chat);
   }
 
-  #emit(name: string, detail: object): void {
+  #toggle(): void {
+    const { root } = this.#place;
+    if (root.activeElement) root.querySelector<HTMLElement>('.launcher')?.focus();
+    this.expanded = !this.expanded;
+  }
+
+  /** Returns a function for each open view that closes it, from bottom to top. */
+  #views(): (() => void)[] {
+    if (!this.isConnected || this.#isFolded()) return [];
+    const views = this.popup ? [() => this.#toggle()] : [];
+    if (!this.#state || hasEnded(this.#state.chat)) return views;
+    const { route, layers } = this.#place;
+    const { search } = this.#state;
+    const { text, within } = search.value;
+    const endSearch = () => search.set({ text: '' });
+    if (text && !within) views.push(endSearch);
+    if (route.value.chat && !this.#only) views.push(() => this.#open());
+    if (within) views.push(endSearch);
+    return [...views, ...layers.value];
+  }
+
+  #unread(): number {
+    const chat = this.#state?.chat;
+    if (!chat || hasEnded(chat)) return 0;
+    if (this.#only) return chat.summary(this.#only).unread;
+    if (!this.chatFilter) return chat.unread();
+    const { isListed } = trimming(this, chat, this.#t, this.#printMistake);
+    return chat.chats().reduce((sum, x) => sum + (!x.mute && isListed(x) ? x.unread : 0), 0);
+  }
+
+  #report(): void {
+    const chat = this.#state?.chat;
+    const views = this.#views().length;
+    this.#history.follow(this.backButton ? views : 0);
+    if (chat || 'status' in this.#reported) {
+      this.#emitChange('status', { status: chat?.status ?? 'closed' });
+      // The launcher shows the count.
+      if (this.#emitChange('unread', { count: this.#unread() }) && this.popup) this.changed();
+    }
+    this.#emitChange('toggle', { expanded: this.popup && this.expanded });
+    this.#emitChange('navigate', { canGoBack: this.#views().length > 0 });
+  }
+
+  #emitChange<T extends keyof Details>(name: T, detail: Details[T]): boolean {
+    const text = JSON.stringify(detail);
+    if (text === this.#reported[name]) return false;
+    this.#reported[name] = text;
+    this.#emit(name, detail);
+    return true;
+  }
+
+  #emit<T extends keyof Details>(name: T, detail: Details[T]): void {
     this.dispatchEvent(
       new CustomEvent(`jindou-${name}`, { detail, bubbles: true, composed: true }),
     );

@@ -1,4 +1,6 @@
 // Checks the attributes, and names the mistakes of a set-up in the browser's console.
+import { features } from './host';
+import { wordsIn } from './settings';
 
 /** A text that changes at each attempt must not fill the console. */
 const linesMax = 20;
@@ -39,4 +41,15 @@ export function mistakeIn(server: string, tokenUrl: string, getToken: unknown): 
   return getToken || tokenUrl
     ? undefined
     : 'the attribute "token-url" is missing. Set it, or the property getToken';
+}
+
+/** Says which choice of the host page has no effect. `lost` is a property that is an attribute. */
+export function ignoredChoice(without: string, lost?: string): string | undefined {
+  const unknown = wordsIn(without).find((x) => !features.some((name) => name === x));
+  if (lost)
+    return (
+      `${lost} was set as an attribute, but must be a property. ` +
+      'Import the element before your framework renders it, or set the property through a ref'
+    );
+  return unknown && `the attribute "without" has "${unknown}". It knows: ${features.join(' ')}`;
 }

@@ -1,5 +1,5 @@
 // All state of one element. A page can have many elements, so none of it is in a module.
-import type { Chat, ChatId, ChatMessage } from '@jindou/client';
+import type { ChatId, ChatSummary } from '@jindou/client';
 import type { WebPush } from '@jindou/client/push';
 import { createContext } from 'preact';
 import { useContext } from 'preact/hooks';
@@ -9,6 +9,7 @@ import type { Toasts } from '../parts/toast';
 import type { Store } from '../store';
 import type { Translate } from '../text/language';
 import type { Connection } from './connection';
+import type { Feature, Hooks } from './host';
 
 /** The place in the element. */
 export interface Route {
@@ -18,17 +19,26 @@ export interface Route {
 }
 
 /** What the host page has chosen. It can change while the connection stays. */
-export interface Settings {
+export interface Settings extends Pick<Hooks, 'renderMessage' | 'findPeople'> {
   t: Translate;
   /** Is true if the element shows one chat and no list. */
   single: boolean;
-  renderMessage?: (message: ChatMessage, chat: Chat) => Node | null | undefined;
+  /** While it is false, nothing is marked as read. If it is undefined, the focus decides. */
+  active: boolean | undefined;
+  /** Is false if the host page has turned the feature off. */
+  has: (feature: Feature) => boolean;
+  /** Returns the name of a chat, or the one that the host page gives it. */
+  titleOf: (summary: ChatSummary) => string;
+  /** Is false for a chat that the host page keeps out of the list. */
+  isListed: (summary: ChatSummary) => boolean;
 }
 
 /** What lasts as long as the element. */
 export interface Place {
   root: ShadowRoot;
   route: Store<Route>;
+  /** The functions that close what is open, from bottom to top. See `useLayer`. */
+  layers: Store<readonly (() => void)[]>;
   /** Opens a chat, or the list. */
   openChat: (chat?: ChatId, at?: number) => void;
   /** Is false while the user works elsewhere in the host page. */

@@ -1,6 +1,6 @@
 // The keys that work everywhere in the element, and the list of all keys.
 import { chatKey } from '@jindou/client';
-import { useEffect } from 'preact/hooks';
+import { useLayoutEffect } from 'preact/hooks';
 
 import type { Label } from '../text/language';
 import { useSession } from './session';
@@ -41,10 +41,10 @@ export function keepTyping(event: KeyboardEvent) {
 
 /** The keys work only while the focus is in the element. */
 export function useShortcuts() {
-  const { chat, root, route, openChat, dialog, single } = useSession();
-  useEffect(() => {
+  const { chat, root, route, openChat, dialog, single, isListed } = useSession();
+  useLayoutEffect(() => {
     function openNeighbour(step: number) {
-      const all = chat.chats();
+      const all = chat.chats().filter(isListed);
       const open = route.value.chat;
       const next = all[open ? all.findIndex((x) => x.key === chatKey(open)) + step : 0];
       if (next) openChat(next.chat);
@@ -60,7 +60,7 @@ export function useShortcuts() {
     }
     root.host.addEventListener('keydown', onKey as EventListener);
     return () => root.host.removeEventListener('keydown', onKey as EventListener);
-  }, [chat, dialog, openChat, root, route, single]);
+  }, [chat, dialog, isListed, openChat, root, route, single]);
 }
 
 const keys: [Label, ...string[]][] = [
@@ -73,19 +73,26 @@ const keys: [Label, ...string[]][] = [
 ];
 
 export function Shortcuts() {
-  const { t } = useSession();
+  const { t, has } = useSession();
+  const hidden: Partial<Record<Label, boolean>> = {
+    search: !has('search'),
+    editLast: !has('edits'),
+    messageKeys: !has('edits') || !has('reactions') || !has('replies'),
+  };
   return (
     <dl class="shortcuts">
-      {keys.map(([label, ...names]) => (
-        <div key={label}>
-          <dt>{t(label)}</dt>
-          <dd>
-            {names.map((x) => (
-              <kbd>{x}</kbd>
-            ))}
-          </dd>
-        </div>
-      ))}
+      {keys
+        .filter(([label]) => !hidden[label])
+        .map(([label, ...names]) => (
+          <div key={label}>
+            <dt>{t(label)}</dt>
+            <dd>
+              {names.map((x) => (
+                <kbd>{x}</kbd>
+              ))}
+            </dd>
+          </div>
+        ))}
     </dl>
   );
 }

@@ -1,17 +1,21 @@
 import { type ChatId, chatKey, type ChatSummary } from '@jindou/client';
 
+import { Badge } from '../frame/launcher';
 import { useSession } from '../frame/session';
 import { LiveAvatar } from '../parts/avatar';
 import { Boundary, Broken, rowsOf } from '../parts/boundary';
 import { Icon } from '../parts/icon';
+import { nameOf, typingText } from '../text/names';
 import { oneLine } from '../text/plain';
-import { nameOf, previewOf, typingText } from '../text/previews';
+import { previewOf } from '../text/previews';
+import { isSystemLine, lineText } from '../text/system_lines';
 import { shortTimeText } from '../text/times';
 
 function Preview({ summary, isOpen }: { summary: ChatSummary; isOpen: boolean }) {
-  const { chat, t } = useSession();
+  const session = useSession();
+  const { t } = session;
   const { last, draft } = summary;
-  const typing = typingText(t, chat, summary.chat);
+  const typing = typingText(session, summary.chat);
   if (typing) return <span class="preview active">{typing}</span>;
   if (draft && !isOpen)
     return (
@@ -20,7 +24,8 @@ function Preview({ summary, isOpen }: { summary: ChatSummary; isOpen: boolean })
       </span>
     );
   if (!last) return <span class="preview">{t('noMessages')}</span>;
-  const sender = last.mine ? t('you') : summary.chat.type !== 1 && nameOf(t, chat, last.from);
+  if (isSystemLine(last)) return <span class="preview">{lineText(session, last)}</span>;
+  const sender = last.mine ? t('you') : summary.chat.type !== 1 && nameOf(session, last.from);
   return (
     <span class="preview">
       {last.state === 'failed' ? (
@@ -30,7 +35,7 @@ function Preview({ summary, isOpen }: { summary: ChatSummary; isOpen: boolean })
         !last.recalled &&
         !last.blocked && (
           <>
-            <bdi>{sender}</bdi>:{' '}
+            <bdi class="from">{sender}</bdi>:{' '}
           </>
         )
       )}
@@ -40,18 +45,20 @@ function Preview({ summary, isOpen }: { summary: ChatSummary; isOpen: boolean })
 }
 
 function ChatRow({ summary, tabStop }: { summary: ChatSummary; tabStop: boolean }) {
-  const { chat, t, route, openChat } = useSession();
-  const { chat: id, name, unread, mentions, mute, pinned, time } = summary;
+  const { chat, t, route, openChat, titleOf } = useSession();
+  const name = titleOf(summary);
+  const { chat: id, unread, mentions, mute, pinned, time } = summary;
   const isOpen = !!route.value.chat && chatKey(route.value.chat) === summary.key;
   return (
     <button
       class="row"
+      part="row"
       aria-current={isOpen}
       tabIndex={tabStop ? 0 : -1}
       onClick={() => openChat(id)}>
       <LiveAvatar
         id={id.id}
-        profile={summary}
+        profile={{ ...summary, name }}
         online={id.type === 1 && chat.presence(id.id)?.online}
       />
       <span class="line">
@@ -69,14 +76,7 @@ function ChatRow({ summary, tabStop }: { summary: ChatSummary; tabStop: boolean 
             <Icon name="at" />
           </span>
         )}
-        {unread > 0 && (
-          <span
-            class={mute ? 'badge quiet' : 'badge'}
-            role="img"
-            aria-label={t('unreadCount', unread)}>
-            {unread > 99 ? '99+' : unread}
-          </span>
-        )}
+        <Badge count={unread} quiet={mute} t={t} />
       </span>
     </button>
   );

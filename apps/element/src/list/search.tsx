@@ -6,7 +6,9 @@ import { Avatar } from '../parts/avatar';
 import { rowsOf } from '../parts/boundary';
 import { excerptOf } from '../text/excerpts';
 import { failureText } from '../text/failures';
-import { nameOf, previewOf } from '../text/previews';
+import { nameOf } from '../text/names';
+import { previewOf } from '../text/previews';
+import { isSystemLine } from '../text/system_lines';
 import { shortTimeText } from '../text/times';
 import { BrokenRow, ChatRows } from './chat_rows';
 import { MoreChats } from './more_chats';
@@ -78,8 +80,10 @@ function Excerpt({ text, words }: { text: string; words: string }) {
 }
 
 function Hit({ message, words }: { message: ChatMessage; words: string }) {
-  const { chat, t, openChat, search } = useSession();
-  const summary = chat.summary(message.chat);
+  const session = useSession();
+  const { chat, t, openChat, search, titleOf } = session;
+  const found = chat.summary(message.chat);
+  const summary = { ...found, name: titleOf(found) };
   const blocked = chat.isBlocked(message.from);
   function open() {
     search.set({ text: search.value.text });
@@ -95,7 +99,8 @@ function Hit({ message, words }: { message: ChatMessage; words: string }) {
       <span class="preview">
         {!blocked && (
           <>
-            <bdi>{message.mine ? t('you') : nameOf(t, chat, message.from)}</bdi>:{' '}
+            <bdi class="from">{message.mine ? t('you') : nameOf(session, message.from)}</bdi>
+            :{' '}
           </>
         )}
         {message.recalled || blocked ? (
@@ -109,7 +114,7 @@ function Hit({ message, words }: { message: ChatMessage; words: string }) {
 }
 
 function MessageHits({ words, within }: { words: string; within?: ChatId }) {
-  const { t } = useSession();
+  const { chat, t, isListed } = useSession();
   const { found, loadMore } = useSearch(words, within);
   if (!found)
     return (
@@ -117,18 +122,22 @@ function MessageHits({ words, within }: { words: string; within?: ChatId }) {
         <span class="spinner" role="img" aria-label={t('loading')} />
       </div>
     );
+  const hits = found.messages.filter(
+    (x) => !isSystemLine(x) && (within ?? isListed(chat.summary(x.chat))),
+  );
+  const total = found.total - (found.messages.length - hits.length);
   return (
     <>
-      {found.total > 0 && (
+      {total > 0 && (
         <h2 class="caption">
           <span role="status">
-            {t('messages')} · {found.total}
+            {t('messages')} · {total}
           </span>
         </h2>
       )}
       <ul class="hits">
         {rowsOf(
-          found.messages,
+          hits,
           keyOf,
           (x) => (
             <li>
@@ -145,7 +154,7 @@ function MessageHits({ words, within }: { words: string; within?: ChatId }) {
           {t('moreResults')}
         </button>
       )}
-      {found.total === 0 && (
+      {total <= 0 && (
         <p class="empty" role="status">
           {found.failure ? failureText(t, found.failure) : t('noResults')}
         </p>
@@ -155,13 +164,15 @@ function MessageHits({ words, within }: { words: string; within?: ChatId }) {
 }
 
 export function SearchResults() {
-  const { chat, can, t, search } = useSession();
+  const { chat, can, t, search, titleOf, isListed } = useSession();
   const { within } = search.value;
   const words = search.value.text.trim();
   if (!words) return null;
   const chats = within
     ? []
-    : chat.chats().filter((x) => x.name.toLowerCase().includes(words.toLowerCase()));
+    : chat
+        .chats()
+        .filter((x) => isListed(x) && titleOf(x).toLowerCase().includes(words.toLowerCase()));
   return (
     <>
       {chats.length > 0 && (

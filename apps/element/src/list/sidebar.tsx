@@ -8,6 +8,7 @@ import { PushSwitch } from '../frame/notifications';
 import { useSession } from '../frame/session';
 import { isComposing, moveFocus } from '../frame/shortcuts';
 import { Avatar } from '../parts/avatar';
+import { onEscape } from '../parts/escape';
 import { Icon, IconButton } from '../parts/icon';
 import { useStore } from '../store';
 import { ChatRows } from './chat_rows';
@@ -15,7 +16,7 @@ import { MoreChats } from './more_chats';
 import { SearchResults } from './search';
 
 function SearchField() {
-  const { chat, t, search } = useSession();
+  const { chat, t, search, titleOf } = useSession();
   const { text, within } = useStore(search);
   const input = useRef<HTMLInputElement>(null);
   useLayoutEffect(() => within && input.current?.focus(), [within]);
@@ -25,7 +26,7 @@ function SearchField() {
       <Icon name="search" />
       {within && (
         <button class="chip" title={t('searchAll')} onClick={() => search.set({ text })}>
-          {t('inChat', chat.summary(within).name)}
+          {t('inChat', titleOf(chat.summary(within)))}
         </button>
       )}
       <input
@@ -38,7 +39,7 @@ function SearchField() {
         enterkeyhint="search"
         maxLength={100}
         onInput={(e) => search.set({ text: e.currentTarget.value, within })}
-        onKeyDown={(e) => e.key === 'Escape' && !isComposing(e) && clear()}
+        onKeyDown={onEscape(text || within ? clear : undefined)}
       />
       {(text || within) && <IconButton icon="close" label={t('clearSearch')} onClick={clear} />}
     </div>
@@ -46,11 +47,12 @@ function SearchField() {
 }
 
 function AllChats() {
-  const { chat, t, dialog } = useSession();
-  if (chat.chats().length > 0)
+  const { chat, t, dialog, has, isListed } = useSession();
+  const chats = chat.chats().filter(isListed);
+  if (chats.length > 0 || chat.hasMoreChats())
     return (
       <>
-        <ChatRows chats={chat.chats()} />
+        <ChatRows chats={chats} />
         {chat.hasMoreChats() && <MoreChats />}
       </>
     );
@@ -58,7 +60,7 @@ function AllChats() {
   return (
     <div class="empty">
       <p>{t('noChats')}</p>
-      {!chat.features().closed && (
+      {has('new-chat') && !chat.features().closed && (
         <button class="button primary" onClick={() => dialog.set(() => <NewChat />)}>
           {t('newChat')}
         </button>
@@ -68,8 +70,9 @@ function AllChats() {
 }
 
 function Account() {
-  const { chat, can, t, dialog } = useSession();
-  const profile = chat.profile(chat.uid);
+  const { chat, can, t, dialog, has } = useSession();
+  const own = chat.profile(chat.uid);
+  const profile = has('uids') || own.name !== chat.uid ? own : { ...own, name: t('you') };
   return (
     <footer class="account">
       <button
@@ -87,25 +90,27 @@ function Account() {
 }
 
 export function Sidebar() {
-  const { chat, t, dialog, search } = useSession();
+  const { chat, t, dialog, search, has } = useSession();
   const { privacy, closed } = chat.features();
   const { text, within } = useStore(search);
   useLayoutEffect(() => () => search.set({ text: '' }), [search]);
   return (
     <nav
       class={within ? 'sidebar searching' : 'sidebar'}
+      part="list"
       aria-label={t('chats')}
       onKeyDown={(e) => isComposing(e) || moveFocus(e, '#search, .row')}>
-      <header>
+      <header part="list-header">
         <h2>{t('chats')}</h2>
-        {privacy && (
+        <slot name="list-header" />
+        {has('blocks') && privacy && (
           <IconButton
             icon="block"
             label={t('blockList')}
             onClick={() => dialog.set(() => <BlockList />)}
           />
         )}
-        {!closed && (
+        {has('new-chat') && !closed && (
           <IconButton
             icon="plus"
             class="soft"
@@ -114,9 +119,9 @@ export function Sidebar() {
           />
         )}
       </header>
-      <SearchField />
+      {has('search') && <SearchField />}
       <div class="rows">{text.trim() || within ? <SearchResults /> : <AllChats />}</div>
-      <Account />
+      {has('account') && <Account />}
     </nav>
   );
 }

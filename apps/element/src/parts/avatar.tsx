@@ -8,9 +8,11 @@ import { hashOf } from './pictures';
 /** The class that gives a user or a group its colour. */
 export const toneOf = (id: string) => `tone-${hashOf(id) % 6}`;
 
+/** A remark in brackets is no part of a name. */
 const initialsOf = (name: string) =>
   name
     .trim()
+    .replace(/(?!^)[(（].*/, '')
     .split(/\s+/)
     .slice(0, 2)
     .map((x) => [...x][0])
@@ -30,7 +32,7 @@ export function Avatar({ id, profile: { name, logo, logoUrl }, size = 'medium' }
   const [broken, setBroken] = useState('');
   const url = logoUrl ?? addressOfLogo(logo);
   return (
-    <span class={`avatar ${size} ${toneOf(id)}`} aria-hidden="true">
+    <span class={`avatar ${size} ${toneOf(id)}`} part="avatar" aria-hidden="true">
       {url && broken !== url ? (
         <img src={url} alt="" loading="lazy" onError={() => setBroken(url)} />
       ) : (

@@ -1,6 +1,5 @@
 // Shows what the host page has drawn for a message.
 import type { ChatMessage } from '@jindou/client';
-import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useMemo } from 'preact/hooks';
 
 import { type Session, useSession } from '../frame/session';
@@ -20,22 +19,16 @@ function draw({ renderMessage, chat }: Session, message: ChatMessage): HTMLEleme
 }
 
 /**
- * Shows the node that `renderMessage` returns, or else `children`. The node becomes a child of the
- * element, outside of the shadow root, so that the styles of the host page apply to it.
+ * Returns the name of a slot with the node that `renderMessage` returns, if any. The node becomes
+ * a child of the element, outside of the shadow root, so that the styles of the host page apply.
  */
-export function CustomContent({
-  message,
-  children,
-}: {
-  message: ChatMessage;
-  children: ComponentChildren;
-}) {
+export function useCustomSlot(message?: ChatMessage): string | undefined {
   const session = useSession();
   // eslint-disable-next-line react-hooks/exhaustive-deps -- The node of the host page must outlast other changes of the session.
-  const box = useMemo(() => draw(session, message), [session.renderMessage, message]);
+  const box = useMemo(() => message && draw(session, message), [session.renderMessage, message]);
   useLayoutEffect(() => {
     if (box) session.root.host.append(box);
     return () => box?.remove();
   }, [box, session.root]);
-  return box ? <slot name={box.slot} /> : <>{children}</>;
+  return box?.slot;
 }

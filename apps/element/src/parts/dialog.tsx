@@ -2,6 +2,7 @@
 import type { ComponentChildren, VNode } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 
+import { useLayer } from '../frame/layers';
 import { useSession } from '../frame/session';
 import { Store, useStore } from '../store';
 import { failureText } from '../text/failures';
@@ -48,18 +49,21 @@ interface Props {
   /** The label of the main button. Without it, the dialog only shows something. */
   action?: string;
   danger?: boolean;
-  wide?: boolean;
-  /** The dialog closes if this succeeds, and shows the reason if it fails. */
+  /** A further class. */
+  kind?: string;
+  /** The dialog closes if this succeeds, unless with `false`. It shows the reason of a failure. */
   onSubmit?: () => Promise<unknown>;
+  onKeyDown?: (event: KeyboardEvent) => void;
   children: ComponentChildren;
 }
 
-export function Dialog({ title, action, danger, wide, onSubmit, children }: Props) {
+export function Dialog({ title, action, danger, kind, onSubmit, onKeyDown, children }: Props) {
   const { t, dialog } = useSession();
   const element = useRef<HTMLDialogElement>(null);
   const [busy, setBusy] = useState(false);
   const [failure, setFailure] = useState('');
   const close = () => element.current?.close();
+  useLayer(true, close);
   useLayoutEffect(() => {
     element.current?.showModal();
     element.current
@@ -71,14 +75,21 @@ export function Dialog({ title, action, danger, wide, onSubmit, children }: Prop
     event.preventDefault();
     if (busy) return;
     setBusy(true);
-    await onSubmit?.().then(close, (error: unknown) => setFailure(failureText(t, error)));
+    setFailure('');
+    await onSubmit?.().then(
+      (result) => result === false || close(),
+      (error: unknown) => setFailure(failureText(t, error)),
+    );
     setBusy(false);
   }
 
   return (
     <dialog
       ref={element}
-      class={wide ? 'wide' : undefined}
+      class={kind}
+      part="dialog"
+      // The browser closes the dialog at Escape. A modal of the host page must not see that key.
+      onKeyDown={(e) => (e.key === 'Escape' ? e.stopPropagation() : onKeyDown?.(e))}
       aria-labelledby="dialog-title"
       onClose={() => dialog.set(undefined)}>
       <form onSubmit={(e) => void submit(e)}>

@@ -4,12 +4,13 @@ import { useSession } from '../frame/session';
 import { Store, useStore } from '../store';
 import { failureText } from '../text/failures';
 import type { Label, Translate } from '../text/language';
-import { Icon, type IconName } from './icon';
+import { Icon, IconButton, type IconName } from './icon';
 
 const shownMs = 5000;
 
 export interface Toasts {
-  toast: Store<{ icon: IconName; text(t: Translate): string } | undefined>;
+  /** A toast that `stays` has a button that closes it. */
+  toast: Store<{ icon: IconName; stays?: boolean; text(t: Translate): string } | undefined>;
   showFailure: (error: unknown) => void;
   /** Confirms an action that changes nothing on the screen. */
   showSuccess: (label: Label) => void;
@@ -33,13 +34,17 @@ export function Toast() {
   const { toast, t } = useSession();
   const shown = useStore(toast);
   useEffect(() => {
-    const timer = shown && setTimeout(() => toast.set(undefined), shownMs);
+    const timer =
+      shown && !shown.stays ? setTimeout(() => toast.set(undefined), shownMs) : undefined;
     return () => clearTimeout(timer);
   }, [shown, toast]);
   return shown ? (
-    <p class="toast" role="alert">
+    <p class="toast" part="toast" role="alert">
       <Icon name={shown.icon} />
       {shown.text(t)}
+      {shown.stays && (
+        <IconButton icon="close" label={t('close')} onClick={() => toast.set(undefined)} />
+      )}
     </p>
   ) : null;
 }

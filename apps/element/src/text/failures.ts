@@ -25,7 +25,7 @@ const ofCodes = new Map<string, Label>([
 ]);
 
 /** A rejection that has a more exact text than its code. */
-class Explained extends Error {
+export class Explained extends Error {
   constructor(readonly label: Label) {
     super(label);
   }

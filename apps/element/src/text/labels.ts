@@ -5,10 +5,7 @@ import { frame } from './labels/frame';
 import { messages } from './labels/messages';
 import { people } from './labels/people';
 
-export const labels = {
-  ...frame,
-  ...messages,
-  ...files,
-  ...people,
-  ...failures,
-} satisfies Record<string, readonly [english: string, chinese: string]>;
+export const labels = { ...frame, ...messages, ...files, ...people, ...failures } satisfies Record<
+  string,
+  readonly [english: string, chinese: string]
+>;

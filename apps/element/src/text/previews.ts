@@ -1,9 +1,9 @@
 // One-line texts about messages and chats.
-import type { Chat, ChatId, ChatMessage } from '@jindou/client';
+import type { ChatMessage } from '@jindou/client';
 
+import { part } from '../lazy';
 import type { Translate } from './language';
 import { startOf } from './long_texts';
-import { withoutMarkdown } from './markdown';
 import { oneLine } from './plain';
 
 /** Is true for text, for a stream, and for a payload that is plain text. */
@@ -13,27 +13,27 @@ export const isText = (x: ChatMessage) =>
 export const isMarkdown = (x: Pick<ChatMessage, 'stream' | 'payload'>) =>
   x.stream !== undefined || x.payload?.format === 'markdown';
 
+const voiceType = 4;
+
+/** A voice message is a sound with a length, or has the type of WuKongIM's voice messages. */
+export function isVoice({ file, upload, payload }: ChatMessage): boolean {
+  const isSound = file ? file.media === 'audio' : !!upload?.type.startsWith('audio/');
+  return isSound && (payload?.type === voiceType || typeof payload?.duration === 'number');
+}
+
+export function fileTitle(t: Translate, x: ChatMessage): string {
+  if (isVoice(x)) return t('voiceMessage');
+  return (x.file ?? x.upload)?.name || t(x.file?.media === 'video' ? 'video' : 'file');
+}
+
 export function previewOf(t: Translate, x: ChatMessage): string {
   if (x.recalled) return t('recalled');
   if (x.blocked) return t('folded');
-  if (isMarkdown(x)) return oneLine(withoutMarkdown(startOf(x.text, 200))) || '…';
-  const text = oneLine(x.text);
-  const file = x.file ?? (x.upload && { ...x.upload, picture: x.upload.type.startsWith('image/') });
-  if (!file) return text || t('unsupported');
-  return (file.picture ? t('photo') : oneLine(file.name) || t('file')) + (text && `: ${text}`);
-}
-
-export const nameOf = (t: Translate, chat: Chat, uid: string, via?: ChatId) =>
-  uid ? oneLine(chat.profile(uid, via).name) : t('system');
-
-/** Returns an empty text if nobody is typing. */
-export function typingText(t: Translate, chat: Chat, id: ChatId): string {
-  const [first, ...others] = chat.typing(id);
-  if (first === undefined) return '';
-  if (id.type === 1) return t('typing');
-  return others.length
-    ? t('manyTyping', others.length + 1)
-    : t('oneTyping', nameOf(t, chat, first, id));
+  const markdown = isMarkdown(x) && part('markdown');
+  const text = oneLine(markdown ? markdown.withoutMarkdown(startOf(x.text, 200)) : x.text);
+  if (!x.file && !x.upload) return text || (isMarkdown(x) ? '…' : t('unsupported'));
+  const isPicture = x.file ? x.file.picture : x.upload?.type.startsWith('image/');
+  return (isPicture ? t('photo') : oneLine(fileTitle(t, x))) + (text && `: ${text}`);
 }
 
 export function sizeText(bytes: number): string {

@@ -1,8 +1,8 @@
 // Decides what a reply shows of the message that it answers.
-import type { Chat, ChatMessage } from '@jindou/client';
+import type { ChatMessage } from '@jindou/client';
 
-import type { Translate } from './language';
-import { nameOf, previewOf } from './previews';
+import { nameOf, type Naming } from './names';
+import { previewOf } from './previews';
 
 export interface ShownQuote {
   text: string;
@@ -18,7 +18,8 @@ function hasId(message: ChatMessage, id: unknown): boolean {
 }
 
 /** The sender of `reply` can claim any author and text, so both come from the real message. */
-export function quoteOf(t: Translate, chat: Chat, reply: ChatMessage): ShownQuote {
+export function quoteOf(naming: Naming, reply: ChatMessage): ShownQuote {
+  const { t, chat } = naming;
   const seq = reply.reply?.seq ?? 0;
   const isEarlier = Number.isSafeInteger(seq) && seq > 0 && (reply.seq === 0 || seq < reply.seq);
   const real = isEarlier ? chat.message(reply.chat, seq) : null;
@@ -30,6 +31,6 @@ export function quoteOf(t: Translate, chat: Chat, reply: ChatMessage): ShownQuot
   return {
     seq,
     text: previewOf(t, real),
-    author: hasAuthor ? { uid: real.from, name: nameOf(t, chat, real.from) } : undefined,
+    author: hasAuthor ? { uid: real.from, name: nameOf(naming, real.from) } : undefined,
   };
 }

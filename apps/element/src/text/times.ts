@@ -40,6 +40,14 @@ export function shortTimeText(t: Translate, time: number): string {
   return days > 1 && days < 7 ? format(t, time, 'weekday') : dayText(t, time);
 }
 
+/** The sender states the length of a sound, so it has a limit. */
+export function durationText(seconds: number): string {
+  const all = Math.min(359_999, Math.floor(seconds));
+  const [hours, minutes] = [Math.floor(all / 3600), Math.floor(all / 60) % 60];
+  const padded = (x: number) => String(x).padStart(2, '0');
+  return `${hours ? `${hours}:${padded(minutes)}` : minutes}:${padded(all % 60)}`;
+}
+
 export function presenceText(t: Translate, { online, lastSeen }: Presence): string {
   if (online || !lastSeen) return t(online ? 'online' : 'away');
   const days = daysAgo(lastSeen);

@@ -16,6 +16,11 @@ export const failures = {
       'you have written to too many new people today.',
     '服务器不允许发送这条消息。消息可能包含违禁词或不允许的提及，或者你今天联系的新用户过多。',
   ],
+  typeRefused: [
+    'The server allows no messages in this kind of chat. Its option ' +
+      'moderation.channel-types lacks type {0}.',
+    '服务器不允许在此类聊天中发送消息。其选项 moderation.channel-types 中没有类型 {0}。',
+  ],
   editRefused: [
     'The server does not allow this change. The message may be too old, or have a ' +
       'forbidden word.',
@@ -46,6 +51,7 @@ export const failures = {
   disbanded: ['This group was disbanded.', '此群聊已解散。'],
   conflict: ['The message was changed on another device.', '这条消息已在其他设备上修改。'],
   limitReached: ['A limit of the server is reached.', '已达到服务器的上限。'],
+  partFailed: ['This could not be loaded. Try again later.', '无法加载，请稍后重试。'],
   tooFast: ['That was too fast. Please wait a moment.', '操作太快，请稍候。'],
   reason: ['The server has rejected it with reason {0}.', '服务器拒绝了该消息，原因码 {0}。'],
   failed: ['That did not work: {0}', '操作失败：{0}'],

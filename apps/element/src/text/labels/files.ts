@@ -26,4 +26,23 @@ export const files = {
   fileTooLarge: ['The file is too large.', '文件太大。'],
   tooManyFiles: ['You can send 10 files at a time.', '一次最多发送 10 个文件。'],
   uploadFailed: ['The upload has failed. Send it again.', '上传失败，请重新发送。'],
+  dropFiles: ['Drop files to attach them', '松开即可添加文件'],
+  zoomIn: ['Zoom in', '放大'],
+  zoomOut: ['Zoom out', '缩小'],
+  previousPicture: ['Previous picture', '上一张'],
+  nextPicture: ['Next picture', '下一张'],
+
+  // Sound and video
+  voiceMessage: ['Voice message', '语音消息'],
+  video: ['Video', '视频'],
+  play: ['Play', '播放'],
+  cannotPlay: ['This browser could not play the file.', '此浏览器无法播放该文件。'],
+  record: ['Record a voice message', '录制语音消息'],
+  recording: ['Recording', '正在录音'],
+  stopRecording: ['Stop and listen', '停止并试听'],
+  microphoneDenied: [
+    'Allow the microphone for this site in the settings of your browser.',
+    '请在浏览器设置中允许此网站使用麦克风。',
+  ],
+  microphoneFailed: ['No microphone is available.', '没有可用的麦克风。'],
 } as const;

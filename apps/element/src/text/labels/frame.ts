@@ -15,6 +15,10 @@ export const frame = {
   loading: ['Loading', '加载中'],
   broken: ['This cannot be shown', '无法显示此内容'],
 
+  // The pop-up
+  launcher: ['Open chat', '打开聊天'],
+  closeLauncher: ['Close chat', '关闭聊天'],
+
   // Push
   notifications: ['Notifications', '通知'],
   pushText: ['New message', '新消息'],
@@ -65,6 +69,7 @@ export const frame = {
 
   // The list of chats, and search
   chats: ['Chats', '聊天'],
+  unnamedChat: ['Chat', '聊天'],
   noChats: ['No chats yet', '还没有聊天'],
   chooseListedChat: ['Choose a chat', '选择一个聊天'],
   chooseChat: ['Choose a chat, or start a new one', '选择一个聊天，或发起新的聊天'],

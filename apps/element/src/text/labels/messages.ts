@@ -42,6 +42,25 @@ export const messages = {
   showRest: ['Show the rest', '显示其余内容'],
   showMore: ['Show more', '显示更多'],
   table: ['Table', '表格'],
+  more: ['More', '更多'],
+  copy: ['Copy the text', '复制文字'],
+  copied: ['The text is copied.', '文字已复制。'],
+  forward: ['Forward', '转发'],
+
+  // System lines. {0} has made the change, and {1} are the users concerned.
+  lineCreatedBy: ['{0} created the group', '{0}创建了群聊'],
+  lineCreated: ['The group was created', '群聊已创建'],
+  lineRenamedBy: ['{0} renamed the group', '{0}修改了群名称'],
+  lineRenamed: ['The group was renamed', '群名称已修改'],
+  lineJoined: ['{0} joined', '{0}加入了群聊'],
+  lineAddedBy: ['{0} added {1}', '{0}邀请{1}加入了群聊'],
+  lineAdded: ['Added to the group: {1}', '{1}加入了群聊'],
+  lineLeft: ['{0} left', '{0}退出了群聊'],
+  lineRemovedBy: ['{0} removed {1}', '{0}将{1}移出了群聊'],
+  lineRemoved: ['Removed from the group: {1}', '{1}已被移出群聊'],
+  andMore: ['{0} and {1} more', '{0}及其他 {1} 人'],
+  youAsSubject: ['You', '你'],
+  youAsObject: ['you', '你'],
 
   // Emojis
   emoji: ['Emoji', '表情'],

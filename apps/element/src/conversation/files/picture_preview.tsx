@@ -1,7 +1,7 @@
 // Shows a picture before it is sent. A canvas needs no `blob:` in the Content-Security-Policy.
 import { useEffect, useRef, useState } from 'preact/hooks';
 
-import { Icon } from '../parts/icon';
+import { Icon } from '../../parts/icon';
 
 /** Twice the size on the screen, for dense displays. */
 const pixelsMax = 320;

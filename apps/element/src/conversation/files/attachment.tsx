@@ -2,15 +2,14 @@
 import type { Attachment as File, ChatMessage, Upload } from '@jindou/client';
 import { useEffect, useState } from 'preact/hooks';
 
-import { useSession } from '../frame/session';
-import { Dialog } from '../parts/dialog';
-import { Icon } from '../parts/icon';
-import { useChanges } from '../store';
-import { sizeText } from '../text/previews';
+import { useSession } from '../../frame/session';
+import { Icon } from '../../parts/icon';
+import { useChanges } from '../../store';
+import { fileTitle, isVoice, sizeText } from '../../text/previews';
+import { frameOf } from './frame';
 import { PicturePreview } from './picture_preview';
-
-/** The sender states the size of a picture, so its frame has limits in both directions. */
-const frame = { min: 96, max: 320 };
+import { Player } from './player';
+import { Viewer } from './viewer';
 
 /** A node with too many transfers rejects a download. The picture loads again after each pause. */
 const retryPausesMs = [1000, 3000, 8000];
@@ -20,36 +19,6 @@ interface Props {
   file: File;
   /** Of the thumbnail, or else the file. Is undefined while it loads, and empty if it has none. */
   url?: string;
-}
-
-/** The frame has its size before the picture has loaded, so the messages do not jump. */
-function frameOf({ width, height }: File) {
-  const [x, y] = width && height ? [width, height] : [frame.max, frame.max * 0.75];
-  const scale = Math.min(1, frame.max / x, frame.max / y);
-  const [across, down] = [x, y].map((side) => Math.max(frame.min, Math.round(side * scale)));
-  return { width: `${across}px`, aspectRatio: `${across} / ${down}` };
-}
-
-/** Only this view loads the whole picture. It ends with a recall. */
-function Viewer({ message, file, url: thumbnail }: Props) {
-  const { chat, t } = useSession();
-  useChanges(chat);
-  const current = chat.timeline(message.chat).messages.find((x) => x.key === message.key);
-  if (current?.recalled)
-    return (
-      <Dialog title={t('photo')}>
-        <p>{t('recalled')}</p>
-      </Dialog>
-    );
-  const url = chat.fileUrl(message) || undefined;
-  return (
-    <Dialog title={file.name || t('photo')} wide>
-      <img class="viewed" src={url ?? thumbnail} alt={message.text.slice(0, 200)} />
-      <a class="link" href={url} target="_blank" rel="noopener noreferrer">
-        {t('openOriginal')}
-      </a>
-    </Dialog>
-  );
 }
 
 /** `attempt` grows some time after each failure of `url`. After the last one, it is `broken`. */
@@ -69,40 +38,41 @@ function useRetries(url?: string) {
   };
 }
 
-export function Attachment(props: Props) {
-  const { message, file, url } = props;
+export function Attachment({ message, file, url }: Props) {
   const { t, dialog } = useSession();
   const { attempt, broken, onError } = useRetries(url);
   if (file.picture && url !== '' && !broken) {
     return (
       <button
         class="photo"
-        style={frameOf(file)}
+        style={frameOf(file, 3 / 4)}
         disabled={!url}
         aria-label={`${t('photo')} ${file.name}`}
-        onClick={() => dialog.set(() => <Viewer {...props} />)}>
+        onClick={() => dialog.set(() => <Viewer message={message} />)}>
         {url && <img key={attempt} src={url} alt="" loading="lazy" onError={onError} />}
       </button>
     );
   }
+  if (file.media && url !== '') return <Player key={file.key} message={message} file={file} />;
   return <Download message={message} file={file} url={url} />;
 }
 
 /** The file of an own message, until it is uploaded. */
-export function WaitingFile({ upload, failed }: { upload: Upload; failed: boolean }) {
+export function WaitingFile({ message, upload }: { message: ChatMessage; upload: Upload }) {
   const { t } = useSession();
-  const { name, type, size, data, progress } = upload;
+  const failed = message.state === 'failed';
+  const { type, size, data, progress } = upload;
   return (
     <span class="file upload">
       {data && type.startsWith('image/') ? (
         <PicturePreview file={data} name={t('photo')} />
       ) : (
         <span class="file-icon">
-          <Icon name={failed ? 'alert' : 'file'} />
+          <Icon name={failed ? 'alert' : isVoice(message) ? 'microphone' : 'file'} />
         </span>
       )}
       <span class="heading">
-        <bdi class="name">{name || t('file')}</bdi>
+        <bdi class="name">{fileTitle(t, message)}</bdi>
         <span class="subtitle">{sizeText(size)}</span>
         {!failed && <progress value={progress} aria-label={t('sending')} />}
       </span>
@@ -120,7 +90,7 @@ function Download({ message, file, url: known }: Props) {
         <Icon name={url === '' ? 'alert' : 'download'} />
       </span>
       <span class="heading">
-        <bdi class="name">{file.name || t('file')}</bdi>
+        <bdi class="name">{fileTitle(t, message)}</bdi>
         <span class="subtitle">{url === '' ? t('fileMissing') : sizeText(file.size)}</span>
       </span>
     </a>

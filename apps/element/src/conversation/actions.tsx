@@ -1,0 +1,167 @@
+// What the user can do with a message. Each action has a button, and most have a key.
+import type { ChatMessage } from '@jindou/client';
+
+import { ForwardDialog, isForwardable } from '../dialogs/forward';
+import { report } from '../dialogs/report';
+import { type Session, useSession } from '../frame/session';
+import { IconButton } from '../parts/icon';
+import { type Choice, MenuButton } from '../parts/menu';
+import { nameOf } from '../text/names';
+import { readable } from '../text/plain';
+import { isText } from '../text/previews';
+import type { Target } from './conversation';
+import { focusMessage } from './focus';
+import { discard } from './unsent';
+
+export interface Rights {
+  message: ChatMessage;
+  mayRecall: boolean;
+  mayReport: boolean;
+  mayBar: boolean;
+  /** Is false if the line below the message has that button. */
+  mayDiscard: boolean;
+}
+
+interface Action extends Choice {
+  keys: string[];
+  inMenu?: boolean;
+}
+
+export const isEditable = (x: ChatMessage) =>
+  x.mine && x.state === 'sent' && !x.stream && (isText(x) || (!!x.file && x.text !== ''));
+
+const isStanding = (x: ChatMessage) => x.state === 'sent' && !x.recalled;
+
+/** The actions that also a message has that cannot be shown. */
+export function removingActionsOf(session: Session, rights: Rights): Action[] {
+  const { message, mayRecall, mayReport, mayBar, mayDiscard } = rights;
+  const { chat, confirm, t, showSuccess } = session;
+  const all: (Action | false)[] = [
+    mayDiscard && {
+      label: 'discard',
+      icon: 'trash',
+      keys: ['delete'],
+      run: () => void discard(session, message),
+    },
+    mayRecall &&
+      isStanding(message) && {
+        label: 'recall',
+        icon: 'trash',
+        keys: ['delete', 'backspace'],
+        run: () => confirm(t('recall'), t('recallQuestion'), () => chat.recall(message)),
+      },
+    // A sender cannot avoid a report by a quick recall.
+    mayReport && {
+      label: 'report',
+      icon: 'flag',
+      keys: ['!'],
+      run: () => report(session, message),
+    },
+    // An open group remembers a removal even if the user has left before it.
+    mayBar && {
+      label: 'bar',
+      icon: 'block',
+      keys: [],
+      inMenu: true,
+      run: () =>
+        confirm(t('bar'), t('barQuestion', nameOf(session, message.from)), () =>
+          chat.removeMembers(message.chat, [message.from]).then(() => showSuccess('barred')),
+        ),
+    },
+  ];
+  return all.filter((x) => x !== false);
+}
+
+function sharingActionsOf(session: Session, message: ChatMessage): (Action | false)[] {
+  const { has, single, dialog, attempt, showSuccess } = session;
+  // A page without HTTPS has no clipboard.
+  const clipboard = navigator.clipboard as Clipboard | undefined;
+  return [
+    !!clipboard &&
+      message.text !== '' && {
+        label: 'copy',
+        icon: 'copy',
+        keys: ['c'],
+        inMenu: true,
+        run: () =>
+          attempt(clipboard.writeText(readable(message.text)).then(() => showSuccess('copied'))),
+      },
+    has('forward') &&
+      !single &&
+      isForwardable(message) && {
+        label: 'forward',
+        icon: 'forward',
+        keys: ['f'],
+        inMenu: true,
+        run: () => dialog.set(() => <ForwardDialog message={message} />),
+      },
+  ];
+}
+
+export function actionsOf(
+  session: Session,
+  rights: Rights,
+  onTarget: (x: Target) => void,
+  pickEmoji: () => void,
+): Action[] {
+  const { message } = rights;
+  const { can, has } = session;
+  const all: (Action | false)[] = !isStanding(message)
+    ? []
+    : [
+        can.profiles &&
+          has('reactions') && { label: 'react', icon: 'smile', keys: ['+', '='], run: pickEmoji },
+        has('replies') && {
+          label: 'reply',
+          icon: 'reply',
+          keys: ['r'],
+          run: () => onTarget({ kind: 'reply', message }),
+        },
+        can.edit &&
+          has('edits') &&
+          isEditable(message) && {
+            label: 'edit',
+            icon: 'edit',
+            keys: ['e'],
+            run: () => onTarget({ kind: 'edit', message }),
+          },
+        ...sharingActionsOf(session, message),
+      ];
+  return [...all.filter((x) => x !== false), ...removingActionsOf(session, rights)];
+}
+
+export const keysOf =
+  ({ root }: Session, actions: Action[]) =>
+  (event: KeyboardEvent) => {
+    const action = actions.find(({ keys }) => keys.includes(event.key.toLowerCase()));
+    const isOwn = root.contains(event.target as Node); // A custom message has its own keys.
+    if (action && isOwn && !event.ctrlKey && !event.metaKey && !event.altKey) {
+      event.preventDefault();
+      action.run();
+    }
+  };
+
+export function ActionButtons({ actions }: { actions: Action[] }) {
+  const { t } = useSession();
+  const inMenu = actions.filter((x) => x.inMenu);
+  function choose({ run }: Choice, button: Element) {
+    focusMessage(button); // A dialog returns the focus to it.
+    run();
+  }
+  if (actions.length === 0) return null;
+  return (
+    <div class="actions">
+      {actions
+        .filter((x) => !x.inMenu)
+        .map((x) => (
+          <IconButton
+            key={x.label}
+            icon={x.icon}
+            label={t(x.label)}
+            onClick={(e) => choose(x, e.currentTarget)}
+          />
+        ))}
+      {inMenu.length > 0 && <MenuButton choices={inMenu} onChoice={choose} />}
+    </div>
+  );
+}

@@ -1,0 +1,126 @@
+// Finds users. The node has no directory, so they come from the user's chats and the host page.
+import { ChatError } from '@jindou/client';
+import { useEffect, useState } from 'preact/hooks';
+
+import { type Session, useSession } from '../frame/session';
+import { Explained } from '../text/failures';
+import { isUid } from '../text/mentions';
+import { distinct, matching, namedExactly, peopleIn, type Person, typedUid } from '../text/people';
+
+/** The members of each group cost a call, so only the newest groups of a usual size count. */
+const groupsMax = 20;
+const groupSizeMax = 200;
+
+const typingPauseMs = 250;
+const searchWaitMs = 10_000;
+
+export function checkedId(text: string): string {
+  if (!text.trim() || /[@#&]/.test(text)) throw new ChatError(400, 'invalid_uid', 'invalid id');
+  return text.trim();
+}
+
+/** The people with whom the user shares a chat. One-to-one chats come first. */
+function knownPeople({ chat, can, isListed }: Session): Person[] {
+  const chats = chat.chats().filter(isListed);
+  const peers = chats.filter((x) => x.chat.type === 1).map((x) => ({ ...x, uid: x.chat.id }));
+  const members = chats
+    .filter((x) => can.profiles && x.memberCount > 0 && x.memberCount <= groupSizeMax)
+    .slice(0, groupsMax)
+    .flatMap((x) => chat.members(x.chat));
+  return distinct([...peers, ...members]);
+}
+
+/** Asks the host page. Its function can throw, and can ignore the signal. */
+function search({ findPeople }: Session, text: string, control = new AbortController()) {
+  const { signal } = control;
+  const timer = setTimeout(() => control.abort(), searchWaitMs);
+  return new Promise((resolve, reject) => {
+    signal.addEventListener('abort', reject);
+    Promise.resolve(findPeople?.(text, { signal })).then(resolve, reject);
+  })
+    .then(peopleIn)
+    .finally(() => clearTimeout(timer));
+}
+
+/** Returns the people that fit `text`, without the user and those whom the user has blocked. */
+export function usePeopleSearch(text: string) {
+  const session = useSession();
+  const { chat, findPeople } = session;
+  const wanted = findPeople ? text.trim() : '';
+  const [found, setFound] = useState<{ text: string; people?: Person[] }>({ text: '', people: [] });
+  useEffect(() => {
+    if (!wanted) return undefined;
+    const control = new AbortController();
+    let current = true;
+    const show = (people?: Person[]) => current && setFound({ text: wanted, people });
+    const timer = setTimeout(
+      () => void search(session, wanted, control).then(show, () => show()),
+      typingPauseMs,
+    );
+    return () => {
+      current = false;
+      clearTimeout(timer);
+      control.abort();
+    };
+    // eslint-disable-next-line react-hooks/exhaustive-deps -- React gives `findPeople` a new value at each render.
+  }, [wanted]);
+  const isCurrent = found.text === wanted;
+  const known = knownPeople(session);
+  const results = wanted && isCurrent ? (found.people ?? []) : matching(found.people ?? [], text);
+  return {
+    people: distinct([...matching(known, text), ...(wanted ? results : [])]).filter(
+      (x) => x.uid !== chat.uid && !chat.isBlocked(x.uid),
+    ),
+    /** Is false if no text can find anybody. */
+    isOffered: known.length > 0 || !!findPeople,
+    isSearching: !!wanted && !isCurrent,
+    failed: isCurrent && !found.people,
+  };
+}
+
+/** The node has no list of users, so a profile is the only sign that a user exists. */
+async function hasProfile({ chat }: Session, uid: string): Promise<boolean> {
+  if (chat.status !== 'online' || !isUid(uid)) return false;
+  const { channels } = await chat.call('/channel/get', {
+    channels: [{ channel_id: uid, channel_type: 1 }],
+  });
+  return channels.some((x) => x.name || x.logo);
+}
+
+/** Returns the user whom `text` means. A uid wins, because a name can imitate it. */
+async function userMeant(session: Session, text: string): Promise<string | undefined> {
+  const uid = typedUid(text);
+  const hasUid = (people: Person[]) => people.some((x) => x.uid === uid);
+  const known = knownPeople(session);
+  if (hasUid(known) || (await hasProfile(session, uid))) return uid;
+  const found = await search(session, text).catch(() => []);
+  if (hasUid(found)) return uid;
+  const [first, second] = namedExactly(distinct([...known, ...found]), text);
+  if (second) throw new Explained('severalPeople');
+  return first?.uid;
+}
+
+/**
+ * `uidsOf` returns the uids for typed names or uids. If some are unknown, it sets `unknown` and
+ * returns nothing. A second call with the same texts takes those as uids.
+ */
+export function useTypedPeople(typed: readonly string[]) {
+  const session = useSession();
+  const { chat, can } = session;
+  const texts = typed.map((x) => x.trim()).filter((x) => x);
+  const [warning, warn] = useState<{ of: string; unknown: string[] }>();
+  const isWarned = warning?.of === texts.join();
+
+  async function uidsOf(): Promise<string[] | undefined> {
+    const meant: (string | undefined)[] = [];
+    for (const text of texts) meant.push(await userMeant(session, text));
+    const uids = texts.map((x, i) => meant[i] ?? checkedId(typedUid(x)));
+    const unknown = texts.filter((_, i) => !meant[i]);
+    // Such a login, and a closed service, show no profile of a stranger.
+    if (unknown.length === 0 || isWarned || !can.profiles || chat.features().closed) return uids;
+    warn({ of: texts.join(), unknown });
+    return undefined;
+  }
+
+  return { uidsOf, unknown: isWarned ? warning.unknown : [] };
+}

@@ -1,0 +1,85 @@
+// Sends copies of a message to other chats.
+import type { Chat, ChatId, ChatMessage, ChatSummary } from '@jindou/client';
+import { useState } from 'preact/hooks';
+
+import { writingBarrier } from '../conversation/rights';
+import { useSession } from '../frame/session';
+import { rowsOf } from '../parts/boundary';
+import { Dialog, useFailure } from '../parts/dialog';
+import { PersonRow } from '../parts/person_row';
+import { Explained } from '../text/failures';
+import { folded, handleOf } from '../text/names';
+import { isMarkdown, isText, membersText, previewOf } from '../text/previews';
+
+/** Other payloads belong to the product, and the user cannot see all that they say. */
+export const isForwardable = (x: ChatMessage) => !!x.file || (isText(x) && x.stream !== 'open');
+
+/** A text goes out as the user has seen it, without further fields of its payload. */
+async function forward(chat: Chat, x: ChatMessage, to: ChatId) {
+  if (x.recalled) throw new Explained('messageGone');
+  if (x.file) await chat.forward(x, to);
+  else chat.send(to, { type: 1, content: x.text, ...(isMarkdown(x) && { format: 'markdown' }) });
+}
+
+export function ForwardDialog({ message: chosen }: { message: ChatMessage }) {
+  const session = useSession();
+  const { chat, t, titleOf, isListed } = session;
+  const message = chat.message(chosen.chat, chosen.seq) ?? chosen;
+  const [text, setText] = useState('');
+  const [states, setStates] = useState<Record<string, 'sending' | 'sent' | undefined>>({});
+  const { problem, run } = useFailure();
+  // A sent copy moves its chat to the top, but the rows must stay under the pointer.
+  const [order] = useState(new Map<string, ChatId>());
+  for (const x of chat.chats()) order.set(x.key, x.chat);
+  const targets = [...order.values()]
+    .map((x) => chat.summary(x))
+    .filter((x) => isListed(x) && folded(titleOf(x)).includes(folded(text)))
+    .filter((x) => !writingBarrier(chat, x.chat));
+
+  async function send({ key, chat: to }: ChatSummary) {
+    const note = (state?: 'sending' | 'sent') => setStates((all) => ({ ...all, [key]: state }));
+    note('sending');
+    await forward(chat, message, to).catch((error: unknown) => {
+      note();
+      throw error;
+    });
+    note('sent');
+  }
+
+  return (
+    <Dialog title={t('forward')}>
+      <p class="forwarded" dir="auto">
+        {previewOf(t, message)}
+      </p>
+      <label class="field">
+        {t('search')}
+        <input value={text} autocomplete="off" onInput={(e) => setText(e.currentTarget.value)} />
+      </label>
+      <ul class="people targets">
+        {rowsOf(
+          targets,
+          (x) => x.key,
+          (x) => (
+            <PersonRow
+              id={x.chat.id}
+              profile={{ ...x, name: titleOf(x) }}
+              subtitle={
+                x.chat.type === 1 ? handleOf(session, x.chat.id) : membersText(t, x.memberCount)
+              }
+              action={t(states[x.key] ?? 'send')}
+              onClick={states[x.key] ? undefined : () => run(send(x))}
+            />
+          ),
+        )}
+        {chat.hasMoreChats() && (
+          <li class="member">
+            <button type="button" class="link" onClick={() => run(chat.loadMoreChats())}>
+              {t('showMore')}
+            </button>
+          </li>
+        )}
+      </ul>
+      {problem}
+    </Dialog>
+  );
+}

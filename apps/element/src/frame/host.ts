@@ -1,0 +1,119 @@
+// What a host page sees of the element. The npm package publishes these types.
+import type { Chat, ChatId, ChatMessage, ChatSummary, TokenSource } from '@jindou/client';
+import type { WebPush } from '@jindou/client/push';
+
+import type { Texts } from '../text/language';
+
+/** Returns `null` if nobody is logged in. */
+export type GetToken = (why: Parameters<TokenSource>[0]) => string | null | Promise<string | null>;
+
+/** What the attribute `without` can name. */
+export const features = [
+  'account',
+  'blocks',
+  'details',
+  'edits',
+  'emojis',
+  'files',
+  'forward',
+  'new-chat',
+  'reactions',
+  'replies',
+  'reports',
+  'search',
+  'uids',
+  'voice',
+] as const;
+
+export type Feature = (typeof features)[number];
+
+/** A result of the product's own search. */
+export interface FoundPerson {
+  uid: string;
+  name?: string;
+}
+
+export interface Hooks {
+  /** Draws a message. Without a result, the message gets the default. */
+  renderMessage?: (message: ChatMessage, chat: Chat) => Node | null | undefined;
+  /** Names a chat. Without a result, the chat keeps its name. */
+  chatTitle?: (summary: ChatSummary, chat: Chat) => string | null | undefined;
+  /** Says whether the list shows a chat. */
+  chatFilter?: (summary: ChatSummary, chat: Chat) => boolean;
+  /** Searches the users of the product. `signal` aborts when the text has changed. */
+  findPeople?: (
+    text: string,
+    options: { signal: AbortSignal },
+  ) => readonly FoundPerson[] | Promise<readonly FoundPerson[]>;
+}
+
+/** The properties that have no attribute. */
+export interface Properties extends Hooks {
+  /** Takes the place of `token-url`. */
+  getToken?: GetToken;
+  /** Replaces texts of the element. */
+  texts?: Texts;
+  /** While it is false, nothing is marked as read. By default, the window's focus decides. */
+  active?: boolean;
+}
+
+/** The properties that mirror an attribute. */
+export interface Attributes {
+  /** The URL of the client API. Separate several nodes by spaces. */
+  server: string;
+  /** Responds with a token of the user who is logged in. */
+  tokenUrl: string;
+  /** Shows only the chat with this uid. */
+  person: string;
+  /** Shows only this group. */
+  group: string;
+  theme: 'light' | 'dark' | '';
+  /** The service worker for Web Push. */
+  pushWorker: string;
+  /** The page that a click on a notification opens. */
+  pushPage: string;
+  /** The features to turn off, separated by spaces. */
+  without: string;
+  /** Shows a launcher in the corner of the window, which opens the chat. */
+  popup: boolean;
+  /** Is true while the pop-up is open. */
+  expanded: boolean;
+  /** Plays a sound for new messages. */
+  sound: boolean;
+  /** Lets the Back button of the browser call `back()`. */
+  backButton: boolean;
+}
+
+/** The `detail` of each event, by its name after `jindou-`. */
+export interface Details {
+  unread: { count: number };
+  status: { status: Chat['status'] };
+  open: { chat: ChatId | undefined };
+  error: { error: unknown };
+  toggle: { expanded: boolean };
+  navigate: { canGoBack: boolean };
+}
+
+export type JindouChatEvents = { [T in keyof Details as `jindou-${T}`]: CustomEvent<Details[T]> };
+
+export interface JindouChatElement extends HTMLElement, Attributes, Properties {
+  /** The client. It is undefined while the element is not in a page, or lacks an attribute. */
+  readonly chat: Chat | undefined;
+  /** The Web Push of the client. It is undefined without the attribute `push-worker`. */
+  readonly push: WebPush | undefined;
+  /** The count that `jindou-unread` reports. */
+  readonly unread: number;
+  /** Is true if `back()` has something to close. */
+  readonly canGoBack: boolean;
+  /** Opens a chat of the inbox, and the pop-up. Without `chat`, it returns to the list. */
+  open(chat?: ChatId): void;
+  /** Closes the topmost view. Returns false if none is open. */
+  back(): boolean;
+  /**
+   * Disconnects, and removes what the browser has stored for the user. An element that has never
+   * known its user removes the data of all users of its server.
+   */
+  logOut(): Promise<void>;
+  /** Starts again with a new token, which can belong to another user. */
+  reconnect(): void;
+}

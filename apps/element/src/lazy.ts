@@ -1,0 +1,87 @@
+// Loads code when it is first needed. All elements of a page share it.
+//
+// A part can come from a node of another version. So it imports no Preact and shares no state with
+// the element, and a part whose exports change their meaning needs a new name.
+import { Store, useChanges } from './store';
+
+/** Where the parts are, relative to the script. Without it, the bundler includes them. */
+declare const PARTS_FOLDER: string | undefined;
+
+/** scripts/build-demo.sh has the same list. */
+interface Parts {
+  markdown: typeof import('./text/markdown');
+  emojis: typeof import('./text/emojis');
+  recorder: typeof import('./conversation/files/recorder');
+}
+
+type Name = keyof Parts;
+
+const retryMs = 10_000;
+
+const loaded: Partial<Parts> = {};
+const attempts: Partial<Record<Name, { count: number; failedAt?: number }>> = {};
+let servers: readonly string[] = [];
+
+/** Changes when a part has arrived or failed. */
+export const partChanges = new Store(undefined);
+
+/** A copy of the script has no parts beside it, and an older proxy does not publish them there. */
+export function findPartsAlsoAt(urls: readonly string[]) {
+  servers = urls;
+}
+
+async function importFirst(folders: string[], file: string): Promise<unknown> {
+  const [folder, ...others] = folders;
+  const url = folder + file;
+  return import(url).catch((error: unknown) => {
+    if (others.length === 0) throw error;
+    return importFirst(others, file);
+  });
+}
+
+function importPart(name: Name, attempt: number): Promise<unknown> {
+  if (typeof PARTS_FOLDER === 'string') {
+    const others = servers.map((x) => `${x.replace(/\/$/, '')}/jindou-chat/`);
+    // A browser remembers that an address has failed.
+    return importFirst([PARTS_FOLDER, ...others], `${name}.js${attempt ? `?${attempt}` : ''}`);
+  } else {
+    return {
+      markdown: () => import('./text/markdown'),
+      emojis: () => import('./text/emojis'),
+      recorder: () => import('./conversation/files/recorder'),
+    }[name]();
+  }
+}
+
+function load(name: Name, count: number) {
+  attempts[name] = { count };
+  void importPart(name, count)
+    .then(
+      (exports) => Object.assign(loaded, { [name]: exports }),
+      () => {
+        attempts[name] = { count, failedAt: Date.now() };
+        if (count === 0)
+          console.error(
+            `jindou-chat: cannot load ${name}.js. If you serve a copy of the script, ` +
+              'copy share/jindou/demo/jindou-chat.js, which needs no other file',
+          );
+      },
+    )
+    .then(() => partChanges.set(undefined));
+}
+
+/** Returns a part, or starts to load it. The element renders again when it has arrived. */
+export function part<T extends Name>(name: T): Parts[T] | undefined {
+  const last = attempts[name];
+  if (!last) load(name, 0);
+  else if (last.failedAt !== undefined && Date.now() - last.failedAt > retryMs)
+    load(name, last.count + 1);
+  return loaded[name];
+}
+
+/** Like `part`, but also renders a component again that its parent would skip. */
+export function usePart<T extends Name>(name: T, isNeeded = true) {
+  useChanges(partChanges);
+  const code = isNeeded ? part(name) : undefined;
+  return { code, failed: isNeeded && attempts[name]?.failedAt !== undefined };
+}

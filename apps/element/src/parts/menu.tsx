@@ -1,0 +1,87 @@
+// A button that opens a short list of further actions.
+import { useLayoutEffect, useRef, useState } from 'preact/hooks';
+
+import { useLayer } from '../frame/layers';
+import { useSession } from '../frame/session';
+import { moveFocus, stepOf } from '../frame/shortcuts';
+import type { Label } from '../text/language';
+import { onEscape } from './escape';
+import { Icon, IconButton, type IconName } from './icon';
+
+export interface Choice {
+  label: Label;
+  icon: IconName;
+  run: () => void;
+}
+
+interface Props {
+  choices: Choice[];
+  onChoice: (choice: Choice, button: Element) => void;
+}
+
+/** Moves the menu into the list of messages, which would cut it off. */
+function place(menu: HTMLElement) {
+  const own = menu.getBoundingClientRect();
+  const room = menu.closest('.timeline')?.getBoundingClientRect() ?? own;
+  menu.classList.toggle('upward', own.bottom > room.bottom);
+  menu.style.translate = `${Math.max(0, room.left + 8 - own.left)}px`;
+}
+
+function Menu({ choices, onChoice }: Props) {
+  const { t } = useSession();
+  const box = useRef<HTMLDivElement>(null);
+  useLayoutEffect(() => {
+    place(box.current as HTMLElement);
+    box.current?.querySelector('button')?.focus({ preventScroll: true });
+  }, []);
+
+  function onKeyDown(event: KeyboardEvent) {
+    moveFocus(event, 'button');
+    if (stepOf(event)) event.stopPropagation();
+  }
+
+  return (
+    <div class="menu" ref={box} role="menu" aria-label={t('more')} onKeyDown={onKeyDown}>
+      {choices.map((x) => (
+        <button
+          key={x.label}
+          class="item"
+          role="menuitem"
+          onClick={(e) => onChoice(x, e.currentTarget)}>
+          <Icon name={x.icon} />
+          {t(x.label)}
+        </button>
+      ))}
+    </div>
+  );
+}
+
+/** The menu closes when the focus leaves it, so `onChoice` must move the focus. */
+export function MenuButton(props: Props) {
+  const { t } = useSession();
+  const box = useRef<HTMLDivElement>(null);
+  const [open, setOpen] = useState(false);
+  function close() {
+    box.current?.querySelector('button')?.focus({ preventScroll: true });
+    setOpen(false);
+  }
+  useLayer(open, close);
+
+  // Safari gives a clicked button no focus, so the menu would close before the click.
+  return (
+    <div
+      ref={box}
+      onMouseDown={(e) => e.preventDefault()}
+      onFocusOut={(e) => box.current?.contains(e.relatedTarget as Node) || setOpen(false)}
+      onKeyDown={onEscape(open ? close : undefined)}>
+      <IconButton
+        icon="more"
+        label={t('more')}
+        aria-haspopup="menu"
+        aria-expanded={open}
+        onClick={() => (open ? close() : setOpen(true))}
+      />
+      {open && <Menu {...props} />}
+    </div>
+  );
+}

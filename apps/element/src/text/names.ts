@@ -1,0 +1,47 @@
+// Names users. Each user chooses a name, so none may read as the system or as the reader.
+import type { ChatId, Member } from '@jindou/client';
+
+import type { Session } from '../frame/session';
+import { oneLine } from './plain';
+
+export type Naming = Pick<Session, 't' | 'chat' | 'has'>;
+
+/** Returns a text without the differences that a reader or a search should ignore. */
+export const folded = (text: string): string =>
+  text
+    .normalize('NFKD')
+    .replace(/[\p{M}\p{DI}\s]/gu, '')
+    .toLowerCase();
+
+/** A user without a profile has the uid as the name. */
+export function shownName(
+  { t, chat, has }: Naming,
+  { uid, name }: Pick<Member, 'uid' | 'name'>,
+): string {
+  if (name === uid && !has('uids')) return t(uid === chat.uid ? 'you' : 'unnamed');
+  const shown = oneLine(name);
+  const isReserved = [t('system'), t('you')].map(folded).includes(folded(shown));
+  return isReserved ? t('userNamed', shown) : shown;
+}
+
+/** An empty `uid` is the system account. */
+export const nameOf = (naming: Naming, uid: string, via?: ChatId): string =>
+  uid ? shownName(naming, { uid, name: naming.chat.profile(uid, via).name }) : naming.t('system');
+
+/** Returns `@uid`, or an empty text if the host page hides uids. */
+export const handleOf = ({ has }: Naming, uid: string) => (has('uids') ? `@${uid}` : '');
+
+/** Joins the facts of a subtitle. */
+export const dotted = (...facts: (string | false | undefined)[]) =>
+  facts.filter((x) => x).join(' · ');
+
+/** Returns an empty text if nobody is typing. */
+export function typingText(naming: Naming, id: ChatId): string {
+  const { t, chat } = naming;
+  const [first, ...others] = chat.typing(id);
+  if (first === undefined) return '';
+  if (id.type === 1) return t('typing');
+  return others.length
+    ? t('manyTyping', others.length + 1)
+    : t('oneTyping', nameOf(naming, first, id));
+}

@@ -1,0 +1,40 @@
+// Finds people by what the user has typed.
+import type { Face } from '../parts/avatar';
+import { isUid } from './mentions';
+import { folded } from './names';
+import { oneLine } from './plain';
+
+export interface Person extends Face {
+  uid: string;
+}
+
+/** Of the results of the host page's search, only these are shown. */
+const foundMax = 20;
+
+/** Keeps the first entry of each user. */
+export function distinct(people: readonly Person[]): Person[] {
+  const seen = new Set<string>();
+  return people.filter((x) => !seen.has(x.uid) && seen.add(x.uid));
+}
+
+/** The element shows a uid as `@uid`, so a user can type that. */
+export const typedUid = (text: string): string => text.trim().replace(/^@/, '');
+
+export function matching(people: readonly Person[], text: string): Person[] {
+  const wanted = folded(typedUid(text));
+  return people.filter((x) => [x.name, x.uid].some((y) => folded(y).includes(wanted)));
+}
+
+export const namedExactly = (people: readonly Person[], text: string): Person[] =>
+  people.filter((x) => folded(x.name) === folded(text));
+
+/** Takes what the host page's search has returned, which can be anything. */
+export function peopleIn(found: unknown): Person[] {
+  const rows = (Array.isArray(found) ? found : []) as ({ uid?: unknown; name?: unknown } | null)[];
+  return rows.slice(0, foundMax).flatMap((row) => {
+    // Many products number their users.
+    const uid = typeof row?.uid === 'number' ? String(row.uid) : row?.uid;
+    if (typeof uid !== 'string' || !uid || !isUid(uid)) return [];
+    return { uid, name: (typeof row?.name === 'string' && oneLine(row.name)) || uid, logo: '' };
+  });
+}

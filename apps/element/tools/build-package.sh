@@ -1,0 +1,22 @@
+#!/bin/bash
+# Writes the files of the npm package to apps/element/build.
+set -euo pipefail
+cd "$(dirname "$0")/.."
+
+../../scripts/npm-install.sh apps
+# shellcheck source=apps/element/tools/bundler.sh
+source tools/bundler.sh
+
+rm -rf build
+# The bundler of the product follows the imports of the parts.
+scripts src/index.ts --format=esm --splitting --outdir=build
+
+cp ../js-client/jindou-push.js build/
+
+# The package has its own copy of the client's types, so it depends on nothing.
+../node_modules/.bin/tsc -p tsconfig.package.json
+find build/types/element -name '*.d.ts' -print0 | while IFS= read -rd '' file; do
+  client=$(realpath --relative-to="${file%/*}" build/types/js-client/src)
+  sed -Ei -e "/^import '/d" -e "s#'@jindou/client'#'$client/index'#" \
+    -e "s#'@jindou/client/push'#'$client/web_push'#" -e "s#(from '\.[^']*)'#\1.js'#" "$file"
+done

@@ -1,0 +1,32 @@
+#!/bin/bash
+# Packs @jindou/element, and uses it in React, Vue and SvelteKit: checks the types of each app,
+# builds it, and runs it in Chromium. It needs Node.js 20.19.
+# usage: scripts/frameworks-test.sh
+#        JINDOU_BIN_DIR=directory  use these programs instead of building them
+set -euo pipefail
+cd "$(dirname "$0")/.."
+
+if [ -z "${JINDOU_BIN_DIR:-}" ]; then
+  scripts/install.sh test
+  scripts/build.sh release jindou-node
+fi
+scripts/npm-install.sh tests/e2e
+scripts/npm-install.sh apps
+
+# Outside the source tree, the apps can find only what the archive has.
+FRAMEWORKS_DIR=$(mktemp -d)
+export FRAMEWORKS_DIR
+trap 'rm -rf "$FRAMEWORKS_DIR"' EXIT
+cp -r tests/frameworks/. "$FRAMEWORKS_DIR"
+(cd apps/element && npm pack --silent --ignore-scripts=false --pack-destination "$FRAMEWORKS_DIR")
+(
+  cd "$FRAMEWORKS_DIR"
+  npm ci --ignore-scripts --no-audit --no-fund
+  npm install --no-save --ignore-scripts --no-audit --no-fund ./jindou-element-*.tgz
+  PATH=$PWD/node_modules/.bin:$PATH
+  node --input-type=module -e "import '@jindou/element'"
+  (cd react && tsc && vite build --logLevel warn)
+  (cd vue && vue-tsc && vite build --logLevel warn)
+  (cd svelte && svelte-kit sync && svelte-check && vite build --logLevel warn)
+)
+timeout 300 node tests/e2e/frameworks/element.mjs
