@@ -82,6 +82,7 @@ grep -q Copyright "$root/usr/share/doc/jindou/copyright.console" \
   || fail "no licence notices of the web console"
 [ -s "$root/usr/share/jindou/demo/app.js" ] || fail "no chat page"
 gzip -t "$root/usr/share/jindou/demo/jindou-chat.js.gz" || fail "no chat element"
+[ -s "$root/usr/share/jindou/demo/client/embed.html" ] || fail "no files for the client port"
 grep -q Copyright "$root/usr/share/doc/jindou/copyright.demo" \
   || fail "no licence notices of the chat page"
 stop_node

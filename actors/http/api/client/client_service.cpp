@@ -6,10 +6,11 @@
 #include "actors/basics/steady_ms.hpp"
 #include "actors/http/api/client/call_budget.hpp"
 #include "actors/http/api/client/client_login.hpp"
-#include "actors/http/api/client/element_script.hpp"
+#include "actors/http/api/client/public_files.hpp"
 #include "actors/http/api/client/rejected_calls.hpp"
 #include "actors/http/api/client/visible_history.hpp"
 #include "actors/http/api/content_epoch.hpp"
+#include "actors/http/api/demo/demo_page.hpp"
 #include "actors/http/api/routes.hpp"
 #include "actors/http/server/browser_request.hpp"
 #include "messages/metrics/counter.hpp"
@@ -69,13 +70,15 @@ class client_service final : public http_service {
 public:
   explicit client_service(http_options options)
       : options_(std::move(options)),
-        script_(element_script::read(options_.demo_folder)) {
+        files_(read_public_files(options_.demo_folder)) {
     // nop
   }
 
   admission admit(const http_request& head) override {
-    if (head.path == element_script::path && head.browser != nullptr)
-      return {.handler = [this](const auto& x) { return serve_script(x); },
+    if (head.browser != nullptr
+        && (files_.contains(head.path) || head.path == "/jindou-chat.js"
+            || head.path == "/embed"))
+      return {.handler = [this](const auto& x) { return serve_file(x); },
               .open = true};
     const auto* row = find_user_route(without_last_slash(head.path));
     admission res;
@@ -175,16 +178,19 @@ private:
     return response_for_user(why);
   }
 
-  /// Each response holds a copy of the script until the client has read it.
-  waiting<http_answer> serve_script(http_request request) {
+  /// Each response holds a copy of the file until the client has read it.
+  waiting<http_answer> serve_file(http_request request) {
     auto x = attempt_of(nullptr, request);
     co_await slow_down_flood(x);
-    if (!script_)
+    const auto found = files_.find(request.path);
+    if (found == files_.end())
       co_return reject(x, {404, "not_found",
-                           "the script is not installed. Run "
+                           "the file is not installed. Run "
                            "scripts/build-demo.sh, and restart the node"});
-    auto res = script_->respond(request.browser->accept_encoding,
-                                request.browser->if_none_match);
+    auto res = found->second.respond(request.browser->accept_encoding,
+                                     request.browser->if_none_match);
+    if (found->second.is_page())
+      res.header_lines += embed_header_lines(options_);
     if (options_.memory->note(res.body.size()) == memory_gate::level::critical)
       co_return reject(x, unavailable("the node is low on memory"));
     co_return res;
@@ -261,7 +267,7 @@ private:
   }
 
   http_options options_;
-  std::optional<element_script> script_;
+  public_files files_;
   listener_state shared_;
   call_budget budget_;
   salted_hash hash_;

@@ -12,7 +12,9 @@ namespace {
 constexpr std::size_t files_max = 64;
 constexpr std::uintmax_t file_bytes_max = 4 << 20;
 
-std::string_view content_type_of(std::string_view name) {
+} // namespace
+
+std::string_view page_content_type(std::string_view name) {
   if (name.ends_with(".html"))
     return "text/html; charset=utf-8";
   if (name.ends_with(".css"))
@@ -26,14 +28,12 @@ std::string_view content_type_of(std::string_view name) {
   return {};
 }
 
-} // namespace
-
 demo_files::demo_files(const std::string& folder) {
   std::error_code failed;
   for (std::filesystem::directory_iterator i{folder, failed}, end;
        !failed && i != end && files_.size() < files_max; i.increment(failed)) {
     auto name = i->path().filename().string();
-    auto type = content_type_of(name);
+    auto type = page_content_type(name);
     std::error_code unreadable;
     auto size = i->file_size(unreadable);
     if (type.empty() || unreadable || size > file_bytes_max

@@ -6,6 +6,9 @@
 
 namespace jindou::actors::http {
 
+/// Returns "" for a kind of file that no page has.
+std::string_view page_content_type(std::string_view name);
+
 /// One file of the demo page.
 struct demo_file {
   std::string bytes;

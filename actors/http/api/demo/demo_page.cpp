@@ -147,19 +147,26 @@ http_answer demo_page_part(const http_context& call, const demo_files& files) {
   return res;
 }
 
-std::vector<std::string> demo_destinations(const http_options& x) {
-  auto res = client_api_urls(x);
-  const auto& demo = x.config->demo;
-  for (auto& url : urls_in(demo.signer_urls + ',' + demo.socket_urls))
-    res.push_back(std::move(url));
+std::vector<std::string> page_socket_urls(const http_options& x) {
+  auto res = urls_in(x.config->demo.socket_urls);
   res.push_back(x.addresses.ws);
   res.push_back(x.addresses.wss);
   return res;
 }
 
+std::vector<std::string> demo_destinations(const http_options& x) {
+  auto res = page_socket_urls(x);
+  for (auto& url : client_api_urls(x))
+    res.push_back(std::move(url));
+  for (auto& url : urls_in(x.config->demo.signer_urls))
+    res.push_back(std::move(url));
+  return res;
+}
+
 /// Without `files.public-url`, a file has the origin at which the page has
 /// called the client API.
-std::vector<std::string> demo_file_urls(const http_options& x) {
+std::vector<std::string> page_file_urls(const http_options& x,
+                                        std::vector<std::string> api_urls) {
   const auto& files = x.config->files;
   const auto store = file_store_of(files);
   if (store == file_store::none)
@@ -168,7 +175,12 @@ std::vector<std::string> demo_file_urls(const http_options& x) {
     return {files.bucket_url};
   if (!files.public_url.empty())
     return {files.public_url};
-  return client_api_urls(x);
+  return api_urls;
+}
+
+std::string policy_lines(const std::string& policy) {
+  return "Content-Security-Policy: " + policy
+         + "\r\nReferrer-Policy: no-referrer\r\n";
 }
 
 } // namespace
@@ -188,8 +200,9 @@ std::string demo_policy(std::vector<std::string> urls,
     const auto source = policy_source_of(url);
     stores += ' ' + (source.empty() ? "'self'" : source);
   }
+  // A recording plays from a blob until it is sent.
   if (!stores.empty())
-    res += stores + "; media-src" + stores;
+    res += stores + "; media-src blob:" + stores;
   res += "; base-uri 'none'; form-action 'none'; frame-ancestors 'none'; "
          "require-trusted-types-for 'script'; connect-src 'self'";
   for (const auto& source : sources)
@@ -197,13 +210,18 @@ std::string demo_policy(std::vector<std::string> urls,
   return res;
 }
 
+std::string embed_header_lines(const http_options& x) {
+  return policy_lines(
+    demo_policy(page_socket_urls(x), page_file_urls(x, {"."})));
+}
+
 http_answer serve_demo_page(const http_context& call, const demo_files& files) {
   auto res = demo_page_part(call, files);
-  res.header_lines = "Content-Security-Policy: "
-                     + demo_policy(demo_destinations(call.options),
-                                   demo_file_urls(call.options))
-                     + "\r\nReferrer-Policy: no-referrer\r\n"
-                       "Cache-Control: no-store\r\n";
+  const auto& x = call.options;
+  res.header_lines
+    = policy_lines(demo_policy(demo_destinations(x),
+                               page_file_urls(x, client_api_urls(x))))
+      + "Cache-Control: no-store\r\n";
   return res;
 }
 

@@ -74,12 +74,12 @@ TEST(files_test, rejects_a_bucket_url_that_a_client_would_rewrite) {
 
 TEST(files_test, lets_the_chat_page_use_the_bucket) {
   const auto policy = demo_policy({}, {"http://b:1/chat"});
-  EXPECT_NE(policy.find("https: http://b:1; media-src http://b:1;"),
+  EXPECT_NE(policy.find("https: http://b:1; media-src blob: http://b:1;"),
             std::string::npos);
   EXPECT_TRUE(policy.ends_with("connect-src 'self' http://b:1"));
-  EXPECT_NE(
-    demo_policy({}, {"../api", "http://c"}).find("media-src 'self' http://c;"),
-    std::string::npos);
+  EXPECT_NE(demo_policy({}, {"../api", "http://c"})
+              .find("media-src blob: 'self' http://c;"),
+            std::string::npos);
   EXPECT_EQ(demo_policy({}).find("media-src"), std::string::npos);
 }
 

@@ -1,5 +1,6 @@
-#include "actors/http/api/client/element_script.hpp"
+#include "actors/http/api/client/public_files.hpp"
 
+#include "actors/http/api/demo/demo_files.hpp"
 #include "messages/wire/sha256.hpp"
 
 #include <spdlog/fmt/fmt.h>
@@ -15,22 +16,26 @@ namespace jindou::actors::http {
 
 namespace {
 
+constexpr std::size_t public_files_max = 64;
+
 /// About ten times the size of the script.
-constexpr std::uintmax_t script_bytes_max = 4 << 20;
+constexpr std::uintmax_t public_file_bytes_max = 4 << 20;
 
 /// A browser keeps the script for 10 minutes, and then asks whether it has
 /// changed. So an upgrade of the node reaches the pages soon.
-constexpr std::string_view script_header_lines
+constexpr std::string_view public_script_lines
   = "Cache-Control: public, max-age=600\r\n"
-    "Vary: Accept-Encoding\r\n"
     "Access-Control-Allow-Origin: *\r\n"
     "Cross-Origin-Resource-Policy: cross-origin\r\n";
 
+/// The policy of a page follows the options, so a browser must always ask.
+constexpr std::string_view public_page_lines = "Cache-Control: no-cache\r\n";
+
 /// Returns "" if the file is missing, too large or unreadable.
-std::string script_file_bytes(const std::string& file) {
+std::string public_file_bytes(const std::string& file) {
   std::error_code failed;
   const auto size = std::filesystem::file_size(file, failed);
-  if (failed || size > script_bytes_max)
+  if (failed || size > public_file_bytes_max)
     return {};
   std::string res(size, '\0');
   std::ifstream in{file, std::ios::binary};
@@ -53,34 +58,55 @@ bool accepts_gzip(std::string_view encodings) {
 
 } // namespace
 
-element_script::element_script(std::string plain, std::string gzipped)
-    : plain_(std::move(plain)), gzipped_(std::move(gzipped)), tag_("\"") {
+public_file::public_file(std::string_view content_type, std::string plain,
+                         std::string gzipped)
+    : content_type_(content_type),
+      plain_(std::move(plain)),
+      gzipped_(std::move(gzipped)),
+      tag_("\"") {
   const auto hash = wire::sha256(std::as_bytes(std::span{plain_}));
   for (const auto x : std::span{hash}.first(12))
     tag_ += fmt::format("{:02x}", std::to_integer<unsigned>(x));
   tag_ += '"';
 }
 
-std::optional<element_script> element_script::read(const std::string& folder) {
-  const auto file = folder + std::string{path};
-  auto plain = folder.empty() ? "" : script_file_bytes(file);
-  if (plain.empty())
-    return std::nullopt;
-  return element_script{std::move(plain), script_file_bytes(file + ".gz")};
-}
-
-http_answer element_script::respond(std::string_view encodings,
-                                    std::string_view cached_tags) const {
+http_answer public_file::respond(std::string_view encodings,
+                                 std::string_view cached_tags) const {
   http_answer res{304, "", {}};
-  res.header_lines = fmt::format("{}ETag: W/{}\r\n", script_header_lines, tag_);
+  res.header_lines
+    = fmt::format("{}Vary: Accept-Encoding\r\nETag: W/{}\r\n",
+                  is_page() ? public_page_lines : public_script_lines, tag_);
   if (cached_tags == "*" || cached_tags.find(tag_) != std::string_view::npos)
     return res;
   const auto compress = !gzipped_.empty() && accepts_gzip(encodings);
   res.status = 200;
-  res.content_type = "text/javascript; charset=utf-8";
+  res.content_type = content_type_;
   res.body = compress ? gzipped_ : plain_;
   if (compress)
     res.header_lines += "Content-Encoding: gzip\r\n";
+  return res;
+}
+
+public_files read_public_files(const std::filesystem::path& demo_folder) {
+  public_files res;
+  if (demo_folder.empty())
+    return res;
+  const auto folder = demo_folder / "client";
+  std::error_code failed;
+  for (std::filesystem::recursive_directory_iterator i{folder, failed}, end;
+       !failed && i != end && res.size() < public_files_max;
+       i.increment(failed)) {
+    const auto name = i->path().string();
+    const auto type = page_content_type(name);
+    auto plain = type.empty() ? "" : public_file_bytes(name);
+    if (plain.empty())
+      continue;
+    public_file file{type, std::move(plain), public_file_bytes(name + ".gz")};
+    auto path = i->path().lexically_relative(folder);
+    if (file.is_page())
+      path.replace_extension();
+    res.emplace('/' + path.string(), std::move(file));
+  }
   return res;
 }
 
