@@ -1,0 +1,24 @@
+#!/bin/bash
+# Builds and starts a node, and the back end of the support chat. Ctrl-C stops both.
+# usage: examples/support/start.sh [--section.key=value ...]
+#        JINDOU_BIN_DIR=directory  use these programs, and build nothing
+set -euo pipefail
+here=$(dirname "$0")
+data=${JINDOU_DATA:-$here/data}
+
+[ -n "${JINDOU_BIN_DIR:-}" ] || "$here/../../scripts/build-with-console.sh" jindou-node
+
+umask 077
+mkdir -p "$data"
+for file in "$data"/{jwt.secret,webhook.secret,inbox.password}; do
+  [ -s "$file" ] || node -p 'crypto.randomBytes(24).toString("hex")' >"$file"
+done
+
+trap 'exit 0' INT TERM
+trap 'kill $(jobs -p) 2>/dev/null || true; wait' EXIT
+node "$here/server.mjs" &
+"${JINDOU_BIN_DIR:-$here/../../build/bin}/jindou-node" --config-file="$here/node.conf" \
+  --node.data-dir="$data" --jwt.secret-file="$data/jwt.secret" \
+  --webhook.secret-file="$data/webhook.secret" "$@" &
+# The node outlasts the back end, so that you can restart server.mjs alone.
+wait $!
