@@ -22,7 +22,6 @@ Object.assign(globalThis, {
   setInterval: (callback, ms) => ask('setInterval', callback, ms),
   clearTimeout: forget,
   clearInterval: forget,
-  queueMicrotask: (callback) => void Promise.resolve().then(callback),
   Response: class {
     constructor(text, { status = 200, headers = {} } = {}) {
       const get = (name) =>

@@ -17,9 +17,7 @@ export interface AccountObserver {
   onDrafts(drafts: readonly { chat: ChatId; draft: string }[]): void;
 }
 
-const featuresOf = (
-  row: Partial<CallResponse<'/features'>> & { channel_types?: readonly number[] },
-): Features => ({
+const featuresOf = (row: Partial<CallResponse<'/features'>>): Features => ({
   blocks: !!row.blocks,
   reports: !!row.reports,
   privacy: !!row.privacy,
