@@ -1,0 +1,79 @@
+// Runs the shipped Caddyfile and nginx.conf on loopback, with only their addresses and paths
+// replaced. It needs `caddy` and `nginx` on the PATH.
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import https from 'node:https';
+import { createServer } from 'node:net';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+
+import { makeCertificates } from '../../e2e/support/certificates.mjs';
+import { eventually, NodeProcess } from '../../e2e/support/node_process.mjs';
+import { moderatorAddress, moderatorOptions } from '../../e2e/support/spam_wave.mjs';
+
+/** Returns a shipped file, with the node's real ports. */
+function shipped(name, node) {
+  const ports = { 5001: node.http, 5002: node.clientApi, 5200: node.ws, 5302: moderatorAddress(node) };
+  return readFileSync(new URL(`../../../configs/production/${name}`, import.meta.url), 'utf8')
+    .replace(/(?:jindou|127\.0\.0\.1):(5\d{3})/g, (_, port) => ports[port]);
+}
+
+async function freePort() {
+  const server = createServer().listen(0, '127.0.0.1');
+  await once(server, 'listening');
+  const { port } = server.address();
+  await once(server.close(), 'close');
+  return port;
+}
+
+/** Each function starts a proxy. `on` says whether the operator has turned the console on. */
+export const proxies = {
+  caddy(node, folder, port, on) {
+    writeFileSync(join(folder, 'Caddyfile'), shipped('Caddyfile', node)
+      .replace('admin off', 'admin off\ndefault_bind 127.0.0.1\nauto_https disable_redirects'));
+    return spawn('caddy', ['run', '--config', join(folder, 'Caddyfile')], { stdio: 'ignore',
+      env: { PATH: process.env.PATH, HOME: folder, SITE_ADDRESS: `https://localhost:${port}`,
+        FILES_FROM: 'node', ...on && { MODERATOR_CONSOLE: 'on' } } });
+  },
+
+  nginx(node, folder, port, on) {
+    makeCertificates(folder, 'ca');
+    if (on)
+      writeFileSync(join(folder, 'jindou-console.conf'), shipped('nginx.console.conf', node));
+    const site = shipped('nginx.conf', node).replace(/^ *listen \[::\].*$/gm, '')
+      .replace('listen 80', `listen unix:${folder}/http`).replace('listen 443', `listen 127.0.0.1:${port}`)
+      .replace(/\S+fullchain\.pem/, `${folder}/ca-me.pem`).replace(/\S+privkey\.pem/, `${folder}/ca-me.key`)
+      .replace(/\/var\/log\/nginx|\/etc\/nginx\/snippets/g, folder);
+    const paths = ['client_body', 'proxy', 'fastcgi', 'uwsgi', 'scgi'].map((x) => `${x}_temp_path ${x};`);
+    writeFileSync(join(folder, 'nginx.conf'), `daemon off; master_process off; pid pid; events {}
+      http { access_log off; ${paths.join(' ')}\n${site} }`);
+    return spawn('nginx', ['-p', folder, '-e', 'stderr', '-c', 'nginx.conf'], { stdio: 'inherit' });
+  },
+};
+
+/** Sends the path as it is, from the address `from`. Resolves to the status. */
+export async function statusAt(port, path, { from, headers, body } = {}) {
+  const request = https.request({ host: '127.0.0.1', port, path, servername: 'localhost', agent: false,
+    localAddress: from, rejectUnauthorized: false, method: body ? 'POST' : 'GET',
+    headers: { host: `localhost:${port}`, 'content-type': 'application/json', ...headers } });
+  const [response] = await once(request.end(body && JSON.stringify(body)), 'response');
+  return response.resume().statusCode;
+}
+
+/** `optionsFor` returns further options of the node, for the origin of the site. */
+export async function startSite(t, name, on, optionsFor = () => []) {
+  const port = await freePort();
+  const node = await NodeProcess.startFor(t, ...moderatorOptions, '--gateway.trusted-proxies=127.0.0.1',
+    `--files.public-url=https://localhost:${port}/files`, ...optionsFor(`https://localhost:${port}`));
+  const folder = mkdtempSync(join(tmpdir(), 'jindou-proxy-'));
+  const proxy = proxies[name](node, folder, port, on);
+  const ended = once(proxy, 'close');
+  t.after(async () => {
+    proxy.kill();
+    await ended;
+    rmSync(folder, { recursive: true });
+  });
+  await eventually(() => statusAt(port, '/').catch(() => false), `the start of ${name}`);
+  return { node, port };
+}
