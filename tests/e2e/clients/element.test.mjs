@@ -93,6 +93,8 @@ test('two users chat on one page, whose styles, keys and address stay apart', as
   assert.deepEqual(await styleOf(tab, '#b .mine .bubble', 'backgroundColor', 'fontFamily'),
     ['rgb(0, 110, 80)', 'monospace']);
   assert.deepEqual(await styleOf(tab, '#a .frame', 'height'), ['600px']);
+  // Safari 16 lacks this property, so the height must not come from it.
+  assert.deepEqual(await styleOf(tab, '#a .frame', 'containIntrinsicSize'), ['none']);
   assert.deepEqual(await styleOf(tab, '#b .frame', 'width', 'height'), ['360px', '400px']);
 
   await tab.page.focus('#own');

@@ -92,7 +92,8 @@ test('a page trims the element, names and filters the chats, and styles its part
   const tab = await site.open(t, browser, {
     html: inShop(site.element('cem', 'id="a" without="account blocks new-chat reports uids"')
       .replace('></', '><a slot="header" href="/order">Order</a><b slot="list-header">Open</b></')),
-    css: 'jindou-chat::part(row), jindou-chat::part(header) { border-top: 3px solid; }',
+    css: `jindou-chat { --jindou-accent: #0f766e; }
+      jindou-chat::part(row), jindou-chat::part(header) { border-top: 3px solid; }`,
     js: `a.chatFilter = (x) => x.chat.id !== 'noise';
       a.chatTitle = (x) => x.chat.id === 'u-42' ? 'Order 42' : x.missing.field;`,
   });
@@ -121,6 +122,18 @@ test('a page trims the element, names and filters the chats, and styles its part
   await tab.lacks('#search');
   assert.equal(await page.locator('.conversation > header button:visible').count(), 0);
   await becomes(() => tab.printed.some((x) => x.includes('getToken was set as an attribute')), true);
+});
+
+test('the list shows a system line without a sender, and the search leaves it out', async (t) => {
+  await node.must('/channel', { channel_id: 'club', channel_type: 2, subscribers: ['fay', 'gus'] });
+  await sendText(node, 'gus', 'club', 'Is the harbour open?', { channel_type: 2 });
+  await sendAs(node, '', 'club', JSON.stringify({ type: 1001, content: 'The harbour is closed' }),
+    { channel_type: 2 });
+  const tab = await site.open(t, browser, { html: site.element('fay') });
+  const previews = () => tab.page.locator('.preview').allTextContents();
+  await becomes(previews, ['The harbour is closed']);
+  await tab.page.fill('#search', 'harbour');
+  await becomes(previews, ['gus: Is the harbour open?']);
 });
 
 test('the first load is below 120 kB, and Markdown and emojis load when they are needed', async (t) => {

@@ -25,6 +25,9 @@ interface Found {
 
 const keyOf = (x: ChatMessage) => `${chatKey(x.chat)} ${x.seq}`;
 
+/** Only the search names the system account. Everywhere else, its messages have no sender. */
+const asInChat = (x: ChatMessage) => (x.from === '____system' ? { ...x, from: '' } : x);
+
 /** Searches after a pause in typing. The results follow later edits and recalls. */
 function useSearch(text: string, within?: ChatId) {
   const { chat } = useSession();
@@ -43,7 +46,10 @@ function useSearch(text: string, within?: ChatId) {
             page,
             messages: [
               ...new Map(
-                [...(before?.messages ?? []), ...next.messages].map((x) => [keyOf(x), x]),
+                [...(before?.messages ?? []), ...next.messages.map(asInChat)].map((x) => [
+                  keyOf(x),
+                  x,
+                ]),
               ).values(),
             ],
           }));
@@ -99,8 +105,7 @@ function Hit({ message, words }: { message: ChatMessage; words: string }) {
       <span class="preview">
         {!blocked && (
           <>
-            <bdi class="from">{message.mine ? t('you') : nameOf(session, message.from)}</bdi>
-            :{' '}
+            <bdi class="from">{message.mine ? t('you') : nameOf(session, message.from)}</bdi>:{' '}
           </>
         )}
         {message.recalled || blocked ? (
