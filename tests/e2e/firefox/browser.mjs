@@ -19,7 +19,8 @@ export class Firefox {
     writeFileSync(join(self.#profile, 'user.js'), Object.entries(preferences)
       .map(([name, value]) => `user_pref("${name}", ${JSON.stringify(value)});\n`).join(''));
     self.child = spawn('firefox-esr', ['--headless', '--profile', self.#profile,
-      '--remote-debugging-port=0'], { env: { ...process.env, HOME: self.#profile } });
+      '--remote-debugging-port=0', '--remote-allow-system-access'],
+    { env: { ...process.env, HOME: self.#profile } });
     let output = '';
     self.child.stdout.resume();
     self.child.stderr.on('data', (bytes) => { output += bytes; });
@@ -29,7 +30,8 @@ export class Firefox {
       self.#waiting.get(response.id)?.(response);
     });
     await once(self.socket, 'open');
-    await self.#call('session.new', { capabilities: {} });
+    // The proxies of the tests have certificates of their own.
+    await self.#call('session.new', { capabilities: { alwaysMatch: { acceptInsecureCerts: true } } });
     return self;
   }
 
@@ -46,6 +48,28 @@ export class Firefox {
   async open(url) {
     const { context } = await this.#call('browsingContext.create', { type: 'tab' });
     await this.#call('browsingContext.navigate', { context, url, wait: 'complete' });
+    return this.#tab(context);
+  }
+
+  /** Returns the open tabs, each with its `url`. */
+  async tabs() {
+    const { contexts } = await this.#call('browsingContext.getTree', { maxDepth: 0 });
+    return contexts.map(({ context, url }) => ({ ...this.#tab(context), url }));
+  }
+
+  /** Clicks the notification with `text`. It is a window of Firefox, outside of all pages. */
+  async clickNotification(text) {
+    const { contexts } = await this.#call('browsingContext.getTree', { 'moz:scope': 'chrome', 'maxDepth': 0 });
+    const main = this.#tab(contexts.find(({ url }) => url.endsWith('/browser.xhtml')).context);
+    await eventually(() => main.run((wanted) => {
+      const shown = [...globalThis.Services.wm.getEnumerator('alert:alert')]
+        .find((x) => x.document.getElementById('alertTextLabel')?.textContent === wanted);
+      shown?.document.getElementById('alertBox').click();
+      return !!shown;
+    }, text), 'the window of the notification');
+  }
+
+  #tab(context) {
     const run = async (code, ...args) => {
       const { result, exceptionDetails } = await this.#call('script.evaluate', {
         target: { context }, awaitPromise: true, userActivation: true,

@@ -10,6 +10,8 @@ export class PushService {
   subscriptions = new Map();
   /** The number of pushes that Firefox has given to a worker. */
   delivered = 0;
+  /** The id that this service has given to Firefox. */
+  #uaid = randomUUID();
 
   static async start(standIn) {
     const self = new PushService();
@@ -26,6 +28,7 @@ export class PushService {
     return {
       'dom.push.connection.enabled': true,
       'dom.push.serverURL': `ws://127.0.0.1:${this.server.address().port}`,
+      'dom.push.retryBaseInterval': 100,
       'dom.push.testing.allowInsecureServerURL': true,
       'permissions.default.desktop-notification': 1,
       'alerts.useSystemBackend': false,
@@ -34,11 +37,18 @@ export class PushService {
     };
   }
 
-  #receive({ messageType, channelID, key, uaid, updates }) {
+  /** Firefox connects again, gets a new id, and then drops all its subscriptions. */
+  forgetBrowser() {
+    this.#uaid = randomUUID();
+    this.subscriptions.clear();
+    this.socket.terminate();
+  }
+
+  #receive({ messageType, channelID, key, updates }) {
     const answer = (fields) =>
       this.socket.send(JSON.stringify({ messageType, status: 200, channelID, ...fields }));
     if (messageType === 'hello') {
-      answer({ uaid: uaid || randomUUID().replaceAll('-', ''), use_webpush: true });
+      answer({ uaid: this.#uaid.replaceAll('-', ''), use_webpush: true });
     } else if (messageType === 'register') {
       this.subscriptions.set(channelID, key.replace(/=+$/, ''));
       answer({ pushEndpoint: `${this.standIn.url}/send/${channelID}` });
