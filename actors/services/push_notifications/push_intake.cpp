@@ -51,7 +51,9 @@ push_message push_message_of(const channel_key& channel,
 }
 
 arrival arrival_of(const logged_message& x) {
-  auto mentions = push_mentions_in(x.stored.body.payload);
+  // Between two users, a reply is no more urgent than any other message.
+  auto mentions
+    = push_mentions_in(x.stored.body.payload, !has_two_ends(x.channel));
   auto message = push_message_of(x.channel, x.stored);
   message.mentions_all = mentions.all && !has_two_ends(x.channel);
   if (search::has_streams(x.stored.body))
@@ -209,12 +211,8 @@ void push_intake::add(std::string_view uid, waiting_push x, push_time now) {
   const auto age_ms
     = std::clamp<std::int64_t>(now.wall_ms - x.message->sent_ms, 0, delay_ms);
   x.due_ms = now.steady_ms;
-  if ((age_ms < delay_ms || x.marks_from_ms != 0)
-      && services_.is_connected(uid)) {
+  if (age_ms < delay_ms && services_.is_connected(uid))
     x.due_ms += delay_ms - age_ms;
-    // A user who watches a stream marks its message only once, at its start.
-    x.marks_from_ms = 0;
-  }
   pacer_.add(uid, std::move(x));
 }
 

@@ -65,7 +65,7 @@ private:
 
 } // namespace
 
-push_mentions push_mentions_in(std::string_view payload) {
+push_mentions push_mentions_in(std::string_view payload, bool with_reply) {
   push_mentions res;
   const auto found = mentions_in(payload);
   for (const auto uid : split_mentions(found.list))
@@ -73,7 +73,7 @@ push_mentions push_mentions_in(std::string_view payload) {
       res.all = true;
     else
       res.uids.emplace_back(uid);
-  if (res.uids.size() >= mentioned_uids_max
+  if (!with_reply || res.uids.size() >= mentioned_uids_max
       || payload.find(R"("reply")") == std::string_view::npos)
     return res;
   auto author = wire::read_with(reply_author_reader{}, payload);

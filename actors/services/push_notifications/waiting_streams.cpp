@@ -28,6 +28,14 @@ std::size_t events_digest_of(std::span<const stream_state> streams) {
   return res;
 }
 
+/// A bot can close a stream for its thoughts or tools before it opens the main
+/// one.
+bool has_final_text(std::span<const stream_state> streams) {
+  const auto* res = result_among(streams);
+  return (res != nullptr && res->key == main_stream)
+         || search::is_finished(streams);
+}
+
 } // namespace
 
 void waiting_streams::add(arrival x, push_time now) {
@@ -76,7 +84,7 @@ waiting_streams::note(const push_message& x,
   if (const auto digest = events_digest_of(streams);
       std::exchange(to.digest, digest) != digest)
     to.changed = now;
-  if (result_among(streams) == nullptr && !search::is_finished(streams)
+  if (!has_final_text(streams)
       && now.steady_ms - to.changed.steady_ms < quiet_ms
       && now.wall_ms - x.sent_ms < push_age_ms_max)
     return std::nullopt;
@@ -85,7 +93,8 @@ waiting_streams::note(const push_message& x,
   ended->sent_ms = now.wall_ms;
   auto res = std::move(to.what);
   res.push.message = std::move(ended);
-  res.push.marks_from_ms = to.changed.wall_ms;
+  // The mark of a user who has seen the end can come before this look.
+  res.push.marks_from_ms = to.changed.wall_ms - (2 * hasty_look_ms);
   all_.erase(found);
   return res;
 }

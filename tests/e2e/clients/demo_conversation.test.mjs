@@ -171,7 +171,11 @@ test('links, Markdown and right-to-left text, on a desktop and a phone', async (
   await tab.shows('[data-stream=open] ol ul code', 'ID');
   await tab.shows('[data-stream=open] pre', 'flats list');
   await event('3', 'delta', answer[2]);
+  // A mark before the end would cause a push, although the user has watched the answer.
+  const unread = () => tab.page.locator('jindou-chat').evaluate((x) => x.unread);
+  await becomes(unread, 1);
   await event('4', 'close');
+  await becomes(unread, 0);
   await tab.shows('[data-stream=closed]', '[run](javascript:run()) <b>x</b>');
   await becomes(() => lastOnScreen(tab), 4);
   assert.deepEqual(await tab.page.locator('.text a').evaluateAll((all) =>

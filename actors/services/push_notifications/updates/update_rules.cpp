@@ -26,6 +26,9 @@ bool needs_replacement(const chat_push& x, const push_facts& facts,
   const auto is_unread = !has_read(x.all.front(), facts);
   if (now.gone)
     return shown.preview != 0 && (is_unread || wall_ms < message.expires_ms);
+  // New text shows a dismissed notification again.
+  if (message.is_reaction || (facts.muted && !x.all.front().mentioned))
+    return false;
   // A stream that was silent for a minute has rung before it had all its text.
   return (shown.preview != 0 || !message.streamed_as.empty()) && is_unread
          && may_still_see(x, facts) && digest_of(now.preview) != shown.preview;

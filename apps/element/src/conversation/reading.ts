@@ -10,6 +10,16 @@ const ends = '.message .marks, .message:is(.folded, .broken, .system-line) .bubb
 
 const seqOf = (end: Element) => Number(end.closest<HTMLElement>('.message')?.dataset.seq ?? 0);
 
+/** The node waits so long for the end of a stream. */
+const streamWaitMs = 3_600_000;
+
+/** A streamed answer is marked at its end. That tells the node that it needs no push. */
+function lastToMark(messages: readonly ChatMessage[]): number {
+  const last = messages.at(-1);
+  const isGrowing = last?.stream === 'open' && Date.now() - last.time < streamWaitMs;
+  return isGrowing ? last.seq - 1 : Infinity;
+}
+
 interface Options {
   messages: readonly ChatMessage[];
   /** Is false until the list has its position. */
@@ -36,7 +46,7 @@ export function useReading(id: ChatId, box: { current: HTMLElement | null }, opt
     if (state.active === false || !state.attention?.isPresent(!!state.active)) return;
     if (!isPlaced() || (seqs.length === 0 && messages.length > 0)) return;
     const now = chat.timeline(id);
-    const newest = Math.max(0, ...seqs);
+    const newest = Math.min(Math.max(0, ...seqs), lastToMark(messages));
     // Commands have no row. They are read together with the last message.
     if (now.messages === messages && !now.hasNewer && newest === (messages.at(-1)?.seq ?? 0))
       chat.markRead(id);

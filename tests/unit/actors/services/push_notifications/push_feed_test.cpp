@@ -66,6 +66,8 @@ protected:
   /// The chat that ben has not read, if its id is set.
   channel_key unread;
   bool wants_updates = false;
+  /// When ben has marked all messages as read, or 0.
+  std::int64_t marked_ms = 0;
   std::size_t queries = 0;
 
 private:
@@ -93,6 +95,8 @@ private:
     std::vector<push_facts> res;
     for (const auto& question : x.questions) {
       res.push_back({.error = store_error, .may_read = true});
+      res.back().marked_ms = marked_ms;
+      res.back().read_to = marked_ms != 0 ? 1'000 : 0;
       res.back().counts = question.channel == unread;
       for (const auto& one : question.items)
         res.back().items.push_back({false, one.is_reaction ? "+" : ""});
@@ -216,6 +220,28 @@ TEST_F(push_feed_test, rings_a_stream_once_across_restarts_and_no_other_again) {
   ASSERT_EQ(taken.size(), 2U);
   EXPECT_EQ(taken[1]["body"], "At nine");
   EXPECT_EQ(logs[1].values.at("device-push").find('+'), std::string::npos);
+}
+
+TEST_F(push_feed_test, rings_a_stream_on_a_locked_phone_that_looks_connected) {
+  connected = true;
+  for (const auto has_seen_end : {true, false}) {
+    streams.clear();
+    const auto channel = begin_stream().channel;
+    marked_ms = now;
+    pass(8'000);
+    streams = test::one_stream(stream_status::closed, "At nine");
+    changes->add(channel, "");
+    marked_ms = has_seen_end ? now : marked_ms;
+    pass(20'000);
+    EXPECT_EQ(requests, has_seen_end ? 0U : 1U);
+  }
+}
+
+TEST_F(push_feed_test, counts_no_reply_between_two_users_as_a_mention) {
+  say().stored.body.payload = R"({"type":1,"reply":{"from_uid":"ben"}})";
+  pass(1'000);
+  ASSERT_EQ(taken.size(), 1U);
+  EXPECT_FALSE(taken[0]["data"].contains("mention"));
 }
 
 TEST_F(push_feed_test, rings_a_silent_stream_after_a_minute) {

@@ -170,6 +170,14 @@ TEST_F(waiting_streams_test, ends_the_wait_a_minute_after_the_last_event) {
   EXPECT_EQ(run_until(999'000), 120'000);
 }
 
+TEST_F(waiting_streams_test, waits_for_the_main_stream_after_another) {
+  streams = test::one_stream(stream_status::closed, "Let me think");
+  streams[0].key = "thinking";
+  EXPECT_EQ(run_until(25'000), -1);
+  streams.push_back(test::one_stream(stream_status::closed, "At nine")[0]);
+  EXPECT_EQ(run_until(99'000), 30'000);
+}
+
 TEST_F(waiting_streams_test, waits_for_an_hour_at_most) {
   std::int64_t res = -1;
   for (; res < 0 && now_ms < 9'000'000; res = run_until(now_ms + 20'000))

@@ -187,6 +187,17 @@ TEST_F(update_rules_test, replaces_a_read_message_only_after_a_removal) {
   EXPECT_FALSE(replaces(edited, 80'000'000));
 }
 
+TEST_F(update_rules_test, shows_no_edit_in_a_muted_chat_or_for_a_reaction) {
+  facts.muted = true;
+  EXPECT_FALSE(replaces(edited));
+  EXPECT_TRUE(replaces(recalled));
+  update.all[0].mentioned = true;
+  EXPECT_TRUE(replaces(edited));
+  update.all[0]
+    = test::with_message(update.all[0], [](auto& x) { x.is_reaction = true; });
+  EXPECT_FALSE(replaces(edited));
+}
+
 TEST_F(update_rules_test, shows_nothing_new_to_a_user_who_must_not_see_it) {
   for (const auto& one :
        {push_facts{.items = {{}}},
