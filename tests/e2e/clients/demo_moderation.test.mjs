@@ -102,6 +102,7 @@ test('an owner manages a group, and a member joins, reports, blocks and leaves',
   await dan.page.reload();
   await dan.shows('.row', 'Hello Zoe');
 
+  await node.must('/channel/profile', { channel_id: 'erin', channel_type: 1, name: 'Erin' });
   await createGroup(carol, 'Park', 'erin');
   await carol.click('Details');
   await flip(carol, 'Anybody can join');

@@ -26,11 +26,17 @@ export function noteSpot(chat: Chat, id: ChatId, spot?: Spot) {
   else all.delete(chatKey(id));
 }
 
+/** The message can be gone, for example with a deleted chat. */
+function spotIn(chat: Chat, id: ChatId): Spot | undefined {
+  const spot = spotsOf.get(chat)?.get(chatKey(id));
+  return chat.timeline(id).messages.some((x) => x.seq === spot?.at) ? spot : undefined;
+}
+
 /** `shown` is a new object whenever the messages for a new goal are loaded. */
 export function useOpening(id: ChatId) {
-  const { chat, can, route } = useSession();
+  const { chat, can, route, active } = useSession();
   const [newest, setNewest] = useState<Goal>();
-  const [entry] = useState({ route: route.value, spot: spotsOf.get(chat)?.get(chatKey(id)) });
+  const [entry] = useState(() => ({ route: route.value, spot: spotIn(chat, id) }));
   const spot = entry.route === route.value && !route.value.at ? entry.spot : undefined;
   const goal: Goal = newest?.leaves === route.value ? newest : (spot ?? route.value);
   const [state, setState] = useState<{ shown?: Goal; failure?: unknown }>({});
@@ -49,7 +55,7 @@ export function useOpening(id: ChatId) {
     loading.then(
       () => {
         if (!current) return;
-        if (skips) chat.markRead(id);
+        if (skips && active !== false) chat.markRead(id);
         setState({ shown: goal });
       },
       (failure: unknown) => current && setState(({ shown }) => ({ shown, failure })),

@@ -11,6 +11,9 @@ import { distinct, matching, namedExactly, peopleIn, type Person, typedUid } fro
 const groupsMax = 20;
 const groupSizeMax = 200;
 
+/** `/channel/get` takes this many channels. */
+const profilesMax = 100;
+
 const typingPauseMs = 250;
 const searchWaitMs = 10_000;
 
@@ -30,6 +33,9 @@ function knownPeople({ chat, can, isListed }: Session): Person[] {
   return distinct([...peers, ...members]);
 }
 
+const isChoosable = ({ chat }: Session, { uid }: Person) =>
+  uid !== chat.uid && !chat.isBlocked(uid);
+
 /** Asks the host page. Its function can throw, and can ignore the signal. */
 function search({ findPeople }: Session, text: string, control = new AbortController()) {
   const { signal } = control;
@@ -45,7 +51,7 @@ function search({ findPeople }: Session, text: string, control = new AbortContro
 /** Returns the people that fit `text`, without the user and those whom the user has blocked. */
 export function usePeopleSearch(text: string) {
   const session = useSession();
-  const { chat, findPeople } = session;
+  const { findPeople } = session;
   const wanted = findPeople ? text.trim() : '';
   const [found, setFound] = useState<{ text: string; people?: Person[] }>({ text: '', people: [] });
   useEffect(() => {
@@ -66,10 +72,10 @@ export function usePeopleSearch(text: string) {
   }, [wanted]);
   const isCurrent = found.text === wanted;
   const known = knownPeople(session);
-  const results = wanted && isCurrent ? (found.people ?? []) : matching(found.people ?? [], text);
+  const results = isCurrent ? (found.people ?? []) : matching(found.people ?? [], text);
   return {
-    people: distinct([...matching(known, text), ...(wanted ? results : [])]).filter(
-      (x) => x.uid !== chat.uid && !chat.isBlocked(x.uid),
+    people: distinct([...matching(known, text), ...(wanted ? results : [])]).filter((x) =>
+      isChoosable(session, x),
     ),
     /** Is false if no text can find anybody. */
     isOffered: known.length > 0 || !!findPeople,
@@ -79,25 +85,37 @@ export function usePeopleSearch(text: string) {
 }
 
 /** The node has no list of users, so a profile is the only sign that a user exists. */
-async function hasProfile({ chat }: Session, uid: string): Promise<boolean> {
-  if (chat.status !== 'online' || !isUid(uid)) return false;
-  const { channels } = await chat.call('/channel/get', {
-    channels: [{ channel_id: uid, channel_type: 1 }],
-  });
-  return channels.some((x) => x.name || x.logo);
+async function withProfiles({ chat }: Session, uids: string[]): Promise<string[]> {
+  const asked = uids.filter(isUid).map((uid) => ({ channel_id: uid, channel_type: 1 }));
+  const found: string[] = [];
+  while (asked.length > 0 && chat.status === 'online') {
+    const page = await chat.call('/channel/get', { channels: asked.splice(0, profilesMax) });
+    found.push(...page.channels.filter((x) => x.name || x.logo).map((x) => x.channel_id));
+  }
+  return found;
 }
 
-/** Returns the user whom `text` means. A uid wins, because a name can imitate it. */
-async function userMeant(session: Session, text: string): Promise<string | undefined> {
-  const uid = typedUid(text);
-  const hasUid = (people: Person[]) => people.some((x) => x.uid === uid);
-  const known = knownPeople(session);
-  if (hasUid(known) || (await hasProfile(session, uid))) return uid;
+async function userNamed(session: Session, known: Person[], text: string) {
   const found = await search(session, text).catch(() => []);
-  if (hasUid(found)) return uid;
-  const [first, second] = namedExactly(distinct([...known, ...found]), text);
+  if (found.some((x) => x.uid === typedUid(text))) return typedUid(text);
+  const offered = distinct([...known, ...found]).filter((x) => isChoosable(session, x));
+  const [first, second] = namedExactly(offered, text);
   if (second) throw new Explained('severalPeople');
   return first?.uid;
+}
+
+/** Returns the user whom each text means, if any. A uid wins, because a name can imitate it. */
+async function usersMeant(session: Session, texts: string[]): Promise<(string | undefined)[]> {
+  const known = knownPeople(session);
+  const strangers = texts.map(typedUid).filter((uid) => !known.some((x) => x.uid === uid));
+  const existing = await withProfiles(session, strangers);
+  const meant = [];
+  for (const text of texts) {
+    const uid = typedUid(text);
+    const exists = !strangers.includes(uid) || existing.includes(uid);
+    meant.push(exists ? uid : await userNamed(session, known, text));
+  }
+  return meant;
 }
 
 /**
@@ -112,8 +130,7 @@ export function useTypedPeople(typed: readonly string[]) {
   const isWarned = warning?.of === texts.join();
 
   async function uidsOf(): Promise<string[] | undefined> {
-    const meant: (string | undefined)[] = [];
-    for (const text of texts) meant.push(await userMeant(session, text));
+    const meant = await usersMeant(session, texts);
     const uids = texts.map((x, i) => meant[i] ?? checkedId(typedUid(x)));
     const unknown = texts.filter((_, i) => !meant[i]);
     // Such a login, and a closed service, show no profile of a stranger.
