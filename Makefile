@@ -1,7 +1,8 @@
 # The scripts and CMake do the work. `make help` prints the comments that begin with ##.
 .PHONY: build run test format lint cluster docs bench deb clean help sanitize vectors \
   crash power cluster-campaign model-campaign upgrade-test compatibility-test move-live fuzz api-fuzz \
-  deb-test image-test production-test proxy-test helm-test year backup-test push-test cluster-manual
+  deb-test image-test production-test proxy-test helm-test year backup-test push-test cluster-manual \
+  frameworks-test expo-test
 
 ##@ Every day
 
@@ -85,9 +86,9 @@ image-test: ## Build and run both images and the compose files. PACKAGE=FILE V2=
 production-test: ## Follow the two production guides with Caddy, nginx and SeaweedFS. PACKAGE=FILE
 	@scripts/production-test.sh
 
-proxy-test: build ## Moderate in Chromium behind the shipped Caddyfile and nginx.conf. Needs caddy and nginx
+proxy-test: build ## Use the console and the pages behind the shipped Caddyfile and nginx.conf. Needs caddy and nginx
 	@scripts/npm-install.sh tests/e2e
-	@node --test tests/deployments/proxies/moderators.test.mjs
+	@node --test --test-concurrency=1 tests/deployments/proxies/*.test.mjs
 
 helm-test: ## Test the Helm chart, and its pods in network namespaces. Needs helm
 	@scripts/helm-test.sh $(ARGS)
@@ -95,8 +96,14 @@ helm-test: ## Test the Helm chart, and its pods in network namespaces. Needs hel
 year: ## Run the commands of the operating guides, starting with release 0.1.0
 	@scripts/year.sh
 
-push-test: ## Send Web Push to a real Firefox. Needs root
+push-test: ## Test Web Push, pictures and voice in a real Firefox. Needs root, caddy and nginx
 	@scripts/push-test.sh
+
+frameworks-test: ## Use the packed element in React, Vue and SvelteKit
+	@scripts/frameworks-test.sh
+
+expo-test: ## Lint the Expo example, and bundle it for Android and iOS
+	@scripts/expo-test.sh
 
 backup-test: ## Copy backups to a bucket, and restore them on an empty machine. Needs weed
 	@scripts/backup-test.sh

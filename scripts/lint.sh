@@ -172,6 +172,7 @@ main() {
   lint_js "$files" || code=1
   lint_typescript apps || code=1
   lint_typescript examples/marketplace || code=1
+  lint_typescript examples/support || code=1
   lint_python "$files" || code=1
   lint_cpp "$files" || code=1
   [ "${1:-}" = --new ] || check_each_alone || code=1

@@ -108,6 +108,8 @@ const std::vector<exception> exceptions{
    "all users share one barrier"},
   {"actors/services/watching/watch_shares.hpp", "std::mutex",
    "user actors take a share of the watches, and the service gives it back"},
+  {"actors/services/push_notifications/updates/change_inbox.hpp", "std::mutex",
+   "the applier adds changes, and the feed takes them without being woken"},
   {"actors/gateway/session_port.hpp", "std::mutex",
    "users and pushers append to the outbox that the io thread empties"},
   {"actors/gateway/connection_gate.hpp", "std::mutex",
