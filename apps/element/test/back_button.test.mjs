@@ -11,11 +11,20 @@ function tab() {
   x.push = (state, href = x.entries[x.at].href) => {
     x.entries.splice(x.at += 1, Infinity, { state, href });
   };
-  const button = new BackButton({
+  const page = {
+    performance: { timeOrigin: 0 },
     location: { get href() { return x.entries[x.at].href; } },
-    history: { get state() { return x.entries[x.at].state; },
+    history: { get state() { return x.entries[x.at].state; }, get length() { return x.entries.length; },
+      replaceState: (state) => { x.entries[x.at].state = state; },
       pushState: (state) => x.push(state), go: (step) => x.moves.push(step) },
-  }, (count) => x.show(x.views - count));
+  };
+  x.newButton = () => new BackButton(page, (count) => x.show(x.views - count));
+  let button = x.newButton();
+  x.reload = (views) => {
+    page.performance.timeOrigin += 1;
+    button = x.newButton();
+    x.show(views);
+  };
   x.show = (views) => button.follow(x.views = views);
   x.go = (step) => {
     x.at += step;
@@ -73,6 +82,29 @@ it('still closes a view after a step forward', () => {
   x.show(1);
   x.go(-1);
   assert.deepEqual(x.settle(), { views: 0, at: 0 });
+});
+
+it('removes the entries from before a reload, also if a view opens at once', () => {
+  for (const views of [0, 1, 3]) {
+    const x = tab();
+    x.show(2);
+    x.reload(views);
+    x.newButton().follow(0); // A second element must not go back again.
+    assert.deepEqual(x.settle(), { views, at: views });
+    x.show(views + 1);
+    x.go(-views - 1);
+    assert.deepEqual(x.settle(), { views: 0, at: 0 });
+  }
+});
+
+it('stays at a reload on a page whose router has copied the state', () => {
+  const x = tab();
+  x.show(2);
+  x.push(x.entries[2].state, '/cart');
+  x.reload(1);
+  assert.deepEqual(x.settle(), { views: 1, at: 4 });
+  x.reload(0);
+  assert.deepEqual(x.settle(), { views: 0, at: 3 });
 });
 
 it('works again after the element was outside the page', () => {

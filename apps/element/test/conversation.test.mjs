@@ -7,9 +7,11 @@ import { load } from './load.mjs';
 
 const { Recorder } = await load('conversation/files/recorder.ts');
 const { followed, wholeView, zoomed } = await load('conversation/files/zoom.ts');
+const { trimming } = await load('frame/settings.ts');
+const { FoundNames } = await load('text/found_names.ts');
 const { translator } = await load('text/language.ts');
 const { nameOf } = await load('text/names.ts');
-const { matching, namedExactly, peopleIn } = await load('text/people.ts');
+const { matching, namedExactly, peopleIn, withTitle } = await load('text/people.ts');
 const { isSystemLine, lineText, piecesOfLine } = await load('text/system_lines.ts');
 const { durationText } = await load('text/times.ts');
 const { contentOf } = await load('../../js-client/src/logic/payloads.ts');
@@ -17,6 +19,7 @@ const { contentOf } = await load('../../js-client/src/logic/payloads.ts');
 const names = { ben: 'Ben', dan: 'Dan', rex: 'Rex', sly: '{1} removed Ben', fake: ' Ｓys\u200btem', ego: 'you' };
 
 const naming = (language = 'en', has = () => true) => ({ t: translator(language), has,
+  foundNames: new FoundNames(),
   chat: { uid: 'ann', isBlocked: (x) => x === 'rex', profile: (x) => ({ name: names[x] ?? x }) } });
 
 const change = (action, by, uids, count = uids.length) => ({ from: '', text: 'A change',
@@ -73,6 +76,25 @@ test('people are found by a part of the name or the uid, in any case and without
   assert.deepEqual(['zoe b', '@U-1', '', 'x'].map((x) => matching(people, x).length), [1, 1, 2, 0]);
   assert.deepEqual(['zoe berg', 'zoe'].map((x) => namedExactly(people, x).length), [1, 0]);
   assert.deepEqual([Array(99).fill({ uid: 'a' }), { users: [] }].map((x) => peopleIn(x).length), [20, 0]);
+});
+
+test('a known user is also found by the name from the search, and by the title of the chat', () => {
+  const erin = { uid: 'erin', name: 'Erin Example' };
+  assert.deepEqual(namedExactly([{ uid: 'erin', name: 'erin' }, erin, erin], 'Erin Example'), [erin]);
+  const peers = [withTitle(erin, 'Order 1'), withTitle({ uid: 'u', name: 'u' }, 'Order 2'), withTitle(erin, erin.name)];
+  assert.deepEqual(peers, [{ ...erin, title: 'Order 1' }, { uid: 'u', name: 'Order 2' }, erin]);
+  assert.deepEqual([matching(peers, 'order').length, namedExactly(peers, 'order 1').length], [2, 1]);
+});
+
+test('a name from the search stands in for a missing profile, up to a limit', () => {
+  const x = naming('en', () => false);
+  x.foundNames.note([{ uid: 'erin', name: 'Erin Example' }, { uid: 'ben', name: 'Benjamin' }, { uid: 'erin', name: 'erin' }]);
+  assert.equal(lineText(x, change('members_added', 'ben', ['erin'])), 'Ben added Erin Example');
+  const { titleOf } = trimming({ without: 'uids' }, x, x.t);
+  assert.deepEqual([[1, 'erin'], [1, 'Erin E.'], [2, 'erin']].map(([type, name]) =>
+    titleOf({ chat: { id: 'erin', type }, name })), ['Erin Example', 'Erin E.', 'Chat']);
+  x.foundNames.note(Array.from({ length: 5000 }, (_, i) => ({ uid: `${i}`, name: 'Sam' })));
+  assert.deepEqual(['erin', '0'].map((uid) => nameOf(x, uid)), ['Unnamed user', 'Sam']);
 });
 
 test('a zoom keeps the point under the pointer, and the picture on the stage', () => {

@@ -14,7 +14,7 @@ const shown = (text) => ({ seq: 3, text, author: { uid: 'ann', name: 'ANN' } });
 /** Returns the quote of an invented reply, if the client has `stored` for its number. */
 function quote(stored, { seq = 3, own = 9, ...claimed } = {}) {
   const chat = { message: () => stored, profile: (uid) => ({ name: uid.toUpperCase() }) };
-  return quoteOf({ t: translator('en'), chat, has: () => true }, { seq: own, payload: { reply: claimed },
+  return quoteOf({ t: translator('en'), chat, has: () => true, foundNames: { of: (x) => x.name } }, { seq: own, payload: { reply: claimed },
     reply: { seq, from: 'boss', text: 'invented', recalled: false } });
 }
 

@@ -320,6 +320,43 @@ test('"New chat" offers known people and those of the product, and warns of an u
   await tab.shows('.conversation header', /Party.*3 members/);
 });
 
+test('the hooks name a user without a profile, and a recalled message is not forwarded', async (t) => {
+  await createGroup('ivy', 'Choir', ['erin']);
+  await sendText(node, 'u-77', 'ivy', 'A mistake');
+  const tab = await tabOf(t, 'ivy', 'without="uids"', { js: `
+    a.findPeople = (text) => /erin/i.test(text) ? [{ uid: 'erin', name: 'Erin Example' }] : [];
+    a.chatTitle = (x) => x.chat.id === 'u-77' ? 'Order 77' : undefined;` });
+  const { page } = tab;
+  for (const name of ['Erin Example', 'Order 77']) {
+    await tab.click('New chat');
+    await tab.shows('.contacts', /Order 77.*(Unnamed user|Erin Example)/);
+    await page.keyboard.type(name);
+    await page.keyboard.press('Enter');
+    await tab.shows('.conversation h2', name);
+  }
+  await tab.message('A mistake').press('f');
+  const offersSending = () => page.locator('.targets [aria-disabled=false]').count().then((x) => x > 0);
+  await becomes(offersSending, true);
+  await callAs('u-77', '/message/delete', { channel_id: 'ivy', channel_type: 1, message_seqs: [1] });
+  await tab.shows('.forwarded', 'Message recalled');
+  assert.equal(await offersSending(), false);
+});
+
+test('the screen reader gets the name of a new sender, if there is one', async (t) => {
+  await rename('bot', 'Assistant');
+  const { channel_id: desk } = await createGroup('joe', 'Desk', ['u-78']);
+  await node.must('/channel/subscriber_add', { channel_id: desk, ...inGroup, subscribers: ['bot'] });
+  await sendText(node, 'joe', desk, 'Anybody?', inGroup); // The preview must not name the bot.
+  const tab = await tabOf(t, 'joe', 'without="uids"');
+  await tab.shows('.row', 'Desk');
+  await sendText(node, 'u-78', desk, 'Hi', inGroup);
+  await tab.shows('.unseen[aria-live]', 'Unnamed user: Hi');
+  // On a slow machine, the wait for the name must not end first.
+  await tab.page.evaluate('{ const later = setTimeout; setTimeout = (f, ms) => later(f, ms < 1000 ? ms : ms * 30); }');
+  await sendText(node, 'bot', desk, 'Hello', inGroup);
+  await tab.shows('.unseen[aria-live]', 'Assistant: Hello');
+});
+
 test('a file is dropped, viewed with zoom and forwarded, and a text is copied', async (t) => {
   await sendText(node, 'ned', 'lea', 'Hi');
   await sendJson('max', 'lea', { type: 1, content: 'Meet at **eight**', format: 'markdown', hidden: 'x' });

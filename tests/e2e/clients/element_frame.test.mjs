@@ -83,6 +83,11 @@ test("a phone's Back button closes one view after the other", async (t) => {
   await tab.openChat('shop');
   assert.deepEqual(await tab.page.evaluate('[a.back(), a.back(), a.back()]'), [true, true, false]);
   await has(tab, '[history.state, location.href]', [null, address]);
+
+  await tab.page.tap('.launcher');
+  await tab.openChat('shop');
+  await tab.page.reload();
+  await tab.page.waitForFunction(() => globalThis.history.state === null);
 });
 
 test('a page trims the element, names and filters the chats, and styles its parts', async (t) => {

@@ -128,6 +128,15 @@ test('the page takes the looks of the app, and avoids the notch and the keyboard
   await (await page.context().newCDPSession(page))
     .send('Emulation.setSafeAreaInsetsOverride', { insets: { top: 47, bottom: 34 } });
   await becomes(box, [0, 47, 390, 760 - 47 - 34]);
+  const tall = await page.locator('.frame').evaluate((frame) => {
+    const dialog = frame.appendChild(frame.ownerDocument.createElement('dialog'));
+    dialog.style.height = '2000px';
+    dialog.showModal();
+    const { top, bottom } = dialog.getBoundingClientRect();
+    dialog.remove();
+    return { top, bottom };
+  });
+  assert.ok(tall.top >= 47 && tall.bottom <= 760 - 34, JSON.stringify(tall));
   assert.equal(await styleOf('body', 'backgroundColor'), 'rgb(22, 27, 42)');
   await assertAccessible(view, 'embed-chat-dark');
 

@@ -5,7 +5,15 @@ import { useEffect, useState } from 'preact/hooks';
 import { type Session, useSession } from '../frame/session';
 import { Explained } from '../text/failures';
 import { isUid } from '../text/mentions';
-import { distinct, matching, namedExactly, peopleIn, type Person, typedUid } from '../text/people';
+import {
+  distinct,
+  matching,
+  namedExactly,
+  peopleIn,
+  type Person,
+  typedUid,
+  withTitle,
+} from '../text/people';
 
 /** The members of each group cost a call, so only the newest groups of a usual size count. */
 const groupsMax = 20;
@@ -23,13 +31,19 @@ export function checkedId(text: string): string {
 }
 
 /** The people with whom the user shares a chat. One-to-one chats come first. */
-function knownPeople({ chat, can, isListed }: Session): Person[] {
+function knownPeople({ chat, can, t, isListed, titleOf, foundNames }: Session): Person[] {
   const chats = chat.chats().filter(isListed);
-  const peers = chats.filter((x) => x.chat.type === 1).map((x) => ({ ...x, uid: x.chat.id }));
+  const peers = chats
+    .filter((x) => x.chat.type === 1)
+    .map((x) => {
+      const [peer, title] = [{ ...x, uid: x.chat.id }, titleOf(x)];
+      return title === t('unnamedChat') ? peer : withTitle(peer, title);
+    });
   const members = chats
     .filter((x) => can.profiles && x.memberCount > 0 && x.memberCount <= groupSizeMax)
     .slice(0, groupsMax)
-    .flatMap((x) => chat.members(x.chat));
+    .flatMap((x) => chat.members(x.chat))
+    .map((x) => ({ ...x, name: foundNames.of(x) }));
   return distinct([...peers, ...members]);
 }
 
@@ -37,14 +51,22 @@ const isChoosable = ({ chat }: Session, { uid }: Person) =>
   uid !== chat.uid && !chat.isBlocked(uid);
 
 /** Asks the host page. Its function can throw, and can ignore the signal. */
-function search({ findPeople }: Session, text: string, control = new AbortController()) {
+function search(
+  { findPeople, foundNames }: Session,
+  text: string,
+  control = new AbortController(),
+) {
   const { signal } = control;
   const timer = setTimeout(() => control.abort(), searchWaitMs);
   return new Promise((resolve, reject) => {
     signal.addEventListener('abort', reject);
     Promise.resolve(findPeople?.(text, { signal })).then(resolve, reject);
   })
-    .then(peopleIn)
+    .then((found) => {
+      const people = peopleIn(found);
+      foundNames.note(people);
+      return people;
+    })
     .finally(() => clearTimeout(timer));
 }
 
@@ -98,7 +120,7 @@ async function withProfiles({ chat }: Session, uids: string[]): Promise<string[]
 async function userNamed(session: Session, known: Person[], text: string) {
   const found = await search(session, text).catch(() => []);
   if (found.some((x) => x.uid === typedUid(text))) return typedUid(text);
-  const offered = distinct([...known, ...found]).filter((x) => isChoosable(session, x));
+  const offered = [...known, ...found].filter((x) => isChoosable(session, x));
   const [first, second] = namedExactly(offered, text);
   if (second) throw new Explained('severalPeople');
   return first?.uid;

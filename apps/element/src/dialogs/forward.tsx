@@ -7,7 +7,6 @@ import { useSession } from '../frame/session';
 import { rowsOf } from '../parts/boundary';
 import { Dialog, useFailure } from '../parts/dialog';
 import { PersonRow } from '../parts/person_row';
-import { Explained } from '../text/failures';
 import { folded, handleOf } from '../text/names';
 import { isMarkdown, isText, membersText, previewOf } from '../text/previews';
 
@@ -16,7 +15,6 @@ export const isForwardable = (x: ChatMessage) => !!x.file || (isText(x) && x.str
 
 /** A text goes out as the user has seen it, without further fields of its payload. */
 async function forward(chat: Chat, x: ChatMessage, to: ChatId) {
-  if (x.recalled) throw new Explained('messageGone');
   if (x.file) await chat.forward(x, to);
   else chat.send(to, { type: 1, content: x.text, ...(isMarkdown(x) && { format: 'markdown' }) });
 }
@@ -67,7 +65,7 @@ export function ForwardDialog({ message: chosen }: { message: ChatMessage }) {
                 x.chat.type === 1 ? handleOf(session, x.chat.id) : membersText(t, x.memberCount)
               }
               action={t(states[x.key] ?? 'send')}
-              onClick={states[x.key] ? undefined : () => run(send(x))}
+              onClick={message.recalled || states[x.key] ? undefined : () => run(send(x))}
             />
           ),
         )}

@@ -9,7 +9,7 @@ import { Dialog } from '../parts/dialog';
 import { Icon } from '../parts/icon';
 import { Identity } from '../parts/person_row';
 import { explained } from '../text/failures';
-import { handleOf, shownName } from '../text/names';
+import { dotted, handleOf, shownName } from '../text/names';
 import { distinct, type Person } from '../text/people';
 import { usePeopleSearch, useTypedPeople } from './finding';
 
@@ -55,7 +55,7 @@ export function PeopleList({ text, arrange = (x) => x, wrap }: ListProps) {
               <Identity
                 id={x.uid}
                 profile={{ ...x, name: shownName(session, x) }}
-                subtitle={handleOf(session, x.uid)}
+                subtitle={dotted(x.title, handleOf(session, x.uid))}
               />,
             ),
           () => (

@@ -3,7 +3,16 @@
 // Chrome skips an entry that a page adds after Back without a new tap. So one entry that is
 // renewed would not do.
 
-type Page = Pick<Window, 'history' | 'location'>;
+type Page = Pick<Window, 'history' | 'location' | 'performance'>;
+
+/** Counts the entries that all elements have added in a row, up to the one that holds this. */
+interface Run {
+  length: number;
+  /** A router can copy the state into an entry of its own, which has another address. */
+  address: string;
+  /** Identifies the load of the page. */
+  loadedAt: number;
+}
 
 export class BackButton {
   /** Holds the number of open views in the state of an entry. Each element has its own. */
@@ -13,6 +22,7 @@ export class BackButton {
   private address = '';
   /** Is true until the browser has removed the entries of views that were closed otherwise. */
   private isReturning = false;
+  private isNew = true;
 
   constructor(
     private readonly page: Page,
@@ -22,6 +32,7 @@ export class BackButton {
   /** Adds or removes entries, without a change of the address. */
   follow(views: number): void {
     const { history, location } = this.page;
+    if (this.isNew) this.removeEarlierEntries();
     if (views === this.views) return;
     this.views = views;
     if (this.isReturning && this.current() === this.entries) return;
@@ -34,7 +45,7 @@ export class BackButton {
     if (this.isReturning) history.go(views - this.entries);
     else if (this.entries > views) this.entries = views;
     while (this.entries < views)
-      history.pushState({ ...(history.state as object), [this.key]: (this.entries += 1) }, '');
+      history.pushState(this.stateWith((this.entries += 1), (this.run()?.length ?? 0) + 1), '');
   }
 
   /** Must get each `popstate` event. */
@@ -49,6 +60,28 @@ export class BackButton {
       this.views = this.entries;
       this.follow(views);
     } else if (left > 0) this.close(left);
+  }
+
+  /** A reload closes the views but keeps their entries, at which Back would do nothing. */
+  private removeEarlierEntries(): void {
+    const { history, performance } = this.page;
+    const run = this.run();
+    this.isNew = false;
+    if (!run || run.loadedAt === performance.timeOrigin || run.length >= history.length) return;
+    this.entries = this.views = run.length;
+    history.replaceState(this.stateWith(run.length, run.length), '');
+    this.follow(0);
+  }
+
+  private stateWith(entries: number, length: number): object {
+    const { history, location, performance } = this.page;
+    const jindouRun: Run = { length, address: location.href, loadedAt: performance.timeOrigin };
+    return { ...(history.state as object), [this.key]: entries, jindouRun };
+  }
+
+  private run(): Run | undefined {
+    const run = (this.page.history.state as { jindouRun?: Run } | null)?.jindouRun;
+    return run?.address === this.page.location.href ? run : undefined;
   }
 
   private current(): number {

@@ -186,7 +186,7 @@ export class ChatElement extends ElementWithProperties implements JindouChatElem
       this.#state && {
         ...this.#state,
         ...this.#place,
-        ...trimming(this, this.#state.chat, this.#t, this.#printMistake),
+        ...trimming(this, this.#state, this.#t, this.#printMistake),
         t: this.#t,
         single: !!this.#only,
         active: this.#isFolded() ? false : this.active,
@@ -303,11 +303,11 @@ export class ChatElement extends ElementWithProperties implements JindouChatElem
   }
 
   #unread(): number {
-    const chat = this.#state?.chat;
-    if (!chat || hasEnded(chat)) return 0;
+    if (!this.#state || hasEnded(this.#state.chat)) return 0;
+    const { chat } = this.#state;
     if (this.#only) return chat.summary(this.#only).unread;
     if (!this.chatFilter) return chat.unread();
-    const { isListed } = trimming(this, chat, this.#t, this.#printMistake);
+    const { isListed } = trimming(this, this.#state, this.#t, this.#printMistake);
     return chat.chats().reduce((sum, x) => sum + (!x.mute && isListed(x) ? x.unread : 0), 0);
   }
 

@@ -11,6 +11,9 @@ import { useSession } from './session';
 /** Many messages at once make one sound. */
 const soundPauseMs = 2000;
 
+/** The profile of a new sender loads after the message. The sender can also have none. */
+const nameWaitMs = 2000;
+
 /** Calls `onNews` for the messages of others in the chats that the element shows. */
 function useNews(onNews: (message: ChatMessage, isOpen: boolean) => void) {
   const { chat, single, route, isListed } = useSession();
@@ -38,13 +41,31 @@ function Announcement({ message }: { message: ChatMessage }) {
   return <>{text}</>;
 }
 
+/** Is true while the name of the sender can still arrive. Further messages add no time. */
+function useNameWait(message?: ChatMessage): boolean {
+  const { chat, can } = useSession();
+  const [nameless, giveUp] = useState('');
+  const from = message?.from ?? '';
+  const latest = useRef(from);
+  latest.current = from;
+  const isWaiting =
+    can.profiles && !!from && from !== nameless && chat.profile(from, message?.chat).name === from;
+  useEffect(() => {
+    if (!isWaiting) return undefined;
+    const timer = setTimeout(() => giveUp(latest.current), nameWaitMs);
+    return () => clearTimeout(timer);
+  }, [isWaiting, nameless]);
+  return isWaiting;
+}
+
 /** Reads new messages to the user of a screen reader. */
 export function Announcer() {
   const [message, announce] = useState<ChatMessage>();
   useNews((x) => announce(x));
+  const isWaiting = useNameWait(message);
   return (
     <p class="unseen" aria-live="polite">
-      {message && (
+      {message && !isWaiting && (
         <Boundary of={message}>
           <Announcement message={message} />
         </Boundary>

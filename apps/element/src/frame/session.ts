@@ -7,6 +7,7 @@ import { useContext } from 'preact/hooks';
 import type { Dialogs } from '../parts/dialog';
 import type { Toasts } from '../parts/toast';
 import type { Store } from '../store';
+import type { FoundNames } from '../text/found_names';
 import type { Translate } from '../text/language';
 import type { Connection } from './connection';
 import type { Feature, Hooks } from './host';
@@ -54,6 +55,7 @@ export interface State extends Connection, Dialogs, Toasts {
   search: Store<{ text: string; within?: ChatId }>;
   /** The group whose members are on the screen. */
   shownGroup: Store<ChatId | undefined>;
+  foundNames: FoundNames;
   push?: WebPush;
 }
 

@@ -4,6 +4,7 @@ import type { ChatId } from '@jindou/client';
 import { createDialogs } from '../parts/dialog';
 import { createToasts } from '../parts/toast';
 import { Store } from '../store';
+import { FoundNames } from '../text/found_names';
 import type { Connection } from './connection';
 import type { State } from './session';
 
@@ -14,4 +15,5 @@ export const stateOf = (connection: Connection): State => ({
   ...createToasts(),
   search: new Store({ text: '' }),
   shownGroup: new Store<ChatId | undefined>(undefined),
+  foundNames: new FoundNames(),
 });

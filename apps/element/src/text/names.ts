@@ -4,7 +4,7 @@ import type { ChatId, Member } from '@jindou/client';
 import type { Session } from '../frame/session';
 import { oneLine } from './plain';
 
-export type Naming = Pick<Session, 't' | 'chat' | 'has'>;
+export type Naming = Pick<Session, 't' | 'chat' | 'has' | 'foundNames'>;
 
 /** Returns a text without the differences that a reader or a search should ignore. */
 export const folded = (text: string): string =>
@@ -15,9 +15,11 @@ export const folded = (text: string): string =>
 
 /** A user without a profile has the uid as the name. */
 export function shownName(
-  { t, chat, has }: Naming,
-  { uid, name }: Pick<Member, 'uid' | 'name'>,
+  { t, chat, has, foundNames }: Naming,
+  user: Pick<Member, 'uid' | 'name'>,
 ): string {
+  const { uid } = user;
+  const name = foundNames.of(user);
   if (name === uid && !has('uids')) return t(uid === chat.uid ? 'you' : 'unnamed');
   const shown = oneLine(name);
   const isReserved = [t('system'), t('you')].map(folded).includes(folded(shown));

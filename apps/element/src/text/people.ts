@@ -6,6 +6,8 @@ import { oneLine } from './plain';
 
 export interface Person extends Face {
   uid: string;
+  /** The title of the chat with this user, if it is not the name. */
+  title?: string;
 }
 
 /** Of the results of the host page's search, only these are shown. */
@@ -17,16 +19,24 @@ export function distinct(people: readonly Person[]): Person[] {
   return people.filter((x) => !seen.has(x.uid) && seen.add(x.uid));
 }
 
+/** The title of a chat also serves as the name of a peer who has none. */
+export function withTitle(peer: Person, title: string): Person {
+  return [peer.uid, title].includes(peer.name) ? { ...peer, name: title } : { ...peer, title };
+}
+
 /** The element shows a uid as `@uid`, so a user can type that. */
 export const typedUid = (text: string): string => text.trim().replace(/^@/, '');
 
 export function matching(people: readonly Person[], text: string): Person[] {
   const wanted = folded(typedUid(text));
-  return people.filter((x) => [x.name, x.uid].some((y) => folded(y).includes(wanted)));
+  return people.filter((x) =>
+    [x.name, x.uid, x.title].some((y) => y && folded(y).includes(wanted)),
+  );
 }
 
+/** A user can have several entries with different names, and each of them counts. */
 export const namedExactly = (people: readonly Person[], text: string): Person[] =>
-  people.filter((x) => folded(x.name) === folded(text));
+  distinct(people.filter((x) => [x.name, x.title].some((y) => y && folded(y) === folded(text))));
 
 /** Takes what the host page's search has returned, which can be anything. */
 export function peopleIn(found: unknown): Person[] {
