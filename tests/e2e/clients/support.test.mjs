@@ -128,6 +128,7 @@ it('starts with one command, and hands over at once without a model', async () =
   const visitor = await newVisitor();
   await visitor.say('Is anybody there?');
   await isHandedOver(visitor);
+  assert.doesNotMatch(node.output, /is not an option/);
 });
 
 it('streams an answer into the pop-up, and hands over to an inbox that names each visitor', async (t) => {
@@ -158,6 +159,8 @@ it('streams an answer into the pop-up, and hands over to an inbox that names eac
   await becomes(async () => (await rows()).length, 1); // The chat of the first test.
   await ann.click('Talk to a person');
   await ann.endsWith('I would like to talk to a person.', note);
+  const offersPerson = () => ann.page.locator('button[slot]').isVisible();
+  assert.equal(await offersPerson(), false);
   const chat = await ann.page.locator('jindou-chat').getAttribute('group');
   const [{ name }] = (await node.must('/channel/get', { channels: [group(chat)] })).channels;
   assert.match(name, /^[A-Z][a-z]+ [A-Z][a-z]+ \d+$/);
@@ -174,13 +177,14 @@ it('streams an answer into the pop-up, and hands over to an inbox that names eac
   await ann.page.locator('[part~=launcher]').click();
   await ann.say('Can I try a bike first?');
   await team.endsWith('Hello! What can I do for you?', 'Can I try a bike first?');
+  await becomes(offersPerson, false);
 
   await ann.shows('.conversation h2', 'Support');
   for (const sender of ['AI assistant', 'Support team'])
     await ann.shows('.conversation', sender);
   await ann.act('What can I do for you?', 'More');
   await ann.page.getByText('Copy the text').waitFor();
-  const shown = await ann.page.locator('jindou-chat').ariaSnapshot();
+  const shown = await ann.page.locator('[part~=panel]').ariaSnapshot();
   assert.match(shown, /What can I do for you/);
   assert.doesNotMatch(shown, /[0-9a-f]{32}|@|Report|Details|members/);
   await ann.page.keyboard.press('Escape');
