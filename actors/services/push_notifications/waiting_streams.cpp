@@ -15,7 +15,7 @@ std::size_t stream_wait_bytes_of(const arrival& x) {
   auto res = 768 + (2 * message.channel.id.size()) + message.from_uid.size()
              + message.streamed_as.size();
   for (const auto& uid : x.mentions)
-    res += sizeof uid + uid.size();
+    res += sizeof(std::string) + uid.size();
   return res;
 }
 

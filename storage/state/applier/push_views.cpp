@@ -187,7 +187,7 @@ push_facts push_facts_for(const push_question& x, served_replicas& replicas) {
 result<message_seq> nothing_unread_to(state& of, channel& in,
                                       const std::string& uid,
                                       listing_rules rules) {
-  const auto answered = answered_to(of, in, uid);
+  auto answered = answered_to(of, in, uid);
   if (!answered || !rules.since_join)
     return answered;
   const auto joined = joined_after(of, in.row.key, uid);
