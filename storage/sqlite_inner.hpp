@@ -17,6 +17,7 @@ struct connection::inner {
   sqlite3_stmt* begin_read = nullptr;
   sqlite3_stmt* begin_write = nullptr;
   sqlite3_stmt* commit = nullptr;
+  sqlite3_stmt* rollback = nullptr;
   /// While this statement is at its row, a commit keeps the read lock.
   sqlite3_stmt* read_lock = nullptr;
   std::vector<char> wal_buffer;
@@ -30,7 +31,7 @@ struct connection::inner {
   }
 
   ~inner() {
-    for (auto* x : {begin_read, begin_write, commit, read_lock})
+    for (auto* x : {begin_read, begin_write, commit, rollback, read_lock})
       sqlite3_finalize(x);
     sqlite3_close_v2(db); // statements that live on finish it
   }

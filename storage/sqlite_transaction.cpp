@@ -60,8 +60,9 @@ transaction::~transaction() {
     return;
   // SQLite recovers from an error only when the connection has no lock.
   db_->release_read_lock();
+  auto& x = *db_->inner_;
   if (db_->in_transaction())
-    std::ignore = static_cast<bool>(db_->run("ROLLBACK"));
+    std::ignore = static_cast<bool>(x.step(x.rollback, "ROLLBACK"));
 }
 
 result<void> transaction::commit() {
