@@ -81,6 +81,7 @@ private:
   connection db_;
   state_tables tables_;
   clean_channels clean_;
+  row_cache cached_rows_{0};
   start_report report_;
   std::map<group_id, replica_store> replicas_;
 };

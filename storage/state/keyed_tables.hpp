@@ -30,13 +30,10 @@ public:
   ///        the range has at least one fixed column.
   virtual result<void> scan(const row_range& x, const row_visitor& visit) = 0;
 
-  /// Returns the row with the key `x.start`. It may keep the result in memory.
-  virtual result<std::optional<row_values>> cached_values(const row_range& x) {
-    auto found = values(x, 1);
-    if (!found)
-      return found.error();
-    return found->empty() ? std::nullopt
-                          : std::optional{std::move(found->front())};
+  /// False only if no row of `control` describes a running erasure of a user.
+  /// It spares frequent reads the search for the erasure of their user.
+  virtual result<bool> may_have_erasures() {
+    return true;
   }
 
   /// Adds a row, or replaces the row with its key.
@@ -69,16 +66,6 @@ public:
     if (!done)
       return done.error();
     return res;
-  }
-
-  /// Like `find`, for a row that will soon be needed again.
-  template <class Row>
-  result<std::optional<Row>> find_cached(const auto&... key) {
-    auto found = cached_values(keyed::row_with<Row>(key...));
-    if (!found)
-      return found.error();
-    auto& row = *found;
-    return row ? std::optional{keyed::take_row<Row>(*row)} : std::nullopt;
   }
 
   /// True if the key of any row begins with `prefix`.

@@ -26,7 +26,7 @@ replica_store::replica_store(const replica_context& shared,
       damage_(shared.damage),
       group_(from.row.group),
       channels_(shared, mark_),
-      rows_(tables_.keyed(), mark_, shared.rows),
+      rows_(tables_.keyed(), mark_, &shared.rows),
       removal_(*this, shared.damage),
       dedupe_(ring_, mark_.rep),
       sealed_applied_(mark_.applied) {
@@ -90,7 +90,7 @@ void replica_store::begin_fold() {
 
 state_change replica_store::next_fold_step() {
   JINDOU_ASSERT(!cut_under_way_);
-  auto res = fold().next_step();
+  auto res = channels_.next_compaction_step();
   res.group = group_;
   return res;
 }

@@ -67,6 +67,11 @@ public:
   /// Returns the last message that `uid` sent to a channel.
   virtual result<last_sent> last_of(channel& x, std::string_view uid) = 0;
 
+  /// Returns the sender of a message if that needs no read, and else nothing.
+  virtual std::string_view recent_sender(channel& /*of*/, message_seq /*seq*/) {
+    return {};
+  }
+
   /// Forgets which message `uid` sent last to a channel.
   /// Shape: the group has feature level 2, and the channel has had a message.
   virtual void drop_sender(channel& x, std::string_view uid) = 0;

@@ -37,7 +37,7 @@ std::size_t state_store::put(const replica_start& x) {
   auto i = static_cast<std::size_t>(std::ranges::find(all_, owner.get())
                                     - all_.begin());
   owner = std::make_unique<replica_store>(
-    replica_context{tables_, clean_, damage_.get(), &rows_}, x, dedupe_, salt_);
+    replica_context{tables_, clean_, damage_.get(), rows_}, x, dedupe_, salt_);
   all_.resize(replicas_.size());
   all_[i] = owner.get();
   return i;

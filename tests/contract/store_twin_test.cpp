@@ -98,6 +98,10 @@ TEST(store_twin_test, tables_equal_their_twin_with_a_small_duplicate_window) {
              64 << 20);
 }
 
+TEST(store_twin_test, tables_equal_their_twin_when_memory_keeps_little) {
+  run_random(std::random_device{}(), {}, 32 << 10);
+}
+
 TEST(store_twin_test, tables_equal_their_twin_when_memory_keeps_nothing) {
   run_random(std::random_device{}(), {}, 0);
 }

@@ -17,7 +17,7 @@ jindou::result<T> read_marked_chat(served_replicas& all, const std::string& uid,
   const auto own = all.of_owner(data_owner::user(uid));
   if (!own)
     return own.error();
-  const auto row = all[*own].rows().find_cached<conversation_row>(uid, channel);
+  const auto row = all[*own].rows().find<conversation_row>(uid, channel);
   if (!row)
     return all.failed(*own, row.error());
   const auto other = all.of_owner(data_owner::channel(channel));
@@ -36,7 +36,7 @@ jindou::result<bool> hides_read_marks(served_replicas& all,
     return own.error();
   if (all[*own].mark().feature_level < fourth_feature_level)
     return false;
-  const auto row = all[*own].rows().find_cached<keyed::privacy_row>(uid);
+  const auto row = all[*own].rows().find<keyed::privacy_row>(uid);
   if (!row)
     return all.failed(*own, row.error());
   return row->value_or(keyed::privacy_row{}).hide_read_marks;

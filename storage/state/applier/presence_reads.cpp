@@ -76,16 +76,14 @@ result<void> add_presence_times(const presence_question& x, state& of,
   if (!seen)
     return seen.error();
   to.offline_s = *seen ? (*seen)->offline_s : 0;
-  const auto key = erasure_key(x.uid);
-  const auto running
-    = control_values_with(of.rows(), std::string{running_erasure_prefix} + key);
+  const auto running = has_running_erasure(of.rows(), x.uid);
   if (!running)
     return running.error();
-  const auto finished
-    = control_value(of.rows(), std::string{finished_erasure_prefix} + key);
+  const auto finished = control_value(
+    of.rows(), std::string{finished_erasure_prefix} + erasure_key(x.uid));
   if (!finished)
     return finished.error();
-  if (!running->empty())
+  if (*running)
     to.erased_s = INT64_MAX;
   else if (*finished)
     to.erased_s = static_cast<std::int64_t>(

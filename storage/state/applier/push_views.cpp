@@ -49,7 +49,7 @@ result<bool> has_erasure(state& of, std::string_view prefix,
 /// A uid can be used again after its erasure. Its new user then has a row of
 /// changes, which each registration writes and only an erasure deletes.
 result<bool> is_erased_receiver(state& of, const std::string& uid) {
-  auto running = has_erasure(of, running_erasure_prefix, uid);
+  auto running = has_running_erasure(of.rows(), uid);
   if (!running || *running)
     return running;
   const auto changes = of.rows().find<keyed::push_changes_row>(uid);

@@ -4,6 +4,7 @@
 #include "storage/schema/columns.hpp"
 
 #include <algorithm>
+#include <array>
 
 namespace jindou::storage {
 
@@ -11,6 +12,10 @@ namespace {
 
 cached_channel& cached(channel& x) {
   return static_cast<cached_channel&>(x);
+}
+
+std::array<value, 2> cached_key(std::int64_t number, std::string_view text) {
+  return {number, std::string{text}};
 }
 
 sender_notes& notes_of(cached_channel& x) {
@@ -35,7 +40,13 @@ result<channel*> channel_overlay::find(std::uint8_t type, std::string_view id) {
     cache_.used(*x);
     return x;
   }
-  return take(shared_.tables.channel(mark_.rep, type, id));
+  const auto key = cached_key(type, id);
+  if (shared_.rows.find(missing_, key, {}) != row_cache::outcome::unknown)
+    return nullptr;
+  auto res = take(shared_.tables.channel(mark_.rep, type, id));
+  if (res && *res == nullptr)
+    shared_.rows.add(missing_, key, {});
+  return res;
 }
 
 result<channel*> channel_overlay::find(chan_t chan_no) {
@@ -69,6 +80,7 @@ result<channel*> channel_overlay::take(result<std::optional<channel_row>> row) {
 }
 
 channel* channel_overlay::make(const channel_key& key, std::uint64_t time) {
+  shared_.rows.forget(missing_, cached_key(key.type, key.id));
   channel_row row;
   row.chan_no = mark_.next_chan++;
   row.key = key;
@@ -124,7 +136,7 @@ result<last_sent> channel_overlay::last_of(channel& x, std::string_view uid) {
   if (c.senders)
     if (auto* note = c.senders->find(uid))
       return *note == dropped_sender ? last_sent{} : *note;
-  auto row = shared_.tables.last_of(mark_.rep, c.row.chan_no, uid);
+  auto row = stored_sender(c.row.chan_no, uid);
   if (!row)
     return row.error();
   if (*row)

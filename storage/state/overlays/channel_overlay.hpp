@@ -3,13 +3,12 @@
 #include "storage/start/damage_list.hpp"
 #include "storage/state/checkpoints/journal.hpp"
 #include "storage/state/checkpoints/journal_compaction.hpp"
+#include "storage/state/overlays/row_cache.hpp"
 #include "storage/state/state_tables.hpp"
 
 #include <vector>
 
 namespace jindou::storage {
-
-class row_cache;
 
 /// The objects that all replicas of one applier share.
 struct replica_context {
@@ -17,8 +16,7 @@ struct replica_context {
   clean_channels& clean;
   /// The list to which corrupt rows are reported. May be null.
   damage_list* damage;
-  /// May be null.
-  row_cache* rows = nullptr;
+  row_cache& rows;
 };
 
 /// Gives access to the current channels of one replica, by combining the data
@@ -43,6 +41,7 @@ public:
               std::string_view sender) override;
   result<last_sent> last_of(channel& x, std::string_view uid) override;
   void drop_sender(channel& x, std::string_view uid) override;
+  std::string_view recent_sender(channel& x, message_seq seq) override;
 
   /// Adds the keys of this replica's channels to `to`.
   result<void> add_names(first_names& to);
@@ -66,6 +65,9 @@ public:
 
   void seal(state_change& to);
   void done();
+
+  /// Seals the next step of the active journal compaction.
+  state_change next_compaction_step();
 
   /// Returns the number of channel rows changed since the last state
   /// checkpoint.
@@ -95,6 +97,8 @@ private:
   void seal_journal(state_change& to);
   void seal_senders(cached_channel& of, journal& into, state_change& to) const;
   result<channel*> take(result<std::optional<channel_row>> row);
+  result<std::optional<last_sent>> stored_sender(chan_t chan_no,
+                                                 std::string_view uid);
   result<message_seq> last_unnoted(cached_channel& x);
 
   replica_context shared_;
@@ -102,6 +106,10 @@ private:
   /// See `state_tables::unnoted_to`.
   position unnoted_to_ = 0;
   channel_cache cache_;
+  // In `shared_.rows`: the keys without a channel, such as those of most users,
+  // and the rows of the table `sender`.
+  row_cache::table_number missing_ = shared_.rows.new_table();
+  row_cache::table_number senders_ = shared_.rows.new_table();
   journal_compaction compaction_;
   // The channels whose rows the next state checkpoint must write.
   std::vector<chan_t> touched_;

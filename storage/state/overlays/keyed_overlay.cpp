@@ -2,6 +2,8 @@
 
 #include "messages/basics/assert.hpp"
 #include "messages/raft/feature_level.hpp"
+#include "messages/users/erasure_job.hpp"
+#include "storage/state/formats/rows.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -99,6 +101,87 @@ bool keyed_overlay::has_table(const keyed::declaration& x) const {
 }
 
 result<void> keyed_overlay::scan(const row_range& x, const row_visitor& visit) {
+  if (cache_ != nullptr && x.fixed != 0 && has_table(*x.of)) {
+    const auto served = scan_cached(x, visit);
+    if (served && *served)
+      return {};
+    // The corrupt page may hold only rows of the prefix that `x` does not need.
+    if (!served && !is_malformed_page(served.error()))
+      return served.error();
+  }
+  return scan_uncached(x, visit);
+}
+
+/// Returns false, and visits nothing, if the rows of the range's prefix are too
+/// large for the cache.
+result<bool> keyed_overlay::scan_cached(const row_range& x,
+                                        const row_visitor& visit) {
+  auto& in = cached_[x.of->id];
+  if (in.number == 0)
+    in.number = cache_->new_table();
+  const row_visitor select = [&x, &visit](row_values& row) {
+    const auto is_before = x.start.size() > x.fixed && row < x.start;
+    return is_before || !x.selects(row) || visit(row);
+  };
+  const auto prefix = x.prefix();
+  if (const auto found = cache_->find(in.number, prefix, select);
+      found != row_cache::outcome::unknown)
+    return found == row_cache::outcome::visited;
+  std::vector<row_values> rows;
+  std::size_t bytes = 0;
+  const row_range all{x.of, {prefix.begin(), prefix.end()}, x.fixed};
+  const auto done = scan_uncached(all, [&](row_values& row) {
+    bytes += row_cache::bytes_of(row, x.fixed);
+    rows.push_back(std::move(row));
+    return bytes <= row_cache::rows_bytes_max;
+  });
+  if (!done)
+    return done.error();
+  in.prefix_sizes |= 1U << x.fixed;
+  cache_->add(in.number, prefix, rows);
+  if (bytes > row_cache::rows_bytes_max)
+    return false;
+  for (auto& row : rows)
+    if (!select(row))
+      break;
+  return true;
+}
+
+/// `now` has the new row with that key, or nothing if the row is deleted.
+void keyed_overlay::update_cache(const keyed::description& of,
+                                 row_cache::key_values key,
+                                 row_cache::row_list now) {
+  if (of.id == table::control)
+    has_erasures_.reset();
+  const auto in = cached_.find(of.id);
+  if (in == cached_.end())
+    return;
+  if (key.size() < of.key_columns) {
+    cached_.erase(in); // The cache cannot list the keys with a prefix.
+    return;
+  }
+  const auto [number, sizes] = in->second;
+  if ((sizes & (1U << key.size())) != 0)
+    cache_->update(number, key, now);
+  for (std::size_t n = 1; n < key.size(); ++n)
+    if ((sizes & (1U << n)) != 0)
+      cache_->forget(number, key.first(n));
+}
+
+result<bool> keyed_overlay::may_have_erasures() {
+  if (cache_ != nullptr && !has_erasures_) {
+    const auto first
+      = list(rows_with<control_row>().from(running_erasure_prefix), 1);
+    if (!first)
+      return first.error();
+    has_erasures_ = !first->empty()
+                    && first->front().name.starts_with(running_erasure_prefix);
+  }
+  return has_erasures_.value_or(true);
+}
+
+result<void> keyed_overlay::scan_uncached(const row_range& x,
+                                          const row_visitor& visit) {
   const auto is_on_disk = has_table(*x.of);
   const auto changed = changed_.find(x.of->id);
   if (changed == changed_.end())
@@ -115,23 +198,6 @@ result<void> keyed_overlay::scan(const row_range& x, const row_visitor& visit) {
   return {};
 }
 
-result<std::optional<row_values>>
-keyed_overlay::cached_values(const row_range& x) {
-  if (cache_ == nullptr)
-    return keyed_tables::cached_values(x);
-  auto& number = cached_[x.of->id];
-  if (number == 0)
-    number = cache_->new_table();
-  if (row_cache::known_row known; cache_->find(number, x.start, known))
-    return known;
-  auto res = keyed_tables::cached_values(x);
-  if (!res)
-    return res;
-  const auto& row = *res;
-  cache_->add(number, x.start, row ? &*row : nullptr);
-  return res;
-}
-
 keyed_overlay::changed_table&
 keyed_overlay::changes_of(const keyed::description& x) {
   JINDOU_ASSERT(has_table(x));
@@ -145,8 +211,7 @@ void keyed_overlay::put_values(const keyed::description& into, row_values row) {
     open_bytes_ += std::get<byte_vector>(row.back()).size();
   const auto key = std::span{row}.first(into.key_columns);
   const row_values own_key{key.begin(), key.end()};
-  if (const auto cached = cached_.find(into.id); cached != cached_.end())
-    cache_->update(cached->second, key, &row);
+  update_cache(into, key, {&row, 1});
   changes_of(into).set(own_key, std::move(row));
 }
 
@@ -159,13 +224,9 @@ void keyed_overlay::drop_values(const keyed::description& from,
   });
   in.forget(first, last);
   in.set(prefix, std::nullopt);
-  if (prefix.size() < from.key_columns) {
+  if (prefix.size() < from.key_columns)
     in.has_dropped_prefix = true;
-    cached_.erase(from.id);
-  } else if (const auto cached = cached_.find(from.id);
-             cached != cached_.end()) {
-    cache_->update(cached->second, prefix, nullptr);
-  }
+  update_cache(from, prefix, {});
 }
 
 result<std::vector<revision_key>>

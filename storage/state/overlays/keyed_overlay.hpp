@@ -7,7 +7,9 @@
 #include "storage/state_change.hpp"
 
 #include <cstddef>
+#include <cstdint>
 #include <map>
+#include <optional>
 #include <vector>
 
 namespace jindou::storage {
@@ -26,7 +28,7 @@ public:
   }
 
   result<void> scan(const row_range& x, const row_visitor& visit) override;
-  result<std::optional<row_values>> cached_values(const row_range& x) override;
+  result<bool> may_have_erasures() override;
   void put_values(const keyed::description& into, row_values row) override;
   void drop_values(const keyed::description& from, row_values prefix) override;
   result<std::vector<revision_key>> revisions(const revision_range& x) override;
@@ -51,6 +53,16 @@ private:
     bool has_dropped_prefix = false;
   };
 
+  struct cached_table {
+    row_cache::table_number number = 0;
+    /// Bit `n` is set if the cache can have prefixes of `n` columns.
+    std::uint32_t prefix_sizes = 0;
+  };
+
+  result<void> scan_uncached(const row_range& x, const row_visitor& visit);
+  result<bool> scan_cached(const row_range& x, const row_visitor& visit);
+  void update_cache(const keyed::description& of, row_cache::key_values key,
+                    row_cache::row_list now);
   bool has_table(const keyed::declaration& x) const;
   changed_table& changes_of(const keyed::description& x);
 
@@ -58,7 +70,8 @@ private:
   const cut_row& mark_;
   row_cache* cache_;
   /// Only the tables that can have rows in the cache.
-  std::map<table, row_cache::table_number> cached_;
+  std::map<table, cached_table> cached_;
+  std::optional<bool> has_erasures_;
   /// Only the tables that have changes.
   std::map<table, changed_table> changed_;
   std::size_t open_bytes_ = 0;

@@ -14,6 +14,13 @@ namespace {
 
 using keyed::value;
 
+/// An entry can be in one of this many places. With at most half of all places
+/// in use, fewer than one entry in a hundred finds them full.
+constexpr std::size_t places_per_hash = 8;
+
+/// What the allocator adds to a block, on average.
+constexpr std::size_t cached_block_overhead = 16;
+
 /// Writes the type, and then a number, or a size and the bytes.
 void append_cached(byte_vector& to, const value& x) {
   to.push_back(static_cast<std::byte>(x.index()));
@@ -40,67 +47,129 @@ value read_cached(byte_span from, std::size_t& at) {
 } // namespace
 
 row_cache::row_cache(std::size_t bytes_max)
-    : pairs_(1 + (bytes_max / (2 * (entry_bytes_max + sizeof(byte_vector))))) {
+    : bytes_max_(bytes_max), entries_(places_per_hash) {
   // nop
 }
 
-std::span<byte_vector> row_cache::places_of(table_number in, key_values key) {
-  key_.clear();
-  append_varint(key_, in);
-  for (const auto& x : key)
-    append_cached(key_, x);
-  entries_.resize(2 * pairs_);
-  const auto pair = std::hash<std::string_view>{}(as_text(key_)) % pairs_;
-  return std::span{entries_}.subspan(2 * pair, 2);
+std::size_t row_cache::bytes_of(const row_values& row,
+                                std::size_t prefix_size) {
+  std::size_t res = 1;
+  for (const auto& x : std::span{row}.subspan(prefix_size)) {
+    res += 4; // the type, and a typical number or size
+    if (const auto* text = std::get_if<std::string>(&x))
+      res += text->size();
+    else if (const auto* blob = std::get_if<byte_vector>(&x))
+      res += blob->size();
+  }
+  return res;
 }
 
-byte_vector* row_cache::entry_of(table_number in, key_values key) {
-  for (auto& x : places_of(in, key))
-    if (as_text(x).starts_with(as_text(key_)))
+std::span<row_cache::entry> row_cache::places_of(std::uint32_t hash) {
+  const auto first = (hash * places_per_hash) & (entries_.size() - 1);
+  return std::span{entries_}.subspan(first, places_per_hash);
+}
+
+row_cache::entry* row_cache::entry_of(table_number in, key_values prefix) {
+  key_.clear();
+  append_varint(key_, in);
+  append_varint(key_, prefix.size());
+  for (const auto& x : prefix)
+    append_cached(key_, x);
+  const auto key = as_text(key_);
+  hash_ = static_cast<std::uint32_t>(std::hash<std::string_view>{}(key));
+  for (auto& x : places_of(hash_))
+    if (x.hash == hash_
+        && as_text(byte_span{x.bytes.get(), x.size}).starts_with(key))
       return &x;
   return nullptr;
 }
 
-void row_cache::write(byte_vector& entry, key_values key,
-                      const keyed::row_values* row) {
-  key_.push_back(static_cast<std::byte>(row != nullptr));
-  for (auto i = key.size(); row != nullptr && i < row->size(); ++i)
-    append_cached(key_, (*row)[i]);
-  if (key_.size() <= entry_bytes_max)
-    entry = key_;
-  else
-    entry.clear();
+row_cache::entry& row_cache::place_for(std::uint32_t hash) {
+  const auto places = places_of(hash);
+  const auto free = std::ranges::find(places, 0U, &entry::size);
+  return free != places.end() ? *free : places[victim_++ % places.size()];
 }
 
-bool row_cache::find(table_number in, key_values key, known_row& to) {
-  const auto* entry = entry_of(in, key);
-  if (entry == nullptr)
-    return false;
+void row_cache::clear(entry& x) {
+  if (x.size == 0)
+    return;
+  heap_bytes_ -= x.size + cached_block_overhead;
+  --used_;
+  x = {};
+}
+
+void row_cache::grow() {
+  auto old = std::exchange(entries_, std::vector<entry>(2 * entries_.size()));
+  for (auto& x : old)
+    if (x.size != 0)
+      place_for(x.hash) = std::move(x);
+}
+
+/// Shape: `key_` and `hash_` are those of `prefix`.
+void row_cache::write(entry& to, key_values prefix, row_list rows) {
+  std::size_t size = 0;
+  for (const auto& row : rows)
+    size += bytes_of(row, prefix.size());
+  const auto too_large = size > rows_bytes_max;
+  key_.push_back(static_cast<std::byte>(too_large));
+  for (const auto& row : too_large ? row_list{} : rows) {
+    append_varint(key_, row.size());
+    for (const auto& x : std::span{row}.subspan(prefix.size()))
+      append_cached(key_, x);
+  }
+  if (to.size != key_.size()) {
+    clear(to);
+    to.size = static_cast<std::uint32_t>(key_.size());
+    // NOLINTNEXTLINE(*-avoid-c-arrays)
+    to.bytes = std::make_unique_for_overwrite<std::byte[]>(to.size);
+    heap_bytes_ += to.size + cached_block_overhead;
+    ++used_;
+  }
+  to.hash = hash_;
+  std::ranges::copy(key_, to.bytes.get());
+  while (used_ != 0 && bytes() > bytes_max_)
+    clear(entries_[victim_++ & (entries_.size() - 1)]);
+}
+
+row_cache::outcome row_cache::find(table_number in, key_values prefix,
+                                   const row_visitor& visit) {
+  const auto* found = entry_of(in, prefix);
+  if (found == nullptr)
+    return outcome::unknown;
+  const byte_span from{found->bytes.get(), found->size};
   auto at = key_.size();
-  to.reset();
-  if ((*entry)[at++] == std::byte{0})
-    return true;
-  auto& row = to.emplace();
-  row.reserve(key.size() + ((entry->size() - at) / 2));
-  row.assign(key.begin(), key.end());
-  while (at < entry->size())
-    row.push_back(read_cached(*entry, at));
-  return true;
+  if (from[at++] != std::byte{0})
+    return outcome::too_large;
+  row_values row;
+  for (auto wanted = true; wanted && at < from.size(); wanted = visit(row)) {
+    std::uint64_t columns = 0;
+    read_varint(from, at, columns);
+    row.reserve(columns);
+    row.assign(prefix.begin(), prefix.end());
+    while (row.size() < columns)
+      row.push_back(read_cached(from, at));
+  }
+  return outcome::visited;
 }
 
-void row_cache::add(table_number in, key_values key,
-                    const keyed::row_values* row) {
-  if (auto* entry = entry_of(in, key))
-    return write(*entry, key, row);
-  const auto places = places_of(in, key);
-  places[0].swap(places[1]);
-  write(places[0], key, row);
+void row_cache::add(table_number in, key_values prefix, row_list rows) {
+  // A typical entry has three times the size of its place.
+  if (2 * used_ >= entries_.size()
+      && 2 * entries_.size() * sizeof(entry) <= bytes_max_ / 4)
+    grow();
+  auto* known = entry_of(in, prefix);
+  write(known != nullptr ? *known : place_for(hash_), prefix, rows);
 }
 
-void row_cache::update(table_number in, key_values key,
-                       const keyed::row_values* row) {
-  if (auto* entry = entry_of(in, key))
-    write(*entry, key, row);
+void row_cache::update(table_number in, key_values prefix, row_list rows) {
+  if (auto* known = entry_of(in, prefix))
+    write(*known, prefix, rows);
+}
+
+void row_cache::forget(table_number in, key_values prefix) {
+  auto* known = entry_of(in, prefix);
+  if (known != nullptr && known->bytes[key_.size()] == std::byte{0})
+    clear(*known);
 }
 
 } // namespace jindou::storage

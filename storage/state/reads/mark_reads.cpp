@@ -77,7 +77,10 @@ public:
       return last > after ? add_writers_since(after, to) : result<void>{};
     for (auto seq = after + 1; seq <= last; ++seq) {
       const auto [known, is_new] = senders_.try_emplace(seq);
-      auto rec = is_new ? facts_record(in_, of_, seq) : byte_vector{};
+      if (is_new)
+        known->second = in_.channels().recent_sender(of_, seq);
+      auto rec = is_new && known->second.empty() ? facts_record(in_, of_, seq)
+                                                 : byte_vector{};
       if (!rec)
         return rec.error();
       if (const auto x = command::decode_append(*rec))
@@ -146,8 +149,8 @@ result<bool> is_reader(state& in, const channel_key& key, const channel* found,
                        const std::string& uid) {
   if (found == nullptr || !needs_reader_facts(key, uid))
     return may_read(key, uid);
-  const auto row = in.rows().find_cached<member_row>(
-    found->row.chan_no, command::list::subscriber, uid);
+  const auto row = in.rows().find<member_row>(found->row.chan_no,
+                                              command::list::subscriber, uid);
   if (!row)
     return row.error();
   return may_read(key, uid, {.subscribed = row->has_value()});
@@ -171,7 +174,7 @@ message_seq last_markable(const channel& x) {
 
 result<receipt> receipt_of(state& in, const channel_key& channel,
                            const std::string& uid) {
-  auto row = in.rows().find_cached<keyed::receipt_row>(channel, uid);
+  auto row = in.rows().find<keyed::receipt_row>(channel, uid);
   if (!row)
     return row.error();
   const auto& x = *row;

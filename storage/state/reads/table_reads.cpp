@@ -1,5 +1,7 @@
 #include "storage/state/reads/table_reads.hpp"
 
+#include "messages/users/erasure_job.hpp"
+
 #include <utility>
 
 namespace jindou::storage {
@@ -72,6 +74,17 @@ control_values_with(keyed_tables& in, std::string_view prefix) {
   if (auto done = in.scan(rows_with<control_row>().from(prefix), add); !done)
     return done.error();
   return res;
+}
+
+result<bool> has_running_erasure(keyed_tables& in, std::string_view uid) {
+  auto any = in.may_have_erasures();
+  if (!any || !*any)
+    return any;
+  const auto own = control_values_with(in, std::string{running_erasure_prefix}
+                                             + erasure_key(uid));
+  if (!own)
+    return own.error();
+  return !own->empty();
 }
 
 void put_control(keyed_tables& in, std::string_view name, std::string_view x) {

@@ -47,4 +47,7 @@ control_values_with(keyed_tables& in, std::string_view prefix);
 
 void put_control(keyed_tables& in, std::string_view name, std::string_view x);
 
+/// Shape: `in` belongs to the group of that user.
+result<bool> has_running_erasure(keyed_tables& in, std::string_view uid);
+
 } // namespace jindou::storage

@@ -53,7 +53,7 @@ result<void> mark_rules::raise(const command::receipt_mark& x) {
 result<void> mark_rules::raise(const command::conversation_mark& x) {
   if (x.uid.empty() || x.channel.id.empty())
     return {};
-  auto found = state_.rows().find_cached<conversation_row>(x.uid, x.channel);
+  auto found = state_.rows().find<conversation_row>(x.uid, x.channel);
   if (!found)
     return found.error();
   auto& row = *found;

@@ -4,64 +4,98 @@
 
 #include <cstdint>
 #include <string>
+#include <vector>
 
 namespace jindou::storage {
 
 namespace {
 
 struct row_cache_test : testing::Test {
-  static keyed::row_values row_of(std::string name, std::int64_t number) {
-    return {std::move(name), number, byte_vector(2, std::byte{7})};
+  static constexpr std::size_t bytes_max = 64 << 10;
+
+  static std::vector<row_values> rows_of(const std::string& name,
+                                         const std::vector<int>& numbers) {
+    std::vector<row_values> res;
+    res.reserve(numbers.size());
+    for (const auto x : numbers)
+      res.push_back({name, std::int64_t{x}, byte_vector(2, std::byte{7})});
+    return res;
   }
 
-  void add(const keyed::row_values& row) {
-    cache.add(table, std::span{row}.first(1), &row);
+  void add(const std::string& name, const std::vector<int>& numbers) {
+    cache.add(table, row_values{name}, rows_of(name, numbers));
   }
 
-  /// Returns the number in a row, "none" or "unknown".
+  /// Returns the numbers in the rows, "?" or "large".
   std::string find(const std::string& name) {
-    row_cache::known_row row;
-    if (!cache.find(table, keyed::row_values{name}, row))
-      return "unknown";
-    if (!row)
-      return "none";
-    const auto number = std::get<std::int64_t>(row->at(1));
-    EXPECT_EQ(*row, row_of(name, number));
-    return std::to_string(number);
+    std::string res;
+    const auto found = cache.find(table, row_values{name}, [&](auto& row) {
+      const auto number = static_cast<int>(std::get<std::int64_t>(row.at(1)));
+      EXPECT_EQ(row, rows_of(name, {number})[0]);
+      res += std::to_string(number);
+      row.clear();
+      return number != 0;
+    });
+    if (found == row_cache::outcome::visited)
+      return "(" + res + ")";
+    return found == row_cache::outcome::unknown ? "?" : "large";
   }
 
-  /// It has room for two rows.
-  row_cache cache{0};
+  row_cache cache{bytes_max};
   row_cache::table_number table = cache.new_table();
 };
 
 } // namespace
 
-TEST_F(row_cache_test, keeps_the_newest_rows) {
-  add(row_of("a", 1));
-  add(row_of("ab", -2));
-  EXPECT_EQ(find("a") + find("ab") + find(""), "1-2unknown");
-  add(row_of("c", 3));
-  EXPECT_EQ(find("a") + find("ab") + find("c"), "unknown-23");
+TEST_F(row_cache_test, keeps_the_rows_of_a_prefix_or_that_it_has_none) {
+  add("a", {-1, 2});
+  add("ab", {});
+  EXPECT_EQ(find("a") + find("ab") + find(""), "(-12)()?");
   table = cache.new_table();
-  EXPECT_EQ(find("c"), "unknown");
+  EXPECT_EQ(find("a"), "?");
+}
+
+TEST_F(row_cache_test, ends_a_visit_when_the_visitor_has_enough) {
+  add("a", {-1, 0, 1});
+  EXPECT_EQ(find("a"), "(-10)");
+}
+
+TEST_F(row_cache_test, does_not_take_a_whole_key_for_its_prefix) {
+  cache.add(table, row_values{"a", std::int64_t{1}}, rows_of("a", {1}));
+  EXPECT_EQ(find("a"), "?");
 }
 
 TEST_F(row_cache_test, follows_the_changes_of_the_rows_that_it_knows) {
-  add(row_of("a", 1));
-  for (const auto& row : {row_of("a", 2), row_of("b", 2)})
-    cache.update(table, std::span{row}.first(1), &row);
-  EXPECT_EQ(find("a") + find("b"), "2unknown");
-  cache.update(table, keyed::row_values{"a"}, nullptr);
-  EXPECT_EQ(find("a"), "none");
+  add("a", {1});
+  for (const auto* name : {"a", "b"})
+    cache.update(table, row_values{name}, rows_of(name, {200}));
+  EXPECT_EQ(find("a") + find("b"), "(200)?");
+  cache.forget(table, row_values{"a"});
+  EXPECT_EQ(find("a"), "?");
 }
 
-TEST_F(row_cache_test, forgets_a_row_that_becomes_too_large) {
-  add(row_of("a", 1));
-  auto row = row_of("a", 2);
-  row.back() = byte_vector(1'000);
-  cache.update(table, std::span{row}.first(1), &row);
-  EXPECT_EQ(find("a"), "unknown");
+TEST_F(row_cache_test, remembers_only_that_a_long_list_is_too_large) {
+  add("a", std::vector<int>(1'000, 1));
+  cache.forget(table, row_values{"a"});
+  EXPECT_EQ(find("a"), "large");
+  EXPECT_LT(cache.bytes(), 256U);
+}
+
+TEST_F(row_cache_test, loses_few_entries_while_it_has_room) {
+  auto known = 0;
+  for (auto i = 1; i <= 500; ++i)
+    add(std::to_string(i), {i});
+  for (auto i = 1; i <= 500; ++i)
+    known += find(std::to_string(i)) == "(" + std::to_string(i) + ")" ? 1 : 0;
+  EXPECT_GE(known, 480);
+}
+
+TEST_F(row_cache_test, stays_within_its_memory) {
+  for (auto i = 0; i < 20'000; ++i) {
+    add(std::to_string(i), std::vector<int>(i < 10'000 ? 0 : i % 100, 1));
+    ASSERT_LE(cache.bytes(), bytes_max);
+  }
+  EXPECT_GT(cache.bytes(), bytes_max * 9 / 10);
 }
 
 } // namespace jindou::storage

@@ -221,6 +221,7 @@ TEST_F(revision_erasure_test, loses_only_the_message_of_a_corrupt_revision) {
   run(edit(3, "<e3>"));
   node.compact();
   node.sql("UPDATE revision SET rec = x'00' WHERE seq = 2");
+  ASSERT_EQ(node.open(), ""); // The cache still has the intact row.
   EXPECT_EQ(page(), "1 3v1 ");
   EXPECT_EQ(read({.channel = a, .limit = 9}).missing,
             std::vector<message_seq>{2});
