@@ -38,6 +38,8 @@ public:
   std::atomic<std::int64_t> search_erased_to_ms{INT64_MAX};
   /// The last log index that the applier has applied since the start, by group.
   std::array<std::atomic<std::uint64_t>, limits::slots + 1> applied{};
+  /// The last of these entries that was no routine change, by group.
+  std::array<std::atomic<std::uint64_t>, limits::slots + 1> awaited{};
   /// The index up to which these entries have trimmed the log, by group.
   std::array<std::atomic<std::uint64_t>, limits::slots + 1> trimmed{};
 

@@ -16,7 +16,7 @@ void erasure_horizon::observe(std::int64_t now_ms, const replicas& all) {
     return;
   candidate_ms_ = now_ms;
   saved_ = false;
-  aim_at(&replica_progress::applied, all);
+  aim_at(&replica_progress::awaited, all);
   advance(all);
 }
 
@@ -62,9 +62,9 @@ result<erasure_horizon::replicas> read_progress(connection& db,
     auto group = static_cast<group_id>(rows.integer(0));
     cut_row saved;
     saved.hidden_at = index_in(2);
-    if (group < health.applied.size() && !health.damaged(group))
+    if (group < health.awaited.size() && !health.damaged(group))
       res[group]
-        = {health.applied[group], index_in(1),
+        = {health.awaited[group], index_in(1),
            std::max(saved.trim_goal(), index_in(4)), index_in(3), index_in(4)};
   });
   if (!done)

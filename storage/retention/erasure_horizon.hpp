@@ -13,8 +13,8 @@ namespace jindou::storage {
 
 /// How far one replica of this node has got. All values are log indexes.
 struct replica_progress {
-  /// The last entry that is applied in memory.
-  raft::log_index applied = 0;
+  /// The last entry that is applied in memory and may have removed something.
+  raft::log_index awaited = 0;
   /// The last entry that a state checkpoint on disk covers. The following two
   /// values are from that checkpoint.
   raft::log_index saved = 0;

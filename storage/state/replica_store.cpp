@@ -2,18 +2,27 @@
 
 #include "messages/basics/assert.hpp"
 #include "messages/basics/mutant.hpp"
+#include "messages/log/commands/command.hpp"
 #include "storage/schema/columns.hpp"
-#include "storage/state/formats/deletion_mark.hpp"
 
 #include <algorithm>
+#include <array>
+#include <utility>
 
 namespace jindou::storage {
 
 namespace {
 
-bool is_deletion_mark(const row_put& x) {
-  return x.into == table::control
-         && std::get<std::string>(x.columns[1]) == deletion_mark_name;
+/// The commands of everyday chat. They remove nothing, unless their rule asks
+/// for a trim of the log or moves the deletion mark.
+bool is_routine(const record::head& head) {
+  using enum command::op;
+  constexpr std::array all{
+    append_message,    marks_put,          reaction_put,    conversation_put,
+    conversation_read, conversations_open, contacts_charge, pending_put,
+    pending_drop,      control_put,        table_put};
+  return head.kind == record::kind::command
+         && std::ranges::find(all, command::op{head.op}) != all.end();
 }
 
 } // namespace
@@ -53,6 +62,13 @@ result<void> replica_store::load() {
 
 // -- cuts and folds -----------------------------------------------------------
 
+void replica_store::note_applied(const record::head& head) {
+  const auto trims
+    = std::exchange(hidden_at_, mark_.hidden_at) != mark_.hidden_at;
+  if (trims || rows_.has_open_deletion_mark() || !is_routine(head))
+    last_awaited_ = head.index;
+}
+
 std::size_t replica_store::open_rows() const {
   return channels_.open() + rows_.open() + removal_.open();
 }
@@ -67,8 +83,6 @@ state_change replica_store::seal() {
   ++mark_.cut_no;
   channels_.seal(res);
   rows_.seal(res);
-  // The rows that such an entry has dropped or replaced must leave both files.
-  res.erases = res.erases || std::ranges::any_of(res.puts, is_deletion_mark);
   removal_.seal(res);
   seal_log_blocks(res);
   dedupe_.seal(res);

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "messages/log/entries/record.hpp"
 #include "storage/state/overlays/channel_overlay.hpp"
 #include "storage/state/overlays/dedupe_rows.hpp"
 #include "storage/state/overlays/keyed_overlay.hpp"
@@ -39,6 +40,19 @@ public:
   /// Something was applied since the last cut.
   bool changed() const {
     return mark_.applied != sealed_applied_;
+  }
+
+  /// Call it after each entry that `apply` has handled.
+  void note_applied(const record::head& head);
+
+  /// The last entry that was no *routine change*. Retention, the eraser and
+  /// snapshots read the state from the disk, so they wait for its checkpoint.
+  raft::log_index last_awaited() const {
+    return last_awaited_;
+  }
+
+  bool is_awaited() const {
+    return last_awaited_ > sealed_applied_;
   }
 
   /// Rows, journal entries aside, that the next cut will write.
@@ -104,6 +118,9 @@ private:
   position_block log_open_;
   std::deque<log_block> log_full_; // not in `ix` yet
   raft::log_index sealed_applied_;
+  raft::log_index last_awaited_ = 0;
+  /// Its value after the previous entry.
+  raft::log_index hidden_at_ = mark_.hidden_at;
   bool cut_under_way_ = false;
   bool loaded_ = false;
 };

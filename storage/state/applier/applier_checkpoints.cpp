@@ -21,6 +21,14 @@ constexpr std::size_t rows_max = 512;
 constexpr std::size_t messages_due = 1 << 12;
 constexpr std::size_t messages_max = 1 << 18;
 
+/// Routine changes get this many times the rows. Marks change the same few
+/// pages again and again, so their cost falls with the rows per checkpoint.
+constexpr std::size_t routine_rows_factor = 4;
+
+/// A routine change waits for at most this many times `storage.cut-age`. That
+/// gives each of the 32 groups of the default its turn.
+constexpr int routine_age_factor = 40;
+
 /// A journal of this size is compacted without pauses. A start replays all
 /// journals, which takes up to 55 ms for each MiB.
 constexpr std::size_t journal_bytes_due = 512 << 10;
@@ -31,13 +39,16 @@ void applier_checkpoints::start() {
   const auto& chosen = options_.config->storage;
   // Snapshots can add the replicas that were corrupt at the start.
   auto groups = options_.report->replicas.size();
-  checkpoints_ = cut_scheduler{groups, chosen.cut_age};
+  checkpoints_ = cut_scheduler{
+    groups, chosen.cut_age,
+    std::min(routine_age_factor * chosen.cut_age, chosen.fold_age)};
   compactions_ = fold_scheduler{groups, chosen.fold_age};
   plan_tick();
 }
 
-void applier_checkpoints::changed(std::size_t i) {
-  checkpoints_.changed(i, self_->clock().now());
+void applier_checkpoints::changed(std::size_t i, std::size_t bytes) {
+  checkpoints_.changed(i, self_->clock().now(),
+                       {replicas_[i].is_awaited(), bytes});
 }
 
 void applier_checkpoints::schedule_compaction(std::size_t i) {
@@ -50,7 +61,7 @@ void applier_checkpoints::schedule_compaction(std::size_t i) {
 
 bool applier_checkpoints::state_checkpoint_if_due(std::size_t i) {
   auto& x = replicas_[i];
-  auto rows = x.open_rows();
+  auto rows = x.open_rows() / (x.is_awaited() ? 1 : routine_rows_factor);
   auto messages = x.channels().open_messages();
   if (rows < rows_due && messages < messages_due)
     return true;

@@ -29,9 +29,9 @@ public:
   /// `applier_options::report` is still set.
   void start();
 
-  /// Records that entries were applied to the replica `i`, so it needs a state
-  /// checkpoint.
-  void changed(std::size_t i);
+  /// Records that entries with so many bytes were applied to the replica `i`,
+  /// so it needs a state checkpoint.
+  void changed(std::size_t i, std::size_t bytes);
 
   /// Schedules a journal compaction for the replica `i` although it has no new
   /// state checkpoint. This is needed, for example, for the journal rows that

@@ -21,6 +21,13 @@ unsigned stored_messages_in(const command::applied& x) {
   return x.seq != 0 && !x.duplicate ? 1U : 0U;
 }
 
+void publish_progress(const replica_store& of, store_health& to) {
+  constexpr auto order = std::memory_order_release;
+  to.awaited[of.group()].store(of.last_awaited(), order);
+  to.trimmed[of.group()].store(of.mark().keep_from, order);
+  to.applied[of.group()].store(of.mark().applied, order);
+}
+
 } // namespace
 
 void applier_requests::start() {
@@ -90,6 +97,7 @@ bool applier_requests::apply_items(std::size_t i, pending_request& order) {
   auto& x = order.progress;
   auto& to = replicas_[i];
   std::uint64_t stored = 0;
+  std::size_t bytes = 0;
   auto before = x.next();
   auto* observer = options_.listener ? options_.listener->observer() : nullptr;
   while (!x.done() && checkpoints_.state_checkpoint_if_due(i)) {
@@ -108,6 +116,8 @@ bool applier_requests::apply_items(std::size_t i, pending_request& order) {
       replicas_.failed(i, done.error());
       return false;
     }
+    to.note_applied(record::peek(item.record.span()));
+    bytes += item.record.size();
     for (auto slot : changed_slots_)
       options_.cache_validity->raise(slot);
     stored += stored_messages_in(*done);
@@ -117,11 +127,8 @@ bool applier_requests::apply_items(std::size_t i, pending_request& order) {
   options_.counters->add(counter::entries_applied, x.next() - before);
   options_.counters->add(counter::messages_stored, stored);
   if (x.next() != before)
-    checkpoints_.changed(i);
-  options_.health->trimmed[to.group()].store(to.mark().keep_from,
-                                             std::memory_order_release);
-  options_.health->applied[to.group()].store(to.mark().applied,
-                                             std::memory_order_release);
+    checkpoints_.changed(i, bytes);
+  publish_progress(to, *options_.health);
   return x.done();
 }
 

@@ -1,22 +1,30 @@
 #include "storage/state/checkpoints/cut_scheduler.hpp"
 
 #include <algorithm>
+#include <utility>
 
 namespace jindou::storage {
 
 // -- cut_scheduler ------------------------------------------------------------
 
-cut_scheduler::cut_scheduler(std::size_t replicas, duration cut_age)
-    : cut_age_(cut_age), since_(replicas) {
+cut_scheduler::cut_scheduler(std::size_t replicas, duration cut_age,
+                             duration routine_age)
+    : cut_age_(cut_age),
+      routine_age_(std::max(routine_age, cut_age)),
+      unsaved_(replicas) {
   // nop
 }
 
-void cut_scheduler::changed(std::size_t replica, time_point now) {
-  auto& since = since_[replica];
-  if (since)
-    return;
-  since = now;
-  ++active_;
+void cut_scheduler::changed(std::size_t replica, time_point now, entries x) {
+  auto& own = unsaved_[replica];
+  if (!own) {
+    own = unsaved{.since = now, .log_bytes = log_bytes_};
+    ++active_;
+  }
+  if (x.awaited && !own->awaited_since)
+    own->awaited_since = now;
+  log_bytes_ += x.bytes;
+  last_change_ = now;
 }
 
 void cut_scheduler::sealed(std::size_t replica, time_point now) {
@@ -25,28 +33,49 @@ void cut_scheduler::sealed(std::size_t replica, time_point now) {
 }
 
 void cut_scheduler::sealed_early(std::size_t replica) {
-  if (!since_[replica])
+  if (!unsaved_[replica])
     return;
-  since_[replica].reset();
+  unsaved_[replica].reset();
   --active_;
+}
+
+/// An idle node saves everything, because no further change would share the
+/// pages.
+std::optional<cut_scheduler::time_point>
+cut_scheduler::awaited_since(const unsaved& x, time_point now) const {
+  if (now - last_change_ >= cut_age_ || now - x.since >= routine_age_
+      || log_bytes_ - x.log_bytes >= routine_log_bytes_max)
+    return x.since;
+  return x.awaited_since;
+}
+
+bool cut_scheduler::is_spaced(duration space, time_point now) const {
+  return !last_ || now - *last_ >= space;
 }
 
 std::optional<std::size_t>
 cut_scheduler::due(time_point now,
                    const std::function<bool(std::size_t)>& may) const {
-  if (active_ == 0)
+  // The time of a change and its replica.
+  using candidate = std::pair<time_point, std::size_t>;
+  candidate oldest{now, 0};
+  candidate awaited{now, 0};
+  for (std::size_t i = 0; i < unsaved_.size(); ++i) {
+    const auto& x = unsaved_[i];
+    if (!x || !may(i))
+      continue;
+    oldest = std::min(oldest, {x->since, i});
+    awaited = std::min(awaited, {awaited_since(*x, now).value_or(now), i});
+  }
+  if (active_ == 0 || now - oldest.first < cut_age_)
     return {};
-  std::optional<std::size_t> oldest;
-  for (std::size_t i = 0; i < since_.size(); ++i)
-    if (since_[i] && may(i) && (!oldest || *since_[i] < *since_[*oldest]))
-      oldest = i;
-  if (!oldest)
-    return {};
-  auto age = now - *since_[*oldest];
-  auto space = cut_age_ / static_cast<duration::rep>(active_);
-  auto spaced = !last_ || now - *last_ >= space;
-  if (age >= 2 * cut_age_ || (age >= cut_age_ && spaced))
-    return oldest;
+  const auto active = static_cast<duration::rep>(active_);
+  if (const auto age = now - awaited.first;
+      age >= 2 * cut_age_
+      || (age >= cut_age_ && is_spaced(cut_age_ / active, now)))
+    return awaited.second;
+  if (is_spaced(std::min(cut_age_, routine_age_ / active), now))
+    return oldest.second;
   return {};
 }
 

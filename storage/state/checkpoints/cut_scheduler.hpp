@@ -2,6 +2,7 @@
 
 #include <chrono>
 #include <cstddef>
+#include <cstdint>
 #include <functional>
 #include <optional>
 #include <vector>
@@ -11,15 +12,31 @@ namespace jindou::storage {
 /// When which replica is due for a cut. Pure: time is passed in.
 /// Cuts are spread, else all replicas would fall due together: the oldest
 /// change comes first, and between two cuts pass `cut_age` / active replicas.
+///
+/// That holds for *awaited* changes. Replicas with only *routine* changes take
+/// turns, with one cut per `cut_age` for all of them together. So the changes
+/// of many seconds share the pages that a cut writes.
 class cut_scheduler {
 public:
   using time_point = std::chrono::steady_clock::time_point;
   using duration = std::chrono::steady_clock::duration;
 
-  cut_scheduler(std::size_t replicas, duration cut_age);
+  /// A routine change is awaited once the log of all replicas has grown by this
+  /// much, because a start reads all rows after the oldest unsaved one.
+  static constexpr std::uint64_t routine_log_bytes_max = 16 << 20;
+
+  /// The entries that a replica has just applied.
+  struct entries {
+    bool awaited;
+    std::size_t bytes;
+  };
+
+  /// A routine change waits for at most `routine_age`.
+  cut_scheduler(std::size_t replicas, duration cut_age,
+                duration routine_age = {});
 
   /// Something was applied; only the first time since the last cut counts.
-  void changed(std::size_t replica, time_point now);
+  void changed(std::size_t replica, time_point now, entries x = {true, 0});
 
   /// A cut was sealed, nothing is left to cut.
   void sealed(std::size_t replica, time_point now);
@@ -39,8 +56,22 @@ public:
   }
 
 private:
+  struct unsaved {
+    time_point since;
+    std::optional<time_point> awaited_since = {};
+    /// `log_bytes_` before the first change.
+    std::uint64_t log_bytes = 0;
+  };
+
+  std::optional<time_point> awaited_since(const unsaved& x,
+                                          time_point now) const;
+  bool is_spaced(duration space, time_point now) const;
+
   duration cut_age_;
-  std::vector<std::optional<time_point>> since_;
+  duration routine_age_;
+  std::vector<std::optional<unsaved>> unsaved_;
+  std::uint64_t log_bytes_ = 0;
+  time_point last_change_;
   std::size_t active_ = 0;
   std::optional<time_point> last_;
 };

@@ -3,6 +3,7 @@
 #include "messages/basics/assert.hpp"
 #include "messages/raft/feature_level.hpp"
 #include "messages/users/erasure_job.hpp"
+#include "storage/state/formats/deletion_mark.hpp"
 #include "storage/state/formats/rows.hpp"
 
 #include <algorithm>
@@ -209,6 +210,9 @@ keyed_overlay::changes_of(const keyed::description& x) {
 void keyed_overlay::put_values(const keyed::description& into, row_values row) {
   if (into.id == table::revision)
     open_bytes_ += std::get<byte_vector>(row.back()).size();
+  if (into.id == table::control
+      && std::get<std::string>(row[0]) == deletion_mark_name)
+    has_open_deletion_mark_ = true;
   const auto key = std::span{row}.first(into.key_columns);
   const row_values own_key{key.begin(), key.end()};
   update_cache(into, key, {&row, 1});
@@ -278,6 +282,9 @@ void keyed_overlay::seal(state_change& to) {
     });
   }
   open_bytes_ = 0;
+  // The rows that such an entry has dropped or replaced must leave both files.
+  if (std::exchange(has_open_deletion_mark_, false))
+    to.erases = true;
 }
 
 void keyed_overlay::done() {

@@ -39,6 +39,11 @@ public:
   /// Estimates what the next state checkpoint must write, in table rows.
   std::size_t open() const;
 
+  /// True if the next state checkpoint moves the deletion mark.
+  bool has_open_deletion_mark() const {
+    return has_open_deletion_mark_;
+  }
+
 private:
   /// Large payloads count as several rows, so that they bring the next state
   /// checkpoint forward and do not pile up in memory.
@@ -75,6 +80,7 @@ private:
   /// Only the tables that have changes.
   std::map<table, changed_table> changed_;
   std::size_t open_bytes_ = 0;
+  bool has_open_deletion_mark_ = false;
 };
 
 } // namespace jindou::storage

@@ -422,6 +422,40 @@ TEST_F(applier_test, waits_for_its_cut_when_too_many_rows_are_open) {
   EXPECT_EQ(progress.back().index, 1'001U);
 }
 
+TEST_F(applier_test, collects_more_rows_of_routine_changes_for_a_cut) {
+  start();
+  std::vector<command::any> rows;
+  for (auto i = 0; i < 1'024; ++i)
+    rows.emplace_back(command::control_put{std::to_string(i), "value"});
+  run(rows);
+  EXPECT_EQ(written, 0U);
+  run({message("g1", "1")});
+  EXPECT_EQ(written, 1U);
+}
+
+TEST_F(applier_test, tells_the_eraser_which_entries_it_must_wait_for) {
+  auto chosen = options();
+  const auto health = chosen.health;
+  aut = sys.spawn(storage::applier, std::move(chosen));
+  const auto is_awaited = [&](const command::any& x) {
+    pass(1s);
+    run({x});
+    return health->awaited[group] == health->applied[group];
+  };
+  send(order_of({driver.maker(group).newest_level()}));
+  EXPECT_EQ(health->awaited[group], 2U);
+  EXPECT_FALSE(is_awaited(message("g1", "1")));
+  EXPECT_FALSE(is_awaited(message("g1", "2")));
+  EXPECT_FALSE(is_awaited(command::marks_put{{{1, "a", 1}}}));
+  EXPECT_TRUE(is_awaited(command::messages_hide{g1, 1, {}}));
+  EXPECT_TRUE(is_awaited(message("g1", "1"))) << "a retry of a hidden message";
+  EXPECT_TRUE(is_awaited(command::control_drop{"name"}));
+  EXPECT_FALSE(is_awaited(command::control_put{"name", "value"}));
+  EXPECT_TRUE(
+    is_awaited(command::messages_delete{g1, {{2, 5, 4, 1, "a", ""}}}));
+  EXPECT_TRUE(is_awaited(message("g1", "2"))) << "a retry of a deleted message";
+}
+
 TEST_F(applier_test, hands_over_a_last_cut_when_it_ends) {
   start();
   run({message("g1", "1")});

@@ -2,6 +2,10 @@
 
 #include <gtest/gtest.h>
 
+#include <algorithm>
+#include <utility>
+#include <vector>
+
 namespace jindou::storage {
 
 namespace {
@@ -13,6 +17,26 @@ const cut_scheduler::time_point t0{1h};
 std::optional<std::size_t> due(const cut_scheduler& x,
                                cut_scheduler::duration after) {
   return x.due(t0 + after, [](std::size_t) { return true; });
+}
+
+constexpr cut_scheduler::entries routine{false, 100};
+
+/// Changes all replicas each 10 ms for a minute. Returns how many cuts that
+/// caused, and the age of the oldest change in any of them.
+std::pair<int, cut_scheduler::duration> cuts_under_load(std::size_t replicas) {
+  cut_scheduler aut{replicas, 500ms, 20s};
+  std::vector<cut_scheduler::duration> saved(replicas);
+  std::pair<int, cut_scheduler::duration> res;
+  for (cut_scheduler::duration now{}; now < 60s; now += 10ms) {
+    for (std::size_t i = 0; i < replicas; ++i)
+      aut.changed(i, t0 + now, {false, 1});
+    if (const auto i = due(aut, now)) {
+      aut.sealed(*i, t0 + now);
+      res = {res.first + 1,
+             std::max(res.second, now - std::exchange(saved[*i], now))};
+    }
+  }
+  return res;
 }
 
 } // namespace
@@ -58,6 +82,48 @@ TEST(cut_scheduler_test, waits_no_longer_than_twice_the_age) {
   aut.changed(1, t0);
   aut.sealed(0, t0 + 1'199ms);
   EXPECT_EQ(due(aut, 1'200ms), 1U);
+}
+
+TEST(cut_scheduler_test, lets_replicas_with_routine_changes_take_turns) {
+  const auto [cuts, age] = cuts_under_load(32);
+  EXPECT_EQ(cuts, 119);
+  EXPECT_EQ(age, 16s);
+}
+
+TEST(cut_scheduler_test, limits_the_age_of_routine_changes_in_many_replicas) {
+  const auto [cuts, age] = cuts_under_load(256);
+  EXPECT_LT(cuts, 3 * 256);
+  EXPECT_LT(age, 20'500ms);
+}
+
+TEST(cut_scheduler_test, cuts_an_awaited_change_before_older_routine_ones) {
+  cut_scheduler aut{3, 500ms, 20s};
+  aut.changed(0, t0, routine);
+  aut.changed(1, t0 + 1s, routine);
+  aut.changed(1, t0 + 5s);
+  aut.sealed(2, t0 + 5'200ms);
+  aut.changed(1, t0 + 5'400ms, routine);
+  EXPECT_EQ(due(aut, 5'499ms), std::nullopt);
+  EXPECT_EQ(due(aut, 5'500ms), 1U);
+}
+
+TEST(cut_scheduler_test, cuts_routine_changes_when_the_node_is_idle) {
+  cut_scheduler aut{2, 500ms, 20s};
+  aut.changed(0, t0, routine);
+  aut.changed(0, t0 + 5s, routine);
+  aut.sealed(1, t0 + 5'400ms);
+  EXPECT_EQ(due(aut, 5'499ms), std::nullopt);
+  EXPECT_EQ(due(aut, 5'500ms), 0U);
+}
+
+TEST(cut_scheduler_test, cuts_routine_changes_when_other_logs_have_grown) {
+  cut_scheduler aut{2, 500ms, 20s};
+  aut.changed(0, t0, routine);
+  aut.changed(1, t0 + 2s, {false, cut_scheduler::routine_log_bytes_max - 101});
+  aut.sealed(1, t0 + 2s);
+  EXPECT_EQ(due(aut, 2s), std::nullopt);
+  aut.changed(1, t0 + 2s, routine);
+  EXPECT_EQ(due(aut, 2s), 0U);
 }
 
 TEST(cut_scheduler_test, passes_over_a_replica_with_a_cut_on_its_way) {
