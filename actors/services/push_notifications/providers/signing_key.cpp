@@ -57,9 +57,27 @@ std::string number_in(const EVP_PKEY* key, const char* name) {
   return padded_bytes(held<BIGNUM>{x, BN_clear_free}.get());
 }
 
-/// Makes a public key, or a private one if `scalar` is not null. OpenSSL
-/// rejects a point that is not on the curve.
-key_ptr p256_key_of(std::string_view point, const BIGNUM* scalar) {
+/// Returns a key from which others copy the curve. To build the curve from its
+/// name takes longer than to make a key.
+EVP_PKEY* p256_model() {
+  static const auto res
+    = adopt(EVP_PKEY_Q_keygen(nullptr, nullptr, "EC", "P-256"));
+  return res.get();
+}
+
+/// OpenSSL rejects a point that is not on the curve.
+key_ptr public_key_of(std::string_view point) {
+  const auto res = adopt(EVP_PKEY_new());
+  const auto good
+    = res && p256_model() != nullptr && point.size() == point_bytes
+      && point[0] == 4 && EVP_PKEY_copy_parameters(res.get(), p256_model()) == 1
+      && EVP_PKEY_set1_encoded_public_key(res.get(), octets(point), point_bytes)
+           == 1;
+  ERR_clear_error();
+  return good ? res : nullptr;
+}
+
+key_ptr key_pair_of(std::string_view point, const BIGNUM* scalar) {
   const held<OSSL_PARAM_BLD> parts{OSSL_PARAM_BLD_new(), OSSL_PARAM_BLD_free};
   if (point.size() != point_bytes || point[0] != 4 || !parts)
     return nullptr;
@@ -67,8 +85,7 @@ key_ptr p256_key_of(std::string_view point, const BIGNUM* scalar) {
                                   SN_X9_62_prime256v1, 0);
   OSSL_PARAM_BLD_push_octet_string(parts.get(), OSSL_PKEY_PARAM_PUB_KEY,
                                    point.data(), point.size());
-  if (scalar != nullptr)
-    OSSL_PARAM_BLD_push_BN(parts.get(), OSSL_PKEY_PARAM_PRIV_KEY, scalar);
+  OSSL_PARAM_BLD_push_BN(parts.get(), OSSL_PKEY_PARAM_PRIV_KEY, scalar);
   const held<OSSL_PARAM> all{OSSL_PARAM_BLD_to_param(parts.get()),
                              OSSL_PARAM_free};
   const held<EVP_PKEY_CTX> x{EVP_PKEY_CTX_new_from_name(nullptr, "EC", nullptr),
@@ -97,7 +114,7 @@ key_ptr key_of_scalar(std::string_view bytes) {
   encoded.resize(EC_POINT_point2oct(curve.get(), point.get(),
                                     POINT_CONVERSION_UNCOMPRESSED,
                                     writable(encoded), point_bytes, nullptr));
-  return p256_key_of(encoded, scalar.get());
+  return key_pair_of(encoded, scalar.get());
 }
 
 /// Returns the lines that are neither empty nor comments, without indentation.
@@ -172,17 +189,28 @@ std::string halves_of(const std::string& der) {
 } // namespace
 
 bool is_p256_point(std::string_view bytes) {
-  return p256_key_of(bytes, nullptr) != nullptr;
+  return public_key_of(bytes) != nullptr;
 }
 
 signing_key::signing_key(key_ptr key) : key_(std::move(key)) {
-  if (EVP_PKEY_is_a(key_.get(), "EC") == 1)
-    point_ = '\4' + number_in(key_.get(), OSSL_PKEY_PARAM_EC_PUB_X)
-             + number_in(key_.get(), OSSL_PKEY_PARAM_EC_PUB_Y);
+  if (EVP_PKEY_is_a(key_.get(), "EC") != 1)
+    return;
+  point_.resize(point_bytes);
+  std::size_t size = 0;
+  EVP_PKEY_get_octet_string_param(key_.get(),
+                                  OSSL_PKEY_PARAM_ENCODED_PUBLIC_KEY,
+                                  writable(point_), point_bytes, &size);
+  point_.resize(size);
 }
 
 std::optional<signing_key> signing_key::create_p256() {
-  if (auto key = adopt(EVP_PKEY_Q_keygen(nullptr, nullptr, "EC", "P-256")))
+  const held<EVP_PKEY_CTX> x{
+    EVP_PKEY_CTX_new_from_pkey(nullptr, p256_model(), nullptr),
+    EVP_PKEY_CTX_free};
+  EVP_PKEY* res = nullptr;
+  if (x && EVP_PKEY_keygen_init(x.get()) == 1)
+    EVP_PKEY_keygen(x.get(), &res);
+  if (auto key = adopt(res))
     return signing_key{std::move(key)};
   return std::nullopt;
 }
@@ -249,7 +277,7 @@ std::string signing_key::sign_jwt(std::string_view header,
 }
 
 std::string signing_key::shared_secret(std::string_view peer) const {
-  const auto other = p256_key_of(peer, nullptr);
+  const auto other = public_key_of(peer);
   const held<EVP_PKEY_CTX> x{
     EVP_PKEY_CTX_new_from_pkey(nullptr, key_.get(), nullptr),
     EVP_PKEY_CTX_free};
