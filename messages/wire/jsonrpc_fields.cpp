@@ -88,9 +88,8 @@ char lower(char c) {
 }
 
 /// Names match without regard to the case of ASCII letters.
+/// Shape: `a` and `b` have the same size.
 bool same_name(std::string_view a, std::string_view b) {
-  if (a.size() != b.size())
-    return false;
   for (std::size_t i = 0; i < a.size(); ++i)
     if (lower(a[i]) != lower(b[i]))
       return false;
@@ -100,7 +99,8 @@ bool same_name(std::string_view a, std::string_view b) {
 field find(scope where, std::string_view name) {
   std::size_t i = 0;
   while (i < known.size()
-         && (known[i].where != where || !same_name(known[i].name, name)))
+         && (known[i].name.size() != name.size() || known[i].where != where
+             || !same_name(known[i].name, name)))
     ++i;
   return static_cast<field>(i);
 }
@@ -211,7 +211,7 @@ private:
   json_value* set(kind k) {
     if (now_ == field::none)
       return nullptr;
-    if (now_ == field::params) // of two params the last one counts
+    if (now_ == field::params && to_.has(now_)) // the last one counts
       forget_params();
     auto& v = to_[now_];
     v = json_value{};

@@ -1,10 +1,24 @@
 #include "messages/wire/jsonrpc.hpp"
 
+#include <algorithm>
+
 namespace jindou::wire::jsonrpc {
 
 namespace {
 
 constexpr std::string_view white_space = " \t\r\n";
+
+/// The library would call `memchr` for each character.
+constexpr bool is_among(char c, std::string_view all) {
+  return std::ranges::count(all, c) != 0;
+}
+
+/// Returns the first place from `at` on that can end a string or an escape.
+std::size_t after_plain_text(std::string_view text, std::size_t at) {
+  while (at < text.size() && text[at] != '"' && text[at] != '\\')
+    ++at;
+  return at;
+}
 
 } // namespace
 
@@ -31,7 +45,7 @@ bool scanner::step(char c) {
       in_string_ = false;
     return true;
   }
-  if (white_space.find(c) != std::string_view::npos)
+  if (is_among(c, white_space))
     return true;
   if (!may_come(c))
     return false;
@@ -54,9 +68,9 @@ bool scanner::may_come(char c) const {
   constexpr std::string_view behind_a_string = ":,}]";
   switch (next_) {
   case next::name_or_end:
-    return name_or_end.find(c) != std::string_view::npos;
+    return is_among(c, name_or_end);
   case next::behind_a_string:
-    return behind_a_string.find(c) != std::string_view::npos;
+    return is_among(c, behind_a_string);
   case next::anything:
     break;
   }
@@ -88,6 +102,8 @@ std::variant<object, need_more, bad_input> scanner::cut(byte_span input) {
       return drop_to_next(text,
                           next_ == next::behind_a_string ? string_ : seen_);
     ++seen_;
+    if (in_string_ && !escaped_)
+      seen_ = after_plain_text(text.substr(0, text_bytes_max), seen_);
     if (braces_ == 0) {
       object o{text.substr(begin_, seen_ - begin_), seen_};
       reset();
