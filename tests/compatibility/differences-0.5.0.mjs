@@ -11,8 +11,9 @@ export default [
   { file: 'api/api_manual.test.mjs', test: 'the node serves the description from the source tree',
     reason: newUid, copy: ['actors/http/api/openapi.json'] },
   { file: 'api/callers.test.mjs', test: 'tells an app which features are on',
-    reason: `${newUid} It also names three new features.`, replace: [['member_lists: 1, rename: 1 }',
-      "member_lists: 1, rename: 1, closed: 0, only_contacts_add: 1, uploaded_logos_only: 0, uid: 'app' }"]] },
+    reason: `${newUid} It also names three new features and a limit.`, replace: [['member_lists: 1, rename: 1 }',
+      "member_lists: 1, rename: 1, closed: 0, only_contacts_add: 1, uploaded_logos_only: 0, "
+      + "receipt_members_max: 100, uid: 'app' }"]] },
   pinsPrivacy('api/blocks.test.mjs',
     'shows hidden read marks only as delivered, and still lowers the unread count'),
   pinsPrivacy('clients/demo_moderation.test.mjs', 'a user uploads a profile picture and hides read marks'),

@@ -1712,6 +1712,7 @@ export interface operations {
                         readonly privacy: number;
                         readonly profiles: number;
                         readonly reactions: number;
+                        readonly receipt_members_max?: number;
                         readonly rename?: number;
                         readonly reports: number;
                         readonly search: number;

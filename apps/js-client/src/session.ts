@@ -100,7 +100,11 @@ export class Session implements Host {
     this.marks = new MarkReporter(
       api,
       this,
-      () => this.list.all().map((x) => x.state),
+      () =>
+        this.list
+          .all()
+          .map((x) => x.state)
+          .filter((x) => x.marks.readIsDue || (x.marks.due && this.hasReceipts(x.chat))),
       this.account,
       command,
     );
@@ -158,6 +162,11 @@ export class Session implements Host {
       draft: this.persistence.drafts.of(chat) ?? state.settings.draft,
       mentions: state.mentions.after(state.unread.readTo, (uid) => blocks.has(uid)),
     };
+  }
+
+  /** Without receipts, a delivery mark changes nothing. */
+  private hasReceipts(chat: ChatId): boolean {
+    return this.directory.knownProfile(chat).memberCount <= this.account.receiptMembersMax;
   }
 
   markRead(chat: ChatId, seq?: number): void {

@@ -59,6 +59,8 @@ export class FakeNode {
       extra_version: this.extras.length }),
   };
   extras = [];
+  /** The frames of each WebSocket message of the clients. */
+  written = [];
   /** The parameters of each CONNECT. */
   logins = [];
   loginReason = () => 1;
@@ -126,16 +128,26 @@ export class FakeNode {
       readyState = 1;
       constructor() {
         line.sockets.push(this);
+        node.socket = this;
         queueMicrotask(() => line.offline ? this.onclose() : this.onopen());
       }
       send(text) {
-        const { id, method, params } = JSON.parse(text);
+        const frames = text.split('\n').map((x) => JSON.parse(x));
+        node.written.push(frames);
+        const { id, method, params } = frames.at(-1); // The others are RECVACKs.
         const result = node.answer(method, params);
         if (result)
           queueMicrotask(() => this.onmessage({ data: JSON.stringify({ id, result }) }));
       }
       close() {}
     };
+  }
+
+  /** Pushes a message of `ann` to the newest socket. */
+  push(seq, params) {
+    this.socket.onmessage({ data: JSON.stringify({ method: 'recv', params: { header: {},
+      messageId: `${seq}`, messageSeq: seq, timestamp: 1, channelId: 'ann', channelType: 1,
+      fromUid: 'ann', payload: btoa('{"type":1,"content":"hi"}'), ...params } }) });
   }
 
   answer(method, params) {

@@ -16,13 +16,14 @@ async function read(t, uid, change = (text) => text) {
   const used = { commands: 0, calls: 0 };
   class Socket extends WebSocket {
     send(text) {
-      const frame = JSON.parse(text);
+      const acks = text.split('\n');
+      const frame = JSON.parse(acks.pop());
       const payload = atob(frame.params?.payload ?? '');
       if (payload.includes('markRead')) {
         used.commands += 1;
         frame.params.payload = btoa(change(payload));
       }
-      super.send(JSON.stringify(frame));
+      super.send([...acks, JSON.stringify(frame)].join('\n'));
     }
   }
   const ann = await online(t, node.url, `ann-${uid}`);

@@ -104,7 +104,7 @@ export class Tab {
       }
 
       send(text) {
-        const { id, method, params } = JSON.parse(text);
+        const { id, method, params } = JSON.parse(text.split('\n').at(-1)); // RECVACKs come first.
         const stored = method === 'send' && !params.header?.noPersist;
         if (stored) {
           tab.sends.push(params.clientMsgNo);

@@ -58,6 +58,7 @@ std::string features_json(const http_call& call) {
     .number("privacy", bit(privacy))
     .number("profiles", bit(social))
     .number("reactions", bit(social))
+    .number("receipt_members_max", config->receipts.members_max)
     .number("rename", bit(social && config->client_api.rename_on))
     .number("reports",
             bit(config->moderation.on && level(fourth_feature_level)))

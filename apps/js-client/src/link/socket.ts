@@ -1,5 +1,6 @@
 import { ChatError } from '../api.js';
 import { randomId } from '../logic/ids.js';
+import type { Envelope } from '../logic/messages.js';
 import { success } from '../logic/outbox.js';
 import type { Session } from '../session.js';
 import type { SocketClass } from '../types.js';
@@ -8,8 +9,17 @@ import { connectText, type Frame, frameOf, pingText, recvackText, sendText } fro
 import type { Link, Outgoing } from './link.js';
 import { Sender } from './sender.js';
 
-/** A PING goes out this often. The connection is dead if nothing has arrived until the next one. */
+/**
+ * A PING goes out this long after the last PING or SENDACK. The connection is dead if nothing has
+ * arrived after the same time again.
+ */
 const heartbeatMs = 10_000;
+
+/** RECVACKs wait this long for another frame, usually a mark, so that one packet has them all. */
+const ackWaitMs = 2000;
+
+/** The node keeps each message in memory until its RECVACK. */
+const waitingAcksMax = 16;
 
 /** The connection of `@jindou/client`: JSON-RPC over a WebSocket. */
 class SocketConnection extends Connection {
@@ -18,6 +28,8 @@ class SocketConnection extends Connection {
   private socket?: WebSocket;
   private heartbeat?: ReturnType<typeof setInterval>;
   private silent = false;
+  private readonly acks: string[] = [];
+  private ackTimer?: ReturnType<typeof setTimeout>;
 
   constructor(
     private readonly session: Session,
@@ -59,6 +71,7 @@ class SocketConnection extends Connection {
 
   protected closeSocket(): void {
     clearInterval(this.heartbeat);
+    this.write();
     this.socket?.close();
     this.socket = undefined;
   }
@@ -67,9 +80,24 @@ class SocketConnection extends Connection {
     this.write(pingText);
   }
 
-  /** A socket that is closing reports that by itself. */
-  private write(text: string): void {
-    if (this.socket?.readyState === 1) this.socket.send(text);
+  /** Writes the waiting RECVACKs and `texts`. A socket that is closing reports that by itself. */
+  private write(...texts: string[]): void {
+    clearTimeout(this.ackTimer);
+    const all = [...this.acks.splice(0), ...texts].join('\n');
+    if (all && this.socket?.readyState === 1) this.socket.send(all);
+  }
+
+  /** The node repeats only stored messages. The RECVACK of a command marks it as read. */
+  private acknowledge(x: Envelope): void {
+    if (x.noPersist) return;
+    const count = this.acks.push(recvackText(x));
+    if (x.syncOnce || count === waitingAcksMax) this.write();
+    else if (count === 1) this.ackTimer = setTimeout(() => this.write(), ackWaitMs);
+  }
+
+  private restartHeartbeat(): void {
+    clearInterval(this.heartbeat);
+    this.heartbeat = setInterval(() => this.beat(), heartbeatMs);
   }
 
   private beat(): void {
@@ -85,14 +113,15 @@ class SocketConnection extends Connection {
   private take(frame?: Frame): void {
     const { session } = this;
     if (frame?.kind === 'recv') {
-      this.write(recvackText(frame.envelope));
+      this.acknowledge(frame.envelope);
       session.onPush(frame.envelope, frame.bytes);
     } else if (frame?.kind === 'sendack') {
+      this.restartHeartbeat();
       session.sender.acknowledge(frame.clientSeq, frame.ack);
     } else if (frame?.kind === 'event') {
       session.onEvent(frame.type, frame.data);
     } else if (frame?.kind === 'connack' && frame.reason === success) {
-      this.heartbeat = setInterval(() => this.beat(), heartbeatMs);
+      this.restartHeartbeat();
       this.loggedIn();
     } else if (frame) {
       this.refused(frame.reason, frame.kind === 'disconnect');

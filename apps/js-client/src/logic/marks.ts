@@ -47,6 +47,10 @@ export class OwnMarks {
       : undefined;
   }
 
+  get readIsDue(): boolean {
+    return this.current.read_seq > this.reported.read_seq;
+  }
+
   confirm(mark: Mark): void {
     this.reported = higher(this.reported, mark);
   }

@@ -64,6 +64,8 @@ export class Account {
   features = featuresOf({});
   /** Is true if marks can be sent on the connection. Each login finds it out again. */
   takesMarks = false;
+  /** A larger group has no receipts. A node before 0.6.0 does not say it. */
+  receiptMembersMax = Infinity;
   readonly blocks = new Blocks();
   private readonly outdated = new Set<Part>();
 
@@ -131,6 +133,7 @@ export class Account {
     try {
       const row = this.api.takeFeatures() ?? (await this.api.call('/features', {}));
       this.takesMarks = !!row.marks;
+      this.receiptMembersMax = row.receipt_members_max ?? Infinity;
       return featuresOf(row);
     } catch (error) {
       if (!isFinal(error)) throw error;
