@@ -98,6 +98,8 @@ option_values fitted_to_memory(option_values x, std::uint64_t limit) {
   // The largest message must still fit into a request.
   scale(x.http.body_bytes_max, usual.http.body_bytes_max, 4 << 20);
   scale(x.inspection.trace_bytes_max, usual.inspection.trace_bytes_max, 0);
+  scale(x.inspection.user_history_bytes_max,
+        usual.inspection.user_history_bytes_max, 0);
   scale(x.storage.cache_kib, usual.storage.cache_kib, 1'024);
   auto records = scaled_to_memory(usual.storage.dedupe_records, limit);
   lower_default(x.storage.dedupe_records, usual.storage.dedupe_records,

@@ -4,7 +4,7 @@ namespace jindou::actors {
 
 namespace {
 
-/// A full table is swept at most this often.
+/// A table is swept at most this often.
 constexpr std::int64_t sweep_gap_ms = 100;
 
 } // namespace
@@ -107,10 +107,12 @@ token_bucket& rate_table::bucket_of(std::string_view name, const rate& limit,
                                     std::int64_t now_ms) {
   if (auto i = buckets_.find(name); i != buckets_.end())
     return i->second;
-  if (buckets_.size() >= names_max_ && now_ms - swept_at_ms_ >= sweep_gap_ms) {
+  if (buckets_.size() >= std::min(names_max_, (2 * names_kept_) + names_unswept)
+      && now_ms - swept_at_ms_ >= sweep_gap_ms) {
     swept_at_ms_ = now_ms;
     std::erase_if(buckets_,
                   [&](auto& kv) { return kv.second.full(limit, now_ms); });
+    names_kept_ = buckets_.size();
   }
   if (buckets_.size() >= names_max_)
     return rest_;

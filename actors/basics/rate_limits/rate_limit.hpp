@@ -64,11 +64,14 @@ private:
   rate met_;
 };
 
-/// Buckets by a name that anybody may invent (an address). Bounded: when there
-/// are too many names, those with a full bucket are forgotten, and if none is
-/// full the newcomers share one bucket. Any thread.
+/// Buckets by a name that anybody may invent (an address). Names with a full
+/// bucket are forgotten whenever the table has doubled. Beyond `names_max`, the
+/// newcomers share one bucket. Any thread.
 class rate_table {
 public:
+  /// This many new names are not worth a sweep.
+  static constexpr std::size_t names_unswept = 1'024;
+
   explicit rate_table(std::size_t names_max);
 
   /// Takes up to `n` tokens of `name`. Returns how many there were.
@@ -93,6 +96,7 @@ private:
     buckets_;
   token_bucket rest_;
   std::int64_t swept_at_ms_ = 0;
+  std::size_t names_kept_ = 0;
 };
 
 } // namespace jindou::actors

@@ -51,6 +51,8 @@ struct feed_services {
   /// also run on that thread.
   executor run;
   post_fun post;
+  /// The node's memory limit in bytes, or 0. The caches shrink with it.
+  std::uint64_t memory_limit = 0;
 
   /// Returns true if a read after these cursors would find no entry.
   bool logs_end_at(const std::vector<log_cursor>& all) const {

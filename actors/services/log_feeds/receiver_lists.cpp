@@ -1,6 +1,7 @@
 #include "actors/services/log_feeds/receiver_lists.hpp"
 
 #include "messages/basics/channel_id.hpp"
+#include "messages/memory_gate.hpp"
 #include "messages/users/read_rule.hpp"
 
 #include <algorithm>
@@ -38,7 +39,7 @@ void receiver_lists::find(const channel_key& channel, found_fun found) {
   at->second.askers.push_back(std::move(found));
   if (!fresh)
     return;
-  if (bytes_ > kept_list_bytes_max) {
+  if (bytes_ > scaled_to_memory(kept_list_bytes_max, services_.memory_limit)) {
     std::erase_if(lists_, [](auto& x) { return x.second.askers.empty(); });
     bytes_ = 0;
   }

@@ -34,6 +34,24 @@ void device_limits::note_attempt(const std::string& device,
   auto& all = touch(device).attempts_ms;
   std::erase_if(all, [=](auto x) { return x + rate_window_ms <= now_ms; });
   all.push_back(now_ms);
+  forget_unlimited(now_ms);
+}
+
+/// An entry that still limits goes to the end, so that a long rest cannot keep
+/// the others in memory. Each attempt adds at most one entry, and looks at two.
+void device_limits::forget_unlimited(std::int64_t now_ms) {
+  for (int i = 0; i < 2; ++i) {
+    const auto& x = all_.front();
+    if (!x.attempts_ms.empty()
+        && x.attempts_ms.back() + rate_window_ms > now_ms)
+      return;
+    if (std::max(x.pause_ms, x.rest_ms) > now_ms) {
+      all_.splice(all_.end(), all_, all_.begin());
+    } else {
+      index_.erase(x.device);
+      all_.pop_front();
+    }
+  }
 }
 
 void device_limits::pause_until(const std::string& device,

@@ -29,6 +29,10 @@ public:
   void pause_until(const std::string& device, std::int64_t until_ms);
   void rest_until(const std::string& device, std::int64_t until_ms);
 
+  std::size_t size() const {
+    return all_.size();
+  }
+
 private:
   struct entry {
     std::string device;
@@ -39,6 +43,7 @@ private:
   };
 
   entry& touch(const std::string& device);
+  void forget_unlimited(std::int64_t now_ms);
 
   /// The entry that was changed last is last.
   std::list<entry> all_;

@@ -1,5 +1,7 @@
 #include "actors/services/push_notifications/push_feed.hpp"
 
+#include "messages/memory_gate.hpp"
+
 #include <algorithm>
 #include <iterator>
 #include <utility>
@@ -24,6 +26,8 @@ constexpr std::int64_t stop_pushes_ms = 3'000;
 push_feed::push_feed(push_services services,
                      const std::vector<log_cursor>& at_start)
     : services_(std::move(services)),
+      shown_(scaled_to_memory(shown_pushes::usual_bytes,
+                              services_.feeds.memory_limit)),
       intake_(services_, at_start, pacer_, *changes_),
       attempts_(services_, shown_) {
   // nop

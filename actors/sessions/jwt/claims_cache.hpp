@@ -17,11 +17,13 @@ using token_digest = std::array<std::byte, 32>;
 /// When it is full, it forgets the older half. Pure.
 class claims_cache {
 public:
+  static constexpr std::size_t usual_bytes = 16 << 20;
+
   /// The memory of an entry without its texts.
   static constexpr std::size_t entry_bytes = 256;
 
   /// The default is enough for about 60,000 tokens.
-  explicit claims_cache(std::size_t bytes_max = 16 << 20)
+  explicit claims_cache(std::size_t bytes_max = usual_bytes)
       : bytes_max_(bytes_max) {
     // nop
   }

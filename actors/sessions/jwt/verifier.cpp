@@ -2,6 +2,7 @@
 
 #include "actors/basics/log.hpp"
 #include "actors/sessions/jwt/explanation.hpp"
+#include "messages/memory_gate.hpp"
 #include "messages/metrics/counter.hpp"
 #include "messages/rate_limits.hpp"
 #include "messages/users/revocation.hpp"
@@ -25,6 +26,7 @@ bool lacks_key(const verdict& x) {
 
 verifier::verifier(verifier_parts parts)
     : parts_(std::move(parts)),
+      cache_(scaled_to_memory(claims_cache::usual_bytes, parts_.memory_limit)),
       failures_(parts_.config->jwt.failures_per_minute),
       expired_checks_(rate_limits::expired_tokens.amount) {
   static_assert(rate_limits::expired_tokens.period == rate_limits::minute);

@@ -32,6 +32,8 @@ struct verifier_parts {
   /// Starts to fetch the key set. `verifier::on_fetched` must follow. It is
   /// null without `jwt.jwks-url`.
   std::function<void()> fetch_keys = {};
+  /// The node's memory limit in bytes, or 0. The cache shrinks with it.
+  std::uint64_t memory_limit = 0;
 };
 
 /// Verifies the JWTs of CONNECT and of the client API. A login has up to three

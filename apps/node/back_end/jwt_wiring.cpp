@@ -9,6 +9,7 @@
 #include "apps/node/node_impl.hpp"
 #include "apps/node/start/demo_secrets.hpp"
 #include "configs/src/command_line.hpp"
+#include "configs/src/resources.hpp"
 
 #include <spdlog/spdlog.h>
 
@@ -205,6 +206,7 @@ result<void, start_error> node::impl::open_jwt_login() {
   actors::jwt::verifier_parts x;
   x.config = config_;
   x.stats = stats_;
+  x.memory_limit = configs::memory_limit(*config_);
   x.now_ms = [clock = replicas_->ages()] { return clock->external_ms(); };
   x.steady_ms = actors::steady_ms;
   // The pools exist before the first login, and until the last one has ended.

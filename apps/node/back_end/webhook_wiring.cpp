@@ -13,6 +13,7 @@
 #include "apps/node/start/secret_file.hpp"
 #include "apps/node/start/start_deadline.hpp"
 #include "configs/src/command_line.hpp"
+#include "configs/src/resources.hpp"
 
 #include <algorithm>
 #include <cstdio>
@@ -88,6 +89,7 @@ webhooks::feed_services feed_services_of(const back_end::parts& of) {
   webhooks::feed_services x;
   x.config = of.config;
   x.stats = of.stats;
+  x.memory_limit = configs::memory_limit(*of.config);
   x.node = static_cast<node_id>(of.config->node.id);
   x.now_ms = of.now_ms;
   x.steady_ms = actors::steady_ms;

@@ -91,6 +91,7 @@ TEST_F(resources_test, lowers_only_defaults_and_only_in_little_memory) {
   EXPECT_EQ(x.storage.dedupe_records, 32'768U);
   EXPECT_EQ(x.gateway.recv_bytes_max, 32U << 20);
   EXPECT_EQ(x.http.body_bytes_max, 4U << 20);
+  EXPECT_LT(x.inspection.user_history_bytes_max, 3U << 20);
   EXPECT_TRUE(validate(x));
 }
 

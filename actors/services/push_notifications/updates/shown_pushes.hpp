@@ -21,9 +21,11 @@ public:
   /// After so many failed attempts, an update is dropped.
   static constexpr unsigned retries_max = 8;
 
-  /// Beyond `bytes_max`, the oldest pushes are forgotten. The default is enough
-  /// for about 35,000.
-  explicit shown_pushes(std::size_t bytes_max = 32 << 20)
+  /// It is enough for about 35,000 pushes.
+  static constexpr std::size_t usual_bytes = 32 << 20;
+
+  /// Beyond `bytes_max`, the oldest pushes are forgotten.
+  explicit shown_pushes(std::size_t bytes_max = usual_bytes)
       : bytes_max_(bytes_max) {
     // nop
   }

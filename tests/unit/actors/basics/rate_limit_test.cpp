@@ -79,6 +79,16 @@ TEST(rate_limit_test, goes_by_another_rate_while_names_stay) {
   EXPECT_EQ(table.take(limit, "a", 100, start), 100u);
 }
 
+TEST(rate_limit_test, forgets_past_names_long_before_it_is_full) {
+  rate_table table{100'000};
+  const rate limit{1, 1};
+  table.charge(limit, "debtor", 1'000, start);
+  for (std::int64_t i = 0; i < 10'000; ++i)
+    table.take(limit, std::to_string(i), 1, start + (10 * i));
+  EXPECT_LT(table.size(), 2 * rate_table::names_unswept);
+  EXPECT_EQ(table.take(limit, "debtor", 1, start + 100'000), 0u);
+}
+
 TEST(rate_limit_test, keeps_names_apart_and_their_number_bounded) {
   rate_table table{2};
   rate limit{1, 1};

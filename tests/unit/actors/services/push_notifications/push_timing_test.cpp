@@ -225,6 +225,7 @@ TEST(device_limits_test, allows_60_attempts_in_any_minute) {
 TEST(device_limits_test, forgets_the_device_that_was_unused_longest) {
   device_limits x;
   x.rest_until("a", 10);
+  x.note_attempt("b", 0);
   x.rest_until("b", 10);
   x.note_attempt("a", 0);
   for (std::size_t i = 1; i < device_limits::devices_max; ++i)
@@ -232,6 +233,17 @@ TEST(device_limits_test, forgets_the_device_that_was_unused_longest) {
   EXPECT_TRUE(x.is_resting("a", 9));
   EXPECT_FALSE(x.is_resting("a", 10));
   EXPECT_FALSE(x.is_resting("b", 9));
+}
+
+TEST(device_limits_test, keeps_only_the_devices_that_are_limited) {
+  device_limits x;
+  x.rest_until("resting", INT64_MAX);
+  x.pause_until("paused", INT64_MAX);
+  for (std::int64_t s = 0; s < 1'000; ++s)
+    x.note_attempt(std::to_string(s), s * 1'000);
+  EXPECT_EQ(x.size(), 2U + 60U);
+  EXPECT_TRUE(x.is_resting("resting", 1'000'000));
+  EXPECT_EQ(x.free_from("paused"), INT64_MAX);
 }
 
 TEST(push_stats_test, measures_the_time_with_only_failures) {
