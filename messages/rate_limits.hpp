@@ -86,6 +86,10 @@ constexpr derived_limit derived(option_limit /*base*/, linear_function amount,
   return {amount, burst};
 }
 
+/// A smaller payload costs a pusher less than the RECV itself, and does not
+/// count toward `user_delivered_bytes`.
+constexpr std::size_t large_payload_bytes = 2 << 10;
+
 #define JINDOU_LIMITS_SECTION(heading)
 #define JINDOU_LIMIT(name, value, ...) inline constexpr auto name = value;
 #define JINDOU_COST(name, amount, ...)                                         \

@@ -5,6 +5,7 @@
 # usage: scripts/bench/abuse.sh [NODE OPTION ...]
 #        ROUNDS=3, SECONDS_LONG=40 (of each run), RATE=100 (of each kind, per second),
 #        ONLY (a regular expression: the user makes only these calls and frames),
+#        GROUP_ONLINE=1 (the user only sends 64 KB to 500 members who are online),
 #        JINDOU_BIN_DIR (uses these programs, and builds nothing)
 set -euo pipefail
 cd "$(dirname "$0")/../.."

@@ -1,6 +1,7 @@
 #include "actors/pools/pusher/pusher.hpp"
 
 #include "actors/basics/log.hpp"
+#include "actors/basics/rate_limits/declared_rate.hpp"
 #include "actors/pools/pusher/lost_push.hpp"
 #include "messages/limits.hpp"
 #include "messages/metrics/counter.hpp"
@@ -49,6 +50,7 @@ void pusher_state::on_push(const push_delivery_ptr& x) {
   presence_.look(*options_.sessions, batch);
   for (auto& one : presence_.online)
     try_push(batch, one.to, *one.who, sum);
+  charge_senders(*batch.content);
   presence_.online.clear(); // keeps no session alive
   // These events hold credit of the applier. If idle pushers kept enough of it,
   // the applier would wait for ever.
@@ -140,6 +142,18 @@ void pusher_state::push_to(const recv_block& block, session_ptr to,
     break;
   default:
     sum.dropped += n;
+  }
+}
+
+/// A message that the back end has sent in the name of a user is free.
+void pusher_state::charge_senders(const push_content& x) const {
+  constexpr auto limit = declared_rate<rate_limits::user_delivered_bytes>;
+  for (const auto& item : x.items) {
+    const auto& body = item.stored.body;
+    if (item.origin != 0
+        && body.payload.size() >= rate_limits::large_payload_bytes)
+      options_.delivered_bytes->charge(
+        limit, body.from_uid, body.payload.size() * pushed_to_.size(), now_ms_);
   }
 }
 

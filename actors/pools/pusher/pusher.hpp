@@ -1,5 +1,6 @@
 #pragma once
 
+#include "actors/basics/rate_limits/rate_limit.hpp"
 #include "actors/basics/recording/traces.hpp"
 #include "actors/pools/pusher/presence.hpp"
 #include "actors/pools/pusher/recent_revisions.hpp"
@@ -7,6 +8,7 @@
 #include "actors/pools/resident.hpp"
 #include "actors/pools/timed_event.hpp"
 #include "messages/actors.hpp"
+#include "messages/limits.hpp"
 #include "messages/metrics/metrics.hpp"
 
 #include <cstdint>
@@ -29,6 +31,10 @@ struct pusher_options {
   /// The edits and deletions that a waiting push may have missed.
   std::shared_ptr<recent_revisions> revisions
     = std::make_shared<recent_revisions>();
+  /// Only the pushers know how many receivers are online. So they charge the
+  /// sender of a large message, and its user actor rejects the next ones.
+  std::shared_ptr<rate_table> delivered_bytes
+    = std::make_shared<rate_table>(limits::rated_addresses_max);
 };
 
 class pusher_state;
@@ -56,6 +62,7 @@ private:
   void set_aside(const push_batch& x, const session_identity& who,
                  std::string_view why, totals& sum);
   void push_to(const recv_block& block, session_ptr to, totals& sum);
+  void charge_senders(const push_content& x) const;
   void mark_dirty(session_ptr who);
   void wake_dirty();
 

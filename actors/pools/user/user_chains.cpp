@@ -14,7 +14,6 @@
 #include "messages/metrics/counter.hpp"
 #include "messages/moderation/payload_reading.hpp"
 #include "messages/moderation/send_rules.hpp"
-#include "messages/rate_limits.hpp"
 #include "messages/users/exempt_users.hpp"
 #include "messages/wire/json_text.hpp"
 
@@ -144,25 +143,6 @@ void read_payloads(const user_services& services,
       continue;
     item.verdict = errc::forbidden_payload;
     services.stats->add(counter::payloads_rejected);
-  }
-}
-
-/// Counts a large message as several SENDs. The first of a batch always passes,
-/// whatever the burst.
-void charge_large_sends(const user_services& services, token_bucket& sends,
-                        std::vector<submit_item>& items) {
-  const auto limit = services.send_rate();
-  auto is_first = true;
-  for (auto& item : items) {
-    const auto more = item.payload.size() / rate_limits::payload_bytes_per_send;
-    if (more == 0 || item.verdict != errc::none || !limit.limited())
-      continue;
-    if (std::exchange(is_first, false)) {
-      sends.charge(limit, more, services.steady_ms());
-    } else if (!sends.admit(limit, more, services.steady_ms())) {
-      item.verdict = errc::rate_limited;
-      services.stats->add(counter::sends_rate_limited);
-    }
   }
 }
 
@@ -317,7 +297,7 @@ step user_state::check_rates(sending& x) {
   }
   if (services.config->moderation.on
       && !is_exempt(*services.config, x.self->uid_))
-    charge_large_sends(services, x.self->bucket_, x.items);
+    charge_large_sends(services, x.self->uid_, x.self->bucket_, x.items);
   return step::next();
 }
 

@@ -54,6 +54,30 @@ void judge_sends(const user_services& services, sending& x) {
 
 } // namespace
 
+void charge_large_sends(const user_services& services, std::string_view uid,
+                        token_bucket& sends, std::vector<submit_item>& items) {
+  constexpr auto deliveries = declared_rate<rate_limits::user_delivered_bytes>;
+  const auto limit = services.send_rate();
+  auto is_first = true;
+  for (auto& item : items) {
+    const auto more = item.payload.size() / rate_limits::payload_bytes_per_send;
+    if (item.verdict != errc::none || !limit.limited())
+      continue;
+    const auto now = services.steady_ms();
+    const auto is_paid
+      = item.payload.size() < rate_limits::large_payload_bytes
+        || services.delivered_bytes->wait_ms(deliveries, uid, now) == 0;
+    if (is_paid && more == 0)
+      continue;
+    if (is_paid && std::exchange(is_first, false)) {
+      sends.charge(limit, more, now);
+    } else if (!is_paid || !sends.admit(limit, more, now)) {
+      item.verdict = errc::rate_limited;
+      services.stats->add(counter::sends_rate_limited);
+    }
+  }
+}
+
 step moderation_handler::limit_connections(login& x) {
   const auto& services = *x.self->services_;
   if (is_exempt(*services.config, x.who.uid))

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "actors/pools/user/login.hpp"
+#include "actors/pools/user/user_options.hpp"
 
 namespace jindou::actors {
 
@@ -22,5 +23,10 @@ public:
 private:
   static void ask_for_role(sending& x);
 };
+
+/// Counts a large message as several SENDs. The first of a batch always passes,
+/// whatever the burst, unless the deliveries of earlier ones are not paid yet.
+void charge_large_sends(const user_services& services, std::string_view uid,
+                        token_bucket& sends, std::vector<submit_item>& items);
 
 } // namespace jindou::actors

@@ -79,6 +79,9 @@ struct user_services {
   /// The logins of each user, under `moderation.on`. Never null.
   std::shared_ptr<rate_table> login_rates
     = std::make_shared<rate_table>(limits::rated_addresses_max);
+  /// The large messages of each user, as the pushers count them. Never null.
+  std::shared_ptr<rate_table> delivered_bytes
+    = std::make_shared<rate_table>(limits::rated_addresses_max);
   /// Hands a batch of submits or a subscription to its channel.
   std::function<void(const channel_delivery_ptr&)> submit;
   /// Asks the back end before that. Empty: OnSend has no such handler.

@@ -121,7 +121,9 @@ void node_core::build_pools(caf::actor_system& system) {
     = actors::make_channel_directory(system, config_->channel.queue_max, stats_,
                                      [this] { return channel_services_; });
   change_router_->open(channels_, sessions_, replicas_->slots(), stats_);
-  user_services_ = std::make_shared<actors::user_services>(user_services_of());
+  auto of_users = user_services_of();
+  of_users.delivered_bytes = push.delivered_bytes;
+  user_services_ = std::make_shared<actors::user_services>(std::move(of_users));
   users_ = actors::make_user_directory(system, config_->user.queue_max, stats_,
                                        [this] { return user_services_; });
   sweeper_ = spawn_detached(system, actors::sweeper,

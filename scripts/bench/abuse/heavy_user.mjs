@@ -6,6 +6,7 @@ import { storedToken } from '../../../tests/e2e/support/client_api.mjs';
 import { httpCall } from '../../../tests/e2e/support/http_call.mjs';
 import { callsOf, heavyUid } from './calls.mjs';
 import { Connections } from './frames.mjs';
+import { OnlineGroup } from './online_group.mjs';
 
 /** The node runs so many calls of one user at a time. */
 const callsAtOnce = 8;
@@ -37,12 +38,13 @@ async function call(path, goesOn) {
 const commands = {
   /** Makes each call once, so that a wrong request cannot make the load lighter. */
   async prepare({ clientApi, tcp, ids }) {
-    [address, calls] = [clientApi, callsOf({ ...ids, answers })];
+    [address, calls] = [clientApi, process.env.GROUP_ONLINE ? {} : callsOf({ ...ids, answers })];
     for (const path of Object.keys(calls)) {
       const { status, text } = await call(path, () => true);
       assert.equal(status, 200, `${path}: ${text.slice(0, 500)}`);
     }
-    connections = new Connections(tcp, only, count);
+    connections = process.env.GROUP_ONLINE
+      ? new OnlineGroup(tcp, count) : new Connections(tcp, only, count);
     await connections.openAll();
     for (const name of Object.keys(outcomes))
       delete outcomes[name];

@@ -9,7 +9,7 @@ import { unusedBucket } from '../../../tests/e2e/support/bucket.mjs';
 import { clientApiOn, clientDescription } from '../../../tests/e2e/support/client_api.mjs';
 import { NodeProcess } from '../../../tests/e2e/support/node_process.mjs';
 import { processorNs } from '../../../tests/e2e/support/thread_files.mjs';
-import { callsOf, heavyUid, storeHistory } from './calls.mjs';
+import { callsOf, heavyUid, members, storeHistory } from './calls.mjs';
 import { actions, logInTeams } from './normal_users.mjs';
 
 const rounds = Number(process.env.ROUNDS ?? 3);
@@ -64,7 +64,7 @@ async function run(node, ask) {
   assert.deepEqual(Object.keys(callsOf({})).sort(),
     Object.keys((await clientDescription(node)).paths).sort(),
     'calls.mjs must have every call of the client API');
-  await node.addUsers(heavyUid);
+  await node.addUsers(heavyUid, ...process.env.GROUP_ONLINE ? members : []);
   const ids = await storeHistory(node);
   const users = await logInTeams(node, Math.ceil(rate / 10));
   await ask('prepare', { clientApi: node.clientApi, tcp: node.tcp, ids });

@@ -1,3 +1,4 @@
+#include "actors/basics/rate_limits/declared_rate.hpp"
 #include "actors/pools/pusher/lost_push.hpp"
 #include "actors/pools/pusher/pusher.hpp"
 #include "actors/sessions/session_table.hpp"
@@ -19,6 +20,7 @@ protected:
       table, stats, [] { return std::int64_t{7'000}; },
       [this](const quarantine_row& x) { set_aside.push_back(x); }};
     options.revisions = revisions;
+    delivered_bytes = options.delivered_bytes;
     worker = sys.spawn(pusher, options);
   }
 
@@ -80,6 +82,7 @@ protected:
   std::vector<quarantine_row> set_aside;
   std::shared_ptr<recent_revisions> revisions
     = std::make_shared<recent_revisions>();
+  std::shared_ptr<rate_table> delivered_bytes;
   pusher_actor worker;
 };
 
@@ -99,6 +102,24 @@ TEST_F(pusher_test, reaches_all_sessions_but_the_one_that_sent) {
   EXPECT_EQ(web->remembered[0].seq, content->items[0].stored.seq);
   EXPECT_EQ(web->remembered[0].channel_id, content->channel.id);
   EXPECT_EQ(web->remembered[0].pushed_at_ms, 7'000);
+}
+
+TEST_F(pusher_test, charges_a_large_message_for_each_connection_that_gets_it) {
+  constexpr auto limit = declared_rate<rate_limits::user_delivered_bytes>;
+  constexpr auto large = rate_limits::large_payload_bytes;
+  const auto online = {log_in("a"), log_in("a"), log_in("b")};
+  const auto charged = [&](const char* from, std::size_t size,
+                           connection_id origin) {
+    const std::string payload(size, 'x');
+    auto content = content_of(channel_type::group, from);
+    content->items[0].stored.body.payload = payload;
+    content->items[0].origin = origin;
+    push(content, {"a", "b", "offline"});
+    return limit.burst - delivered_bytes->take(limit, from, limit.burst, 7'000);
+  };
+  EXPECT_EQ(charged("large", large, 99), online.size() * large);
+  EXPECT_EQ(charged("small", large - 1, 99), 0U);
+  EXPECT_EQ(charged("back end", large, 0), 0U);
 }
 
 TEST_F(pusher_test, reaches_all_sessions_with_what_came_over_http) {

@@ -1,3 +1,4 @@
+#include "actors/basics/rate_limits/declared_rate.hpp"
 // Tests the options that protect the mobile SDKs from other users' messages.
 
 #include "messages/log/queries/look_up.hpp"
@@ -88,6 +89,21 @@ TEST_F(user_client_rules_test, counts_a_large_send_as_several_with_moderation) {
   EXPECT_EQ(passed({1}), 0U);
   now += 1'000;
   EXPECT_EQ(passed({1}), 1U);
+
+  // The pushers have delivered 20 seconds' worth beyond the burst.
+  now += 60'000;
+  constexpr auto limit = declared_rate<rate_limits::user_delivered_bytes>;
+  constexpr auto large = rate_limits::large_payload_bytes;
+  services->delivered_bytes->charge(limit, "u",
+                                    limit.burst + (20 * limit.per_second), now);
+  EXPECT_EQ(passed({large - 1, large, 4 * unit}), 1U);
+  edit(services->config)->moderation.on = false;
+  EXPECT_EQ(passed({large}), 1U);
+  edit(services->config)->moderation.on = true;
+  now += 20'000;
+  EXPECT_EQ(passed({large}), 0U);
+  now += 1;
+  EXPECT_EQ(passed({large}), 1U);
 }
 
 TEST_F(user_client_rules_test, hides_streams_only_from_old_binary_apps) {
