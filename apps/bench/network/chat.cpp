@@ -6,9 +6,9 @@
 #include "apps/bench/network/chat_reads.hpp"
 #include "apps/bench/network/crowd.hpp"
 #include "apps/bench/network/idle.hpp"
+#include "apps/bench/results/process_io.hpp"
 
 #include <algorithm>
-#include <ctime>
 #include <numeric>
 #include <tuple>
 #include <unordered_map>
@@ -67,6 +67,7 @@ public:
     features_.begin_run();
     server_began_ = process_seconds(options_.pid);
     own_began_ = process_seconds(0);
+    io_began_ = process_io::of(options_.pid);
   }
 
   std::string end_run(double seconds) override {
@@ -80,6 +81,8 @@ public:
     keep("server", "% of a core", 100 * server / seconds);
     keep("server_per_message", "us", 1e6 * server / std::max(messages_, 1.0));
     keep("memory", "MB", resident_bytes(options_.pid).value_or(0) / 1e6);
+    process_io::of(options_.pid)
+      .report_since(io_began_, seconds, messages_, phase_);
     keep("generator", "% of a core", 100 * own);
     features_.end_run(seconds, phase_);
     std::uint64_t worst = 0;
@@ -118,6 +121,8 @@ private:
     std::uint32_t missing = 0;
     /// If true, the next receiver reacts to the message.
     bool gets_reaction = false;
+    chat_event event;
+    retry_timer retry;
   };
 
   void fail(const std::string& why) {
@@ -149,7 +154,7 @@ private:
     features_.connections = crowd_.get();
     crowd_->start();
     kit_.io.run();
-    ping_due_ns_ = now_ns();
+    ping_due_ns_ = options_.like_our_client() ? INT64_MAX : now_ns();
   }
 
   /// `left` messages were incomplete at the time `progress_ns`.
@@ -243,8 +248,7 @@ private:
       due_ns_ += static_cast<std::int64_t>(
         1e9 * mix_.pause(static_cast<double>(rate_)));
     }
-    const std::int64_t heartbeat_ns
-      = options_.like_our_client() ? 10'000'000'000 : 60'000'000'000;
+    constexpr std::int64_t heartbeat_ns = 60'000'000'000;
     for (; ping_due_ns_ <= now; ping_due_ns_ += heartbeat_ns / options_.users)
       crowd_->link(pings_++ % options_.users).ping();
     at_time(std::min(due_ns_, ping_due_ns_), [this] { keep_pace(); });
@@ -263,19 +267,29 @@ private:
 
   void send(const chat_event& e, std::int64_t planned_ns) {
     const auto stored = e.what == chat_event::kind::message;
+    const auto to = chat_mix::receivers(e);
+    flights_.emplace(++last_,
+                     flight{planned_ns,
+                            to.size() + 1,
+                            std::accumulate(to.begin(), to.end(), 0U),
+                            stored && ++stored_ % messages_per_reaction == 0
+                              && options_.reactions,
+                            e,
+                            {kit_.io, options_.http.retries}});
+    messages_ += stored ? 1 : 0;
+    transmit(last_, e);
+  }
+
+  void transmit(std::uint32_t seq, const chat_event& e) {
+    const auto stored = e.what == chat_event::kind::message;
     const auto watch = e.what == chat_event::kind::watch;
-    const auto number = "m" + std::to_string(++last_);
+    const auto number = "m" + std::to_string(seq);
     const auto channel = watch ? "____system" : channel_of(e);
     const auto payload = watch ? watch_payload(e) : payload_of(number, !stored);
-    const auto to = chat_mix::receivers(e);
-    flights_[last_] = {
-      planned_ns, to.size() + 1, std::accumulate(to.begin(), to.end(), 0U),
-      stored && ++stored_ % messages_per_reaction == 0 && options_.reactions};
-    messages_ += stored ? 1 : 0;
     wire::send_frame f;
     f.flags.no_persist = !stored;
     f.flags.red_dot = stored;
-    f.client_seq = last_;
+    f.client_seq = seq;
     f.client_msg_no = number;
     f.channel_id = channel;
     f.channel_type = e.room.group && !watch ? 2 : 1;
@@ -292,6 +306,11 @@ private:
       return;
     if (f.reason == 1)
       return arrive(f.client_seq, 0, ack_);
+    if (const auto i = flights_.find(f.client_seq);
+        i != flights_.end() && is_temporary(f)
+        && i->second.retry.repeat(
+          [this, seq = i->first, e = i->second.event] { transmit(seq, e); }))
+      return;
     ++refused_;
     flights_.erase(f.client_seq);
   }
@@ -361,13 +380,20 @@ private:
   double messages_ = 0;
   double server_began_ = 0;
   double own_began_ = 0;
+  process_io io_began_;
   bool generator_behind_ = false;
 };
 
 } // namespace
 
-report run_chat(const chat_options& options, std::string& fault) {
-  return chat_load{options}.run(fault);
+report run_chat(chat_options options, std::string& fault) {
+  if (!options.like_our_client())
+    return chat_load{options}.run(fault);
+  std::uint64_t retries = 0;
+  options.http.retries = options.client_api.retries = &retries;
+  auto res = chat_load{options}.run(fault);
+  res.at("chat.retries", "in total").runs = {static_cast<double>(retries)};
+  return res;
 }
 
 } // namespace jindou::bench

@@ -33,7 +33,7 @@ struct chat_options {
   bool store = false;
 
   /// If true, the users also read through the client API, fetch the reactions
-  /// of which they get a notice, and send a PING every 10 seconds.
+  /// of which they get a notice, and try again after a temporary failure.
   bool like_our_client() const {
     return !http.jwt_secret.empty();
   }
@@ -43,6 +43,6 @@ struct chat_options {
 /// highest rate at which every P99 is below 50 ms. Checks that each message is
 /// acknowledged and reaches every online receiver once.
 /// Errors: says in `fault` why there is no figure.
-report run_chat(const chat_options& options, std::string& fault);
+report run_chat(chat_options options, std::string& fault);
 
 } // namespace jindou::bench

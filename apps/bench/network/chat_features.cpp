@@ -27,6 +27,12 @@ std::uint32_t members_in(const wire::recv_frame& f) {
 
 } // namespace
 
+bool is_temporary(const wire::sendack_frame& f) {
+  const auto reason = static_cast<wire::reason>(f.reason);
+  return reason == wire::reason::system_error
+         || reason == wire::reason::rate_limit;
+}
+
 double settled_store_bytes(const chat_options& options) {
   using std::chrono::seconds;
   // A trim and the sweep that follows it each begin within 5 seconds. The node
@@ -150,8 +156,11 @@ bool chat_features::on_sendack(const wire::sendack_frame& f) {
     return false;
   auto& x = sent.mapped();
   const auto reason = static_cast<wire::reason>(f.reason);
-  if (reason != wire::reason::success
-      && reason != wire::reason::not_allow_send) {
+  if (options_.http.retries != nullptr && is_temporary(f)) {
+    ++*options_.http.retries;
+    post(x.user, "/message/readed", std::move(x.body));
+  } else if (reason != wire::reason::success
+             && reason != wire::reason::not_allow_send) {
     ++rejected_;
   } else if (f.message_seq != 0) {
     command_latency_.add(static_cast<std::uint64_t>(now_ns() - x.planned_ns));

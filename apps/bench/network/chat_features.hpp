@@ -18,6 +18,9 @@
 
 namespace jindou::bench {
 
+/// Returns true if `@jindou/client` tries again after this SENDACK.
+bool is_temporary(const wire::sendack_frame& f);
+
 /// Waits a limited time until the node has trimmed its log and erased the rows.
 /// Returns the bytes that the store then uses.
 double settled_store_bytes(const chat_options& options);

@@ -59,16 +59,23 @@ struct chat_reads::lane final : http_lane::owner {
 };
 
 struct chat_reads::visitor final : client::im_connection::listener {
-  visitor(chat_reads& reads, std::int64_t planned)
-      : self(reads), link(reads.kit_, *this), planned_ns(planned) {
+  visitor(chat_reads& reads, std::string user, std::int64_t planned)
+      : self(reads),
+        uid(std::move(user)),
+        retry(reads.kit_.io, reads.options_.http.retries),
+        planned_ns(planned) {
     // nop
+  }
+
+  void start() {
+    link = std::make_unique<client::im_connection>(self.kit_, *this);
+    link->start(self.options_.server, login_of(self.options_.http, uid));
   }
 
   void on_login(std::uint8_t reason) override {
     if (reason != 1)
       return; // the server closes the connection
     logged_in = true;
-    const auto& uid = link.who().uid;
     auto call
       = self.read_of(uid, "uid", "/conversation/sync", R"({"msg_count":10)");
     self.waiting_.push_back({std::move(call), planned_ns, uid});
@@ -80,20 +87,24 @@ struct chat_reads::visitor final : client::im_connection::listener {
   }
 
   void on_recv(const wire::recv_frame& f) override {
-    link.acknowledge(f);
+    link->acknowledge(f);
   }
 
   void on_closed(std::string_view) override {
+    if (!logged_in && retry.repeat([this] { start(); }))
+      return;
     ++self.closed;
     if (logged_in)
       return; // the response to the sync ends the visit
     --self.unanswered;
-    boost::asio::post(self.kit_.io, [&all = self.visitors_,
-                                     uid = link.who().uid] { all.erase(uid); });
+    boost::asio::post(self.kit_.io,
+                      [&all = self.visitors_, user = uid] { all.erase(user); });
   }
 
   chat_reads& self;
-  client::im_connection link;
+  std::string uid;
+  retry_timer retry;
+  std::unique_ptr<client::im_connection> link;
   std::int64_t planned_ns;
   bool logged_in = false;
 };
@@ -133,8 +144,8 @@ void chat_reads::visit(const std::string& uid, std::int64_t planned_ns) {
   if (x)
     return; // the latency of the previous visit shows this overload
   ++unanswered;
-  x = std::make_unique<visitor>(*this, planned_ns);
-  x->link.start(options_.server, login_of(options_.http, uid));
+  x = std::make_unique<visitor>(*this, uid, planned_ns);
+  x->start();
 }
 
 void chat_reads::dispatch() {

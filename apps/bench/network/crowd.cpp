@@ -1,5 +1,6 @@
 #include "apps/bench/network/crowd.hpp"
 
+#include "apps/bench/network/web_format.hpp"
 #include "apps/cli/words.hpp"
 
 #include <algorithm>
@@ -12,34 +13,83 @@ namespace {
 
 constexpr std::size_t logins_at_once = 64;
 
+// The times of `@jindou/client`.
+constexpr std::chrono::seconds web_ack_delay{2};
+constexpr std::chrono::seconds web_ping_interval{10};
+
 } // namespace
 
 struct crowd::member final : client::im_connection::listener {
-  explicit member(crowd& owner) : self(owner), link(owner.kit_, *this) {
+  member(crowd& owner, const std::string& user)
+      : self(owner),
+        uid(user),
+        retry(owner.kit_.io, owner.access_.retries),
+        ack_timer(owner.kit_.io),
+        ping_timer(owner.kit_.io) {
     // nop
   }
 
+  void start() {
+    link = std::make_unique<client::im_connection>(self.kit_, *this);
+    link->start(self.server_, login_of(self.access_, uid));
+    web = dynamic_cast<const web_format*>(link->who().format.get());
+  }
+
+  void delay_ping() {
+    ping_timer.expires_after(web_ping_interval);
+    ping_timer.async_wait([this](boost::system::error_code ec) {
+      if (ec)
+        return;
+      link->ping();
+      delay_ping();
+    });
+  }
+
+  void delay_acks() {
+    ack_timer.expires_after(web_ack_delay);
+    ack_timer.async_wait([this](boost::system::error_code ec) {
+      if (!ec)
+        link->send_waiting();
+    });
+  }
+
   void on_login(std::uint8_t reason) override {
-    self.on_login(reason, link.who().uid);
+    logged_in = reason == 1;
+    if (logged_in && web != nullptr)
+      delay_ping();
+    if (logged_in || !retry.has_attempts())
+      self.on_login(reason, uid);
   }
 
   void on_sendack(const wire::sendack_frame& f) override {
+    if (web != nullptr)
+      delay_ping();
     if (self.events_.on_sendack)
       self.events_.on_sendack(f);
   }
 
   void on_recv(const wire::recv_frame& f) override {
     if (self.events_.on_recv)
-      self.events_.on_recv(link, f);
-    link.acknowledge(f);
+      self.events_.on_recv(*link, f);
+    link->acknowledge(f);
+    if (web != nullptr && !f.flags.no_persist && web->waiting_acks() == 1)
+      delay_acks();
   }
 
   void on_closed(std::string_view why) override {
-    self.events_.on_fault(link.who().uid + ": " + std::string{why});
+    if (logged_in || !retry.repeat([this] { start(); }))
+      self.events_.on_fault(uid + ": " + std::string{why});
   }
 
   crowd& self;
-  client::im_connection link;
+  const std::string& uid;
+  retry_timer retry;
+  std::unique_ptr<client::im_connection> link;
+  bool logged_in = false;
+  /// Null for the binary protocol, which needs none of the timers.
+  const web_format* web = nullptr;
+  boost::asio::steady_timer ack_timer;
+  boost::asio::steady_timer ping_timer;
 };
 
 crowd::crowd(client::thread_kit& kit, const http_access& access,
@@ -61,15 +111,14 @@ void crowd::start() {
 }
 
 client::im_connection& crowd::link(std::size_t i) {
-  return members_[i]->link;
+  return *members_[i]->link;
 }
 
 void crowd::start_next() {
   if (members_.size() == uids_.size())
     return;
-  auto who = login_of(access_, uids_[members_.size()]);
-  members_.push_back(std::make_unique<member>(*this));
-  members_.back()->link.start(server_, std::move(who));
+  members_.push_back(std::make_unique<member>(*this, uids_[members_.size()]));
+  members_.back()->start();
 }
 
 void crowd::on_login(std::uint8_t reason, const std::string& uid) {

@@ -11,7 +11,7 @@
 namespace jindou::bench {
 
 /// Many logged-in users that receive and acknowledge, logged in a few at a
-/// time.
+/// time. Users with a JWT also send the PINGs of `@jindou/client`.
 class crowd {
 public:
   struct events {

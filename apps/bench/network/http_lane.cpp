@@ -18,7 +18,7 @@ using error = boost::system::error_code;
 
 http_lane::http_lane(boost::asio::io_context& io, const http_access& access,
                      owner& who)
-    : stream_(io), access_(access), owner_(who) {
+    : stream_(io), access_(access), owner_(who), retry_(io, access.retries) {
   // nop
 }
 
@@ -26,9 +26,9 @@ void http_lane::connect() {
   stream_.expires_after(call_timeout);
   stream_.async_connect(access_.server, [this](error ec) {
     if (ec)
-      return fail(ec.message());
+      return retry(ec.message());
     stream_.socket().set_option(boost::asio::ip::tcp::no_delay{true}, ec);
-    owner_.on_open();
+    calling_ ? write() : owner_.on_open();
   });
 }
 
@@ -46,9 +46,14 @@ void http_lane::post(const http_call& call) {
   }
   request_.body() = call.body;
   request_.prepare_payload();
+  calling_ = true;
+  write();
+}
+
+void http_lane::write() {
   stream_.expires_after(call_timeout);
   http::async_write(stream_, request_, [this](error ec, std::size_t) {
-    ec ? fail(ec.message()) : read();
+    ec ? retry(ec.message()) : read();
   });
 }
 
@@ -56,12 +61,23 @@ void http_lane::read() {
   response_ = {};
   http::async_read(stream_, buffer_, response_, [this](error ec, std::size_t) {
     if (ec)
-      return fail(ec.message());
-    if (response_.result() != http::status::ok)
-      return fail("status " + std::to_string(response_.result_int()) + " "
-                  + response_.body());
+      return retry(ec.message());
+    if (const auto status = response_.result_int(); status != 200) {
+      const auto why
+        = "status " + std::to_string(status) + " " + response_.body();
+      return status == 429 || status >= 500 ? retry(why) : fail(why);
+    }
+    calling_ = false;
+    retry_.note_success();
     owner_.on_answer(response_.body());
   });
+}
+
+void http_lane::retry(const std::string& why) {
+  close();
+  buffer_.clear();
+  if (!retry_.repeat([this] { connect(); }))
+    fail(why);
 }
 
 void http_lane::fail(const std::string& why) {

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "apps/bench/network/retry_timer.hpp"
 #include "apps/cli/connection/stream.hpp"
 
 #include <boost/beast/core/flat_buffer.hpp>
@@ -7,6 +8,7 @@
 #include <boost/beast/http/message.hpp>
 #include <boost/beast/http/string_body.hpp>
 
+#include <cstdint>
 #include <string>
 #include <string_view>
 
@@ -21,6 +23,9 @@ struct http_access {
   /// If it is not empty, users log in as `@jindou/client` does: with a JWT that
   /// this secret signs, and with JSON-RPC over a WebSocket.
   std::string jwt_secret = {};
+  /// If it is not null, calls and logins are repeated after a temporary
+  /// failure, and this counts the repetitions.
+  std::uint64_t* retries = nullptr;
 
   bool given() const {
     return !address.empty();
@@ -62,12 +67,17 @@ public:
   void close();
 
 private:
+  void write();
   void read();
+  void retry(const std::string& why);
   void fail(const std::string& why);
 
   boost::beast::tcp_stream stream_;
   const http_access& access_;
   owner& owner_;
+  retry_timer retry_;
+  /// True while `request_` has no response.
+  bool calling_ = false;
   boost::beast::flat_buffer buffer_;
   boost::beast::http::request<boost::beast::http::string_body> request_;
   boost::beast::http::response<boost::beast::http::string_body> response_;

@@ -6,6 +6,7 @@
 #include <spdlog/fmt/fmt.h>
 
 #include <charconv>
+#include <utility>
 #include <variant>
 
 namespace jindou::bench {
@@ -19,6 +20,10 @@ constexpr std::string_view upgrade_request
     "Connection: Upgrade\r\nSec-WebSocket-Version: 13\r\n"
     "Sec-WebSocket-Key: MDEyMzQ1Njc4OWFiY2RlZg==\r\n\r\n";
 
+void append_text(std::string_view x, byte_vector& out) {
+  out.insert(out.end(), as_bytes(x).begin(), as_bytes(x).end());
+}
+
 template <class Number>
 void read_member(std::string_view text, std::string_view name, Number& to) {
   const auto digits = json_member(text, name);
@@ -29,9 +34,9 @@ void read_member(std::string_view text, std::string_view name, Number& to) {
 std::string json_rpc_text(const wire::frame& f) {
   if (const auto* x = std::get_if<wire::recvack_frame>(&f))
     return fmt::format(
-      R"({{"method":"recvack","params":{{"header":{{"noPersist":{},)"
-      R"("redDot":{},"syncOnce":false}},"messageId":"{}","messageSeq":{}}}}})",
-      x->flags.no_persist, !x->flags.no_persist, x->message_id, x->message_seq);
+      R"({{"method":"recvack","params":{{"header":{{"noPersist":false,)"
+      R"("redDot":true,"syncOnce":false}},"messageId":"{}","messageSeq":{}}}}})",
+      x->message_id, x->message_seq);
   if (const auto* x = std::get_if<wire::send_frame>(&f))
     return fmt::format(
       R"({{"id":"{}","method":"send","params":{{"header":{{"noPersist":{},)"
@@ -96,19 +101,28 @@ std::string_view json_member(std::string_view text, std::string_view name) {
 }
 
 void web_format::encode(const wire::frame& f, byte_vector& out) {
-  const auto append = [&out](std::string_view x) {
-    out.insert(out.end(), as_bytes(x).begin(), as_bytes(x).end());
-  };
+  const auto* ack = std::get_if<wire::recvack_frame>(&f);
+  if (ack != nullptr && ack->flags.no_persist)
+    return;
   if (std::holds_alternative<wire::connect_frame>(f))
-    append(upgrade_request);
-  const auto text = json_rpc_text(f);
+    append_text(upgrade_request, out);
+  waiting_ += (waiting_.empty() ? "" : "\n") + json_rpc_text(f);
+  if (ack == nullptr || ++waiting_acks_ == waiting_acks_max)
+    encode_waiting(out);
+}
+
+void web_format::encode_waiting(byte_vector& out) {
+  if (waiting_.empty())
+    return;
+  const auto text = std::exchange(waiting_, {});
+  waiting_acks_ = 0;
   const auto head = out.size();
   // A mask of zeros changes no byte, and costs the node as much as any other.
   constexpr std::size_t mask_bytes = 4;
   out.resize(head + websocket::head_size(text.size()) + mask_bytes);
   websocket::write_head(websocket::opcode::text, text.size(), &out[head]);
   out[head + 1] |= std::byte{0x80};
-  append(text);
+  append_text(text, out);
 }
 
 /// The node sends the benchmark no fragments, and no text of 64 KiB or more.

@@ -88,6 +88,12 @@ void im_connection::ping() {
   flush();
 }
 
+void im_connection::send_waiting() {
+  if (login_.format)
+    login_.format->encode_waiting(stream_.outgoing());
+  flush();
+}
+
 void im_connection::flush() {
   if (!reading_)
     stream_.flush();

@@ -23,6 +23,9 @@ public:
 
   virtual void encode(const wire::frame& f, byte_vector& out) = 0;
 
+  /// Appends the frames that `encode` has held back.
+  virtual void encode_waiting(byte_vector& out) = 0;
+
   /// Passes the frames at the front of `input` to `take`, and returns the
   /// number of bytes that it has used.
   virtual std::size_t
@@ -79,6 +82,9 @@ public:
   void acknowledge(const wire::recv_frame& f);
 
   void ping();
+
+  /// Writes the frames that the format of the login has held back.
+  void send_waiting();
 
   /// Writes what was appended. Answers given inside a callback are flushed
   /// when all frames of that read have been seen.

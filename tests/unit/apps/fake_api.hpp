@@ -24,6 +24,7 @@ class fake_api {
 public:
   struct faults {
     bool refuse = false;
+    std::size_t busy = 0;  // so many calls get status 503
     std::size_t hide = 0;  // messages missing in every page
     std::size_t older = 0; // pages end so long before the newest
   };
@@ -86,6 +87,10 @@ private:
     auto is_send = x.in.target() == "/message/sendbatch";
     auto text = is_send ? send(body) : page(body);
     x.out = {boost::beast::http::status::ok, 11};
+    if (planted.busy > 0) {
+      --planted.busy;
+      x.out.result(503);
+    }
     x.out.body() = text.dump();
     x.out.prepare_payload();
     boost::beast::http::async_write(x.stream, x.out,
