@@ -120,7 +120,7 @@ void row_cache::write(entry& to, key_values prefix, row_list rows) {
   if (to.size != key_.size()) {
     clear(to);
     to.size = static_cast<std::uint32_t>(key_.size());
-    // NOLINTNEXTLINE(*-avoid-c-arrays)
+    // NOLINTNEXTLINE(modernize-avoid-c-arrays): as in `entry`
     to.bytes = std::make_unique_for_overwrite<std::byte[]>(to.size);
     heap_bytes_ += to.size + cached_block_overhead;
     ++used_;

@@ -62,7 +62,8 @@ private:
   /// Its bytes are the key, a byte that is 1 if the rows are too large, and the
   /// remaining columns of each row.
   struct entry {
-    std::unique_ptr<std::byte[]> bytes; // NOLINT(*-avoid-c-arrays)
+    // NOLINTNEXTLINE(modernize-avoid-c-arrays): a vector is 16 bytes larger
+    std::unique_ptr<std::byte[]> bytes;
     std::uint32_t size = 0;
     std::uint32_t hash = 0;
   };
