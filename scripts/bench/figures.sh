@@ -7,7 +7,8 @@
 #        RUNS=5 DURATION=5s change the length; KEEP=1 keeps the reports
 #        everyday: OLD=folder compares with the jindou-node of another build;
 #          LOADS=paced,window1,window16,three,idle,member,fanout,flood,memory selects
-#        chat: USERS=10000 RATE=1000; STEPS=7 runs search for the highest rate
+#        chat: USERS=10000 RATE=1000; STEPS=7 runs search for the highest rate;
+#          OLD=folder and V2=program compare it with other servers (chat-beside.sh)
 #        chat-cost: OLD=folder with the jindou-node of release 0.3.0
 #        crowd: USERS=70000 NODES=5 RATE=100 WITH=tls,jwt,sync NODE_LOSS=1
 #        large-store: MILLIONS="5 50" ROUNDS=3; DATA=folder keeps the stores
@@ -125,7 +126,9 @@ for figure in "${figures[@]}"; do
         done
       done
       ;;
-    chat) measure_chat ;;
+    chat)
+      if [ -z "${OLD:-}${V2:-}" ]; then measure_chat; else scripts/bench/chat-beside.sh >&2 || sound=1; fi
+      ;;
     chat-cost | large-groups | user-history) scripts/bench/chat.sh "$figure" >&2 || sound=1 ;;
     crowd)
       ulimit -n "$(ulimit -Hn)"

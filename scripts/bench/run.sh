@@ -19,7 +19,7 @@ pools-pusher    figures.sh       The pusher pool alone
 isolation       figures.sh       Latency of normal users beside four disturbances
 idle-transports figures.sh       Memory per idle user over TCP, WebSocket, TLS and WSS
 everyday        figures.sh       Processor time and system calls per message
-chat            figures.sh       The mixed load of a chat service with 10,000 users
+chat            figures.sh       The mixed load of a chat service. V2=PROGRAM compares with WuKongIM v2
 chat-cost       figures.sh       Processor time of that load, compared with OLD=FOLDER
 large-groups    figures.sh       Latency of that load with and without groups of 1,000
 user-history    figures.sh       Processor time of that load with and without user history
