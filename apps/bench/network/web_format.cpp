@@ -35,7 +35,8 @@ std::string json_rpc_text(const wire::frame& f) {
   if (const auto* x = std::get_if<wire::recvack_frame>(&f))
     return fmt::format(
       R"({{"method":"recvack","params":{{"header":{{"noPersist":false,)"
-      R"("redDot":true,"syncOnce":false}},"messageId":"{}","messageSeq":{}}}}})",
+      R"("redDot":true,"syncOnce":false}},"messageId":"{}",)"
+      R"("messageSeq":{}}}}})",
       x->message_id, x->message_seq);
   if (const auto* x = std::get_if<wire::send_frame>(&f))
     return fmt::format(
