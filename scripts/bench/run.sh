@@ -45,6 +45,7 @@ push            push.sh          The chat load without push, with push and with 
 reconnect       reconnect.sh     Presence notices while 10,000 watched users reconnect
 retention       retention.sh     SENDs while old messages are removed. Arguments: node options
 search          search.sh        Search and user erasure. Argument: number of messages
+soak            soak.sh          Memory over 30 minutes of ever-new users. Arguments: node options
 store           store.sh         Check and export of a large store. Argument: a backup
 webhooks        webhooks.sh      SENDs with no webhook receiver, a working one and a failing one
 overload        load.sh          Three times the capacity of a node, for 60 s
