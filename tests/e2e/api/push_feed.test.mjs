@@ -1,6 +1,7 @@
 // Tests who gets which push on a single node. The tests run at the same time, each with its own users.
 import assert from 'node:assert/strict';
 import { after, before, describe, it } from 'node:test';
+import { setTimeout as sleep } from 'node:timers/promises';
 
 import { BackEnd } from '../support/back_end.mjs';
 import { ClientApi, clientApiOn } from '../support/client_api.mjs';
@@ -213,9 +214,9 @@ describe('a mention', { concurrency: true }, () => {
 });
 
 describe('a streamed answer', () => {
-  it('rings once at its end, unless the user has watched it', async () => {
-    const users = await Promise.all(['away', 'left', 'watching'].map((x) => userWith(x)));
-    await node.login('watching');
+  it('rings once at its end, also if the user has seen its start', async () => {
+    const users = await Promise.all(['away', 'left', 'locked'].map((x) => userWith(x)));
+    await node.login('locked');
     await Promise.all(users.map(async (user) => {
       const group = await groupOf('bot', user.uid);
       const message = await say(node, 'bot', group, '', { is_stream: 1, client_msg_no: user.uid });
@@ -226,11 +227,12 @@ describe('a streamed answer', () => {
         await user.ok('/conversations/clearUnread', group);
       await say(node, 'ann', peer(user.uid), 'meanwhile');
       assert.equal((await user.device.next()).body, 'meanwhile');
+      await sleep(1100); // A mark from the last second counts as one of the end.
       await event('stream.close');
-      await explained(node, message, user.uid, user.uid === 'watching' ? 'read' : 'sent');
+      await explained(node, message, user.uid, 'sent');
     }));
     assert.deepEqual(users.map((x) => x.device.pushes.slice(1).map((push) => push.body)),
-      [['At nine.'], ['At nine.'], []]);
+      [['At nine.'], ['At nine.'], ['At nine.']]);
   });
 });
 
