@@ -33,8 +33,9 @@ test('the metrics reference lists every metric that the sources name', () => {
   const code = modules.flatMap((x) => sourcesIn(join(root, x)))
     .map((x) => readFileSync(x, 'utf8')).join('\n');
   const page = readFileSync(join(root, 'docs/reference/metrics.md'), 'utf8');
-  // The cookie of the web console, and a field that jindou-move reads from v2.
-  const others = ['jindou_session', 'app_version'];
+  // The cookie of the web console, Android's channel for silent pushes, and a field
+  // that jindou-move reads from v2.
+  const others = ['jindou_session', 'jindou_updates', 'app_version'];
   const inCode = namesIn(code, /(?<=")(jindou|app|process)_\w+(?=")/g)
     .filter((x) => !others.includes(x));
   const onPage = namesIn(page, /(?<=^\| `)\w+(?=` \|)/gm);
