@@ -6,6 +6,8 @@ const pinsFormat = (test) => ({ file: 'storage/golden_data.test.mjs', test,
 const pinsPrivacy = (file, test) => ({ file, test,
   reason: 'The test pins the response of /user/privacy, which has the new field only_contacts_add.',
   replace: [0, 1].map((x) => [`), { hide_read_marks: ${x} }`, `), { hide_read_marks: ${x}, only_contacts_add: 0 }`]) });
+const unnamedGroup = (test, ...replace) => ({ file: 'api/push_feed.test.mjs', test, replace,
+  reason: 'The title of a push was the id of a group without a name. The sender has moved there from the body.' });
 
 export default [
   { file: 'api/api_manual.test.mjs', test: 'the node serves the description from the source tree',
@@ -36,6 +38,28 @@ export default [
   { file: 'api/files.test.mjs', test: 'files on three nodes > forwards a file from chat to chat, and to nobody else',
     reason: 'An erasure took the file of another user from a chat, if the erased user had forwarded it.',
     replace: [["keys: [key] })).files.length === 0, 'the erasure')", "keys: [key] })).files.length === 1, 'the file')"]] },
+  unnamedGroup('no push > comes from a muted chat or a large group, unless the user is mentioned by uid',
+    ["'ann: you'", "'you'"]),
+  unnamedGroup('no push > has the text from before an edit', ["'ann: second'", "'second'"]),
+  unnamedGroup('the content > tells the author of a reaction, but not of an own or a blocked one', ["'fan: 👍", "'👍"]),
+  { file: 'api/push_feed.test.mjs', test: 'the content > names the sender and the group, and is the same for each provider',
+    reason: 'A preview showed the id of a group, and no caption. The test also pins the data of FCM, which has the new msg_id.',
+    replace: [['[group.channel_id, `Sam: ${', "['Sam', `${"], ["['Team', 'Neu', shared.tag]", "['Team', 'Sam: a picture', shared.tag]"]],
+    copy: ['tests/e2e/support/push_providers.mjs'] },
+  { file: 'push/providers.test.mjs', test: 'the request > to FCM follows the schema of Google',
+    reason: 'The test pins the message. Firebase showed nothing in a browser, and lost message_id on iOS.',
+    replace: [['const { apns, ...message } = push.json.message;',
+      `const { apns, webpush, ...message } = push.json.message;
+       for (const x of [message.data, apns.payload, push.data]) { delete x.msg_id; delete x.badge; }`]] },
+  { file: 'push/providers.test.mjs', test: 'the request > is cut to 2,600 bytes',
+    reason: 'The test pins the size of a message to FCM, which now also has a part for browsers.',
+    replace: [['size <= 2600 && size > 2600 - 12',
+      "(provider === 'fcm' ? size <= 3900 && size > 3900 - 18 : size <= 2600 && size > 2600 - 12)"]] },
+  { file: 'clients/demo_moderation.test.mjs', test: 'an owner manages a group, and a member joins, reports, blocks and leaves',
+    reason: 'The element took any text as a uid. It now warns once of a uid without a profile.',
+    replace: [["  await createGroup(carol, 'Park', 'erin');",
+      `await node.must('/channel/profile', { channel_id: 'erin', channel_type: 1, name: 'Erin' });
+       await createGroup(carol, 'Park', 'erin');`]] },
   ...[3, 6, 8, 9].flatMap((format) => ['stopped', 'killed'].map((how) => pinsFormat(
     `the data of a ${how} node of store format ${format} > gets the newest format at the start`))),
   ...[6, 8, 9].map((format) => pinsFormat(`a cluster keeps store format ${format} until it is finalized`)),
