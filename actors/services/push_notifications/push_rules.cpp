@@ -2,6 +2,7 @@
 
 #include "messages/basics/channel_id.hpp"
 #include "messages/search/search_payload.hpp"
+#include "messages/users/group_line_type.hpp"
 #include "messages/users/read_rule.hpp"
 
 #include <algorithm>
@@ -52,12 +53,11 @@ int rank_in_chat(const waiting_push& x) {
 }
 
 bool is_group_line(const command::append_message& x) {
-  constexpr std::int64_t line_type = 1'100;
   if (!x.from_uid.empty() && x.from_uid != well_known::system_uid)
     return false;
   const std::array<std::string, 1> keys{"type"};
   const auto fields = search::read_fields(x.payload, keys);
-  return fields && fields->type == line_type;
+  return fields && fields->type == group_line_type;
 }
 
 } // namespace

@@ -1,6 +1,7 @@
 #include "actors/http/api/social/group_lines.hpp"
 
 #include "actors/http/api/json/json_text.hpp"
+#include "messages/users/group_line_type.hpp"
 
 #include <algorithm>
 #include <iterator>
@@ -9,8 +10,6 @@
 namespace jindou::actors::http {
 
 namespace {
-
-constexpr unsigned line_payload_type = 1100;
 
 /// A sentence cannot name more. `count` has the whole number.
 constexpr std::size_t line_uids_max = 10;
@@ -96,7 +95,7 @@ std::string payload_of(const group_line& x) {
   const auto named
     = std::span{x.uids}.first(std::min(x.uids.size(), line_uids_max));
   return json_object{}
-    .number("type", line_payload_type)
+    .number("type", group_line_type)
     .text("action", x.action.name)
     .text("operator_uid", x.operator_uid)
     .array("uids", named, json_text)
