@@ -37,10 +37,9 @@ result<message_seq> answered_to(state& of, channel& in,
   return own->exact ? message_seq{own->seq} : message_seq{0};
 }
 
-result<bool> has_erasure(state& of, std::string_view prefix,
-                         std::string_view uid) {
-  const auto found
-    = control_values_with(of.rows(), std::string{prefix} + erasure_key(uid));
+result<bool> has_finished_erasure(state& of, std::string_view uid) {
+  const auto found = control_values_with(
+    of.rows(), std::string{finished_erasure_prefix} + erasure_key(uid));
   if (!found)
     return found.error();
   return !found->empty();
@@ -57,7 +56,7 @@ result<bool> is_erased_receiver(state& of, const std::string& uid) {
     return changes.error();
   if (*changes)
     return false;
-  return has_erasure(of, finished_erasure_prefix, uid);
+  return has_finished_erasure(of, uid);
 }
 
 result<void> add_receiver_facts(const push_question& x, state& of,
@@ -156,11 +155,11 @@ bool is_with_erased_peer(const push_question& x, served_replicas& replicas) {
       || x.items.back().seq > (*found)->row.hidden_to)
     return false;
   const auto home = replicas.of_owner(data_owner::user(peer));
-  const auto has = [&](std::string_view prefix) {
-    const auto res = has_erasure(replicas[*home], prefix, peer);
-    return res && *res;
-  };
-  return home && (has(running_erasure_prefix) || has(finished_erasure_prefix));
+  const auto holds
+    = [](const result<bool>& found_one) { return found_one && *found_one; };
+  return home
+         && (holds(has_running_erasure(replicas[*home].rows(), peer))
+             || holds(has_finished_erasure(replicas[*home], peer)));
 }
 
 push_facts push_facts_for(const push_question& x, served_replicas& replicas) {
