@@ -5,6 +5,7 @@
 #include <nlohmann/json.hpp>
 #include <spdlog/fmt/fmt.h>
 
+#include <cstdlib>
 #include <curl/curl.h>
 #include <thread>
 
@@ -74,6 +75,10 @@ api_client::api_client(const api_access& to, std::chrono::seconds patience,
   curl_easy_setopt(x, CURLOPT_CONNECTTIMEOUT, 10L);
   curl_easy_setopt(x, CURLOPT_TIMEOUT, 300L);
   curl_easy_setopt(x, CURLOPT_WRITEFUNCTION, take_bytes);
+  // libcurl ignores this variable, and knows only Debian's CA bundle.
+  // NOLINTNEXTLINE(concurrency-mt-unsafe): no thread calls setenv
+  if (const auto* trusted = std::getenv("SSL_CERT_FILE"))
+    curl_easy_setopt(x, CURLOPT_CAINFO, trusted);
 }
 
 answer api_client::get(const std::string& path, const std::string& node) {
