@@ -1,5 +1,6 @@
 #include "storage/state/rules/apply_marks.hpp"
 
+#include "messages/raft/feature_level.hpp"
 #include "messages/tables/receipt_tables.hpp"
 #include "storage/state/reads/mark_reads.hpp"
 #include "storage/state/rules/apply_retention.hpp"
@@ -17,9 +18,17 @@ result<void> mark_rules::on(const command::marks_put& x) {
     if (auto done = raise(one); !done)
       return done;
   // Without a trim, these entries would soon take more space than the messages.
-  if (head_.index >= state_.mark().hidden_at + entries_per_trim)
+  if (is_trim_due())
     request_trim(state_.mark(), head_.index);
   return {};
+}
+
+bool mark_rules::is_trim_due() const {
+  const auto& mark = state_.mark();
+  const auto is_time = mark.feature_level < fifth_feature_level
+                       || head_.log_time % trim_period_ms < trim_window_ms;
+  return head_.index >= mark.hidden_at
+                          + (is_time ? entries_per_trim : entries_per_trim_max);
 }
 
 result<void> mark_rules::raise(const command::receipt_mark& x) {

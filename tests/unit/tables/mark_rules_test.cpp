@@ -11,6 +11,28 @@ namespace jindou::test {
 
 namespace {
 
+constexpr auto trim_period_start
+  = 15'000'000 * storage::mark_rules::trim_period_ms;
+
+/// Applies a mark after `entries` entries, and returns whether it has asked for
+/// a trim.
+bool asks_for_trim(feature_level level, raft::log_index entries,
+                   std::uint64_t period_age_ms) {
+  erasure_world x;
+  auto& make = x.node.make;
+  x.node.run(make.level(level));
+  make.head().log_time = trim_period_start + period_age_ms;
+  const auto apply = [&x](const byte_vector& rec) {
+    std::vector<slot_id> changed;
+    EXPECT_TRUE(
+      storage::apply(x.node.replica(), rec, ++x.node.last_at, changed));
+  };
+  while (make.head().index + 1 < entries)
+    apply(make.other(record::kind::noop));
+  apply(make(command::marks_put{{{1, "ann", 1}}}));
+  return x.node.replica().mark().hidden_at != 0;
+}
+
 /// Ann, ben and cat have written the messages 1, 2 and 3 of a group.
 struct mark_rules_test : testing::Test, erasure_world {
   mark_rules_test() {
@@ -143,9 +165,25 @@ TEST_F(mark_rules_test, knows_when_nothing_is_unread) {
   EXPECT_FALSE(is_fully_read("ben", 2) || is_fully_read("eve", 3));
 }
 
+TEST(mark_trims_test, wait_for_the_start_of_a_period) {
+  EXPECT_TRUE(asks_for_trim(fifth_feature_level, 256, 4'999));
+  EXPECT_FALSE(asks_for_trim(fifth_feature_level, 256, 5'000));
+  EXPECT_FALSE(asks_for_trim(fifth_feature_level, 255, 0));
+}
+
+TEST(mark_trims_test, do_not_wait_below_the_fifth_level) {
+  EXPECT_TRUE(asks_for_trim(fourth_feature_level, 256, 5'000));
+  EXPECT_FALSE(asks_for_trim(fourth_feature_level, 255, 5'000));
+}
+
+TEST(mark_trims_test, do_not_wait_in_a_long_log) {
+  EXPECT_TRUE(asks_for_trim(fifth_feature_level, 16'384, 5'000));
+}
+
 TEST_F(mark_rules_test, frees_the_pages_between_the_messages) {
   constexpr auto messages = storage::mark_rules::entries_per_trim;
   const command::marks_put nothing{{10, {chan_no, "stranger", 1}}};
+  node.make.head().log_time = trim_period_start;
   for (std::size_t i = 0; i < messages; ++i) {
     write("ann");
     run(nothing);
