@@ -59,7 +59,7 @@ public:
     // nop
   }
 
-  // -- the time, in ms since 1970; see docs/reference/clocks.md ---------------
+  // -- the time, in ms since 1970; see docs/operate/troubleshooting.md --------
 
   /// Returns the cluster time. Stored times come from it.
   virtual std::int64_t cluster_ms() const {

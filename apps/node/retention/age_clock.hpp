@@ -13,8 +13,8 @@
 
 namespace jindou::app {
 
-/// The times of a node that must withstand a wrong wall clock. The reference
-/// page `clocks.md` says which is used for what. Any thread may read them.
+/// The times of a node that must withstand a wrong wall clock. The page on
+/// troubleshooting says which is used for what. Any thread may read them.
 /// Units: ms since 1970.
 class age_clock {
 public:
