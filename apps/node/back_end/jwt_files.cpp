@@ -1,7 +1,10 @@
 #include "apps/node/back_end/jwt_files.hpp"
 
 #include "configs/src/strict_load.hpp"
+#include "messages/basics/secret_text.hpp"
+#include "messages/basics/text_encoding.hpp"
 
+#include <filesystem>
 #include <utility>
 
 namespace jindou::app {
@@ -36,6 +39,22 @@ void read_key_set(jwt_files& to, const std::string& path) {
     to.public_keys = *std::move(keys);
 }
 
+/// Generated passwords contain these marks too, but no blank before them.
+bool has_comment_after_blank(std::string_view secret) {
+  for (const auto* mark : {"#", ";", "//", "/*", "--", "<!--", "＃", "；"})
+    for (const std::string blank : {" ", "\t"})
+      if (secret.find(blank + mark) != std::string_view::npos)
+        return true;
+  return false;
+}
+
+/// True if `secret` has the prefix "literal:" in `text`, the decoded file.
+bool is_literal_secret(std::string_view text, std::string_view secret) {
+  const auto before = text.substr(0, text.find(secret));
+  return before.substr(0, before.find_last_not_of(" \t") + 1)
+    .ends_with("literal:");
+}
+
 } // namespace
 
 jwt_files read_jwt_files(const option_sections::jwt& x) {
@@ -56,6 +75,27 @@ jwt_files read_jwt_files(const option_sections::jwt& x) {
     res.trust = *std::move(trust);
   else
     note_problem(res, "jwt.ca-file", trust.error());
+  return res;
+}
+
+std::vector<std::string> jwt_secret_warnings(const std::string& path) {
+  std::vector<std::string> res;
+  // A second read of a pipe would wait for a writer.
+  if (std::error_code code; !std::filesystem::is_regular_file(path, code))
+    return res;
+  const auto text = configs::read_file(path);
+  if (!text)
+    return res;
+  const auto decoded = as_utf8(*text);
+  for (const auto& line : secret_lines(*text))
+    if (line.problem == secret_problem::none
+        && has_comment_after_blank(line.trimmed())
+        && !is_literal_secret(decoded, line.secret))
+      res.push_back("jwt.secret-file: line " + std::to_string(line.number)
+                    + " seems to end with a comment. The whole line is the "
+                      "secret, so the node rejects tokens that are signed "
+                      "without that text. Delete the comment. If it is part "
+                      "of the secret, write literal: before the line");
   return res;
 }
 

@@ -7,6 +7,8 @@
 #include "messages/options.hpp"
 
 #include <optional>
+#include <string>
+#include <vector>
 
 namespace jindou::app {
 
@@ -25,5 +27,10 @@ struct jwt_files {
 /// Reads and checks all files. One bad file does not hide the others, so that a
 /// reload can always remove a key.
 jwt_files read_jwt_files(const option_sections::jwt& x);
+
+/// Returns a warning for each secret in the file `path` that seems to be
+/// followed by a comment. Such a line stays one secret, because a passphrase
+/// can look the same. A warning never quotes the file.
+std::vector<std::string> jwt_secret_warnings(const std::string& path);
 
 } // namespace jindou::app

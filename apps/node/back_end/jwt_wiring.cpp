@@ -170,6 +170,8 @@ result<void, start_error> jwt_login::reload(const option_values& chosen) const {
   if (!worker_)
     return {};
   auto files = read_jwt_files(chosen.jwt);
+  for (const auto& text : jwt_secret_warnings(chosen.jwt.secret_file))
+    spdlog::warn("[option-doubtful] {}", text);
   use_key_files(*verifier_, files);
   worker_->fetch_again(std::move(files.trust));
   if (files.error)

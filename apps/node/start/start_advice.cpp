@@ -3,6 +3,7 @@
 #include "actors/basics/http_client/url.hpp"
 #include "actors/http/api/files/bucket_warnings.hpp"
 #include "actors/services/push_notifications/providers/provider_settings.hpp"
+#include "apps/node/back_end/jwt_files.hpp"
 #include "apps/node/cluster/member_secrets.hpp"
 #include "configs/src/address.hpp"
 #include "messages/peers/peer_address.hpp"
@@ -81,6 +82,8 @@ void add_jwt_warnings(const configs::options& x, std::vector<std::string>& to) {
                           && (file.st_mode & S_IROTH) != 0)
     to.emplace_back("all users of this machine may read jwt.secret-file, and "
                     "can then log in as any user. Run `chmod o-r` on it");
+  for (auto& text : jwt_secret_warnings(x.jwt.secret_file))
+    to.push_back(std::move(text));
   const auto url = actors::outbound::parse_url(x.jwt.jwks_url);
   if (url && !url->tls && url->host != "localhost"
       && (!configs::parse_address(url->authority())
