@@ -9,7 +9,7 @@ namespace jindou::actors::device_push::providers {
 
 namespace {
 
-/// The rows of the table in docs/operate/push.md.
+/// The rows of the table in README.md.
 enum class table_row : std::uint8_t {
   done,
   remove,
