@@ -99,7 +99,7 @@ stage_e2e() {
 
 # Clients that share no code with the server, in Node.js and a browser.
 stage_clients() {
-  run_clients build 3600
+  run_clients "$(dirname "${JINDOU_BIN_DIR:-build/bin}")" 3600
 }
 
 # Real clusters through each kind of failure, once, through member changes, and
