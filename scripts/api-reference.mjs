@@ -9,7 +9,8 @@
 // - The example request is the `example` of the body or of the parameters.
 //   `x-example-response` of the operation is the shortened response. With
 //   several `examples`, each one has its own `x-example-response`.
-// - `docs/folder/page.md` and `POST /path` in backticks become links.
+// - `docs/folder/page.md`, with or without an anchor, and `POST /path` in
+//   backticks become links.
 import { existsSync, readFileSync, realpathSync, writeFileSync } from 'node:fs';
 import { posix } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -41,8 +42,9 @@ import { fileURLToPath } from 'node:url';
  *   examples?: Record<string, NamedExample> }} Media
  * @typedef {{ $ref?: string, description?: string,
  *   content?: Record<string, Media> }} Body
- * @typedef {{ tags: string[], summary: string, description: string,
- *   security?: unknown[], parameters?: Parameter[], requestBody?: Body,
+ * @typedef {{ operationId: string, tags: string[], summary: string,
+ *   description: string, security?: unknown[], parameters?: Parameter[],
+ *   requestBody?: Body,
  *   responses: Record<string, Body>, 'x-example-response'?: unknown }} Operation
  * @typedef {Operation & { method: string, path: string }} Call
  * @typedef {{ name: string, description: string, 'x-displayName': string }} Tag
@@ -120,18 +122,19 @@ const titleOf = (call) => `${call.method} ${call.path}`;
  * Returns a link to a heading of the page.
  * @param {string} heading
  * @param {string} [text]
+ * @param {string} [address] of the page, for a link from another page
  */
-function linkTo(heading, text = heading) {
+export function linkTo(heading, text = heading, address = '') {
   const anchor = heading.toLowerCase().replace(/[^\w -]/g, '').replace(/ /g, '-');
-  return `[${text}](#${anchor})`;
+  return `[${text}](${address}#${anchor})`;
 }
 
 /** @param {string} text */
 function withLinks(text) {
   return text.replace(/`([^`]+)`/g, (code, inside) => {
-    if (/^docs\/.*\.md$/.test(inside)) {
+    if (/^docs\/.*\.md(#[\w-]+)?$/.test(inside)) {
       const target = posix.relative(posix.dirname(pagePath), inside);
-      return `[${posix.basename(inside)}](${target})`;
+      return `[${posix.basename(inside.split('#')[0])}](${target})`;
     }
     return calls.some((x) => titleOf(x) === inside) ? linkTo(inside, code) : code;
   });

@@ -37,7 +37,7 @@ end. Limits per user help only if new accounts are hard to get, and your token s
 - **Each node counts separately,** unless a row says "in the cluster".
 - A *burst* is the amount that passes at once after a pause. A burst option of 0 uses the rate.
 - A limit that names no option is fixed.
-- Without [\`moderation.on\`](../operate/public-service.md), the SENDs and connections of a user have no limit
+- Without [\`moderation.on\`](../back-end/moderation.md#limits-for-clients), the SENDs and connections of a user have no limit
   by default. Turn it on for a service that strangers can join.`;
 
 const sizes = { kib: 2 ** 10, mib: 2 ** 20, gib: 2 ** 30 };

@@ -44,7 +44,7 @@ const subjects = [
   { title: 'Actors and queues',
     names: /^(actors$|scheduler_|queue_|\w+_queue_full_|(users|channels)_(spawned|retired)_)/ },
   { title: 'Events and handlers', names: /^(events?|handlers?|turns)_/,
-    intro: '[Monitoring](../operate/monitoring.md#pools-events-and-handlers) explains pools, events and\nhandlers.' },
+    intro: '[Monitoring](../operate/monitoring.md#metrics) explains pools, events and\nhandlers.' },
   { title: 'HTTP, the shell and the console', names: /^(http_|client_api_|shell_|console_|receiving_move)/ },
   { title: 'Webhooks', names: /^(webhook|sends_(vetoed|replaced|unjudged))_/ },
   { title: 'Push notifications', names: /^push_/ },
