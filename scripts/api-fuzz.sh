@@ -5,13 +5,14 @@
 # description, and that rejected requests change nothing. It also generates a
 # client from each description and uses it.
 # usage: scripts/api-fuzz.sh [examples per call] [option of schemathesis ...]
+#        JINDOU_BIN_DIR=directory  use these programs instead of building them
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
 venv=build/api-fuzz
 scripts/install.sh test
 scripts/install.sh python
-scripts/build.sh release jindou-node
+[ -n "${JINDOU_BIN_DIR:-}" ] || scripts/build.sh release jindou-node
 [ -x "$venv/bin/pip" ] || python3 -m venv "$venv"
 "$venv/bin/pip" install --quiet -r tests/e2e/api_fuzz/requirements.txt
 node tests/e2e/api_fuzz/run.mjs "$venv" generated

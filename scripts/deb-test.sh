@@ -3,6 +3,8 @@
 # root made by debootstrap, then lets a systemd run its unit. As root; needs the
 # network.
 # usage: scripts/deb-test.sh
+#        PACKAGE=file.deb  use this package instead of building it
+#        BASE=directory    copy this Debian root instead of running debootstrap
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
@@ -42,19 +44,22 @@ stop_node() {
   node=
 }
 
-say "two versions of the package"
-first=$(scripts/deb.sh 0.1.0)
-second=$(scripts/deb.sh 0.1.1)
-[ "$first" != "$second" ] || fail "one file for two versions"
+[ -n "${PACKAGE:-}" ] || PACKAGE=$(scripts/deb.sh)
 
 say "a clean Debian"
 scripts/debian-root.sh "$root"
 mount -t proc proc "$root/proc"
-cp "$first" "$second" "$root/var/tmp/"
+
+say "two versions of the package"
+first=/var/tmp/jindou_first.deb
+second=/var/tmp/jindou_second.deb
+cp "$PACKAGE" "$root$first"
+dpkg-deb --raw-extract "$PACKAGE" "$root/var/tmp/second"
+sed -i '/^Version:/s/$/+1/' "$root/var/tmp/second/DEBIAN/control"
+dpkg-deb -Znone --build "$root/var/tmp/second" "$root$second" >/dev/null
 
 say "install"
-inside apt-get -o Dpkg::Use-Pty=0 install -y -qq --no-install-recommends \
-  "/var/tmp/$(basename "$first")" >/dev/null
+inside apt-get -o Dpkg::Use-Pty=0 install -y -qq --no-install-recommends "$first" >/dev/null
 inside jindou-node --version
 inside getent passwd jindou >/dev/null || fail "no user jindou"
 [ "$(stat -c %a "$root/var/lib/jindou")" = 750 ] || fail "data is open to all"
@@ -88,7 +93,7 @@ grep -q Copyright "$root/usr/share/doc/jindou/copyright.demo" \
 stop_node
 
 say "upgrade keeps configuration and messages"
-inside apt-get -o Dpkg::Use-Pty=0 install -y -qq "/var/tmp/$(basename "$second")" >/dev/null
+inside apt-get -o Dpkg::Use-Pty=0 install -y -qq "$second" >/dev/null
 grep -q ":$base" "$root/etc/jindou/node.conf" || fail "configuration is gone"
 start_node
 history=$(curl -fsS "127.0.0.1:$((base + 2))/channel/messagesync" \
@@ -104,7 +109,7 @@ say "a package that comes back is enabled as before"
 enabled() { [ -L "$root/etc/systemd/system/multi-user.target.wants/jindou-node.service" ]; }
 enabled || fail "the unit is not enabled"
 inside apt-get -o Dpkg::Use-Pty=0 remove -y -qq jindou >/dev/null
-inside apt-get -o Dpkg::Use-Pty=0 install -y -qq "/var/tmp/$(basename "$second")" >/dev/null
+inside apt-get -o Dpkg::Use-Pty=0 install -y -qq "$second" >/dev/null
 enabled || fail "the unit is no longer enabled"
 
 say "remove keeps messages, purge leaves nothing"
@@ -128,5 +133,5 @@ left=$(find "$root/etc" "$root/usr" "$root/var/lib" "$root/var/log" "$root/lib" 
 inside getent passwd jindou >/dev/null && fail "the user is left"
 
 say "under systemd"
-scripts/unit-test.sh "$second"
+scripts/unit-test.sh "$PACKAGE"
 say "all good"

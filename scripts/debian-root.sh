@@ -10,6 +10,8 @@ root=$1
 shift
 if [ -n "${BASE:-}" ]; then
   cp -a "$BASE/." "$root"
+  # The archive may no longer have the versions that an older root lists.
+  chroot "$root" apt-get update -qq
   chroot "$root" env DEBIAN_FRONTEND=noninteractive apt-get -o Dpkg::Use-Pty=0 \
     install -y -qq --no-install-recommends "$@" >/dev/null
 else

@@ -2,6 +2,7 @@
 # Writes the sources of a release to build/release-VERSION, and prints that folder. Each call
 # restores the sources, and keeps what was built or installed there.
 # usage: scripts/export-release.sh [version]   (default: the previous release)
+#        scripts/export-release.sh --version [version]   only prints the version
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
@@ -12,8 +13,11 @@ releases="0.5.0 5bb00a1b
 0.2.0 0be1a0b
 0.1.0 132d5bd"
 
+only_version=
+[ "${1:-}" != --version ] || { only_version=1 && shift; }
 while read -r version commit; do
   [ "$version" = "${1:-$version}" ] || continue
+  [ -z "$only_version" ] || { echo "$version" && exit; }
   mkdir -p "build/release-$version"
   git archive "$commit" | tar -x -C "build/release-$version"
   echo "$PWD/build/release-$version"

@@ -137,8 +137,7 @@ timeout 300 systemd-nspawn -D "$root" --register=no --keep-unit \
   --private-network -b </dev/null >"$root/var/tmp/boot.log" 2>&1 || true
 if [ ! -e "$root/var/tmp/booted" ]; then
   tail -n 3 "$root/var/tmp/boot.log"
-  echo "== no systemd can be booted here: THE UNIT WAS NOT TRIED"
-  exit 0
+  fail "systemd-nspawn cannot boot a system here, so the unit was not tested"
 fi
 if [ ! -e "$root/var/tmp/good" ]; then
   tail -n 20 "$root/var/tmp/look.log" >&2 || true

@@ -2,8 +2,9 @@
 # Upgrades a cluster of an earlier release to this source tree, under load. The steps are
 # in tests/cluster/upgrade.test.mjs.
 # usage: scripts/upgrade-test.sh
-#        FROM=version   the release to start from; by default the previous one
-#        OLD=directory  use the programs of a release in this directory instead of building them
+#        FROM=version              the release to start from; by default the previous one
+#        OLD=directory             use these programs of a release instead of its package
+#        JINDOU_BIN_DIR=directory  use these programs instead of building them
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
@@ -14,10 +15,12 @@ fi
 scripts/install.sh test
 scripts/npm-install.sh tests/e2e
 if [ -z "${OLD:-}" ]; then
-  released=$(scripts/export-release.sh "${FROM:-}")
-  "$released/scripts/build.sh" release jindou-node
-  OLD=$released/build/bin
+  package=$(scripts/release-package.sh "${FROM:-}")
+  rm -rf build/upgrade-test
+  mkdir -p build
+  dpkg-deb --extract "$package" build/upgrade-test
+  OLD=build/upgrade-test/usr/bin
 fi
-scripts/build.sh release jindou-node jindou-shell bad_machine
+[ -n "${JINDOU_BIN_DIR:-}" ] || scripts/build.sh release jindou-node jindou-shell bad_machine
 
 JINDOU_OLD_BIN_DIR=$(realpath "$OLD") exec timeout 900 node tests/cluster/upgrade.test.mjs

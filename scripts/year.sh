@@ -4,32 +4,31 @@
 # clean Debian root with its own systemd. tests/deployments/year/manual.mjs says which code
 # blocks it follows. Run it as root. It needs the network only to create the Debian root.
 # usage: scripts/year.sh
-#        OLD=file.deb, NEW=file.deb  use these packages instead of building them
-#        BASE=directory              copy this Debian root instead of running debootstrap
-#        MESSAGES=200000             number of messages to send
+#        PACKAGE=file.deb  use this package instead of building it
+#        OLD=file.deb      start with this package instead of release 0.1.0
+#        BASE=directory    copy this Debian root instead of running debootstrap
+#        MESSAGES=200000   number of messages to send
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
-released=132d5bd
 [ "$(id -u)" = 0 ] || { echo "year.sh: run as root" >&2 && exit 1; }
 scripts/install.sh root
 command -v node >/dev/null || scripts/install.sh test
 
-if [ -z "${OLD:-}" ]; then
-  mkdir -p "build/$released"
-  git archive "$released" | tar -x -C "build/$released"
-  OLD=build/$released/$("build/$released/scripts/deb.sh")
-fi
-[ -n "${NEW:-}" ] || NEW=$(scripts/deb.sh)
+[ -n "${OLD:-}" ] || OLD=$(scripts/release-package.sh 0.1.0)
+[ -n "${PACKAGE:-}" ] || PACKAGE=$(scripts/deb.sh)
 
 root=$(mktemp -d /var/tmp/jindou-year.XXXXXX)
 trap 'rm -rf --one-file-system "$root"' EXIT
 scripts/debian-root.sh "$root" systemd systemd-sysv curl iproute2 sudo openssl sqlite3 adduser
-install -D -t "$root/srv/old" "$OLD"
-install -D -t "$root/srv/new" "$NEW"
+# The commands of the manual expect the file names that `make deb` gives.
+# shellcheck disable=SC2016 # dpkg-deb expands the fields
+name_of() { dpkg-deb --show --showformat='${Package}_${Version}_${Architecture}.deb' "$1"; }
+install -D "$OLD" "$root/srv/old/$(name_of "$OLD")"
+install -D "$PACKAGE" "$root/srv/new/$(name_of "$PACKAGE")"
 chroot "$root" env DEBIAN_FRONTEND=noninteractive apt-get -o Dpkg::Use-Pty=0 \
   satisfy -y -qq --no-install-recommends "$(dpkg-deb -f "$OLD" Depends)" \
-  "$(dpkg-deb -f "$NEW" Depends)" "$(dpkg-deb -f "$NEW" Recommends)" >/dev/null
+  "$(dpkg-deb -f "$PACKAGE" Depends)" "$(dpkg-deb -f "$PACKAGE" Recommends)" >/dev/null
 
 # The clients and the root share a new network namespace, so all ports are free.
 # shellcheck disable=SC2016 # the inner shell expands $0
