@@ -2,7 +2,7 @@
 .PHONY: build run test format lint cluster docs bench deb clean help sanitize vectors \
   crash power cluster-campaign model-campaign upgrade-test compatibility-test move-live fuzz api-fuzz \
   deb-test image-test production-test proxy-test helm-test year backup-test push-test cluster-manual \
-  frameworks-test expo-test
+  frameworks-test expo-test archive archive-test release-check
 
 ##@ Every day
 
@@ -35,6 +35,9 @@ bench: ## Run the basic benchmarks (25 minutes), or ARGS=NAME. ARGS=help lists t
 deb: ## Build the Debian package in build/package
 	@scripts/deb.sh
 
+archive: ## Build the archive for any Linux in build/package. PACKAGE=FILE compiles nothing
+	@scripts/archive.sh $(PACKAGE)
+
 clean: ## Delete the folder build
 	@rm -rf build
 
@@ -43,6 +46,9 @@ help: ## List the targets
 	  /^[a-z-]+:.*## / { printf "  %-18s %s\n", $$1, $$2 }' Makefile
 
 ##@ More tests
+
+release-check: ## Run all long checks that have not passed yet. ARGS="NAME -NAME", or ARGS=status
+	@scripts/release-check.sh $(ARGS)
 
 sanitize: ## Run the unit, end-to-end and client tests with ASan and UBSan
 	@scripts/test.sh sanitize
@@ -77,18 +83,20 @@ fuzz: ## Give every decoder invalid input. SECONDS=60 TARGETS="NAME ..."
 api-fuzz: ## Send generated requests to each HTTP call. EXAMPLES=100
 	@scripts/api-fuzz.sh $(EXAMPLES)
 
-deb-test: ## Install, run, upgrade and remove the Debian package in a clean system
+deb-test: ## Install, run, upgrade and remove the Debian package in a clean system. PACKAGE=FILE
 	@scripts/deb-test.sh
+
+archive-test: ## Run the archive with only BusyBox, and under systemd. ARCHIVE=FILE or PACKAGE=FILE
+	@scripts/archive-test.sh
 
 image-test: ## Build and run both images and the compose files. PACKAGE=FILE V2=PROGRAM
 	@scripts/image-test.sh
 
-production-test: ## Follow the two production guides with Caddy, nginx and SeaweedFS. PACKAGE=FILE
+production-test: ## Follow the production guide with Caddy, nginx and SeaweedFS. PACKAGE=FILE
 	@scripts/production-test.sh
 
-proxy-test: build ## Use the console and the pages behind the shipped Caddyfile and nginx.conf. Needs caddy and nginx
-	@scripts/npm-install.sh tests/e2e
-	@node --test --test-concurrency=1 tests/deployments/proxies/*.test.mjs
+proxy-test: ## Use the console and the pages behind the shipped Caddyfile and nginx.conf. Needs caddy and nginx
+	@scripts/proxy-test.sh
 
 helm-test: ## Test the Helm chart, and its pods in network namespaces. Needs helm
 	@scripts/helm-test.sh $(ARGS)
