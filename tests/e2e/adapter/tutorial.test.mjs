@@ -12,10 +12,12 @@ import { fileURLToPath } from 'node:url';
 import { ChatTab, becomes } from '../support/chat_page.mjs';
 import { freeAddresses } from '../support/cluster.mjs';
 import { launchBrowser } from '../support/console.mjs';
-import { NodeProcess } from '../support/node_process.mjs';
+import { NodeProcess, binFolder, eventually } from '../support/node_process.mjs';
+import { shellAddress } from '../support/shell.mjs';
 
 const repository = fileURLToPath(new URL('../../..', import.meta.url));
-const read = (name) => readFileSync(join(repository, 'docs/clients', name), 'utf8');
+const read = (name) => readFileSync(join(repository, 'docs', name), 'utf8');
+const tutorial = 'get-started/getting-started.md';
 const blocks = (text, kind = '\\w+') =>
   [...text.matchAll(new RegExp(`\`\`\`${kind}\\n([^]*?)\`\`\``, 'g'))].map((x) => x[1]);
 
@@ -47,7 +49,7 @@ async function setUp(t) {
   symlinkSync(join(repository, 'apps'), join(clone, 'apps'));
   const page = (name) => read(name).replaceAll('127.0.0.1:5002', api)
     .replace("8080, '127.0.0.1'", `${port}, '${ip}'`);
-  saveFiles(page('web-chat.md'), clone);
+  saveFiles(page(tutorial), clone);
   return { clone, node, site, page };
 }
 
@@ -63,14 +65,15 @@ async function serve(t, command, folder) {
 }
 
 it('has the same code in the Chinese tutorial', () => {
-  assert.deepEqual(blocks(read('web-chat.zh.md')), blocks(read('web-chat.md')));
+  assert.deepEqual(blocks(read('get-started/getting-started.zh.md')), blocks(read(tutorial)));
 });
 
 it('puts the element into a page', async (t) => {
   const { clone, node, site, page } = await setUp(t);
-  const text = page('web-chat.md');
+  const text = page(tutorial);
+  const command = (part) => blocks(text, 'sh').find((x) => x.includes(part));
   writeFileSync(join(clone, 'index.html'), blocks(text, 'html').join(''));
-  await serve(t, blocks(text, 'sh').at(-1), clone);
+  await serve(t, command('server.mjs'), clone);
   const [alice, bob] = await Promise.all(['alice', 'bob'].map(async (uid) => {
     const tab = await ChatTab.open(t, browser);
     await tab.page.goto(`http://${site}/${uid}/`);
@@ -92,6 +95,16 @@ it('puts the element into a page', async (t) => {
   await alice.say('later');
   await node.run();
   await becomes(() => bob.texts(), ['hello', 'hi', 'later']);
+
+  const run = (part) => execFileSync('bash', ['-ec', command(part)
+    .replace('127.0.0.1:5001', node.http)
+    .replace('build/bin/jindou-shell', `'${binFolder}'/jindou-shell ${shellAddress(node)}`)],
+  { cwd: clone, stdio: 'pipe', encoding: 'utf8' });
+  run('"subscribers"');
+  run('/message/send');
+  for (const tab of [alice, bob])
+    await tab.page.getByText('hello team').first().waitFor();
+  await eventually(() => /^answer +acknowledged$/m.test(run('why team/2')), 'the answer of why');
   assert.deepEqual([...alice.problems, ...bob.problems], []);
 });
 
@@ -99,7 +112,7 @@ it('leads from an empty folder to an own interface', async (t) => {
   const { clone, site, page } = await setUp(t);
   const folder = join(clone, 'project');
   mkdirSync(folder);
-  const text = page('client.md');
+  const text = page('clients/client.md');
   const [, install, start] = blocks(text, 'sh');
   const env = { ...process.env, JINDOU: clone, npm_config_prefer_offline: 'true',
     npm_config_audit: 'false', npm_config_update_notifier: 'false' };

@@ -1,4 +1,4 @@
-// Runs the first commands of "Getting started" and the JavaScript example of the
+// Runs the commands of "Getting started" and the JavaScript example of the
 // SDK page against a real node, and checks the output that these pages promise.
 // Only addresses and paths are replaced.
 import assert from 'node:assert/strict';
@@ -15,7 +15,7 @@ import { shellAddress } from '../support/shell.mjs';
 
 const pathOf = (relative) => fileURLToPath(new URL(relative, import.meta.url));
 const guide = readFileSync(pathOf('../../../docs/get-started/getting-started.md'), 'utf8');
-const sdkPage = readFileSync(pathOf('../../../docs/clients/sdks.md'), 'utf8');
+const sdkPage = readFileSync(pathOf('../../../docs/wukongim/sdks.md'), 'utf8');
 
 /** Returns the first fenced code block that contains `text`, not indented. */
 function codeBlock(page, text) {
@@ -76,16 +76,20 @@ async function setUp(t) {
 
 test('the commands of "Getting started" deliver a first message', async (t) => {
   const { start } = await setUp(t);
-  await start(codeBlock(guide, '/user/token')).output();
-  const bob = start(`${codeBlock(guide, 'jindou-client listen')}wait $!`);
+  assert.match(await start(codeBlock(guide, 'cat data/demo.secret')).output(), /^\S+$/m);
+  const [, response] = /The response is `(.+?)`/.exec(guide);
+  assert.equal(await start(codeBlock(guide, '"subscribers"')).output(), response);
+  // This client stands in for bob's browser, which adapter/tutorial.test.mjs uses.
+  const bob = start(`curl -fsS 127.0.0.1:5001/user/token -H "token: $(cat data/manager.token)" \\
+      -d '{"uid":"bob","token":"bob-secret"}'
+    build/bin/jindou-client listen --uid bob --token bob-secret --count 1`);
   await eventually(() => (bob.stdout + bob.stderr).includes('listening as bob'), 'bob online');
-  assert.match(await start(codeBlock(guide, '--to bob "hello"')).output(), /reason 1 Success/);
-  const promised = codeBlock(guide, 'alice -> bob').trim().split('\n').at(-1);
-  assert.ok((await bob.output()).includes(promised), bob.stdout);
+  await start(codeBlock(guide, '/message/send')).output();
+  assert.match(await bob.output(), /alice -> team #1 +hello team/);
 
   // The node may handle bob's acknowledgement after his client has exited.
   const [, answer] = /The answer is `(.+?)`/.exec(guide);
-  const why = codeBlock(guide, 'why alice@bob/1 1 bob');
+  const why = codeBlock(guide, 'why team/2 1 bob');
   await eventually(async () =>
     new RegExp(`^answer +${answer}$`, 'm').test(await start(why).output()),
   `the answer "${answer}"`);
