@@ -1,4 +1,4 @@
-# Three nodes on one machine. See docs/operate/docker.md.
+# Three nodes on one machine. See docs/get-started/installation.md.
 #
 #   echo "MANAGER_TOKEN=$(openssl rand -hex 32)" >>configs/docker/.env
 #   docker compose -f configs/docker/compose.cluster.yaml up -d --wait
@@ -8,10 +8,15 @@ x-node: &node
   image: jindou
   # The first node builds the image for all three.
   pull_policy: never
+  # Docker's default keeps the log of a container for ever.
+  logging:
+    driver: json-file
+    options: {max-size: 20m, max-file: "5"}
   restart: unless-stopped
   # This must be longer than node.shutdown-time.
   stop_grace_period: 30s
 
+# Add your options here. The nodes do not get the variables of `.env`.
 x-options: &options
   JINDOU_CLUSTER_ID: jindou
   # These names exist only in the network `peers`. Each node listens for the

@@ -1,6 +1,6 @@
 # Adds the service `move` to your own compose file. That service copies the data
 # of a running WuKongIM v2 container to jindou. See
-# docs/get-started/moving-from-wukongim-v2.md.
+# docs/wukongim/moving.md.
 #
 #   export COMPOSE_FILE=docker-compose.yaml:jindou/configs/docker/compose.move.yaml
 #   docker compose run --rm --no-deps move
@@ -27,6 +27,9 @@ services:
     pull_policy: never
     entrypoint: [/usr/bin/jindou-move-local]
     restart: "no"
+    logging: !override
+      driver: json-file
+      options: {max-size: 20m, max-file: "5"}
     healthcheck: !override
       disable: true
     # It reaches v2 on the loopback address, which still works after v2 has been

@@ -1,4 +1,4 @@
-# One node. See docs/operate/docker.md.
+# One node. See docs/get-started/installation.md.
 #
 #   docker compose -f configs/docker/compose.yaml up -d --wait
 name: jindou
@@ -10,6 +10,7 @@ services:
       context: ../..
       target: jindou
     pull_policy: never
+    # Add your options here. The node does not get the variables of `.env`.
     environment:
       # The host name or IP address at which clients reach this machine.
       JINDOU_GATEWAY_EXTERNAL_IP: ${EXTERNAL_IP:-127.0.0.1}
@@ -24,6 +25,10 @@ services:
     volumes:
       - data:/var/lib/jindou
       - backups:/var/backups/jindou
+    # Docker's default keeps the log of a container for ever.
+    logging:
+      driver: json-file
+      options: {max-size: 20m, max-file: "5"}
     restart: unless-stopped
     # This must be longer than node.shutdown-time.
     stop_grace_period: 30s

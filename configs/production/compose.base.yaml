@@ -1,25 +1,34 @@
 # The services that compose.disk.yaml and compose.yaml extend. It has no `depends_on`,
 # because Compose 2.24.6 cannot extend a service with that key.
+
+# Docker's default keeps the log of a container for ever.
+x-logging: &logging
+  driver: json-file
+  options: {max-size: 20m, max-file: "5"}
+
 x-proxy: &proxy
   image: ${CADDY_IMAGE:-caddy:2}
   command: [caddy, run, --config, /etc/caddy/Caddyfile, --adapter, caddyfile]
   volumes:
     - ./Caddyfile:/etc/caddy/Caddyfile:ro
     - certificates:/data
+  logging: *logging
   restart: unless-stopped
 
-# Compose does not notice a change in a mounted file. Raise this number with each
-# change of the Caddyfile, so that `docker compose up` recreates the container.
-x-revision: &revision
-  CADDYFILE_REVISION: "4"
+x-proxy-options: &proxy-options
+  # Compose does not notice a change in a mounted file. Raise this number with each
+  # change of the Caddyfile, so that `docker compose up` recreates the container.
+  CADDYFILE_REVISION: "5"
+  MODERATOR_CONSOLE: ${MODERATOR_CONSOLE:-off}
+  # No connection comes from the address 0.0.0.0.
+  MANAGER_API_FROM: ${MANAGER_API_FROM:-0.0.0.0}
 
 services:
   proxy:
     <<: *proxy
     environment:
-      <<: *revision
+      <<: *proxy-options
       SITE_ADDRESS: http://localhost:8000
-      MODERATOR_CONSOLE: ${MODERATOR_CONSOLE:-off}
     ports:
       - 127.0.0.1:8000:8000
 
@@ -27,30 +36,30 @@ services:
   proxy-public:
     <<: *proxy
     environment:
-      <<: *revision
+      <<: *proxy-options
       SITE_ADDRESS: https://${CHAT_HOST:-}
-      MODERATOR_CONSOLE: ${MODERATOR_CONSOLE:-off}
     ports:
       - 80:80 # for the certificate, and a redirect to HTTPS
       - 443:443
 
-  jindou:
-    image: jindou
-    build:
-      context: ../..
-      target: jindou
-    pull_policy: never
+  # This one is used if NODE_IMAGE is set. It has no `build`, so that a wrong name of
+  # the image never starts a compiler.
+  jindou-built: &node
+    image: ${NODE_IMAGE:-jindou}
     entrypoint: [/bin/sh, /start-node.sh]
+    # These values win over `.env`. Put a default into defaults.env instead.
     environment:
       CHAT_HOST: ${CHAT_HOST:-}
       MODERATOR_CONSOLE: ${MODERATOR_CONSOLE:-off}
+      MANAGER_API_FROM: ${MANAGER_API_FROM:-}
       # start-node.sh writes this file.
       JINDOU_CONFIG_FILE: /tmp/node.conf
+      # The Caddyfile names this port.
       JINDOU_CLIENT_API_ADDR: 0.0.0.0:5002
-      # No client port is published, so only containers can connect to them.
-      JINDOU_GATEWAY_TRUSTED_PROXIES: 10.0.0.0/8,172.16.0.0/12,192.168.0.0/16
-      JINDOU_CONSOLE_REMOTE_ON: "true"
-      RESTIC_CACHE_DIR: /tmp/restic
+      # start-node.sh warns of each of these names.
+      IGNORED_VARIABLES: >-
+        ${JINDOU_CONFIG_FILE:+JINDOU_CONFIG_FILE}
+        ${JINDOU_CLIENT_API_ADDR:+JINDOU_CLIENT_API_ADDR}
     ports:
       - 127.0.0.1:5300:5300 # the web console, metrics and probes
     volumes:
@@ -59,9 +68,17 @@ services:
       - ./local:/etc/jindou/local:ro
       - data:/var/lib/jindou
       - backups:/var/backups/jindou
+    logging: *logging
     restart: unless-stopped
     # This must be longer than node.shutdown-time.
     stop_grace_period: 30s
+
+  jindou:
+    <<: *node
+    build:
+      context: ../..
+      target: jindou
+    pull_policy: never
 
   # Only `docker compose run` starts it, to move the files. See docs/operate/upgrading.md.
   rclone:
@@ -78,3 +95,4 @@ services:
       - RCLONE_S3_NO_CHECK_BUCKET
     volumes:
       - data:/var/lib/jindou
+    logging: *logging

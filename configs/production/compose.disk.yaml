@@ -17,9 +17,12 @@ services:
       jindou: {condition: service_healthy}
 
   jindou:
-    extends: {file: compose.base.yaml, service: jindou}
+    extends:
+      file: compose.base.yaml
+      service: jindou${NODE_IMAGE:+-built}
     # Options of the node, and the variables of its backup command.
     env_file:
+      - defaults.env
       - {path: .env, required: false}
 
   rclone:

@@ -14,8 +14,11 @@ services:
       jindou: {condition: service_healthy}
 
   jindou:
-    extends: {file: compose.base.yaml, service: jindou}
+    extends:
+      file: compose.base.yaml
+      service: jindou${NODE_IMAGE:+-built}
     env_file:
+      - defaults.env
       - {path: .env, required: false}
     # The node connects to the bucket only if files.delete-url is set.
     networks: [default, bucket]
@@ -49,6 +52,9 @@ services:
       - ./start-bucket.sh:/start-bucket.sh:ro
       - bucket-key:/key
       - files:/data
+    logging:
+      driver: json-file
+      options: {max-size: 20m, max-file: "5"}
     restart: unless-stopped
     stop_grace_period: 30s
 

@@ -23,12 +23,19 @@ esac
 sed "$edits" /etc/jindou/node.conf >"$JINDOU_CONFIG_FILE"
 
 case ${MODERATOR_CONSOLE:-off} in
-  on) export JINDOU_CONSOLE_MODERATOR_ADDR=0.0.0.0:5302 ;;
+  on)
+    IGNORED_VARIABLES="${IGNORED_VARIABLES:-} ${JINDOU_CONSOLE_MODERATOR_ADDR:+JINDOU_CONSOLE_MODERATOR_ADDR}"
+    export JINDOU_CONSOLE_MODERATOR_ADDR=0.0.0.0:5302 ;;
   off) ;;
   *)
     echo "MODERATOR_CONSOLE must be on or off. It is: $MODERATOR_CONSOLE" >&2
     exit 78 ;;
 esac
+
+for name in ${IGNORED_VARIABLES:-}; do
+  echo "Warning: your value of $name has no effect, because this set-up needs its own." \
+    "Remove it from .env." >&2
+done
 
 # Only the set-up of release 0.5.0 mounts this folder.
 if [ -d /etc/jindou/bucket ]; then
@@ -42,6 +49,20 @@ secret-access-key = "$key"
 END
 fi
 [ $# -eq 0 ] || exec "$@"
+
+case ${MANAGER_API_FROM:-} in
+  '') ;;
+  *[!0-9a-fA-F.:/\ ]*)
+    echo "MANAGER_API_FROM must be IP addresses or networks with spaces between them," \
+      "such as 203.0.113.7 198.51.100.0/24. It is: $MANAGER_API_FROM" >&2
+    exit 78 ;;
+  *)
+    options=$(jindou-node --dump-config)
+    case $options in *'manager-token-on = false'*)
+      echo "MANAGER_API_FROM publishes the manager API, so http.manager-token-on must be true." >&2
+      exit 78 ;;
+    esac ;;
+esac
 
 secret=/var/lib/jindou/jwt.secret
 [ -s $secret ] || { od -An -v -N32 -tx1 /dev/urandom | tr -d ' \n' && echo; } >$secret

@@ -27,20 +27,28 @@ async function freePort() {
   return port;
 }
 
-/** Each function starts a proxy. `on` says whether the operator has turned the console on. */
+/**
+ * Each function starts a proxy. `on` says whether the operator has turned the console on, and
+ * `backEnds` lists the addresses that may use the manager API.
+ */
 export const proxies = {
-  caddy(node, folder, port, on) {
+  caddy(node, folder, port, on, backEnds) {
     writeFileSync(join(folder, 'Caddyfile'), shipped('Caddyfile', node)
       .replace('admin off', 'admin off\ndefault_bind 127.0.0.1\nauto_https disable_redirects'));
     return spawn('caddy', ['run', '--config', join(folder, 'Caddyfile')], { stdio: 'ignore',
       env: { PATH: process.env.PATH, HOME: folder, SITE_ADDRESS: `https://localhost:${port}`,
-        FILES_FROM: 'node', ...on && { MODERATOR_CONSOLE: 'on' } } });
+        FILES_FROM: 'node', ...on && { MODERATOR_CONSOLE: 'on' },
+        ...backEnds && { MANAGER_API_FROM: backEnds.join(' ') } } });
   },
 
-  nginx(node, folder, port, on) {
+  nginx(node, folder, port, on, backEnds) {
     makeCertificates(folder, 'ca');
     if (on)
       writeFileSync(join(folder, 'jindou-console.conf'), shipped('nginx.console.conf', node));
+    if (backEnds) {
+      writeFileSync(join(folder, 'jindou-manager.conf'), shipped('nginx.manager.conf', node)
+        .replace(/allow .*/, backEnds.map((x) => `allow ${x};`).join('\n')));
+    }
     const site = shipped('nginx.conf', node).replace(/^ *listen \[::\].*$/gm, '')
       .replace('listen 80', `listen unix:${folder}/http`).replace('listen 443', `listen 127.0.0.1:${port}`)
       .replace(/\S+fullchain\.pem/, `${folder}/ca-me.pem`).replace(/\S+privkey\.pem/, `${folder}/ca-me.key`)
@@ -62,12 +70,12 @@ export async function statusAt(port, path, { from, headers, body } = {}) {
 }
 
 /** `optionsFor` returns further options of the node, for the origin of the site. */
-export async function startSite(t, name, on, optionsFor = () => []) {
+export async function startSite(t, name, on, optionsFor = () => [], backEnds = undefined) {
   const port = await freePort();
   const node = await NodeProcess.startFor(t, ...moderatorOptions, '--gateway.trusted-proxies=127.0.0.1',
     `--files.public-url=https://localhost:${port}/files`, ...optionsFor(`https://localhost:${port}`));
   const folder = mkdtempSync(join(tmpdir(), 'jindou-proxy-'));
-  const proxy = proxies[name](node, folder, port, on);
+  const proxy = proxies[name](node, folder, port, on, backEnds);
   const ended = once(proxy, 'close');
   t.after(async () => {
     proxy.kill();
