@@ -1,7 +1,7 @@
 #!/bin/bash
-# Tests docs/operate/off-site-backups.md. A node under systemd copies its backups to a
-# bucket, and a second, empty Debian root restores them. Run it as root. It needs `weed`,
-# the program of SeaweedFS, in PATH. It needs the network only to create the Debian root.
+# Tests "Off-site backups" in docs/operate/backup-and-restore.md. A node under systemd copies
+# its backups to a bucket, and a second, empty Debian root restores them. Run it as root. It needs
+# `weed`, the program of SeaweedFS, in PATH. It needs the network only to create the Debian root.
 # usage: scripts/backup-test.sh
 #        PACKAGE=file.deb  use this package instead of building it
 #        BASE=directory    copy this Debian root instead of running debootstrap

@@ -1,5 +1,5 @@
 #!/bin/bash
-# Runs the commands of docs/operate/production.md and nginx.md, also as an upgrade from release
+# Runs the commands of docs/operate/production.md, also as an upgrade from release
 # 0.5.0, and chats in Chromium. It needs what image-test.sh needs, and SeaweedFS on the PATH as
 # `weed`. That program and Debian's Caddy and rclone replace the official images. The tests have
 # no route to the internet.
@@ -14,7 +14,7 @@ weed=$(command -v weed) || { echo "production-test.sh: put weed on the PATH" >&2
 scripts/install.sh test
 scripts/npm-install.sh tests/e2e
 RELEASE=$(scripts/export-release.sh 0.5.0)
-[ -n "${OLD:-}" ] || OLD=$RELEASE/$("$RELEASE/scripts/deb.sh")
+[ -n "${OLD:-}" ] || OLD=$(scripts/release-package.sh 0.5.0)
 [ -n "${PACKAGE:-}" ] || PACKAGE=$(scripts/deb.sh)
 PACKAGE=$(realpath -e "$PACKAGE")
 export RELEASE PACKAGE

@@ -73,6 +73,28 @@ test('the manager API and the signer are not published', async () => {
   assert.equal(status, 404);
 });
 
+test('a back end reaches the manager API only from a listed address', async () => {
+  const [block] = steps('A back end on another machine');
+  const token = await shell(block);
+  assert.equal(await (await publicSite()).managerStatus(token), 404);
+  // Each start makes a new network in 10.0.0.0/16, from which the calls of the test come.
+  await shell(block.replace('203.0.113.7', '203.0.113.7 10.0.0.0/16'));
+  await publicSite();
+  assert.deepEqual([await site.managerStatus(token), await site.managerStatus()], [200, 401]);
+  await shell('sed -i /^MANAGER_API_FROM=/d .env');
+});
+
+test('each variable in .env reaches the node, or causes a warning', async () => {
+  const options = readFileSync(join(cwd, '.env'));
+  const names = Object.keys(readProject().services.jindou.environment).filter((x) => /^(JINDOU|RESTIC)_/.test(x));
+  writeFileSync(join(cwd, '.env'), options + names.map((x) => `${x}=mine\n`).join(''));
+  const output = await shell('docker compose run --rm jindou env');
+  writeFileSync(join(cwd, '.env'), options);
+  assert.ok(names.length >= 5);
+  for (const name of names)
+    assert.notEqual(output.includes(`${name}=mine`), output.includes(`value of ${name} has no effect`), name);
+});
+
 test('moderation is on, with its secret and a list of words', async (t) => {
   await shell(steps('Configure and operate it')[0]);
   assert.ok(await secret('moderate.secret'));
@@ -84,7 +106,23 @@ test('moderation is on, with its secret and a list of words', async (t) => {
   await service('jindou').until(() => service('jindou').output.includes('[node-reloaded]'), 'a reload');
 });
 
-test('after the loss of the machine, an empty one has the photos and the list of words', async (t) => {
+test('a local backup brings back the photos after the loss of the data', async (t) => {
+  await shell(steps('Upgrade')[0]);
+  await shell('docker compose down; docker volume rm -f jindou-production_data');
+  await shell(steps('Restore a local backup')[0]);
+  await publicSite();
+  await site.showsOldAndNewPhotos(t, await signTokens(), photos);
+});
+
+test('with NODE_IMAGE, Compose has nothing to build', () => {
+  for (const COMPOSE_FILE of ['compose.disk.yaml', 'compose.yaml']) {
+    const { build, pull_policy: policy, ...same } = readProject({ COMPOSE_FILE }).services.jindou;
+    assert.deepEqual([build.target, policy], ['jindou', 'never']);
+    assert.deepEqual(readProject({ COMPOSE_FILE, NODE_IMAGE: 'mine' }).services.jindou, { ...same, image: 'mine' });
+  }
+});
+
+test('after the loss of the machine, an empty one with a built image has the photos and the list of words', async (t) => {
   provider = await startProvider();
   // Without a backup, the node makes one at its start.
   await shell('docker compose down; docker volume rm -f jindou-production_backups');
@@ -98,7 +136,7 @@ test('after the loss of the machine, an empty one has the photos and the list of
 
   await newMachine();
   writeFileSync(join(cwd, '.env'), options);
-  for (const block of steps('Restore'))
+  for (const block of [steps('Use a built image')[1], ...steps('Restore a snapshot')])
     await shell(block);
   assert.deepEqual(await secrets(), oldSecrets);
   assert.equal(await shell('cat local/words.txt'), 'swindle');

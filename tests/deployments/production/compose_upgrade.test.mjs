@@ -1,12 +1,12 @@
-// Installs release 0.5.0 with Compose, and upgrades it with the commands of its own manual. Each test
-// continues with the state of the one before.
+// Installs release 0.5.0 with Compose, and upgrades it with the commands of its own manual and of
+// the current one. Each test continues with the state of the one before.
 import assert from 'node:assert/strict';
 import { appendFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { after, test } from 'node:test';
 
 import { hostAddress } from '../images/container.mjs';
-import { checkOut, cwd, engine, newMachine, publicSite, service, shell, signTokens } from './docker.mjs';
+import { cwd, engine, newMachine, publicSite, publish, service, shell, signTokens } from './docker.mjs';
 import { blocksOf, current, fromShippedBucket, host, released, spansOf } from './guide.mjs';
 import { providerOptions, providerUrl, startProvider } from './provider.mjs';
 import { publicPortsIn, Site } from './site.mjs';
@@ -21,18 +21,19 @@ after(() => engine.project?.down());
 
 async function installOldRelease(heading, options = '') {
   await newMachine(released);
-  engine.image = 'test-old-jindou';
+  engine.tags.jindou = 'test-old-jindou';
   if (options)
     addOptions(options);
   await shell(blocksOf('production', heading, released)[0]);
   tokens = await signTokens();
 }
 
-async function upgrade() {
-  const [pull, ...commands] = spansOf('production', 'Configure and operate it', '[Upgrade]', released);
-  assert.equal(pull, 'git pull');
-  checkOut(current);
-  await shell(commands.join('\n'));
+const [upgradeCommands, removeBackup] = blocksOf('production', 'Upgrade');
+const version = () => service('jindou').must('jindou-node', '--version');
+
+async function upgrade(commands = upgradeCommands) {
+  publish(current);
+  await shell(commands);
   assert.match(service('jindou').output, /\[store-upgraded\]/);
 }
 
@@ -44,7 +45,7 @@ test('with the bucket of a provider, old pictures show and new ones work', async
   site = new Site('http://localhost:8000', undefined, providerUrl);
   await service('proxy').until(() => site.request('GET', '/').catch(() => false), 'the proxy');
   photos = [await site.postPicture(tokens[0], service('jindou'))];
-  await upgrade();
+  await upgrade(spansOf('production', 'Configure and operate it', '[Upgrade]', released).join('\n'));
   const password = await service('jindou').must('cat', '/var/lib/jindou/demo.secret');
   await site.showsOldAndNewPhotos(t, [password, password], photos);
 });
@@ -59,6 +60,36 @@ test('with the shipped bucket, old pictures show and new ones work', async (t) =
   assert.equal(await options(), oldOptions, 'git pull must change no option');
   await publicSite();
   await site.showsOldAndNewPhotos(t, tokens, photos);
+});
+
+test('an upgrade stops if it cannot make its backup, and leaves the way back as it is', async () => {
+  const state = async () => [{ ...engine.tags }, service('jindou').pid, await shell('git rev-parse before-upgrade HEAD')];
+  const earlier = await state();
+  publish(current);
+  await assert.rejects(shell(upgradeCommands), /not empty/);
+  assert.deepEqual(await state(), earlier);
+});
+
+test('the way back leads to the old release with its data, and the next upgrade works', async (t) => {
+  const messages = async () => (await service('jindou').must('jindou-node', '--export', '/var/lib/jindou')).split('\n');
+  const [first, ...later] = await messages();
+  assert.notDeepEqual(later, []);
+  await shell(blocksOf('production', 'Go back')[0] + blocksOf('production', 'Restore a local backup')[0]);
+  assert.match(await version(), / 0\.5\.0 /);
+  await shell(`cmp compose.yaml ${released}/configs/production/compose.yaml`);
+  assert.deepEqual((await messages()).map((x) => JSON.parse(x).payload), [JSON.parse(first).payload]);
+  await publicSite();
+  tokens = await signTokens();
+  photos = [photos[0], await site.postPicture(tokens[0], service('jindou'))];
+
+  await shell(removeBackup);
+  await upgrade();
+  await publicSite();
+  await site.showsOldAndNewPhotos(t, tokens, photos);
+});
+
+test('an upgrade publishes no manager API', async () => {
+  await site.checkClosedPaths(await service('jindou').must('cat', '/var/lib/jindou/manager.token'));
 });
 
 test('no file of the bucket runs as a page, and it gets nothing that the node has not signed', async (t) => {

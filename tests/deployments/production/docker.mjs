@@ -15,20 +15,26 @@ import { Site } from './site.mjs';
 
 export const cwd = join(folder, 'configs/production');
 
-/** Does what `git clone` or `git pull` does: the operator's own files stay. */
-export const checkOut = (sources) => execFileSync('sh', ['-ec', `
+/** Commits `sources` to the repository from which the machine clones and pulls. */
+export const publish = (sources) => execFileSync('sh', ['-ec', `
+  git init -q -b main "$0"
+  git -C "$0" rm -rq --ignore-unmatch .
   tar -c --exclude=.env --exclude='local/[!.]*' --exclude=node_modules \\
-    Dockerfile examples/token-signer configs/production | tar -x -C "$0"`, folder], { cwd: sources });
+    .gitignore Dockerfile examples/token-signer configs/production | tar -x -C "$0"
+  git -C "$0" add .
+  git -C "$0" -c user.name=test -c user.email= commit -q --allow-empty -m Release`,
+join(folder, 'origin')], { cwd: sources });
 
-/** `image` replaces the image `jindou` until the next `docker compose build`. */
-export const engine = { project: undefined, image: undefined };
+/** `tags` maps the names of images on the machine to the images that the script has built. */
+export const engine = { project: undefined, tags: {} };
 export const service = (name) => engine.project.containers[name];
 
 export function readProject(env) {
   const project = new Project(cwd, { CADDY_IMAGE: 'test-proxy', SEAWEEDFS_IMAGE: 'test-bucket',
     RCLONE_IMAGE: 'test-rclone', ...env }, []);
-  if (engine.image)
-    Object.assign(project.services.jindou, { image: engine.image, build: undefined });
+  const image = engine.tags[project.services.jindou.image];
+  if (image)
+    Object.assign(project.services.jindou, { image, build: undefined });
   return project;
 }
 
@@ -41,9 +47,12 @@ async function down() {
 /** Leaves an empty machine with a new clone. */
 export async function newMachine(sources = current) {
   await down();
-  for (const name of ['volumes', 'configs'])
+  for (const name of ['volumes', 'configs', '.git'])
     rmSync(join(folder, name), { recursive: true, force: true });
-  checkOut(sources);
+  engine.tags = {};
+  publish(sources);
+  execFileSync('sh', ['-ec', 'git init -q; git remote add -f origin "$PWD/origin"; git checkout -f main'],
+    { cwd: folder, stdio: 'pipe' });
 }
 
 /** Returns the site behind TLS, when Caddy has a certificate for it. */
@@ -102,7 +111,10 @@ const commands = {
       assert.equal(await service(name).stop(), 0);
   },
   'compose pull': (names) => assert.deepEqual(names.filter((x) => !readProject().services[x]), []),
-  'compose build': () => { engine.image = undefined; },
+  'compose build': () => { delete engine.tags.jindou; },
+  'compose images -q': ([name]) => engine.project.services[name].image,
+  'tag': ([from, to]) => { engine.tags[to] = engine.tags[from] ?? from; },
+  'load -i images.tar': () => { engine.tags['jindou:0.6.0'] = 'jindou'; },
   'compose exec -T': exec,
   'compose exec': exec,
   'compose run --rm': runOnce,

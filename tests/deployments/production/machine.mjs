@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 import { Container, Network, folder } from '../images/container.mjs';
-import { blocksOf, host, tokensIn } from './guide.mjs';
+import { blocksOf, host, released, tokensIn } from './guide.mjs';
 import { Site } from './site.mjs';
 
 export class Machine extends Container {
@@ -28,15 +28,16 @@ export class Machine extends Container {
       export SSL_CERT_FILE=/etc/letsencrypt/live/${host}/fullchain.pem\n${blocks.join('\n')}`);
   }
 
-  /** Follows sections of nginx.md, and returns the site. */
+  /** Follows sections of the guide, and returns the site. */
   async follow(headings, sources) {
-    await this.shell(...headings.flatMap((x) => blocksOf('nginx', x, sources)));
+    const page = sources === released ? 'nginx' : 'production';
+    await this.shell(...headings.flatMap((x) => blocksOf(page, x, sources)));
     const site = new Site(`https://${host}`, await this.shell('cat "$SSL_CERT_FILE"'));
     await this.until(() => site.request('GET', '/').catch(() => false), 'the reload of nginx');
     return site;
   }
 
   async signTokens() {
-    return tokensIn(await this.shell(...blocksOf('nginx', 'Chat')));
+    return tokensIn(await this.shell(...blocksOf('production', 'Chat')));
   }
 }

@@ -1,4 +1,5 @@
-// Follows docs/operate/nginx.md. Each test continues with the state of the one before.
+// Follows the set-up with nginx in docs/operate/production.md. Each test continues with the state
+// of the one before.
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 
@@ -32,6 +33,18 @@ test('the manager API and the signer are not published', async () => {
   await site.checkClosedPaths(await machine.must('cat', '/var/lib/jindou/manager.token'));
 });
 
+test('moderators get the console, and only a listed back end gets the manager API', async () => {
+  const [moderators, manager] = blocksOf('production', 'Publish more with nginx');
+  const token = await machine.must('cat', '/var/lib/jindou/manager.token');
+  const becomes = (status) => machine.until(async () => await site.managerStatus(token) === status, `${status}`);
+  await machine.shell(moderators, manager);
+  await becomes(403);
+  assert.equal((await site.request('GET', '/console/')).status, 200);
+  await machine.shell(manager.replace('203.0.113.7', machine.address.replace(/\d+$/, '0/24')));
+  await becomes(200);
+  assert.equal(await site.managerStatus(), 401);
+});
+
 test('only nginx listens for other machines', async () => {
   const table = await machine.must('cat', '/proc/net/tcp', '/proc/net/tcp6');
   assert.deepEqual(publicPortsIn(table), new Set([80, 443]));
@@ -42,7 +55,7 @@ test('certbot can renew the certificate', async () => {
 });
 
 test('after the loss of the machine, an empty one shows the photo', async (t) => {
-  const offSite = (heading) => blocksOf('off-site-backups', heading);
+  const offSite = (heading) => blocksOf('backup-and-restore', heading);
   const [prepare, create] = offSite('Prepare the bucket');
   // `make backup-test` uses a bucket. Here, the repository is a folder that outlasts the machine.
   await machine.shell(prepare, `printf '%s\\n' '#!/bin/sh' \\

@@ -31,12 +31,13 @@ test('after the upgrade of the package, old pictures show and new ones work', as
 
 test('with the new files of nginx, the bucket gets nothing that the node has not signed', async (t) => {
   await machine.shell(...blocksOf('upgrading', 'Update the bucket with nginx'));
-  await machine.follow(['Upgrade']);
+  await machine.follow(['Update nginx']);
   const tabs = await site.openTabs(t, tokens);
   await site.showsPhoto(tabs[1], photos[0], 0);
   await site.checkFiles(tokens[0], tabs[0]);
   await site.checkUnsignedHeaders(tokens[0]);
   await site.checkUnsignedParameters(tokens[0]);
+  await site.checkClosedPaths(await machine.must('cat', '/var/lib/jindou/manager.token'));
   assert.doesNotMatch(await machine.shell('cat /var/log/nginx/*.log'), /Signature/);
   const table = await machine.must('cat', '/proc/net/tcp', '/proc/net/tcp6');
   assert.deepEqual(publicPortsIn(table), new Set([80, 443]));
@@ -54,7 +55,7 @@ test('the files move to the disk', async (t) => {
   await machine.shell(fromShippedBucket('| nginx, after'), copy,
     `sed -i '/^\\[files\\]/q' /etc/jindou/node.conf`,
     `printf '%s\\n' '${dir}' '${url}' >>/etc/jindou/node.conf; rm ${route}`,
-    ...blocksOf('nginx', 'Upgrade'), start,
+    ...blocksOf('production', 'Update nginx'), start,
     // Only systemd puts the folder of the bucket below `private`.
     spansOf('upgrading', 'Move the files', '| In SeaweedFS')[1].replace('private/', ''),
     'jindou-shell -e "files resume"');

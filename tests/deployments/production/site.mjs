@@ -238,11 +238,17 @@ export class Site {
     }
   }
 
+  /** Resolves to the status of a call of the manager API. */
+  async managerStatus(token) {
+    return (await this.request('POST', '/manager/user/token',
+      { headers: token && { token }, body: '{"uid":"eve","token":"t"}' })).status;
+  }
+
   /** Not even the right manager token reaches the manager API, or the signer. */
   async checkClosedPaths(token) {
     const requests = [['GET', '/connz'], ['GET', '/metrics'], ['GET', '/console/'],
       ['POST', '/demo/token'], ...['', '/client', '/demo', '/demo/..',
-        '/demo/%2e%2e', '/client/..'].map((x) => ['POST', `${x}/user/token`])];
+        '/demo/%2e%2e', '/client/..', '/manager'].map((x) => ['POST', `${x}/user/token`])];
     for (const [method, path] of requests) {
       const { status } = await this.request(method, path,
         { headers: { token }, body: method === 'POST' ? '{"uid":"eve","token":"t"}' : undefined });

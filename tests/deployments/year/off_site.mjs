@@ -1,5 +1,5 @@
-// Follows docs/operate/off-site-backups.md on two machines. scripts/backup-test.sh starts it.
-// It replaces only the values that the page asks the reader to replace.
+// Follows "Off-site backups" in docs/operate/backup-and-restore.md on two machines.
+// scripts/backup-test.sh starts it. It replaces only the values that the page asks the reader to replace.
 import assert from 'node:assert/strict';
 import { execFileSync, spawn } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
@@ -18,8 +18,9 @@ const ownValues = {
   'https://s3.example.org': 'http://127.0.0.1:8333',
   'https://chat.example.org': 'http://127.0.0.1:8100',
 };
-const procedures = new Map(proceduresOf('operate/off-site-backups', ['sh', 'ini', 'bash'])
-  .map((x) => [x.name.split(': ')[1], x.blocks]));
+const procedures = new Map(
+  proceduresOf('operate/backup-and-restore', ['sh', 'ini', 'bash'], 'make backup-test follows it')
+    .map((x) => [x.name.split(': ')[1], x.blocks]));
 let machine;
 let bucket;
 const chat = { login_uid: 'ann', channel_id: 'g1', channel_type: 2 };
