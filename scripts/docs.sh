@@ -5,10 +5,11 @@ set -euo pipefail
 cd "$(dirname "$0")/.."
 
 command -v node >/dev/null || scripts/install.sh test
-scripts/build.sh release jindou-node
+scripts/build.sh release jindou-node jindou-shell
 build/bin/jindou-node --manual >configs/node.conf
 node scripts/api-reference.mjs
 node scripts/metrics-reference.mjs
 node scripts/limits-reference.mjs
+node scripts/shell-reference.mjs
 scripts/npm-install.sh apps
 node scripts/client-types.mjs
