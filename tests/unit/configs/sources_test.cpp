@@ -445,7 +445,7 @@ TEST_F(wukongim_mode_test, runs_alone_only_without_a_seed) {
 }
 
 TEST(wukongim_table_test, is_documented_row_by_row) {
-  auto page = read_file(JINDOU_SOURCE_DIR "/docs/reference/wukongim-mode.md");
+  auto page = read_file(JINDOU_SOURCE_DIR "/docs/wukongim/differences.md");
   ASSERT_TRUE(page);
   for (const auto& x : wk::counterparts()) {
     auto start = page->find("\n| `" + std::string{x.key} + "` |");
