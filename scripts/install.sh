@@ -1,21 +1,14 @@
 #!/bin/bash
-# Installs what is missing, with apt, on Debian 12 or 13.
-# usage: scripts/install.sh build|console|test|peers|count|profile|fuzz|python|lint|package|root|images
+# Installs what is missing, with apt, on any system whose apt offers the packages.
+# usage: scripts/install.sh build|console|test|peers|count|profile|fuzz|python|lint|package|root|archive|images
 set -euo pipefail
 
-# A field of /etc/os-release. Tests name another file in JINDOU_OS_RELEASE.
-system_field() {
-  sed -n "s/^$1=//p" "${JINDOU_OS_RELEASE:-/etc/os-release}" 2>/dev/null | tr -d "\"'" || true
-}
-
-# Other systems have other package names, or lack CAF 0.17.6.
-require_supported_system() {
-  [[ $system != "debian 1"[23] ]] || return 0
-  local name
-  name=$(system_field PRETTY_NAME)
+# Says why jindou cannot be built here, and what to do instead.
+give_up() {
   cat >&2 <<TEXT
-jindou builds on Debian 12 and 13. This system is ${name:-$(uname -s)}.
-Start the chat page in containers instead (docs/operate/production.md):
+install.sh: $1.
+Debian 12 and 13 have all packages. On another system, start the chat page in containers
+(docs/operate/production.md):
 
   cd configs/production
   echo COMPOSE_FILE=compose.disk.yaml >>.env
@@ -27,24 +20,25 @@ TEXT
 }
 
 [ -z "${JINDOU_SKIP_INSTALL:-}" ] || exit 0
-system="$(system_field ID) $(system_field VERSION_ID)"
 # This comes first, because the bash of macOS cannot run the rest of the script.
-command -v dpkg-query >/dev/null || require_supported_system
-# The default Boost of Debian 12 is too old.
-[ "$system" = "debian 12" ] && boost=libboost1.81-dev || boost=libboost-dev
+for program in apt-get dpkg-query; do
+  command -v "$program" >/dev/null || give_up "this system has no $program"
+done
 
 build_packages="clang-19 lld-19 make cmake ninja-build ccache libcaf-dev libssl-dev
-  libsqlite3-dev libspdlog-dev libfmt-dev nlohmann-json3-dev $boost
+  libsqlite3-dev libspdlog-dev libfmt-dev nlohmann-json3-dev libboost-dev
   prometheus-cpp-dev libsystemd-dev libgtest-dev libjemalloc-dev libcli11-dev
   libedit-dev libutf8proc-dev libyaml-cpp-dev libcurl4-openssl-dev curl"
+# For a system whose default Boost is too old, such as Debian 12.
+other_boost=libboost1.81-dev
 test_packages="clang-format-19 libclang-rt-19-dev chromium-headless-shell sqlite3
   python3-grpcio python3-botocore python3-pip"
 # For the tests that run nodes as containers.
 test_packages+=" iproute2 wget"
 declare -A more_packages=(
-  [build]=
+  [build]=""
   [console]="" # npm, unless it is there; build-console.sh
-  [test]= # test_packages, as far as nothing else serves
+  [test]="" # test_packages, as far as nothing else serves
   [peers]="mosquitto nats-server" # bench/peers.sh
   [count]="linux-perf strace"     # bench/everyday.mjs
   [profile]=valgrind              # bench/instructions.sh
@@ -54,11 +48,24 @@ declare -A more_packages=(
   [lint]="clang-tidy-22 shellcheck flake8" # lint.sh
   [package]="dpkg-dev fakeroot file" # deb.sh
   [root]="debootstrap systemd-container" # deb-test.sh, unit-test.sh
+  [archive]="busybox-static debootstrap iproute2 procps systemd-container" # archive-test.sh
   [images]="debootstrap buildah iproute2" # image-test.sh
 )
 
+# Whether version $2 of the package $1 will do. CMakeLists.txt asks for the same versions.
+fits() {
+  case $1 in
+    libcaf-dev) [[ $2 == 0.17.6[-+]* ]] ;;
+    libboost-dev) dpkg --compare-versions "$2" ge 1.81 ;;
+    *) [ -n "$2" ] ;;
+  esac
+}
+
 is_installed() {
-  dpkg-query -W -f='${Status}' "$1" 2>/dev/null | grep -q '^install ok installed'
+  local state
+  state=$(dpkg-query -W -f='${Status} ${Version}\n' "$1" 2>/dev/null) || true
+  [[ $state == *'install ok installed '* ]] && fits "$1" "${state##* }" && return 0
+  [ "$1" = libboost-dev ] && is_installed "$other_boost"
 }
 
 # A Node.js that is already there stays, wherever it came from, if it knows what
@@ -93,6 +100,28 @@ as_root() {
   fi
 }
 
+# Prints the packages to install for the given ones. It gives up if apt lacks one.
+choose_packages() {
+  local name version lacking=
+  local -A offered
+  while read -r name version; do
+    offered[$name]=$version
+  done < <(LC_ALL=C apt-cache policy "$@" "$other_boost" |
+    awk -F '[: ]' '/^[^ ]/ { name = $1 } /^  Candidate: [0-9]/ { print name, substr($0, 14) }')
+  for name; do
+    version=${offered[$name]:-}
+    if fits "$name" "$version"; then
+      echo "$name"
+    elif [ "$name" = libboost-dev ] && [ -n "${offered[$other_boost]:-}" ]; then
+      echo "$other_boost"
+    else
+      lacking+=", $name${version:+ (jindou cannot use version $version)}"
+    fi
+  done
+  [ -z "$lacking" ] || give_up "apt does not offer ${lacking#, }.
+Check its sources: Debian 12 needs bookworm-security, and Ubuntu needs universe"
+}
+
 main() {
   if [ $# -ne 1 ] || [ -z "${more_packages[$1]+set}" ]; then
     sed -n 's/^# usage/usage/p' "$0" >&2
@@ -101,16 +130,13 @@ main() {
   local missing
   missing=$(missing_packages "$1" | tr '\n' ' ')
   [ -n "$missing" ] || return 0
-  require_supported_system
-  echo "installing: $missing"
   export DEBIAN_FRONTEND=noninteractive
   as_root apt-get update -qq
   # shellcheck disable=SC2086 # a list of words
-  as_root apt-get install -y -qq --no-install-recommends $missing >/dev/null || {
-    echo "install.sh: the installation failed. On Debian 12, some packages come from" \
-      "bookworm-security, so check that the sources of apt include it." >&2
-    exit 1
-  }
+  missing=$(choose_packages $missing | tr '\n' ' ')
+  echo "installing: $missing"
+  # shellcheck disable=SC2086
+  as_root apt-get install -y -qq --no-install-recommends $missing >/dev/null
 }
 
 main "$@"

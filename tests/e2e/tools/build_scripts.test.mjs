@@ -1,8 +1,8 @@
 // The check for replaced system headers, on a small project with a real ninja, and the choice
-// of packages for each system.
+// of packages by what apt offers.
 import assert from 'node:assert/strict';
 import { execFileSync, spawnSync } from 'node:child_process';
-import { mkdirSync, mkdtempSync, rmSync, utimesSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, rmSync, symlinkSync, utimesSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { test } from 'node:test';
 import { setTimeout as pause } from 'node:timers/promises';
@@ -44,30 +44,65 @@ build a.o: cc a.cpp
   assert.equal(compiles(), false);
 });
 
-/** Runs `install.sh build` on a system that has no packages, and whose apt only prints. */
-function installOn(t, release, env = {}) {
+/**
+ * Runs `install.sh build` with an apt that only prints. `offered` and `installed` map packages
+ * to versions, where '*' stands for all other packages and '' for none.
+ */
+function installOn(t, { offered = {}, installed = {}, env = {} }) {
   const root = mkdtempSync(`${tmpdir()}/jindou-install-`);
   t.after(() => rmSync(root, { recursive: true }));
-  writeFileSync(`${root}/os-release`, release);
-  const programs = { 'dpkg-query': 'exit 1', 'apt-get': 'echo apt "$@" >&2', sudo: '"$@"' };
+  const lookUp = ({ '*': other = '', ...named }) => `case $name in ${[...Object.entries(named),
+    ['*', other]].map(([name, version]) => `${name}) v='${version}';;`).join(' ')} esac`;
+  const programs = {
+    'dpkg-query': `name=$3; ${lookUp(installed)}; [ "$v" ] && echo "install ok installed $v"`,
+    // A new system knows no package before the update.
+    'apt-cache': `[ -e ${root}/updated ] || exit 0; shift; for name; do ${lookUp(offered)}
+      printf '%s:\\n  Installed: (none)\\n  Candidate: %s\\n' $name "\${v:-(none)}"; done`,
+    'apt-get': `touch ${root}/updated; echo apt "$@" >&2`,
+    sudo: '"$@"',
+  };
   for (const [name, text] of Object.entries(programs))
     writeFileSync(`${root}/${name}`, `#!/bin/sh\n${text}\n`, { mode: 0o755 });
-  return spawnSync(fileURLToPath(new URL('../../../scripts/install.sh', import.meta.url)),
-    ['build'], { encoding: 'utf8',
-      env: { PATH: `${root}:/usr/bin:/bin`, JINDOU_OS_RELEASE: `${root}/os-release`, ...env } });
+  const install = fileURLToPath(new URL('../../../scripts/install.sh', import.meta.url));
+  const { status, stderr } = spawnSync('/bin/bash', [install, 'build'],
+    { encoding: 'utf8', env: { PATH: `${root}:/usr/bin:/bin`, ...env } });
+  return { status, stderr, packages: /^apt install .*recommends (.*)/m.exec(stderr)?.[1].split(' ') };
 }
 
-test('each release of Debian gets the Boost that it has', (t) => {
-  assert.match(installOn(t, 'ID=debian\nVERSION_ID="12"\n').stderr, / libboost1\.81-dev /);
-  assert.match(installOn(t, 'ID=debian\nVERSION_ID="13"\n').stderr, / libboost-dev /);
+const complete = { '*': '1:2.0-1', 'libcaf-dev': '0.17.6-3.2build1', 'libboost-dev': '1.83.0.1' };
+const oldBoost = { ...complete, 'libboost-dev': '1.74.0.3' };
+
+test('any system whose apt offers the packages gets them, with a Boost that is new enough', (t) => {
+  const boostOf = (system) => installOn(t, system).packages.filter((x) => x.includes('boost'));
+  assert.deepEqual(boostOf({ offered: complete }), ['libboost-dev']);
+  assert.deepEqual(boostOf({ offered: oldBoost }), ['libboost1.81-dev']);
+  assert.deepEqual(boostOf({ offered: oldBoost, installed: { 'libboost-dev': '1.74.0.3' } }),
+    ['libboost1.81-dev']);
 });
 
-test('another system is pointed to the image, and nothing is installed', (t) => {
-  const release = 'PRETTY_NAME="Ubuntu 24.04 LTS"\nID=ubuntu\nVERSION_ID="24.04"\n';
-  const { status, stderr } = installOn(t, release);
+test('only the missing packages are installed, and apt does not run if none is missing', (t) => {
+  assert.deepEqual(installOn(t, { offered: complete, installed: { ...complete, ccache: '' } })
+    .packages, ['ccache']);
+  for (const installed of [oldBoost, { ...complete, 'libboost1.81-dev': '' }])
+    assert.deepEqual(installOn(t, { installed }), { status: 0, stderr: '', packages: undefined });
+});
+
+test('the message names each package that apt lacks, and nothing is installed', (t) => {
+  const offered = { ...oldBoost, 'clang-19': '', 'libcaf-dev': '1.0.2-1', 'libboost1.81-dev': '' };
+  const { status, stderr, packages } = installOn(t, { offered });
+  assert.deepEqual([status, packages], [1, undefined]);
+  assert.match(stderr,
+    /not offer clang-19, libcaf-dev \(.* 1\.0\.2-1\), libboost-dev \(.* 1\.74\.0\.3\)\.\n/);
+  assert.match(stderr, /docker compose up/);
+});
+
+test('a system without apt is pointed to the containers, unless the installation is off', (t) => {
+  const PATH = mkdtempSync(`${tmpdir()}/jindou-path-`);
+  t.after(() => rmSync(PATH, { recursive: true }));
+  symlinkSync('/bin/cat', `${PATH}/cat`);
+  const { status, stderr } = installOn(t, { env: { PATH } });
   assert.equal(status, 1);
-  assert.match(stderr, /This system is Ubuntu 24\.04 LTS.*docker compose up/s);
-  assert.doesNotMatch(stderr, /^apt /m);
-  const skipped = installOn(t, release, { JINDOU_SKIP_INSTALL: '1' });
+  assert.match(stderr, /this system has no apt-get.*docker compose up/s);
+  const skipped = installOn(t, { env: { PATH, JINDOU_SKIP_INSTALL: '1' } });
   assert.deepEqual([skipped.status, skipped.stderr], [0, '']);
 });
