@@ -11,7 +11,8 @@ import { test } from 'node:test';
 import { binFolder } from '../support/node_process.mjs';
 
 const project = new URL('../../../', import.meta.url);
-const files = ['docs/operate/docker.md', 'docs/get-started/moving-from-wukongim-v2.md',
+const files = ['docs/wukongim/moving.md', 'docs/wukongim/differences.md',
+  'docs/get-started/installation.md',
   'docs/operate/production.md', 'docs/operate/upgrading.md',
   ...['compose.base.yaml', 'compose.disk.yaml', 'compose.yaml', 'start-node.sh']
     .map((x) => `configs/production/${x}`),
