@@ -1,8 +1,9 @@
-# Builds the two images that docs/operate/docker.md describes. Run one of these
-# commands in the project's root:
+# Builds the two images and the archive that docs/get-started/installation.md describes.
+# Run one of these commands in the project's root:
 #
 #   docker build -t jindou .
 #   docker build -t jindou:drop-in --target drop-in .
+#   docker build --target archive --output FOLDER .
 #
 # That page also describes the arguments BASE_IMAGE, APT_MIRROR, NPM_REGISTRY and JOBS.
 
@@ -51,6 +52,18 @@ RUN groupadd --system --gid 101 jindou \
   && rm -rf /tmp/dependencies /var/lib/apt/lists/*
 COPY --from=package /*.deb /tmp/
 RUN dpkg --install /tmp/*.deb && rm /tmp/*.deb
+
+# The archive takes its libraries from this system. The two packages of headers are
+# needed only for their licences.
+FROM installed AS archiving
+RUN apt-get update && apt-get install -y --no-install-recommends libcli11-dev nlohmann-json3-dev
+COPY scripts/archive.sh /src/scripts/
+COPY configs/archive /src/configs/archive
+COPY --from=package /*.deb /tmp/
+RUN /src/scripts/archive.sh /tmp/*.deb /archive
+
+FROM scratch AS archive
+COPY --from=archiving /archive /
 
 # Replaces the image of WuKongIM v2 in an existing deployment. Like that image,
 # it runs as root and has no health check of its own.

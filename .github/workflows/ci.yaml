@@ -1,5 +1,6 @@
-# Runs the tests for every change. For a tag, it also builds the Debian packages, the images and
-# the npm archives, and attaches them to the run. It uploads nothing to a registry.
+# Runs the tests for every change. For a tag, it also builds the Debian packages, the images, the
+# archives for Linux and the npm archives, and attaches them to the run. It uploads nothing
+# to a registry.
 name: CI
 
 on:
@@ -66,6 +67,38 @@ jobs:
       - uses: actions/upload-artifact@v4
         with:
           name: debian-${{ matrix.debian }}
+          path: ${{ runner.temp }}/release
+          if-no-files-found: error
+
+  linux-archives:
+    if: github.ref_type == 'tag'
+    needs: test
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - { architecture: amd64, runner: ubuntu-24.04 }
+          - { architecture: arm64, runner: ubuntu-24.04-arm }
+    runs-on: ${{ matrix.runner }}
+    timeout-minutes: 90
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - name: Build the archive
+        run: docker build --target archive --output "$RUNNER_TEMP/release" .
+      - name: Start the node on this runner, which is not Debian
+        working-directory: ${{ runner.temp }}
+        run: |
+          tar -xzf release/*.tar.gz
+          jindou/bin/jindou-node --demo.on &
+          curl -fsS --retry 30 --retry-delay 1 --retry-all-errors 127.0.0.1:5300/readyz
+          curl -fsS -o /dev/null 127.0.0.1:5001/demo/app.js
+          kill $!
+          wait $!
+      - uses: actions/upload-artifact@v4
+        with:
+          name: linux-${{ matrix.architecture }}
           path: ${{ runner.temp }}/release
           if-no-files-found: error
 

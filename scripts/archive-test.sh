@@ -1,0 +1,36 @@
+#!/bin/bash
+# Runs the archive as a user without root, in a chroot that has only BusyBox. Then it follows
+# the manual in a clean Debian root with its own systemd. Run it as root. It needs the network
+# only to create that root.
+# usage: scripts/archive-test.sh
+#        ARCHIVE=file.tar.gz  use this archive instead of building it
+#        PACKAGE=file.deb     make the archive from this package
+#        BASE=directory       copy this Debian root instead of running debootstrap
+set -euo pipefail
+cd "$(dirname "$0")/.."
+
+[ "$(id -u)" = 0 ] || { echo "archive-test.sh: run as root" >&2 && exit 1; }
+scripts/install.sh archive
+command -v node >/dev/null || scripts/install.sh test
+
+work=$(mktemp -d /var/tmp/jindou-archive.XXXXXX)
+trap 'rm -rf --one-file-system "$work"' EXIT
+[ -n "${ARCHIVE:-}" ] || ARCHIVE=$(scripts/archive.sh "${PACKAGE:-}" "$work")
+ARCHIVE=$(realpath -e "$ARCHIVE")
+export ARCHIVE
+
+# Runs a test file with the root $2. The kernel removes its processes and mounts when it ends.
+run_test() {
+  # shellcheck disable=SC2016 # the inner shell expands $0
+  ROOT=$2 timeout --foreground --signal=KILL 900 \
+    unshare --net --mount --pid --fork --kill-child --mount-proc bash -ec '
+      ip link set lo up
+      node --test-reporter=spec "$0"
+      exit' "tests/deployments/archive/$1.test.mjs"
+}
+
+mkdir "$work/busybox" "$work/debian"
+run_test busybox "$work/busybox"
+scripts/debian-root.sh "$work/debian" systemd systemd-sysv curl procps sudo
+run_test systemd "$work/debian"
+echo "== all good"
