@@ -3,7 +3,7 @@
 # over WebSocket, the client API, marks, reactions, presence, moderation and Web Push.
 # usage: scripts/bench/product.sh [NODE OPTION ...]
 #        USERS="1000 3000" (online, and each sends a message every 10 s)
-#        RUNS=3 WARMUP=30s DURATION=60s (a multiple of storage.fold-age gives the steady state)
+#        RUNS=3 WARMUP=30s DURATION=120s (the log is trimmed once in that time)
 #        OLD=folder also measures the jindou-node there, in turn
 #        JINDOU_BIN_DIR (uses these programs, and builds nothing)
 set -euo pipefail
@@ -32,7 +32,7 @@ measure() {
     --moderation.on=true "${push[@]}" "${node_options[@]}"
   node scripts/bench/push.mjs register "$work/good.devices" "127.0.0.1:$http" "$data/manager.token"
   "$bin/jindou-bench" chat --users "$users" --rate $((users / 10)) --steps 0 --runs 1 --json \
-    --duration "${DURATION:-60s}" --warmup "${WARMUP:-30s}" --drain-max 60s --pid "$node" \
+    --duration "${DURATION:-120s}" --warmup "${WARMUP:-30s}" --drain-max 60s --pid "$node" \
     --addr "127.0.0.1:$websocket" --http "127.0.0.1:$http" --client-api "$api" \
     --manager-token-file "$data/manager.token" --secret-file "$work/jwt.secret" \
     --marks 1000 --reactions --watching >"$2" || [ -s "$2" ] # The table names the faults.

@@ -5,14 +5,20 @@
 #include <algorithm>
 #include <fstream>
 #include <istream>
+#include <optional>
 #include <string>
+#include <sys/stat.h>
+#include <sys/sysmacros.h>
 
 namespace jindou::bench {
 
-/// The counters of /proc/PID/io, for all threads of a process.
+/// The counters of /proc/PID/io, for all threads of a process, and of its disk.
 struct process_io {
-  /// `write_bytes`: what the process causes to be written to the disk.
+  /// `write_bytes`: what the process has changed in the page cache. Linux
+  /// counts a large folio in full, although it writes only the changed blocks.
   double written = 0;
+  /// What all processes have written to the disk of its working directory.
+  std::optional<double> disk_written;
   /// `rchar` and `syscr`. They include reads from the page cache.
   double read = 0;
   double read_calls = 0;
@@ -31,10 +37,25 @@ struct process_io {
     return res;
   }
 
+  /// The seventh number of a block device's `stat` counts written sectors.
+  static std::optional<double> parse_disk_written(std::istream& text) {
+    double sectors = 0;
+    for (auto i = 0; i < 7; ++i)
+      text >> sectors;
+    return text ? std::optional{512 * sectors} : std::nullopt;
+  }
+
   /// All counters are 0 if the process cannot be inspected.
   static process_io of(int pid) {
-    std::ifstream text{"/proc/" + std::to_string(pid) + "/io"};
-    return parse(text);
+    const auto folder = "/proc/" + std::to_string(pid);
+    std::ifstream text{folder + "/io"};
+    auto res = parse(text);
+    if (struct stat x{}; ::stat((folder + "/cwd").c_str(), &x) == 0) {
+      std::ifstream disk{"/sys/dev/block/" + std::to_string(major(x.st_dev))
+                         + ':' + std::to_string(minor(x.st_dev)) + "/stat"};
+      res.disk_written = parse_disk_written(disk);
+    }
+    return res;
   }
 
   /// Adds the growth since `before` as figures of one run of the chat load.
@@ -49,6 +70,9 @@ struct process_io {
             .runs.push_back(growth / factor / std::max(messages, 1.0));
         };
     keep("chat.written", written - before.written, "MB/s", "kB", 1e3);
+    if (disk_written && before.disk_written)
+      keep("chat.disk_written", *disk_written - *before.disk_written, "MB/s",
+           "kB", 1e3);
     keep("chat.read", read - before.read, "MB/s", "kB", 1e3);
     keep("chat.read_calls", read_calls - before.read_calls, "calls/s", "calls",
          1);

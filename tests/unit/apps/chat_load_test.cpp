@@ -31,7 +31,12 @@ TEST(chat_load_test, reports_the_growth_of_the_io_counters) {
                           "read_bytes: 3\nwrite_bytes: 5000000\n"
                           "cancelled_write_bytes: 4\n"};
   report r;
-  process_io::parse(text).report_since({1e6, 1e6, 100}, 2, 50, r);
+  auto now = process_io::parse(text);
+  std::istringstream disk{"  11 12 13 14 15 16 6000 18 19 20 21\n"};
+  now.disk_written = process_io::parse_disk_written(disk);
+  now.report_since({1e6, 72'000, 1e6, 100}, 2, 50, r);
+  EXPECT_EQ(r.at("chat.disk_written", "").median(), 1.5);
+  EXPECT_FALSE(process_io::parse_disk_written(disk));
   EXPECT_EQ(r.at("chat.written", "").median(), 2);
   EXPECT_EQ(r.at("chat.written_per_message", "").median(), 80);
   EXPECT_EQ(r.at("chat.read", "").median(), 4);
