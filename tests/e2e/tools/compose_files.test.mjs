@@ -76,3 +76,9 @@ test('the service with a built image differs only in its build', () => {
   const { build, pull_policy: policy, ...rest } = base.jindou;
   assert.deepEqual([build.target, policy, rest], ['jindou', 'never', base['jindou-built']]);
 });
+
+test('the guides link to each file of the set-up with nginx, because the package has only linked files', () => {
+  const pages = read('../docs/operate/production.md') + read('../docs/operate/upgrading.md');
+  for (const name of readdirSync(new URL('production', configs)).filter((x) => /\.conf$|bucket/.test(x)))
+    assert.ok(pages.includes(`](../../configs/production/${name})`), name);
+});
