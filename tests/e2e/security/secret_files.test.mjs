@@ -67,6 +67,15 @@ test('a reload ends a JWT secret that is commented out', async (t) => {
   assert.deepEqual(await outcomes(), [2, 2, 2]);
 });
 
+test('a comment after a JWT secret causes a warning, and stays a part of the secret', async (t) => {
+  const node = await NodeProcess.startFor(t, `--jwt.secret-file=${file('jwt', `${first} # hush\n`)}`);
+  await node.says(/\[option-doubtful\] jwt.secret-file: line 1 seems to end with a comment/);
+  assert.deepEqual([await loginWith(node, first), await loginWith(node, `${first} # hush`)], [2, 1]);
+  file('jwt', `${second}\n${first} ; hush\n`);
+  await reload(node, 'line 2 seems to end with a comment');
+  assert.doesNotMatch(node.output, /hush/);
+});
+
 test('a reload ends a shell secret that is commented out', async (t) => {
   const node = await NodeProcess.startFor(t);
   const shellWith = async (content) => run([...toNode(node).slice(0, -1), file('shell', content),
