@@ -1,5 +1,5 @@
 #!/bin/bash
-# Builds both targets of the Dockerfile with buildah, and runs the images and the
+# Builds all targets of the Dockerfile with buildah, and runs the images and the
 # compose files in namespaces. It needs no container engine and no registry, because
 # debootstrap makes the base image. Run it as root. It needs the network for apt, and Docker
 # Compose 2.24.4 or later to read the compose files.
@@ -16,4 +16,8 @@ source scripts/images.sh
 # This build uses the link at the earlier path of the Dockerfile.
 say "drop-in image"
 build "${flags[@]}" -f configs/docker/Dockerfile -t jindou:drop-in --target drop-in .
+say "archive"
+build "${flags[@]}" --target archive --output "$work/archive" .
+tar -C "$work" -xzf "$work"/archive/jindou-*-linux-*.tar.gz
+"$work/jindou/bin/jindou-node" --version
 run_tests tests/deployments/images "$@"

@@ -38,7 +38,9 @@ export const tools = {
  */
 export const builds = {
   install: { minutes: 30, locks: ['all'],
-    run: `for x in test lint package root images python firefox; do scripts/install.sh $x; done
+    run: `for x in test lint package root archive images python firefox; do
+        scripts/install.sh "$x"
+      done
       scripts/npm-install.sh tests/e2e` },
   programs: { minutes: 90, needs: ['install'], locks: ['compiler', 'apps'],
     run: 'scripts/build-with-console.sh --package programs bad_names failing_disk bad_machine',

@@ -11,8 +11,8 @@ export const clone = fileURLToPath(new URL('../../..', import.meta.url));
 
 /** The keys of a service that are applied or checked here, or that no test depends on. */
 const knownKeys = ['build', 'command', 'container_name', 'depends_on', 'entrypoint',
-  'environment', 'healthcheck', 'image', 'network_mode', 'networks', 'ports', 'profiles',
-  'pull_policy', 'restart', 'stop_grace_period', 'user', 'volumes'];
+  'environment', 'healthcheck', 'image', 'logging', 'network_mode', 'networks', 'ports',
+  'profiles', 'pull_policy', 'restart', 'stop_grace_period', 'user', 'volumes'];
 
 /** The targets from which scripts/image-test.sh builds the images. */
 const targets = { 'jindou': 'jindou', 'jindou:drop-in': 'drop-in' };

@@ -1,4 +1,4 @@
-// Follows the steps of docs/get-started/moving-from-wukongim-v2.md that move one container.
+// Follows the steps of docs/wukongim/moving.md that move one container.
 // The variable V2 names the program of v2. Without it, a model replaces v2.
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
