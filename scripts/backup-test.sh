@@ -19,7 +19,7 @@ work=$(mktemp -d /var/tmp/jindou-backup.XXXXXX)
 trap 'rm -rf --one-file-system "$work"' EXIT
 mkdir "$work/first" "$work/bucket"
 scripts/debian-root.sh "$work/first" systemd systemd-sysv curl iproute2 sudo adduser restic
-install -D -t "$work/first/srv/new" "$PACKAGE"
+install -D "$PACKAGE" "$work/first/srv/new/jindou_new.deb"
 chroot "$work/first" env DEBIAN_FRONTEND=noninteractive apt-get -o Dpkg::Use-Pty=0 \
   satisfy -y -qq --no-install-recommends "$(dpkg-deb -f "$PACKAGE" Depends)" \
   "$(dpkg-deb -f "$PACKAGE" Recommends)" >/dev/null

@@ -73,6 +73,8 @@ async function startTheBucket() {
 
 async function uploadAPicture() {
   machine.configure('[client-api]\naddr = "127.0.0.1:5002"');
+  // The client API turns this option on, but the ledger sends plain text.
+  machine.configure('[auth]\nstrict-payloads = false');
   machine.configure('[files]\ndir = "files"');
   await machine.run('systemctl restart jindou-node');
   const { key, url, headers } = await ledger.post('/file/upload',
