@@ -7,7 +7,6 @@
 
 #include <cctype>
 #include <filesystem>
-#include <fstream>
 #include <span>
 #include <system_error>
 #include <utility>
@@ -15,11 +14,6 @@
 namespace jindou::actors::http {
 
 namespace {
-
-constexpr std::size_t public_files_max = 64;
-
-/// About ten times the size of the script.
-constexpr std::uintmax_t public_file_bytes_max = 4 << 20;
 
 /// A browser keeps the script for 10 minutes, and then asks whether it has
 /// changed. So an upgrade of the node reaches the pages soon.
@@ -30,17 +24,6 @@ constexpr std::string_view public_script_lines
 
 /// The policy of a page follows the options, so a browser must always ask.
 constexpr std::string_view public_page_lines = "Cache-Control: no-cache\r\n";
-
-/// Returns "" if the file is missing, too large or unreadable.
-std::string public_file_bytes(const std::string& file) {
-  std::error_code failed;
-  const auto size = std::filesystem::file_size(file, failed);
-  if (failed || size > public_file_bytes_max)
-    return {};
-  std::string res(size, '\0');
-  std::ifstream in{file, std::ios::binary};
-  return in.read(res.data(), static_cast<std::streamsize>(size)) ? res : "";
-}
 
 /// True if the list names gzip, and does not give it the weight 0.
 bool accepts_gzip(std::string_view encodings) {
@@ -94,14 +77,15 @@ public_files read_public_files(const std::filesystem::path& demo_folder) {
   const auto folder = demo_folder / "client";
   std::error_code failed;
   for (std::filesystem::recursive_directory_iterator i{folder, failed}, end;
-       !failed && i != end && res.size() < public_files_max;
+       !failed && i != end && res.size() < page_files_max;
        i.increment(failed)) {
     const auto name = i->path().string();
     const auto type = page_content_type(name);
-    auto plain = type.empty() ? "" : public_file_bytes(name);
+    auto plain = type.empty() ? "" : page_file_bytes(name).value_or("");
     if (plain.empty())
       continue;
-    public_file file{type, std::move(plain), public_file_bytes(name + ".gz")};
+    public_file file{type, std::move(plain),
+                     page_file_bytes(name + ".gz").value_or("")};
     auto path = i->path().lexically_relative(folder);
     if (file.is_page())
       path.replace_extension();

@@ -9,8 +9,8 @@ namespace jindou::actors::http {
 
 namespace {
 
-constexpr std::size_t files_max = 64;
-constexpr std::uintmax_t file_bytes_max = 4 << 20;
+/// About ten times the size of the largest script.
+constexpr std::uintmax_t page_file_bytes_max = 4 << 20;
 
 } // namespace
 
@@ -28,22 +28,27 @@ std::string_view page_content_type(std::string_view name) {
   return {};
 }
 
+std::optional<std::string> page_file_bytes(const std::string& file) {
+  std::error_code failed;
+  const auto size = std::filesystem::file_size(file, failed);
+  if (failed || size > page_file_bytes_max)
+    return {};
+  std::string res(size, '\0');
+  std::ifstream in{file, std::ios::binary};
+  if (!in.read(res.data(), static_cast<std::streamsize>(size)))
+    return {};
+  return res;
+}
+
 demo_files::demo_files(const std::string& folder) {
   std::error_code failed;
   for (std::filesystem::directory_iterator i{folder, failed}, end;
-       !failed && i != end && files_.size() < files_max; i.increment(failed)) {
+       !failed && i != end && files_.size() < page_files_max;
+       i.increment(failed)) {
     auto name = i->path().filename().string();
     auto type = page_content_type(name);
-    std::error_code unreadable;
-    auto size = i->file_size(unreadable);
-    if (type.empty() || unreadable || size > file_bytes_max
-        || !i->is_regular_file(unreadable))
-      continue;
-    std::ifstream in{i->path(), std::ios::binary};
-    std::string text(size, '\0');
-    in.read(text.data(), static_cast<std::streamsize>(size));
-    text.resize(static_cast<std::size_t>(in.gcount()));
-    files_[name] = {std::move(text), type};
+    if (auto bytes = type.empty() ? std::nullopt : page_file_bytes(i->path()))
+      files_[name] = {*std::move(bytes), type};
   }
 }
 

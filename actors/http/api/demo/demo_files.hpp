@@ -1,10 +1,17 @@
 #pragma once
 
 #include <map>
+#include <optional>
 #include <string>
 #include <string_view>
 
 namespace jindou::actors::http {
+
+/// The number of files that the node serves from one folder of pages.
+constexpr std::size_t page_files_max = 64;
+
+/// Returns nothing if the file is missing, unreadable or larger than 4 MiB.
+std::optional<std::string> page_file_bytes(const std::string& file);
 
 /// Returns "" for a kind of file that no page has.
 std::string_view page_content_type(std::string_view name);
