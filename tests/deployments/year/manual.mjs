@@ -12,18 +12,20 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { basename } from 'node:path';
 
-const pages = ['get-started/installation', ...['configuration', 'monitoring',
-  'backup-and-restore', 'upgrading', 'troubleshooting', 'tls-and-proxies', 'retention']
-  .map((x) => `operate/${x}`)];
+const pages = ['get-started/installation', ...['monitoring', 'backup-and-restore',
+  'upgrading', 'troubleshooting', 'deleting-data'].map((x) => `operate/${x}`)];
 
 const token = new RegExp([
   /^#+ (?<heading>[^\n]*)/,
   /^(?<indent> *)```(?<language>\w*)\n(?<body>.*?)^ *```$/,
-  /(?<skip><!-- make year: skip, )/,
+  /<!-- make year: skip, (?<skip>.*?) -->/,
 ].map((x) => x.source).join('|'), 'gms');
 
-/** Returns the sections of a page that have blocks in one of the `languages`. */
-export function proceduresOf(page, languages = ['sh', 'ini']) {
+/**
+ * Returns the sections of a page that have blocks in one of the `languages`. With `skippedFor`,
+ * it returns those that `make year` leaves out for this reason.
+ */
+export function proceduresOf(page, languages = ['sh', 'ini'], skippedFor = undefined) {
   const text = readFileSync(new URL(`../../../docs/${page}.md`, import.meta.url), 'utf8');
   const sections = [];
   for (const { groups: { heading, indent, language, body, skip } }
@@ -32,12 +34,12 @@ export function proceduresOf(page, languages = ['sh', 'ini']) {
     if (heading)
       sections.push({ name: `${basename(page)}: ${heading}`, blocks: [] });
     else if (skip)
-      sections.at(-1).skipped = true;
+      sections.at(-1).skipped = skip;
     else if (languages.includes(language))
       sections.at(-1).blocks
         .push({ language, text: body.replace(new RegExp(`^${indent}`, 'gm'), '') });
   }
-  return sections.filter((x) => !x.skipped && x.blocks.length > 0);
+  return sections.filter((x) => x.skipped === skippedFor && x.blocks.length > 0);
 }
 
 const procedures = pages.flatMap((x) => proceduresOf(x));

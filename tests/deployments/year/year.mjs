@@ -19,7 +19,7 @@ const config = '--config-file=/etc/jindou/node.conf';
 const monitor = async (path) => (await fetch(`http://127.0.0.1:5300${path}`)).text();
 const metric = async (name) =>
   Number(new RegExp(`^${name}\\S* (.*)`, 'm').exec(await monitor('/metrics'))[1]);
-const restart = () => follow('configuration: Change an option and restart');
+const restart = () => follow('installation: Change an option and restart');
 
 async function installTheLastRelease() {
   await follow('installation: Install the Debian package');
@@ -58,7 +58,7 @@ async function upgrade() {
 async function configureAndMonitor() {
   await follow('installation: Accept remote clients');
   assert.match(await run('curl -fsS 127.0.0.1:5001/route'), /"im\.example\.org:5100"/);
-  await follow('configuration: Reload without a restart');
+  await follow('installation: Reload without a restart');
   await until('the reload', () =>
     run('journalctl --sync; journalctl -u jindou-node | grep -F option-changed'));
   await follow('monitoring: Health probes');
@@ -72,7 +72,7 @@ async function renewACertificate() {
       -keyout privkey.pem -out fullchain.pem`);
   const shown = () => run('openssl s_client -connect 127.0.0.1:5110');
   await certify(10);
-  await follow('tls-and-proxies: Enable TLS for clients');
+  await follow('installation: Enable TLS for clients');
   await restart();
   await run('systemctl reload jindou-node');
   assert.match(await shown(), /for-10-days/);
@@ -157,18 +157,18 @@ async function removeOldMessages() {
   const size = async () => Number(await run('stat -c %s /var/lib/jindou/store.db'));
   machine.configure('[retention]\ninterval = 1s');
   await restart();
-  await follow('retention: Set a policy');
+  await follow('deleting-data: Set a policy');
   const gone = ledger.messages.g1.splice(0, ledger.messages.g1.length - 500).at(-1);
   await until('their removal', async () => (await ledger.post('/retention/get',
     { channel_id: 'g1', channel_type: 2 })).removed_to_seq === gone.seq);
   const before = await size();
-  await follow('retention: Shrink the store');
+  await follow('deleting-data: Shrink the store');
   assert.ok(await size() < before);
   await run(`grep -cF '${gone.text}' /var/lib/jindou/store.db`, 1);
 }
 
 async function purgeAChannel() {
-  await follow('retention: Purge a channel');
+  await follow('deleting-data: Purge a channel');
   ledger.messages.g1 = [];
 }
 
