@@ -17,7 +17,7 @@ export const cwd = join(folder, 'configs/production');
 
 /** Commits `sources` to the repository from which the machine clones and pulls. */
 export const publish = (sources) => execFileSync('sh', ['-ec', `
-  git init -q -b main "$0"
+  [ -d "$0" ] || git init -q -b main "$0"
   git -C "$0" rm -rq --ignore-unmatch .
   tar -c --exclude=.env --exclude='local/[!.]*' --exclude=node_modules \\
     .gitignore Dockerfile examples/token-signer configs/production | tar -x -C "$0"
