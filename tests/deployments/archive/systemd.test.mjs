@@ -2,7 +2,6 @@
 // package's dependencies. Each test continues with the state of the one before.
 import assert from 'node:assert/strict';
 import { cpSync, readFileSync } from 'node:fs';
-import { basename } from 'node:path';
 import { after, test } from 'node:test';
 
 import { Machine, until } from '../year/machine.mjs';
@@ -17,7 +16,8 @@ function blockOf(page, words) {
 
 const machine = new Machine(process.env.ROOT);
 machine.folder = '/srv';
-cpSync(process.env.ARCHIVE, `${machine.root}/srv/${basename(process.env.ARCHIVE)}`);
+// The commands of the manual expect a name of this form.
+cpSync(process.env.ARCHIVE, `${machine.root}/srv/jindou-VERSION-linux-ARCH.tar.gz`);
 await machine.boot();
 after(() => machine.halt());
 
