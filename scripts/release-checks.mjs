@@ -96,7 +96,7 @@ export const checks = {
   compatibility: { minutes: 90, needs: ['programs', 'history'], locks: ['exported'],
     run: 'scripts/compatibility-test.sh' },
   model: { minutes: 30, needs: ['programs'], run: 'SEEDS=3 ROUNDS=6 scripts/model-campaign.sh' },
-  'api-fuzz': { minutes: 40, needs: ['programs'], run: 'scripts/api-fuzz.sh 12' },
+  'api-fuzz': { minutes: 60, needs: ['programs'], run: 'scripts/api-fuzz.sh 12' },
   push: { minutes: 20, needs: ['programs', 'root', 'caddy', 'nginx'],
     run: 'scripts/push-test.sh' },
   frameworks: { minutes: 20, needs: ['programs'], locks: ['apps'],
