@@ -38,7 +38,7 @@ measure() {
   fi
   "$bin/jindou-bench" chat --users "${USERS:-3000}" --rate "${RATE:-300}" --steps 0 --runs 1 \
     --warmup "${WARMUP:-10s}" --duration "${DURATION:-60s}" --json "${server[@]}" >"$2" ||
-    [ -s "$2" ] # The table names the faults.
+    true # The table names the faults.
   stop_node
   rm -rf "$data"
 }

@@ -11,6 +11,12 @@ measure_in_turns() {
     for server in "${order[@]}"; do
       echo "--- round $round: $server" >&2
       measure "$server" "$folder/$server.$round"
+      # One server that fails to start its load must not cost the other results.
+      if [ ! -s "$folder/$server.$round" ]; then
+        echo "--- round $round: $server again, because the load has not started" >&2
+        measure "$server" "$folder/$server.$round"
+      fi
+      [ -s "$folder/$server.$round" ]
     done
     order=("${order[@]:1}" "${order[0]}")
   done
