@@ -22,18 +22,18 @@ export function write(path, text) {
 export function createSystem() {
   process.umask(0o022);
   execFileSync('sh', ['-ec', `chmod 0755 .
-    mkdir -p bin dev proc home/ann
-    chown 1000:1000 home/ann
+    mkdir -p bin dev proc srv/ann
+    chown 1000:1000 srv/ann
     cp /bin/busybox bin/
     chroot . /bin/busybox --install -s /bin
     mount -t proc proc proc
     touch dev/null
     mount --bind /dev/null dev/null`], { cwd: root });
-  write('/etc/passwd', 'ann:x:1000:1000::/home/ann:/bin/sh\n');
+  write('/etc/passwd', 'ann:x:1000:1000::/srv/ann:/bin/sh\n');
   cpSync(process.env.ARCHIVE, `${root}/archive.tar.gz`);
 }
 
-export const environment = { PATH: '/home/ann/bin:/bin', HOME: '/home/ann' };
+export const environment = { PATH: '/srv/ann/bin:/bin', HOME: '/srv/ann' };
 
 /** Starts shell commands. `text` grows with their output, and `ended` gives the exit code. */
 export function start(lines, env = {}) {

@@ -11,7 +11,7 @@ import { Dns } from '../helm/dns.mjs';
 import { createSystem, enter, environment, root, run, start, startNode, write }
   from './bare_system.mjs';
 
-const folder = '/home/ann/my programs';
+const folder = '/srv/ann/my programs';
 const home = `${folder}/jindou`;
 const message = { from_uid: 'ann', channel_id: 'ben', channel_type: 1, payload: 'aGk=' };
 
@@ -21,7 +21,7 @@ await run(`mkdir bin '${folder}'
   ln -s '${home}'/bin/jindou-* bin/`);
 
 test('each program starts through a link in PATH, a renamed link and a relative path', async () => {
-  assert.equal(await run('id -u; ls /'), '1000\narchive.tar.gz\nbin\ndev\netc\nhome\nproc\n');
+  assert.equal(await run('id -u; ls /'), '1000\narchive.tar.gz\nbin\ndev\netc\nproc\nsrv\n');
   for (const name of ['node', 'shell', 'client', 'move', 'bench']) {
     assert.match(await run(`jindou-${name} --version
       ln -s bin/jindou-${name} renamed-${name}; ./renamed-${name} --version
@@ -92,14 +92,14 @@ test('the shell reads Chinese from a terminal, without locales and terminfo', as
 });
 
 test('a backup can be restored, and its command inherits no library path', async (t) => {
-  const node = await startNode(t, `--backup.dir=/home/ann/scheduled --backup.interval=1s \\
+  const node = await startNode(t, `--backup.dir=/srv/ann/scheduled --backup.interval=1s \\
     --backup.free-bytes-min=0 --backup.command='env >~/next; mv ~/next ~/inherited'`);
   await node.call('/message/send', message);
-  await run('jindou-node --backup-to /home/ann/monday');
+  await run('jindou-node --backup-to /srv/ann/monday');
   assert.match(await run(`jindou-node --node.data-dir=restored --restore-from monday \\
       --storage.free-bytes-min=0 --storage.reserve-bytes=0
     jindou-node --export restored`), /"ann"/);
-  await eventually(() => existsSync(`${root}/home/ann/inherited`), 'backup.command');
+  await eventually(() => existsSync(`${root}/srv/ann/inherited`), 'backup.command');
   const inherited = await run('cat inherited');
   assert.match(inherited, /^BACKUP_DIR=/m);
   assert.doesNotMatch(inherited, /^LD_|my programs/m);
