@@ -102,12 +102,13 @@ as_root() {
 
 # Prints the packages to install for the given ones. It gives up if apt lacks one.
 choose_packages() {
-  local name version lacking=
+  local name version candidates lacking=
   local -A offered
-  while read -r name version; do
-    offered[$name]=$version
-  done < <(LC_ALL=C apt-cache policy "$@" "$other_boost" |
+  candidates=$(LC_ALL=C apt-cache policy "$@" "$other_boost" |
     awk -F '[: ]' '/^[^ ]/ { name = $1 } /^  Candidate: [0-9]/ { print name, substr($0, 14) }')
+  while read -r name version; do
+    [ -z "$name" ] || offered[$name]=$version
+  done <<<"$candidates"
   for name; do
     version=${offered[$name]:-}
     if fits "$name" "$version"; then
