@@ -100,10 +100,11 @@ findings section_faults(const source& page) {
   findings res;
   for (const auto& [path, anchor] : links_in(page)) {
     const auto& target = path == page.path ? page.text : text_of(path);
+    const auto link = page.path + ": " + path;
     if (is_forwarding(target))
-      res.push_back(page.path + ": " + path + " has moved");
+      res.push_back(link + " has moved");
     else if (!anchor.empty() && !anchors_in(target).contains(anchor))
-      res.push_back(page.path + ": " + path + " has no section " + anchor);
+      res.push_back((link + " has no section ").append(anchor));
   }
   return res;
 }
