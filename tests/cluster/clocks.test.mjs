@@ -1,4 +1,4 @@
-// Checks that each use of time follows its source in docs/reference/clocks.md.
+// Checks that each use of time follows its source in docs/operate/troubleshooting.md.
 import assert from 'node:assert/strict';
 import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
