@@ -6,12 +6,17 @@ const pinsFormat = (test) => ({ file: 'storage/golden_data.test.mjs', test,
 const pinsPrivacy = (file, test) => ({ file, test,
   reason: 'The test pins the response of /user/privacy, which has the new field only_contacts_add.',
   replace: [0, 1].map((x) => [`), { hide_read_marks: ${x} }`, `), { hide_read_marks: ${x}, only_contacts_add: 0 }`]) });
+const pinsErasure = (file, test) => ({ file, test, copy: ['actors/http/api/openapi.json'],
+  reason: 'The test pins the status of an erasure, which has the new field files_pending.' });
 const unnamedGroup = (test, ...replace) => ({ file: 'api/push_feed.test.mjs', test, replace,
   reason: 'The title of a push was the id of a group without a name. The sender has moved there from the body.' });
 
 export default [
   { file: 'api/api_manual.test.mjs', test: 'the node serves the description from the source tree',
     reason: newUid, copy: ['actors/http/api/openapi.json'] },
+  pinsErasure('api/api_manual.test.mjs', 'each call has an example that gives the documented response'),
+  pinsErasure('api/erase_user.test.mjs', 'erasing users > a node exports a user, erases it, and leaves a new one alone'),
+  pinsErasure('api/erase_user.test.mjs', 'erasing users > a job survives a killed leader and waits for that member'),
   { file: 'api/callers.test.mjs', test: 'tells an app which features are on',
     reason: `${newUid} It also names three new features and a limit.`, replace: [['member_lists: 1, rename: 1 }',
       "member_lists: 1, rename: 1, closed: 0, only_contacts_add: 1, uploaded_logos_only: 0, "
