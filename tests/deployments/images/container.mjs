@@ -22,6 +22,12 @@ const run = (program, ...args) =>
   execFileSync(program, args, { encoding: 'utf8', stdio: 'pipe' }).trim();
 const ip = (words) => run('ip', ...words.split(' '));
 
+/** An IPv6 address would appear seconds later, and Chromium would then abort its requests. */
+function bringUp(link) {
+  ip(`link set ${link} addrgenmode none`);
+  ip(`link set ${link} up`);
+}
+
 /** Returns the settings of an image, such as `User`, `Env` and `Entrypoint`. */
 export const settingsOf = (image) =>
   JSON.parse(run('buildah', 'inspect', '--type', 'image', image)).Docker.config;
@@ -52,7 +58,9 @@ export class Network {
 
   constructor() {
     ip(`address replace ${hostAddress}/32 dev lo`);
-    ip(`link add net${this.number} up type bridge`);
+    // Without a hardware address of its own, a bridge takes that of a container, which can leave.
+    ip(`link add net${this.number} address 02:00:00:00:00:${this.number.toString(16)} type bridge`);
+    bringUp(`net${this.number}`);
     ip(`address add 10.0.${this.number}.1/24 dev net${this.number}`);
   }
 }
@@ -98,8 +106,9 @@ export class Container {
   join(network, ...names) {
     const address = `10.0.${network.number}.${this.number + 1}`;
     const [link, inner] = [`c${this.number}n${network.number}`, `eth${this.links.length}`];
-    ip(`link add ${link} up master net${network.number} type veth`
+    ip(`link add ${link} master net${network.number} type veth`
       + ` peer name ${inner} netns ${this.namespace}`);
+    bringUp(link);
     ip(`-n ${this.namespace} address add ${address}/24 dev ${inner}`);
     ip(`-n ${this.namespace} link set ${inner} up`);
     if (this.links.length === 0)

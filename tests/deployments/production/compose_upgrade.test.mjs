@@ -113,6 +113,8 @@ JINDOU_FILES_DELETE_DELAY=1s\n`);
   await publicSite();
   appendFileSync(join(service('jindou').root, 'etc/hosts'), `${hostAddress} ${host}\n`);
   assert.match(await shell(check), /^ok +download after the deletion/m);
+  // The way back has restored the store, which pauses the deletion.
+  await shell('docker compose exec jindou jindou-shell -e "files resume"');
 
   const { url, headers, link } = await site.announce(tokens[0], 'text/plain', 5, { tracked: 1 });
   assert.equal((await site.request('PUT', url, { headers, body: 'hello' })).status, 200);

@@ -63,11 +63,14 @@ export class Site {
   async openTabs(t, passwords) {
     const browser = await launchBrowser();
     const tabs = [];
-    for (const [i, link] of ['user=alice&to=bob', 'user=bob&to=alice'].entries()) {
-      const tab = await ChatTab.open(t, browser, { ignoreHTTPSErrors: true });
-      tabs.push(await tab.logIn(`${this.origin}/#${link}`, passwords[i]));
+    try {
+      for (const [i, link] of ['user=alice&to=bob', 'user=bob&to=alice'].entries()) {
+        const tab = await ChatTab.open(t, browser, { ignoreHTTPSErrors: true });
+        tabs.push(await tab.logIn(`${this.origin}/#${link}`, passwords[i]));
+      }
+    } finally {
+      t.after(() => browser.close());
     }
-    t.after(() => browser.close());
     return tabs;
   }
 
