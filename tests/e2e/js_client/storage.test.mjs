@@ -182,6 +182,24 @@ describe('the storage of @jindou/client', { concurrency: true }, () => {
     await becomes(async () => [await stored('gil'), browser.values.size], [['kept'], 0]);
   });
 
+  for (const [kind, write] of [['outbox', 'send'], ['draft', 'setDraft']]) {
+    it(`stores the ${kind} if close comes before the first answer of the storage`, async (t) => {
+      const browser = new Browser();
+      const storage = browser.storageOf({}, new Promise(() => {}));
+      let answer;
+      const answered = new Promise((done) => { answer = done; });
+      const chat = start(t, node.url, 'gus', { fetch: () => Promise.reject(new Error('offline')),
+        storage: { ...storage, read: (prefix) => answered.then(() => storage.read(prefix)) } });
+      await becomes(() => chat.status, 'offline');
+      chat[write](peer, 'kept');
+      const closing = chat.close();
+      answer();
+      await closing;
+      assert.deepEqual(codesOf(chat), []);
+      assert.deepEqual([...browser.values.keys()].map((x) => x.split(' ')[0]), [`"gus"${kind}`]);
+    });
+  }
+
   it('keeps drafts over a reload, and follows those of other devices', async (t) => {
     const open = tabsOf(t, 'hal');
     const [long, other] = ['ü'.repeat(3000), person('other')];

@@ -109,6 +109,10 @@ export class Drafts {
       : undefined;
   }
 
+  due(): Draft[] {
+    return [...this.all.values()].filter((x) => !x.keeper);
+  }
+
   private reportLater(askedMs: number): void {
     this.failures += 1;
     if (!this.session.stopped)
@@ -153,10 +157,6 @@ export class Drafts {
     if (this.isCurrent(draft))
       this.put(taken || !text ? { chat, text, keeper: 'node' } : { ...draft, keeper: 'device' });
     list.request();
-  }
-
-  private due(): Draft[] {
-    return [...this.all.values()].filter((x) => !x.keeper);
   }
 
   private ofNode(chat: ChatId): string {

@@ -30,6 +30,8 @@ export class Persistence {
   private user?: { uid: string; confirmed: boolean };
   /** The result of `readUidClaims`, once that is known. */
   private earlier?: { names?: string[] };
+  /** Ends when `earlier` is known. */
+  private identifying?: Promise<void>;
   private closing?: Promise<readonly ChatMessage[]>;
   /** While `close` waits, this ends the wait. */
   private drained?: () => void;
@@ -49,7 +51,7 @@ export class Persistence {
     soon(() => {
       this.check();
       session.api.token(false).catch(() => undefined);
-      void this.storage.soon(this.storage.readUidClaims()).then((names) => {
+      this.identifying = this.storage.soon(this.storage.readUidClaims()).then((names) => {
         this.earlier = { names };
         this.identify();
       });
@@ -196,12 +198,15 @@ export class Persistence {
     const sends =
       (session.connected() || session.status === 'connecting') &&
       this.unsent().some((x) => x.state === 'sending');
-    if (sends || drafts) {
+    // Nothing is stored before the uid is guessed.
+    const guess = !this.earlier && this.unsent().length + this.drafts.due().length > 0;
+    if (sends || drafts || guess) {
       session.show('closed');
       await within(
         closeWaitMs,
         Promise.all([
           drafts,
+          guess && this.identifying,
           sends &&
             new Promise<void>((x) => {
               this.drained = x;
