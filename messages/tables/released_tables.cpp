@@ -54,6 +54,7 @@ struct released_level {
 constexpr auto released_tables = std::to_array<released_level>({
   {third_feature_level, 23, 0x9b0e3199d2545578},
   {fourth_feature_level, 17, 0x4026ae332f7551fa},
+  {fifth_feature_level, 12, 0xb447e77504e0525d},
 });
 
 static_assert(released_tables.back().level + 1 >= newest_feature_level,

@@ -7,6 +7,7 @@ import { join } from 'node:path';
 
 import { clientApiOn } from '../e2e/support/client_api.mjs';
 import { Cluster } from '../e2e/support/cluster.mjs';
+import { holdOptions, readHolds, useHolds } from '../e2e/support/golden_holds.mjs';
 import { publicOptions, readPublic, usePublic } from '../e2e/support/golden_public.mjs';
 import { readSocial, useSocial } from '../e2e/support/golden_social.mjs';
 import { keepStore, loadStore } from '../e2e/support/golden_stores.mjs';
@@ -50,9 +51,10 @@ await node.stop();
 // The clients of `talk` and `lastWords` break the rules of moderation.
 const providers = await PushProviders.start();
 const plainOptions = node.options;
-node.options = [...plainOptions, ...publicOptions(providers)];
+node.options = [...plainOptions, ...publicOptions(providers), ...holdOptions];
 await node.run();
 await usePublic(node, 'pia');
+await useHolds(node, 'hugo');
 await node.stop();
 keep(node, 'stopped');
 node.options = plainOptions;
@@ -63,24 +65,28 @@ keep(node, 'killed');
 const read = {};
 const social = {};
 const moderated = {};
+const holds = {};
 for (const name of ['stopped', 'killed']) {
-  const copy = new NodeProcess();
+  const copy = new NodeProcess(holdOptions);
   loadStore(join(folder, name), copy);
   await copy.run();
   read[name] = await readAll(copy);
   mendUnread(read[name]);
   social[name] = await readSocial(copy, 'olga');
   moderated[name] = await readPublic(copy, 'pia');
+  holds[name] = await readHolds(copy, 'hugo');
   await copy.discard();
 }
 
 const cluster = await Cluster.start('--cluster.groups=2', ...mentionsOn);
 answers.cluster = await fill(cluster.node(1));
 for (const x of cluster.nodes) {
-  x.more.push(...publicOptions(providers));
+  x.more.push(...publicOptions(providers), ...holdOptions);
   await cluster.restart(x.id);
 }
 await usePublic(cluster.node(1), 'pia');
+await useHolds(cluster.node(1), 'hugo');
+holds.cluster = await readHolds(cluster.node(2), 'hugo');
 moderated.cluster = await readPublic(cluster.node(2), 'pia');
 read.cluster = await readAll(cluster.node(2));
 social.cluster = await readSocial(cluster.node(2), 'olga');
@@ -91,6 +97,6 @@ for (const x of cluster.nodes) {
 await cluster.discard();
 providers.close();
 
-const text = JSON.stringify({ answers, read, social, moderated }, undefined, 1);
+const text = JSON.stringify({ answers, read, social, moderated, holds }, undefined, 1);
 writeFileSync(join(folder, 'read.json'), `${text.replace(/\n {4,}/g, ' ')}\n`);
 await node.discard();

@@ -9,6 +9,7 @@ import { fileURLToPath } from 'node:url';
 
 import { Client } from '../support/client5.mjs';
 import { Cluster } from '../support/cluster.mjs';
+import { holdOptions, readHolds } from '../support/golden_holds.mjs';
 import { readPublic } from '../support/golden_public.mjs';
 import { readSocial } from '../support/golden_social.mjs';
 import { formatOf, loadStore } from '../support/golden_stores.mjs';
@@ -24,12 +25,12 @@ function goldenOf(format) {
 }
 
 function describeSingleNode(format, name) {
-  const { golden, read, social, moderated } = goldenOf(format);
+  const { golden, read, social, moderated, holds } = goldenOf(format);
   describe(`the data of a ${name} node of store format ${format}`, () => {
     let node;
 
     before(async () => {
-      node = new NodeProcess();
+      node = new NodeProcess(holds ? holdOptions : []);
       loadStore(join(golden, name), node);
       await node.run();
     });
@@ -42,6 +43,8 @@ function describeSingleNode(format, name) {
         assert.deepEqual(await readSocial(node, 'olga'), social[name]);
       if (moderated)
         assert.deepEqual(await readPublic(node, 'pia'), moderated[name]);
+      if (holds)
+        assert.deepEqual(await readHolds(node, 'hugo'), holds[name]);
     });
 
     test('gets the newest format at the start', async () => {
@@ -65,7 +68,7 @@ function describeSingleNode(format, name) {
   });
 }
 
-for (const format of [3, 6, 8, 9, 10])
+for (const format of [3, 6, 8, 9, 10, 11])
   for (const name of ['stopped', 'killed'])
     describeSingleNode(format, name);
 
@@ -90,6 +93,20 @@ for (const [format, level] of [[6, 1], [8, 2], [9, 3], [10, 4]])
     if (moderated)
       assert.deepEqual(await readPublic(cluster.node(2), 'pia'), moderated.cluster);
   });
+
+test('a cluster opens its stores of format 11', async (t) => {
+  const { golden, read, social, moderated, holds } = goldenOf(11);
+  const cluster = await Cluster.plan(['--cluster.groups=2', ...holdOptions]);
+  t.after(() => cluster.discard());
+  for (const x of cluster.nodes)
+    loadStore(join(golden, `member-${x.id}`), x);
+  await cluster.run();
+  const node = cluster.node(3);
+  assert.deepEqual(await readAll(node), read.cluster);
+  assert.deepEqual(await readSocial(node, 'olga'), social.cluster);
+  assert.deepEqual(await readPublic(node, 'pia'), moderated.cluster);
+  assert.deepEqual(await readHolds(node, 'hugo'), holds.cluster);
+});
 
 test('a member exits at a target level that it does not know', async (t) => {
   const cluster = await Cluster.plan(['--cluster.groups=2']);
