@@ -15,14 +15,17 @@ command -v node >/dev/null || scripts/install.sh test
 scripts/npm-install.sh tests/e2e
 [ -n "${JINDOU_BIN_DIR:-}" ] || scripts/build.sh release jindou-node jindou-shell
 
-# shellcheck disable=SC2016 # the inner shell expands the variables
-exec timeout --foreground --signal=KILL 1800 \
-  unshare --net --mount --pid --fork --kill-child --mount-proc bash -ec '
-    mount -t tmpfs -o mode=0755,size=8G tmpfs /run
-    install -D -t /run/bin "$0"/jindou-{node,shell}
-    ip link set lo up
-    ip link add lan type bridge
-    ip address add 10.0.0.1/24 dev lan
-    ip link set lan up
-    for name; do node --test-reporter=spec "tests/deployments/helm/$name.test.mjs"; done
-    exit' "${JINDOU_BIN_DIR:-build/bin}" "$@"
+# Each part has its own namespaces, because all parts give their pods the same names.
+for name; do
+  # shellcheck disable=SC2016 # the inner shell expands the variables
+  timeout --foreground --signal=KILL 1800 \
+    unshare --net --mount --pid --fork --kill-child --mount-proc bash -ec '
+      mount -t tmpfs -o mode=0755,size=8G tmpfs /run
+      install -D -t /run/bin "$0"/jindou-{node,shell}
+      ip link set lo up
+      ip link add lan type bridge
+      ip address add 10.0.0.1/24 dev lan
+      ip link set lan up
+      node --test-reporter=spec "tests/deployments/helm/$1.test.mjs"
+      exit' "${JINDOU_BIN_DIR:-build/bin}" "$name"
+done
