@@ -10,7 +10,10 @@ import schemathesis
 # These errors are found when a command is applied, so the rejected command is
 # already in the Raft log.
 REFUSED_BY_RULE = re.compile("stream closed|256 event keys|offset does not match"
-                             "|not a group from /channel/create")
+                             "|not a group from /channel/create|the owner keeps the role")
+
+# A forward counts toward the user's daily uploads before the target stores it.
+REFUSED_AFTER_QUOTA = ("/file/forward", "an id or a text is too long")
 
 direct = urllib.request.build_opener(urllib.request.ProxyHandler({}))
 grown = {}
@@ -59,5 +62,7 @@ def refusal_is_clean(ctx, response, case):
         return
     # As in v2, internal errors and timeouts also have status 400.
     assert not re.search('"(internal error|unknown|lost)"', response.text), response.text
+    if case.path == REFUSED_AFTER_QUOTA[0] and REFUSED_AFTER_QUOTA[1] in response.text:
+        return
     if grown[case.id] != 0 and not REFUSED_BY_RULE.search(response.text):
         assert not writes_again(response), "a refused request has written to the log"
