@@ -123,12 +123,19 @@ export class Observer {
     }
   }
 
-  /** A second login ends the session of a master device. */
+  /**
+   * A second login ends the session of a master device. A busy v2 can reject
+   * that login or end the session late, so this tries three times.
+   */
   async isMaster(first, login) {
-    const second = await this.login(first.uid, login);
-    const ended = await within(3_000, () => first.disconnect ?? first.closed);
-    second?.close();
-    return Boolean(ended);
+    for (let attempt = 0; attempt < 3; ++attempt) {
+      const second = await this.login(first.uid, login);
+      const ended = await within(3_000, () => first.disconnect ?? first.closed);
+      second?.close();
+      if (ended)
+        return true;
+    }
+    return false;
   }
 
   /** Tries every token that a user has ever had. */
