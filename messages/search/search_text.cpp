@@ -2,6 +2,7 @@
 
 #include "messages/search/text_folder.hpp"
 #include "messages/wire/json_reader.hpp"
+#include "messages/wire/json_text.hpp"
 
 #include <algorithm>
 #include <cstring>

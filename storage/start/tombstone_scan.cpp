@@ -7,6 +7,7 @@
 #include "storage/state/checkpoints/journal.hpp"
 #include "storage/state/formats/expired_seqs.hpp"
 #include "storage/state/overlays/keyed_overlay.hpp"
+#include "storage/state/state_tables.hpp"
 
 #include <algorithm>
 #include <map>

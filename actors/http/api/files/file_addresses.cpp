@@ -1,6 +1,7 @@
 #include "actors/http/api/files/file_addresses.hpp"
 
 #include "messages/basics/text_encoding.hpp"
+#include "messages/files/file_status.hpp"
 
 namespace jindou::actors::http {
 
