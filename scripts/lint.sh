@@ -71,10 +71,15 @@ tidy_in_batches() {
     <"$due" >>"$noted"
 }
 
-alone() {
-  with_jemalloc clang-check-22 -p build/lint --extra-arg=-Wno-everything \
-    --extra-arg=-Wshadow "$1"
-}
+# Compiles source $1 as the preset `dev` does, but generates no code. The precompiled
+# headers of that preset halve the time, and contain no header of this project.
+alone() (
+  command=$(python3 -c '
+import json, sys
+entries = json.load(open("build/dev/compile_commands.json"))
+print(next(x["command"] for x in entries if x["file"] == sys.argv[1]))' "$PWD/$1") &&
+    cd build/dev && with_jemalloc sh -c "$command -fsyntax-only"
+)
 
 # Prints "checksum file" for each file on standard input. The checksum covers a source
 # and its header. It ignores lines that hold only a comment, so that rewording one needs
@@ -130,8 +135,9 @@ lint_cpp() {
 }
 
 check_each_alone() {
-  sed -n "s|^ *\"file\": \"$PWD/\([^\"]*\)\".*|\1|p" build/lint/compile_commands.json |
-    sort -u | check_all alone build/lint/alone
+  scripts/build.sh dev jindou_product_headers jindou_test_headers >/dev/null || return 1
+  sed -n "s|^ *\"file\": \"$PWD/\([^\"]*\)\".*|\1|p" build/dev/compile_commands.json |
+    grep -v '^build/' | sort -u | check_all alone build/lint/alone
 }
 
 # The workspace in `apps` checks its own JavaScript.
