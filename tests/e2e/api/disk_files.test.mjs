@@ -360,7 +360,9 @@ test('100 MiB pass over TLS with constant memory, and a kill leaves no part', as
     sent.update(part);
   assert.equal(got.digest('hex'), sent.digest('hex'));
   t.diagnostic(`the memory grew by ${most - atStart} bytes`);
-  assert.ok(most - atStart < 20 * mib, `the memory grew by ${most - atStart} bytes`);
+  // AddressSanitizer keeps what was freed and pads what is used.
+  assert.ok(most - atStart < (process.env.ASAN_OPTIONS ? 70 : 20) * mib,
+    `the memory grew by ${most - atStart} bytes`);
 });
 
 test('a bucket wins over the folder, with a warning if that has files', async (t) => {

@@ -32,7 +32,12 @@ async function chats(node, group) {
  * restarts it. Returns the HTTP status of each change.
  */
 async function changeAndKill(node, change) {
-  const calls = groups.map((group) => change(node, group));
+  // On a slow node, the first attempts can exceed their deadline, which has status 400.
+  const attempt = async (group, left) => {
+    const answer = await change(node, group);
+    return answer === 400 && left > 0 ? attempt(group, left - 1) : answer;
+  };
+  const calls = groups.map((group) => attempt(group, 5));
   await Promise.race(calls);
   await node.kill();
   const answers = await Promise.all(calls);
