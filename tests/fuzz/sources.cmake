@@ -65,7 +65,7 @@ list(APPEND decoders
      messages/raft/membership.cpp messages/options.cpp messages/basics/visible_text.cpp
      messages/log/entries/record.cpp messages/wire/base64.cpp messages/wire/codec.cpp
      messages/wire/crypto.cpp messages/wire/json_reader.cpp
-     messages/wire/json_text.cpp
+     messages/wire/json_copy.cpp messages/wire/json_text.cpp
      messages/wire/jsonrpc_decode.cpp messages/wire/jsonrpc_encode.cpp
      messages/wire/jsonrpc_fields.cpp messages/wire/jsonrpc_params.cpp
      messages/wire/jsonrpc_scanner.cpp messages/log/commands/command_any.cpp)
@@ -91,7 +91,7 @@ list(APPEND decoders
      messages/basics/secret_text.cpp messages/basics/text_encoding.cpp
      actors/sessions/jwt/algorithm.cpp actors/sessions/jwt/pem.cpp
      actors/sessions/jwt/claims.cpp actors/basics/json/base64url.cpp actors/basics/json/json_tree.cpp
-     actors/sessions/jwt/keys.cpp
+     actors/sessions/jwt/keys.cpp actors/basics/net/pem_blocks.cpp
      actors/sessions/jwt/rejection.cpp actors/sessions/jwt/token.cpp actors/sessions/rules/login_rules.cpp)
 list(APPEND decoders
      apps/move/json_values.cpp apps/move/v2/log_entries.cpp apps/move/v2/old_state.cpp
@@ -133,7 +133,8 @@ list(APPEND decoders
 
 # `apply` reaches every rule, so a new file of rules needs no entry here.
 file(GLOB rules RELATIVE "${PROJECT_SOURCE_DIR}" "${PROJECT_SOURCE_DIR}/storage/state/rules/*.cpp")
-list(APPEND decoders ${rules})
+list(APPEND decoders ${rules} messages/log/state/stream_result.cpp
+     storage/users/user_rows.cpp storage/users/user_scan.cpp)
 
 # A whole host, which is pure.
 file(GLOB_RECURSE host RELATIVE "${PROJECT_SOURCE_DIR}" "${PROJECT_SOURCE_DIR}/cluster/raft/*.cpp"
