@@ -10,7 +10,13 @@ import schemathesis
 # These errors are found when a command is applied, so the rejected command is
 # already in the Raft log.
 REFUSED_BY_RULE = re.compile("stream closed|256 event keys|offset does not match"
-                             "|not a group from /channel/create|the owner keeps the role")
+                             "|not a group from /channel/create")
+
+# The command of these calls checks the state of the group and of its members,
+# because a check before the command could be out of date when it is applied.
+GROUP_CALLS = ("/channel/role", "/channel/silence", "/channel/settings")
+REFUSED_BY_GROUP = re.compile("the group is disbanded|not a member of the group"
+                              "|role does not allow|the owner keeps the role")
 
 # A forward counts toward the user's daily uploads before the target stores it.
 REFUSED_AFTER_QUOTA = ("/file/forward", "an id or a text is too long")
@@ -63,6 +69,8 @@ def refusal_is_clean(ctx, response, case):
     # As in v2, internal errors and timeouts also have status 400.
     assert not re.search('"(internal error|unknown|lost)"', response.text), response.text
     if case.path == REFUSED_AFTER_QUOTA[0] and REFUSED_AFTER_QUOTA[1] in response.text:
+        return
+    if case.path in GROUP_CALLS and REFUSED_BY_GROUP.search(response.text):
         return
     if grown[case.id] != 0 and not REFUSED_BY_RULE.search(response.text):
         assert not writes_again(response), "a refused request has written to the log"
