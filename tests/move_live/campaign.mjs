@@ -125,6 +125,8 @@ async function observeAll(targets) {
   await onAll((x) =>
     x.permissions('friends only', (y) => y.channel_type === 1));
   await onAll((x) => x.nextSeqs());
+  for (const x of await all[0].subtractLateMessages())
+    say(`v2 shows ${x.client_msg_no} in ${x.channel_id} only after the move`);
   return all.map((x) => x.facts);
 }
 

@@ -61,12 +61,16 @@ export class Observer {
       [...new Set([...uids, stranger])].map((uid) => [uid, channel]));
   }
 
+  async messagesFrom(seq, uid, channel) {
+    const page = await this.read('/channel/messagesync', { ...channel,
+      login_uid: uid ?? stranger, start_message_seq: seq, pull_mode: 1,
+      limit: 10_000, event_summary_mode: 'full' });
+    return page?.messages ?? [];
+  }
+
   async history(uid, channel) {
-    const { messages } = await this.read('/channel/messagesync', { ...channel,
-      login_uid: uid ?? stranger, start_message_seq: 1, pull_mode: 1,
-      limit: 10_000, event_summary_mode: 'full' }) ?? {};
     // v2 returns the oldest message of each response with all flags 0.
-    for (const x of messages ?? [])
+    for (const x of await this.messagesFrom(1, uid, channel))
       this.record('message', { uid, channel, detail: x.message_seq },
         { ...contentOf(x), ...x.message_seq > 1 && x.header });
   }
@@ -206,5 +210,26 @@ export class Observer {
       .map((x) => ['system-kept', x.channel]);
     return this.sendAll(pairs, 0, ({ channel }, ack) =>
       this.record('next seq', { channel }, ack?.seq));
+  }
+
+  /**
+   * Subtracts from each next seq the messages that the history did not yet show
+   * in `stored`, and returns them. No move can have copied these messages.
+   */
+  async subtractLateMessages() {
+    const facts = [...this.facts.values()];
+    const late = [];
+    for (const next of facts.filter((x) => x.kind === 'next seq')) {
+      const { channel } = next;
+      const shown = facts.findLast((x) =>
+        x.kind === 'message' && x.channel === channel)?.detail ?? 0;
+      if (!(next.value > shown + 1))
+        continue;
+      const found = (await this.messagesFrom(shown + 1, undefined, channel))
+        .filter((x) => x.message_seq < next.value);
+      next.value -= found.length;
+      late.push(...found);
+    }
+    return late;
   }
 }
