@@ -128,13 +128,17 @@ export class Observer {
   }
 
   /**
-   * A second login ends the session of a master device. A busy v2 can reject
-   * that login or end the session late, so this tries three times.
+   * A second login ends the session of a master device. A busy cluster of v2
+   * sometimes keeps one session however many logins follow, so each of the
+   * three attempts has its own first session.
    */
-  async isMaster(first, login) {
+  async isMaster(uid, login) {
     for (let attempt = 0; attempt < 3; ++attempt) {
-      const second = await this.login(first.uid, login);
-      const ended = await within(3_000, () => first.disconnect ?? first.closed);
+      const first = await this.login(uid, login);
+      const second = first && await this.login(uid, login);
+      const ended = second
+        && await within(3_000, () => first.disconnect ?? first.closed);
+      first?.close();
       second?.close();
       if (ended)
         return true;
@@ -149,12 +153,12 @@ export class Observer {
         const client = await this.login(uid, login);
         const where = { uid, detail: login.token };
         this.record('login', where, Boolean(client));
-        if (client)
-          this.valid.set(uid, login);
-        if (client && login.flag === 1)
-          this.record('device level', where,
-            await this.isMaster(client, login));
-        client?.close();
+        if (!client)
+          continue;
+        client.close();
+        this.valid.set(uid, login);
+        if (login.flag === 1)
+          this.record('device level', where, await this.isMaster(uid, login));
       }
     }, 400);
   }
