@@ -30,12 +30,16 @@ constexpr feature_level third_feature_level = 3;
 /// controls of user groups and push registrations.
 constexpr feature_level fourth_feature_level = 4;
 
-/// The level that all work after release 0.5.0 shares, until the next release.
+/// The level of release 0.6.0. It adds the holds of files, invitations and the
+/// options of push registrations.
 constexpr feature_level fifth_feature_level = 5;
+
+/// The level that all work after release 0.6.0 shares, until the next release.
+constexpr feature_level sixth_feature_level = 6;
 
 /// The highest level that this program knows. A feature asks for its own level
 /// and never for this one, which rises after each release.
-constexpr feature_level newest_feature_level = fifth_feature_level;
+constexpr feature_level newest_feature_level = sixth_feature_level;
 
 /// Returns the sentences that tell an operator why the node stops at `level`,
 /// which is above `newest_feature_level`. There is no final full stop.

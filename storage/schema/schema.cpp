@@ -40,6 +40,8 @@ constexpr std::array all_migrations{
   migration{9},
   // Feature level 5. This step also runs while the node serves requests.
   migration{10},
+  // Feature level 6. This step also runs while the node serves requests.
+  migration{11},
 };
 
 static_assert(std::ssize(all_migrations) == version);

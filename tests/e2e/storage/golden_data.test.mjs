@@ -17,7 +17,7 @@ import { readAll } from '../support/golden_talk.mjs';
 import { eventually, NodeProcess } from '../support/node_process.mjs';
 import { ask } from '../support/shell.mjs';
 
-const newestFormat = 11;
+const newestFormat = 12;
 
 function goldenOf(format) {
   const golden = fileURLToPath(new URL(`../../golden/data-v${format}`, import.meta.url));
