@@ -1019,6 +1019,7 @@ export interface operations {
                             readonly hide_presence: number;
                             readonly logo: string;
                             readonly logo_url?: string;
+                            readonly logo_size?: number;
                             readonly member_count: number;
                             readonly mute: number;
                             readonly name: string;
@@ -1095,6 +1096,7 @@ export interface operations {
                             readonly joined_at_ms: number;
                             readonly logo: string;
                             readonly logo_url?: string;
+                            readonly logo_size?: number;
                             readonly name: string;
                             readonly role: number;
                             readonly silenced?: number;
@@ -1823,6 +1825,7 @@ export interface operations {
                         readonly files: readonly {
                             readonly key: string;
                             readonly url: string;
+                            readonly size?: number;
                         }[];
                         readonly rejected_keys: readonly string[];
                     };
@@ -2541,6 +2544,7 @@ export interface operations {
                         readonly blocks: readonly {
                             readonly logo: string;
                             readonly logo_url?: string;
+                            readonly logo_size?: number;
                             readonly name: string;
                             readonly uid: string;
                         }[];

@@ -8,18 +8,18 @@
 
 namespace jindou::actors::http {
 
-waiting<result<std::set<std::string>>>
-files_of_channel(node_call& call, channel_key channel,
-                 std::vector<std::string> keys) {
+waiting<result<sized_files>> files_of_channel(node_call& call,
+                                              channel_key channel,
+                                              std::vector<std::string> keys) {
   using keyed::forwarded_file_row;
-  std::set<std::string> res;
+  sized_files res;
   std::vector<std::vector<hold_place>> places;
   std::vector<fetch_rows> queries;
   for (const auto& key : keys) {
     if (is_managed_key(key))
       places.push_back(places_for_readers(channel, key));
     else if (shown_type_of(key, channel))
-      res.insert(key);
+      res.try_emplace(key);
     else if (is_file_key(key))
       queries.push_back(keyed::query_rows(
         keyed::rows_with<forwarded_file_row>(channel, key), 1));
@@ -29,7 +29,7 @@ files_of_channel(node_call& call, channel_key channel,
     co_return holds.error();
   for (auto& x : *holds)
     if (x)
-      res.insert(std::move(x->id.key));
+      res.emplace(std::move(x->id.key), x->size);
   if (queries.empty())
     co_return res;
   auto found = co_await call.read_each(std::move(queries));
@@ -37,7 +37,7 @@ files_of_channel(node_call& call, channel_key channel,
     co_return found.error();
   for (auto& rows : *found)
     for (auto& row : keyed::rows_as<forwarded_file_row>(std::move(rows)))
-      res.insert(std::move(row.key));
+      res.try_emplace(std::move(row.key));
   co_return res;
 }
 

@@ -161,13 +161,16 @@ json_response sign_links(http_call& call, link_request x) {
   std::vector<std::string> links;
   std::vector<std::string> rejected;
   for (const auto& file : x.files) {
-    if (known->contains(file.key))
-      links.push_back(json_object{}
-                        .text("key", file.key)
-                        .text("url", signer.url_of(file.key, file.name))
-                        .end());
-    else
+    const auto found = known->find(file.key);
+    if (found == known->end()) {
       rejected.push_back(file.key);
+      continue;
+    }
+    json_object link;
+    link.text("key", file.key).text("url", signer.url_of(file.key, file.name));
+    if (const auto& size = found->second)
+      link.number("size", *size);
+    links.push_back(link.end());
   }
   call.options.counters->add(counter::file_links, links.size());
   call.options.counters->add(counter::file_keys_rejected, rejected.size());

@@ -22,8 +22,12 @@ std::vector<hold_place> places_of_logo(const channel_key& profile,
 } // namespace
 
 void logo_links::add_to(json_object& to, const channel_key& profile) const {
-  if (const auto found = urls.find(profile); found != urls.end())
-    to.text("logo_url", found->second);
+  const auto found = links.find(profile);
+  if (found == links.end())
+    return;
+  to.text("logo_url", found->second.url);
+  if (const auto& size = found->second.size)
+    to.number("logo_size", *size);
 }
 
 waiting<result<logo_links>>
@@ -39,12 +43,14 @@ read_logo_links(http_call& call, const std::vector<keyed::profile_row>& all) {
   if (!holds)
     co_return holds.error();
   const auto signer = download_signer_for(call);
-  for (std::size_t i = 0; i < all.size(); ++i)
-    if (const auto& x = all[i];
-        (*holds)[i]
-        || (!x.logo.empty()
-            && shown_type_of(x.logo, files_channel_of(x.channel))))
-      res.urls.emplace(x.channel, signer.url_of(x.logo));
+  for (std::size_t i = 0; i < all.size(); ++i) {
+    const auto& x = all[i];
+    if (const auto& hold = (*holds)[i])
+      res.links[x.channel] = {signer.url_of(x.logo), hold->size};
+    else if (!x.logo.empty()
+             && shown_type_of(x.logo, files_channel_of(x.channel)))
+      res.links[x.channel] = {signer.url_of(x.logo)};
+  }
   co_return res;
 }
 

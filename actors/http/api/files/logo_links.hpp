@@ -4,7 +4,9 @@
 #include "actors/http/api/json/json_text.hpp"
 #include "messages/tables/social_tables.hpp"
 
+#include <cstdint>
 #include <map>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -13,10 +15,16 @@ namespace jindou::actors::http {
 
 /// The signed addresses of the pictures in one response.
 struct logo_links {
-  /// By the channels of the profiles.
-  std::map<channel_key, std::string> urls;
+  struct link {
+    std::string url;
+    /// The size of an older key is not known.
+    std::optional<std::uint64_t> size = {};
+  };
 
-  /// Adds the field `logo_url` if the profile has an uploaded picture.
+  /// By the channels of the profiles.
+  std::map<channel_key, link> links;
+
+  /// Adds `logo_url` and `logo_size` if the profile has an uploaded picture.
   void add_to(json_object& to, const channel_key& profile) const;
 };
 

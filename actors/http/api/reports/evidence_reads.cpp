@@ -11,6 +11,7 @@
 #include "messages/tables/feature_rows.hpp"
 
 #include <algorithm>
+#include <ranges>
 #include <utility>
 
 namespace jindou::actors::http {
@@ -23,7 +24,8 @@ known_file_keys(node_call& call, channel_key chat,
   const auto known = co_await files_of_channel(call, std::move(chat), named);
   if (!known)
     co_return known.error();
-  co_return evidence_keys(std::move(named), *known);
+  const auto keys = std::views::keys(*known);
+  co_return evidence_keys(std::move(named), {keys.begin(), keys.end()});
 }
 
 waiting<result<copied_message>> copy_with_files(node_call& call,
