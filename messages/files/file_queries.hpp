@@ -48,6 +48,25 @@ struct fetch_file_totals {
   reply_ptr<std::vector<keyed::file_totals_row>> answer = {};
 };
 
+/// The tables in which an uploader can have a row, the most probable first.
+enum class uid_table : std::uint8_t { upload, user, last_seen, conversation };
+
+/// Asks for the next uids of a table, in their order. A hold has only the hash
+/// of a uid. The response is empty after the last one.
+struct fetch_uids {
+  /// The applier reads at most so many rows for one response.
+  static constexpr std::size_t rows_max = 1'000;
+
+  group_id group = 0;
+  uid_table table = uid_table::upload;
+  std::string after = {};
+  reply_ptr<std::vector<std::string>> answer = {};
+};
+
+inline data_owner owner_of(const fetch_uids& x) {
+  return data_owner::group(x.group);
+}
+
 inline data_owner owner_of(const fetch_holds& x) {
   return data_owner::group(x.group);
 }

@@ -386,7 +386,7 @@ struct look_up {
     fetch_each<fetch_rows>, fetch_each<fetch_member_facts>,
     fetch_each<fetch_sender_facts>, fetch_push_owner,
     fetch_each<fetch_push_owner>, fetch_old_push_rows, fetch_holds,
-    fetch_each<fetch_holds>, fetch_due_holds, fetch_file_totals>
+    fetch_each<fetch_holds>, fetch_due_holds, fetch_file_totals, fetch_uids>
     what;
 };
 

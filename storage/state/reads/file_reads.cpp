@@ -1,5 +1,8 @@
 #include "storage/state/reads/file_reads.hpp"
 
+#include "messages/tables/last_seen_row.hpp"
+#include "messages/tables/upload_row.hpp"
+
 #include <algorithm>
 #include <utility>
 
@@ -18,6 +21,29 @@ result<void> add_chats(std::vector<file_hold>& to, state& of) {
       x.chat = (*found)->row.key;
   }
   return {};
+}
+
+template <class Row>
+result<std::vector<std::string>> uids_after(const std::string& after,
+                                            state& of) {
+  std::vector<std::string> res;
+  if (of.mark().feature_level < Row::declared.level)
+    return res;
+  std::size_t rows = 0;
+  Row first;
+  first.uid = after + '\0';
+  auto range = rows_with<Row>();
+  range.start = keyed::values_of(first);
+  range.start.resize(Row::declared.key_columns);
+  const auto done = of.rows().scan(range, [&](row_values& values) {
+    auto uid = keyed::take_row<Row>(values).uid;
+    if (res.empty() || res.back() != uid)
+      res.push_back(std::move(uid));
+    return ++rows < fetch_uids::rows_max;
+  });
+  if (!done)
+    return done.error();
+  return res;
 }
 
 } // namespace
@@ -72,6 +98,20 @@ result<std::vector<file_hold>> view_of(const fetch_due_holds& what, state& of) {
 result<std::vector<keyed::file_totals_row>> view_of(const fetch_file_totals&,
                                                     state& of) {
   return of.rows().list(rows_with<keyed::file_totals_row>());
+}
+
+result<std::vector<std::string>> view_of(const fetch_uids& what, state& of) {
+  switch (what.table) {
+  case uid_table::upload:
+    return uids_after<keyed::upload_row>(what.after, of);
+  case uid_table::user:
+    return uids_after<user_row>(what.after, of);
+  case uid_table::last_seen:
+    return uids_after<keyed::last_seen_row>(what.after, of);
+  case uid_table::conversation:
+    break;
+  }
+  return uids_after<conversation_row>(what.after, of);
 }
 
 } // namespace jindou::storage
