@@ -25,6 +25,7 @@ struct maintenance_options {
   bool shrink = false;
   bool check_files = false;
   bool check_bucket = false;
+  std::string restore_files;
   std::string check_store;
   std::vector<std::string> compare_stores;
   std::string export_from;

@@ -1,6 +1,8 @@
 #pragma once
 
 #include <cstddef>
+#include <cstdint>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -15,6 +17,18 @@ struct file_page {
   std::vector<std::string> keys = {};
   /// True if more files follow. `keys` is then not empty.
   bool has_more = false;
+};
+
+/// What the disk or the bucket has under a key.
+struct stored_file {
+  bool exists = false;
+  /// A bucket may not state it.
+  std::optional<std::uint64_t> size = {};
+
+  /// True if the size is not that of the hold, where 0 means unknown.
+  bool differs_from(std::uint64_t announced) const {
+    return size && announced != 0 && *size != announced;
+  }
 };
 
 } // namespace jindou

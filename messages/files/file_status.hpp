@@ -56,6 +56,12 @@ struct file_status {
   /// What the next backup needs there: a copy of the store, and of the files
   /// that no backup has yet.
   std::atomic<std::uint64_t> next_backup_bytes{0};
+  /// The files with a live hold that the last backup has found missing or
+  /// damaged: those that a backup has, and those that none has.
+  std::atomic<std::uint64_t> missing_files{0};
+  std::atomic<std::uint64_t> lost_files{0};
+  /// True for a day after `lost_files` has risen.
+  std::atomic<bool> has_new_loss{false};
 
   // -- from uploads to the disk -----------------------------------------------
 
