@@ -77,6 +77,7 @@ std::vector<command::any> some_commands() {
     c::block_put{"u1", "u2", true, 1},
     c::contacts_charge{"u1", {"u2", "u3"}, 2},
     c::upload_charge{"u1", 5, 9, 2},
+    c::upload_refund{"u1", 0, 3},
     c::report_put{.id = "r1", .reporter = "u1", .parts = {{.channel = group}}},
     c::report_file{{.id = "r1", .reporter = "u1"},
                    1,

@@ -94,6 +94,7 @@ enum class op : std::uint8_t {
   removal_keep = 58,
   invitations_charge = 59,
   push_options_put = 60,
+  upload_refund = 61,
 };
 
 /// Makes or overwrites a channel record. With `only_if_missing` an existing
@@ -357,7 +358,7 @@ struct any
         report_put, report_close, report_expire, group_join, group_silence,
         group_settings, group_disband, push_put, push_claim, push_drop,
         hold_put, holds_revoke, holds_sweep, report_file, report_erase,
-        removal_keep, invitations_charge, push_options_put> {
+        removal_keep, invitations_charge, push_options_put, upload_refund> {
   using variant::variant;
 
   any() = default;

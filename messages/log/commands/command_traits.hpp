@@ -106,6 +106,7 @@ constexpr auto all_traits = std::to_array<traits>({
   {op::removal_keep, 5, notifies::nobody, erased::always},
   {op::invitations_charge, 5, notifies::nobody, erased::never},
   {op::push_options_put, 5, notifies::nobody, erased::if_rejected},
+  {op::upload_refund, 6, notifies::nobody, erased::never},
 });
 
 /// The last command of each level that a release has, from the first level on.

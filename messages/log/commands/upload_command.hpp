@@ -22,4 +22,19 @@ struct upload_charge {
   bool operator==(const upload_charge&) const = default;
 };
 
+/// Takes the bytes of uploads that can no longer arrive out of the user's
+/// count. It does nothing if the user has begun another day.
+struct upload_refund {
+  std::string uid;
+  /// Units: days since 1970, in UTC.
+  std::uint64_t day = 0;
+  std::uint64_t bytes = 0;
+
+  static void fields(auto& x, auto& f) {
+    f.name(x.uid).number(x.day).number(x.bytes);
+  }
+
+  bool operator==(const upload_refund&) const = default;
+};
+
 } // namespace jindou::command

@@ -6,6 +6,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -35,6 +36,8 @@ struct push_scan_cursor {
 struct old_push_rows {
   std::vector<command::push_drop> drops;
   push_scan_cursor next;
+  /// The providers of the registrations that stay.
+  std::set<push_provider> providers;
 };
 
 /// Looks at the next rows of both tables, and returns the commands that delete

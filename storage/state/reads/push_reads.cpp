@@ -30,6 +30,9 @@ result<old_push_rows> view_of(const fetch_old_push_rows& what, state& of) {
   };
   add_old(*registrations);
   add_old(*owners);
+  for (const auto& x : *registrations)
+    if (x.registered > what.until)
+      res.providers.insert(x.provider);
   if (registrations->size() == page)
     res.next = {registrations->back().uid, registrations->back().id};
   if (owners->size() == page)

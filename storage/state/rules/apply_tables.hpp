@@ -14,6 +14,7 @@ public:
   result<void> on(const command::table_put& x);
   result<void> on(const command::table_drop& x);
   result<void> on(const command::upload_charge& x);
+  result<void> on(const command::upload_refund& x);
   result<void> on(const command::contacts_charge& x);
   result<void> on(const command::invitations_charge& x);
 

@@ -1,6 +1,8 @@
 #include "messages/tables/feature_rows.hpp"
 #include "storage/state/rules/apply_tables.hpp"
 
+#include <algorithm>
+
 // Applies the daily limits for the files of a user.
 
 namespace jindou::storage {
@@ -19,6 +21,17 @@ result<void> table_rules::on(const command::upload_charge& x) {
   if (row.bytes < x.bytes || (x.bytes_max != 0 && row.bytes > x.bytes_max)
       || (x.uploads_max != 0 && row.uploads > x.uploads_max))
     return refuse(errc::too_large);
+  return on(keyed::put_row(row));
+}
+
+result<void> table_rules::on(const command::upload_refund& x) {
+  const auto found = state_.rows().find<keyed::upload_row>(x.uid);
+  if (!found)
+    return found.error();
+  if (!*found || (*found)->day != x.day)
+    return {};
+  auto row = **found;
+  row.bytes -= std::min(row.bytes, x.bytes);
   return on(keyed::put_row(row));
 }
 

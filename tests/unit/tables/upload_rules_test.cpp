@@ -44,6 +44,20 @@ TEST_F(upload_rules_test, starts_again_on_another_day) {
   EXPECT_EQ(charge("ann", 100), errc::none);
 }
 
+TEST_F(upload_rules_test, refunds_only_the_bytes_of_the_same_day_and_user) {
+  EXPECT_EQ(charge("ann", 100), errc::none);
+  run(command::upload_refund{"ann", 19'999, 50});
+  run(command::upload_refund{"ben", 20'000, 50});
+  EXPECT_EQ(charge("ann", 1), errc::too_large);
+  run(command::upload_refund{"ann", 20'000, 50});
+  EXPECT_EQ(charge("ann", 51), errc::too_large);
+  EXPECT_EQ(charge("ann", 50), errc::none);
+  run(command::upload_refund{"ann", 20'000, 500});
+  EXPECT_EQ(charge("ann", 101), errc::too_large);
+  EXPECT_EQ(charge("ann", 100), errc::none);
+  EXPECT_EQ(charge("ann", 0), errc::too_large) << "each upload still counts";
+}
+
 } // namespace
 
 } // namespace jindou::test
