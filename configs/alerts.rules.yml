@@ -114,6 +114,16 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }}: uploads are rejected for lack of disk space"
+      - alert: JindouFilesMissing
+        expr: jindou_files_missing > 0
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }}: files are missing or damaged, and a backup has them"
+      - alert: JindouFilesLost
+        expr: jindou_files_newly_lost > 0
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }}: files are missing or damaged, and no backup has them"
       - alert: JindouFileDeletionOff
         expr: >-
           jindou_file_deletions_waiting > 0

@@ -8,6 +8,7 @@
 #include "apps/node/commands/check_bucket.hpp"
 #include "apps/node/commands/check_files.hpp"
 #include "apps/node/commands/compare_stores.hpp"
+#include "apps/node/commands/restore_files.hpp"
 #include "apps/node/monitoring/alert_sender.hpp"
 #include "apps/node/move/move_check.hpp"
 #include "apps/node/node.hpp"
@@ -197,6 +198,8 @@ std::optional<int> maintain(const configs::options& chosen) {
     auto why = restore_rejection(chosen);
     return why.empty() ? restore_from(chosen) : reject(why);
   }
+  if (!chosen.maintenance.restore_files.empty())
+    return restore_missing_files(chosen);
   if (chosen.maintenance.shrink)
     return shrink_store(chosen);
   if (chosen.maintenance.check_bucket)

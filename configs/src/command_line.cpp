@@ -33,6 +33,7 @@ std::string unknown_argument(std::string_view name) {
 constexpr std::pair<const char*, std::string maintenance_options::*>
   verbs_with_directory[]{{"backup-to", &maintenance_options::backup_to},
                          {"restore-from", &maintenance_options::restore_from},
+                         {"restore-files", &maintenance_options::restore_files},
                          {"check-store", &maintenance_options::check_store},
                          {"export", &maintenance_options::export_from}};
 

@@ -66,8 +66,8 @@ commands (each one exits instead of running a node):
                        check the bucket's limits and its CORS rule. Then
                        delete the file through files.delete-url.
   --check-files        List the files that messages, profiles or reports use,
-                       but that files.dir or the bucket lacks. Stop the node
-                       first.
+                       but that are missing or damaged in files.dir or the
+                       bucket. Stop the node first.
   --dump-config        Print the value and the origin of every option, in the
                        format of a configuration file. Secrets are hidden.
   --manual             Print a configuration file with the description and the
@@ -83,6 +83,9 @@ commands (each one exits instead of running a node):
                        member as a single node.
   --accept-incomplete  With --alone: restore the backup although its member had
                        not yet received all data of the cluster.
+  --restore-files DIR  Copy missing and damaged files into files.dir, from the
+                       backup in DIR or from all backups in DIR. The store does
+                       not change, and the node may run.
   --compare-stores DIR...
                        Compare data directories or backups of cluster members,
                        and name the best one for a recovery.
@@ -112,9 +115,9 @@ exit codes:
          the shutdown took longer than node.shutdown-time.
   2      The arguments are wrong.
   65     --backup-to made a backup that may be corrupt or incomplete,
-         --restore-from restored the store but not all files, --check-store or
-         --export found corruption, --check-files found a missing file, or
-         --compare-stores found no complete store.
+         --restore-from or --restore-files did not restore all files,
+         --check-store or --export found corruption, --check-files found a
+         missing or damaged file, or --compare-stores found no complete store.
   74     The disk failed, or the store or a backup is corrupt.
   78     The configuration is wrong, or the bootstrap node of a cluster has
          lost its data.

@@ -36,13 +36,31 @@ result<std::uint64_t> number_in(std::string_view text, std::string_view name) {
   return res;
 }
 
+std::string lines_of(const missing_files& x) {
+  if (x == missing_files{})
+    return {};
+  return "\nfiles-missing " + std::to_string(x.saved) + "\nfiles-lost "
+         + std::to_string(x.lost) + "\nfiles-lost-at "
+         + std::to_string(x.lost_at);
+}
+
+/// These lines are absent if nothing was missing, and in older backups.
+missing_files missing_in_manifest(std::string_view text) {
+  const auto number = [text](std::string_view name) {
+    const auto x = number_in(text, name);
+    return x ? *x : 0;
+  };
+  return {number("files-missing"), number("files-lost"),
+          number("files-lost-at")};
+}
+
 std::string lines_of(const listed_files& x) {
   if (x == listed_files{})
     return {};
   return "\nfiles " + std::to_string(x.count) + "\nfiles-bytes "
          + std::to_string(x.bytes) + "\nfiles-crc32c "
          + std::to_string(x.list_crc) + "\nfiles-partial "
-         + (x.is_partial ? "1" : "0");
+         + (x.is_partial ? "1" : "0") + lines_of(x.missing);
 }
 
 result<listed_files> files_in_manifest(std::string_view text) {
@@ -55,7 +73,7 @@ result<listed_files> files_in_manifest(std::string_view text) {
     if (!x)
       return x.error();
   return listed_files{*all[0], *all[1], static_cast<std::uint32_t>(*all[2]),
-                      *all[3] != 0};
+                      *all[3] != 0, missing_in_manifest(text)};
 }
 
 result<copy_manifest> sum_up(plain_file& file, const chunk_fun& each) {

@@ -14,6 +14,27 @@ namespace jindou::storage {
 using progress_fun
   = std::function<bool(std::uint64_t done, std::uint64_t total)>;
 
+/// Counts the files with a live hold that a backup has found missing or damaged
+/// in `files.dir`.
+struct missing_files {
+  /// Nothing brings a lost file back, and any user can name a file whose upload
+  /// never arrived. So a loss needs attention only for a day.
+  static constexpr std::uint64_t new_loss_ms = 86'400'000;
+
+  /// Those that an earlier backup had.
+  std::uint64_t saved = 0;
+  /// Those that no backup has.
+  std::uint64_t lost = 0;
+  /// When `lost` has last risen, in milliseconds since 1970.
+  std::uint64_t lost_at = 0;
+
+  bool has_new_loss(std::uint64_t now_ms) const {
+    return lost != 0 && now_ms < lost_at + new_loss_ms;
+  }
+
+  bool operator==(const missing_files&) const = default;
+};
+
 /// Describes the users' files in a backup. Earlier releases saved none.
 struct listed_files {
   std::uint64_t count = 0;
@@ -22,6 +43,7 @@ struct listed_files {
   std::uint32_t list_crc = 0;
   /// True if `files.dir` had further files, which the backup lacks.
   bool is_partial = false;
+  missing_files missing = {};
 
   bool operator==(const listed_files&) const = default;
 };

@@ -4,8 +4,6 @@
 
 #include <algorithm>
 #include <filesystem>
-#include <functional>
-#include <sys/stat.h>
 #include <unistd.h>
 #include <utility>
 
@@ -31,21 +29,45 @@ std::string_view folder_of_key(std::string_view key) {
   return key.substr(0, key.rfind('/'));
 }
 
+/// A file that `files.dir` has, or that has a live hold.
+struct wanted_file {
+  const std::string& key;
+  /// Null without a live hold.
+  const held_file* hold = nullptr;
+  /// Its size in `files.dir`.
+  std::optional<std::uint64_t> size = {};
+  /// Its first copy in an earlier backup.
+  std::optional<saved_copy> old = {};
+
+  bool has_size_of_old() const {
+    return old && size == old->sum.bytes;
+  }
+
+  /// An operator deletes a corrupt file from the newest backup, to have it
+  /// copied again. The older backups have links to the corrupt bytes.
+  bool links_to_old() const {
+    return old && old->allows_links && (old->rank == 0 || !has_size_of_old());
+  }
+};
+
 /// Walks twice through the files: to measure the new ones, and to save them.
 class file_saver {
 public:
   file_saver(const file_backup_plan& plan, const progress_fun& progress)
-      : plan_(plan), progress_(progress), list_(plan.to) {
+      : plan_(plan),
+        progress_(progress),
+        earlier_(plan.earlier),
+        list_(plan.to) {
     // nop
   }
 
   result<saved_files> run() {
     // The node keeps its folder for uploads there, so it is never empty.
     if (std::error_code code;
-        !plan_.previous.empty()
+        !plan_.earlier.empty()
         && (std::filesystem::is_empty(plan_.from, code) || code))
-      return error{fault::not_found, 0, 0,
-                   plan_.from + " is missing or empty. Is its disk mounted?"};
+      note_lack({fault::not_found, 0, 0,
+                 plan_.from + " is missing or empty. Is its disk mounted?"});
     if (auto done = walk(&file_saver::measure); !done)
       return done.error();
     if (folder_bytes_ != 0 && !has_space_for(folder_bytes_))
@@ -61,6 +83,7 @@ public:
       if (auto done = sync_file_system(plan_.to); !done)
         return done.error();
     listed->is_partial = lack_.has_value();
+    listed->missing = dated_missing_files();
     return saved_files{*listed, copies_ ? 0 : left_bytes(), lack_};
   }
 
@@ -73,72 +96,153 @@ public:
   }
 
 private:
-  /// It gets a key, and its checksum if the previous backup has the file.
-  using step = result<void> (file_saver::*)(const std::string&,
-                                            const std::optional<file_sum>&);
+  using step = result<void> (file_saver::*)(const wanted_file&);
 
+  /// Visits the keys of the folder and those of the holds, in their order.
   result<void> walk(step f) {
-    std::optional<file_list_reader> previous;
-    if (!plan_.previous.empty())
-      previous.emplace(plan_.previous);
     folder_.clear();
-    return each_stored_key(
+    auto held = held_after("");
+    const auto visit_held_up_to = [&](const std::string* last) {
+      result<void> res;
+      for (; res && held && (last == nullptr || held->key <= *last);
+           held = held_after(held->key))
+        res = visit(f, {held->key, &*held});
+      return res;
+    };
+    const auto done = each_stored_key(
       plan_.from,
       [&](const std::string& key) {
-        if (auto done = report(); !done)
-          return done;
-        return (this->*f)(key, previous ? previous->find(key) : std::nullopt);
+        const auto res = visit_held_up_to(&key);
+        return !res || visited_ == key ? res : visit(f, {key});
       },
       [this](const error& x) { note_lack(x); });
+    return done ? visit_held_up_to(nullptr) : done;
   }
 
-  result<void> measure(const std::string& key,
-                       const std::optional<file_sum>& known) {
+  /// Without the holds, the backup is partial. So the earlier one stays.
+  std::optional<held_file> held_after(const std::string& key) {
+    visited_ = key;
+    auto res = plan_.holds.after(key);
+    if (res)
+      return *std::move(res);
+    note_lack(res.error());
+    return std::nullopt;
+  }
+
+  result<void> visit(step f, wanted_file x) {
+    if (auto done = report(); !done)
+      return done;
+    if (const auto size = size_of_file(source_of(x)))
+      x.size = *size;
+    else
+      note_unreadable(size.error());
+    if (!x.size && x.hold == nullptr)
+      return {};
+    x.old = earlier_.find(x.key, x.hold == nullptr ? 0 : x.hold->size);
+    return (this->*f)(x);
+  }
+
+  result<void> measure(const wanted_file& x) {
+    if (!x.size && !x.old)
+      return {};
     folder_bytes_ += backup_entry_bytes;
-    if (enters_folder(key))
+    if (enters_folder(x.key))
       folder_bytes_ += backup_block_bytes;
-    if (!known)
-      if (const auto size = size_of_file(plan_.from + '/' + key))
-        new_bytes_ += in_whole_blocks(*size);
+    if (!x.links_to_old())
+      new_bytes_ += in_whole_blocks(x.old ? x.old->sum.bytes : *x.size);
     return {};
   }
 
-  result<void> save(const std::string& key,
-                    const std::optional<file_sum>& known) {
-    if (!known && !copies_)
-      return {};
-    const auto target = copy_files_path(plan_.to) + '/' + key;
-    if (enters_folder(key))
-      if (auto done = make_folders_for(target); !done)
+  result<void> save(const wanted_file& x) {
+    if (!x.old)
+      return save_first_copy(x,
+                             x.hold != nullptr && x.hold->is_lacking(x.size));
+    if (x.has_size_of_old()) {
+      const auto is_saved = save_again(x);
+      if (!is_saved || *is_saved)
+        return is_saved ? result<void>{} : is_saved.error();
+    }
+    const auto is_taken = take_from_earlier(x);
+    if (!is_taken)
+      return is_taken.error();
+    if (!*is_taken)
+      return save_first_copy(x, x.hold != nullptr);
+    missing_.saved += x.hold == nullptr ? 0 : 1;
+    return {};
+  }
+
+  /// A damaged copy is better than none.
+  result<void> save_first_copy(const wanted_file& x, bool is_lost) {
+    missing_.lost += is_lost ? 1 : 0;
+    const auto done
+      = x.size ? copy(source_of(x), x.key, std::nullopt) : result<bool>{true};
+    return done ? result<void>{} : done.error();
+  }
+
+  /// Returns false if the file in `files.dir` differs from its earlier copy.
+  result<bool> save_again(const wanted_file& x) {
+    if (x.links_to_old()) {
+      if (x.hold != nullptr && !is_unchanged(x))
+        return false;
+      if (auto done = link(*x.old, x.key); !done || *done)
         return done;
-    if (auto done = pace(backup_block_bytes); !done)
-      return done;
-    if (known && link(key, *known, target))
-      return list_.add({key, *known});
-    return copy(key, target);
+    }
+    return copy(source_of(x), x.key, x.old->sum);
   }
 
-  /// It fails on a file system without hard links, for example.
-  bool link(const std::string& key, const file_sum& known,
-            const std::string& target) const {
-    const auto old = copy_files_path(plan_.previous) + '/' + key;
-    const auto size = size_of_file(old);
-    return size && *size == known.bytes
-           && ::link(old.c_str(), target.c_str()) == 0;
+  /// Nothing may write to a file after its upload. So this reads only one that
+  /// is newer than its copy, as after a restore, and only once.
+  bool is_unchanged(const wanted_file& x) {
+    namespace fs = std::filesystem;
+    std::error_code code;
+    const auto written = fs::last_write_time(source_of(x), code);
+    if (written <= fs::last_write_time(x.old->path, code))
+      return true;
+    const auto sum = read_summed(
+      source_of(x), [this](byte_span, std::uint64_t) { return report(); });
+    if (!sum || *sum != x.old->sum)
+      return false;
+    fs::last_write_time(x.old->path, written, code);
+    return true;
   }
 
-  result<void> copy(const std::string& key, const std::string& target) {
-    const auto source = plan_.from + '/' + key;
-    const auto size = size_of_file(source);
-    if (!size)
-      return skip(size.error());
+  /// Returns false if no earlier backup has a sound copy.
+  result<bool> take_from_earlier(const wanted_file& x) {
+    for (auto old = x.old; old;
+         old = earlier_.find(x.key, old->sum.bytes, old->rank + 1)) {
+      if (auto done = link(*old, x.key); !done || *done)
+        return done;
+      if (auto done = copy(old->path, x.key, old->sum); !done || *done)
+        return done;
+    }
+    return false;
+  }
+
+  /// Returns false on a file system without hard links, for example.
+  result<bool> link(const saved_copy& old, const std::string& key) {
+    const auto target = make_target(key);
+    if (!target)
+      return target.error();
+    if (!old.allows_links || ::link(old.path.c_str(), target->c_str()) != 0)
+      return false;
+    return add_to_list({key, old.sum});
+  }
+
+  /// Returns false if the source is unreadable, or its checksum is not `known`.
+  /// A lack of space only makes the backup partial.
+  result<bool> copy(const std::string& source, const std::string& key,
+                    const std::optional<file_sum>& known) {
     // Other programs use the disk too, and a link can fail.
-    if (copies_ && !has_space_for(*size))
+    if (const auto size = size_of_file(source);
+        size && copies_ && !has_space_for(*size))
       stop_copying(std::max(*size, left_bytes()));
     if (!copies_)
-      return {};
+      return true;
+    const auto target = make_target(key);
+    if (!target)
+      return target.error();
     const auto copied
-      = copy_summed(source, target, [this](byte_span some, std::uint64_t) {
+      = copy_summed(source, *target, [this](byte_span some, std::uint64_t) {
           copied_bytes_ += in_whole_blocks(some.size());
           auto done = report();
           return done ? pace(some.size()) : done;
@@ -146,15 +250,47 @@ private:
     if (!copied)
       return copied.error();
     if (const auto& why = copied->unreadable)
-      return skip(*why);
-    return list_.add({key, copied->sum});
+      note_unreadable(*why);
+    else if (!known || copied->sum == *known)
+      return add_to_list({key, copied->sum});
+    ::unlink(target->c_str());
+    return false;
+  }
+
+  result<bool> add_to_list(const listed_file& x) {
+    const auto done = list_.add(x);
+    return done ? result<bool>{true} : done.error();
+  }
+
+  /// Creates the folders for a file of the new backup, and returns its path.
+  result<std::string> make_target(const std::string& key) {
+    auto res = copy_files_path(plan_.to) + '/' + key;
+    if (enters_folder(key))
+      if (auto done = make_folders_for(res); !done)
+        return done.error();
+    if (auto done = pace(backup_block_bytes); !done)
+      return done.error();
+    return res;
+  }
+
+  std::string source_of(const wanted_file& x) const {
+    return plan_.from + '/' + x.key;
   }
 
   /// An operator may delete files at any time.
-  result<void> skip(const error& why) {
+  void note_unreadable(const error& why) {
     if (why.what != fault::not_found)
       note_lack(why);
-    return {};
+  }
+
+  missing_files dated_missing_files() const {
+    const auto before = plan_.earlier.empty()
+                          ? missing_files{}
+                          : plan_.earlier.front().manifest.files.missing;
+    auto res = missing_;
+    if (res.lost != 0)
+      res.lost_at = res.lost > before.lost ? plan_.now_ms : before.lost_at;
+    return res;
   }
 
   bool enters_folder(const std::string& key) {
@@ -211,8 +347,12 @@ private:
 
   const file_backup_plan& plan_;
   const progress_fun& progress_;
+  saved_copies earlier_;
   file_list_writer list_;
   std::string folder_;
+  /// The last key with a hold that the walk has visited.
+  std::string visited_;
+  missing_files missing_;
   std::uint64_t folder_bytes_ = 0;
   std::uint64_t new_bytes_ = 0;
   std::uint64_t copied_bytes_ = 0;
@@ -222,42 +362,7 @@ private:
   bool cancelled_ = false;
 };
 
-/// Another user could have put anything under a key.
-bool can_link_from(const std::string& dir, const struct stat& target) {
-  struct stat x{};
-  return ::lstat(dir.c_str(), &x) == 0 && S_ISDIR(x.st_mode)
-         && x.st_uid == ::geteuid() && x.st_dev == target.st_dev;
-}
-
 } // namespace
-
-std::string previous_backup_of(const std::string& dir,
-                               const std::vector<std::string>& parents,
-                               std::uint64_t now_ms) {
-  struct stat target{};
-  if (::stat(dir.c_str(), &target) != 0)
-    return {};
-  std::vector<std::pair<copy_manifest, std::string>> found;
-  const auto consider = [&](const std::string& path) {
-    if (!can_link_from(path, target))
-      return;
-    if (const auto x = read_manifest(path);
-        x && x->files.count != 0 && x->made <= now_ms)
-      found.emplace_back(*x, path);
-  };
-  for (const auto& parent : parents) {
-    std::error_code code;
-    for (std::filesystem::directory_iterator i{parent, code};
-         !code && i != end(i); i.increment(code))
-      consider(i->path());
-  }
-  std::ranges::sort(found, std::greater{},
-                    [](const auto& x) { return x.first.made; });
-  for (const auto& [manifest, path] : found)
-    if (verify_file_list(path, manifest.files))
-      return path;
-  return {};
-}
 
 result<saved_files> back_up_files(const file_backup_plan& plan,
                                   const progress_fun& progress) {

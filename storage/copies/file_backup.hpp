@@ -1,6 +1,8 @@
 #pragma once
 
 #include "storage/copies/copy_manifest.hpp"
+#include "storage/copies/live_holds.hpp"
+#include "storage/copies/saved_copies.hpp"
 #include "storage/error.hpp"
 
 #include <cstdint>
@@ -11,20 +13,16 @@
 /// Adds the files of `files.dir` to a backup.
 namespace jindou::storage {
 
-/// Returns the backup whose files a new backup in `dir` can link to, or "". It
-/// is the newest one with files in one of the folders `parents`. It belongs to
-/// the same user and file system, and was made before `now_ms`.
-std::string previous_backup_of(const std::string& dir,
-                               const std::vector<std::string>& parents,
-                               std::uint64_t now_ms);
-
 struct file_backup_plan {
   /// The path of `files.dir`.
   std::string from;
   /// The directory of the new backup.
   std::string to;
-  /// The result of `previous_backup_of`.
-  std::string previous = {};
+  /// The holds of the store in that backup.
+  live_holds& holds;
+  /// The result of `backups_in`.
+  std::vector<earlier_backup> earlier = {};
+  std::uint64_t now_ms = 0;
   /// The bytes that must stay free on the disk of `to`.
   std::uint64_t free_min = 0;
 };
@@ -38,8 +36,10 @@ struct saved_files {
 };
 
 /// Hard-links the files that the previous backup has, copies the others, and
-/// syncs them. If the others do not fit, it copies none of them. No problem
-/// with files is an error, because the backup of the store must go on.
+/// syncs them. If the others do not fit, it copies none of them. It takes a
+/// missing or damaged file with a live hold from an earlier backup, so each
+/// complete backup can replace the earlier ones. No problem with files is an
+/// error, because the backup of the store must go on.
 /// Errors: `fault::io` if `progress` returns false.
 result<saved_files> back_up_files(const file_backup_plan& plan,
                                   const progress_fun& progress);

@@ -2,6 +2,7 @@
 
 #include "storage/copies/file_list.hpp"
 #include "storage/plain_file.hpp"
+#include "storage/start/store_start.hpp"
 
 #include <cerrno>
 #include <cstdio>
@@ -20,7 +21,9 @@ constexpr std::size_t restored_files_per_sync = 2'000;
 /// start, and moves them to their keys in batches.
 class incoming_files {
 public:
-  explicit incoming_files(std::string dir) : dir_(std::move(dir)) {
+  /// With `holds`, a file gets its key only if it still has a live hold.
+  incoming_files(std::string dir, std::string name, live_holds* holds)
+      : dir_(std::move(dir)), name_(std::move(name)), holds_(holds) {
     // nop
   }
 
@@ -49,28 +52,96 @@ public:
     return true;
   }
 
+  result<restored_files> finish() {
+    auto done = move_in();
+    if (done)
+      done = sync_file_system(dir_);
+    if (!done)
+      return done.error();
+    return counts;
+  }
+
+  restored_files counts;
+
+private:
   result<void> move_in() {
     if (auto done = sync_file_system(dir_); !done)
       return done;
-    for (std::size_t i = 0; i < keys_.size(); ++i) {
-      const auto path = dir_ + '/' + keys_[i];
-      if (auto done = make_folders_for(path); !done)
+    // The sweeper waits 15 seconds after a hold has ended. So it also deletes
+    // a file whose hold ends between this read and the move.
+    if (holds_ != nullptr)
+      holds_->refresh();
+    for (std::size_t i = 0; i < keys_.size(); ++i)
+      if (auto done = place(draft_path(i), keys_[i]); !done)
         return done;
-      if (std::rename(draft_path(i).c_str(), path.c_str()) != 0)
-        return system_error(errno, "rename " + draft_path(i));
-    }
     keys_.clear();
     return {};
   }
 
-private:
+  result<void> place(const std::string& draft, const std::string& key) {
+    if (holds_ != nullptr) {
+      const auto held = holds_->find(key);
+      if (!held || !*held) {
+        ::unlink(draft.c_str());
+        return held ? result<void>{} : held.error();
+      }
+    }
+    const auto path = dir_ + '/' + key;
+    if (auto done = make_folders_for(path); !done)
+      return done;
+    ++(size_of_file(path) ? counts.replaced : counts.added);
+    if (std::rename(draft.c_str(), path.c_str()) != 0)
+      return system_error(errno, "rename " + draft);
+    return {};
+  }
+
   std::string draft_path(std::size_t i) const {
-    return dir_ + "/.incoming/restored-" + std::to_string(i);
+    return dir_ + "/.incoming/" + name_ + '-' + std::to_string(i);
   }
 
   std::string dir_;
+  std::string name_;
+  live_holds* holds_;
   std::vector<std::string> keys_;
 };
+
+bool has_checksum(const std::string& path, const file_sum& wanted) {
+  if (const auto size = size_of_file(path); !size || *size != wanted.bytes)
+    return false;
+  const auto sum = read_summed(path, {});
+  return sum && *sum == wanted;
+}
+
+/// True if the backup has copied a truncated file, and `path` is whole.
+bool is_better_than_backup(const std::string& path, const listed_file& x,
+                           live_holds& holds) {
+  const auto size = size_of_file(path);
+  if (!size || *size <= x.sum.bytes)
+    return false;
+  const auto held = holds.find(x.key);
+  return held && *held && (*held)->size == *size;
+}
+
+result<void> restore_held_file(const held_file& x, saved_copies& from,
+                               const std::string& path, incoming_files& to) {
+  auto copy = from.find(x.key, x.size);
+  if (copy && has_checksum(path, copy->sum)) {
+    ++to.counts.kept;
+    return {};
+  }
+  const auto size = size_of_file(path);
+  const auto is_lost
+    = copy || x.is_lacking(size ? std::optional{*size} : std::nullopt);
+  for (; copy; copy = from.find(x.key, x.size, copy->rank + 1))
+    if (const auto done = to.add(copy->path, {x.key, copy->sum});
+        !done || *done)
+      return done ? result<void>{} : done.error();
+  if (is_lost)
+    ++to.counts.corrupt;
+  else if (size)
+    ++to.counts.kept;
+  return {};
+}
 
 } // namespace
 
@@ -80,29 +151,45 @@ result<restored_files> restore_files(const std::string& backup_dir,
                                      const progress_fun& progress) {
   if (auto done = make_folder(files_dir); !done)
     return done.error();
-  restored_files res;
-  incoming_files incoming{files_dir};
+  incoming_files incoming{files_dir, "restored", nullptr};
+  stored_holds holds{backup_dir};
   std::uint64_t bytes = 0;
   const auto restore_one = [&](const listed_file& x) -> result<void> {
     bytes += x.sum.bytes;
-    if (size_of_file(files_dir + '/' + x.key)) {
-      ++res.kept;
+    const auto path = files_dir + '/' + x.key;
+    if (has_checksum(path, x.sum) || is_better_than_backup(path, x, holds)) {
+      ++incoming.counts.kept;
     } else {
       auto added = incoming.add(copy_files_path(backup_dir) + '/' + x.key, x);
       if (!added)
         return added.error();
-      ++(*added ? res.added : res.corrupt);
+      incoming.counts.corrupt += *added ? 0 : 1;
     }
     return progress(bytes, all.bytes) ? result<void>{} : cancelled_work();
   };
-  auto done = each_listed_file(backup_dir, all, restore_one);
-  if (done)
-    done = incoming.move_in();
-  if (done)
-    done = sync_file_system(files_dir);
-  if (!done)
+  if (auto done = each_listed_file(backup_dir, all, restore_one); !done)
     return done.error();
-  return res;
+  return incoming.finish();
+}
+
+result<restored_files> restore_held_files(saved_copies& from, live_holds& holds,
+                                          const std::string& files_dir) {
+  if (auto done = make_folder(files_dir); !done)
+    return done.error();
+  // No lock keeps a second run away.
+  const auto name = random_name();
+  if (!name)
+    return name.error();
+  incoming_files incoming{files_dir, *name, &holds};
+  for (auto held = holds.after("");; held = holds.after((*held)->key)) {
+    if (!held)
+      return held.error();
+    if (!*held)
+      return incoming.finish();
+    const auto path = files_dir + '/' + (*held)->key;
+    if (auto done = restore_held_file(**held, from, path, incoming); !done)
+      return done.error();
+  }
 }
 
 } // namespace jindou::storage

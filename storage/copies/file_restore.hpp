@@ -1,6 +1,8 @@
 #pragma once
 
 #include "storage/copies/copy_manifest.hpp"
+#include "storage/copies/live_holds.hpp"
+#include "storage/copies/saved_copies.hpp"
 #include "storage/error.hpp"
 
 #include <cstdint>
@@ -15,16 +17,24 @@ struct restored_files {
   /// The files that were left out, because they are corrupt in the backup or
   /// missing from it.
   std::uint64_t corrupt = 0;
+  /// The files that the folder had with other bytes.
+  std::uint64_t replaced = 0;
 };
 
-/// Copies those files of a backup that `files_dir` lacks. It changes and
-/// deletes none. A file gets its name only when it is complete and durable, so
-/// an interrupted restore can be repeated.
+/// Copies those files of a backup that `files_dir` lacks, or has with another
+/// checksum. It deletes none. A file gets its name only when it is complete and
+/// durable, so an interrupted restore can be repeated.
 /// Errors: those of `each_listed_file` and of the disk of `files_dir`, and
 /// `fault::io` if `progress` returns false.
 result<restored_files> restore_files(const std::string& backup_dir,
                                      const listed_files& all,
                                      const std::string& files_dir,
                                      const progress_fun& progress);
+
+/// The same for the files with a live hold, from the first backup that has a
+/// sound copy. A node may serve from `files_dir` meanwhile.
+/// Errors: those of `holds` and of the disk of `files_dir`.
+result<restored_files> restore_held_files(saved_copies& from, live_holds& holds,
+                                          const std::string& files_dir);
 
 } // namespace jindou::storage

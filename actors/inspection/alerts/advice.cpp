@@ -69,6 +69,12 @@ constexpr std::pair<std::string_view, std::string_view> alert_advice[]{
                         "logs may be on the same disk."},
   {"JindouFilesFull",
    "Enlarge the disk, or free some space. Uploads then work again."},
+  {"JindouFilesMissing",
+   "Check that the disk of files.dir is mounted. Then run `jindou-node "
+   "--restore-files` with the backup directory."},
+  {"JindouFilesLost",
+   "Check that the disk of files.dir is mounted. `jindou-node --check-files` "
+   "lists the files. Look for them in your off-site backups."},
   {"JindouFileDeletionOff",
    "Set files.delete-url, and test it with `jindou-node --check-bucket`."},
   {"JindouFileDeletionPaused", "Run `files resume`, unless another running "

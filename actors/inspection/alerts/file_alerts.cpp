@@ -14,6 +14,16 @@ std::vector<alert> file_alerts(const file_status& x) {
     res.push_back({"JindouFilesFull", "files",
                    "the node rejects uploads, because the disk of files.dir "
                    "has too little free space"});
+  if (const auto n = x.missing_files.load(); n > 0)
+    res.push_back({"JindouFilesMissing", "files",
+                   fmt::format("files that are missing or damaged in "
+                               "files.dir, and that a backup has: {}",
+                               n)});
+  if (x.has_new_loss)
+    res.push_back({"JindouFilesLost", "files",
+                   fmt::format("files that are missing or damaged in "
+                               "files.dir, and that no backup has: {}",
+                               x.lost_files.load())});
   // Each of these three names another cause, so only one of them applies.
   if (pause == deletion_pause::after_restore)
     res.push_back({"JindouFileDeletionPaused", "files",

@@ -76,6 +76,10 @@ std::string backup_json(const backup_state& x) {
     out.number("files", x.files);
   if (!x.partial.empty())
     out.text("partial", x.partial);
+  if (x.missing.saved != 0)
+    out.number("missing_files", x.missing.saved);
+  if (x.missing.has_new_loss(wall_clock()))
+    out.number("lost_files", x.missing.lost);
   out.close();
   return std::string{as_text(bytes)};
 }
@@ -218,6 +222,7 @@ backup_runner::copy_with_files(const std::string& dir) {
   std::lock_guard guard{mutex_};
   state_.files = saved->listed.count;
   state_.partial = std::move(why);
+  state_.missing = saved->listed.missing;
   return saved->listed;
 }
 

@@ -35,6 +35,7 @@ struct backup_state {
   std::uint64_t files = 0;
   /// Says why the backup lacks files, or is empty. Its store can still be good.
   std::string partial = {};
+  storage::missing_files missing = {};
 
   bool good() const {
     return at == step::done && damage.empty() && !behind;

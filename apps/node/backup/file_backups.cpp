@@ -27,6 +27,24 @@ std::optional<dev_t> device_of_path(const std::string& path) {
   }
 }
 
+std::uint64_t file_backup_clock_ms() {
+  return std::chrono::system_clock::now().time_since_epoch()
+         / std::chrono::milliseconds{1};
+}
+
+void log_missing_files(const storage::missing_files& x, const std::string& from,
+                       const std::string& backup) {
+  if (x.saved != 0)
+    spdlog::error("[files-missing] {} files in {} are missing or damaged. The "
+                  "backup in {} takes them from earlier backups. Check the "
+                  "disk, and run jindou-node --restore-files.",
+                  x.saved, from, backup);
+  if (x.has_new_loss(file_backup_clock_ms()))
+    spdlog::error("[files-lost] {} files in {} are missing or damaged, and no "
+                  "backup has them. jindou-node --check-files lists them.",
+                  x.lost, from);
+}
+
 /// Counts the results of a check. A failing disk must not flood the log.
 struct file_check_results {
   std::uint64_t repaired = 0;
@@ -84,15 +102,20 @@ file_backups::save(const std::string& dir, std::uint64_t free_min,
   // copies of accepted uploads fit, and they stop no message.
   if (share_file_system(dir, config_->node.data_dir))
     free_min = std::max(free_min, config_->storage.free_bytes_min / 2 * 3);
-  const auto now_ms = std::chrono::system_clock::now().time_since_epoch()
-                      / std::chrono::milliseconds{1};
+  const auto now_ms = file_backup_clock_ms();
   const auto parent = dir + "/..";
   const auto series = config_->backup.dir;
   const auto uploaded = status_->uploaded_bytes.load();
+  storage::stored_holds holds{dir, window_of(*config_)};
   auto res = storage::back_up_files(
-    {from, dir, storage::previous_backup_of(dir, {series, parent}, now_ms),
-     free_min},
+    {from, dir, holds, storage::backups_in({series, parent}, dir, now_ms),
+     now_ms, free_min},
     progress);
+  if (res) {
+    missing_ = std::make_shared<storage::missing_files>(res->listed.missing);
+    publish_missing(res->listed.missing);
+    log_missing_files(res->listed.missing, from, dir);
+  }
   if (std::error_code ignored;
       res && std::filesystem::equivalent(parent, series, ignored))
     measured_ = std::make_shared<const unsaved_files::measured>(
@@ -111,6 +134,16 @@ void file_backups::publish(const storage::backup_series::summary& found,
   const auto applies = !from.empty() && !series.empty();
   status_->next_backup_bytes = applies ? store_bytes + files.bytes() : 0;
   status_->backups_share_disk = applies && share_file_system(from, series);
+  if (const auto last = missing_.load())
+    publish_missing(*last);
+  else if (!from.empty())
+    publish_missing(found.files.missing);
+}
+
+void file_backups::publish_missing(const storage::missing_files& x) const {
+  status_->missing_files = x.saved;
+  status_->lost_files = x.lost;
+  status_->has_new_loss = x.has_new_loss(file_backup_clock_ms());
 }
 
 void file_backups::check_if_due(const storage::backup_series::summary& found,

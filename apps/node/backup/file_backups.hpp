@@ -40,7 +40,8 @@ public:
     file_status& status_;
   };
 
-  /// Adds the files to the backup in `dir`, and leaves `free_min` bytes free.
+  /// Adds the files to the backup in `dir`, which has its store already. It
+  /// leaves `free_min` bytes free.
   /// Errors: `fault::io` if `progress` returns false.
   storage::result<storage::saved_files>
   save(const std::string& dir, std::uint64_t free_min,
@@ -48,7 +49,8 @@ public:
 
   // -- for the thread of the scheduler ----------------------------------------
 
-  /// Tells the uploads how much space the next scheduled backup needs.
+  /// Tells the uploads how much space the next scheduled backup needs, and the
+  /// alerts which files are missing.
   void publish(const storage::backup_series::summary& found,
                std::uint64_t store_bytes) const;
 
@@ -65,9 +67,13 @@ private:
   /// Returns the path of `files.dir`, or "" if the node does not use it.
   std::string folder() const;
 
+  void publish_missing(const storage::missing_files& x) const;
+
   shared_options config_;
   std::shared_ptr<file_status> status_;
   std::atomic<std::shared_ptr<const unsaved_files::measured>> measured_;
+  /// What the last backup since the start has found, also a manual one.
+  std::atomic<std::shared_ptr<const storage::missing_files>> missing_;
   std::int64_t checked_day_ = -1;
   /// The last backup in which the check left corrupt files.
   std::string corrupt_backup_;

@@ -166,6 +166,25 @@ result<flat_object, refusal> ask(const configs::options& chosen,
   return said;
 }
 
+/// Returns true if the backup has all files that it should have.
+bool report_backup_files(const flat_object& state) {
+  const auto partial = state.text_of("partial");
+  if (!partial.empty())
+    complain("keep your older backups, because this one lacks files: "
+             + partial);
+  if (const auto n = state.number_of("missing_files"); n != 0)
+    complain(std::to_string(n)
+             + " files in files.dir are missing or damaged, and were taken "
+               "from earlier backups. --restore-files puts them back");
+  const auto lost = state.number_of("lost_files");
+  if (lost != 0)
+    complain("keep your older backups, because this one lacks "
+             + std::to_string(lost)
+             + " files that are missing or damaged in files.dir. "
+               "--check-files lists them");
+  return partial.empty() && lost == 0;
+}
+
 /// Of one that is done; returns the exit code.
 int report_backup(const std::string& dir, std::uint64_t total,
                   const flat_object& state) {
@@ -180,17 +199,14 @@ int report_backup(const std::string& dir, std::uint64_t total,
   if (auto files = state.number_of("files"); files != 0)
     content += " and " + std::to_string(files) + " files";
   std::printf("backup of %s in %s\n", content.c_str(), dir.c_str());
-  auto partial = state.text_of("partial");
-  if (!partial.empty())
-    complain("keep your older backups, because this one lacks files: "
-             + partial);
+  const auto has_files = report_backup_files(state);
   auto behind = state.text_of("behind");
   if (!behind.empty())
     complain(behind);
   auto damage = state.text_of("damage");
   if (damage.empty())
-    return behind.empty() && partial.empty() ? configs::exit_ok
-                                             : configs::exit_damaged;
+    return behind.empty() && has_files ? configs::exit_ok
+                                       : configs::exit_damaged;
   complain(
     "keep your older backups, because the store that was copied is corrupt: "
     + damage);
@@ -241,11 +257,14 @@ int report_restored_files(const storage::listed_files& wanted,
     std::printf("added %llu files to %s, which already had %llu\n",
                 static_cast<unsigned long long>(x.added), dir.c_str(),
                 static_cast<unsigned long long>(x.kept));
+  if (x.replaced != 0)
+    std::printf("replaced %llu damaged files\n",
+                static_cast<unsigned long long>(x.replaced));
   if (x.corrupt != 0)
     complain("the store is restored, but not " + std::to_string(x.corrupt)
              + " files that are corrupt in the backup. --check-store lists "
                "them");
-  if (wanted.is_partial)
+  if (wanted.is_partial || wanted.missing.lost != 0)
     complain("the store is restored, but the backup lacks files. "
              "--check-files lists those that are missing now");
   return x.corrupt != 0 || wanted.is_partial ? configs::exit_damaged

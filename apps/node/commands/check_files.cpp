@@ -1,11 +1,10 @@
 #include "apps/node/commands/check_files.hpp"
 
-#include "actors/http/api/files/url_signer.hpp"
-#include "apps/node/files/bucket_client.hpp"
+#include "apps/node/commands/restore_files.hpp"
+#include "apps/node/files/file_lookup.hpp"
 #include "apps/node/start/store_fault.hpp"
 #include "configs/src/command_line.hpp"
 #include "messages/basics/visible_text.hpp"
-#include "messages/files/file_keys.hpp"
 #include "messages/files/file_status.hpp"
 #include "storage/copies/file_folder.hpp"
 #include "storage/offline/offline_store.hpp"
@@ -17,6 +16,7 @@
 #include <chrono>
 #include <cstdio>
 #include <future>
+#include <optional>
 #include <span>
 #include <string>
 #include <vector>
@@ -25,41 +25,17 @@ namespace jindou::app {
 
 namespace {
 
-/// Says whether a file exists, or why that is not known.
-using file_presence = result<bool, std::string>;
-
 /// A request to a provider waits for the network most of the time.
 constexpr std::size_t file_lookups_at_once = 8;
 
-file_presence look_on_disk(const std::string& dir, const std::string& key) {
-  const auto size = storage::size_of_file(dir + '/' + key);
-  if (size || size.error().what == storage::fault::not_found)
-    return static_cast<bool>(size);
-  return words_of(size.error());
-}
+enum class file_verdict : std::uint8_t { sound, missing, damaged, unconfirmed };
 
-/// It reads one byte, because the response to HEAD has no error code. A wrong
-/// address would then look like a missing file.
-file_presence look_in_bucket(option_sections::files files,
-                             const std::string& key) {
-  using namespace std::chrono_literals;
-  const auto is_direct = !files.delete_url.empty();
-  if (is_direct)
-    files.bucket_url = files.delete_url;
-  const actors::http::url_signer signer{files,
-                                        std::chrono::system_clock::now()};
-  const auto got = send_to_bucket(
-    {"GET", signer.sign({"GET", key, 600s}), {{"Range", "bytes=0-0"}}}, 30s);
-  // An empty file has no first byte.
-  if (got.status == 200 || got.status == 206 || got.status == 416)
-    return true;
-  // AWS denies the read of a missing file to a key that may not list files.
-  const auto code = actors::http::store_code_in(got.body);
-  if (code == "NoSuchKey" || code == "AccessDenied")
-    return false;
-  return actors::http::store_failure(got, is_direct ? "files.delete-url"
-                                                    : "files.bucket-url");
-}
+struct checked_hold {
+  file_hold hold;
+  /// From a backup that has the file.
+  std::optional<storage::file_sum> sum;
+  file_verdict verdict = file_verdict::sound;
+};
 
 std::string holder_in_words(const file_hold& x) {
   if (x.id.holder.kind == keyed::holder_kind::report)
@@ -73,7 +49,12 @@ std::string holder_in_words(const file_hold& x) {
 
 class used_files_check {
 public:
-  explicit used_files_check(const configs::options& chosen) : chosen_(chosen) {
+  explicit used_files_check(const configs::options& chosen)
+      : chosen_(chosen),
+        copies_(file_store_of(chosen.files) == file_store::disk
+                    && !chosen.backup.dir.empty()
+                  ? backups_at(chosen.backup.dir, chosen)
+                  : std::vector<storage::earlier_backup>{}) {
     // nop
   }
 
@@ -98,63 +79,92 @@ public:
 
   std::string summary() const {
     return fmt::format("{} holds checked, missing: {}, perhaps never "
-                       "uploaded: {}",
-                       checked_, missing_, unconfirmed_);
+                       "uploaded: {}{}",
+                       checked_, missing_, unconfirmed_,
+                       damaged_ == 0 ? ""
+                                     : fmt::format(", damaged: {}", damaged_));
   }
 
-  bool found_missing() const {
-    return missing_ != 0;
+  bool found_faults() const {
+    return missing_ + damaged_ != 0;
   }
 
 private:
-  file_presence look_for(const std::string& key) const {
-    // The key becomes a path, and can come from a corrupt store.
-    if (!is_file_key(key))
-      return false;
-    if (file_store_of(chosen_.files) == file_store::disk)
-      return look_on_disk(files_folder_of(chosen_), key);
-    return look_in_bucket(chosen_.files, key);
+  /// Errors: why the state of the file is not known.
+  result<file_verdict, std::string> look_at(const checked_hold& x) const {
+    using namespace std::chrono_literals;
+    const auto& key = x.hold.id.key;
+    const auto found = look_for_file(
+      chosen_, key, std::chrono::system_clock::now().time_since_epoch() / 1ms,
+      30s);
+    if (!found)
+      return found.error();
+    // A permanent hold begins before its upload, which may never have arrived.
+    if (!found->exists)
+      return x.hold.uses == 0 && !x.sum ? file_verdict::unconfirmed
+                                        : file_verdict::missing;
+    if (found->differs_from(x.hold.size))
+      return file_verdict::damaged;
+    if (!x.sum)
+      return file_verdict::sound;
+    const auto sum
+      = storage::read_summed(files_folder_of(chosen_) + '/' + key, {});
+    if (!sum && sum.error().what == storage::fault::readonly)
+      return words_of(sum.error());
+    return sum && *sum == *x.sum ? file_verdict::sound : file_verdict::damaged;
   }
 
-  result<void, std::string> check(std::span<const file_hold> all) {
-    using absent_holds = result<std::vector<file_hold>, std::string>;
-    const auto find_absent = [&](std::size_t first) -> absent_holds {
-      std::vector<file_hold> res;
-      for (auto i = first; i < all.size(); i += file_lookups_at_once) {
-        const auto exists = look_for(all[i].id.key);
-        if (!exists)
-          return exists.error();
-        if (!*exists)
-          res.push_back(all[i]);
-      }
-      return res;
-    };
-    std::vector<std::future<absent_holds>> parts;
-    parts.reserve(file_lookups_at_once);
-    for (std::size_t i = 0; i < std::min(all.size(), file_lookups_at_once); ++i)
-      parts.push_back(std::async(std::launch::async, find_absent, i));
-    for (auto& part : parts) {
-      const auto absent = part.get();
-      if (!absent)
-        return absent.error();
-      for (const auto& x : *absent)
-        print_absent(x);
+  result<void, std::string> look_at_part(std::span<checked_hold> all,
+                                         std::size_t first) const {
+    for (auto i = first; i < all.size(); i += file_lookups_at_once) {
+      const auto verdict = look_at(all[i]);
+      if (!verdict)
+        return verdict.error();
+      all[i].verdict = *verdict;
     }
-    checked_ += all.size();
     return {};
   }
 
-  /// A permanent hold begins before its upload, which may never have arrived.
-  void print_absent(const file_hold& x) {
-    ++(x.uses == 0 ? unconfirmed_ : missing_);
-    std::printf("%s: %s of %s\n",
-                x.uses == 0 ? "perhaps never uploaded" : "missing",
-                visible(x.id.key).c_str(), visible(holder_in_words(x)).c_str());
+  result<void, std::string> check(std::span<const file_hold> holds) {
+    std::vector<checked_hold> all;
+    all.reserve(holds.size());
+    for (const auto& x : holds) {
+      const auto copy = copies_.find(x.id.key, x.size);
+      all.push_back({x, copy ? std::optional{copy->sum} : std::nullopt});
+    }
+    std::vector<std::future<result<void, std::string>>> parts;
+    parts.reserve(file_lookups_at_once);
+    for (std::size_t i = 0; i < std::min(all.size(), file_lookups_at_once); ++i)
+      parts.push_back(std::async(
+        std::launch::async, [this, &all, i] { return look_at_part(all, i); }));
+    for (auto& part : parts)
+      if (auto done = part.get(); !done)
+        return done;
+    for (const auto& x : all)
+      note(x);
+    return {};
+  }
+
+  void note(const checked_hold& x) {
+    const auto print = [&x](const char* what, std::uint64_t& count) {
+      ++count;
+      std::printf("%s: %s of %s\n", what, visible(x.hold.id.key).c_str(),
+                  visible(holder_in_words(x.hold)).c_str());
+    };
+    ++checked_;
+    if (x.verdict == file_verdict::missing)
+      print("missing", missing_);
+    else if (x.verdict == file_verdict::damaged)
+      print("damaged", damaged_);
+    else if (x.verdict == file_verdict::unconfirmed)
+      print("perhaps never uploaded", unconfirmed_);
   }
 
   const configs::options& chosen_;
+  storage::saved_copies copies_;
   std::uint64_t checked_ = 0;
   std::uint64_t missing_ = 0;
+  std::uint64_t damaged_ = 0;
   std::uint64_t unconfirmed_ = 0;
 };
 
@@ -185,7 +195,7 @@ int check_files(const configs::options& chosen) {
       return end_file_check(configs::exit_failed,
                             "cannot check the files: " + done.error());
   std::puts(check.summary().c_str());
-  return check.found_missing() ? configs::exit_damaged : configs::exit_ok;
+  return check.found_faults() ? configs::exit_damaged : configs::exit_ok;
 }
 
 } // namespace jindou::app

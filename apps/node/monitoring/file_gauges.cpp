@@ -23,6 +23,17 @@ void add_file_gauges(metrics& to,
       "1 while the node rejects uploads, because the disk of files.dir has too "
       "little free space. Otherwise 0.",
       &file_status::is_full);
+  add("jindou_files_missing",
+      "Number of files with a live hold that the last backup has found missing "
+      "or damaged in files.dir, and has taken from an earlier backup.",
+      &file_status::missing_files);
+  add("jindou_files_lost",
+      "Number of files in use that the last backup has found missing or "
+      "damaged in files.dir, and that no backup has.",
+      &file_status::lost_files);
+  add("jindou_files_newly_lost",
+      "1 for a day after jindou_files_lost has risen. Otherwise 0.",
+      &file_status::has_new_loss);
   add("jindou_file_deletions_waiting",
       "Number of holds whose files could be deleted now. It counts at most "
       "1,000 in each Raft group.",

@@ -46,6 +46,10 @@ tests:
         values: 2x20
       - series: jindou_retention_held_groups{instance="n1"}
         values: 1x20
+      - series: jindou_files_missing{instance="n1"}
+        values: 1x20
+      - series: jindou_files_newly_lost{instance="n1"}
+        values: 1x20
       - series: jindou_files_full{instance="n1"}
         values: 1x20
       - series: jindou_file_deletion_oldest_seconds{instance="n1"}
@@ -112,6 +116,8 @@ tests:
           - {labels: '{alertname="JindouDiskFilling"}', value: 1}
           - {labels: '{alertname="JindouRetentionHeld"}', value: 1}
           - {labels: '{alertname="JindouFilesFull"}', value: 1}
+          - {labels: '{alertname="JindouFilesMissing"}', value: 1}
+          - {labels: '{alertname="JindouFilesLost"}', value: 1}
           - {labels: '{alertname="JindouFileDeletionOff"}', value: 1}
           - {labels: '{alertname="JindouFileDeletionPaused"}', value: 1}
           - {labels: '{alertname="JindouFileDeletionStuck"}', value: 1}

@@ -119,6 +119,14 @@ export const advice: Record<keyof typeof alerts, Phrase> = {
     'Enlarge the disk, or free some space. Uploads then work again.',
     '请扩容磁盘或释放空间。之后上传即可恢复。',
   ],
+  JindouFilesMissing: [
+    'Check that the disk of files.dir is mounted. Then run jindou-node --restore-files.',
+    '请检查 files.dir 所在的磁盘是否已挂载，然后运行 jindou-node --restore-files。',
+  ],
+  JindouFilesLost: [
+    'Check that the disk of files.dir is mounted. jindou-node --check-files lists the files.',
+    '请检查 files.dir 所在的磁盘是否已挂载。jindou-node --check-files 会列出这些文件。',
+  ],
   JindouFileDeletionOff: [
     'Set files.delete-url, and test it with jindou-node --check-bucket.',
     '请设置 files.delete-url，并用 jindou-node --check-bucket 测试。',

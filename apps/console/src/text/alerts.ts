@@ -33,6 +33,8 @@ export const alerts = {
   JindouBackupCommandFailed: ['The command after a backup has failed', '备份后的命令执行失败'],
   JindouDiskFilling: ['The disk is nearly full', '磁盘即将占满'],
   JindouFilesFull: ['The disk has no space for uploads', '磁盘没有空间接收上传'],
+  JindouFilesMissing: ['Files are missing, and a backup has them', '有文件缺失，备份中仍有副本'],
+  JindouFilesLost: ['Files are missing, and no backup has them', '有文件缺失，且没有任何备份'],
   JindouFileDeletionOff: ['Files are not deleted from the bucket', '存储桶中的文件不会被删除'],
   JindouFileDeletionPaused: [
     'The deletion of files is paused after a restore',

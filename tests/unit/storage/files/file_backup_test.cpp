@@ -5,9 +5,11 @@
 
 #include <gtest/gtest.h>
 
+#include <chrono>
 #include <filesystem>
 #include <fstream>
 #include <iterator>
+#include <map>
 #include <string>
 #include <vector>
 
@@ -16,6 +18,34 @@ namespace jindou::storage {
 namespace {
 
 namespace fs = std::filesystem;
+
+struct fake_live_holds : live_holds {
+  found_file after(const std::string& key) override {
+    return at(all.upper_bound(key));
+  }
+
+  found_file find(const std::string& key) override {
+    return at(all.find(key));
+  }
+
+  void refresh() override {
+    all.erase(ends_at_refresh);
+  }
+
+  found_file at(std::map<std::string, held_file>::iterator i) {
+    if (is_corrupt)
+      return error{fault::corrupt, 0, 0, "holds"};
+    return i == all.end() ? std::nullopt : std::optional{i->second};
+  }
+
+  void add(const std::string& key, std::uint64_t size, bool is_used = true) {
+    all[key] = {key, size, true, is_used};
+  }
+
+  std::map<std::string, held_file> all;
+  std::string ends_at_refresh;
+  bool is_corrupt = false;
+};
 
 class file_backup_test : public testing::Test {
 protected:
@@ -48,17 +78,40 @@ protected:
     return copy_files_path(dir(n)) + '/' + k;
   }
 
-  std::string previous(int n) const {
-    return previous_backup_of(dir(n), {folder / "backups"}, n);
+  std::vector<earlier_backup> earlier(std::uint64_t now_ms) const {
+    return backups_in({folder / "backups"}, folder.path(), now_ms);
   }
 
   /// Makes a whole backup at the time `n`.
-  saved_files back_up(int n, std::uint64_t free_min = 0) const {
+  saved_files back_up(int n, std::uint64_t free_min = 0) {
     write(copy_store_path(dir(n)), "store");
-    auto res
-      = back_up_files({folder / "live", dir(n), previous(n), free_min}, go_on);
+    auto all = earlier(n);
+    for (auto& x : all)
+      x.allows_links = x.allows_links && has_links;
+    auto res = back_up_files({folder / "live", dir(n), holds, all,
+                              static_cast<std::uint64_t>(n), free_min},
+                             go_on);
     EXPECT_TRUE(seal_copy(dir(n), n, go_on, res->listed));
     return *res;
+  }
+
+  void hold_both() {
+    holds.add(a, 200'000);
+    holds.add(b, 6);
+  }
+
+  /// Overwrites a file later than any backup has copied it.
+  void overwrite(const std::string& k, const std::string& text) const {
+    write(live(k), text);
+    fs::last_write_time(live(k), fs::file_time_type::clock::now()
+                                   + std::chrono::hours{1});
+  }
+
+  /// Returns the numbers of added, replaced and still missing files.
+  std::vector<std::uint64_t> put_back() {
+    saved_copies copies{earlier(UINT64_MAX)};
+    const auto x = restore_held_files(copies, holds, folder / "live");
+    return {x->added, x->replaced, x->corrupt};
   }
 
   listed_files listed(int n) const {
@@ -92,6 +145,8 @@ protected:
   const std::string b = key('f', '0', '0');
   const std::string c = key('1', '2', '4');
   test::temp_folder folder;
+  fake_live_holds holds;
+  bool has_links = true;
   progress_fun go_on = [](auto, auto) { return true; };
 };
 
@@ -139,12 +194,17 @@ TEST_F(file_backup_test, copies_what_the_previous_backup_has_lost) {
 }
 
 TEST_F(file_backup_test, links_to_no_corrupt_unfinished_or_future_backup) {
-  for (int n : {1, 2, 3, 9})
+  back_up(1);
+  write(live(c), "third");
+  for (int n : {2, 3, 9})
     back_up(n);
   std::fstream{copy_file_list_path(dir(2))} << '2';
   fs::remove(copy_manifest_path(dir(3)));
-  fs::create_directory(dir(4));
-  EXPECT_EQ(previous(4), dir(1));
+  back_up(4);
+  EXPECT_TRUE(bad_files(4).empty());
+  EXPECT_FALSE(fs::equivalent(saved(2, c), saved(4, c)));
+  EXPECT_FALSE(fs::equivalent(saved(3, c), saved(4, c)));
+  EXPECT_EQ(earlier(4).size(), 3U);
 }
 
 TEST_F(file_backup_test, has_only_the_old_files_if_the_new_do_not_fit) {
@@ -164,7 +224,7 @@ TEST_F(file_backup_test, has_no_files_if_even_the_links_do_not_fit) {
   back_up(1);
   EXPECT_EQ(back_up(2, 1ULL << 60).listed, listed_files{.is_partial = true});
   EXPECT_FALSE(fs::exists(copy_files_path(dir(2))));
-  EXPECT_EQ(previous(2), dir(1));
+  EXPECT_EQ(earlier(2).at(0).dir, dir(1));
 }
 
 TEST_F(file_backup_test, is_partial_if_the_disk_of_the_files_is_gone) {
@@ -182,7 +242,7 @@ TEST_F(file_backup_test, is_partial_if_the_disk_of_the_files_is_gone) {
 
 TEST_F(file_backup_test, fails_if_it_is_cancelled_within_a_file) {
   fs::create_directories(dir(1));
-  EXPECT_FALSE(back_up_files({folder / "live", dir(1)},
+  EXPECT_FALSE(back_up_files({folder / "live", dir(1), holds},
                              [](auto done, auto) { return done == 0; }));
 }
 
@@ -224,13 +284,13 @@ TEST_F(file_backup_test, verifies_each_file_once_in_a_rotation) {
   EXPECT_EQ(file_part::of_day({200'000, 1ULL << 40}, 21).count, 16U);
 }
 
-TEST_F(file_backup_test, restores_missing_files_and_changes_no_other) {
+TEST_F(file_backup_test, restores_missing_files_and_deletes_none) {
   write(live(c), "third");
   back_up(1);
   write(saved(1, c), "Third");
   const auto to = folder / "restored/";
   const auto later = key('9', '9', '9');
-  write(to + b, "kept");
+  write(to + b, "second");
   write(to + later, "later");
   write(to + ".incoming/restored-0", "of an interrupted restore");
   const auto done = restore_files(dir(1), listed(1), to, go_on);
@@ -238,9 +298,131 @@ TEST_F(file_backup_test, restores_missing_files_and_changes_no_other) {
   EXPECT_EQ((std::vector{done->added, done->kept, done->corrupt}),
             (std::vector<std::uint64_t>{1, 1, 1}));
   EXPECT_EQ(read(to + a), read(live(a)));
-  EXPECT_EQ(read(to + b) + read(to + later), "keptlater");
+  EXPECT_EQ(read(to + b) + read(to + later), "secondlater");
   EXPECT_FALSE(fs::exists(to + c));
   EXPECT_TRUE(fs::is_empty(to + ".incoming"));
+}
+
+TEST_F(file_backup_test, a_restore_replaces_a_damaged_file) {
+  back_up(1);
+  for (const auto* text : {"", "sec", "Second", "second and more"}) {
+    write(live(b), text);
+    const auto done = restore_files(dir(1), listed(1), folder / "live", go_on);
+    EXPECT_EQ((std::vector{done->added, done->kept, done->replaced}),
+              (std::vector<std::uint64_t>{0, 1, 1}));
+    EXPECT_EQ(read(live(b)), "second");
+  }
+  write(live(b), "sec");
+  write(saved(1, b), "SECOND");
+  EXPECT_EQ(restore_files(dir(1), listed(1), folder / "live", go_on)->corrupt,
+            1U);
+  EXPECT_EQ(read(live(b)), "sec");
+}
+
+TEST_F(file_backup_test, the_last_copy_of_a_held_file_is_not_rotated_away) {
+  hold_both();
+  back_up(1);
+  fs::remove_all(live(""));
+  fs::create_directories(live(".incoming"));
+  for (int n : {2, 3, 4}) {
+    has_links = n != 3;
+    EXPECT_FALSE(back_up(n).listed.is_partial);
+    drop_copy(dir(n - 1));
+    EXPECT_EQ(listed(n).missing, missing_files{2});
+    EXPECT_EQ(keys_in(n), (key_list{a, b}));
+    EXPECT_TRUE(bad_files(n).empty());
+  }
+  EXPECT_EQ(put_back(), (std::vector<std::uint64_t>{2, 0, 0}));
+  EXPECT_EQ(back_up(5).listed.missing, missing_files{});
+  EXPECT_EQ(read(live(b)), "second");
+}
+
+TEST_F(file_backup_test, takes_a_held_file_from_any_earlier_backup) {
+  back_up(1);
+  fs::remove(live(a));
+  back_up(2);
+  ASSERT_EQ(keys_in(2), key_list{b});
+  hold_both();
+  EXPECT_EQ(back_up(3).listed.missing, missing_files{1});
+  EXPECT_EQ(keys_in(3), (key_list{a, b}));
+}
+
+TEST_F(file_backup_test, a_damaged_file_does_not_replace_its_sound_copy) {
+  hold_both();
+  back_up(1);
+  auto n = 1;
+  for (const auto links : {true, false})
+    for (const auto* text : {"", "sec", "Second", "second and more"}) {
+      has_links = links;
+      overwrite(b, text);
+      EXPECT_EQ(back_up(++n).listed.missing, missing_files{1}) << text;
+      EXPECT_EQ(read(saved(n, b)), "second");
+      drop_copy(dir(n - 1));
+    }
+  EXPECT_EQ(put_back(), (std::vector<std::uint64_t>{0, 1, 0}));
+  EXPECT_EQ(read(live(b)), "second");
+}
+
+TEST_F(file_backup_test, a_whole_file_replaces_its_truncated_copy) {
+  hold_both();
+  write(live(b), "");
+  EXPECT_EQ(back_up(1).listed.missing, (missing_files{0, 1, 1}));
+  write(live(b), "second");
+  EXPECT_EQ(put_back(), (std::vector<std::uint64_t>{0, 0, 0}));
+  EXPECT_EQ(back_up(2).listed.missing, missing_files{});
+  EXPECT_EQ(read(saved(2, b)), "second");
+}
+
+TEST_F(file_backup_test, copies_again_what_the_newest_backup_no_longer_has) {
+  hold_both();
+  back_up(1);
+  back_up(2);
+  write(saved(2, b), "SECOND");
+  fs::remove(saved(2, b));
+  EXPECT_EQ(back_up(3).listed.missing, missing_files{});
+  EXPECT_EQ(read(saved(3, b)), "second");
+}
+
+TEST_F(file_backup_test, a_file_that_no_backup_has_is_a_new_loss_for_a_day) {
+  holds.add(c, 5);
+  holds.add(key('0', '0', '0'), 5, false); // Its upload never arrived.
+  EXPECT_FALSE(back_up(1).listed.is_partial);
+  const auto later = back_up(2).listed.missing;
+  EXPECT_EQ(later, (missing_files{0, 1, 1}));
+  EXPECT_TRUE(later.has_new_loss(86'400'000));
+  EXPECT_FALSE(later.has_new_loss(86'400'001));
+  holds.add(key('f', 'f', 'f'), 5);
+  EXPECT_EQ(back_up(3).listed.missing, (missing_files{0, 2, 3}));
+  EXPECT_EQ(put_back(), (std::vector<std::uint64_t>{0, 0, 2}));
+}
+
+TEST_F(file_backup_test, is_partial_if_the_holds_are_not_known) {
+  holds.is_corrupt = true;
+  EXPECT_TRUE(back_up(1).listed.is_partial);
+  EXPECT_EQ(keys_in(1), (key_list{a, b}));
+}
+
+TEST_F(file_backup_test, puts_back_no_file_whose_hold_has_ended) {
+  write(live(c), "third");
+  back_up(1);
+  fs::remove_all(live(""));
+  hold_both();
+  holds.ends_at_refresh = b;
+  EXPECT_EQ(put_back(), (std::vector<std::uint64_t>{1, 0, 0}));
+  EXPECT_TRUE(fs::exists(live(a)));
+  EXPECT_FALSE(fs::exists(live(b)) || fs::exists(live(c)));
+  EXPECT_TRUE(fs::is_empty(live(".incoming")));
+}
+
+TEST_F(file_backup_test, puts_back_the_first_sound_copy) {
+  hold_both();
+  has_links = false;
+  back_up(1);
+  back_up(2);
+  write(saved(2, b), "SECOND");
+  fs::remove(live(b));
+  EXPECT_EQ(put_back(), (std::vector<std::uint64_t>{1, 0, 0}));
+  EXPECT_EQ(read(live(b)), "second");
 }
 
 TEST_F(file_backup_test, restores_nothing_from_a_corrupt_list) {
@@ -261,7 +443,7 @@ TEST_F(file_backup_test, rejects_a_line_that_could_leave_the_folder) {
 }
 
 TEST_F(file_backup_test, takes_no_truncated_manifest_for_one_without_files) {
-  const copy_manifest whole{1, 2, 3, {4, 5, 6, true}};
+  const copy_manifest whole{1, 2, 3, {4, 5, 6, true, {7, 8, 9}}};
   const auto text = render(whole);
   EXPECT_EQ(*parse_manifest(text), whole);
   for (std::size_t n = 0; n < text.size(); ++n)

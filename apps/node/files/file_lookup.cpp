@@ -1,0 +1,91 @@
+#include "apps/node/files/file_lookup.hpp"
+
+#include "actors/http/api/files/url_signer.hpp"
+#include "apps/node/files/bucket_client.hpp"
+#include "apps/node/start/store_fault.hpp"
+#include "messages/files/file_keys.hpp"
+#include "messages/files/file_status.hpp"
+#include "storage/copies/file_folder.hpp"
+
+#include <charconv>
+#include <optional>
+#include <string_view>
+
+namespace jindou::app {
+
+namespace {
+
+using file_lookup = result<stored_file, std::string>;
+
+file_lookup look_on_disk(const std::string& dir, const std::string& key) {
+  const auto size = storage::size_of_file(dir + '/' + key);
+  if (size)
+    return stored_file{true, *size};
+  if (size.error().what == storage::fault::not_found)
+    return stored_file{};
+  return words_of(size.error());
+}
+
+std::optional<std::uint64_t>
+size_of_whole_object(const actors::http::bucket_response& x) {
+  // An empty file has no first byte.
+  if (x.status == 416)
+    return 0;
+  const auto found
+    = x.headers.find(x.status == 206 ? "content-range" : "content-length");
+  if (found == x.headers.end() || x.headers.contains("content-encoding"))
+    return std::nullopt;
+  std::string_view digits = found->second;
+  digits.remove_prefix(digits.rfind('/') + 1);
+  std::uint64_t res = 0;
+  const auto [stop, code] = std::from_chars(digits.begin(), digits.end(), res);
+  if (code != std::errc{} || stop != digits.end())
+    return std::nullopt;
+  return res;
+}
+
+/// It reads one byte, because the response to HEAD has no error code. A wrong
+/// address would then look like a missing file.
+file_lookup look_in_bucket(option_sections::files files, const std::string& key,
+                           std::int64_t now_ms, std::chrono::seconds timeout) {
+  using namespace std::chrono_literals;
+  const auto is_direct = !files.delete_url.empty();
+  if (is_direct)
+    files.bucket_url = files.delete_url;
+  const actors::http::url_signer signer{
+    files,
+    std::chrono::system_clock::time_point{std::chrono::milliseconds{now_ms}}};
+  const auto got = send_to_bucket(
+    {"GET", signer.sign({"GET", key, 600s}), {{"Range", "bytes=0-0"}}},
+    timeout);
+  if (got.status == 200 || got.status == 206 || got.status == 416)
+    return stored_file{true, size_of_whole_object(got)};
+  // AWS denies the read of a missing file to a key that may not list files.
+  const auto code = actors::http::store_code_in(got.body);
+  if (code == "NoSuchKey" || code == "AccessDenied")
+    return stored_file{};
+  return actors::http::store_failure(got, is_direct ? "files.delete-url"
+                                                    : "files.bucket-url");
+}
+
+} // namespace
+
+result<stored_file, std::string> look_for_file(const option_values& options,
+                                               const std::string& key,
+                                               std::int64_t now_ms,
+                                               std::chrono::seconds timeout) {
+  // The key becomes a path, and can come from a corrupt store.
+  if (!is_file_key(key))
+    return stored_file{};
+  switch (file_store_of(options.files)) {
+  case file_store::disk:
+    return look_on_disk(files_folder_of(options), key);
+  case file_store::bucket:
+    return look_in_bucket(options.files, key, now_ms, timeout);
+  case file_store::none:
+    break;
+  }
+  return std::string{"files.dir and files.bucket-url are empty"};
+}
+
+} // namespace jindou::app
