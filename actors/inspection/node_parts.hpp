@@ -79,11 +79,14 @@ struct node_parts {
   /// Returns the address of a file that a report names, or "" without a bucket.
   std::function<std::string(const std::string& key)> evidence_url;
   std::shared_ptr<const file_status> files = std::make_shared<file_status>();
-  /// These two block on the disk or the bucket. An error is the cause in words.
+  /// These three block on the disk or the bucket. An error is the cause in
+  /// words.
   std::function<result<file_page, std::string>(const std::string& prefix,
                                                const std::string& after)>
     list_files;
   std::function<result<void, std::string>(const std::string& key)> remove_file;
+  std::function<result<stored_file, std::string>(const std::string& key)>
+    look_for_file;
   bool has_jwt_login = false;
   /// True while the node only receives a move from WuKongIM v2.
   std::function<bool()> receives_move = [] { return false; };

@@ -168,12 +168,14 @@ int conversation::follow(std::string text, look how,
     if (watches && how.bold && how.as == format::table)
       std::fputs("\x1b[H\x1b[J", stdout);
     auto code = show(*said, how);
-    how.headless = !said->next.empty();
-    if (how.headless)
+    const auto continues = !said->next.empty();
+    // A long command first reports only its progress.
+    how.headless = continues && (how.headless || !said->columns.empty());
+    if (continues)
       text = said->next;
     else if (!watches || code == exit_code::usage)
       return code;
-    wait_for(how.headless ? live_pause : pause);
+    wait_for(continues ? live_pause : pause);
   }
 }
 

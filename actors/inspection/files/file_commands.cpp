@@ -1,13 +1,17 @@
 #include "actors/inspection/files/file_commands.hpp"
 
 #include "actors/inspection/files/file_tables.hpp"
+#include "actors/inspection/files/top_uploaders.hpp"
 #include "actors/inspection/stored/stored_reads.hpp"
 #include "actors/inspection/user_events/event_commands.hpp"
 #include "actors/node_api/files/deletion_pause.hpp"
 #include "actors/node_api/files/hold_reads.hpp"
+#include "actors/node_api/side_thread.hpp"
 #include "messages/files/file_keys.hpp"
 #include "messages/tables/feature_rows.hpp"
 
+#include <functional>
+#include <memory>
 #include <utility>
 
 namespace jindou::actors::inspection {
@@ -30,7 +34,11 @@ waiting<table> show_file_holds(shell_call& call) {
     for (const auto& x : *some)
       holds.add(x);
   }
-  auto res = std::move(holds).end();
+  using lookup = result<stored_file, std::string>;
+  std::function<lookup()> work = std::bind_front(call.of.look_for_file, key);
+  const auto found = co_await compute_aside(call, std::move(work));
+  auto res = std::move(holds).end(
+    found ? *found : lookup{std::string{"no response in time"}});
   add_stale_fact(res, call.stale());
   co_return res;
 }
@@ -52,28 +60,32 @@ waiting<table> switch_file_deletion(shell_call& call, bool pauses) {
   co_return co_await show_file_store(call);
 }
 
-waiting<table> run_files_command(shell_call& call) {
+waiting<table> run_files_command(const std::shared_ptr<open_rankings>& rankings,
+                                 shell_call& call) {
   const auto& words = call.asked.arguments;
   const auto action = words.empty() ? "status" : words[0];
   if (action == "erase" && words.size() == 2)
     co_return co_await erase_unheld_files(call);
+  if (words.size() < 2 && action == "top")
+    co_return co_await list_top_uploaders(call, *rankings);
   if (words.size() < 2 && action == "status")
     co_return co_await show_file_store(call);
   if (words.size() < 2 && (action == "pause" || action == "resume"))
     co_return co_await switch_file_deletion(call, action == "pause");
   co_return ended(outcome::usage,
-                  "expected `status`, `pause`, `resume` or `erase UID`");
+                  "expected `status`, `top`, `pause`, `resume` or `erase UID`");
 }
 
 void add_file_store_command(registry& to, const node_parts& of) {
   shell_command x;
   x.name = "files";
-  x.usage = "[status|pause|resume|erase UID]";
+  x.usage = "[status|top|pause|resume|erase UID]";
   x.sentence = "Show the space that files use, or control their deletion";
   x.example = "files";
   x.forms
     = {{"status", "Show the store, its files and the waiting deletions",
         "files status"},
+       {"top", "List the users whose uploads take the most space", "files top"},
        {"pause", "Delete no files until `files resume`", "files pause"},
        {"resume", "Delete files again, also after a restore", "files resume"},
        {"erase UID", "Delete the files of an erased user that have no hold",
@@ -81,9 +93,10 @@ void add_file_store_command(registry& to, const node_parts& of) {
   x.admin_arguments = {"pause", "resume", "erase"};
   x.arguments_max = 2;
   x.options = {{"after", option::type::text, 1, 128,
-                "The key after which `files erase` continues"}};
+                "Where `files erase` or `files top` continues"}};
   x.complete = first_words_of(x.forms);
-  x.run = as_call(of, run_files_command);
+  x.run = as_call(
+    of, std::bind_front(run_files_command, std::make_shared<open_rankings>()));
   to.add(std::move(x));
 }
 
@@ -94,7 +107,7 @@ void add_file_commands(registry& to, const node_parts& of) {
   shell_command x;
   x.name = "file";
   x.usage = "KEY";
-  x.sentence = "Show who holds a file, and until when";
+  x.sentence = "Show whether a file is stored, who holds it, and until when";
   x.example = "file 5d0c7e1b9a3f48c2b6e4d8a07f1c3e59/"
               "00000000000000008b2f6c4e1a7d9035/"
               "c41e9b07d3a65f28e0b7149c6d2a8f53.png";

@@ -66,6 +66,20 @@ file_state state_of_holds(keyed::hold_phase first, bool is_used) {
   return {"deleted", "The file is deleted."};
 }
 
+file_state state_in_store(const stored_file& found, const held_file& x) {
+  if (found.differs_from(x.size))
+    return {"damaged", "The stored file does not have its announced size. An "
+                       "operator can restore it from a backup."};
+  if (found.exists)
+    return {"yes", nullptr};
+  if (x.is_used)
+    return {"missing", "The file is in use, but it is not stored. An operator "
+                       "can restore it from a backup, if its upload arrived."};
+  return {"no", x.is_live ? "The file is not stored. Its upload may never "
+                            "have arrived."
+                          : nullptr};
+}
+
 } // namespace
 
 hold_table::hold_table(std::string key, const option_sections::files& files)
@@ -98,7 +112,7 @@ void hold_table::add(const file_hold& x) {
     return;
   phase_ = std::min(phase_, x.phase);
   is_used_ = is_used_ || x.phase == keyed::hold_phase::used;
-  size_ = std::max(size_, x.size);
+  file_.add(x);
   until_ = std::max(until_, end_of(x));
   if (++res_.total > rows_max)
     return;
@@ -111,15 +125,25 @@ void hold_table::add(const file_hold& x) {
                        std::to_string(x.group), x.id.holder.id});
 }
 
-table hold_table::end() && {
+table hold_table::end(const result<stored_file, std::string>& found) && {
   auto state = state_of_holds(phase_, is_used_);
   if (res_.total == 0)
     state = is_managed_key(key_) ? unheld_file : unmanaged_file;
   res_.facts = {{"key", key_},
                 {"state", state.name},
-                {"size", unless_zero(size_), kind::bytes},
+                {"size", unless_zero(file_.size), kind::bytes},
                 {"until", unless_zero(is_used_ ? 0 : until_), kind::time}};
   res_.notes = {state.note};
+  const auto stored
+    = found ? state_in_store(*found, file_) : file_state{"unknown", nullptr};
+  res_.facts.push_back({"stored", stored.name});
+  res_.facts.push_back(
+    {"stored_size", found && found->size ? std::to_string(*found->size) : "",
+     kind::bytes});
+  if (stored.note != nullptr)
+    res_.notes.emplace_back(stored.note);
+  if (!found)
+    res_.notes.push_back("Cannot look for the file: " + found.error());
   return std::move(res_);
 }
 
@@ -160,6 +184,11 @@ table file_store_table(const option_values& options, const file_status& status,
      {"delete_delay", digits(delete_delay_of(options.files)), kind::duration},
      {"waiting", std::to_string(status.waiting_deletions), kind::number},
      {"waited", waited.count() == 0 ? "" : digits(waited), kind::duration}});
+  if (store == file_store::disk)
+    res.facts.insert(
+      res.facts.end(),
+      {{"missing", std::to_string(status.missing_files), kind::number},
+       {"lost", std::to_string(status.lost_files), kind::number}});
   if (auto note = deletion_pause_note(pause); !note.empty())
     res.notes.push_back(std::move(note));
   return res;

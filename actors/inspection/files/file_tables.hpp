@@ -1,8 +1,10 @@
 #pragma once
 
 #include "actors/inspection/table.hpp"
-#include "messages/files/file_queries.hpp"
+#include "messages/basics/result.hpp"
+#include "messages/files/file_page.hpp"
 #include "messages/files/file_status.hpp"
+#include "messages/files/hold_merge.hpp"
 #include "messages/options.hpp"
 #include "messages/tables/upload_row.hpp"
 
@@ -21,7 +23,8 @@ public:
   /// Ignores the hold of another key.
   void add(const file_hold& x);
 
-  table end() &&;
+  /// `found` is what the disk or the bucket has, or why that is not known.
+  table end(const result<stored_file, std::string>& found) &&;
 
 private:
   /// Returns when `x` stops keeping its file, or 0 if that is open or past.
@@ -34,7 +37,7 @@ private:
   /// The phase that is furthest from the deletion.
   keyed::hold_phase phase_ = keyed::hold_phase::deleted;
   bool is_used_ = false;
-  std::uint64_t size_ = 0;
+  held_file file_;
   std::uint64_t until_ = 0;
 };
 

@@ -2,6 +2,8 @@
 
 #include "actors/inspection/actor_name.hpp"
 #include "actors/inspection/stored/stored_reads.hpp"
+#include "messages/files/file_keys.hpp"
+#include "messages/files/payload_keys.hpp"
 #include "messages/wire/base64.hpp"
 #include "messages/wire/frame.hpp"
 #include "messages/wire/json_text.hpp"
@@ -51,6 +53,17 @@ std::string flag_names_of(const command::append_message& x) {
         std::pair{x.setting & wire::setting::stream, "stream"}})
     if (is_set != 0)
       add_to_comma_list(res, name);
+  return res;
+}
+
+/// A key shows nothing of the text, and gives no address. So the role `look`
+/// gets it, also without `inspection.payloads-on`.
+std::string file_keys_of(const stored_message& x) {
+  std::string res;
+  if (!x.deleted)
+    for (const auto& key :
+         file_keys_in(x.body.payload, managed_keys_per_message_max))
+      add_to_comma_list(res, key);
   return res;
 }
 
@@ -143,7 +156,8 @@ void add_metadata(table& to, const stored_message& x) {
                    {"updated", unless_zero(x.updated), kind::time},
                    {"expires", unless_zero(expiry_of(x)), kind::time},
                    {"topic", std::string{x.body.topic}},
-                   {"flags", flag_names_of(x.body)}});
+                   {"flags", flag_names_of(x.body)},
+                   {"files", file_keys_of(x)}});
 }
 
 table stages_table(node_id node, const std::vector<timeline_step>& steps,

@@ -31,7 +31,8 @@ table history_table(const history_range& range, const history& read);
 table state_table(const channel_key& channel, message_seq seq,
                   const history& read);
 
-/// Adds everything that is stored about a message, except its payload.
+/// Adds everything that is stored about a message, except its payload. Of
+/// that, it adds only the keys of files.
 void add_metadata(table& to, const stored_message& x);
 
 /// Returns the stages of a message on one node.

@@ -5,6 +5,7 @@
 #include "actors/http/api/node/connection_list.hpp"
 #include "actors/http/server/transfers/disk_files.hpp"
 #include "apps/node/files/file_listing.hpp"
+#include "apps/node/files/file_lookup.hpp"
 #include "apps/node/files/file_remover.hpp"
 #include "apps/node/node_impl.hpp"
 #include "apps/node/search/search_service.hpp"
@@ -97,6 +98,11 @@ void add_file_parts(inspection::node_parts& to,
   to.list_files = [config = to.config, port = to.port](const auto& prefix,
                                                        const auto& after) {
     return list_files(*config, prefix, after, port->external_ms());
+  };
+  to.look_for_file = [config = to.config, port = to.port](const auto& key) {
+    // A shell command has 5 seconds in all.
+    return look_for_file(*config, key, port->external_ms(),
+                         std::chrono::seconds{2});
   };
   to.remove_file = [config = to.config, port = to.port, files = to.files](
                      const std::string& key) -> result<void, std::string> {

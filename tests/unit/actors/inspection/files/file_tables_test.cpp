@@ -31,7 +31,7 @@ struct file_tables_test : testing::Test {
     hold_table res{key, files};
     for (const auto& x : all)
       res.add(x);
-    return std::move(res).end();
+    return std::move(res).end(found);
   }
 
   std::string state_of(const std::vector<file_hold>& all) const {
@@ -51,6 +51,7 @@ struct file_tables_test : testing::Test {
   std::string key = as_managed_key(old_key);
   option_sections::files files;
   file_status status;
+  result<stored_file, std::string> found = stored_file{true, 5};
 };
 
 TEST_F(file_tables_test, a_file_stays_until_the_end_of_its_last_hold) {
@@ -80,6 +81,33 @@ TEST_F(file_tables_test, counts_the_holds_beyond_the_last_row) {
   EXPECT_EQ(state_of(all), "used ");
   EXPECT_EQ(table_of(all).rows.size(), rows_max);
   EXPECT_EQ(table_of(all).total, rows_max + 1);
+}
+
+TEST_F(file_tables_test, only_a_file_with_a_use_is_missing) {
+  auto x = hold(used);
+  x.size = 5;
+  const auto stored = [&] { return fact_in(table_of({x}), "stored"); };
+  EXPECT_EQ(stored(), "yes");
+  found = stored_file{true, 0};
+  EXPECT_EQ(stored(), "damaged");
+  found = stored_file{true};
+  EXPECT_EQ(stored(), "yes");
+  found = stored_file{};
+  EXPECT_EQ(stored(), "no");
+  x.uses = 1;
+  EXPECT_EQ(stored(), "missing");
+  x.phase = released;
+  EXPECT_EQ(stored(), "no");
+  found = std::string{"timeout"};
+  EXPECT_EQ(stored(), "unknown");
+}
+
+TEST_F(file_tables_test, an_old_loss_raises_no_alert) {
+  status.lost_files = 1;
+  EXPECT_EQ(alerts(), "");
+  status.has_new_loss = true;
+  status.missing_files = 1;
+  EXPECT_EQ(alerts(), "JindouFilesMissingJindouFilesLost");
 }
 
 TEST_F(file_tables_test, the_quota_starts_again_at_midnight) {
