@@ -5,6 +5,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <string>
+#include <string_view>
 #include <vector>
 
 /// The commands for the holds of files. Messages, profiles and reports only add
@@ -40,7 +41,8 @@ constexpr std::size_t holds_per_command_max = 128;
 /// Revokes holds. The result's `changed` counts those that it has changed.
 struct holds_revoke {
   std::vector<keyed::hold_id> ids;
-  /// An erasure leaves the current logo of a group alone.
+  /// An erasure leaves the current logo of a group alone. From feature level 6
+  /// on, it does so only in the group for which the file was uploaded.
   bool is_erasure = false;
   /// If it is not empty, only the files that the user with this hash has
   /// uploaded or brought to the holder are revoked.
@@ -93,6 +95,30 @@ struct holds_sweep {
   }
 
   bool operator==(const holds_sweep&) const = default;
+};
+
+/// A Raft group that has holds gets a control value with this name when it
+/// reaches feature level 6. The sweeper drops it after its `uses_recount`s.
+constexpr std::string_view recount_request_name = "file-uses-recount";
+
+/// Adds the uses that a message from before feature level 6 lacks. It does
+/// nothing if the message has ended, or no longer has this version.
+struct uses_recount {
+  std::uint32_t chan_no = 0;
+  message_seq seq = 0;
+  std::uint32_t version = 0;
+  /// The `user_hash_of` the sender.
+  std::string sender = {};
+  bool is_from_back_end = false;
+  /// The `managed_key_list_of` its payload.
+  std::string keys = {};
+
+  static void fields(auto& x, auto& f) {
+    f.number(x.chan_no).number(x.seq).number(x.version).name(x.sender);
+    f.flag(x.is_from_back_end).value(x.keys);
+  }
+
+  bool operator==(const uses_recount&) const = default;
 };
 
 } // namespace jindou::command

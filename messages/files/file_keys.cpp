@@ -103,6 +103,13 @@ bool is_managed_key(std::string_view key) {
          && key.substr(channel_part_at).starts_with(managed_key_mark);
 }
 
+bool was_uploaded_to(std::string_view key, std::string_view channel_hash) {
+  constexpr auto mark = managed_key_mark.size();
+  return is_managed_key(key)
+         && channel_hash.starts_with(
+           key.substr(channel_part_at + mark, key_part_digits - mark));
+}
+
 std::size_t size_of_leading_key(std::string_view text) {
   if (text.size() < file_key_bytes_min || text[key_part_digits] != '/')
     return 0;

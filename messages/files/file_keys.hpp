@@ -55,6 +55,10 @@ bool is_file_key(std::string_view key);
 
 bool is_managed_key(std::string_view key);
 
+/// True if the file with this managed key was uploaded to the channel whose
+/// `channel_hash_of` is `channel_hash`.
+bool was_uploaded_to(std::string_view key, std::string_view channel_hash);
+
 /// Returns the size of the key with which `text` begins, or 0.
 std::size_t size_of_leading_key(std::string_view text);
 

@@ -164,6 +164,31 @@ struct file_use_row {
   }
 };
 
+/// Counts the `file_use_row`s of a key in a chat that has no live hold for it.
+/// They give no address and keep no file, until the chat gets such a hold.
+struct unheld_uses_row {
+  std::string key = {};
+  /// The `channel_hash_of` the chat.
+  std::string chat = {};
+  std::uint64_t uses = 0;
+  std::uint32_t chan_no = 0;
+
+  static constexpr declaration declared{
+    .id = feature_table(52),
+    .name = "unheld_uses",
+    .key_columns = 2,
+    .owned_by = owner::group,
+    .level = sixth_feature_level,
+  };
+
+  static constexpr void columns(auto& x, auto&& f) {
+    f({"file_key", content::plain, 0, 128}, x.key);
+    f({"holder", content::plain, 0, file_holder::id_bytes}, x.chat);
+    f({"uses"}, x.uses);
+    f({"chan_no"}, x.chan_no);
+  }
+};
+
 /// Orders the holds for the sweeper. Used and barred ones have no row.
 struct file_due_row {
   hold_phase phase = hold_phase::unsent;

@@ -57,7 +57,7 @@ using feature_tables = table_list<
   push_changes_row, silenced_member_row, file_hold_row, file_use_row,
   file_due_row, file_totals_row, report_copy_row, kept_subject_row,
   group_creator_row, kept_removal_row, invitation_rule_row, invitation_row,
-  push_options_row>;
+  push_options_row, unheld_uses_row>;
 
 template <class Row>
 constexpr bool is_feature_table = feature_tables::contains<Row>;

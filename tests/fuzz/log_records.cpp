@@ -93,6 +93,7 @@ std::vector<command::any> some_commands() {
     c::hold_put{test::picture_in(group), 5, "u1", true, true},
     c::holds_revoke{{test::picture_in(group)}, true},
     c::holds_sweep{{{test::picture_in(group), 1, c::sweep_result::expired}}},
+    c::uses_recount{1, 1, 0, "u1", true, test::picture_of("ann") + ' '},
     c::invitations_charge{"u1", group, {"u2", "u3"}, 1},
     c::profile_put{{1, "u1"}, "u1", {"name", "logo", "{}"}, 1},
     c::group_create{made, "u1", "u1", {"u1", "u2"}, 1, {"name"}},

@@ -121,7 +121,14 @@ inline command::any random_file_command(random_commands& from,
                                         const channel_key& group) {
   const keyed::hold_id id{picture_of("ann", from.below(3)),
                           keyed::file_holder::of_profile(group)};
-  switch (from.below(8)) {
+  switch (from.below(10)) {
+  case 8:
+    return command::hold_put{{id.key, keyed::file_holder::of_chat(group)}};
+  case 9:
+    return command::uses_recount{
+      .chan_no = static_cast<std::uint32_t>(1 + from.below(4)),
+      .seq = from.below(20),
+      .keys = id.key + ' '};
   case 0:
     return command::holds_revoke{{id}, from.below(2) == 0};
   case 1:

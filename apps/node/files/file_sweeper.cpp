@@ -3,6 +3,7 @@
 #include "actors/node_api/call_loop.hpp"
 #include "actors/node_api/files/deletion_pause.hpp"
 #include "actors/node_api/files/hold_sweep.hpp"
+#include "actors/node_api/files/use_recount.hpp"
 #include "apps/node/files/file_remover.hpp"
 #include "messages/metrics/counter.hpp"
 #include "messages/raft/cache_validity.hpp"
@@ -22,6 +23,9 @@ namespace {
 
 constexpr std::chrono::seconds file_sweep_interval{4};
 constexpr std::chrono::minutes deletion_retry_max{10};
+
+/// The share of each turn, so that the recount leaves the applier to clients.
+constexpr std::chrono::seconds recount_time_per_turn{2};
 
 /// The search for the other holds of so many files takes far less than
 /// `actors::dead_check_time`.
@@ -59,6 +63,7 @@ private:
     const auto now = options_.ages->confirmed();
     if (!leads())
       return;
+    recount_uses();
     end_waits(now);
     std::ranges::move(due(phase::deleted, before(now, upload_time)),
                       std::back_inserter(dead));
@@ -125,12 +130,27 @@ private:
 
   // -- the sweep --------------------------------------------------------------
 
+  void recount_uses() {
+    if (!options_.has_level(sixth_feature_level))
+      return;
+    const auto end = clock::now() + recount_time_per_turn;
+    while (!recount_.ended() && clock::now() < end && !stop_.stop_requested())
+      if (auto call = loop_.call(); !loop_.run(recount_.step(call)))
+        return;
+  }
+
+  std::vector<file_hold> may_end(phase in, std::uint64_t until) {
+    auto res = due(in, until);
+    std::erase_if(res, [this](const auto& x) { return !recount_.may_end(x); });
+    return res;
+  }
+
   void end_waits(std::uint64_t now) {
     const auto& files = options_.config->files;
     const auto released
-      = due(phase::released, before(now, delete_delay_of(files)));
+      = may_end(phase::released, before(now, delete_delay_of(files)));
     auto all = released_.update(released, clock::now());
-    for (const auto& x : due(phase::unsent, before(now, files.unsent_age)))
+    for (const auto& x : may_end(phase::unsent, before(now, files.unsent_age)))
       all.push_back(actors::finding_of(x, command::sweep_result::unused));
     store(std::move(all));
   }
@@ -212,6 +232,7 @@ private:
   actors::call_loop loop_;
   std::stop_token stop_;
   actors::released_holds released_;
+  actors::use_recount recount_;
   /// The failed deletions of this turn.
   int failures_ = 0;
   clock::duration retry_pause_{};

@@ -5,7 +5,9 @@
 #include "messages/files/file_status.hpp"
 #include "messages/metrics/metrics.hpp"
 #include "messages/options.hpp"
+#include "messages/raft/feature_level.hpp"
 
+#include <functional>
 #include <memory>
 #include <thread>
 
@@ -17,6 +19,8 @@ struct file_sweeper_options {
   metrics_ptr counters;
   std::shared_ptr<age_clock> ages;
   std::shared_ptr<file_status> status;
+  /// True if all Raft groups have this feature level.
+  std::function<bool(feature_level)> has_level;
 };
 
 /// Starts the thread that updates `status`. While the node leads Raft group 0,

@@ -28,7 +28,10 @@ result<void, start_error> node::impl::start_background_tasks() {
     [this] { return static_cast<double>(user_tasks_->running_erasures()); });
   change_finisher_ = start_change_finisher(*port_, stats_);
   file_sweeper_ = start_file_sweeper(
-    {config_, *port_, stats_, replicas_->ages(), file_status_});
+    {config_, *port_, stats_, replicas_->ages(), file_status_,
+     [host = replicas_->host()](feature_level level) {
+       return host->snapshot()->has_level(level);
+     }});
   return {};
 }
 

@@ -95,6 +95,7 @@ enum class op : std::uint8_t {
   invitations_charge = 59,
   push_options_put = 60,
   upload_refund = 61,
+  uses_recount = 62,
 };
 
 /// Makes or overwrites a channel record. With `only_if_missing` an existing
@@ -358,7 +359,8 @@ struct any
         report_put, report_close, report_expire, group_join, group_silence,
         group_settings, group_disband, push_put, push_claim, push_drop,
         hold_put, holds_revoke, holds_sweep, report_file, report_erase,
-        removal_keep, invitations_charge, push_options_put, upload_refund> {
+        removal_keep, invitations_charge, push_options_put, upload_refund,
+        uses_recount> {
   using variant::variant;
 
   any() = default;

@@ -37,7 +37,7 @@ constexpr std::uint16_t red_dot = 2;
 constexpr std::uint16_t sync_once = 4;
 constexpr std::uint16_t dup = 8;
 /// The message is not checked for duplicates, because it came through the HTTP
-/// API or from the system.
+/// API or from the system. In an edit, it says that the back end has edited.
 constexpr std::uint16_t no_duplicate_check = 16;
 /// The message was imported from another server. It is not pushed to any
 /// client.

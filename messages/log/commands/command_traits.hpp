@@ -107,6 +107,7 @@ constexpr auto all_traits = std::to_array<traits>({
   {op::invitations_charge, 5, notifies::nobody, erased::never},
   {op::push_options_put, 5, notifies::nobody, erased::if_rejected},
   {op::upload_refund, 6, notifies::nobody, erased::never},
+  {op::uses_recount, 6, notifies::nobody, erased::never},
 });
 
 /// The last command of each level that a release has, from the first level on.
@@ -170,6 +171,7 @@ constexpr auto essential_ops = std::to_array<op>({
   op::allowed_drop,
   op::holds_revoke,
   op::holds_sweep,
+  op::uses_recount,
   op::report_erase,
   op::removal_keep,
 });

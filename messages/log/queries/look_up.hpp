@@ -218,6 +218,8 @@ struct fetch_read_to {
 struct fetch_note {
   std::string name;
   reply_ptr<std::string> answer;
+  /// Without it, the name selects the Raft group.
+  std::optional<group_id> group = {};
 };
 
 /// Asks for the retention policies and progress of a channel. If the channel id
@@ -325,7 +327,7 @@ data_owner owner_of(const Query& x) {
 }
 
 inline data_owner owner_of(const fetch_note& x) {
-  return data_owner::user(x.name);
+  return x.group ? data_owner::group(*x.group) : data_owner::user(x.name);
 }
 
 inline data_owner owner_of(const fetch_revisions& x) {

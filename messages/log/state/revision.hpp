@@ -41,6 +41,8 @@ struct edit_wish {
   std::string_view mentions = {};
   /// The list of its managed file keys, or "".
   std::string_view file_keys = {};
+  /// The back end can bring back each released file of the chat.
+  bool is_from_back_end = false;
 };
 
 /// Returns the command that edits the message `x` of `channel`.

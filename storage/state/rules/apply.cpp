@@ -141,6 +141,8 @@ result<void> apply_other(state& s, const record::head& head, byte_span rec) {
     mark.feature_level = std::max(before, *level);
     if (before < fourth_feature_level && *level >= fourth_feature_level)
       return pending_changes{s, head}.request_sweep();
+    if (before == fifth_feature_level && *level > before)
+      return request_recount_of_uses(s);
   }
   return {};
 }

@@ -1,6 +1,10 @@
 #include "storage/state/rules/apply_files.hpp"
 
 #include "messages/files/file_keys.hpp"
+#include "messages/files/payload_keys.hpp"
+#include "storage/state/formats/expired_seqs.hpp"
+#include "storage/state/formats/revision_rows.hpp"
+#include "storage/state/reads/table_reads.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -10,7 +14,7 @@ namespace jindou::storage {
 namespace {
 
 bool is_revoked_by(const keyed::file_hold_row& hold,
-                   const command::holds_revoke& x) {
+                   const command::holds_revoke& x, feature_level level) {
   using keyed::revocation;
   if (!x.only_from.empty() && !was_brought_by(hold, x.only_from))
     return false;
@@ -18,7 +22,9 @@ bool is_revoked_by(const keyed::file_hold_row& hold,
     return hold.revoked == revocation::none;
   const auto is_logo_of_group
     = hold.id.holder.kind == keyed::holder_kind::channel_profile
-      && hold.is_live() && hold.uses > 0;
+      && hold.is_live() && hold.uses > 0
+      && (level < sixth_feature_level
+          || was_uploaded_to(hold.id.key, hold.id.holder.id));
   return hold.revoked != revocation::erased && !is_logo_of_group;
 }
 
@@ -33,6 +39,20 @@ result<bool> is_kept_by_report(state& in, const keyed::hold_id& x) {
   return std::ranges::any_of(*all, [&x](const auto& one) {
     return x.key.starts_with(files_prefix_of(one.uid));
   });
+}
+
+/// True if the message is stored, and has had `version` edits.
+result<bool> has_version(state& in, channel& of, message_seq seq,
+                         std::uint32_t version) {
+  if (seq <= of.row.removed_to || seq > of.head.last_seq)
+    return false;
+  const auto ended = expired_seqs{in.rows(), of.row}.contains(seq);
+  if (!ended || *ended)
+    return ended ? result<bool>{false} : ended;
+  const auto revised = in.rows().find<revision_row>(of.row.chan_no, seq);
+  if (!revised)
+    return revised.error();
+  return (*revised ? (*revised)->version : 0) == version;
 }
 
 /// Two sweepers can report the same, and one can be late.
@@ -73,7 +93,11 @@ result<void> file_rules::on(const command::hold_put& x) {
   if (!*old || !row.is_live())
     row.added_by = x.added_by;
   row.is_permanent = row.is_permanent || !x.is_tracked;
-  row.awaits_use = true;
+  // A message can arrive before the forward that gives its chat the file.
+  const auto was_sent = holds_.take_unheld_uses(row);
+  if (!was_sent)
+    return was_sent.error();
+  row.awaits_use = !*was_sent;
   row.waits_from = head_.log_time;
   holds_.change(*old, std::move(row));
   res_.changed = 1;
@@ -90,7 +114,8 @@ result<void> file_rules::on(const command::holds_revoke& x) {
       = x.is_erasure ? is_kept_by_report(state_, id) : result<bool>{false};
     if (!is_kept)
       return is_kept.error();
-    if (!*old || *is_kept || !is_revoked_by(**old, x))
+    if (!*old || *is_kept
+        || !is_revoked_by(**old, x, state_.mark().feature_level))
       continue;
     auto row = **old;
     row.revoked
@@ -116,6 +141,30 @@ result<void> file_rules::on(const command::holds_sweep& x) {
     sweep(*old, one.result);
     ++res_.changed;
   }
+  return {};
+}
+
+result<void> file_rules::on(const command::uses_recount& x) {
+  const auto found = state_.channels().find(x.chan_no);
+  if (!found)
+    return found.error();
+  if (*found == nullptr)
+    return {};
+  const auto unchanged = has_version(state_, **found, x.seq, x.version);
+  if (!unchanged || !*unchanged)
+    return unchanged ? result<void>{} : unchanged.error();
+  res_.changed = 1;
+  return holds_.replace_uses({keyed::file_holder::of_chat((*found)->row.key),
+                              x.seq, x.chan_no, x.sender, x.is_from_back_end},
+                             split_key_list(x.keys));
+}
+
+result<void> request_recount_of_uses(state& in) {
+  const auto has_holds = in.rows().has<keyed::file_hold_row>();
+  if (!has_holds)
+    return has_holds.error();
+  if (*has_holds)
+    put_control(in.rows(), command::recount_request_name, "1");
   return {};
 }
 

@@ -13,6 +13,7 @@ public:
   result<void> on(const command::hold_put& x);
   result<void> on(const command::holds_revoke& x);
   result<void> on(const command::holds_sweep& x);
+  result<void> on(const command::uses_recount& x);
 
 private:
   void sweep(const keyed::file_hold_row& old, command::sweep_result found);
@@ -22,5 +23,9 @@ private:
 
   file_holds holds_{state_, head_};
 };
+
+/// Runs when a group rises from feature level 5, at which some messages have
+/// not counted as uses of their files.
+result<void> request_recount_of_uses(state& in);
 
 } // namespace jindou::storage

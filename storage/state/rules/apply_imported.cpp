@@ -2,6 +2,7 @@
 #include "storage/state/rules/apply_retention.hpp"
 #include "storage/state/rules/apply_revisions.hpp"
 #include "storage/state/rules/applying.hpp"
+#include "storage/state/rules/file_holds.hpp"
 
 // Applies imported messages, which got their sequence numbers and ids from
 // another server.
@@ -30,7 +31,9 @@ result<void> applying::move_in(const command::append_message& x) {
   to.row.moved_to = x.imported_seq;
   state_.channels().touch(to);
   state_.rows().put(moved_row{to.row.chan_no, x.message_id, x.imported_seq});
-  return {};
+  if (x.file_keys.empty() || state_.mark().feature_level < sixth_feature_level)
+    return {};
+  return file_holds{state_, head_}.replace_uses(to.row, x.imported_seq, x);
 }
 
 /// Accepts the repeated import of a message, unless its id differs.

@@ -24,14 +24,6 @@ bool has_due_row(const keyed::file_hold_row& x) {
          && x.phase != keyed::hold_phase::barred;
 }
 
-bool accepts_use(const keyed::file_hold_row& x, const file_holds::user& by) {
-  if (x.is_live())
-    return true;
-  return x.keeps_file() && x.revoked == keyed::revocation::none
-         && (by.holder.kind != keyed::holder_kind::chat
-             || was_brought_by(x, user_hash_of(by.from_uid)));
-}
-
 } // namespace
 
 bool was_brought_by(const keyed::file_hold_row& x, std::string_view user_hash) {
@@ -42,6 +34,20 @@ bool was_brought_by(const keyed::file_hold_row& x, std::string_view user_hash) {
 
 bool file_holds::has_tables() const {
   return state_.mark().feature_level >= fifth_feature_level;
+}
+
+bool file_holds::has_sixth_level() const {
+  return state_.mark().feature_level >= sixth_feature_level;
+}
+
+bool file_holds::accepts_use(const keyed::file_hold_row& x,
+                             const user& by) const {
+  if (x.is_live())
+    return true;
+  return x.keeps_file() && x.revoked == keyed::revocation::none
+         && (by.holder.kind != keyed::holder_kind::chat
+             || was_brought_by(x, by.sender)
+             || (by.is_from_back_end && has_sixth_level()));
 }
 
 result<void> file_holds::replace_uses(const user& by,
@@ -66,7 +72,9 @@ result<void> file_holds::replace_uses(const user& by,
 result<void> file_holds::replace_uses(const channel_row& in, message_seq seq,
                                       const command::append_message& x) {
   return replace_uses(
-    {keyed::file_holder::of_chat(in.key), seq, in.chan_no, x.from_uid},
+    {keyed::file_holder::of_chat(in.key), seq, in.chan_no,
+     user_hash_of(x.from_uid),
+     (x.flags & command::append_flags::no_duplicate_check) != 0},
     split_key_list(x.file_keys));
 }
 
@@ -110,9 +118,14 @@ result<void> file_holds::add_use(const user& by, const std::string& key) {
   const auto old = find({key, by.holder});
   if (!old)
     return old.error();
-  if (!*old || !accepts_use(**old, by))
+  if (*old && (*old)->revoked != keyed::revocation::none)
     return {};
+  if (!*old || !accepts_use(**old, by))
+    return add_unheld_use(by, key);
   auto row = **old;
+  if (!row.is_live())
+    if (auto taken = take_unheld_uses(row); !taken)
+      return taken.error();
   ++row.uses;
   row.awaits_use = false;
   row.chan_no = by.chan_no;
@@ -124,6 +137,8 @@ result<void> file_holds::add_use(const user& by, const std::string& key) {
 result<void> file_holds::drop_use(const keyed::file_use_row& x) {
   state_.rows().drop<keyed::file_use_row>(x.holder.kind, x.holder.id, x.seq,
                                           x.key);
+  if (auto unheld = drop_unheld_use(x); !unheld || *unheld)
+    return unheld ? result<void>{} : unheld.error();
   const auto old = find({x.key, x.holder});
   if (!old)
     return old.error();
@@ -134,6 +149,52 @@ result<void> file_holds::drop_use(const keyed::file_use_row& x) {
   row.uses -= std::min<std::uint64_t>(row.uses, 1);
   change(*old, std::move(row));
   return {};
+}
+
+// -- uses without a live hold -------------------------------------------------
+
+result<std::optional<keyed::unheld_uses_row>>
+file_holds::find_unheld_uses(const keyed::hold_id& of) {
+  if (of.holder.kind != keyed::holder_kind::chat || !has_sixth_level())
+    return std::optional<keyed::unheld_uses_row>{};
+  return state_.rows().find<keyed::unheld_uses_row>(of.key, of.holder.id);
+}
+
+result<void> file_holds::add_unheld_use(const user& by,
+                                        const std::string& key) {
+  if (by.holder.kind != keyed::holder_kind::chat || !has_sixth_level())
+    return {};
+  const auto old = find_unheld_uses({key, by.holder});
+  if (!old)
+    return old.error();
+  const auto before = *old ? (*old)->uses : 0;
+  state_.rows().put(
+    keyed::unheld_uses_row{key, by.holder.id, before + 1, by.chan_no});
+  state_.rows().put(keyed::file_use_row{by.holder, by.seq, key});
+  return {};
+}
+
+/// Returns false if a hold counts the use.
+result<bool> file_holds::drop_unheld_use(const keyed::file_use_row& x) {
+  auto found = find_unheld_uses({x.key, x.holder});
+  if (!found || !*found)
+    return found ? result<bool>{false} : found.error();
+  auto& row = **found;
+  if (--row.uses > 0)
+    state_.rows().put(row);
+  else
+    state_.rows().drop<keyed::unheld_uses_row>(row.key, row.chat);
+  return true;
+}
+
+result<bool> file_holds::take_unheld_uses(keyed::file_hold_row& row) {
+  const auto found = find_unheld_uses(row.id);
+  if (!found || !*found)
+    return found ? result<bool>{false} : found.error();
+  row.uses += (*found)->uses;
+  row.chan_no = (*found)->chan_no;
+  state_.rows().drop<keyed::unheld_uses_row>(row.id.key, row.id.holder.id);
+  return true;
 }
 
 // -- holds --------------------------------------------------------------------

@@ -21,17 +21,19 @@ public:
     keyed::file_holder holder;
     message_seq seq = 0;
     chan_t chan_no = 0;
-    /// The sender of a message.
-    std::string_view from_uid = {};
+    /// The `user_hash_of` the sender of a message.
+    std::string sender = {};
+    bool is_from_back_end = false;
   };
 
   file_holds(state& in, const record::head& head) : state_(in), head_(head) {
     // nop
   }
 
-  /// Makes `keys` the files that `by` uses. A key without a hold counts for
-  /// nothing. A released hold is revived, but a message revives only the files
-  /// that its sender has brought.
+  /// Makes `keys` the files that `by` uses. A released hold is revived, but a
+  /// client's message revives only the files that its sender has brought. From
+  /// feature level 6 on, a message's other keys count as soon as its chat gets
+  /// a live hold.
   result<void> replace_uses(const user& by,
                             const std::vector<std::string>& keys);
 
@@ -49,6 +51,10 @@ public:
 
   result<std::optional<keyed::file_hold_row>> find(const keyed::hold_id& id);
 
+  /// Moves the `unheld_uses_row` of a hold that becomes live into `row`.
+  /// Returns true if there was one.
+  result<bool> take_unheld_uses(keyed::file_hold_row& row);
+
   /// Stores a change by anything but the sweeper. The phase follows from the
   /// uses and the flags of `row`.
   void change(const std::optional<keyed::file_hold_row>& old,
@@ -62,11 +68,17 @@ public:
 
 private:
   bool has_tables() const;
+  bool has_sixth_level() const;
+  bool accepts_use(const keyed::file_hold_row& x, const user& by) const;
   result<std::vector<keyed::file_use_row>>
   uses_of(const keyed::file_holder& holder, message_seq first,
           message_seq last);
   result<void> add_use(const user& by, const std::string& key);
   result<void> drop_use(const keyed::file_use_row& x);
+  result<std::optional<keyed::unheld_uses_row>>
+  find_unheld_uses(const keyed::hold_id& of);
+  result<void> add_unheld_use(const user& by, const std::string& key);
+  result<bool> drop_unheld_use(const keyed::file_use_row& x);
   void drop_due_row(const keyed::file_hold_row& of);
 
   state& state_;

@@ -166,6 +166,8 @@ std::vector<golden> goldens() {
     {holds_revoke{{{"k"}}, true, "u"}, "01010001006b00000001010075"},
     {holds_sweep{{{{"k"}, 2, sweep_result::postponed}}},
      "01010001006b000000020000000000000003"},
+    {uses_recount{2, 3, 4, "u", true, "k "},
+     "010200000003000000000000000400000001007501020000006b20"},
     {invitations_charge{"u", g1, {"v"}, 2},
      "010100750202006731010001007602000000"},
     {report_file{{.id = "r", .reporter = "u"}, 2, {{{}, "s", 3}}},

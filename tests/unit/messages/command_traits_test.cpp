@@ -10,15 +10,17 @@ namespace jindou::command {
 // The releases decide by these codes. A row that differs would let the replicas
 // of a cluster diverge during an upgrade.
 TEST(command_traits_test, keeps_the_level_and_erasure_of_released_commands) {
-  const std::set always{20, 21, 22, 23, 24, 26, 27, 37, 43, 44, 45, 52};
-  const std::set if_rejected{1, 15, 25, 28, 29, 33, 36, 50, 51};
-  for (std::uint8_t code = 1; code <= 52; ++code) {
+  const std::set always{20, 21, 22, 23, 24, 26, 27, 37,
+                        43, 44, 45, 52, 56, 57, 58};
+  const std::set if_rejected{1, 15, 25, 28, 29, 33, 36, 50, 51, 60};
+  for (std::uint8_t code = 1; code <= 60; ++code) {
     SCOPED_TRACE(int{code});
     auto x = traits_of(op{code});
     EXPECT_EQ(x.level, code <= 19   ? 1U
                        : code <= 24 ? 2U
                        : code <= 37 ? 3U
-                                    : 4U);
+                       : code <= 52 ? 4U
+                                    : 5U);
     EXPECT_EQ(x.erased == erased::always, always.contains(code));
     EXPECT_EQ(x.erased == erased::if_rejected, if_rejected.contains(code));
   }

@@ -95,13 +95,94 @@ TEST_F(file_rules_test, releases_a_hold_after_its_last_message) {
   EXPECT_EQ(due(keyed::hold_phase::unsent, INT64_MAX), 0U);
 }
 
-TEST_F(file_rules_test, counts_no_key_without_a_hold_in_the_chat) {
+TEST_F(file_rules_test, counts_a_message_that_came_before_its_forward) {
   put({key, keyed::file_holder::of_chat({2, "b"})});
-  EXPECT_EQ(say("ann", key).error, errc::none);
-  EXPECT_EQ(shown(chat), "none");
-  put(chat);
-  say("ann", key);
+  for (const auto* uid : {"ann", "ben", "cat"})
+    EXPECT_EQ(say(uid, key).error, errc::none);
   run(deletion({1}));
+  EXPECT_EQ(shown(chat), "none");
+  node.state_checkpoint();
+  put(chat);
+  EXPECT_EQ(shown(chat), "used2");
+  run(deletion({2, 3}));
+  EXPECT_EQ(shown(chat), "released");
+  node.state_checkpoint();
+  EXPECT_EQ(count("file_use") + count("unheld_uses"), 0);
+}
+
+TEST_F(file_rules_test, forgets_a_key_without_a_hold_with_its_message) {
+  run(deletion({say("ann", key).seq}));
+  node.state_checkpoint();
+  EXPECT_EQ(count("file_use") + count("unheld_uses"), 0);
+  put(chat);
+  EXPECT_EQ(shown(chat), "unsent");
+}
+
+TEST_F(file_rules_test, counts_an_imported_message_once) {
+  put(chat);
+  const auto list = key + ' ';
+  auto x = message_with_files(a, "ann", list);
+  x.flags |= command::append_flags::imported;
+  x.imported_seq = 1;
+  x.message_id = 7;
+  run(x);
+  EXPECT_TRUE(run(x).duplicate);
+  EXPECT_EQ(shown(chat), "used1");
+  run(deletion({1}));
+  EXPECT_EQ(shown(chat), "released");
+}
+
+TEST_F(file_rules_test, lets_the_back_end_revive_only_a_released_hold) {
+  const auto list = key + ' ';
+  auto post = message_with_files(a, "bot", list);
+  post.flags |= command::append_flags::no_duplicate_check;
+  const keyed::hold_id elsewhere{key, keyed::file_holder::of_chat({2, "b"})};
+  for (const auto& id : {chat, elsewhere}) {
+    put(id);
+    sweep(id, found::unused);
+  }
+  run(post);
+  EXPECT_EQ(shown(chat) + shown(elsewhere), "used1released");
+  run(deletion({1}));
+  sweep(chat, found::expired);
+  run(post);
+  EXPECT_EQ(shown(chat), "dead");
+  put(chat);
+  run(command::holds_revoke{{chat}});
+  run(post);
+  EXPECT_EQ(shown(chat), "released");
+}
+
+TEST_F(file_rules_test, lets_an_edit_revive_by_the_rights_of_its_editor) {
+  const auto none = std::string{};
+  auto post = message_with_files(a, "cat", none);
+  post.flags |= command::append_flags::no_duplicate_check;
+  run(post);
+  run(post);
+  put(chat);
+  sweep(chat, found::unused);
+  const auto list = key + ' ';
+  run(*edit_of(a, at(1), {"new", 0, "r", {}, list, false}));
+  EXPECT_EQ(shown(chat), "released");
+  run(*edit_of(a, at(2), {"new", 0, "r", {}, list, true}));
+  EXPECT_EQ(shown(chat), "used2");
+}
+
+TEST_F(file_rules_test, recounts_no_message_that_has_changed_or_ended) {
+  put(chat);
+  const auto chan_no = say("ann", "").chan_no;
+  say("ann", "");
+  say("ann", "");
+  run(deletion({1}));
+  run(*edit_of(a, at(2), {"new", 0, "r"}));
+  const auto recount = [&](message_seq seq) {
+    run(command::uses_recount{chan_no, seq, 0, {}, true, key + ' '});
+  };
+  for (const message_seq seq : {0, 1, 2, 4})
+    recount(seq);
+  EXPECT_EQ(shown(chat), "unsent");
+  recount(3);
+  recount(3);
   EXPECT_EQ(shown(chat), "used1");
 }
 
@@ -130,6 +211,7 @@ TEST_F(file_rules_test, lets_only_the_user_who_brought_a_file_revive_it) {
   sweep(chat, found::unused);
   say("cat", key);
   EXPECT_EQ(shown(chat), "released");
+  run(deletion({1}));
   for (const auto* uid : {"ann", "ben"}) {
     run(deletion({say(uid, key).seq}));
     EXPECT_EQ(row(chat).value().version, node.make.head().index) << uid;
@@ -138,7 +220,7 @@ TEST_F(file_rules_test, lets_only_the_user_who_brought_a_file_revive_it) {
   say("ann", key);
   EXPECT_EQ(shown(chat), "dead");
   put(chat, "cat");
-  EXPECT_EQ(shown(chat), "unsent");
+  EXPECT_EQ(shown(chat), "used1");
 }
 
 TEST_F(file_rules_test, follows_the_keys_of_an_edit) {
@@ -253,6 +335,15 @@ TEST_F(file_rules_test, erases_without_a_delay_but_keeps_the_logo_of_a_group) {
   EXPECT_EQ(due(keyed::hold_phase::released, 0), 1U);
 }
 
+TEST_F(file_rules_test, erases_a_picture_that_is_the_logo_of_another_group) {
+  const channel_key other{2, "b"};
+  const keyed::hold_id logo{key, keyed::file_holder::of_profile(other)};
+  put(logo);
+  set_logo(other, key);
+  EXPECT_EQ(run(command::holds_revoke{{logo}, true}).changed, 1U);
+  EXPECT_EQ(shown(logo), "released");
+}
+
 TEST_F(file_rules_test, sweeps_no_hold_that_has_changed_since) {
   put(chat);
   run(deletion({say("ann", key).seq}));
@@ -300,6 +391,36 @@ TEST_F(file_rules_test, exports_each_file_of_the_uploader_once) {
     at = page.cursor();
   }
   EXPECT_EQ(keys, (std::vector{picture_of("ben", 0), picture_of("ben", 1)}));
+}
+
+// Release 0.6.0 applies the same entries, and must get the same state.
+TEST(file_level_test, keeps_the_rules_of_level_5_until_the_recount) {
+  using namespace command::append_flags;
+  erasure_world old;
+  old.node.run(old.node.make.level(fifth_feature_level));
+  const channel_key to{2, "b"};
+  const auto chat = picture_in(to);
+  const keyed::hold_id logo{chat.key, keyed::file_holder::of_profile(to)};
+  const auto list = chat.key + ' ';
+  auto x = message_with_files(to, "bot", list);
+  x.flags |= imported | no_duplicate_check;
+  x.imported_seq = 1;
+  old.run(command::hold_put{chat});
+  const auto version = old.node.make.head().index;
+  old.run(x);
+  old.run(command::holds_sweep{{{chat, version}}});
+  x.flags = file_keys | no_duplicate_check;
+  old.run(x);
+  old.run(command::hold_put{logo});
+  old.run(command::profile_put{to, {}, {.logo = chat.key}});
+  EXPECT_EQ(old.run(command::holds_revoke{{logo}, true}).changed, 0U);
+  EXPECT_EQ(old.run(command::uses_recount{}).error, errc::corrupt);
+  old.node.state_checkpoint();
+  EXPECT_EQ(old.count("file_use WHERE holder_kind = 0"), 0);
+  EXPECT_EQ(old.count("file_hold WHERE phase = 2"), 1);
+  old.node.run(old.node.make.level(sixth_feature_level));
+  const command::control_drop end{std::string{command::recount_request_name}};
+  EXPECT_EQ(old.run(end).changed, 1U);
 }
 
 TEST(file_level_test, takes_no_holds_or_key_lists_before_level_5) {

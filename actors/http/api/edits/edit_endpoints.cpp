@@ -85,9 +85,10 @@ waiting<result<proposal_list, api_error>> prepare_edit(http_call& call,
   const auto keys = file_keys_of_edit(call, request.payload);
   if (!keys)
     co_return keys.error();
-  auto edit = edit_of(request.channel, found->front(),
-                      {request.payload, request.expected_version,
-                       request.request_id, mentions, *keys});
+  auto edit
+    = edit_of(request.channel, found->front(),
+              {request.payload, request.expected_version, request.request_id,
+               mentions, *keys, call.caller.is_manager()});
   proposal_list res;
   const auto fits = static_cast<bool>(edit);
   if (fits)

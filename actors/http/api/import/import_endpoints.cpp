@@ -53,10 +53,11 @@ import_messages(http_call& call, std::vector<imported_history> all) {
     if (!fits)
       co_return fits.error();
   }
+  const auto has_holds = call.options.node.has_level(fifth_feature_level);
   proposal_list fresh;
   for (const auto& one : all)
     for (const auto& x : one.messages)
-      fresh.add(one.channel, x.command_for(one.channel), x.time);
+      fresh.add(one.channel, x.command_for(one.channel, has_holds), x.time);
   call.adds_only_messages();
   auto done = co_await call.propose_all(std::move(fresh));
   if (done)

@@ -1,6 +1,7 @@
 #include "actors/http/api/import/import_requests.hpp"
 
 #include "actors/http/api/request_fields.hpp"
+#include "messages/files/payload_keys.hpp"
 #include "messages/limits.hpp"
 #include "messages/log/state/imported.hpp"
 
@@ -51,6 +52,10 @@ imported_message read_imported_message(json_fields& x) {
   out.client_msg_no = x.text("client_msg_no", imported_text_bytes_max);
   out.topic = x.text("topic", imported_text_bytes_max);
   out.payload = x.bytes("payload", imported_message_bytes_max);
+  auto keys = managed_key_list_of(out.payload);
+  x.refuse_if(!keys, "a payload can name at most 100 files");
+  if (keys)
+    out.file_keys = *std::move(keys);
   x.refuse_if(to.imported_seq == 0, "message_seq must not be 0");
   x.refuse_if(out.time == 0, "timestamp must not be 0");
   return out;
@@ -75,7 +80,7 @@ imported_history read_imported_history(json_fields& x) {
     auto seq = added.numbers.imported_seq;
     x.refuse_if(out.channel.id.size() + added.from_uid.size()
                     + added.client_msg_no.size() + added.topic.size()
-                    + added.payload.size()
+                    + added.payload.size() + added.file_keys.size()
                   > imported_message_bytes_max,
                 "the payload and the names of a message are too long");
     if (before != 0 && seq != before + 1)
@@ -88,7 +93,8 @@ imported_history read_imported_history(json_fields& x) {
 } // namespace
 
 command::append_message
-imported_message::command_for(const channel_key& channel) const {
+imported_message::command_for(const channel_key& channel,
+                              bool with_file_keys) const {
   auto out = numbers;
   out.channel_type = channel.type;
   out.channel_id = channel.id;
@@ -96,6 +102,10 @@ imported_message::command_for(const channel_key& channel) const {
   out.client_msg_no = client_msg_no;
   out.topic = topic;
   out.payload = payload;
+  if (with_file_keys && !file_keys.empty()) {
+    out.flags |= command::append_flags::file_keys;
+    out.file_keys = file_keys;
+  }
   return out;
 }
 

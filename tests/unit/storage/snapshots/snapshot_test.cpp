@@ -118,7 +118,8 @@ protected:
     for (const std::uint64_t n : {0, 1})
       source.run(source.make(
         command::hold_put{test::picture_in(group, n), 5, {}, true, true}));
-    const auto list = test::picture_of("ann") + ' ';
+    const auto list
+      = key_list_of({test::picture_of("ann"), test::picture_of("ann", 9)});
     source.run(source.make(test::message_with_files(group, "ann", list)));
   }
 
