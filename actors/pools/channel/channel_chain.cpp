@@ -23,6 +23,10 @@ step reject_batch(distribution& x, ruling why) {
   return step::stop(why.error);
 }
 
+bool has_lost_conversations(const channel_follower& of) {
+  return (of.lists.flags() & command::channel_flags::lost_conversations) != 0;
+}
+
 /// In a read-only group, only the members with a role may write.
 step check_role(distribution& x, channel_follower& of, std::uint32_t flags) {
   if ((flags & command::channel_flags::read_only) == 0)
@@ -140,14 +144,15 @@ step channel_state::check_permission(distribution& x) {
 
 /// The first message of two people and of a customer does, and every command,
 /// since who is off line finds there what it missed. Elsewhere lists make them:
-/// those of subscribers, or with allow lists between persons those.
+/// those of subscribers, or with allow lists between persons those. A closed
+/// service checks each chat again, because its lists need not have made both.
 bool channel_state::makes_conversations() const {
   using namespace channel_type;
   if (!follower_.owns_lists())
     return follower_.key().type != data && follower_.key().type != live;
-  auto lost
-    = follower_.lists.flags() & command::channel_flags::lost_conversations;
-  return (follower_.last_seq() == 0 || lost != 0
+  if (follower_.key().type == person && services_->config->client_api.closed_on)
+    return true;
+  return (follower_.last_seq() == 0 || has_lost_conversations(follower_)
           || (opener_ && opener_->refused()))
          && (follower_.key().type == customer_service
              || (follower_.key().type == person
@@ -171,9 +176,12 @@ step channel_state::open_conversations(distribution& x) {
   if (auto known = self.follower_.need_last_seq(x.from->arrived_ns());
       known.what != step::kind::next)
     return known;
-  // Most conversations of a command channel may stem from another node.
-  auto only_unopened
-    = self.services_->slots->barrier && !self.follower_.owns_lists();
+  // Most conversations of a command channel may stem from another node. Nearly
+  // all chats of a closed service have theirs.
+  auto only_unopened = self.follower_.owns_lists()
+                         ? self.services_->config->client_api.closed_on
+                             && !has_lost_conversations(self.follower_)
+                         : static_cast<bool>(self.services_->slots->barrier);
   if (!opener)
     opener = std::make_unique<conversation_opener>(
       self.follower_.key(), self.services_->groups(),

@@ -478,6 +478,18 @@ TEST_F(channel_types_test, two_people_begin_when_both_can_find_it) {
   EXPECT_EQ(conversations(), (std::multiset<std::string>{"a", "b"}));
 }
 
+TEST_F(channel_types_test, a_closed_service_makes_each_missing_conversation) {
+  test::edit(shared->config)->auth.whitelist_off_of_person = false;
+  test::edit(shared->config)->client_api.closed_on = true;
+  channel_key ab{channel_type::person, person_channel_id("a", "b")};
+  script->channels[ab].last_seq = 7;
+  script->persons[{"b", "a"}].allowed = true;
+  script->opened.insert("a");
+  EXPECT_EQ(verdict("a", ab), errc::none);
+  EXPECT_EQ(verdict("a", ab), errc::none);
+  EXPECT_EQ(conversations(), std::multiset<std::string>{"b"});
+}
+
 TEST_F(channel_types_test, no_message_makes_a_conversation_that_a_list_makes) {
   channel_key to_system{channel_type::person,
                         person_channel_id("a", "____system")};
