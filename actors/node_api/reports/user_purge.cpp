@@ -1,5 +1,6 @@
 #include "actors/node_api/reports/user_purge.hpp"
 
+#include "actors/node_api/files/hold_writes.hpp"
 #include "actors/node_api/reads.hpp"
 #include "actors/node_api/reports/message_removal.hpp"
 #include "actors/node_api/social_reads.hpp"
@@ -28,6 +29,10 @@ constexpr std::size_t skipped_per_chat_max = 10'000;
 
 /// The conversations or messages of one read.
 constexpr std::uint32_t purge_page_rows = 100;
+
+std::uint64_t purged_since(const report& x) {
+  return x.opened - std::min(x.opened, purged_age_ms);
+}
 
 /// Returns the reported chat, the chats that the user has left, and the user's
 /// conversations, each once. No index lists the messages of a sender.
@@ -69,7 +74,7 @@ public:
                message_removal& to)
       : call_(call),
         uid_(x.target.id),
-        since_(x.opened - std::min(x.opened, purged_age_ms)),
+        since_(purged_since(x)),
         budget_(budget),
         to_(to) {
     // nop
@@ -144,6 +149,37 @@ waiting<result<void>> add_profile_picture(node_call& call, channel_key user,
   co_return result<void>{};
 }
 
+/// True if the user has given this file to its holder at `since` or later. The
+/// holds of reports and those from the forwards of others stay.
+bool is_own_recent_hold(const file_hold& x, const std::string& user_hash,
+                        std::uint64_t since) {
+  using enum keyed::holder_kind;
+  if (x.created < since || x.revoked != keyed::revocation::none)
+    return false;
+  return x.id.holder.kind == channel_profile
+           ? was_uploaded_to(x.id.key, x.id.holder.id)
+           : x.id.holder.kind == chat && x.added_by == user_hash;
+}
+
+/// An upload needs no message, and without `tracked` it would stay for ever.
+waiting<result<void>> revoke_uploads(node_call& call, metrics& stats,
+                                     const report& x) {
+  const auto user_hash = user_hash_of(x.target.id);
+  for (hold_pages pages{files_prefix_of(x.target.id)}; !pages.ended();) {
+    auto page = co_await pages.next(call);
+    if (!page)
+      co_return page.error();
+    std::erase_if(*page, [&](const file_hold& one) {
+      return !is_own_recent_hold(one, user_hash, purged_since(x));
+    });
+    const auto changed = co_await revoke_holds(call, *std::move(page));
+    if (!changed)
+      co_return changed.error();
+    stats.add(counter::file_holds_revoked, *changed);
+  }
+  co_return result<void>{};
+}
+
 waiting<result<void>> clear_name_and_picture(node_call& call,
                                              channel_key user) {
   const auto owner = data_owner::channel(user);
@@ -177,6 +213,8 @@ waiting<result<purged_user>> purge_user(node_call& call, metrics& stats,
   if (!deleted)
     co_return deleted.error();
   stats.add(counter::messages_purged, *deleted);
+  if (done = co_await revoke_uploads(call, stats, x); !done)
+    co_return done.error();
   if (done = co_await clear_name_and_picture(call, x.target); !done)
     co_return done.error();
   // If a whole budget has found nothing, another call would read the same.
