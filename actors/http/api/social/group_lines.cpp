@@ -3,8 +3,11 @@
 #include "actors/http/api/json/json_text.hpp"
 #include "messages/users/group_line_type.hpp"
 
+#include <nlohmann/json.hpp>
+
 #include <algorithm>
 #include <iterator>
+#include <ranges>
 #include <utility>
 
 namespace jindou::actors::http {
@@ -72,6 +75,22 @@ struct member_preview {
   }
 };
 
+/// True if the line with this payload may have removed one of `uids`.
+bool may_remove_any(std::string_view payload,
+                    const std::vector<std::string>& uids) {
+  const auto x = nlohmann::json::parse(payload, nullptr, false);
+  const auto action = x.find("action");
+  const auto named = x.find("uids");
+  if (action == x.end() || *action != line_actions::removed.name
+      || named == x.end())
+    return false;
+  return named->size() >= line_uids_max
+         || std::ranges::any_of(uids, [&named](const std::string& uid) {
+              return std::find(named->begin(), named->end(), uid)
+                     != named->end();
+            });
+}
+
 } // namespace
 
 std::vector<group_line> member_lines(const std::set<std::string>& before,
@@ -102,6 +121,19 @@ std::string payload_of(const group_line& x) {
     .number("count", x.uids.size())
     .text("content", x.action.content)
     .end();
+}
+
+bool repeats_line(const group_line& x,
+                  std::span<const std::string_view> recent) {
+  const auto same = payload_of(x);
+  const auto adds = x.action.name == line_actions::added.name;
+  for (const auto payload : std::views::reverse(recent)) {
+    if (payload == same)
+      return true;
+    if (adds && may_remove_any(payload, x.uids))
+      return false;
+  }
+  return false;
 }
 
 } // namespace jindou::actors::http

@@ -3,6 +3,7 @@
 #include "messages/log/commands/command.hpp"
 
 #include <cstddef>
+#include <cstdint>
 #include <set>
 #include <span>
 #include <string>
@@ -47,5 +48,15 @@ std::vector<group_line> member_lines(const std::set<std::string>& before,
 /// Returns the JSON of a line. It has no names, because they can change or be
 /// erased, and each client knows them.
 std::string payload_of(const group_line& x);
+
+/// A user's line is left out if it repeats one of this period. Units: ms.
+constexpr std::uint64_t line_repeat_ms = 3'600'000;
+
+/// True if one of `recent` has already said what `x` says. A line
+/// that adds members is new after one that has removed them. So the last line
+/// about a user never says that a member has left.
+/// Shape: `recent` has the payloads of the group's last lines, oldest first.
+bool repeats_line(const group_line& x,
+                  std::span<const std::string_view> recent);
 
 } // namespace jindou::actors::http

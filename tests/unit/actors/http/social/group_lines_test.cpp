@@ -74,6 +74,27 @@ TEST_F(group_lines_test, an_empty_or_large_group_gets_no_line) {
   EXPECT_EQ(lines_for({command::group_add{group, "ann", {"cem", "dan"}}}), "");
 }
 
+TEST_F(group_lines_test, repeats_write_no_line_but_hide_no_return) {
+  std::vector<std::string> written;
+  const auto writes = [&written](const group_line& x) {
+    const std::vector<std::string_view> recent{written.begin(), written.end()};
+    if (repeats_line(x, recent))
+      return '-';
+    written.push_back(payload_of(x));
+    return '+';
+  };
+  const group_line join{line_actions::added, "rex", {"rex"}};
+  const group_line leave{line_actions::removed, "rex", {"rex"}};
+  const group_line other_leave{line_actions::removed, "max", {"max"}};
+  const group_line removal{line_actions::removed, "ann", {"rex"}};
+  const group_line rename{line_actions::renamed, "rex"};
+  std::string res;
+  for (const auto& x : {join, leave, join, leave, other_leave, join, removal,
+                        join, rename, rename})
+    res += writes(x);
+  EXPECT_EQ(res, "+++-+-+++-");
+}
+
 TEST_F(group_lines_test, the_payload_names_ten_users_and_counts_all) {
   group_line x{line_actions::added, "a\"b", std::vector<std::string>(12, "u")};
   EXPECT_EQ(payload_of(x),
