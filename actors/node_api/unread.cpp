@@ -38,6 +38,7 @@ reading reading_of(const conversation_view& of, const history& found) {
       ++passed;
     }
   res.unread = end > passed ? end - passed : 1;
+  res.unread -= std::min(res.unread, found.quiet_lines);
   return res;
 }
 

@@ -59,6 +59,8 @@ struct history {
   /// So many have expired behind all of `own_above`, `own_seq` and `hidden_to`,
   /// up to the newest seq of the page. Only with `own_of`.
   message_seq expired_unread = 0;
+  /// So many of the other messages there are system lines, which count as read.
+  message_seq quiet_lines = 0;
   /// The channel's last reaction number, and its last message that can mention
   /// anybody. While they are 0, no reactions or mentions need to be read.
   std::uint32_t last_reaction = 0;

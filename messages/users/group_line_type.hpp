@@ -1,5 +1,8 @@
 #pragma once
 
+#include "messages/basics/ids.hpp"
+#include "messages/log/commands/command_parts.hpp"
+
 #include <cstdint>
 
 namespace jindou {
@@ -7,5 +10,18 @@ namespace jindou {
 /// The payload type of the messages in which the system account tells a user
 /// group who has joined, left or renamed it.
 constexpr std::uint16_t group_line_type = 1'100;
+
+/// True for a line as the node writes it.
+inline bool is_own_group_line(const command::append_message& x) {
+  return x.from_uid == well_known::system_uid
+         && x.payload.starts_with(R"({"type":1100,)");
+}
+
+/// True for a line that makes no chat unread. Replicas decide by this function,
+/// so it must never change.
+inline bool is_quiet_group_line(const command::append_message& x) {
+  return (x.flags & command::append_flags::red_dot) == 0 && x.expire == 0
+         && is_own_group_line(x);
+}
 
 } // namespace jindou

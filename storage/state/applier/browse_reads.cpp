@@ -51,9 +51,11 @@ result<void> add_unread(state& in, channel& of, const std::string& uid,
   auto own = in.channels().last_of(of, uid);
   if (!own)
     return own.error();
-  const auto unread = count_after(
-    in, of,
-    std::max({to.view.read_to, to.view.deleted_at, own->exact ? own->seq : 0}));
+  const auto read_to
+    = std::max({to.view.read_to, to.view.deleted_at, own->exact ? own->seq : 0,
+                before_visible(of)});
+  const auto unread = readable_seqs{in, of, nullptr}.count_unread(
+    std::min(read_to, of.head.last_seq), of.head.last_seq);
   if (!unread)
     return unread.error();
   to.last_seq = of.head.last_seq;

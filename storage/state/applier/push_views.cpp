@@ -5,8 +5,10 @@
 #include "messages/tables/reaction_tables.hpp"
 #include "messages/tables/social_tables.hpp"
 #include "messages/users/erasure_job.hpp"
+#include "storage/state/formats/line_runs.hpp"
 #include "storage/state/formats/rows.hpp"
 #include "storage/state/reads/mark_reads.hpp"
+#include "storage/state/reads/readable_seqs.hpp"
 #include "storage/state/reads/state_views.hpp"
 #include "storage/state/reads/table_reads.hpp"
 
@@ -193,6 +195,19 @@ result<message_seq> nothing_unread_to(state& of, channel& in,
   return joined ? std::max(*answered, *joined) : joined;
 }
 
+/// Shape: `newest` is readable.
+result<bool> has_unread(state& of, channel& in, message_seq read_to,
+                        message_seq newest) {
+  if (newest <= read_to)
+    return false;
+  const auto last = line_runs{of, in.row}.skip_back(newest);
+  if (!last || *last == newest)
+    return last ? result<bool>{true} : last.error();
+  const auto count = readable_seqs{of, in, nullptr}.count_unread(
+    std::max<message_seq>(read_to, in.row.hidden_to), newest);
+  return count ? result<bool>{*count > 0} : count.error();
+}
+
 /// Returns nothing for a chat that the user's list does not show. `counts` does
 /// not consider the user's settings yet.
 result<std::optional<badge_chat>> listed_chat_of(state& of,
@@ -221,7 +236,11 @@ result<std::optional<badge_chat>> listed_chat_of(state& of,
   const auto seen = nothing_unread_to(of, **found, uid, rules);
   if (!seen)
     return seen.error();
-  return res = {end->last_id, end->newest() > *seen};
+  const auto unread = has_unread(
+    of, **found, std::max({*seen, x.read_to, x.deleted_at}), end->newest());
+  if (!unread)
+    return unread.error();
+  return res = {end->last_id, *unread};
 }
 
 /// A Raft group that cannot be read costs only its chats.

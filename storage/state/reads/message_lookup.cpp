@@ -208,7 +208,7 @@ result<message_seq> view_of(const fetch_read_to& what, state& of,
     return found.error();
   if (*found == nullptr)
     return message_seq{0};
-  return readable_seqs{of, **found, lifetimes}.before_newest(
+  return readable_seqs{of, **found, lifetimes}.before_unread(
     std::min(what.last, (*found)->head.last_seq), what.unread);
 }
 

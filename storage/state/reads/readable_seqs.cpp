@@ -1,6 +1,7 @@
 #include "storage/state/reads/readable_seqs.hpp"
 
 #include "messages/limits.hpp"
+#include "storage/state/formats/line_runs.hpp"
 
 #include <algorithm>
 
@@ -88,6 +89,32 @@ result<message_seq> readable_seqs::before_newest(message_seq last,
     return part.error();
   auto seq = expired_.last_kept(part->rest, n - part->count);
   return seq ? newest(of_.row.hidden_to, *seq) : seq;
+}
+
+result<message_seq> readable_seqs::count_unread(message_seq after,
+                                                message_seq last) {
+  const auto all = count(after, last);
+  const auto lines = all ? line_runs{in_, of_.row}.count(after, last) : all;
+  return lines ? *all - std::min(*all, *lines) : lines;
+}
+
+result<message_seq> readable_seqs::before_unread(message_seq last,
+                                                 message_seq n) {
+  // Each round goes back by as many messages as the last one has met lines.
+  constexpr int rounds_max = 16;
+  line_runs lines{in_, of_.row};
+  auto res = before_newest(last, n);
+  for (int i = 0; res && *res > of_.row.hidden_to && i < rounds_max; ++i) {
+    const auto missing = lines.count(*res, last);
+    if (!missing || *missing == 0)
+      return missing ? res : missing;
+    const auto next = lines.skip_back(*res);
+    if (!next)
+      return next;
+    last = *next;
+    res = before_newest(last, *missing);
+  }
+  return res;
 }
 
 } // namespace jindou::storage

@@ -36,11 +36,18 @@ public:
   /// Shape: `hidden_to <= after <= last`.
   result<message_seq> count(message_seq after, message_seq last);
 
-  /// Returns the newest message up to `last` that has not expired, after
-  /// skipping `n` of them, or 0. It is as exact as `count`.
-  result<message_seq> before_newest(message_seq last, message_seq n);
+  /// Like `count`, without the system lines that count as read.
+  result<message_seq> count_unread(message_seq after, message_seq last);
+
+  /// Returns the read position that leaves `n` messages up to `last` unread,
+  /// or 0. It is as exact as `count_unread`.
+  result<message_seq> before_unread(message_seq last, message_seq n);
 
 private:
+  /// Returns the newest message up to `last` that has not expired, after
+  /// skipping `n` of them, or 0.
+  result<message_seq> before_newest(message_seq last, message_seq n);
+
   struct counted {
     message_seq count = 0;
     /// The messages up to this sequence number have not been counted.

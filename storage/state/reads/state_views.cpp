@@ -2,6 +2,7 @@
 
 #include "messages/users/revocation.hpp"
 #include "storage/state/formats/expired_seqs.hpp"
+#include "storage/state/formats/line_runs.hpp"
 #include "storage/state/reads/reaction_reads.hpp"
 #include "storage/state/reads/readable_seqs.hpp"
 #include "storage/state/reads/revision_reads.hpp"
@@ -52,7 +53,7 @@ seqs_in(const history_range& x, const channel& in, readable_seqs& readable) {
 }
 
 /// Adds the values needed for the unread count of the user `own_of`: the user's
-/// own last message and the number of unread messages that have expired.
+/// own last message, and how many later ones have expired or are system lines.
 result<void> add_reading(state& of, channel& in, readable_seqs& readable,
                          read_rows& to) {
   const auto& range = to.request->range;
@@ -69,6 +70,10 @@ result<void> add_reading(state& of, channel& in, readable_seqs& readable,
   if (!unread)
     return unread.error();
   page.expired_unread = to.seqs.back() - read_to - *unread;
+  const auto lines = line_runs{of, in.row}.count(read_to, to.seqs.back());
+  if (!lines)
+    return lines.error();
+  page.quiet_lines = *lines;
   return {};
 }
 

@@ -2,6 +2,7 @@
 #include "messages/basics/mutant.hpp"
 #include "messages/wire/frame.hpp"
 #include "storage/state/formats/expired_seqs.hpp"
+#include "storage/state/formats/line_runs.hpp"
 #include "storage/state/formats/stream_holders.hpp"
 #include "storage/state/rules/apply_reactions.hpp"
 #include "storage/state/rules/apply_retention.hpp"
@@ -50,12 +51,14 @@ bool was_sent_alike(const command::append_message& x,
   return x.payload == y.payload;
 }
 
-/// Stores the mentions and the files of the channel's last message, and begins
-/// its streams.
+/// Stores the mentions and the files of the channel's last message, notes a
+/// system line, and begins the message's streams.
 result<void> add_rows_of_message(state& in, const record::head& head,
                                  channel& to,
                                  const command::append_message& x) {
   const auto seq = to.head.last_seq;
+  if (auto done = line_runs{in, to.row}.add(seq, x); !done)
+    return done;
   if (!x.mentions.empty())
     if (auto done = add_mentions(in, to, seq, x); !done)
       return done;

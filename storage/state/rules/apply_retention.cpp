@@ -2,6 +2,7 @@
 
 #include "messages/raft/feature_level.hpp"
 #include "storage/state/formats/expired_seqs.hpp"
+#include "storage/state/formats/line_runs.hpp"
 #include "storage/state/formats/stream_holders.hpp"
 #include "storage/state/formats/stream_origins.hpp"
 #include "storage/state/reads/revision_reads.hpp"
@@ -64,6 +65,8 @@ result<void> remove_messages(state& in, channel& of, message_seq to) {
   if (auto gone
       = drop_reactions_and_mentions(in, of.row.key, of.row.removed_to + 1, to);
       !gone)
+    return gone;
+  if (auto gone = line_runs{in, of.row}.drop_to(to); !gone)
     return gone;
   auto done = drop_revisions(in, of.row.chan_no, of.row.removed_to + 1, to);
   return done ? in.removal().drop_messages(of, to) : done;

@@ -5,6 +5,7 @@
 #include "actors/http/api/conversations/conversation_rows.hpp"
 #include "actors/http/api/conversations/misnamed_chats.hpp"
 #include "actors/http/api/conversations/newest_conversations.hpp"
+#include "actors/http/api/conversations/unread_filter.hpp"
 #include "actors/http/api/conversations/unread_total.hpp"
 #include "actors/http/api/request_fields.hpp"
 #include "actors/http/api/routes.hpp"
@@ -61,38 +62,6 @@ private:
   bool more_ = true;
 };
 
-/// Asks for the newest message, and for an answer to it that has expired.
-history_range last_word_range(const std::string& uid,
-                              const listed_conversation& x) {
-  history_range out{x.of.channel, x.end.newest(), x.end.newest(), 1};
-  if (x.end.expired != 0) {
-    out.own_of = uid;
-    out.own_above = x.end.newest();
-  }
-  return out;
-}
-
-/// Drops conversations in which the user had the last word.
-waiting<errc> drop_answered(http_call& call, const std::string& uid,
-                            std::vector<listed_conversation>& all) {
-  std::vector<history_range> ranges;
-  for (const auto& x : all)
-    ranges.push_back(last_word_range(uid, x));
-  auto found = co_await read_applied_all(call, ranges);
-  std::vector<listed_conversation> open;
-  for (std::size_t i = 0; i < all.size(); ++i) {
-    if (!found[i] && !is_down(found[i].error()))
-      co_return found[i].error();
-    // Whose word a damaged one was, nobody knows.
-    if (found[i] && found[i]->own_seq <= all[i].end.newest()
-        && (found[i]->messages.empty()
-            || found[i]->messages.back().body.from_uid != uid))
-      open.push_back(std::move(all[i]));
-  }
-  all = std::move(open);
-  co_return errc::none;
-}
-
 /// Offers the conversations of one page. Only for those that the client has up
 /// to their newest message, it asks whether that message was edited.
 waiting<errc> offer_page(http_call& call, const conversation_sync_request& by,
@@ -135,7 +104,7 @@ waiting<errc> check_candidates(http_call& call,
     if (!kept)
       co_return kept.error();
     if (by.only_unread)
-      if (auto e = co_await drop_answered(call, by.uid, some); e != errc::none)
+      if (auto e = co_await keep_unread(call, by.uid, some); e != errc::none)
         co_return e;
     list.accept(std::move(some));
   }

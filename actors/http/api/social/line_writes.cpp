@@ -5,6 +5,7 @@
 #include "actors/node_api/reads.hpp"
 #include "actors/node_api/social_reads.hpp"
 #include "actors/node_api/writes.hpp"
+#include "messages/users/group_line_type.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -14,6 +15,9 @@ namespace jindou::actors::http {
 namespace {
 
 using group_lines = std::vector<group_line>;
+
+/// A line that lies further back no longer crowds the conversation.
+constexpr std::uint32_t messages_checked_for_repeats = 100;
 
 bool may_have_lines(const http_call& call, const channel_key& of) {
   return call.options.config->client_api.group_lines_on
@@ -65,6 +69,24 @@ waiting<result<group_lines>> plan_name_line(http_call& call,
   co_return res;
 }
 
+/// If the history cannot be read, a line too many is better than none.
+waiting<void> drop_repeats(http_call& call, channel_key group,
+                           group_lines& lines) {
+  if (lines.front().operator_uid.empty()) // The back end is trusted.
+    co_return;
+  history_range range{.channel = std::move(group),
+                      .limit = messages_checked_for_repeats};
+  const auto found = co_await read_what_fits(call, range, read_applied);
+  if (!found)
+    co_return;
+  const auto now = static_cast<std::uint64_t>(call.options.port->cluster_ms());
+  std::vector<std::string_view> recent;
+  for (const auto& x : found->messages)
+    if (is_own_group_line(x.body) && x.time + line_repeat_ms > now)
+      recent.push_back(x.body.payload);
+  std::erase_if(lines, [&](const auto& x) { return repeats_line(x, recent); });
+}
+
 /// Of two equal calls at the same time, both plan a line. Only one of them
 /// changes something, which `done` shows.
 waiting<result<void>> write_lines(http_call& call, channel_key group,
@@ -74,8 +96,11 @@ waiting<result<void>> write_lines(http_call& call, channel_key group,
   const auto has_changed = [](const auto& x) { return x.changed != 0; };
   if (lines.empty() || !outcome || std::ranges::none_of(*done, has_changed))
     co_return outcome;
+  call.renew_deadline();
+  co_await drop_repeats(call, group, lines);
   send_request request;
-  request.flags.red_dot = true;
+  // Below this level the node counts a line as unread, and so must clients.
+  request.flags.red_dot = !call.options.node.has_level(sixth_feature_level);
   request.from_uid = well_known::system_uid;
   request.channel_id = std::move(group.id);
   request.channel_type = group.type;

@@ -1,0 +1,71 @@
+#include "actors/http/api/conversations/unread_filter.hpp"
+
+#include "actors/node_api/reads.hpp"
+#include "messages/users/group_line_type.hpp"
+
+#include <algorithm>
+#include <iterator>
+#include <utility>
+
+namespace jindou::actors::http {
+
+namespace {
+
+/// Asks for the newest message, and for an answer to it that has expired.
+history_range last_word_range(const std::string& uid,
+                              const listed_conversation& x) {
+  history_range out{x.of.channel, x.end.newest(), x.end.newest(), 1};
+  if (x.end.expired != 0) {
+    out.own_of = uid;
+    out.own_above = x.end.newest();
+  }
+  return out;
+}
+
+/// Drops those of `all` in which only system lines are new.
+waiting<errc> drop_lines_alone(node_call& call, const std::string& uid,
+                               std::vector<listed_conversation>& all) {
+  std::vector<history_range> ranges;
+  for (const auto& x : all)
+    ranges.push_back(deciding_range(uid, x.of, x.end.last_seq, 1));
+  const auto found = co_await read_applied_all(call, ranges);
+  std::vector<listed_conversation> unread;
+  for (std::size_t i = 0; i < all.size(); ++i) {
+    if (!found[i] && !is_down(found[i].error()))
+      co_return found[i].error();
+    if (found[i] && reading_of(all[i].of, *found[i]).unread != 0)
+      unread.push_back(std::move(all[i]));
+  }
+  all = std::move(unread);
+  co_return errc::none;
+}
+
+} // namespace
+
+waiting<errc> keep_unread(node_call& call, const std::string& uid,
+                          std::vector<listed_conversation>& all) {
+  std::vector<history_range> ranges;
+  for (const auto& x : all)
+    ranges.push_back(last_word_range(uid, x));
+  auto found = co_await read_applied_all(call, ranges);
+  std::vector<listed_conversation> open;
+  std::vector<listed_conversation> with_line;
+  for (std::size_t i = 0; i < all.size(); ++i) {
+    if (!found[i] && !is_down(found[i].error()))
+      co_return found[i].error();
+    if (!found[i] || found[i]->own_seq > all[i].end.newest())
+      continue;
+    // Whose word a damaged one was, nobody knows.
+    const auto& last = found[i]->messages;
+    if (!last.empty() && is_quiet_group_line(last.back().body))
+      with_line.push_back(std::move(all[i]));
+    else if (last.empty() || last.back().body.from_uid != uid)
+      open.push_back(std::move(all[i]));
+  }
+  const auto e = co_await drop_lines_alone(call, uid, with_line);
+  std::ranges::move(with_line, std::back_inserter(open));
+  all = std::move(open);
+  co_return e;
+}
+
+} // namespace jindou::actors::http

@@ -1,0 +1,16 @@
+#pragma once
+
+#include "actors/http/api/conversations/newest_conversations.hpp"
+#include "actors/node_api/node_call.hpp"
+
+#include <string>
+#include <vector>
+
+namespace jindou::actors::http {
+
+/// Drops the conversations in which the user wrote last, and those in which
+/// only system lines are new. The order of the others can change.
+waiting<errc> keep_unread(node_call& call, const std::string& uid,
+                          std::vector<listed_conversation>& all);
+
+} // namespace jindou::actors::http

@@ -1,0 +1,85 @@
+#include "storage/state/formats/line_runs.hpp"
+
+#include "messages/tables/line_run_row.hpp"
+#include "messages/users/group_line_type.hpp"
+#include "storage/state/formats/expired_seqs.hpp"
+
+#include <algorithm>
+#include <vector>
+
+namespace jindou::storage {
+
+namespace {
+
+using keyed::line_run_row;
+
+/// The applier reads so many rows in well under a millisecond.
+constexpr std::size_t counted_runs_max = 256;
+
+} // namespace
+
+bool line_runs::can_exist() const {
+  return of_.key.type == channel_type::group
+         && in_.mark().feature_level >= sixth_feature_level;
+}
+
+result<void> line_runs::add(message_seq seq, const command::append_message& x) {
+  if (!can_exist() || !is_quiet_group_line(x))
+    return {};
+  const auto before = in_.rows().find<line_run_row>(of_.key, seq - 1);
+  if (!before)
+    return before.error();
+  if (*before)
+    in_.rows().drop<line_run_row>(of_.key, seq - 1);
+  in_.rows().put(line_run_row{of_.key, seq, *before ? (*before)->first : seq});
+  return {};
+}
+
+result<message_seq> line_runs::count(message_seq after, message_seq last) {
+  message_seq res = 0;
+  if (!can_exist() || after >= last)
+    return res;
+  const auto runs = in_.rows().list(
+    rows_with<line_run_row>(of_.key).after(after), counted_runs_max);
+  if (!runs)
+    return runs.error();
+  expired_seqs expired{in_.rows(), of_};
+  for (const auto& x : *runs) {
+    if (x.first > last)
+      break;
+    const auto to = expired.kept_to(std::min(x.last, last));
+    const auto from = to ? expired.kept_to(std::max(x.first - 1, after)) : to;
+    if (!from)
+      return from;
+    res += *to - std::min(*from, *to);
+  }
+  return res;
+}
+
+result<message_seq> line_runs::skip_back(message_seq seq) {
+  if (!can_exist())
+    return seq;
+  const auto next
+    = in_.rows().list(rows_with<line_run_row>(of_.key).from(seq), 1);
+  if (!next)
+    return next.error();
+  return next->empty() ? seq : std::min(seq, next->front().first - 1);
+}
+
+result<void> line_runs::drop_to(message_seq to) {
+  if (!can_exist())
+    return {};
+  std::vector<message_seq> ends;
+  const auto done = in_.rows().scan(
+    rows_with<line_run_row>(of_.key), [&ends, to](row_values& values) {
+      const auto last = keyed::take_row<line_run_row>(values).last;
+      if (last <= to)
+        ends.push_back(last);
+      return last <= to;
+    });
+  for (const auto last : ends)
+    in_.rows().drop<line_run_row>(of_.key, last);
+  return done;
+}
+
+} // namespace jindou::storage
