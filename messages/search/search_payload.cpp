@@ -209,6 +209,15 @@ std::optional<payload_fields> read_fields(std::string_view json,
   return std::move(fields.found);
 }
 
+bool is_json_structure(std::string_view text) {
+  const auto first = text.find_first_not_of(json_blanks);
+  if (first == std::string_view::npos
+      || (text[first] != '{' && text[first] != '['))
+    return false;
+  field_collector unused{{}};
+  return read_object(R"({"":)" + std::string{text} + '}', unused);
+}
+
 std::string with_members(std::string_view json, const text_members& members,
                          std::span<const std::string> html) {
   member_filter rest{members, html};

@@ -39,6 +39,10 @@ struct payload_fields {
 std::optional<payload_fields>
 read_fields(std::string_view json, std::span<const std::string> keys = {});
 
+/// True if `text` is a JSON object or array. An app can put its own data into
+/// `content` that way, and no preview may show it.
+bool is_json_structure(std::string_view text);
+
 /// Returns the JSON object `json`, in which `members` replace or add members.
 /// Anything else than an object counts as an empty object. Of the other
 /// members, those that `html` names get all their strings escaped as HTML.
