@@ -83,7 +83,8 @@ std::string_view rejection_text(errc why) {
     return "Clients may not send to a command channel, or to a type that "
            "moderation.channel-types lacks.";
   case errc::payload_too_large:
-    return "The payload is larger than moderation.payload-bytes-max.";
+    return "The payload is larger than moderation.payload-bytes-max, or names "
+           "more than 100 files.";
   case errc::reserved_type:
     return "Only the back end may send this payload type "
            "(moderation.reserved-types).";

@@ -76,7 +76,7 @@ errc encode_message(const channel_services& services,
   const auto keys = item.flags.no_persist ? result<std::string>{std::string{}}
                                           : managed_key_list_of(x.payload);
   if (!keys)
-    return keys.error();
+    return errc::payload_too_large; // Clients repeat a message after too_large.
   if (!keys->empty()) {
     // Without its list, the message would lose its files. Another node can have
     // learned of the level earlier.

@@ -139,8 +139,8 @@ export const causes: Record<string, [name: Phrase, advice: Phrase]> = {
   payload_too_large: [
     ['Payload is too large', '消息内容过大'],
     [
-      'The payload exceeds moderation.payload-bytes-max.',
-      '消息内容超过了 moderation.payload-bytes-max。',
+      'The payload exceeds moderation.payload-bytes-max, or names more than 100 files.',
+      '消息内容超过了 moderation.payload-bytes-max，或引用了超过 100 个文件。',
     ],
   ],
   reserved_type: [
