@@ -81,6 +81,8 @@ void push_attempts::start(chat_push x, const push_registration& to,
   for (auto* text : {&what.title, &what.body})
     if (text->empty())
       *text = to.fallback;
+  what.is_transient = what.kind == push_kind::badge
+                      && (what.badge > 0 || shown_.rang_outside_badge(x));
   attempt res{std::move(x), to, std::move(what)};
   if (!providers::takes(to, push_kind::badge))
     effect.counted = nullptr;

@@ -185,9 +185,10 @@ std::string apns_body(const device& to, const content& x) {
 /// A badge has the type `alert` too. With a lower priority, it could arrive
 /// after a later push, and set an old number.
 text_pairs apns_headers(const content& x, std::int64_t now_s) {
+  const auto expires_s = x.is_transient ? 0 : now_s + push_lifetime_s;
   text_pairs res{{"apns-push-type", "alert"},
                  {"apns-priority", "10"},
-                 {"apns-expiration", std::to_string(now_s + push_lifetime_s)}};
+                 {"apns-expiration", std::to_string(expires_s)}};
   if (x.kind != push_kind::badge)
     res.emplace_back("apns-collapse-id", whole_characters(x.tag, 64));
   return res;

@@ -66,11 +66,11 @@ std::string webhook_body(const push_registration& to, const content& x) {
       .json("data", object_with(y.data))
       .end();
   });
-  return wire::json_object{}
-    .text("token", to.token)
-    .number("device_flag", to.device_flag)
-    .members_of(shown)
-    .end();
+  wire::json_object res;
+  res.text("token", to.token).number("device_flag", to.device_flag);
+  if (x.is_transient)
+    res.number("transient", 1);
+  return res.members_of(shown).end();
 }
 
 } // namespace jindou::actors::device_push::providers

@@ -57,6 +57,9 @@ struct content {
   std::string tag = {};
   std::uint32_t badge = 0;
   push_kind kind = push_kind::ring;
+  /// Apple must not keep it for an offline device. Apple keeps only one push
+  /// for each app, so this one would take the place of an alert.
+  bool is_transient = false;
 };
 
 /// One attempt to send a push.

@@ -88,12 +88,18 @@ bool shown_pushes::needs(const chat_push& x, bool is_badge) const {
                && now.update.all.front().message == x.all.front().message;
 }
 
+bool shown_pushes::rang_outside_badge(const chat_push& x) const {
+  return std::ranges::any_of(of_device(x),
+                             [](place y) { return y->is_last_and_uncounted; });
+}
+
 // -- attempts -----------------------------------------------------------------
 
 shown_pushes::cleared_chats shown_pushes::begin(const chat_push& x,
                                                 const push_effect& effect) {
   const auto found = find(x);
-  ++(found ? *found : add(x))->running;
+  const auto own = found ? *found : add(x);
+  ++own->running;
   cleared_chats res;
   if (!effect.counted)
     return res;
@@ -102,6 +108,8 @@ shown_pushes::cleared_chats shown_pushes::begin(const chat_push& x,
     const auto counts = std::ranges::binary_search(*effect.counted, channel);
     if (std::exchange(one->counted, counts) && !counts)
       res.push_back(channel);
+    if (!x.shown)
+      one->is_last_and_uncounted = one == own && !counts;
   }
   return res;
 }

@@ -51,6 +51,11 @@ public:
   /// False if another push has overtaken the update `x` during its check.
   bool needs(const chat_push& x, bool is_badge) const;
 
+  /// True if the last notification of the device of `x` was about a chat that
+  /// its badge did not count, such as a mention in a muted chat. A badge of 0
+  /// does not show that the user has read it.
+  bool rang_outside_badge(const chat_push& x) const;
+
   /// The chats that a running attempt takes out of the badge.
   using cleared_chats = std::vector<channel_key>;
 
@@ -90,6 +95,8 @@ private:
     /// An update has become due while an attempt was running.
     bool is_overdue = false;
     bool counted = false;
+    /// See `rang_outside_badge`. At most one entry of a device has it.
+    bool is_last_and_uncounted = false;
     std::int64_t not_before_ms = 0;
     std::size_t bytes = 0;
     std::optional<timetable::iterator> due = {};
