@@ -183,6 +183,8 @@ inline command::any random_social_command(random_commands& from) {
   case 8:
     return command::profile_put{group, uid(), {text()}, from.below(3)};
   case 9:
+    if (from.below(4) == 0)
+      return command::upload_refund{uid(), 0, from.below(9)};
     return command::upload_charge{uid(), from.below(9), 12, 3};
   case 10:
     return random_marks(from, group);

@@ -2,6 +2,7 @@
 
 #include "actors/basics/net/trimmed.hpp"
 
+#include <algorithm>
 #include <charconv>
 #include <cstdint>
 #include <optional>
@@ -50,6 +51,18 @@ ip::address plain_address(const ip::address& x) {
   if (bare.is_v4_mapped())
     return ip::make_address_v4(ip::v4_mapped, bare);
   return bare;
+}
+
+std::string counted_network_of(const std::string& address) {
+  boost::system::error_code ec;
+  const auto ip = plain_address(boost::asio::ip::make_address(address, ec));
+  if (ec)
+    return address;
+  if (ip.is_v4())
+    return ip.to_string();
+  auto bytes = ip.to_v6().to_bytes();
+  std::fill(bytes.begin() + 8, bytes.end(), 0);
+  return boost::asio::ip::address_v6{bytes}.to_string();
 }
 
 result<address_list, std::string> address_list::parse(std::string_view text) {

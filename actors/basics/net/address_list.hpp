@@ -14,6 +14,10 @@ namespace jindou::actors {
 /// written as IPv6 becomes one, and no zone is named.
 boost::asio::ip::address plain_address(const boost::asio::ip::address& x);
 
+/// Returns the name under which a limit counts the client at `address`. One
+/// client has all addresses of an IPv6 /64 network, so they share one name.
+std::string counted_network_of(const std::string& address);
+
 /// Addresses and networks, of both families; pure.
 class address_list {
 public:

@@ -2,6 +2,7 @@
 
 #include "actors/node_api/files/hold_writes.hpp"
 
+#include <algorithm>
 #include <functional>
 #include <set>
 #include <utility>
@@ -72,19 +73,24 @@ waiting<result<revoked_files>> revoke_late_copies(node_call& call,
   co_return co_await revoke_for_erasure(fresh, prefix, has_erased_key);
 }
 
-waiting<result<std::size_t>>
+waiting<result<pending_files>>
 count_pending_files(const node_call& call, std::string prefix, bool is_hiding) {
   // A group without a leader must not hide the state of an erasure.
   auto local = call.next_call();
   local.tolerate_lag({});
-  const hold_filter is_pending = [is_hiding](const file_hold& x) {
+  pending_files res;
+  const hold_filter is_pending = [is_hiding, &res](const file_hold& x) {
+    if (is_of_erased_user(x) && x.phase == keyed::hold_phase::deleted)
+      res.recheck_ms = std::max(
+        res.recheck_ms, x.waits_from + keyed::file_hold_row::upload_ms_max);
     return (is_hiding || is_of_erased_user(x))
            && x.phase <= keyed::hold_phase::dead;
   };
   const auto keys = co_await keys_of_holds(local, prefix, is_pending);
   if (!keys)
     co_return keys.error();
-  co_return keys->size();
+  res.count = keys->size();
+  co_return res;
 }
 
 } // namespace jindou::actors

@@ -3,6 +3,7 @@
 #include "actors/node_api/node_call.hpp"
 
 #include <cstddef>
+#include <cstdint>
 #include <string>
 
 /// Revokes the files of a user who is being erased. `prefix` is the
@@ -25,10 +26,18 @@ waiting<result<revoked_files>> revoke_files_of_user(node_call& call,
 waiting<result<revoked_files>> revoke_late_copies(node_call& call,
                                                   std::string prefix);
 
-/// Counts the files that wait for their deletion, as far as this node has
-/// applied the logs. With `is_hiding`, it also counts those that are not
-/// revoked yet.
-waiting<result<std::size_t>>
+struct pending_files {
+  /// The files that wait for their deletion.
+  std::size_t count = 0;
+  /// When the sweeper deletes the last of the deleted files again, or 0. Until
+  /// then, an address that was signed earlier can bring one back to a bucket.
+  /// Units: ms since 1970.
+  std::uint64_t recheck_ms = 0;
+};
+
+/// Reads the holds as far as this node has applied the logs. With `is_hiding`,
+/// it also counts the files that are not revoked yet.
+waiting<result<pending_files>>
 count_pending_files(const node_call& call, std::string prefix, bool is_hiding);
 
 } // namespace jindou::actors

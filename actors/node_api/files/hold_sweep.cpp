@@ -112,6 +112,19 @@ released_holds::update(const std::vector<file_hold>& due, time_point now) {
   return res;
 }
 
+bool may_await_upload(const file_hold& x, std::uint64_t now_ms) {
+  return x.phase == keyed::hold_phase::dead
+         && x.revoked == keyed::revocation::erased
+         && now_ms < x.created + keyed::file_hold_row::upload_ms_max;
+}
+
+bool pauses_for_upload(const file_hold& x, std::uint64_t now_ms) {
+  constexpr std::uint64_t pause_ms_max = 600'000;
+  return may_await_upload(x, now_ms) && x.waits_from > x.changed
+         && now_ms < x.waits_from
+                       + std::min((x.waits_from - x.changed) / 4, pause_ms_max);
+}
+
 bool dead_file::may_be_deleted() const {
   return !is_kept && std::ranges::any_of(taken, [this](const file_hold& x) {
     return has_hold(all, x);

@@ -54,6 +54,15 @@ private:
     first_seen_;
 };
 
+/// True if `x` is a dead hold of an erased user, and so young that its upload
+/// can still end. While a bucket lacks that file, the sweeper postpones the
+/// hold, so that the file stays pending. Pure.
+bool may_await_upload(const file_hold& x, std::uint64_t now_ms);
+
+/// True if the sweeper has recently postponed such a hold. The pauses grow from
+/// seconds to 10 minutes. Pure.
+bool pauses_for_upload(const file_hold& x, std::uint64_t now_ms);
+
 /// A file with dead holds.
 struct dead_file {
   /// Those of its holds that the sweeper has taken.

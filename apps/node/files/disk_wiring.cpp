@@ -1,6 +1,7 @@
 #include "apps/node/files/disk_wiring.hpp"
 
 #include "actors/http/server/transfers/file_folder.hpp"
+#include "actors/node_api/files/upload_holds.hpp"
 
 #include <spdlog/spdlog.h>
 
@@ -14,7 +15,8 @@ secret_file files_secret_file(const option_values& x) {
 }
 
 result<std::shared_ptr<actors::http::disk_files>, start_error>
-open_disk_files(actors::http::disk_files::parts x, std::size_t members) {
+open_disk_files(actors::http::disk_files::parts x, actors::node_port& node,
+                std::size_t members) {
   const auto& chosen = *x.config;
   x.folder = files_folder_of(chosen);
   if (x.folder.empty())
@@ -36,6 +38,9 @@ open_disk_files(actors::http::disk_files::parts x, std::size_t members) {
   if (!secret)
     return secret.error();
   x.secret = *std::move(secret);
+  x.may_store = [&node](auto loop, std::string key) {
+    return actors::may_store_file({node, std::move(loop)}, std::move(key));
+  };
   return std::make_shared<actors::http::disk_files>(std::move(x));
 }
 

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "actors/http/server/transfers/disk_files.hpp"
+#include "actors/node_api/node_port.hpp"
 #include "apps/node/start/secret_file.hpp"
 
 #include <cstddef>
@@ -18,6 +19,7 @@ secret_file files_secret_file(const option_values& x);
 /// Shape: the node has locked its data directory. `members` is the size of the
 /// member list in its store.
 result<std::shared_ptr<actors::http::disk_files>, start_error>
-open_disk_files(actors::http::disk_files::parts x, std::size_t members);
+open_disk_files(actors::http::disk_files::parts x, actors::node_port& node,
+                std::size_t members);
 
 } // namespace jindou::app

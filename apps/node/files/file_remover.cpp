@@ -1,11 +1,15 @@
 #include "apps/node/files/file_remover.hpp"
 
 #include "actors/http/api/files/bucket_deletion.hpp"
+#include "actors/http/server/transfers/file_folder.hpp"
 #include "apps/node/files/bucket_client.hpp"
 #include "messages/files/file_keys.hpp"
 #include "messages/files/file_status.hpp"
 #include "storage/plain_file.hpp"
 
+#include <spdlog/spdlog.h>
+
+#include <atomic>
 #include <cerrno>
 #include <filesystem>
 #include <system_error>
@@ -15,7 +19,7 @@ namespace jindou::app {
 
 namespace {
 
-/// A deletion makes two requests, and a shutdown waits for them.
+/// A deletion makes up to three requests, and a shutdown waits for them.
 constexpr std::chrono::seconds deletion_request_time{3};
 
 std::string disk_failure(const std::string& what, int code) {
@@ -26,6 +30,9 @@ result<void, std::string> remove_from_disk(const std::filesystem::path& dir,
                                            std::string_view key) {
   if (auto there = check_files_folder(dir); !there)
     return there;
+  // This comes first, so that no running upload can publish the file later.
+  if (const auto ec = actors::http::remove_drafts(dir, key))
+    return disk_failure("cannot end an upload in " + dir.string(), ec.value());
   if (::unlink((dir / key).c_str()) != 0 && errno != ENOENT)
     return disk_failure("cannot delete a file in " + dir.string(), errno);
   // An earlier attempt may have failed before its sync, so a missing file needs
@@ -39,7 +46,37 @@ result<void, std::string> remove_from_disk(const std::filesystem::path& dir,
   return {};
 }
 
+actors::http::bucket_response
+send_for_deletion(const actors::http::bucket_probe& x) {
+  return send_to_bucket(x, deletion_request_time);
+}
+
+result<void, std::string>
+remove_from_bucket(const option_sections::files& files, std::string_view key,
+                   std::int64_t now_ms) {
+  constexpr std::chrono::milliseconds warning_pause = std::chrono::days{1};
+  static std::atomic<std::int64_t> next_warning_ms{0};
+  const auto done
+    = actors::http::delete_from_bucket(files, key, now_ms, send_for_deletion);
+  if (!done)
+    return done.error();
+  if (*done == actors::http::deletion::hidden && now_ms >= next_warning_ms) {
+    next_warning_ms = now_ms + warning_pause.count();
+    spdlog::warn("[bucket-versioned] the response to a deletion has "
+                 "x-amz-delete-marker: {}.",
+                 actors::http::versioning_advice);
+  }
+  return {};
+}
+
 } // namespace
+
+bool can_still_get_file(const option_values& options, std::string_view key,
+                        std::int64_t now_ms) {
+  return file_store_of(options.files) == file_store::bucket && is_file_key(key)
+         && actors::http::is_missing_in_bucket(options.files, key, now_ms,
+                                               send_for_deletion);
+}
 
 result<void, std::string> remove_file(const option_values& options,
                                       std::string_view key,
@@ -51,9 +88,7 @@ result<void, std::string> remove_file(const option_values& options,
   case file_store::disk:
     return remove_from_disk(files_folder_of(options), key);
   case file_store::bucket:
-    return actors::http::delete_from_bucket(
-      options.files, key, now_ms,
-      [](const auto& x) { return send_to_bucket(x, deletion_request_time); });
+    return remove_from_bucket(options.files, key, now_ms);
   case file_store::none:
     break;
   }

@@ -65,6 +65,9 @@ private:
       return;
     recount_uses();
     end_waits(now);
+    std::erase_if(dead, [this](const file_hold& x) {
+      return actors::pauses_for_upload(x, cluster_ms());
+    });
     std::ranges::move(due(phase::deleted, before(now, upload_time)),
                       std::back_inserter(dead));
     delete_files(std::move(dead));
@@ -72,6 +75,10 @@ private:
 
   bool leads() const {
     return options_.node.slots().cache_validity->leads(0);
+  }
+
+  std::uint64_t cluster_ms() const {
+    return static_cast<std::uint64_t>(options_.node.cluster_ms());
   }
 
   static std::uint64_t before(std::uint64_t now, std::chrono::nanoseconds age) {
@@ -120,7 +127,7 @@ private:
   }
 
   void report_waiting(const std::vector<file_hold>& dead) const {
-    const auto now = static_cast<std::uint64_t>(options_.node.cluster_ms());
+    const auto now = cluster_ms();
     auto oldest = now;
     for (const auto& x : dead)
       oldest = std::min(oldest, x.changed);
@@ -202,12 +209,22 @@ private:
         found.add_taken(x, file_kept);
       else if (!x.may_be_deleted() || !may_delete())
         continue;
-      else if (remove(key, x))
+      else if (!awaits_upload(key, x) && remove(key, x))
         found.add_deleted(x);
       else
         found.add_taken(x, postponed);
     }
     return store(std::move(found.first)) && store(std::move(found.last));
+  }
+
+  bool awaits_upload(const std::string& key, const actors::dead_file& x) const {
+    const auto is_young = [this](const file_hold& one) {
+      return actors::may_await_upload(one, cluster_ms());
+    };
+    return std::ranges::any_of(x.taken, is_young)
+           && std::ranges::count(x.all, phase::deleted, &file_hold::phase) == 0
+           && can_still_get_file(*options_.config, key,
+                                 options_.node.external_ms());
   }
 
   bool remove(const std::string& key, const actors::dead_file& x) {

@@ -318,7 +318,7 @@ result<void, start_error> node::impl::open_listeners() {
                        .status = file_status_,
                        .now_ms = [this] { return port_->external_ms(); },
                        .transfers_max = files_.transfers},
-                      replicas_->host()->snapshot()->members.size());
+                      *port_, replicas_->host()->snapshot()->members.size());
   if (!disk)
     return disk.error();
   disk_files_ = *disk;

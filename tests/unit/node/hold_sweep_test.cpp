@@ -106,8 +106,10 @@ protected:
   }
 
   std::size_t pending() {
-    return *loop.run(
-      actors::count_pending_files(loop.call(), files_prefix_of("ann"), false));
+    return loop
+      .run(
+        actors::count_pending_files(loop.call(), files_prefix_of("ann"), false))
+      ->count;
   }
 
   const std::string key = picture_of("ann");

@@ -2,31 +2,13 @@
 
 #include "actors/basics/net/address_list.hpp"
 
-#include <boost/asio/ip/address.hpp>
-
 #include <algorithm>
 
 namespace jindou::actors::http {
 
-namespace {
-
-std::string login_key(const std::string& client) {
-  boost::system::error_code ec;
-  const auto ip = plain_address(boost::asio::ip::make_address(client, ec));
-  if (ec)
-    return client;
-  if (ip.is_v4())
-    return ip.to_string();
-  auto bytes = ip.to_v6().to_bytes();
-  std::fill(bytes.begin() + 8, bytes.end(), 0);
-  return boost::asio::ip::address_v6{bytes}.to_string();
-}
-
-} // namespace
-
 std::int64_t login_limit::wait_ms(const std::string& client,
                                   std::int64_t now_ms) const {
-  const auto key = login_key(client);
+  const auto key = counted_network_of(client);
   auto until = now_ms;
   if (const auto found = clear_at_ms_.find(key); found != clear_at_ms_.end())
     until = std::max(until, found->second - ((burst - 1) * interval_ms));
@@ -37,7 +19,7 @@ std::int64_t login_limit::wait_ms(const std::string& client,
 }
 
 void login_limit::note_failure(const std::string& client, std::int64_t now_ms) {
-  const auto key = login_key(client);
+  const auto key = counted_network_of(client);
   if (size() >= clients_max && !clear_at_ms_.contains(key))
     clear_at_ms_.erase(std::min_element(
       clear_at_ms_.begin(), clear_at_ms_.end(),
@@ -50,7 +32,7 @@ void login_limit::note_failure(const std::string& client, std::int64_t now_ms) {
 }
 
 void login_limit::note_success(const std::string& client) {
-  const auto key = login_key(client);
+  const auto key = counted_network_of(client);
   std::erase(known_, key);
   if (known_.size() >= known_max)
     known_.pop_front();

@@ -273,11 +273,16 @@ private:
                  "deletion: files.delete-url is empty, so the node deletes no "
                  "files, and the file of this check stays");
     check_listing();
-    for (const auto* suffix : {"", longer_probe_suffix, copied_probe_suffix})
-      if (const auto done
-          = delete_from_bucket(options_.files, key_ + suffix, now_ms_, send_);
-          !done)
+    auto is_hidden = false;
+    for (const auto* suffix : {"", longer_probe_suffix, copied_probe_suffix}) {
+      const auto done
+        = delete_from_bucket(options_.files, key_ + suffix, now_ms_, send_);
+      if (!done)
         return add(grade::wrong, "deletion: " + done.error());
+      is_hidden = is_hidden || *done == deletion::hidden;
+    }
+    if (is_hidden)
+      add(grade::warning, "deletion: " + std::string{versioning_advice});
     // A store also confirms the deletion of a key that it has never had.
     expect_rejection("download after the deletion", download_,
                      "the file is still there. files.delete-url must name the "

@@ -1,5 +1,6 @@
 #include "actors/http/api/files/bucket_deletion.hpp"
 
+#include "messages/basics/text_encoding.hpp"
 #include "messages/files/file_keys.hpp"
 
 #include <algorithm>
@@ -23,6 +24,25 @@ url_signer signer_for(option_sections::files files, std::string url,
 
 bool says_no_such_key(const bucket_response& x) {
   return x.status == 404 && store_code_in(x.body) == "NoSuchKey";
+}
+
+bucket_probe first_byte_probe(const url_signer& by, std::string_view key) {
+  return {
+    "GET", by.sign({"GET", key, own_request_life}), {{"Range", "bytes=0-0"}}};
+}
+
+/// AWS denies the read of a missing file to a key that may not list files.
+bool says_file_is_missing(const bucket_response& x) {
+  return says_no_such_key(x)
+         || (x.status == 403 && store_code_in(x.body) == "AccessDenied");
+}
+
+/// OSS and COS can use their own prefixes for this header.
+bool has_delete_marker(const bucket_response& x) {
+  return std::ranges::any_of(x.headers, [](const auto& one) {
+    return one.first.ends_with("-delete-marker")
+           && lower_case(one.second) == "true";
+  });
 }
 
 std::string deletion_failure(const bucket_response& x) {
@@ -79,7 +99,15 @@ result<file_page, std::string> page_in_listing(std::string_view body,
 
 } // namespace
 
-result<void, std::string>
+bool is_missing_in_bucket(const option_sections::files& files,
+                          std::string_view key, std::int64_t now_ms,
+                          const send_probe_fun& send) {
+  return parse_bucket_url(files.delete_url)
+         && says_file_is_missing(send(
+           first_byte_probe(signer_for(files, files.delete_url, now_ms), key)));
+}
+
+result<deletion, std::string>
 delete_from_bucket(const option_sections::files& files, std::string_view key,
                    std::int64_t now_ms, const send_probe_fun& send) {
   if (!parse_bucket_url(files.delete_url))
@@ -88,18 +116,16 @@ delete_from_bucket(const option_sections::files& files, std::string_view key,
   const auto got
     = send({"DELETE", signer.sign({"DELETE", key, own_request_life})});
   if (says_no_such_key(got))
-    return {};
+    return has_delete_marker(got) ? deletion::hidden : deletion::complete;
   if (got.status != 204 && got.status != 200)
     return deletion_failure(got);
   // A proxy can answer every request with a success. Only a store then says
   // that the file is missing.
-  const auto left = send({"GET",
-                          signer.sign({"GET", key, own_request_life}),
-                          {{"Range", "bytes=0-0"}}});
-  // AWS denies the read of a missing file to a key that may not list files.
-  if (says_no_such_key(left)
-      || (left.status == 403 && store_code_in(left.body) == "AccessDenied"))
-    return {};
+  const auto left = send(first_byte_probe(signer, key));
+  if (says_file_is_missing(left))
+    return has_delete_marker(got) || has_delete_marker(left)
+             ? deletion::hidden
+             : deletion::complete;
   if (left.status == 206 || left.headers.contains("etag"))
     return std::string{"the file is still there after its deletion. "
                        "files.delete-url must reach the store itself"};

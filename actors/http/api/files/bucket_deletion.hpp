@@ -13,10 +13,27 @@
 /// in words, without a secret or a signed address.
 namespace jindou::actors::http {
 
+/// What the operator should know of `deletion::hidden`.
+constexpr std::string_view versioning_advice
+  = "the bucket has versioning, so it only hides a deleted file, also that of "
+    "an erased user. Turn versioning off, or add a lifecycle rule that deletes "
+    "old versions";
+
+enum class deletion : std::uint8_t {
+  complete,
+  /// The store has added a delete marker, and can keep the bytes.
+  hidden,
+};
+
+/// True only if the store says that it has no such file.
+bool is_missing_in_bucket(const option_sections::files& files,
+                          std::string_view key, std::int64_t now_ms,
+                          const send_probe_fun& send);
+
 /// Deletes a file, and makes sure that it is gone. A file that does not exist
 /// counts as deleted.
 /// Shape: `key` needs no percent-encoding.
-result<void, std::string>
+result<deletion, std::string>
 delete_from_bucket(const option_sections::files& files, std::string_view key,
                    std::int64_t now_ms, const send_probe_fun& send);
 

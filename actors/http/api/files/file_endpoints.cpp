@@ -2,6 +2,7 @@
 #include "actors/http/api/files/chat_files.hpp"
 #include "actors/http/api/files/file_requests.hpp"
 #include "actors/http/api/files/upload_events.hpp"
+#include "actors/http/api/files/upload_quota.hpp"
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/http/api/request_fields.hpp"
 #include "actors/http/api/routes.hpp"
@@ -13,7 +14,6 @@
 #include "messages/files/file_keys.hpp"
 #include "messages/metrics/counter.hpp"
 #include "messages/tables/feature_rows.hpp"
-#include "messages/users/exempt_users.hpp"
 
 #include <openssl/rand.h>
 
@@ -48,27 +48,7 @@ file_check need_file_access(http_call& call, const file_options& files,
   co_return result<void, api_error>{};
 }
 
-file_check charge_upload(http_call& call, const file_options& files,
-                         const upload_request& x) {
-  if ((files.daily_bytes_max == 0 && files.daily_uploads_max == 0)
-      || is_exempt(*call.options.config, x.uid))
-    co_return result<void, api_error>{};
-  std::vector<command::any> one;
-  one.emplace_back(command::upload_charge{x.uid, x.size, files.daily_bytes_max,
-                                          files.daily_uploads_max});
-  const auto done
-    = first_error(co_await call.propose(data_owner::user(x.uid), one));
-  if (done)
-    co_return result<void, api_error>{};
-  if (done.error() != errc::too_large)
-    co_return social_failure(call, done.error());
-  call.options.counters->add(counter::file_limits_reached);
-  co_return api_error{409, "limit_reached",
-                      "the upload exceeds the user's daily limit, which "
-                      "starts again at midnight UTC"};
-}
-
-/// A forward has the size 0.
+/// A forward has the size 0 and no type.
 file_check check_upload(http_call& call, const file_options& files,
                         const upload_request& x) {
   if (auto ok = co_await need_file_access(call, files, x.uid, x.channel); !ok)
@@ -79,7 +59,7 @@ file_check check_upload(http_call& call, const file_options& files,
                         "a file can have at most "
                           + std::to_string(files.bytes_max) + " bytes"};
   }
-  if (x.size > 0)
+  if (!x.content_type.empty())
     if (auto ok = need_disk_space(call, x.size); !ok)
       co_return ok;
   if (!acts_for_user(x.uid))
@@ -92,7 +72,9 @@ file_check check_upload(http_call& call, const file_options& files,
              !ok) {
     co_return ok;
   }
-  co_return co_await charge_upload(call, files, x);
+  if (!x.key.empty())
+    co_return result<void, api_error>{};
+  co_return co_await charge_upload(call, x);
 }
 
 file_check admit_upload(http_call& call, const file_options& files,
@@ -103,9 +85,11 @@ file_check admit_upload(http_call& call, const file_options& files,
   co_return res;
 }
 
-/// Returns the key of a new file. From feature level 5 on, its chat has a hold.
+/// Returns the key of the file. From feature level 5 on, its chat has a hold.
 waiting<result<std::string>> add_file(http_call& call,
                                       const upload_request& x) {
+  if (!x.key.empty())
+    co_return x.key;
   std::array<unsigned char, file_key_part_bytes> random{};
   if (RAND_bytes(random.data(), static_cast<int>(random.size())) != 1)
     co_return errc::unavailable;
@@ -123,17 +107,21 @@ waiting<result<std::string>> add_file(http_call& call,
 }
 
 json_response sign_upload(http_call& call, upload_request x) {
+  if (auto ok = co_await check_earlier_key(call, x); !ok)
+    co_return social_failure(call, ok.error());
   if (auto ok = co_await admit_upload(call, call.options.config->files, x); !ok)
     co_return ok.error();
   const auto key = co_await add_file(call, x);
   if (!key)
     co_return social_failure(call, key.error());
+  note_upload_address(call, x, *key);
   const auto put = upload_for(call, {*key, x.size, x.content_type});
   json_object headers;
   for (const auto& [name, value] : put.headers)
     headers.text(name, value);
   call.options.counters->add(counter::file_uploads);
-  call.options.counters->add(counter::file_upload_bytes, x.size);
+  call.options.counters->add(counter::file_upload_bytes,
+                             x.key.empty() ? x.size : 0);
   co_return json_object{}
     .text("key", *key)
     .text("url", put.url)
@@ -291,8 +279,9 @@ http_answer describe_file_limits(const http_context& call) {
 } // namespace
 
 std::span<const route> file_routes() {
-  static constexpr user_field upload_fields[]{
-    {"channel_id"}, {"channel_type"}, {"size"}, {"content_type"}, {"tracked"}};
+  static constexpr user_field upload_fields[]{{"channel_id"}, {"channel_type"},
+                                              {"size"},       {"content_type"},
+                                              {"tracked"},    {"key"}};
   static constexpr user_field link_fields[]{
     {"channel_id"}, {"channel_type"}, {"keys", 100}, {"names"}};
   static constexpr user_field forward_fields[]{

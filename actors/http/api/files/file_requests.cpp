@@ -58,6 +58,7 @@ upload_request parse_upload(json_fields& x) {
   res.size = static_cast<std::uint64_t>(x.number("size", 0, INT64_MAX));
   res.content_type = read_content_type(x);
   res.is_tracked = x.flag("tracked");
+  res.key = x.name("key");
   return res;
 }
 

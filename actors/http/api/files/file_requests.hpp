@@ -22,6 +22,8 @@ struct upload_request {
   /// The caller promises that the key will stand in clear text in a stored
   /// message of the channel, or in its logo.
   bool is_tracked = false;
+  /// The key of an unfinished upload of the same file, or "".
+  std::string key = {};
 };
 
 upload_request parse_upload(json_fields& x);

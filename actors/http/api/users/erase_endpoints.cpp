@@ -5,6 +5,7 @@
 #include "actors/node_api/erasure.hpp"
 #include "actors/node_api/files/erased_files.hpp"
 #include "messages/files/file_keys.hpp"
+#include "messages/files/file_status.hpp"
 #include "messages/metrics/counter.hpp"
 
 #include <algorithm>
@@ -49,11 +50,14 @@ json_object erasure_json(std::string_view uid, unsigned status,
 /// Leaves `files_pending` out if this node cannot read a Raft group.
 waiting<std::string> with_pending_files(http_call& call, json_object json,
                                         std::string uid, bool is_hiding) {
-  result<std::size_t> count = std::size_t{0};
+  result<pending_files> files = pending_files{};
   if (call.options.node.has_level(fifth_feature_level))
-    count = co_await count_pending_files(call, files_prefix_of(uid), is_hiding);
-  if (count)
-    json.number("files_pending", *count);
+    files = co_await count_pending_files(call, files_prefix_of(uid), is_hiding);
+  if (files)
+    json.number("files_pending", files->count);
+  if (files && files->recheck_ms != 0
+      && file_store_of(call.options.config->files) == file_store::bucket)
+    json.text("files_recheck_at", time_text(files->recheck_ms));
   co_return json.end();
 }
 

@@ -3,8 +3,7 @@
 #include "actors/http/server/transfers/transfer_rules.hpp"
 
 #include <algorithm>
-#include <filesystem>
-#include <system_error>
+#include <sys/statvfs.h>
 #include <utility>
 
 namespace jindou::actors::http {
@@ -49,10 +48,11 @@ void disk_files::check_space() {
 bool disk_files::fits(std::uint64_t size, std::uint64_t reserved) const {
   // A write between the two reads then counts twice, and not never.
   const auto unwritten = unwritten_ - reserved;
-  std::error_code unknown;
-  const auto disk = std::filesystem::space(given_.folder, unknown);
+  struct statvfs disk{};
+  if (::statvfs(given_.folder.c_str(), &disk) != 0)
+    return true;
   const file_space space{
-    .free = disk.available,
+    .free = disk.f_bavail * disk.f_frsize,
     .store_free_min = given_.config->storage.free_bytes_min,
     .running = running_ - reserved,
     .unwritten = unwritten,
@@ -60,7 +60,12 @@ bool disk_files::fits(std::uint64_t size, std::uint64_t reserved) const {
     .next_backup = given_.status->next_backup_bytes,
     .backup_free_min = given_.config->backup.free_bytes_min,
   };
-  return unknown || space.fits(size);
+  const inode_space inodes{
+    .total = disk.f_files,
+    .free = disk.f_favail,
+    .backup_files = space.has_backups ? given_.status->files.load() : 0,
+  };
+  return space.fits(size) && inodes.fits_a_file();
 }
 
 bool disk_files::note_result(std::uint64_t size, bool has_space) {

@@ -1,5 +1,8 @@
 #pragma once
 
+#include "actors/basics/net/loop_gate.hpp"
+#include "actors/http/server/transfers/unfinished_uploads.hpp"
+#include "messages/basics/result.hpp"
 #include "messages/files/file_status.hpp"
 #include "messages/options.hpp"
 
@@ -32,6 +35,10 @@ public:
     std::function<std::int64_t()> now_ms;
     /// Each transfer has an open file, besides its socket.
     std::size_t transfers_max = 0;
+    /// Calls `may_store_file` for a managed key, on the loop of the caller.
+    std::function<waiting<result<bool>>(std::shared_ptr<loop_gate>,
+                                        std::string key)>
+      may_store = {};
   };
 
   /// Counts a running upload against the free space, until it is destroyed.
@@ -58,6 +65,10 @@ public:
     return given_;
   }
 
+  unfinished_uploads& unfinished() {
+    return unfinished_;
+  }
+
   /// True if a further upload of `size` bytes fits.
   bool admits(std::uint64_t size);
 
@@ -74,6 +85,7 @@ private:
   bool note_result(std::uint64_t size, bool has_space);
 
   const parts given_;
+  unfinished_uploads unfinished_;
   std::atomic<std::uint64_t> running_{0};
   std::atomic<std::uint64_t> unwritten_{0};
   std::atomic<std::uint64_t> rejected_size_{0};

@@ -2,9 +2,10 @@
 
 #include <spdlog/fmt/fmt.h>
 
+#include <algorithm>
+#include <atomic>
 #include <cerrno>
 #include <cstdio>
-#include <cstdlib>
 #include <fcntl.h>
 #include <filesystem>
 #include <linux/openat2.h>
@@ -36,6 +37,23 @@ std::error_code last_disk_error() {
 
 std::string incoming_folder_in(const std::string& folder) {
   return folder + '/' + std::string{incoming_folder_name};
+}
+
+/// Returns the text with which the paths of the drafts of `key` begin.
+std::string draft_prefix_of(const std::string& folder, std::string_view key) {
+  std::string name{key};
+  std::ranges::replace(name, '/', '-');
+  return incoming_folder_in(folder) + '/' + name + '_';
+}
+
+std::string next_draft_of(const std::string& folder, std::string_view key) {
+  static std::atomic<std::uint64_t> count{0};
+  return draft_prefix_of(folder, key) + std::to_string(++count);
+}
+
+bool has_no_name(int descriptor) {
+  struct stat about{};
+  return ::fstat(descriptor, &about) == 0 && about.st_nlink == 0;
 }
 
 std::string folder_above(const std::string& path) {
@@ -101,8 +119,35 @@ bool has_stored_files(const std::string& folder) {
 
 // -- uploads ------------------------------------------------------------------
 
+std::error_code remove_draft(const std::string& path) {
+  const auto file = ::open(path.c_str(), O_WRONLY | O_CLOEXEC);
+  std::error_code ec;
+  // The upload keeps the file open. If it was published meanwhile, it has a
+  // name.
+  if ((::unlink(path.c_str()) != 0 && errno != ENOENT)
+      || (has_no_name(file) && ::ftruncate(file, 0) != 0))
+    ec = last_disk_error();
+  if (file >= 0)
+    ::close(file);
+  return ec;
+}
+
+std::error_code remove_drafts(const std::string& folder, std::string_view key) {
+  namespace fs = std::filesystem;
+  const auto prefix = draft_prefix_of(folder, key);
+  std::error_code ec;
+  for (fs::directory_iterator at{incoming_folder_in(folder), ec};
+       !ec && at != fs::directory_iterator{}; at.increment(ec))
+    if (at->path().native().starts_with(prefix))
+      if (const auto failure = remove_draft(at->path()))
+        return failure;
+  return ec == std::errc::no_such_file_or_directory ? std::error_code{} : ec;
+}
+
 incoming_file::incoming_file(const std::string& folder, std::string_view key)
-    : folder_(folder), path_(folder + '/' + std::string{key}) {
+    : folder_(folder),
+      path_(folder + '/' + std::string{key}),
+      draft_(next_draft_of(folder, key)) {
   // nop
 }
 
@@ -113,18 +158,23 @@ incoming_file::~incoming_file() {
 std::error_code incoming_file::create() {
   if (::access(path_.c_str(), F_OK) == 0)
     return std::make_error_code(std::errc::file_exists);
-  auto name = incoming_folder_in(folder_);
-  if (const auto ec = make_private_folder(name))
+  if (const auto ec = make_private_folder(incoming_folder_in(folder_)))
     return ec;
-  name += "/XXXXXX";
-  descriptor_ = ::mkostemp(name.data(), O_CLOEXEC);
-  if (descriptor_ < 0)
-    return last_disk_error();
-  draft_ = std::move(name);
-  return {};
+  descriptor_
+    = ::open(draft_.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
+  has_draft_ = descriptor_ >= 0;
+  return has_draft_ ? std::error_code{} : last_disk_error();
+}
+
+std::error_code incoming_file::cancellation() const {
+  return std::make_error_code(::access(path_.c_str(), F_OK) == 0
+                                ? std::errc::file_exists
+                                : std::errc::operation_canceled);
 }
 
 std::error_code incoming_file::append(std::string_view bytes) {
+  if (has_no_name(descriptor_))
+    return cancellation();
   while (!bytes.empty()) {
     const auto n = ::pwrite(descriptor_, bytes.data(), bytes.size(),
                             static_cast<off_t>(size_));
@@ -152,9 +202,9 @@ std::error_code incoming_file::move_into_place() {
     if (!ec)
       ec = rename_unless_taken(draft_, path_);
     if (ec != std::errc::no_such_file_or_directory)
-      break;
+      return ec;
   }
-  return ec;
+  return ::access(draft_.c_str(), F_OK) == 0 ? ec : cancellation();
 }
 
 std::error_code incoming_file::publish() {
@@ -165,7 +215,7 @@ std::error_code incoming_file::publish() {
   const auto of_user = folder_above(of_channel);
   auto ec = move_into_place();
   if (!ec) {
-    draft_.clear();
+    has_draft_ = false;
     // Another upload may have made a folder, and not yet have synced it.
     for (const auto& folder : {of_channel, of_user, folder_})
       ec = ec ? ec : sync_file_folder(folder);
@@ -182,8 +232,8 @@ std::error_code incoming_file::publish() {
 void incoming_file::discard() {
   if (descriptor_ >= 0)
     ::close(std::exchange(descriptor_, -1));
-  if (!draft_.empty())
-    ::unlink(std::exchange(draft_, {}).c_str());
+  if (std::exchange(has_draft_, false))
+    ::unlink(draft_.c_str());
 }
 
 // -- downloads ----------------------------------------------------------------

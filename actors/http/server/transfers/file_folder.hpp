@@ -18,6 +18,13 @@ std::error_code prepare_file_folder(const std::string& folder);
 /// True if the folder has any stored file. It stops at the first one.
 bool has_stored_files(const std::string& folder);
 
+/// Removes the `incoming_file::draft` of an upload that may still be running,
+/// and frees its space. That upload can then no longer be published.
+std::error_code remove_draft(const std::string& path);
+
+/// The same for all uploads of a key.
+std::error_code remove_drafts(const std::string& folder, std::string_view key);
+
 /// An upload in the temporary folder. It is removed unless it is published.
 class incoming_file {
 public:
@@ -27,15 +34,24 @@ public:
   incoming_file(const incoming_file&) = delete;
   incoming_file& operator=(const incoming_file&) = delete;
 
+  /// Returns its path in the temporary folder, which no other upload has.
+  const std::string& draft() const {
+    return draft_;
+  }
+
   /// Errors: `file_exists` if the key already has a file.
   std::error_code create();
 
+  /// Errors: `cancellation` if the draft was removed.
   std::error_code append(std::string_view bytes);
 
   /// Makes the file durable under its key. After an error, the key does not
   /// have this file.
-  /// Errors: `file_exists` if another upload was faster.
+  /// Errors: `file_exists` if another upload was faster, and as for `append`.
   std::error_code publish();
+
+  /// Returns `file_exists` if the key has a file, or else `operation_canceled`.
+  std::error_code cancellation() const;
 
   void discard();
 
@@ -45,6 +61,7 @@ private:
   std::string folder_;
   std::string path_;
   std::string draft_;
+  bool has_draft_ = false;
   int descriptor_ = -1;
   std::uint64_t size_ = 0;
   std::uint64_t flushed_ = 0;

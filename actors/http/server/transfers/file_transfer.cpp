@@ -3,6 +3,7 @@
 
 #include "actors/http/server/transfers/file_transfer.hpp"
 
+#include "actors/basics/net/address_list.hpp"
 #include "actors/basics/recording/upload_history.hpp"
 #include "actors/basics/steady_ms.hpp"
 #include "messages/basics/origins.hpp"
@@ -32,7 +33,7 @@ file_transfer::file_transfer(http_connection& connection)
       service_(*connection.shared_.transfers),
       head_(connection.parser_->get()),
       counters_(*connection.shared_.options.counters),
-      holder_{connection.client_part().address} {
+      holder_{counted_network_of(connection.client_part().address)} {
   // nop
 }
 
@@ -90,6 +91,8 @@ file_transfer::outcome file_transfer::take_place() {
     return rejection{503, "unavailable", "busy", counter::memory_rejections};
   if (grant_.kind == transfer_kind::upload)
     holder_.user = uploader_of(grant_.key);
+  else
+    holder_.file = grant_.key;
   switch (service_.places().enter(holder_)) {
   case shortage::of_user:
     return rejection{429, "resource_exhausted",
@@ -97,6 +100,9 @@ file_transfer::outcome file_transfer::take_place() {
   case shortage::of_address:
     return rejection{429, "resource_exhausted",
                      "the client has too many transfers in progress", limited};
+  case shortage::of_file:
+    return rejection{429, "resource_exhausted",
+                     "the file has too many downloads in progress", limited};
   case shortage::of_node:
     return rejection{503, "unavailable",
                      "the server has too many transfers in progress", limited};

@@ -65,7 +65,8 @@ private:
   waiting<bool> upload();
   outcome check_length() const;
   waiting<outcome> store();
-  waiting<outcome> receive(incoming_file& file, disk_files::reservation& space);
+  waiting<outcome> check_holds();
+  waiting<outcome> receive(incoming_file& file, running_upload& running);
   waiting<outcome> fill_buffer(std::size_t bytes);
   outcome upload_failure(std::error_code why);
 

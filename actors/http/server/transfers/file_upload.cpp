@@ -1,6 +1,7 @@
 // How a `file_transfer` receives a file.
 
 #include "actors/http/server/transfers/file_transfer.hpp"
+#include "messages/files/file_keys.hpp"
 
 #include <algorithm>
 #include <cerrno>
@@ -37,32 +38,56 @@ waiting<bool> file_transfer::upload() {
 /// After a failure, the disk has no part of the file.
 waiting<file_transfer::outcome> file_transfer::store() {
   auto& files = service_.files();
-  disk_files::reservation space{files, grant_.size};
   incoming_file file{files.given().folder, grant_.key};
+  running_upload running{files, service_.uploads(), grant_.key, grant_.size,
+                         file.draft()};
   auto problem = upload_failure(co_await on_disk([&] {
-    const auto ec = file.create();
+    const auto& earlier = running.replaced_draft();
+    auto ec = earlier.empty() ? std::error_code{} : remove_draft(earlier);
+    ec = ec ? ec : file.create();
     return ec || files.admits_reserved(grant_.size)
              ? ec
              : std::make_error_code(std::errc::no_space_on_device);
   }));
+  // The draft exists before this check, so a later deletion of the key finds
+  // it.
   if (!problem)
-    problem = co_await receive(file, space);
+    problem = co_await check_holds();
+  if (!problem)
+    problem = co_await receive(file, running);
   if (!problem) {
     connection_.receiving_ = false;
-    problem = upload_failure(co_await on_disk([&] { return file.publish(); }));
+    problem = co_await check_holds();
   }
-  if (problem)
+  if (!problem)
+    problem = upload_failure(co_await on_disk([&] { return file.publish(); }));
+  if (problem) {
     co_await on_disk([&] {
       file.discard();
       return std::error_code{};
     });
-  else
-    files.given().status->uploaded_bytes += grant_.size;
-  co_return problem;
+    co_return problem;
+  }
+  running.note_stored();
+  files.given().status->uploaded_bytes += grant_.size;
+  co_return std::nullopt;
+}
+
+waiting<file_transfer::outcome> file_transfer::check_holds() {
+  if (!is_managed_key(grant_.key))
+    co_return std::nullopt;
+  const auto& may_store = service_.files().given().may_store;
+  const auto found = co_await may_store(connection_.shared_.gate, grant_.key);
+  if (!found)
+    co_return rejection{503, "unavailable", "the server cannot read its store",
+                        counter::file_transfers_failed};
+  co_return *found
+    ? std::nullopt
+    : upload_failure(std::make_error_code(std::errc::operation_canceled));
 }
 
 waiting<file_transfer::outcome>
-file_transfer::receive(incoming_file& file, disk_files::reservation& space) {
+file_transfer::receive(incoming_file& file, running_upload& running) {
   watch_pace(
     [this] { return static_cast<std::int64_t>(connection_.bytes_read()); });
   // If this write fails, so does the first read.
@@ -78,10 +103,13 @@ file_transfer::receive(incoming_file& file, disk_files::reservation& space) {
       co_return problem;
     const std::string_view step{static_cast<const char*>(buffer.data().data()),
                                 size};
-    if (const auto ec = co_await on_disk([&] { return file.append(step); }))
+    const auto is_replaced = running.is_replaced();
+    if (const auto ec = co_await on_disk([&] {
+          return is_replaced ? file.cancellation() : file.append(step);
+        }))
       co_return upload_failure(ec);
     buffer.consume(size);
-    space.note_written(size);
+    running.note_written(size);
     moved_ += size;
   }
   co_return std::nullopt;
@@ -109,6 +137,10 @@ file_transfer::outcome file_transfer::upload_failure(std::error_code why) {
     return std::nullopt;
   if (why == std::errc::file_exists)
     return rejection{412, "file_exists", "the key already has a file"};
+  if (why == std::errc::operation_canceled)
+    return rejection{410, "upload_cancelled",
+                     "the key is revoked, or a later upload has used the same "
+                     "address"};
   if (why == std::errc::no_space_on_device || why.value() == EDQUOT)
     return rejection{507, files_full_code, files_full_text,
                      counter::file_uploads_full};

@@ -28,6 +28,11 @@ bool file_space::fits(std::uint64_t size) const {
   return size <= free && kept + unwritten <= free - size;
 }
 
+bool inode_space::fits_a_file() const {
+  const auto kept = std::min(total / 10, kept_max);
+  return total == 0 || free >= kept + (per_file * (backup_files + 1));
+}
+
 transfer_pace::transfer_pace(std::chrono::milliseconds patience,
                              std::int64_t position, std::int64_t now)
     : patience_(patience.count()),
@@ -50,17 +55,27 @@ void transfer_pace::excuse(std::int64_t now) {
   moved_ = 0;
 }
 
+transfer_places::transfer_places(bounds most) : most_(most) {
+  const auto half = (most.of_node + 1) / 2;
+  most_.of_address = std::min(most.of_address, half);
+  most_.of_file = std::min(most.of_file, half);
+}
+
 transfer_places::shortage transfer_places::enter(const holder& x) {
+  if (count_ >= most_.of_node)
+    return shortage::of_node;
   if (!x.user.empty() && places_of(by_user_, x.user) >= most_.of_user)
     return shortage::of_user;
   if (places_of(by_address_, x.address) >= most_.of_address)
     return shortage::of_address;
-  if (count_ >= most_.of_node)
-    return shortage::of_node;
+  if (!x.file.empty() && places_of(by_file_, x.file) >= most_.of_file)
+    return shortage::of_file;
   ++count_;
   ++by_address_[x.address];
   if (!x.user.empty())
     ++by_user_[x.user];
+  if (!x.file.empty())
+    ++by_file_[x.file];
   return shortage::none;
 }
 
@@ -68,6 +83,7 @@ void transfer_places::leave(const holder& x) {
   --count_;
   free_place_of(by_address_, x.address);
   free_place_of(by_user_, x.user);
+  free_place_of(by_file_, x.file);
 }
 
 } // namespace jindou::actors::http

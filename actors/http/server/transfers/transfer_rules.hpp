@@ -27,6 +27,24 @@ struct file_space {
   bool fits(std::uint64_t size) const;
 };
 
+/// The inodes of the disk of `files.dir`. Even an empty file takes some.
+struct inode_space {
+  /// A file can need two new folders, and so can its copy in a backup.
+  static constexpr std::uint64_t per_file = 3;
+
+  /// The store and the other programs keep a tenth of all, but at most these.
+  static constexpr std::uint64_t kept_max = 100'000;
+
+  /// It is 0 if the file system has no fixed number of inodes.
+  std::uint64_t total = 0;
+  std::uint64_t free = 0;
+  /// The number of files that the next backup writes to the same disk.
+  std::uint64_t backup_files = 0;
+
+  /// True if a further upload leaves enough inodes for messages and backups.
+  bool fits_a_file() const;
+};
+
 /// Finds a transfer that has stalled, so that nobody keeps a place by moving
 /// next to nothing. Units: ms, by a monotonic clock.
 class transfer_pace {
@@ -56,26 +74,35 @@ private:
   std::int64_t moved_ = 0;
 };
 
-/// Counts the running transfers of the node, of each address and of each user.
+/// Counts the running transfers of the node, of each address, of each user and
+/// of each file.
 class transfer_places {
 public:
   struct bounds {
     std::size_t of_node = 0;
     std::size_t of_address = 0;
     std::size_t of_user = 0;
+    std::size_t of_file = 0;
   };
 
-  /// Who makes a transfer. An empty `user` has no limit.
+  /// Who makes a transfer. An empty `user` or `file` has no limit.
   struct holder {
     std::string address;
     std::string user = {};
+    std::string file = {};
   };
 
-  enum class shortage : std::uint8_t { none, of_node, of_address, of_user };
+  enum class shortage : std::uint8_t {
+    none,
+    of_node,
+    of_address,
+    of_user,
+    of_file,
+  };
 
-  explicit transfer_places(bounds most) : most_(most) {
-    // nop
-  }
+  /// An address and a file get at most half of the places of the node, also if
+  /// a low limit of open files has reduced these.
+  explicit transfer_places(bounds most);
 
   /// Takes a place, unless a limit is reached.
   shortage enter(const holder& x);
@@ -88,6 +115,7 @@ private:
   std::size_t count_ = 0;
   std::map<std::string, std::size_t> by_address_;
   std::map<std::string, std::size_t> by_user_;
+  std::map<std::string, std::size_t> by_file_;
 };
 
 } // namespace jindou::actors::http

@@ -42,7 +42,8 @@ transfer_service::transfer_service(std::shared_ptr<disk_files> files)
     : files_(std::move(files)),
       places_({.of_node = files_->given().transfers_max,
                .of_address = rate_limits::address_transfers.amount,
-               .of_user = rate_limits::running_uploads.amount}),
+               .of_user = rate_limits::running_uploads.amount,
+               .of_file = rate_limits::file_downloads.amount}),
       threads_(disk_thread_count) {
   // nop
 }

@@ -4,6 +4,7 @@
 #include "actors/basics/net/loop_gate.hpp"
 #include "actors/basics/rate_limits/rate_limit.hpp"
 #include "actors/http/server/transfers/disk_files.hpp"
+#include "actors/http/server/transfers/running_upload.hpp"
 #include "actors/http/server/transfers/transfer_rules.hpp"
 
 #include <boost/asio/thread_pool.hpp>
@@ -30,6 +31,10 @@ public:
     return places_;
   }
 
+  running_upload::by_key& uploads() {
+    return uploads_;
+  }
+
   /// Runs `work` on a disk thread, and returns its result.
   waiting<std::error_code> on_disk(std::function<std::error_code()> work);
 
@@ -49,6 +54,7 @@ public:
 private:
   std::shared_ptr<disk_files> files_;
   transfer_places places_;
+  running_upload::by_key uploads_;
   rate_table unpaid_{16'384};
   log_limit disk_errors_{10'000};
   boost::asio::thread_pool threads_;
