@@ -22,6 +22,7 @@
 #include "messages/peers/peer_status.hpp"
 #include "messages/raft/raft_snapshot.hpp"
 #include "messages/search/search_port.hpp"
+#include "messages/tables/push_tables.hpp"
 
 #include <chrono>
 #include <cstdint>
@@ -110,6 +111,7 @@ struct node_parts {
   std::function<void(skipped_request)> skipped;
   /// It is empty if no provider of pushes is on.
   push_test_fun test_push;
+  std::vector<push_provider> push_providers_on;
   /// Returns the reason why the node is not ready for traffic, or an empty
   /// string if it is ready.
   std::function<std::string()> not_ready;

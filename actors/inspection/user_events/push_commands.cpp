@@ -10,8 +10,12 @@
 #include "actors/node_api/social_reads.hpp"
 #include "actors/services/push_notifications/push_mentions.hpp"
 #include "actors/services/push_notifications/push_rules.hpp"
+#include "actors/services/push_notifications/push_setup.hpp"
+
+#include <spdlog/fmt/fmt.h>
 
 #include <algorithm>
+#include <set>
 #include <utility>
 
 namespace jindou::actors::inspection {
@@ -72,6 +76,35 @@ struct asked_push {
   message_seq seq = 0;
 };
 
+/// The providers of a user's registrations.
+struct user_providers {
+  bool has_one_on = false;
+  std::set<push_provider> off;
+};
+
+waiting<result<user_providers>> providers_of_user(shell_call& call,
+                                                  std::string uid) {
+  std::vector<std::string> uids{std::move(uid)};
+  const auto devices = co_await read_registrations(call, std::move(uids), 0);
+  if (!devices)
+    co_return devices.error();
+  user_providers res;
+  for (const auto& x : devices->front())
+    if (std::ranges::count(call.of.push_providers_on, x.provider) != 0)
+      res.has_one_on = true;
+    else
+      res.off.insert(x.provider);
+  co_return res;
+}
+
+void note_providers_off(table& to, const std::set<push_provider>& all) {
+  for (const auto x : all)
+    to.notes.push_back(fmt::format(
+      "Push: A device of the user is registered for {}. That provider is off, "
+      "because the node lacks {}.",
+      to_string(x), device_push::option_of(x)));
+}
+
 /// Returns why the feed never considers the message for the user, or "".
 waiting<std::string_view> cause_in_message(shell_call& call, asked_push x) {
   const history_range range{x.channel, x.seq, x.seq, 1};
@@ -87,10 +120,6 @@ waiting<std::string_view> cause_in_message(shell_call& call, asked_push x) {
 
 /// Returns what in the store explains now that no event exists, or "".
 waiting<std::string_view> cause_in_store(shell_call& call, asked_push x) {
-  std::vector<std::string> uids{x.uid};
-  const auto devices = co_await read_registrations(call, std::move(uids), 0);
-  if (devices && devices->front().empty())
-    co_return "no_device";
   fetch_push_facts query;
   query.questions.push_back({x.uid, x.channel});
   const auto facts = co_await call.read(std::move(query));
@@ -121,6 +150,11 @@ waiting<table> with_push(shell_call& call, table res) {
   if (res.end != outcome::ok || !channel || !seq)
     co_return res;
   const asked_push x{*channel, uid, *seq};
+  const auto providers = co_await providers_of_user(call, uid);
+  const auto has_one_off = providers && !providers->off.empty();
+  // A service that has never had pushes needs no answer about them.
+  if (!call.of.test_push && !has_one_off)
+    co_return res;
   if (const auto cause = co_await cause_in_message(call, x); !cause.empty()) {
     add_push_answer(res, "skipped", cause);
     co_return res;
@@ -130,9 +164,13 @@ waiting<table> with_push(shell_call& call, table res) {
   query.options["event"] = "push";
   query.limit = rows_max;
   const auto events = co_await read_events(call, query);
+  if (has_one_off)
+    note_providers_off(res, providers->off);
   if (add_push_story(res, events, spell(x.channel), x.seq))
     co_return res;
-  const auto cause = co_await cause_in_store(call, x);
+  std::string_view cause = has_one_off ? "provider_off" : "no_device";
+  if (!providers || providers->has_one_on)
+    cause = co_await cause_in_store(call, x);
   add_push_answer(res, cause.empty() ? "unknown" : "skipped",
                   cause.empty() ? "no_record" : cause);
   co_return res;
@@ -153,8 +191,6 @@ void add_push_command(registry& to, const node_parts& of) {
 }
 
 void explain_pushes(registry& all, const node_parts& of) {
-  if (!of.test_push)
-    return;
   auto& why = *std::ranges::find(all.all(), "why", &shell_command::name);
   why.run = [first = std::move(why.run), of](const request& asked,
                                              const reply_ptr<table>& answer) {

@@ -19,6 +19,7 @@ constexpr std::pair<std::string_view, std::string_view> push_sentences[]{
   {"retried", "The attempt has failed, and the node tries again."},
   {"dropped", "The provider has rejected the push."},
   {"no_device", "The user has no registration that can get a push."},
+  {"provider_off", "The user has devices, but their providers are off."},
   {"read", "The user had read the message."},
   {"recalled", "The message was recalled."},
   {"expired", "The message had expired or was removed."},

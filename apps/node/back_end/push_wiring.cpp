@@ -61,7 +61,9 @@ result<signing_key, start_error> load_or_create_web_key(const secret_file& x) {
   return load_web_key(x);
 }
 
-std::vector<push_provider> providers_in(const option_values& x) {
+} // namespace
+
+std::vector<push_provider> push_providers_in(const option_values& x) {
   std::vector<push_provider> res;
   if (!x.push.web_key_file.empty())
     res.push_back(push_provider::webpush);
@@ -74,8 +76,6 @@ std::vector<push_provider> providers_in(const option_values& x) {
     res.push_back(push_provider::webhook);
   return res;
 }
-
-} // namespace
 
 secret_file web_key_file(const option_values& x) {
   return {"Web Push key", x.push.web_key_file};
@@ -95,7 +95,7 @@ result<std::string, start_error> read_web_key(const secret_file& x) {
 result<void, start_error> push_offer::open(const option_values& x) {
   using actors::device_push::push_setup;
   using actors::device_push::providers::endpoint_rules;
-  auto setup = std::make_shared<push_setup>(push_setup{providers_in(x)});
+  auto setup = std::make_shared<push_setup>(push_setup{push_providers_in(x)});
   setup_ = setup;
   setup->apns_topics
     = actors::device_push::providers::topics_in(x.push.apns_topic);

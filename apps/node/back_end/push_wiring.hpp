@@ -3,15 +3,20 @@
 #include "apps/node/start/secret_file.hpp"
 #include "messages/options.hpp"
 #include "messages/peers/member_profile.hpp"
+#include "messages/tables/push_tables.hpp"
 
 #include <memory>
 #include <string>
+#include <vector>
 
 namespace jindou::actors::device_push {
 class push_setup;
 } // namespace jindou::actors::device_push
 
 namespace jindou::app {
+
+/// Returns the providers that the options turn on.
+std::vector<push_provider> push_providers_in(const option_values& x);
 
 secret_file web_key_file(const option_values& x);
 

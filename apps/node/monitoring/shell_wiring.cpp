@@ -4,6 +4,7 @@
 #include "actors/http/api/files/file_addresses.hpp"
 #include "actors/http/api/node/connection_list.hpp"
 #include "actors/http/server/transfers/disk_files.hpp"
+#include "apps/node/back_end/push_wiring.hpp"
 #include "apps/node/files/file_listing.hpp"
 #include "apps/node/files/file_lookup.hpp"
 #include "apps/node/files/file_remover.hpp"
@@ -219,6 +220,7 @@ inspection::node_parts node::impl::node_parts_of() {
     x.search = [this] { return search_->status(); };
   x.skipped = back_end_.skipped_commands();
   x.test_push = back_end_.push_test();
+  x.push_providers_on = push_providers_in(*config_);
   x.actions = actions_;
   x.watching = watch_;
   x.ask_status = status_function(*system_);
