@@ -8,6 +8,7 @@
 #include "actors/http/server/http_listener.hpp"
 #include "actors/pools/user/veto.hpp"
 #include "actors/sessions/presence/online_users.hpp"
+#include "messages/files/file_page.hpp"
 #include "messages/files/file_status.hpp"
 #include "messages/moderation/word_list.hpp"
 #include "messages/pools/session.hpp"
@@ -77,6 +78,9 @@ struct node_functions {
   std::function<bool(feature_level)> has_level = [](auto) { return true; };
   /// Returns the nodes that must confirm the erasure of a user.
   std::function<std::vector<node_id>()> data_holders;
+  /// Looks at the disk or the bucket. It blocks, so call it on the side thread.
+  std::function<result<stored_file, std::string>(const std::string& key)>
+    look_for_file = [](const std::string&) { return stored_file{}; };
   /// Begins a backup into a directory; returns why not.
   std::function<std::string(const std::string& dir)> begin_backup;
   /// How far the last one is, as JSON.

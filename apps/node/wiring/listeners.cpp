@@ -2,6 +2,7 @@
 
 #include "actors/http/api/files/file_addresses.hpp"
 #include "apps/node/files/disk_wiring.hpp"
+#include "apps/node/files/file_lookup.hpp"
 #include "apps/node/node_impl.hpp"
 #include "apps/node/start/told_address.hpp"
 #include "messages/scheduling/scheduler.hpp"
@@ -215,6 +216,11 @@ actors::http::node_functions node::impl::node_functions_of() {
     x.has_level = [this](feature_level level) {
       return replicas_->host()->snapshot()->has_level(level);
     };
+  x.look_for_file = [this](const std::string& key) {
+    // The call has 5 seconds for it.
+    return look_for_file(*config_, key, port_->external_ms(),
+                         std::chrono::seconds{3});
+  };
   x.data_holders = [this] { return user_tasks_->members(); };
   x.begin_backup = [this](const std::string& dir) {
     return replicas_->backups().start(dir);

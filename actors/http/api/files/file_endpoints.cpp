@@ -1,5 +1,6 @@
 #include "actors/http/api/files/call_addresses.hpp"
 #include "actors/http/api/files/chat_files.hpp"
+#include "actors/http/api/files/file_recovery.hpp"
 #include "actors/http/api/files/file_requests.hpp"
 #include "actors/http/api/files/upload_events.hpp"
 #include "actors/http/api/files/upload_quota.hpp"
@@ -174,17 +175,22 @@ api_error no_source_file() {
           "the key is not that of a file in from_channel_id"};
 }
 
-file_check need_source_file(http_call& call, const file_options& files,
-                            const file_forward_request& x) {
+/// Returns the size of a file without any hold, or nothing if `x.from` has it.
+waiting<result<std::optional<std::uint64_t>, api_error>>
+need_source_file(http_call& call, const file_options& files,
+                 const file_forward_request& x) {
   if (auto ok = co_await need_file_access(call, files, x.uid, x.from); !ok)
-    co_return ok;
+    co_return ok.error();
   std::vector<std::string> keys{x.key};
   const auto known = co_await files_of_channel(call, x.from, std::move(keys));
   if (!known)
     co_return social_failure(call, known.error());
-  if (known->empty())
+  if (!known->empty())
+    co_return std::optional<std::uint64_t>{};
+  auto res = co_await find_unheld_file(call, x);
+  if (res && !*res)
     co_return no_source_file();
-  co_return result<void, api_error>{};
+  co_return res;
 }
 
 file_check forward_managed_file(http_call& call,
@@ -204,6 +210,14 @@ file_check forward_managed_file(http_call& call,
   co_return result<void, api_error>{};
 }
 
+file_check forward_unheld_file(http_call& call, const file_forward_request& x,
+                               std::uint64_t size) {
+  if (auto done = co_await hold_recovered_file(call, x, size); !done)
+    co_return social_failure(call, done.error());
+  call.options.counters->add(counter::file_forwards);
+  co_return result<void, api_error>{};
+}
+
 file_check forward_older_file(http_call& call, const file_forward_request& x) {
   if (shown_type_of(x.key, x.to))
     co_return result<void, api_error>{};
@@ -219,14 +233,17 @@ file_check forward_older_file(http_call& call, const file_forward_request& x) {
 /// The store gets no copy, so the call counts as an upload of 0 bytes.
 json_response forward_file(http_call& call, file_forward_request x) {
   const auto& files = call.options.config->files;
-  if (auto ok = co_await need_source_file(call, files, x); !ok)
-    co_return ok.error();
+  const auto unheld_size = co_await need_source_file(call, files, x);
+  if (!unheld_size)
+    co_return unheld_size.error();
   const upload_request as_upload{x.uid, x.to};
   if (auto ok = co_await admit_upload(call, files, as_upload); !ok)
     co_return ok.error();
   auto* forward
     = is_managed_key(x.key) ? forward_managed_file : forward_older_file;
-  if (auto ok = co_await forward(call, x); !ok)
+  auto done = *unheld_size ? forward_unheld_file(call, x, **unheld_size)
+                           : forward(call, x);
+  if (auto ok = co_await std::move(done); !ok)
     co_return ok.error();
   co_return json_object{}.text("key", x.key).end();
 }
