@@ -2,7 +2,6 @@
 // takes a user, as every user. Each response must equal that of a model.
 // JINDOU_SEED repeats a run, and JINDOU_ACCESS_ROUNDS sets its length.
 import assert from 'node:assert/strict';
-import { randomInt } from 'node:crypto';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -20,6 +19,7 @@ import { putFile } from '../e2e/support/file_store.mjs';
 import { httpCall } from '../e2e/support/http_call.mjs';
 import { nowInSeconds, secretFile, signJwt } from '../e2e/support/jwt.mjs';
 import { NodeProcess } from '../e2e/support/node_process.mjs';
+import { chooseSeed } from '../e2e/support/seed.mjs';
 import { clientBlockProbes, managerBlockProbes } from './blocks.mjs';
 import { changes } from './changes.mjs';
 import { clientChanges, clientChannelProbes, clientListProbes } from './client_probes.mjs';
@@ -31,7 +31,7 @@ import { checkReportsAreHidden, clientReportProbes, managerReportProbes } from '
 import { checkUserGroup } from './user_groups.mjs';
 import { World } from './world.mjs';
 
-const seed = process.env.JINDOU_SEED ?? randomInt(1e9);
+const seed = chooseSeed();
 const rounds = Number(process.env.JINDOU_ACCESS_ROUNDS ?? 2);
 const folder = mkdtempSync(join(tmpdir(), 'jindou-access-'));
 after(() => rmSync(folder, { recursive: true }));
@@ -212,7 +212,6 @@ describe('the model', { concurrency: true }, () => {
   });
 
   test('equals the rights in user groups', async (t) => {
-    t.diagnostic(`seed ${seed}`);
     const node = await NodeProcess.startFor(t, ...options, '--client-api.groups-on=true');
     await Promise.all(Array.from({ length: 2 * rounds }, (_, i) =>
       checkUserGroup(node, new Dice(`${seed} group ${i}`), `user${i}`)));

@@ -3,19 +3,18 @@
 // JINDOU_CLUSTER_SEED repeats the failures of an earlier run. The timing inside
 // the nodes will still differ.
 import assert from 'node:assert/strict';
-import { randomInt } from 'node:crypto';
 import { test } from 'node:test';
 
+import { chooseSeed } from '../e2e/support/seed.mjs';
 import { campaign } from './campaign.mjs';
 import { faults } from './faults.mjs';
 import { Dice } from './rig.mjs';
 
 const kinds = Object.entries(faults);
 const count = Number(process.env.JINDOU_CLUSTER_ROUNDS ?? kinds.length);
-const seed = process.env.JINDOU_CLUSTER_SEED ?? randomInt(1e9);
+const seed = chooseSeed(undefined, 'JINDOU_CLUSTER_SEED');
 
 test(`three nodes keep their guarantees in ${count} failures`, async () => {
-  console.log(`seed ${seed}`);
   const dice = new Dice(`order ${seed}`);
   const rounds = [];
   while (rounds.length < count)

@@ -11,11 +11,12 @@ import { clientApiOn } from '../e2e/support/client_api.mjs';
 import { Cluster, freeAddresses } from '../e2e/support/cluster.mjs';
 import { isStored, putFile, startStore } from '../e2e/support/file_store.mjs';
 import { eventually, NodeProcess } from '../e2e/support/node_process.mjs';
+import { chooseSeed } from '../e2e/support/seed.mjs';
 import { ask } from '../e2e/support/shell.mjs';
 import { Machine } from './machine.mjs';
 import { Dice } from './rig.mjs';
 
-const seed = process.env.JINDOU_SEED ?? randomInt(1e9);
+const seed = chooseSeed();
 const rounds = Number(process.env.JINDOU_FILE_ROUNDS ?? 6);
 const options = ['--cluster.groups=4', '--moderation.on=true', '--files.delete-delay=1s',
   '--retention.interval=200ms', '--retention.delete-wait=1s', '--storage.cut-age=200ms',
@@ -190,7 +191,6 @@ const failures = {
 };
 
 async function run(t, nodes, more) {
-  t.diagnostic(`seed ${seed}`);
   const machines = nodes.map((x) => new Machine(x));
   t.after(async () => {
     await Promise.all(nodes.map((x) => x.kill().then(() => x.discard())));

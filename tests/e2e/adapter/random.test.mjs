@@ -5,8 +5,9 @@ import { it } from 'node:test';
 import { setTimeout as sleep } from 'node:timers/promises';
 
 import { becomes, chatNode, Line, online, person, say } from '../support/adapter.mjs';
+import { chooseSeed } from '../support/seed.mjs';
 
-const seed = Number(process.env.JINDOU_SEED ?? 48);
+const seed = chooseSeed(48);
 const steps = 120;
 
 function randomFrom(start) {

@@ -2,7 +2,6 @@
 // follows its cursor must end with the same state as a new one.
 // JINDOU_SEED repeats a run, and JINDOU_CATCH_UP_STEPS sets its length.
 import assert from 'node:assert/strict';
-import { randomInt } from 'node:crypto';
 import { rmSync } from 'node:fs';
 import { test } from 'node:test';
 
@@ -10,9 +9,10 @@ import { Dice } from '../../cluster/rig.mjs';
 import { Cluster } from '../support/cluster.mjs';
 import { Device } from '../support/device.mjs';
 import { eventually, NodeProcess } from '../support/node_process.mjs';
+import { chooseSeed } from '../support/seed.mjs';
 import { run, toNode } from '../support/shell.mjs';
 
-const seed = process.env.JINDOU_SEED ?? randomInt(1e9);
+const seed = chooseSeed();
 const steps = Number(process.env.JINDOU_CATCH_UP_STEPS ?? 60);
 const options = ['--cluster.groups=4', '--storage.reserve-bytes=0'];
 const users = ['ann', 'ben', 'cem'];

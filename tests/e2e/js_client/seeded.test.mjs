@@ -8,9 +8,10 @@ import { becomes, chatOptions, person } from '../support/adapter.mjs';
 import { Cluster, freeAddresses } from '../support/cluster.mjs';
 import { online } from '../support/js_client.mjs';
 import { eventually } from '../support/node_process.mjs';
+import { chooseSeed } from '../support/seed.mjs';
 import { Browser, Tab } from '../support/tabs.mjs';
 
-const seed = Number(process.env.JINDOU_SEED ?? 62);
+const seed = chooseSeed(62);
 const steps = Number(process.env.JINDOU_CLIENT_STEPS ?? 200);
 const uids = ['ann', 'ben', 'cem'];
 const patienceMs = 120_000;

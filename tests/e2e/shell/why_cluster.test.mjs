@@ -11,8 +11,9 @@ import { Cluster } from '../support/cluster.mjs';
 import { judge } from '../support/delivery_record.mjs';
 import { httpCall } from '../support/http_call.mjs';
 import { eventually } from '../support/node_process.mjs';
+import { chooseSeed } from '../support/seed.mjs';
 
-const seed = process.env.JINDOU_SEED ?? 50;
+const seed = chooseSeed(50);
 const dice = new Dice(seed);
 /** Ann stays in every channel and is never banned. Dan never acknowledges. */
 const others = ['bob', 'cat', 'dan', 'eve'];

@@ -4,6 +4,7 @@ import { createCipheriv, createDecipheriv, createHash, createPublicKey,
   diffieHellman, generateKeyPairSync } from 'node:crypto';
 import { connect } from 'node:net';
 
+import { within } from './deadline.mjs';
 import { eventually } from './eventually.mjs';
 
 export const type = {
@@ -192,7 +193,7 @@ export class Client {
 
   /** Opens, logs in, and returns the CONNACK. */
   async login(address) {
-    await this.open(address);
+    await within(this.open(address), `the connection of ${this.uid} to ${address}`);
     this.socket.write(this.connectFrame());
     await eventually(() => this.connack ?? this.closed, 'CONNACK');
     if (!this.connack)

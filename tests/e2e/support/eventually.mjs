@@ -1,8 +1,13 @@
+import { callLimitMs, within } from './deadline.mjs';
+
 /** The limit of a wait. It only ends a test that hangs. */
 export const patienceMs = 60_000;
 
-/** Waits until `probe` gives something, at most `ms`. */
-export async function eventually(probe, what, ms = patienceMs) {
+/** Waits until `probe` gives something, at most `ms`. A last probe that hangs also ends. */
+export const eventually = (probe, what, ms = patienceMs) =>
+  within(poll(probe, what, ms), `the wait for ${what}`, ms + callLimitMs);
+
+async function poll(probe, what, ms) {
   const end = Date.now() + ms;
   for (;;) {
     const res = await probe();

@@ -1,5 +1,6 @@
-// Generates payloads and names that try to break a reader's screen. It imports nothing, because
-// the unit tests of the element use it too.
+// Generates payloads and names that try to break a reader's screen. It needs no npm package,
+// because the unit tests of the element use it too.
+import { chooseSeed } from './seed.mjs';
 
 /** What texts are made of: scripts, marks, line breaks, links, mentions and Markdown. */
 const atoms = ['a', 'word ', 'aب', 'ب1', 'مرحبا ', 'שלום', '中', 'कि', '😀', '👨‍👩‍👧', '﷽', '\u0301', '\u0489',
@@ -15,7 +16,7 @@ export class HostilePayloads {
 
   /** `JINDOU_SEED` repeats a run. No text is longer than `lengthMax`. */
   constructor(lengthMax) {
-    this.seed = Number(process.env.JINDOU_SEED ?? Math.floor(Math.random() * 2 ** 31));
+    this.seed = chooseSeed();
     this.lengthMax = lengthMax;
     this.#state = this.seed | 0;
   }

@@ -3,6 +3,8 @@
 // each request and the test runner tracks every one.
 import { Agent, request } from 'node:http';
 
+import { within } from './deadline.mjs';
+
 // The timeout closes an idle connection long before a node would close it.
 const agent = new Agent({ keepAlive: true, timeout: 4_000 });
 
@@ -11,7 +13,7 @@ const agent = new Agent({ keepAlive: true, timeout: 4_000 });
  * { status, headers, text }, and rejects if the response is not complete.
  */
 export const httpCall = (address, target, { headers, body, signal } = {}) =>
-  new Promise((resolve, reject) => {
+  within(new Promise((resolve, reject) => {
     const options = { agent, headers, signal,
       method: body === undefined ? 'GET' : 'POST' };
     request(`http://${address}${target}`, options, (res) => {
@@ -21,4 +23,4 @@ export const httpCall = (address, target, { headers, body, signal } = {}) =>
         .on('end', () =>
           resolve({ status: res.statusCode, headers: res.headers, text }));
     }).on('error', reject).end(body);
-  });
+  }), `the request to ${address}${target}`);

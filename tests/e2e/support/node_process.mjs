@@ -1,12 +1,13 @@
 // Starts real jindou-node processes on free ports and temporary data.
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
-import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { appendFileSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { dirname, join, resolve } from 'node:path';
+import { basename, dirname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 import { Client } from './client5.mjs';
+import { within } from './deadline.mjs';
 import { eventually, patienceMs, retryIfLate } from './eventually.mjs';
 import { httpCall } from './http_call.mjs';
 
@@ -56,7 +57,10 @@ export class NodeProcess {
       '--inspection.addr=127.0.0.1:0',
       ...this.options,
     ], { env: { ...process.env, ...this.env } });
-    const keep = (bytes) => { this.output += bytes; };
+    const keep = (bytes) => {
+      this.output += bytes;
+      this.keepLog(bytes);
+    };
     this.child.stdout.on('data', keep);
     this.child.stderr.on('data', keep);
     this.followBanners();
@@ -77,6 +81,12 @@ export class NodeProcess {
     await eventually(async () =>
       (await httpCall(this.monitor, '/readyz')).status
         === this.readyStatus, 'readyz');
+  }
+
+  /** The runner keeps this file if the test fails or hangs. It has all runs of the node. */
+  keepLog(bytes) {
+    if (process.env.TEST_LOG_FOLDER)
+      appendFileSync(join(process.env.TEST_LOG_FOLDER, `${basename(this.dataFolder)}.log`), bytes);
   }
 
   /**
@@ -133,7 +143,7 @@ export class NodeProcess {
   async stop(signal = 'SIGTERM') {
     if (!this.exit) {
       this.child.kill(signal);
-      await this.ended;
+      await within(this.ended, `the exit of the node in ${this.dataFolder} after ${signal}`);
     }
     if (this.exit.code !== 0)
       throw new Error(`exit ${JSON.stringify(this.exit)}: ${this.output}`);
@@ -142,7 +152,7 @@ export class NodeProcess {
   /** Ends the process as a power cut would end it. */
   async kill() {
     this.child.kill('SIGKILL');
-    await this.ended;
+    await within(this.ended, `the exit of the node in ${this.dataFolder} after SIGKILL`);
   }
 
   /** Sends SIGSTOP, and waits until all threads have stopped, because the signal arrives later. */

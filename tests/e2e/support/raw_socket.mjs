@@ -2,6 +2,7 @@
 import { connect } from 'node:net';
 import { connect as connectTls } from 'node:tls';
 
+import { within } from './deadline.mjs';
 import { eventually } from './node_process.mjs';
 
 export class RawSocket {
@@ -17,10 +18,10 @@ export class RawSocket {
     raw.socket.on('data', (x) => { raw.bytes = Buffer.concat([raw.bytes, x]); });
     raw.socket.on('error', (e) => { raw.error = e; });
     raw.socket.on('close', () => { raw.closed = true; });
-    await new Promise((done, fail) => {
+    await within(new Promise((done, fail) => {
       raw.socket.on(tls ? 'secureConnect' : 'connect', done);
       raw.socket.on('error', fail);
-    });
+    }), `the connection to ${address}`);
     return raw;
   }
 

@@ -2,6 +2,7 @@
 import { spawn } from 'node:child_process';
 import { join } from 'node:path';
 
+import { within } from './deadline.mjs';
 import { binFolder, eventually } from './node_process.mjs';
 
 const program = join(binFolder, 'jindou-shell');
@@ -34,7 +35,8 @@ export function start(args, { input, env, cwd } = {}) {
   return res;
 }
 
-export const run = (args, more) => start(args, more).ended;
+export const run = (args, more) =>
+  within(start(args, more).ended, `jindou-shell ${args.join(' ')}`);
 
 /**
  * Runs one shell command and returns its JSON output. Throws unless the shell

@@ -5,13 +5,14 @@ import { execFile } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
+import { within } from './deadline.mjs';
 import { binFolder, eventually } from './node_process.mjs';
 
 /** Runs jindou-node until it exits, and returns { code, out, err }. */
-export const verb = (...args) => new Promise((done) => {
+export const verb = (...args) => within(new Promise((done) => {
   execFile(join(binFolder, 'jindou-node'), args, { maxBuffer: 1 << 26 },
     (e, out, err) => done({ code: e ? e.code : 0, out, err }));
-});
+}), `jindou-node ${args.join(' ')}`);
 
 /** Sends a one-to-one message from `ann` through the HTTP API. */
 export const say = (node, text, id = 'ben') => node.must('/message/send', {
