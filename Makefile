@@ -1,5 +1,6 @@
-# The scripts and CMake do the work. `make help` prints the comments that begin with ##.
-.PHONY: build run test format lint cluster docs bench deb clean help sanitize vectors \
+# The scripts and CMake do the work. `make help` prints the comments that begin with ##,
+# up to the long checks.
+.PHONY: build run test check format lint cluster docs bench deb clean help sanitize vectors \
   crash power cluster-campaign model-campaign upgrade-test compatibility-test move-live fuzz api-fuzz \
   deb-test image-test production-test proxy-test helm-test year backup-test push-test cluster-manual \
   frameworks-test expo-test archive archive-test release-check
@@ -12,14 +13,17 @@ build: ## Build the programs, the tests, the web console and the chat page (defa
 run: ## Start a node with its data in data/. ARGS=--log.level=debug sets an option
 	@scripts/run.sh $(ARGS)
 
-test: ## Run everything that must pass before a change lands
-	@scripts/test.sh
+test: ## Build and run the tests. ONLY=FILE or ONLY=SUBJECT selects some
+	@$(if $(ONLY),scripts/test-only.sh $(ONLY),scripts/test.sh)
+
+check: ## Run the format check, the linters, the type checkers and the tests with sanitizers
+	@scripts/test.sh check
 
 format: ## Format the C++ files, and the TypeScript in apps
 	@scripts/format.sh
 
-lint: ## Run the linters, and check that every source compiles alone
-	@scripts/lint.sh
+lint: ## Run the linters, and check that changed sources compile alone. ARGS=--all checks all
+	@scripts/lint.sh $(ARGS)
 
 ##@ Other tasks
 
@@ -41,14 +45,16 @@ archive: ## Build the archive for any Linux in build/package. PACKAGE=FILE compi
 clean: ## Delete the folder build
 	@rm -rf build
 
-help: ## List the targets
-	@awk -F ':.*## ' '/^##@ / { print "\n" substr($$0, 5) } \
+help: ## List these targets
+	@awk -F ':.*## ' '/^##@ Long checks/ { exit } /^##@ / { print "\n" substr($$0, 5) } \
 	  /^[a-z-]+:.*## / { printf "  %-18s %s\n", $$1, $$2 }' Makefile
 
-##@ More tests
+##@ Before a release
 
-release-check: ## Run all long checks that have not passed yet. ARGS="NAME -NAME", or ARGS=status
+release-check: ## Run all long checks. ARGS=help lists their targets, and ARGS=status their results
 	@scripts/release-check.sh $(ARGS)
+
+##@ Long checks
 
 sanitize: ## Run the unit, end-to-end and client tests with ASan and UBSan
 	@scripts/test.sh sanitize

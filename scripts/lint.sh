@@ -4,9 +4,12 @@
 # scripts. Older ones stay as they are, under new names, too.
 # C++ sources are checked in batches, and those with a finding again alone. That takes
 # some 15 s of a core, so those found good are noted by their content in scripts/linted:
-# commit it with them. It also checks that each source compiles alone, which batches
-# do not show.
-# usage: scripts/lint.sh [--new]   (only the new files, for at most ten minutes)
+# commit it with them. It also checks that each changed source compiles alone, which
+# batches do not show.
+# usage: scripts/lint.sh [--new|--all]
+#        --new         compiles nothing alone, and runs clang-tidy for at most ten minutes
+#        --all         compiles every source alone
+#        SINCE=commit  where the change begins; by default at the upstream branch, or at main
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
@@ -134,10 +137,27 @@ lint_cpp() {
   sources_of "$1" | check_all tidy "$noted"
 }
 
+# Prints the sources that the change touches, directly or through their header.
+changed_sources() {
+  local since=${SINCE:-}
+  [ -n "$since" ] || since=$(git merge-base HEAD '@{upstream}' 2>/dev/null ||
+    git merge-base HEAD main 2>/dev/null || echo HEAD)
+  {
+    git diff --name-only "$since" -- && git ls-files --others --exclude-standard
+  } | sed -n 's/\.[ch]pp$/.cpp/p'
+}
+
+# Compiles the changed sources alone, or with --all every source.
 check_each_alone() {
+  local wanted='.*' good=build/lint/alone
+  if [ "${1:-}" != --all ]; then
+    wanted=$(changed_sources) || return 1
+    [ -n "$wanted" ] || return 0
+    good=build/lint/changed-alone
+  fi
   scripts/build.sh dev jindou_product_headers jindou_test_headers >/dev/null || return 1
   sed -n "s|^ *\"file\": \"$PWD/\([^\"]*\)\".*|\1|p" build/dev/compile_commands.json |
-    grep -v '^build/' | sort -u | check_all alone build/lint/alone
+    grep -v '^build/' | { grep -xf <(echo "$wanted") || true; } | sort -u | check_all alone "$good"
 }
 
 # The workspace in `apps` checks its own JavaScript.
@@ -174,14 +194,14 @@ main() {
   local files code=0
   files=$(mktemp)
   new_files >"$files"
+  lint_python "$files" || code=1
   lint_scripts "$files" || code=1
   lint_js "$files" || code=1
   lint_typescript apps || code=1
   lint_typescript examples/marketplace || code=1
   lint_typescript examples/support || code=1
-  lint_python "$files" || code=1
   lint_cpp "$files" || code=1
-  [ "${1:-}" = --new ] || check_each_alone || code=1
+  [ "${1:-}" = --new ] || check_each_alone "$@" || code=1
   rm -f "$files"
   return "$code"
 }

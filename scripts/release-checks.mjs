@@ -116,7 +116,7 @@ export const checks = {
   'sanitize-clients': { minutes: 70, needs: ['sanitize-build'], locks: ['compiler', 'apps'],
     run: 'scripts/test.sh --stage sanitize_clients' },
   lint: { minutes: 240, needs: ['history', 'install'], locks: ['compiler', 'apps'],
-    run: 'scripts/lint.sh' },
+    run: 'scripts/lint.sh --all' },
 };
 
 /** These would make a check test something else than the sources, or less of them. */

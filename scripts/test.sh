@@ -1,14 +1,42 @@
 #!/bin/bash
 # Everything that must pass before a change lands.
-# usage: scripts/test.sh [stage ...]   (default: all, in this order)
+# usage: scripts/test.sh [test|check|all]   the stages of `make test`, of `make check`, or of both
+#        scripts/test.sh stage ...
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
-all_stages="install format build tidy unit e2e clients cluster lint asan"
+declare -A stages_of=(
+  [test]="install build tidy unit e2e clients cluster unsanitized"
+  [check]="install format lint asan"
+  # The stage asan runs the tests of the stage unsanitized, so they are compiled only once.
+  [all]="install format build tidy unit e2e clients cluster lint asan"
+)
 # Decoders and whatever shares memory between threads: those marked SANITIZED in
 # tests/CMakeLists.txt. `make sanitize` runs the others too, and real processes.
 asan_tests=${ASAN_TESTS:-messages actors}
 logs=build/logs
+
+# Runs ctest in the build folder $1, and says how to repeat the tests that fail.
+run_ctest() {
+  local output code=0
+  output=$(mktemp)
+  ctest --test-dir "$@" --output-on-failure | tee "$output" || code=1
+  [ "$code" = 0 ] || node tests/runner/gtest_failures.mjs "$1" <"$output"
+  rm -f "$output"
+  return "$code"
+}
+
+# The same for the program test_$1, with further arguments.
+run_gtest() {
+  local output
+  if output=$(timeout --foreground 1800 "build/tests/test_$1" "${@:2}" 2>&1); then
+    tail -n 2 <<<"$output"
+    return
+  fi
+  echo "$output"
+  node tests/runner/gtest_failures.mjs build "$1" <<<"$output"
+  return 1
+}
 
 stage_install() {
   scripts/install.sh test
@@ -20,7 +48,7 @@ stage_format() {
 
 stage_tidy() {
   scripts/build.sh release test_tidy
-  build/tests/test_tidy --gtest_brief=1
+  run_gtest tidy --gtest_brief=1
 }
 
 stage_build() {
@@ -28,35 +56,45 @@ stage_build() {
 }
 
 stage_unit() {
-  ctest --test-dir build -L unit -j "$(nproc)" --output-on-failure
+  run_ctest build -L unit -j "$(nproc)"
 }
 
 stage_lint() {
   scripts/lint.sh --new
 }
 
-build_asan() {
+# Builds the programs of $asan_tests with the preset $1.
+build_asan_tests() {
   # shellcheck disable=SC2046,SC2001 # a list of words
-  scripts/build.sh asan $(echo " $asan_tests" | sed 's/ / test_/g')
+  scripts/build.sh "$1" $(echo " $asan_tests" | sed 's/ / test_/g')
 }
 
 # Unit tests with AddressSanitizer and UndefinedBehaviorSanitizer.
 stage_asan() {
-  build_asan
-  ctest --test-dir build/asan -R "^(${asan_tests// /|})" \
-    --output-on-failure -j "$(nproc)"
+  build_asan_tests asan
+  run_ctest build/asan -R "^(${asan_tests// /|})" -j "$(nproc)"
 }
 
-# Against the programs of the build folder $1, for at most $2 seconds.
-run_clients() {
+# The same tests with the libraries of `make run`. The stage build leaves them out.
+stage_unsanitized() {
+  local name code=0
+  build_asan_tests release
+  for name in $asan_tests; do
+    run_gtest "$name" || code=1
+  done
+  return "$code"
+}
+
+# What the JavaScript tests need besides the programs.
+stage_prepare_clients() {
+  local pages
+  pages=$(dirname "${JINDOU_BIN_DIR:-build/bin}")/share/jindou
   scripts/npm-install.sh apps
-  scripts/build-demo.sh "$1/share/jindou/demo"
-  scripts/build-console.sh "$1/share/jindou/console"
-  (cd apps && npm test)
+  scripts/build-demo.sh "$pages/demo"
+  scripts/build-console.sh "$pages/console"
   scripts/npm-install.sh examples/marketplace
   scripts/npm-install.sh tests/e2e
   scripts/fcm-schema.sh >/dev/null
-  (cd tests/e2e && timeout "$2" npm test)
 }
 
 # All suites with the sanitizers, beyond the gate. Each part is also a stage, and
@@ -77,29 +115,32 @@ build_sanitize() {
 
 stage_sanitize_unit() {
   build_sanitize
-  ctest --test-dir build/sanitize -L unit -E '^mutants$' -j "$(nproc)" --output-on-failure
+  run_ctest build/sanitize -L unit -E '^mutants$' -j "$(nproc)"
 }
 
 stage_sanitize_e2e() {
   build_sanitize
-  ctest --test-dir build/sanitize -L e2e --output-on-failure
+  run_ctest build/sanitize -L e2e
 }
 
 stage_sanitize_clients() {
   build_sanitize
   # The quarantine would take the memory that one test watches.
   export ASAN_OPTIONS=quarantine_size_mb=16 JINDOU_BIN_DIR=$PWD/build/sanitize/bin
-  run_clients build/sanitize 3600
+  # These nodes compute more than they wait.
+  TEST_LANES=${TEST_LANES:-$(nproc)} TEST_HANG_SECONDS=1200 stage_clients
 }
 
 # Real processes: what a node promises, and what it keeps after a SIGKILL.
 stage_e2e() {
-  ctest --test-dir build -L e2e --output-on-failure
+  run_ctest build -L e2e
 }
 
 # Clients that share no code with the server, in Node.js and a browser.
 stage_clients() {
-  run_clients "$(dirname "${JINDOU_BIN_DIR:-build/bin}")" 3600
+  stage_prepare_clients
+  (cd apps && npm test)
+  node tests/runner/run.mjs tests/e2e
 }
 
 # Real clusters through each kind of failure, once, through member changes, and
@@ -107,14 +148,15 @@ stage_clients() {
 # These tests mostly wait, so two lists of them run at the same time.
 stage_cluster() {
   local code=0
+  # One of these tests can last several minutes.
+  export TEST_HANG_SECONDS=${TEST_HANG_SECONDS:-1200}
   mkdir -p "$logs"
   {
-    timeout 1200 node --test tests/cluster/clocks.test.mjs
-    timeout 1200 node --test tests/cluster/members.test.mjs
-    JINDOU_SEED=${JINDOU_SEED:-24} timeout 1200 node --test tests/cluster/model.test.mjs
+    TEST_LANES=1 node tests/runner/run.mjs tests/cluster/{clocks,members}.test.mjs
+    JINDOU_SEED=${JINDOU_SEED:-24} node tests/runner/run.mjs tests/cluster/model.test.mjs
   } >"$logs/cluster-second.log" 2>&1 &
-  timeout 1200 node --test tests/access/access.test.mjs || code=1
-  timeout 1200 node --test --test-concurrency=2 \
+  node tests/runner/run.mjs tests/access/access.test.mjs || code=1
+  TEST_LANES=2 node tests/runner/run.mjs \
     tests/cluster/{files,campaign,failover,clock_jump}.test.mjs || code=1
   wait $! || code=1
   cat "$logs/cluster-second.log"
@@ -144,7 +186,7 @@ summary() {
 }
 
 # Most stages wait more than they work. What they leave of one core compiles the
-# tests with sanitizers, and later runs the linters.
+# tests of $asan_tests, and later runs the linters.
 declare -A behind=()
 start_behind() {
   local name=$1
@@ -165,11 +207,13 @@ await_behind() {
 
 main() {
   mkdir -p "$logs"
-  rm -f "$logs"/*
-  local name stages=${*:-$all_stages}
+  rm -rf "${logs:?}"/*
+  local name stages=${stages_of[${*:-test}]:-$*}
   for name in $stages; do
     if [ "$name" = tidy ] && [[ $stages = *asan* ]]; then
-      start_behind asan --asan-build
+      start_behind asan --build-asan-tests asan
+    elif [ "$name" = clients ] && [[ $stages = *clients*unsanitized* ]]; then
+      start_behind unsanitized --build-asan-tests release
     elif [ "$name" = cluster ] && [[ $stages = *cluster*lint* ]]; then
       start_behind lint --stage lint
     fi
@@ -180,7 +224,8 @@ main() {
     fi
     if ! run_stage "$name"; then
       summary
-      echo "make test: FAILED in stage $name (log: $logs/$name.log)"
+      echo "FAILED in stage $name (log: $logs/$name.log)"
+      grep -aE '^(Logs|Repeat): ' "$logs/$name.log" || echo "Repeat: scripts/test.sh $name"
       exit 1
     fi
   done
@@ -189,8 +234,8 @@ main() {
 
 if [ "${1:-}" = --stage ]; then
   "stage_$2"
-elif [ "${1:-}" = --asan-build ]; then
-  build_asan
+elif [ "${1:-}" = --build-asan-tests ]; then
+  build_asan_tests "$2"
 else
   main "$@"
 fi

@@ -32,7 +32,7 @@ jobs:
       - uses: actions/setup-node@v5
         with:
           node-version: 20
-      - run: make test
+      - run: .ci/run
       - if: failure()
         uses: actions/upload-artifact@v4
         with:

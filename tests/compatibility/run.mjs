@@ -109,7 +109,7 @@ mkdirSync(logs, { recursive: true });
 
 const files = chosen.length > 0 ? chosen : readdirSync(suite, { recursive: true })
   .filter((x) => x.endsWith('.test.mjs') && !x.includes('node_modules')).sort();
-// Two files run at the same time, as in `make test`.
+// Two files run at the same time, as in the releases up to 0.6.0.
 const firstResults = new Map();
 const waiting = files.values();
 await Promise.all([1, 2].map(async () => {

@@ -32,10 +32,13 @@ function fakeBench(t) {
   return (words) => make(tree, 'bench', `ARGS=${words}`);
 }
 
-test('make help names every target, and the everyday ones first', () => {
-  const listed = matches(make(root, 'help').stdout, /^ {2}(\S+) +\S/gm);
-  assert.deepEqual(listed, matches(readFileSync(`${root}/Makefile`, 'utf8'), /^(\w[\w-]*):/gm));
-  assert.deepEqual(listed.slice(0, 5), ['build', 'run', 'test', 'format', 'lint']);
+test('make help names the everyday targets first, and release-check all others', () => {
+  const [listed, long] = [['help'], ['release-check', 'ARGS=help']]
+    .map((words) => matches(make(root, ...words).stdout, /^ {2}(\S+) +\S/gm));
+  assert.deepEqual([...listed, ...long],
+    matches(readFileSync(`${root}/Makefile`, 'utf8'), /^(\w[\w-]*):/gm));
+  assert.deepEqual(listed.slice(0, 6), ['build', 'run', 'test', 'check', 'format', 'lint']);
+  assert.ok(listed.length <= 15, 'a new long check belongs in the last section');
 });
 
 test('make without a target builds', () => {

@@ -180,13 +180,12 @@ test('the real checks name scripts, tools and earlier builds that exist', () => 
   }
 });
 
-test('make release-check has every target of "More tests", and its page has every check', () => {
+test('make release-check has every target of "Long checks", and its page has every check', () => {
   const read = (file) => readFileSync(`${root}/${file}`, 'utf8');
   const commands = Object.values(real.checks).map((x) => x.run).join();
-  const scripts = read('Makefile').split('##@ More tests')[1].match(/(?<=@)scripts\/\S+/g);
+  const scripts = read('Makefile').split('\n##@ Long checks')[1].match(/(?<=@)scripts\/\S+/g);
   // `make test` checks the vectors.
-  assert.deepEqual(scripts.filter((x) => !commands.includes(x)),
-    ['scripts/release-check.sh', 'scripts/vectors.sh']);
+  assert.deepEqual(scripts.filter((x) => !commands.includes(x)), ['scripts/vectors.sh']);
   const page = read('docs/design/verification.md');
   assert.deepEqual(Object.keys(real.checks).filter((x) => !page.includes(`\`${x}\``)), []);
 });

@@ -1,0 +1,231 @@
+// The runner and the scripts around it, in a small tree with tests that fail or hang on purpose.
+import assert from 'node:assert/strict';
+import { execFileSync, spawn, spawnSync } from 'node:child_process';
+import { once } from 'node:events';
+import {
+  cpSync, existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync,
+} from 'node:fs';
+import { tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
+import { test } from 'node:test';
+import { fileURLToPath } from 'node:url';
+
+import { lanesFor, runInLanes, usesBrowser } from '../../runner/schedule.mjs';
+import { binFolder, eventually } from '../support/node_process.mjs';
+
+const root = fileURLToPath(new URL('../../..', import.meta.url));
+const fixtureHead = `import { describe, test } from 'node:test';
+const support = (name) => import('../../../tests/e2e/support/' + name + '.mjs');\n`;
+const fixture = 'tests/e2e/api/a.test.mjs';
+
+class Tree {
+  /** `text` is the file `fixture`. The other scripts only print their command line. */
+  constructor(t, text = '') {
+    this.cwd = mkdtempSync(join(tmpdir(), 'jindou-runner-'));
+    this.env = { PATH: `${this.cwd}/scripts:${process.env.PATH}`, TMPDIR: this.cwd };
+    t.after(() => rmSync(this.cwd, { recursive: true }));
+    for (const x of ['tests/runner', 'tests/e2e/support', 'scripts/test.sh', 'scripts/test-only.sh'])
+      cpSync(join(root, x), join(this.cwd, x), { recursive: true });
+    for (const x of ['build', 'build-console', 'build-demo', 'fcm-schema', 'install', 'npm-install'])
+      this.script(`scripts/${x}.sh`, `echo ${x} "$@"`);
+    this.write(fixture, fixtureHead + text);
+    execFileSync('git', ['init', '-q'], this.options);
+  }
+
+  get options() { return { cwd: this.cwd, env: this.env, encoding: 'utf8' }; }
+
+  write(name, text, mode) {
+    mkdirSync(dirname(join(this.cwd, name)), { recursive: true });
+    writeFileSync(join(this.cwd, name), text, { mode });
+  }
+
+  script(name, line) { this.write(name, `#!/bin/bash\n${line}\n`, 0o755); }
+
+  /** Returns { status, stdout, stderr }. */
+  run(line) { return spawnSync('bash', ['-c', line], this.options); }
+
+  /** Interrupts the runner when the fixture has printed the seed 7, and returns the output. */
+  async interrupt() {
+    const child = spawn(process.execPath, ['tests/runner/run.mjs', fixture], this.options);
+    const closed = once(child, 'close');
+    let output = '';
+    child.stdout.on('data', (bytes) => { output += bytes; });
+    await eventually(() => output.includes(`${fixture}: JINDOU_SEED=7\n`), 'the seed')
+      .finally(() => child.kill());
+    assert.deepEqual(await closed, [1, null]);
+    return output;
+  }
+}
+
+const runAll = 'node tests/runner/run.mjs tests/e2e';
+const lastLines = (text, count) => text.trimEnd().split('\n').slice(-count);
+const repeatsIn = (text) => [...text.matchAll(/^Repeat: (.*)/gm)].map((x) => x[1]);
+
+test('counts the tests, records the time and keeps no log of a file that passes', (t) => {
+  const tree = new Tree(t, "describe('s', () => { test('a', () => {}); test('b', () => {}); });");
+  const { status, stdout } = tree.run(runAll);
+  assert.deepEqual([status, lastLines(stdout, 1)], [0, ['2 passed, 0 failed']]);
+  assert.deepEqual(readdirSync(`${tree.cwd}/build/logs/tests`), []);
+  assert.ok(existsSync(`${tree.cwd}/build/test-seconds/tests-e2e-api-a.test.mjs`));
+  assert.equal(tree.run(`${runAll} --name=c`).status, 1, 'a run without a test fails');
+});
+
+test('a failed stage ends with a command that repeats only the failed test, with its seed', (t) => {
+  const tree = new Tree(t, `const seed = (await support('seed')).chooseSeed();
+    test('passes', () => {});
+    describe('suite', () => {
+      test('also passes', () => {});
+      test("ann's $1 (a/b)", (t) => t.test('inner', () => { throw new Error('drew ' + seed); }));
+    });`);
+  tree.write('apps/package.json', '{"scripts": {"test": "true"}}');
+  const first = tree.run('scripts/test.sh clients');
+  assert.equal(first.status, 1);
+  assert.match(first.stdout, /^2 passed, 2 failed$/m);
+  const again = tree.run(repeatsIn(lastLines(first.stdout, 1)[0])[0]);
+  assert.deepEqual([again.status, lastLines(again.stdout, 1)], [1, ['0 passed, 2 failed']]);
+  assert.equal(/drew \d+/.exec(again.stdout)[0], /drew \d+/.exec(first.stdout)[0]);
+});
+
+test('a file fails if it cannot be loaded, or if it hides a call that hangs', (t) => {
+  for (const [text, message] of [['import "./none.mjs";', /none\.mjs/],
+    [`const { within } = await support('deadline');
+      test('a', async () => {
+        const busy = setInterval(() => {}, 1_000);
+        await within(new Promise(() => {}), 'the upload', 1).catch(() => clearInterval(busy));
+      });`, /a call hangs: the upload.*\n.*a\.test\.mjs/]]) {
+    const { status, stdout } = new Tree(t, text).run(runAll);
+    assert.deepEqual([status, repeatsIn(stdout)], [1, [`scripts/test-only.sh ${fixture}`]]);
+    assert.match(stdout, message);
+  }
+});
+
+test('ends a file that makes no progress', (t) => {
+  const tree = new Tree(t, "test('a', () => new Promise(() => setInterval(() => {}, 1_000)));");
+  const { status, stdout } = tree.run(`TEST_HANG_SECONDS=1 ${runAll}`);
+  assert.deepEqual([status, lastLines(stdout, 1)], [1, ['0 passed, 1 failed']]);
+  assert.match(stdout, /^HANGS tests\/e2e\/api\/a\.test\.mjs/m);
+});
+
+test('a hang names its test and its calls, keeps the log of the node, and leaves no process', async (t) => {
+  const tree = new Tree(t, `const { NodeProcess } = await support('node_process');
+    const { chooseSeed } = await support('seed');
+    test('passes', () => {});
+    describe('suite', () => test('asks a frozen node', async () => {
+      const node = await NodeProcess.start('--cluster.groups=4');
+      await node.freeze();
+      const calls = [node.post('/user/token', {}), fetch('http://' + node.monitor + '/readyz')];
+      chooseSeed(7);
+      await Promise.all(calls);
+    }));`);
+  tree.env.JINDOU_BIN_DIR = binFolder;
+  const output = await tree.interrupt();
+  assert.deepEqual(output.match(/^Running: .*/gm), ['Running: suite', 'Running: asks a frozen node']);
+  assert.match(output, /^Pending: the request to \S+\/user\/token, for \d+ s\n( +at .*\n)* +at .*a\.test\.mjs/m);
+  assert.match(output, /^Pending: fetch GET http:\S+\/readyz/m);
+  assert.match(repeatsIn(output)[0], / JINDOU_SEED=7 \S+ \S+ --name='asks a frozen node'$/);
+  const logs = join(tree.cwd, /^Logs: (.*)/m.exec(output)[1]);
+  const nodeLog = readdirSync(logs).find((x) => x.startsWith('jindou-e2e-'));
+  assert.match(readFileSync(join(logs, nodeLog), 'utf8'), /^jindou \d/m);
+  const [, pid] = /^Process (\d+): \S+jindou-node /m.exec(output);
+  // A process that has ended has no command line, also before its parent has collected it.
+  await eventually(() => spawnSync('cat', [`/proc/${pid}/cmdline`]).stdout.length === 0, 'the end of the node');
+});
+
+test('a hang in a synchronous call names its program', async (t) => {
+  const output = await new Tree(t, `import { execSync } from 'node:child_process';
+    test('a', () => execSync('echo JINDOU_SEED=7; sleep 600; true', { stdio: 'inherit' }));`).interrupt();
+  assert.match(output, /^The process does not respond/m);
+  assert.match(output, /^Process \d+: \S+ -c .*sleep 600/m);
+});
+
+test('the first fetch of a process ends if the peer closes the connection at once', (t) => {
+  const tree = new Tree(t, `import { once } from 'node:events';
+    import { createServer } from 'node:net';
+    test('a', async () => {
+      const server = createServer((socket) => socket.destroy()).unref();
+      await once(server.listen(0, '127.0.0.1'), 'listening');
+      await fetch('http://127.0.0.1:' + server.address().port).catch(() => {});
+    });`);
+  assert.deepEqual(lastLines(tree.run(runAll).stdout, 1), ['1 passed, 0 failed']);
+});
+
+test('a failed stage of gtest programs names each test that has failed or has not ended', (t) => {
+  const tree = new Tree(t);
+  tree.script('scripts/ctest', `cat <<END
+    Start 1: storage
+1/4 Test  #1: storage ..........***Failed    0.01 sec
+[ RUN      ] a.passes
+JINDOU_SEED=1
+[       OK ] a.passes (0 ms)
+[ RUN      ] all/a.fails/1
+a_test.cpp:22: JINDOU_SEED=2
+[  FAILED  ] all/a.fails/1, where GetParam() = 4 (3 ms)
+[  FAILED  ] 1 test, listed below:
+[  FAILED  ] all/a.fails/1, where GetParam() = 4
+2/4 Test  #2: node .............   Passed    0.01 sec
+3/4 Test #13: contract.1 .......***Timeout 1800.01 sec
+[ RUN      ] b.hangs
+4/4 Test  #4: vectors ..........***Failed    0.01 sec
+END
+exit 8`);
+  const { status, stdout } = tree.run('scripts/test.sh unit');
+  assert.deepEqual([status, lastLines(stdout, 3)], [1, [
+    'Repeat: JINDOU_SEED=2 build/tests/test_storage --gtest_filter=all/a.fails/1',
+    'Repeat: build/tests/test_contract --gtest_filter=b.hangs',
+    "Repeat: ctest --test-dir build -R '^vectors$' --output-on-failure"]]);
+
+  tree.script('build/tests/test_tidy', 'printf "[  FAILED  ] %s (1 ms)\\n" c.one c.two; exit 1');
+  assert.deepEqual(lastLines(tree.run('scripts/test.sh tidy').stdout, 2),
+    ['one', 'two'].map((x) => `Repeat: build/tests/test_tidy --gtest_filter=c.${x}`));
+});
+
+test('test-only.sh builds and runs the tests of a subject, and no others', (t) => {
+  const tree = new Tree(t, "test('a', () => { throw new Error(); });");
+  tree.write('tests/e2e/api/marks.test.mjs', `${fixtureHead}test('a', () => {});`);
+  tree.write('tests/unit/storage/rules/marks_test.cpp', 'TEST_F(a,\n  one) {\nTEST_P(b, two) {');
+  tree.write('tests/unit/node/other_test.cpp', 'TEST(c, three) {');
+  tree.write('storage/marks.cpp', '');
+  tree.script('build/tests/test_storage', 'echo "$@"; exit "${CODE:-0}"');
+  for (const word of ['marks', 'storage/marks.cpp']) {
+    const { status, stdout } = tree.run(`scripts/test-only.sh ${word}`);
+    assert.deepEqual([status, stdout.split('\n').slice(0, 2), lastLines(stdout, 1)],
+      [0, ['build release test_storage', '--gtest_filter=a.one:*/b.two/*'], ['1 passed, 0 failed']]);
+  }
+  assert.equal(tree.run('CODE=1 scripts/test-only.sh marks').status, 1);
+  assert.equal(tree.run('scripts/test-only.sh marks mraks').status, 2);
+});
+
+test('CI runs each stage of `make test` and `make check`', () => {
+  const text = readFileSync(join(root, 'scripts/test.sh'), 'utf8');
+  const stagesOf = (name) => new RegExp(`\\[${name}\\]="(.*)"`).exec(text)[1].split(' ');
+  // The stage asan runs the same tests.
+  assert.deepEqual(new Set([...stagesOf('all'), 'unsanitized']),
+    new Set([...stagesOf('test'), ...stagesOf('check')]));
+});
+
+test('starts the longest files first, and only one browser at a time', async () => {
+  const jobs = [{ name: 'short', seconds: 1 }, { name: 'long', seconds: 9 }, { name: 'small', bytes: 1 },
+    { name: 'large', bytes: 9 }, { name: 'page', seconds: 2, usesBrowser: true },
+    { name: 'console', seconds: 3, usesBrowser: true }];
+  const running = [];
+  const starts = [];
+  await runInLanes(jobs, 3, async ({ name }) => {
+    running.push(name);
+    starts.push(running.join(' '));
+    await new Promise(setImmediate);
+    running.splice(running.indexOf(name), 1);
+  });
+  assert.deepEqual(starts, ['console', 'console large', 'console large small', 'large small page',
+    'small page long', 'page long short']);
+});
+
+test('knows the files that start a browser, also through a shared module', () => {
+  assert.deepEqual(['shell/console', 'clients/demo_cluster', 'security/console_access']
+    .map((x) => usesBrowser(join(root, `tests/e2e/${x}.test.mjs`))), [true, true, false]);
+});
+
+test('runs fewer files at once if memory is short, but at least one', () => {
+  assert.ok(lanesFor(8, 2 ** 40) >= 8);
+  assert.ok(lanesFor(8, 2 ** 32) < 8);
+  assert.equal(lanesFor(8, 0), 1);
+});
