@@ -1848,6 +1848,7 @@ export interface operations {
                     readonly channel_id: components["schemas"]["Name"];
                     readonly channel_type: components["schemas"]["Byte"];
                     readonly content_type?: string;
+                    readonly key?: string;
                     readonly size: number;
                     readonly tracked?: components["schemas"]["Flag"];
                 };

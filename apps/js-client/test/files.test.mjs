@@ -119,6 +119,44 @@ for (const [kind, storageOf] of [['with', memory], ['without', () => false]]) {
     assert.deepEqual(await node.received(), ['[one]']);
   });
 
+  it(`keeps the key of an upload that is interrupted again and again, ${kind} a storage`, async (t) => {
+    const node = new FileNode(t);
+    const chat = await node.start({ storage: storageOf() });
+    const sign = node.routes['/file/upload'];
+    node.routes['/file/upload'] = (x) =>
+      ({ ...x.key ? { key: x.key, url: x.key, method: 'PUT', headers: {} } : sign(x), expires_in: 600 });
+    node.statusFor = () => 0;
+    queue(chat, 'one');
+    for (let i = 0; i < 10; i += 1) {
+      await node.pass(70_000);
+      chat.resend(first(chat));
+    }
+    node.statusFor = () => 200;
+    await node.pass(70_000);
+    assert.deepEqual(await node.received(), ['[one]']);
+    assert.deepEqual(node.bodiesOf('/file/upload').map((x) => x.key), [undefined, ...node.files.keys()]);
+  });
+
+  it(`asks for a new key if the node has given the old one up, ${kind} a storage`, async (t) => {
+    const node = new FileNode(t);
+    const chat = await node.start({ storage: storageOf() });
+    node.statusFor = () => [0, 410, 200][node.puts - 1];
+    queue(chat, 'one');
+    await node.pass(60_000);
+    assert.deepEqual([await node.received(), node.bodiesOf('/file/upload').length], [['[one]'], 2]);
+  });
+
+  it(`takes status 412 of the node's disk for a lost response, ${kind} a storage`, async (t) => {
+    const node = new FileNode(t);
+    const chat = await node.start({ storage: storageOf() });
+    const sign = node.routes['/file/upload'];
+    node.routes['/file/upload'] = (x) => ({ ...sign(x), headers: {} });
+    node.statusFor = () => [0, 412][node.puts - 1];
+    queue(chat, 'one');
+    await node.pass(60_000);
+    assert.deepEqual([node.stored.length, node.puts], [1, 2]);
+  });
+
   it(`does not start an upload again for a new connection, ${kind} a storage`, async (t) => {
     const node = new FileNode(t);
     const chat = await node.start({ storage: storageOf() });

@@ -23,7 +23,7 @@ export async function uploadFile(
 ) {
   const file = cleanPictures && !options.original ? await cleaned(given) : given;
   const tracked = options.tracked && (await files.tracks());
-  return { key: await upload(api, chat, file, { ...options, tracked }), file, tracked };
+  return { key: await upload(api, chat, file, { ...options, tracked }, given), file, tracked };
 }
 
 /** Uploads the file of a message and its thumbnail. `bytes` is the payload without their keys. */
