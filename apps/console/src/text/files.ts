@@ -152,6 +152,13 @@ export const uploadCauses: Record<string, [name: Phrase, advice: Phrase]> = {
       '连接在文件传完之前断开。应用可以重试。',
     ],
   ],
+  upload_cancelled: [
+    ['Upload was cancelled', '上传已取消'],
+    [
+      'The file was revoked, a retry has replaced this upload, or the user has got its bytes back. The app must ask for a new key.',
+      '文件已被撤销、重试取代了这次上传，或其字节数已退还给用户。应用需要申请新的 key。',
+    ],
+  ],
   too_slow: [
     ['Upload has stalled', '上传停滞'],
     ['The network of the user is too slow. The app can retry.', '用户的网络太慢。应用可以重试。'],

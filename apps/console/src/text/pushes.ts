@@ -41,6 +41,13 @@ export const pushCauses: Record<string, [name: Phrase, advice: Phrase]> = {
       '应用需要注册。设备属于最后注册它的用户。',
     ],
   ],
+  provider_off: [
+    ['Provider is off', '推送服务未开启'],
+    [
+      'The user has devices, but the node lacks the options of their provider. Ask an operator.',
+      '用户有设备，但节点缺少其推送服务的配置。请联系运维人员。',
+    ],
+  ],
   read: [
     ['Already read', '已读'],
     ['The user had read the message.', '用户已读该消息。'],
