@@ -16,7 +16,7 @@ import {
 } from './history.mjs';
 import { call, group, membersOf } from './jindou.mjs';
 import { HourlyLimit } from './limit.mjs';
-import { ask, hasModel } from './model.mjs';
+import { ask, BusyError, hasModel, LastingError } from './model.mjs';
 
 /** @typedef {import('./history.mjs').Message} Message */
 
@@ -26,8 +26,14 @@ const modelCalls = new HourlyLimit(20, 600);
 const answerLengthMax = 4000;
 const retryMs = 2000;
 
+/** The pauses before the further attempts at one answer. A visitor waits no longer than this. */
+const pausesMs = [1000, 3000, 9000];
+const patienceMs = 120_000;
+
 /** prompt.txt tells the model to reply with this word if it cannot help. */
 const handoverWord = 'HANDOVER';
+/** Stands in for a text that is taken back. The history shows an empty snapshot as its JSON. */
+const placeholder = '…';
 const apology = 'Sorry, I cannot answer this.';
 const handoverNote = 'I have passed this chat to our team. A person will answer here.';
 
@@ -56,33 +62,42 @@ const event = (message, type, payload, offset) =>
     offset,
   });
 
+/** @param {object} message @param {string} text */
+const replace = (message, text) => event(message, 'snapshot', { kind: 'text', text });
+
 /**
- * Streams the model's answer into a message. Returns false if a person must answer instead.
- * @param {object} message @param {import('./history.mjs').Turn[]} turns
+ * Streams the model's answer into a message, which has the text `sent`. Returns false if a person
+ * must answer instead.
+ * @param {object} message @param {string} sent @param {import('./history.mjs').Turn[]} turns
  */
-async function stream(message, turns) {
-  let [text, sent, sentMs] = ['', '', 0];
-  for await (const piece of ask(turns)) {
-    text += piece;
-    if (text.includes(handoverWord)) return false;
-    if (text.length > answerLengthMax) throw new Error('the answer is too long');
+async function stream(message, sent, turns) {
+  let [text, sentMs] = ['', 0];
+  for await (text of ask(turns)) {
+    if (!text.startsWith(sent) && sent !== placeholder)
+      await replace(message, (sent = placeholder));
+    if (text.length > answerLengthMax) throw new LastingError('the answer is too long');
     // The node writes each event to disk, so collect the pieces of a tenth of a second. Wait also
     // for the rest of the handover word, and for the second half of an emoji.
     const waits =
       Date.now() - sentMs < 100 || handoverWord.startsWith(text.trim()) || /\p{Cs}$/u.test(text);
-    if (waits || text === sent) continue;
+    // The word counts only at the end, because `</think>` can still follow it.
+    if (waits || text === sent || text.includes(handoverWord)) continue;
     const delta = text.slice(sent.length);
-    await event(message, 'delta', { kind: 'text', delta }, Buffer.byteLength(sent));
+    if (!text.startsWith(sent)) await replace(message, text);
+    else await event(message, 'delta', { kind: 'text', delta }, Buffer.byteLength(sent));
     [sent, sentMs] = [text, Date.now()];
   }
-  if (!text.trim()) throw new Error('the answer is empty');
+  if (text.includes(handoverWord)) return false;
+  if (!text.trim()) throw new LastingError('the answer is empty');
   await event(message, 'close', { snapshot: { kind: 'text', text } });
   return true;
 }
 
 /**
- * Answers the questions up to `seq`. Returns false if a person must do that.
+ * Answers the questions up to `seq`. Returns false if a person must do that, and the error if
+ * the answer has failed.
  * @param {string} chat @param {Message[]} history @param {number} seq
+ * @returns {Promise<boolean | Error>}
  */
 async function answer(chat, history, seq) {
   const turns = turnsUpTo(history, seq);
@@ -93,11 +108,12 @@ async function answer(chat, history, seq) {
   }
   const message = named(chat, answerNo(chat, seq));
   // An interrupted answer begins again, in the same message.
-  if (history.some(isOpenAnswer)) await event(message, 'snapshot', { kind: 'text', text: '' });
+  const isRepeat = history.some(isOpenAnswer);
+  if (isRepeat) await replace(message, placeholder);
   else await send({ ...message, is_stream: 1 }, '');
-  return stream(message, turns).catch((error) => {
+  return stream(message, isRepeat ? placeholder : '', turns).catch((error) => {
     console.error(`${chat}: the answer has failed: ${error.cause?.code ?? error.message}`);
-    return false;
+    return error;
   });
 }
 
@@ -118,15 +134,34 @@ async function handOver(chat) {
   await call('/channel/subscriber_remove', { ...group(chat), subscribers: [botUid] });
 }
 
+/**
+ * Returns the pause before the next attempt, or 0 if there is none.
+ * @param {Error} error @param {number} failures @param {number} waitedMs
+ */
+function pauseAfter(error, failures, waitedMs) {
+  const usualMs = pausesMs[failures];
+  if (!usualMs || error instanceof LastingError) return 0;
+  const pauseMs = Math.max(usualMs, error instanceof BusyError ? error.waitMs : 0);
+  return waitedMs + pauseMs <= patienceMs ? pauseMs : 0;
+}
+
 /** @param {string} chat */
 async function serve(chat) {
   const members = await membersOf(chat);
+  let [failures, startMs] = [0, Date.now()];
   while (members.includes(botUid)) {
     const history = await historyOf(chat);
     if (members.includes(teamUid) || history.some(wantsPerson)) return handOver(chat);
     const seq = nextQuestion(history);
     if (seq === 0) return;
-    if (!(await answer(chat, history, seq))) return handOver(chat);
+    const result = await answer(chat, history, seq);
+    if (result === true) {
+      [failures, startMs] = [0, Date.now()];
+      continue;
+    }
+    const pauseMs = result && pauseAfter(result, failures++, Date.now() - startMs);
+    if (!pauseMs) return handOver(chat);
+    await sleep(pauseMs);
   }
 }
 

@@ -1,12 +1,49 @@
 // Calls a language model through the streaming API that OpenAI has defined.
 import { readFileSync } from 'node:fs';
 
-const { MODEL_URL = '', MODEL, MODEL_KEY, MODEL_SILENCE_SECONDS = 20 } = process.env;
+import { Answer } from './thinking.mjs';
+
+const { MODEL_URL = '', MODEL, MODEL_KEY, MODEL_THINKS, MODEL_SILENCE_SECONDS = 20 } = process.env;
 const answerTimeMs = 120_000;
 const lineLengthMax = 1_000_000;
+const writtenLengthMax = 1_000_000;
 const prompt = readFileSync(new URL('prompt.txt', import.meta.url), 'utf8');
 
 export const hasModel = MODEL_URL !== '';
+
+/** Is true once it is known that the model begins to think without `<think>`. */
+let lacksOpening = MODEL_THINKS === '1';
+
+/** A failure that a further call would only repeat, such as a wrong key. */
+export class LastingError extends Error {}
+
+/** The server is busy or broken, and can have named a time to wait. */
+export class BusyError extends Error {
+  /** @param {Response} response */
+  constructor({ status, headers }) {
+    super(`status ${status}`);
+    const wait = headers.get('retry-after') ?? '';
+    this.waitMs = Number(wait) * 1000 || Date.parse(wait) - Date.now() || 0;
+  }
+}
+
+/** @param {Response} response */
+function checkStatus(response) {
+  const { ok, status } = response;
+  if (status >= 500 || [408, 409, 425, 429].includes(status)) throw new BusyError(response);
+  if (!ok) throw new LastingError(`status ${status}`);
+}
+
+/**
+ * `content` is a text, or an array of parts. Parts of other types hold thinking or pictures.
+ * @param {any} content @returns {string}
+ */
+function textIn(content) {
+  if (Array.isArray(content)) return content.map(textIn).join('');
+  const isText = ['text', 'output_text', undefined].includes(content?.type);
+  const text = isText && (content?.text ?? content);
+  return typeof text === 'string' ? text : '';
+}
 
 /** Yields the data of server-sent events. @param {Response} response */
 async function* eventsIn({ body }) {
@@ -20,8 +57,33 @@ async function* eventsIn({ body }) {
   }
 }
 
+/** @param {Response} response @param {() => void} onEvent */
+async function* answerIn(response, onEvent) {
+  const answer = new Answer(lacksOpening);
+  let length = 0;
+  for await (const event of eventsIn(response)) {
+    onEvent();
+    const { choices, error } =
+      event === '[DONE]'
+        ? { choices: [{ finish_reason: 'stop' }], error: null }
+        : JSON.parse(event);
+    if (error) throw new Error('the stream has reported an error');
+    const { delta, finish_reason: reason } = choices?.[0] ?? {};
+    const piece = textIn(delta?.content);
+    length += piece.length;
+    if (length > writtenLengthMax) throw new LastingError('the model writes too much');
+    answer.add(piece);
+    lacksOpening ||= answer.lackedOpening;
+    // At its limit of tokens, the model can still be thinking.
+    if (reason && reason !== 'length') answer.end();
+    yield answer.text;
+    if (reason) return;
+  }
+  throw new Error('the stream has ended early');
+}
+
 /**
- * Yields the pieces of the answer. Throws if the model fails, hangs or stops early.
+ * Yields the answer so far, without thinking. Throws if the model fails, hangs or stops early.
  * @param {import('./history.mjs').Turn[]} turns
  * @returns {AsyncGenerator<string>}
  */
@@ -44,19 +106,11 @@ export async function* ask(turns) {
       }),
       signal: request.signal,
     });
-    if (!response.ok) throw new Error(`status ${response.status}`);
-    for await (const event of eventsIn(response)) {
-      if (event === '[DONE]') return;
-      silence.refresh();
-      const { choices, error } = JSON.parse(event);
-      if (error) throw new Error('the stream has reported an error');
-      yield choices?.[0]?.delta?.content ?? '';
-      if (choices?.[0]?.finish_reason) return;
-    }
-    throw new Error('the stream has ended early');
+    checkStatus(response);
+    yield* answerIn(response, () => silence.refresh());
   } catch (error) {
     // The text of this error would quote the answer in the log.
-    throw error instanceof SyntaxError ? new Error('the stream is not JSON') : error;
+    throw error instanceof SyntaxError ? new LastingError('the stream is not JSON') : error;
   } finally {
     [silence, whole].forEach(clearTimeout);
     request.abort();

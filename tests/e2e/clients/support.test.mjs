@@ -9,6 +9,7 @@ import { fileURLToPath } from 'node:url';
 import axe from 'axe-core';
 
 import { HourlyLimit } from '../../../examples/support/limit.mjs';
+import { Answer } from '../../../examples/support/thinking.mjs';
 import { ChatTab, becomes, phone, sendAs } from '../support/chat_page.mjs';
 import { ClientApi } from '../support/client_api.mjs';
 import { Client } from '../support/client5.mjs';
@@ -260,11 +261,10 @@ it('hands over if the model asks for it or fails, and logs no text', async () =>
   await restart();
   const failures = {
     asks: (x) => x.end(piece('Sorry. ') + lastPiece('HANDOVER')),
-    status: (x) => x.writeHead(500).end('private'),
-    reset: (x) => x.destroy(),
-    early: (x) => x.end(piece('private')),
+    status: (x) => x.writeHead(401).end('private'),
+    overloaded: (x) => x.writeHead(429, { 'retry-after': 3600 }).end('private'),
     empty: (x) => x.end(lastPiece(' ')),
-    error: (x) => x.end('data: {"error":{"message":"private"}}\n\n'),
+    unclosed: (x) => x.end(lastPiece('<think>private')),
     garbage: (x) => x.end('data: private\n\n'),
     endless: (x) => x.write(piece('private '.repeat(600))),
   };
@@ -274,22 +274,82 @@ it('hands over if the model asks for it or fails, and logs no text', async () =>
     fail((await model.asked(`private ${name}`)).response);
     await isHandedOver(visitor, apology);
   }));
-  await becomes(() => backEnd.output.match(/the answer has failed/g).length, 7);
+  await becomes(() => backEnd.output.match(/the answer has failed/g).length, 6);
   assert.doesNotMatch(backEnd.output, /private|the-key/);
 });
 
-it('hands over if the model hangs', async (t) => {
+it('asks again after a passing failure, and stays in the chat', async () => {
+  await restart();
+  const failures = {
+    busy: (x) => x.writeHead(429, { 'retry-after': 2 }).end(),
+    status: (x) => x.writeHead(500).end(),
+    reset: (x) => x.destroy(),
+    early: (x) => x.end(piece('Half')),
+    error: (x) => x.end('data: {"error":{"message":"overloaded"}}\n\n'),
+  };
+  await Promise.all(Object.entries(failures).map(async ([name, fail]) => {
+    const visitor = await newVisitor();
+    await visitor.say(`passing ${name}`);
+    const { response } = await model.asked(`passing ${name}`);
+    const failedAt = Date.now();
+    fail(response);
+    await model.answer(`passing ${name}`, 'Whole.', 1);
+    assert.ok(name !== 'busy' || Date.now() - failedAt > 1900, 'it obeys Retry-After');
+    await gets(visitor, 'Whole.');
+    assert.deepEqual(await membersOf(visitor.chat), ['assistant', visitor.uid]);
+  }));
+});
+
+it('finds the answer beside the thinking, wherever a piece ends', () => {
+  for (const [written, expected, lacksOpening = false] of [
+    ['<think>secret</think>\n\nYes.', 'Yes.'], ['A <THINKING>secret</THINKING>b<think>secret', 'A b'],
+    ['1 < 2, <b> and <thin', '1 < 2, <b> and <thin'], ['<think>secret</thi', ''],
+    ['secret</think>Yes.', 'Yes.', true], ['No thinking.', 'No thinking.', true]]) {
+    for (let size = 1; size <= written.length; size += 1) {
+      const answer = new Answer(lacksOpening);
+      for (let at = 0; at < written.length; at += size) {
+        answer.add(written.slice(at, at + size));
+        assert.ok(expected.startsWith(answer.text), answer.text);
+      }
+      answer.end();
+      assert.equal(answer.text, expected);
+    }
+  }
+});
+
+it('shows no thinking, and reads content that is an array', async () => {
+  await restart();
+  const visitor = await newVisitor();
+  await visitor.say('parts');
+  (await model.asked('parts')).response.end(piece('<thi') + piece(`nk>HANDOVER? ${'hm '.repeat(2000)}</think>`)
+    + piece([{ type: 'thinking', thinking: [{ type: 'text', text: 'hm' }] }, { type: 'reasoning', text: 'hm' }])
+    + lastPiece([{ type: 'text', text: 'One' }, ' two.']));
+  await gets(visitor, 'One two.');
+
+  // The first answer without an opening tag is taken back, and the later ones wait for the tag.
+  await visitor.say('first');
+  const { response } = await model.asked('first');
+  response.write(piece('Hm.'));
+  await gets(visitor, 'One two.', 'Hm....');
+  response.write(piece(' No HANDOVER.') + piece('</think>'));
+  await gets(visitor, 'One two.', '…...');
+  response.end(lastPiece('Three.'));
+  await visitor.say('second');
+  (await model.asked('second')).response.end(piece('hm '.repeat(2000)) + lastPiece('</think>Four.'));
+  await gets(visitor, 'One two.', 'Three.', 'Four.');
+});
+
+it('hands over if the model hangs four times', async (t) => {
   // It sends comments for ever, which must not count as an answer.
   model.server.prependOnceListener('request', (_, response) => {
     const timer = setInterval(() => response.write(': wait\n\n'), 50);
     t.after(() => clearInterval(timer));
   });
   await restart({ MODEL_SILENCE_SECONDS: 0.3 });
-  for (const visitor of [await newVisitor(), await newVisitor()]) {
-    await visitor.say('hang');
-    await isHandedOver(visitor, apology);
-  }
-  await becomes(() => backEnd.output.match(/the time is over/g)?.length, 2);
+  const visitor = await newVisitor();
+  await visitor.say('hang');
+  await eventually(() => backEnd.output.match(/the time is over/g)?.length === 4, 'four attempts', 60_000);
+  await isHandedOver(visitor, apology);
 });
 
 it('rejects a wrong signature, cookie or password', async () => {
