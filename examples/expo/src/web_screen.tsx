@@ -24,6 +24,13 @@ const scriptOf = (message: object) =>
   `if (location.origin === ${JSON.stringify(page.origin)})
     window.jindou?.receive(${JSON.stringify(JSON.stringify(message))}); true`;
 
+const Failure = ({ text, onRetry }: { text: string; onRetry: () => void }) => (
+  <View style={[styles.form, { flex: 1, backgroundColor: 'white' }]}>
+    <Text>{text}</Text>
+    <Button title="Try again" onPress={onRetry} />
+  </View>
+);
+
 export function WebScreen({ uid, onLoggedOut }: ScreenProps) {
   const view = useRef<WebView>(null);
   // The system can end the process of a WebView. A new key makes a new one.
@@ -32,6 +39,8 @@ export function WebScreen({ uid, onLoggedOut }: ScreenProps) {
   const [loads, setLoads] = useState(0);
   const [status, setStatus] = useState('connecting');
   const [canGoBack, setCanGoBack] = useState(false);
+  // A WebView shows the body of a response such as status 502, and does not call `renderError`.
+  const [hasErrorPage, setHasErrorPage] = useState(false);
   const active = useActive();
   const push = usePushRegistration();
   const send = useCallback((x: object) => view.current?.injectJavaScript(scriptOf(x)), []);
@@ -77,30 +86,41 @@ export function WebScreen({ uid, onLoggedOut }: ScreenProps) {
   function restart() {
     setLoads(0);
     setCanGoBack(false);
+    setHasErrorPage(false);
     setViewKey(viewKey + 1);
+  }
+
+  function onHttpError({ nativeEvent: { url } }: { nativeEvent: { url: string } }) {
+    if (url !== page.href) return;
+    setLoads(0);
+    setHasErrorPage(true);
   }
 
   return (
     <>
       <Header title={`${uid} is ${status}`} onLogOut={logOut} />
-      <WebView
-        key={viewKey}
-        ref={view}
-        source={{ uri: page.href }}
-        // The WebView would open each address that is not in this list in another app.
-        originWhitelist={['*']}
-        onShouldStartLoadWithRequest={(x) => x.url === page.href}
-        onMessage={(x) => void onMessage(x).catch(console.warn)}
-        onContentProcessDidTerminate={restart}
-        onRenderProcessGone={restart}
-        allowsInlineMediaPlayback
-        renderError={() => (
-          <View style={[StyleSheet.absoluteFill, styles.form, { backgroundColor: 'white' }]}>
-            <Text>The chat needs a network.</Text>
-            <Button title="Try again" onPress={restart} />
-          </View>
-        )}
-      />
+      {hasErrorPage ? (
+        <Failure text="The chat is not available now." onRetry={restart} />
+      ) : (
+        <WebView
+          key={viewKey}
+          ref={view}
+          source={{ uri: page.href }}
+          // The WebView would open each address that is not in this list in another app.
+          originWhitelist={['*']}
+          onShouldStartLoadWithRequest={(x) => x.url === page.href}
+          onMessage={(x) => void onMessage(x).catch(console.warn)}
+          onContentProcessDidTerminate={restart}
+          onRenderProcessGone={restart}
+          allowsInlineMediaPlayback
+          onHttpError={onHttpError}
+          renderError={() => (
+            <View style={StyleSheet.absoluteFill}>
+              <Failure text="The chat needs a network." onRetry={restart} />
+            </View>
+          )}
+        />
+      )}
     </>
   );
 }
