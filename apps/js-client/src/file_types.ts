@@ -1,5 +1,5 @@
 // The part of the public interface that describes pictures and files.
-import type { SendOptions } from './types.js';
+import type { ChatMessage, SendOptions } from './types.js';
 
 /** An uploaded picture or file. The sender has stated all values. Unknown ones are 0. */
 export interface Attachment {
@@ -25,6 +25,33 @@ export interface FileBytes {
   readonly name?: string;
 }
 
+export interface CleanedFile {
+  /** A picture or a video has its true type. A converted picture also has a new name. */
+  readonly file: File;
+  /** If this is false, the file can have a location, and only `original` uploads it. */
+  readonly clean: boolean;
+}
+
+/** The getters of `Chat` for files. */
+export interface FileGetters {
+  /** The size of the largest file that the user can send. It is 0 if files are off. */
+  fileBytesMax(): number;
+  /** The address of a message's file. It is undefined while it loads, and empty if it has none. */
+  fileUrl(message: ChatMessage): string | undefined;
+  /**
+   * The same for the thumbnail of a picture, or for the file itself if it has none. It is also
+   * empty for a picture that is too large to load without a click.
+   */
+  previewUrl(message: ChatMessage): string | undefined;
+  /** The size that the node has told with `fileUrl`, or else the one that the sender has stated. */
+  fileSize(message: ChatMessage): number;
+  /**
+   * Call this if an address from these getters fails to load. It returns true if the store says
+   * that the file is gone. The getters then no longer return that address.
+   */
+  isFileGone(url: string): Promise<boolean>;
+}
+
 /** The file of an own message, until it is uploaded. */
 export interface Upload {
   readonly name: string;
@@ -43,7 +70,7 @@ export interface UploadOptions {
   /** Gets a number from 0 to 1. It needs `XMLHttpRequest`, and no `Options.fetch`. */
   readonly onProgress?: (part: number) => void;
   readonly signal?: AbortSignal;
-  /** Uploads a picture with its metadata, in spite of `Options.cleanPictures`. */
+  /** Uploads a picture or a video with its metadata, in spite of `Options.cleanPictures`. */
   readonly original?: boolean;
   /**
    * Promises that the key will stand in clear text in a stored message of this chat, or in its

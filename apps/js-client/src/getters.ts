@@ -1,3 +1,4 @@
+import { unaskedBytesMax } from './logic/attachments.js';
 import { chatKey, person, personType } from './logic/ids.js';
 import { reuse } from './logic/reuse.js';
 import { ModerationClient } from './moderation.js';
@@ -111,14 +112,27 @@ export class Getters extends ModerationClient {
     return this.session.files.bytesMax();
   }
 
-  fileUrl({ chat, file }: ChatMessage): string | undefined {
-    return file ? this.session.files.url({ chat, key: file.key, name: file.name }) : '';
+  fileUrl(message: ChatMessage): string | undefined {
+    return message.file ? this.linkOf(message)?.url : '';
   }
 
   previewUrl(message: ChatMessage): string | undefined {
-    const key = message.file?.thumbnail;
-    const url = key ? this.session.files.url({ chat: message.chat, key, name: '' }) : '';
-    return url === '' ? this.fileUrl(message) : url;
+    const { chat, file } = message;
+    if (file?.thumbnail) {
+      const small = this.session.files.link({ chat, key: file.thumbnail, name: '' });
+      if (!small || (small.url && (small.size ?? 0) <= unaskedBytesMax.small)) return small?.url;
+    }
+    const url = this.fileUrl(message);
+    const isShown = file?.picture || file?.thumbnail;
+    return url && isShown && this.fileSize(message) > unaskedBytesMax.picture ? '' : url;
+  }
+
+  fileSize(message: ChatMessage): number {
+    return this.linkOf(message)?.size ?? message.file?.size ?? 0;
+  }
+
+  isFileGone(url: string): Promise<boolean> {
+    return this.session.files.isGone(url);
   }
 
   protected stateOf(chat: ChatId) {
@@ -128,6 +142,10 @@ export class Getters extends ModerationClient {
   protected marked(message: ChatMessage): ChatMessage {
     this.session.directory.met(message.from, message.chat);
     return this.session.account.blocks.mark(message);
+  }
+
+  private linkOf({ chat, file }: ChatMessage) {
+    return file && this.session.files.link({ chat, key: file.key, name: file.name });
   }
 
   /** Returns the same object until it changes, which is what UI libraries expect. */

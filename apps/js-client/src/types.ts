@@ -1,6 +1,13 @@
 // The public interface of the client. All values are immutable.
 import type { CallPath, CallRequest, CallResponse } from './calls.js';
-import type { Attachment, FileBytes, FileOptions, Upload, UploadOptions } from './file_types.js';
+import type {
+  Attachment,
+  FileBytes,
+  FileGetters,
+  FileOptions,
+  Upload,
+  UploadOptions,
+} from './file_types.js';
 import type { Moderation } from './moderation_types.js';
 import type { ChatStorage } from './storage/storage.js';
 
@@ -133,7 +140,7 @@ export interface Profile {
   readonly name: string;
   /** The address or the key of a picture, as its owner has set it, or empty. */
   readonly logo: string;
-  /** The address of `logo`, if that is an uploaded picture. The client renews it. */
+  /** The address of `logo`, if that is an uploaded picture of up to 5 MiB. The client renews it. */
   readonly logoUrl?: string;
   readonly memberCount: number;
   readonly extra?: unknown;
@@ -258,7 +265,7 @@ export interface Options {
   /** Loads the list of chats in pages. It is on in `@jindou/client`, and off in the adapter. */
   readonly paging?: boolean;
   /**
-   * Removes the metadata of pictures, such as the location, and sends a thumbnail with each.
+   * Removes the metadata of pictures and videos, such as the location, and makes thumbnails.
    * It is on in `@jindou/client`, and off in the adapter.
    */
   readonly cleanPictures?: boolean;
@@ -268,7 +275,7 @@ export interface Options {
  * The chats of one user. The getters return at once with what is known, load what is missing
  * in the background, and then call the subscribers. A returned promise fails with `ChatError`.
  */
-export interface Chat extends Moderation {
+export interface Chat extends Moderation, FileGetters {
   /** Is empty until the first token has arrived, and can change once when the node names it. */
   readonly uid: string;
   readonly status: Status;
@@ -302,12 +309,6 @@ export interface Chat extends Moderation {
   receipt(message: ChatMessage): Receipt | undefined;
   /** Is undefined if the user is not watched, the watch is forbidden, or this device is offline. */
   presence(uid: string): Presence | undefined;
-  /** The size of the largest file that the user can send. It is 0 if files are off. */
-  fileBytesMax(): number;
-  /** The address of a message's file. It is undefined while it loads, and empty if it has none. */
-  fileUrl(message: ChatMessage): string | undefined;
-  /** The same for the thumbnail of a picture, or for the file itself if it has none. */
-  previewUrl(message: ChatMessage): string | undefined;
 
   /** Loads the next page of the list. Calls that are made together load one page. */
   loadMoreChats(): Promise<void>;

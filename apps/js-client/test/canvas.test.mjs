@@ -2,7 +2,8 @@
 import assert from 'node:assert/strict';
 import { it } from 'node:test';
 
-import { cleaned, measured } from '../build/sync/pictures.js';
+import { cleaned } from '../build/sync/cleaning.js';
+import { measured } from '../build/sync/pictures.js';
 
 /** Installs a canvas. `change` gives each value that a page reads from it. */
 function browserWith(t, change) {
@@ -37,5 +38,6 @@ for (const [name, change] of [['noise', (_, i) => i * 91 % 256], ['white', () =>
 it('uses a canvas whose changes nobody can see', async (t) => {
   browserWith(t, (x, i) => i % 50 ? x : x ^ 1);
   assert.ok((await measured(photo)).thumbnail);
-  assert.equal((await cleaned(avif)).type, 'image/jpeg');
+  const { file, name } = await cleaned(avif, 'view.AVIF');
+  assert.deepEqual([file.type, name], ['image/jpeg', 'view.jpg']);
 });

@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { it } from 'node:test';
 
 import { commandOf } from '../build/logic/notices.js';
+import { previewText, replyTo } from '../build/logic/payloads.js';
 import { StreamText } from '../build/logic/stream_text.js';
 import { Typing } from '../build/logic/typing.js';
 import { base64, chatState, conversation, message, row } from './chats.mjs';
@@ -14,6 +15,26 @@ it('reads any payload', () => {
   for (const [bytes, text] of cases)
     assert.equal(message(1, '', { payload: base64(bytes) }).text, text);
   assert.equal(message(1, '', { payload: '%%' }).text, '');
+});
+
+it('makes no preview of JSON in the content of a custom type', () => {
+  const of = (content, type = 3001, more = {}) => previewText({ ...message(1, { type, content }), ...more });
+  assert.deepEqual([of('{"price":20}'), of(' [1, 2]'), of('{"price":2', 3001, { shortened: true })], ['', '', '']);
+  for (const text of ['[Order] shipped', '{name} has paid', '[1] first', '42'])
+    assert.deepEqual([of(text), of(text, 3001, { shortened: true })], [text, text]);
+  assert.equal(of('{"price":20}', 1), '{"price":20}');
+  const card = message(1, { type: 3001, content: '{"price":20}' });
+  assert.deepEqual([card.text, replyTo(card, 'Ann').payload.content], ['{"price":20}', '']);
+});
+
+it('counts no system line without red_dot as unread, but every other message', () => {
+  const { state } = chatState(2);
+  state.report(conversation(0), true);
+  const counts = [['', 1100, 0], ['', 1100, 1], ['ann', 1100, 0], ['', 1, 0]].map(([from, type, dot], i) => {
+    state.receive(message(i + 1, { type }, { from_uid: from, header: { red_dot: dot } }));
+    return state.unread.value;
+  });
+  assert.deepEqual(counts, [0, 1, 2, 3]);
 });
 
 it('takes a notice only from the node', () => {

@@ -482,3 +482,58 @@ it('forwards a video without a cover that is gone', async (t) => {
   const { payload } = await chat.forward(chat.send(ben, { type: 5, url, cover }), person('cem'));
   assert.deepEqual(payload, { type: 5, url });
 });
+
+const keyOf = (name) => `${Array(3).fill(name.repeat(32)).join('/')}.jpg`;
+
+/** Returns a chat whose node tells these sizes, and a function that shows a picture in it. */
+async function chatWithSizes(node, sizes) {
+  node.routes['/file/link'] = ({ keys }) =>
+    ({ expires_in: 3600, files: keys.map((key) => ({ key, url: key[0], size: sizes[key[0]] })) });
+  const chat = await node.start();
+  async function previewOf(name, small, size = 1) {
+    const message = { chat: ben,
+      file: { key: keyOf(name), thumbnail: small && keyOf(small), name: '', size, picture: true } };
+    for (let i = 0; i < 3 && chat.previewUrl(message) === undefined; i += 1)
+      await node.pass();
+    return chat.previewUrl(message);
+  }
+  return { chat, previewOf };
+}
+
+it('gives no preview of a large file, whatever its sender states', async (t) => {
+  const large = 60 * 2 ** 20;
+  const { previewOf } = await chatWithSizes(new FileNode(t), { a: large, b: large, c: 9000 });
+  const urls = [];
+  for (const x of [['a'], ['a', 'b'], ['a', 'c'], ['c', 'b'], ['c', '', large], ['d'], ['a', 'd'], ['d', '', large]])
+    urls.push(await previewOf(...x));
+  assert.deepEqual(urls, ['', '', 'c', 'c', 'c', 'd', 'd', '']);
+});
+
+it('gives no address of a large profile picture', async (t) => {
+  const node = new FileNode(t);
+  const rows = [['a', 60 * 2 ** 20], ['b', 9000], ['c']].map(([uid, size]) =>
+    ({ uid, channel_id: uid, channel_type: 1, logo: keyOf(uid), logo_url: uid, logo_size: size, extra: {} }));
+  Object.assign(node.routes, { '/features': () => ({ blocks: 1 }), '/channel/get': () => ({ channels: rows }),
+    '/channel/members': () => ({ members: rows }), '/user/blocks': () => ({ blocks: rows }) });
+  const chat = await node.start();
+  const urls = () => [rows.map((x) => chat.profile(x.uid)), chat.members({ id: 'g', type: 2 }), chat.blocks()]
+    .map((all) => all.map((x) => x.logoUrl));
+  urls();
+  await node.pass();
+  assert.deepEqual(urls(), Array(3).fill([undefined, 'b', 'c']));
+});
+
+it('takes only status 404 of the store for a file that is gone', async (t) => {
+  const node = new FileNode(t);
+  const fetchOf = node.fetchOf.bind(node);
+  node.fetchOf = (line) => (url, request) =>
+    request.method === 'GET' ? node.put(url, request) : fetchOf(line)(url, request);
+  const { chat, previewOf } = await chatWithSizes(node, {});
+  const results = [];
+  for (const [status, url] of [[0, 'b'], [503, 'b'], [403, 'b'], [404, 'b'], [404, 'a']]) {
+    await previewOf('a', 'b');
+    node.statusFor = () => status;
+    results.push([await chat.isFileGone(url), await previewOf('a', 'b')]);
+  }
+  assert.deepEqual(results, [[false, 'b'], [false, 'b'], [false, 'b'], [true, 'a'], [true, '']]);
+});

@@ -12,6 +12,12 @@ const nameLengthMax = 200;
 /** `/file/link` takes this many keys. */
 const keysMax = 100;
 
+/**
+ * Nothing larger loads without a click. A photo of a phone has up to 10 MiB, and can come without
+ * a thumbnail. A list has many profile pictures, and a thumbnail has about 50 kB.
+ */
+export const unaskedBytesMax = { picture: 10 * 2 ** 20, small: 5 * 2 ** 20 };
+
 /** What an upload needs besides the bytes. It is stored, so later releases must read it. */
 export interface FileDetails {
   name: string;

@@ -3,7 +3,14 @@ import type { ChatId, ChatMessage, Payload, Settings, Timeline } from '../types.
 import { personType } from './ids.js';
 import { OwnMarks, Receipts } from './marks.js';
 import { Mentions } from './mentions.js';
-import { differs, later, messageOfRow, type MessageRow, streamTextOf } from './messages.js';
+import {
+  differs,
+  isQuietLine,
+  later,
+  messageOfRow,
+  type MessageRow,
+  streamTextOf,
+} from './messages.js';
 import { type ReactionRow, Reactions } from './reactions.js';
 import { Sequencer } from './sequencer.js';
 import { SingleMessages } from './single_messages.js';
@@ -296,7 +303,7 @@ export class ChatState {
     }
     this.marks.deliver(message.seq);
     this.mentions.arrive(message);
-    if (!message.recalled) this.unread.arrive(message.seq);
+    if (!message.recalled && !isQuietLine(message)) this.unread.arrive(message.seq);
   }
 
   private preview(message: ChatMessage): void {

@@ -1,5 +1,16 @@
 import type { ChatId } from '../types.js';
+import { unaskedBytesMax } from './attachments.js';
 import { chatKey } from './ids.js';
+
+interface LogoRow {
+  logo: string;
+  logo_url?: string;
+  logo_size?: number;
+}
+
+/** Returns no address for a picture that is too large. An older node tells no size. */
+export const logoUrlIn = (row: LogoRow): string | undefined =>
+  (row.logo_size ?? 0) <= unaskedBytesMax.small ? row.logo_url : undefined;
 
 /** The node signs an address for at least an hour. */
 const renewalMs = 45 * 60_000;
@@ -13,11 +24,12 @@ export class LogoLinks {
   private oldestAt = 0;
 
   /** Returns the field `logoUrl` for a row of the profile of `chat`, or no field. */
-  take(chat: ChatId, row: { logo: string; logo_url?: string }, now: number): { logoUrl?: string } {
-    if (!row.logo_url) return {};
+  take(chat: ChatId, row: LogoRow, now: number): { logoUrl?: string } {
+    const given = logoUrlIn(row);
+    if (!given) return {};
     if (this.urls.size === 0) this.oldestAt = now;
     const key = JSON.stringify([chatKey(chat), row.logo]);
-    const logoUrl = this.urls.get(key) ?? row.logo_url;
+    const logoUrl = this.urls.get(key) ?? given;
     this.urls.set(key, logoUrl);
     return { logoUrl };
   }

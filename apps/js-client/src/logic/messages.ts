@@ -4,6 +4,7 @@ import type { ChatId, ChatMessage, StreamState } from '../types.js';
 import { commandType, contentOf, fromBase64, textIn } from './payloads.js';
 
 const streamBit = 0x02;
+const groupLineType = 1100;
 
 type FullRow = CallResponse<'/messages'>['messages'][number];
 
@@ -102,6 +103,10 @@ export function later(known: ChatMessage | undefined, other: ChatMessage): ChatM
   if (known.recalled || reopens || (other.version < known.version && !other.recalled)) return known;
   return { ...other, key: known.key };
 }
+
+/** The node counts every other message as unread, also without `red_dot`. */
+export const isQuietLine = ({ from, payload, flags }: ChatMessage): boolean =>
+  from === '' && payload?.type === groupLineType && !flags.redDot;
 
 /** Returns true if a user would see a difference between two copies of a message. */
 export const differs = (a: ChatMessage, b: ChatMessage): boolean =>

@@ -48,8 +48,27 @@ function mentionIn(mention: unknown): Mention | undefined {
 export const mentionField = ({ uids = [], all }: Partial<Mention>): Payload | undefined =>
   all || uids.length > 0 ? { uids, all: Number(!!all) } : undefined;
 
+function isJson(text: string, isStart?: boolean): boolean {
+  if (!/^\s*[[{]/.test(text)) return false;
+  try {
+    JSON.parse(text);
+    return true;
+  } catch {
+    return !!isStart && /^\s*(\{\s*"|\[\s*([[{"]|[\d.-]+\s*,))/.test(text);
+  }
+}
+
+/**
+ * Returns the text of a message for a list or a quote. It is empty if the `content` of a custom
+ * type is itself a JSON object or array, which is meant for a program.
+ */
+export function previewText(x: ChatMessage): string {
+  const isCustom = (x.payload?.type ?? textType) !== textType && !x.stream && !x.file && !x.upload;
+  return isCustom && isJson(x.text, x.shortened) ? '' : x.text;
+}
+
 /** The text by which a reply shows a message. */
-export const quoteTextOf = (x: ChatMessage): string => x.text || (x.file?.name ?? '');
+export const quoteTextOf = (x: ChatMessage): string => previewText(x) || (x.file?.name ?? '');
 
 export type Content = Pick<ChatMessage, 'text' | 'payload' | 'reply' | 'mention' | 'file'>;
 

@@ -3,6 +3,7 @@ import type { CallResponse } from '../calls.js';
 import { Blocks } from '../logic/blocks.js';
 import { chatOf } from '../logic/ids.js';
 import { lastOf } from '../logic/last.js';
+import { logoUrlIn } from '../logic/logo_links.js';
 import { reuse } from '../logic/reuse.js';
 import type { BlockedUser, Features } from '../moderation_types.js';
 import type { ChatId } from '../types.js';
@@ -150,12 +151,11 @@ export class Account {
           (x) => x.uid,
         )
       : [];
-    return rows.map(({ uid, name, logo, logo_url: logoUrl }) => ({
-      uid,
-      name: name || uid,
-      logo,
-      ...(logoUrl && { logoUrl }),
-    }));
+    return rows.map((row) => {
+      const { uid, name, logo } = row;
+      const logoUrl = logoUrlIn(row);
+      return { uid, name: name || uid, logo, ...(logoUrl && { logoUrl }) };
+    });
   }
 
   private async askDrafts() {

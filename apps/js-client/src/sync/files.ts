@@ -8,6 +8,14 @@ import { type Host, Job } from './job.js';
 /** An address is renewed after this part of its life. */
 const renewalPoint = 0.8;
 const linksMax = 10_000;
+const probeMs = 10_000;
+
+/** `url` is empty if the file has no address. A file from before release 0.6.0 has no `size`. */
+interface Link {
+  url: string;
+  size?: number;
+  renewAt: number;
+}
 
 interface Wanted {
   chat: ChatId;
@@ -22,13 +30,13 @@ export class Files {
   private limit = { bytesMax: 0, wanted: false, stale: true };
   /** Whether the node offers `tracked`, once that is known for this login. */
   private tracking?: boolean;
-  private readonly links = new Map<string, { url: string; renewAt: number }>();
+  private readonly links = new Map<string, Link>();
   private readonly wanted = new Map<string, Wanted>();
   private readonly job: Job;
 
   constructor(
     private readonly api: ClientApi,
-    host: Host,
+    private readonly host: Host,
   ) {
     this.job = new Job(host, 50, () => this.loadWanted());
   }
@@ -45,14 +53,29 @@ export class Files {
   }
 
   /** Returns the known address, and asks for a new one if that is missing or old. */
-  url(file: Wanted): string | undefined {
+  link(file: Wanted): Link | undefined {
     const id = idOf(file);
     const link = this.links.get(id);
     if ((link?.renewAt ?? 0) <= Date.now() && !this.wanted.has(id)) {
       this.wanted.set(id, file);
       this.job.request();
     }
-    return link?.url;
+    return link;
+  }
+
+  /** A missing file has no address until the next renewal, which finds it after a restore. */
+  async isGone(url: string): Promise<boolean> {
+    const control = globalThis.AbortController && new AbortController();
+    const timer = setTimeout(() => control?.abort(), probeMs);
+    // A bucket's address is not signed for HEAD. A cached picture has no CORS headers.
+    const request = { method: 'GET', cache: 'no-store', signal: control?.signal } as const;
+    const response = await (this.api.options.fetch ?? fetch)(url, request).catch(() => undefined);
+    clearTimeout(timer);
+    control?.abort();
+    if (response?.status !== 404) return false;
+    for (const link of this.links.values()) if (link.url === url) link.url = '';
+    this.host.changed();
+    return true;
   }
 
   async freshUrl(chat: ChatId, key: string, name = ''): Promise<string> {
@@ -108,10 +131,10 @@ export class Files {
     });
     const renewAt = Date.now() + page.expires_in * 1000 * renewalPoint;
     for (const file of files) {
-      const url = page.files.find((x) => x.key === file.key)?.url ?? '';
+      const { url = '', size } = page.files.find((x) => x.key === file.key) ?? {};
       this.wanted.delete(idOf(file));
       this.links.delete(idOf(file)); // A map keeps the order of insertion.
-      this.links.set(idOf(file), { url, renewAt });
+      this.links.set(idOf(file), { url, size, renewAt });
     }
     [...this.links.keys()].slice(0, -linksMax).forEach((x) => this.links.delete(x));
   }

@@ -1,8 +1,6 @@
-// Prepares a picture for its upload.
+// Converts a picture, and makes its thumbnail.
 import { canReadCanvas } from '../canvas.js';
-import { ChatError } from '../chat_error.js';
-import { blobOf, type FileData, hasBytes } from '../logic/file_data.js';
-import { withoutMetadata } from '../logic/metadata.js';
+import { blobOf, type FileData } from '../logic/file_data.js';
 
 /** A bubble is about 320 CSS pixels wide, and most screens have two pixels for each. */
 const thumbnailSide = 640;
@@ -45,31 +43,9 @@ async function redraw(
   }
 }
 
-/** Returns nothing if the picture must be converted. */
-async function stripped(file: FileData): Promise<FileData | undefined> {
-  const { type } = file;
-  // React Native cannot read the bytes of a `Blob`.
-  const given = hasBytes(file) ? file.bytes : await file.arrayBuffer?.();
-  const parts = given && withoutMetadata(new Uint8Array(given));
-  if (!parts) return undefined;
-  if (!hasBytes(file)) return new Blob(parts, { type });
-  const all = new Uint8Array(parts.reduce((sum, x) => sum + x.length, 0));
-  let size = 0;
-  for (const part of parts) {
-    all.set(part, size);
-    size += part.length;
-  }
-  return { bytes: all.buffer, type, size };
-}
-
-/** Returns a picture without its metadata, and any other file unchanged. */
-export async function cleaned(file: FileData): Promise<FileData> {
-  if (!file.type.startsWith('image/')) return file;
-  const result = (await stripped(file)) ?? (await redraw(file, convertedSide, jpeg)).copy;
-  if (!result)
-    throw new ChatError(400, 'unsupported_picture', 'cannot remove the metadata of this picture');
-  return result;
-}
+/** Returns a JPEG, which has no metadata, or nothing if the browser cannot make one. */
+export const converted = async (picture: FileData): Promise<Blob | undefined> =>
+  (await redraw(picture, convertedSide, jpeg)).copy;
 
 /** Returns the size of a picture, and a thumbnail if that saves bytes. A GIF keeps moving. */
 export async function measured(picture: FileData) {

@@ -4,9 +4,12 @@ import { isFileKey, payloadOfFile } from '../logic/attachments.js';
 import type { FileData } from '../logic/file_data.js';
 import { bytesOf, contentOf } from '../logic/payloads.js';
 import type { Session } from '../session.js';
-import type { ChatId, FileOptions, UploadOptions } from '../types.js';
-import { cleaned, measured } from './pictures.js';
+import type { ChatId, FileOptions } from '../types.js';
+import { cleaned } from './cleaning.js';
+import { measured } from './pictures.js';
 import { upload } from './uploads.js';
+
+export { examined, nameAfter } from './cleaning.js';
 
 /** The payload of a message with the keys of its file, and the time of the upload. */
 export interface Uploaded {
@@ -14,16 +17,20 @@ export interface Uploaded {
   time: number;
 }
 
-/** Returns the key, and the file as it was uploaded. */
+/** Returns the key, and the file and its name as they were uploaded. */
 export async function uploadFile(
   { api, files, options: { cleanPictures } }: Session,
   chat: ChatId,
   given: FileData,
-  options: UploadOptions,
+  options: FileOptions,
 ) {
-  const file = cleanPictures && !options.original ? await cleaned(given) : given;
+  const { file, name } =
+    cleanPictures && !options.original
+      ? await cleaned(given, options.name)
+      : { file: given, name: options.name };
   const tracked = options.tracked && (await files.tracks());
-  return { key: await upload(api, chat, file, { ...options, tracked }, given), file, tracked };
+  const key = await upload(api, chat, file, { ...options, tracked }, given);
+  return { key, file, name, tracked };
 }
 
 /** Uploads the file of a message and its thumbnail. `bytes` is the payload without their keys. */
@@ -36,7 +43,7 @@ export async function uploadAttachment(
 ): Promise<Uploaded> {
   const { api } = session;
   const { signal } = options;
-  const { key, file, tracked } = await uploadFile(session, chat, given, options).catch(
+  const { key, file, name, tracked } = await uploadFile(session, chat, given, options).catch(
     async (error: unknown) => {
       // If the node does not respond either, the device is offline, and that error counts.
       if (error instanceof ChatError && error.code === 'upload_failed' && error.status === 0)
@@ -54,7 +61,6 @@ export async function uploadAttachment(
   const thumbnail =
     small?.thumbnail &&
     (await upload(api, chat, small.thumbnail, { signal, tracked }).catch(() => undefined));
-  const name = file.type === given.type ? options.name : options.name?.replace(/(\.\w+)?$/, '.jpg');
   const fields = payloadOfFile(key, file, { ...options, ...small?.sides, name });
   return {
     bytes: bytesOf({ ...contentOf(bytes).payload, ...fields, thumbnail }),

@@ -1,21 +1,10 @@
 // Removes the metadata of a picture, such as its location, without decoding it. Only the parts
 // that are needed to show the picture stay. A damaged file causes no exception.
+import { type Bytes, codesOf, numberAt, textAt } from './bytes.js';
 
-type Bytes = Uint8Array<ArrayBuffer>;
 type Part = Bytes | number[];
 
-/** Returns the bytes at `at` as a text with one character for each. */
-const textAt = (bytes: Bytes, at: number, size = 4) =>
-  String.fromCharCode(...bytes.subarray(at, at + size));
-
-function numberAt(bytes: Bytes, at: number, size: number, littleEndian = false): number {
-  const digits = [...bytes.subarray(at, at + size)];
-  return (littleEndian ? digits.reverse() : digits).reduce((sum, x) => sum * 256 + x, 0);
-}
-
 const bigEndian = (x: number) => [24, 16, 8, 0].map((shift) => (x >>> shift) & 255);
-
-const codesOf = (text: string) => [...text].map((x) => x.charCodeAt(0));
 
 /** Returns an Exif block of 26 bytes that has only the orientation of the block `given`. */
 function orientationOnly(given: Bytes): number[] {
@@ -123,20 +112,38 @@ function webpParts(bytes: Bytes): Part[] {
   return [codesOf('RIFF'), bigEndian(size).reverse(), ...parts];
 }
 
-/**
- * Returns the parts of the cleaned file. The content decides, and not the stated type. HEIC, AVIF,
- * TIFF and JPEG XL can have a location that this cannot remove, so the result is undefined.
- * Other formats, such as GIF, stay as they are.
- */
-export function withoutMetadata(bytes: Bytes): Bytes[] | undefined {
-  const head = textAt(bytes, 0, 12);
-  if (/^(II\*|MM\0\*|[^]{4}(ftyp|JXL ))/.test(head)) return undefined;
-  const parts = head.startsWith('\xff\xd8')
-    ? jpegParts(bytes)
-    : head.startsWith('\x89PNG')
-      ? pngParts(bytes)
-      : head.endsWith('WEBP')
-        ? webpParts(bytes)
-        : [bytes];
-  return parts.map((x) => (Array.isArray(x) ? Uint8Array.from(x) : x));
+/** XMP is an extension of an application, like the one that makes a picture loop. */
+function gifParts(bytes: Bytes): Part[] {
+  const paletteSize = (flags = 0) => (flags & 0x80 ? 6 << (flags & 7) : 0);
+  let at = 13 + paletteSize(bytes[10]);
+  const parts: Part[] = [bytes.subarray(0, at)];
+  while (at < bytes.length && bytes[at] !== 0x3b) {
+    const [from, isFrame] = [at, bytes[at] === 0x2c];
+    if (!isFrame && bytes[at] !== 0x21) {
+      at += 1; // Decoders skip such a byte too.
+      continue;
+    }
+    at += isFrame ? 11 + paletteSize(bytes[at + 9]) : 2;
+    while (bytes[at]) at += (bytes[at] ?? 0) + 1;
+    at += 1;
+    const isTiming = bytes[from + 1] === 0xf9;
+    if (isFrame || isTiming || /NETSCAPE|ANIMEXTS|ICCRGBG1/.test(textAt(bytes, from + 3, 8)))
+      parts.push(bytes.subarray(from, at));
+  }
+  return [...parts, bytes.subarray(at, at + 1)];
+}
+
+const cleaners: Record<string, typeof jpegParts | undefined> = {
+  'image/jpeg': jpegParts,
+  'image/png': pngParts,
+  'image/webp': webpParts,
+  'image/gif': gifParts,
+};
+
+/** Returns the parts of the cleaned file, or nothing for a format that must be converted. */
+export async function withoutMetadata(
+  type: string,
+  read: () => Promise<Bytes>,
+): Promise<Bytes[] | undefined> {
+  return cleaners[type]?.(await read()).map((x) => (Array.isArray(x) ? Uint8Array.from(x) : x));
 }
