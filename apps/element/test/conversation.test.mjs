@@ -36,7 +36,7 @@ test('each change of a group has a sentence', () => {
     [change('created', 'ann', ['ann', 'ben']), 'You created the group', '你创建了群聊'],
     [change('created', '', ['ben']), 'The group was created', '群聊已创建'],
     [change('members_added', 'ben', ['dan', 'ann']), 'Ben added Dan, you', 'Ben邀请Dan、你加入了群聊'],
-    [change('members_added', 'ben', ['dan'], 31), 'Ben added Dan and 30 more', 'Ben邀请Dan及其他 30 人加入了群聊'],
+    [change('members_added', 'ben', ['dan'], 31), 'Ben added Dan and 30 others', 'Ben邀请Dan及其他 30 人加入了群聊'],
     [change('members_added', 'dan', ['dan']), 'Dan joined', 'Dan加入了群聊'],
     [change('members_added', '', ['dan']), 'Added to the group: Dan', 'Dan加入了群聊'],
     [change('members_removed', 'rex', ['rex']), 'A blocked user left', '已屏蔽的用户退出了群聊'],
@@ -50,9 +50,34 @@ test('each change of a group has a sentence', () => {
     'Eva won {1}');
 });
 
+test('a line only counts the users who have no name', () => {
+  const [one, two] = ['SECURITY: your account is locked', 'confirm it at scam.example'];
+  for (const [message, english, chinese] of [
+    [change('members_added', 'ben', [one, 'dan', two]), 'Ben added Dan and 2 others', 'Ben邀请Dan及其他 2 人加入了群聊'],
+    [change('members_removed', 'ben', [one, 'ann']), 'Ben removed you and 1 other', 'Ben将你及其他 1 人移出了群聊'],
+    [change('members_added', one, [one, two], 12), 'Somebody added 12 people', '有人邀请12 位成员加入了群聊'],
+    [change('members_added', '', [one]), 'Added to the group: 1 person', '1 位成员加入了群聊'],
+    [change('members_removed', one, [one]), 'Somebody left', '有人退出了群聊'],
+    [change('created', one, [two]), 'Somebody created the group', '有人创建了群聊'],
+  ])
+    assert.deepEqual(['en', 'zh'].map((x) => lineText(naming(x), message)), [english, chinese]);
+});
+
+test('a name that could be a sentence has quotation marks, which it cannot close', () => {
+  function shown(name) {
+    const x = naming();
+    x.chat.profile = () => ({ name });
+    return lineText(x, change('members_removed', 'eve', ['eve'])).slice(0, -' left'.length);
+  }
+  for (const name of ['Ann', "Zoë O'Neil-Berg", '欧阳娜娜', 'محمد علي'])
+    assert.equal(shown(name), name);
+  assert.deepEqual(['Pay at scam.example', 'Your account is locked', '您的账号已被锁定', 'A” left. “B', 'a'.repeat(64), '\u200b'].map(shown),
+    ['“Pay at scam.example”', '“Your account is locked”', '“您的账号已被锁定”', "“A' left. 'B”", `“${'a'.repeat(40)}…”`, 'Somebody']);
+});
+
 test('a name poses neither as words of a line, nor as the system or the reader', () => {
   assert.deepEqual(piecesOfLine(naming(), change('members_added', 'sly', ['dan'])).filter((x) => x),
-    [{ name: '{1} removed Ben' }, ' added ', { name: 'Dan' }]);
+    [{ name: '“{1} removed Ben”' }, ' added ', { name: 'Dan' }]);
   assert.deepEqual(['', 'fake', 'ego', 'System'].map((x) => nameOf(naming(), x)),
     ['System', `${names.fake} (a user)`, 'you (a user)', 'System (a user)']);
   assert.deepEqual(['ann', 'u-17', 'ben'].map((x) => nameOf(naming('en', () => false), x)),

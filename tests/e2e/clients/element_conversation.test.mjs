@@ -246,6 +246,19 @@ test('lines say who came and went, no user looks like the system, and a removal 
   await tab.lacks('.toast');
 });
 
+test('a uid that is a sentence stands in no line, preview or announcement', async (t) => {
+  await Promise.all([rename('rex', 'Rex'), rename('uma', 'Uma')]);
+  const club = await createGroup('rex', 'Club', ['tom']);
+  const tab = await tabOf(t, 'tom');
+  await tab.openChat('Club');
+  await callAs('rex', '/channel/subscriber_add', { ...club, subscribers: ['your account is locked', 'uma', 'pay now'] });
+  for (const selector of ['.system-line', '.row .preview', '.unseen[aria-live]'])
+    await tab.shows(selector, 'Rex added Uma and 2 others');
+  await sendJson('rex', club.channel_id, { type: 3001, content: '{"locked":true}' }, inGroup);
+  await tab.shows('.row .preview', 'Rex: This message cannot be shown here');
+  assert.doesNotMatch(await tab.page.evaluate('a.shadowRoot.innerHTML'), /account is locked|:true|pay now/);
+});
+
 test('an owner bars a spammer who has already left', async (t) => {
   const market = await createGroup('ida', 'Market', ['jon']);
   await callAs('ida', '/channel/settings', { ...market, open: 1 });

@@ -2,8 +2,9 @@
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 
+import { assertAccessible } from '../support/accessibility.mjs';
 import { Bucket } from '../support/bucket.mjs';
-import { becomes, signerOptions } from '../support/chat_page.mjs';
+import { becomes, phone, sendAs, signerOptions } from '../support/chat_page.mjs';
 import { launchBrowser } from '../support/console.mjs';
 import { HostSite } from '../support/host_page.mjs';
 import { NodeProcess } from '../support/node_process.mjs';
@@ -163,4 +164,122 @@ test('a picture goes to the disk of the node, and its reader learns when it is g
   await tab.page.reload();
   await tab.shows('.file', 'This file is not available');
   assert.deepEqual(tab.problems, []);
+});
+
+const located = (name, start) =>
+  ({ name, mimeType: 'application/octet-stream', buffer: Buffer.from(`${start}location`, 'latin1') });
+
+/** Returns the caption of each message, and whether the bucket has the location of its file. */
+const arrived = async (uid) => (await node.history(uid, 'ben', 1)).map((row) => {
+  const { content = '', url } = JSON.parse(Buffer.from(row.payload, 'base64'));
+  return [content, bucket.objects.get(url).body.includes('location')];
+});
+
+for (const [lang, options, send, cancel] of [['en', {}, 'Send the original', 'Cancel'],
+  ['zh', phone, '发送原始文件', '取消']]) {
+  test(`the sender decides on a picture that keeps its location, in ${lang}`, async (t) => {
+    const uid = `gil-${lang}`;
+    const html = `<main><h1>Shop</h1>${site.element(uid, `person="ben" lang="${lang}"`)}</main>`;
+    const tab = await site.open(t, browser, { html }, options);
+    const { page } = tab;
+    await page.waitForSelector('.attach');
+    await page.setInputFiles('[type=file]', [located('IMG_0001.HEIC', '\0\0\0\x18ftypheic'),
+      located('scan.tif', 'II*\0'), located('lamp', picture.buffer.toString('latin1'))]);
+    await tab.say('the house');
+    await page.waitForSelector('dialog .first-choice:focus');
+    assert.deepEqual(await page.locator('.originals li').allTextContents(), ['IMG_0001.HEIC', 'scan.tif']);
+    await assertAccessible(page);
+    await tab.view(`original-${lang}`);
+    await tab.click(cancel, 'dialog');
+    await tab.lacks('dialog');
+    assert.deepEqual([await page.inputValue('textarea'), await page.locator('.uploads li').count(),
+      tab.urls.filter((x) => x.includes('/file/upload'))], ['the house', 3, []]);
+    await assertAccessible(page);
+    await tab.view(`original-kept-${lang}`);
+    await page.click('.send');
+    await tab.click(send, 'dialog');
+    await becomes(() => arrived(uid), [['the house', true], ['', true], ['', false]]);
+    await becomes(() => page.locator('.photo img').evaluate((x) => x.naturalWidth), 1);
+    assert.deepEqual([await page.inputValue('textarea'), tab.problems], ['', []]);
+  });
+}
+
+test('a dropped or pasted picture is checked too, and so is a profile picture', async (t) => {
+  const tab = await site.open(t, browser, { html: site.element('hal') });
+  await sendAs(node, 'ben', 'hal', 'Hi');
+  await tab.openChat('ben');
+  await tab.page.waitForSelector('.attach');
+  await tab.page.locator('textarea').evaluate((field) => {
+    const { DataTransfer, DragEvent, ClipboardEvent } = globalThis;
+    const data = new DataTransfer();
+    data.items.add(new File(['II*\0location'], 'RAW.NEF'));
+    const common = { bubbles: true, composed: true, dataTransfer: data, clipboardData: data };
+    field.dispatchEvent(new DragEvent('drop', common));
+    field.dispatchEvent(new ClipboardEvent('paste', common));
+  });
+  await becomes(() => tab.page.locator('.uploads li', { hasText: 'May contain a location' }).count(), 2);
+  await tab.page.getByTitle('Your profile').click();
+  await tab.page.setInputFiles('dialog [type=file]', located('ME.HEIC', '\0\0\0\x18ftypheic'));
+  await tab.shows('dialog .problem', 'The location cannot be removed');
+});
+
+/** Uploads a file as `ben`, and returns its key. */
+async function upload(to, type, body = picture.buffer) {
+  const { key, url, headers } = await node.must('/file/upload',
+    { login_uid: 'ben', channel_id: to, channel_type: 1, size: body.length, content_type: type });
+  assert.equal((await fetch(url, { method: 'PUT', headers, body })).status, 200);
+  return key;
+}
+
+test('the reader learns of each file that the store has lost, and not of a network failure', async (t) => {
+  const lost = async (type) => {
+    const key = await upload('ida', type);
+    bucket.objects.delete(key);
+    return key;
+  };
+  const kept = () => upload('ida', 'image/gif');
+  const cutOff = await upload('ida', 'audio/wav');
+  for (const payload of [
+    { content: 'picture', type: 2, url: await lost('image/gif'), thumbnail: await lost('image/gif') },
+    { content: 'thumbnail', type: 2, url: await kept(), thumbnail: await lost('image/gif') },
+    { content: 'original', type: 2, url: await lost('image/gif'), thumbnail: await kept() },
+    { content: 'video', type: 5, url: await lost('video/mp4'), cover: await kept() },
+    { content: 'voice', type: 4, url: await lost('audio/wav') },
+    { content: 'download', type: 8, url: await lost('text/plain') },
+    { content: 'network', type: 4, url: cutOff },
+  ])
+    await sendAs(node, 'ben', 'ida', JSON.stringify(payload));
+  const tab = await tabOf(t, 'ida');
+  const gone = 'This file is not available any more';
+  const part = (text, selector) => tab.page.locator(`.message:has(.text:text-is("${text}")) ${selector}`);
+  await tab.page.route((url) => url.pathname.endsWith(cutOff), (x) => x.abort());
+  await part('network', '.play').click();
+  await part('network', '.unplayable').waitFor();
+  for (const [text, control] of [['download', 'a[href]'], ['voice', '.play'], ['video', '.play']]) {
+    await part(text, control).click();
+    await part(text, '.subtitle').getByText(gone).waitFor();
+  }
+  await part('original', '.photo').click();
+  await tab.shows('dialog', gone);
+  await tab.page.keyboard.press('Escape');
+  await part('thumbnail', '.photo').scrollIntoViewIfNeeded();
+  await becomes(() => part('thumbnail', 'img').evaluate((x) => x.naturalWidth), 1);
+  await part('picture', '.text').scrollIntoViewIfNeeded();
+  await part('picture', '.subtitle').getByText(gone).waitFor();
+  assert.equal(await tab.page.getByText(gone).count(), 4);
+  await tab.view('gone');
+});
+
+test('a large picture, thumbnail or profile picture does not load without a click', async (t) => {
+  const large = Buffer.concat([picture.buffer, Buffer.alloc(11 * 2 ** 20)]);
+  const [key, logo] = [await upload('jon', 'image/gif', large), await upload('ben', 'image/gif', large)];
+  await node.must('/channel/profile', { channel_id: 'ben', channel_type: 1, name: 'Ben', logo });
+  await sendAs(node, 'ben', 'jon', JSON.stringify({ type: 2, url: key, thumbnail: key, name: 'big.gif', size: 9 }));
+  const tab = await tabOf(t, 'jon');
+  await tab.shows('.conversation h2', 'Ben');
+  await tab.shows('button.file', 'Show the picture (12 MB)');
+  assert.deepEqual([await tab.page.locator('img').count(), tab.urls.filter((x) => x.startsWith(bucket.url))], [0, []]);
+  await tab.view('large');
+  await tab.page.click('button.file');
+  await becomes(() => tab.page.locator('.viewed').evaluate((x) => x.naturalWidth), 1);
 });

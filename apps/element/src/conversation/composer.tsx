@@ -15,7 +15,7 @@ import type { Target } from './conversation';
 import { useDraft } from './draft';
 import { EmojiButton } from './emoji_picker';
 import type { Recording } from './files/recorder';
-import { AttachButton, DropSign, UploadList, useUploads } from './files/uploads';
+import { AttachButton, DropSign, OriginalsDialog, UploadList, useUploads } from './files/uploads';
 import { canRecord, RecorderBar } from './files/voice';
 import { useSuggestions } from './suggestions';
 
@@ -55,7 +55,7 @@ function TargetBar({ target, onCancel }: { target: Target; onCancel: () => void 
 }
 
 export function Composer({ id, target, onTarget }: Props) {
-  const { chat, can, t, has, root, route, mayFocus, showFailure } = useSession();
+  const { chat, can, t, has, root, route, dialog, mayFocus, showFailure } = useSession();
   const field = useRef<HTMLTextAreaElement>(null);
   const [draft, setDraft] = useDraft(id);
   const [edit, setEdit] = useState<{ of: Target; text: string }>();
@@ -125,9 +125,24 @@ export function Composer({ id, target, onTarget }: Props) {
       void saveEdit(targeted, content);
       return;
     }
+    sendWhenClean(content);
+  }
+
+  /** The text waits with its files, and stays in the field until the user has decided. */
+  function sendWhenClean(content: string) {
+    const { cleaning, unclean } = uploads;
+    setSaving(!!cleaning);
+    if (cleaning) void cleaning.then(() => sendWhenClean(content));
+    else if (unclean.length === 0) send(content, []);
+    else
+      dialog.set(() => <OriginalsDialog files={unclean} onSend={() => send(content, unclean)} />);
+  }
+
+  function send(content: string, originals: readonly File[]) {
     const options = { replyTo: targeted, mention: mentionOf(content) };
-    if (content && !isCaption) chat.send(id, content, options);
-    uploads.send(content && !isCaption ? {} : { ...options, caption: content || undefined });
+    const isAlone = content !== '' && !uploads.captioned;
+    if (isAlone) chat.send(id, content, options);
+    uploads.send(isAlone ? {} : { ...options, caption: content || undefined }, originals);
     setDraft('');
     onTarget();
   }

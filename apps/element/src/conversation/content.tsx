@@ -1,5 +1,5 @@
 // Shows the payload of a message. Its text only ever becomes text nodes.
-import type { ChatMessage } from '@jindou/client';
+import { type ChatMessage, previewText } from '@jindou/client';
 import type { ComponentChildren } from 'preact';
 import { useEffect, useMemo, useState } from 'preact/hooks';
 
@@ -132,5 +132,9 @@ export function Content({ message: x, url }: { message: ChatMessage; url?: strin
         {x.text !== '' && text}
       </>
     );
-  return x.text !== '' || x.stream ? text : <span class="text absent">{previewOf(t, x)}</span>;
+  return previewText(x) !== '' || x.stream ? (
+    text
+  ) : (
+    <span class="text absent">{previewOf(t, x)}</span>
+  );
 }

@@ -5,11 +5,16 @@ import { useChanges } from '../store';
 import { piecesOfLine } from '../text/system_lines';
 import { clockText } from '../text/times';
 
+export function LineWords({ message }: { message: ChatMessage }) {
+  const session = useSession();
+  useChanges(session.chat);
+  const pieces = piecesOfLine(session, message);
+  return <>{pieces.map((x) => (typeof x === 'string' ? x : <bdi class="named">{x.name}</bdi>))}</>;
+}
+
 /** A centred line of the system account. It has no actions, and follows the current names. */
 export function SystemLine({ message: x, tabStop }: { message: ChatMessage; tabStop: boolean }) {
-  const session = useSession();
-  const { chat, t } = session;
-  useChanges(chat);
+  const { t } = useSession();
   return (
     <article
       class="message system-line"
@@ -18,7 +23,7 @@ export function SystemLine({ message: x, tabStop }: { message: ChatMessage; tabS
       tabIndex={tabStop ? 0 : -1}
       aria-label={t('system')}>
       <p class="bubble" part="system-line" title={clockText(t, x.time)}>
-        {piecesOfLine(session, x).map((y) => (typeof y === 'string' ? y : <bdi>{y.name}</bdi>))}
+        <LineWords message={x} />
       </p>
     </article>
   );

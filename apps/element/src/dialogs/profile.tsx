@@ -1,4 +1,4 @@
-import { canReadCanvas, ChatError, type ChatId, type Privacy } from '@jindou/client';
+import { canReadCanvas, ChatError, type ChatId, cleanFile, type Privacy } from '@jindou/client';
 import { useEffect, useRef, useState } from 'preact/hooks';
 
 import { useSession } from '../frame/session';
@@ -30,13 +30,16 @@ const dataUrlOf = (file: File) =>
 
 /** Cuts a small square out of a picture. The copy does not say where the photo was taken. */
 async function photoOf(file: File): Promise<Photo> {
-  const bitmap = await createImageBitmap(file).catch(() => {
-    throw new ChatError(400, 'not_a_picture', file.name);
-  });
-  // Fingerprint protection turns a canvas into noise. The upload removes the location then.
-  if (!(await canReadCanvas())) {
-    bitmap.close();
-    return { url: await dataUrlOf(file), blob: file };
+  const bitmap = await createImageBitmap(file).catch(() => undefined);
+  // Fingerprint protection turns a canvas into noise.
+  if (!bitmap || !(await canReadCanvas())) {
+    bitmap?.close();
+    const { file: copy, clean } = await cleanFile(file);
+    // The original is no choice here, because the browsers of others may not show it either.
+    if (!clean && copy.type.startsWith('image/'))
+      throw new ChatError(400, 'unsupported_picture', file.name);
+    if (!bitmap) throw new ChatError(400, 'not_a_picture', file.name);
+    return { url: await dataUrlOf(copy), blob: copy };
   }
   const canvas = Object.assign(document.createElement('canvas'), {
     width: photoPixels,

@@ -5,7 +5,7 @@ import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'preact/ho
 import { Boundary } from '../parts/boundary';
 import { nameOf } from '../text/names';
 import { previewOf } from '../text/previews';
-import { isSystemLine, lineText } from '../text/system_lines';
+import { isSystemLine, lineText, uidsInLine } from '../text/system_lines';
 import { useSession } from './session';
 
 /** Many messages at once make one sound. */
@@ -41,15 +41,17 @@ function Announcement({ message }: { message: ChatMessage }) {
   return <>{text}</>;
 }
 
-/** Is true while the name of the sender can still arrive. Further messages add no time. */
+/** Is true while a name that the message needs can still arrive. Further messages add no time. */
 function useNameWait(message?: ChatMessage): boolean {
   const { chat, can } = useSession();
   const [nameless, giveUp] = useState('');
-  const from = message?.from ?? '';
-  const latest = useRef(from);
-  latest.current = from;
-  const isWaiting =
-    can.profiles && !!from && from !== nameless && chat.profile(from, message?.chat).name === from;
+  const uids = !message ? [] : isSystemLine(message) ? uidsInLine(message) : [message.from];
+  const lacking = uids
+    .filter((x) => can.profiles && x && x !== chat.uid && chat.profile(x, message?.chat).name === x)
+    .join('@');
+  const latest = useRef(lacking);
+  latest.current = lacking;
+  const isWaiting = lacking !== '' && lacking !== nameless;
   useEffect(() => {
     if (!isWaiting) return undefined;
     const timer = setTimeout(() => giveUp(latest.current), nameWaitMs);

@@ -1,5 +1,6 @@
 import { type ChatId, chatKey, type ChatSummary } from '@jindou/client';
 
+import { LineWords } from '../conversation/system_line';
 import { Badge } from '../frame/launcher';
 import { useSession } from '../frame/session';
 import { LiveAvatar } from '../parts/avatar';
@@ -8,7 +9,7 @@ import { Icon } from '../parts/icon';
 import { nameOf, typingText } from '../text/names';
 import { oneLine } from '../text/plain';
 import { previewOf } from '../text/previews';
-import { isSystemLine, lineText } from '../text/system_lines';
+import { isSystemLine } from '../text/system_lines';
 import { shortTimeText } from '../text/times';
 
 function Preview({ summary, isOpen }: { summary: ChatSummary; isOpen: boolean }) {
@@ -24,7 +25,12 @@ function Preview({ summary, isOpen }: { summary: ChatSummary; isOpen: boolean })
       </span>
     );
   if (!last) return <span class="preview">{t('noMessages')}</span>;
-  if (isSystemLine(last)) return <span class="preview">{lineText(session, last)}</span>;
+  if (isSystemLine(last))
+    return (
+      <span class="preview">
+        <LineWords message={last} />
+      </span>
+    );
   const sender = last.mine ? t('you') : summary.chat.type !== 1 && nameOf(session, last.from);
   return (
     <span class="preview">

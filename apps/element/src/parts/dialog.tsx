@@ -49,6 +49,8 @@ interface Props {
   /** The label of the main button. Without it, the dialog only shows something. */
   action?: string;
   danger?: boolean;
+  /** *Cancel* gets the focus, so that a second Enter does not agree. */
+  cautious?: boolean;
   /** A further class. */
   kind?: string;
   /** The dialog closes if this succeeds, unless with `false`. It shows the reason of a failure. */
@@ -57,7 +59,8 @@ interface Props {
   children: ComponentChildren;
 }
 
-export function Dialog({ title, action, danger, kind, onSubmit, onKeyDown, children }: Props) {
+export function Dialog(props: Props) {
+  const { title, action, danger, cautious, kind, onSubmit, onKeyDown, children } = props;
   const { t, dialog } = useSession();
   const element = useRef<HTMLDialogElement>(null);
   const [busy, setBusy] = useState(false);
@@ -67,7 +70,9 @@ export function Dialog({ title, action, danger, kind, onSubmit, onKeyDown, child
   useLayoutEffect(() => {
     element.current?.showModal();
     element.current
-      ?.querySelector<HTMLElement>('.reasons input, .field input:enabled, footer button:last-child')
+      ?.querySelector<HTMLElement>(
+        '.reasons input, .field input:enabled, .first-choice, footer button:last-child',
+      )
       ?.focus();
   }, []);
 
@@ -105,7 +110,10 @@ export function Dialog({ title, action, danger, kind, onSubmit, onKeyDown, child
         )}
         {action && (
           <footer>
-            <button type="button" class="button" onClick={close}>
+            <button
+              type="button"
+              class={cautious ? 'button first-choice' : 'button'}
+              onClick={close}>
               {t('cancel')}
             </button>
             <button class={danger ? 'button danger' : 'button primary'} aria-busy={busy}>

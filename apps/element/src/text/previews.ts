@@ -1,5 +1,5 @@
 // One-line texts about messages and chats.
-import type { ChatMessage } from '@jindou/client';
+import { type ChatMessage, previewText } from '@jindou/client';
 
 import { part } from '../lazy';
 import type { Translate } from './language';
@@ -30,7 +30,8 @@ export function previewOf(t: Translate, x: ChatMessage): string {
   if (x.recalled) return t('recalled');
   if (x.blocked) return t('folded');
   const markdown = isMarkdown(x) && part('markdown');
-  const text = oneLine(markdown ? markdown.withoutMarkdown(startOf(x.text, 200)) : x.text);
+  const source = previewText(x);
+  const text = oneLine(markdown ? markdown.withoutMarkdown(startOf(source, 200)) : source);
   if (!x.file && !x.upload) return text || (isMarkdown(x) ? '…' : t('unsupported'));
   const isPicture = x.file ? x.file.picture : x.upload?.type.startsWith('image/');
   return (isPicture ? t('photo') : oneLine(fileTitle(t, x))) + (text && `: ${text}`);

@@ -1,9 +1,9 @@
 // Makes the sentences of the system account, such as "Ann added Dan".
-import type { ChatMessage, Payload } from '@jindou/client';
+import type { ChatId, ChatMessage, Payload } from '@jindou/client';
 
 import type { Label } from './language';
 import { isUid } from './mentions';
-import { nameOf, type Naming } from './names';
+import { folded, shownName, type Naming } from './names';
 import { oneLine } from './plain';
 
 /** A name is drawn apart from the words, so that it cannot pose as a part of the sentence. */
@@ -11,7 +11,7 @@ export type Piece = string | { name: string };
 
 const groupChangeType = 1100;
 const namesMax = 10;
-const nameLengthMax = 64;
+const nameLengthMax = 40;
 const lineLengthMax = 500;
 
 /** Only the node can send with an empty sender. */
@@ -40,24 +40,56 @@ const isUidText = (x: unknown): x is string => typeof x === 'string' && x !== ''
 
 const listIn = (x: unknown): unknown[] => (Array.isArray(x) ? x.slice(0, namesMax) : []);
 
+/** Returns the users whom a line can name. */
+export const uidsInLine = ({ payload }: ChatMessage): string[] =>
+  [payload?.operator_uid, ...listIn(payload?.uids)].filter(isUidText);
+
+/** Up to three words without punctuation. A Chinese character says as much as a short word. */
+const isPlainName = (name: string) =>
+  /^[\p{L}\p{M}\p{N}-]+( [\p{L}\p{M}\p{N}-]+){0,2}$/u.test(
+    name.replace(/(\p{L})['’](?=\p{L})/u, '$1'),
+  ) && name.replace(/\p{sc=Han}/gu, '....').length <= 24;
+
+/** A screen reader gets no bold type. So a name that could be a sentence gets quotation marks. */
+function quoted(name: string): string {
+  const line = oneLine(name, nameLengthMax).trim();
+  if (line === '' || isPlainName(line)) return line;
+  return `“${line.replace(/\p{Quotation_Mark}/gu, "'")}${name.length > nameLengthMax ? '…' : ''}”`;
+}
+
+/** Returns nothing for a user without a name. Any member can add a uid that is a sentence. */
+function pieceOf(naming: Naming, uid: string, via: ChatId, self: Label): Piece | undefined {
+  const { t, chat, foundNames } = naming;
+  if (uid === chat.uid) return t(self);
+  if (chat.isBlocked(uid)) return { name: t('blockedUser') };
+  const name = foundNames.of({ uid, name: chat.profile(uid, via).name });
+  if (name === uid || !folded(name)) return undefined;
+  // A name such as "System" gets a remark.
+  const shown = shownName(naming, { uid, name });
+  return { name: shown === oneLine(name) ? quoted(name) : oneLine(shown, nameLengthMax) };
+}
+
+/** Lists the names, and counts the other users. */
+function listed({ t }: Naming, names: Piece[], others: number): Piece[] {
+  if (names.length === 0) return [t(others === 1 ? 'onePerson' : 'somePeople', others)];
+  const list = names.flatMap((x, i) => [i ? t('comma') : '', x]);
+  return others > 0
+    ? filled(t(others === 1 ? 'andOneMore' : 'andMore', '{0}', others), [list])
+    : list;
+}
+
 function groupChange(naming: Naming, message: ChatMessage, payload: Payload): Piece[] | undefined {
-  const { t, chat } = naming;
+  const { t } = naming;
   const { action, operator_uid: by, count } = payload;
   const operator = isUidText(by) ? by : '';
   const uids = listIn(payload.uids).filter(isUidText);
   const label = labelOf(action, operator, uids);
   if (!label) return undefined;
-
-  function named(uid: string, self: Label): Piece {
-    if (uid === chat.uid) return t(self);
-    if (chat.isBlocked(uid)) return { name: t('blockedUser') };
-    return { name: oneLine(nameOf(naming, uid, message.chat), nameLengthMax) };
-  }
-  const names = uids.flatMap((x, i) => [i ? t('comma') : '', named(x, 'youAsObject')]);
-  const more = Number.isSafeInteger(count) ? (count as number) - uids.length : 0;
+  const names = uids.flatMap((x) => pieceOf(naming, x, message.chat, 'youAsObject') ?? []);
+  const total = Math.max(uids.length, Number.isSafeInteger(count) ? (count as number) : 0);
   return filled(t(label, '{0}', '{1}'), [
-    [named(operator, 'youAsSubject')],
-    more > 0 ? filled(t('andMore', '{0}', more), [names]) : names,
+    [(operator && pieceOf(naming, operator, message.chat, 'youAsSubject')) || t('somebody')],
+    listed(naming, names, total - names.length),
   ]);
 }
 
@@ -65,7 +97,7 @@ function groupChange(naming: Naming, message: ChatMessage, payload: Payload): Pi
 function written({ t }: Naming, { text, payload }: ChatMessage): Piece[] {
   const names = listIn(payload?.extra).map((x) => {
     const name = (x as Payload | null)?.name;
-    return [{ name: typeof name === 'string' ? oneLine(name, nameLengthMax) : '' }];
+    return [{ name: typeof name === 'string' ? quoted(name) : '' }];
   });
   return filled(oneLine(text, lineLengthMax) || t('unsupported'), names);
 }
@@ -77,7 +109,7 @@ export function piecesOfLine(naming: Naming, message: ChatMessage): Piece[] {
   return change || written(naming, message);
 }
 
-/** The same as one text, for a preview. */
+/** The same as one text, for a screen reader. */
 export const lineText = (naming: Naming, message: ChatMessage): string =>
   oneLine(
     piecesOfLine(naming, message)

@@ -17,12 +17,13 @@ const retryPausesMs = [1000, 3000, 8000];
 interface Props {
   message: ChatMessage;
   file: File;
-  /** Of the thumbnail, or else the file. Is undefined while it loads, and empty if it has none. */
+  /** Of the thumbnail, or else the file. Is undefined while it loads, and empty without one. */
   url?: string;
 }
 
 /** `attempt` grows some time after each failure of `url`. After the last one, it is `broken`. */
 function useRetries(url?: string) {
+  const { chat } = useSession();
   const [state, setState] = useState({ url, attempt: 0, failed: false });
   const { attempt, failed } = state.url === url ? state : { attempt: 0, failed: false };
   const pauseMs = retryPausesMs[attempt];
@@ -34,28 +35,73 @@ function useRetries(url?: string) {
   return {
     attempt,
     broken: failed && !pauseMs,
-    onError: () => setState({ url, attempt, failed: true }),
+    onError: () => {
+      setState({ url, attempt, failed: true });
+      // An `img` does not say why it has failed.
+      if (url) void chat.isFileGone(url);
+    },
   };
 }
 
 export function Attachment({ message, file, url }: Props) {
   const { t, dialog } = useSession();
   const { attempt, broken, onError } = useRetries(url);
-  if (file.picture && url !== '' && !broken) {
+  if (!file.picture || url === '' || broken)
+    return <Unshown message={message} file={file} url={url} />;
+  return (
+    <button
+      class="photo"
+      style={frameOf(file, 3 / 4)}
+      disabled={!url}
+      aria-label={`${t('photo')} ${file.name}`}
+      onClick={() => dialog.set(() => <Viewer message={message} />)}>
+      {url && <img key={attempt} src={url} alt="" loading="lazy" onError={onError} />}
+    </button>
+  );
+}
+
+/** A file that loads only after a click, or that is gone. */
+function Unshown({ message, file, url: preview }: Props) {
+  const { chat, can, t, dialog } = useSession();
+  useChanges(chat);
+  const url = can.profiles ? chat.fileUrl(message) : '';
+  const title = fileTitle(t, message);
+  if (url === '') {
     return (
-      <button
-        class="photo"
-        style={frameOf(file, 3 / 4)}
-        disabled={!url}
-        aria-label={`${t('photo')} ${file.name}`}
-        onClick={() => dialog.set(() => <Viewer message={message} />)}>
-        {url && <img key={attempt} src={url} alt="" loading="lazy" onError={onError} />}
+      <span class="file">
+        <Facts icon="alert" title={title} note={t(can.profiles ? 'fileMissing' : 'filesOff')} />
+      </span>
+    );
+  }
+  if (file.media) return <Player key={file.key} message={message} file={file} />;
+  const size = sizeText(chat.fileSize(message));
+  if (file.picture && preview === '') {
+    return (
+      <button class="file" onClick={() => dialog.set(() => <Viewer message={message} />)}>
+        <Facts icon="photo" title={title} note={t('showLarge', size)} />
       </button>
     );
   }
-  if (file.media && url !== '') return <Player key={file.key} message={message} file={file} />;
-  return <Download message={message} file={file} url={url} />;
+  // The link cannot wait for the check, because browsers block a window that opens later.
+  const check = () => url && void chat.isFileGone(url);
+  return (
+    <a class="file" href={url} target="_blank" rel="noopener noreferrer" onClick={check}>
+      <Facts icon="download" title={title} note={size} />
+    </a>
+  );
 }
+
+const Facts = (x: { icon: 'alert' | 'download' | 'photo'; title: string; note: string }) => (
+  <>
+    <span class="file-icon">
+      <Icon name={x.icon} />
+    </span>
+    <span class="heading">
+      <bdi class="name">{x.title}</bdi>
+      <span class="subtitle">{x.note}</span>
+    </span>
+  </>
+);
 
 /** The file of an own message, until it is uploaded. */
 export function WaitingFile({ message, upload }: { message: ChatMessage; upload: Upload }) {
@@ -77,22 +123,5 @@ export function WaitingFile({ message, upload }: { message: ChatMessage; upload:
         {!failed && <progress value={progress} aria-label={t('sending')} />}
       </span>
     </span>
-  );
-}
-
-function Download({ message, file, url: known }: Props) {
-  const { chat, t } = useSession();
-  useChanges(chat);
-  const url = known && chat.fileUrl(message);
-  return (
-    <a class="file" href={url || undefined} target="_blank" rel="noopener noreferrer">
-      <span class="file-icon">
-        <Icon name={url === '' ? 'alert' : 'download'} />
-      </span>
-      <span class="heading">
-        <bdi class="name">{fileTitle(t, message)}</bdi>
-        <span class="subtitle">{url === '' ? t('fileMissing') : sizeText(file.size)}</span>
-      </span>
-    </a>
   );
 }

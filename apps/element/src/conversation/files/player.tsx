@@ -18,7 +18,7 @@ interface Props {
 
 /** The address is no property of the rendered element, so a renewed one does not restart it. */
 function usePlayback(url?: string) {
-  const { root } = useSession();
+  const { chat, root } = useSession();
   const ref = useRef<HTMLMediaElement>(null);
   const [state, setState] = useState<'idle' | 'started' | 'failed'>('idle');
   useLayoutEffect(() => {
@@ -36,6 +36,11 @@ function usePlayback(url?: string) {
     setState('started');
   }
 
+  /** If the file is gone, a notice takes the place of the player. */
+  async function fail() {
+    if (!url || !(await chat.isFileGone(url))) setState('failed');
+  }
+
   const mediaProps = {
     ref,
     controls: true,
@@ -43,9 +48,7 @@ function usePlayback(url?: string) {
     hidden: state !== 'started',
     // An address expires, and the browser can ask for the rest of a file hours later.
     onError: () =>
-      url && ref.current?.getAttribute('src') !== url
-        ? load(!ref.current?.paused)
-        : setState('failed'),
+      url && ref.current?.getAttribute('src') !== url ? load(!ref.current?.paused) : void fail(),
     onPlay: () =>
       root
         .querySelectorAll<HTMLMediaElement>('audio, video')
@@ -60,9 +63,10 @@ export function Player({ message, file }: Props) {
   const url = chat.fileUrl(message);
   const { state, mediaProps, start } = usePlayback(url);
   const title = fileTitle(t, message);
+  const size = chat.fileSize(message);
   const facts = dotted(
     !!file.duration && durationText(file.duration),
-    file.size > 0 && !isVoice(message) && sizeText(file.size),
+    size > 0 && !isVoice(message) && sizeText(size),
   );
   const isVideo = file.media === 'video';
   // Without a cover, the preview is the video itself.
@@ -77,12 +81,10 @@ export function Player({ message, file }: Props) {
           'aria-label': title,
         })}
         {state !== 'started' && (
-          <button
-            class="play"
-            disabled={!url}
-
-            onClick={start}>
-            {cover && cover !== url && <img src={cover} alt="" loading="lazy" />}
+          <button class="play" disabled={!url} onClick={start}>
+            {cover && cover !== url && (
+              <img src={cover} alt="" loading="lazy" onError={() => void chat.isFileGone(cover)} />
+            )}
             <span class="play-icon">
               <Icon name="play" label={t('play')} />
             </span>

@@ -1,8 +1,16 @@
 // The files above the text field, which are not sent yet. They stay during a visit to another chat.
-import { type Chat, ChatError, type ChatId, chatKey, type FileOptions } from '@jindou/client';
+import {
+  type Chat,
+  ChatError,
+  type ChatId,
+  chatKey,
+  cleanFile,
+  type FileOptions,
+} from '@jindou/client';
 import { useEffect, useRef, useState } from 'preact/hooks';
 
 import { useSession } from '../../frame/session';
+import { Dialog } from '../../parts/dialog';
 import { Icon, IconButton } from '../../parts/icon';
 import { Store, useChanges } from '../../store';
 import { sizeText } from '../../text/previews';
@@ -13,8 +21,21 @@ const filesMax = 10;
 
 const isPicture = (file: File) => file.type.startsWith('image/');
 
-/** Only a recording has a `duration`. */
-class Uploads extends Store<readonly { file: File; duration?: number }[]> {
+interface Attached {
+  file: File;
+  /** Only a recording has it. */
+  duration?: number;
+  /** Is false if the file can still have a location. */
+  clean?: boolean;
+  /** Is set until `file` and `clean` are final. It does not fail. */
+  cleaning?: Promise<void>;
+}
+
+/** No browser may be able to show a picture that this one cannot convert, so it is a download. */
+const originalOf = (file: File) =>
+  isPicture(file) ? new File([file], file.name, { type: 'application/octet-stream' }) : file;
+
+class Uploads extends Store<readonly Attached[]> {
   constructor(
     private readonly chat: Chat,
     private readonly id: ChatId,
@@ -35,16 +56,47 @@ class Uploads extends Store<readonly { file: File; duration?: number }[]> {
         this.showFailure(new ChatError(413, 'file_too_large', file.name));
       else if (this.value.length >= filesMax)
         this.showFailure(new ChatError(400, 'too_many_files', file.name));
-      else this.set([...this.value, { file, duration }]);
+      else this.set([...this.value, duration ? { file, duration } : this.cleaned(file)]);
     }
   }
 
-  /** Puts the files into the outbox. Only one of them gets the caption and the quote. */
-  send(options: FileOptions): void {
+  /** The files that the user must be asked about. */
+  get unclean(): File[] {
+    return this.value.filter((x) => x.clean === false).map((x) => x.file);
+  }
+
+  /** Is set while a file is being cleaned. */
+  get cleaning(): Promise<void> | undefined {
+    return this.value.find((x) => x.cleaning !== undefined)?.cleaning;
+  }
+
+  /**
+   * Puts the files into the outbox. Only one of them gets the caption and the quote. The user has
+   * agreed to send the files in `originals` as they are.
+   */
+  send(options: FileOptions, originals: readonly File[]): void {
     const first = this.captioned ?? this.value[0];
-    for (const x of this.value)
-      this.chat.queueFile(this.id, x.file, { ...(x === first && options), duration: x.duration });
+    for (const x of this.value) {
+      const original = originals.includes(x.file);
+      this.chat.queueFile(this.id, original ? originalOf(x.file) : x.file, {
+        ...(x === first && options),
+        duration: x.duration,
+        original,
+      });
+    }
     this.set([]);
+  }
+
+  /** After an error, the upload cleans the file, or fails. */
+  private cleaned(file: File): Attached {
+    const x: Attached = { file };
+    x.cleaning = cleanFile(file)
+      .catch(() => undefined)
+      .then((result) => {
+        Object.assign(x, result, { cleaning: undefined });
+        this.set(this.value);
+      });
+    return x;
   }
 }
 
@@ -113,15 +165,41 @@ export function AttachButton({ onFiles }: { onFiles: (files: File[]) => void }) 
   );
 }
 
-const FileFacts = ({ file }: { file: File }) => (
-  <>
-    {isPicture(file) ? <PicturePreview file={file} name={file.name} /> : <Icon name="file" />}
-    <span class="heading">
-      <bdi class="name">{file.name}</bdi>
-      <span class="subtitle">{sizeText(file.size)}</span>
-    </span>
-  </>
-);
+function FileFacts({ file, clean }: Attached) {
+  const { t } = useSession();
+  return (
+    <>
+      {isPicture(file) ? <PicturePreview file={file} name={file.name} /> : <Icon name="file" />}
+      <span class="heading">
+        <bdi class="name">{file.name}</bdi>
+        <span class="subtitle">{sizeText(file.size)}</span>
+        {clean === false && <span class="subtitle">{t('mayHaveLocation')}</span>}
+      </span>
+    </>
+  );
+}
+
+/** After *Cancel*, the files and the text are still in the composer. */
+export function OriginalsDialog({ files, onSend }: { files: readonly File[]; onSend: () => void }) {
+  const { t } = useSession();
+  return (
+    <Dialog
+      title={t('originalTitle')}
+      action={t('sendOriginal')}
+      cautious
+      onSubmit={() => Promise.resolve().then(onSend)}>
+      <p>{t('originalQuestion')}</p>
+      <ul class="originals">
+        {files.map((x) => (
+          <li key={x}>
+            <Icon name={isPicture(x) ? 'photo' : 'file'} />
+            <bdi>{x.name}</bdi>
+          </li>
+        ))}
+      </ul>
+    </Dialog>
+  );
+}
 
 export function UploadList({ uploads }: { uploads: Uploads }) {
   const { t } = useSession();
@@ -129,7 +207,7 @@ export function UploadList({ uploads }: { uploads: Uploads }) {
     <ul class="uploads">
       {uploads.value.map((x) => (
         <li key={x} class={x.duration ? 'recorded' : undefined}>
-          {x.duration ? <RecordingPreview file={x.file} /> : <FileFacts file={x.file} />}
+          {x.duration ? <RecordingPreview file={x.file} /> : <FileFacts {...x} />}
           <IconButton
             icon={x.duration ? 'trash' : 'close'}
             label={x.duration ? t('discard') : t('removeMember', x.file.name)}

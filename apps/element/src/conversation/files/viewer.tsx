@@ -78,7 +78,7 @@ export function Viewer({ message: first }: { message: ChatMessage }) {
   const message = messages.find((x) => x.key === chosen.key) ?? chosen;
   const all = messages.filter((x) => x === message || (x.file?.picture && !x.blocked));
   const neighbour = (step: number) => all[all.indexOf(message) + step];
-  const url = chat.fileUrl(message) || undefined;
+  const url = chat.fileUrl(message);
 
   function turn(step: number) {
     const next = neighbour(step);
@@ -107,17 +107,18 @@ export function Viewer({ message: first }: { message: ChatMessage }) {
   return (
     <Dialog title={message.file?.name || t('photo')} kind="viewer" onKeyDown={onKeyDown}>
       <div class={view.scale > 1 ? 'stage zoomed' : 'stage'} {...stageProps}>
-        {message.file ? (
+        {url !== '' ? (
           <img
             key={message.key}
             class="viewed"
-            src={url ?? chat.previewUrl(message)}
+            src={url ?? (chat.previewUrl(message) || undefined)}
+            onError={() => url && void chat.isFileGone(url)}
             alt={oneLine(message.text) || t('photo')}
             draggable={false}
             style={{ transform: `translate(${view.x}px, ${view.y}px) scale(${view.scale})` }}
           />
         ) : (
-          <p>{t(message.recalled ? 'recalled' : 'fileMissing')}</p>
+          <p role="status">{t(message.recalled ? 'recalled' : 'fileMissing')}</p>
         )}
       </div>
       {message.text !== '' && (

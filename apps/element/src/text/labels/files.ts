@@ -8,8 +8,18 @@ export const files = {
     'The location cannot be removed from this picture. Send it as JPEG or PNG.',
     '无法移除此图片中的位置信息。请改用 JPEG 或 PNG 格式发送。',
   ],
+  mayHaveLocation: ['May contain a location', '可能包含位置信息'],
+  originalTitle: ['Send with the location?', '连同位置信息一起发送？'],
+  originalQuestion: [
+    'A picture or a video can contain the location where it was taken. This browser cannot ' +
+      'remove it from:',
+    '图片或视频可能包含拍摄地点的位置信息。此浏览器无法从以下文件中移除该信息：',
+  ],
+  sendOriginal: ['Send the original', '发送原始文件'],
+  showLarge: ['Show the picture ({0})', '查看图片（{0}）'],
   openOriginal: ['Open the original', '查看原图'],
-  fileMissing: ['This file is not available', '此文件不可用'],
+  fileMissing: ['This file is not available any more', '此文件已不存在'],
+  filesOff: ['This file is not available', '此文件不可用'],
   fileGone: ['The file no longer exists on the server.', '服务器上已没有此文件。'],
   fileLost: [
     'This browser could not keep the file. Attach it again.',

@@ -58,7 +58,11 @@ export const messages = {
   lineLeft: ['{0} left', '{0}退出了群聊'],
   lineRemovedBy: ['{0} removed {1}', '{0}将{1}移出了群聊'],
   lineRemoved: ['Removed from the group: {1}', '{1}已被移出群聊'],
-  andMore: ['{0} and {1} more', '{0}及其他 {1} 人'],
+  andMore: ['{0} and {1} others', '{0}及其他 {1} 人'],
+  andOneMore: ['{0} and 1 other', '{0}及其他 1 人'],
+  somePeople: ['{0} people', '{0} 位成员'],
+  onePerson: ['1 person', '1 位成员'],
+  somebody: ['Somebody', '有人'],
   youAsSubject: ['You', '你'],
   youAsObject: ['you', '你'],
 
