@@ -9,8 +9,9 @@ const groups = Array.from({ length: 6 }, (_, i) => `crew${i}`);
 const members = (group) =>
   Array.from({ length: 4_000 }, (_, i) => `${group}-${i}`);
 
-/** Returns the HTTP status, or 0 if the node died before it responded. */
-const status = (call) => call.then((x) => x.status, () => 0);
+/** Returns the HTTP status, "late" after the call's deadline, or 0 if the node died first. */
+const status = (call) => call.then(({ status: code, body }) =>
+  (code === 400 && ['unknown', 'unavailable'].includes(body.msg) ? 'late' : code), () => 0);
 
 const join = (node, group) => status(node.post('/channel',
   { channel_id: group, channel_type: 2, subscribers: members(group) }));
@@ -32,18 +33,26 @@ async function chats(node, group) {
  * restarts it. Returns the HTTP status of each change.
  */
 async function changeAndKill(node, change) {
-  // On a slow node, the first attempts can exceed their deadline, which has status 400.
+  // On a slow node, the first attempts can exceed their deadline.
   const attempt = async (group, left) => {
     const answer = await change(node, group);
-    return answer === 400 && left > 0 ? attempt(group, left - 1) : answer;
+    return answer === 'late' && left > 0 ? attempt(group, left - 1) : answer;
   };
   const calls = groups.map((group) => attempt(group, 5));
   await Promise.race(calls);
   await node.kill();
   const answers = await Promise.all(calls);
-  assert.ok(answers.includes(200), `answers ${answers}`);
+  assert.ok(answers.includes(200) && answers.every((x) => [200, 'late', 0].includes(x)),
+    `answers ${answers}`);
   await node.run();
   return answers;
+}
+
+/** Repeats a change as a back end would, but only while it is late. */
+async function complete(change, node, group) {
+  let answer;
+  await eventually(async () => (answer = await change(node, group)) !== 'late', `the change of ${group}`);
+  assert.equal(answer, 200);
 }
 
 test('an acknowledged list change is complete after a kill', async () => {
@@ -51,14 +60,14 @@ test('an acknowledged list change is complete after a kill', async () => {
   try {
     const joined = await changeAndKill(node, join);
     for (const [i, group] of groups.entries()) {
-      if (joined[i] !== 200) // retry, as a back end would
-        await eventually(async () => await join(node, group) === 200, 'the join');
+      if (joined[i] !== 200)
+        await complete(join, node, group);
       assert.equal(await chats(node, group), 20, `${group}: ${joined[i]}`);
     }
     const left = await changeAndKill(node, leave);
     for (const [i, group] of groups.entries()) {
       if (left[i] !== 200)
-        await eventually(async () => await leave(node, group) === 200, 'the removal');
+        await complete(leave, node, group);
       assert.equal(await chats(node, group), 0, `${group}: ${left[i]}`);
     }
   } finally {
