@@ -12,23 +12,23 @@ import { binFolder } from '../e2e/support/node_process.mjs';
 import { groups, Run } from './model/run.mjs';
 import { Dice } from './rig.mjs';
 
-const rounds = Number(process.env.JINDOU_MODEL_ROUNDS ?? 2);
+const allRounds = Number(process.env.JINDOU_MODEL_ROUNDS ?? 2);
 const seed = process.env.JINDOU_SEED ?? randomInt(1e9);
 const dice = new Dice(`options ${seed}`);
 // Waiting for the logs to be trimmed takes too long for the short run.
-const withSnapshots = dice.chance(0.7) && rounds > 2;
+const withSnapshots = dice.chance(0.7) && allRounds > 2;
 // Only a node with the client API notes mentions.
 const options = ['--search.on=true', clientApiOn, `--cluster.groups=${groups}`,
   '--storage.reserve-bytes=0', '--retention.interval=200ms',
   `--storage.fold-age=${dice.pick(['1s', '3s'])}`,
   `--retention.member-wait=${withSnapshots ? '1s' : '1h'}`];
 
-test(`three nodes equal the model in ${rounds} rounds`, async (t) => {
+async function compareWithModel(t, isClosed, rounds) {
   const began = Date.now();
   const say = (x) => console.log(`${((Date.now() - began) / 1e3).toFixed(1)} s ${x}`);
   say(`seed ${seed}${withSnapshots ? ', with snapshots' : ''}`);
-  const cluster = await Cluster.start(...options);
-  const run = new Run(cluster, { seed, withSnapshots, say });
+  const cluster = await Cluster.start(...options, `--client-api.closed-on=${isClosed}`);
+  const run = new Run(cluster, { seed, withSnapshots, isClosed, say });
   t.after(async () => {
     run.driver.stop();
     await cluster.discard();
@@ -46,4 +46,10 @@ test(`three nodes equal the model in ${rounds} rounds`, async (t) => {
   say('waiting for the files');
   await run.finish();
   say(`${run.done} operations, ${run.driver.unknown} unknown outcomes`);
-});
+}
+
+test(`three nodes equal the model in ${allRounds} rounds`, (t) => compareWithModel(t, false, allRounds));
+
+// A closed service differs only in how chats begin, which the first round and its erasure show.
+test('three nodes of a closed service equal the model', (t) =>
+  compareWithModel(t, true, Math.ceil(allRounds / 3)));

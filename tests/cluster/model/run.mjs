@@ -70,9 +70,12 @@ export class Run {
   done = 0;
   #failures = [];
 
-  /** `withSnapshots` says that the nodes erase while a member is absent. */
-  constructor(cluster, { seed, withSnapshots, say }) {
-    Object.assign(this, { cluster, seed, withSnapshots, say });
+  /**
+   * `withSnapshots` says that the nodes erase while a member is absent, and `isClosed` that they
+   * have `client-api.closed-on`.
+   */
+  constructor(cluster, { seed, withSnapshots, isClosed, say }) {
+    Object.assign(this, { cluster, seed, withSnapshots, isClosed, say });
     this.dice = new Dice(`run ${seed}`);
     this.driver = new Driver(cluster, seed);
     this.abandoned = new AbandonedCalls(this);
@@ -112,6 +115,10 @@ export class Run {
         { ...group.as(), subscribers: [uid] });
       group.join(uid);
     }
+    // This call creates no conversations, so the first message must do that.
+    const contacts = [...others, uid];
+    for (const owner of this.isClosed ? contacts : [])
+      await driver.ok('/channel/whitelist_set', { channel_id: owner, channel_type: 1, uids: contacts });
     for (const other of others)
       await this.addChannel(new Channel([other, uid]));
   }

@@ -97,6 +97,29 @@ it('has no open groups, also none from earlier', async (t) => {
   assert.equal((await old.must('/channel/get', { channels: [club] })).channels[0].open, 0);
 });
 
+it('lists every accepted message, and an older chat with its next one', async (t) => {
+  const own = await NodeProcess.startFor(t, clientApiOn, '--auth.whitelist-off-of-person=false');
+  await own.addUsers('old', 'one-way', 'both-set', 'stranger');
+  const listed = async (uid) => Object.fromEntries((await own.must('/conversation/sync', { uid, msg_count: 1 }))
+    .map((x) => [x.channel_id, x.unread]));
+  const write = async (uid) => (await (await own.login(uid)).send('{"type":1}', 'teacher')).reason;
+  await own.must('/channel/whitelist_set', { ...peer('teacher'), uids: ['old', 'both-set'] });
+  await own.must('/channel/whitelist_set', { ...peer('both-set'), uids: ['teacher'] });
+  await own.must('/channel/whitelist_add', { ...peer('teacher'), uids: ['one-way'] });
+  await write('old');
+  assert.deepEqual(await listed('teacher'), {}, 'the rule of WuKongIM v2');
+  await own.stop();
+  own.options.push('--client-api.closed-on');
+  await own.run();
+  await say(own, 'shop', peer('teacher'), 'Hello');
+  for (const uid of ['old', 'one-way', 'both-set'])
+    assert.equal(await write(uid), 1);
+  assert.equal(await write('stranger'), 13);
+  assert.deepEqual(await listed('teacher'), { 'old': 2, 'one-way': 1, 'both-set': 1, 'shop': 1 });
+  assert.deepEqual([await listed('both-set'), await listed('stranger')], [{ teacher: 0 }, {}]);
+  assert.equal((await own.must('/conversation/unread', { uid: 'teacher' })).unread, 5);
+});
+
 /** Returns a value for each field of the client API. They aim at `target` and its `message_id`. */
 const fieldsFor = (target, message_id, key) => ({
   ...target, message_id, message_ids: [message_id], message_seqs: [1], key, keys: [key],
