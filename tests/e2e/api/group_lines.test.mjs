@@ -5,6 +5,7 @@ import { after, before, it } from 'node:test';
 
 import { ClientApi, clientApiOn } from '../support/client_api.mjs';
 import { NodeProcess } from '../support/node_process.mjs';
+import { ask } from '../support/shell.mjs';
 
 const options = [clientApiOn, '--client-api.groups-on=true', '--moderation.on=true'];
 const linesOn = '--client-api.group-lines-on=true';
@@ -49,9 +50,45 @@ it('writes a line for each change by a user, and none for a call that changes no
   assert.deepEqual(await linesIn(g), ['ann created ann ben', 'ann members_added dan',
     'cem members_added cem', 'ann profile_changed', 'ann members_removed dan',
     'cem members_removed cem']);
-  const chats = await ben.ok('/conversation/sync', { msg_count: 1 });
-  assert.equal(chats.find((x) => x.channel_id === g.channel_id).unread, 6);
   assert.equal(await cem.outcome('/channel/messagesync', g), '403 channel_not_accessible');
+});
+
+it('counts no line as unread', async () => {
+  await node.addUsers('fay');
+  const fay = new ClientApi(node, 'fay');
+  const g = await create(ann, 'fay');
+  const add = (uid) => ann.ok('/channel/subscriber_add', { ...g, subscribers: [uid] });
+  const say = () => node.must('/message/send', { ...g, from_uid: 'ann', payload: 'e30=' });
+  const counts = async () => [(await fay.ok('/conversation/sync', { msg_count: 1 }))[0].unread,
+    (await fay.ok('/conversation/unread')).unread,
+    (await ask(node, 'user fay conversations'))[0].unread,
+    (await fay.ok('/conversation/sync', { msg_count: 1, only_unread: 1 })).length];
+  await add('ben');
+  assert.deepEqual(await counts(), [0, 0, 0, 0]);
+  assert.deepEqual((await node.history('fay', g.channel_id, 2)).map((x) => x.header.red_dot), [0, 0]);
+  await say();
+  await add('cem');
+  await say();
+  await add('dan');
+  assert.deepEqual(await counts(), [2, 2, 2, 1]);
+  await fay.ok('/conversations/setUnread', { ...g, unread: 1 });
+  assert.deepEqual(await counts(), [1, 1, 1, 1]);
+  await node.must('/message/delete', { ...g, message_seqs: [5] });
+  assert.deepEqual(await counts(), [0, 0, 0, 0]);
+});
+
+it('writes no line for repeats of a user, but for those of the back end', async () => {
+  const g = await create(ann, 'cem');
+  await ann.ok('/channel/settings', { ...g, open: 1, read_only: 1 });
+  for (let i = 0; i < 5; ++i) {
+    await cem.ok('/channel/subscriber_remove', { ...g, subscribers: ['cem'] });
+    await cem.ok('/channel/join', g);
+    await ann.ok('/channel/profile', { ...g, name: `Trip ${i}` });
+  }
+  for (const name of ['Rome', 'Paris'])
+    await node.must('/channel/profile', { ...g, name });
+  assert.deepEqual(await linesIn(g), ['ann created ann cem', 'cem members_removed cem',
+    'cem members_added cem', 'ann profile_changed', '- profile_changed', '- profile_changed']);
 });
 
 it('writes lines for the back end, but only in user groups of at most 200 members', async () => {
@@ -79,18 +116,16 @@ it('rejects a line that a user forges', async () => {
   assert.deepEqual(await linesIn(g), ['ann created ann ben']);
 });
 
-it('charges lines to a user who keeps joining and leaving', async (t) => {
+it('charges lines to a user who keeps adding members', async (t) => {
   const slow = await NodeProcess.startFor(t, ...options, linesOn,
     '--client-api.calls-per-second=1', '--client-api.call-burst=20');
-  const [owner, rude] = await usersOf(slow);
-  const g = await create(owner);
-  await owner.ok('/channel/settings', { ...g, open: 1 });
+  const [rude] = await usersOf(slow);
   const start = Date.now();
-  while (await rude.outcome('/channel/join', g) === '200'
-    && await rude.outcome('/channel/subscriber_remove', { ...g, subscribers: ['ben'] }) === '200');
+  const g = await create(rude);
+  while (await rude.outcome('/channel/subscriber_add', { ...g, subscribers: [randomUUID()] }) === '200');
   const calls = 20 + (Date.now() - start) / 1000;
-  const written = (await linesIn(g, slow)).length - 1;
-  assert.ok(written >= 4 && written <= calls / 5 + 1, `${written} lines`);
+  const written = (await linesIn(g, slow)).length;
+  assert.ok(written >= 3 && written <= calls / 5 + 1, `${written} lines`);
 });
 
 it('writes none by default', async (t) => {
