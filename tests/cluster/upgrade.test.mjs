@@ -4,13 +4,17 @@ import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import { test } from 'node:test';
+import { setTimeout as sleep } from 'node:timers/promises';
 
+import { Bucket } from '../e2e/support/bucket.mjs';
+import { ChatFiles } from '../e2e/support/chat_files.mjs';
 import { Cluster } from '../e2e/support/cluster.mjs';
+import { isStored } from '../e2e/support/file_store.mjs';
 import { publicOptions, readExpiring, readPublic, usePublic } from '../e2e/support/golden_public.mjs';
 import { readSocial, useSocial } from '../e2e/support/golden_social.mjs';
 import { formatOf } from '../e2e/support/golden_stores.mjs';
 import { nowInSeconds, outcomeOf, secretFile, signJwt } from '../e2e/support/jwt.mjs';
-import { binFolder } from '../e2e/support/node_process.mjs';
+import { binFolder, eventually } from '../e2e/support/node_process.mjs';
 import { PushProviders } from '../e2e/support/push_providers.mjs';
 import { ask } from '../e2e/support/shell.mjs';
 import { mayStop, membersAgree, order, replace, retry } from './operator.mjs';
@@ -304,6 +308,35 @@ if (old.level === 4)
     await retry(() => ask(first, 'upgrade finalize'));
     await retry(() => Promise.all(later.map(register)));
     await opensAt('https://shop.example/inbox');
+  });
+
+if (old.level === 5)
+  test('messages of level 5 keep their files after the upgrade', async (t) => {
+    const bucket = await Bucket.start();
+    t.after(() => bucket.stop());
+    const cluster = await Cluster.plan(['--cluster.groups=2', ...bucket.deletingOptions]);
+    t.after(() => cluster.discard());
+    begin(cluster);
+    await cluster.run();
+    const files = new ChatFiles(cluster.node(1));
+    const all = await files.addUncommonUses();
+    const unsent = await files.upload(all[0][0]);
+    for (const node of cluster.nodes) {
+      await cluster.restart(Object.assign(node, { program: newer }).id);
+      all.push(...await files.addUncommonUses());
+    }
+    await retry(() => ask(cluster.node(1), 'upgrade finalize'));
+    await retry(() => expectFormat(cluster, newestFormat));
+    for (const node of cluster.nodes) {
+      node.more.push('--files.unsent-age=1s', '--files.delete-delay=1s');
+      await cluster.restart(node.id);
+    }
+    await eventually(async () => !await isStored(unsent.url) || sleep(200, false), 'the deletion', 180_000);
+    for (const [chat, file, seq] of all) {
+      assert.ok(await isStored(await files.linkOf(chat, file.key)), chat.channel_id);
+      await files.recall(chat, seq);
+      assert.equal(await files.linkOf(chat, file.key), undefined);
+    }
   });
 
 test('JWT login begins with level 3, and respects earlier logouts', async (t) => {
