@@ -24,7 +24,24 @@ export const files = {
     'A file stays while a chat, a profile or a report holds it.',
     '只要有聊天、资料或举报在使用，文件就会保留。',
   ],
+  fileMissing: [
+    'An operator can restore the file from a backup, if its upload arrived.',
+    '如果该文件曾上传成功，运维人员可以从备份中恢复它。',
+  ],
   fileKey: ['Key of the file', '文件的 Key'],
+  filesOfMessageHint: [
+    'The keys in the payload. Open one to see whether its file is stored.',
+    '消息内容中的文件 Key。点击即可查看文件是否仍在存储中。',
+  ],
+  topUploaders: ['Who uses the most space?', '谁占用的空间最多？'],
+  topUploadersHint: [
+    'A file counts once, for its uploader. A row without a uid is of an erased user, or of a uid ' +
+      'that only the back end has used.',
+    '每个文件只计一次，计入其上传者。没有 UID 的行属于已抹除的用户，或仅被后端使用过的 UID。',
+  ],
+  countFiles: ['Count', '统计'],
+  countedFiles: ['Files counted so far: {0}', '已统计的文件：{0}'],
+  noUploads: ['No user has files.', '没有用户拥有文件。'],
   onlyUploads: ['Failed uploads', '仅上传失败'],
   partOf: ['{0} of {1}', '{0} / {1}'],
 } as const satisfies Record<string, Phrase>;
@@ -34,6 +51,15 @@ export const deletionStates: Record<string, Phrase> = {
   no_delete_url: ['Off: files.delete-url is empty', '未启用：files.delete-url 为空'],
   paused: ['Paused', '已暂停'],
   paused_after_restore: ['Paused after a restore', '从备份恢复后已暂停'],
+};
+
+/** Says whether the disk or the bucket has a file. */
+export const storedStates: Record<string, Phrase> = {
+  yes: ['Yes', '是'],
+  no: ['No', '否'],
+  missing: ['Missing', '缺失'],
+  damaged: ['Damaged', '已损坏'],
+  unknown: ['Not known: the store cannot be read', '未知：无法读取存储'],
 };
 
 /** The stores, and the words in the row of a hold. */

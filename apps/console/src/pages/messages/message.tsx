@@ -1,12 +1,12 @@
 import { every, refresh, useCommand } from '../../api/polling';
 import { channelWord, word } from '../../api/words';
-import type { Params } from '../../frame/routes';
+import { href, type Params } from '../../frame/routes';
 import { State } from '../../parts/badge';
 import { Reactions, Ticks } from '../../parts/chat_panels';
-import { Facts } from '../../parts/facts';
+import { Fact, Facts } from '../../parts/facts';
 import { Heading } from '../../parts/heading';
 import { ChannelLink } from '../../parts/links';
-import { Empty, Panel } from '../../parts/panel';
+import { Card, Empty, Panel } from '../../parts/panel';
 import { Text } from '../../parts/text';
 import { t, translate } from '../../text/language';
 import { traces } from '../../text/terms';
@@ -14,11 +14,25 @@ import { Payload } from './payload';
 import { Timeline } from './timeline';
 import { Why } from './why';
 
+const FilesOfMessage = ({ keys }: { keys: string[] }) => (
+  <Card id="files" title={t('files')} hint={t('filesOfMessageHint')}>
+    <dl class="facts">
+      {keys.map((id) => (
+        <Fact key={id} title={t('fileKey')} wide>
+          <a class="name" href={href('operations', { tab: 'files', id })}>
+            {id}
+          </a>
+        </Fact>
+      ))}
+    </dl>
+  </Card>
+);
+
 function Stored({ channel = '', seq = '', to }: Params) {
   const message = `${channelWord(channel)} ${word(seq)}`;
   // The command reads the traces of all nodes, so it is repeated only on request.
   const answer = useCommand(`message ${message} --limit 1000`, every.once);
-  const { state, trace, from } = answer.table?.facts ?? {};
+  const { state, trace, from, files } = answer.table?.facts ?? {};
   const readable = state === 'stored' || state === 'edited';
   const about = (
     <>
@@ -56,6 +70,7 @@ function Stored({ channel = '', seq = '', to }: Params) {
           )
         }
       </Panel>
+      {files && <FilesOfMessage keys={files.split(',')} />}
       {(answer.table || answer.failure) && (
         <Why channel={channel} seq={seq} to={to} from={readable ? from : undefined} />
       )}

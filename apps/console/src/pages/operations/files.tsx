@@ -8,8 +8,9 @@ import { Facts } from '../../parts/facts';
 import { List } from '../../parts/list';
 import { Card, Loaded, Panel } from '../../parts/panel';
 import { Text } from '../../parts/text';
-import { deletionStates, fileStates, fileTerms } from '../../text/files';
+import { deletionStates, fileStates, fileTerms, storedStates } from '../../text/files';
 import { lookUp, say, t, translate } from '../../text/language';
+import { TopUploaders } from './top_uploaders';
 
 const term = (name: string) => ({
   name,
@@ -30,6 +31,15 @@ const deletion = (x: Row) => (
   </Badge>
 );
 
+const isFaulty = (x: Row) => x.stored === 'missing' || x.stored === 'damaged';
+
+const stored = (x: Row) =>
+  isFaulty(x) ? (
+    <Badge tone="bad">{translate(storedStates, x.stored)}</Badge>
+  ) : (
+    translate(storedStates, x.stored)
+  );
+
 function PauseSwitch({ state }: { state?: string }) {
   if (state === 'on') return <Action label="pauseFiles" effect="pauseEffect" line="files pause" />;
   if (!state?.startsWith('paused')) return null;
@@ -48,10 +58,13 @@ function Holds({ fileKey }: { fileKey: string }) {
               table={table}
               items={[
                 { name: 'state', show: (x) => (state ? say(state[0]) : <Text value={x.state} />) },
+                { name: 'stored', title: 'in_store', show: stored },
                 'size',
+                'stored_size',
                 'until',
               ]}
             />
+            {isFaulty(table.facts) && <p class="notice">{t('fileMissing')}</p>}
             {state && <p class="notice">{say(state[1])}</p>}
             {table.rows.length > 0 && (
               <List
@@ -105,6 +118,8 @@ export function Files({ fileKey }: { fileKey?: string }) {
                 { name: 'location', wide: true },
                 { name: 'deletion', show: deletion, wide: true },
                 'delete_delay',
+                { name: 'missing', title: 'missing_files' },
+                { name: 'lost', title: 'lost_files' },
               ]}
             />
           </>
@@ -117,6 +132,7 @@ export function Files({ fileKey }: { fileKey?: string }) {
         tools={<Filter param="id" label={t('fileKey')} submit={t('check')} />}>
         {fileKey && <Holds fileKey={fileKey.trim()} />}
       </Card>
+      <TopUploaders />
     </>
   );
 }
