@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';
 import { createHash, randomBytes } from 'node:crypto';
-import { existsSync, mkdirSync, renameSync, statfsSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, mkdirSync, renameSync, rmSync, statfsSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { test } from 'node:test';
@@ -40,21 +40,21 @@ const stores = {
       mkdirSync(dirname(path(key)), { recursive: true });
       writeFileSync(path(key), 'old');
     };
-    return { node, add, has: (key) => existsSync(path(key)) };
+    return { node, add, has: (key) => existsSync(path(key)), remove: (key) => rmSync(path(key)) };
   },
-  async bucket(t) {
+  async bucket(t, ...options) {
     const bucket = await Bucket.start();
     t.after(() => bucket.stop());
-    return { node: await startWith(t, ...bucket.deletingOptions), bucket,
+    return { node: await startWith(t, ...bucket.deletingOptions, ...options), bucket,
       add: (key) => bucket.objects.set(key, { type: 'image/png', body: 'old' }),
-      has: (key) => bucket.objects.has(key) };
+      has: (key) => bucket.objects.has(key), remove: (key) => bucket.objects.delete(key) };
   },
 };
 
-async function upload(node, uid) {
+async function upload(node, uid, body = 'png', tracked = 1) {
   const { key, url, method, headers } = await node.must('/file/upload',
-    { ...team, login_uid: uid, size: 3, content_type: 'image/png', tracked: 1 });
-  assert.equal((await fetch(url, { method, headers, body: 'png' })).status, 200);
+    { ...team, login_uid: uid, size: body.length, content_type: 'image/png', tracked });
+  assert.equal((await fetch(url, { method, headers, body })).status, 200);
   return key;
 }
 
@@ -132,6 +132,64 @@ test('the shell shows the holds of a file, and moderators see nothing', async (t
   assert.deepEqual(pick(await look('files'), 'store', 'files', 'size_bytes', 'deletion'), ['disk', 1, 3, 'on']);
 });
 
+for (const [name, start] of Object.entries(stores)) {
+  test(`support finds the files of a message, and sees which are missing: ${name}`, async (t) => {
+    const { node, add, remove, bucket } = await start(t, '--inspection.payloads-on=false');
+    const keys = [await upload(node, 'ann'), await upload(node, 'ann'), await upload(node, 'ann', 'larger')];
+    await send(node, 'ann', ['a secret text', ...keys]);
+    const message = await ask(node, 'message team/2 1', 'look');
+    assert.equal(message.files, keys.join());
+    assert.doesNotMatch(JSON.stringify(message), /secret/);
+    remove(keys[1]);
+    add(keys[2]);
+    const stored = async (key) => pick(await ask(node, `file ${key}`, 'look'), 'stored', 'stored_size_bytes');
+    assert.deepEqual(await Promise.all([...keys, unknownKey('ann')].map(stored)),
+      [['yes', 3], ['missing', null], ['damaged', 3], ['no', null]]);
+    await node.must('/message/delete', { ...team, message_seqs: [1] });
+    assert.equal((await ask(node, 'message team/2 1', 'look')).files, '');
+    if (!bucket)
+      return;
+    bucket.server.prependListener('request', (req) => req.socket.destroy());
+    assert.deepEqual(await stored(keys[0]), ['unknown', null]);
+  });
+
+  test(`files top names the users with the most space: ${name}`, async (t) => {
+    // Without limits, the store has no row of a user's uploads.
+    const limits = name === 'disk' ? ['--files.daily-bytes-max=0', '--files.daily-uploads-max=0'] : [];
+    const { node } = await start(t, ...limits);
+    await node.must('/channel/subscriber_add', { ...team, subscribers: ['no token'] });
+    await send(node, 'no token', await upload(node, 'no token', 'x'.repeat(20)));
+    await upload(node, 'ben', 'x'.repeat(900), 0);
+    const key = await upload(node, 'ben', 'x'.repeat(100));
+    await node.must('/file/forward', { channel_id: 'ben', channel_type: 1, login_uid: 'ann', key, tracked: 1,
+      from_channel_id: 'team', from_channel_type: 2 });
+    for (let i = 0; i < 6; ++i)
+      await Promise.all(Array.from({ length: 50 }, () => upload(node, 'ann', 'x')));
+    const top = async (line) => (await ask(node, line, 'look')).rows
+      .map((x) => pick(x, 'uid', 'size_bytes', 'files', 'untracked_bytes'));
+    await eventually(async () => (await top('files top'))[2][0], 'the conversation of the third user');
+    assert.deepEqual(await top('files top'), [['ben', 1_000, 2, 900], ['ann', 300, 300, 0], ['no token', 20, 1, 0]]);
+    assert.equal((await top('files top --limit 1')).length, 1);
+    assert.equal((await shell(node, 'files top', 'moderate')).code, 4);
+    assert.equal((await shell(node, 'files top --after 7', 'look')).code, 1);
+  });
+}
+
+test('a copy of the data directory without files.delete-url deletes no file', async (t) => {
+  const { node, bucket, has } = await stores.bucket(t);
+  const key = await upload(node, 'ann');
+  await send(node, 'ann', key);
+  await node.stop();
+  const copy = new NodeProcess([...bucket.deletingOptions, '--files.delete-url=']);
+  t.after(() => copy.discard());
+  cpSync(node.dataFolder, copy.dataFolder, { recursive: true });
+  await copy.run();
+  await eraseUntilDone(copy, 'ann');
+  await eventually(() => /\[alert-begins\] JindouFileDeletionOff/.test(copy.output), 'the due deletion', 90_000);
+  assert.equal((await shell(copy, 'files erase ann')).code, 1);
+  assert.deepEqual([has(key), bucket.deletions], [true, []]);
+});
+
 test('deletions that wait for files.delete-url raise an alert', async (t) => {
   const bucket = await Bucket.start();
   t.after(() => bucket.stop());
@@ -168,7 +226,7 @@ test('an upload that finds no space raises an alert', async (t) => {
 });
 
 test('support sees the quota and each failed upload once, also in the console', async (t) => {
-  const { node } = await stores.disk(t, '--files.bytes-max=100', '--files.daily-bytes-max=50');
+  const { node, remove } = await stores.disk(t, '--files.bytes-max=100', '--files.daily-bytes-max=50');
   const key = await upload(node, 'ann');
   await send(node, 'ann', key);
   const ann = new ClientApi(node, 'ann');
@@ -196,7 +254,14 @@ test('support sees the quota and each failed upload once, also in the console', 
   await page.goto(pageOf(node, 'user', { uid: 'ann', filter: 'upload' }));
   await sees('[data-fact=uploaded_today]', '3 B of 50 B');
   await sees('#events', 'File is too large');
-  await page.goto(pageOf(node, 'operations', { tab: 'files', id: key }));
+  remove(key);
+  await page.goto(pageOf(node, 'message', { channel: 'team/2', seq: '1' }));
+  await sees('#files', key);
+  await assertAccessible(page);
+  await page.getByRole('link', { name: key }).click();
+  await sees('#holds [data-fact=stored]', 'Missing');
+  await page.getByRole('button', { name: 'Count' }).click();
+  await sees('#uploaders tbody a', 'ann');
   await sees('#files [data-fact=size]', '6 B');
   await sees('#holds tbody', 'team');
   await assertAccessible(page);

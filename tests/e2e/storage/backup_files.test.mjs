@@ -11,7 +11,7 @@ import { test } from 'node:test';
 import { Bucket, bucketOptions } from '../support/bucket.mjs';
 import { clientApiOn } from '../support/client_api.mjs';
 import { eventually, NodeProcess } from '../support/node_process.mjs';
-import { ask } from '../support/shell.mjs';
+import { ask, run, toNode } from '../support/shell.mjs';
 import { verb } from '../support/verbs.mjs';
 
 const onDisk = '--files.dir=files';
@@ -173,6 +173,112 @@ test('files that do not fit leave the store and the last complete backup', async
     'a complete backup', 60_000);
 });
 
+/** The shell's exit code is not 0 while an alert is active. */
+async function alertsOf(node) {
+  const { out } = await run([...toNode(node, 'look'), '--json', '-e', 'alerts']);
+  return [...new Set(out.match(/Jindou(File|Backup)\w+/g))];
+}
+
+/** Waits until all scheduled backups that exist now are rotated away. Returns the newest one. */
+async function rotate(node) {
+  const before = readdirSync(node.backups).sort().at(-1);
+  return eventually(async () => {
+    const good = await listed(node, 'good');
+    return readdirSync(node.backups).every((x) => x > before) && good[0];
+  }, 'the rotation', 60_000);
+}
+
+test('backups keep the pictures after a start with an empty folder', async (t) => {
+  const node = await startNode(t, everySecond(2));
+  const pictures = [await sendPicture(node), await sendPicture(node)];
+  const [revoked, untracked] = [await sendPicture(node), await announce(node, 3)];
+  await fetch(untracked.url, { method: 'PUT', headers: untracked.headers, body: 'png' });
+  await Promise.all([announce(node, 5), announce(node, 5, { tracked: 1 })]); // These never arrive.
+  await eventually(async () => await node.metric('jindou_backup_files') === 4, 'a backup', 60_000);
+  await rotate(node);
+  assert.deepEqual(await alertsOf(node), []);
+
+  await node.stop();
+  rmSync(join(node.dataFolder, 'files'), { recursive: true });
+  await node.run();
+  await node.must('/file/delete', { key: revoked.key });
+  await node.must('/message/send', { ...chat, from_uid: 'ann', payload: btoa('after the loss') });
+  const newest = await rotate(node);
+  assert.deepEqual([...pictures, untracked, revoked].map((x) => existsSync(fileIn(newest, x))),
+    [true, true, true, false]);
+  assert.ok((await verb('--export', newest, '--channel', '2/g1')).out.includes(btoa('after the loss')));
+  await eventually(async () => `${await alertsOf(node)}` === 'JindouFilesMissing', 'the alert', 60_000);
+  assert.equal(await node.metric('jindou_files_missing'), 3);
+
+  await eventually(async () => (await offline(node, onDisk, '--restore-files', node.backups)).code === 0,
+    'a run whose backups are not rotated away', 60_000);
+  for (const x of pictures)
+    await assertShows(node, x);
+  assert.ok(!existsSync(fileIn(node.dataFolder, revoked)));
+  await eventually(async () => (await alertsOf(node)).length === 0, 'the end of the alert', 60_000);
+});
+
+test('manual backups, checks and restores notice damaged and lost files', async (t) => {
+  const node = await startNode(t);
+  const [emptied, changed, erased] = [await sendPicture(node), await sendPicture(node), await sendPicture(node)];
+  assert.equal((await backUp(node, 'first')).code, 0);
+  const damage = () => {
+    truncateSync(fileIn(node.dataFolder, emptied));
+    writeFileSync(fileIn(node.dataFolder, changed), 'rubbish', { flag: 'r+' });
+  };
+  damage();
+  await node.must('/file/delete', { key: erased.key });
+  rmSync(fileIn(node.dataFolder, erased));
+  const second = await backUp(node, 'second');
+  assert.equal(second.code, 0);
+  assert.match(second.err, /2 files in files.dir are missing or damaged, and were taken from earlier/);
+  assert.equal((await verb('--check-store', join(node.backups, 'second'))).code, 0);
+
+  const lost = await sendPicture(node);
+  rmSync(fileIn(node.dataFolder, lost));
+  const third = await backUp(node, 'third');
+  assert.equal(third.code, 65);
+  assert.match(third.err, /keep your older backups, because this one lacks 1 files/);
+  await eventually(async () => `${(await alertsOf(node)).sort()}` === 'JindouFilesLost,JindouFilesMissing',
+    'the alerts', 60_000);
+
+  await node.stop();
+  const damaged = async (...options) =>
+    (await offline(node, onDisk, '--check-files', ...options)).out.match(/(?<=^damaged: )\S+/gm)?.sort();
+  assert.deepEqual(await damaged(), [emptied.key]);
+  assert.deepEqual(await damaged(`--backup.dir=${node.backups}`), [emptied.key, changed.key].sort());
+  const first = join(node.backups, 'first');
+  const putBack = await offline(node, onDisk, '--restore-files', first);
+  assert.equal(putBack.code, 65);
+  assert.match(putBack.out + putBack.err, /added 0 files .* replaced 2 damaged files\n.* 1 files are still/);
+  assert.ok(!existsSync(fileIn(node.dataFolder, erased)));
+  assert.equal(await damaged(`--backup.dir=${node.backups}`), undefined);
+  assert.equal((await offline(node, '--restore-files', first)).code, 78);
+  assert.equal((await offline(node, onDisk, '--restore-files', join(first, 'none'))).code, 1);
+
+  damage();
+  dropStore(node);
+  const restored = await offline(node, onDisk, '--restore-from', first);
+  assert.equal(restored.code, 0, restored.err);
+  assert.match(restored.out, /replaced 2 damaged files/);
+  await node.run();
+  await assertShows(node, emptied);
+  await assertShows(node, changed);
+});
+
+test('a restore keeps a whole file of which the backup has an empty copy', async (t) => {
+  const node = await startNode(t);
+  const picture = await sendPicture(node);
+  truncateSync(fileIn(node.dataFolder, picture));
+  assert.equal((await backUp(node, 'first')).code, 65);
+  writeFileSync(fileIn(node.dataFolder, picture), picture.body);
+  await node.stop();
+  dropStore(node);
+  await offline(node, onDisk, '--restore-from', join(node.backups, 'first'));
+  await node.run();
+  await assertShows(node, picture);
+});
+
 test('a restore without files.dir needs --without-files', async (t) => {
   const node = await startNode(t);
   assert.equal((await backUp(node, 'no-files')).code, 0);
@@ -199,7 +305,7 @@ for (const store of ['disk', 'bucket']) {
     t.after(() => bucket.stop());
     const options = store === 'disk' ? [onDisk] : bucket.options;
     const node = await startNode(t, () => options);
-    const [lost, recalled] = [await sendPicture(node), await sendPicture(node), await sendPicture(node)];
+    const [lost, recalled, cut] = [await sendPicture(node), await sendPicture(node), await sendPicture(node)];
     await node.must('/message/delete', { ...chat, message_seqs: [2] });
     await announce(node, 5, { tracked: 1 });
     const permanent = await announce(node, 5);
@@ -209,6 +315,13 @@ for (const store of ['disk', 'bucket']) {
     assert.deepEqual(await offline(node, '--check-files', ...options), { code: 0, err: '',
       out: `perhaps never uploaded: ${permanent.key} of a chat\n`
         + '3 holds checked, missing: 0, perhaps never uploaded: 1\n' });
+    if (store === 'disk')
+      truncateSync(fileIn(node.dataFolder, cut), 999);
+    else
+      bucket.objects.get(cut.key).body = cut.body.subarray(1);
+    const damaged = await offline(node, '--check-files', ...options);
+    assert.equal(damaged.code, 65);
+    assert.deepEqual(damaged.out.match(/^damaged.*/gm), [`damaged: ${cut.key} of channel 2/g1`]);
     remove(lost);
     const got = await offline(node, '--check-files', ...options);
     assert.equal(got.code, 65);

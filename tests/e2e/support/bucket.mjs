@@ -143,6 +143,11 @@ export class Bucket {
     for (const [name, value] of url.searchParams)
       if (name.startsWith('response-'))
         res.setHeader(name.slice('response-'.length), value);
-    return res.end(stored.body);
+    if (res.req.headers.range !== 'bytes=0-0')
+      return res.end(stored.body);
+    const bytes = Buffer.from(stored.body);
+    if (bytes.length === 0)
+      return reject(res, 416, 'InvalidRange');
+    return res.writeHead(206, { 'content-range': `bytes 0-0/${bytes.length}` }).end(bytes.subarray(0, 1));
   }
 }
