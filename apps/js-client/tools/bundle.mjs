@@ -16,8 +16,8 @@ const isStale = () => ['src', 'tools'].some((name) =>
 /** Two tests can build at the same time, so a file appears only when it is complete. */
 function write(name, text) {
   const draft = join(root, 'build', `${process.pid}.part`);
-  writeFileSync(draft, text);
   mkdirSync(dirname(join(folder, name)), { recursive: true });
+  writeFileSync(draft, text);
   renameSync(draft, join(folder, name));
 }
 
