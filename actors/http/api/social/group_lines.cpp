@@ -1,9 +1,8 @@
 #include "actors/http/api/social/group_lines.hpp"
 
+#include "actors/http/api/json/json_body.hpp"
 #include "actors/http/api/json/json_text.hpp"
 #include "messages/users/group_line_type.hpp"
-
-#include <nlohmann/json.hpp>
 
 #include <algorithm>
 #include <iterator>
@@ -78,17 +77,11 @@ struct member_preview {
 /// True if the line with this payload may have removed one of `uids`.
 bool may_remove_any(std::string_view payload,
                     const std::vector<std::string>& uids) {
-  const auto x = nlohmann::json::parse(payload, nullptr, false);
-  const auto action = x.find("action");
-  const auto named = x.find("uids");
-  if (action == x.end() || *action != line_actions::removed.name
-      || named == x.end())
-    return false;
-  return named->size() >= line_uids_max
-         || std::ranges::any_of(uids, [&named](const std::string& uid) {
-              return std::find(named->begin(), named->end(), uid)
-                     != named->end();
-            });
+  json_fields x{payload};
+  const auto named = x.names("uids");
+  return x.name("action") == line_actions::removed.name
+         && (named.size() >= line_uids_max
+             || std::ranges::find_first_of(named, uids) != named.end());
 }
 
 } // namespace
