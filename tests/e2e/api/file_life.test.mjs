@@ -165,12 +165,29 @@ function describeStore(kind) {
     assert.deepEqual([await isStored(logo.url), await isStored(foreign.url)], [true, true]);
   });
 
+  it('returns the size of the upload, also for a forward and a logo', async () => {
+    const [from, to] = [await newGroup(), await newGroup()];
+    const { key } = await upload('ann', from);
+    await node.must('/file/forward', { ...to, ...source(from), key, login_uid: 'ben', size: 1 });
+    await node.must('/channel/profile', { ...from, logo: key, logo_size: 1 });
+    const { files } = await as('ben').ok('/file/link', { ...to, keys: [key] });
+    const { channels } = await as('ben').ok('/channel/get', { channels: [from] });
+    assert.deepEqual([files[0].size, channels[0].logo_size], [picture.size, picture.size]);
+  });
+
   it('rejects a message with more than 100 files', async () => {
     const { key } = await upload('ann', user('ben'));
     const keys = Array.from({ length: 101 }, (_, i) => `${key.slice(0, 66)}${hash(`${i}`)}`);
     const ann = await node.login('ann');
     const reasonFor = async (urls) => (await ann.send(JSON.stringify({ type: 2, urls }), 'ben')).reason;
-    assert.deepEqual([await reasonFor(keys) === 1, await reasonFor(keys.slice(1))], [false, 1]);
+    assert.deepEqual([await reasonFor(keys), await reasonFor(keys.slice(1))], [11, 1]);
+    const payload = btoa(JSON.stringify({ type: 2, urls: keys }));
+    const sent = await node.post('/message/send', { ...user('ben'), from_uid: 'ann', payload });
+    const { seq, ...message } = await send('ann', await newGroup(), key);
+    const edited = await node.post('/message/update',
+      { ...message, payload, request_id: 'r', expected_version: '0', expected_content_epoch: '0' });
+    assert.deepEqual([sent.status, edited.status], [400, 400]);
+    assert.match(edited.body.msg, /more than 100 files/);
   });
 
   /** Stores a file from before feature level 5 for `own`, which is stopped. Returns its key. */

@@ -36,6 +36,12 @@ test('--check-bucket accepts a bucket whose proxy drops x-amz-copy-source', asyn
   assert.deepEqual([await check(...bucket.deletingOptions), bucket.objects.size], [[0, ''], 0]);
 });
 
+test('--check-bucket warns of a bucket that only hides a deleted file', async (t) => {
+  const [code, text] = await check(...(await bucketFor(t, { onDelete: 'hide' })).deletingOptions);
+  assert.match(text, /^warning deletion: the bucket has versioning.*\n$/);
+  assert.equal(code, 0);
+});
+
 test('--check-bucket deletes nothing without files.delete-url', async (t) => {
   const bucket = await bucketFor(t);
   const [code, text] = await check(...bucket.options);

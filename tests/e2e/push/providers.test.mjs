@@ -225,6 +225,22 @@ describe('the request', () => {
     assert.deepEqual((await nextOfAll('badge')).json.aps, { badge: 0 });
   });
 
+  it('for a badge is not kept for an offline iPhone while another chat is unread', async () => {
+    const devices = [providers.device('apns'), providers.device('fcm')];
+    const uid = await userWith(...devices);
+    const areKept = async () => (await Promise.all(devices.map((x) => x.next())))
+      .map(({ json, request }) => (json.message?.apns ?? request).headers['apns-expiration'] !== '0');
+    for (const from_uid of ['ann', 'cem']) {
+      await node.must('/message/send', { header: { red_dot: 1 }, from_uid, channel_id: uid, channel_type: 1,
+        payload: base64('{"type":1}') });
+      assert.deepEqual(await areKept(), [true, true]);
+    }
+    for (const [channel_id, isKept] of [['ann', false], ['cem', true]]) {
+      await node.must('/conversations/clearUnread', { uid, channel_id, channel_type: 1 });
+      assert.deepEqual(await areKept(), [isKept, isKept], channel_id);
+    }
+  });
+
   it('is cut to the size that its provider takes', async () => {
     // JSON needs six bytes for each of these characters.
     const content = '\u0001'.repeat(500);

@@ -53,7 +53,7 @@ export class Bucket {
   isPrivate = true;
   /** What it does with an unsigned `x-amz-copy-source`: 'reject', 'ignore' or 'obey'. */
   onCopySource = 'reject';
-  /** What it does with a DELETE: 'obey', 'reject', or like a proxy 'ignore' and 'not-found'. */
+  /** What it does with a DELETE: 'obey', 'hide' with versioning, 'reject', or like a proxy 'ignore' and 'not-found'. */
   onDelete = 'obey';
   /** The keys of all signed DELETE requests, in their order. */
   deletions = [];
@@ -119,7 +119,9 @@ export class Bucket {
     this.deletions.push(key);
     if (this.onDelete === 'reject')
       return reject(res, 403, 'AccessDenied');
-    if (this.onDelete === 'obey')
+    if (this.onDelete === 'hide')
+      res.setHeader('x-amz-delete-marker', 'true');
+    if (['obey', 'hide'].includes(this.onDelete))
       this.objects.delete(key);
     return res.writeHead(this.onDelete === 'not-found' ? 404 : 204).end();
   }

@@ -4,6 +4,7 @@
 #include "actors/node_api/files/deletion_pause.hpp"
 #include "actors/node_api/files/erased_files.hpp"
 #include "actors/node_api/files/hold_sweep.hpp"
+#include "actors/node_api/files/upload_holds.hpp"
 #include "tests/support/edit_options.hpp"
 #include "tests/support/managed_files.hpp"
 #include "tests/unit/node/hold_port.hpp"
@@ -206,6 +207,36 @@ TEST_F(hold_sweep_test, erases_a_running_forward_but_no_file_of_a_new_user) {
   EXPECT_EQ(*sweep(), keys{key});
   EXPECT_EQ(pending(), 0U);
   EXPECT_EQ(due(phase::unsent).size(), 2U);
+}
+
+TEST_F(hold_sweep_test, lets_no_upload_store_a_revoked_or_unknown_file) {
+  const auto may_store
+    = [this] { return *loop.run(actors::may_store_file(loop.call(), key)); };
+  EXPECT_FALSE(may_store());
+  const auto own = picture_in({2, "a"});
+  node.apply(1, command::hold_put{own, 5, {}, true, true});
+  upload(2, key);
+  upload(3, key);
+  node.apply(2, command::holds_revoke{{in(2, key).id}});
+  EXPECT_TRUE(may_store()) << "only another chat has lost it";
+  node.apply(1, command::holds_revoke{{own}});
+  EXPECT_FALSE(may_store()) << "a forward does not save it";
+}
+
+TEST(awaited_upload_test, looks_again_after_growing_pauses_and_for_a_day) {
+  constexpr auto day = keyed::file_hold_row::upload_ms_max;
+  file_hold x{
+    {.phase = keyed::hold_phase::dead, .revoked = keyed::revocation::erased}};
+  EXPECT_TRUE(actors::may_await_upload(x, day - 1));
+  EXPECT_FALSE(actors::may_await_upload(x, day));
+  EXPECT_FALSE(actors::pauses_for_upload(x, 0));
+  x.waits_from = 40'000;
+  EXPECT_TRUE(actors::pauses_for_upload(x, 49'999));
+  EXPECT_FALSE(actors::pauses_for_upload(x, 50'000));
+  x.waits_from = day / 2;
+  EXPECT_FALSE(actors::pauses_for_upload(x, x.waits_from + 600'000));
+  x.revoked = keyed::revocation::revoked;
+  EXPECT_FALSE(actors::may_await_upload(x, 0));
 }
 
 TEST(released_holds_test, waits_again_after_each_change_of_a_hold) {

@@ -11,6 +11,8 @@ TEST(brief_form_test, a_preview_has_only_the_type_and_a_text) {
   EXPECT_EQ(preview_of(R"({"pad":"x","content":"hi","type":7})", 64),
             R"({"type":7,"content":"hi"})");
   EXPECT_EQ(preview_of(R"({"type":2,"url":"x"})", 64), R"({"type":2})");
+  EXPECT_EQ(preview_of(R"({"type":9,"content":" {\"a\":1}"})", 64),
+            R"({"type":9})");
   EXPECT_EQ(preview_of("\xff not JSON", 64), R"({"type":0})");
 }
 

@@ -72,6 +72,20 @@ TEST_F(bucket_deletion_test, needs_a_store_that_says_the_file_is_gone) {
   EXPECT_FALSE(deletes({error(403, "AccessDenied"), error(404, "NoSuchKey")}));
 }
 
+TEST_F(bucket_deletion_test, notices_a_delete_marker_in_either_response) {
+  const auto kind = [this](std::deque<bucket_response> all) {
+    return *delete_from_bucket(files, key_of("ann"), 0,
+                               responding(std::move(all)));
+  };
+  auto missing = error(404, "NoSuchKey");
+  EXPECT_EQ(kind({{204, {{"x-amz-delete-marker", "false"}}}, missing}),
+            deletion::complete);
+  EXPECT_EQ(kind({{204, {{"x-amz-delete-marker", "true"}}}, missing}),
+            deletion::hidden);
+  missing.headers["x-amz-delete-marker"] = "true";
+  EXPECT_EQ(kind({{204}, missing}), deletion::hidden);
+}
+
 TEST_F(bucket_deletion_test, sends_nothing_without_a_delete_url) {
   files.delete_url.clear();
   EXPECT_FALSE(deletes({error(404, "NoSuchKey")}));

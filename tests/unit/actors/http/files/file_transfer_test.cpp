@@ -9,6 +9,7 @@
 #include <atomic>
 #include <cstdlib>
 #include <filesystem>
+#include <memory>
 #include <string>
 
 // These tests need a short time limit, a low limit or a clock of their own.
@@ -25,9 +26,27 @@ protected:
     EXPECT_FALSE(prepare_file_folder(folder));
     jindou::test::edit(options.config)->files.dir = folder;
     jindou::test::edit(options.config)->storage.free_bytes_min = 0;
-    options.disk = std::make_shared<disk_files>(
-      disk_files::parts{options.config, options.files, folder, "secret",
-                        [this] { return now_ms.load(); }, 1});
+    allow_transfers(1);
+  }
+
+  void allow_transfers(std::size_t most) {
+    options.disk = std::make_shared<disk_files>(disk_files::parts{
+      options.config, options.files, folder, "secret",
+      [this] { return now_ms.load(); }, most,
+      [this](const auto&, const auto&) { return may_store(); }});
+  }
+
+  waiting<result<bool>> may_store() const {
+    co_return has_hold.load();
+  }
+
+  /// Returns a client whose upload the node has accepted so far.
+  std::unique_ptr<test::raw_client> begin_upload(std::uint64_t size,
+                                                 const std::string& more = "") {
+    auto res = std::make_unique<test::raw_client>(client_port());
+    res->write(put_head(size, "Expect: 100-continue\r\n" + more));
+    EXPECT_EQ(res->read_head().status, 100U);
+    return res;
   }
 
   ~file_transfer_test() override {
@@ -60,9 +79,10 @@ protected:
   }
 
   std::string folder = std::filesystem::temp_directory_path() / "jindou-XXXXXX";
-  std::string key = std::string(32, 'a') + '/' + std::string(32, 'b') + '/'
+  std::string key = std::string(32, 'a') + '/' + std::string(32, '0') + '/'
                     + std::string(32, 'c');
   std::atomic<std::int64_t> now_ms{0};
+  std::atomic<bool> has_hold{true};
 };
 
 TEST_F(file_transfer_test, ends_a_stalled_upload_and_keeps_no_part) {
@@ -114,6 +134,50 @@ TEST_F(file_transfer_test, counts_running_uploads_against_the_free_space) {
   EXPECT_TRUE(disk.admits(most));
   options.files->backups_share_disk = true;
   EXPECT_FALSE(disk.admits(most));
+}
+
+TEST_F(file_transfer_test, reserves_the_size_of_one_address_only_once) {
+  allow_transfers(8);
+  const auto most = std::filesystem::space(folder).available / 3 * 2;
+  const auto first = begin_upload(most);
+  const auto second = begin_upload(most);
+  EXPECT_TRUE(options.disk->admits(1));
+  EXPECT_FALSE(options.disk->admits(most));
+  first->write(std::string(64 << 10, 'x'));
+  EXPECT_EQ(first->read().status, 410U);
+  EXPECT_FALSE(options.disk->admits(most)) << "the second one still runs";
+  second->close();
+}
+
+TEST_F(file_transfer_test, counts_an_ipv6_network_as_one_client) {
+  allow_transfers(2);
+  jindou::test::edit(options.config)->gateway.trusted_proxies = "127.0.0.1";
+  const auto from
+    = [](const std::string& x) { return "X-Forwarded-For: " + x + "\r\n"; };
+  const auto first = begin_upload(1, from("2001:db8::1"));
+  EXPECT_EQ(exchange(put_head(1, from("2001:db8::2")) + "x").status, 429U);
+  EXPECT_EQ(exchange(put_head(1, from("2001:db8:0:1::2")) + "x").status, 200U);
+  first->close();
+}
+
+TEST_F(file_transfer_test, stores_no_upload_whose_key_is_revoked) {
+  const auto running = begin_upload(1);
+  has_hold = false;
+  running->write("x");
+  EXPECT_EQ(running->read().status, 410U);
+  EXPECT_EQ(exchange(put_head(1, "Expect: 100-continue\r\n")).status, 410U);
+  EXPECT_FALSE(has_drafts() || has_stored_files(folder));
+}
+
+TEST_F(file_transfer_test, publishes_no_draft_that_a_deletion_has_removed) {
+  incoming_file removed{folder, key};
+  incoming_file other{folder, key + ".png"};
+  ASSERT_FALSE(removed.create() || other.create() || removed.append("x"));
+  ASSERT_FALSE(remove_drafts(folder, key));
+  EXPECT_EQ(removed.append("x"), std::errc::operation_canceled);
+  EXPECT_EQ(removed.publish(), std::errc::operation_canceled);
+  EXPECT_FALSE(has_stored_files(folder));
+  EXPECT_FALSE(other.publish());
 }
 
 TEST_F(file_transfer_test, applies_reloaded_public_url) {

@@ -185,15 +185,38 @@ TEST(transfer_pace_test, ends_even_a_steady_transfer_within_a_day) {
 
 TEST(transfer_places_test, limits_the_user_the_address_and_the_node) {
   using enum transfer_places::shortage;
-  transfer_places x{{.of_node = 3, .of_address = 2, .of_user = 1}};
+  transfer_places x{{.of_node = 4, .of_address = 2, .of_user = 1}};
   EXPECT_EQ(x.enter({"a", "ann"}), none);
   EXPECT_EQ(x.enter({"b", "ann"}), of_user);
   EXPECT_EQ(x.enter({"a"}), none);
   EXPECT_EQ(x.enter({"a", "ben"}), of_address);
   EXPECT_EQ(x.enter({"b"}), none);
+  EXPECT_EQ(x.enter({"b"}), none);
   EXPECT_EQ(x.enter({"c"}), of_node);
   x.leave({"a", "ann"});
   EXPECT_EQ(x.enter({"a", "ann"}), none);
+}
+
+TEST(transfer_places_test,
+     gives_no_file_or_address_all_places_of_a_small_node) {
+  using enum transfer_places::shortage;
+  transfer_places x{{.of_node = 4, .of_address = 256, .of_file = 256}};
+  EXPECT_EQ(x.enter({"a", "", "film"}), none);
+  EXPECT_EQ(x.enter({"a", "", "film"}), none);
+  EXPECT_EQ(x.enter({"b", "", "film"}), of_file);
+  EXPECT_EQ(x.enter({"a", "", "photo"}), of_address);
+  EXPECT_EQ(x.enter({"b", "", "photo"}), none);
+  x.leave({"a", "", "film"});
+  EXPECT_EQ(x.enter({"b", "", "film"}), none);
+}
+
+TEST(inode_space_test, keeps_inodes_for_the_store_and_for_a_backup) {
+  EXPECT_TRUE((inode_space{1'000, 103}.fits_a_file()));
+  EXPECT_FALSE((inode_space{1'000, 102}.fits_a_file()));
+  EXPECT_TRUE((inode_space{1'000, 403, 100}.fits_a_file()));
+  EXPECT_FALSE((inode_space{1'000, 402, 100}.fits_a_file()));
+  EXPECT_TRUE((inode_space{90'000'000, 100'003}.fits_a_file()));
+  EXPECT_TRUE((inode_space{0, 0, 100}.fits_a_file()));
 }
 
 } // namespace

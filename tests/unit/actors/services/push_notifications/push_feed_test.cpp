@@ -270,6 +270,20 @@ TEST_F(push_feed_test, lowers_the_badge_after_a_throttle_and_writes_nothing) {
   EXPECT_EQ(logs[1].entries.size(), entries);
 }
 
+TEST_F(push_feed_test, lets_no_badge_replace_the_alert_of_an_unread_chat) {
+  wants_updates = true;
+  for (const auto* still_unread : {"ben@cem", ""}) {
+    const auto chat = unread = say().channel;
+    pass(20'000);
+    unread = {channel_type::person, still_unread};
+    changes->add(chat, "ben");
+    pass(20'000);
+  }
+  ASSERT_EQ(taken.size(), 4U);
+  for (std::size_t i = 0; i < taken.size(); ++i)
+    EXPECT_EQ(taken[i].contains("transient"), i == 1) << i;
+}
+
 TEST_F(push_feed_test, makes_no_query_for_a_mark_that_changes_no_badge) {
   wants_updates = true;
   const auto chat = say().channel;

@@ -215,6 +215,16 @@ TEST(push_content_test, shows_names_or_ids_and_has_a_tag_for_each_receiver) {
   EXPECT_EQ(own.data.at(2).second, "ann");
 }
 
+TEST(push_content_test, shows_no_content_that_is_itself_json) {
+  const auto shown = [](const std::string& content) {
+    return preview_of(R"({"type":9,"content":")" + content + "\"}");
+  };
+  EXPECT_EQ(shown(R"({\"order\":7})"), "");
+  EXPECT_EQ(shown(R"( [1,\")" + std::string(600, 'x') + R"(\"]\n)"), "");
+  for (const auto* text : {"42", "true", "[smile]", "[1] see this", "{name}"})
+    EXPECT_EQ(shown(text), text);
+}
+
 } // namespace
 
 } // namespace jindou::actors::device_push

@@ -55,6 +55,16 @@ TEST_F(shown_pushes_test, checks_only_the_chats_that_a_device_has_got) {
   EXPECT_TRUE(due_at(99'000).empty());
 }
 
+TEST_F(shown_pushes_test, knows_if_the_badge_lacks_the_last_notification) {
+  ring(push_of("a"), counting({"a"}));
+  EXPECT_FALSE(x.rang_outside_badge(push_of("a")));
+  ring(push_of("muted"), counting({"a"}));
+  EXPECT_TRUE(x.rang_outside_badge(push_of("a")));
+  EXPECT_FALSE(x.rang_outside_badge(push_of("a", "cem")));
+  ring(push_of("b"), counting({"a", "b"}));
+  EXPECT_FALSE(x.rang_outside_badge(push_of("a")));
+}
+
 TEST_F(shown_pushes_test, checks_a_read_chat_only_if_a_message_changes) {
   ring(push_of("a"), {7});
   ring(push_of("a", "cem"), {0});
