@@ -24,7 +24,7 @@ using asio::ip::tcp;
 
 namespace {
 
-void report(const std::exception_ptr& thrown) {
+void log_thrown(const std::exception_ptr& thrown) {
   try {
     if (thrown)
       std::rethrow_exception(thrown);
@@ -135,7 +135,7 @@ private:
   }
 
   void launch(asio::awaitable<void> x) {
-    asio::co_spawn(io_, std::move(x), report);
+    asio::co_spawn(io_, std::move(x), log_thrown);
   }
 
   void tick_arrivals() {
