@@ -36,8 +36,8 @@ const modelled = ['user', 'device', 'conversation', 'membership', 'message', 're
 const storedName = (x) => x.channel_id.split('@').sort().join('@');
 
 export class Checker {
-  constructor({ model, driver }, node, dice) {
-    Object.assign(this, { model, driver, node, dice });
+  constructor({ model, driver, isClosed }, node, dice) {
+    Object.assign(this, { model, driver, isClosed, node, dice });
   }
 
   /** Without a `node`, each request goes to any node. */
@@ -211,7 +211,8 @@ export class Checker {
     this.same(compared.map(line).sort(), [
       ...model.users.includes(uid) ? ['user', 'device'] : [],
       ...model.channelsOf(uid).flatMap((c) => [`conversation ${c.name}`,
-        ...c.groupId ? [`membership ${c.name}`] : [],
+        // In a closed service, the user is also on the allow list of each peer.
+        ...c.groupId || this.isClosed ? [`membership ${c.as(uid).channel_id}`] : [],
         ...c.reactions.filter((x) => x.uid === uid)
           .map((x) => `reaction ${c.name} ${x.message.seq} ${x.emoji}`.trim()),
         ...c.live.filter((x) => mentionsIn(x.text).includes(uid))

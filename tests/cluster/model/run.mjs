@@ -117,8 +117,9 @@ export class Run {
     }
     // This call creates no conversations, so the first message must do that.
     const contacts = [...others, uid];
-    for (const owner of this.isClosed ? contacts : [])
-      await driver.ok('/channel/whitelist_set', { channel_id: owner, channel_type: 1, uids: contacts });
+    for (const owner of this.isClosed && others.length > 0 ? contacts : [])
+      await driver.ok('/channel/whitelist_set',
+        { channel_id: owner, channel_type: 1, uids: contacts.filter((x) => x !== owner) });
     for (const other of others)
       await this.addChannel(new Channel([other, uid]));
   }
