@@ -4,7 +4,9 @@ import { randomUUID } from 'node:crypto';
 import { after, before, it } from 'node:test';
 
 import { ClientApi, clientApiOn } from '../support/client_api.mjs';
-import { NodeProcess } from '../support/node_process.mjs';
+import { eventually, NodeProcess } from '../support/node_process.mjs';
+import { PushProviders } from '../support/push_providers.mjs';
+import { peer, say } from '../support/pushes.mjs';
 import { ask } from '../support/shell.mjs';
 
 const options = [clientApiOn, '--client-api.groups-on=true', '--moderation.on=true'];
@@ -58,23 +60,35 @@ it('counts no line as unread', async () => {
   const fay = new ClientApi(node, 'fay');
   const g = await create(ann, 'fay');
   const add = (uid) => ann.ok('/channel/subscriber_add', { ...g, subscribers: [uid] });
-  const say = () => node.must('/message/send', { ...g, from_uid: 'ann', payload: 'e30=' });
+  const write = () => node.must('/message/send', { ...g, from_uid: 'ann', payload: 'e30=' });
   const counts = async () => [(await fay.ok('/conversation/sync', { msg_count: 1 }))[0].unread,
     (await fay.ok('/conversation/unread')).unread,
-    (await ask(node, 'user fay conversations'))[0].unread,
+    (await ask(node, 'user fay conversations')).rows[0].unread,
     (await fay.ok('/conversation/sync', { msg_count: 1, only_unread: 1 })).length];
   await add('ben');
   assert.deepEqual(await counts(), [0, 0, 0, 0]);
   assert.deepEqual((await node.history('fay', g.channel_id, 2)).map((x) => x.header.red_dot), [0, 0]);
-  await say();
+  await write();
   await add('cem');
-  await say();
+  await write();
   await add('dan');
   assert.deepEqual(await counts(), [2, 2, 2, 1]);
   await fay.ok('/conversations/setUnread', { ...g, unread: 1 });
   assert.deepEqual(await counts(), [1, 1, 1, 1]);
   await node.must('/message/delete', { ...g, message_seqs: [5] });
   assert.deepEqual(await counts(), [0, 0, 0, 0]);
+});
+
+it('leaves a chat with only new lines out of the badge of a push', async (t) => {
+  const providers = await PushProviders.start();
+  t.after(() => providers.close());
+  const own = await NodeProcess.startFor(t, ...options, linesOn, ...providers.options(['apns'], { delay: '10ms' }));
+  const [owner] = await usersOf(own);
+  const phone = providers.device('apns');
+  await own.must('/push/register', { uid: 'ben', ...phone.registration });
+  await create(owner, 'ben');
+  await say(own, 'cem', peer('ben'), 'Hello');
+  assert.equal((await eventually(() => phone.pushes[0], 'the push')).json.aps.badge, 1);
 });
 
 it('writes no line for repeats of a user, but for those of the back end', async () => {
