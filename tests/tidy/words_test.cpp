@@ -110,6 +110,8 @@ const std::vector<exception> exceptions{
    "user actors take a share of the watches, and the service gives it back"},
   {"actors/services/push_notifications/updates/change_inbox.hpp", "std::mutex",
    "the applier adds changes, and the feed takes them without being woken"},
+  {"actors/http/server/transfers/unfinished_uploads.hpp", "std::mutex",
+   "both HTTP APIs sign uploads, and the client API receives them"},
   {"actors/gateway/session_port.hpp", "std::mutex",
    "users and pushers append to the outbox that the io thread empties"},
   {"actors/gateway/connection_gate.hpp", "std::mutex",

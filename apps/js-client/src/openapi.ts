@@ -1018,8 +1018,8 @@ export interface operations {
                             readonly extra: Record<string, unknown>;
                             readonly hide_presence: number;
                             readonly logo: string;
-                            readonly logo_url?: string;
                             readonly logo_size?: number;
+                            readonly logo_url?: string;
                             readonly member_count: number;
                             readonly mute: number;
                             readonly name: string;
@@ -1095,8 +1095,8 @@ export interface operations {
                         readonly members: readonly {
                             readonly joined_at_ms: number;
                             readonly logo: string;
-                            readonly logo_url?: string;
                             readonly logo_size?: number;
+                            readonly logo_url?: string;
                             readonly name: string;
                             readonly role: number;
                             readonly silenced?: number;
@@ -1824,8 +1824,8 @@ export interface operations {
                         readonly expires_in: number;
                         readonly files: readonly {
                             readonly key: string;
-                            readonly url: string;
                             readonly size?: number;
+                            readonly url: string;
                         }[];
                         readonly rejected_keys: readonly string[];
                     };
@@ -2544,8 +2544,8 @@ export interface operations {
                     readonly "application/json": {
                         readonly blocks: readonly {
                             readonly logo: string;
-                            readonly logo_url?: string;
                             readonly logo_size?: number;
+                            readonly logo_url?: string;
                             readonly name: string;
                             readonly uid: string;
                         }[];

@@ -225,8 +225,9 @@ TEST_F(hold_sweep_test, lets_no_upload_store_a_revoked_or_unknown_file) {
 
 TEST(awaited_upload_test, looks_again_after_growing_pauses_and_for_a_day) {
   constexpr auto day = keyed::file_hold_row::upload_ms_max;
-  file_hold x{
-    {.phase = keyed::hold_phase::dead, .revoked = keyed::revocation::erased}};
+  file_hold x;
+  x.phase = keyed::hold_phase::dead;
+  x.revoked = keyed::revocation::erased;
   EXPECT_TRUE(actors::may_await_upload(x, day - 1));
   EXPECT_FALSE(actors::may_await_upload(x, day));
   EXPECT_FALSE(actors::pauses_for_upload(x, 0));
