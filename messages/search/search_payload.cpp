@@ -209,9 +209,10 @@ std::optional<payload_fields> read_fields(std::string_view json,
   return std::move(fields.found);
 }
 
-bool is_json_structure(std::string_view text) {
+bool has_json_content(const payload_fields& x) {
+  const auto text = x.text("content");
   const auto first = text.find_first_not_of(json_blanks);
-  if (first == std::string_view::npos
+  if (x.type == 1 || first == std::string_view::npos
       || (text[first] != '{' && text[first] != '['))
     return false;
   field_collector unused{{}};

@@ -39,9 +39,9 @@ struct payload_fields {
 std::optional<payload_fields>
 read_fields(std::string_view json, std::span<const std::string> keys = {});
 
-/// True if `text` is a JSON object or array. An app can put its own data into
-/// `content` that way, and no preview may show it.
-bool is_json_structure(std::string_view text);
+/// True if the member `content` is itself a JSON object or array, and the type
+/// is not 1 (text). That is data for a program, which no preview may show.
+bool has_json_content(const payload_fields& x);
 
 /// Returns the JSON object `json`, in which `members` replace or add members.
 /// Anything else than an object counts as an empty object. Of the other

@@ -45,7 +45,7 @@ std::string preview_of(std::string_view payload,
   const std::array<std::string, 1> keys{"content"};
   if (res.empty())
     if (const auto fields = search::read_fields(payload, keys);
-        fields && !search::is_json_structure(fields->text(keys[0])))
+        fields && !search::has_json_content(*fields))
       res = fields->text(keys[0]).substr(0, bytes_max + 1);
   return providers::whole_characters(res, bytes_max);
 }

@@ -14,8 +14,8 @@ namespace jindou::actors::device_push {
 std::string channel_id_for(const channel_key& channel, std::string_view uid);
 
 /// Returns the first 512 bytes of the text of a message's stream, or else of
-/// the member `content` of its payload. It returns "" without both, and for a
-/// `content` that is itself JSON.
+/// the member `content` of its payload. It returns "" without both, and if
+/// `search::has_json_content`.
 std::string preview_of(std::string_view payload,
                        std::span<const stream_state> streams = {});
 

@@ -241,6 +241,13 @@ describe('the request', () => {
     }
   });
 
+  it('has no preview of a custom type whose content is itself JSON', async () => {
+    const device = providers.device('apns');
+    await node.must('/message/send', { header: { red_dot: 1 }, from_uid: 'ann', channel_id: await userWith(device),
+      channel_type: 1, payload: base64(JSON.stringify({ type: 100, content: '{"order":7}' })) });
+    assert.equal((await device.next()).body, 'New message');
+  });
+
   it('is cut to the size that its provider takes', async () => {
     // JSON needs six bytes for each of these characters.
     const content = '\u0001'.repeat(500);

@@ -73,8 +73,7 @@ std::string preview_of(std::string_view payload, std::size_t bytes_max) {
     = search::read_fields(payload, keys).value_or(search::payload_fields{});
   const auto head = R"({"type":)" + std::to_string(fields.type.value_or(0));
   // A client could not recognise the beginning of a JSON text.
-  if (!fields.texts.contains(keys[0])
-      || search::is_json_structure(fields.text(keys[0])))
+  if (!fields.texts.contains(keys[0]) || search::has_json_content(fields))
     return head + '}';
   // An escaped byte takes up to six, so each round may remove too little.
   constexpr std::size_t escaped_bytes_max = 6;

@@ -223,6 +223,8 @@ TEST(push_content_test, shows_no_content_that_is_itself_json) {
   EXPECT_EQ(shown(R"( [1,\")" + std::string(600, 'x') + R"(\"]\n)"), "");
   for (const auto* text : {"42", "true", "[smile]", "[1] see this", "{name}"})
     EXPECT_EQ(shown(text), text);
+  EXPECT_EQ(preview_of(R"({"type":"order","content":"[1]"})"), "");
+  EXPECT_EQ(preview_of(R"({"type":1,"content":"[1]"})"), "[1]");
 }
 
 } // namespace
