@@ -1,4 +1,4 @@
-// The users whose files take the most space. The node reads all holds, so it counts only on request.
+// The users whose files take the most space. The node reads all holds, so only on request.
 import { useEffect, useState } from 'preact/hooks';
 
 import { asFailure } from '../../api/http';
