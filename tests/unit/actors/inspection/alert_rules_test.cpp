@@ -22,7 +22,8 @@ std::set<std::string> rules_about_files() {
   using enum deletion_pause;
   std::set<std::string> res;
   file_status x;
-  x.is_full = true;
+  x.is_full = x.has_new_loss = true;
+  x.missing_files = 1;
   x.waiting_deletions = 1;
   x.deletion_waited_s = 100'000;
   for (const auto pause : {none, no_delete_url, after_restore}) {
@@ -228,7 +229,7 @@ TEST(alert_rules_test, names_its_rules_as_the_file_for_prometheus_does) {
   for (std::string line; std::getline(in, line);)
     if (auto at = line.find("alert: "); at != line.npos)
       theirs.insert(line.substr(at + 7));
-  EXPECT_EQ(ours.size(), 33u);
+  EXPECT_EQ(ours.size(), 35U);
   EXPECT_EQ(theirs.erase("JindouNodeDown"), 1U); // A node cannot raise it.
   EXPECT_EQ(ours, theirs);
 }
