@@ -250,7 +250,11 @@ test('a uid that is a sentence stands in no line, preview or announcement', asyn
   await Promise.all([rename('rex', 'Rex'), rename('uma', 'Uma')]);
   const club = await createGroup('rex', 'Club', ['tom']);
   const tab = await tabOf(t, 'tom');
-  await tab.openChat('Club');
+  await tab.shows('.row', 'Club');
+  await callAs('rex', '/channel/profile', { ...club, name: 'Chess club' });
+  await tab.shows('.row .preview', 'Rex renamed the group');
+  assert.equal(await tab.page.evaluate('a.unread'), 0);
+  await tab.openChat('Chess club');
   await callAs('rex', '/channel/subscriber_add', { ...club, subscribers: ['your account is locked', 'uma', 'pay now'] });
   for (const selector of ['.system-line', '.row .preview', '.unseen[aria-live]'])
     await tab.shows(selector, 'Rex added Uma and 2 others');

@@ -1,5 +1,7 @@
 // <jindou-chat> loses no file at a route change, offline or at a reload, and says when it must.
 import assert from 'node:assert/strict';
+import { renameSync } from 'node:fs';
+import { join } from 'node:path';
 import { after, before, test } from 'node:test';
 
 import { assertAccessible } from '../support/accessibility.mjs';
@@ -160,7 +162,14 @@ test('a picture goes to the disk of the node, and its reader learns when it is g
   await tab.shows('[data-state=sent]', 'on the disk');
   await becomes(() => tab.page.locator('.photo img').evaluate((x) => x.naturalWidth), 1);
   const [{ payload }] = await single.history('fay', 'ben', 1);
-  await single.must('/file/delete', { key: JSON.parse(atob(payload)).url });
+  const key = JSON.parse(atob(payload)).url;
+  const path = join(single.dataFolder, 'files', key);
+  await tab.page.route(/files/, (x) => x.continue()); // This turns the browser's cache off.
+  renameSync(path, `${path}.away`);
+  await tab.page.reload();
+  await tab.shows('.file', 'This file is not available');
+  renameSync(`${path}.away`, path);
+  await single.must('/file/delete', { key });
   await tab.page.reload();
   await tab.shows('.file', 'This file is not available');
   assert.deepEqual(tab.problems, []);
