@@ -63,10 +63,9 @@ export function Player({ message, file }: Props) {
   const url = chat.fileUrl(message);
   const { state, mediaProps, start } = usePlayback(url);
   const title = fileTitle(t, message);
-  const size = chat.fileSize(message);
   const facts = dotted(
     !!file.duration && durationText(file.duration),
-    size > 0 && !isVoice(message) && sizeText(size),
+    file.size > 0 && !isVoice(message) && sizeText(chat.fileSize(message)),
   );
   const isVideo = file.media === 'video';
   // Without a cover, the preview is the video itself.
