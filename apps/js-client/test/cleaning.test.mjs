@@ -78,15 +78,23 @@ test('the bytes decide what a file is, and not its name or its type', async () =
 });
 
 test('without a canvas, a format that cannot be cleaned is rejected, and there is no thumbnail', async () => {
-  const packets = (lead) => `${lead}G${'\0'.repeat(187)}`.repeat(4);
-  for (const x of [...['heic', 'mif1', 'avif', 'crx ', 'isom'].map((y) => box('ftyp', y)), exif, 'MM\0+', 'IIRO\x08\0',
-    'IIU\0', 'FUJIFILMCCD-RAW', '8BPS\0', box('JXL ', 'abcd'), 'RIFF....AVI ', packets(''), packets('time')]) {
+  for (const x of [...['heic', 'mif1', 'avif', 'crx '].map((y) => box('ftyp', y)), exif, 'MM\0+', 'IIRO\x08\0',
+    'IIU\0', 'FUJIFILMCCD-RAW', '8BPS\0', box('JXL ', 'abcd')]) {
     await assert.rejects(cleaned(new Blob([bytes(x)])), { code: 'unsupported_picture' }, `${x}`);
     assert.equal((await cleanFile(new File([bytes(x)], 'a'))).clean, false);
   }
   assert.equal(await clean('new format Exif\0\0', 'image/x-new'), undefined);
   assert.deepEqual(await measured(new Blob([Buffer.alloc(60_000)], { type: 'image/png' })),
     { sides: {}, thumbnail: undefined });
+});
+
+test('a video that cannot be cleaned is reported by cleanFile, and an upload leaves it as it is', async () => {
+  const packets = (lead) => `${lead}G${'\0'.repeat(187)}`.repeat(4);
+  for (const x of [box('ftyp', 'isom'), 'RIFF....AVI ', packets(''), packets('time')]) {
+    const file = new File([bytes(x)], 'a');
+    assert.equal((await cleanFile(file)).clean, false);
+    assert.equal((await cleaned(file)).file, file);
+  }
 });
 
 function box(name, ...parts) {

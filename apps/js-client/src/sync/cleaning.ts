@@ -81,9 +81,13 @@ export async function examined(file: FileData): Promise<{ format?: string; resul
   return { format, result: await clean(file, format) };
 }
 
-/** Returns the file without its location, and the name that fits it. Throws if it cannot. */
+/**
+ * Returns the file without its location, and the name that fits it. Throws for a picture that it
+ * cannot clean. Such a video stays as it is, because released apps send any video.
+ */
 export async function cleaned(file: FileData, name?: string) {
   const { format, result } = await examined(file);
+  if (!result && !/^image\//i.test(format ?? '')) return { file, name };
   if (!result)
     throw new ChatError(400, 'unsupported_picture', 'cannot remove the location from this file');
   return { file: result, name: name && nameAfter(name, format, result) };
