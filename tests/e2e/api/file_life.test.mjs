@@ -183,7 +183,7 @@ function describeStore(kind) {
     assert.deepEqual([await reasonFor(keys), await reasonFor(keys.slice(1))], [11, 1]);
     const payload = btoa(JSON.stringify({ type: 2, urls: keys }));
     const sent = await node.post('/message/send', { ...user('ben'), from_uid: 'ann', payload });
-    const { seq, ...message } = await send('ann', await newGroup(), key);
+    const message = { ...await send('ann', await newGroup(), key), seq: undefined };
     const edited = await node.post('/message/update',
       { ...message, payload, request_id: 'r', expected_version: '0', expected_content_epoch: '0' });
     assert.deepEqual([sent.status, edited.status], [400, 400]);
