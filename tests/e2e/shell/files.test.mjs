@@ -163,8 +163,8 @@ for (const [name, start] of Object.entries(stores)) {
     const key = await upload(node, 'ben', 'x'.repeat(100));
     await node.must('/file/forward', { channel_id: 'ben', channel_type: 1, login_uid: 'ann', key, tracked: 1,
       from_channel_id: 'team', from_channel_type: 2 });
-    for (let i = 0; i < 6; ++i)
-      await Promise.all(Array.from({ length: 50 }, () => upload(node, 'ann', 'x')));
+    for (let i = 0; i < 10; ++i)
+      await Promise.all(Array.from({ length: 30 }, () => upload(node, 'ann', 'x')));
     const top = async (line) => (await ask(node, line, 'look')).rows
       .map((x) => pick(x, 'uid', 'size_bytes', 'files', 'untracked_bytes'));
     await eventually(async () => (await top('files top'))[2][0], 'the conversation of the third user');
