@@ -30,10 +30,6 @@ find_package(yaml-cpp REQUIRED)
 find_package(Boost 1.81 REQUIRED)
 find_library(JINDOU_UTF8PROC utf8proc REQUIRED)
 
-if(JINDOU_FUZZ) # the preset `fuzz` builds nothing else
-  add_subdirectory(tests/fuzz)
-  return()
-endif()
 find_package(prometheus-cpp REQUIRED COMPONENTS core)
 find_package(CURL 7.87 REQUIRED)
 find_package(GTest REQUIRED)
@@ -66,6 +62,10 @@ jindou_program(jindou-vectors vectors FROM tests/vectors MAY_USE jindou_messages
 jindou_program(jindou-bench bench FROM apps/bench tests/benchmarks
                MAY_USE jindou_app_cli jindou_app_node)
 
+if(JINDOU_FUZZ) # the preset `fuzz` builds only the fuzzers
+  add_subdirectory(tests/fuzz)
+  return()
+endif()
 include(package) # make deb
 enable_testing()
 add_subdirectory(tests)

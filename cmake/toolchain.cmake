@@ -34,6 +34,8 @@ if(JINDOU_SANITIZE)
   add_link_options(-fsanitize=address,undefined)
 else()
   find_library(JINDOU_JEMALLOC jemalloc) # measured: twice the message rate
+endif()
+if(JINDOU_FUZZ OR NOT JINDOU_SANITIZE)
   # With a section for each function and variable, a linker can drop the unused ones.
   target_compile_options(jindou_flags INTERFACE -ffunction-sections -fdata-sections)
 endif()
