@@ -18,6 +18,7 @@ set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
 list(APPEND CMAKE_MODULE_PATH "${PROJECT_SOURCE_DIR}/cmake")
 include(toolchain) # flags, ccache, sanitizers, allocator
 include(optimisation) # how much is optimised
+include(declarations) # options and counters without their help texts
 include(rooms)
 include(embed)
 

@@ -11,7 +11,8 @@
 #include <string>
 
 /// Defines one plain struct for each section of `messages/options.def`, and the
-/// units that this file uses in default values.
+/// units that this file uses in default values. `cmake/declarations.cmake`
+/// makes the copy without help texts.
 namespace jindou::option_sections {
 
 using namespace std::chrono_literals;
@@ -21,12 +22,12 @@ constexpr std::int64_t kib = 1'024;
 constexpr std::int64_t mib = 1'024 * kib;
 constexpr std::int64_t gib = 1'024 * mib;
 
-#define JINDOU_OPTION(type, member, by_default, ...) type member = by_default;
-#define JINDOU_SECTION(type, name, sentence, members)                          \
+#define JINDOU_OPTION(type, member, by_default) type member = by_default;
+#define JINDOU_SECTION(type, members)                                          \
   struct type {                                                                \
     members bool operator==(const type&) const = default;                      \
   };
-#include "messages/options.def"
+#include "messages/options_without_help.def"
 #undef JINDOU_SECTION
 #undef JINDOU_OPTION
 
@@ -38,7 +39,7 @@ namespace jindou {
 /// starts as the option's default.
 struct option_values {
 #define JINDOU_SECTION(member, ...) option_sections::member member;
-#include "messages/options.def"
+#include "messages/options_without_help.def"
 #undef JINDOU_SECTION
 
   bool operator==(const option_values&) const = default;

@@ -9,8 +9,8 @@ namespace jindou {
 /// Identifies each counter of `counters.def`. The enum is not in `metrics.hpp`,
 /// so that adding a counter recompiles only the files that use counters.
 enum class counter : std::uint8_t {
-#define JINDOU_COUNTER(id, name, help) id,
-#include "messages/metrics/counters.def"
+#define JINDOU_COUNTER(id) id,
+#include "messages/metrics/counters_without_help.def"
 #undef JINDOU_COUNTER
   count, // The number of counters. It must stay last.
 };
