@@ -37,6 +37,7 @@ find_package(GTest REQUIRED)
 find_library(JINDOU_SYSTEMD systemd REQUIRED)
 find_library(JINDOU_EDIT edit REQUIRED)
 include(precompiled)
+include(units) # which sources are compiled together
 
 # Who may use what: rooms include only messages, apps see all.
 jindou_room(messages MAY_USE CAF::core OpenSSL::SSL

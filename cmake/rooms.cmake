@@ -16,6 +16,7 @@ function(jindou_library name)
   add_library(${name}_objects OBJECT ${LIBRARY_SOURCES})
   target_link_libraries(${name}_objects PRIVATE ${LIBRARY_MAY_USE})
   jindou_reads_ahead(${name}_objects product_headers)
+  jindou_units_by_folder(${name}_objects)
   add_library(${name} STATIC $<TARGET_OBJECTS:${name}_objects>)
   target_include_directories(${name} PUBLIC "${PROJECT_SOURCE_DIR}")
   # These also include the libraries that the precompiled header needs.

@@ -1,0 +1,55 @@
+# Says which sources of the product a unity build compiles as one unit.
+#
+# A source belongs to the unit of the longest folder below that contains it. All other sources
+# of a library are one unit. So a new source changes only its own unit. Each unit instantiates the
+# same large templates again, so give a unit about 50 to 80 sources, and split it beyond that.
+set(jindou_units
+    "messages/log messages/moderation messages/search messages/tables messages/users"
+    "storage/state"
+    "storage/state/rules storage/state/reads storage/retention storage/users"
+    "actors/pools"
+    "actors/services actors/http/webhooks"
+    "actors/node_api actors/http/server"
+    "actors/http/api"
+    "actors/http/api/catch_up actors/http/api/conversations actors/http/api/edits
+     actors/http/api/marks actors/http/api/messages actors/http/api/reactions
+     actors/http/api/search actors/http/api/streams actors/http/api/import actors/http/api/json
+     actors/http/api/social"
+    "actors/inspection"
+    "actors/inspection/commands actors/inspection/files actors/inspection/social
+     actors/inspection/stored actors/inspection/stored_messages"
+    "apps/node/backup apps/node/commands apps/node/files apps/node/move apps/node/repair
+     apps/node/retention apps/node/search apps/node/users")
+
+# The preset `asan` is built once for CI, which is quicker with a few very large batches.
+option(JINDOU_UNITS_BY_FOLDER "Group the sources of a unity build by their folders" ON)
+
+foreach(unit IN LISTS jindou_units)
+  string(REGEX MATCHALL "[^ \n]+" folders "${unit}")
+  list(GET folders 0 first)
+  foreach(folder IN LISTS folders)
+    if(NOT IS_DIRECTORY "${PROJECT_SOURCE_DIR}/${folder}")
+      message(FATAL_ERROR "cmake/units.cmake names the folder ${folder}, which does not exist")
+    endif()
+    string(MAKE_C_IDENTIFIER "${first}" "jindou_unit_of_${folder}")
+  endforeach()
+endforeach()
+
+function(jindou_units_by_folder target)
+  if(NOT JINDOU_UNITS_BY_FOLDER)
+    return()
+  endif()
+  set_target_properties(${target} PROPERTIES UNITY_BUILD_MODE GROUP)
+  get_target_property(sources ${target} SOURCES)
+  foreach(source IN LISTS sources)
+    file(RELATIVE_PATH folder "${PROJECT_SOURCE_DIR}" "${source}")
+    while(folder AND NOT DEFINED "jindou_unit_of_${folder}")
+      cmake_path(GET folder PARENT_PATH folder)
+    endwhile()
+    set(unit rest)
+    if(folder)
+      set(unit "${jindou_unit_of_${folder}}")
+    endif()
+    set_source_files_properties("${source}" PROPERTIES UNITY_GROUP ${unit})
+  endforeach()
+endfunction()
