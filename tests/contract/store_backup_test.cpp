@@ -1,5 +1,6 @@
 #include "storage/copies/restore.hpp"
 #include "tests/contract/power_campaign.hpp"
+#include "tests/support/seed.hpp"
 
 #include <fstream>
 #include <iterator>
@@ -74,9 +75,7 @@ protected:
               (std::map<std::string, std::uintmax_t>{{"store.restoring", 0}}));
   }
 
-  std::uint64_t seed = number_of("JINDOU_SEED", std::random_device{}());
-  testing::ScopedTrace trace{__FILE__, __LINE__,
-                             "JINDOU_SEED=" + std::to_string(seed)};
+  std::uint64_t seed = drawn_seed();
   std::mt19937_64 random{seed};
   temp_folder folder;
   temp_folder others;

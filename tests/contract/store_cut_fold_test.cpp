@@ -1,5 +1,6 @@
 #include "storage/sqlite.hpp"
 #include "tests/contract/same_state.hpp"
+#include "tests/support/seed.hpp"
 
 namespace jindou::test {
 
@@ -9,7 +10,7 @@ namespace {
 class store_cut_fold_test : public testing::Test {
 protected:
   store_cut_fold_test() {
-    seed = std::random_device{}();
+    seed = drawn_seed();
     next.random.seed(seed);
   }
 
@@ -58,7 +59,6 @@ protected:
 } // namespace
 
 TEST_F(store_cut_fold_test, a_crash_between_any_two_steps_loses_nothing) {
-  SCOPED_TRACE("seed " + std::to_string(seed));
   for (int round = 0; round < 12; ++round) {
     ASSERT_NO_FATAL_FAILURE(send(1 + next.below(800), 300));
     if (round == 4) {

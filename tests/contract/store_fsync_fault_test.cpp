@@ -1,5 +1,6 @@
 #include "tests/contract/fault_campaign.hpp"
 #include "tests/contract/power_campaign.hpp"
+#include "tests/support/seed.hpp"
 
 #include <algorithm>
 #include <cstdio>
@@ -18,8 +19,7 @@ protected:
   void break_each(file_kind kind, disk_op op, std::uint64_t step,
                   std::uint64_t times,
                   campaign_run run = &fault_campaign::run) {
-    auto seed = number_of("JINDOU_SEED", std::random_device{}());
-    SCOPED_TRACE("JINDOU_SEED=" + std::to_string(seed));
+    auto seed = drawn_seed();
     auto calls = number_of("JINDOU_FAULT_CALLS", 0);
     if (calls > 0)
       step = std::min<std::uint64_t>(step, 1);

@@ -1,4 +1,5 @@
 #include "tests/contract/power_campaign.hpp"
+#include "tests/support/seed.hpp"
 
 namespace jindou::test {
 
@@ -107,9 +108,7 @@ protected:
     expect_sound_pages(options);
   }
 
-  std::uint64_t seed = number_of("JINDOU_SEED", std::random_device{}());
-  testing::ScopedTrace trace{__FILE__, __LINE__,
-                             "JINDOU_SEED=" + std::to_string(seed)};
+  std::uint64_t seed = drawn_seed();
   std::mt19937_64 random{seed};
   sim_disk disk{seed};
   sim_vfs_ptr vfs = register_vfs(disk);

@@ -1,4 +1,5 @@
 #include "tests/contract/group_store.hpp"
+#include "tests/support/seed.hpp"
 
 #include <gtest/gtest.h>
 
@@ -69,8 +70,7 @@ std::size_t run_and_kill(const std::string& dir, const group_life& life,
 } // namespace
 
 TEST(store_kill9_test, loses_nothing_acknowledged_and_splits_no_flush) {
-  auto seed = std::random_device{}();
-  SCOPED_TRACE("seed " + std::to_string(seed));
+  auto seed = drawn_seed();
   std::mt19937_64 random{seed};
   temp_folder folder;
   auto options = small_store(folder.path());

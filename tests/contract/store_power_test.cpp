@@ -1,4 +1,5 @@
 #include "tests/contract/power_campaign.hpp"
+#include "tests/support/seed.hpp"
 #include "tests/support/turns_red.hpp"
 
 namespace jindou::test {
@@ -8,7 +9,7 @@ namespace {
 constexpr int cuts_per_life = 3;
 
 std::uint64_t first_seed() {
-  return number_of("JINDOU_POWER_SEED", std::random_device{}());
+  return drawn_seed("JINDOU_POWER_SEED");
 }
 
 } // namespace

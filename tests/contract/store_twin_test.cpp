@@ -1,6 +1,7 @@
 #include "tests/contract/same_state.hpp"
 #include "tests/support/random_revisions.hpp"
 #include "tests/support/random_social.hpp"
+#include "tests/support/seed.hpp"
 
 namespace jindou::test {
 
@@ -90,20 +91,19 @@ void run_random(std::uint64_t seed, duplicate_window limits,
 } // namespace
 
 TEST(store_twin_test, tables_equal_their_twin_under_random_commands) {
-  run_random(std::random_device{}(), {}, 64 << 20);
+  run_random(drawn_seed(), {}, 64 << 20);
 }
 
 TEST(store_twin_test, tables_equal_their_twin_with_a_small_duplicate_window) {
-  run_random(std::random_device{}(), {.records_max = 50, .age_s_max = 30'000},
-             64 << 20);
+  run_random(drawn_seed(), {.records_max = 50, .age_s_max = 30'000}, 64 << 20);
 }
 
 TEST(store_twin_test, tables_equal_their_twin_when_memory_keeps_little) {
-  run_random(std::random_device{}(), {}, 32 << 10);
+  run_random(drawn_seed(), {}, 32 << 10);
 }
 
 TEST(store_twin_test, tables_equal_their_twin_when_memory_keeps_nothing) {
-  run_random(std::random_device{}(), {}, 0);
+  run_random(drawn_seed(), {}, 0);
 }
 
 } // namespace jindou::test

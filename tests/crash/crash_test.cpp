@@ -1,4 +1,5 @@
 #include "tests/crash/campaign.hpp"
+#include "tests/support/seed.hpp"
 #include "tests/support/temp_folder.hpp"
 
 #include <gtest/gtest.h>
@@ -16,14 +17,9 @@ namespace jindou::crash {
 
 namespace {
 
-std::uint64_t number_of(const char* name, std::uint64_t otherwise) {
-  auto text = std::getenv(name);
-  return text == nullptr ? otherwise : std::stoull(text);
-}
-
 /// Another one each time, so that many runs see many schedules.
 std::uint64_t seed() {
-  return number_of("JINDOU_CRASH_SEED", std::random_device{}() % 1'000'000);
+  return test::drawn_seed("JINDOU_CRASH_SEED");
 }
 
 void print(const campaign& x, std::uint64_t used_seed) {
@@ -96,7 +92,7 @@ TEST(crash_test, keeps_everything_acknowledged_through_every_kill) {
   test::temp_folder folder;
   auto used_seed = seed();
   campaign aut{{JINDOU_BIN_DIR "/jindou-node", folder.path(), "", used_seed,
-                number_of("JINDOU_CRASH_ROUNDS", 20)}};
+                test::number_of("JINDOU_CRASH_ROUNDS", 20)}};
   aut.run();
   print(aut, used_seed);
   EXPECT_EQ(aut.book().faults(), 0u) << last_words(folder.path());

@@ -1,5 +1,6 @@
 #include "tests/support/caught_lines.hpp"
 #include "tests/support/number_of.hpp"
+#include "tests/support/seed.hpp"
 #include "tests/unit/node/power_life.hpp"
 
 #include <gtest/gtest.h>
@@ -11,7 +12,7 @@ namespace {
 constexpr int cuts_per_life = 4;
 
 std::uint64_t first_seed() {
-  return number_of("JINDOU_POWER_SEED", std::random_device{}());
+  return drawn_seed("JINDOU_POWER_SEED");
 }
 
 } // namespace

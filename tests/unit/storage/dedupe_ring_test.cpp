@@ -1,4 +1,5 @@
 #include "storage/state/formats/dedupe_ring.hpp"
+#include "tests/support/seed.hpp"
 
 #include <gtest/gtest.h>
 
@@ -120,8 +121,7 @@ TEST(dedupe_ring_test, says_what_its_hashes_cover_until_the_last_is_forgotten) {
 }
 
 TEST(dedupe_ring_test, equals_a_plain_list) {
-  auto seed = std::random_device{}();
-  SCOPED_TRACE("seed " + std::to_string(seed));
+  auto seed = test::drawn_seed();
   std::minstd_rand random{seed};
   for (auto max : {1U, 5U, 64U, 300U}) {
     duplicate_window limits{.records_max = max, .age_s_max = 50};

@@ -4,6 +4,7 @@
 #include "storage/state/rules/apply.hpp"
 #include "tests/support/entry_maker.hpp"
 #include "tests/support/memory_tables.hpp"
+#include "tests/support/seed.hpp"
 
 #include <gtest/gtest.h>
 
@@ -111,8 +112,7 @@ TEST_F(readable_seqs_test, reads_each_record_once_in_limited_steps) {
 }
 
 TEST_F(readable_seqs_test, agrees_with_a_list_while_removal_lags) {
-  auto seed = std::random_device{}();
-  SCOPED_TRACE("seed " + std::to_string(seed));
+  auto seed = test::drawn_seed();
   std::mt19937 random{seed};
   std::vector<std::uint32_t> expires{0};
   while (expires.size() < 900)

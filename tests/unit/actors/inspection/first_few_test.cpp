@@ -1,4 +1,5 @@
 #include "actors/inspection/census/first_few.hpp"
+#include "tests/support/seed.hpp"
 
 #include <gtest/gtest.h>
 
@@ -9,8 +10,7 @@
 using namespace jindou::actors::inspection;
 
 TEST(first_few_test, keeps_the_first_in_order_whatever_order_they_come_in) {
-  auto seed = std::random_device{}();
-  SCOPED_TRACE("seed " + std::to_string(seed));
+  auto seed = jindou::test::drawn_seed();
   std::mt19937 rng{seed};
   std::vector<int> all(1'000);
   for (int i = 0; i < 1'000; ++i)

@@ -1,5 +1,6 @@
 #include "actors/pools/directory.hpp"
 #include "messages/metrics/counter.hpp"
+#include "tests/support/seed.hpp"
 
 #include <caf/actor_system.hpp>
 #include <caf/actor_system_config.hpp>
@@ -89,8 +90,7 @@ keeper_actor::behavior_type keeper(keeper_pointer self, std::string key,
 /// events: each delivery is answered exactly once, in order, and never do two
 /// incarnations of a key handle events side by side.
 TEST(directory_test, loses_no_event_while_actors_come_and_go) {
-  auto seed = std::random_device{}();
-  SCOPED_TRACE("seed " + std::to_string(seed));
+  auto seed = test::drawn_seed();
   constexpr int keys = 500;
   constexpr int producers = 3;
   constexpr int rounds = 20'000;

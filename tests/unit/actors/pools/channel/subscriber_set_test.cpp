@@ -1,4 +1,5 @@
 #include "actors/pools/channel/subscriber_set.hpp"
+#include "tests/support/seed.hpp"
 
 #include <gtest/gtest.h>
 
@@ -74,8 +75,7 @@ TEST(subscriber_set_test, leaves_parts_that_are_under_way_as_they_are) {
 }
 
 TEST(subscriber_set_test, agrees_with_a_plain_set_under_random_changes) {
-  auto seed = std::random_device{}();
-  SCOPED_TRACE("seed " + std::to_string(seed));
+  auto seed = test::drawn_seed();
   std::mt19937 rng{seed};
   subscriber_set aut;
   std::set<std::string> model;
