@@ -126,12 +126,10 @@ endif()
 
 # tests/<folder> becomes the program test_<name> and one ctest.
 # It is compiled as one unit, because each further unit would instantiate the same
-# templates again. APART names a subfolder that needs a unit of its own. SANITIZED:
-# the gate runs it with the sanitizers, so that other presets compile it only
-# when its name is asked for. OPTIMISED: it spends its time in its own code. LONG:
-# it runs in two halves, side by side.
+# templates again. APART names a subfolder that needs a unit of its own.
+# OPTIMISED: it spends its time in its own code. LONG: it runs in two halves, side by side.
 function(jindou_test name folder)
-  cmake_parse_arguments(TEST "SANITIZED;OPTIMISED;LONG" "APART" "MAY_USE;LABELS" ${ARGN})
+  cmake_parse_arguments(TEST "OPTIMISED;LONG" "APART" "MAY_USE;LABELS" ${ARGN})
   jindou_sources_of(tests/${folder})
   add_executable(test_${name} ${sources})
   target_link_libraries(test_${name} PRIVATE jindou_flags ${TEST_MAY_USE}
@@ -154,10 +152,6 @@ function(jindou_test name folder)
   set_target_properties(
     test_${name} PROPERTIES UNITY_BUILD_MODE GROUP
                             RUNTIME_OUTPUT_DIRECTORY "${CMAKE_BINARY_DIR}/tests")
-  if(TEST_SANITIZED AND NOT JINDOU_SANITIZE)
-    set_target_properties(test_${name} PROPERTIES EXCLUDE_FROM_ALL ON)
-    return()
-  endif()
   set(properties LABELS "${TEST_LABELS}" TIMEOUT ${jindou_test_seconds})
   if(NOT TEST_LONG)
     add_test(NAME ${name} COMMAND test_${name})

@@ -61,8 +61,7 @@ run_cpp() {
 run_javascript() {
   if [[ " $*" = *" tests/"* ]]; then
     scripts/install.sh test || return
-    [ -n "${JINDOU_BIN_DIR:-}" ] ||
-      scripts/build.sh release programs bad_names failing_disk bad_machine || return
+    [ -n "${JINDOU_BIN_DIR:-}" ] || scripts/test.sh --stage programs || return
     scripts/test.sh --stage prepare_clients || return
   fi
   if [[ " $*" = *" apps/"* ]]; then

@@ -6,13 +6,12 @@ set -euo pipefail
 cd "$(dirname "$0")/.."
 
 declare -A stages_of=(
-  [test]="install build tidy unit e2e clients cluster unsanitized"
+  [test]="install programs tidy clients cluster build unit e2e"
   [check]="install format lint asan"
-  # The stage asan runs the tests of the stage unsanitized, so they are compiled only once.
-  [all]="install format build tidy unit e2e clients cluster lint asan"
+  [all]="install format programs tidy clients cluster build unit e2e lint asan"
 )
-# Decoders and whatever shares memory between threads: those marked SANITIZED in
-# tests/CMakeLists.txt. `make sanitize` runs the others too, and real processes.
+# Decoders and whatever shares memory between threads. `make sanitize` runs the other
+# tests too, and real processes.
 asan_tests=${ASAN_TESTS:-messages actors}
 logs=build/logs
 
@@ -51,6 +50,11 @@ stage_tidy() {
   run_gtest tidy --gtest_brief=1
 }
 
+# What the JavaScript tests start. The C++ tests compile while those run.
+stage_programs() {
+  scripts/build.sh release programs bad_names failing_disk bad_machine
+}
+
 stage_build() {
   scripts/build.sh release
 }
@@ -63,26 +67,15 @@ stage_lint() {
   scripts/lint.sh --new
 }
 
-# Builds the programs of $asan_tests with the preset $1.
-build_asan_tests() {
+stage_build_asan() {
   # shellcheck disable=SC2046,SC2001 # a list of words
-  scripts/build.sh "$1" $(echo " $asan_tests" | sed 's/ / test_/g')
+  scripts/build.sh asan $(echo " $asan_tests" | sed 's/ / test_/g')
 }
 
 # Unit tests with AddressSanitizer and UndefinedBehaviorSanitizer.
 stage_asan() {
-  build_asan_tests asan
+  stage_build_asan
   run_ctest build/asan -R "^(${asan_tests// /|})" -j "$(nproc)"
-}
-
-# The same tests with the libraries of `make run`. The stage build leaves them out.
-stage_unsanitized() {
-  local name code=0
-  build_asan_tests release
-  for name in $asan_tests; do
-    run_gtest "$name" || code=1
-  done
-  return "$code"
 }
 
 # What the JavaScript tests need besides the programs.
@@ -179,20 +172,20 @@ summary() {
   local name
   echo
   cat "$logs/stages"
+  printf '%-20s %5d s\n' "in all" "$SECONDS"
   for name in unit asan sanitize e2e; do
     grep -hE 'tests passed|tests failed|No tests' "$logs/$name.log" 2>/dev/null |
       sed "s/^/$name: /" || true
   done
 }
 
-# Most stages wait more than they work. What they leave of one core compiles the
-# tests of $asan_tests, and later runs the linters.
+# The JavaScript tests wait more than they work. The time that they leave compiles the C++
+# tests, and runs the linters. This starts the stage $2 for the later stage $1.
 declare -A behind=()
 start_behind() {
   local name=$1
-  shift
   set -m # a process group of its own, so that all of it can be ended
-  JINDOU_JOBS=1 nice -n 19 scripts/test.sh "$@" >"$logs/$name-behind.log" 2>&1 &
+  nice -n 19 scripts/test.sh --stage "$2" >"$logs/$name-behind.log" 2>&1 &
   behind[$name]=$!
   set +m
   trap 'kill -- "${behind[@]/#/-}" 2>/dev/null || true' EXIT
@@ -210,12 +203,11 @@ main() {
   rm -rf "${logs:?}"/*
   local name stages=${stages_of[${*:-test}]:-$*}
   for name in $stages; do
-    if [ "$name" = tidy ] && [[ $stages = *asan* ]]; then
-      start_behind asan --build-asan-tests asan
-    elif [ "$name" = clients ] && [[ $stages = *clients*unsanitized* ]]; then
-      start_behind unsanitized --build-asan-tests release
+    if [ "$name" = clients ]; then
+      [[ $stages != *clients*build* ]] || start_behind build build
+      [[ $stages != *clients*asan* ]] || JINDOU_JOBS=1 start_behind asan build_asan
     elif [ "$name" = cluster ] && [[ $stages = *cluster*lint* ]]; then
-      start_behind lint --stage lint
+      JINDOU_JOBS=1 start_behind lint lint
     fi
     # After a failure behind, the stage repeats the work and says why.
     if await_behind "$name" && [ "$name" = lint ]; then
@@ -234,8 +226,6 @@ main() {
 
 if [ "${1:-}" = --stage ]; then
   "stage_$2"
-elif [ "${1:-}" = --build-asan-tests ]; then
-  build_asan_tests "$2"
 else
   main "$@"
 fi

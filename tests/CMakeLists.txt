@@ -1,5 +1,5 @@
 # A program per room mirrors the rooms; see tests/README.md.
-jindou_test(messages unit/messages SANITIZED MAY_USE jindou_messages
+jindou_test(messages unit/messages MAY_USE jindou_messages
             jindou_app_vectors LABELS unit)
 jindou_test_support(stores support MAY_USE jindou_storage)
 jindou_test(storage unit/storage MAY_USE jindou_test_stores LABELS unit)
@@ -8,7 +8,7 @@ jindou_test(contract contract LONG MAY_USE jindou_test_stores LABELS unit)
 jindou_test(tables unit/tables MAY_USE jindou_test_stores LABELS unit)
 jindou_test(cluster unit/cluster MAY_USE jindou_cluster LABELS unit)
 # The HTTP tests have a namespace `test` of their own, which the others must not see.
-jindou_test(actors unit/actors SANITIZED LONG APART http MAY_USE jindou_actors LABELS unit)
+jindou_test(actors unit/actors LONG APART http MAY_USE jindou_actors LABELS unit)
 jindou_test(configs unit/configs MAY_USE jindou_configs LABELS unit)
 jindou_test(node unit/node MAY_USE jindou_test_stores jindou_storage jindou_cluster jindou_actors
             jindou_configs jindou_app_node LABELS unit)

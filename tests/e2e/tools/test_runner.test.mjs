@@ -198,9 +198,7 @@ test('test-only.sh builds and runs the tests of a subject, and no others', (t) =
 test('CI runs each stage of `make test` and `make check`', () => {
   const text = readFileSync(join(root, 'scripts/test.sh'), 'utf8');
   const stagesOf = (name) => new RegExp(`\\[${name}\\]="(.*)"`).exec(text)[1].split(' ');
-  // The stage asan runs the same tests.
-  assert.deepEqual(new Set([...stagesOf('all'), 'unsanitized']),
-    new Set([...stagesOf('test'), ...stagesOf('check')]));
+  assert.deepEqual(new Set(stagesOf('all')), new Set([...stagesOf('test'), ...stagesOf('check')]));
 });
 
 test('starts the longest files first, and only one browser at a time', async () => {
