@@ -22,6 +22,11 @@ using actors::inspection::table;
 /// The pause between two requests of a live command such as `tap`.
 constexpr std::chrono::milliseconds live_pause{200};
 
+void clear_screen_for(const look& how) {
+  if (how.bold && how.as == format::table)
+    std::fputs("\x1b[H\x1b[J", stdout);
+}
+
 int complain(int code, const std::string& why) {
   std::fflush(stdout);
   std::fprintf(stderr, "jindou-shell: %s\n", why.c_str());
@@ -165,8 +170,8 @@ int conversation::follow(std::string text, look how,
       return exit_code::interrupted;
     if (!said)
       return complain(exit_code::failed, said.error());
-    if (watches && how.bold && how.as == format::table)
-      std::fputs("\x1b[H\x1b[J", stdout);
+    if (watches)
+      clear_screen_for(how);
     auto code = show(*said, how);
     const auto continues = !said->next.empty();
     // A long command first reports only its progress.

@@ -47,7 +47,7 @@ public:
     shared_.gate = std::make_shared<loop_gate>(io_);
     shared_.arrivals = arrival_clock{boot_clock_ms()};
     if (options.for_clients && options.disk)
-      shared_.transfers = std::make_unique<transfer_service>(options.disk);
+      shared_.transfers = std::make_unique<transfer_service>(io_, options.disk);
   }
 
   ~loop() {

@@ -26,6 +26,7 @@ history_range last_word_range(const std::string& uid,
 waiting<errc> drop_lines_alone(node_call& call, const std::string& uid,
                                std::vector<listed_conversation>& all) {
   std::vector<history_range> ranges;
+  ranges.reserve(all.size());
   for (const auto& x : all)
     ranges.push_back(deciding_range(uid, x.of, x.end.last_seq, 1));
   const auto found = co_await read_applied_all(call, ranges);
@@ -45,6 +46,7 @@ waiting<errc> drop_lines_alone(node_call& call, const std::string& uid,
 waiting<errc> keep_unread(node_call& call, const std::string& uid,
                           std::vector<listed_conversation>& all) {
   std::vector<history_range> ranges;
+  ranges.reserve(all.size());
   for (const auto& x : all)
     ranges.push_back(last_word_range(uid, x));
   auto found = co_await read_applied_all(call, ranges);

@@ -7,6 +7,7 @@
 #include "actors/http/server/transfers/running_upload.hpp"
 #include "actors/http/server/transfers/transfer_rules.hpp"
 
+#include <boost/asio/io_context.hpp>
 #include <boost/asio/thread_pool.hpp>
 
 #include <functional>
@@ -21,7 +22,8 @@ namespace jindou::actors::http {
 /// listener calls it.
 class transfer_service {
 public:
-  explicit transfer_service(std::shared_ptr<disk_files> files);
+  transfer_service(boost::asio::io_context& loop,
+                   std::shared_ptr<disk_files> files);
 
   disk_files& files() const {
     return *files_;
@@ -52,6 +54,7 @@ public:
   void stop();
 
 private:
+  boost::asio::io_context& loop_;
   std::shared_ptr<disk_files> files_;
   transfer_places places_;
   running_upload::by_key uploads_;
