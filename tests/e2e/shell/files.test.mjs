@@ -1,65 +1,16 @@
 // Tests what operators and support see and do about files, in both stores.
 import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';
-import { createHash, randomBytes } from 'node:crypto';
-import { cpSync, existsSync, mkdirSync, renameSync, rmSync, statfsSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdirSync, renameSync, statfsSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { test } from 'node:test';
 import { promisify } from 'node:util';
 
-import { assertAccessible } from '../support/accessibility.mjs';
-import { base64 } from '../support/api.mjs';
 import { Bucket } from '../support/bucket.mjs';
-import { ClientApi, clientApiOn } from '../support/client_api.mjs';
-import { launchBrowser, logIn, pageOf } from '../support/console.mjs';
+import { hashOf, pick, send, shell, startWith, stores, team, unknownKey, upload } from '../support/file_nodes.mjs';
 import { eventually, NodeProcess } from '../support/node_process.mjs';
-import { ask, run, toNode } from '../support/shell.mjs';
-
-const team = { channel_id: 'team', channel_type: 2 };
-const hashOf = (text) => createHash('sha256').update(text).digest('hex').slice(0, 32);
-const pick = (x, ...names) => names.map((name) => x[name]);
-const shell = (node, line, role) => run([...toNode(node, role), '--json', '-e', line]);
-
-/** Returns a key of release 0.5.0, or with `zeros` a managed one that no store knows. */
-const unknownKey = (uid, zeros = '') => `${hashOf(`user/${uid}`)}/${
-  (zeros + hashOf('channel/2/team')).slice(0, 32)}/${randomBytes(16).toString('hex')}.png`;
-
-async function startWith(t, ...options) {
-  const node = await NodeProcess.startFor(t, clientApiOn, ...options);
-  await node.addUsers('ann', 'ben');
-  await node.must('/channel', { ...team, subscribers: ['ann', 'ben'] });
-  return node;
-}
-
-const stores = {
-  async disk(t, ...options) {
-    const node = await startWith(t, '--files.dir=files', ...options);
-    const path = (key) => join(node.dataFolder, 'files', key);
-    const add = (key) => {
-      mkdirSync(dirname(path(key)), { recursive: true });
-      writeFileSync(path(key), 'old');
-    };
-    return { node, add, has: (key) => existsSync(path(key)), remove: (key) => rmSync(path(key)) };
-  },
-  async bucket(t, ...options) {
-    const bucket = await Bucket.start();
-    t.after(() => bucket.stop());
-    return { node: await startWith(t, ...bucket.deletingOptions, ...options), bucket,
-      add: (key) => bucket.objects.set(key, { type: 'image/png', body: 'old' }),
-      has: (key) => bucket.objects.has(key), remove: (key) => bucket.objects.delete(key) };
-  },
-};
-
-async function upload(node, uid, body = 'png', tracked = 1) {
-  const { key, url, method, headers } = await node.must('/file/upload',
-    { ...team, login_uid: uid, size: body.length, content_type: 'image/png', tracked });
-  assert.equal((await fetch(url, { method, headers, body })).status, 200);
-  return key;
-}
-
-const send = (node, uid, key) =>
-  node.must('/message/send', { ...team, from_uid: uid, payload: base64(JSON.stringify({ key })) });
+import { ask } from '../support/shell.mjs';
 
 async function eraseUntilDone(node, uid) {
   await node.erase(uid);
@@ -223,49 +174,4 @@ test('an upload that finds no space raises an alert', async (t) => {
   assert.equal((await node.post('/file/upload', { ...team, login_uid: 'ann', size: 3 })).status, 507);
   await eventually(() => /\[alert-begins\] JindouFilesFull/.test(node.output), 'the alert', 60_000);
   assert.equal((await ask(node, 'user ann uploads')).rows[0].cause, 'files_full');
-});
-
-test('support sees the quota and each failed upload once, also in the console', async (t) => {
-  const { node, remove } = await stores.disk(t, '--files.bytes-max=100', '--files.daily-bytes-max=50');
-  const key = await upload(node, 'ann');
-  await send(node, 'ann', key);
-  const ann = new ClientApi(node, 'ann');
-  assert.equal(await ann.outcome('/file/upload', { ...team, size: 101 }), '413 file_too_large');
-  assert.equal((await node.post('/file/upload',
-    { channel_id: 'ben', channel_type: 1, login_uid: 'ann', size: 48 })).status, 409);
-  assert.notEqual(await ann.outcome('/channel/messagesync', { ...team, channel_id: 'other' }), '200');
-  const got = await ask(node, 'user ann uploads', 'look');
-  assert.deepEqual(pick(got, 'uploads_today', 'uploaded_today_bytes', 'uploaded_limit_bytes'), [1, 3, 50]);
-  assert.deepEqual(got.rows.map((x) => pick(x, 'cause', 'code', 'channel')),
-    [['limit_reached', 409, 'ann@ben/1'], ['file_too_large', 413, 'team/2']]);
-  assert.deepEqual((await ask(node, 'user ben uploads', 'look')).rows, []);
-  const { url } = await new ClientApi(node, 'ben').ok('/file/upload',
-    { channel_id: 'ann', channel_type: 1, size: 3 });
-  const put = async (to) => (await fetch(to, { method: 'PUT', body: 'four' })).status;
-  assert.deepEqual([await put(url), await put(`${url}0`)], [400, 403]);
-  assert.deepEqual((await ask(node, 'user ben uploads', 'look')).rows.map((x) => pick(x, 'cause', 'code')),
-    [['wrong_length', 400]]);
-
-  const browser = await launchBrowser();
-  t.after(() => browser.close());
-  const page = await browser.newPage();
-  const sees = (where, text) => page.locator(where).filter({ hasText: text }).first().waitFor();
-  await logIn(page, node, 'operate');
-  await page.goto(pageOf(node, 'user', { uid: 'ann', filter: 'upload' }));
-  await sees('[data-fact=uploaded_today]', '3 B of 50 B');
-  await sees('#events', 'File is too large');
-  remove(key);
-  await page.goto(pageOf(node, 'message', { channel: 'team/2', seq: '1' }));
-  await sees('#files', key);
-  await assertAccessible(page);
-  await page.getByRole('link', { name: key }).click();
-  await sees('#holds [data-fact=stored]', 'Missing');
-  await page.getByRole('button', { name: 'Count' }).click();
-  await sees('#uploaders tbody a', 'ann');
-  await sees('#files [data-fact=size]', '6 B');
-  await sees('#holds tbody', 'team');
-  await assertAccessible(page);
-  await page.getByRole('button', { name: 'Pause deletion' }).click();
-  await page.click('dialog [type=submit]');
-  await sees('[data-fact=deletion]', 'Paused');
 });
