@@ -72,10 +72,10 @@ for (const format of [3, 6, 8, 9, 10, 11])
   for (const name of ['stopped', 'killed'])
     describeSingleNode(format, name);
 
-for (const [format, level] of [[6, 1], [8, 2], [9, 3], [10, 4]])
+for (const [format, level] of [[6, 1], [8, 2], [9, 3], [10, 4], [11, 5]])
   test(`a cluster keeps store format ${format} until it is finalized`, async (t) => {
-    const { golden, read, social, moderated } = goldenOf(format);
-    const cluster = await Cluster.plan(['--cluster.groups=2']);
+    const { golden, read, social, moderated, holds } = goldenOf(format);
+    const cluster = await Cluster.plan(['--cluster.groups=2', ...holds ? holdOptions : []]);
     t.after(() => cluster.discard());
     for (const x of cluster.nodes)
       loadStore(join(golden, `member-${x.id}`), x);
@@ -92,21 +92,9 @@ for (const [format, level] of [[6, 1], [8, 2], [9, 3], [10, 4]])
       assert.deepEqual(await readSocial(cluster.node(2), 'olga'), social.cluster);
     if (moderated)
       assert.deepEqual(await readPublic(cluster.node(2), 'pia'), moderated.cluster);
+    if (holds)
+      assert.deepEqual(await readHolds(cluster.node(2), 'hugo'), holds.cluster);
   });
-
-test('a cluster opens its stores of format 11', async (t) => {
-  const { golden, read, social, moderated, holds } = goldenOf(11);
-  const cluster = await Cluster.plan(['--cluster.groups=2', ...holdOptions]);
-  t.after(() => cluster.discard());
-  for (const x of cluster.nodes)
-    loadStore(join(golden, `member-${x.id}`), x);
-  await cluster.run();
-  const node = cluster.node(3);
-  assert.deepEqual(await readAll(node), read.cluster);
-  assert.deepEqual(await readSocial(node, 'olga'), social.cluster);
-  assert.deepEqual(await readPublic(node, 'pia'), moderated.cluster);
-  assert.deepEqual(await readHolds(node, 'hugo'), holds.cluster);
-});
 
 test('a member exits at a target level that it does not know', async (t) => {
   const cluster = await Cluster.plan(['--cluster.groups=2']);
