@@ -22,5 +22,8 @@ for folder in tests/e2e apps apps/adapter apps/js-client examples/marketplace; d
   [ ! -f "$release/$folder/package-lock.json" ] || "$release/scripts/npm-install.sh" "$folder"
 done
 
+# The bundler of 0.6.0 needs this folder, which its own `npm test` creates earlier.
+mkdir -p "$release/apps/js-client/build"
+
 exec node tests/compatibility/run.mjs "$release" \
   "tests/compatibility/differences-${release##*-}.mjs" "$@"

@@ -3,10 +3,12 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import {
-  closeSync, existsSync, mkdirSync, openSync, readdirSync, readFileSync, rmSync, writeFileSync,
+  closeSync, existsSync, mkdirSync, openSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync,
 } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
+
+import { lanesOfThisMachine, runInLanes, usesBrowser } from '../runner/schedule.mjs';
 
 /** The name of a failure outside the tests of a file, such as a failed import. */
 const wholeFile = '(the file)';
@@ -109,13 +111,11 @@ mkdirSync(logs, { recursive: true });
 
 const files = chosen.length > 0 ? chosen : readdirSync(suite, { recursive: true })
   .filter((x) => x.endsWith('.test.mjs') && !x.includes('node_modules')).sort();
-// Two files run at the same time, as in the releases up to 0.6.0.
 const firstResults = new Map();
-const waiting = files.values();
-await Promise.all([1, 2].map(async () => {
-  for (const file of waiting)
-    firstResults.set(file, await run(file, 'first'));
-}));
+const jobs = files.map((file) => ({ file, bytes: statSync(join(suite, file)).size,
+  usesBrowser: usesBrowser(join(suite, file)) }));
+await runInLanes(jobs, lanesOfThisMachine(),
+  async ({ file }) => firstResults.set(file, await run(file, 'first')));
 
 const rows = list.filter((x) => chosen.length === 0 && !files.includes(x.file))
   .map((x) => ['STALE', x.file, x.test]);

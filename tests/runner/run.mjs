@@ -3,20 +3,16 @@
 //        TEST_LANES=N         how many files run at once
 //        TEST_HANG_SECONDS=N  ends a file in which no test begins or ends for this time
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
-import { availableParallelism } from 'node:os';
 import { join, relative, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
 
-import { lanesFor, runInLanes, usesBrowser } from './schedule.mjs';
+import { lanesOfThisMachine, runInLanes, usesBrowser } from './schedule.mjs';
 import { TestFile } from './test_file.mjs';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
 const { values: { name: names = [] }, positionals } = parseArgs(
   { options: { name: { type: 'string', multiple: true } }, allowPositionals: true });
-// In Node.js 18, `os.freemem` counts the page cache as used.
-const freeBytes = 1024 * /^MemAvailable: *(\d+)/m.exec(readFileSync('/proc/meminfo', 'utf8'))[1];
-const lanes = Math.max(1, Number(process.env.TEST_LANES) || lanesFor(availableParallelism(), freeBytes));
 const hangMs = 1_000 * (Number(process.env.TEST_HANG_SECONDS) || 600);
 const interruption = new AbortController();
 
@@ -79,7 +75,7 @@ const jobs = [...new Set(positionals.flatMap((x) => filesIn(resolve(x))))].map(j
 for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'])
   process.on(signal, () => interruption.abort());
 mkdirSync(join(root, 'build/test-seconds'), { recursive: true });
-await runInLanes(jobs, lanes, run);
+await runInLanes(jobs, lanesOfThisMachine(), run);
 
 if (total.passed + total.failed === 0)
   console.log('No test has run.');

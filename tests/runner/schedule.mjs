@@ -1,5 +1,6 @@
 // Decides how many test files run at once, and in which order.
 import { existsSync, readFileSync } from 'node:fs';
+import { availableParallelism } from 'node:os';
 import { dirname, join } from 'node:path';
 
 /** Most tests wait for timers of the product, so a core serves several. TEST_LANES overrides it. */
@@ -11,6 +12,12 @@ const browserLanes = 1;
 
 export const lanesFor = (cores, freeBytes) =>
   Math.max(1, Math.min(Math.round(cores * lanesPerCore), Math.floor(freeBytes / bytesPerLane)));
+
+export function lanesOfThisMachine() {
+  // In Node.js 18, `os.freemem` counts the page cache as used.
+  const freeBytes = 1024 * /^MemAvailable: *(\d+)/m.exec(readFileSync('/proc/meminfo', 'utf8'))[1];
+  return Math.max(1, Number(process.env.TEST_LANES) || lanesFor(availableParallelism(), freeBytes));
+}
 
 /** True if the file, or a module that it imports directly, starts a browser. */
 export function usesBrowser(file) {

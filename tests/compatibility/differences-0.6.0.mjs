@@ -1,0 +1,25 @@
+// The tests of release 0.6.0 that fail with this build. tests/README.md describes the fields.
+const pinsFormat = (test) => ({ file: 'storage/golden_data.test.mjs', test,
+  reason: 'The test pins the store format of its release.',
+  replace: [['const newestFormat = 11;', 'const newestFormat = 12;']] });
+const pinsPage = (file, test, ...copy) => ({ file, test, copy,
+  reason: 'The test pins a description of its release, which lacks the additions.' });
+const countsLines = (test, ...replace) => ({ file: 'api/group_lines.test.mjs', test, replace,
+  reason: 'One user could fill a group with unread lines, by leaving and joining.' });
+
+export default [
+  pinsPage('api/api_manual.test.mjs', 'the node serves the description from the source tree',
+    'actors/http/api/openapi.json'),
+  pinsPage('js_client/types.test.mjs', 'has the types of the calls that the node describes',
+    'apps/js-client/src/openapi.ts', 'docs/reference/client-calls.md'),
+  pinsPage('operation/metrics_page.test.mjs', 'the metrics reference is up to date', 'docs/reference/metrics.md'),
+  pinsPage('shell/commands_page.test.mjs', 'the reference of the shell commands is up to date',
+    'docs/reference/shell-commands.md'),
+  pinsPage('shell/causes.test.mjs', 'a SEND names the cause payload_too_large', 'docs/operate/support.md'),
+  countsLines('writes a line for each change by a user, and none for a call that changes nothing',
+    ['.unread, 6)', '.unread, 0)']),
+  countsLines('charges lines to a user who keeps joining and leaving', ['written >= 4', 'written >= 3']),
+  ...[3, 6, 8, 9, 10, 11].flatMap((format) => ['stopped', 'killed'].map((how) => pinsFormat(
+    `the data of a ${how} node of store format ${format} > gets the newest format at the start`))),
+  ...[6, 8, 9, 10].map((format) => pinsFormat(`a cluster keeps store format ${format} until it is finalized`)),
+];
