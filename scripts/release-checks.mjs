@@ -92,7 +92,7 @@ export const checks = {
     run: 'scripts/upgrade-test.sh' },
   crash: { minutes: 90, needs: ['install'], locks: ['compiler'], run: 'scripts/crash.sh 100' },
   power: { minutes: 90, needs: ['install'], locks: ['compiler'], run: 'scripts/power.sh 300' },
-  fuzz: { minutes: 60, needs: ['install'], locks: ['compiler'], run: 'scripts/fuzz.sh 10' },
+  fuzz: { minutes: 90, needs: ['install'], locks: ['compiler'], run: 'scripts/fuzz.sh 10' },
   compatibility: { minutes: 90, needs: ['programs', 'history'], locks: ['exported'],
     run: 'scripts/compatibility-test.sh' },
   model: { minutes: 30, needs: ['programs'], run: 'SEEDS=3 ROUNDS=6 scripts/model-campaign.sh' },
