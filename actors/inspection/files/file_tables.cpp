@@ -49,7 +49,8 @@ constexpr file_state unheld_file{
   "no_hold",
   "Nothing holds this file, so nobody gets an address. It is deleted, or has "
   "never existed, or was uploaded after the backup that this store was "
-  "restored from. In that case, it stays until `files erase UID`."};
+  "restored from. In that case, it stays until `files erase UID`, and the back "
+  "end can give it to a chat with /file/forward."};
 
 file_state state_of_holds(keyed::hold_phase first, bool is_used) {
   using enum keyed::hold_phase;

@@ -50,8 +50,8 @@ int restore_missing_files(const configs::options& chosen) {
   if (backups.empty())
     return end_file_restore(configs::exit_failed,
                             chosen.maintenance.restore_files
-                              + " has no backup with files that belongs to "
-                                "this user");
+                              + " has no backup that contains files. Only "
+                                "backups that this system user owns count");
   storage::saved_copies copies{std::move(backups)};
   storage::stored_holds holds{data_dir, window_of(chosen)};
   const auto dir = files_folder_of(chosen);
