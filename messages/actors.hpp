@@ -212,6 +212,22 @@ using sweeper_actor = caf::typed_actor<
   // INTERNAL: asks idle actors to retire, and waiting ones to check deadlines.
   caf::reacts_to<atom::tick>>;
 
+/// A background service, such as retention or a feed of webhooks.
+/// `actors/services/service_table.hpp` declares them all.
+using service_actor = caf::typed_actor<
+  // Runs a request to the service, or resumes the coroutine that waits for a
+  // response of the node API.
+  caf::reacts_to<task_ptr>,
+  // INTERNAL: resumes the coroutines whose time has come.
+  caf::reacts_to<atom::tick>,
+  // INTERNAL: acts on everything that was queued before this message.
+  caf::reacts_to<atom::flush>>;
+
+/// Spawns a service again after it has failed.
+using supervisor_actor = caf::typed_actor<
+  // Starts or stops a service, or learns that one has failed.
+  caf::reacts_to<task_ptr>>;
+
 /// Shows that the scheduler still runs actors. The systemd watchdog relies on
 /// it.
 using probe_actor = caf::typed_actor<
