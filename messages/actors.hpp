@@ -212,21 +212,33 @@ using sweeper_actor = caf::typed_actor<
   // INTERNAL: asks idle actors to retire, and waiting ones to check deadlines.
   caf::reacts_to<atom::tick>>;
 
-/// A background service, such as retention or a feed of webhooks.
+namespace actors { // actors/services/supervision/service_messages.hpp
+struct service_order;
+struct service_request;
+struct service_response;
+struct service_failure;
+} // namespace actors
+using service_order_ptr = std::shared_ptr<actors::service_order>;
+using service_request_ptr = std::shared_ptr<actors::service_request>;
+using service_response_ptr = std::shared_ptr<actors::service_response>;
+using service_failure_ptr = std::shared_ptr<actors::service_failure>;
+
+/// A background service, such as retention or the feeds of webhooks.
 /// `actors/services/service_table.hpp` declares them all.
 using service_actor = caf::typed_actor<
-  // Runs a request to the service, or resumes the coroutine that waits for a
-  // response of the node API.
-  caf::reacts_to<task_ptr>,
+  // Starts, restarts or stops the service.
+  caf::reacts_to<service_order_ptr>,
+  // A request or an event from another part of the node.
+  caf::reacts_to<service_request_ptr>,
+  // Resumes the coroutine that waits for this response of the node API.
+  caf::reacts_to<service_response_ptr>,
   // INTERNAL: resumes the coroutines whose time has come.
-  caf::reacts_to<atom::tick>,
-  // INTERNAL: acts on everything that was queued before this message.
-  caf::reacts_to<atom::flush>>;
+  caf::reacts_to<atom::tick>>;
 
-/// Spawns a service again after it has failed.
+/// Watches all services of a node.
 using supervisor_actor = caf::typed_actor<
-  // Starts or stops a service, or learns that one has failed.
-  caf::reacts_to<task_ptr>>;
+  // Logs the failure, and restarts the service after a pause.
+  caf::reacts_to<service_failure_ptr>>;
 
 /// Shows that the scheduler still runs actors. The systemd watchdog relies on
 /// it.
@@ -255,7 +267,7 @@ using status_asker_actor = caf::typed_actor<
 // - actors/pools/barrier_port.cpp: a `read_port` that waits for a read barrier
 //   first.
 // - apps/node/cluster/member_presence.cpp: the timer of the presence service.
-// - apps/node/repair/repairer.cpp: fetches corrupt messages from other nodes.
+// - actors/services/supervision/blocking_job.cpp: does one piece of disk work.
 // - cluster/link/basp: the broker of the peer transport, and its dialers.
 
 } // namespace jindou
@@ -293,3 +305,7 @@ CAF_ALLOW_UNSAFE_MESSAGE_TYPE(jindou::user_fetched)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(jindou::proposal_order_ptr)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(jindou::status_question_ptr)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(jindou::task_ptr)
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(jindou::service_order_ptr)
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(jindou::service_request_ptr)
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(jindou::service_response_ptr)
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(jindou::service_failure_ptr)
