@@ -8,6 +8,8 @@ namespace jindou::configs {
 std::string to_string(const origin& x) {
   if (x.is == origin::kind::v2_default)
     return "default of WuKongIM v2";
+  if (x.is == origin::kind::public_url)
+    return "default with node.public-url";
   if (x.is == origin::kind::variable)
     return visible("environment " + x.name);
   if (x.is == origin::kind::flag)
@@ -19,7 +21,8 @@ std::string to_string(const origin& x) {
 config_error located(config_error x, const origin& from) {
   if (from.is == origin::kind::variable)
     x.file = from.name;
-  if (from.is == origin::kind::v2_default)
+  if (from.is == origin::kind::v2_default
+      || from.is == origin::kind::public_url)
     x.file = to_string(from);
   if (from.is == origin::kind::file) {
     x.file = from.file;
@@ -36,6 +39,12 @@ void configuration::apply(std::span<const assignment> all) {
     if (auto done = assign_text(*x.to, x.text, values); !done)
       errors.push_back(located(done.error(), x.from));
   }
+}
+
+bool configuration::is_given(const std::string& key) const {
+  const auto i = origins.find(key);
+  return i != origins.end() && i->second.is != origin::kind::v2_default
+         && i->second.is != origin::kind::public_url;
 }
 
 } // namespace jindou::configs

@@ -11,7 +11,14 @@ namespace jindou::configs {
 
 /// Says where a value came from.
 struct origin {
-  enum class kind : unsigned char { v2_default, file, variable, flag };
+  enum class kind : unsigned char {
+    v2_default,
+    /// A default that `node.public-url` has changed.
+    public_url,
+    file,
+    variable,
+    flag
+  };
 
   kind is = kind::v2_default;
   /// The variable, the flag without its dashes, or the key in a wk.yaml.
@@ -43,6 +50,9 @@ struct configuration {
 
   /// Makes the assignments in their order, so the last one of an option wins.
   void apply(std::span<const assignment> all);
+
+  /// True if the operator has set the option, even to its default.
+  bool is_given(const std::string& key) const;
 };
 
 } // namespace jindou::configs

@@ -10,7 +10,7 @@
 namespace jindou::configs {
 
 /// Every address that is derived from the URL must fit into its option. The
-/// shortest of those options takes 255 bytes.
+/// shortest of those options takes 256 bytes.
 constexpr std::size_t public_url_bytes_max = 200;
 
 /// The parts of `node.public-url`. They have only ASCII letters, digits and

@@ -1,10 +1,12 @@
 #include "configs/src/sources.hpp"
 
+#include "configs/src/public_defaults.hpp"
 #include "configs/src/scalar.hpp"
 #include "configs/src/strict_load.hpp"
 #include "configs/src/value.hpp"
 #include "configs/src/wukongim/mode.hpp"
 
+#include <filesystem>
 #include <utility>
 
 namespace jindou::configs {
@@ -56,23 +58,40 @@ std::optional<wk::translation> v2_settings(const sources& from,
   return std::nullopt;
 }
 
-bool is_given(const configuration& x, const std::string& key) {
-  const auto i = x.origins.find(key);
-  return i != x.origins.end() && i->second.is != origin::kind::v2_default;
+surroundings surroundings_of(const sources& from) {
+  std::error_code unknown;
+  return {std::filesystem::current_path(unknown), from.file.has_value(),
+          [](const std::string& path) {
+            std::error_code unreadable;
+            return std::filesystem::exists(path, unreadable);
+          }};
+}
+
+/// Changes the default of `key` because of the option `cause`. If that follows
+/// from `node.public-url`, a dump says the same of `key`.
+void change_default(configuration& x, const std::string& key,
+                    std::string_view text, const std::string& cause) {
+  if (x.is_given(key))
+    return;
+  if (auto done = assign_text(*find_option(key), text, x.values); !done)
+    x.errors.push_back(done.error());
+  if (const auto i = x.origins.find(cause);
+      i != x.origins.end() && i->second.is == origin::kind::public_url)
+    x.origins[key] = i->second;
 }
 
 /// Changes the defaults that are unsafe with the client API or with JWT login.
 void adjust_defaults_for_clients(configuration& x) {
   const auto has_client_api = !x.values.client_api.addr.empty();
-  if (has_client_api && !is_given(x, "auth.strict-payloads"))
-    x.values.auth.strict_payloads = true;
+  if (has_client_api)
+    change_default(x, "auth.strict-payloads", "true", "client-api.addr");
   // A visitor needs no token.
-  if ((has_client_api || uses_jwt(x.values))
-      && !is_given(x, "auth.visitors-on"))
-    x.values.auth.visitors_on = false;
-  if (x.values.client_api.closed_on
-      && !is_given(x, "auth.whitelist-off-of-person"))
-    x.values.auth.whitelist_off_of_person = false;
+  if (has_client_api || uses_jwt(x.values))
+    change_default(x, "auth.visitors-on", "false",
+                   has_client_api ? "client-api.addr" : "jwt.secret-file");
+  if (x.values.client_api.closed_on)
+    change_default(x, "auth.whitelist-off-of-person", "false",
+                   "client-api.closed-on");
 }
 
 /// The defaults that `moderation.on` changes, each as its option and its value.
@@ -99,12 +118,9 @@ void adjust_defaults_for_moderation(configuration& x) {
   std::string kept;
   for (const auto& [key, text] : moderation_defaults) {
     const auto& one = *find_option(key);
-    if (!is_given(x, key)) {
-      if (auto done = assign_text(one, text, x.values); !done)
-        x.errors.push_back(done.error());
-    } else if (render(one, x.values) == render(one, plain)) {
+    change_default(x, key, text, "moderation.on");
+    if (x.is_given(key) && render(one, x.values) == render(one, plain))
       kept += (kept.empty() ? "" : ", ") + std::string{key};
-    }
   }
   if (!kept.empty())
     x.values.warnings.push_back(
@@ -132,6 +148,7 @@ configuration load(const sources& from) {
   res.apply(from.flags);
   if (res.values.demo.signer_on && res.values.jwt.secret_file.empty())
     res.values.jwt.secret_file = secret_dir_of(res.values) + "/jwt.secret";
+  apply_public_defaults(res, surroundings_of(from));
   auto& warnings = res.values.warnings;
   for (auto& x : unknown_variable_warnings(from.variables))
     warnings.push_back(std::move(x));

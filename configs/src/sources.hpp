@@ -30,9 +30,9 @@ struct sources {
 std::optional<std::string> config_file_of(const sources& from);
 
 /// Reads all sources. From the weakest to the strongest, they are: the
-/// defaults, v2's defaults, the file, wk.yaml, `WK_` variables, `JINDOU_`
-/// variables and flags. Those of v2 count only in the compatibility mode. The
-/// caller still has to `validate` the result.
+/// defaults, v2's defaults, those of `node.public-url`, the file, wk.yaml,
+/// `WK_` variables, `JINDOU_` variables and flags. Those of v2 count only in
+/// the compatibility mode. The caller still has to `validate` the result.
 configuration load(const sources& from);
 
 } // namespace jindou::configs

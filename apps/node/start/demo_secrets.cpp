@@ -1,5 +1,7 @@
 #include "apps/node/start/demo_secrets.hpp"
 
+#include "configs/src/public_defaults.hpp"
+
 #include <filesystem>
 #include <system_error>
 
@@ -10,12 +12,13 @@ secret_file demo_secret_file(const option_values& x) {
 }
 
 result<std::string, start_error> prepare_demo_secrets(const option_values& x) {
-  if (!x.demo.signer_on)
-    return std::string{};
   std::error_code unreadable;
-  if (!std::filesystem::exists(x.jwt.secret_file, unreadable))
+  if (configs::creates_jwt_secret(x)
+      && !std::filesystem::exists(x.jwt.secret_file, unreadable))
     if (auto made = secret_of({"JWT secret", x.jwt.secret_file}); !made)
       return made;
+  if (!x.demo.signer_on)
+    return std::string{};
   return secret_of(demo_secret_file(x));
 }
 

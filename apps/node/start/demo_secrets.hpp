@@ -11,7 +11,7 @@ namespace jindou::app {
 secret_file demo_secret_file(const option_values& x);
 
 /// Returns that secret, or "" if `demo.signer-on` is false. It creates that
-/// file and `jwt.secret-file` if they are missing.
+/// file if it is missing, and `jwt.secret-file` if `creates_jwt_secret`.
 result<std::string, start_error> prepare_demo_secrets(const option_values& x);
 
 } // namespace jindou::app

@@ -13,6 +13,7 @@
 #include "apps/node/start/store_fault.hpp"
 #include "apps/node/start/words_file.hpp"
 #include "configs/src/address.hpp"
+#include "configs/src/public_defaults.hpp"
 #include "messages/peers/peer_address.hpp"
 #include "storage/plain_file.hpp"
 #include "storage/start/start_checks.hpp"
@@ -199,7 +200,7 @@ private:
       return {};
     auto files = x_.jwt;
     std::error_code unreadable;
-    if (x_.demo.signer_on
+    if (configs::creates_jwt_secret(x_)
         && !std::filesystem::exists(files.secret_file, unreadable))
       files.secret_file.clear(); // The start creates it.
     const auto error = read_jwt_files(files).error;
