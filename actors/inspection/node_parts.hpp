@@ -32,6 +32,10 @@
 #include <utility>
 #include <vector>
 
+namespace jindou::actors::jwt {
+class verifier;
+} // namespace jindou::actors::jwt
+
 namespace jindou::actors::inspection {
 
 class shell_relay;
@@ -88,7 +92,8 @@ struct node_parts {
   std::function<result<void, std::string>(const std::string& key)> remove_file;
   std::function<result<stored_file, std::string>(const std::string& key)>
     look_for_file;
-  bool has_jwt_login = false;
+  /// Null if JWT login is off.
+  std::shared_ptr<actors::jwt::verifier> jwt;
   /// True while the node only receives a move from WuKongIM v2.
   std::function<bool()> receives_move = [] { return false; };
   std::shared_ptr<const watch> watching = std::make_shared<const watch>(stats);

@@ -90,6 +90,7 @@ registry all_commands(const node_parts& of) {
   add_member_command(all, of);
   add_upgrade_command(all, of);
   add_config_command(all, of);
+  add_login_link_command(all, of);
   add_kick_command(all, of);
   add_ban_commands(all, of);
   add_erase_command(all, of);

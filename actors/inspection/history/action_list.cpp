@@ -81,7 +81,7 @@ std::vector<channel_key> named_in(const request& x) {
   // Other commands have arguments such as `4` or `all`, which a uid can equal.
   const auto takes_uid = x.command == "ban" || x.command == "unban"
                          || x.command == "kick" || x.command == "unmute"
-                         || x.command == "dismiss";
+                         || x.command == "dismiss" || x.command == "login-link";
   std::vector<channel_key> res;
   for (const auto& word : x.arguments)
     if (const auto uid = read_uid(word); takes_uid || uid != word)

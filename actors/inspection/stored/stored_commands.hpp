@@ -17,6 +17,9 @@ void add_ban_commands(registry& to, const node_parts& of);
 /// Adds `erase`.
 void add_erase_command(registry& to, const node_parts& of);
 
+/// Adds `login-link`.
+void add_login_link_command(registry& to, const node_parts& of);
+
 /// Adds `reports`, `report`, `resolve` and `dismiss`.
 void add_report_commands(registry& to, const node_parts& of);
 

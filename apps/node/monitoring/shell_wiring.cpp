@@ -211,7 +211,7 @@ inspection::node_parts node::impl::node_parts_of() {
   x.is_system_account = [this](auto& uid) { return accounts_->contains(uid); };
   x.evidence_url = evidence_url_function(config_, *port_, disk_files_.get(),
                                          client_api_url_);
-  x.has_jwt_login = jwt_.verifier() != nullptr;
+  x.jwt = jwt_.verifier();
   x.receives_move = [this] { return move_->only_receives(); };
   x.options = [this] { return values_of(*config_); };
   x.store = [this] { return store_state_of(*replicas_, *backup_scheduler_); };

@@ -4,12 +4,12 @@
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/http/api/routes.hpp"
 #include "actors/http/server/query.hpp"
+#include "actors/sessions/jwt/own_claims.hpp"
 #include "actors/sessions/jwt/verifier.hpp"
 #include "actors/sessions/stored_token.hpp"
 #include "messages/basics/channel_id.hpp"
 
 #include <algorithm>
-#include <chrono>
 #include <set>
 #include <string_view>
 #include <utility>
@@ -17,8 +17,6 @@
 namespace jindou::actors::http {
 
 namespace {
-
-constexpr std::chrono::seconds demo_token_life{3'600};
 
 std::vector<std::string> urls_in(std::string_view list) {
   std::vector<std::string> res;
@@ -85,22 +83,6 @@ std::string parse_demo_uid(json_fields& body) {
   return uid;
 }
 
-std::string demo_claims(const http_options& x, const std::string& uid) {
-  const auto& rules = x.config->jwt;
-  const auto now = x.jwt->now_ms() / 1'000;
-  const auto life = std::min(
-    demo_token_life, std::chrono::floor<std::chrono::seconds>(rules.life_max));
-  json_object res;
-  res.text("sub", uid).number("iat", now).number("exp", now + life.count());
-  if (rules.uid_claim != "sub")
-    res.text(rules.uid_claim, uid);
-  if (!rules.issuer.empty())
-    res.text("iss", rules.issuer);
-  if (!rules.audience.empty())
-    res.text(rules.audience_claim, jwt::first_audience(rules));
-  return res.end();
-}
-
 /// It signs any uid. The login rejects banned users and system accounts.
 http_answer sign_demo_token(const http_context& call) {
   const auto& options = call.options;
@@ -113,7 +95,8 @@ http_answer sign_demo_token(const http_context& call) {
   const auto uid = parse_body(parse_demo_uid, call.request.body);
   if (!uid)
     return response_for_manager(uid.error());
-  const auto token = options.jwt->sign(demo_claims(options, *uid));
+  const auto token = options.jwt->sign(
+    jwt::own_claims(options.config->jwt, *uid, options.jwt->now_ms() / 1'000));
   return {200, json_object{}.text("uid", *uid).text("token", token).end()};
 }
 
