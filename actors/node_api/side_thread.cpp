@@ -5,6 +5,7 @@
 
 #include <exception>
 #include <optional>
+#include <pthread.h>
 #include <unistd.h>
 
 namespace jindou::actors {
@@ -18,7 +19,8 @@ public:
 
   explicit side_thread(boost::asio::execution_context& loop)
       : service(loop), pool(std::in_place, 1) {
-    // nop
+    boost::asio::post(
+      *pool, [] { pthread_setname_np(pthread_self(), "jindou-side"); });
   }
 
   std::optional<boost::asio::thread_pool> pool;

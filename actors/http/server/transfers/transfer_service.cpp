@@ -10,7 +10,9 @@
 #include <boost/asio/use_awaitable.hpp>
 
 #include <chrono>
+#include <latch>
 #include <new>
+#include <pthread.h>
 #include <utility>
 
 namespace jindou::actors::http {
@@ -45,7 +47,13 @@ transfer_service::transfer_service(boost::asio::io_context& loop,
                .of_user = rate_limits::running_uploads.amount,
                .of_file = rate_limits::file_downloads.amount}),
       threads_(disk_thread_count) {
-  // nop
+  // The latch makes each thread take exactly one of these tasks.
+  const auto all_named = std::make_shared<std::latch>(disk_thread_count);
+  for (std::size_t i = 0; i < disk_thread_count; ++i)
+    boost::asio::post(threads_, [all_named] {
+      pthread_setname_np(pthread_self(), "jindou-files");
+      all_named->arrive_and_wait();
+    });
 }
 
 waiting<std::error_code>
