@@ -2,6 +2,7 @@
 
 #include "actors/basics/net/forwarded_client.hpp"
 #include "actors/basics/net/proxy_header.hpp"
+#include "actors/basics/net/upgraded_socket.hpp"
 #include "actors/basics/net/websocket_handshake.hpp"
 #include "actors/basics/steady_ms.hpp"
 #include "messages/metrics/counter.hpp"
@@ -29,6 +30,12 @@ client_handshake::step client_handshake::start() {
     return begin_stream();
   enter(stage::proxy_header, loop_.config().first_frame_time);
   return {};
+}
+
+client_handshake::step client_handshake::start_after(upgraded_socket& x) {
+  link_.stream.resume(std::move(x.tls));
+  enter(stage::upgrade, loop_.config().first_frame_time);
+  return finish_upgrade(x.upgrade, std::move(x.early));
 }
 
 client_handshake::step client_handshake::take(std::span<std::byte> bytes) {
@@ -130,14 +137,20 @@ client_handshake::step client_handshake::on_upgrade() {
   auto x = websocket::read_handshake(as_text(pending_));
   if (x.what == websocket::handshake::verdict::more)
     return {};
+  return finish_upgrade(x, std::exchange(pending_, {}));
+}
+
+/// `input` begins with the `x.taken` bytes of the request.
+client_handshake::step
+client_handshake::finish_upgrade(const websocket::handshake& x,
+                                 byte_vector input) {
   if (!link_.counted && !count_forwarded(x.forwarded, x.forwarded_port))
     return {step::action::close};
-  auto request = std::exchange(pending_, {});
   step res;
   if (x.what == websocket::handshake::verdict::refused) {
     res.reaction.closes = true;
     res.reaction.violation
-      = violation_at_start(request, "invalid WebSocket upgrade request");
+      = violation_at_start(input, "invalid WebSocket upgrade request");
   } else {
     // The timeout for the CONNECT starts now, because the upgrade can take long
     // on a slow network. The upgrade and the CONNECT together must not exceed
@@ -149,7 +162,7 @@ client_handshake::step client_handshake::on_upgrade() {
     deadline_ms_ = std::min(deadline_ms_, latest);
     is_demo_ = websocket::has_parameter(x.target, "demo");
     link_.input.upgrade();
-    res = on_connect(std::span{request}.subspan(x.taken));
+    res = on_connect(std::span{input}.subspan(x.taken));
   }
   auto response = as_bytes(x.response);
   auto& reply = res.reaction.reply;

@@ -13,6 +13,10 @@
 
 namespace jindou::actors {
 
+namespace websocket {
+struct handshake;
+} // namespace websocket
+
 /// The parts of a connection that the handshake sets up and that the session
 /// uses afterwards.
 struct client_link {
@@ -52,6 +56,9 @@ public:
   /// Starts the first stage of the handshake.
   step start();
 
+  /// Starts with the response to the upgrade request that `x` has sent.
+  step start_after(upgraded_socket& x);
+
   /// Continues the handshake with bytes from the socket. In `stage::tls`, pass
   /// no bytes, because TLS reads from the socket itself.
   step take(std::span<std::byte> bytes);
@@ -86,6 +93,7 @@ private:
   step shake_hands();
   step begin_frames();
   step on_upgrade();
+  step finish_upgrade(const websocket::handshake& x, byte_vector input);
   step on_connect(std::span<std::byte> bytes);
   step break_off(std::string_view violation);
   bool count_forwarded(std::string_view forwarded, std::uint16_t port);

@@ -56,14 +56,15 @@ std::uint32_t client_session::silent_s() const {
   return timed_out_ ? load().idle_s : 0;
 }
 
-void client_session::start() {
+void client_session::start(upgraded_socket* upgraded) {
   const int on = 1; // a socket that is gone shows at its first read
   ::setsockopt(socket_.get(), IPPROTO_TCP, TCP_NODELAY, &on, sizeof on);
   if (loop_->options().memory->note(0) == memory_gate::level::critical)
     return shed();
   loop_->watch(self());
   loop_->logins().on_accepted();
-  follow(handshake_->start());
+  follow(upgraded != nullptr ? handshake_->start_after(*upgraded)
+                             : handshake_->start());
 }
 
 // -- reading ------------------------------------------------------------------

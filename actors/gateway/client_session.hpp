@@ -31,8 +31,9 @@ public:
   session_load load() const override;
   std::uint32_t silent_s() const override;
 
-  /// Begins the handshake.
-  void start();
+  /// Begins the handshake. `upgraded` is null unless the connection comes from
+  /// the public port.
+  void start(upgraded_socket* upgraded);
 
   /// Continues a handshake that has waited in the login queue, or rejects it in
   /// a way that makes the client try again.

@@ -1,6 +1,7 @@
 #include "actors/gateway/gateway.hpp"
 
 #include "actors/basics/log.hpp"
+#include "actors/basics/net/upgraded_socket.hpp"
 #include "actors/gateway/close_waves.hpp"
 #include "actors/gateway/io_loop.hpp"
 #include "actors/gateway/listener.hpp"
@@ -39,6 +40,8 @@ std::string gateway::start() {
     x->start();
   for (auto& x : listeners_)
     x->start();
+  const std::lock_guard guard{adopting_mx_};
+  adopting_ = true;
   return {};
 }
 
@@ -131,7 +134,20 @@ std::size_t gateway::connection_count() const {
   return state_->gate.count();
 }
 
+/// The kind has no TLS even if the socket has. The TLS handshake is over, so
+/// the connection waits for its login with its CONNECT.
+bool gateway::adopt(upgraded_socket x) {
+  const auto rest = std::make_shared<upgraded_socket>(std::move(x));
+  const std::lock_guard guard{adopting_mx_};
+  return !adopting_
+         || loops_[adopted_++ % loops_.size()]->adopt(
+           std::move(rest->socket), rest->peer, {.websocket = true}, rest);
+}
+
 void gateway::stop_accepting() {
+  std::unique_lock guard{adopting_mx_};
+  adopting_ = false;
+  guard.unlock();
   for (auto& x : listeners_)
     x->stop();
   listeners_.clear();

@@ -8,6 +8,7 @@
 #include <cstddef>
 #include <functional>
 #include <memory>
+#include <mutex>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -18,6 +19,7 @@ struct listener_kind;
 class io_loop;
 class listener;
 struct gateway_state;
+struct upgraded_socket;
 
 /// Where clients connect: io threads and the addresses they listen on. Made,
 /// started and stopped by one thread, the node's.
@@ -45,6 +47,12 @@ public:
   /// Returns the current certificate, or null without TLS. Any thread may call
   /// this.
   tls_context_ptr certificate() const;
+
+  /// Takes over a WebSocket of the public port, as if a listener had accepted
+  /// it. After `stop_accepting`, it closes the socket. Any thread may call
+  /// this. Errors: false if the gateway or the address has too many
+  /// connections.
+  bool adopt(upgraded_socket x);
 
   /// Open connections.
   std::size_t connection_count() const;
@@ -81,6 +89,10 @@ private:
   std::shared_ptr<gateway_state> state_;
   std::vector<std::shared_ptr<io_loop>> loops_;
   std::vector<std::shared_ptr<listener>> listeners_;
+  std::mutex adopting_mx_;
+  /// While it is true, `loops_` does not change.
+  bool adopting_ = false;
+  std::size_t adopted_ = 0;
 };
 
 } // namespace jindou::actors

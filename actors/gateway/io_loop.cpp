@@ -139,19 +139,26 @@ void io_loop::hand_over() {
   poller_.post([this] { flush(); });
 }
 
-void io_loop::adopt(descriptor socket, const asio::ip::tcp::endpoint& peer,
-                    listener_kind kind) {
+bool io_loop::adopt(descriptor socket, const asio::ip::tcp::endpoint& peer,
+                    listener_kind kind,
+                    std::shared_ptr<upgraded_socket> upgraded) {
+  if (!state_->gate.enter(state_->origin_of(peer.address()))) {
+    stats().add(counter::connections_refused);
+    return false;
+  }
+  stats().add(counter::connections_accepted);
   auto id
     = connection_id_of(options().node, options().boot, ++state_->accepted);
   auto x = std::make_shared<client_session>(shared_from_this(), id,
                                             std::move(socket), peer, kind);
-  poller_.post([this, x] {
+  poller_.post([this, x, rest = std::move(upgraded)] {
     x->index = sessions_.size();
     sessions_.push_back(x);
-    x->start();
+    x->start(rest.get());
     if (after_last_wave_)
       x->dismiss();
   });
+  return true;
 }
 
 void io_loop::stop_reading() {

@@ -32,6 +32,7 @@
 namespace jindou::actors {
 
 class session_port;
+struct upgraded_socket;
 
 /// What the clients of an address speak below their frames.
 struct listener_kind {
@@ -114,9 +115,12 @@ public:
 
   void wake(std::vector<session_ptr> dirty) override;
 
-  /// Takes over an accepted socket. The gate has counted it.
-  void adopt(descriptor socket, const boost::asio::ip::tcp::endpoint& peer,
-             listener_kind kind);
+  /// Takes over an accepted socket. `upgraded` has the rest of a connection
+  /// from the public port. Returns false, and closes the socket, if the gate is
+  /// full.
+  bool adopt(descriptor socket, const boost::asio::ip::tcp::endpoint& peer,
+             listener_kind kind,
+             std::shared_ptr<upgraded_socket> upgraded = {});
 
   /// Reads no more.
   void stop_reading();

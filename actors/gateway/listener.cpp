@@ -1,7 +1,6 @@
 #include "actors/gateway/listener.hpp"
 
 #include "actors/basics/log.hpp"
-#include "messages/metrics/counter.hpp"
 
 #include <cerrno>
 #include <charconv>
@@ -129,13 +128,8 @@ void listener::on_accepted(descriptor socket, const tcp::endpoint& peer) {
       "[gateway-accepts] the gateway accepts client connections again");
   auto& to = *loops_[next_];
   next_ = (next_ + 1) % loops_.size();
-  if (to.state().gate.enter(to.state().origin_of(peer.address()))) {
-    to.stats().add(counter::connections_accepted);
-    to.adopt(std::move(socket), peer, kind_);
-  } else {
-    to.stats().add(counter::connections_refused); // closes as it goes
+  if (!to.adopt(std::move(socket), peer, kind_))
     loops_.front()->complain(to_text(peer), "too many connections");
-  }
 }
 
 /// The process has no descriptor or memory left: waits for some to be freed.

@@ -6,6 +6,7 @@
 #include <cstddef>
 #include <memory>
 #include <span>
+#include <utility>
 #include <vector>
 
 namespace jindou::actors {
@@ -32,6 +33,11 @@ public:
   /// Switches the stream to TLS. `early` holds bytes of the TLS handshake that
   /// were already read from the socket.
   void secure(const tls_context_ptr& context, byte_vector early);
+
+  /// Continues a TLS stream of the same socket. Null means no encryption.
+  void resume(std::unique_ptr<tls_stream> x) {
+    tls_ = std::move(x);
+  }
 
   /// Returns the TLS layer, or null if the stream is not encrypted.
   tls_stream* tls() const {

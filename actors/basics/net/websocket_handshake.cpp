@@ -21,7 +21,7 @@ namespace {
 
 constexpr std::string_view end_of_request{"\r\n\r\n"};
 
-using request = http::request<http::empty_body>;
+using request = http::request_header<>;
 
 handshake refused(std::string_view status,
                   std::string_view more = "Connection: close\r\n") {
@@ -47,11 +47,14 @@ bool lists(const request& x, http::field name, std::string_view token) {
   });
 }
 
-bool wants_websocket(const request& x) {
-  return x.method() == http::verb::get && x.version() >= 11
-         && lists(x, http::field::connection, "upgrade")
-         && lists(x, http::field::upgrade, "websocket")
+bool has_key(const request& x) {
+  return x.method() == http::verb::get
          && is_key(x[http::field::sec_websocket_key]);
+}
+
+bool asks_for_upgrade(const request& x) {
+  return x.version() >= 11 && lists(x, http::field::connection, "upgrade")
+         && lists(x, http::field::upgrade, "websocket");
 }
 
 /// Returns the lists in all fields of that name as one.
@@ -77,7 +80,7 @@ void read_forwarded(const request& x, handshake& to) {
 }
 
 handshake answer(const request& x) {
-  if (!wants_websocket(x))
+  if (!has_key(x) || !asks_for_upgrade(x))
     return refused("400 Bad Request");
   if (x[http::field::sec_websocket_version] != "13")
     return refused("426 Upgrade Required",
@@ -93,6 +96,14 @@ handshake answer(const request& x) {
 }
 
 } // namespace
+
+handshake answer_request(const request& x) {
+  auto res = answer(x);
+  read_forwarded(x, res);
+  res.target = x.target();
+  res.lacks_upgrade = has_key(x) && !asks_for_upgrade(x);
+  return res;
+}
 
 handshake read_handshake(std::string_view input) {
   auto begin = empty_lines(input);
@@ -111,10 +122,8 @@ handshake read_handshake(std::string_view input) {
   parser.put(boost::asio::buffer(text.data(), taken - begin), ec);
   if (ec || !parser.is_header_done())
     return refused("400 Bad Request");
-  auto res = answer(parser.get());
+  auto res = answer_request(parser.get());
   res.taken = taken;
-  read_forwarded(parser.get(), res);
-  res.target = parser.get().target();
   return res;
 }
 

@@ -1,5 +1,8 @@
 #pragma once
 
+#include <boost/beast/http/fields.hpp>
+#include <boost/beast/http/message.hpp>
+
 #include <cstddef>
 #include <cstdint>
 #include <string>
@@ -29,7 +32,13 @@ struct handshake {
   std::uint16_t forwarded_port = 0;
   /// Of the request line.
   std::string target;
+  /// True if the request has the key of a WebSocket, but does not ask for the
+  /// upgrade. A proxy that does not know WebSocket passes it on like that.
+  bool lacks_upgrade = false;
 };
+
+/// Decides on a request that is parsed already. `taken` stays 0.
+handshake answer_request(const boost::beast::http::request_header<>& x);
 
 /// Reads the request at the start of `input`.
 handshake read_handshake(std::string_view input);
