@@ -143,8 +143,8 @@ struct http_options : server_options {
   std::shared_ptr<const move_state> move;
   std::shared_ptr<file_status> files = std::make_shared<file_status>();
   route_addresses addresses;
-  /// Folder of the demo page; empty: there is none. The client API serves only
-  /// the script of the chat element from it.
+  /// Folder of the demo page; empty: there is none. The client API serves the
+  /// script of the chat element from it, and on the public port also the page.
   std::string demo_folder;
   /// The secret that the signer of that page asks for. Empty turns it off.
   std::string demo_secret;

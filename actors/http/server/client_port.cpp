@@ -109,6 +109,8 @@ waiting<bool> http_connection::read_proxy_line() {
   if (none || !socket_.is_open())
     co_return socket_.is_open();
   peer_ = plain_address(client);
+  peer_port_ = x.port;
+  has_proxy_line_ = true;
   co_return take_place();
 }
 

@@ -4,6 +4,7 @@
 #include "actors/basics/net/parser_input.hpp"
 #include "actors/basics/net/request_start.hpp"
 #include "actors/basics/net/tls_stream.hpp"
+#include "actors/http/server/public_paths.hpp"
 #include "actors/http/server/query.hpp"
 #include "actors/http/server/request_head.hpp"
 #include "actors/http/server/transfers/file_transfer.hpp"
@@ -74,10 +75,13 @@ bool can_keep(const http_shared& shared, const http_answer& answer) {
 /// The signature of an upload limits its size.
 std::uint64_t body_limit_for(const http_shared& shared, std::string_view head) {
   constexpr std::string_view method = "PUT ";
-  const auto is_upload
-    = shared.transfers && head.starts_with(method)
-      && head.substr(method.size()).starts_with(transfer_path);
-  return is_upload ? UINT64_MAX : shared.body_bytes_max();
+  if (!shared.transfers || !head.starts_with(method))
+    return shared.body_bytes_max();
+  head.remove_prefix(method.size());
+  const auto path = head.substr(0, head.find_first_of(" ?#"));
+  return shared.inner_path(path).starts_with(transfer_path)
+           ? UINT64_MAX
+           : shared.body_bytes_max();
 }
 
 unsigned status_of(boost::system::error_code why) {
@@ -102,7 +106,9 @@ http_connection::http_connection(asio::ip::tcp::socket socket, http_port port,
       buffer_(buffer_bytes_max),
       arrived_ms_(arrived_ms) {
   error_code closed;
-  peer_ = socket_.remote_endpoint(closed).address();
+  const auto peer = socket_.remote_endpoint(closed);
+  peer_ = peer.address();
+  peer_port_ = peer.port();
   ++shared_.connections;
 }
 
@@ -181,12 +187,13 @@ waiting<bool> http_connection::serve_one() {
   if (auto bad = fault_of_head(parser_->get()); bad != 0)
     co_return co_await write_status(bad);
   auto asked = request();
+  if (shared_.is_public() && asked.path == public_socket_path)
+    co_return co_await serve_socket();
   if (shared_.transfers && asked.path.starts_with(transfer_path)) {
     file_transfer transfer{*this};
     co_return co_await transfer.run(asked.path.substr(transfer_path.size()),
                                     asked.query);
   }
-  asked.accept = parser_->get()[wire_http::field::accept];
   if (port_ == http_port::monitor
       || (port_ == http_port::client && asked.method == "GET"))
     asked.browser = browser_part();
@@ -235,6 +242,9 @@ waiting<bool> http_connection::respond(http_request asked, admission what) {
     what.answer = co_await what.handler(asked);
     if (gated && !can_keep(shared_, what.answer))
       what.answer = reject_for_memory();
+    if (shared_.is_public() && what.answer.status == 200
+        && (!what.open || asked.path == public_setup_path))
+      check_proxy();
   }
   // An unread body would be taken for the next request.
   auto keep = parser_->keep_alive() && parser_->is_done()
@@ -310,17 +320,17 @@ http_request http_connection::request() const {
   auto [path, query] = split_target(head.target());
   return {.port = port_,
           .method = method,
-          .path = path,
+          .path = shared_.inner_path(path),
           .query = query,
           .token = head["token"],
           .body = {},
           .gate = shared_.gate,
           .user_agent = head[wire_http::field::user_agent],
+          .accept = head[wire_http::field::accept],
           .writes_until = write_deadline_of(arrived_ms_, 0)};
 }
 
-// -- failures and time limits
-// ----------------------------------------------------
+// -- failures -----------------------------------------------------------------
 
 waiting<bool> http_connection::refuse(error_code why) {
   auto in_request = parser_->got_some() || buffer_.size() > 0;
@@ -361,33 +371,6 @@ waiting<void> http_connection::linger() {
     read += n;
     left -= std::min(left, n);
   }
-}
-
-void http_connection::watch(std::chrono::milliseconds limit) {
-  timed_out_ = false;
-  await_expiry(limit);
-}
-
-/// Ends what is waited for when the time is up, and again until it has ended: a
-/// read that has just come to its end begins another one.
-void http_connection::await_expiry(std::chrono::milliseconds limit) {
-  watchdog_.expires_after(limit);
-  watchdog_.async_wait([weak = weak_from_this()](error_code ec) {
-    auto self = weak.lock();
-    // A watch that was renewed in the last moment may still come here.
-    if (ec || !self
-        || self->watchdog_.expiry() > std::chrono::steady_clock::now())
-      return;
-    if (!self->keeps_pace_ || !self->keeps_pace_()) {
-      self->timed_out_ = true;
-      self->socket_.cancel(ec);
-    }
-    self->await_expiry(std::chrono::seconds{1});
-  });
-}
-
-void http_connection::unwatch() {
-  watchdog_.expires_at(std::chrono::steady_clock::time_point::max());
 }
 
 } // namespace jindou::actors::http

@@ -100,6 +100,11 @@ private:
   waiting<error_code> read_tls();
   waiting<error_code> write_tls(std::string_view head, std::string_view body);
 
+  // -- the public port --------------------------------------------------------
+  waiting<bool> serve_socket();
+  /// Call it only for a request that scanners do not make.
+  void check_proxy(bool lacks_upgrade = false);
+
   // -- answers ----------------------------------------------------------------
   http_answer reject_for_memory();
   std::string head_of(const http_answer& answer, bool keep_alive,
@@ -131,6 +136,8 @@ private:
   std::uint64_t record_offset_ = 0;
   /// The address of the peer, or of the client that its PROXY header has named.
   boost::asio::ip::address peer_;
+  std::uint16_t peer_port_ = 0;
+  bool has_proxy_line_ = false;
   std::unique_ptr<tls_stream> tls_;
   /// The entry in `http_shared::places`, or 0, and the address of that entry.
   std::uint64_t ticket_ = 0;

@@ -13,6 +13,7 @@
 #include <boost/asio/use_awaitable.hpp>
 
 #include <exception>
+#include <pthread.h>
 #include <thread>
 #include <utility>
 #include <vector>
@@ -33,6 +34,12 @@ void log_thrown(const std::exception_ptr& thrown) {
                 "an exception: {}",
                 e.what());
   }
+}
+
+const char* http_thread_name(const server_options& x) {
+  if (x.for_clients)
+    return "jindou-clients";
+  return x.for_moderators ? "jindou-moderate" : "jindou-http";
 }
 
 } // namespace
@@ -77,13 +84,22 @@ public:
   }
 
   void start() {
+    const auto& o = shared_.options;
+    if (const auto url = parse_bucket_url(o.config->node.public_url);
+        url && o.adopt_socket) {
+      shared_.public_prefix = url->path;
+      shared_.proxy_mistakes.emplace(*url, api_port_, o.certificate != nullptr);
+    }
     launch(accept(api_, shared_.options.for_clients ? http_port::client
                                                     : http_port::api));
     launch(accept(monitor_, http_port::monitor));
     if (shared_.transfers)
       launch(shared_.transfers->watch_space());
     tick_arrivals();
-    thread_ = std::thread{[this] { io_.run(); }};
+    thread_ = std::thread{[this] {
+      pthread_setname_np(pthread_self(), http_thread_name(shared_.options));
+      io_.run();
+    }};
   }
 
   void stop() {

@@ -16,6 +16,10 @@
 
 struct ssl_ctx_st; // SSL_CTX
 
+namespace jindou::actors {
+struct upgraded_socket;
+} // namespace jindou::actors
+
 namespace jindou::actors::http {
 
 class disk_files;
@@ -67,6 +71,9 @@ struct server_options {
   std::function<std::shared_ptr<ssl_ctx_st>()> certificate;
   /// Null without `files.dir`. Only the client API serves these files.
   std::shared_ptr<disk_files> disk;
+  /// Passes a WebSocket to the gateway, and returns false if that is full. If
+  /// it is set, the client API's port is the public port of `node.public-url`.
+  std::function<bool(upgraded_socket&&)> adopt_socket;
 };
 
 /// The HTTP side of a node: two ports and the one thread that serves them. The

@@ -87,6 +87,11 @@ public:
 
   /// Decides how to handle a request whose body has not been read yet.
   virtual admission admit(const http_request& head) = 0;
+
+  /// True if `path` is that of a call or a file. Only the public port asks.
+  virtual bool has_path(std::string_view /*path*/) const {
+    return false;
+  }
 };
 
 } // namespace jindou::actors::http

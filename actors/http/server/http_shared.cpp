@@ -3,12 +3,20 @@
 #include "actors/basics/log.hpp"
 #include "actors/basics/net/forwarded_client.hpp"
 #include "actors/basics/steady_ms.hpp"
+#include "actors/http/server/public_paths.hpp"
 #include "messages/limits.hpp"
 #include "messages/metrics/counter.hpp"
 
 namespace jindou::actors::http {
 
 namespace asio = boost::asio;
+
+std::string_view http_shared::inner_path(std::string_view path) const {
+  if (!is_public())
+    return path;
+  return inner_path_of(path, public_prefix,
+                       [this](auto x) { return service->has_path(x); });
+}
 
 std::size_t http_shared::body_bytes_max() const {
   // The largest call of a client is the edit of a message of 1 MiB, in base64.

@@ -7,6 +7,7 @@
 #include "actors/http/server/connection_places.hpp"
 #include "actors/http/server/http_listener.hpp"
 #include "actors/http/server/http_service.hpp"
+#include "actors/http/server/proxy_check.hpp"
 #include "actors/http/server/transfers/transfer_service.hpp"
 
 #include <boost/asio/ip/tcp.hpp>
@@ -45,6 +46,16 @@ struct http_shared {
   rate_table handshakes{16'384};
   /// Null unless this is the client API of a node with `files.dir`.
   std::unique_ptr<transfer_service> transfers;
+  /// These two are set only on the public port.
+  std::optional<proxy_check> proxy_mistakes;
+  std::string public_prefix;
+
+  bool is_public() const {
+    return proxy_mistakes.has_value();
+  }
+
+  /// Returns the path that the service gets for the path of a request.
+  std::string_view inner_path(std::string_view path) const;
 
   /// Returns the size limit of a request's body.
   std::size_t body_bytes_max() const;

@@ -1,5 +1,6 @@
 // The listeners of a node: sockets for clients, HTTP for back ends, metrics.
 
+#include "actors/basics/net/upgraded_socket.hpp"
 #include "actors/http/api/files/file_addresses.hpp"
 #include "apps/node/files/disk_wiring.hpp"
 #include "apps/node/files/file_lookup.hpp"
@@ -292,8 +293,7 @@ result<void, start_error> node::impl::open_links() {
 namespace {
 
 /// `x` has the options of the manager API.
-auto open_client_api(actors::http::http_options x,
-                     const actors::gateway& gateway) {
+auto open_client_api(actors::http::http_options x, actors::gateway& gateway) {
   const auto& chosen = *x.config;
   const auto address = configs::parse_address(chosen.client_api.addr);
   std::tie(x.api_address, x.api_port) = std::tie(address->ip, address->port);
@@ -303,6 +303,8 @@ auto open_client_api(actors::http::http_options x,
   x.times.idle = std::min(x.times.idle, ms(chosen.gateway.conn_idle_time));
   if (chosen.client_api.tls_on)
     x.certificate = [&gateway] { return gateway.certificate(); };
+  if (!chosen.node.public_url.empty())
+    x.adopt_socket = std::bind_front(&actors::gateway::adopt, &gateway);
   return actors::http::serve_client_api(x);
 }
 

@@ -20,6 +20,7 @@
 #include <exception>
 #include <map>
 #include <memory>
+#include <optional>
 #include <utility>
 
 namespace jindou::actors::http {
@@ -71,13 +72,17 @@ public:
   explicit client_service(http_options options)
       : options_(std::move(options)),
         files_(read_public_files(options_.demo_folder)) {
-    // nop
+    if (options_.adopt_socket && options_.config->demo.on)
+      page_.emplace(options_.demo_folder);
+  }
+
+  bool has_path(std::string_view path) const override {
+    return has_file(path)
+           || find_user_route(without_last_slash(path)) != nullptr;
   }
 
   admission admit(const http_request& head) override {
-    if (head.browser != nullptr
-        && (files_.contains(head.path) || head.path == "/jindou-chat.js"
-            || head.path == "/embed"))
+    if (head.browser != nullptr && has_file(head.path))
       return {.handler = [this](const auto& x) { return serve_file(x); },
               .open = true};
     const auto* row = find_user_route(without_last_slash(head.path));
@@ -104,6 +109,15 @@ private:
     /// up the budget, and must run nevertheless.
     bool paid = false;
   };
+
+  bool is_page_part(std::string_view path) const {
+    return page_ && is_public_page_part(path, *page_);
+  }
+
+  bool has_file(std::string_view path) const {
+    return files_.contains(path) || path == "/jindou-chat.js"
+           || path == "/embed" || is_page_part(path);
+  }
 
   attempt attempt_of(const route* row, const http_request& request) const {
     const http_context x{request, options_};
@@ -178,19 +192,25 @@ private:
     return response_for_user(why);
   }
 
+  http_answer client_file(const attempt& x) const {
+    const auto found = files_.find(x.request.path);
+    if (found == files_.end())
+      return reject(x, {404, "not_found",
+                        "the file is not installed. Run "
+                        "scripts/build-demo.sh, and restart the node"});
+    auto res = found->second.respond(x.request.browser->accept_encoding,
+                                     x.request.browser->if_none_match);
+    if (found->second.is_page())
+      res.header_lines += embed_header_lines(options_);
+    return res;
+  }
+
   /// Each response holds a copy of the file until the client has read it.
   waiting<http_answer> serve_file(http_request request) {
     auto x = attempt_of(nullptr, request);
     co_await slow_down_flood(x);
-    const auto found = files_.find(request.path);
-    if (found == files_.end())
-      co_return reject(x, {404, "not_found",
-                           "the file is not installed. Run "
-                           "scripts/build-demo.sh, and restart the node"});
-    auto res = found->second.respond(request.browser->accept_encoding,
-                                     request.browser->if_none_match);
-    if (found->second.is_page())
-      res.header_lines += embed_header_lines(options_);
+    auto res = is_page_part(request.path) ? serve_public_page(x, *page_)
+                                          : client_file(x);
     if (options_.memory->note(res.body.size()) == memory_gate::level::critical)
       co_return reject(x, unavailable("the node is low on memory"));
     co_return res;
@@ -268,6 +288,8 @@ private:
 
   http_options options_;
   public_files files_;
+  /// The chat page. Only the public port has it.
+  std::optional<demo_files> page_;
   listener_state shared_;
   call_budget budget_;
   salted_hash hash_;

@@ -3,10 +3,12 @@
 #include "actors/http/api/json/json_body.hpp"
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/http/api/routes.hpp"
+#include "actors/http/server/public_paths.hpp"
 #include "actors/http/server/query.hpp"
 #include "actors/sessions/jwt/own_claims.hpp"
 #include "actors/sessions/jwt/verifier.hpp"
 #include "actors/sessions/stored_token.hpp"
+#include "messages/basics/bucket_url.hpp"
 #include "messages/basics/channel_id.hpp"
 
 #include <algorithm>
@@ -53,7 +55,11 @@ std::vector<std::string> client_api_urls(const http_options& x) {
 }
 
 bool has_signer(const http_options& x) {
-  return !x.demo_secret.empty() && x.jwt != nullptr;
+  return !x.for_clients && !x.demo_secret.empty() && x.jwt != nullptr;
+}
+
+std::vector<std::string> signer_urls(const http_options& x) {
+  return urls_in(x.for_clients ? "" : x.config->demo.signer_urls);
 }
 
 std::string demo_setup(const http_options& x) {
@@ -62,15 +68,14 @@ std::string demo_setup(const http_options& x) {
   const auto clients = client_api_urls(x);
   return json_object{}
     .json("signer_on", truth(has_signer(x) && !clients.empty()))
-    .json("signer_urls",
-          json_array(urls_in(config->demo.signer_urls), json_text))
+    .json("signer_urls", json_array(signer_urls(x), json_text))
     .json("client_api_urls", json_array(clients, json_text))
     .text("ws_addr", x.addresses.ws)
     .text("wss_addr", x.addresses.wss)
     .json("groups_on", truth(config->client_api.groups_on))
     .json("search_on", truth(config->search.on))
-    .json("data_on", truth(config->demo.data_on))
-    .json("edits_on", truth(config->demo.edits_on))
+    .json("data_on", truth(!x.for_clients && config->demo.data_on))
+    .json("edits_on", truth(!x.for_clients && config->demo.edits_on))
     .end();
 }
 
@@ -141,7 +146,7 @@ std::vector<std::string> demo_destinations(const http_options& x) {
   auto res = page_socket_urls(x);
   for (auto& url : client_api_urls(x))
     res.push_back(std::move(url));
-  for (auto& url : urls_in(x.config->demo.signer_urls))
+  for (auto& url : signer_urls(x))
     res.push_back(std::move(url));
   return res;
 }
@@ -202,9 +207,31 @@ http_answer serve_demo_page(const http_context& call, const demo_files& files) {
   auto res = demo_page_part(call, files);
   const auto& x = call.options;
   res.header_lines
-    = policy_lines(demo_policy(demo_destinations(x),
-                               page_file_urls(x, client_api_urls(x))))
-      + "Cache-Control: no-store\r\n";
+    = "Cache-Control: no-store\r\n"
+      + policy_lines(demo_policy(demo_destinations(x),
+                                 page_file_urls(x, client_api_urls(x))));
+  return res;
+}
+
+bool is_public_page_part(std::string_view path, const demo_files& files) {
+  return path == public_start_path || path == public_page_path
+         || path == public_setup_path || files.find(path) != nullptr;
+}
+
+http_answer serve_public_page(const http_context& call,
+                              const demo_files& files) {
+  if (call.request.path != public_start_path) {
+    auto res = serve_demo_page(call, files);
+    // Pages of other origins load the script of the element from here too.
+    res.header_lines += "Access-Control-Allow-Origin: *\r\n";
+    return res;
+  }
+  const auto url = parse_bucket_url(call.options.config->node.public_url);
+  http_answer res{302, "", {}};
+  res.header_lines.append("Location: ")
+    .append(url ? url->path : "")
+    .append(public_page_path)
+    .append("\r\n");
   return res;
 }
 
