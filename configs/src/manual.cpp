@@ -102,6 +102,7 @@ commands (each one exits instead of running a node):
   --version            Print the version.
 
 examples:
+  jindou-node --node.public-url=https://chat.example.com
   jindou-node --config-file=configs/single.conf
   jindou-node --config-file=configs/single.conf --check-config
   jindou-node --node.data-dir=/var/lib/jindou --gateway.tcp-addr=0.0.0.0:5100

@@ -17,8 +17,8 @@ bool is_single_node(const option_values& x) {
   return peer::configured_members(x).size() < 2;
 }
 
-std::string own_jwt_secret_file(const option_values& x) {
-  return (std::filesystem::path{x.node.data_dir} / "jwt.secret").string();
+std::string in_data_dir(const option_values& x, std::string_view name) {
+  return (std::filesystem::path{x.node.data_dir} / name).string();
 }
 
 /// The conditions of the table. They see the effect of the rows above them.
@@ -55,11 +55,18 @@ struct public_setup {
     return x.moderation.on;
   }
 
-  /// A member uses a secret that is there, such as that of its time as a single
-  /// node.
-  bool takes_own_jwt_secret() const {
-    return checks_tokens() && !uses_jwt(x)
-           && (is_single_node(x) || around.exists(own_jwt_secret_file(x)));
+  /// The members of a cluster would each create another secret. So a member
+  /// uses only one that is there, such as that of its time as a single node.
+  bool has_secret(std::string_view name) const {
+    return is_single_node(x) || around.exists(in_data_dir(x, name));
+  }
+
+  bool takes_jwt_secret() const {
+    return checks_tokens() && !uses_jwt(x) && has_secret("jwt.secret");
+  }
+
+  bool takes_push_key() const {
+    return has_secret("web-push.key");
   }
 
   bool can_store_files() const {
@@ -93,14 +100,14 @@ constexpr public_default public_defaults[]{
   {"gateway.external-ws-addr", "{ws_url}/socket"},
   {"gateway.external-wss-addr", "{ws_url}/socket", &public_setup::is_https},
   {"gateway.trusted-proxies", "127.0.0.1,::1", &public_setup::needs_proxy},
-  {"jwt.secret-file", "{data}jwt.secret", &public_setup::takes_own_jwt_secret},
+  {"jwt.secret-file", "{data}jwt.secret", &public_setup::takes_jwt_secret},
   {"files.dir", "files", &public_setup::can_store_files},
   {"files.public-url", "{url}/files", &public_setup::stores_files},
   {"moderation.on", "true"},
   {"moderation.strict-on", "true", &public_setup::is_moderated},
   {"moderation.whole-words-on", "true"},
   {"search.on", "true"},
-  {"push.web-key-file", "{data}web-push.key"},
+  {"push.web-key-file", "{data}web-push.key", &public_setup::takes_push_key},
   {"push.web-contact", "mailto:postmaster@{host}"},
   {"push.web-url", "{url}/demo/"},
   {"backup.dir", "{backups}"},
@@ -136,11 +143,10 @@ std::string default_backup_dir(const public_setup& setup) {
 
 std::string default_text(const public_default& row, const public_setup& setup) {
   const auto url = to_string(setup.url);
-  const auto data = std::filesystem::path{setup.x.node.data_dir} / "";
   return fmt::format(fmt::runtime(row.text), fmt::arg("url", url),
                      fmt::arg("ws_url", "ws" + url.substr(4)),
                      fmt::arg("host", setup.url.host),
-                     fmt::arg("data", data.string()),
+                     fmt::arg("data", in_data_dir(setup.x, "")),
                      fmt::arg("listener", default_listener(setup)),
                      fmt::arg("backups", default_backup_dir(setup)));
 }
@@ -160,12 +166,17 @@ void warn_of_missing_parts(configuration& all) {
       "pictures and files are off, because a cluster needs a bucket. Set "
       "files.bucket-url, files.delete-url, files.access-key-id and "
       "files.secret-access-key on all members");
+  const auto how = [&x](std::string_view name) {
+    return ". Make one with `openssl rand -hex 32`, and install it as "
+           + in_data_dir(x, name) + " with mode 0600 on all members. Or set ";
+  };
   if (x.auth.token_auth_on && !uses_jwt(x) && !all.is_given("jwt.secret-file"))
-    out.push_back(
-      "JWT login and login links are off, because a cluster needs a shared "
-      "secret. Make one with `openssl rand -hex 32`, and write it into "
-      + own_jwt_secret_file(x)
-      + " on all members. Or set jwt.secret-file or jwt.jwks-url");
+    out.push_back("JWT login and login links are off, because a cluster needs "
+                  "a shared secret"
+                  + how("jwt.secret") + "jwt.secret-file or jwt.jwks-url");
+  if (x.push.web_key_file.empty() && !all.is_given("push.web-key-file"))
+    out.push_back("Web Push is off, because a cluster needs a shared key"
+                  + how("web-push.key") + "push.web-key-file");
 }
 
 } // namespace
@@ -199,7 +210,7 @@ void apply_public_defaults(configuration& x, const surroundings& around) {
 bool creates_jwt_secret(const option_values& x) {
   return x.demo.signer_on
          || (!x.node.public_url.empty() && is_single_node(x)
-             && x.jwt.secret_file == own_jwt_secret_file(x));
+             && x.jwt.secret_file == in_data_dir(x, "jwt.secret"));
 }
 
 } // namespace jindou::configs

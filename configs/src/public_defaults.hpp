@@ -23,8 +23,7 @@ struct surroundings {
 /// operator must still provide. Without the option, it changes nothing.
 void apply_public_defaults(configuration& x, const surroundings& around);
 
-/// True if the start creates `jwt.secret-file` if that is missing. The members
-/// of a cluster would each create another secret.
+/// True if the start creates `jwt.secret-file` if that is missing.
 bool creates_jwt_secret(const option_values& x);
 
 } // namespace jindou::configs

@@ -1,7 +1,10 @@
 // Collects the facts of a started node, and prints its banner.
 
+#include "apps/node/backup/file_backups.hpp"
 #include "apps/node/node_impl.hpp"
 #include "apps/node/start/demo_secrets.hpp"
+#include "apps/node/start/public_banner.hpp"
+#include "configs/src/public_url.hpp"
 
 #include <cstdio>
 #include <cstdlib>
@@ -31,6 +34,16 @@ std::string sibling_program(const std::string& name) {
 double ms_since(std::chrono::steady_clock::time_point begin) {
   const auto elapsed = std::chrono::steady_clock::now() - begin;
   return std::chrono::duration<double, std::milli>{elapsed}.count();
+}
+
+/// Returns the banner, with its part for `node.public-url`.
+std::string whole_banner(banner_facts x, const option_values& chosen) {
+  if (const auto url = configs::parse_public_url(chosen.node.public_url)) {
+    x.is_public = !url->is_local();
+    x.backups_share_disk = share_file_system(chosen.backup.dir, x.data_dir);
+    x.public_lines = public_banner(chosen, x);
+  }
+  return banner(x);
 }
 
 } // namespace
@@ -69,7 +82,7 @@ void node::impl::announce() const {
   x.console_off = why_console_is_off();
   x.receives_move = config_->node.receive_move;
   x.start_ms = ms_since(started_);
-  std::fputs(banner(x).c_str(), stdout);
+  std::fputs(whole_banner(x, *config_).c_str(), stdout);
   std::fflush(stdout);
   if (!member_)
     spdlog::info("[node-ready] node {} took {:.0f} ms to start",

@@ -10,30 +10,20 @@ namespace jindou::app {
 
 namespace {
 
-/// Where somebody on this machine reaches a listener that is bound to `addr`.
-std::string from_here(const std::string& addr) {
-  auto x = configs::parse_address(addr);
-  if (!x || !configs::takes_all(*x))
-    return addr;
-  x->ip = x->ip == "::" ? "::1" : "127.0.0.1";
-  return to_string(*x);
+/// Returns `text` as one word for sh.
+std::string shell_word(const std::string& text) {
+  if (text.find_first_of(" '\"\\$`&;|<>()*?[]{}!#~") == text.npos)
+    return text;
+  std::string res = "'";
+  for (const auto c : text)
+    res += c == '\'' ? std::string{"'\\''"} : std::string{c};
+  return res + '\'';
 }
 
-/// The command that opens a shell. It finds its secret in some folders by
-/// itself.
 std::string look_inside(const banner_facts& x) {
   if (x.inspection.empty())
     return "  no shell: inspection.addr is empty or could not be opened\n";
-  auto res = fmt::format("  look inside with: {}", x.shell);
-  auto address = from_here(x.inspection);
-  if (address != "127.0.0.1:5301")
-    res += " " + address;
-  auto& folder = x.secret_dir.empty() ? x.data_dir : x.secret_dir;
-  if (folder != "data" && folder != "/var/lib/jindou")
-    res += fmt::format(" --secret-file {}/operate.secret", folder);
-  if (x.shell_over_tls)
-    res += " --cert FILE --key FILE --ca FILE";
-  return res + "\n";
+  return fmt::format("  look inside with: {}\n", shell_command(x));
 }
 
 /// Returns the lines that say where the web console is and how to log in.
@@ -85,6 +75,12 @@ std::string token_header(const banner_facts& x) {
 
 /// Returns the commands with which alice sends a message to bob.
 std::string first_message_lines(const banner_facts& x) {
+  // Anybody could log in to a public node with the tokens below.
+  if (x.is_public)
+    return fmt::format("Send a message from a terminal, with a user's token:\n"
+                       "  {} send --addr {} --uid alice --token TOKEN "
+                       "--to bob \"hello\"\n",
+                       x.client, from_here(x.tcp));
   auto header = token_header(x);
   std::string res = "A first message, from another terminal:\n";
   for (auto* uid : {"alice", "bob"})
@@ -114,6 +110,28 @@ std::string copy_command(const banner_facts& x) {
 }
 
 } // namespace
+
+std::string from_here(const std::string& addr) {
+  auto x = configs::parse_address(addr);
+  if (!x || !configs::takes_all(*x))
+    return addr;
+  x->ip = x->ip == "::" ? "::1" : "127.0.0.1";
+  return to_string(*x);
+}
+
+std::string shell_command(const banner_facts& x) {
+  auto res = shell_word(x.shell);
+  auto address = from_here(x.inspection);
+  if (address != "127.0.0.1:5301")
+    res += " " + address;
+  // The shell finds its secret in these folders by itself.
+  auto& folder = x.secret_dir.empty() ? x.data_dir : x.secret_dir;
+  if (folder != "data" && folder != "/var/lib/jindou")
+    res += " --secret-file " + shell_word(folder + "/operate.secret");
+  if (x.shell_over_tls)
+    res += " --cert FILE --key FILE --ca FILE";
+  return res;
+}
 
 std::string with_port(const std::string& addr, std::uint16_t port) {
   auto ip = configs::parse_address(addr)->ip; // checked by configs
@@ -154,7 +172,7 @@ std::string banner(const banner_facts& x) {
                        x.client_api_tls ? "https" : "http", x.client_api);
   res += fmt::format("  back end  http {}   monitor {}\n", x.http, x.monitor);
   res += token_line(x);
-  if (x.demo && x.demo_secret_file.empty())
+  if (x.demo && x.demo_secret_file.empty() && !x.is_public)
     res += fmt::format("  demo page http://{}/demo/\n", x.http);
   res += console_lines(x);
   if (!x.moderators.empty())
@@ -162,7 +180,7 @@ std::string banner(const banner_facts& x) {
   res += look_inside(x);
   if (x.receives_move)
     return res + copy_command(x);
-  res += chat_lines(x);
+  res += x.public_lines + chat_lines(x);
   return res + first_message_lines(x);
 }
 

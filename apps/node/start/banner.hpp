@@ -49,7 +49,19 @@ struct banner_facts {
   bool quick_build = false;
   /// The address of the moderators' console. Empty if it is off.
   std::string moderators = {};
+  /// True if `node.public-url` names a host that other machines can reach.
+  bool is_public = false;
+  /// True if `backup.dir` is on the file system of the data directory.
+  bool backups_share_disk = false;
+  /// The result of `public_banner`.
+  std::string public_lines = {};
 };
+
+/// Returns where this machine reaches a listener that is bound to `addr`.
+std::string from_here(const std::string& addr);
+
+/// Returns the command that connects `jindou-shell` to the node.
+std::string shell_command(const banner_facts& x);
 
 /// Returns where a listener is, whose port may have been chosen by the system.
 std::string with_port(const std::string& addr, std::uint16_t port);

@@ -6,6 +6,7 @@
 #include "apps/node/back_end/jwt_files.hpp"
 #include "apps/node/cluster/member_secrets.hpp"
 #include "configs/src/address.hpp"
+#include "configs/src/public_url.hpp"
 #include "messages/peers/peer_address.hpp"
 
 #include <boost/asio/ip/address.hpp>
@@ -54,7 +55,14 @@ constexpr auto readable
 /// fix it. Either one is empty if it is not known.
 std::pair<std::string, std::string> advice_for(const std::string& why,
                                                const configs::options& x) {
-  if (auto key = listener_in(why, x); !key.empty())
+  auto key = listener_in(why, x);
+  if (key == "client-api.addr" && !x.node.public_url.empty()
+      && x.client_api.tls_on && why.ends_with(errno_words(EACCES)))
+    return {std::move(key),
+            "A port below 1024 needs the capability CAP_NET_BIND_SERVICE, or a "
+            "lower net.ipv4.ip_unprivileged_port_start. Or name a higher port "
+            "in node.public-url, as in https://chat.example.com:8443"};
+  if (!key.empty())
     return {std::move(key), listener_advice(why)};
   if (why.starts_with("certificate file"))
     return {"gateway.tls-cert-file", readable};
@@ -122,7 +130,9 @@ std::vector<std::string> option_warnings(const configs::options& x) {
   add_jwt_warnings(x, out);
   for (auto& text : actors::http::bucket_warnings(x.files))
     out.push_back(std::move(text));
-  if (!x.push.web_key_file.empty()
+  // Safari does not matter for a trial on this machine.
+  const auto url = configs::parse_public_url(x.node.public_url);
+  if (!x.push.web_key_file.empty() && !(url && url->is_local())
       && actors::device_push::providers::is_local_contact(x.push.web_contact))
     out.emplace_back("push.web-contact is at localhost or .local. Apple "
                      "rejects such an address, so Safari gets no push. Use an "
