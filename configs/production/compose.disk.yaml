@@ -1,9 +1,7 @@
-# A complete chat service: a node with the files on its disk, and Caddy for TLS.
-# See docs/operate/production.md.
+# The set-up of release 0.6.0: a node with the files on its disk, and Caddy for TLS. The line
+# COMPOSE_FILE=compose.disk.yaml in `.env` selects it.
 #
-#   echo COMPOSE_FILE=compose.disk.yaml >>.env
-#   echo CHAT_HOST=chat.example.com >>.env    # without it: http://localhost:8000
-#   docker compose up -d --wait
+# For a new installation, use ../deploy. docs/operate/upgrading.md has the way there.
 name: jindou-production
 
 services:
