@@ -8,11 +8,11 @@ give_up() {
   cat >&2 <<TEXT
 install.sh: $1.
 Debian 12 and 13 have all packages. On another system, start the chat page in containers
-(docs/operate/production.md):
+(docs/operate/docker.md):
 
-  cd configs/production
-  echo COMPOSE_FILE=compose.disk.yaml >>.env
+  cd configs/deploy
   docker compose up -d --wait
+  docker compose exec jindou jindou-shell -e "login-link alice"
 
 If you have installed the compiler and the libraries yourself, set JINDOU_SKIP_INSTALL=1.
 TEXT
