@@ -98,10 +98,10 @@ archive-test: ## Run the archive with only BusyBox, and under systemd. ARCHIVE=F
 image-test: ## Build and run both images and the compose files. PACKAGE=FILE V2=PROGRAM
 	@scripts/image-test.sh
 
-production-test: ## Follow the production guide with Caddy, nginx and SeaweedFS. PACKAGE=FILE
+production-test: ## Follow the guides for Compose and nginx, also from earlier set-ups. PACKAGE=FILE
 	@scripts/production-test.sh
 
-proxy-test: ## Use the console and the pages behind the shipped Caddyfile and nginx.conf. Needs caddy and nginx
+proxy-test: ## Go live with the archive behind Caddy, nginx and no proxy. ARCHIVE=FILE or PACKAGE=FILE
 	@scripts/proxy-test.sh
 
 helm-test: ## Test the Helm chart, and its pods in network namespaces. Needs helm

@@ -1,7 +1,7 @@
 #!/bin/bash
 # Runs the archive as a user without root, in a chroot that has only BusyBox. Then it follows
-# the manual in a clean Debian root with its own systemd. Run it as root. It needs the network
-# only to create that root.
+# the manual in clean Debian roots with their own systemd, also the production page with Caddy. Run it
+# as root. It needs the network only to create those roots.
 # usage: scripts/archive-test.sh
 #        ARCHIVE=file.tar.gz  use this archive instead of building it
 #        PACKAGE=file.deb     make the archive from this package
@@ -11,7 +11,8 @@ cd "$(dirname "$0")/.."
 
 [ "$(id -u)" = 0 ] || { echo "archive-test.sh: run as root" >&2 && exit 1; }
 scripts/install.sh archive
-command -v node >/dev/null || scripts/install.sh test
+scripts/install.sh test
+scripts/npm-install.sh tests/e2e
 
 work=$(mktemp -d /var/tmp/jindou-archive.XXXXXX)
 trap 'rm -rf --one-file-system "$work"' EXIT
@@ -32,5 +33,10 @@ run_test() {
 mkdir "$work/busybox" "$work/debian"
 run_test busybox "$work/busybox"
 scripts/debian-root.sh "$work/debian" systemd systemd-sysv curl procps sudo
+cp -a "$work/debian" "$work/server"
 run_test systemd "$work/debian"
+chroot "$work/server" sh -ec 'apt-get update -qq
+  apt-get install -y -qq ca-certificates
+  apt-get install -y -qq --download-only caddy' >/dev/null
+run_test production "$work/server"
 echo "== all good"

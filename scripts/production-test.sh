@@ -1,8 +1,8 @@
 #!/bin/bash
-# Runs the commands of docs/operate/production.md, also as an upgrade from release
-# 0.5.0, and chats in Chromium. It needs what image-test.sh needs, and SeaweedFS on the PATH as
-# `weed`. That program and Debian's Caddy and rclone replace the official images. The tests have
-# no route to the internet.
+# Runs the commands of docker.md and nginx.md in docs/operate, also as upgrades from the set-ups of
+# releases 0.5.0 and 0.6.0, and chats in Chromium. It needs what image-test.sh needs, and SeaweedFS
+# on the PATH as `weed`. That program and Debian's Caddy and rclone replace the official images.
+# The tests have no route to the internet.
 # usage: scripts/production-test.sh [flags of node --test]
 #        CADDY=program  use this Caddy instead of Debian's
 #        OLD=file.deb   use this package of release 0.5.0 instead of building it
@@ -14,10 +14,12 @@ weed=$(command -v weed) || { echo "production-test.sh: put weed on the PATH" >&2
 scripts/install.sh test
 scripts/npm-install.sh tests/e2e
 RELEASE=$(scripts/export-release.sh 0.5.0)
+PREVIOUS=$(scripts/export-release.sh 0.6.0)
 [ -n "${OLD:-}" ] || OLD=$(scripts/release-package.sh 0.5.0)
 [ -n "${PACKAGE:-}" ] || PACKAGE=$(scripts/deb.sh)
 PACKAGE=$(realpath -e "$PACKAGE")
-export RELEASE PACKAGE
+OLD=$(realpath -e "$OLD")
+export RELEASE PREVIOUS PACKAGE OLD
 # shellcheck source=scripts/images.sh
 source scripts/images.sh
 

@@ -1,18 +1,11 @@
 // Follows the manual's commands for the archive under a real systemd. The root has none of the
 // package's dependencies. Each test continues with the state of the one before.
 import assert from 'node:assert/strict';
-import { cpSync, readFileSync } from 'node:fs';
+import { cpSync } from 'node:fs';
 import { after, test } from 'node:test';
 
 import { Machine, until } from '../year/machine.mjs';
-
-/** Returns the shell block of a page that contains `words`. */
-function blockOf(page, words) {
-  const text = readFileSync(new URL(`../../../docs/${page}.md`, import.meta.url), 'utf8');
-  const found = [...text.matchAll(/```sh\n(.*?)```/gs)].filter(([, x]) => x.includes(words));
-  assert.equal(found.length, 1, `blocks with "${words}" in ${page}.md`);
-  return found[0][1];
-}
+import { blockOf } from './manual.mjs';
 
 const machine = new Machine(process.env.ROOT);
 machine.folder = '/srv';

@@ -10,7 +10,7 @@ import { Container, Network, volume } from './container.mjs';
 export const clone = fileURLToPath(new URL('../../..', import.meta.url));
 
 /** The keys of a service that are applied or checked here, or that no test depends on. */
-const knownKeys = ['build', 'command', 'container_name', 'depends_on', 'entrypoint',
+const knownKeys = ['build', 'command', 'container_name', 'depends_on', 'deploy', 'entrypoint',
   'environment', 'healthcheck', 'image', 'logging', 'network_mode', 'networks', 'ports',
   'profiles', 'pull_policy', 'restart', 'stop_grace_period', 'user', 'volumes'];
 
@@ -62,7 +62,8 @@ export class Project {
 
   /** Does what `docker compose up --wait` does. Returns the containers. */
   async up() {
-    const names = Object.keys(this.services).filter((x) => !this.services[x].profiles);
+    const names = Object.keys(this.services)
+      .filter((x) => !this.services[x].profiles && this.services[x].deploy?.replicas !== 0);
     const all = names.map((name) => this.create(name));
     for (const name of names)
       await this.start(name);

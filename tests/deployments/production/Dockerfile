@@ -23,6 +23,5 @@ ENTRYPOINT ["rclone"]
 
 # A server with the Debian package and nginx.
 FROM ${INSTALLED} AS machine
-RUN apt-get update && apt-get install -y --no-install-recommends nginx openssl curl python3-minimal \
-  libpython3-stdlib rclone sudo
+RUN apt-get update && apt-get install -y --no-install-recommends nginx openssl curl rclone sudo
 COPY weed /usr/local/bin/

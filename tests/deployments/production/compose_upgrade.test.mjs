@@ -6,12 +6,12 @@ import { join } from 'node:path';
 import { after, test } from 'node:test';
 
 import { hostAddress } from '../images/container.mjs';
-import { cwd, engine, newMachine, publicSite, publish, service, shell, signTokens } from './docker.mjs';
-import { blocksOf, current, fromShippedBucket, host, released, spansOf } from './guide.mjs';
+import { engine, newMachine, pathOf, publicSite, publish, service, shell, signTokens } from './docker.mjs';
+import { blocksOf, current, fromShippedBucket, host, oldVersion, released, spansOf } from './guide.mjs';
 import { providerOptions, providerUrl, startProvider } from './provider.mjs';
 import { publicPortsIn, Site } from './site.mjs';
 
-const addOptions = (lines) => appendFileSync(join(cwd, '.env'), lines);
+const addOptions = (lines) => appendFileSync(pathOf('.env'), lines);
 
 let site;
 let tokens;
@@ -20,7 +20,7 @@ let photos;
 after(() => engine.project?.down());
 
 async function installOldRelease(heading, options = '') {
-  await newMachine(released);
+  await newMachine('production', released);
   engine.tags.jindou = 'test-old-jindou';
   if (options)
     addOptions(options);
@@ -28,7 +28,7 @@ async function installOldRelease(heading, options = '') {
   tokens = await signTokens();
 }
 
-const [upgradeCommands, removeBackup] = blocksOf('production', 'Upgrade');
+const [upgradeCommands, removeBackup] = blocksOf('docker', 'Upgrade');
 const version = () => service('jindou').must('jindou-node', '--version');
 
 async function upgrade(commands = upgradeCommands) {
@@ -74,8 +74,8 @@ test('the way back leads to the old release with its data, and the next upgrade 
   const messages = async () => (await service('jindou').must('jindou-node', '--export', '/var/lib/jindou')).split('\n');
   const [first, ...later] = await messages();
   assert.notDeepEqual(later, []);
-  await shell(blocksOf('production', 'Go back')[0] + blocksOf('production', 'Restore a local backup')[0]);
-  assert.match(await version(), / 0\.5\.0 /);
+  await shell(blocksOf('docker', 'Go back')[0] + blocksOf('docker', 'Restore a local backup')[0]);
+  assert.ok((await version()).includes(` ${oldVersion()} `));
   await shell(`cmp compose.yaml ${released}/configs/production/compose.yaml`);
   assert.deepEqual((await messages()).map((x) => JSON.parse(x).payload), [JSON.parse(first).payload]);
   await publicSite();
@@ -104,7 +104,7 @@ test('the bucket has only its two S3 ports in its network', async () => {
 });
 
 test('with files.delete-url, a file without a message leaves the bucket', async () => {
-  writeFileSync(join(cwd, 'local/ca.crt'), site.ca);
+  writeFileSync(pathOf('local/ca.crt'), site.ca);
   addOptions(`SSL_CERT_FILE=/etc/jindou/local/ca.crt
 JINDOU_FILES_UNSENT_AGE=5s
 JINDOU_FILES_DELETE_DELAY=1s\n`);
@@ -119,6 +119,12 @@ JINDOU_FILES_DELETE_DELAY=1s\n`);
   const { url, headers, link } = await site.announce(tokens[0], 'text/plain', 5, { tracked: 1 });
   assert.equal((await site.request('PUT', url, { headers, body: 'hello' })).status, 200);
   await service('jindou').until(async () => (await site.request('GET', link)).status === 404, 'the deletion');
+});
+
+test('the move to the new folder does nothing while the files are in SeaweedFS', async () => {
+  const { pid } = service('jindou');
+  await assert.rejects(shell(`set +e\n${blocksOf('upgrading', 'Move to the new folder')[0]}`));
+  assert.ok(service('jindou').running && service('jindou').pid === pid);
 });
 
 test('the files move to the disk', async (t) => {

@@ -1,4 +1,4 @@
-// Runs the shell commands of a guide in a copy of configs/production. The command `docker` calls
+// Runs the shell commands of a guide in a copy of the clone. The command `docker` calls
 // back into this process, which imitates the engine.
 import assert from 'node:assert/strict';
 import { execFile, execFileSync } from 'node:child_process';
@@ -10,27 +10,29 @@ import { promisify } from 'node:util';
 
 import { Project } from '../images/compose_project.mjs';
 import { folder, volume } from '../images/container.mjs';
-import { blocksOf, current, host, tokensIn } from './guide.mjs';
+import { current, host, linksIn, tokensFor } from './guide.mjs';
 import { Site } from './site.mjs';
-
-export const cwd = join(folder, 'configs/production');
 
 /** Commits `sources` to the repository from which the machine clones and pulls. */
 export const publish = (sources) => execFileSync('sh', ['-ec', `
   [ -d "$0" ] || git init -q -b main "$0"
   git -C "$0" rm -rq --ignore-unmatch .
   tar -c --exclude=.env --exclude='local/[!.]*' --exclude=node_modules \\
-    .gitignore Dockerfile examples/token-signer configs/production | tar -x -C "$0"
+    .gitignore Dockerfile configs/production $(ls -d configs/deploy 2>/dev/null) | tar -x -C "$0"
   git -C "$0" add .
   git -C "$0" -c user.name=test -c user.email= commit -q --allow-empty -m Release`,
 join(folder, 'origin')], { cwd: sources });
 
-/** `tags` maps the names of images on the machine to the images that the script has built. */
-export const engine = { project: undefined, tags: {} };
+/**
+ * `tags` maps the names of images on the machine to the images that the script has built. `cwd` is
+ * the folder of the set-up, in which the operator works.
+ */
+export const engine = { project: undefined, tags: {}, cwd: undefined };
+export const pathOf = (name) => join(engine.cwd, name);
 export const service = (name) => engine.project.containers[name];
 
 export function readProject(env) {
-  const project = new Project(cwd, { CADDY_IMAGE: 'test-proxy', SEAWEEDFS_IMAGE: 'test-bucket',
+  const project = new Project(engine.cwd, { CADDY_IMAGE: 'test-proxy', SEAWEEDFS_IMAGE: 'test-bucket',
     RCLONE_IMAGE: 'test-rclone', ...env }, []);
   const image = engine.tags[project.services.jindou.image];
   if (image)
@@ -44,9 +46,10 @@ async function down() {
     assert.equal(code, 0);
 }
 
-/** Leaves an empty machine with a new clone. */
-export async function newMachine(sources = current) {
+/** Leaves an empty machine with a new clone, and changes to the folder `setUp` of `configs`. */
+export async function newMachine(setUp, sources = current) {
   await down();
+  engine.cwd = join(folder, 'configs', setUp);
   for (const name of ['volumes', 'configs', '.git'])
     rmSync(join(folder, name), { recursive: true, force: true });
   engine.tags = {};
@@ -57,7 +60,7 @@ export async function newMachine(sources = current) {
 
 /** Returns the site behind TLS, when Caddy has a certificate for it. */
 export async function publicSite() {
-  const ca = join(volume('jindou-production_certificates'), 'caddy/pki/authorities/local/root.crt');
+  const ca = join(volume(engine.project.volumes.certificates.name), 'caddy/pki/authorities/local/root.crt');
   await service('proxy').until(() => existsSync(ca), 'the certificate authority');
   const site = new Site(`https://${host}`, readFileSync(ca));
   await service('proxy').until(() => site.request('GET', '/').catch(() => false), 'the certificate');
@@ -95,8 +98,9 @@ async function runOnce(words, env) {
   project.containers = { ...containers };
   const container = project.create(name, { ...changes, command, ports: [] });
   await project.start(name);
-  assert.equal(await container.ended(), 0, container.output);
+  const code = await container.ended();
   container.disconnect();
+  assert.equal(code, 0, container.output);
   return container.output;
 }
 
@@ -121,12 +125,13 @@ const commands = {
   'volume rm -f': ([name]) => rmSync(volume(name), { recursive: true }),
 };
 
-// A request has the exported variables of rclone, an empty word, and the arguments.
+// A request has the working folder and the exported variables of rclone, an empty word, and the arguments.
 const socket = join(folder, 'engine');
 createServer(async (request, response) => {
   const all = (await text(request)).split('\0').slice(0, -1);
-  const env = Object.fromEntries(all.slice(0, all.indexOf('')).map((x) => x.split(/=(.*)/s)));
+  const { PWD: cwd, ...env } = Object.fromEntries(all.slice(0, all.indexOf('')).map((x) => x.split(/=(.*)/s)));
   const words = all.slice(all.indexOf('') + 1);
+  engine.cwd = cwd;
   try {
     const name = Object.keys(commands).find((x) => `${words.join(' ')} `.startsWith(`${x} `));
     response.end(`${await commands[name](words.slice(name.split(' ').length), env) ?? ''}\n`);
@@ -135,13 +140,17 @@ createServer(async (request, response) => {
   }
 }).listen(socket).unref();
 
-const prelude = `docker() { { env -0 | sed -zn '/^RCLONE_/p'; printf '%s\\0' '' "$@"; } |
+const prelude = `docker() { { env -0 | sed -zn '/^RCLONE_\\|^PWD=/p'; printf '%s\\0' '' "$@"; } |
   curl -sS --fail-with-body --unix-socket ${socket} --data-binary @- http://localhost/; }\n`;
 
 /** Runs a block of commands that must succeed, and returns its output. */
 export const shell = (block, env) => promisify(execFile)('bash', ['-ec', prelude + block],
-  { cwd, env: { PATH: process.env.PATH, HOME: folder, ...env } })
+  { cwd: engine.cwd, env: { PATH: process.env.PATH, HOME: folder, ...env } })
   .then((x) => x.stdout.trim(), (e) => assert.fail(`${block}\n${e.stdout}${e.stderr}`));
 
 /** Returns tokens for alice and bob. */
-export const signTokens = async () => tokensIn(await shell(blocksOf('production', 'Go live')[2]));
+export const signTokens = async () => tokensFor(await service('jindou').must('cat', '/var/lib/jindou/jwt.secret'));
+
+/** Returns login links for alice and bob. */
+export const loginLinks = async () => linksIn(await shell(
+  'for uid in alice bob; do docker compose exec jindou jindou-shell -e "login-link $uid"; done'));

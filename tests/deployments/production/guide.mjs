@@ -1,6 +1,7 @@
 // Reads the commands of a guide, and prepares the namespaces of the test as the user's computer.
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
+import { createHmac } from 'node:crypto';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
@@ -10,7 +11,7 @@ import { folder } from '../images/container.mjs';
 /** For a name that ends in .local, Caddy asks no public certificate authority. */
 export const host = 'chat.example.local';
 
-assert.equal(process.ppid, 1, 'run this file with scripts/production-test.sh');
+assert.equal(process.ppid, 1, 'run this file with its script, which gives it its own namespaces');
 writeFileSync(join(folder, 'hosts'), `127.0.0.1 localhost ${host}\n`);
 execFileSync('mount', ['--bind', join(folder, 'hosts'), '/etc/hosts']);
 
@@ -26,10 +27,10 @@ function sectionOf(page, heading, sources) {
   return section.replace(/(?<!s\/)chat\.example\.com/g, host);
 }
 
-/** Returns the shell blocks of a section. */
-export const blocksOf = (page, heading, sources = current) =>
-  [...sectionOf(page, heading, sources).matchAll(/^( *)```sh\n(.*?)^ *```/gms)]
-    .map(([, indent, lines]) => lines.replace(new RegExp(`^${indent}`, 'gm'), ''));
+/** Returns the code blocks of a section. */
+export const blocksOf = (page, heading, sources = current, language = 'sh') =>
+  [...sectionOf(page, heading, sources).matchAll(/^( *)```(\w+)\n(.*?)^ *```/gms)]
+    .filter((x) => x[2] === language).map(([, indent, , lines]) => lines.replace(new RegExp(`^${indent}`, 'gm'), ''));
 
 /** Returns the code spans in the first line of a section that has the text `mark`. */
 export const spansOf = (page, heading, mark, sources = current) =>
@@ -44,4 +45,28 @@ export function fromShippedBucket(row) {
     .replace(':s3:chat', ':s3:files');
 }
 
-export const tokensIn = (output) => output.match(/^eyJ\S+/gm);
+/** Returns the login links in the output of the shell. */
+export const linksIn = (output) => output.match(/http\S+#\S+/g);
+export const tokenOf = (link) => new URLSearchParams(new URL(link).hash.slice(1)).get('token');
+
+/** Returns tokens for alice and bob, as a back end with this secret signs them. */
+export function tokensFor(secret) {
+  const part = (x) => Buffer.from(JSON.stringify(x)).toString('base64url');
+  const iat = Math.floor(Date.now() / 1000);
+  return ['alice', 'bob'].map((sub) => `${part({ alg: 'HS256' })}.${part({ sub, iat, exp: iat + 3600 })}`)
+    .map((text) => `${text}.${createHmac('sha256', secret.trim()).update(text).digest('base64url')}`);
+}
+
+/** Returns the options in the output of `--dump-config`, without their origins. */
+export function optionsIn(dump) {
+  let section;
+  return Object.fromEntries([...dump.matchAll(/^(?:\[(.+)\]|([\w-]+) = (.*))$/gm)].flatMap(([, heading, key, value]) => {
+    section = heading ?? section;
+    return key ? [[`${section}.${key}`, value]] : [];
+  }));
+}
+
+export const changedKeys = (a, b) => Object.keys({ ...a, ...b }).filter((x) => a[x] !== b[x]).sort();
+
+/** The version of the old package. */
+export const oldVersion = () => execFileSync('dpkg-deb', ['--field', process.env.OLD, 'Version'], { encoding: 'utf8' }).trim();

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 import { Container, Network, folder } from '../images/container.mjs';
-import { blocksOf, host, released, tokensIn } from './guide.mjs';
+import { blocksOf, host, tokensFor } from './guide.mjs';
 import { Site } from './site.mjs';
 
 export class Machine extends Container {
@@ -28,9 +28,8 @@ export class Machine extends Container {
       export SSL_CERT_FILE=/etc/letsencrypt/live/${host}/fullchain.pem\n${blocks.join('\n')}`);
   }
 
-  /** Follows sections of the guide, and returns the site. */
-  async follow(headings, sources) {
-    const page = sources === released ? 'nginx' : 'production';
+  /** Follows sections of a page, and returns the site. */
+  async follow(page, headings, sources) {
     await this.shell(...headings.flatMap((x) => blocksOf(page, x, sources)));
     const site = new Site(`https://${host}`, await this.shell('cat "$SSL_CERT_FILE"'));
     await this.until(() => site.request('GET', '/').catch(() => false), 'the reload of nginx');
@@ -38,6 +37,6 @@ export class Machine extends Container {
   }
 
   async signTokens() {
-    return tokensIn(await this.shell(...blocksOf('production', 'Chat')));
+    return tokensFor(await this.must('cat', '/var/lib/jindou/jwt.secret'));
   }
 }

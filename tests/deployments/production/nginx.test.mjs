@@ -1,27 +1,28 @@
-// Follows the set-up with nginx in docs/operate/production.md. Each test continues with the state
-// of the one before.
+// Follows docs/operate/nginx.md. Each test continues with the state of the one before.
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 
-import { blocksOf, host } from './guide.mjs';
+import { blocksOf, host, linksIn } from './guide.mjs';
 import { Machine } from './machine.mjs';
-import { publicPortsIn, uploadHasBegun } from './site.mjs';
+import { publicPortsIn, Site, uploadHasBegun } from './site.mjs';
 
 let machine;
 let site;
 let tokens;
 const photos = [];
 
+const loginLinks = async () => linksIn(await machine.shell(...blocksOf('nginx', 'Log in')));
+
 before(async () => {
   machine = await Machine.start('test-machine');
-  site = await machine.follow(['Get a certificate', 'Configure the node', 'Configure nginx']);
+  site = await machine.follow('nginx', ['Get a certificate', 'Configure the node', 'Configure nginx']);
   tokens = await machine.signTokens();
 });
 
 after(() => machine.remove());
 
 test('two users exchange a photo behind TLS', async (t) => {
-  const tabs = await site.openTabs(t, tokens);
+  const tabs = await site.openTabs(t, await loginLinks());
   photos.push(await site.sendPhoto(tabs));
   await site.checkFiles(tokens[0], tabs[0]);
   const sessions = await machine.must('jindou-shell', '-e', 'connections');
@@ -31,10 +32,11 @@ test('two users exchange a photo behind TLS', async (t) => {
 test('the manager API and the signer are not published', async () => {
   await site.checkScript();
   await site.checkClosedPaths(await machine.must('cat', '/var/lib/jindou/manager.token'));
+  await site.checkRedirectToTls();
 });
 
 test('moderators get the console, and only a listed back end gets the manager API', async () => {
-  const [moderators, manager] = blocksOf('production', 'Publish more with nginx');
+  const [moderators, manager] = blocksOf('nginx', 'Publish more');
   const token = await machine.must('cat', '/var/lib/jindou/manager.token');
   const becomes = (status) => machine.until(async () => await site.managerStatus(token) === status, `${status}`);
   await machine.shell(moderators, manager);
@@ -63,7 +65,7 @@ test('after the loss of the machine, an empty one shows the photo', async (t) =>
   create, 'chown -R jindou: /mnt/repository',
   // Without a backup, the node makes one at its start.
   'systemctl stop jindou-node; rm -rf /var/backups/jindou/*',
-  `sed -i '/^\\[backup\\]/a command = "/etc/jindou/copy-backup"' /etc/jindou/node.conf`,
+  `printf '[backup]\\ncommand = "/etc/jindou/copy-backup"\\n' >>/etc/jindou/node.conf`,
   ...offSite('Copy each backup'));
   await machine.until(async () =>
     (await machine.must('cat', '/var/log/jindou-node.log')).includes('[backup-command-done]'), 'restic');
@@ -72,13 +74,21 @@ test('after the loss of the machine, an empty one shows the photo', async (t) =>
   await machine.remove();
   machine = await Machine.start('test-machine');
   await machine.shell(...offSite('Restore on an empty machine'));
-  site = await machine.follow(['Get a certificate', 'Configure nginx']);
+  site = await machine.follow('nginx', ['Get a certificate', 'Configure nginx']);
   tokens = await machine.signTokens();
   await site.showsOldAndNewPhotos(t, tokens, photos);
 });
 
 test('nginx streams a file of the largest size to the node', () =>
   site.checkLargeUpload(tokens[0], () => uploadHasBegun(machine)));
+
+test('the service moves below a path', async (t) => {
+  await machine.shell(...blocksOf('nginx', 'Serve below a path'));
+  site = new Site(`https://${host}/chat`, site.ca);
+  await machine.until(async () => (await site.request('GET', `${site.origin}/demo/`)).status === 404, 'the reload');
+  const [, bob] = await site.openTabs(t, await loginLinks());
+  await site.showsPhoto(bob, photos[0], 0);
+});
 
 test('no log of nginx has the query of a file, not even after a failure', async () => {
   await machine.shell('systemctl stop jindou-node');

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 
-import { blocksOf, fromShippedBucket, released, spansOf } from './guide.mjs';
+import { blocksOf, changedKeys, fromShippedBucket, oldVersion, optionsIn, released, spansOf } from './guide.mjs';
 import { Machine } from './machine.mjs';
 import { publicPortsIn } from './site.mjs';
 
@@ -14,7 +14,7 @@ const photos = [];
 
 before(async () => {
   machine = await Machine.start('test-old-machine');
-  site = await machine.follow(
+  site = await machine.follow('nginx',
     ['Get a certificate', 'Start the bucket', 'Configure the node', 'Configure nginx'], released);
   tokens = await machine.signTokens();
   photos.push(await site.postPicture(tokens[0], machine));
@@ -23,7 +23,7 @@ before(async () => {
 after(() => machine.remove());
 
 test('after the upgrade of the package, old pictures show and new ones work', async (t) => {
-  assert.match(await machine.shell('jindou-node --version'), / 0\.5\.0 /);
+  assert.ok((await machine.shell('jindou-node --version')).includes(` ${oldVersion()} `));
   await machine.shell(...blocksOf('upgrading', 'Upgrade a single node', released));
   assert.match(await machine.must('cat', '/var/log/jindou-node.log'), /\[store-upgraded\]/);
   await site.showsOldAndNewPhotos(t, tokens, photos);
@@ -31,7 +31,7 @@ test('after the upgrade of the package, old pictures show and new ones work', as
 
 test('with the new files of nginx, the bucket gets nothing that the node has not signed', async (t) => {
   await machine.shell(...blocksOf('upgrading', 'Update the bucket with nginx'));
-  await machine.follow(['Update nginx']);
+  await machine.follow('upgrading', ['Update nginx']);
   const tabs = await site.openTabs(t, tokens);
   await site.showsPhoto(tabs[1], photos[0], 0);
   await site.checkFiles(tokens[0], tabs[0]);
@@ -49,13 +49,26 @@ test('--check-bucket finds that the node can delete a file, and that no upload c
   assert.match(output, /^ok +download after the deletion/m);
 });
 
+test('the move to the new nginx file keeps the options and the bucket', async (t) => {
+  const options = async () => optionsIn(await machine.shell('jindou-node --config-file=/etc/jindou/node.conf --dump-config'));
+  const earlier = await options();
+  for (const name of spansOf('upgrading', 'Move to the new nginx file', 'of 0.5.0').slice(1, -1)) {
+    const [section, key] = name.split('.');
+    await machine.shell(`sed -i '/^\\[${section}\\]/a ${key} = false' /etc/jindou/node.conf`);
+  }
+  await machine.follow('upgrading', ['Move to the new nginx file']);
+  assert.deepEqual(changedKeys(earlier, await options()), ['node.public-url']);
+  await site.showsOldAndNewPhotos(t, tokens, photos);
+  await site.checkUnsignedHeaders(tokens[0]);
+});
+
 test('the files move to the disk', async (t) => {
   const [, , copy, , start] = blocksOf('upgrading', 'Move the files');
   const [dir, url, route] = spansOf('upgrading', 'Move the files', '| The disk').slice(-3);
   await machine.shell(fromShippedBucket('| nginx, after'), copy,
     `sed -i '/^\\[files\\]/q' /etc/jindou/node.conf`,
     `printf '%s\\n' '${dir}' '${url}' >>/etc/jindou/node.conf; rm ${route}`,
-    ...blocksOf('production', 'Update nginx'), start,
+    'systemctl reload nginx', start,
     // Only systemd puts the folder of the bucket below `private`.
     spansOf('upgrading', 'Move the files', '| In SeaweedFS')[1].replace('private/', ''),
     'jindou-shell -e "files resume"');

@@ -37,14 +37,24 @@ async function takePhoto({ page }) {
   return { name: 'photo.jpg', mimeType: 'image/jpeg', buffer: Buffer.from(url.split(',')[1], 'base64') };
 }
 
+async function followLink(tab, link, to) {
+  await tab.page.goto(link);
+  await tab.is('online');
+  await tab.click('New chat');
+  await tab.page.locator('dialog').getByRole('textbox').first().fill(to);
+  await tab.page.keyboard.press('Enter');
+  await tab.shows('.conversation h2', to);
+}
+
 export class Site {
   /** `ca` must have signed the certificate of the site. `filesOrigin` is that of a provider's bucket. */
-  constructor(origin, ca, filesOrigin = origin) {
-    Object.assign(this, { origin, ca, filesOrigin });
+  constructor(url, ca, filesOrigin = new URL(url).origin) {
+    Object.assign(this, { url, origin: new URL(url).origin, ca, filesOrigin });
   }
 
-  /** Sends the path as it is, which `fetch` would not do. */
-  async request(method, url, { headers, body } = {}) {
+  /** Takes a URL, or a path below the site. Sends it as it is, which `fetch` would not do. */
+  async request(method, target, { headers, body } = {}) {
+    const url = target.startsWith('/') ? this.url + target : target;
     const origin = url.startsWith(this.filesOrigin) ? this.filesOrigin : this.origin;
     const request = (origin.startsWith('https') ? https : http).request(origin,
       { method, path: url.replace(origin, ''), headers, ca: this.ca, agent: false });
@@ -59,14 +69,19 @@ export class Site {
     return JSON.parse(body);
   }
 
-  /** Logs alice and bob in. Chromium does not know the authority, which `request` checks. */
-  async openTabs(t, passwords) {
+  /**
+   * Logs alice and bob in, each with a login link or a password, and opens their chat. They share no
+   * storage. Chromium does not know the authority, which `request` checks.
+   */
+  async openTabs(t, logins) {
     const browser = await launchBrowser();
     const tabs = [];
     try {
-      for (const [i, link] of ['user=alice&to=bob', 'user=bob&to=alice'].entries()) {
+      for (const [i, [user, to]] of [['alice', 'bob'], ['bob', 'alice']].entries()) {
         const tab = await ChatTab.open(t, browser, { ignoreHTTPSErrors: true });
-        tabs.push(await tab.logIn(`${this.origin}/#${link}`, passwords[i]));
+        await (logins[i].startsWith(`${this.url}/`) ? followLink(tab, logins[i], to)
+          : tab.logIn(`${this.url}/#user=${user}&to=${to}`, logins[i]));
+        tabs.push(tab);
       }
     } finally {
       t.after(() => browser.close());
@@ -105,8 +120,8 @@ export class Site {
   }
 
   /** Checks the photos of the chat in new tabs. Then sends another, and adds it to `digests`. */
-  async showsOldAndNewPhotos(t, tokens, digests) {
-    const tabs = await this.openTabs(t, tokens);
+  async showsOldAndNewPhotos(t, logins, digests) {
+    const tabs = await this.openTabs(t, logins);
     for (const [i, digest] of digests.entries())
       await this.showsPhoto(tabs[1], digest, i);
     digests.push(await this.sendPhoto(tabs));
@@ -259,6 +274,9 @@ export class Site {
     }
     for (const path of ['/files', '/files/'])
       assert.ok((await this.request('GET', path, { headers: { token } })).status >= 300, path);
+  }
+
+  async checkRedirectToTls() {
     const redirect = await fetch(this.origin.replace('https', 'http'), { redirect: 'manual' });
     assert.equal(redirect.headers.get('location'), `${this.origin}/`);
   }

@@ -11,7 +11,7 @@ const closed = ['/jindou-chat/', '/jindou-chat/none.js', '/jindou-chat/../connz'
 
 for (const name of Object.keys(proxies)) {
   test(`${name} publishes the scripts and the page for WebViews`, async (t) => {
-    const { port } = await startSite(t, name, false, () => ['--demo.on']);
+    const { port } = await startSite(t, name, false);
     for (const path of [...published, ...closed])
       assert.equal(await statusAt(port, path), published.includes(path) ? 200 : 404, path);
   });

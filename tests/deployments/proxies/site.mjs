@@ -12,11 +12,23 @@ import { makeCertificates } from '../../e2e/support/certificates.mjs';
 import { eventually, NodeProcess } from '../../e2e/support/node_process.mjs';
 import { moderatorAddress, moderatorOptions } from '../../e2e/support/spam_wave.mjs';
 
-/** Returns a shipped file, with the node's real ports. */
-function shipped(name, node) {
-  const ports = { 5001: node.http, 5002: node.clientApi, 5200: node.ws, 5302: moderatorAddress(node) };
-  return readFileSync(new URL(`../../../configs/production/${name}`, import.meta.url), 'utf8')
-    .replace(/(?:jindou|127\.0\.0\.1):(5\d{3})/g, (_, port) => ports[port]);
+const read = (path) => readFileSync(new URL(`../../../${path}`, import.meta.url), 'utf8');
+
+function withPortsOf(node, text) {
+  const ports = { 5001: node.http, 5002: node.clientApi, 5302: moderatorAddress(node) };
+  return text.replace(/127\.0\.0\.1\}?:(5\d{3})/g, (_, port) => ports[port]).replaceAll('{$NODE_HOST:', '');
+}
+
+/** Returns the rule that the manual adds to nginx for a path. */
+const snippet = (path) => new RegExp(`'(location ${path} .*?)'`, 's').exec(read('docs/operate/nginx.md'))[1];
+
+/** Writes the configuration of an nginx that keeps all its files in `folder`. Returns its arguments. */
+export function configureNginx(folder, site) {
+  const paths = ['client_body', 'proxy', 'fastcgi', 'uwsgi', 'scgi'].map((x) => `${x}_temp_path ${x};`);
+  writeFileSync(join(folder, 'nginx.conf'), `daemon off; master_process off; pid pid; events {}
+    http { access_log off; ${paths.join(' ')}\n${site.replace(/^ *listen \[::\].*$/gm, '')
+      .replace(/\/var\/log\/nginx|\/etc\/nginx\/snippets/g, folder)} }`);
+  return ['-p', folder, '-e', 'stderr', '-c', 'nginx.conf'];
 }
 
 async function freePort() {
@@ -33,30 +45,25 @@ async function freePort() {
  */
 export const proxies = {
   caddy(node, folder, port, on, backEnds) {
-    writeFileSync(join(folder, 'Caddyfile'), shipped('Caddyfile', node)
-      .replace('admin off', 'admin off\ndefault_bind 127.0.0.1\nauto_https disable_redirects'));
+    writeFileSync(join(folder, 'Caddyfile'), withPortsOf(node, read('configs/deploy/Caddyfile'))
+      .replace('skip_install_trust', '$&\nadmin off\ndefault_bind 127.0.0.1\nauto_https disable_redirects'));
     return spawn('caddy', ['run', '--config', join(folder, 'Caddyfile')], { stdio: 'ignore',
-      env: { PATH: process.env.PATH, HOME: folder, SITE_ADDRESS: `https://localhost:${port}`,
-        FILES_FROM: 'node', ...on && { MODERATOR_CONSOLE: 'on' },
-        ...backEnds && { MANAGER_API_FROM: backEnds.join(' ') } } });
+      env: { PATH: process.env.PATH, HOME: folder, CHAT_HOST: `localhost:${port}`,
+        ...on && { MODERATOR_CONSOLE: 'on' }, ...backEnds && { MANAGER_API_FROM: backEnds.join(' ') } } });
   },
 
   nginx(node, folder, port, on, backEnds) {
     makeCertificates(folder, 'ca');
     if (on)
-      writeFileSync(join(folder, 'jindou-console.conf'), shipped('nginx.console.conf', node));
+      writeFileSync(join(folder, 'jindou-console.conf'), withPortsOf(node, snippet('/console/')));
     if (backEnds) {
-      writeFileSync(join(folder, 'jindou-manager.conf'), shipped('nginx.manager.conf', node)
+      writeFileSync(join(folder, 'jindou-manager.conf'), withPortsOf(node, snippet('/manager/'))
         .replace(/allow .*/, backEnds.map((x) => `allow ${x};`).join('\n')));
     }
-    const site = shipped('nginx.conf', node).replace(/^ *listen \[::\].*$/gm, '')
+    const site = withPortsOf(node, read('configs/deploy/nginx.conf'))
       .replace('listen 80', `listen unix:${folder}/http`).replace('listen 443', `listen 127.0.0.1:${port}`)
-      .replace(/\S+fullchain\.pem/, `${folder}/ca-me.pem`).replace(/\S+privkey\.pem/, `${folder}/ca-me.key`)
-      .replace(/\/var\/log\/nginx|\/etc\/nginx\/snippets/g, folder);
-    const paths = ['client_body', 'proxy', 'fastcgi', 'uwsgi', 'scgi'].map((x) => `${x}_temp_path ${x};`);
-    writeFileSync(join(folder, 'nginx.conf'), `daemon off; master_process off; pid pid; events {}
-      http { access_log off; ${paths.join(' ')}\n${site} }`);
-    return spawn('nginx', ['-p', folder, '-e', 'stderr', '-c', 'nginx.conf'], { stdio: 'inherit' });
+      .replace(/\S+fullchain\.pem/, `${folder}/ca-me.pem`).replace(/\S+privkey\.pem/, `${folder}/ca-me.key`);
+    return spawn('nginx', configureNginx(folder, site), { stdio: 'inherit' });
   },
 };
 
@@ -69,11 +76,11 @@ export async function statusAt(port, path, { from, headers, body } = {}) {
   return response.resume().statusCode;
 }
 
-/** `optionsFor` returns further options of the node, for the origin of the site. */
-export async function startSite(t, name, on, optionsFor = () => [], backEnds = undefined) {
+/** Starts a node behind the proxy `name`. `options` are further options of the node. */
+export async function startSite(t, name, on, options = [], backEnds = undefined) {
   const port = await freePort();
-  const node = await NodeProcess.startFor(t, ...moderatorOptions, '--gateway.trusted-proxies=127.0.0.1',
-    `--files.public-url=https://localhost:${port}/files`, ...optionsFor(`https://localhost:${port}`));
+  const node = await NodeProcess.startFor(t, ...moderatorOptions,
+    `--node.public-url=https://localhost:${port}`, ...options);
   const folder = mkdtempSync(join(tmpdir(), 'jindou-proxy-'));
   const proxy = proxies[name](node, folder, port, on, backEnds);
   const ended = once(proxy, 'close');

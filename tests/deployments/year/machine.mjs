@@ -21,11 +21,10 @@ export class Machine {
     this.root = root;
   }
 
-  /** Boots the root. The data directory is a tmpfs, so that the test can resize it. */
-  async boot() {
+  /** Boots the root. By default, the data directory is a tmpfs, so that the test can resize it. */
+  async boot(mounts = ['--tmpfs=/var/lib/jindou:size=8G,mode=0755']) {
     this.child = spawn('systemd-nspawn', ['-q', '-D', this.root, '--register=no',
-      '--keep-unit', '--console=passive', '--tmpfs=/var/lib/jindou:size=8G,mode=0755',
-      '-b'], { stdio: ['ignore', 'ignore', 'inherit'] });
+      '--keep-unit', '--console=passive', ...mounts, '-b'], { stdio: ['ignore', 'ignore', 'inherit'] });
     this.ended = once(this.child, 'exit');
     const { pid } = this.child;
     await until('systemd', async () => {

@@ -42,10 +42,7 @@ async function play() {
 
 for (const name of Object.keys(proxies)) {
   it(`behind ${name}, Firefox plays what Chromium has recorded`, async (t) => {
-    const { port } = await startSite(t, name, false, (origin) => ['--demo.on',
-      ...chatOptions('127.0.0.1:0'),
-      `--client-api.origins=${origin}`, `--demo.client-api-urls=${origin}/client`,
-      ...['ws', 'wss'].map((x) => `--gateway.external-${x}-addr=${origin.replace('https', 'wss')}/socket`)]);
+    const { port } = await startSite(t, name, false, chatOptions('127.0.0.1:0'));
     const page = `https://localhost:${port}/demo/`;
 
     const chromium = await launchBrowser(...fakeMicrophone);

@@ -1,4 +1,4 @@
-// Checks the compose files and the start script of the production set-up without containers.
+// Checks the compose files and the start script of the earlier set-ups without containers.
 // `make production-test` runs them.
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
@@ -77,8 +77,15 @@ test('the service with a built image differs only in its build', () => {
   assert.deepEqual([build.target, policy, rest], ['jindou', 'never', base['jindou-built']]);
 });
 
-test('the guides link to each file of the set-up with nginx, because the package has only linked files', () => {
-  const pages = read('../docs/operate/production.md') + read('../docs/operate/upgrading.md');
-  for (const name of readdirSync(new URL('production', configs)).filter((x) => /\.conf$|bucket/.test(x)))
-    assert.ok(pages.includes(`](../../configs/production/${name})`), name);
+test('a variable of the new set-up takes its value from .env, or the guide says that it is fixed', () => {
+  const fixed = Object.entries(servicesOf('deploy/compose.yaml').jindou.environment)
+    .filter(([name, value]) => !value.startsWith(`\${${name}`)).map(([name]) => name);
+  assert.deepEqual(fixed, /\) fixes (.*?)so `\.env`/s.exec(read('../docs/operate/docker.md'))[1].match(/JINDOU_\w+/g));
+});
+
+test('the guides link to each file for a host without Docker, because the package has only linked files', () => {
+  const pages = ['production', 'nginx', 'upgrading'].map((x) => read(`../docs/operate/${x}.md`)).join('');
+  const earlier = readdirSync(new URL('production', configs)).filter((x) => /\.conf$|bucket/.test(x));
+  for (const name of ['deploy/Caddyfile', 'deploy/nginx.conf', ...earlier.map((x) => `production/${x}`)])
+    assert.ok(pages.includes(`](../../configs/${name})`), name);
 });

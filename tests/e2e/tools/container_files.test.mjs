@@ -13,7 +13,8 @@ import { binFolder } from '../support/node_process.mjs';
 const project = new URL('../../../', import.meta.url);
 const files = ['docs/wukongim/moving.md', 'docs/wukongim/differences.md',
   'docs/get-started/installation.md',
-  'docs/operate/production.md', 'docs/operate/upgrading.md',
+  ...['production', 'docker', 'nginx', 'upgrading'].map((x) => `docs/operate/${x}.md`),
+  'configs/deploy/compose.yaml',
   ...['compose.base.yaml', 'compose.disk.yaml', 'compose.yaml', 'start-node.sh']
     .map((x) => `configs/production/${x}`),
   ...readdirSync(new URL('configs/docker', project))
@@ -73,7 +74,7 @@ test('a clone with the settings of Git for Windows has a Dockerfile, and no CRLF
   const folder = mkdtempSync(join(tmpdir(), 'jindou-windows-'));
   t.after(() => rmSync(folder, { recursive: true }));
   const names = ['Dockerfile', 'scripts/install.sh', 'configs/production/start-node.sh',
-    'configs/debian/postinst'];
+    'configs/deploy/copy-backup.sh', 'configs/debian/postinst'];
   // The sources may be an archive without a repository.
   const git = (...args) => execFileSync('git', ['-c', 'core.autocrlf=true', '-c',
     'core.symlinks=false', ...args], { cwd: folder, stdio: 'pipe', env: { PATH: process.env.PATH } });

@@ -1,0 +1,144 @@
+// Goes live with the archive as a user without root: with the three lines of the README, behind the
+// archive's nginx file below a path, and with the node's own TLS. scripts/proxy-test.sh runs it.
+import assert from 'node:assert/strict';
+import { execFileSync, spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { chmodSync, existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { join } from 'node:path';
+import { after, test } from 'node:test';
+
+import { eventually } from '../../e2e/support/eventually.mjs';
+import { folder } from '../images/container.mjs';
+import { configureNginx } from '../proxies/site.mjs';
+import { blocksOf, current, host, linksIn, tokenOf, tokensFor } from './guide.mjs';
+import { Site } from './site.mjs';
+
+const [threeLines, printLinks] = blocksOf('production', 'Go live');
+const [unpack, startNode, startCaddy] = threeLines.split('\n');
+const [restore] = blocksOf('production', 'Back up and upgrade');
+const nobody = 65534;
+
+chmodSync(folder, 0o755);
+after(() => rmSync(folder, { recursive: true }));
+
+/** An empty folder with the archive, which is also the home of the user. */
+class Server {
+  home = mkdtempSync(join(folder, 'server-'));
+  options = { cwd: this.home, env: { PATH: process.env.PATH, HOME: this.home }, encoding: 'utf8' };
+
+  constructor() {
+    execFileSync('cp', [process.env.ARCHIVE, this.path('jindou-VERSION.tar.gz')]);
+    execFileSync('chown', ['-R', `${nobody}`, this.home]);
+    this.run(unpack);
+  }
+
+  path(name) {
+    return join(this.home, name);
+  }
+
+  read(name) {
+    return readFileSync(this.path(name), 'utf8');
+  }
+
+  /** Without further privileges, Caddy cannot add its authority to those of this system. */
+  static asUser(lines, lowPorts) {
+    return [`--reuid=${nobody}`, `--regid=${nobody}`, '--clear-groups', '--no-new-privs',
+      ...lowPorts ? ['inh', 'ambient'].map((x) => `--${x}-caps=+net_bind_service`) : [], 'bash', '-ec', lines];
+  }
+
+  run(lines) {
+    return execFileSync('setpriv', Server.asUser(lines), { ...this.options, stdio: 'pipe' });
+  }
+
+  /** Starts a program that runs until `stop`, or until the end of the test. */
+  start(t, line, lowPorts) {
+    const child = spawn('setpriv', Server.asUser(`exec ${line}`, lowPorts), this.options);
+    const ended = once(child, 'close');
+    const job = { output: '', stop: () => Promise.all([child.kill(), ended]) };
+    job.says = (text) => eventually(() => {
+      assert.equal(child.exitCode, null, job.output);
+      return job.output.includes(text);
+    }, text);
+    for (const stream of [child.stdout, child.stderr])
+      stream.on('data', (text) => { job.output += text; });
+    t.after(job.stop);
+    return job;
+  }
+
+  makeCertificate() {
+    this.run(`openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=${host} \\
+      -addext subjectAltName=DNS:${host} -keyout privkey.pem -out fullchain.pem`);
+    return this.read('fullchain.pem');
+  }
+}
+
+/** Chats, loses the server, and chats again on an empty one. `flags` follow those of the manual. */
+async function chatAndRestore(t, site, { flags = '', lowPorts = false } = {}) {
+  const start = async (server) => {
+    const node = server.start(t, `${startNode} ${flags}`, lowPorts);
+    await node.says('is ready');
+    await eventually(async () => (await site.request('GET', '/demo/').catch(() => ({}))).status === 200, 'the page');
+    return node;
+  };
+  const secretsOf = (server) => ['jwt.secret', 'manager.token', 'web-push.key'].map((x) => server.read(`data/${x}`));
+  const first = new Server();
+  let node = await start(first);
+  const links = linksIn(first.run(printLinks));
+  const tabs = await site.openTabs(t, links);
+  const photos = [await site.sendPhoto(tabs)];
+  const secrets = secretsOf(first);
+  await site.checkFiles(tokenOf(links[0]), tabs[0]);
+  await site.checkScript();
+  await site.checkClosedPaths(secrets[1].trim());
+  assert.doesNotMatch(node.output, /eyJ|\[proxy-/);
+  await Promise.all(tabs.map((x) => x.page.close()));
+
+  // Without a backup, the node makes the daily one at its start.
+  await node.stop();
+  first.run('rm -r data/backups');
+  node = await start(first);
+  await node.says('[backup-done]');
+  await node.stop();
+  const second = new Server();
+  second.run(`cp -r '${first.home}'/data/backups/node-1-*Z .`);
+  rmSync(first.home, { recursive: true });
+
+  second.run(`${restore.trim()} ${flags}`);
+  await start(second);
+  assert.deepEqual(secretsOf(second), secrets);
+  await site.showsOldAndNewPhotos(t, [linksIn(second.run(printLinks))[0], tokensFor(secrets[0])[1]], photos);
+}
+
+test('the archive has the files for both proxies, and those of the earlier set-ups', () => {
+  const server = new Server();
+  for (const name of ['deploy/Caddyfile', 'deploy/nginx.conf', ...['node.conf', 'nginx.conf', 'nginx.bucket.conf',
+    'nginx.console.conf', 'nginx.manager.conf', 'start-bucket.sh', 'jindou-bucket.service'].map((x) => `production/${x}`)])
+    assert.ok(existsSync(server.path(`jindou/share/doc/jindou/configs/${name}`)), name);
+});
+
+test('with the three lines of the README', async (t) => {
+  assert.ok(readFileSync(join(current, 'README.md'), 'utf8').replaceAll('chat.example.com', host).includes(threeLines));
+  const proxy = new Server();
+  proxy.start(t, startCaddy, true);
+  const ca = '.local/share/caddy/pki/authorities/local/root.crt';
+  await eventually(() => existsSync(proxy.path(ca)) && proxy.read(ca), 'the certificate authority');
+  await chatAndRestore(t, new Site(`https://${host}`, proxy.read(ca)));
+});
+
+test('behind nginx below a path', async (t) => {
+  const proxy = new Server();
+  const site = new Site(`https://${host}/chat`, proxy.makeCertificate());
+  const [belowPath] = /^sed .*location.*'/m.exec(blocksOf('nginx', 'Serve below a path')[0]);
+  const file = proxy.run(`cp jindou/share/doc/jindou/configs/deploy/nginx.conf site; ${belowPath} site; cat site`)
+    .replaceAll('/etc/letsencrypt/live/chat.example.com', proxy.home).replaceAll('chat.example.com', host);
+  proxy.start(t, `nginx ${configureNginx(proxy.home, file).join(' ')}`, true);
+  await chatAndRestore(t, site, { flags: `--node.public-url=${site.url}` });
+  assert.equal((await site.request('GET', `${site.origin}/demo/`)).status, 404);
+});
+
+test("with the node's own TLS", async (t) => {
+  const keys = new Server();
+  await chatAndRestore(t, new Site(`https://${host}`, keys.makeCertificate()), { lowPorts: true,
+    flags: `--client-api.tls-on --gateway.tls-cert-file=${keys.path('fullchain.pem')} `
+      + `--gateway.tls-key-file=${keys.path('privkey.pem')}` });
+});
