@@ -1,8 +1,10 @@
 #pragma once
 
+#include "actors/basics/net/asio_gate.hpp"
 #include "actors/node_api/node_call.hpp"
 
 #include <boost/asio/io_context.hpp>
+#include <boost/asio/steady_timer.hpp>
 
 #include <memory>
 #include <optional>
@@ -43,7 +45,7 @@ public:
   }
 
   /// Returns the way from other threads to this loop.
-  const std::shared_ptr<loop_gate>& gate() const {
+  const std::shared_ptr<asio_gate>& gate() const {
     return gate_;
   }
 
@@ -60,7 +62,7 @@ private:
 
   node_port& port_;
   boost::asio::io_context io_{1};
-  std::shared_ptr<loop_gate> gate_ = std::make_shared<loop_gate>(io_);
+  std::shared_ptr<asio_gate> gate_ = std::make_shared<asio_gate>(io_);
   /// It never expires, so the loop always has work. It also makes the loop open
   /// its file descriptors at the start, when some are certainly free.
   boost::asio::steady_timer forever_{io_, node_call::clock::time_point::max()};

@@ -29,13 +29,13 @@ node_call::node_call(node_port& port, std::shared_ptr<loop_gate> loop,
     : port_(port),
       loop_(std::move(loop)),
       timeout_(timeout),
-      deadline_(clock::now() + timeout),
+      deadline_(loop_->now() + timeout),
       writes_until_(writes_until) {
   // nop
 }
 
 waiting<void> node_call::pause(clock::duration time) {
-  const reply_slots never_answered{loop_, clock::now() + time, 1};
+  const reply_slots never_answered{loop_, loop_->now() + time, 1};
   co_await never_answered.wait();
   renew_deadline();
 }
@@ -113,7 +113,7 @@ waiting<result<void>> node_call::pass_barrier(group_set groups,
                                               clock::duration time) {
   if (groups.none())
     co_return result<void>{};
-  const pending_replies<void> replies{loop_, clock::now() + time, 1};
+  const pending_replies<void> replies{loop_, loop_->now() + time, 1};
   auto& state = barriers();
   if (!until_visible) {
     state.awaited = groups;

@@ -237,7 +237,7 @@ public:
   /// As long as all goes well, each part of a long answer has the time of a
   /// whole request.
   void renew_deadline() {
-    deadline_ = clock::now() + timeout_;
+    deadline_ = loop_->now() + timeout_;
   }
 
   void extend_deadline(clock::duration time) {

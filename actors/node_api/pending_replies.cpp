@@ -1,15 +1,12 @@
 #include "actors/node_api/pending_replies.hpp"
 
-#include <boost/asio/redirect_error.hpp>
-#include <boost/asio/use_awaitable.hpp>
-
 namespace jindou::actors {
 
 struct reply_slots::state {
   state(std::shared_ptr<loop_gate> loop,
         std::chrono::steady_clock::time_point deadline, std::size_t n)
       : gate(std::move(loop)),
-        timer(gate->context(), deadline),
+        timer(gate->make_timer(deadline)),
         left(n),
         several(n == 1 ? 0 : n),
         values(n == 1 ? &single : several.data(), n) {
@@ -17,7 +14,7 @@ struct reply_slots::state {
   }
 
   std::shared_ptr<loop_gate> gate;
-  boost::asio::steady_timer timer;
+  std::unique_ptr<loop_timer> timer;
   std::size_t left;
   /// Most calls wait for one reply, whose slot needs no allocation.
   std::any single;
@@ -32,7 +29,7 @@ void reply_slots::writer::operator()(std::any value) const {
       return;
     here->values[i] = std::move(x);
     if (--here->left == 0)
-      here->timer.cancel();
+      here->timer->cancel();
   });
 }
 
@@ -48,10 +45,8 @@ reply_slots::writer reply_slots::writer_of(std::size_t i) const {
 }
 
 waiting<void> reply_slots::wait() const {
-  boost::system::error_code ec;
   if (state_->left > 0)
-    co_await state_->timer.async_wait(
-      boost::asio::redirect_error(boost::asio::use_awaitable, ec));
+    co_await state_->timer->wait();
 }
 
 std::span<std::any> reply_slots::values() const {

@@ -3,8 +3,6 @@
 #include "actors/basics/net/loop_gate.hpp"
 #include "messages/basics/reply.hpp"
 
-#include <boost/asio/steady_timer.hpp>
-
 #include <any>
 #include <chrono>
 #include <memory>

@@ -27,7 +27,7 @@ struct event_loop::parts {
   }
 
   boost::asio::io_context io{1};
-  std::shared_ptr<loop_gate> gate = std::make_shared<loop_gate>(io);
+  std::shared_ptr<asio_gate> gate = std::make_shared<asio_gate>(io);
   std::thread thread;
 };
 
@@ -63,7 +63,7 @@ executor event_loop::deferred_entrance() const {
     [to = parts_->gate](std::function<void()> f) { to->hold(std::move(f)); };
 }
 
-const std::shared_ptr<loop_gate>& event_loop::gate() const {
+std::shared_ptr<loop_gate> event_loop::gate() const {
   return parts_->gate;
 }
 

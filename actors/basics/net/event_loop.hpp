@@ -1,6 +1,6 @@
 #pragma once
 
-#include "actors/basics/net/loop_gate.hpp"
+#include "actors/basics/net/asio_gate.hpp"
 
 #include <cstdint>
 #include <exception>
@@ -37,7 +37,7 @@ public:
   /// Waking the thread would cost more than such a task.
   executor deferred_entrance() const;
 
-  const std::shared_ptr<loop_gate>& gate() const;
+  std::shared_ptr<loop_gate> gate() const;
 
   boost::asio::io_context& context() const;
 

@@ -1,64 +1,59 @@
 #pragma once
 
 #include <boost/asio/awaitable.hpp>
-#include <boost/asio/io_context.hpp>
-#include <boost/asio/post.hpp>
 
 #include <chrono>
 #include <functional>
-#include <mutex>
+#include <memory>
 #include <utility>
-#include <vector>
 
 namespace jindou::actors {
 
-/// The return type of a coroutine that runs on the thread of an event loop.
-/// Such a coroutine may suspend, but must never block the thread.
+/// The return type of a coroutine that runs on an event loop or in a service.
 template <class T>
 using waiting = boost::asio::awaitable<T>;
 
-/// The way from any thread to an event loop: answers may come after the loop
-/// has gone, and then lead nowhere.
+/// Suspends one coroutine of a loop until a deadline.
+class loop_timer {
+public:
+  virtual ~loop_timer() = default;
+
+  /// Shape: the timer outlives the wait.
+  virtual waiting<void> wait() = 0;
+
+  /// Ends a wait that has begun. The coroutine never resumes within this call.
+  virtual void cancel() = 0;
+};
+
+/// The way from any thread to a *loop*, which runs one task at a time. A loop
+/// is an Asio event loop (`asio_gate`) or the mailbox of a service
+/// (`mailbox_gate`). Responses may come after the loop has gone, and are then
+/// dropped.
 class loop_gate {
 public:
-  /// This many held tasks wake the loop.
-  static constexpr std::size_t held_max = 64;
+  using clock = std::chrono::steady_clock;
 
-  explicit loop_gate(boost::asio::io_context& io) : io_(&io) {
-    // nop
-  }
+  virtual ~loop_gate() = default;
 
-  /// Runs `f` on the loop, never within this call; drops it after `close`.
-  void post(std::function<void()> f);
+  /// Runs `f` on the loop, never within this call. Any thread may call it.
+  virtual void post(std::function<void()> f) = 0;
 
-  /// Like `post`, but does not wake the loop. The task is held until the next
-  /// `post` or `release_held`, so all tasks keep their order.
-  void hold(std::function<void()> f);
+  /// Returns the time of the loop's timers. Any thread may call it.
+  virtual clock::time_point now() const = 0;
 
-  /// Posts the held tasks. An `event_loop` does this before each step.
-  void release_held();
+  // -- only for code that runs on the loop ------------------------------------
 
-  /// Only for what runs on the loop.
-  boost::asio::io_context& context() const {
-    return *io_;
-  }
+  /// Runs `f` on the loop after `delay`.
+  virtual void post_after(std::chrono::nanoseconds delay,
+                          std::function<void()> f)
+    = 0;
 
-  /// Runs `f` on the loop after `delay`. Only for the loop's thread.
-  void post_after(std::chrono::nanoseconds delay,
-                  std::function<void()> f) const;
+  virtual std::unique_ptr<loop_timer> make_timer(clock::time_point deadline)
+    = 0;
 
-  /// Starts `task` on the loop, never within this call. An exception of the
-  /// task leaves the function that runs the loop. Only for the loop's thread.
-  void start(waiting<void> task) const;
-
-  void close();
-
-private:
-  void post_held();
-
-  std::mutex mx_;
-  boost::asio::io_context* io_;
-  std::vector<std::function<void()>> held_;
+  /// Starts `task` on the loop, after the tasks that were posted before. An
+  /// exception of the task leaves the function that runs the loop.
+  virtual void start(waiting<void> task) = 0;
 };
 
 } // namespace jindou::actors

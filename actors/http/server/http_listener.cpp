@@ -51,7 +51,7 @@ public:
       : api_(io_), monitor_(io_), tick_(io_), arrival_timer_(io_) {
     shared_.options = options;
     shared_.service = std::move(service);
-    shared_.gate = std::make_shared<loop_gate>(io_);
+    shared_.gate = std::make_shared<asio_gate>(io_);
     shared_.arrivals = arrival_clock{boot_clock_ms()};
     if (options.for_clients && options.disk)
       shared_.transfers = std::make_unique<transfer_service>(io_, options.disk);

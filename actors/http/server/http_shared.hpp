@@ -2,6 +2,7 @@
 
 #include "actors/basics/log_limit.hpp"
 #include "actors/basics/net/address_list.hpp"
+#include "actors/basics/net/asio_gate.hpp"
 #include "actors/basics/rate_limits/rate_limit.hpp"
 #include "actors/http/server/arrival_clock.hpp"
 #include "actors/http/server/connection_places.hpp"
@@ -29,7 +30,7 @@ struct http_shared {
   server_options options;
   std::unique_ptr<http_service> service;
   address_list proxies;
-  std::shared_ptr<loop_gate> gate;
+  std::shared_ptr<asio_gate> gate;
   arrival_clock arrivals;
   /// The connections that have served a request since the last tick of
   /// `arrivals`. They may never wait long enough for it to date their requests.

@@ -49,7 +49,7 @@ private:
 
   parser parse_;
   notice_service& notices_;
-  std::shared_ptr<loop_gate> gate_;
+  std::shared_ptr<asio_gate> gate_;
   metrics_ptr stats_;
   std::uint32_t members_max_;
   rate_table rates_{rated_users_max};

@@ -11,7 +11,7 @@ feed_world::feed_world() : node_port(std::make_shared<slot_map>()) {
   };
   services.version_of = [this](auto&) { return list_version; };
   services.port = this;
-  services.loop = std::make_shared<loop_gate>(io_);
+  services.loop = std::make_shared<asio_gate>(io_);
   services.run = [this](auto f) { services.loop->post(std::move(f)); };
   services.post
     = [this](hook, const auto& body, const auto& done) { post(body, done); };

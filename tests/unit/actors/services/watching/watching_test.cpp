@@ -1,5 +1,6 @@
 // Tests the timing and the privacy rule of presence, with a simulated clock.
 
+#include "actors/basics/net/asio_gate.hpp"
 #include "actors/services/watching/presence_model.hpp"
 #include "actors/services/watching/watch_inlet.hpp"
 #include "messages/basics/channel_id.hpp"
@@ -243,7 +244,7 @@ TEST_F(watching_test, says_offline_only_once_a_restart_has_settled) {
 TEST_F(watching_test, limits_the_rate_and_the_weight_of_lists) {
   boost::asio::io_context io;
   const auto inlet = std::make_shared<watch_inlet>(
-    std::make_shared<loop_gate>(io), model, [this] { return now(); }, 5);
+    std::make_shared<asio_gate>(io), model, [this] { return now(); }, 5);
   const auto send = [&](connection_id from, std::size_t entries) {
     const auto res
       = inlet->watch(from, "ann", command_with(entries_for(entries)));

@@ -1,14 +1,41 @@
-#include "actors/basics/net/loop_gate.hpp"
+#include "actors/basics/net/asio_gate.hpp"
 
 #include <boost/asio/co_spawn.hpp>
+#include <boost/asio/redirect_error.hpp>
 #include <boost/asio/steady_timer.hpp>
+#include <boost/asio/use_awaitable.hpp>
 
 #include <exception>
 #include <memory>
 
 namespace jindou::actors {
 
-void loop_gate::post(std::function<void()> f) {
+namespace {
+
+class asio_timer final : public loop_timer {
+public:
+  asio_timer(boost::asio::io_context& io, loop_gate::clock::time_point deadline)
+      : timer_(io, deadline) {
+    // nop
+  }
+
+  waiting<void> wait() override {
+    return timer_.async_wait(
+      boost::asio::redirect_error(boost::asio::use_awaitable, ignored_));
+  }
+
+  void cancel() override {
+    timer_.cancel();
+  }
+
+private:
+  boost::asio::steady_timer timer_;
+  boost::system::error_code ignored_;
+};
+
+} // namespace
+
+void asio_gate::post(std::function<void()> f) {
   const std::lock_guard guard{mx_};
   if (io_ == nullptr)
     return;
@@ -16,7 +43,7 @@ void loop_gate::post(std::function<void()> f) {
   boost::asio::post(*io_, std::move(f));
 }
 
-void loop_gate::hold(std::function<void()> f) {
+void asio_gate::hold(std::function<void()> f) {
   const std::lock_guard guard{mx_};
   if (io_ == nullptr)
     return;
@@ -25,31 +52,35 @@ void loop_gate::hold(std::function<void()> f) {
     post_held();
 }
 
-void loop_gate::release_held() {
+void asio_gate::release_held() {
   const std::lock_guard guard{mx_};
   post_held();
 }
 
-void loop_gate::close() {
+void asio_gate::close() {
   const std::lock_guard guard{mx_};
   post_held(); // They then end with the loop, like all other tasks.
   io_ = nullptr;
 }
 
-void loop_gate::post_held() {
+void asio_gate::post_held() {
   for (auto& f : held_)
     boost::asio::post(*io_, std::move(f));
   held_.clear();
 }
 
-void loop_gate::post_after(std::chrono::nanoseconds delay,
-                           std::function<void()> f) const {
+void asio_gate::post_after(std::chrono::nanoseconds delay,
+                           std::function<void()> f) {
   auto timer = std::make_shared<boost::asio::steady_timer>(*io_, delay);
   timer->async_wait(
     [timer, run = std::move(f)](const boost::system::error_code&) { run(); });
 }
 
-void loop_gate::start(waiting<void> task) const {
+std::unique_ptr<loop_timer> asio_gate::make_timer(clock::time_point deadline) {
+  return std::make_unique<asio_timer>(*io_, deadline);
+}
+
+void asio_gate::start(waiting<void> task) {
   auto rethrow = [](const std::exception_ptr& e) {
     if (e)
       std::rethrow_exception(e);

@@ -1,4 +1,4 @@
-#include "actors/basics/net/loop_gate.hpp"
+#include "actors/basics/net/asio_gate.hpp"
 
 #include <gtest/gtest.h>
 
@@ -7,7 +7,7 @@
 namespace jindou::actors {
 namespace {
 
-class loop_gate_test : public testing::Test {
+class asio_gate_test : public testing::Test {
 protected:
   std::function<void()> task(char name) {
     return [this, name] { ran += name; };
@@ -21,10 +21,10 @@ protected:
 
   std::string ran;
   boost::asio::io_context io;
-  loop_gate gate{io};
+  asio_gate gate{io};
 };
 
-TEST_F(loop_gate_test, runs_held_tasks_before_a_later_posted_one) {
+TEST_F(asio_gate_test, runs_held_tasks_before_a_later_posted_one) {
   gate.hold(task('a'));
   gate.hold(task('b'));
   EXPECT_EQ(run(), "");
@@ -35,13 +35,13 @@ TEST_F(loop_gate_test, runs_held_tasks_before_a_later_posted_one) {
   EXPECT_EQ(run(), "abcd");
 }
 
-TEST_F(loop_gate_test, holds_a_limited_number_of_tasks) {
-  for (std::size_t i = 0; i <= loop_gate::held_max; ++i)
+TEST_F(asio_gate_test, holds_a_limited_number_of_tasks) {
+  for (std::size_t i = 0; i <= asio_gate::held_max; ++i)
     gate.hold(task('a'));
-  EXPECT_EQ(run().size(), loop_gate::held_max);
+  EXPECT_EQ(run().size(), asio_gate::held_max);
 }
 
-TEST_F(loop_gate_test, takes_no_task_after_close) {
+TEST_F(asio_gate_test, takes_no_task_after_close) {
   gate.hold(task('a'));
   gate.close();
   gate.hold(task('b'));
