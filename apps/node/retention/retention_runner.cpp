@@ -250,7 +250,7 @@ raft::log_index held_by_all(const raft_snapshot& cluster, group_id group,
 
 storage::result<std::jthread> start_retention(caf::actor_system& system,
                                               retention_options options) {
-  if (!allows_threads(system))
+  if (!actors::allows_threads(system))
     return std::jthread{};
   auto db = storage::connection::open(
     {.path = options.config->node.data_dir + "/store.db",
