@@ -80,6 +80,8 @@ node::impl::build(const std::function<void()>& before_serving) {
     share_presence(*system_);
   if (auto ok = open_back_end(); !ok)
     return ok;
+  if (auto ok = start_services(actors::node_part::store); !ok)
+    return ok;
   if (auto ok = open_jwt_login(); !ok)
     return ok;
   tokens_ = follow_named_tokens(*change_router_, *replicas_);
@@ -97,6 +99,8 @@ node::impl::build(const std::function<void()>& before_serving) {
   open_search();
   if (auto ok = start_background_tasks(); !ok)
     return ok;
+  if (auto ok = start_services(actors::node_part::pools); !ok)
+    return ok;
   before_serving();
   if (auto ok = open_listeners(); !ok)
     return ok;
@@ -104,6 +108,8 @@ node::impl::build(const std::function<void()>& before_serving) {
   open_shell_port();
   alert_sender_ = std::make_shared<alert_sender>(
     *config_, stats_, [this] { return alerts_to_post(*watch_, *replicas_); });
+  if (auto ok = start_services(actors::node_part::listeners); !ok)
+    return ok;
   built_ = true;
   return {};
 }
@@ -139,6 +145,8 @@ result<void, start_error> node::impl::open_store() {
   replicas_ = *std::move(replicas);
   port_ = std::make_unique<whole_node_port>(*system_, *replicas_, *this,
                                             config_->node.data_dir);
+  services_
+    = std::make_unique<actors::service_host>(*system_, *port_, config_, stats_);
   backup_scheduler_ = std::make_shared<backup_scheduler>(
     config_, replicas_->lineage(),
     with_files(replicas_->backups(), config_, file_status_),
@@ -246,7 +254,7 @@ bool node::impl::serves_with_peers() const {
 void node::impl::stop_serving(std::chrono::steady_clock::time_point deadline) {
   stopping_ = true;
   alert_sender_ = nullptr;
-  change_finisher_.request_stop();
+  stop_services(actors::node_part::listeners, deadline);
   file_sweeper_.request_stop();
   spdlog::info("[node-stopping] node is shutting down and finishing the "
                "requests in progress");
@@ -294,7 +302,7 @@ void node::impl::stop() {
   shells_ = nullptr; // its answers come from what ends now
   search_ = nullptr;
   user_tasks_ = nullptr;
-  change_finisher_ = {};
+  stop_services(actors::node_part::pools, deadline);
   file_sweeper_ = {};
   close_if_present(actions_);
   notices_ = nullptr;
@@ -304,6 +312,8 @@ void node::impl::stop() {
   end_all(users_);
   end_all(channels_);
   back_end_.drain(deadline); // the log-outs
+  stop_services(actors::node_part::store, deadline);
+  services_ = nullptr;
   back_end_.close();
   presence_ = nullptr;
   port_ = nullptr;

@@ -7,6 +7,7 @@
 #include "actors/inspection/node_parts.hpp"
 #include "actors/inspection/port/shell_port.hpp"
 #include "actors/inspection/port/shell_relay.hpp"
+#include "actors/services/supervision/service_host.hpp"
 #include "apps/node/back_end/jwt_wiring.hpp"
 #include "apps/node/back_end/push_wiring.hpp"
 #include "apps/node/back_end/token_wiring.hpp"
@@ -88,6 +89,9 @@ private:
   result<void, start_error> open_jwt_login();
   result<void, start_error> open_links();
   result<void, start_error> start_background_tasks();
+  result<void, start_error> start_services(actors::node_part part);
+  void stop_services(actors::node_part part,
+                     std::chrono::steady_clock::time_point deadline);
   result<void, start_error> open_listeners();
   actors::gateway_options gateway_options_of();
   void open_search();
@@ -133,13 +137,13 @@ private:
   std::shared_ptr<alert_sender> alert_sender_;
   certificate_ends certificates_{config_};
   std::unique_ptr<whole_node_port> port_;
+  std::unique_ptr<actors::service_host> services_;
   std::shared_ptr<actors::admin_actions> actions_;
   back_end back_end_;
   jwt_login jwt_;
   node_words words_;
   push_offer push_;
   std::unique_ptr<user_tasks> user_tasks_;
-  std::jthread change_finisher_;
   std::jthread file_sweeper_;
   /// Null unless the client API is on.
   std::unique_ptr<notice_services> notices_;

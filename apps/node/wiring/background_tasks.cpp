@@ -1,12 +1,15 @@
 // Starts the work beside the requests: the erasure and the export of users, the
 // repair of unfinished changes, and the deletion of files.
 
+#include "actors/services/repairs/change_finisher.hpp"
 #include "apps/node/files/file_sweeper.hpp"
 #include "apps/node/node_impl.hpp"
-#include "apps/node/repair/change_finisher.hpp"
+#include "apps/node/start/start_deadline.hpp"
 #include "apps/node/start/store_fault.hpp"
 #include "apps/node/users/user_task_options.hpp"
+#include "configs/src/command_line.hpp"
 
+#include <tuple>
 #include <utility>
 
 namespace jindou::app {
@@ -26,13 +29,32 @@ result<void, start_error> node::impl::start_background_tasks() {
     "cluster report the same jobs.",
     "",
     [this] { return static_cast<double>(user_tasks_->running_erasures()); });
-  change_finisher_ = start_change_finisher(*port_, stats_);
+  services_->add<actors::change_finisher>(actors::service_id::repairs, stats_);
   file_sweeper_ = start_file_sweeper(
     {config_, *port_, stats_, replicas_->ages(), file_status_,
      [host = replicas_->host()](feature_level level) {
        return host->snapshot()->has_level(level);
      }});
   return {};
+}
+
+result<void, start_error> node::impl::start_services(actors::node_part part) {
+  if (await_reply<void>(
+        [&](auto done) { services_->start(part, std::move(done)); }))
+    return {};
+  return start_error{configs::exit_failed,
+                     "timeout while waiting for the background services to "
+                     "start. Earlier log lines may show the reason"};
+}
+
+/// It waits beyond `deadline` for a service that blocks, because the service
+/// still uses the node. The process ends itself after `node.shutdown-time`.
+void node::impl::stop_services(actors::node_part part,
+                               std::chrono::steady_clock::time_point deadline) {
+  if (services_)
+    std::ignore = await_reply<void>(
+      [&](auto done) { services_->stop(part, deadline, std::move(done)); },
+      std::chrono::years{1});
 }
 
 } // namespace jindou::app
