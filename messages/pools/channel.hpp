@@ -149,6 +149,9 @@ struct channel_news {
   std::uint64_t version = 0;
   /// The applier waits while too many of these are about.
   std::shared_ptr<const void> credit;
+  /// All cached rows of the channel, after a change of them. Such a
+  /// notification has no entries.
+  std::shared_ptr<const keyed::channel_rows> rows = {};
 };
 
 /// Messages that the log does not bring to their receivers at other nodes: they

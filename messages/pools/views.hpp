@@ -4,6 +4,7 @@
 #include "messages/basics/ids.hpp"
 #include "messages/limits.hpp"
 #include "messages/log/commands/command_parts.hpp"
+#include "messages/tables/channel_rows.hpp"
 
 #include <cstdint>
 #include <memory>
@@ -57,6 +58,8 @@ struct channel_view {
   std::uint64_t list_version = 0;
   /// A user has created the channel. It is read together with the lists.
   bool user_group = false;
+  /// They are read together with the lists, also if there is no record.
+  keyed::channel_rows rows = {};
 };
 
 /// What a user has of one channel: how far it has read.

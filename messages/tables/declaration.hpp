@@ -149,6 +149,10 @@ struct declaration {
   /// so the limit must not exceed a few thousand. 0 means that the code which
   /// proposes the rows limits their number.
   std::size_t rows_per_owner_max = 0;
+  /// The actor of the owning channel keeps the rows in `channel_rows`. Each
+  /// `table_put` and `table_drop` then updates it on all nodes. The flag is no
+  /// part of the replicated state, so a released table can get it later.
+  bool cached_by_channel = false;
 };
 
 /// A column, with the facts that follow from the type of its field.

@@ -33,6 +33,12 @@ constexpr bool is_complete() {
                 "the time of a change cannot be a part of the key");
   static_assert(count([](auto c) { return c.since != 1; }) == 0,
                 "a released table keeps its columns. Add another table");
+  static_assert(!x.cached_by_channel || x.owned_by == owner::channel,
+                "a channel actor caches only the rows that its channel owns");
+  static_assert(!x.cached_by_channel || x.key_columns == 2
+                  || (x.rows_per_owner_max != 0 && x.rows_per_owner_max <= 100),
+                "each change reads all cached rows of the channel. Set "
+                "rows_per_owner_max to at most 100");
   return true;
 }
 

@@ -145,8 +145,9 @@ void channel_state::on_delivery(const channel_delivery_ptr& x) {
 void channel_state::on_news(const channel_news& x) {
   if (x.request != 0)
     told_request_ = x.request;
-  // A notification without entries says that conversations may be gone.
-  if (x.entries.empty() && opener_ && !opener_->busy() && !opener_->refused())
+  // A notification without entries or rows says that conversations may be gone.
+  if (x.entries.empty() && !x.rows && opener_ && !opener_->busy()
+      && !opener_->refused())
     opener_.reset();
   auto origin_of = [&](std::size_t place) -> connection_id {
     for (auto& one : in_flight_)

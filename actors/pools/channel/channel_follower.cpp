@@ -42,6 +42,10 @@ void channel_follower::take(const channel_news& x,
                             const origin_fun& origin_of) {
   if (x.changes)
     return x.entries.empty() ? forget_state() : edit_by(x);
+  if (x.rows && owns_lists_) {
+    pushes.flush(lists);
+    lists.rows = *x.rows;
+  }
   if (x.lists) {
     reader.given_lists(x.version);
     assign(*x.lists);

@@ -28,6 +28,7 @@ void replace_list(subscriber_set& list, std::vector<std::string> uids,
 } // namespace
 
 void channel_lists::assign(const channel_view& x, bool may_move) {
+  rows = x.rows;
   flags_ = x.flags;
   is_user_group_ = x.user_group;
   assigned_version_ = x.list_version;
@@ -190,9 +191,12 @@ std::span<const listener_set::part> channel_lists::listeners(bool may_move) {
 }
 
 std::string channel_lists::describe() const {
-  return fmt::format("members {}\ndenied {}\nallowed {}\nlisteners {}\n",
-                     subscribers_.size(), denied_.size(), allowed_.size(),
-                     listeners_ ? listeners_->size() : 0);
+  auto res = fmt::format("members {}\ndenied {}\nallowed {}\nlisteners {}\n",
+                         subscribers_.size(), denied_.size(), allowed_.size(),
+                         listeners_ ? listeners_->size() : 0);
+  if (!rows.values.empty())
+    res += fmt::format("cached_rows {}\n", rows.values.size());
+  return res;
 }
 
 } // namespace jindou::actors

@@ -38,6 +38,10 @@ public:
   /// channel, whose id has no command suffix.
   channel_key key;
 
+  /// The rows of `key` in the tables with `cached_by_channel`. They are valid
+  /// whenever the lists are.
+  keyed::channel_rows rows;
+
   /// Replaces the cached channel record and member lists with the data `x` that
   /// was read from the store.
   void assign(const channel_view& x, bool may_move);

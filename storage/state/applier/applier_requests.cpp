@@ -123,6 +123,8 @@ bool applier_requests::apply_items(std::size_t i, pending_request& order) {
     stored += stored_messages_in(*done);
     x.note(*done, to.mark().digest);
     notifier_.note(x);
+    if (done->changed != 0 && !report_cached_rows(i, item))
+      return false;
   }
   options_.counters->add(counter::entries_applied, x.next() - before);
   options_.counters->add(counter::messages_stored, stored);
@@ -130,6 +132,23 @@ bool applier_requests::apply_items(std::size_t i, pending_request& order) {
     checkpoints_.changed(i, bytes);
   publish_progress(to, *options_.health);
   return x.done();
+}
+
+/// If the applied entry has changed rows that a channel actor caches, sends
+/// them. A command channel sees the new version of the slot, and reads them.
+/// Returns false if the replica cannot be read.
+bool applier_requests::report_cached_rows(std::size_t i, const apply_item& x) {
+  auto key = keyed::channel_of_cached_rows(x.record.span());
+  if (!key)
+    return true;
+  options_.cache_validity->raise(slot_of(hash_of_channel(key->type, key->id)));
+  auto rows = cached_rows_of(*key, replicas_[i]);
+  if (!rows) {
+    replicas_.failed(i, rows.error());
+    return false;
+  }
+  notifier_.send_rows(*std::move(key), *std::move(rows));
+  return true;
 }
 
 /// Sends change notifications to the channel actors and responses to the

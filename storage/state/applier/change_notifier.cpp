@@ -92,8 +92,21 @@ void change_notifier::pass_on_changes() {
 
 bool change_notifier::due_before_next(const apply_progress& x) {
   auto& items = x.order()->items;
-  return x.next() > 0 && changes_channel(op_in(items[x.next()]))
+  if (x.next() == 0)
+    return false;
+  if (keyed::channel_of_cached_rows(items[x.next()].record.span()))
+    return true;
+  return changes_channel(op_in(items[x.next()]))
          && !changes_channel(op_in(items[x.next() - 1]));
+}
+
+void change_notifier::send_rows(channel_key to, keyed::channel_rows rows) {
+  if (!options_.listener)
+    return;
+  channel_news x;
+  x.channel = std::move(to);
+  x.rows = std::make_shared<const keyed::channel_rows>(std::move(rows));
+  send(std::move(x));
 }
 
 void change_notifier::note(const apply_progress& x) const {
@@ -158,15 +171,14 @@ void change_notifier::notify_items(const apply_progress& x, cursor& at,
       notification.request = own->request;
       notification.first = own->before + first - own->first;
     }
-    send(x.order()->group, std::move(notification));
+    if (auto key = options_.key_of(x.order()->group, results[first].chan_no)) {
+      notification.channel = *std::move(key);
+      send(std::move(notification));
+    }
   }
 }
 
-void change_notifier::send(group_id group, channel_news x) {
-  auto key = options_.key_of(group, x.results.front().chan_no);
-  if (!key)
-    return;
-  x.channel = *std::move(key);
+void change_notifier::send(channel_news x) {
   auto weight = weight_of_one;
   for (auto& entry : x.entries)
     weight += entry.record.size();

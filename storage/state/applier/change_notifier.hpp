@@ -61,6 +61,10 @@ public:
   /// with the member lists that were valid at its place in the log.
   static bool due_before_next(const apply_progress& x);
 
+  /// Sends a channel actor its cached rows. Call it right after the entry that
+  /// has changed them. The actor gets them whoever has proposed the entry.
+  void send_rows(channel_key to, keyed::channel_rows rows);
+
   /// Passes the last applied item to `applied_listener::on_command` if it
   /// changed a channel, a user or the state of group 0.
   void note(const apply_progress& x) const;
@@ -97,7 +101,7 @@ private:
   /// node proposed them, and null otherwise.
   void notify_items(const apply_progress& x, cursor& at, std::size_t end,
                     const apply_order::origin* own);
-  void send(group_id group, channel_news x);
+  void send(channel_news x);
 
   notifier_options options_;
   std::shared_ptr<load> load_;

@@ -151,6 +151,12 @@ result<user_view> view_of(const fetch_user& what, replica_store& mine) {
 
 result<channel_view> view_of(const fetch_channel& what, state& of) {
   channel_view res;
+  if (what.with_lists) {
+    auto rows = cached_rows_of(what.channel, of);
+    if (!rows)
+      return rows.error();
+    res.rows = *std::move(rows);
+  }
   auto found = of.channels().find(what.channel.type, what.channel.id);
   if (!found)
     return found.error();

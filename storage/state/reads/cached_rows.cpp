@@ -1,0 +1,23 @@
+#include "messages/tables/feature_tables.hpp"
+#include "storage/state/reads/state_views.hpp"
+
+#include <utility>
+
+namespace jindou::storage {
+
+result<keyed::channel_rows> cached_rows_of(const channel_key& key, state& of) {
+  keyed::channel_rows res;
+  for (const auto* x : keyed::all_feature_tables()) {
+    if (!x->cached_by_channel)
+      continue;
+    const row_range owned{x, {column_value(key.type), column_value(key.id)}, 2};
+    auto found = view_of(fetch_rows{owned, fetch_rows::rows_max, {}}, of);
+    if (!found)
+      return found.error();
+    for (auto& row : *found)
+      res.values.emplace_back(x->id, std::move(row));
+  }
+  return res;
+}
+
+} // namespace jindou::storage
