@@ -119,7 +119,10 @@ constexpr auto service_table = std::to_array<service_row>({
   {.id = service_id::watching,
    .name = "watching",
    .purpose = "Tells clients who is online",
-   .runs_if = runs::with_client_api},
+   .runs_if = runs::with_client_api,
+   // A lost login or logout would leave a wrong state, so there is room for
+   // all clients of a large node.
+   .mailbox_max = 2'000'000},
   {.id = service_id::search,
    .name = "search",
    .purpose = "Keeps the search index, and runs searches",

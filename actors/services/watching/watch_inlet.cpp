@@ -8,19 +8,15 @@
 
 namespace jindou::actors::watching {
 
-watch_inlet::watch_inlet(std::shared_ptr<loop_gate> gate, presence_model& model,
-                         std::function<moment()> now, std::size_t weight_max)
-    : gate_(std::move(gate)),
-      model_(model),
-      now_(std::move(now)),
-      shares_(weight_max) {
+watch_inlet::watch_inlet(sender send, std::function<moment()> now,
+                         std::size_t weight_max)
+    : send_(std::move(send)), now_(std::move(now)), shares_(weight_max) {
   // nop
 }
 
 void watch_inlet::on_own_change(const online_change& x) {
-  gate_->post([self = shared_from_this(), uid = std::string{x.uid},
-               device = x.device, online = x.online, silent_s = x.silent_s] {
-    auto& model = self->model_;
+  send_([self = shared_from_this(), uid = std::string{x.uid}, device = x.device,
+         online = x.online, silent_s = x.silent_s](presence_model& model) {
     if (online)
       return model.sessions.log_in(uid, device);
     const auto now = self->now_();
@@ -31,14 +27,14 @@ void watch_inlet::on_own_change(const online_change& x) {
 }
 
 void watch_inlet::on_update(node_id from, const presence_update& x) {
-  gate_->post([self = shared_from_this(), from, x] {
-    self->model_.sessions.apply_update(from, x, self->now_());
+  send_([self = shared_from_this(), from, x](presence_model& model) {
+    model.sessions.apply_update(from, x, self->now_());
   });
 }
 
 void watch_inlet::on_link_down(node_id node) {
-  gate_->post([self = shared_from_this(), node] {
-    self->model_.sessions.lose_node(node, self->now_());
+  send_([self = shared_from_this(), node](presence_model& model) {
+    model.sessions.lose_node(node, self->now_());
   });
 }
 
@@ -48,10 +44,11 @@ void watch_inlet::on_changes(const std::vector<chat_change>& all) {
   std::vector<chat_change> some;
   std::ranges::copy_if(all, std::back_inserter(some), can_change_watch_rights);
   if (!some.empty())
-    gate_->post([self = shared_from_this(), changes = std::move(some)] {
+    send_([self = shared_from_this(),
+           changes = std::move(some)](presence_model& model) {
       const auto now_ms = self->now_().steady_ms;
       for (const auto& x : changes)
-        self->model_.recheck(x, now_ms);
+        model.recheck(x, now_ms);
     });
 }
 
@@ -69,29 +66,32 @@ errc watch_inlet::watch(connection_id connection, std::string watcher,
   const auto added = weight_of(*list);
   if (!shares_.take(watcher, added))
     return errc::busy;
-  gate_->post([self = shared_from_this(), connection, now_ms, added,
-               uid = std::move(watcher), users = *std::move(list)]() mutable {
-    auto& model = self->model_;
+  auto replace = [self = shared_from_this(), connection, now_ms, added,
+                  uid = watcher,
+                  users = *std::move(list)](presence_model& model) mutable {
     // No logout would remove the list of a session that has already ended.
     self->shares_.give_back(
       uid, model.sessions.is_connected(uid, connection)
              ? model.watches.replace(connection, uid, std::move(users), now_ms)
              : added);
-  });
-  return errc::none;
+  };
+  if (send_(std::move(replace)))
+    return errc::none;
+  shares_.give_back(watcher, added);
+  return errc::busy;
 }
 
 void watch_inlet::ask(std::vector<std::string> uids,
                       reply_ptr<std::vector<user_presence>> answer) {
-  gate_->post(
-    [self = shared_from_this(), all = std::move(uids), to = std::move(answer)] {
-      self->model_.advance(self->now_().steady_ms);
-      std::vector<user_presence> res;
-      res.reserve(all.size());
-      for (const auto& uid : all)
-        res.push_back(self->model_.state_of(uid));
-      to->answer(std::move(res));
-    });
+  send_([self = shared_from_this(), all = std::move(uids),
+         to = std::move(answer)](presence_model& model) {
+    model.advance(self->now_().steady_ms);
+    std::vector<user_presence> res;
+    res.reserve(all.size());
+    for (const auto& uid : all)
+      res.push_back(model.state_of(uid));
+    to->answer(std::move(res));
+  });
 }
 
 } // namespace jindou::actors::watching

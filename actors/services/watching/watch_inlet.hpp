@@ -1,6 +1,5 @@
 #pragma once
 
-#include "actors/basics/net/loop_gate.hpp"
 #include "actors/basics/rate_limits/rate_limit.hpp"
 #include "actors/services/watching/presence_model.hpp"
 #include "actors/services/watching/watch_shares.hpp"
@@ -15,15 +14,16 @@
 
 namespace jindou::actors::watching {
 
-/// Passes logins, logouts and watch lists to the thread of the `watch_service`,
-/// and applies the limits of the lists. No login or logout is dropped, because
-/// the state would stay wrong. Their queue stays short, because the thread
-/// never blocks. Thread-safe. It may outlive the service.
+/// Passes logins, logouts and watch lists to the `watch_service`, and applies
+/// the limits of the lists. Thread-safe. It may outlive the service.
 class watch_inlet : public std::enable_shared_from_this<watch_inlet> {
 public:
-  /// `model` is used only in the tasks that `gate` runs.
-  watch_inlet(std::shared_ptr<loop_gate> gate, presence_model& model,
-              std::function<moment()> now, std::size_t weight_max);
+  using task = std::function<void(presence_model&)>;
+
+  /// Puts a task into the mailbox. Returns false if that is full.
+  using sender = std::function<bool(task)>;
+
+  watch_inlet(sender send, std::function<moment()> now, std::size_t weight_max);
 
   void on_own_change(const online_change& x);
   void on_update(node_id from, const presence_update& x);
@@ -51,8 +51,7 @@ private:
   /// Connections beyond this number of recent senders share one rate limit.
   static constexpr std::size_t rated_connections_max = 100'000;
 
-  std::shared_ptr<loop_gate> gate_;
-  presence_model& model_;
+  sender send_;
   std::function<moment()> now_;
   watch_shares shares_;
   rate_table rates_{rated_connections_max};

@@ -7,7 +7,7 @@
 
 #include <algorithm>
 #include <chrono>
-#include <stop_token>
+#include <utility>
 
 namespace jindou::actors::watching {
 
@@ -19,6 +19,9 @@ constexpr std::chrono::milliseconds notice_pause{100};
 
 /// The times of this interval share one proposal per Raft group.
 constexpr std::chrono::seconds store_pause{2};
+
+/// The node's stop waits so long for the last times to be stored.
+constexpr std::chrono::seconds last_store_time_max{2};
 
 /// The notices or rows of one call. Their reads take the applier about 20 ms.
 constexpr std::size_t batch_max = 1'000;
@@ -57,68 +60,77 @@ bool add_questions(const node_call& call, const due_notice& x,
 
 } // namespace
 
-watch_service::watch_service(node_port& node, notice_ports ports,
-                             const option_values& config, bool restarted)
-    : node_(node),
-      ports_(std::move(ports)),
-      model_(new_model(config, restarted)),
-      loop_(node),
-      inlet_(std::make_shared<watch_inlet>(
-        loop_.gate(), model_,
-        [wall_ms = ports_.now_ms] {
-          return moment{steady_ms(), wall_ms() / 1'000};
-        },
-        config.client_api.watches_max)),
-      thread_([this](const std::stop_token& stop) {
-        loop_.start(send_notices());
-        loop_.start(store_times());
-        loop_.idle_until(node_call::clock::time_point::max(), stop);
-      }) {
-  // nop
+std::shared_ptr<watch_inlet> add_watch_service(service_host& to,
+                                               const notice_ports& ports,
+                                               const option_values& config,
+                                               node_id self, bool restarted) {
+  const auto handle = to.add<watch_service>(
+    service_id::watching, ports, self,
+    std::make_shared<watch_memory>(watch_memory{new_model(config, restarted)}));
+  return std::make_shared<watch_inlet>(
+    [handle](watch_inlet::task f) {
+      return handle.tell(
+        [run = std::move(f)](watch_service& x) { run(x.model()); });
+    },
+    [wall_ms = ports.now_ms] { return moment{steady_ms(), wall_ms() / 1'000}; },
+    config.client_api.watches_max);
 }
 
-void watch_service::stop(node_id self, node_call::clock::duration time_max) {
-  thread_ = {};
-  stopped_ = true;
-  if (loop_.call().in_cluster())
-    return;
-  // This task runs after the logins and logouts that are still in the queue.
-  loop_.gate()->post([this, self] {
-    model_.sessions.lose_node(self, now());
-    model_.sessions.advance(INT64_MAX);
-    model_.advance(steady_ms());
-    model_.last_seen.end_intervals();
-  });
-  loop_.run(store_due_times(node_call::clock::now() + time_max));
+watch_service::watch_service(service_context& context, notice_ports ports,
+                             node_id self, std::shared_ptr<watch_memory> memory)
+    : context_(context),
+      ports_(std::move(ports)),
+      self_(self),
+      memory_(std::move(memory)),
+      model_(memory_->model) {
+  for (const auto& x : std::exchange(memory_->in_progress, {}))
+    model_.watches.resend(x, now_ms());
+}
+
+waiting<void> watch_service::run() {
+  context_.start(store_times());
+  while (!context_.stop_token().stop_requested()) {
+    auto& due = memory_->in_progress;
+    due = model_.take_notices(now_ms(), batch_max);
+    co_await check_and_send(due);
+    const auto more = std::exchange(due, {}).size() == batch_max;
+    co_await context_.sleep_for(more ? std::chrono::milliseconds{0}
+                                     : notice_pause);
+  }
+}
+
+waiting<void> watch_service::finish() {
+  if (context_.call().in_cluster())
+    co_return;
+  model_.sessions.lose_node(self_, now());
+  model_.sessions.advance(INT64_MAX);
+  model_.advance(now_ms());
+  model_.last_seen.end_intervals();
+  co_await store_due_times(context_.now() + last_store_time_max);
+}
+
+std::int64_t watch_service::now_ms() const {
+  return context_.now().time_since_epoch() / std::chrono::milliseconds{1};
 }
 
 moment watch_service::now() const {
-  return {steady_ms(), ports_.now_ms() / 1'000};
+  return {now_ms(), ports_.now_ms() / 1'000};
 }
 
 // -- notices ------------------------------------------------------------------
 
-waiting<void> watch_service::send_notices() {
-  while (!stopped_) {
-    auto due = model_.take_notices(steady_ms(), batch_max);
-    const auto more = due.size() == batch_max;
-    co_await check_and_send(std::move(due));
-    auto timer = loop_.call();
-    co_await timer.pause(more ? std::chrono::milliseconds{0} : notice_pause);
-  }
-}
-
 /// The states are older than the facts. So a change that follows a ban of the
 /// watcher is never checked against the facts from before that ban.
-waiting<void> watch_service::check_and_send(std::vector<due_notice> all) {
-  auto call = loop_.call();
+waiting<void>
+watch_service::check_and_send(const std::vector<due_notice>& all) {
+  auto call = context_.call();
   std::vector<const due_notice*> asked;
   std::vector<presence_question> questions;
   for (const auto& x : all) {
     if (add_questions(call, x, questions))
       asked.push_back(&x);
     else
-      model_.watches.retry(x, steady_ms() + check_retry_ms);
+      model_.watches.retry(x, now_ms() + check_retry_ms);
   }
   const auto facts = co_await read_presence_facts(call, std::move(questions));
   std::map<connection_id, std::vector<allowed_notice>> by_connection;
@@ -173,14 +185,14 @@ void watch_service::push(std::span<allowed_notice> of_one_connection) {
     hash_of_user(to.watcher)};
   ports_.stats->add(counter::presence_notices, sent.size());
   // No catch-up repairs a lost state, so a full queue only delays the notices.
-  auto retry
-    = [this, gate = loop_.gate(), all = std::move(sent)](push_batch&, errc e) {
-        if (e != errc::none)
-          gate->post([this, all] {
-            for (const auto& x : all)
-              model_.watches.resend(x, steady_ms() + check_retry_ms);
-          });
-      };
+  auto retry = [this, gate = context_.gate(),
+                all = std::move(sent)](push_batch&, errc e) {
+    if (e != errc::none)
+      gate->post([this, all] {
+        for (const auto& x : all)
+          model_.watches.resend(x, now_ms() + check_retry_ms);
+      });
+  };
   ports_.push(
     std::make_shared<push_delivery>(std::move(batch), 1, std::move(retry)));
 }
@@ -188,34 +200,38 @@ void watch_service::push(std::span<allowed_notice> of_one_connection) {
 // -- last seen ----------------------------------------------------------------
 
 waiting<void> watch_service::store_times() {
-  for (auto timer = loop_.call(); !stopped_; co_await timer.pause(store_pause))
-    co_await store_due_times(node_call::clock::now()
-                             + limits::request_deadline);
+  while (!context_.stop_token().stop_requested()) {
+    if (co_await store_due_times(context_.now() + limits::request_deadline))
+      context_.note_success();
+    else
+      context_.note_error("cannot store the times of \"last seen\"");
+    co_await context_.sleep_for(store_pause);
+  }
 }
 
 /// Returns false after a failure. The next call then has the same rows again.
 waiting<bool>
 watch_service::store_due_times(node_call::clock::time_point deadline) {
-  const auto leads = [&slots = node_.slots()](std::string_view uid) {
+  const auto leads = [&slots = context_.node().slots()](std::string_view uid) {
     const auto group = slots.group_of_owner(data_owner::user(uid));
     return slots.cache_validity->leads(group)
            && slots.cache_validity->has_read_lease(group);
   };
-  const auto all = model_.last_seen.due(steady_ms(), leads);
+  const auto all = model_.last_seen.due(now_ms(), leads);
   for (std::span rest{all}; !rest.empty();) {
     const auto some = rest.first(std::min(rest.size(), batch_max));
     rest = rest.subspan(some.size());
-    const auto time_left = deadline - node_call::clock::now();
+    const auto time_left = deadline - context_.now();
     if (time_left.count() <= 0)
       co_return false;
-    auto call = loop_.call(time_left);
+    auto call = context_.call(time_left);
     std::vector<keyed::last_seen_row> rows{some.begin(), some.end()};
     const auto done
       = co_await store_last_seen(call, std::move(rows), now().wall_s);
     if (!done)
       co_return false;
     for (const auto& x : some)
-      model_.last_seen.written(x, steady_ms());
+      model_.last_seen.written(x, now_ms());
   }
   co_return true;
 }

@@ -33,20 +33,17 @@ private:
 } // namespace
 
 notice_services::notice_services(actors::node_port& node,
+                                 actors::service_host& host,
                                  const actors::notice_ports& ports,
                                  const option_values& config, node_id self,
                                  bool restarted)
-    : self_(self),
-      changes_(node, ports),
+    : changes_(node, ports),
       marks_(std::make_shared<actors::mark_service>(
         changes_, ports.stats, config.receipts.members_max,
         actors::http::parse_mark_command)),
-      watching_(node, ports, config, restarted) {
+      watches_(actors::watching::add_watch_service(host, ports, config, self,
+                                                   restarted)) {
   // nop
-}
-
-notice_services::~notice_services() {
-  watching_.stop(self_, std::chrono::seconds{2});
 }
 
 std::shared_ptr<chat_change_listener> notice_services::changes() const {
@@ -78,8 +75,9 @@ void node::impl::start_notices() {
       is_since_join(*config_),
       config_->moderation.on,
       !config_->client_api.member_lists_on};
-    notices_ = std::make_unique<notice_services>(
-      *port_, ports, *config_, replicas_->node(), replicas_->boot() > 1);
+    notices_ = std::make_unique<notice_services>(*port_, *services_, ports,
+                                                 *config_, replicas_->node(),
+                                                 replicas_->boot() > 1);
     change_router_->make_notices(notices_->changes());
     watches = notices_->watches();
   }

@@ -13,28 +13,24 @@ namespace jindou::app {
 class notice_services {
 public:
   /// `restarted` is true unless this is the node's first start.
-  notice_services(actors::node_port& node, const actors::notice_ports& ports,
+  notice_services(actors::node_port& node, actors::service_host& host,
+                  const actors::notice_ports& ports,
                   const option_values& config, node_id self, bool restarted);
-  notice_services(const notice_services&) = delete;
-
-  /// It stores the last "last seen" times, so the store must still be open.
-  ~notice_services();
 
   /// Returns the listener that passes changes to both services.
   std::shared_ptr<chat_change_listener> changes() const;
 
   const std::shared_ptr<actors::watching::watch_inlet>& watches() const {
-    return watching_.inlet();
+    return watches_;
   }
 
   /// Lets the user actors pass on logins, logouts, watch lists and marks.
   void attach(actors::user_services& to) const;
 
 private:
-  node_id self_;
   actors::notice_service changes_;
   std::shared_ptr<actors::mark_service> marks_;
-  actors::watching::watch_service watching_;
+  std::shared_ptr<actors::watching::watch_inlet> watches_;
 };
 
 } // namespace jindou::app

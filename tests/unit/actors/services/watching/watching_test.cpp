@@ -1,6 +1,5 @@
 // Tests the timing and the privacy rule of presence, with a simulated clock.
 
-#include "actors/basics/net/asio_gate.hpp"
 #include "actors/services/watching/presence_model.hpp"
 #include "actors/services/watching/watch_inlet.hpp"
 #include "messages/basics/channel_id.hpp"
@@ -242,15 +241,16 @@ TEST_F(watching_test, says_offline_only_once_a_restart_has_settled) {
 }
 
 TEST_F(watching_test, limits_the_rate_and_the_weight_of_lists) {
-  boost::asio::io_context io;
+  auto has_room = true;
   const auto inlet = std::make_shared<watch_inlet>(
-    std::make_shared<asio_gate>(io), model, [this] { return now(); }, 5);
+    [&](const watch_inlet::task& f) {
+      if (has_room)
+        f(model);
+      return has_room;
+    },
+    [this] { return now(); }, 5);
   const auto send = [&](connection_id from, std::size_t entries) {
-    const auto res
-      = inlet->watch(from, "ann", command_with(entries_for(entries)));
-    io.restart();
-    io.poll();
-    return res;
+    return inlet->watch(from, "ann", command_with(entries_for(entries)));
   };
   inlet->on_own_change({"ann", web, true});
   for (unsigned i = 0; i < rate_limits::connection_watch_lists.burst; ++i)
@@ -260,8 +260,8 @@ TEST_F(watching_test, limits_the_rate_and_the_weight_of_lists) {
   EXPECT_EQ(send(watcher, 3), errc::none);
   EXPECT_EQ(inlet->weight(), 2U) << "the second connection is not logged in";
   inlet->on_own_change({"ann", web, false});
-  io.restart();
-  io.poll();
+  has_room = false;
+  EXPECT_EQ(send(watcher, 1), errc::busy);
   EXPECT_EQ(inlet->weight(), 0U);
   EXPECT_EQ(until(9), lines{});
 }
