@@ -1,11 +1,10 @@
 #include "actors/services/marks/mark_service.hpp"
 
-#include "actors/basics/rate_limits/declared_rate.hpp"
-#include "actors/basics/steady_ms.hpp"
 #include "actors/services/marks/mark_steps.hpp"
 
 #include <algorithm>
 #include <chrono>
+#include <string>
 #include <utility>
 
 namespace jindou::actors {
@@ -17,10 +16,6 @@ constexpr std::chrono::milliseconds mark_round_time{32};
 
 /// The applier reads the facts of this many marks in about a millisecond.
 constexpr std::size_t marks_per_query = 64;
-
-std::size_t weight_of(const mark_command& x) {
-  return std::max<std::size_t>(x.marks.size(), 1);
-}
 
 /// Returns the changes whose notice `unreadClear` would tell the connection
 /// nothing new, because it has read these chats to the end.
@@ -36,72 +31,63 @@ std::vector<chat_change> full_readings(const mark_command& x,
 
 } // namespace
 
-mark_service::mark_service(notice_service& notices, metrics_ptr stats,
-                           std::uint32_t members_max, parser read_command)
-    : parse_(read_command),
-      notices_(notices),
-      gate_(notices.loop().gate()),
-      stats_(std::move(stats)),
-      members_max_(members_max),
-      queue_(std::make_shared<mark_queue>(notices.loop().call(), gate_,
+mark_service::mark_service(service_context& context, mark_options options)
+    : context_(context),
+      options_(std::move(options)),
+      queue_(std::make_shared<mark_queue>(context.call(), context.gate(),
                                           pace_of_commands)) {
   // nop
 }
 
-bool mark_service::admits_payload(const std::string& uid, std::size_t bytes) {
-  constexpr auto limit = declared_rate<rate_limits::user_mark_bytes>;
-  return byte_rates_.take(limit, uid, bytes, steady_ms()) == bytes;
+/// The commands in progress have failed, so their changes need notices.
+mark_service::~mark_service() {
+  options_.tell_notices({.clears = true});
+  context_.set_backlog(0);
+}
+
+std::size_t mark_service::weight_of(const mark_command& x) {
+  return std::max<std::size_t>(x.marks.size(), 1);
 }
 
 void mark_service::take(mark_command x) {
-  constexpr auto limit = declared_rate<rate_limits::user_marks>;
-  const auto weight = weight_of(x);
-  if (rates_.take(limit, x.uid, weight, steady_ms()) != weight)
-    return x.answer->answer(errc::rate_limited);
   if (open_marks_ >= mark_batches::waiting_max)
     return x.answer->answer(errc::busy);
-  open_marks_ += weight;
-  gate_->hold([self = shared_from_this(), one = std::move(x)]() mutable {
-    self->collected_.push_back(std::move(one));
-    if (!self->collects_)
-      self->run_round();
-  });
+  open_marks_ += weight_of(x);
+  collected_.push_back(std::move(x));
   if (!collects_)
-    gate_->release_held();
+    run_round();
 }
 
 void mark_service::run_round() {
+  context_.set_backlog(open_marks_);
   collects_ = !collected_.empty();
   if (!collects_)
-    return gate_->release_held(); // `take` may just have seen the old value.
+    return;
   std::vector<mark_command> some;
   std::size_t marks = 0;
   for (auto& x : std::exchange(collected_, {})) {
     if (marks >= marks_per_query) {
-      gate_->start(read_and_store(std::exchange(some, {})));
+      context_.start(read_and_store(std::exchange(some, {})));
       marks = 0;
     }
     marks += weight_of(x);
     some.push_back(std::move(x));
   }
-  gate_->start(read_and_store(std::move(some)));
-  gate_->post_after(mark_round_time, [self = shared_from_this()] {
-    self->gate_->post([self] { self->run_round(); }); // after the held commands
-  });
+  context_.start(read_and_store(std::move(some)));
+  context_.gate()->post_after(mark_round_time, [this] { run_round(); });
 }
 
 waiting<void> mark_service::read_and_store(std::vector<mark_command> all) {
-  const auto self = shared_from_this();
-  fetch_mark_facts query{{}, members_max_, {}};
+  fetch_mark_facts query{{}, options_.members_max, {}};
   for (const auto& x : all)
     ask_for_facts(x.uid, x.marks, query);
-  auto call = notices_.loop().call();
+  auto call = context_.call();
   const auto found = co_await read_local_facts(call, std::move(query));
   std::span rest{found};
   for (auto& x : all) {
     const auto facts = rest.first(std::min(x.marks.size(), rest.size()));
     rest = rest.subspan(facts.size());
-    gate_->start(store(std::move(x), {facts.begin(), facts.end()}));
+    context_.start(store(std::move(x), {facts.begin(), facts.end()}));
   }
 }
 
@@ -109,11 +95,10 @@ waiting<void> mark_service::read_and_store(std::vector<mark_command> all) {
 /// So a Raft group that is down fails only the commands that need it.
 waiting<void> mark_service::store(mark_command x,
                                   std::vector<mark_facts> facts) {
-  const auto self = shared_from_this();
-  auto call = notices_.loop().call().next_call(x.deadline);
+  auto call = context_.call().next_call(x.deadline);
   result<void> outcome;
   if (!decides_marks(x.marks, facts)) {
-    fetch_mark_facts query{{}, members_max_, {}};
+    fetch_mark_facts query{{}, options_.members_max, {}};
     ask_for_facts(x.uid, x.marks, query);
     if (auto found = co_await call.read(std::move(query)))
       facts = *std::move(found);
@@ -122,13 +107,31 @@ waiting<void> mark_service::store(mark_command x,
   }
   if (outcome) {
     const auto known = full_readings(x, facts);
-    auto changes = changes_of_marks(call, x.uid, x.marks, facts, *stats_);
-    notices_.expect(known, x.connection);
+    auto changes
+      = changes_of_marks(call, x.uid, x.marks, facts, *options_.stats);
+    expect(known, x.connection);
     outcome = co_await queue_->store(call, std::move(changes));
-    notices_.stop_expecting(known);
+    expect(known, std::nullopt);
   }
   open_marks_ -= weight_of(x);
+  context_.set_backlog(open_marks_);
+  if (outcome)
+    context_.note_success();
+  else
+    context_.note_error(std::string{to_string(outcome.error())});
   x.answer->answer(outcome);
+}
+
+/// The commands of a round share one message. It leaves before their proposal,
+/// which `mark_queue` also starts through the mailbox.
+void mark_service::expect(const std::vector<chat_change>& all,
+                          std::optional<connection_id> by) {
+  if (!all.empty() && unsent_.changes.empty())
+    context_.gate()->post([this] {
+      unsent_.clears = !options_.tell_notices(std::exchange(unsent_, {}));
+    });
+  for (const auto& x : all)
+    unsent_.changes.emplace_back(x, by);
 }
 
 } // namespace jindou::actors

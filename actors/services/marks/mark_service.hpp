@@ -1,64 +1,55 @@
 #pragma once
 
-#include "actors/basics/rate_limits/rate_limit.hpp"
 #include "actors/services/marks/mark_effects.hpp"
 #include "actors/services/marks/mark_queue.hpp"
-#include "actors/services/notices/notice_service.hpp"
+#include "actors/services/notices/expected_changes.hpp"
+#include "actors/services/supervision/service.hpp"
 
-#include <atomic>
 #include <cstddef>
 #include <cstdint>
+#include <functional>
 #include <memory>
-#include <string>
-#include <string_view>
+#include <optional>
 #include <vector>
 
 namespace jindou::actors {
 
+struct mark_options {
+  metrics_ptr stats;
+  /// The size up to which a group has receipts.
+  std::uint32_t members_max = 0;
+  /// Sends an update to the service for notices. Returns false if it is lost.
+  std::function<bool(expected_changes::update)> tell_notices;
+};
+
 /// Stores the marks that clients send on their connections. Many commands share
-/// one query and few log entries. It runs on the thread of the notices, and may
-/// outlive that thread. Commands then fail.
-class mark_service final : public mark_port,
-                           public std::enable_shared_from_this<mark_service> {
+/// one query and few log entries.
+class mark_service final : public service {
 public:
-  /// The command has the body of an HTTP call, so its parser is a part of that
-  /// API. See `mark_port::parse`.
-  using parser = result<std::vector<asked_mark>> (*)(std::string_view payload,
-                                                     const std::string& uid);
+  mark_service(service_context& context, mark_options options);
+  ~mark_service() override;
 
-  /// `members_max` is the size up to which a group has receipts.
-  mark_service(notice_service& notices, metrics_ptr stats,
-               std::uint32_t members_max, parser read_command);
+  /// Returns the share of a command in the limits.
+  static std::size_t weight_of(const mark_command& x);
 
-  bool admits_payload(const std::string& uid, std::size_t bytes) override;
-
-  result<std::vector<asked_mark>> parse(std::string_view payload,
-                                        const std::string& uid) const override {
-    return parse_(payload, uid);
-  }
-
-  void take(mark_command x) override;
+  void take(mark_command x);
 
 private:
-  /// Users beyond this number of recent senders share one rate limit.
-  static constexpr std::size_t rated_users_max = 200'000;
-
   void run_round();
   waiting<void> read_and_store(std::vector<mark_command> all);
   waiting<void> store(mark_command x, std::vector<mark_facts> facts);
+  void expect(const std::vector<chat_change>& all,
+              std::optional<connection_id> by);
 
-  parser parse_;
-  notice_service& notices_;
-  std::shared_ptr<asio_gate> gate_;
-  metrics_ptr stats_;
-  std::uint32_t members_max_;
-  rate_table rates_{rated_users_max};
-  rate_table byte_rates_{rated_users_max};
+  service_context& context_;
+  mark_options options_;
   /// The marks of the commands that have no response yet.
-  std::atomic<std::size_t> open_marks_{0};
-  /// True while the timer of the next round runs. A command then wakes nobody.
-  std::atomic<bool> collects_{false};
+  std::size_t open_marks_ = 0;
+  /// True while the timer of the next round runs.
+  bool collects_ = false;
   std::vector<mark_command> collected_;
+  /// What the next message to the service for notices says.
+  expected_changes::update unsent_;
   std::shared_ptr<mark_queue> queue_;
 };
 

@@ -71,24 +71,13 @@ std::shared_ptr<chat_change_listener> notice_service::listener() const {
   return inlet_;
 }
 
-void notice_service::expect(const std::vector<chat_change>& all,
-                            connection_id by) {
-  for (const auto& x : all)
-    expected_.insert_or_assign(x, by);
-}
-
-void notice_service::stop_expecting(const std::vector<chat_change>& all) {
-  for (const auto& x : all)
-    expected_.erase(x);
-}
-
 bool notice_service::is_known_to_all(const chat_change& x) {
-  const auto expected = expected_.extract(x);
-  if (expected.empty())
+  const auto causer = expected_.take(x);
+  if (!causer)
     return false;
   std::vector<session_ptr> all;
   ports_.sessions->append_sessions(x.uid, all);
-  return all.size() == 1 && all.front()->id() == expected.mapped();
+  return all.size() == 1 && all.front()->id() == *causer;
 }
 
 void notice_service::add(std::vector<chat_change> all) {

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "actors/node_api/call_loop.hpp"
+#include "actors/services/notices/expected_changes.hpp"
 #include "actors/services/notices/notice_schedule.hpp"
 #include "actors/services/notices/notice_sender.hpp"
 
@@ -33,11 +34,11 @@ public:
     return loop_;
   }
 
-  /// Says that the connection `by` is about to cause changes, and knows their
-  /// result. Each of them then gets no notice once, if the user has no other
-  /// connection here. Only for the thread of `loop`.
-  void expect(const std::vector<chat_change>& all, connection_id by);
-  void stop_expecting(const std::vector<chat_change>& all);
+  /// An expected change gets no notice, if the user has no other connection
+  /// here.
+  void expect(const expected_changes::update& x) {
+    expected_.apply(x);
+  }
 
 private:
   class inlet;
@@ -51,7 +52,7 @@ private:
 
   notice_ports ports_;
   notice_schedule schedule_{changes_max};
-  std::map<chat_change, connection_id> expected_;
+  expected_changes expected_;
   /// The number of running calls of `send_due`.
   std::size_t senders_ = 0;
   bool wakes_up_ = false;

@@ -38,8 +38,15 @@ notice_services::notice_services(actors::node_port& node,
                                  const option_values& config, node_id self,
                                  bool restarted)
     : changes_(node, ports),
-      marks_(std::make_shared<actors::mark_service>(
-        changes_, ports.stats, config.receipts.members_max,
+      marks_(std::make_shared<actors::mark_inlet>(
+        host.add<actors::mark_service>(
+          actors::service_id::marks,
+          actors::mark_options{ports.stats, config.receipts.members_max,
+                               [this](const auto& x) {
+                                 changes_.loop().gate()->post(
+                                   [this, x] { changes_.expect(x); });
+                                 return true;
+                               }}),
         actors::http::parse_mark_command)),
       watches_(actors::watching::add_watch_service(host, ports, config, self,
                                                    restarted)) {

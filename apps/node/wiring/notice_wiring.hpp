@@ -1,7 +1,7 @@
 #pragma once
 
 #include "actors/pools/user/user_options.hpp"
-#include "actors/services/marks/mark_service.hpp"
+#include "actors/services/marks/mark_inlet.hpp"
 #include "actors/services/notices/notice_service.hpp"
 #include "actors/services/watching/watch_service.hpp"
 
@@ -29,7 +29,7 @@ public:
 
 private:
   actors::notice_service changes_;
-  std::shared_ptr<actors::mark_service> marks_;
+  std::shared_ptr<actors::mark_inlet> marks_;
   std::shared_ptr<actors::watching::watch_inlet> watches_;
 };
 
