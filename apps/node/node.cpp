@@ -305,7 +305,6 @@ void node::impl::stop() {
   stop_services(actors::node_part::pools, deadline);
   file_sweeper_ = {};
   close_if_present(actions_);
-  notices_ = nullptr;
   end_actor(std::exchange(sweeper_, nullptr));
   change_router_->close();
   jwt_.close();

@@ -75,8 +75,7 @@ private:
     x.move = move_;
     x.words = words_.shared();
     back_end_.attach(x);
-    if (notices_)
-      notices_->attach(x);
+    notices_.attach(x);
   }
 
   void complete(actors::channel_services& x) override {
@@ -145,8 +144,7 @@ private:
   push_offer push_;
   std::unique_ptr<user_tasks> user_tasks_;
   std::jthread file_sweeper_;
-  /// Null unless the client API is on.
-  std::unique_ptr<notice_services> notices_;
+  notice_inlets notices_;
   /// Null if `search.on` is false.
   std::shared_ptr<search_service> search_;
   std::unique_ptr<scheduler_probe> probe_;

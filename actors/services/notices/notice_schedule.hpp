@@ -41,6 +41,10 @@ public:
   /// Returns when `take` must be called again, after it has returned nothing.
   std::optional<clock::time_point> next_time() const;
 
+  std::size_t due_count() const {
+    return due_.size();
+  }
+
 private:
   struct known_change {
     bool needs_notice = false;

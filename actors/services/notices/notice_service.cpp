@@ -2,7 +2,6 @@
 
 #include "messages/metrics/counter.hpp"
 
-#include <stop_token>
 #include <utility>
 
 namespace jindou::actors {
@@ -17,58 +16,40 @@ constexpr std::size_t notices_at_once = 32;
 
 } // namespace
 
-/// Drops the changes that have no receiver here, and passes the others to the
-/// thread. It uses the service only on that thread, which ends before it.
-class notice_service::inlet final
-    : public chat_change_listener,
-      public std::enable_shared_from_this<notice_service::inlet> {
-public:
-  explicit inlet(notice_service& to)
-      : service_(to),
-        gate_(to.loop_.gate()),
-        sessions_(to.ports_.sessions),
-        stats_(to.ports_.stats) {
-    // nop
-  }
+/// The schedule has the same limit as the mailbox. A change takes about 200
+/// bytes.
+service_handle<notice_service> add_notice_service(service_host& to,
+                                                  const notice_ports& ports) {
+  constexpr auto id = service_id::notices;
+  return to.add<notice_service>(
+    id, ports, std::make_shared<notice_schedule>(row_of(id).mailbox_max));
+}
 
-  void on_changes(std::vector<chat_change> all) override {
-    std::erase_if(all, [this](const chat_change& x) {
-      return x.uid.empty() ? sessions_->session_count() == 0
-                           : !sessions_->contains(x.uid);
-    });
-    if (all.empty())
-      return;
-    if (waiting_ >= changes_max) {
-      stats_->add(counter::notices_dropped, all.size());
-      return;
-    }
-    waiting_ += all.size();
-    gate_->post([self = shared_from_this(), some = std::move(all)]() mutable {
-      self->waiting_ -= some.size();
-      self->service_.add(std::move(some));
-    });
-  }
+void pass_changes(const service_handle<notice_service>& to,
+                  const notice_ports& ports, std::vector<chat_change> all) {
+  std::erase_if(all, [&ports](const chat_change& x) {
+    return x.uid.empty() ? ports.sessions->session_count() == 0
+                         : !ports.sessions->contains(x.uid);
+  });
+  const auto count = all.size();
+  auto add = [some = std::move(all)](notice_service& x) mutable {
+    x.add(std::move(some));
+  };
+  if (count != 0 && !to.tell(std::move(add), count))
+    ports.stats->add(counter::notices_dropped, count);
+}
 
-private:
-  notice_service& service_;
-  std::shared_ptr<loop_gate> gate_;
-  std::shared_ptr<const session_table> sessions_;
-  metrics_ptr stats_;
-  std::atomic<std::size_t> waiting_{0};
-};
-
-notice_service::notice_service(node_port& node, notice_ports ports)
-    : ports_(std::move(ports)),
-      loop_(node),
-      inlet_(std::make_shared<inlet>(*this)),
-      thread_([this](const std::stop_token& stop) {
-        loop_.idle_until(notice_schedule::clock::time_point::max(), stop);
-      }) {
+notice_service::notice_service(service_context& context, notice_ports ports,
+                               std::shared_ptr<notice_schedule> schedule)
+    : context_(context),
+      ports_(std::move(ports)),
+      schedule_(std::move(schedule)) {
   // nop
 }
 
-std::shared_ptr<chat_change_listener> notice_service::listener() const {
-  return inlet_;
+waiting<void> notice_service::run() {
+  start_senders();
+  co_return;
 }
 
 bool notice_service::is_known_to_all(const chat_change& x) {
@@ -81,9 +62,9 @@ bool notice_service::is_known_to_all(const chat_change& x) {
 }
 
 void notice_service::add(std::vector<chat_change> all) {
-  const auto now = notice_schedule::clock::now();
+  const auto now = context_.now();
   for (auto& x : all)
-    if (!is_known_to_all(x) && !schedule_.add(std::move(x), now))
+    if (!is_known_to_all(x) && !schedule_->add(std::move(x), now))
       ports_.stats->add(counter::notices_dropped);
   start_senders();
 }
@@ -92,26 +73,28 @@ void notice_service::start_senders() {
   if (senders_ == notice_senders_max)
     return;
   ++senders_;
-  loop_.start(send_due());
+  context_.start(send_due());
 }
 
 /// A change of another kind than marks can take long, so none follows it.
 std::vector<chat_change> notice_service::take_due() {
   std::vector<chat_change> res;
-  const auto now = notice_schedule::clock::now();
-  while (auto next = schedule_.take(now)) {
+  const auto now = context_.now();
+  while (auto next = schedule_->take(now)) {
     res.push_back(*std::move(next));
     if (res.size() == notices_at_once || !is_caused_by_marks(res.back()))
       break;
   }
+  context_.set_backlog(schedule_->due_count());
   return res;
 }
 
 waiting<void> notice_service::send_due() {
   for (auto some = take_due(); !some.empty(); some = take_due()) {
-    auto call = loop_.call();
+    auto call = context_.call();
     call.tolerate_lag({});
     co_await send_notices(call, ports_, std::move(some));
+    context_.note_success();
   }
   --senders_;
   plan_wake_up();
@@ -119,10 +102,10 @@ waiting<void> notice_service::send_due() {
 
 /// One timer is enough, because intervals end in the order of their starts.
 void notice_service::plan_wake_up() {
-  const auto when = schedule_.next_time();
+  const auto when = schedule_->next_time();
   if (!when || std::exchange(wakes_up_, true))
     return;
-  loop_.gate()->post_after(*when - notice_schedule::clock::now(), [this] {
+  context_.gate()->post_after(*when - context_.now(), [this] {
     wakes_up_ = false;
     start_senders();
   });

@@ -195,8 +195,7 @@ actors::http::node_functions node::impl::node_functions_of() {
   actors::http::node_functions x;
   x.sessions = sessions_;
   x.online = online_;
-  if (notices_)
-    x.watches = notices_->watches();
+  x.watches = notices_.watches;
   // systemd does not get the reason of a move, or it would wait for its end.
   x.ready = [this] {
     auto why = not_ready();

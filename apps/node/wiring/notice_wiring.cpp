@@ -1,9 +1,12 @@
 #include "apps/node/wiring/notice_wiring.hpp"
 
 #include "actors/http/api/marks/mark_requests.hpp"
+#include "actors/services/marks/mark_inlet.hpp"
+#include "actors/services/notices/notice_service.hpp"
+#include "actors/services/watching/watch_service.hpp"
 #include "apps/node/node_impl.hpp"
 
-#include <chrono>
+#include <algorithm>
 #include <functional>
 #include <utility>
 #include <vector>
@@ -12,55 +15,52 @@ namespace jindou::app {
 
 namespace {
 
+using actors::watching::watch_inlet;
+using notice_handle = actors::service_handle<actors::notice_service>;
+
+/// Passes the changes of the applier to both services that send notices.
 class shared_changes final : public chat_change_listener {
 public:
-  shared_changes(std::shared_ptr<actors::watching::watch_inlet> watches,
-                 std::shared_ptr<chat_change_listener> notices)
-      : watches_(std::move(watches)), notices_(std::move(notices)) {
+  shared_changes(std::shared_ptr<watch_inlet> watches, notice_handle notices,
+                 actors::notice_ports ports)
+      : watches_(std::move(watches)),
+        notices_(std::move(notices)),
+        ports_(std::move(ports)) {
     // nop
   }
 
   void on_changes(std::vector<chat_change> all) override {
     watches_->on_changes(all);
-    notices_->on_changes(std::move(all));
+    pass_changes(notices_, ports_, std::move(all));
   }
 
 private:
-  std::shared_ptr<actors::watching::watch_inlet> watches_;
-  std::shared_ptr<chat_change_listener> notices_;
+  std::shared_ptr<watch_inlet> watches_;
+  notice_handle notices_;
+  actors::notice_ports ports_;
 };
+
+std::shared_ptr<actors::mark_port>
+add_mark_service(actors::service_host& to, const notice_handle& notices,
+                 actors::mark_options options) {
+  options.tell_notices = [notices](actors::expected_changes::update x) {
+    const auto weight = std::max<std::size_t>(x.changes.size(), 1);
+    return notices.tell([all = std::move(x)](auto& self) { self.expect(all); },
+                        weight);
+  };
+  return std::make_shared<actors::mark_inlet>(
+    to.add<actors::mark_service>(actors::service_id::marks, std::move(options)),
+    actors::http::parse_mark_command);
+}
 
 } // namespace
 
-notice_services::notice_services(actors::node_port& node,
-                                 actors::service_host& host,
-                                 const actors::notice_ports& ports,
-                                 const option_values& config, node_id self,
-                                 bool restarted)
-    : changes_(node, ports),
-      marks_(std::make_shared<actors::mark_inlet>(
-        host.add<actors::mark_service>(
-          actors::service_id::marks,
-          actors::mark_options{ports.stats, config.receipts.members_max,
-                               [this](const auto& x) {
-                                 changes_.loop().gate()->post(
-                                   [this, x] { changes_.expect(x); });
-                                 return true;
-                               }}),
-        actors::http::parse_mark_command)),
-      watches_(actors::watching::add_watch_service(host, ports, config, self,
-                                                   restarted)) {
-  // nop
-}
-
-std::shared_ptr<chat_change_listener> notice_services::changes() const {
-  return std::make_shared<shared_changes>(watches(), changes_.listener());
-}
-
-void notice_services::attach(actors::user_services& to) const {
-  to.marks = marks_;
-  to.watch = std::bind_front(&actors::watching::watch_inlet::watch, watches());
-  to.on_online = [inlet = watches(), webhooks = to.on_online](const auto& x) {
+void notice_inlets::attach(actors::user_services& to) const {
+  if (!watches)
+    return;
+  to.marks = marks;
+  to.watch = std::bind_front(&watch_inlet::watch, watches);
+  to.on_online = [inlet = watches, webhooks = to.on_online](const auto& x) {
     inlet->on_own_change(x);
     if (webhooks)
       webhooks(x);
@@ -70,7 +70,6 @@ void notice_services::attach(actors::user_services& to) const {
 /// Presence must see every login, so this comes before the pools and the links.
 /// The services use the pools only when a client is connected.
 void node::impl::start_notices() {
-  std::shared_ptr<actors::watching::watch_inlet> watches;
   if (!config_->client_api.addr.empty()) {
     const actors::notice_ports ports{
       sessions_,
@@ -82,12 +81,15 @@ void node::impl::start_notices() {
       is_since_join(*config_),
       config_->moderation.on,
       !config_->client_api.member_lists_on};
-    notices_ = std::make_unique<notice_services>(*port_, *services_, ports,
-                                                 *config_, replicas_->node(),
-                                                 replicas_->boot() > 1);
-    change_router_->make_notices(notices_->changes());
-    watches = notices_->watches();
+    const auto notices = add_notice_service(*services_, ports);
+    notices_.marks = add_mark_service(
+      *services_, notices, {stats_, config_->receipts.members_max, nullptr});
+    notices_.watches = actors::watching::add_watch_service(
+      *services_, ports, *config_, replicas_->node(), replicas_->boot() > 1);
+    change_router_->make_notices(
+      std::make_shared<shared_changes>(notices_.watches, notices, ports));
   }
+  const auto watches = notices_.watches;
   stats_->gauge("jindou_presence_watches",
                 "Number of entries in the watch lists of this node's "
                 "connections. The option client-api.watches-max limits it.",
