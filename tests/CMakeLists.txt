@@ -60,6 +60,16 @@ target_compile_definitions(
   test_crash PRIVATE JINDOU_MUTANT_PROGRAM="${CMAKE_BINARY_DIR}/tests/jindou-node-mutant")
 add_dependencies(test_crash jindou-node jindou-node-mutant)
 
+# A node whose services throw when an end-to-end test asks for it. Its two sources replace their
+# copies in the library.
+add_executable(failing_services ../apps/node/main.cpp ../actors/services/supervision/service_actor.cpp
+                                ../actors/services/supervision/service_host.cpp)
+target_compile_definitions(failing_services PRIVATE JINDOU_MUTANTS)
+target_link_libraries(failing_services PRIVATE jindou_app_node)
+target_link_options(failing_services PRIVATE -Wl,--allow-multiple-definition)
+set_target_properties(failing_services PROPERTIES EXPORT_COMPILE_COMMANDS OFF
+                                                  RUNTIME_OUTPUT_DIRECTORY "${CMAKE_BINARY_DIR}/tests")
+
 # The room cluster with its mutants, in two parts. The simulation spends its time
 # in the pure one; the other has the actors and sockets.
 function(jindou_mutant_objects name room)

@@ -3,6 +3,7 @@
 #include "actors/services/supervision/blocking_job.hpp"
 #include "actors/services/supervision/mailbox_gate.hpp"
 #include "actors/services/supervision/service_messages.hpp"
+#include "messages/basics/mutant.hpp"
 #include "messages/metrics/counter.hpp"
 
 #include <caf/actor_cast.hpp>
@@ -109,6 +110,7 @@ private:
         begin_run();
       if (run_)
         run_->gate->run_ready();
+      JINDOU_MUTANT_POINT("service-throws", throw_if_asked());
     } catch (const std::exception& e) {
       fail(e.what());
     } catch (...) {
@@ -120,6 +122,15 @@ private:
     if (stopping_ && !run_ && jobs_.empty())
       end_actor();
   }
+
+#ifdef JINDOU_MUTANTS
+  /// Throws once if a test has created a file with the name of the service.
+  void throw_if_asked() const {
+    std::string path = std::getenv("JINDOU_TEST_FAULT");
+    if (run_ && ::unlink(path.append(status().row.name).c_str()) == 0)
+      throw std::runtime_error{"a test has asked for this exception"};
+  }
+#endif
 
   // -- start ------------------------------------------------------------------
 
