@@ -192,6 +192,7 @@ result<void, start_error> node::impl::open_back_end() {
   of.health = replicas_->shared_health();
   of.online = online_;
   of.user_events = user_events_;
+  of.services = services_.get();
   auto ok = back_end_.open(of);
   if (ok)
     back_end_.attach(*watch_);

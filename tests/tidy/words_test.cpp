@@ -164,6 +164,8 @@ const std::vector<exception> exceptions{
    "users, HTTP and the worker thread share the keys, cache and failures"},
   {"actors/basics/rate_limits/rate_limit.hpp", "std::mutex",
    "one bucket per address, which the users behind it take from"},
+  {"actors/http/webhooks/task_inbox.hpp", "std::mutex",
+   "the applier and actors add tasks, and most of them must wake no thread"},
   {"actors/http/webhooks/hook_health.hpp", "std::mutex",
    "two threads note how the back end does; scrapes and shells read it"},
   {"actors/basics/net/asio_gate.hpp", "std::mutex",

@@ -33,13 +33,15 @@ status_feed::status_feed(const feed_services& services,
                 services.leads_user}),
       journal_(services.session_file),
       last_step_ms_(services.steady_ms()) {
-  entries_.take_over(journal_.compact(last_step_ms_));
+  entries_.take_over(
+    journal_.compact(last_step_ms_, sessions->sessions_of(services.node)));
   sessions->on_change = [this](const online_change& x, auto whose) {
     if (x.online && whose == session_ledger::duty::this_node)
       journal_.add(x);
     if (!entries_.on_change(x, whose))
       services_.stats->add(counter::webhook_status_dropped);
   };
+  sessions->repeat_orphans();
 }
 
 bool status_feed::add(const status_entry& x) {

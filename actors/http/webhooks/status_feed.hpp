@@ -28,7 +28,8 @@ public:
   static constexpr std::size_t batch_max = 1'000;
 
   /// Reports the changes of `sessions`, and the sessions that the previous
-  /// process has lost.
+  /// process has lost. After a restart of the service, it reports this node's
+  /// sessions again, because their entries may have been lost.
   status_feed(const feed_services& services, session_ledger* sessions);
 
   void step(bool stopping) override;

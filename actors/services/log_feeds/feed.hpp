@@ -9,8 +9,13 @@
 #include "messages/options.hpp"
 
 #include <algorithm>
+#include <map>
 
 namespace jindou::actors::webhooks {
+
+/// For each webhook that reads the Raft logs: where each log ended at startup,
+/// and how far the webhook had processed it.
+using start_positions = std::map<hook, std::vector<log_cursor>>;
 
 /// The only interface through which feeds access the node, the clocks and the
 /// back end. A feed is the object that sends one kind of webhook.
@@ -19,7 +24,7 @@ struct feed_services {
   metrics_ptr stats;
   node_id node = 1;
   node_port* port = nullptr;
-  /// The loop of the thread that sends the webhooks.
+  /// The mailbox of the service. Each task in it causes a step of the feeds.
   std::shared_ptr<loop_gate> loop;
   /// Returns the cluster time in milliseconds since 1970. It is used to
   /// compute the age of a message.
@@ -47,12 +52,15 @@ struct feed_services {
   std::function<bool()> has_majority;
   /// The path of the `session_journal`.
   std::string session_file;
-  /// Runs a task on the thread that sends the webhooks. The callbacks of `post`
-  /// also run on that thread.
+  /// Posts a task to `loop`. The callbacks of `post` also run there.
   executor run;
   post_fun post;
   /// The node's memory limit in bytes, or 0. The caches shrink with it.
   std::uint64_t memory_limit = 0;
+  /// It outlives a restart of the service. A later start would skip messages.
+  std::shared_ptr<start_positions> starts = std::make_shared<start_positions>();
+  /// Shows the result of a request in the shell. A success has no text.
+  std::function<void(std::string error)> note_attempt = [](const auto&) {};
 
   /// Returns true if a read after these cursors would find no entry.
   bool logs_end_at(const std::vector<log_cursor>& all) const {
@@ -76,8 +84,8 @@ struct feed_services {
   }
 };
 
-/// A feed produces the HTTP requests for one kind of webhook. All feeds run on
-/// one thread and use only `feed_services`.
+/// A feed produces the HTTP requests for one kind of webhook. It runs in a
+/// `feed_service`, and uses only `feed_services`.
 class feed {
 public:
   virtual ~feed() = default;
@@ -94,6 +102,11 @@ public:
 
   /// True if the feed has no pending work that a shutdown must wait for.
   virtual bool drained() const = 0;
+
+  /// True if the feed needs no further step.
+  virtual bool ended() const {
+    return false;
+  }
 
   virtual webhook_backlog backlog() const {
     return {};

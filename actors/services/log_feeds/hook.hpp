@@ -70,7 +70,7 @@ using outbound::response_fun;
 /// within the timeout, and never before this function returns.
 using post_fun = std::function<void(hook, std::string, response_fun)>;
 
-/// Logs an exception of a task on one of the threads of the webhooks.
+/// Logs an exception of a task on the thread of the HTTP client.
 void report_exception(const std::exception& e);
 
 } // namespace jindou::actors::webhooks

@@ -30,12 +30,15 @@ std::string position_name(hook which) {
 
 log_positions::log_positions(const feed_services& services, hook which,
                              const std::vector<log_cursor>& at_start)
-    : services_(services), name_(position_name(which)), random_(services.node) {
+    : services_(services),
+      which_(which),
+      name_(position_name(which)),
+      random_(services.node) {
   groups_.reserve(at_start.size());
   for (auto& x : at_start) {
     groups_.push_back(x.group);
     // A replica that cannot be read now is usable only after it is rebuilt.
-    places_[x.group] = {.begin = x.applied, .copied = x.applied == 0};
+    places_[x.group] = {.begin = x.applied};
   }
 }
 
@@ -51,8 +54,8 @@ void log_positions::step(bool at_once) {
     if (!services_.leads(group)) {
       x.is = place::role::follows;
       if (services_.copies(group))
-        x.copied = true;
-      else if (x.copied)
+        set_begin(group, 0);
+      else if (x.begin == 0)
         unknown.push_back({.group = group, .wanted = false});
     } else if (x.is != place::role::reports) {
       x.is = place::role::asks;
@@ -83,8 +86,8 @@ void log_positions::on_loaded(const log_cursor& x) {
   if (x.applied == 0)
     return load_pause_.fail(services_.steady_ms(), save_interval_ms);
   auto& to = places_.at(x.group);
-  if (std::exchange(to.copied, false))
-    to.begin = x.applied;
+  if (to.begin == 0)
+    set_begin(x.group, x.applied);
   if (to.is == place::role::follows)
     return;
   to.is = place::role::reports;
@@ -98,6 +101,12 @@ void log_positions::on_loaded(const log_cursor& x) {
     to.done.passed = to.begin;
   if (to.stored == 0)
     to.due = to.done.passed;
+}
+
+void log_positions::set_begin(group_id group, record::log_index index) {
+  places_.at(group).begin = index;
+  if (auto i = services_.starts->find(which_); i != services_.starts->end())
+    std::ranges::find(i->second, group, &log_cursor::group)->applied = index;
 }
 
 void log_positions::save(group_id group, place& x, bool at_once) {

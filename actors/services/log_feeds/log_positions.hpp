@@ -87,6 +87,7 @@ private:
   struct place {
     enum class role : std::uint8_t { follows, asks, reports };
     role is = role::follows;
+    /// `begin` is 0 if it must be read again, because the node copies history.
     record::log_index begin = 0, applied = 0;
     log_progress done = {};
     /// `stored` is the log index that was last saved as the webhook's progress,
@@ -98,8 +99,6 @@ private:
     /// A long value is saved less often, and not again before this time.
     std::int64_t next_save_ms = 0;
     bool saving = false;
-    /// True if `begin` must be read again, because the node has copied history.
-    bool copied = false;
 
     bool needs_save() const {
       return stored < due || held_changes_stored < held_changes;
@@ -108,10 +107,12 @@ private:
 
   waiting<void> load(std::vector<log_cursor> groups);
   void on_loaded(const log_cursor& x);
+  void set_begin(group_id group, record::log_index index);
   void save(group_id group, place& x, bool at_once);
   waiting<void> store(group_id group, place& x);
 
   const feed_services& services_;
+  hook which_;
   std::string name_;
   std::map<group_id, place> places_;
   std::vector<group_id> groups_;
@@ -137,6 +138,10 @@ public:
 
   bool drained() const override {
     return in_flight_ == 0;
+  }
+
+  bool ended() const override {
+    return started();
   }
 
 private:

@@ -210,7 +210,7 @@ waiting<void> push_attempts::remove(push_registration x) {
 waiting<void>
 push_attempts::test(std::string uid,
                     reply_ptr<std::vector<tested_device>> answer) {
-  const auto deadline = std::chrono::steady_clock::now() + test_time_max;
+  const auto deadline = services_.feeds.loop->now() + test_time_max;
   auto call = services_.call();
   std::vector<std::string> uids{uid};
   const auto found

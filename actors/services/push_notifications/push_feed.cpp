@@ -28,26 +28,15 @@ push_feed::push_feed(push_services services,
     : services_(std::move(services)),
       shown_(scaled_to_memory(shown_pushes::usual_bytes,
                               services_.feeds.memory_limit)),
-      intake_(services_, at_start, pacer_, *changes_),
+      intake_(services_, at_start, pacer_, *services_.changes),
       attempts_(services_, shown_) {
   // nop
 }
 
-std::function<void(command::reaction_put)> push_feed::reaction_inlet() {
-  return [this, run = services_.feeds.run,
-          config = services_.feeds.config](const command::reaction_put& x) {
-    if (config->push.reactions_on)
-      run([this, x] { intake_.on_reaction(x); });
-  };
-}
-
-push_test_fun push_feed::test_inlet() {
-  return [this, run = services_.feeds.run](const std::string& uid,
-                                           const auto& answer) {
-    run([this, uid, answer] {
-      services_.feeds.loop->start(attempts_.test(uid, answer));
-    });
-  };
+void push_feed::test(std::string uid,
+                     reply_ptr<std::vector<tested_device>> answer) {
+  services_.feeds.loop->start(
+    attempts_.test(std::move(uid), std::move(answer)));
 }
 
 void push_feed::step(bool stopping) {
@@ -81,7 +70,7 @@ void push_feed::step(bool stopping) {
 /// No check runs now. So a change that a check has missed finds the push that
 /// the check has started.
 void push_feed::take_changes() {
-  const auto found = changes_->take();
+  const auto found = services_.changes->take();
   if (found.dropped > 0)
     services_.stats->add(skip_cause::overflow, found.dropped);
   const auto now_ms = services_.feeds.steady_ms();

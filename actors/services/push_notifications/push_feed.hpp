@@ -11,13 +11,12 @@ class push_feed final : public webhooks::feed {
 public:
   push_feed(push_services services, const std::vector<log_cursor>& at_start);
 
-  /// Return entrances that any thread may call, also after the feed has ended.
-  std::function<void(command::reaction_put)> reaction_inlet();
-  push_test_fun test_inlet();
-
-  const std::shared_ptr<change_inbox>& inbox() const {
-    return changes_;
+  void on_reaction(const command::reaction_put& x) {
+    intake_.on_reaction(x);
   }
+
+  /// Runs the shell command `push test`.
+  void test(std::string uid, reply_ptr<std::vector<tested_device>> answer);
 
   /// When it is `stopping`, the pushes do not wait for their delay or interval.
   /// The position then passes them, and the next start repeats none.
@@ -32,6 +31,10 @@ public:
            && intake_.positions().saved();
   }
 
+  webhook_backlog backlog() const override {
+    return {intake_.positions().entries_behind()};
+  }
+
 private:
   void take_changes();
   std::vector<chat_push> take_due();
@@ -40,7 +43,6 @@ private:
   void carry_out_update(checked_push& x);
 
   push_services services_;
-  std::shared_ptr<change_inbox> changes_ = std::make_shared<change_inbox>();
   chat_pacer pacer_;
   shown_pushes shown_;
   push_intake intake_;

@@ -58,6 +58,9 @@ void push_services::note(const chat_push& of, push_result result,
                          const providers::outcome& response) const {
   stats->add(of.provider, result, feeds.steady_ms());
   const auto is_sent = result == push_result::sent;
+  feeds.note_attempt(is_sent ? ""
+                             : std::string{to_string(of.provider)} + ": "
+                                 + response.reason);
   history_event event;
   event.kind = is_sent ? history_kind::push_sent : history_kind::push_failed;
   event.cause = push_result_names[static_cast<std::size_t>(result)];

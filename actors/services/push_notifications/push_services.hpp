@@ -5,13 +5,13 @@
 #include "actors/services/push_notifications/providers/push_job.hpp"
 #include "actors/services/push_notifications/push_rules.hpp"
 #include "actors/services/push_notifications/push_stats.hpp"
+#include "actors/services/push_notifications/updates/change_inbox.hpp"
 
 namespace jindou::actors::device_push {
 
-/// Everything through which the pushes reach the node and the providers. They
-/// run on the thread of the webhooks.
-struct push_services {
-  const webhooks::feed_services& feeds;
+/// The parts of the node that only the pushes use. They outlive a restart of
+/// the service.
+struct push_parts {
   /// True if the user has a connection to any node.
   std::function<bool(std::string_view uid)> is_connected;
   /// It is null if only the provider `webhook` is on.
@@ -20,6 +20,12 @@ struct push_services {
   std::array<bool, push_provider_names.size()> is_on{};
   user_history_ptr history = no_user_history();
   std::shared_ptr<push_stats> stats = std::make_shared<push_stats>();
+  std::shared_ptr<change_inbox> changes = std::make_shared<change_inbox>();
+};
+
+/// Everything through which the pushes reach the node and the providers.
+struct push_services : push_parts {
+  const webhooks::feed_services& feeds;
 
   push_time now() const {
     return {feeds.steady_ms(), feeds.now_ms()};

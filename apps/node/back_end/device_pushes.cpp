@@ -1,16 +1,17 @@
 #include "apps/node/back_end/device_pushes.hpp"
 
 #include "actors/basics/steady_ms.hpp"
-#include "actors/http/webhooks/reporter.hpp"
 #include "actors/inspection/alerts/push_alerts.hpp"
 #include "actors/pools/channel/change_router.hpp"
-#include "actors/services/push_notifications/push_feed.hpp"
+#include "actors/services/push_notifications/push_service.hpp"
+#include "actors/services/supervision/service_host.hpp"
 
 namespace jindou::app {
 
 namespace {
 
 namespace device_push = actors::device_push;
+using device_push::push_service;
 using push_stats_ptr = std::shared_ptr<const device_push::push_stats>;
 
 std::string push_label(std::string_view name, std::string_view value) {
@@ -90,31 +91,42 @@ result<void, start_error> device_pushes::open(const back_end::parts& of,
                          [&node = of.node] { return node.external_ms(); });
 }
 
-void device_pushes::add_feed(const back_end::parts& of,
-                             actors::webhooks::reporter& to,
-                             const std::vector<log_cursor>& at_start) {
+void device_pushes::add_service(const back_end::parts& of,
+                                actors::webhooks::feed_services feeds,
+                                std::vector<log_cursor> at_start) {
   const auto& chosen = of.config->push;
   of.user_events->make_room_for_pushes();
-  auto feed = std::make_unique<device_push::push_feed>(
-    device_push::push_services{
-      to.services(),
-      [online = of.online](auto uid) { return !online.devices(uid).empty(); },
-      providers_.sender(),
-      {!chosen.web_key_file.empty(), !chosen.apns_key_file.empty(),
-       !chosen.fcm_key_file.empty(), has_webhook_},
-      of.user_events,
-      stats_},
-    at_start);
-  test_ = feed->test_inlet();
-  of.router->watch(
-    [inlet = feed->reaction_inlet()](const command::any& x, bool replayed) {
-      const auto* put = std::get_if<command::reaction_put>(&x);
-      if (put != nullptr && !replayed)
-        inlet(*put);
-    });
+  feeds.starts = std::make_shared<actors::webhooks::start_positions>();
+  feeds.starts->emplace(actors::webhooks::hook::push, std::move(at_start));
+  const device_push::push_parts parts{
+    [online = of.online](auto uid) { return !online.devices(uid).empty(); },
+    providers_.sender(),
+    {!chosen.web_key_file.empty(), !chosen.apns_key_file.empty(),
+     !chosen.fcm_key_file.empty(), has_webhook_},
+    of.user_events,
+    stats_};
+  service_ = of.services->add<push_service>(actors::service_id::push,
+                                            std::move(feeds), parts);
+  of.router->watch([to = service_, config = of.config](const command::any& x,
+                                                       bool replayed) {
+    const auto* put = std::get_if<command::reaction_put>(&x);
+    if (put != nullptr && !replayed && config->push.reactions_on)
+      to.tell([one = *put](push_service& in) { in.pushes().on_reaction(one); });
+  });
   of.router->watch_chats(
-    [inbox = feed->inbox()](const auto& all) { inbox->add(all); });
-  to.adopt(actors::webhooks::hook::push, std::move(feed));
+    [inbox = parts.changes](const auto& all) { inbox->add(all); });
+}
+
+void device_pushes::drain(reply_ptr<void> done) const {
+  service_.ask([x = std::move(done)](push_service& in) { in.drain(x); });
+}
+
+actors::push_test_fun device_pushes::test() const {
+  if (!service_)
+    return nullptr;
+  return [to = service_](const std::string& uid, const auto& answer) {
+    to.ask([uid, answer](push_service& in) { in.pushes().test(uid, answer); });
+  };
 }
 
 void device_pushes::attach(actors::inspection::watch& to) const {

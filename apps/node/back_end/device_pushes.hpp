@@ -1,10 +1,12 @@
 #pragma once
 
 #include "actors/basics/recording/push_test.hpp"
+#include "actors/services/log_feeds/feed.hpp"
 #include "apps/node/back_end/push_providers.hpp"
 #include "apps/node/back_end/webhook_wiring.hpp"
 
 namespace jindou::actors::device_push {
+class push_service;
 class push_stats;
 } // namespace jindou::actors::device_push
 
@@ -22,16 +24,18 @@ public:
     return has_webhook_ || providers_.sender() != nullptr;
   }
 
-  /// Adds the feed to `to`, which has not started yet.
-  void add_feed(const back_end::parts& of, actors::webhooks::reporter& to,
-                const std::vector<log_cursor>& at_start);
+  /// Adds the service `push`, which starts at `at_start` if it has no position.
+  void add_service(const back_end::parts& of,
+                   actors::webhooks::feed_services feeds,
+                   std::vector<log_cursor> at_start);
+
+  /// See `feed_service::drain`. Without the service, it drops `done`.
+  void drain(reply_ptr<void> done) const;
 
   void attach(actors::inspection::watch& to) const;
 
-  /// It is empty without a feed.
-  const actors::push_test_fun& test() const {
-    return test_;
-  }
+  /// It is empty without the service.
+  actors::push_test_fun test() const;
 
   push_providers& providers() {
     return providers_;
@@ -40,7 +44,7 @@ public:
 private:
   push_providers providers_;
   std::shared_ptr<actors::device_push::push_stats> stats_;
-  actors::push_test_fun test_;
+  actors::service_handle<actors::device_push::push_service> service_;
   bool has_webhook_ = false;
 };
 

@@ -5,9 +5,9 @@
 #include "actors/http/webhooks/reporter.hpp"
 #include "actors/http/webhooks/veto_hook.hpp"
 #include "actors/inspection/alerts/webhook_view.hpp"
-#include "actors/node_api/call_loop.hpp"
 #include "actors/pools/channel/change_router.hpp"
 #include "actors/services/log_feeds/log_positions.hpp"
+#include "actors/services/supervision/service_host.hpp"
 #include "actors/sessions/presence/presence_service.hpp"
 #include "apps/node/back_end/device_pushes.hpp"
 #include "apps/node/start/secret_file.hpp"
@@ -17,6 +17,7 @@
 
 #include <algorithm>
 #include <cstdio>
+#include <tuple>
 #include <unistd.h>
 
 namespace jindou::app {
@@ -25,10 +26,6 @@ namespace {
 
 namespace webhooks = actors::webhooks;
 using webhooks::hook;
-
-/// The longest wait for webhooks during start and stop. A back end that hangs
-/// must not keep the node from starting or stopping.
-constexpr std::chrono::seconds back_end_wait{2};
 
 /// True if the node `self` joins the cluster, or if its replica of `group` is
 /// no voter in a membership that it knows. A node of a new cluster is a voter
@@ -79,7 +76,7 @@ void connect_presence(const back_end::parts& of,
                       bool reports_offline) {
   if (reports_offline)
     of.router->observe(to);
-  if (to && of.presence)
+  if (of.presence)
     of.presence->watch(
       {[to](node_id from, const auto& x) { to->on_update(from, x); },
        [to](node_id node) { to->on_link_down(node); }});
@@ -92,7 +89,6 @@ webhooks::feed_services feed_services_of(const back_end::parts& of) {
   x.memory_limit = configs::memory_limit(*of.config);
   x.node = static_cast<node_id>(of.config->node.id);
   x.now_ms = of.now_ms;
-  x.steady_ms = actors::steady_ms;
   // For webhooks, a node counts as the leader only while it also holds the read
   // lease. Otherwise a leader that is partitioned from the other nodes would
   // treat all of their users as offline.
@@ -107,7 +103,6 @@ webhooks::feed_services feed_services_of(const back_end::parts& of) {
     x.peers_may_send = [status = of.cluster](hook which) {
       return may_be_sent(*status(), which);
     };
-  x.port = &of.node;
   x.log_ends_at = [health = of.health](group_id group, auto index) {
     return health->applied[group] == index;
   };
@@ -124,7 +119,6 @@ webhooks::feed_services feed_services_of(const back_end::parts& of) {
 result<webhooks::start_positions>
 hook_positions_of(const back_end::parts& of, const webhooks::destinations& all,
                   bool has_pushes) {
-  actors::call_loop loop{of.node};
   log_page_request query;
   for (group_id g = 1; g < of.slots->groups.size(); ++g)
     query.page.cursors.push_back({.group = g, .wanted = false});
@@ -133,7 +127,11 @@ hook_positions_of(const back_end::parts& of, const webhooks::destinations& all,
        {hook::notify, hook::agent, hook::offline, hook::edited, hook::deleted,
         hook::channel_changed, hook::report_created, hook::push}) {
     query.value_name = webhooks::position_name(which);
-    auto page = loop.run(loop.call(start_step_max).read_local(query));
+    auto page = await_reply<log_page>([&](auto answer) {
+      auto one = query;
+      one.answer = std::move(answer);
+      of.node.ask_applier(std::make_shared<look_up>(look_up{std::move(one)}));
+    });
     if (!page)
       return page.error();
     auto kept = [](const log_cursor& x) { return !x.value.empty(); };
@@ -205,8 +203,6 @@ result<void, start_error> back_end::open(const parts& of) {
     return {};
   if (!all->has(hook::online_status))
     std::remove(session_file_of(of).c_str());
-  if (all->empty() && positions->empty())
-    return {};
   auto services = feed_services_of(of);
   if (!all->empty()) {
     if (auto ok = open_client(of, *all); !ok)
@@ -215,28 +211,34 @@ result<void, start_error> back_end::open(const parts& of) {
   }
   if (all->has(hook::veto))
     veto_ = webhooks::make_veto(of.config, of.stats, services.post, of.now_ms);
-  const auto pushed = pushes_->is_on() ? positions->extract(hook::push)
-                                       : webhooks::start_positions::node_type{};
-  reporter_ = std::make_unique<webhooks::reporter>(std::move(services), *all,
-                                                   *positions, health_);
-  connect_presence(of, reporter_->presence(), all->has(hook::offline));
-  if (pushed)
-    pushes_->add_feed(of, *reporter_, pushed.mapped());
-  start_reporter(of, !all->empty() || pushes_->is_on());
+  if (pushes_->is_on())
+    pushes_->add_service(of, services,
+                         std::move(positions->extract(hook::push).mapped()));
+  *services.starts = *std::move(positions);
+  // A disabled webhook has positions until the reporter has deleted them.
+  if (!services.starts->empty() || all->has(hook::online_status)
+      || all->has(hook::data_source))
+    add_reporter(of, services, *all);
   return {};
 }
 
-void back_end::start_reporter(const parts& of, bool has_work) {
-  // A cluster member cannot save positions before it has links. It need not,
-  // because the reporter already knows where the logs ended.
-  if (of.cluster)
-    return reporter_->start(nullptr);
-  auto started = await_reply<void>(
-    [this](auto done) { reporter_->start(std::move(done)); }, back_end_wait);
-  // If no webhook is enabled, stop the webhook reporter again. It was started
-  // only to delete the saved log positions of disabled webhooks.
-  if (started && !has_work)
-    close();
+void back_end::add_reporter(const parts& of,
+                            const webhooks::feed_services& feeds,
+                            const webhooks::destinations& all) {
+  const auto memory = std::make_shared<webhooks::reporter_memory>();
+  reporter_ = of.services->add<webhooks::reporter>(actors::service_id::webhooks,
+                                                   feeds, all, memory, health_);
+  memory->inbox.wake
+    = [to = reporter_] { to.tell([](webhooks::reporter& x) { x.wake(); }); };
+  skips_messages_ = all.has(hook::notify) || all.has(hook::agent);
+  if (all.has(hook::data_source))
+    accounts_ = memory->accounts;
+  if (all.has(hook::offline))
+    report_unlogged_ = webhooks::unlogged_inlet_of(memory, of.stats);
+  if (all.has(hook::offline) || all.has(hook::online_status)) {
+    presence_ = webhooks::presence_inlet_of(memory, of.stats);
+    connect_presence(of, presence_, all.has(hook::offline));
+  }
 }
 
 result<void, start_error>
@@ -284,20 +286,18 @@ back_end::read_hook_files(const option_values& chosen) const {
 
 void back_end::attach(actors::user_services& to) const {
   to.veto = veto_;
-  if (reporter_ && reporter_->presence())
-    to.on_online = [inlet = reporter_->presence()](const auto& x) {
-      inlet->on_own_change(x);
-    };
+  if (presence_)
+    to.on_online
+      = [inlet = presence_](const auto& x) { inlet->on_own_change(x); };
 }
 
 void back_end::attach(actors::channel_services& to) const {
-  if (!reporter_)
-    return;
-  to.report_unlogged = reporter_->unlogged_listener();
-  if (auto more = reporter_->accounts())
-    to.is_system = [stored = to.is_system, more](std::string_view uid) {
-      return stored(uid) || more->contains(uid);
-    };
+  to.report_unlogged = report_unlogged_;
+  if (accounts_)
+    to.is_system
+      = [stored = to.is_system, more = accounts_](std::string_view uid) {
+          return stored(uid) || more->contains(uid);
+        };
 }
 
 void back_end::attach(actors::inspection::watch& to) const {
@@ -318,7 +318,13 @@ void back_end::attach(actors::inspection::watch& to) const {
 
 std::function<void(actors::skipped_request)>
 back_end::skipped_commands() const {
-  return reporter_ ? reporter_->skipped_commands() : nullptr;
+  if (!skips_messages_)
+    return nullptr;
+  return [to = reporter_](actors::skipped_request x) {
+    to.ask([request = std::move(x)](webhooks::reporter& in) {
+      in.run_command(request);
+    });
+  };
 }
 
 actors::push_test_fun back_end::push_test() const {
@@ -326,22 +332,25 @@ actors::push_test_fun back_end::push_test() const {
 }
 
 void back_end::describe(member_profile& to) const {
-  if (reporter_)
+  if (client_)
     health_->describe(to, actors::steady_ms());
 }
 
 void back_end::drain(std::chrono::steady_clock::time_point deadline) const {
-  if (!reporter_)
-    return;
-  auto left = std::chrono::floor<std::chrono::seconds>(
+  const auto left = std::chrono::floor<std::chrono::seconds>(
     deadline - std::chrono::steady_clock::now());
-  static_cast<void>(
-    await_reply<void>([this](auto done) { reporter_->drain(std::move(done)); },
-                      std::min(left, back_end_wait)));
+  const auto ask_both = [this](const reply_ptr<void>& done) {
+    // `done` says `lost` when the last of these two replies has let it go.
+    const auto part
+      = [&done] { return make_reply<void>([done](const result<void>&) {}); };
+    reporter_.ask([x = part()](webhooks::reporter& in) { in.drain(x); });
+    pushes_->drain(part());
+  };
+  std::ignore
+    = await_reply<void>(ask_both, std::min(left, webhooks::back_end_wait));
 }
 
 void back_end::close() {
-  reporter_ = nullptr;
   client_ = nullptr;
   pushes_->providers().close();
 }

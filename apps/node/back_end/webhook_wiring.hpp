@@ -7,6 +7,7 @@
 #include "actors/node_api/node_port.hpp"
 #include "actors/pools/channel/channel_options.hpp"
 #include "actors/pools/user/user_options.hpp"
+#include "actors/services/supervision/service_handle.hpp"
 #include "actors/sessions/presence/online_users.hpp"
 #include "apps/node/start/start_error.hpp"
 #include "messages/raft/raft_snapshot.hpp"
@@ -19,13 +20,17 @@
 namespace jindou::actors {
 class change_router;
 class presence_service;
+class service_host;
+class system_accounts;
 } // namespace jindou::actors
 
 namespace jindou::actors::webhooks {
 class hook_health;
 class http_client;
+class presence_inlet;
 class reporter;
 struct destinations;
+struct feed_services;
 } // namespace jindou::actors::webhooks
 
 namespace jindou::app {
@@ -34,7 +39,7 @@ class device_pushes;
 
 /// Owns everything that calls the back end: the webhooks, the `msg.veto` check,
 /// the data source and the pushes to devices. If none of them is configured, it
-/// runs no thread, and the user and channel actors make no calls to the back
+/// runs no service, and the user and channel actors make no calls to the back
 /// end.
 class back_end {
 public:
@@ -52,16 +57,17 @@ public:
     std::shared_ptr<const storage::store_health> health = nullptr;
     actors::online_users online = {};
     actors::user_history_ptr user_events = actors::no_user_history();
+    actors::service_host* services = nullptr;
   };
 
   back_end();
   ~back_end();
 
-  /// Starts the HTTP client and the reporter that sends the webhooks. Call it
-  /// before the node accepts messages. Otherwise a message could be stored
-  /// before the point in the Raft log at which a webhook starts, and would
-  /// never be reported.
-  /// Errors: an invalid URL, secret file or CA file, or a timeout of the store.
+  /// Starts the HTTP client, and adds the services `webhooks` and `push` if
+  /// they have work. Call it before the node accepts messages. Otherwise a
+  /// message could be stored before the point in the Raft log at which a
+  /// webhook starts, and would never be reported. Errors: an invalid URL,
+  /// secret file or CA file, or a timeout of the store.
   result<void, start_error> open(const parts& of);
 
   /// Reads the secret, the CA files and the keys for pushes, and uses them for
@@ -91,18 +97,26 @@ public:
   /// each webhook has got. So no event is sent twice after a graceful shutdown.
   void drain(std::chrono::steady_clock::time_point deadline) const;
 
+  /// Call it after the services have stopped.
   void close();
 
 private:
   result<void, start_error>
   open_client(const parts& of, const actors::webhooks::destinations& all);
   result<void, start_error> read_hook_files(const option_values& chosen) const;
-  void start_reporter(const parts& of, bool has_work);
+  void add_reporter(const parts& of,
+                    const actors::webhooks::feed_services& feeds,
+                    const actors::webhooks::destinations& all);
 
   std::unique_ptr<device_pushes> pushes_;
   std::shared_ptr<actors::webhooks::hook_health> health_;
   std::unique_ptr<actors::webhooks::http_client> client_;
-  std::unique_ptr<actors::webhooks::reporter> reporter_;
+  actors::service_handle<actors::webhooks::reporter> reporter_;
+  /// These are empty if no enabled webhook needs them.
+  std::shared_ptr<actors::webhooks::presence_inlet> presence_;
+  decltype(actors::channel_services::report_unlogged) report_unlogged_;
+  std::shared_ptr<const actors::system_accounts> accounts_;
+  bool skips_messages_ = false;
   /// The length of the list of skipped messages, as it was last read.
   std::shared_ptr<std::atomic<std::size_t>> skipped_
     = std::make_shared<std::atomic<std::size_t>>(0);

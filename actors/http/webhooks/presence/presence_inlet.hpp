@@ -11,14 +11,13 @@
 namespace jindou::actors::webhooks {
 
 /// Passes logins, logouts, subscriber changes and the applier's progress to the
-/// thread of the webhooks. They share one queue, which defines their order.
-/// Nothing is dropped, because a missing change would make all later lookups
-/// wrong. The queue stays short, because that thread never waits for the back
-/// end, and a change costs it less than it costs its source. Thread-safe.
+/// service `webhooks`. They share one queue, which defines their order. It
+/// stays short, because the service never waits for the back end, and a change
+/// costs it less than it costs its source. Thread-safe.
 class presence_inlet final : public apply_observer {
 public:
   /// The ledger and the history must live until `run` drops its tasks. `defer`
-  /// must use the same queue, but need not wake its thread.
+  /// must use the same queue, but need not wake the service.
   presence_inlet(executor run, executor defer, session_ledger& sessions,
                  delivery_history& history);
 

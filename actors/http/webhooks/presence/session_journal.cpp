@@ -58,21 +58,30 @@ bool replace_file(const std::string& path, byte_span bytes) {
          && std::rename(draft.c_str(), path.c_str()) == 0;
 }
 
+byte_vector records_of_logins(const std::vector<online_session>& all) {
+  byte_vector res;
+  for (const auto& x : all)
+    append_session_record(res, {x.uid, x.device, true});
+  return res;
+}
+
 } // namespace
 
-std::vector<online_session> session_journal::compact(std::int64_t now_ms) {
+std::vector<online_session>
+session_journal::compact(std::int64_t now_ms,
+                         const std::vector<online_session>& open) {
   if (path_.empty())
-    return {};
-  byte_vector old;
+    return open;
+  // They come first, because the file can end with a torn record.
+  auto old = records_of_logins(open);
+  const auto added = old.size();
   auto read
     = with_file(path_, O_RDONLY, [&](int fd) { return read_to_end(fd, old); })
       || errno == ENOENT;
   auto res = open_sessions_in(old);
-  byte_vector fresh;
-  for (auto& x : res)
-    append_session_record(fresh, {x.uid, x.device, true});
+  const auto fresh = records_of_logins(res);
   auto replaced = read && replace_file(path_, fresh);
-  size_ = compacted_size_ = replaced ? fresh.size() : old.size();
+  size_ = compacted_size_ = replaced ? fresh.size() : old.size() - added;
   auto folder = path_.substr(0, path_.rfind('/') + 1) + '.';
   if (!replaced
       || !with_file(folder, O_RDONLY, [](int fd) { return fsync(fd) == 0; }))

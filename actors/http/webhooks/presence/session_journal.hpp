@@ -24,8 +24,10 @@ public:
   }
 
   /// Rewrites the file so that it contains only the open sessions, and returns
-  /// them. Call it once before `add`.
-  std::vector<online_session> compact(std::int64_t now_ms);
+  /// them. Call it once before `add`. The sessions `open` are added, because
+  /// a failed run of the service may not have written their logins.
+  std::vector<online_session>
+  compact(std::int64_t now_ms, const std::vector<online_session>& open = {});
 
   /// Notes a login, or a logout that no longer has to be reported.
   void add(const online_change& x);

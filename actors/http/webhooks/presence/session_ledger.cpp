@@ -55,9 +55,9 @@ void session_ledger::link_down(node_id node) {
 
 void session_ledger::advance(std::int64_t now_ms) {
   now_ms_ = now_ms;
-  while (!logouts_.empty()
-         && logouts_.front().at_ms < now_ms - logout_memory_ms)
-    logouts_.pop_front();
+  for (auto* all : {&logouts_, &orphans_})
+    while (!all->empty() && all->front().at_ms < now_ms - logout_memory_ms)
+      all->pop_front();
   for (auto& [node, x] : peers_)
     if (now_ms >= x.grace_end_ms)
       lose(node);
@@ -69,6 +69,19 @@ std::vector<online_device> session_ledger::devices(std::string_view uid) const {
        i != rows_.end() && i->first.first == uid; ++i)
     res.push_back(i->second.device);
   return res;
+}
+
+std::vector<online_session> session_ledger::sessions_of(node_id node) const {
+  std::vector<online_session> res;
+  for (const auto& [key, x] : rows_)
+    if (x.device.node() == node)
+      res.push_back({key.first, x.device});
+  return res;
+}
+
+void session_ledger::repeat_orphans() const {
+  for (const auto& x : orphans_)
+    on_change({x.session.uid, x.session.device, false}, duty::unknown);
 }
 
 bool session_ledger::has_master(std::string_view uid) const {
@@ -126,9 +139,15 @@ void session_ledger::lose(node_id node) {
   std::erase_if(logouts_, was_there);
 }
 
-void session_ledger::notify(const online_change& x, duty whose) const {
-  if (on_change)
-    on_change(x, whose);
+void session_ledger::notify(const online_change& x, duty whose) {
+  if (!on_change)
+    return;
+  if (whose == duty::unknown) {
+    if (orphans_.size() == logouts_max)
+      orphans_.pop_front();
+    orphans_.push_back({{std::string{x.uid}, x.device}, now_ms_});
+  }
+  on_change(x, whose);
 }
 
 } // namespace jindou::actors::webhooks

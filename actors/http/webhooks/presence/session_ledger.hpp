@@ -11,7 +11,7 @@
 namespace jindou::actors::webhooks {
 
 /// The sessions of all nodes, as the webhooks know them. Unlike `online_users`,
-/// it changes one session at a time on the thread of the webhooks, and reports
+/// it changes one session at a time in the service `webhooks`, and reports
 /// each change. Pure.
 class session_ledger {
 public:
@@ -49,6 +49,12 @@ public:
   /// Returns the sessions of `uid`, including those in their grace period.
   std::vector<online_device> devices(std::string_view uid) const;
 
+  std::vector<online_session> sessions_of(node_id node) const;
+
+  /// Reports the recent changes with `duty::unknown` again, for a listener that
+  /// replaces one that has failed. They have the limits of the logouts.
+  void repeat_orphans() const;
+
   /// True if `uid` has a master device on this node or on a linked node.
   bool has_master(std::string_view uid) const;
 
@@ -67,7 +73,7 @@ private:
     bool lost = false;
   };
 
-  struct logout {
+  struct dated_session {
     online_session session;
     std::int64_t at_ms = 0;
   };
@@ -81,11 +87,11 @@ private:
   void apply_logout(const presence_gone& x);
   void remove_unlisted(node_id node);
   void lose(node_id node);
-  void notify(const online_change& x, duty whose) const;
+  void notify(const online_change& x, duty whose);
 
   by_session<row> rows_;
   std::map<node_id, peer_state> peers_;
-  std::deque<logout> logouts_;
+  std::deque<dated_session> logouts_, orphans_;
   std::int64_t now_ms_ = 0;
 };
 

@@ -52,7 +52,7 @@ protected:
   std::deque<providers::outcome_fun> open;
   std::vector<outbound::response_fun> posts;
   webhooks::feed_services feeds;
-  push_services services{feeds, {}, {}};
+  push_services services{{}, feeds};
   shown_pushes shown;
   push_attempts attempts{services, shown};
 };

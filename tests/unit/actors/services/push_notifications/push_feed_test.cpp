@@ -19,12 +19,12 @@ protected:
   }
 
   void start() {
-    push_services of{services, [this](auto) { return connected; }, {}};
+    push_services of{{[this](auto) { return connected; }, {}}, services};
     of.is_on.back() = true;
     of.stats = stats;
     auto x = std::make_unique<push_feed>(of, logs_now(webhooks::hook::push));
-    react = x->reaction_inlet();
-    changes = x->inbox();
+    react = [to = x.get()](const auto& one) { to->on_reaction(one); };
+    changes = of.changes;
     restart(std::move(x));
   }
 
