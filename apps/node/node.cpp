@@ -1,7 +1,6 @@
 #include "apps/node/back_end/push_providers.hpp"
 #include "apps/node/backup/file_backups.hpp"
 #include "apps/node/monitoring/action_file.hpp"
-#include "apps/node/monitoring/alert_sender.hpp"
 #include "apps/node/monitoring/alert_wiring.hpp"
 #include "apps/node/move/move_wiring.hpp"
 #include "apps/node/node_impl.hpp"
@@ -106,8 +105,8 @@ node::impl::build(const std::function<void()>& before_serving) {
     return ok;
   add_gauges();
   open_shell_port();
-  alert_sender_ = std::make_shared<alert_sender>(
-    *config_, stats_, [this] { return alerts_to_post(*watch_, *replicas_); });
+  add_alert_sender(*services_, *config_, stats_,
+                   [this] { return alerts_to_post(*watch_, *replicas_); });
   if (auto ok = start_services(actors::node_part::listeners); !ok)
     return ok;
   built_ = true;
@@ -254,7 +253,6 @@ bool node::impl::serves_with_peers() const {
 
 void node::impl::stop_serving(std::chrono::steady_clock::time_point deadline) {
   stopping_ = true;
-  alert_sender_ = nullptr;
   stop_services(actors::node_part::listeners, deadline);
   file_sweeper_.request_stop();
   spdlog::info("[node-stopping] node is shutting down and finishing the "

@@ -42,8 +42,6 @@
 
 namespace jindou::app {
 
-class alert_sender;
-
 /// The core with its actor system, and all that has a socket, in the order of
 /// their start.
 class node::impl final : public node_core {
@@ -133,7 +131,6 @@ private:
   std::shared_ptr<const actors::move_state> move_;
   std::unique_ptr<caf::actor_system> system_;
   std::shared_ptr<backup_scheduler> backup_scheduler_;
-  std::shared_ptr<alert_sender> alert_sender_;
   certificate_ends certificates_{config_};
   std::unique_ptr<whole_node_port> port_;
   std::unique_ptr<actors::service_host> services_;

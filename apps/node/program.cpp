@@ -9,7 +9,7 @@
 #include "apps/node/commands/check_files.hpp"
 #include "apps/node/commands/compare_stores.hpp"
 #include "apps/node/commands/restore_files.hpp"
-#include "apps/node/monitoring/alert_sender.hpp"
+#include "apps/node/monitoring/alert_wiring.hpp"
 #include "apps/node/move/move_check.hpp"
 #include "apps/node/node.hpp"
 #include "apps/node/start/service_notice.hpp"

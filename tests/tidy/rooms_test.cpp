@@ -56,6 +56,7 @@ const std::vector<std::string> actor_layers{
   "actors/http/api/",
   "actors/http/webhooks/",
   "actors/inspection/",
+  "actors/services/alerts/",
   "actors/gateway/",
 };
 

@@ -36,6 +36,11 @@ public:
   void accepted(std::int64_t now_ms);
   void failed(std::int64_t now_ms);
 
+  /// True if a message has no result yet.
+  bool is_sending() const {
+    return sent_.has_value();
+  }
+
   /// True if the last message failed.
   bool is_failing() const {
     return retry_ms_ != 0;

@@ -1,14 +1,57 @@
 #include "apps/node/monitoring/alert_wiring.hpp"
 
+#include "actors/basics/http_client/blocking_client.hpp"
+#include "actors/basics/steady_ms.hpp"
 #include "actors/inspection/alerts/disk_alerts.hpp"
 #include "actors/inspection/alerts/file_alerts.hpp"
+#include "actors/services/alerts/alert_sender.hpp"
+#include "actors/services/supervision/service_host.hpp"
 #include "storage/store_health.hpp"
 
+#include <array>
 #include <chrono>
 #include <string>
+#include <unistd.h>
 #include <utility>
 
 namespace jindou::app {
+
+namespace {
+
+constexpr std::int64_t alert_post_ms_max = 10'000;
+
+std::string own_host_name() {
+  std::array<char, 256> name{};
+  gethostname(name.data(), name.size() - 1);
+  return name.data();
+}
+
+configs::config_error wrong_alert_option(const std::string& key,
+                                         std::string_view text) {
+  return {.key = key, .text = (key + ' ').append(text)};
+}
+
+} // namespace
+
+result<actors::outbound::http_request, configs::config_error>
+alert_request_of(const option_values& x) {
+  actors::outbound::http_request res;
+  if (x.alerts.webhook_url.empty())
+    return res;
+  const auto to = actors::outbound::parse_url(x.alerts.webhook_url);
+  if (!to)
+    return wrong_alert_option("alerts.webhook-url", to.error());
+  res.to = *to;
+  res.headers = {"Content-Type: application/json"};
+  if (x.alerts.proxy.empty())
+    return res;
+  const auto proxy = actors::outbound::parse_url(x.alerts.proxy);
+  if (!proxy || proxy->tls)
+    return wrong_alert_option("alerts.proxy", proxy ? "must begin with http://"
+                                                    : proxy.error());
+  res.proxy = *proxy;
+  return res;
+}
 
 void add_upkeep_alerts(actors::inspection::watch& to,
                        const option_values& chosen, const local_replicas& of,
@@ -45,6 +88,30 @@ alerts_to_post(const actors::inspection::watch& rules,
   const auto report = rules.last();
   res.insert(res.end(), report->alerts.begin(), report->alerts.end());
   return res;
+}
+
+void add_alert_sender(
+  actors::service_host& to, const option_values& chosen, metrics_ptr stats,
+  std::function<std::vector<actors::inspection::alert>()> active) {
+  const auto request = alert_request_of(chosen);
+  if (!request)
+    return;
+  auto post
+    = [client = std::make_shared<actors::outbound::blocking_client>(),
+       empty = *request](std::string body, const std::stop_token& stop) {
+        auto x = empty;
+        x.body = std::move(body);
+        x.deadline_ms = actors::steady_ms() + alert_post_ms_max;
+        return client->exchange(x, stop);
+      };
+  to.add<actors::alert_sender>(
+    actors::service_id::alerts,
+    actors::alert_sender::parts{{chosen.node.id, own_host_name()},
+                                chosen.alerts.webhook_format,
+                                request->to.origin(),
+                                std::move(stats),
+                                std::move(active),
+                                std::move(post)});
 }
 
 } // namespace jindou::app

@@ -1,14 +1,27 @@
 #pragma once
 
+#include "actors/basics/http_client/http_request.hpp"
 #include "actors/inspection/alerts/watch.hpp"
 #include "apps/node/backup/backup_scheduler.hpp"
 #include "apps/node/replicas/local_replicas.hpp"
+#include "configs/src/config_error.hpp"
 #include "messages/files/file_status.hpp"
 
+#include <functional>
 #include <memory>
 #include <vector>
 
+namespace jindou::actors {
+class service_host;
+} // namespace jindou::actors
+
 namespace jindou::app {
+
+/// Returns the request to `alerts.webhook-url`, without a body. Its host is
+/// empty if that option is empty.
+/// Errors: the option that is invalid.
+result<actors::outbound::http_request, configs::config_error>
+alert_request_of(const option_values& x);
 
 /// Adds the alert rules about the disk and about `backup.command`.
 void add_upkeep_alerts(actors::inspection::watch& to,
@@ -24,5 +37,10 @@ void add_file_alerts(actors::inspection::watch& to,
 std::vector<actors::inspection::alert>
 alerts_to_post(const actors::inspection::watch& rules,
                const local_replicas& of);
+
+/// Adds the service `alerts`. `active` returns the alerts to post.
+void add_alert_sender(
+  actors::service_host& to, const option_values& chosen, metrics_ptr stats,
+  std::function<std::vector<actors::inspection::alert>()> active);
 
 } // namespace jindou::app
