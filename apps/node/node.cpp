@@ -1,6 +1,6 @@
+#include "actors/services/admin_actions/action_saver.hpp"
 #include "apps/node/back_end/push_providers.hpp"
 #include "apps/node/backup/file_backups.hpp"
-#include "apps/node/monitoring/action_file.hpp"
 #include "apps/node/monitoring/alert_wiring.hpp"
 #include "apps/node/move/move_wiring.hpp"
 #include "apps/node/node_impl.hpp"
@@ -74,7 +74,7 @@ node::impl::build(const std::function<void()>& before_serving) {
     return ok;
   add_upkeep_alerts(*watch_, *config_, *replicas_, backup_scheduler_);
   add_file_alerts(*watch_, file_status_);
-  actions_ = open_action_file(config_->node.data_dir);
+  actions_ = actors::add_action_saver(*services_, config_->node.data_dir);
   if (peers_)
     share_presence(*system_);
   if (auto ok = open_back_end(); !ok)
@@ -303,7 +303,6 @@ void node::impl::stop() {
   user_tasks_ = nullptr;
   stop_services(actors::node_part::pools, deadline);
   file_sweeper_ = {};
-  close_if_present(actions_);
   end_actor(std::exchange(sweeper_, nullptr));
   change_router_->close();
   jwt_.close();
@@ -312,6 +311,7 @@ void node::impl::stop() {
   back_end_.drain(deadline); // the log-outs
   stop_services(actors::node_part::store, deadline);
   services_ = nullptr;
+  close_if_present(actions_);
   back_end_.close();
   presence_ = nullptr;
   port_ = nullptr;

@@ -57,6 +57,7 @@ const std::vector<std::string> actor_layers{
   "actors/http/webhooks/",
   "actors/inspection/",
   "actors/services/alerts/",
+  "actors/services/admin_actions/",
   "actors/gateway/",
 };
 

@@ -1,7 +1,9 @@
-#include "apps/node/monitoring/action_file.hpp"
+#include "actors/services/admin_actions/action_saver.hpp"
 #include "messages/users/erasure_job.hpp"
+#include "tests/support/actor_fixture.hpp"
 #include "tests/support/caught_lines.hpp"
 #include "tests/support/temp_folder.hpp"
+#include "tests/unit/actors/services/unused_node.hpp"
 
 #include <gtest/gtest.h>
 
@@ -9,17 +11,29 @@
 #include <fstream>
 #include <sstream>
 
-namespace jindou::app {
+namespace jindou::actors {
 namespace {
 
 /// Each test begins with a file that has the ban of ann.
-struct action_file_test : testing::Test {
+struct action_file_test : test::actor_fixture {
   action_file_test() {
     open()->add({"shell", "eve", "ban ann", "ban", {{1, "ann"}}});
+    settle();
   }
 
-  std::shared_ptr<actors::admin_actions> open() const {
-    return open_action_file(folder.path());
+  ~action_file_test() override {
+    host.reset();
+    settle();
+  }
+
+  /// Starts a node's service, in place of the previous one.
+  std::shared_ptr<action_file> open() {
+    host.emplace(sys, node, shared_options{option_values{}},
+                 std::make_shared<metrics>());
+    auto res = add_action_saver(*host, folder.path());
+    host->start(node_part::store, make_reply<void>([](const auto&) {}));
+    settle();
+    return res;
   }
 
   bool file_has(const char* part) const {
@@ -28,6 +42,8 @@ struct action_file_test : testing::Test {
     return text.str().find(part) != std::string::npos;
   }
 
+  unused_node node;
+  std::optional<service_host> host;
   test::caught_lines lines;
   test::temp_folder folder;
   std::string path = folder / "admin-actions";
@@ -48,9 +64,11 @@ TEST_F(action_file_test, saves_again_after_a_full_disk) {
   const auto x = open();
   std::filesystem::create_symlink("/dev/full", draft);
   x->add({"shell", "eve", "ban ben"});
-  ASSERT_NE(lines.wait_for("No space left"), "");
+  settle();
+  EXPECT_EQ(lines.with("No space left").size(), 1U);
   EXPECT_TRUE(file_has("ban ann"));
-  x->close();
+  EXPECT_EQ(host->reports()().front().backlog, 1U);
+  pass(std::chrono::milliseconds{250});
   EXPECT_EQ(open()->list().at(1).no, 2U);
 }
 
@@ -58,7 +76,8 @@ TEST_F(action_file_test, confirms_an_erasure_only_when_the_file_is_clean) {
   const auto x = open();
   std::filesystem::create_directory(draft);
   EXPECT_FALSE(x->erase_user(erasure_key("ann")));
-  ASSERT_NE(lines.wait_for("[admin-actions-not-saved]"), "");
+  settle();
+  EXPECT_EQ(lines.with("[admin-actions-not-saved]").size(), 1U);
   EXPECT_FALSE(x->erase_user(erasure_key("ann")));
   EXPECT_TRUE(x->erase_user(erasure_key("ben")));
   std::filesystem::remove(draft);
@@ -67,5 +86,17 @@ TEST_F(action_file_test, confirms_an_erasure_only_when_the_file_is_clean) {
   EXPECT_FALSE(file_has("ann"));
 }
 
+TEST_F(action_file_test, saves_an_action_that_comes_during_the_pause) {
+  const auto x = open();
+  x->add({"shell", "eve", "ban ben"});
+  settle();
+  x->add({"shell", "eve", "ban cat"});
+  settle();
+  EXPECT_TRUE(file_has("ben"));
+  EXPECT_FALSE(file_has("cat"));
+  pass(std::chrono::milliseconds{250});
+  EXPECT_TRUE(file_has("cat"));
+}
+
 } // namespace
-} // namespace jindou::app
+} // namespace jindou::actors
