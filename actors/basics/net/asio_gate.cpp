@@ -37,36 +37,13 @@ private:
 
 void asio_gate::post(std::function<void()> f) {
   const std::lock_guard guard{mx_};
-  if (io_ == nullptr)
-    return;
-  post_held();
-  boost::asio::post(*io_, std::move(f));
-}
-
-void asio_gate::hold(std::function<void()> f) {
-  const std::lock_guard guard{mx_};
-  if (io_ == nullptr)
-    return;
-  held_.push_back(std::move(f));
-  if (held_.size() >= held_max)
-    post_held();
-}
-
-void asio_gate::release_held() {
-  const std::lock_guard guard{mx_};
-  post_held();
+  if (io_ != nullptr)
+    boost::asio::post(*io_, std::move(f));
 }
 
 void asio_gate::close() {
   const std::lock_guard guard{mx_};
-  post_held(); // They then end with the loop, like all other tasks.
   io_ = nullptr;
-}
-
-void asio_gate::post_held() {
-  for (auto& f : held_)
-    boost::asio::post(*io_, std::move(f));
-  held_.clear();
 }
 
 void asio_gate::post_after(std::chrono::nanoseconds delay,

@@ -16,7 +16,6 @@ struct event_loop::parts {
     for (std::int64_t wait_ms = 0; !io.stopped();)
       try {
         io.run_one_for(std::chrono::milliseconds{wait_ms});
-        gate->release_held();
         for (int i = 0; i < tasks_per_step_max && io.poll_one() != 0; ++i)
           continue;
         wait_ms = step();
@@ -56,11 +55,6 @@ void event_loop::stop() {
 executor event_loop::entrance() const {
   return
     [to = parts_->gate](std::function<void()> f) { to->post(std::move(f)); };
-}
-
-executor event_loop::deferred_entrance() const {
-  return
-    [to = parts_->gate](std::function<void()> f) { to->hold(std::move(f)); };
 }
 
 std::shared_ptr<loop_gate> event_loop::gate() const {

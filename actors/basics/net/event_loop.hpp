@@ -33,10 +33,6 @@ public:
   /// that are posted after `stop` are dropped.
   executor entrance() const;
 
-  /// Like `entrance`, for frequent tasks that can wait until the next step.
-  /// Waking the thread would cost more than such a task.
-  executor deferred_entrance() const;
-
   std::shared_ptr<loop_gate> gate() const;
 
   boost::asio::io_context& context() const;
