@@ -10,14 +10,14 @@ namespace jindou::actors::webhooks {
 
 void account_source::step(bool stopping) {
   auto now = services_.steady_ms();
-  if (stopping || asking_ || now < next_ms_ || !pause_.over(now))
+  if (stopping || asking_ || now < next_ms_ || !pace_.may_send(now))
     return;
   auto done = [this](const response& x) {
     asking_ = false;
     first_attempt_done_ = true;
     if (!take(x))
-      return pause_.fail(services_.steady_ms(), backoff::of_receiver_ms);
-    pause_ = {};
+      return pace_.fail(services_.steady_ms());
+    pace_.accept();
     next_ms_ = services_.steady_ms()
                + whole_ms(services_.config->datasource.refresh_interval);
   };

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "actors/basics/control_state/system_accounts.hpp"
-#include "actors/services/log_feeds/backoff.hpp"
+#include "actors/http/webhooks/retry_pace.hpp"
 #include "actors/services/log_feeds/feed.hpp"
 
 namespace jindou::actors::webhooks {
@@ -34,7 +34,7 @@ private:
   const feed_services& services_;
   std::shared_ptr<system_accounts> accounts_;
   std::int64_t next_ms_ = 0;
-  backoff pause_;
+  retry_pace pace_;
   bool asking_ = false;
   bool first_attempt_done_ = false;
   bool warned_ = false;

@@ -59,7 +59,7 @@ void offline_feed::step(bool stopping) {
   }
   // Leave half of the connections for `msg.veto` and the other hooks.
   while (in_flight_ < services_.config->webhook.pool_size / 2
-         && pause_.over(now)) {
+         && pace_.may_send(now)) {
     auto x = next(now);
     if (!x)
       break;
@@ -143,7 +143,7 @@ void offline_feed::keep(const report_ptr& x) {
 /// is down or only rejects certain requests.
 offline_feed::report_ptr offline_feed::next(std::int64_t now_ms) {
   auto due = !failed_.empty() && failed_.begin()->first <= now_ms;
-  if (due && (fresh_.empty() || pause_.failures() == 0))
+  if (due && (fresh_.empty() || !pace_.is_failing()))
     return failed_.extract(failed_.begin()).mapped();
   if (fresh_.empty())
     return nullptr;
@@ -269,7 +269,7 @@ void offline_feed::on_response(const report_ptr& x, const response& answer,
     return fresh_.push_front(x);
   if (!answer.taken())
     return on_failure(x, answer.status);
-  pause_ = {};
+  pace_.accept();
   if (x->split.accept())
     return fresh_.push_front(x);
   services_.stats->add(counter::webhook_reports);
@@ -283,9 +283,8 @@ void offline_feed::on_response(const report_ptr& x, const response& answer,
 void offline_feed::on_failure(const report_ptr& x, unsigned status) {
   auto now = services_.steady_ms();
   auto bad_body = status == 400 || status == 413 || status == 422;
-  // Requests that fail at the same time increase the backoff only once.
-  if (!bad_body && pause_.over(now))
-    pause_.fail(now, backoff::of_receiver_ms);
+  if (!bad_body)
+    pace_.fail(now);
   // A message that is not stored, such as a typing indicator, is useless later
   // and is not retried.
   if (x->seq == 0 || (bad_body && logged_bytes_ >= bytes_max)) {

@@ -2,6 +2,7 @@
 
 #include "actors/http/webhooks/presence/offline_receivers.hpp"
 #include "actors/http/webhooks/receiver_split.hpp"
+#include "actors/http/webhooks/retry_pace.hpp"
 #include "actors/services/log_feeds/log_follower.hpp"
 #include "actors/services/log_feeds/receiver_lists.hpp"
 #include "messages/pools/push.hpp"
@@ -106,7 +107,7 @@ private:
   std::size_t unlogged_bytes_ = 0;
   std::size_t unlogged_ = 0;
   std::size_t in_flight_ = 0;
-  backoff pause_;
+  retry_pace pace_;
   std::int64_t next_sweep_ms_ = 0;
 };
 

@@ -89,8 +89,8 @@ void status_feed::send_due(bool stopping, std::int64_t now_ms) {
     auto entries = take_fresh();
     // Only a full request is followed by another one at once. One that `post`
     // must shorten may consist of the same failed entries again.
-    if (entries.size() < request_size_.value(batch_max)
-        || entries.size() > request_size_.value(SIZE_MAX))
+    if (entries.size() < pace_.size(batch_max)
+        || entries.size() > pace_.size(SIZE_MAX))
       next_push_ms_
         = now_ms
           + whole_ms(services_.config->webhook.msg_notify_event_push_interval);
@@ -98,14 +98,14 @@ void status_feed::send_due(bool stopping, std::int64_t now_ms) {
       break;
     post(std::move(entries), false);
   }
-  if (!failed_.empty() && !retrying_ && !stopping && pause_.over(now_ms))
+  if (!failed_.empty() && !retrying_ && !stopping && pace_.may_send(now_ms))
     retry();
 }
 
 status_feed::batch status_feed::take_fresh() {
   batch res;
   batch held;
-  auto size = request_size_.value(batch_max);
+  auto size = pace_.size(batch_max);
   for (; !fresh_.empty() && res.size() < size; fresh_.pop_front()) {
     auto& to = posted_.contains(fresh_.front().uid) ? held : res;
     take_failed(fresh_.front().uid, to);
@@ -129,7 +129,7 @@ void status_feed::take_failed(const std::string& uid, batch& to) {
 
 void status_feed::retry() {
   batch entries;
-  while (!failed_.empty() && entries.size() < request_size_.value(batch_max)) {
+  while (!failed_.empty() && entries.size() < pace_.size(batch_max)) {
     auto next = failed_.upper_bound(last_retried_);
     last_retried_ = (next == failed_.end() ? failed_.begin() : next)->first;
     take_failed(last_retried_, entries);
@@ -138,7 +138,7 @@ void status_feed::retry() {
 }
 
 void status_feed::post(batch entries, bool again) {
-  put_back(entries, request_size_.value(SIZE_MAX));
+  put_back(entries, pace_.size(SIZE_MAX));
   journal_.flush(true, services_.steady_ms());
   auto body = http::json_array(
     entries, [](const entry& x) { return http::json_text(x.uid + x.rest); });
@@ -160,20 +160,17 @@ void status_feed::post(batch entries, bool again) {
 }
 
 void status_feed::on_response(batch entries, const response& answer) {
-  auto now = services_.steady_ms();
   for (const auto& x : entries)
     posted_.erase(x.uid);
   if (answer.too_large() && entries.size() > 1) {
-    request_size_.lower((entries.size() + 1) / 2);
+    pace_.lower((entries.size() + 1) / 2);
     next_push_ms_ = 0;
     return put_back(entries, 0);
   }
-  if (answer.taken()) {
-    pause_ = {};
-    request_size_.accept(entries.size(), batch_max);
-  } else if (pause_.over(now)) {
-    pause_.fail(now, backoff::of_receiver_ms);
-  }
+  if (answer.taken())
+    pace_.accept(entries.size(), batch_max);
+  else
+    pace_.fail(services_.steady_ms());
   for (auto& x : entries) {
     if (answer.taken()) {
       forget(x, counter::webhook_reports);

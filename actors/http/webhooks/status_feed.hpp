@@ -1,9 +1,8 @@
 #pragma once
 
-#include "actors/http/webhooks/batch_size.hpp"
 #include "actors/http/webhooks/presence/session_journal.hpp"
 #include "actors/http/webhooks/presence/status_entries.hpp"
-#include "actors/services/log_feeds/backoff.hpp"
+#include "actors/http/webhooks/retry_pace.hpp"
 #include "actors/services/log_feeds/feed.hpp"
 
 #include <deque>
@@ -91,9 +90,7 @@ private:
   std::size_t bytes_ = 0;
   std::size_t in_flight_ = 0;
   bool retrying_ = false;
-  backoff pause_;
-  /// The number of entries in a request, after one was too large.
-  batch_size request_size_;
+  retry_pace pace_;
   std::int64_t next_push_ms_ = 0;
   std::int64_t next_expiry_ms_ = 0;
 };

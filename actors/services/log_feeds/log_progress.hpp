@@ -27,8 +27,6 @@ struct held_channel {
   /// The number of confirmed rejections that were skipped since the back end
   /// last accepted a message of the channel.
   unsigned skipped_in_a_row = 0;
-  /// True if the log has named the message that fails.
-  bool logged = false;
   /// True if the page that is being sent was read for this channel.
   bool selected = false;
   /// The log index up to which `channel_probe` has tried later messages, and

@@ -101,6 +101,15 @@ public:
            && refusals_ >= refusals_before_probe;
   }
 
+  /// True if the log should name the message. An outage says nothing about it.
+  bool needs_warning(const context& at) const {
+    return !warned_ && (counted_ || is_confirmed(at));
+  }
+
+  void note_warning() {
+    warned_ = true;
+  }
+
   /// True if the last failure was slow.
   bool is_slow() const {
     return slow_;
@@ -126,7 +135,7 @@ private:
   std::uint32_t refusals_ = 0, confirmed_refusals_ = 0;
   /// True if the last failure was not an outage.
   bool counted_ = false;
-  bool slow_ = false;
+  bool slow_ = false, warned_ = false;
 };
 
 } // namespace jindou::actors::webhooks

@@ -37,7 +37,7 @@ void change_feed::step(bool stopping) {
   std::erase_if(groups_,
                 [this](const auto& x) { return !positions_.leads(x.first); });
   auto now = services_.steady_ms();
-  if (stopping || !pause_.over(now))
+  if (stopping || !pace_.may_send(now))
     return;
   const auto& all = positions_.groups();
   for (std::size_t i = 0; i < all.size() && !busy_; ++i) {
@@ -65,7 +65,7 @@ rejection::context change_feed::context() const {
 std::size_t change_feed::request_size(const group_state& x) const {
   return x.blocked
            ? 1
-           : size_.value(
+           : pace_.size(
                services_.config->webhook.msg_notify_event_count_per_push);
 }
 
@@ -144,16 +144,15 @@ void change_feed::on_response(const attempt& x, const response& answer) {
   if (answer.taken()) {
     services_.stats->add(counter::webhook_reports, x.count);
     ++accepted_;
-    pause_ = {};
-    size_.accept(x.count,
+    pace_.accept(x.count,
                  services_.config->webhook.msg_notify_event_count_per_push);
     return pass(x);
   }
   groups_[x.group].next_read_ms = 0;
   if (is_outage(answer))
-    pause_.fail(services_.steady_ms(), backoff::of_receiver_ms);
+    pace_.fail(services_.steady_ms());
   if (x.count > 1)
-    size_.lower((x.count + 1) / 2);
+    pace_.lower((x.count + 1) / 2);
   else
     block(x, answer);
 }
@@ -167,12 +166,13 @@ void change_feed::block(const attempt& x, const response& answer) {
     blocked = failed_event{x.first.change, {accepted_, at.now_ms, false}};
   auto& state = blocked->state;
   state.fail(answer, x.sent_ms, at);
-  if ((!is_outage(answer) || state.is_confirmed(at))
-      && !std::exchange(blocked->logged, true))
+  if (state.needs_warning(at)) {
+    state.note_warning();
     log().warn("[webhook-change-rejected] the back end did not accept {} of "
                "{}: {}. Later events of Raft group {} wait for it. Fix the "
                "back end, or set webhook.refusals-max.",
                name_of(which_), x.first.description, answer.summary(), x.group);
+  }
   if (!state.is_final(at))
     return;
   services_.stats->add(counter::webhook_notify_dropped);

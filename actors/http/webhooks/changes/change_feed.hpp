@@ -1,7 +1,7 @@
 #pragma once
 
-#include "actors/http/webhooks/batch_size.hpp"
 #include "actors/http/webhooks/changes/change_events.hpp"
+#include "actors/http/webhooks/retry_pace.hpp"
 #include "actors/services/log_feeds/log_positions.hpp"
 #include "actors/services/log_feeds/rejection.hpp"
 
@@ -42,7 +42,6 @@ private:
   struct failed_event {
     change_number change = 0;
     rejection state;
-    bool logged = false;
   };
 
   struct group_state {
@@ -81,9 +80,7 @@ private:
   hook which_;
   log_positions positions_;
   std::map<group_id, group_state> groups_;
-  batch_size size_;
-  /// Delays all groups while the back end is down.
-  backoff pause_;
+  retry_pace pace_;
   /// The number of requests that the back end has accepted.
   std::uint64_t accepted_ = 0;
   std::size_t turn_ = 0;

@@ -38,7 +38,7 @@ void notify_feed::step(bool stopping) {
       close_page();
   }
   auto now = services_.steady_ms();
-  if (stopping || !pause_.over(now)) {
+  if (stopping || !pace_.may_send(now)) {
     if (page_)
       page_->current_to.clear();
     return;
@@ -76,7 +76,7 @@ rejection::context notify_feed::context() const {
 }
 
 std::size_t notify_feed::request_size() const {
-  return size_.value(services_.config->webhook.msg_notify_event_count_per_push);
+  return pace_.size(services_.config->webhook.msg_notify_event_count_per_push);
 }
 
 held_channel* notify_feed::held_of(const logged_message& x) {
@@ -255,7 +255,7 @@ waiting<void> notify_feed::read_page(purpose why, log_page_request query) {
   busy_ = false;
   auto now = services_.steady_ms();
   if (why == purpose::poll && !page)
-    co_return pause_.fail(now, backoff::of_receiver_ms);
+    co_return pace_.fail(now);
   if (why != purpose::poll && (!page || page->cursors.front().passed == from))
     co_return held_pause_.fail(now, backoff::of_receiver_ms);
   on_page(why, *std::move(page), size);
@@ -303,7 +303,7 @@ void notify_feed::filter_page() {
 /// Moves the positions to the end of the page, which has no unsent messages.
 void notify_feed::close_page() {
   if (page_->failed_after && !page_->single_failed && !page_->ends.empty())
-    size_.lower(page_->request_size);
+    pace_.lower(page_->request_size);
   if (page_->read_for == purpose::poll)
     services_.stats->add(counter::webhook_notify_dropped, page_->damaged);
   for (const auto& end : page_->ends) {

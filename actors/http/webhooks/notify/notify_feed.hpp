@@ -1,8 +1,8 @@
 #pragma once
 
-#include "actors/http/webhooks/batch_size.hpp"
 #include "actors/http/webhooks/notify/channel_probe.hpp"
 #include "actors/http/webhooks/notify/skipped_list.hpp"
+#include "actors/http/webhooks/retry_pace.hpp"
 #include "actors/services/log_feeds/log_positions.hpp"
 
 #include <optional>
@@ -139,10 +139,9 @@ private:
   /// The page of a slow retry that is in flight. Other pages do not wait for
   /// it.
   std::optional<open_page> slow_retry_;
-  batch_size size_;
-  /// `pause_` delays everything, `held_pause_` all reads for held channels, and
-  /// `retry_pause_` the retries that are not urgent.
-  backoff pause_, held_pause_, retry_pause_;
+  retry_pace pace_;
+  /// These delay all reads for held channels, and the retries that can wait.
+  backoff held_pause_, retry_pause_;
   /// `next_look_ms_` is the time of the next poll of the log. Before
   /// `next_push_ms_`, only a full batch of messages is sent. After that time, a
   /// batch of any size is sent.

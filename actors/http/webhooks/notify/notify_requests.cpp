@@ -87,7 +87,7 @@ waiting<void> notify_feed::read_again(log_page_request query) {
     co_return page_->update(*std::move(page));
   // The group cannot be read now. The other groups must not wait for it.
   page_->ends.clear();
-  pause_.fail(services_.steady_ms(), backoff::of_receiver_ms);
+  pace_.fail(services_.steady_ms());
 }
 
 void notify_feed::send() {
@@ -141,7 +141,8 @@ std::int64_t notify_feed::count_accepted(std::size_t count,
   ++accepted_;
   accepted_ms_ = services_.now_ms();
   singles_failed_ = 0;
-  pause_ = held_pause_ = retry_pause_ = {};
+  pace_.accept();
+  held_pause_ = retry_pause_ = {};
   return accepted_ms_ - (services_.steady_ms() - sent_ms);
 }
 
@@ -162,7 +163,7 @@ void notify_feed::on_accepted(std::size_t count) {
   if (page_->single_failed)
     page_->request_size = std::min(2 * page_->request_size, request_size());
   else if (!page_->failed_after && page_->read_for != purpose::retry)
-    size_.accept(count,
+    pace_.accept(count,
                  services_.config->webhook.msg_notify_event_count_per_push);
 }
 
@@ -189,7 +190,7 @@ void notify_feed::on_failed(std::size_t count, const response& answer) {
   if (page_->read_for == purpose::retry)
     retry_pause_.fail(now, backoff::of_receiver_ms);
   else if (outage || singles_failed_ >= rejections_without_pause)
-    pause_.fail(now, backoff::of_receiver_ms);
+    pace_.fail(now);
   // If a message makes the back end hang, each halving would cost another
   // timeout. Single messages find it with one.
   auto took_ms = now - page_->sent_ms;
@@ -256,7 +257,6 @@ void notify_feed::block(const logged_message& x, const response& answer) {
     held.passed = x.index - 1;
     held.oldest_ms = static_cast<std::int64_t>(x.stored.time);
     held.blocked = first_rejection(x, held);
-    held.logged = false;
     held.probed = held.probes = 0;
     positions_.note_held(x.group);
   }
@@ -264,9 +264,8 @@ void notify_feed::block(const logged_message& x, const response& answer) {
   auto at = context();
   auto& state = held.blocked.value();
   state.fail(answer, page_->sent_ms, at);
-  if (!held.logged && (!is_outage(answer) || state.is_confirmed(at))
-      && may_log()) {
-    held.logged = true;
+  if (state.needs_warning(at) && may_log()) {
+    state.note_warning();
     log().warn("[webhook-rejected] the back end did not accept {} of {}: {}. "
                "Later messages of this channel wait for it.",
                name_of(which_), describe(x), answer.summary());
