@@ -25,6 +25,11 @@ export interface PushOptions {
   readonly open?: (chat: ChatId) => void;
   /** Says that this page shows only one chat, so that clicks prefer a page with all chats. */
   readonly oneChat?: boolean;
+  /**
+   * For a page whose tabs can be different users. A browser has one subscription. If this returns
+   * true for the user who has it, only `enablePush` takes it, and a logout does not end it.
+   */
+  readonly leavesTo?: (uid: string) => boolean;
 }
 
 type PushChat = Pick<Chat, 'call' | 'on' | 'status' | 'subscribe' | 'summary' | 'uid'>;
@@ -123,6 +128,11 @@ export class WebPush {
       waitUntil(this.turnOff());
     });
     chat.subscribe(() => void this.closeRead());
+    if (options.leavesTo)
+      addEventListener(
+        'storage',
+        () => this.state === 'on' && this.isLeftToOther() && this.enterOff(),
+      );
     renewIfOnline();
   }
 
@@ -197,6 +207,7 @@ export class WebPush {
     );
     const registration = await activeRegistration(this.worker);
     this.ready = { registration, key };
+    if (this.isLeftToOther()) return this.enterOff();
     let subscription = await registration.pushManager.getSubscription();
     const oldKey = subscription?.options.applicationServerKey;
     if (!subscription) {
@@ -226,6 +237,11 @@ export class WebPush {
   private ownChoice(): Choice | undefined {
     const choice = storedChoice(this.worker);
     return choice?.uid === this.chat.uid ? choice : undefined;
+  }
+
+  private isLeftToOther(): boolean {
+    const uid = storedChoice(this.worker)?.uid;
+    return uid !== undefined && uid !== this.chat.uid && !!this.options.leavesTo?.(uid);
   }
 
   /** A node without the calls is no failure. */
@@ -270,7 +286,9 @@ export class WebPush {
   /** Returns the endpoint of the subscription, if there was one. */
   private async turnOff(): Promise<string | undefined> {
     if (!this.worker) return undefined;
-    const endpoint = await turnOff(this.worker, this.loggedOut);
+    const isOwn = !this.isLeftToOther();
+    const endpoint = isOwn ? await turnOff(this.worker, this.loggedOut) : undefined;
+    if (!isOwn && this.loggedOut) await this.closeIf(() => true);
     if (this.ready) this.enterOff();
     return endpoint;
   }

@@ -311,3 +311,28 @@ it('attracts no clicks to a page that cannot open every chat', async () => {
   for (const options of [{}, { open() {}, oneChat: true }])
     assert.equal((await started(options)).browser.locks.size, 0);
 });
+
+it('leaves the subscription to another user until a click', async () => {
+  const leavesTo = (uid) => uid === 'bob';
+  const { browser } = await enabled({ leavesTo });
+  const { subscription } = browser;
+  const [ofBob, ofAnn] = ['bob', 'ann'].map((uid) => ({ uid, channel_id: 'g', channel_type: '2', message_seq: '9' }));
+  browser.shown = new Set([ofBob, ofAnn]);
+  const ann = await started({ browser, uid: 'ann', leavesTo });
+  assert.deepEqual([ann.push.state, ann.registered], ['off', []]);
+  await ann.push.disablePush();
+  await ann.logOut();
+  assert.deepEqual([browser.subscription, browser.stored.size, [...browser.shown]], [subscription, 1, [ofBob]]);
+
+  const again = await enabled({ browser, uid: 'ann', leavesTo });
+  assert.deepEqual([again.push.state, again.registered.length], ['on', 1]);
+  const next = await started({ browser, uid: 'cem', leavesTo });
+  assert.deepEqual([next.push.state, next.registered.length], ['on', 1]);
+});
+
+it('shows that a user in another tab has taken the subscription', async () => {
+  const bob = await enabled({ leavesTo: () => true });
+  await enabled({ browser: bob.browser, uid: 'ann', leavesTo: () => true });
+  bob.tab.dispatchEvent(new Event('storage'));
+  assert.equal(bob.push.state, 'off');
+});
