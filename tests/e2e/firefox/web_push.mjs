@@ -59,8 +59,9 @@ const switchOf = (tab, click = false) => tab.run((clicks) => {
 
 const switchIs = (tab, on) => eventually(async () => await switchOf(tab) === `${on}`, `switch ${on}`);
 
-async function logIn(uid, url = page) {
-  const tab = await firefox.open(url);
+/** An empty user in the address asks for the form, also while others are logged in. */
+async function logIn(uid) {
+  const tab = await firefox.open(`${page}#user=`);
   await eventually(() => tab.run((fields) => {
     const inputs = Object.entries(fields).map(([name, value]) => {
       const input = document.querySelector(`[name=${name}]`);
@@ -93,7 +94,7 @@ const shows = (tab, text) => eventually(() => tab.run((wanted) =>
   [...document.querySelector('jindou-chat')?.shadowRoot?.querySelectorAll('.message .text') ?? []]
     .some((x) => x.textContent === wanted && x.checkVisibility()), text), `the chat with "${text}"`);
 
-it('shows a message while the page is closed, and its link opens the chat', async () => {
+it('shows a message while the page is closed, and a click opens the chat as its receiver', async () => {
   const tab = await logIn('bob');
   await switchIs(tab, false);
   await switchOf(tab, true);
@@ -102,12 +103,19 @@ it('shows a message while the page is closed, and its link opens the chat', asyn
 
   const { title, data } = await notificationsAfter('alice', 'bob', 'Grüße, 你好 <b>');
   assert.deepEqual([title, data.uid], ['alice', 'bob']);
-  const opened = await logIn('bob', data.navigate);
+  const other = await logIn('ann');
+  await switchIs(other, false);
+  await firefox.clickNotification('Grüße, 你好 <b>');
+  const opened = await eventually(async () =>
+    (await firefox.tabs()).find(({ url }) => url === `${page}#user=bob&to=alice`), 'the tab of bob');
   await shows(opened, 'Grüße, 你好 <b>');
-  await opened.close();
+  await Promise.all([opened.close(), other.close()]);
 });
 
-it('gives the subscription to the next user of the browser', async () => {
+it('gives the subscription to the next user of the browser, after the first login has ended', async () => {
+  const plain = await firefox.open(`${page}icon.svg`);
+  await plain.run(() => localStorage.removeItem('jindou.logins /demo/'));
+  await plain.close();
   const tab = await logIn('carol');
   await switchIs(tab, true);
   await tab.close();

@@ -24,6 +24,8 @@ export interface Connection {
   poll?: (chat: ChatId) => Promise<void>;
   /** Is true while the source of the tokens says that nobody is logged in. */
   isGuest?: Store<boolean>;
+  /** See `leavesTo` of `WebPush`. */
+  leavesPushTo?: (uid: string) => boolean;
 }
 
 /** The list of chats shows only the start of a message, and large ones would delay it. */

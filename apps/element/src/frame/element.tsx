@@ -234,6 +234,7 @@ export class ChatElement extends ElementWithProperties implements JindouChatElem
         text: this.#t('pushText'),
         page: this.pushPage || undefined,
         oneChat: !!this.#wantedChat(),
+        leavesTo: connection.leavesPushTo,
       },
       (x) => this.#show(x),
     );

@@ -2,9 +2,10 @@
 import { type ChatId, person } from '@jindou/client';
 
 import { notifiedChat } from '../frame/notifications';
+import type { LoginRequest } from './plan';
 
 export interface Fragment {
-  /** Fills in the login form. */
+  /** Chooses among the logins of this browser, or fills in the login form. */
   user?: string;
   chat?: ChatId;
 }
@@ -14,17 +15,39 @@ export function readFragment(): Fragment {
   const [to, group] = [fields.get('to'), fields.get('group')];
   const type = Number(fields.get('type')) || 2;
   return {
-    user: fields.get('user') || undefined,
+    user: fields.get('user') ?? undefined,
     chat: group ? { id: group, type } : to ? person(to) : notifiedChat(),
   };
 }
 
-/** Only the step from the list to a chat enters the history. */
-export function writeFragment({ user, chat }: Fragment) {
-  const fields = new URLSearchParams({
-    ...(user && { user }),
+function textOf({ user, chat }: Fragment): string {
+  return `#${new URLSearchParams({
+    ...(user !== undefined && { user }),
     ...(chat && { [chat.type === 1 ? 'to' : 'group']: chat.id }),
     ...(chat && chat.type > 2 && { type: String(chat.type) }),
-  });
-  history[chat && !readFragment().chat ? 'pushState' : 'replaceState'](null, '', `#${fields}`);
+  })}`;
+}
+
+/** Only the step from the list to a chat enters the history. */
+export function writeFragment(x: Fragment) {
+  history[x.chat && !readFragment().chat ? 'pushState' : 'replaceState'](null, '', textOf(x));
+}
+
+export type Link = Fragment & LoginRequest;
+
+/**
+ * Reads the address, and removes a token from it and from the history of the tab. A notification
+ * has its receiver in the query, because the node writes the fragment.
+ */
+export function takeLink(): Link {
+  const url = new URL(location.href);
+  const token = new URLSearchParams(url.hash.slice(1)).get('token') || undefined;
+  const receiver = url.searchParams.get('user') || undefined;
+  const { user = receiver, chat } = readFragment();
+  if (token || receiver) {
+    url.searchParams.delete('user');
+    url.hash = textOf({ user, chat });
+    history.replaceState(null, '', url);
+  }
+  return { user, chat, token, notified: !!receiver };
 }

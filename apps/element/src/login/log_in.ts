@@ -1,47 +1,22 @@
-// Logs a user in and out. Each browser tab has its own user.
+// Checks credentials, and connects with them.
 import { type Chat, type ChatId, connectChat, person } from '@jindou/client';
 
 import { confirmAfterMs, connect, type Connection } from '../frame/connection';
 import { pictureFor } from '../parts/pictures';
 import { DemoCalls } from './demo_calls';
-import { withPastedJwt } from './pasted_jwt';
+import { checkJwt, connectWithJwt } from './jwt_login';
+import type { Credentials } from './plan';
+import { keptLogins, tabLogin } from './saved_logins';
 import { type Setup, urlOf } from './setup';
 import { signerFor } from './signer';
 import { DemoSocket } from './socket';
 
-export interface Credentials {
-  uid: string;
-  /** `secret` is that of the node's signer, and `token` is the user's stored token. */
-  kind: 'secret' | 'token';
-  password: string;
-}
+/** Makes the connection of the element. Calls `onExpiry` if the user must log in again. */
+type Connector = (onExpiry: () => void) => Connection;
 
-/** Makes the connection of the element. */
-export type Connector = () => Connection;
-
-export interface LoggedIn {
-  uid: string;
+export interface CheckedLogin {
+  credentials: Credentials;
   connector: Connector;
-}
-
-const storageKey = 'jindou.login';
-
-/** Returns the login of this tab from before a reload. */
-export function savedCredentials(): Credentials | undefined {
-  try {
-    return JSON.parse(sessionStorage.getItem(storageKey) ?? '') as Credentials;
-  } catch {
-    return undefined;
-  }
-}
-
-function save(credentials?: Credentials) {
-  try {
-    if (credentials) sessionStorage.setItem(storageKey, JSON.stringify(credentials));
-    else sessionStorage.removeItem(storageKey);
-  } catch {
-    // The user then logs in again after a reload.
-  }
 }
 
 /** Gives a name and a picture to a user who has neither. */
@@ -62,9 +37,14 @@ async function withSigner(setup: Setup, { uid, password }: Credentials): Promise
   const sign = signerFor(setup, uid, password);
   const unused = [await sign()];
   return () => {
-    const connection = connect(setup.client_api_urls.map(urlOf), () => unused.pop() ?? sign(), {
-      WebSocket: DemoSocket,
-    });
+    async function getToken() {
+      const token = unused.pop() ?? (await sign());
+      // The user can have logged out meanwhile.
+      if (tabLogin()?.uid === uid) keptLogins.keep(uid, token);
+      return token;
+    }
+    const urls = setup.client_api_urls.map(urlOf);
+    const connection = connect(urls, getToken, { WebSocket: DemoSocket });
     completeProfile(connection.chat, uid).catch(() => undefined); // The next login tries again.
     return connection;
   };
@@ -94,12 +74,18 @@ async function withStoredToken(setup: Setup, { uid, password }: Credentials): Pr
   };
 }
 
-/** Checks the credentials, and keeps them for a reload. */
-export async function logIn(setup: Setup, credentials: Credentials): Promise<LoggedIn> {
-  const check = credentials.kind === 'secret' ? withSigner : withStoredToken;
-  const connector = (await withPastedJwt(setup, credentials)) ?? (await check(setup, credentials));
-  save(credentials);
-  return { uid: credentials.uid, connector };
+/** Throws if the credentials are wrong. It stores nothing, because the page may have to ask first. */
+export async function checkLogin(setup: Setup, credentials: Credentials): Promise<CheckedLogin> {
+  const { uid, kind, password } = credentials;
+  try {
+    await checkJwt(setup, uid, password);
+    return {
+      credentials: { uid, kind: 'jwt', password },
+      connector: (onExpiry) => connectWithJwt(setup, uid, password, onExpiry),
+    };
+  } catch (error) {
+    if (kind === 'jwt') throw error;
+  }
+  const check = kind === 'secret' ? withSigner : withStoredToken;
+  return { credentials, connector: await check(setup, credentials) };
 }
-
-export const forgetLogin = () => save();

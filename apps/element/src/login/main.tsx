@@ -2,15 +2,24 @@
 import '../../styles/page.css';
 import '../main';
 
+import type { Chat } from '@jindou/client';
 import { render } from 'preact';
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 
+import type { Connection } from '../frame/connection';
 import type { ChatElement } from '../frame/element';
 import { IconButton } from '../parts/icon';
 import { useStore } from '../store';
-import { type Fragment, readFragment, writeFragment } from './fragment';
-import { forgetLogin, type LoggedIn } from './log_in';
-import { Login } from './login';
+import { type Fragment, type Link, readFragment, takeLink, writeFragment } from './fragment';
+import type { CheckedLogin } from './log_in';
+import { Login, type Way } from './login';
+import {
+  forgetLogin,
+  keptLogins,
+  onLogoutElsewhere,
+  saveLogin,
+  saveTabLogin,
+} from './saved_logins';
 import { urlOf } from './setup';
 import { Switches, theme, useTexts } from './switches';
 
@@ -23,25 +32,34 @@ declare module 'preact' {
   }
 }
 
+interface LoggedIn {
+  uid: string;
+  connector: () => Connection;
+}
+
 function Inbox({ login: { uid, connector }, onEnd }: { login: LoggedIn; onEnd: () => void }) {
   const t = useTexts();
   const element = useRef<ChatElement>(null);
   const [unread, setUnread] = useState(0);
   const [name, setName] = useState(uid);
 
-  function logOut(next: Fragment) {
-    forgetLogin();
-    writeFragment(next);
+  function leave() {
+    saveTabLogin();
+    writeFragment({ user: '' });
     void element.current?.logOut().finally(onEnd);
   }
 
+  function logOut() {
+    forgetLogin(uid);
+    leave();
+  }
+
+  // eslint-disable-next-line react-hooks/exhaustive-deps -- `leave` does the same in each render.
+  useLayoutEffect(() => onLogoutElsewhere(uid, leave), [uid]);
   useLayoutEffect(() => {
     function follow() {
       const { user = uid, chat } = readFragment();
       if (user === uid) element.current?.open(chat);
-      else
-        // A link for another user was opened in this tab.
-        logOut({ user, chat });
     }
     writeFragment({ ...readFragment(), user: uid });
     follow();
@@ -82,31 +100,93 @@ function Inbox({ login: { uid, connector }, onEnd }: { login: LoggedIn; onEnd: (
         theme={theme.value}
         autofocus
         push-worker={urlOf('jindou-push.js')}
+        push-page={urlOf(`./?user=${encodeURIComponent(uid)}`)}
         onjindou-unread={(e: CustomEvent<{ count: number }>) => setUnread(e.detail.count)}
         onjindou-open={(e: CustomEvent<Fragment>) =>
           element.current?.isConnected && writeFragment({ user: uid, chat: e.detail.chat })
         }>
         <div slot="account">
           <Switches />
-          <IconButton icon="leave" label={t('logOut')} onClick={() => logOut({})} />
+          <IconButton icon="leave" label={t('logOut')} onClick={logOut} />
         </div>
       </jindou-chat>
     </main>
   );
 }
 
+/** The token leaves the address before anything else happens. */
+const firstLink = takeLink();
+
 function Page() {
   const { locale } = useTexts();
   const colours = useStore(theme);
+  const [link, setLink] = useState(firstLink);
   const [login, setLogin] = useState<LoggedIn>();
+  /** The client that this tab has shown last, unless its user has logged out. */
+  const shown = useRef<{ uid: string; chat: Chat }>();
   useLayoutEffect(() => {
     document.documentElement.lang = locale;
     document.documentElement.dataset.theme = colours;
   }, [locale, colours]);
+
+  function start(next: Link) {
+    setLogin(undefined);
+    setLink(next);
+  }
+
+  const onNewAddress = useRef<() => void>();
+  onNewAddress.current = () => {
+    const next = takeLink();
+    if (login && !next.token && (next.user ?? login.uid) === login.uid) return;
+    // A new login link leads on to the chat that an expired login could not open.
+    if (!login && next.token && next.user === link.user)
+      writeFragment({ user: next.user, chat: (next.chat ??= link.chat) });
+    start(next);
+  };
+  // A link that differs only in its fragment does not load the page again. This listener is the
+  // first, so no other one overwrites a token.
+  useLayoutEffect(() => addEventListener('popstate', () => onNewAddress.current?.()), []);
+
+  async function enter({ credentials, connector }: CheckedLogin, way: Way) {
+    const { uid } = credentials;
+    const former = shown.current;
+    if (former && former.uid !== uid && way !== 'direct') {
+      forgetLogin(former.uid);
+      await former.chat.logout().catch(() => undefined);
+    }
+    saveLogin(credentials);
+    // Only the form takes the notifications from another user, and only if that login has ended.
+    const leavesPushTo = (other: string) => way !== 'form' || !!keptLogins.tokenOf(other);
+    function connect(): Connection {
+      const connection = connector(() => {
+        shown.current = undefined;
+        start(takeLink());
+      });
+      shown.current = { uid, chat: connection.chat };
+      return { ...connection, leavesPushTo };
+    }
+    setLogin({ uid, connector: connect });
+  }
+
+  function stay(user: string) {
+    writeFragment({ user });
+    start({ user });
+  }
+
+  function end() {
+    shown.current = undefined;
+    start({ user: '' });
+  }
+
   return login ? (
-    <Inbox login={login} onEnd={() => setLogin(undefined)} />
+    <Inbox login={login} onEnd={end} />
   ) : (
-    <Login onLogin={setLogin} />
+    <Login
+      link={link}
+      leaving={shown.current?.uid}
+      onLogin={(x, way) => void enter(x, way)}
+      onStay={stay}
+    />
   );
 }
 

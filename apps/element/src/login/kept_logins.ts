@@ -1,0 +1,68 @@
+// The logins that outlive their tab. These are only JWTs that expire.
+
+export interface KeptLogin {
+  uid: string;
+  token: string;
+}
+
+/** Beyond this many users in one browser, the oldest login ends. */
+const loginsMax = 20;
+
+/** Returns the claim `exp` in milliseconds, or 0 for any other token. */
+function expiryOf(token: string): number {
+  try {
+    const payload = token.split('.')[1]?.replace(/-/g, '+').replace(/_/g, '/');
+    const { exp } = JSON.parse(atob(payload ?? '')) as { exp?: unknown };
+    return typeof exp === 'number' ? exp * 1000 : 0;
+  } catch {
+    return 0;
+  }
+}
+
+export class KeptLogins {
+  /** `storage` throws if the browser forbids it. */
+  constructor(
+    private readonly storage: () => Pick<Storage, 'getItem' | 'setItem' | 'removeItem'>,
+    private readonly key: string,
+    private readonly now: () => number = Date.now,
+  ) {}
+
+  /** Returns the logins, the latest first, and deletes those that have expired. */
+  all(): KeptLogin[] {
+    try {
+      const stored = JSON.parse(this.storage().getItem(this.key) ?? '[]') as KeptLogin[];
+      const valid = stored.filter((x) => expiryOf(x.token) > this.now());
+      if (valid.length < stored.length) this.write(valid);
+      return valid;
+    } catch {
+      return [];
+    }
+  }
+
+  tokenOf(uid: string): string | undefined {
+    return this.all().find((x) => x.uid === uid)?.token;
+  }
+
+  /** Returns false if the token does not outlive the tab. */
+  keep(uid: string, token: string): boolean {
+    const others = this.all().filter((x) => x.uid !== uid);
+    return (
+      expiryOf(token) > this.now() && this.write([{ uid, token }, ...others].slice(0, loginsMax))
+    );
+  }
+
+  /** With `token`, a newer login of the user stays. */
+  forget(uid: string, token?: string): void {
+    this.write(this.all().filter((x) => x.uid !== uid || x.token !== (token ?? x.token)));
+  }
+
+  private write(all: KeptLogin[]): boolean {
+    try {
+      if (all.length > 0) this.storage().setItem(this.key, JSON.stringify(all));
+      else this.storage().removeItem(this.key);
+      return true;
+    } catch {
+      return false;
+    }
+  }
+}
