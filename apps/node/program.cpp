@@ -20,6 +20,7 @@
 #include "configs/src/logging.hpp"
 #include "messages/basics/visible_text.hpp"
 #include "messages/peers/peer_address.hpp"
+#include "messages/scheduling/thread_names.hpp"
 
 #include <spdlog/spdlog.h>
 
@@ -156,6 +157,7 @@ std::thread watch_start(std::future<void> started) {
   for (auto s : {SIGTERM, SIGINT})
     std::signal(s, [](int got) { std::_Exit(128 + got); });
   return std::thread{[started = std::move(started)] {
+    scheduling::name_this_thread("start-signals");
     auto set = end_signals();
     pthread_sigmask(SIG_UNBLOCK, &set, nullptr);
     started.wait();
@@ -168,6 +170,7 @@ std::thread watch_start(std::future<void> started) {
 /// terminal or from log rotation, does not end the process.
 void watch_stop(std::chrono::nanoseconds budget) {
   std::thread{[set = end_signals(), budget] {
+    scheduling::name_this_thread("stop-signals");
     using clock = std::chrono::steady_clock;
     auto end = clock::now() + budget + std::chrono::seconds{1};
     int got = -1;

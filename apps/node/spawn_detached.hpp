@@ -2,22 +2,29 @@
 
 #include "actors/services/supervision/blocking_job.hpp"
 #include "messages/scheduling/scheduler.hpp"
+#include "messages/scheduling/thread_names.hpp"
 
 #include <caf/actor_cast.hpp>
 #include <caf/actor_system.hpp>
 
+#include <type_traits>
 #include <utility>
 
 namespace jindou::app {
 
-/// Spawns an actor in its own thread if `allows_threads` is true, and on the
-/// normal scheduler otherwise.
-template <class Fun, class... Args>
-auto spawn_detached(caf::actor_system& system, Fun fun, Args&&... args) {
+/// Spawns an actor in its own thread, which gets the name `thread`. If
+/// `allows_threads` is false, the actor runs on the normal scheduler.
+template <class Behavior, class Self, class... Args>
+auto spawn_detached(caf::actor_system& system, const char* thread,
+                    Behavior (*fun)(Self, Args...),
+                    std::type_identity_t<Args>... args) {
   if (!actors::allows_threads(system))
-    return system.spawn<caf::hidden>(fun, std::forward<Args>(args)...);
-  return system.spawn<caf::detached + caf::hidden>(fun,
-                                                   std::forward<Args>(args)...);
+    return system.spawn<caf::hidden>(fun, std::move(args)...);
+  auto named = [thread, fun](Self self, Args... xs) {
+    scheduling::name_this_thread(thread);
+    return fun(self, std::move(xs)...);
+  };
+  return system.spawn<caf::detached + caf::hidden>(named, std::move(args)...);
 }
 
 /// Spawns the Raft host, the applier or the log writer. These never wait behind

@@ -1,6 +1,7 @@
 #include "messages/scheduling/local_queue.hpp"
 
 #include "messages/scheduling/job_queue.hpp"
+#include "messages/scheduling/thread_names.hpp"
 #include "messages/scheduling/watchdog.hpp"
 
 #include <caf/resumable.hpp>
@@ -231,6 +232,7 @@ void local_queue::start_stand_in(std::uint64_t step) {
     stand_in_.join();
   try {
     stand_in_ = std::thread{[this, step] {
+      name_this_thread("jindou-stand-in");
       while (step_ == step)
         options_.stand_in();
     }};

@@ -1,6 +1,7 @@
 #include "messages/scheduling/scheduler.hpp"
 
 #include "messages/scheduling/job_queue.hpp"
+#include "messages/scheduling/thread_names.hpp"
 #include "messages/scheduling/timer_clock.hpp"
 #include "messages/scheduling/watchdog.hpp"
 
@@ -10,7 +11,6 @@
 #include <caf/scheduler/abstract_coordinator.hpp>
 
 #include <array>
-#include <pthread.h>
 #include <thread>
 #include <utility>
 
@@ -26,7 +26,7 @@ constexpr std::size_t service_threads = service_kinds + 1;
 template <class F>
 std::thread named_thread(const char* name, F f) {
   return std::thread{[name, f] {
-    pthread_setname_np(pthread_self(), name);
+    name_this_thread(name);
     f();
   }};
 }
@@ -136,6 +136,7 @@ private:
 } // namespace
 
 void use_scheduler(caf::actor_system_config& config) {
+  name_caf_threads(config, "jindou");
   config.module_factories.emplace_back(
     [](caf::actor_system& system) { return new node_scheduler{system}; });
 }

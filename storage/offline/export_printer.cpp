@@ -2,6 +2,7 @@
 
 #include "messages/log/commands/command_parts.hpp"
 #include "messages/log/entries/record.hpp"
+#include "messages/scheduling/thread_names.hpp"
 #include "messages/wire/json_text.hpp"
 #include "storage/plain_file.hpp"
 
@@ -72,7 +73,10 @@ result<void> export_printer::hand_over() {
   std::swap(filling_, printing_);
   filling_.items.clear();
   filling_.bytes.clear();
-  printed_ = std::async(write, std::cref(printing_));
+  printed_ = std::async(std::launch::async, [this] {
+    scheduling::name_this_thread("export-printer");
+    return write(printing_);
+  });
   return {};
 }
 

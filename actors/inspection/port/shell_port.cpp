@@ -5,6 +5,7 @@
 #include "actors/basics/net/tls_context.hpp"
 #include "actors/inspection/port/bounded_middleman.hpp"
 #include "actors/inspection/port/inspector.hpp"
+#include "messages/scheduling/thread_names.hpp"
 
 #include <caf/actor_system.hpp>
 #include <caf/actor_system_config.hpp>
@@ -28,7 +29,10 @@ public:
     set("middleman.heartbeat-interval", caf::timespan{500ms});
     set("middleman.connection-timeout", caf::timespan{rules.silence_max});
     set("middleman.app-identifiers", std::vector<std::string>{app_identifier});
+    // The middleman's actor only opens the port, so it needs no thread.
+    set("middleman.attach-utility-actors", true);
     load_bounded_middleman(*this, rules);
+    scheduling::name_caf_threads(*this, "shell");
   }
 };
 
@@ -44,6 +48,7 @@ struct shell_port::inner {
   }
 
   port_config config;
+  /// It is null without a port.
   std::unique_ptr<caf::actor_system> system;
   std::optional<event_loop> loop{std::in_place};
   command_runner runner;
@@ -62,15 +67,17 @@ shell_port::open(const shell_port_options& options, dispatcher commands) {
     rules.tls = *std::move(tls);
   }
   auto x = std::make_unique<inner>(rules);
-  x->system = std::make_unique<caf::actor_system>(x->config);
   x->runner = {std::make_shared<const dispatcher>(std::move(commands)),
                x->loop->gate()};
   // The commands need no periodic step.
   x->loop->start(
     "shell-commands", [] { return INT32_MAX; }, report_shell_exception);
-  x->inspector = x->system->spawn(inspector, x->runner);
   if (options.ip.empty())
     return std::unique_ptr<shell_port>{new shell_port{std::move(x)}};
+  x->system = std::make_unique<caf::actor_system>(x->config);
+  x->system->middleman().backend().post(
+    [] { scheduling::name_this_thread("shell-network"); });
+  x->inspector = x->system->spawn(inspector, x->runner);
   inspector_actor shown = x->inspector;
   auto* ip = options.ip.c_str();
   auto port = x->system->middleman().publish(shown, options.port, ip, true);
@@ -100,7 +107,8 @@ const dispatcher& shell_port::commands() const {
 
 shell_port::~shell_port() {
   inner_->loop.reset(); // The dropped commands still respond to the inspector.
-  end(std::exchange(inner_->inspector, nullptr));
+  if (inner_->inspector)
+    end(std::exchange(inner_->inspector, nullptr));
   inner_->system = nullptr; // Blocks until the inspector has stopped.
 }
 

@@ -4,6 +4,7 @@
 #include "configs/src/command_line.hpp"
 #include "configs/src/resources.hpp"
 #include "messages/basics/visible_text.hpp"
+#include "messages/scheduling/thread_names.hpp"
 #include "storage/copies/copy_manifest.hpp"
 #include "storage/copies/file_check.hpp"
 #include "storage/offline/export_printer.hpp"
@@ -125,7 +126,8 @@ int check_store(const configs::options& chosen) {
   // Opening the store reads single pages, and these reads would otherwise have
   // to wait.
   std::optional<storage::result<storage::copy_manifest>> sum;
-  auto checking = std::async([&] {
+  auto checking = std::async(std::launch::async, [&] {
+    scheduling::name_this_thread("check-pages");
     if (is_backup(dir))
       // Verifying the checksum also loads the file into the page cache.
       sum = storage::verify_copy(dir);

@@ -6,6 +6,7 @@
 #include "configs/src/command_line.hpp"
 #include "messages/basics/visible_text.hpp"
 #include "messages/files/file_status.hpp"
+#include "messages/scheduling/thread_names.hpp"
 #include "storage/copies/file_folder.hpp"
 #include "storage/offline/offline_store.hpp"
 #include "storage/state/reads/file_reads.hpp"
@@ -135,8 +136,10 @@ private:
     std::vector<std::future<result<void, std::string>>> parts;
     parts.reserve(file_lookups_at_once);
     for (std::size_t i = 0; i < std::min(all.size(), file_lookups_at_once); ++i)
-      parts.push_back(std::async(
-        std::launch::async, [this, &all, i] { return look_at_part(all, i); }));
+      parts.push_back(std::async(std::launch::async, [this, &all, i] {
+        scheduling::name_this_thread("check-files");
+        return look_at_part(all, i);
+      }));
     for (auto& part : parts)
       if (auto done = part.get(); !done)
         return done;

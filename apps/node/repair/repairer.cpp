@@ -77,7 +77,7 @@ storage::result<caf::actor> start_repairer(caf::actor_system& system,
     *std::move(db), storage::repair_options{
                       std::move(options.damage), std::move(options.counters),
                       std::move(options.send), std::move(write)});
-  return spawn_detached(system, repairing, std::move(repair),
+  return spawn_detached(system, "message-repair", repairing, std::move(repair),
                         std::move(options.fatal));
 }
 

@@ -118,7 +118,7 @@ result<void, start_error> local_replicas::start(caf::actor_system& system,
     if (!reader)
       return store_fault(store_options.dir, reader.error());
     readers_.push_back(
-      spawn_detached(system, storage::reading,
+      spawn_detached(system, "history-reader", storage::reading,
                      storage::reader_options{
                        std::make_shared<storage::reader>(*std::move(reader)),
                        stats, store_failed, damage_, memory_}));

@@ -16,7 +16,8 @@ spawn_snapshot_reader(caf::actor_system& system,
   if (!sender)
     return sender.error();
   std::shared_ptr<storage::snapshot_sender> shared = *std::move(sender);
-  return spawn_detached(system, storage::snapshot_reader, std::move(shared));
+  return spawn_detached(system, "snapshot-reader", storage::snapshot_reader,
+                        std::move(shared));
 }
 
 } // namespace jindou::app

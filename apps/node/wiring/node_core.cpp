@@ -126,7 +126,7 @@ void node_core::build_pools(caf::actor_system& system) {
   user_services_ = std::make_shared<actors::user_services>(std::move(of_users));
   users_ = actors::make_user_directory(system, config_->user.queue_max, stats_,
                                        [this] { return user_services_; });
-  sweeper_ = spawn_detached(system, actors::sweeper,
+  sweeper_ = spawn_detached(system, "actor-sweeper", actors::sweeper,
                             actors::sweeper_options{users_, channels_, pushers_,
                                                     sessions_, config_, stats_,
                                                     watch_, memory_});

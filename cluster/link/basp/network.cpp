@@ -2,6 +2,7 @@
 
 #include "cluster/link/basp/dialer.hpp"
 #include "cluster/link/basp/transport_actor.hpp"
+#include "messages/scheduling/thread_names.hpp"
 
 #include <caf/actor_system.hpp>
 #include <caf/actor_system_config.hpp>
@@ -31,6 +32,7 @@ public:
     // compares cluster ids instead, so that both nodes can report a mismatch.
     set("middleman.app-identifiers", std::vector<std::string>{"jindou/link"});
     load<caf::io::middleman>();
+    scheduling::name_caf_threads(*this, "link");
     choose_system_id(x.listener.node);
   }
 
@@ -53,7 +55,8 @@ private:
 
 struct network::inner {
   explicit inner(const network_options& x) : config(x), system(config) {
-    // nop
+    system.middleman().backend().post(
+      [] { scheduling::name_this_thread("link-network"); });
   }
 
   network_config config;

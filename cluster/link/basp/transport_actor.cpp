@@ -4,6 +4,7 @@
 #include "cluster/link/frame.hpp"
 #include "messages/basics/free_descriptor.hpp"
 #include "messages/scheduling/local_queue.hpp"
+#include "messages/scheduling/thread_names.hpp"
 
 #include <caf/actor_registry.hpp>
 #include <caf/allowed_unsafe_message_type.hpp>
@@ -34,6 +35,7 @@ constexpr std::uint32_t listen_retry_ticks = 4;
 /// An actor that makes one connection attempt on its own thread, sends the
 /// result to `asker`, and exits.
 void dialer(const peer::address& to, const caf::actor& asker) {
+  scheduling::name_this_thread("link-dialer");
   auto fd = dial(to);
   caf::anon_send(asker, to.node, fd ? *fd : -1,
                  fd ? std::string{} : fd.error().text);
@@ -158,6 +160,7 @@ void transport_actor::try_to_listen() {
   listen_attempt_ = std::make_shared<listen_attempt>();
   system().spawn<caf::detached>(
     [to = listen_attempt_, at = options_.listener, asker = caf::actor{this}] {
+      scheduling::name_this_thread("link-listener");
       if (auto fd = listen_at(at))
         to->fd = *fd;
       else
