@@ -153,6 +153,16 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }}: all pushes to {{ $labels.provider }} have failed for 5 minutes"
+      - alert: JindouServiceFailed
+        expr: jindou_service_failed_recently > 0
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }}: the background service {{ $labels.name }} has failed"
+      - alert: JindouServiceStuck
+        expr: jindou_service_stuck > 0
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }}: the background service {{ $labels.name }} is stuck"
       - alert: JindouRetentionHeld
         expr: >-
           (quantile_over_time(0.5, jindou_retention_held_groups[1m])

@@ -150,7 +150,7 @@ const usualPages = (seq) => [
   ['cluster', 'cluster'],
   ['node', 'node', { id: 2, since: '5m' }],
   ['group', 'group', { id: 1 }],
-  ...['webhooks', 'backups', 'options', 'warnings', 'actions', 'quarantine']
+  ...['webhooks', 'backups', 'services', 'options', 'warnings', 'actions', 'quarantine']
     .map((tab) => [tab, 'operations', { tab }]),
 ];
 

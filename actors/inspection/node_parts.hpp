@@ -11,6 +11,7 @@
 #include "actors/pools/channel/channel_directory.hpp"
 #include "actors/pools/pusher/pusher_pool.hpp"
 #include "actors/pools/user/user_directory.hpp"
+#include "actors/services/supervision/service_status.hpp"
 #include "actors/sessions/presence/online_users.hpp"
 #include "actors/sessions/session_table.hpp"
 #include "messages/actors.hpp"
@@ -108,6 +109,8 @@ struct node_parts {
   std::function<backup_report()> backups;
   std::shared_ptr<const admin_actions> actions;
   std::function<search_status()> search = [] { return search_status{}; };
+  std::function<std::vector<service_report>()> services
+    = [] { return std::vector<service_report>{}; };
   /// Lists or deletes quarantined events, which were saved for inspection
   /// because their handler failed twice.
   std::function<void(quarantine_order_ptr)> quarantine;

@@ -74,6 +74,7 @@ node::impl::build(const std::function<void()>& before_serving) {
     return ok;
   add_upkeep_alerts(*watch_, *config_, *replicas_, backup_scheduler_);
   add_file_alerts(*watch_, file_status_);
+  add_service_alerts(*watch_, services_->reports());
   actions_ = actors::add_action_saver(*services_, config_->node.data_dir);
   if (peers_)
     share_presence(*system_);

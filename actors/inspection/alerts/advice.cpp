@@ -85,6 +85,10 @@ constexpr std::pair<std::string_view, std::string_view> alert_advice[]{
    "Run `reports`, or open the page Reports of the console, and resolve them."},
   {"JindouPushFailing", "Run `events --event push_failed` to see the reason, "
                         "and check the options in [push] and the network."},
+  {"JindouServiceFailed", "Run `services` to see the error. The node restarts "
+                          "the service by itself."},
+  {"JindouServiceStuck", "Run `services`, and check the disk. Restart the node "
+                         "if the service stays stuck."},
   {"JindouWebhookLagging",
    "Run `webhooks` to see the last failure, and check the back end."},
   {"JindouWebhookLosing",

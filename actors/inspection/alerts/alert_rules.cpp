@@ -34,6 +34,7 @@ std::int64_t delay_of(const alert& x) {
              || x.rule == "JindouPushFailing"
              || x.rule == "JindouMemberUnstable"
              || x.rule.starts_with("JindouFile")
+             || x.rule.starts_with("JindouService")
              || x.rule.starts_with("JindouWebhook")
            ? 0
            : alert_delay_ms;

@@ -32,8 +32,8 @@ alert_subject subject_of(const std::string& rule, const std::string& what,
   if (rule == "JindouOptionsDiffer" || rule == "JindouCertificateExpiring"
       || rule.starts_with("JindouJwt"))
     return {"node", node};
-  if (what.starts_with("node "))
-    return {"node", what.substr(first.size() + 1)};
+  if (what.starts_with("node ") || what.starts_with("service "))
+    return {first, what.substr(first.size() + 1)};
   for (const auto x : every_pool)
     if (first == to_string(x))
       return {"pool", first};

@@ -171,8 +171,8 @@ void spread_over_nodes(registry& all, const node_parts& of) {
       name_other_actors(x, of);
     if (is({"health", "node", "version", "search"}))
       allow_other_nodes(x, of, true);
-    else if (is({"alerts", "pools", "config", "webhooks", "quarantine", "log",
-                 "hold", "step", "release"}))
+    else if (is({"alerts", "pools", "config", "webhooks", "quarantine",
+                 "services", "log", "hold", "step", "release"}))
       allow_other_nodes(x, of, false);
   }
 }

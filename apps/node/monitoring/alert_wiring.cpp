@@ -4,6 +4,7 @@
 #include "actors/basics/steady_ms.hpp"
 #include "actors/inspection/alerts/disk_alerts.hpp"
 #include "actors/inspection/alerts/file_alerts.hpp"
+#include "actors/inspection/alerts/service_alerts.hpp"
 #include "actors/services/alerts/alert_sender.hpp"
 #include "actors/services/supervision/service_host.hpp"
 #include "storage/store_health.hpp"
@@ -72,6 +73,13 @@ void add_file_alerts(actors::inspection::watch& to,
                      std::shared_ptr<const file_status> of) {
   to.add_rules(
     [from = std::move(of)] { return actors::inspection::file_alerts(*from); });
+}
+
+void add_service_alerts(actors::inspection::watch& to,
+                        actors::service_reports of) {
+  to.add_rules([reports = std::move(of)] {
+    return actors::inspection::service_alerts(reports());
+  });
 }
 
 std::vector<actors::inspection::alert>

@@ -2,6 +2,7 @@
 
 #include "actors/basics/http_client/http_request.hpp"
 #include "actors/inspection/alerts/watch.hpp"
+#include "actors/services/supervision/service_host.hpp"
 #include "apps/node/backup/backup_scheduler.hpp"
 #include "apps/node/replicas/local_replicas.hpp"
 #include "configs/src/config_error.hpp"
@@ -31,6 +32,10 @@ void add_upkeep_alerts(actors::inspection::watch& to,
 /// Adds the alert rules about uploads and about the deletion of files.
 void add_file_alerts(actors::inspection::watch& to,
                      std::shared_ptr<const file_status> of);
+
+/// Adds the alert rules about the background services.
+void add_service_alerts(actors::inspection::watch& to,
+                        actors::service_reports of);
 
 /// Returns the alerts for the webhook: those of the rules, and the problems of
 /// the store that no rule reports. These have their names of `overview`.

@@ -5,6 +5,7 @@
 #include "actors/sessions/recv_memory.hpp"
 #include "apps/node/monitoring/cluster_gauges.hpp"
 #include "apps/node/monitoring/file_gauges.hpp"
+#include "apps/node/monitoring/service_gauges.hpp"
 #include "apps/node/node_impl.hpp"
 #include "messages/scheduling/scheduler.hpp"
 #include "storage/schema/schema.hpp"
@@ -226,6 +227,7 @@ void node::impl::add_gauges() {
   add_known_gauges();
   add_pool_gauges();
   add_version_gauge(*stats_);
+  add_service_gauges(*stats_, *config_, services_->reports());
   add_file_gauges(*stats_, file_status_);
   add_user_history_gauge(*stats_, user_events_);
   add_scheduler_gauge(*stats_, system_.get());

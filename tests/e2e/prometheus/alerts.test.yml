@@ -209,6 +209,31 @@ tests:
             exp_annotations:
               summary: "n1: all pushes to apns have failed for 5 minutes"
 
+  - name: a failed and a stuck service
+    interval: 15s
+    input_series:
+      - series: jindou_service_failed_recently{instance="n1",name="marks"}
+        values: 1x10
+      - series: jindou_service_failed_recently{instance="n1",name="search"}
+        values: 0x10
+      - series: jindou_service_stuck{instance="n1",name="marks"}
+        values: 0x10
+      - series: jindou_service_stuck{instance="n1",name="search"}
+        values: 1x10
+    alert_rule_test:
+      - alertname: JindouServiceFailed
+        eval_time: 1m
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: n1, name: marks}
+            exp_annotations:
+              summary: "n1: the background service marks has failed"
+      - alertname: JindouServiceStuck
+        eval_time: 1m
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: n1, name: search}
+            exp_annotations:
+              summary: "n1: the background service search is stuck"
+
   - name: a damaged message
     interval: 15s
     input_series:

@@ -64,6 +64,10 @@ tests:
         values: 43200x20
       - series: jindou_push_failing_seconds{instance="n1",provider="apns"}
         values: 300x20
+      - series: jindou_service_failed_recently{instance="n1",name="search"}
+        values: 1x20
+      - series: jindou_service_stuck{instance="n1",name="search"}
+        values: 1x20
       - series: jindou_messages_damaged{instance="n1"}
         values: 1x20
       - series: jindou_cluster_incomplete{instance="n1"}
@@ -123,6 +127,8 @@ tests:
           - {labels: '{alertname="JindouFileDeletionStuck"}', value: 1}
           - {labels: '{alertname="JindouReportsWaiting"}', value: 1}
           - {labels: '{alertname="JindouPushFailing"}', value: 1}
+          - {labels: '{alertname="JindouServiceFailed"}', value: 1}
+          - {labels: '{alertname="JindouServiceStuck"}', value: 1}
           - {labels: '{alertname="JindouMessagesDamaged"}', value: 1}
           - {labels: '{alertname="JindouMemberMissing"}', value: 1}
           - {labels: '{alertname="JindouMemberUnstable"}', value: 1}

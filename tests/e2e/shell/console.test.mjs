@@ -376,7 +376,7 @@ test('every page loads on a single, empty node', async (t) => {
   const own = await newPage(single);
   t.after(() => own.context().close().then(() => single.discard()));
   await logIn(own, single, 'look');
-  const tabs = ['webhooks', 'backups', 'options', 'warnings', 'quarantine'];
+  const tabs = ['webhooks', 'backups', 'services', 'options', 'warnings', 'quarantine'];
   for (const [id, name, params] of [
     ['health', 'overview'], ['flow', 'pools'], ['users', 'users'],
     ['actor', 'actor', { name: 'user:x' }], ['user', 'user', { uid: 'x' }],

@@ -169,7 +169,8 @@ test('names that differ by invisible characters look different', async () => {
 });
 
 test('every page has the badge, and axe-core finds no violation', async () => {
-  const tabs = ['webhooks', 'backups', 'files', 'options', 'warnings', 'actions', 'quarantine'];
+  const tabs = ['webhooks', 'backups', 'files', 'services', 'options', 'warnings', 'actions',
+    'quarantine'];
   const pages = [
     ['flow', 'pools'], ['actor', 'actor', { name: 'user:bob' }], ['users', 'users'],
     ['connections', 'connections'], ['user', 'user', { uid: 'bob' }],

@@ -147,6 +147,14 @@ export const advice: Record<keyof typeof alerts, Phrase> = {
     'Read the reason in the pushes of a user, and check the options push.* and the network.',
     '请在用户的推送记录中查看原因，并检查 push 配置项和网络。',
   ],
+  JindouServiceFailed: [
+    'Read the last error of the service. The node restarts the service by itself.',
+    '请查看该服务最近的错误。节点会自动重启该服务。',
+  ],
+  JindouServiceStuck: [
+    'Check the disk. Restart the node if the service stays stuck.',
+    '请检查磁盘。如果该服务一直卡住，请重启节点。',
+  ],
   JindouWebhookLagging: [
     'Read the last failure of the webhook, and check the back end.',
     '请查看该 Webhook 最近的失败，并检查业务后端。',

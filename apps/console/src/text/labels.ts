@@ -262,8 +262,8 @@ export const labels = {
 
   // Operations
   operationsAbout: [
-    'Webhooks, backups, files, options and logs',
-    'Webhook、备份、文件、配置与日志',
+    'Webhooks, backups, files, services, options and logs',
+    'Webhook、备份、文件、后台服务、配置与日志',
   ],
   webhooks: ['Webhooks', 'Webhook'],
   backlog: ['Backlog', '积压'],
@@ -291,6 +291,11 @@ export const labels = {
     '各节点最近的 500 条命令和 500 个 HTTP 请求，重启后仍保留',
   ],
   recentHint: ['The newest log entries since each node started', '各节点启动以来最新的日志'],
+  services: ['Services', '后台服务'],
+  servicesHint: [
+    'The background work of each node. A node restarts a failed service by itself.',
+    '各节点的后台工作。节点会自动重启发生故障的服务。',
+  ],
   quarantine: ['Quarantine', '隔离区'],
   quarantineHint: ['Events whose handler failed twice', '处理两次均失败的事件'],
   noQuarantine: ['No event is quarantined.', '没有被隔离的事件。'],

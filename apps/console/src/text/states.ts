@@ -30,6 +30,11 @@ export const states = {
   stuck: ['Stuck', '卡住', 'bad'],
   'not in memory': ['Not in memory', '不在内存中', 'plain'],
 
+  // Background services
+  starting: ['Starting', '启动中', 'info'],
+  restarting: ['Restarting', '重启中', 'bad'],
+  stopped: ['Stopped', '已停止', 'plain'],
+
   // Users and devices
   online: ['Online', '在线', 'good'],
   offline: ['Offline', '离线', 'plain'],

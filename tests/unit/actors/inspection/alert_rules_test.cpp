@@ -4,6 +4,7 @@
 #include "actors/inspection/alerts/file_alerts.hpp"
 #include "actors/inspection/alerts/jwt_alerts.hpp"
 #include "actors/inspection/alerts/push_alerts.hpp"
+#include "actors/inspection/alerts/service_alerts.hpp"
 #include "actors/inspection/alerts/setup_alerts.hpp"
 #include "actors/inspection/alerts/webhook_view.hpp"
 
@@ -17,6 +18,14 @@ using namespace jindou;
 using namespace jindou::actors::inspection;
 
 namespace {
+
+std::set<std::string> rules_about_services() {
+  const auto all = service_alerts({{.row = actors::service_table.data(),
+                                    .state = actors::service_state::stuck,
+                                    .last_error = {},
+                                    .failed_recently = true}});
+  return {std::string{all.at(0).rule}, std::string{all.at(1).rule}};
+}
 
 std::set<std::string> rules_about_files() {
   using enum deletion_pause;
@@ -222,6 +231,7 @@ TEST(alert_rules_test, names_its_rules_as_the_file_for_prometheus_does) {
   ours.emplace(filling_disk(0, 1, 1).at(0).rule);
   ours.emplace(failed_backup_command("failed").at(0).rule);
   ours.merge(rules_about_files());
+  ours.merge(rules_about_services());
   std::erase_if(ours,
                 [](const auto& rule) { return advice_for(rule).empty(); });
   std::set<std::string> theirs;
@@ -229,7 +239,7 @@ TEST(alert_rules_test, names_its_rules_as_the_file_for_prometheus_does) {
   for (std::string line; std::getline(in, line);)
     if (auto at = line.find("alert: "); at != line.npos)
       theirs.insert(line.substr(at + 7));
-  EXPECT_EQ(ours.size(), 35U);
+  EXPECT_EQ(ours.size(), 37U);
   EXPECT_EQ(theirs.erase("JindouNodeDown"), 1U); // A node cannot raise it.
   EXPECT_EQ(ours, theirs);
 }

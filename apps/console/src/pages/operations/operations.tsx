@@ -7,12 +7,14 @@ import { Backups } from './backups';
 import { Files } from './files';
 import { Options } from './options';
 import { Quarantine, Recent } from './recent';
+import { Services } from './services';
 import { Webhooks } from './webhooks';
 
 const tabs = [
   'webhooks',
   'backups',
   'files',
+  'services',
   'options',
   'warnings',
   'actions',
@@ -38,6 +40,7 @@ export function OperationsPage({ node, filter, id }: Params) {
       {tab === 'webhooks' && <Webhooks node={node} />}
       {tab === 'backups' && <Backups node={node} />}
       {tab === 'files' && <Files fileKey={id} />}
+      {tab === 'services' && <Services node={node} />}
       {tab === 'options' && <Options node={node} filter={filter} />}
       {(tab === 'warnings' || tab === 'actions') && <Recent which={tab} node={node} />}
       {tab === 'quarantine' && <Quarantine node={node} />}

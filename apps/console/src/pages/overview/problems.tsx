@@ -29,6 +29,8 @@ function causeOf({ alert, subject, target, node }: Row) {
       return href('operations', { tab: 'backups' });
     case 'files':
       return href('operations', { tab: 'files' });
+    case 'service':
+      return href('operations', { tab: 'services', node });
     case 'webhook':
       return href('operations', { tab: 'webhooks' });
     default:
@@ -57,6 +59,7 @@ const causeKey = (x: Row) => JSON.stringify([causeOf(x), x.what, x.subject === '
 function nameOf({ subject, target, what }: Row) {
   if (subject === 'node') return t('nodeN', target);
   if (subject === 'group') return t('groupN', target);
+  if (subject === 'service') return target;
   return subject === 'webhook' ? translate(names, target) : translate(subjects, what || subject);
 }
 

@@ -1,0 +1,21 @@
+// What each background service does. The node's own English text is used for any other.
+import type { Phrase } from './language';
+
+export const purposes = {
+  'admin-actions': ['Saves the list of admin actions', '保存管理操作列表'],
+  backups: ['Makes, checks and removes backups', '创建、校验和删除备份'],
+  retention: ['Removes old and deleted messages', '清理旧消息和已删除的消息'],
+  'message-repair': ['Fetches corrupt messages from other members', '从其他成员获取已损坏的消息'],
+  webhooks: ['Sends webhooks, and loads the system accounts', '发送 Webhook 并加载系统账号'],
+  push: ['Sends push notifications', '发送推送通知'],
+  notices: ['Tells clients about changes of their chats', '通知客户端会话的变更'],
+  marks: ['Stores read and delivery marks', '存储已读和送达标记'],
+  watching: ['Tells clients who is online', '通知客户端谁在线'],
+  search: ['Keeps the search index, and runs searches', '维护搜索索引并执行搜索'],
+  'message-scans': ['Finds stored messages without an index', '在没有索引时查找已存储的消息'],
+  erasure: ['Erases users', '抹除用户'],
+  exports: ['Reads the data of a user for an export', '读取用户数据以供导出'],
+  repairs: ['Finishes changes that were interrupted', '完成被中断的变更'],
+  'file-sweeper': ['Deletes files that are no longer used', '删除不再使用的文件'],
+  alerts: ['Posts the alerts that begin or end', '发送开始或结束的告警'],
+} satisfies Record<string, Phrase>;

@@ -1,0 +1,69 @@
+#include "apps/node/monitoring/service_gauges.hpp"
+
+#include <array>
+#include <cstddef>
+#include <string>
+
+namespace jindou::app {
+
+namespace {
+
+struct service_gauge {
+  const char* name;
+  const char* help;
+  double (*read)(const actors::service_report&);
+};
+
+constexpr auto service_gauges = std::to_array<service_gauge>({
+  {"jindou_service_up",
+   "1 while a background service is running and not stuck. Otherwise 0.",
+   [](const actors::service_report& x) {
+     return x.state == actors::service_state::running ? 1.0 : 0.0;
+   }},
+  {"jindou_service_stuck",
+   "1 while one step of a background service exceeds its time limit. "
+   "Otherwise 0.",
+   [](const actors::service_report& x) {
+     return x.state == actors::service_state::stuck ? 1.0 : 0.0;
+   }},
+  {"jindou_service_failed_recently",
+   "1 for 10 minutes after a background service has failed. Otherwise 0.",
+   [](const actors::service_report& x) {
+     return x.failed_recently ? 1.0 : 0.0;
+   }},
+  {"jindou_service_backlog",
+   "Number of requests and other items of work that wait for a background "
+   "service.",
+   [](const actors::service_report& x) {
+     return static_cast<double>(x.backlog);
+   }},
+  {"jindou_service_restarts_total",
+   "Restarts of a background service after a failure.",
+   [](const actors::service_report& x) {
+     return static_cast<double>(x.restarts);
+   }},
+  {"jindou_service_last_success_timestamp_seconds",
+   "The time in seconds since 1970 at which a background service last "
+   "completed a piece of work. 0 if it has had none since the node started.",
+   [](const actors::service_report& x) {
+     return static_cast<double>(x.last_success_ms) / 1'000;
+   }},
+});
+
+} // namespace
+
+/// The label is not called `service`, because Prometheus in Kubernetes gives
+/// each target a label of that name.
+void add_service_gauges(metrics& to, const option_values& chosen,
+                        const actors::service_reports& reports) {
+  for (const auto& gauge : service_gauges)
+    for (const auto& row : actors::service_table)
+      if (row.runs_if(chosen))
+        to.gauge(gauge.name, gauge.help,
+                 "name=\"" + std::string{row.name} + '"',
+                 [reports, read = gauge.read, id = row.id] {
+                   return read(reports().at(static_cast<std::size_t>(id)));
+                 });
+}
+
+} // namespace jindou::app
