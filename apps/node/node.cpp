@@ -300,7 +300,6 @@ void node::impl::stop() {
   if (shell_relay_)
     shell_relay_->answer_by(nullptr);
   shells_ = nullptr; // its answers come from what ends now
-  search_ = nullptr;
   user_tasks_ = nullptr;
   stop_services(actors::node_part::pools, deadline);
   file_sweeper_ = {};

@@ -142,8 +142,7 @@ private:
   std::unique_ptr<user_tasks> user_tasks_;
   std::jthread file_sweeper_;
   notice_inlets notices_;
-  /// Null if `search.on` is false.
-  std::shared_ptr<search_service> search_;
+  published_search_status search_status_;
   std::unique_ptr<scheduler_probe> probe_;
   /// `/healthz` has its own, because the watchdog must not find its tick.
   std::unique_ptr<scheduler_probe> http_probe_;

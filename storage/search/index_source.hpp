@@ -4,6 +4,7 @@
 #include "messages/log/queries/log_page.hpp"
 #include "messages/log/queries/look_up.hpp"
 #include "messages/raft/raft.hpp"
+#include "storage/search/index_task.hpp"
 
 #include <cstdint>
 #include <span>
@@ -12,15 +13,18 @@
 
 namespace jindou::storage {
 
-/// The applied state as the search index reads it. Each call waits for its
-/// response, so the index never fills the applier's mailbox.
+template <class T>
+using index_read = index_task<jindou::result<T>>;
+
+/// The applied state as the search index reads it. The index awaits each read
+/// before the next, so it never fills the applier's mailbox.
 /// Errors: those of the applier. The index repeats the call later.
 class index_source {
 public:
   virtual ~index_source() = default;
 
   /// Returns `applied` and `rep` for the Raft groups from 1 on.
-  virtual jindou::result<std::vector<log_cursor>> ends() = 0;
+  virtual index_read<std::vector<log_cursor>> ends() = 0;
 
   /// True if the replica has applied its log again since the node started.
   virtual bool is_current(group_id group) = 0;
@@ -28,23 +32,23 @@ public:
   virtual group_id group_of(const channel_key& channel) = 0;
 
   /// Returns the next messages that history can show, with imported ones.
-  virtual jindou::result<log_page> messages(group_id group, std::uint64_t after)
+  virtual index_read<log_page> messages(group_id group, std::uint64_t after)
     = 0;
 
   /// Returns the entry `first`, and some further ones up to `last`.
   /// Errors: `not_found` if it was trimmed, and `corrupt`.
-  virtual jindou::result<std::vector<raft::entry>>
+  virtual index_read<std::vector<raft::entry>>
   entries(group_id group, std::uint64_t first, std::uint64_t last) = 0;
 
-  virtual jindou::result<revision_page> revisions(group_id group,
-                                                  change_number after)
+  virtual index_read<revision_page> revisions(group_id group,
+                                              change_number after)
     = 0;
 
   /// Returns for each channel up to where its messages are hidden.
-  virtual jindou::result<std::vector<message_seq>>
+  virtual index_read<std::vector<message_seq>>
   hidden_to(std::span<const channel_key> channels) = 0;
 
-  virtual jindou::result<std::vector<stream_state>>
+  virtual index_read<std::vector<stream_state>>
   streams(const channel_key& channel, message_seq seq,
           const std::string& client_msg_no)
     = 0;

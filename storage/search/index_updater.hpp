@@ -5,6 +5,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <optional>
 #include <set>
 #include <span>
 #include <string>
@@ -26,6 +27,9 @@ struct index_rules {
 /// be trimmed before the index reads them. A *sweep* then compares the group's
 /// channels and open streams with the store. Each source returns the current
 /// state, so the order of the steps does not matter.
+///
+/// The file may be committed while a step waits for its source. So the progress
+/// never changes before the rows do.
 class index_updater {
 public:
   index_updater(index_file& file, index_source& source,
@@ -36,7 +40,7 @@ public:
 
   /// Checks that the rows of a group come from its current log, and drops them
   /// otherwise. Returns false if the group cannot be followed now.
-  bool attach(const log_cursor& end);
+  index_task<bool> attach(const log_cursor& end);
 
   /// True if all that removes or changes text is followed up to `end`.
   bool has_changes_to(const log_cursor& end);
@@ -45,8 +49,8 @@ public:
   std::uint64_t lag(const log_cursor& end);
 
   /// These two take one step. They return false if the source has failed.
-  bool follow_changes(const log_cursor& end);
-  bool follow_messages(group_id group);
+  index_task<bool> follow_changes(const log_cursor& end);
+  index_task<bool> follow_messages(group_id group);
 
   /// Deletes some hidden and expired rows. Returns true if none are left.
   bool purge(std::uint64_t now);
@@ -66,16 +70,25 @@ private:
     void add(group_id group, const raft::entry& x);
   };
 
-  void restart(const log_cursor& end);
-  void skip_entries(const log_cursor& end);
-  std::uint32_t crc_of(group_id group, std::uint64_t index);
-  bool follow_entries(const log_cursor& end);
-  bool follow_revisions(group_id group);
-  bool sweep_channels(group_id group);
-  bool sweep_streams(group_id group);
-  bool hide(std::span<const channel_key> channels);
-  bool refresh_stream(const channel_key& channel, const std::string& number);
-  bool put(group_id group, const channel_key& channel, const stored_message& x);
+  /// A message of a page, and what the index keeps of it.
+  struct new_row {
+    const channel_key& channel;
+    const stored_message& message;
+    std::optional<index_row> row = {};
+    bool has_open_stream = false;
+  };
+
+  void drop_group(group_id group);
+  index_task<std::uint32_t> crc_of(group_id group, std::uint64_t index);
+  index_task<bool> follow_entries(const log_cursor& end);
+  index_task<bool> follow_revisions(group_id group);
+  index_task<bool> sweep_channels(group_id group);
+  index_task<bool> sweep_streams(group_id group);
+  index_task<bool> hide(std::span<const channel_key> channels);
+  index_task<bool> refresh_stream(const channel_key& channel,
+                                  const std::string& number);
+  index_task<bool> make_rows(std::span<new_row> all);
+  void put(group_id group, const new_row& x);
 
   index_file& file_;
   index_tables tables_;

@@ -135,47 +135,50 @@ void search_index::save() {
 
 // -- background work ----------------------------------------------------------
 
-bool search_index::read_ends() {
-  auto found = source_.ends();
+index_task<bool> search_index::read_ends() {
+  auto found = co_await source_.ends();
   if (!found)
-    return false;
+    co_return false;
   ends_ = *std::move(found);
   ends_read_ = options_.now();
-  return true;
+  co_return true;
 }
 
 /// An idle node asks the applier only rarely.
-bool search_index::begin_round() {
+index_task<bool> search_index::begin_round() {
   auto now = options_.now();
   auto idle = status_.complete
               && !has_elapsed(ends_read_, index_idle_interval, now)
               && std::ranges::all_of(ends_, [this](const log_cursor& x) {
                    return health_.applied[x.group] <= x.applied;
                  });
-  if (!idle && !read_ends())
-    return false;
-  round_ = round{now};
-  return true;
+  auto has_ends = idle;
+  if (!idle)
+    has_ends = co_await read_ends();
+  if (has_ends)
+    round_ = round{now};
+  co_return has_ends;
 }
 
-void search_index::visit(const log_cursor& end) {
-  if (!updater_->attach(end)) {
-    round_->has_all_groups = false;
+/// Returns false if the group cannot be followed now.
+index_task<bool> search_index::visit(const log_cursor& end) {
+  if (!co_await updater_->attach(end)) {
     // The rows of a corrupt replica are dropped, so nothing in them can wait.
     round_->has_changes = round_->has_changes && end.applied == 0;
-    return;
+    co_return false;
   }
   auto good = true;
   for (int i = 0;
        good && i < index_steps_per_group && !updater_->has_changes_to(end); ++i)
-    good = updater_->follow_changes(end);
+    good = co_await updater_->follow_changes(end);
   auto adds = [&] { return !is_paused() && updater_->lag(end) > 0; };
   for (int i = 0; good && i < index_steps_per_group && adds(); ++i)
-    good = updater_->follow_messages(end.group);
+    good = co_await updater_->follow_messages(end.group);
   auto has_changes = updater_->has_changes_to(end);
   round_->has_changes = round_->has_changes && has_changes;
   round_->more = round_->more || (good && (!has_changes || adds()));
   round_->lag += updater_->lag(end);
+  co_return true;
 }
 
 bool search_index::end_round() {
@@ -203,31 +206,47 @@ bool search_index::end_round() {
   return done.more || !purged;
 }
 
-bool search_index::step() {
-  if (!is_usable() || (!round_ && !begin_round()))
-    return false;
+index_task<bool> search_index::step() {
+  if (!is_usable())
+    co_return false;
+  if (!round_)
+    if (!co_await begin_round())
+      co_return false;
   if (round_->next == ends_.size())
-    return end_round();
-  visit(ends_[round_->next++]);
-  return true;
+    co_return end_round();
+  const auto& end = ends_[round_->next++];
+  if (!co_await visit(end))
+    round_->has_all_groups = false;
+  co_return true;
 }
 
 // -- searches -----------------------------------------------------------------
 
+/// Returns false if the group cannot be followed now.
+index_task<bool>
+search_index::catch_up_changes(const log_cursor& end,
+                               const std::function<bool()>& late) {
+  if (!co_await updater_->attach(end))
+    co_return false;
+  auto good = true;
+  while (good && !updater_->has_changes_to(end) && !late())
+    good = co_await updater_->follow_changes(end);
+  co_return true;
+}
+
 /// Returns false if the index still lacks something in a group of the query.
-bool search_index::catch_up(const text_query& query,
-                            const std::function<bool()>& late) {
+index_task<bool> search_index::catch_up(const text_query& query,
+                                        const std::function<bool()>& late) {
   std::set<group_id> groups;
   for (const auto& x : query.channels)
     groups.insert(source_.group_of(x.channel));
   std::vector<log_cursor> wanted;
   std::uint64_t lag = 0;
   for (const auto& end : ends_) {
-    if (!groups.contains(end.group) || !updater_->attach(end))
+    if (!groups.contains(end.group))
       continue;
-    auto good = true;
-    while (good && !updater_->has_changes_to(end) && !late())
-      good = updater_->follow_changes(end);
+    if (!co_await catch_up_changes(end, late))
+      continue;
     lag += updater_->lag(end);
     wanted.push_back(end);
   }
@@ -235,33 +254,34 @@ bool search_index::catch_up(const text_query& query,
   for (const auto& end : wanted) {
     auto good = lag <= awaited_lag_max && !is_paused();
     while (good && updater_->lag(end) > 0 && !late())
-      good = updater_->follow_messages(end.group);
+      good = co_await updater_->follow_messages(end.group);
     complete
       = complete && updater_->lag(end) == 0 && updater_->has_changes_to(end);
   }
-  return complete;
+  co_return complete;
 }
 
-jindou::result<text_hits> search_index::search(const text_query& query,
-                                               const search_deadlines& until,
-                                               search_progress& progress) {
+index_read<text_hits> search_index::search(const text_query& query,
+                                           const search_deadlines& until,
+                                           search_progress& progress) {
   // The second attempt uses a new file, if the first has found corruption.
   for (int attempt = 0; attempt < 2 && is_usable(); ++attempt) {
     if (progress.file != files_opened_) {
-      if (!read_ends())
+      if (!co_await read_ends())
         break;
-      progress = {files_opened_, catch_up(query, until.catch_up), {}};
+      const auto complete = co_await catch_up(query, until.catch_up);
+      progress = {files_opened_, complete, {}};
     }
     auto res = scan_index(*file_, query, options_.expiry_time(), progress.scan,
                           until.scan);
     if (file_->failure())
       continue;
     if (!res)
-      return errc::unknown;
+      co_return errc::unknown;
     res->incomplete = !progress.complete;
-    return *std::move(res);
+    co_return *std::move(res);
   }
-  return errc::unavailable;
+  co_return errc::unavailable;
 }
 
 } // namespace jindou::storage

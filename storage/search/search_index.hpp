@@ -51,6 +51,7 @@ bool remove_search_index(const std::string& data_dir);
 
 /// The search index of a node. It is derived from the store, so it rebuilds
 /// itself after an error and never stops the node. One thread uses it.
+/// Shape: only one task exists at a time, and its arguments outlive it.
 class search_index {
 public:
   search_index(index_options options, index_source& source,
@@ -58,21 +59,26 @@ public:
 
   /// Does some of the background work. A *round* of such steps visits each Raft
   /// group once. Returns true if the next step should follow without a pause.
-  bool step();
+  index_task<bool> step();
 
   /// Catches up in the groups of the query, and then runs it.
   /// Errors: those of `text_search`. After `errc::unknown`, a further call with
   ///         the same `progress` continues the search.
-  jindou::result<text_hits> search(const text_query& query,
-                                   const search_deadlines& until,
-                                   search_progress& progress);
+  index_read<text_hits> search(const text_query& query,
+                               const search_deadlines& until,
+                               search_progress& progress);
 
   /// Returns the state at the end of the last round.
   const search_status& status() const {
     return status_;
   }
 
-  /// Commits what is indexed.
+  /// False before the first step, and while the file cannot be used.
+  bool is_open() const {
+    return file_ != nullptr;
+  }
+
+  /// Commits what is indexed, also while a task is waiting.
   void save();
 
 private:
@@ -89,11 +95,14 @@ private:
   void recover(const error& why);
   bool is_usable();
   bool is_paused() const;
-  bool read_ends();
-  bool begin_round();
-  void visit(const log_cursor& end);
+  index_task<bool> read_ends();
+  index_task<bool> begin_round();
+  index_task<bool> visit(const log_cursor& end);
   bool end_round();
-  bool catch_up(const text_query& query, const std::function<bool()>& late);
+  index_task<bool> catch_up_changes(const log_cursor& end,
+                                    const std::function<bool()>& late);
+  index_task<bool> catch_up(const text_query& query,
+                            const std::function<bool()>& late);
 
   index_options options_;
   index_source& source_;

@@ -150,8 +150,6 @@ const std::vector<exception> exceptions{
    "channels look at the links that the hub names"},
   {"apps/node/retention/age_clock.hpp", "std::mutex",
    "retention, the applier and the search index read one clock"},
-  {"apps/node/search/search_service.hpp", "std::mutex",
-   "the HTTP thread queues searches for the thread of the index"},
   {"actors/pools/directory.hpp", "std::mutex",
    "io threads and actors look up actors, in shards"},
   {"actors/basics/recording/trace_memory.hpp", "std::mutex",

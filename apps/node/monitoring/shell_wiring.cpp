@@ -216,8 +216,8 @@ inspection::node_parts node::impl::node_parts_of() {
   x.options = [this] { return values_of(*config_); };
   x.store = [this] { return store_state_of(*replicas_, *backup_scheduler_); };
   x.backups = [this] { return backup_scheduler_->describe(); };
-  if (search_)
-    x.search = [this] { return search_->status(); };
+  if (port_->index)
+    x.search = [this] { return *search_status_.load(); };
   x.skipped = back_end_.skipped_commands();
   x.test_push = back_end_.push_test();
   x.push_providers_on = push_providers_in(*config_);

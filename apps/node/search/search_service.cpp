@@ -1,12 +1,10 @@
 #include "apps/node/search/search_service.hpp"
 
-#include "actors/basics/steady_ms.hpp"
-#include "apps/node/replicas/local_replicas.hpp"
 #include "messages/metrics/counter.hpp"
-#include "messages/search/search_payload.hpp"
 #include "messages/users/exempt_users.hpp"
 
 #include <algorithm>
+#include <optional>
 #include <utility>
 
 namespace jindou::app {
@@ -20,7 +18,7 @@ constexpr std::chrono::microseconds search_turn_time{500};
 
 /// The pause between two rounds of the index. It is not longer than the default
 /// of `storage.cut-age`, so that few log entries are trimmed unread.
-constexpr std::chrono::milliseconds index_pause{500};
+constexpr std::chrono::milliseconds index_round_pause{500};
 
 /// While searches are waiting, the index gets a turn after each such time.
 constexpr std::chrono::milliseconds index_turn_interval{100};
@@ -28,132 +26,116 @@ constexpr std::chrono::milliseconds index_turn_interval{100};
 /// The longest time for which a search lets the index catch up.
 constexpr std::chrono::nanoseconds catch_up_time_max = std::chrono::seconds{3};
 
-storage::index_options index_options_of(const option_values& config,
-                                        const local_replicas& replicas) {
-  const auto& store = replicas.lineage();
-  auto now = [] {
-    return whole_ms(std::chrono::system_clock::now().time_since_epoch());
-  };
-  // The index pauses before the store does, so that it causes no rejections.
-  auto free_min = config.storage.free_bytes_min;
-  return {
-    config.node.data_dir,
-    store.data_uuid + ' ' + std::to_string(store.restored_at),
-    {search::payload_keys(config.search.keys), config.retention.expire_on},
-    free_min + std::max<std::uint64_t>(free_min / 4, 64 << 20),
-    now,
-    [of = replicas.ages()] { return of->confirmed(); },
-    [of = replicas.ages()] { return of->now(); }};
-}
-
 } // namespace
 
-search_service::search_service(const shared_options& config,
-                               local_replicas& replicas, metrics_ptr counters)
-    : config_(config),
-      counters_(std::move(counters)),
-      source_(replicas.port()),
-      index_(index_options_of(*config, replicas), source_,
-             replicas.health_to_update(), *counters_),
-      thread_([this](const std::stop_token& stop) { run(stop); }) {
-  // nop
+search_service::search_service(actors::service_context& context,
+                               search_parts parts)
+    : context_(context),
+      parts_(std::move(parts)),
+      source_(context),
+      index_(parts_.index, source_, parts_.health, *parts_.counters) {
+  publish();
 }
 
 actors::rate search_service::user_share(const std::string& uid) const {
-  if (is_exempt(*config_, uid))
+  if (is_exempt(*parts_.config, uid))
     return {};
-  const auto& x = config_->client_api;
+  const auto& x = parts_.config->client_api;
   return search_turns::share_of({x.calls_per_second, x.call_burst});
 }
 
+std::int64_t search_service::now_ms() const {
+  return context_.now().time_since_epoch() / std::chrono::milliseconds{1};
+}
+
 void search_service::ask(text_search x) {
-  std::unique_lock lock{mutex_};
-  const auto wait_ms
-    = turns_.wait_ms(x.user, user_share(x.user), actors::steady_ms());
+  const auto wait_ms = turns_.wait_ms(x.user, user_share(x.user), now_ms());
   if (wait_ms == 0 && turns_.size() < queued_searches_max) {
-    turns_.add({std::move(x), clock::now()});
-    wake_.notify_one();
-    return;
+    turns_.add({std::move(x), context_.now()});
+    return context_.wake();
   }
-  lock.unlock();
-  counters_->add(counter::searches_rejected);
+  parts_.counters->add(counter::searches_rejected);
   if (wait_ms == 0)
     x.answer->answer(errc::busy);
   else
     x.answer->answer(text_hits{.page = {}, .wait_ms = wait_ms});
 }
 
-search_status search_service::status() const {
-  const std::lock_guard lock{mutex_};
-  return status_;
-}
-
-/// Publishes the status, and waits for the next search.
-std::optional<queued_search> search_service::take(const std::stop_token& stop,
-                                                  clock::time_point until) {
-  std::unique_lock lock{mutex_};
-  status_ = index_.status();
-  auto has_search = [this] { return turns_.size() != 0; };
-  if (clock::now() < until)
-    wake_.wait_until(lock, stop, until, has_search);
-  if (!has_search())
-    return std::nullopt;
-  return turns_.take();
+void search_service::publish() {
+  parts_.status = std::make_shared<const search_status>(index_.status());
+  context_.set_backlog(index_.status().lag + turns_.size());
 }
 
 /// Gives a search one turn. The catch-up of the index serves all users, so the
 /// turn begins only with the scan.
-void search_service::serve(queued_search x, const std::stop_token& stop) {
+actors::waiting<void> search_service::serve(queued_search x) {
+  const auto stop = context_.stop_token();
   const auto is_after = [&](std::chrono::nanoseconds time) {
-    return stop.stop_requested() || clock::now() >= x.asked + time;
+    return stop.stop_requested() || context_.now() >= x.asked + time;
   };
-  const auto time_max = config_->search.time_max;
+  const auto time_max = parts_.config->search.time_max;
   std::optional<clock::time_point> began;
   const storage::search_deadlines until{
     [&] { return is_after(std::min(time_max / 2, catch_up_time_max)); },
     [&] {
-      const auto now = clock::now();
+      const auto now = context_.now();
       began = began.value_or(now);
       return now >= *began + search_turn_time || is_after(time_max);
     }};
-  auto found = index_.search(x.request.query, until, x.progress);
+  auto found
+    = co_await source_.run(index_.search(x.request.query, until, x.progress));
   const auto used = std::chrono::ceil<search_turns::tick>(
-    began ? clock::now() - *began : clock::duration{});
-  const auto continues
-    = !found && found.error() == errc::unknown && !is_after(time_max);
+    began ? context_.now() - *began : clock::duration{});
   const auto user = x.request.user;
-  const auto answer = x.request.answer;
-  std::unique_lock lock{mutex_};
-  turns_.charge(user, used, user_share(user), actors::steady_ms());
-  if (continues)
-    return turns_.end_turn(user, std::move(x));
+  turns_.charge(user, used, user_share(user), now_ms());
+  if (!found && found.error() == errc::unknown && !is_after(time_max))
+    co_return turns_.end_turn(user, std::move(x));
   turns_.end_turn(user, std::nullopt);
-  lock.unlock();
-  counters_->add(found ? counter::searches : counter::searches_rejected);
-  answer->answer(std::move(found));
+  publish();
+  parts_.counters->add(found ? counter::searches : counter::searches_rejected);
+  x.request.answer->answer(std::move(found));
 }
 
-void search_service::run(const std::stop_token& stop) {
-  auto due = clock::now();
+/// Gives the index one turn. Returns true if it has more to do.
+actors::waiting<bool> search_service::update_index(clock::time_point end) {
+  auto more = co_await source_.run(index_.step());
+  while (more && context_.now() < end)
+    more = co_await source_.run(index_.step());
+  publish();
+  if (index_.is_open())
+    context_.note_success();
+  else
+    context_.note_error("cannot use the file of the search index");
+  co_return more;
+}
+
+actors::waiting<void> search_service::run() {
+  auto due = context_.now();
   auto turn_ended = due;
-  while (!stop.stop_requested()) {
-    auto next = take(stop, due);
-    const auto has_searched = next.has_value();
-    if (next)
-      serve(*std::move(next), stop);
-    auto now = clock::now();
-    if (now < due || (has_searched && now < turn_ended + index_turn_interval))
+  for (;;) {
+    // Also without a pause, new searches join the queue before the next turn.
+    const auto next_turn = turns_.size() == 0 ? due : context_.now();
+    co_await context_.wait_for_work(next_turn);
+    const auto has_search = turns_.size() != 0;
+    if (has_search) {
+      auto next = turns_.take();
+      co_await serve(std::move(next));
+    }
+    const auto now = context_.now();
+    if (now < due || (has_search && now < turn_ended + index_turn_interval))
       continue;
     // A longer turn follows a long search, so that removals never starve.
-    auto end
+    const auto end
       = now + std::max<clock::duration>(now - due, index_turn_interval) / 5;
-    auto more = index_.step();
-    while (more && clock::now() < end)
-      more = index_.step();
-    turn_ended = clock::now();
-    due = more ? turn_ended : turn_ended + index_pause;
+    const auto more = co_await update_index(end);
+    turn_ended = context_.now();
+    due = more ? turn_ended : turn_ended + index_round_pause;
   }
+}
+
+actors::waiting<void> search_service::finish() {
   index_.save();
+  co_return;
 }
 
 } // namespace jindou::app

@@ -1,52 +1,57 @@
 #pragma once
 
+#include "actors/services/supervision/service.hpp"
 #include "apps/node/search/applier_source.hpp"
 #include "apps/node/search/search_turns.hpp"
 #include "messages/options.hpp"
 #include "storage/search/search_index.hpp"
 
+#include <atomic>
 #include <chrono>
-#include <condition_variable>
-#include <mutex>
-#include <optional>
-#include <stop_token>
-#include <thread>
+#include <cstdint>
+#include <memory>
+#include <string>
 
 namespace jindou::app {
 
-class local_replicas;
+/// The latest status of the index, for the metrics and the shell.
+using published_search_status
+  = std::atomic<std::shared_ptr<const search_status>>;
 
-/// Runs the search index on its own thread. Searches and background work take
-/// turns there, so they share one connection and one page cache. Any thread may
-/// call the functions. Destroy it before the replicas stop.
-class search_service {
+struct search_parts {
+  shared_options config;
+  storage::index_options index;
+  storage::store_health& health;
+  metrics_ptr counters;
+  published_search_status& status;
+};
+
+/// Runs the search index. Searches and background work take turns in one
+/// coroutine, so they share one connection and one page cache.
+class search_service final : public actors::service {
 public:
-  search_service(const shared_options& config, local_replicas& replicas,
-                 metrics_ptr counters);
+  search_service(actors::service_context& context, search_parts parts);
 
-  /// Queues a search, or rejects it. It does not block.
+  actors::waiting<void> run() override;
+  actors::waiting<void> finish() override;
+
+  /// Queues a search, or rejects it.
   void ask(text_search x);
-
-  search_status status() const;
 
 private:
   using clock = std::chrono::steady_clock;
 
-  void run(const std::stop_token& stop);
-  std::optional<queued_search> take(const std::stop_token& stop,
-                                    clock::time_point until);
-  void serve(queued_search x, const std::stop_token& stop);
+  actors::waiting<void> serve(queued_search x);
+  actors::waiting<bool> update_index(clock::time_point end);
+  void publish();
   actors::rate user_share(const std::string& uid) const;
+  std::int64_t now_ms() const;
 
-  shared_options config_;
-  metrics_ptr counters_;
+  actors::service_context& context_;
+  search_parts parts_;
   applier_source source_;
   storage::search_index index_;
-  mutable std::mutex mutex_;
-  std::condition_variable_any wake_;
   search_turns turns_;
-  search_status status_ = index_.status();
-  std::jthread thread_;
 };
 
 } // namespace jindou::app

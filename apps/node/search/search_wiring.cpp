@@ -2,19 +2,49 @@
 
 #include "apps/node/node_impl.hpp"
 #include "apps/node/search/search_service.hpp"
+#include "messages/search/search_payload.hpp"
+
+#include <algorithm>
 
 namespace jindou::app {
 
+namespace {
+
+storage::index_options index_options_of(const option_values& config,
+                                        const local_replicas& replicas) {
+  const auto& store = replicas.lineage();
+  auto now = [] {
+    return whole_ms(std::chrono::system_clock::now().time_since_epoch());
+  };
+  // The index pauses before the store does, so that it causes no rejections.
+  auto free_min = config.storage.free_bytes_min;
+  return {
+    config.node.data_dir,
+    store.data_uuid + ' ' + std::to_string(store.restored_at),
+    {search::payload_keys(config.search.keys), config.retention.expire_on},
+    free_min + std::max<std::uint64_t>(free_min / 4, 64 << 20),
+    now,
+    [of = replicas.ages()] { return of->confirmed(); },
+    [of = replicas.ages()] { return of->now(); }};
+}
+
+} // namespace
+
 void node::impl::open_search() {
-  if (config_->search.on)
-    search_ = std::make_shared<search_service>(config_, *replicas_, stats_);
-  else if (!storage::remove_search_index(config_->node.data_dir))
-    replicas_->health_to_update().search_erased_to_ms = 0;
-  port_->index = search_.get();
+  auto& health = replicas_->health_to_update();
+  // An erasure waits for the index from before the start of the service.
+  if (config_->search.on
+      || !storage::remove_search_index(config_->node.data_dir))
+    health.search_erased_to_ms = 0;
+  search_status_ = std::make_shared<const search_status>(
+    search_status{.on = config_->search.on});
+  port_->index = services_->add<search_service>(
+    actors::service_id::search,
+    search_parts{config_, index_options_of(*config_, *replicas_), health,
+                 stats_, search_status_});
   auto add = [this](const char* name, const char* help, auto read) {
     stats_->gauge(name, help, "", [this, read] {
-      return static_cast<double>(
-        std::invoke(read, search_ ? search_->status() : search_status{}));
+      return static_cast<double>(std::invoke(read, *search_status_.load()));
     });
   };
   add("jindou_search_incomplete",

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "actors/services/supervision/service_handle.hpp"
 #include "apps/node/search/message_scans.hpp"
 #include "apps/node/search/search_service.hpp"
 #include "apps/node/users/user_tasks.hpp"
@@ -35,8 +36,11 @@ public:
   }
 
   void search(text_search&& x) override {
-    if (index != nullptr)
-      index->ask(std::move(x));
+    const auto answer = x.answer;
+    if (index && !index.ask([query = std::move(x)](search_service& to) mutable {
+          to.ask(std::move(query));
+        }))
+      answer->answer(errc::busy);
   }
 
   void export_user(export_request&& x) override {
@@ -47,8 +51,7 @@ public:
     scans_.start(x);
   }
 
-  /// Null if `search.on` is false.
-  search_service* index = nullptr;
+  actors::service_handle<search_service> index;
   user_tasks* users = nullptr;
 
 private:

@@ -6,6 +6,7 @@
 
 #include <deque>
 #include <map>
+#include <stdexcept>
 #include <string>
 #include <utility>
 #include <vector>
@@ -13,7 +14,7 @@
 namespace jindou::test {
 
 /// One Raft group in memory, as the search index reads it. The channel number
-/// `n` is the group channel `room<n>`.
+/// `n` is the group channel `room<n>`. Each read waits for `respond`.
 class fake_index_source final : public storage::index_source {
 public:
   struct message {
@@ -70,9 +71,10 @@ public:
     return !x.deleted && x.seq > hidden_[key(x.channel)];
   }
 
-  result<std::vector<log_cursor>> ends() override {
+  storage::index_read<std::vector<log_cursor>> ends() override {
+    co_await pause_.wait();
     ++calls;
-    return std::vector{cursor(0)};
+    co_return std::vector{cursor(0)};
   }
 
   bool is_current(group_id) override {
@@ -83,42 +85,63 @@ public:
     return 1;
   }
 
-  result<log_page> messages(group_id, std::uint64_t after) override {
+  storage::index_read<log_page> messages(group_id,
+                                         std::uint64_t after) override {
+    co_await pause_.wait();
     log_page res{{cursor(std::min(after + 50, applied()))}};
     for (const auto& x : all)
       if (x.entry > after && x.entry <= after + 50 && shows(x))
         res.messages.push_back({1, x.entry, key(x.channel), stored(x)});
-    return res;
+    co_return res;
   }
 
-  result<std::vector<raft::entry>> entries(group_id, std::uint64_t first,
-                                           std::uint64_t last) override {
+  storage::index_read<std::vector<raft::entry>>
+  entries(group_id, std::uint64_t first, std::uint64_t last) override {
+    co_await pause_.wait();
     if (first <= trimmed_)
-      return errc::not_found;
-    return std::vector(log_.begin() + static_cast<std::ptrdiff_t>(first - 1),
-                       log_.begin() + static_cast<std::ptrdiff_t>(last));
+      co_return errc::not_found;
+    co_return std::vector(log_.begin() + static_cast<std::ptrdiff_t>(first - 1),
+                          log_.begin() + static_cast<std::ptrdiff_t>(last));
   }
 
-  result<revision_page> revisions(group_id, change_number after) override {
+  storage::index_read<revision_page> revisions(group_id,
+                                               change_number after) override {
+    co_await pause_.wait();
     revision_page res;
     res.passed = res.latest = last_change_of(applied());
     for (const auto& x : all)
       if (x.change > after && (x.deleted || shows(x)))
         res.changes.push_back({x.change, key(x.channel), stored(x)});
-    return res;
+    co_return res;
   }
 
-  result<std::vector<message_seq>>
+  storage::index_read<std::vector<message_seq>>
   hidden_to(std::span<const channel_key> channels) override {
+    co_await pause_.wait();
     std::vector<message_seq> res;
     for (const auto& x : channels)
       res.push_back(hidden_[x]);
-    return res;
+    co_return res;
   }
 
-  result<std::vector<stream_state>>
+  storage::index_read<std::vector<stream_state>>
   streams(const channel_key&, message_seq, const std::string& number) override {
-    return streams_[number];
+    co_await pause_.wait();
+    if (throws)
+      throw std::runtime_error{"broken"};
+    co_return streams_[number];
+  }
+
+  /// Responds to the reads of `task` until it has ended.
+  template <class T>
+  T serve(storage::index_task<T> task) {
+    while (!task.is_done())
+      respond();
+    return task.take();
+  }
+
+  void respond() {
+    pause_.resume();
   }
 
   std::uint64_t applied() const {
@@ -129,6 +152,7 @@ public:
   record::rep_t rep = 1;
   std::uint64_t term = 1;
   bool current = true;
+  bool throws = false;
   std::size_t calls = 0;
 
 private:
@@ -165,6 +189,7 @@ private:
     return res;
   }
 
+  storage::index_pause pause_;
   std::vector<raft::entry> log_;
   std::uint64_t trimmed_ = 0;
   std::map<std::uint32_t, message_seq> last_seq_;

@@ -33,7 +33,7 @@ protected:
   void settle() {
     now += 5'000;
     health.applied[1] = source.applied();
-    while (index->step()) {
+    while (source.serve(index->step())) {
       // nop
     }
   }
@@ -49,8 +49,8 @@ protected:
 
   text_hits find(const text_query& query, bool waits = true) {
     storage::search_progress progress;
-    return *index->search(
-      query, {[waits] { return !waits; }, [] { return false; }}, progress);
+    return *source.serve(index->search(
+      query, {[waits] { return !waits; }, [] { return false; }}, progress));
   }
 
   std::uint64_t total(std::string_view keyword) {
@@ -133,7 +133,7 @@ TEST_F(search_index_test, pages_by_time_with_an_exact_total) {
 TEST_F(search_index_test, says_that_it_is_incomplete_until_it_has_caught_up) {
   for (int i = 0; i < 1'000; ++i)
     source.send(1, "word");
-  EXPECT_TRUE(index->step() && index->step());
+  EXPECT_TRUE(source.serve(index->step()) && source.serve(index->step()));
   EXPECT_FALSE(index->status().complete);
   auto found = find(query_for("word"), false);
   EXPECT_TRUE(found.incomplete);
@@ -147,8 +147,10 @@ TEST_F(search_index_test, ends_a_search_at_its_deadline) {
   source.send(1, "word");
   auto late = [] { return true; };
   storage::search_progress progress;
-  EXPECT_EQ(index->search(query_for("word"), {late, late}, progress).error(),
-            errc::unknown);
+  EXPECT_EQ(
+    source.serve(index->search(query_for("word"), {late, late}, progress))
+      .error(),
+    errc::unknown);
 }
 
 TEST_F(search_index_test, finds_the_same_in_many_turns_as_in_one) {
@@ -160,10 +162,10 @@ TEST_F(search_index_test, finds_the_same_in_many_turns_as_in_one) {
   const storage::search_deadlines until{[] { return false; },
                                         [&ends] { return ends = !ends; }};
   storage::search_progress progress;
-  auto found = index->search(query, until, progress);
+  auto found = source.serve(index->search(query, until, progress));
   int turns = 1;
   for (; !found && turns < 1'000; ++turns)
-    found = index->search(query, until, progress);
+    found = source.serve(index->search(query, until, progress));
   ASSERT_TRUE(found);
   EXPECT_GT(turns, 10);
   EXPECT_EQ(found->total, 60U);
@@ -178,10 +180,10 @@ TEST_F(search_index_test, pauses_between_the_terms_of_a_long_text) {
   const storage::search_deadlines until{[] { return false; },
                                         [&ends] { return ends = !ends; }};
   storage::search_progress progress;
-  auto found = index->search(query, until, progress);
+  auto found = source.serve(index->search(query, until, progress));
   int turns = 1;
   for (; !found && turns < 100; ++turns)
-    found = index->search(query, until, progress);
+    found = source.serve(index->search(query, until, progress));
   ASSERT_TRUE(found);
   EXPECT_GE(turns, 9); // one for each term that is looked for
   EXPECT_EQ(found->page, (std::vector<text_hits::hit>{{0, 1}}));
@@ -214,6 +216,43 @@ TEST_F(search_index_test, learns_of_changes_whose_entries_were_trimmed) {
   EXPECT_EQ(total("answer"), 1U);
   settle();
   EXPECT_FALSE(holds("purged") || holds("room1"));
+}
+
+TEST_F(search_index_test, loses_nothing_if_it_is_saved_and_ends_at_any_read) {
+  auto interrupted = true;
+  for (int reads = 0; interrupted; ++reads) {
+    source.purge(1);
+    source.purge(2);
+    source.send(1, "purged");
+    auto& edited = source.send(2, "old");
+    auto& streamed = source.send(2, "");
+    streamed.number = "n" + std::to_string(reads);
+    settle();
+    source.purge(1);
+    source.edit(edited, "new");
+    source.end_stream(streamed, "answer");
+    source.send(2, "added");
+    source.trim();
+    health.applied[1] = source.applied();
+    {
+      const auto task = index->step();
+      for (int i = 0; i < reads && !task.is_done(); ++i)
+        source.respond();
+      interrupted = !task.is_done();
+      ASSERT_TRUE(interrupted || reads > 5);
+      index->save();
+    }
+    reopen();
+    EXPECT_EQ(total("purged") + total("old"), 0U) << reads;
+    for (const auto* word : {"new", "answer", "added"})
+      EXPECT_EQ(total(word), 1U) << word << ' ' << reads;
+  }
+}
+
+TEST_F(search_index_test, passes_on_an_exception_of_its_source) {
+  source.send(1, "").number = "n1";
+  source.throws = true;
+  EXPECT_THROW(settle(), std::runtime_error);
 }
 
 TEST_F(search_index_test, drops_a_message_at_the_end_of_its_lifetime) {
