@@ -143,8 +143,7 @@ result<void, start_error> node::impl::open_store() {
   if (!replicas)
     return replicas.error();
   replicas_ = *std::move(replicas);
-  port_ = std::make_unique<whole_node_port>(*system_, *replicas_, *this,
-                                            config_->node.data_dir);
+  port_ = std::make_unique<whole_node_port>(*system_, *replicas_, *this);
   services_
     = std::make_unique<actors::service_host>(*system_, *port_, config_, stats_);
   backup_scheduler_ = std::make_shared<backup_scheduler>(

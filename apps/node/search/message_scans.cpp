@@ -28,18 +28,31 @@ result<message_scan_page> scan_store(const std::string& path,
 
 } // namespace
 
-void message_scans::start(const message_scan& x) {
-  for (auto& one : threads_) {
-    if (one.busy.exchange(true))
-      continue;
-    one.thread = std::jthread{[this, x, busy = &one.busy] {
-      auto page = scan_store(path_, x);
-      *busy = false;
-      x.answer->answer(std::move(page));
-    }};
-    return;
-  }
-  x.answer->answer(errc::busy);
+message_scans::message_scans(actors::service_context& context,
+                             const std::string& data_dir)
+    : context_(context), path_(data_dir + "/store.db") {
+  context_.set_backlog(0);
+}
+
+void message_scans::start(message_scan x) {
+  if (running_ == running_max)
+    return x.answer->answer(errc::busy);
+  context_.set_backlog(++running_);
+  context_.start(scan(std::move(x)));
+}
+
+actors::waiting<void> message_scans::scan(message_scan x) {
+  const auto answer = std::move(x.answer);
+  auto job = [path = path_, query = std::move(x)](const std::stop_token&) {
+    return scan_store(path, query);
+  };
+  auto page = co_await context_.run_blocking(std::move(job));
+  context_.set_backlog(--running_);
+  if (page)
+    context_.note_success();
+  else
+    context_.note_error("cannot read the store");
+  answer->answer(std::move(page));
 }
 
 } // namespace jindou::app

@@ -1,37 +1,30 @@
 #pragma once
 
+#include "actors/services/supervision/service.hpp"
 #include "messages/search/message_scan.hpp"
 
-#include <array>
-#include <atomic>
+#include <cstddef>
 #include <string>
-#include <thread>
-#include <utility>
 
 namespace jindou::app {
 
-/// Scans the store in `data_dir` for messages. Each scan has its own thread and
-/// connection, so it delays neither the applier nor a history read. The
-/// destructor waits for the running scans.
-class message_scans {
+/// Scans the store in `data_dir` for messages. Each scan is a blocking job with
+/// its own connection, so it delays neither the applier nor a history read.
+class message_scans final : public actors::service {
 public:
-  explicit message_scans(std::string data_dir)
-      : path_(std::move(data_dir) + "/store.db") {
-    // nop
-  }
+  static constexpr std::size_t running_max = 4;
 
-  /// Starts a scan. Only one thread may call this function.
+  message_scans(actors::service_context& context, const std::string& data_dir);
+
   /// Errors: `errc::busy` if too many scans run, and `errc::unavailable`.
-  void start(const message_scan& x);
+  void start(message_scan x);
 
 private:
-  struct scan_thread {
-    std::atomic<bool> busy{false};
-    std::jthread thread;
-  };
+  actors::waiting<void> scan(message_scan x);
 
+  actors::service_context& context_;
   std::string path_;
-  std::array<scan_thread, 4> threads_;
+  std::size_t running_ = 0;
 };
 
 } // namespace jindou::app

@@ -1,4 +1,4 @@
-// Starts the search index of a node, and registers its gauges.
+// Adds the services that find messages, and the gauges of the search index.
 
 #include "apps/node/node_impl.hpp"
 #include "apps/node/search/search_service.hpp"
@@ -42,6 +42,8 @@ void node::impl::open_search() {
     actors::service_id::search,
     search_parts{config_, index_options_of(*config_, *replicas_), health,
                  stats_, search_status_});
+  port_->scans = services_->add<message_scans>(
+    actors::service_id::message_scans, config_->node.data_dir);
   auto add = [this](const char* name, const char* help, auto read) {
     stats_->gauge(name, help, "", [this, read] {
       return static_cast<double>(std::invoke(read, *search_status_.load()));

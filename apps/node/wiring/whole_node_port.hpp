@@ -8,7 +8,6 @@
 #include "apps/node/wiring/replica_port.hpp"
 
 #include <memory>
-#include <string>
 #include <utility>
 
 namespace jindou::app {
@@ -19,11 +18,10 @@ namespace jindou::app {
 class whole_node_port final : public replica_port {
 public:
   whole_node_port(caf::actor_system& system, const local_replicas& replicas,
-                  node_core& pools, std::string data_dir)
+                  node_core& pools)
       : replica_port(system, replicas.slots(), replicas.applier(),
                      replicas.ages()),
-        pools_(pools),
-        scans_(std::move(data_dir)) {
+        pools_(pools) {
     // nop
   }
 
@@ -48,15 +46,19 @@ public:
   }
 
   void scan_messages(message_scan&& x) override {
-    scans_.start(x);
+    const auto answer = x.answer;
+    if (!scans.ask([query = std::move(x)](message_scans& to) mutable {
+          to.start(std::move(query));
+        }))
+      answer->answer(errc::busy);
   }
 
   actors::service_handle<search_service> index;
+  actors::service_handle<message_scans> scans;
   user_tasks* users = nullptr;
 
 private:
   node_core& pools_;
-  message_scans scans_;
 };
 
 } // namespace jindou::app
