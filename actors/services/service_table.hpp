@@ -4,6 +4,7 @@
 // for a new one.
 
 #include "messages/options.hpp"
+#include "messages/peers/peer_address.hpp"
 
 #include <array>
 #include <chrono>
@@ -56,6 +57,10 @@ inline bool with_client_api(const option_values& x) {
   return !x.client_api.addr.empty();
 }
 
+inline bool in_cluster(const option_values& x) {
+  return !peer::configured_ids(x).empty();
+}
+
 inline bool with_search(const option_values& x) {
   return x.search.on;
 }
@@ -102,6 +107,7 @@ constexpr auto service_table = std::to_array<service_row>({
   {.id = service_id::message_repair,
    .name = "message-repair",
    .purpose = "Fetches corrupt messages from other members",
+   .runs_if = runs::in_cluster,
    .needs = node_part::store,
    .thread = "message-repair"},
   {.id = service_id::webhooks,

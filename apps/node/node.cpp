@@ -76,6 +76,7 @@ node::impl::build(const std::function<void()>& before_serving) {
   add_file_alerts(*watch_, file_status_);
   add_service_alerts(*watch_, services_->reports());
   actions_ = actors::add_action_saver(*services_, config_->node.data_dir);
+  open_message_repair();
   if (peers_)
     share_presence(*system_);
   if (auto ok = open_back_end(); !ok)

@@ -91,6 +91,7 @@ private:
                      std::chrono::steady_clock::time_point deadline);
   result<void, start_error> open_listeners();
   actors::gateway_options gateway_options_of();
+  void open_message_repair();
   void open_search();
   void start_notices();
   void open_shell_port();

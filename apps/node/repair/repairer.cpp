@@ -1,92 +1,90 @@
 #include "apps/node/repair/repairer.hpp"
 
-#include "apps/node/spawn_detached.hpp"
+#include "apps/node/start/store_fault.hpp"
+#include "messages/actors.hpp"
 #include "storage/cut_work.hpp"
-#include "storage/repair/entry_repair.hpp"
 
-#include <caf/actor_system.hpp>
-#include <caf/event_based_actor.hpp>
+#include <caf/actor_cast.hpp>
 #include <caf/send.hpp>
 
 #include <chrono>
-#include <exception>
-#include <optional>
+#include <stdexcept>
 #include <utility>
-
-namespace jindou::app {
-
-/// A message from the network layer to the actor that repairs corrupt log
-/// entries. If `link` is set, it reports a change of the link to another node.
-/// Otherwise it carries records from another node.
-struct repair_input {
-  std::optional<peer::link_state> link;
-  peer::batch batch;
-};
-
-} // namespace jindou::app
-
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(jindou::app::repair_input)
 
 namespace jindou::app {
 
 namespace {
 
-caf::behavior
-repairing(caf::event_based_actor* self,
-          const std::shared_ptr<storage::entry_repair>& repair,
-          const std::function<void(const storage::error&)>& fatal) {
-  self->set_exception_handler([fatal](std::exception_ptr&) -> caf::error {
-    fatal({storage::fault::threw, 0, 0, "exception in the repairer"});
-    return caf::exit_reason::unhandled_exception;
-  });
-  auto check = [fatal](const storage::result<void>& done) {
-    if (!done && !passes(done.error().what))
-      fatal(done.error());
-  };
-  self->send(self, atom::tick::value);
-  return {
-    [=](const repair_input& x) {
-      if (x.link)
-        repair->on_link(*x.link);
-      else
-        check(repair->on_batch(x.batch));
-    },
-    [=](atom::tick) {
-      check(repair->on_tick());
-      self->delayed_send(self, std::chrono::seconds{1}, atom::tick::value);
-    },
-  };
-}
-
-} // namespace
-
-storage::result<caf::actor> start_repairer(caf::actor_system& system,
-                                           repairer_options options) {
+storage::entry_repair open_entry_repair(const repairer_options& options) {
   auto db = storage::connection::open(
     {.path = options.path, .read_only = true, .cache_kib = 512});
   if (!db)
-    return db.error();
-  // Capture only the log writer's address. A strong handle could keep the
-  // writer alive longer than its actor system.
-  auto write = [to = options.writer.address()](storage::state_change x) {
+    throw std::runtime_error{words_of(db.error())};
+  auto write = [to = options.writer](storage::state_change x) {
     caf::anon_send(caf::actor_cast<log_writer_actor>(to),
                    std::make_shared<const storage::cut_work>(
                      storage::cut_work{std::move(x), {}}));
   };
-  auto repair = std::make_shared<storage::entry_repair>(
-    *std::move(db), storage::repair_options{
-                      std::move(options.damage), std::move(options.counters),
-                      std::move(options.send), std::move(write)});
-  return spawn_detached(system, "message-repair", repairing, std::move(repair),
-                        std::move(options.fatal));
+  return {*std::move(db),
+          {options.damage, options.counters, options.send, std::move(write)}};
 }
 
-peer::receiver repair_receiver(const caf::actor& repairer) {
-  auto forward = [to = repairer.address()](repair_input x) {
-    caf::anon_send(caf::actor_cast<caf::actor>(to), std::move(x));
-  };
-  return {[forward](const peer::link_state& x) { forward({x, {}}); },
-          [forward](peer::batch x) { forward({std::nullopt, std::move(x)}); }};
+} // namespace
+
+repairer::repairer(actors::service_context& context, repairer_options options)
+    : context_(context),
+      options_(std::move(options)),
+      repair_(open_entry_repair(options_)) {
+  // nop
+}
+
+actors::waiting<void> repairer::run() {
+  for (;;) {
+    follow_links();
+    check(repair_.on_tick());
+    context_.set_backlog(options_.damage->size());
+    co_await context_.sleep_for(std::chrono::seconds{1});
+  }
+}
+
+void repairer::take(const peer::batch& x) {
+  follow_links();
+  check(repair_.on_batch(x));
+}
+
+void repairer::follow_links() {
+  const auto before = std::exchange(links_, options_.links->load());
+  if (before == links_)
+    return;
+  for (const auto& [node, link] : *links_) {
+    // A new epoch means that the link was down in between.
+    if (const auto i = before->find(node);
+        i != before->end() && i->second.epoch != link.epoch)
+      repair_.on_link({.node = node, .up = false});
+    repair_.on_link(link);
+  }
+}
+
+void repairer::check(const storage::result<void>& done) const {
+  if (done)
+    context_.note_success();
+  else if (passes(done.error().what))
+    context_.note_error(words_of(done.error()));
+  else
+    options_.fatal(done.error());
+}
+
+peer::receiver repair_receiver(actors::service_handle<repairer> to,
+                               std::shared_ptr<published_links> links) {
+  return {[all = std::move(links)](const peer::link_state& x) {
+            auto next = std::make_shared<repair_links>(*all->load());
+            next->insert_or_assign(x.node, x);
+            all->store(std::move(next));
+          },
+          [service = std::move(to)](peer::batch x) {
+            service.tell(
+              [batch = std::move(x)](repairer& of) { of.take(batch); });
+          }};
 }
 
 } // namespace jindou::app

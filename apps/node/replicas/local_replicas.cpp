@@ -5,7 +5,6 @@
 #include "apps/node/backup/erasure_check.hpp"
 #include "apps/node/cluster/member_secrets.hpp"
 #include "apps/node/cluster/member_wiring.hpp"
-#include "apps/node/repair/repairer.hpp"
 #include "apps/node/replicas/replica_options.hpp"
 #include "apps/node/replicas/snapshot_wiring.hpp"
 #include "apps/node/retention/retention_runner.hpp"
@@ -151,13 +150,6 @@ storage::result<void> local_replicas::start_upkeep(caf::actor_system& system,
     return {};
   backups_->wait_behind(*port_);
   backups_->wait_for_erasure(erasure_check(config->node.data_dir, health_));
-  auto repairer = start_repairer(
-    system, {config->node.data_dir + "/store.db", damage_, std::move(stats),
-             peers_->sender(), writer_, store_failed});
-  if (!repairer)
-    return repairer.error();
-  repairer_ = *std::move(repairer);
-  peers_->subscribe(peer::service::repair, repair_receiver(repairer_));
   return {};
 }
 
@@ -270,7 +262,6 @@ void local_replicas::stop(caf::actor_system& system) {
     self->receive([](const caf::down_msg&) {});
     hdl = nullptr;
   };
-  end(repairer_);
   end(host_);
   end(snapshot_reader_);
   end(applier_);

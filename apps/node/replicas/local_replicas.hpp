@@ -193,7 +193,6 @@ private:
   /// Null on a single node.
   snapshot_reader_actor snapshot_reader_;
   std::unique_ptr<backup_runner> backups_;
-  caf::actor repairer_;
   std::jthread retention_;
   std::vector<reader_actor> readers_;
   node_id node_ = 1;
