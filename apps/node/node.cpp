@@ -1,6 +1,5 @@
 #include "actors/services/admin_actions/action_saver.hpp"
 #include "apps/node/back_end/push_providers.hpp"
-#include "apps/node/backup/file_backups.hpp"
 #include "apps/node/monitoring/alert_wiring.hpp"
 #include "apps/node/move/move_wiring.hpp"
 #include "apps/node/node_impl.hpp"
@@ -38,17 +37,6 @@ void end_all(const std::shared_ptr<Directory>& of) {
       std::this_thread::sleep_for(std::chrono::milliseconds{1});
 }
 
-std::string origin_in(const auto& list) {
-  return list ? list->origin : std::string{};
-}
-
-backup_parts with_files(backup_runner& runner, const shared_options& config,
-                        const std::shared_ptr<file_status>& status) {
-  auto files = std::make_shared<file_backups>(config, status);
-  runner.include_files(files);
-  return {runner, std::move(files)};
-}
-
 void close_if_present(const auto& part) {
   if (part)
     part->close();
@@ -72,7 +60,7 @@ node::impl::build(const std::function<void()>& before_serving) {
     return start_error{1, ok.error().text};
   if (auto ok = open_store(); !ok)
     return ok;
-  add_upkeep_alerts(*watch_, *config_, *replicas_, backup_scheduler_);
+  add_upkeep_alerts(*watch_, *config_, *replicas_, backup_status_);
   add_file_alerts(*watch_, file_status_);
   add_service_alerts(*watch_, services_->reports());
   actions_ = actors::add_action_saver(*services_, config_->node.data_dir);
@@ -147,17 +135,11 @@ result<void, start_error> node::impl::open_store() {
   port_ = std::make_unique<whole_node_port>(*system_, *replicas_, *this);
   services_
     = std::make_unique<actors::service_host>(*system_, *port_, config_, stats_);
-  backup_scheduler_ = std::make_shared<backup_scheduler>(
-    config_, replicas_->lineage(),
-    with_files(replicas_->backups(), config_, file_status_),
-    [this, of = replicas_->slots()->cache_validity] {
-      return built_ && of->serves();
-    },
-    [host = replicas_->host()] { return origin_in(host->snapshot()->list); });
+  open_backups();
   watch_ = std::make_shared<actors::inspection::watch>(
     stats_,
     [book = replicas_->damaged_messages(), of = replicas_->shared_health(),
-     upkeep = backup_scheduler_] {
+     upkeep = backup_status_] {
       return actors::inspection::lost_messages{
         book->size(), book->first(), of->retention_held,
         upkeep->last().backup_fault, of->writing.hanging_s()};
@@ -318,7 +300,6 @@ void node::impl::stop() {
   probe_ = nullptr;
   http_probe_ = nullptr;
   stop_if_present(pushers_);
-  stop_if_present(backup_scheduler_);
   if (replicas_)
     replicas_->stop(*system_);
   close_if_present(member_);

@@ -12,7 +12,7 @@
 #include "apps/node/back_end/push_wiring.hpp"
 #include "apps/node/back_end/token_wiring.hpp"
 #include "apps/node/back_end/webhook_wiring.hpp"
-#include "apps/node/backup/backup_scheduler.hpp"
+#include "apps/node/backup/backup_status.hpp"
 #include "apps/node/cluster/cluster_member.hpp"
 #include "apps/node/cluster/member_join.hpp"
 #include "apps/node/monitoring/certificate_ends.hpp"
@@ -41,6 +41,8 @@
 #include <thread>
 
 namespace jindou::app {
+
+class backup_scheduler;
 
 /// The core with its actor system, and all that has a socket, in the order of
 /// their start.
@@ -91,6 +93,9 @@ private:
                      std::chrono::steady_clock::time_point deadline);
   result<void, start_error> open_listeners();
   actors::gateway_options gateway_options_of();
+  void open_backups();
+  void begin_backup(const std::string& dir,
+                    const reply_ptr<std::string>& why_not) const;
   void open_message_repair();
   void open_search();
   void start_notices();
@@ -131,7 +136,9 @@ private:
   std::shared_ptr<actors::named_tokens> tokens_;
   std::shared_ptr<const actors::move_state> move_;
   std::unique_ptr<caf::actor_system> system_;
-  std::shared_ptr<backup_scheduler> backup_scheduler_;
+  std::shared_ptr<backup_status> backup_status_
+    = std::make_shared<backup_status>();
+  actors::service_handle<backup_scheduler> backups_;
   certificate_ends certificates_{config_};
   std::unique_ptr<whole_node_port> port_;
   std::unique_ptr<actors::service_host> services_;

@@ -8,6 +8,7 @@
 #include "actors/http/server/http_listener.hpp"
 #include "actors/pools/user/veto.hpp"
 #include "actors/sessions/presence/online_users.hpp"
+#include "messages/basics/reply.hpp"
 #include "messages/files/file_page.hpp"
 #include "messages/files/file_status.hpp"
 #include "messages/moderation/word_list.hpp"
@@ -81,8 +82,9 @@ struct node_functions {
   /// Looks at the disk or the bucket. It blocks, so call it on the side thread.
   std::function<result<stored_file, std::string>(const std::string& key)>
     look_for_file = [](const std::string&) { return stored_file{}; };
-  /// Begins a backup into a directory; returns why not.
-  std::function<std::string(const std::string& dir)> begin_backup;
+  /// Begins a backup into a directory. Responds with why it cannot, or "".
+  std::function<void(const std::string& dir, const reply_ptr<std::string>&)>
+    begin_backup;
   /// How far the last one is, as JSON.
   std::function<std::string()> backup_state;
 };

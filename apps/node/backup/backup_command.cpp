@@ -1,19 +1,20 @@
 #include "apps/node/backup/backup_command.hpp"
 
-#include "apps/node/backup/child_process.hpp"
-
 #include <spdlog/spdlog.h>
 
 #include <algorithm>
 #include <chrono>
+#include <ctime>
 #include <filesystem>
 #include <fstream>
 #include <utility>
 
 namespace jindou::app {
 
-backup_command::backup_command(shared_options config)
-    : config_(std::move(config)),
+backup_command::backup_command(actors::service_context& context,
+                               shared_options config)
+    : context_(context),
+      config_(std::move(config)),
       output_path_(
         std::filesystem::path{config_->backup.dir}
         / ("node-" + std::to_string(config_->node.id) + "-command.log")) {
@@ -29,32 +30,34 @@ void backup_command::start_if_due(
   if (given.command.empty() || newest == all.end()
       || newest->state == "unverified" || !plan_.due(newest->begun, now))
     return;
-  backup_ = *newest;
   child_command command{
-    given.command, backup_.path,
-    backup_variables(configs::own_environment(), backup_.path),
+    given.command, newest->path,
+    backup_variables(configs::own_environment(), newest->path),
     std::chrono::duration_cast<std::chrono::milliseconds>(
       given.command_time_max)};
-  // The output does not go to the log, because it can contain secrets.
-  std::packaged_task run{
-    [x = std::move(command), path = output_path_](const std::stop_token& stop) {
-      auto res = run_child(x, stop);
-      std::ofstream{path} << res.output;
-      return res.failure;
-    }};
-  failure_ = run.get_future();
-  thread_ = std::jthread{std::move(run)};
+  is_running_ = true;
+  context_.start(run(std::move(command), *newest));
 }
 
-void backup_command::collect(std::int64_t now) {
-  if (!is_running()
-      || failure_.wait_for(std::chrono::seconds{0})
-           != std::future_status::ready)
-    return;
-  plan_.ended(backup_.begun, now, failure_.get());
+actors::waiting<void>
+backup_command::run(child_command command,
+                    storage::backup_series::listed backup) {
+  // The output does not go to the log, because it can contain secrets.
+  auto job = [x = std::move(command),
+              path = output_path_](const std::stop_token& stop) {
+    auto res = run_child(x, stop);
+    std::ofstream{path} << res.output;
+    return res.failure;
+  };
+  auto failure = co_await context_.run_blocking(std::move(job));
+  if (context_.stop_token().stop_requested())
+    co_return; // The node has ended the command, which is no failure.
+  is_running_ = false;
+  context_.wake();
+  plan_.ended(backup.begun, std::time(nullptr), std::move(failure));
   if (plan_.failure().empty())
     spdlog::info("[backup-command-done] backup.command has succeeded for {}",
-                 backup_.path);
+                 backup.path);
   else
     spdlog::error("[backup-command-failed] {}. The node runs it again later.",
                   fault());

@@ -9,7 +9,7 @@
 
 namespace jindou::app {
 
-/// Returns the check for `backup_runner::wait_for_erasure`.
+/// Returns the check for `backup_parts::is_erased`.
 std::function<bool(std::int64_t)>
 erasure_check(const std::string& data_dir,
               std::shared_ptr<const storage::store_health> health);

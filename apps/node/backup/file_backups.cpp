@@ -1,12 +1,13 @@
 #include "apps/node/backup/file_backups.hpp"
 
+#include "apps/node/backup/backup_plan.hpp"
+#include "apps/node/backup/backup_state.hpp"
 #include "apps/node/start/store_fault.hpp"
 #include "storage/copies/file_check.hpp"
 
 #include <spdlog/spdlog.h>
 
 #include <algorithm>
-#include <chrono>
 #include <filesystem>
 #include <optional>
 #include <sys/stat.h>
@@ -27,11 +28,6 @@ std::optional<dev_t> device_of_path(const std::string& path) {
   }
 }
 
-std::uint64_t file_backup_clock_ms() {
-  return std::chrono::system_clock::now().time_since_epoch()
-         / std::chrono::milliseconds{1};
-}
-
 void log_missing_files(const storage::missing_files& x, const std::string& from,
                        const std::string& backup) {
   if (x.saved != 0)
@@ -39,7 +35,7 @@ void log_missing_files(const storage::missing_files& x, const std::string& from,
                   "backup in {} takes them from earlier backups. Check the "
                   "disk, and run jindou-node --restore-files.",
                   x.saved, from, backup);
-  if (x.has_new_loss(file_backup_clock_ms()))
+  if (x.has_new_loss(backup_clock_ms()))
     spdlog::error("[files-lost] {} files in {} are missing or damaged, and no "
                   "backup has them. jindou-node --check-files lists them.",
                   x.lost, from);
@@ -102,7 +98,7 @@ file_backups::save(const std::string& dir, std::uint64_t free_min,
   // copies of accepted uploads fit, and they stop no message.
   if (share_file_system(dir, config_->node.data_dir))
     free_min = std::max(free_min, config_->storage.free_bytes_min / 2 * 3);
-  const auto now_ms = file_backup_clock_ms();
+  const auto now_ms = backup_clock_ms();
   const auto parent = dir + "/..";
   const auto series = config_->backup.dir;
   const auto uploaded = status_->uploaded_bytes.load();
@@ -143,17 +139,19 @@ void file_backups::publish(const storage::backup_series::summary& found,
 void file_backups::publish_missing(const storage::missing_files& x) const {
   status_->missing_files = x.saved;
   status_->lost_files = x.lost;
-  status_->has_new_loss = x.has_new_loss(file_backup_clock_ms());
+  status_->has_new_loss = x.has_new_loss(backup_clock_ms());
 }
 
-void file_backups::check_if_due(const storage::backup_series::summary& found,
-                                std::int64_t now,
-                                const std::function<bool()>& go_on) {
-  const auto day = now / std::chrono::seconds{std::chrono::days{1}}.count();
+bool file_backups::is_check_due(const storage::backup_series::summary& found,
+                                std::int64_t now) const {
+  return found.files.count != 0 && checked_day_ != now / backup_times::day_s
+         && file_store_of(config_->files) == file_store::disk;
+}
+
+void file_backups::check(const storage::backup_series::summary& found,
+                         std::int64_t now, const std::function<bool()>& go_on) {
+  const auto day = checked_day_ = now / backup_times::day_s;
   const auto from = folder();
-  if (found.files.count == 0 || from.empty()
-      || std::exchange(checked_day_, day) == day)
-    return;
   file_check_results results;
   // The verification of the backup reports a corrupt list.
   static_cast<void>(storage::verify_files(

@@ -20,7 +20,7 @@ class file_backups {
 public:
   file_backups(shared_options config, std::shared_ptr<file_status> status);
 
-  // -- for the thread of a backup ---------------------------------------------
+  // -- for the job of a backup ------------------------------------------------
 
   /// The sweeper deletes nothing from the disk while this object exists.
   class sweeper_pause {
@@ -47,18 +47,22 @@ public:
   save(const std::string& dir, std::uint64_t free_min,
        const storage::progress_fun& progress);
 
-  // -- for the thread of the scheduler ----------------------------------------
+  // -- for the scheduler, which runs one job at a time ------------------------
 
   /// Tells the uploads how much space the next scheduled backup needs, and the
   /// alerts which files are missing.
   void publish(const storage::backup_series::summary& found,
                std::uint64_t store_bytes) const;
 
-  /// Verifies the day's part of the files in the newest backup, and repairs
-  /// them. It does so once per day and start.
+  /// True once per day, until `check` has run. It does not block.
   /// Units: `now` is in seconds since 1970.
-  void check_if_due(const storage::backup_series::summary& found,
-                    std::int64_t now, const std::function<bool()>& go_on);
+  bool is_check_due(const storage::backup_series::summary& found,
+                    std::int64_t now) const;
+
+  /// Verifies the day's part of the files in the newest backup, and repairs
+  /// them.
+  void check(const storage::backup_series::summary& found, std::int64_t now,
+             const std::function<bool()>& go_on);
 
   /// Says why the files in the backups need attention, or returns "".
   std::string fault(const storage::backup_series::summary& found) const;

@@ -56,7 +56,7 @@ alert_request_of(const option_values& x) {
 
 void add_upkeep_alerts(actors::inspection::watch& to,
                        const option_values& chosen, const local_replicas& of,
-                       std::shared_ptr<const backup_scheduler> upkeep) {
+                       std::shared_ptr<const backup_status> upkeep) {
   to.add_rules([free_min = chosen.storage.free_bytes_min,
                 health = of.shared_health(), upkeep] {
     return actors::inspection::filling_disk(

@@ -3,7 +3,7 @@
 #include "actors/basics/http_client/http_request.hpp"
 #include "actors/inspection/alerts/watch.hpp"
 #include "actors/services/supervision/service_host.hpp"
-#include "apps/node/backup/backup_scheduler.hpp"
+#include "apps/node/backup/backup_status.hpp"
 #include "apps/node/replicas/local_replicas.hpp"
 #include "configs/src/config_error.hpp"
 #include "messages/files/file_status.hpp"
@@ -27,7 +27,7 @@ alert_request_of(const option_values& x);
 /// Adds the alert rules about the disk and about `backup.command`.
 void add_upkeep_alerts(actors::inspection::watch& to,
                        const option_values& chosen, const local_replicas& of,
-                       std::shared_ptr<const backup_scheduler> upkeep);
+                       std::shared_ptr<const backup_status> upkeep);
 
 /// Adds the alert rules about uploads and about the deletion of files.
 void add_file_alerts(actors::inspection::watch& to,

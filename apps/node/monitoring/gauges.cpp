@@ -211,7 +211,7 @@ void node::impl::add_known_gauges() {
 /// take a last sample while the node stops, when `replicas_` is already gone.
 void node::impl::start_history() {
   watch_->measure_with([this, health = replicas_->shared_health()] {
-    const auto store = backup_scheduler_->last().size;
+    const auto store = backup_status_->last().size;
     return inspection::resource_use{gateway_->connection_count(),
                                     sessions_->user_count(),
                                     memory_->used(),
@@ -231,7 +231,7 @@ void node::impl::add_gauges() {
   add_file_gauges(*stats_, file_status_);
   add_user_history_gauge(*stats_, user_events_);
   add_scheduler_gauge(*stats_, system_.get());
-  backup_scheduler_->add_gauges(*stats_);
+  backup_status_->add_gauges(*stats_, config_);
   certificates_.add_gauges(*stats_);
   add_raft_gauges(*stats_, replicas_->host());
   if (peers_)

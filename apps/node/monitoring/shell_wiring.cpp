@@ -79,7 +79,7 @@ std::vector<inspection::option_value> values_of(const option_values& running) {
 }
 
 inspection::store_state store_state_of(const local_replicas& replicas,
-                                       const backup_scheduler& backups) {
+                                       const backup_status& backups) {
   const auto& health = replicas.health();
   return {health.free_bytes, health.no_space,
           replicas.condition().damaged_groups(), backups.last().backup_age_s};
@@ -214,8 +214,8 @@ inspection::node_parts node::impl::node_parts_of() {
   x.jwt = jwt_.verifier();
   x.receives_move = [this] { return move_->only_receives(); };
   x.options = [this] { return values_of(*config_); };
-  x.store = [this] { return store_state_of(*replicas_, *backup_scheduler_); };
-  x.backups = [this] { return backup_scheduler_->describe(); };
+  x.store = [this] { return store_state_of(*replicas_, *backup_status_); };
+  x.backups = [this] { return backup_status_->describe(); };
   if (port_->index)
     x.search = [this] { return *search_status_.load(); };
   x.skipped = back_end_.skipped_commands();

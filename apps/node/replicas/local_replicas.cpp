@@ -2,8 +2,6 @@
 
 #include "actors/pools/barrier_port.hpp"
 #include "actors/pools/proposals.hpp"
-#include "apps/node/backup/erasure_check.hpp"
-#include "apps/node/cluster/member_secrets.hpp"
 #include "apps/node/cluster/member_wiring.hpp"
 #include "apps/node/replicas/replica_options.hpp"
 #include "apps/node/replicas/snapshot_wiring.hpp"
@@ -92,15 +90,11 @@ local_replicas::open(caf::actor_system& system, const shared_options& config,
   writer.config = config;
   writer.probe = probe_interval;
   x->health_ = writer.health = health_of(*report);
-  auto copies = writer.copies;
+  x->copies_ = writer.copies;
   x->writer_ = spawn_service(system, job_kind::log_writer, storage::log_writer,
                              std::move(writer));
   x->damage_ = damage_list_of(*report, x->writer_);
   x->condition_.emplace(*report, x->health_, x->damage_);
-  x->backups_ = std::make_unique<backup_runner>(
-    store_options.dir, config->storage.free_bytes_min, x->writer_,
-    std::move(copies), [of = x.get()] { return of->condition().damage(); });
-  x->backups_->include_secrets(secret_paths_of(*config));
   auto ok = x->start(system, config, std::move(stats));
   if (ok)
     return x;
@@ -146,10 +140,6 @@ storage::result<void> local_replicas::start_upkeep(caf::actor_system& system,
   if (!retention)
     return retention.error();
   retention_ = *std::move(retention);
-  if (!peers_)
-    return {};
-  backups_->wait_behind(*port_);
-  backups_->wait_for_erasure(erasure_check(config->node.data_dir, health_));
   return {};
 }
 
@@ -252,7 +242,6 @@ void local_replicas::stop(caf::actor_system& system) {
   caf::scoped_actor self{system};
   retention_ = {};
   slots_ = nullptr;
-  backups_ = nullptr; // gives up what is under way
   port_ = nullptr;
   auto end = [&self](auto& hdl) {
     if (!hdl)

@@ -1,6 +1,5 @@
 #pragma once
 
-#include "apps/node/backup/backup_runner.hpp"
 #include "apps/node/replicas/replica_health.hpp"
 #include "apps/node/retention/age_clock.hpp"
 #include "apps/node/start/start_error.hpp"
@@ -17,6 +16,7 @@
 #include "messages/options.hpp"
 #include "messages/raft/cluster.hpp"
 #include "storage/copies/copy_identity.hpp"
+#include "storage/copies/copy_queue.hpp"
 #include "storage/state/applier/applier.hpp"
 
 #include <caf/actor_system.hpp>
@@ -138,9 +138,9 @@ public:
     return *health_;
   }
 
-  /// Backups of the store. Not after `stop`.
-  backup_runner& backups() {
-    return *backups_;
+  /// Where a backup orders its copy of the store from the log writer.
+  const std::shared_ptr<storage::copy_queue>& copies() const {
+    return copies_;
   }
 
   /// All that live here, by the names that the shell gives them.
@@ -192,7 +192,7 @@ private:
   log_writer_actor writer_;
   /// Null on a single node.
   snapshot_reader_actor snapshot_reader_;
-  std::unique_ptr<backup_runner> backups_;
+  std::shared_ptr<storage::copy_queue> copies_;
   std::jthread retention_;
   std::vector<reader_actor> readers_;
   node_id node_ = 1;

@@ -222,10 +222,8 @@ actors::http::node_functions node::impl::node_functions_of() {
                          std::chrono::seconds{3});
   };
   x.data_holders = [this] { return user_tasks_->members(); };
-  x.begin_backup = [this](const std::string& dir) {
-    return replicas_->backups().start(dir);
-  };
-  x.backup_state = [this] { return backup_json(replicas_->backups().state()); };
+  x.begin_backup = std::bind_front(&impl::begin_backup, this);
+  x.backup_state = [this] { return backup_json(backup_status_->state()); };
   if (shell_relay_)
     x.ask_member = std::bind_front(ask_member, shell_relay_);
   return x;

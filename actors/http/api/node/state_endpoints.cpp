@@ -54,8 +54,13 @@ std::string parse_backup_dir(json_fields& x) {
 
 json_response backup_begin(http_call& call, std::string dir) {
   call.order = "back up to " + dir;
-  if (auto why = call.options.node.begin_backup(dir); !why.empty())
-    co_return invalid_request(std::move(why));
+  const auto replies = call.expect<std::string>();
+  call.options.node.begin_backup(dir, replies.reply());
+  auto why_not = co_await replies.one();
+  if (!why_not)
+    co_return error_of(why_not.error());
+  if (!why_not->empty())
+    co_return invalid_request(*std::move(why_not));
   co_return ok_json();
 }
 

@@ -187,10 +187,12 @@ TEST_F(routes_test, calls_a_node_with_a_full_disk_healthy_but_not_ready) {
 
 TEST_F(routes_test, makes_backups_for_the_manager_on_the_monitor_port) {
   auto asked = std::make_shared<std::string>();
-  options.node.begin_backup = [asked](const std::string& dir) {
-    *asked = dir;
-    return dir == "/full" ? "no room" : std::string{};
-  };
+  options.node.begin_backup
+    = [asked](const std::string& dir, const auto& why_not) {
+        *asked = dir;
+        if (dir != "/dropped")
+          why_not->answer(std::string{dir == "/full" ? "no room" : ""});
+      };
   options.node.backup_state = [] { return std::string{R"({"state":"done"})"}; };
   auto ask = [this](std::string_view method, std::string_view body,
                     std::string_view token) {
@@ -207,6 +209,7 @@ TEST_F(routes_test, makes_backups_for_the_manager_on_the_monitor_port) {
   auto refused = ask("POST", R"({"dir":"/full"})", "secret");
   EXPECT_EQ(refused.status, 400u);
   EXPECT_EQ(refused.body, R"({"msg":"no room","status":400})");
+  EXPECT_EQ(ask("POST", R"({"dir":"/dropped"})", "secret").status, 503u);
   EXPECT_EQ(ask("POST", "{", "secret").status, 400u);
   EXPECT_EQ(ask("GET", "", "secret").body, R"({"state":"done"})");
   EXPECT_EQ(post("/backup", R"({"dir":"/b"})").status, 404u);

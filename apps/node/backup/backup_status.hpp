@@ -1,0 +1,80 @@
+#pragma once
+
+#include "actors/inspection/history/backup_report.hpp"
+#include "apps/node/backup/backup_state.hpp"
+#include "messages/metrics/metrics.hpp"
+#include "messages/options.hpp"
+#include "storage/copies/backup_series.hpp"
+#include "storage/store_size.hpp"
+
+#include <atomic>
+#include <cstddef>
+#include <cstdint>
+#include <memory>
+#include <string>
+#include <utility>
+#include <vector>
+
+namespace jindou::app {
+
+/// What the service of the backups has published. It outlives the runs of the
+/// service, and any thread may read it.
+class backup_status {
+public:
+  /// The store size and backup status. They can be up to 10 seconds old.
+  struct report {
+    storage::store_size size;
+    /// The size of the file system that holds the store, or 0 if it is unknown.
+    std::uint64_t disk_bytes = 0;
+    /// The age of the last good backup, scheduled or manual. -1 if none is
+    /// known.
+    std::int64_t backup_age_s = -1;
+    /// A description of the problem with the scheduled backups, or "" if there
+    /// is none.
+    std::string backup_fault;
+    /// Says how the last run of `backup.command` failed, or is "".
+    std::string command_fault;
+    /// The numbers of good and of corrupt scheduled backups.
+    std::size_t backups_good = 0, backups_corrupt = 0;
+    /// The number of the users' files in the newest scheduled backup.
+    std::uint64_t files = 0;
+    /// The scheduled backups. A pointer, because reports are copied often.
+    std::shared_ptr<const std::vector<storage::backup_series::listed>> all;
+  };
+
+  report last() const {
+    return *last_.load();
+  }
+
+  /// Returns how far the latest backup is, scheduled or manual.
+  backup_state state() const {
+    return *state_.load();
+  }
+
+  void publish(report x) {
+    last_ = std::make_shared<const report>(std::move(x));
+  }
+
+  void publish(backup_state x) {
+    state_ = std::make_shared<const backup_state>(std::move(x));
+  }
+
+  /// Returns the state of the backups for the shell, without reading the disk.
+  actors::inspection::backup_report describe() const;
+
+  void add_gauges(metrics& to, const shared_options& config) const;
+
+  /// When the last good manual backup of this process ended, or 0.
+  /// Units: ms since 1970.
+  std::atomic<std::uint64_t> last_good_manual{0};
+
+private:
+  void add_alert_gauges(metrics& to, const shared_options& config) const;
+
+  std::atomic<std::shared_ptr<const report>> last_{
+    std::make_shared<const report>()};
+  std::atomic<std::shared_ptr<const backup_state>> state_{
+    std::make_shared<const backup_state>()};
+};
+
+} // namespace jindou::app
