@@ -157,7 +157,9 @@ constexpr auto service_table = std::to_array<service_row>({
    .purpose = "Finishes changes that were interrupted"},
   {.id = service_id::file_sweeper,
    .name = "file-sweeper",
-   .purpose = "Deletes files that are no longer used"},
+   .purpose = "Deletes files that are no longer used",
+   // One job deletes 128 files, with up to four requests of 3 seconds each.
+   .step_time_max = std::chrono::minutes{30}},
   {.id = service_id::alerts,
    .name = "alerts",
    .purpose = "Posts the alerts that begin or end",

@@ -237,7 +237,6 @@ bool node::impl::serves_with_peers() const {
 void node::impl::stop_serving(std::chrono::steady_clock::time_point deadline) {
   stopping_ = true;
   stop_services(actors::node_part::listeners, deadline);
-  file_sweeper_.request_stop();
   spdlog::info("[node-stopping] node is shutting down and finishing the "
                "requests in progress");
   auto in_waves = gateway_ && serves_with_peers();
@@ -284,7 +283,6 @@ void node::impl::stop() {
   shells_ = nullptr; // its answers come from what ends now
   user_tasks_ = nullptr;
   stop_services(actors::node_part::pools, deadline);
-  file_sweeper_ = {};
   end_actor(std::exchange(sweeper_, nullptr));
   change_router_->close();
   jwt_.close();

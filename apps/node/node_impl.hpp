@@ -122,7 +122,6 @@ private:
   std::chrono::steady_clock::time_point started_
     = std::chrono::steady_clock::now();
   file_shares files_;
-  std::shared_ptr<file_status> file_status_ = std::make_shared<file_status>();
   /// Null without `files.dir`.
   std::shared_ptr<actors::http::disk_files> disk_files_;
   /// Empty if the client API is off.
@@ -148,7 +147,6 @@ private:
   node_words words_;
   push_offer push_;
   std::unique_ptr<user_tasks> user_tasks_;
-  std::jthread file_sweeper_;
   notice_inlets notices_;
   published_search_status search_status_;
   std::unique_ptr<scheduler_probe> probe_;

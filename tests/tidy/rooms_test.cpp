@@ -47,6 +47,7 @@ const std::vector<std::string> actor_layers{
   "actors/services/",
   "actors/services/supervision/",
   "actors/services/repairs/",
+  "actors/services/file_sweeper/",
   "actors/services/notices/",
   "actors/services/marks/",
   "actors/services/watching/",

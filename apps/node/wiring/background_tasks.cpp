@@ -1,8 +1,9 @@
 // Starts the work beside the requests: the erasure and the export of users, the
 // repair of unfinished changes, and the deletion of files.
 
+#include "actors/services/file_sweeper/file_deletion.hpp"
 #include "actors/services/repairs/change_finisher.hpp"
-#include "apps/node/files/file_sweeper.hpp"
+#include "apps/node/files/file_remover.hpp"
 #include "apps/node/node_impl.hpp"
 #include "apps/node/start/start_deadline.hpp"
 #include "apps/node/start/store_fault.hpp"
@@ -30,11 +31,15 @@ result<void, start_error> node::impl::start_background_tasks() {
     "",
     [this] { return static_cast<double>(user_tasks_->running_erasures()); });
   services_->add<actors::change_finisher>(actors::service_id::repairs, stats_);
-  file_sweeper_ = start_file_sweeper(
-    {config_, *port_, stats_, replicas_->ages(), file_status_,
-     [host = replicas_->host()](feature_level level) {
-       return host->snapshot()->has_level(level);
-     }});
+  add_file_sweeper(*services_,
+                   {[this](const std::string& key) {
+                      return can_still_get_file(*config_, key,
+                                                port_->external_ms());
+                    },
+                    [this](const std::string& key) {
+                      return remove_file(*config_, key, port_->external_ms());
+                    }},
+                   [this] { return stopping_.load(); });
   return {};
 }
 

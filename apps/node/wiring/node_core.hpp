@@ -11,6 +11,7 @@
 #include "apps/node/cluster/member_presence.hpp"
 #include "apps/node/replicas/local_replicas.hpp"
 #include "cluster/link/transport_port.hpp"
+#include "messages/files/file_status.hpp"
 #include "messages/memory_gate.hpp"
 #include "messages/peers/peer_address.hpp"
 
@@ -18,6 +19,11 @@
 #include <functional>
 #include <memory>
 #include <string>
+
+namespace jindou::actors {
+class service_host;
+struct file_store_access;
+} // namespace jindou::actors
 
 namespace jindou::app {
 
@@ -41,6 +47,11 @@ protected:
   /// replaces `online_`, so call it before any code copies `online_`.
   void share_presence(caf::actor_system& system);
   void build_pools(caf::actor_system& system);
+
+  /// These add the services that delete data. They need `replicas_`.
+  void add_file_sweeper(actors::service_host& to,
+                        actors::file_store_access files,
+                        std::function<bool()> node_stops);
 
   /// Returns a function that reads the cluster time. Units: ms since 1970.
   std::function<std::int64_t()> cluster_clock() const;
@@ -87,6 +98,7 @@ protected:
   std::shared_ptr<actors::channel_directory> channels_;
   std::shared_ptr<actors::user_directory> users_;
   sweeper_actor sweeper_;
+  std::shared_ptr<file_status> file_status_ = std::make_shared<file_status>();
 
 private:
   /// Lets the derived class add to `x` the services that call external systems,
