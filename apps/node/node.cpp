@@ -69,6 +69,8 @@ node::impl::build(const std::function<void()>& before_serving) {
     share_presence(*system_);
   if (auto ok = open_back_end(); !ok)
     return ok;
+  if (auto ok = add_retention(*services_); !ok)
+    return ok;
   if (auto ok = start_services(actors::node_part::store); !ok)
     return ok;
   if (auto ok = open_jwt_login(); !ok)

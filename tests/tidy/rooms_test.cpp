@@ -53,6 +53,7 @@ const std::vector<std::string> actor_layers{
   "actors/services/watching/",
   "actors/services/log_feeds/",
   "actors/services/push_notifications/",
+  "actors/services/expiry/",
   "actors/http/server/",
   "actors/http/api/",
   "actors/http/webhooks/",

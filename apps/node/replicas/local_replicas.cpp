@@ -5,7 +5,6 @@
 #include "apps/node/cluster/member_wiring.hpp"
 #include "apps/node/replicas/replica_options.hpp"
 #include "apps/node/replicas/snapshot_wiring.hpp"
-#include "apps/node/retention/retention_runner.hpp"
 #include "apps/node/spawn_detached.hpp"
 #include "apps/node/start/start_deadline.hpp"
 #include "apps/node/start/store_fault.hpp"
@@ -122,25 +121,11 @@ result<void, start_error> local_replicas::start(caf::actor_system& system,
       return store_fault(store_options.dir, spawned.error());
     snapshot_reader_ = *std::move(spawned);
   }
-  introduce(system, config, stats);
-  if (auto done = start_upkeep(system, config, std::move(stats)); !done)
-    return store_fault(store_options.dir, done.error());
+  introduce(system, config, std::move(stats));
   auto found = std::exchange(report_, nullptr);
   founds_ = found->created && !found->replicas.front().members().all.empty();
   first_handshake_ = handshake_of(*found);
   return peers_ ? result<void, start_error>{} : settle(config);
-}
-
-storage::result<void> local_replicas::start_upkeep(caf::actor_system& system,
-                                                   const shared_options& config,
-                                                   metrics_ptr stats) {
-  auto retention = start_retention(
-    system, {config, *port_, stats, peers_ ? host_port_ : nullptr, health_,
-             damage_, writer(), store_failed, ages_});
-  if (!retention)
-    return retention.error();
-  retention_ = *std::move(retention);
-  return {};
 }
 
 result<void, start_error> local_replicas::settle(const shared_options& config) {
@@ -240,7 +225,6 @@ local_replicas::quarantine_orders() const {
 
 void local_replicas::stop(caf::actor_system& system) {
   caf::scoped_actor self{system};
-  retention_ = {};
   slots_ = nullptr;
   port_ = nullptr;
   auto end = [&self](auto& hdl) {

@@ -27,7 +27,6 @@
 #include <memory>
 #include <optional>
 #include <string>
-#include <thread>
 #include <utility>
 #include <vector>
 
@@ -138,6 +137,11 @@ public:
     return *health_;
   }
 
+  /// For retention, which publishes its state there.
+  const std::shared_ptr<storage::store_health>& shared_health_to_update() {
+    return health_;
+  }
+
   /// Where a backup orders its copy of the store from the log writer.
   const std::shared_ptr<storage::copy_queue>& copies() const {
     return copies_;
@@ -164,9 +168,6 @@ private:
                                   metrics_ptr stats);
   void introduce(caf::actor_system& system, const shared_options& config,
                  metrics_ptr stats);
-  storage::result<void> start_upkeep(caf::actor_system& system,
-                                     const shared_options& config,
-                                     metrics_ptr stats);
   bool wait_until_ready() const;
 
   /// What the start found. Not kept beyond it: it holds the tail of the log.
@@ -193,7 +194,6 @@ private:
   /// Null on a single node.
   snapshot_reader_actor snapshot_reader_;
   std::shared_ptr<storage::copy_queue> copies_;
-  std::jthread retention_;
   std::vector<reader_actor> readers_;
   node_id node_ = 1;
   std::uint64_t boot_ = 0;

@@ -7,6 +7,7 @@
 #include <caf/send.hpp>
 
 #include <algorithm>
+#include <memory>
 #include <utility>
 
 namespace jindou::app {
@@ -20,25 +21,25 @@ constexpr erasure_runner::clock::duration observation_interval_max
 
 } // namespace
 
-erasure_runner::erasure_runner(storage::connection& db,
+erasure_runner::erasure_runner(actors::service_context& context,
                                const retention_options& options,
-                               actors::call_loop& loop, clock::duration pause)
+                               clock::duration pause)
     : options_(options),
-      loop_(loop),
-      db_(db),
-      eraser_(db, options.damage.get()),
+      context_(context),
+      db_(options.store->db()),
+      eraser_(db_, options.damage.get()),
       pause_(pause) {
   // nop
 }
 
 erasure_runner::clock::time_point erasure_runner::turn() {
-  auto now = clock::now();
+  auto now = context_.now();
   if (now >= observe_at_) {
     observe_at_ = now + std::min(pause_, observation_interval_max);
     observe();
   }
-  if (now >= due_ && !writing_.expired())
-    return now + std::chrono::milliseconds{1};
+  if (now >= due_ && !options_.writing->expired())
+    return observe_at_;
   if (now >= due_)
     due_ = step(now);
   return std::min(due_, observe_at_);
@@ -49,18 +50,18 @@ erasure_runner::clock::time_point erasure_runner::turn() {
 /// member waits for a read barrier, whose result a later call returns.
 std::int64_t erasure_runner::caught_up_to_ms() {
   auto now = whole_ms(std::chrono::system_clock::now().time_since_epoch());
-  if (!loop_.call().in_cluster())
+  if (!context_.call().in_cluster())
     return now;
-  if (clock::now() >= barrier_at_
-      && options_.node.slots().cache_validity->serves()) {
-    barrier_at_ = clock::now() + pause_;
-    loop_.start(pass_barrier(now));
+  if (context_.now() >= barrier_at_
+      && context_.node().slots().cache_validity->serves()) {
+    barrier_at_ = context_.now() + pause_;
+    context_.start(pass_barrier(now));
   }
   return barrier_passed_ms_;
 }
 
 actors::waiting<void> erasure_runner::pass_barrier(std::int64_t now_ms) {
-  auto call = loop_.call();
+  auto call = context_.call();
   const auto all = actors::all_groups(call);
   if (auto done = co_await call.catch_up(all))
     barrier_passed_ms_ = now_ms;
@@ -75,23 +76,32 @@ void erasure_runner::observe() {
     options_.fatal(all.error());
 }
 
-void erasure_runner::send(std::shared_ptr<storage::cut_work> work) {
-  writing_ = work;
+/// The log writer sends no response, but drops its pointer.
+void erasure_runner::send(storage::cut_work work) {
+  auto owner = std::make_shared<storage::cut_work>(std::move(work));
+  auto* const address = owner.get();
+  auto on_drop = [kept = std::move(owner), gate = context_.gate(),
+                  context = &context_](const storage::cut_work*) mutable {
+    kept = nullptr;
+    gate->post([context] { context->wake(); });
+  };
+  const std::shared_ptr<storage::cut_work> sent{address, std::move(on_drop)};
+  *options_.writing = sent;
   caf::anon_send(caf::actor_cast<log_writer_actor>(options_.writer),
-                 cut_work_ptr{std::move(work)});
+                 cut_work_ptr{sent});
 }
 
 /// Runs one erasure step, and returns when the next step is due.
 erasure_runner::clock::time_point erasure_runner::step(clock::time_point now) {
-  auto work = std::make_shared<storage::cut_work>();
+  storage::cut_work work;
   if (!sweeps_to_ms_) {
     sweeps_to_ms_ = horizon_.listed_to_ms();
     horizon_.begin_sweep();
     eraser_.begin();
   } else if (!eraser_.busy()) {
     // The log writer publishes the time after a WAL checkpoint.
-    work->what = storage::state_change::kind::swept;
-    work->swept_to_ms = *sweeps_to_ms_;
+    work.what = storage::state_change::kind::swept;
+    work.swept_to_ms = *sweeps_to_ms_;
     sweeps_to_ms_.reset();
     send(std::move(work));
     return now + pause_;
@@ -106,8 +116,8 @@ erasure_runner::clock::time_point erasure_runner::step(clock::time_point now) {
     sweeps_to_ms_.reset();
     return now + pause_;
   }
-  static_cast<storage::state_change&>(*work) = std::move(next->change);
-  if (!work->drops.empty() || !work->puts.empty())
+  static_cast<storage::state_change&>(work) = std::move(next->change);
+  if (!work.drops.empty() || !work.puts.empty())
     send(std::move(work));
   options_.counters->add(counter::rows_erased, next->rows);
   return pace.next(due_, now, next->bytes / storage::work_pace::bytes_per_row);

@@ -1,14 +1,13 @@
 #pragma once
 
-#include "actors/node_api/call_loop.hpp"
-#include "apps/node/retention/retention_runner.hpp"
+#include "actors/services/supervision/service.hpp"
+#include "apps/node/retention/retention_options.hpp"
 #include "storage/cut_work.hpp"
 #include "storage/retention/eraser.hpp"
 #include "storage/retention/erasure_horizon.hpp"
 
 #include <chrono>
 #include <cstdint>
-#include <memory>
 #include <optional>
 
 namespace jindou::app {
@@ -23,10 +22,11 @@ public:
 
   /// `pause` is the time between the end of one sweep over the store and the
   /// start of the next.
-  erasure_runner(storage::connection& db, const retention_options& options,
-                 actors::call_loop& loop, clock::duration pause);
+  erasure_runner(actors::service_context& context,
+                 const retention_options& options, clock::duration pause);
 
   /// Runs the next step if it is due. Returns the time at which to call again.
+  /// It also wakes the service when a step has become durable.
   clock::time_point turn();
 
 private:
@@ -34,26 +34,23 @@ private:
   void observe();
   std::int64_t caught_up_to_ms();
   actors::waiting<void> pass_barrier(std::int64_t now_ms);
-  void send(std::shared_ptr<storage::cut_work> work);
+  void send(storage::cut_work work);
 
   const retention_options& options_;
-  actors::call_loop& loop_;
+  actors::service_context& context_;
   storage::connection& db_;
   storage::eraser eraser_;
   storage::erasure_horizon horizon_;
   clock::duration pause_;
-  clock::time_point due_ = clock::now() + pause_;
-  clock::time_point observe_at_ = clock::now();
-  clock::time_point barrier_at_ = clock::now();
+  clock::time_point due_ = context_.now() + pause_;
+  clock::time_point observe_at_ = context_.now();
+  clock::time_point barrier_at_ = context_.now();
   /// The start of the last read barrier that has succeeded.
   /// Units: ms since 1970.
   std::int64_t barrier_passed_ms_ = 0;
   /// The time before which the current sweep erases all removals, or 0 if there
   /// is no such time. Empty between sweeps. Units: ms since 1970.
   std::optional<std::int64_t> sweeps_to_ms_;
-  /// The erasure step that the log writer is writing to disk. The pointer
-  /// expires when the step is durable, and only then can the next step start.
-  std::weak_ptr<storage::cut_work> writing_;
 };
 
 } // namespace jindou::app

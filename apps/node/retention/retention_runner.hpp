@@ -1,38 +1,18 @@
 #pragma once
 
-#include "actors/node_api/node_port.hpp"
-#include "apps/node/retention/age_clock.hpp"
-#include "cluster/host_port.hpp"
-#include "messages/metrics/metrics.hpp"
-#include "messages/options.hpp"
+#include "actors/services/expiry/push_sweep.hpp"
+#include "actors/services/supervision/service.hpp"
+#include "apps/node/retention/retention_options.hpp"
 #include "messages/raft/raft_snapshot.hpp"
-#include "storage/error.hpp"
-#include "storage/start/damage_list.hpp"
-#include "storage/store_health.hpp"
-
-#include <caf/actor_addr.hpp>
-#include <caf/fwd.hpp>
+#include "storage/retention/group_retention.hpp"
 
 #include <chrono>
-#include <functional>
-#include <memory>
-#include <thread>
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <vector>
 
 namespace jindou::app {
-
-struct retention_options {
-  shared_options config;
-  actors::node_port& node;
-  metrics_ptr counters;
-  /// Access to the state of the Raft groups. Null on a single node.
-  std::shared_ptr<cluster::host_port> cluster;
-  std::shared_ptr<storage::store_health> health;
-  std::shared_ptr<storage::damage_list> damage;
-  caf::actor_addr writer;
-  /// Called after a disk failure. The node's callback ends the process.
-  std::function<void(const storage::error&)> fatal;
-  std::shared_ptr<age_clock> ages;
-};
 
 /// Returns the highest log index that all members of `group` have stored and
 /// applied. Returns 0 while one of them is absent or needs a snapshot. From
@@ -43,11 +23,53 @@ raft::log_index held_by_all(const raft_snapshot& cluster, group_id group,
                             std::chrono::nanoseconds wait,
                             std::chrono::nanoseconds uptime);
 
-/// Starts the retention thread, which runs until it is asked to stop. The
-/// thread runs `storage::group_retention` for the groups that this node leads,
-/// and erases removed data. The options `retention.rate` and
-/// `retention.delete-rate` limit its speed.
-storage::result<std::jthread> start_retention(caf::actor_system& system,
-                                              retention_options options);
+/// Runs `storage::group_retention` for the groups that this node leads, and
+/// erases removed data. The options `retention.rate` and
+/// `retention.delete-rate` limit its speed. It also runs the sweeps of
+/// `actors/services/expiry`.
+class retention_runner final : public actors::service {
+public:
+  retention_runner(actors::service_context& context, retention_options options);
+
+  actors::waiting<void> run() override;
+
+private:
+  using clock = std::chrono::steady_clock;
+
+  struct group {
+    group_id id = 0;
+    storage::group_retention work;
+    std::optional<clock::time_point> walked = {};
+  };
+
+  bool leads(const group& x) const;
+  clock::duration look_interval() const;
+  actors::waiting<clock::time_point> turn(clock::time_point due);
+  actors::waiting<void> sweep_tables(clock::time_point now);
+  group* next_with(bool (storage::group_retention::*has_work)() const);
+  void look(clock::time_point now);
+  void log_pause(bool paused, clock::time_point now);
+  actors::waiting<std::size_t> step(group& x);
+  actors::waiting<result<void>>
+  carry_out(group_id in, const std::vector<command::any>& all) const;
+  void failed(group& x, const storage::error& why);
+  storage::retention_terms terms_of(group_id id) const;
+
+  actors::service_context& context_;
+  retention_options options_;
+  std::vector<group> groups_;
+  std::size_t next_group_ = 0;
+  std::uint8_t next_revocations_ = 0;
+  clock::time_point next_report_sweep_;
+  actors::push_sweep old_registrations_;
+  std::optional<clock::time_point> paused_since_;
+  bool pause_logged_ = false;
+  /// True if something has failed since the previous check began.
+  bool has_failed_ = false;
+  clock::time_point started_ = context_.now();
+  /// The time of the next check. The first check is delayed by one interval, so
+  /// that it does not run while the groups are starting.
+  clock::time_point next_look_ = context_.now() + look_interval();
+};
 
 } // namespace jindou::app

@@ -49,6 +49,7 @@ protected:
   void build_pools(caf::actor_system& system);
 
   /// These add the services that delete data. They need `replicas_`.
+  result<void, start_error> add_retention(actors::service_host& to);
   void add_file_sweeper(actors::service_host& to,
                         actors::file_store_access files,
                         std::function<bool()> node_stops);
