@@ -22,8 +22,6 @@ public:
   /// Waits for the current steps. Exports that wait get an error.
   virtual ~user_tasks() = default;
 
-  virtual void export_user(export_request x) = 0;
-
   /// Returns the nodes that must confirm an erasure.
   virtual std::vector<node_id> members() const = 0;
 

@@ -8,6 +8,7 @@
 #include "apps/node/start/start_deadline.hpp"
 #include "apps/node/start/store_fault.hpp"
 #include "apps/node/users/user_task_options.hpp"
+#include "apps/node/wiring/service_store.hpp"
 #include "configs/src/command_line.hpp"
 
 #include <tuple>
@@ -23,7 +24,12 @@ result<void, start_error> node::impl::start_background_tasks() {
   if (!tasks)
     return store_fault(config_->node.data_dir, tasks.error());
   user_tasks_ = *std::move(tasks);
-  port_->users = user_tasks_.get();
+  const auto exported
+    = open_for_service<storage::scanned_store>(config_->node.data_dir);
+  if (!exported)
+    return exported.error();
+  port_->exports = services_->add<user_exporter>(actors::service_id::exports,
+                                                 config_, *exported);
   stats_->gauge(
     "jindou_user_erasures_running",
     "Number of jobs of /user/erase that are not done yet. All nodes of a "

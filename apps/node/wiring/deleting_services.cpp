@@ -4,28 +4,13 @@
 #include "actors/services/supervision/service_host.hpp"
 #include "apps/node/back_end/push_wiring.hpp"
 #include "apps/node/retention/retention_runner.hpp"
-#include "apps/node/start/store_fault.hpp"
 #include "apps/node/sudden_end.hpp"
 #include "apps/node/wiring/node_core.hpp"
+#include "apps/node/wiring/service_store.hpp"
 
 #include <utility>
 
 namespace jindou::app {
-
-namespace {
-
-/// A service with its own connection does not block the applier.
-template <class Store>
-result<std::shared_ptr<Store>, start_error>
-open_for_service(const std::string& data_dir) {
-  auto db = storage::connection::open(
-    {.path = data_dir + "/store.db", .read_only = true, .cache_kib = 2'048});
-  if (!db)
-    return store_fault(data_dir, db.error());
-  return std::make_shared<Store>(*std::move(db));
-}
-
-} // namespace
 
 result<void, start_error> node_core::add_retention(actors::service_host& to) {
   const auto store

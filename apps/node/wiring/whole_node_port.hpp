@@ -3,7 +3,7 @@
 #include "actors/services/supervision/service_handle.hpp"
 #include "apps/node/search/message_scans.hpp"
 #include "apps/node/search/search_service.hpp"
-#include "apps/node/users/user_tasks.hpp"
+#include "apps/node/users/user_exporter.hpp"
 #include "apps/node/wiring/node_core.hpp"
 #include "apps/node/wiring/replica_port.hpp"
 
@@ -13,7 +13,7 @@
 namespace jindou::app {
 
 /// Connects the node API to all parts of the node. The search index and the
-/// user tasks use the API themselves. So they start later, but before the
+/// exports use the API themselves. So they start later, but before the
 /// listeners.
 class whole_node_port final : public replica_port {
 public:
@@ -42,7 +42,7 @@ public:
   }
 
   void export_user(export_request&& x) override {
-    users->export_user(std::move(x));
+    exports.ask([what = std::move(x)](user_exporter& to) { to.add(what); });
   }
 
   void scan_messages(message_scan&& x) override {
@@ -55,7 +55,7 @@ public:
 
   actors::service_handle<search_service> index;
   actors::service_handle<message_scans> scans;
-  user_tasks* users = nullptr;
+  actors::service_handle<user_exporter> exports;
 
 private:
   node_core& pools_;
