@@ -283,7 +283,6 @@ void node::impl::stop() {
   if (shell_relay_)
     shell_relay_->answer_by(nullptr);
   shells_ = nullptr; // its answers come from what ends now
-  user_tasks_ = nullptr;
   stop_services(actors::node_part::pools, deadline);
   end_actor(std::exchange(sweeper_, nullptr));
   change_router_->close();

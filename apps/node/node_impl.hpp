@@ -22,7 +22,6 @@
 #include "apps/node/start/open_files.hpp"
 #include "apps/node/start/secret_file.hpp"
 #include "apps/node/start/words_file.hpp"
-#include "apps/node/users/user_tasks.hpp"
 #include "apps/node/wiring/node_core.hpp"
 #include "apps/node/wiring/notice_wiring.hpp"
 #include "apps/node/wiring/whole_node_port.hpp"
@@ -146,7 +145,6 @@ private:
   jwt_login jwt_;
   node_words words_;
   push_offer push_;
-  std::unique_ptr<user_tasks> user_tasks_;
   notice_inlets notices_;
   published_search_status search_status_;
   std::unique_ptr<scheduler_probe> probe_;

@@ -1,19 +1,18 @@
 #pragma once
 
-#include "actors/node_api/call_loop.hpp"
-#include "apps/node/users/user_task_options.hpp"
+#include "actors/services/supervision/service.hpp"
+#include "apps/node/users/erasure_options.hpp"
 #include "messages/users/erasure_job.hpp"
 #include "storage/users/user_removal.hpp"
 
-#include <atomic>
 #include <chrono>
 #include <cstddef>
 #include <cstdint>
 #include <map>
 #include <memory>
 #include <optional>
-#include <stop_token>
 #include <string>
+#include <utility>
 #include <vector>
 
 namespace jindou::app {
@@ -21,22 +20,16 @@ namespace jindou::app {
 /// Does this node's share of all jobs that erase users. It scans the groups
 /// that the node leads, and confirms when the node's own files are clean. All
 /// progress is in the log, so another node can continue at any time.
-class user_eraser {
+class user_eraser final : public actors::service {
 public:
   using clock = std::chrono::steady_clock;
 
-  user_eraser(const user_task_options& options, storage::connection db)
-      : options_(options), loop_(options.node), store_(std::move(db)) {
+  user_eraser(actors::service_context& context, erasure_options options)
+      : context_(context), options_(std::move(options)) {
     // nop
   }
 
-  /// Works on the jobs until a stop is requested.
-  void run(const std::stop_token& stop);
-
-  /// Returns the number of unfinished jobs. Any thread may call it.
-  std::size_t running() const {
-    return running_;
-  }
+  actors::waiting<void> run() override;
 
 private:
   /// One round of a job in one group.
@@ -47,14 +40,14 @@ private:
     std::optional<storage::user_removal> walk;
     /// The jobs that began together share this. It is null for a job that began
     /// alone, and once `walk` has its result.
-    std::shared_ptr<storage::user_finder> finder = {};
+    std::shared_ptr<storage::user_finder> finder;
+    clock::time_point reported;
+    /// When the job began, or last waited for its finder.
+    clock::time_point shared_at;
     /// True from the first step of `walk` to its end.
     bool walks = false;
     /// The step whose commands are not known to be applied yet.
     std::optional<storage::removal_step> step = {};
-    clock::time_point reported = clock::now();
-    /// When the job began, or last waited for its finder.
-    clock::time_point shared_at = clock::now();
 
     /// False if another leader has finished this round meanwhile.
     bool is_current(const erasure_job& job) const {
@@ -76,7 +69,8 @@ private:
   };
 
   /// The pause after a step, or nothing if the job has no work for this node.
-  using stepped = result<std::optional<clock::duration>>;
+  using step_result = result<std::optional<clock::duration>>;
+  using stepped = actors::waiting<step_result>;
 
   static constexpr std::optional<clock::duration> no_job_work{};
   static constexpr std::optional no_job_pause{clock::duration::zero()};
@@ -84,47 +78,47 @@ private:
   /// The interval of progress reports, and of retries after a failure.
   static constexpr std::chrono::seconds job_report_interval{1};
 
-  clock::duration turn();
+  actors::waiting<clock::duration> turn();
+  group_id groups() const;
   bool leads(group_id group) const;
-  void refresh();
+  actors::waiting<void> refresh();
   stepped step(const erasure_job& job, local_work& mine);
   stepped hide(const erasure_job& job, local_work& mine);
   bool needs_scan(const erasure_job& job, group_id group) const;
   stepped begin_scans(const erasure_job& first, group_id group);
-  result<void> prepare_scans(const std::vector<const erasure_job*>& jobs,
-                             group_id group);
+  actors::waiting<result<void>>
+  prepare_scans(const std::vector<const erasure_job*>& jobs, group_id group);
   stepped begin_next_group(const erasure_job& job);
-  stepped begin_walk(const erasure_job& job, scan& x);
+  step_result begin_walk(const erasure_job& job, scan& x);
   stepped continue_scan(const erasure_job& job, local_work& mine);
-  result<void> carry_out(scan& x);
+  actors::waiting<result<void>> carry_out(scan& x);
   stepped end_scans(group_id group);
-  result<void> publish_changes(const std::vector<const erasure_job*>& jobs,
-                               group_id group);
-  void save_rounds(const std::vector<const erasure_job*>& jobs);
+  actors::waiting<result<void>>
+  publish_changes(const std::vector<const erasure_job*>& jobs, group_id group);
+  actors::waiting<void>
+  save_rounds(const std::vector<const erasure_job*>& jobs);
   void retry_later(const erasure_job& job, errc why);
   stepped end_hiding(const erasure_job& job);
   stepped scan_files_again(const erasure_job& job, local_work& mine);
   stepped confirm(const erasure_job& job, local_work& mine);
   void erase_events(const erasure_job& job, const local_work& mine) const;
-  stepped finish(const erasure_job& job);
-  stepped write(const erasure_job& job,
-                const std::vector<command::any>& commands);
-  result<actors::applied_list>
+  stepped end_job(const erasure_job& job);
+  stepped write(const erasure_job& job, std::vector<command::any> commands);
+  stepped write_one(const erasure_job& job, command::any what);
+  actors::waiting<result<actors::applied_list>>
   propose(group_id group, const std::vector<command::any>& commands);
-  result<std::vector<named_value>> read_values(std::string_view prefix,
-                                               group_id group);
+  actors::waiting<result<std::vector<named_value>>>
+  read_values(std::string_view prefix, group_id group);
   void warn(const erasure_job& job, std::string_view why);
 
-  const user_task_options& options_;
-  actors::call_loop loop_;
-  storage::scanned_store store_;
+  actors::service_context& context_;
+  erasure_options options_;
   std::vector<erasure_job> jobs_;
   std::map<std::string, local_work> work_;
   std::size_t next_job_ = 0;
   /// The group that was tried last. The groups take turns, so that a corrupt
   /// one does not keep the others from being scanned.
   group_id group_ = 0;
-  std::atomic<std::size_t> running_{0};
   clock::time_point refresh_at_;
   /// The sum of the applied indexes of all groups at the last refresh.
   std::optional<std::uint64_t> applied_sum_;

@@ -1,8 +1,8 @@
 // The part of `user_eraser` that scans the groups and hides the data.
 
 #include "actors/node_api/succession.hpp"
+#include "apps/node/users/saved_state.hpp"
 #include "apps/node/users/user_eraser.hpp"
-#include "apps/node/wiring/node_core.hpp"
 #include "messages/metrics/counter.hpp"
 
 #include <algorithm>
@@ -24,8 +24,8 @@ constexpr std::chrono::seconds shared_scan_wait{2};
 constexpr std::size_t rows_per_deletion = 4;
 
 /// Reading leaves a third of the time to WAL checkpoints and other threads.
-auto pause_after_reading(user_eraser::clock::time_point began) {
-  return (user_eraser::clock::now() - began) / 2;
+auto pause_after_reading(user_eraser::clock::duration took) {
+  return took / 2;
 }
 
 } // namespace
@@ -36,32 +36,34 @@ user_eraser::stepped user_eraser::hide(const erasure_job& job,
   if (current && (!leads(current->group) || !current->is_current(job)))
     current.reset();
   if (current && !current->walk)
-    return end_scans(current->group);
+    co_return co_await end_scans(current->group);
+  if (current && current->walks)
+    co_return co_await continue_scan(job, mine);
   if (current)
-    return current->walks ? continue_scan(job, mine)
-                          : begin_walk(job, *current);
-  if (job.round(options_.groups()) == 0)
-    return leads(job.home) ? end_hiding(job) : no_job_work;
-  return begin_next_group(job);
+    co_return begin_walk(job, *current);
+  if (job.round(groups()) == 0 && !leads(job.home))
+    co_return no_job_work;
+  if (job.round(groups()) == 0)
+    co_return co_await end_hiding(job);
+  co_return co_await begin_next_group(job);
 }
 
 user_eraser::stepped user_eraser::begin_next_group(const erasure_job& job) {
-  auto ends_soon = [since = clock::now() - shared_scan_wait](const auto& x) {
+  auto ends_soon = [since = context_.now() - shared_scan_wait](const auto& x) {
     return x.second.scanning && x.second.scanning->shared_at > since;
   };
   if (std::ranges::any_of(work_, ends_soon))
-    return no_job_work;
-  for (group_id n = 0; n < options_.groups(); ++n) {
-    group_ = (group_ % options_.groups()) + 1;
+    co_return no_job_work;
+  for (group_id n = 0; n < groups(); ++n) {
+    group_ = (group_ % groups()) + 1;
     if (leads(group_) && needs_scan(job, group_))
-      return begin_scans(job, group_);
+      co_return co_await begin_scans(job, group_);
   }
-  return no_job_work;
+  co_return no_job_work;
 }
 
 bool user_eraser::needs_scan(const erasure_job& job, group_id group) const {
-  return job.is_hiding()
-         && job.part_of(group).rounds < job.round(options_.groups());
+  return job.is_hiding() && job.part_of(group).rounds < job.round(groups());
 }
 
 /// Begins the scan of a group for `first` and the other jobs that need it.
@@ -74,29 +76,31 @@ user_eraser::stepped user_eraser::begin_scans(const erasure_job& first,
     // A job whose home has no leader would make the barrier of all jobs fail.
     const auto can_join
       = &job == &first
-        || options_.node.slots().cache_validity->has_read_lease(job.home);
+        || context_.node().slots().cache_validity->has_read_lease(job.home);
     if (can_join && !work.scanning && needs_scan(job, group)) {
       jobs.push_back(&job);
       uids.push_back(job.uid);
     }
   }
-  if (auto ready = prepare_scans(jobs, group); !ready)
-    return ready.error();
+  if (auto ready = co_await prepare_scans(jobs, group); !ready)
+    co_return ready.error();
+  const auto now = context_.now();
   const auto finder
     = jobs.size() > 1
-        ? std::make_shared<storage::user_finder>(store_, group, uids)
+        ? std::make_shared<storage::user_finder>(*options_.store, group, uids)
         : nullptr;
   for (const auto* job : jobs) {
     const auto part = job->part_of(group);
-    storage::user_removal walk{store_, group, job->uid, part.rounds == 0};
+    storage::user_removal walk{*options_.store, group, job->uid,
+                               part.rounds == 0};
     walk.keep(job->kept, job->started);
     work_[job->name].scanning.emplace(
-      scan{group, part, std::move(walk), finder});
+      scan{group, part, std::move(walk), finder, now, now});
   }
-  return no_job_pause;
+  co_return no_job_pause;
 }
 
-result<void>
+actors::waiting<result<void>>
 user_eraser::prepare_scans(const std::vector<const erasure_job*>& jobs,
                            group_id group) {
   // With an old copy of a job, this node could erase a new user of that uid.
@@ -104,25 +108,28 @@ user_eraser::prepare_scans(const std::vector<const erasure_job*>& jobs,
   data_owners owners{data_owner::group(group)};
   for (const auto* job : jobs)
     owners.push_back(data_owner::group(job->home));
-  auto ready = loop_.run(loop_.call().catch_up(owners));
+  auto ready = co_await context_.call().catch_up(owners);
   refresh_at_ = {};
   for (const auto* job : jobs)
     if (ready && group == job->home) {
-      auto call = loop_.call();
+      auto call = context_.call();
       const auto closed = call.expect<void>();
       options_.online.kick({.uid = job->uid}, closed.reply());
-      ready = loop_.run(closed.one());
+      ready = co_await closed.one();
     }
-  return ready ? loop_.run(save_applied(loop_.call(), store_, group)) : ready;
+  if (!ready)
+    co_return ready;
+  co_return co_await save_applied(context_, *options_.store, group);
 }
 
 /// Runs a step of the shared finder, or passes its result to the job's walk.
-user_eraser::stepped user_eraser::begin_walk(const erasure_job& job, scan& x) {
+user_eraser::step_result user_eraser::begin_walk(const erasure_job& job,
+                                                 scan& x) {
   if (x.finder && x.finder->busy()) {
-    x.shared_at = clock::now();
+    x.shared_at = context_.now();
     if (auto done = x.finder->step(); !done)
       warn(job, done.error().context);
-    return std::optional{pause_after_reading(x.shared_at)};
+    return std::optional{pause_after_reading(context_.now() - x.shared_at)};
   }
   auto walks = [](const auto& y) {
     return y.second.scanning && y.second.scanning->walks;
@@ -142,35 +149,36 @@ user_eraser::stepped user_eraser::continue_scan(const erasure_job& job,
   if (!x.step && !x.walk->busy()) {
     x.walk.reset();
     x.walks = false;
-    return no_job_pause;
+    co_return no_job_pause;
   }
-  const auto began = clock::now();
+  const auto began = context_.now();
   if (began >= x.reported + job_report_interval) {
     x.reported = began;
     if (x.part.counts != job.part_of(x.group).counts)
-      return write(job, {job.progress(x.group, x.part)});
+      co_return co_await write_one(job, job.progress(x.group, x.part));
   }
   if (!x.step) {
     auto next = x.walk->step();
     if (!next) {
       warn(job, next.error().context);
       mine.scanning.reset();
-      return errc::unavailable;
+      co_return errc::unavailable;
     }
     x.step = *std::move(next);
   }
-  const auto after_reading = pause_after_reading(began);
-  if (auto done = carry_out(x); !done)
-    return done.error();
+  const auto after_reading = pause_after_reading(context_.now() - began);
+  if (auto done = co_await carry_out(x); !done)
+    co_return done.error();
   const auto rate = std::max(options_.config->retention.delete_rate,
                              options_.config->retention.rate);
   const std::chrono::microseconds after_writing{
     std::exchange(x.step, {})->rows * rows_per_deletion * 1'000'000 / rate};
-  return std::optional{std::max<clock::duration>(after_reading, after_writing)};
+  co_return std::optional{
+    std::max<clock::duration>(after_reading, after_writing)};
 }
 
 /// Removes from `x.step` what is applied, so that a retry does only the rest.
-result<void> user_eraser::carry_out(scan& x) {
+actors::waiting<result<void>> user_eraser::carry_out(scan& x) {
   const auto before = x.part.counts.messages;
   auto count = [&x](const auto& commands, const auto& results) {
     for (std::size_t i = 0; i < std::min(commands.size(), results.size()); ++i)
@@ -178,16 +186,16 @@ result<void> user_eraser::carry_out(scan& x) {
   };
   // This comes first, because the commands can delete the role of the owner.
   for (const auto& one : x.step->changes) {
-    auto call = loop_.call();
-    if (auto chosen = loop_.run(
-          actors::prepare_succession(call, one.channel, one.commands));
+    auto call = context_.call();
+    if (auto chosen
+        = co_await actors::prepare_succession(call, one.channel, one.commands);
         !chosen)
-      return chosen;
+      co_return chosen;
   }
   if (auto& commands = x.step->commands; !commands.empty()) {
-    auto done = propose(x.group, commands);
+    auto done = co_await propose(x.group, commands);
     if (!done)
-      return done.error();
+      co_return done.error();
     count(commands, *done);
     commands.clear();
   }
@@ -195,29 +203,27 @@ result<void> user_eraser::carry_out(scan& x) {
                          x.part.counts.messages - before);
   for (auto& all = x.step->changes; !all.empty(); all.pop_back()) {
     // The actor of the channel changes its flags and lists.
-    auto done = loop_.run(
-      loop_.call().ask_channel(channel_order{all.back().channel,
-                                             event_type::channel_update,
-                                             all.back().commands,
-                                             {}}));
+    channel_order order{
+      all.back().channel, event_type::channel_update, all.back().commands, {}};
+    auto done = co_await context_.call().ask_channel(std::move(order));
     if (!done)
-      return done.error();
+      co_return done.error();
     count(all.back().commands, *done);
   }
-  return {};
+  co_return result<void>{};
 }
 
 /// Ends the round of all jobs that have walked through a group. Together, they
 /// wait for as few disk flushes as one job.
 user_eraser::stepped user_eraser::end_scans(group_id group) {
-  const auto now = clock::now();
+  const auto now = context_.now();
   auto ends_soon = [&](const auto& x) {
     const auto& other = x.second.scanning;
     return other && other->walk && other->group == group
            && other->shared_at + shared_scan_wait > now;
   };
   if (std::ranges::any_of(work_, ends_soon))
-    return no_job_work;
+    co_return no_job_work;
   std::vector<const erasure_job*> jobs;
   for (const auto& job : jobs_) {
     const auto& work = work_[job.name];
@@ -226,13 +232,13 @@ user_eraser::stepped user_eraser::end_scans(group_id group) {
                                        && now >= work.retry_at)
       jobs.push_back(&job);
   }
-  if (auto done = publish_changes(jobs, group); !done)
-    return done.error();
-  save_rounds(jobs);
-  return no_job_pause;
+  if (auto done = co_await publish_changes(jobs, group); !done)
+    co_return done.error();
+  co_await save_rounds(jobs);
+  co_return no_job_pause;
 }
 
-result<void>
+actors::waiting<result<void>>
 user_eraser::publish_changes(const std::vector<const erasure_job*>& jobs,
                              group_id group) {
   auto changed = false;
@@ -244,20 +250,22 @@ user_eraser::publish_changes(const std::vector<const erasure_job*>& jobs,
   }
   // This command deletes nothing, but moves the deletion mark. Even a group
   // without rows of the user can have log entries with its data.
-  const command::control_drop trim{std::string{running_erasure_prefix}};
+  const std::vector<command::any> trim{
+    command::control_drop{std::string{running_erasure_prefix}}};
   if (changed || first_round)
-    if (auto done = propose(group, {trim}); !done)
-      return done.error();
-  auto call = loop_.call();
+    if (auto done = co_await propose(group, trim); !done)
+      co_return done.error();
+  auto call = context_.call();
   if (changed)
     call.note_change(data_owner::group(group));
-  return loop_.run(call.wait_until_visible());
+  co_return co_await call.wait_until_visible();
 }
 
 /// All proposals are sent before the first wait. Each can fail alone.
-void user_eraser::save_rounds(const std::vector<const erasure_job*>& jobs) {
+actors::waiting<void>
+user_eraser::save_rounds(const std::vector<const erasure_job*>& jobs) {
   refresh_at_ = {};
-  auto call = loop_.call();
+  auto call = context_.call();
   std::vector<actors::waiting<result<actors::applied_list>>> sent;
   sent.reserve(jobs.size());
   for (const auto* job : jobs) {
@@ -268,7 +276,7 @@ void user_eraser::save_rounds(const std::vector<const erasure_job*>& jobs) {
                                 {job->progress(x.group, part)}));
   }
   for (std::size_t i = 0; i < jobs.size(); ++i) {
-    if (auto done = actors::first_error(loop_.run(std::move(sent[i]))))
+    if (auto done = actors::first_error(co_await std::move(sent[i])))
       work_[jobs[i]->name].scanning.reset();
     else
       retry_later(*jobs[i], done.error());

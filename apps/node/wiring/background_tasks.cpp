@@ -6,8 +6,6 @@
 #include "apps/node/files/file_remover.hpp"
 #include "apps/node/node_impl.hpp"
 #include "apps/node/start/start_deadline.hpp"
-#include "apps/node/start/store_fault.hpp"
-#include "apps/node/users/user_task_options.hpp"
 #include "apps/node/wiring/service_store.hpp"
 #include "configs/src/command_line.hpp"
 
@@ -17,25 +15,14 @@
 namespace jindou::app {
 
 result<void, start_error> node::impl::start_background_tasks() {
-  auto tasks = user_tasks::start(
-    {config_, *port_, stats_, replicas_->shared_health(), online_,
-     replicas_->node(), peers_ ? replicas_->host() : nullptr, user_events_,
-     actions_});
-  if (!tasks)
-    return store_fault(config_->node.data_dir, tasks.error());
-  user_tasks_ = *std::move(tasks);
+  if (auto ok = add_erasure(*services_, actions_); !ok)
+    return ok;
   const auto exported
     = open_for_service<storage::scanned_store>(config_->node.data_dir);
   if (!exported)
     return exported.error();
   port_->exports = services_->add<user_exporter>(actors::service_id::exports,
                                                  config_, *exported);
-  stats_->gauge(
-    "jindou_user_erasures_running",
-    "Number of jobs of /user/erase that are not done yet. All nodes of a "
-    "cluster report the same jobs.",
-    "",
-    [this] { return static_cast<double>(user_tasks_->running_erasures()); });
   services_->add<actors::change_finisher>(actors::service_id::repairs, stats_);
   add_file_sweeper(*services_,
                    {[this](const std::string& key) {

@@ -5,6 +5,7 @@
 #include "apps/node/back_end/push_wiring.hpp"
 #include "apps/node/retention/retention_runner.hpp"
 #include "apps/node/sudden_end.hpp"
+#include "apps/node/users/user_eraser.hpp"
 #include "apps/node/wiring/node_core.hpp"
 #include "apps/node/wiring/service_store.hpp"
 
@@ -24,6 +25,31 @@ result<void, start_error> node_core::add_retention(actors::service_host& to) {
       replicas_->shared_health_to_update(), replicas_->damaged_messages(),
       replicas_->writer(), store_failed, replicas_->ages(),
       push_providers_in(*config_)});
+  return {};
+}
+
+result<void, start_error>
+node_core::add_erasure(actors::service_host& to,
+                       std::shared_ptr<actors::admin_actions> actions) {
+  const auto store
+    = open_for_service<storage::scanned_store>(config_->node.data_dir);
+  if (!store)
+    return store.error();
+  const erasure_options options{config_,
+                                *store,
+                                stats_,
+                                replicas_->shared_health(),
+                                online_,
+                                replicas_->node(),
+                                peers_ ? replicas_->host() : nullptr,
+                                user_events_,
+                                std::move(actions)};
+  to.add<user_eraser>(actors::service_id::erasure, options);
+  stats_->gauge(
+    "jindou_user_erasures_running",
+    "Number of jobs of /user/erase that are not done yet. All nodes of a "
+    "cluster report the same jobs.",
+    "", [n = options.running] { return static_cast<double>(*n); });
   return {};
 }
 

@@ -6,6 +6,7 @@
 #include "apps/node/files/file_lookup.hpp"
 #include "apps/node/node_impl.hpp"
 #include "apps/node/start/told_address.hpp"
+#include "apps/node/users/erasure_options.hpp"
 #include "messages/scheduling/scheduler.hpp"
 #include "storage/store_health.hpp"
 
@@ -221,7 +222,10 @@ actors::http::node_functions node::impl::node_functions_of() {
     return look_for_file(*config_, key, port_->external_ms(),
                          std::chrono::seconds{3});
   };
-  x.data_holders = [this] { return user_tasks_->members(); };
+  x.data_holders
+    = [host = peers_ ? replicas_->host() : nullptr, id = replicas_->node()] {
+        return data_holders(host.get(), id);
+      };
   x.begin_backup = std::bind_front(&impl::begin_backup, this);
   x.backup_state = [this] { return backup_json(backup_status_->state()); };
   if (shell_relay_)

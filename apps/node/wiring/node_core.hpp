@@ -21,6 +21,7 @@
 #include <string>
 
 namespace jindou::actors {
+class admin_actions;
 class service_host;
 struct file_store_access;
 } // namespace jindou::actors
@@ -50,6 +51,9 @@ protected:
 
   /// These add the services that delete data. They need `replicas_`.
   result<void, start_error> add_retention(actors::service_host& to);
+  result<void, start_error>
+  add_erasure(actors::service_host& to,
+              std::shared_ptr<actors::admin_actions> actions);
   void add_file_sweeper(actors::service_host& to,
                         actors::file_store_access files,
                         std::function<bool()> node_stops);

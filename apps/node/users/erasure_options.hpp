@@ -1,0 +1,43 @@
+#pragma once
+
+#include "actors/basics/recording/admin_action.hpp"
+#include "actors/basics/recording/user_history.hpp"
+#include "actors/sessions/presence/online_users.hpp"
+#include "cluster/host_port.hpp"
+#include "messages/metrics/metrics.hpp"
+#include "messages/options.hpp"
+#include "storage/store_health.hpp"
+#include "storage/users/user_scan.hpp"
+
+#include <atomic>
+#include <cstddef>
+#include <memory>
+#include <vector>
+
+namespace jindou::app {
+
+/// The parts of the node that the erasure of users needs.
+struct erasure_options {
+  shared_options config;
+  /// A read-only connection that nothing else uses.
+  std::shared_ptr<storage::scanned_store> store;
+  metrics_ptr counters;
+  std::shared_ptr<const storage::store_health> health;
+  actors::online_users online;
+  node_id own_id = 1;
+  /// Null on a single node.
+  std::shared_ptr<cluster::host_port> cluster;
+  actors::user_history_ptr user_events;
+  /// It can be null.
+  std::shared_ptr<actors::admin_actions> actions;
+  /// The number of unfinished jobs in the cluster. Any thread may read it.
+  std::shared_ptr<std::atomic<std::size_t>> running
+    = std::make_shared<std::atomic<std::size_t>>();
+};
+
+/// Returns the nodes that have a data directory in the cluster, and so must
+/// confirm an erasure. `cluster` is null on a single node.
+std::vector<node_id> data_holders(const cluster::host_port* cluster,
+                                  node_id own_id);
+
+} // namespace jindou::app
