@@ -215,7 +215,8 @@ std::string next_step(const member_request& x, const std::string& cluster_id) {
   case what::remove:
     return fmt::format("The Raft groups now remove node {}. Keep it running "
                        "until it exits by itself. Then disable its service and "
-                       "delete its data directory.",
+                       "delete its data directory, but keep the backups that "
+                       "you still need.",
                        x.node);
   case what::set_address:
     return fmt::format("The members now connect to node {} at {}. If it does "
