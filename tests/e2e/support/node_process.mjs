@@ -21,6 +21,8 @@ export class NodeProcess {
   constructor(options = []) {
     this.options = options;
     this.env = {};
+    /** The `uid` and `gid` of the process, if they are not those of the test. */
+    this.user = {};
     this.monitorIp = '127.0.0.1';
     this.program = join(binFolder, 'jindou-node');
     /** What /readyz answers after a start; undefined: nobody asks. */
@@ -56,7 +58,7 @@ export class NodeProcess {
       `--monitor.addr=${this.monitorIp}:0`,
       '--inspection.addr=127.0.0.1:0',
       ...this.options,
-    ], { env: { ...process.env, ...this.env } });
+    ], { ...this.user, env: { ...process.env, ...this.env } });
     const keep = (bytes) => {
       this.output += bytes;
       this.keepLog(bytes);
