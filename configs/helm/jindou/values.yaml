@@ -18,6 +18,11 @@ image:
   # Names of the Secrets with which Kubernetes logs in to the registry.
   pullSecrets: []
 
+# The URL at which users reach the service, such as https://chat.example.com. It
+# sets node.public-url, which changes the defaults to those for production. Send
+# the whole URL to the port client-api of the client Service.
+publicUrl: ""
+
 # Any option of `jindou-node --manual`, by section. For example:
 #   options:
 #     webhook:
@@ -48,9 +53,9 @@ clientTls:
   existingSecret: ""
 
 clientApi:
-  # If true, the client Service gets the port client-api. It uses TLS if clientTls
-  # is set. Allow your web pages in options.client-api.origins. The port also serves
-  # /jindou-chat.js, the script of the chat element.
+  # If true, or with publicUrl, the client Service gets the port client-api. It uses
+  # TLS if clientTls is set. Without publicUrl, allow your web pages in
+  # options.client-api.origins. The port also serves /jindou-chat.js.
   enabled: false
 
 jwt:
@@ -74,7 +79,8 @@ moderation:
   wordsConfigMap: ""
 
 # The addresses that /route returns to clients. Empty uses the name of the client
-# Service, which only works inside the Kubernetes cluster.
+# Service, which only works inside the Kubernetes cluster. With publicUrl, ws and wss
+# follow from that URL.
 route:
   tcp: ""  # im.example.com:5100
   ws: ""   # ws://im.example.com:5200

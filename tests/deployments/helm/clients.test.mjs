@@ -31,7 +31,7 @@ test('each pod accepts a JWT, signs an upload and rejects a forbidden word', asy
   await release.allReady();
 
   const viaService = await call(release.forward(`chat-jindou.${domain}`, 5002), '/route', {});
-  assert.equal(viaService.wss_addr, 'wss://socket.example.com');
+  assert.equal(viaService.wss_addr, 'wss://chat.example.com/socket');
   for (const pod of release.pods) {
     const address = `${pod.address}:5002`;
     const { url } = await call(address, '/file/upload',
@@ -40,6 +40,6 @@ test('each pod accepts a JWT, signs an upload and rejects a forbidden word', asy
     const rename = (name) => call(address, '/channel/profile', { channel_id: 'ann', channel_type: 1, name });
     assert.equal((await rename('Ann')).status, 200);
     assert.notEqual((await rename('swindle')).status, 200);
-    assert.doesNotMatch(pod.log, /\[config-warning\]/);
+    assert.doesNotMatch(pod.log, /\[config-warning\] (?!Web Push is off)/);
   }
 });

@@ -10,7 +10,7 @@ import { chart, environmentOf, helm, render } from './chart.mjs';
 
 const variables = async (values) => environmentOf((await render(values)).container, 'chat-jindou-0');
 const existing = { secrets: { existingSecret: 'mine' }, peerTls: { existingSecret: 'my-tls' } };
-const nodeSays = (flag, env) => execFileSync('/run/bin/jindou-node', [flag], { env }).toString();
+const nodeSays = (flag, env) => execFileSync('/run/bin/jindou-node', [flag], { env, stdio: 'pipe' }).toString();
 
 /** Starts a mock API server that has `objects`. Returns the arguments that make Helm use it. */
 async function clusterWith(t, objects) {
@@ -148,6 +148,24 @@ test('the client API uses the certificate of the clients, if there is one', asyn
   assert.equal(got.JINDOU_CLIENT_API_TLS_ON, 'true');
 });
 
+test('a public URL opens the client API, and the node derives its addresses', async () => {
+  const url = 'https://example.com/chat';
+  for (const values of [{ publicUrl: url }, { publicUrl: url, clientApi: { enabled: true } },
+    { options: { node: { 'public-url': url } } },
+    { extraEnv: [{ name: 'JINDOU_NODE_PUBLIC_URL', value: url }] }]) {
+    const { container, ofKind } = await render(values);
+    assert.ok(container.ports.some((x) => x.name === 'client-api'));
+    assert.ok(ofKind('Service')[0].spec.ports.some((x) => x.name === 'client-api'));
+    const dump = nodeSays('--dump-config', environmentOf(container, 'chat-jindou-0'));
+    assert.match(dump, /^addr = "0.0.0.0:5002"/m);
+    assert.match(dump, /^external-ws-addr = "wss:..example.com.chat.socket"/m);
+  }
+  const got = await variables({ publicUrl: url, route: { ws: 'ws://a' },
+    clientTls: { existingSecret: 'web' }, backupVolume: { enabled: true } });
+  assert.deepEqual([got.JINDOU_GATEWAY_EXTERNAL_WS_ADDR, got.JINDOU_GATEWAY_EXTERNAL_WSS_ADDR,
+    got.JINDOU_CLIENT_API_TLS_ON, got.JINDOU_BACKUP_DIR], ['ws://a', undefined, 'true', '/var/backups/jindou']);
+});
+
 test('all pods get the push keys of one Secret, which other users cannot read', async () => {
   const { set, container } = await render({ ...existing, push: { existingSecret: 'keys' } });
   assert.deepEqual(set.spec.template.spec.volumes.find((x) => x.name === 'push').secret,
@@ -156,7 +174,7 @@ test('all pods get the push keys of one Secret, which other users cannot read', 
 });
 
 test('the values of an older chart still work, and a bucket key has one source', async () => {
-  const older = { clientApi: null, jwt: null, files: null, push: null, moderation: null };
+  const older = { publicUrl: null, clientApi: null, jwt: null, files: null, push: null, moderation: null };
   assert.deepEqual((await render({ ...existing, ...older })).all, (await render(existing)).all);
   await assert.rejects(render({ files: { existingSecret: 'x' }, options: { 'files.access-key-id': 'y' } }),
     /sets JINDOU_FILES_ACCESS_KEY_ID itself/);

@@ -18,6 +18,21 @@ variables. .name is the name so far.
 {{- end -}}
 {{- end -}}
 
+{{/* Not empty if node.public-url is set, in publicUrl, options or extraEnv. */}}
+{{- define "jindou.isPublic" -}}
+{{- $all := dict "JINDOU_NODE_PUBLIC_URL" .Values.publicUrl -}}
+{{- include "jindou.flatten" (dict "into" $all "name" "JINDOU" "value" .Values.options) -}}
+{{- range .Values.extraEnv -}}
+  {{- $_ := set $all .name (or .value .valueFrom) -}}
+{{- end -}}
+{{- if $all.JINDOU_NODE_PUBLIC_URL }}true{{ end -}}
+{{- end -}}
+
+{{/* Not empty if the pods serve the client API. */}}
+{{- define "jindou.hasClientApi" -}}
+{{- if or (.Values.clientApi).enabled (include "jindou.isPublic" .) }}true{{ end -}}
+{{- end -}}
+
 {{/* The options on which the ports, volumes and scripts of the chart depend. */}}
 {{- define "jindou.fixedOptions" -}}
 {{- $listen := .Values.listenAddress -}}
@@ -61,16 +76,30 @@ JINDOU_MODERATION_WORDS_FILE: /etc/jindou/words/words.txt
 {{- $host := printf "%s.%s" (include "jindou.name" .) (include "jindou.domain" .) -}}
 {{- $ports := .Values.clientService.ports -}}
 {{- $tcp := printf "%s:%d" $host (int $ports.tcp) -}}
+{{- $ws := printf "ws://%s:%d" $host (int $ports.ws) -}}
 {{- $wss := ternary "" (printf "wss://%s:%d" $host (int $ports.wss)) (empty .Values.clientTls.existingSecret) -}}
+{{- if include "jindou.isPublic" . -}}
+{{- /* The node derives these addresses. */ -}}
+{{- $ws = "" -}}
+{{- $wss = "" -}}
+{{- if not (.Values.clientApi).enabled }}
+JINDOU_CLIENT_API_ADDR: {{ print .Values.listenAddress ":5002" | quote }}
+{{- end }}
+{{- end }}
+{{- with .Values.publicUrl }}
+JINDOU_NODE_PUBLIC_URL: {{ quote . }}
+{{- end }}
 JINDOU_CLUSTER_ID: {{ include "jindou.name" . | quote }}
 JINDOU_WEBHOOK_SECRET_FILE: /etc/jindou/secrets/webhook.secret
 JINDOU_GATEWAY_INTRANET_TCP_ADDR: {{ quote $tcp }}
 JINDOU_GATEWAY_EXTERNAL_TCP_ADDR: {{ .Values.route.tcp | default $tcp | quote }}
-JINDOU_GATEWAY_EXTERNAL_WS_ADDR: {{ .Values.route.ws | default (printf "ws://%s:%d" $host (int $ports.ws)) | quote }}
+{{- with .Values.route.ws | default $ws }}
+JINDOU_GATEWAY_EXTERNAL_WS_ADDR: {{ quote . }}
+{{- end }}
 {{- with .Values.route.wss | default $wss }}
 JINDOU_GATEWAY_EXTERNAL_WSS_ADDR: {{ quote . }}
 {{- end }}
-{{- if and (.Values.clientApi).enabled .Values.clientTls.existingSecret }}
+{{- if and (include "jindou.hasClientApi" .) .Values.clientTls.existingSecret }}
 JINDOU_CLIENT_API_TLS_ON: "true"
 {{- end }}
 {{- if .Values.backupVolume.enabled }}

@@ -26,7 +26,7 @@ spec:
 {{- end -}}
 
 {{- $ports := ternary (list "tcp" "ws") (list "tcp" "ws" "tls" "wss") (empty .Values.clientTls.existingSecret) -}}
-{{- if (.Values.clientApi).enabled -}}
+{{- if include "jindou.hasClientApi" . -}}
 {{- $ports = append $ports "client-api" -}}
 {{- $_ := merge .Values.clientService.ports (dict "client-api" 5002) -}}
 {{- end -}}

@@ -124,7 +124,7 @@ spec:
             - {name: tls, containerPort: 5110}
             - {name: wss, containerPort: 5210}
             {{- end }}
-            {{- if (.Values.clientApi).enabled }}
+            {{- if include "jindou.hasClientApi" . }}
             - {name: client-api, containerPort: 5002}
             {{- end }}
             - {name: api, containerPort: 5001}
