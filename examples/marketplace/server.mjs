@@ -11,7 +11,7 @@ const {
   JINDOU_DATA = join(here, '../../data'),
   JINDOU_API = 'http://127.0.0.1:5001',
   JINDOU_CLIENT_API = 'http://127.0.0.1:5002',
-  JINDOU_SOCKET = 'ws://127.0.0.1:5200',
+  JINDOU_SOCKET = `${JINDOU_CLIENT_API.replace(/^http/, 'ws')}/socket`,
   ADDRESS = '127.0.0.1:8080',
 } = process.env;
 const secretIn = (name) => readFileSync(join(JINDOU_DATA, name), 'utf8').trim();

@@ -17,11 +17,8 @@ import { hasModel } from './model.mjs';
  * @typedef {[status: number, body?: string, headers?: Record<string, string>]} Reply
  */
 
-const {
-  ADDRESS = '127.0.0.1:8400',
-  JINDOU_CLIENT_API = 'http://127.0.0.1:5402',
-  JINDOU_SOCKET = 'ws://127.0.0.1:5403',
-} = process.env;
+const { ADDRESS = '127.0.0.1:8400', JINDOU_CLIENT_API = 'http://127.0.0.1:5402' } = process.env;
+const socketUrl = `${JINDOU_CLIENT_API.replace(/^http/, 'ws')}/socket`;
 
 const newVisitors = new HourlyLimit(10, 300);
 /** The node ends a request at 512 KiB of messages. */
@@ -113,7 +110,7 @@ async function route(request) {
 // With the slash, a source also covers the paths below its own.
 const policy =
   `default-src 'self'; script-src 'self' ${JINDOU_CLIENT_API}/; img-src data:; ` +
-  `connect-src 'self' ${JINDOU_CLIENT_API}/ ${JINDOU_SOCKET}; frame-ancestors 'none'`;
+  `connect-src 'self' ${JINDOU_CLIENT_API}/ ${socketUrl}; frame-ancestors 'none'`;
 
 const server = createServer(async (request, response) => {
   const [status, body, headers] = await route(request).catch((error) => {

@@ -18,9 +18,9 @@ trap 'exit 0' INT TERM
 trap 'kill $(jobs -p) 2>/dev/null || true; wait' EXIT
 node "$here/server.mjs" &
 # These variables are for the back end. The node would take them for misspelt options.
-env -u JINDOU_API -u JINDOU_CLIENT_API -u JINDOU_SOCKET -u JINDOU_DATA \
+env -u JINDOU_API -u JINDOU_CLIENT_API -u JINDOU_DATA \
   "${JINDOU_BIN_DIR:-$here/../../build/bin}/jindou-node" --config-file="$here/node.conf" \
-  --node.data-dir="$data" --jwt.secret-file="$data/jwt.secret" \
-  --webhook.secret-file="$data/webhook.secret" "$@" &
+  --node.data-dir="$data" --webhook.secret-file="$data/webhook.secret" \
+  ${JINDOU_CLIENT_API:+"--node.public-url=$JINDOU_CLIENT_API"} "$@" &
 # The node outlasts the back end, so that you can restart server.mjs alone.
 wait $!

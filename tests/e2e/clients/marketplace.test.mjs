@@ -15,13 +15,13 @@ const repository = fileURLToPath(new URL('../../..', import.meta.url));
 const example = join(repository, 'examples/marketplace');
 
 async function startMarketplace(t) {
-  const node = await NodeProcess.startFor(t, '--client-api.addr=127.0.0.1:0',
-    `--config-file=${join(repository, 'configs/single.conf')}`);
+  const [address, clientApi] = await freeAddresses(2);
+  const node = await NodeProcess.startFor(t, `--client-api.addr=${clientApi}`,
+    `--node.public-url=http://${clientApi}`, `--config-file=${join(repository, 'configs/single.conf')}`);
   execFileSync('npm', ['run', '--silent', 'build'], { cwd: example });
-  const [address] = await freeAddresses(1);
   const server = spawn(process.execPath, ['server.mjs'], { cwd: example, env: {
     ADDRESS: address, JINDOU_DATA: node.dataFolder, JINDOU_API: `http://${node.http}`,
-    JINDOU_CLIENT_API: `http://${node.clientApi}`, JINDOU_SOCKET: `ws://${node.ws}` } });
+    JINDOU_CLIENT_API: `http://${node.clientApi}` } });
   t.after(() => server.kill());
   await once(server.stdout, 'data');
   const browser = await launchBrowser();

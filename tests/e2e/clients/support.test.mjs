@@ -25,15 +25,13 @@ const apology = 'Sorry, I cannot answer this.';
 let node, browser, model, site, backEnd;
 
 before(async () => {
-  const [address, api, clientApi, socket] = await freeAddresses(4);
+  const [address, api, clientApi] = await freeAddresses(3);
   site = `http://${address}`;
   node = new NodeProcess([`--http.addr=${api}`, `--client-api.addr=${clientApi}`,
-    `--gateway.ws-addr=${socket}`, `--client-api.origins=${site}`,
-    `--webhook.http-addr=${site}/webhook`]);
+    `--client-api.origins=${site}`, `--webhook.http-addr=${site}/webhook`]);
   node.program = join(example, 'start.sh');
   node.env = { JINDOU_BIN_DIR: binFolder, JINDOU_DATA: node.dataFolder, ADDRESS: address,
-    JINDOU_API: `http://${api}`, JINDOU_CLIENT_API: `http://${clientApi}`,
-    JINDOU_SOCKET: `ws://${socket}`, MODEL_URL: '' };
+    JINDOU_API: `http://${api}`, JINDOU_CLIENT_API: `http://${clientApi}`, MODEL_URL: '' };
   [browser, model] = await Promise.all([launchBrowser(), StandInModel.start(), node.run()]);
   await node.says(/Inbox: /);
 });
