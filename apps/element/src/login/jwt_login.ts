@@ -27,7 +27,7 @@ export async function checkJwt(setup: Setup, uid: string, token: string): Promis
   throw failure;
 }
 
-/** Follows newer logins of the user in other tabs. Calls `onExpiry` if the node rejects the last. */
+/** Takes newer tokens from other tabs. Calls `onExpiry` if the node rejects the last one. */
 export function connectWithJwt(
   setup: Setup,
   uid: string,

@@ -74,7 +74,7 @@ async function withStoredToken(setup: Setup, { uid, password }: Credentials): Pr
   };
 }
 
-/** Throws if the credentials are wrong. It stores nothing, because the page may have to ask first. */
+/** Throws if the credentials are wrong. It stores nothing, so that the page can ask first. */
 export async function checkLogin(setup: Setup, credentials: Credentials): Promise<CheckedLogin> {
   const { uid, kind, password } = credentials;
   try {

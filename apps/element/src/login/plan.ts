@@ -3,7 +3,7 @@ import type { KeptLogin } from './kept_logins';
 
 export interface Credentials {
   uid: string;
-  /** `secret` is that of the node's signer. `token` is what a user enters: a stored token or a JWT. */
+  /** `secret` is that of the node's signer. A `token` is a stored token or an unchecked JWT. */
   kind: 'secret' | 'token' | 'jwt';
   /** In the login of a tab, it is empty for a JWT that is among the kept logins. */
   password: string;
