@@ -39,11 +39,16 @@ export class ChatTab {
 
   /** `options` are those of a browser context. The tab is closed at the end of the test `t`. */
   static async open(t, browser, options = {}) {
-    const tab = new ChatTab();
     const context = await browser.newContext(
       { viewport: { width: 1180, height: 720 }, reducedMotion: 'reduce', ...options });
     t.after(() => context.close());
     context.setDefaultTimeout(waitMs);
+    return ChatTab.inContext(context);
+  }
+
+  /** Opens another tab of the same browser profile. */
+  static async inContext(context) {
+    const tab = new ChatTab();
     tab.page = await context.newPage();
     tab.page.on('pageerror', (x) => tab.problems.push(x.stack));
     tab.page.on('request', (x) => tab.urls.push(x.url()));
