@@ -15,7 +15,7 @@ import { Site } from './site.mjs';
 
 const [threeLines, printLinks] = blocksOf('production', 'Go live');
 const [unpack, startNode, startCaddy] = threeLines.split('\n');
-const [restore] = blocksOf('production', 'Back up and upgrade');
+const restore = blocksOf('backup-and-restore', 'Without the package')[0].trim().split('\n').at(-1);
 const nobody = 65534;
 
 chmodSync(folder, 0o755);
@@ -100,10 +100,10 @@ async function chatAndRestore(t, site, { flags = '', lowPorts = false } = {}) {
   await node.says('[backup-done]');
   await node.stop();
   const second = new Server();
-  second.run(`cp -r '${first.home}'/data/backups/node-1-*Z .`);
+  second.run(`cp -r '${first.home}'/data/backups/node-1-*Z copy`);
   rmSync(first.home, { recursive: true });
 
-  second.run(`${restore.trim()} ${flags}`);
+  second.run(`newest=copy; ${restore} ${flags}`);
   await start(second);
   assert.deepEqual(secretsOf(second), secrets);
   await site.showsOldAndNewPhotos(t, [linksIn(second.run(printLinks))[0], tokensFor(secrets[0])[1]], photos);
