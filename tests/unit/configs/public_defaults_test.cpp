@@ -30,7 +30,7 @@ protected:
     configuration res;
     res.apply(as_flags(given));
     apply_public_defaults(
-      res, {"/home/ann", has_file_flag,
+      res, {"/srv/ann", has_file_flag,
             [this](const std::string& x) { return files.contains(x); }});
     EXPECT_TRUE(res.errors.empty()) << res.errors.front().text;
     return res;
@@ -81,7 +81,7 @@ TEST_F(public_defaults_test, derives_the_production_set_up) {
   EXPECT_TRUE(creates_jwt_secret(x.values));
   const texts expected{
     {"auth.token-auth-on", "true"},
-    {"backup.dir", "/home/ann/data/backups"},
+    {"backup.dir", "/srv/ann/data/backups"},
     {"client-api.addr", "127.0.0.1:5002"},
     {"client-api.group-lines-on", "true"},
     {"client-api.groups-on", "true"},
@@ -205,7 +205,7 @@ TEST_F(public_defaults_test, only_the_installed_service_has_its_own_backups) {
   files = {"/var/backups/jindou"};
   EXPECT_EQ(with(installed).values.backup.dir, "/var/backups/jindou");
   EXPECT_EQ(with({{"node.data-dir", "../a"}}).values.backup.dir,
-            "/home/a/backups");
+            "/srv/a/backups");
   has_file_flag = false;
   EXPECT_EQ(with(installed).values.backup.dir, "/var/lib/jindou/backups");
 }
