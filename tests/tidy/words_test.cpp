@@ -115,6 +115,8 @@ const std::vector<exception> exceptions{
    "both HTTP APIs sign uploads, and the client API receives them"},
   {"actors/gateway/session_port.hpp", "std::mutex",
    "users and pushers append to the outbox that the io thread empties"},
+  {"actors/gateway/gateway.hpp", "std::mutex",
+   "the public port passes sockets while the main thread stops the gateway"},
   {"actors/gateway/connection_gate.hpp", "std::mutex",
    "io threads count connections together"},
   {"messages/memory_gate.hpp", "std::mutex",

@@ -5,6 +5,7 @@
 #include "actors/basics/net/request_start.hpp"
 #include "actors/basics/net/tls_stream.hpp"
 #include "actors/http/server/public_paths.hpp"
+#include "actors/http/server/public_port.hpp"
 #include "actors/http/server/query.hpp"
 #include "actors/http/server/request_head.hpp"
 #include "actors/http/server/transfers/file_transfer.hpp"
@@ -188,7 +189,7 @@ waiting<bool> http_connection::serve_one() {
     co_return co_await write_status(bad);
   auto asked = request();
   if (shared_.is_public() && asked.path == public_socket_path)
-    co_return co_await serve_socket();
+    co_return co_await public_request{*this}.serve_socket();
   if (shared_.transfers && asked.path.starts_with(transfer_path)) {
     file_transfer transfer{*this};
     co_return co_await transfer.run(asked.path.substr(transfer_path.size()),
@@ -244,7 +245,7 @@ waiting<bool> http_connection::respond(http_request asked, admission what) {
       what.answer = reject_for_memory();
     if (shared_.is_public() && what.answer.status == 200
         && (!what.open || asked.path == public_setup_path))
-      check_proxy();
+      public_request{*this}.check_proxy();
   }
   // An unread body would be taken for the next request.
   auto keep = parser_->keep_alive() && parser_->is_done()

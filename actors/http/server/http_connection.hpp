@@ -67,6 +67,7 @@ public:
 
 private:
   friend class file_transfer;
+  friend class public_request;
 
   using error_code = boost::system::error_code;
   using request_parser
@@ -99,11 +100,6 @@ private:
   client_headers client_part();
   waiting<error_code> read_tls();
   waiting<error_code> write_tls(std::string_view head, std::string_view body);
-
-  // -- the public port --------------------------------------------------------
-  waiting<bool> serve_socket();
-  /// Call it only for a request that scanners do not make.
-  void check_proxy(bool lacks_upgrade = false);
 
   // -- answers ----------------------------------------------------------------
   http_answer reject_for_memory();

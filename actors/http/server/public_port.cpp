@@ -1,11 +1,9 @@
-// The parts of an `http_connection` that only the public port needs: the way of
-// a WebSocket to the gateway, and the warnings about a proxy.
+#include "actors/http/server/public_port.hpp"
 
 #include "actors/basics/log.hpp"
 #include "actors/basics/net/public_addresses.hpp"
 #include "actors/basics/net/upgraded_socket.hpp"
 #include "actors/basics/steady_ms.hpp"
-#include "actors/http/server/http_connection.hpp"
 #include "messages/basics/visible_text.hpp"
 
 #include <fcntl.h>
@@ -59,16 +57,16 @@ void log_mistake(proxy_mistake what, const std::string& peer,
 
 } // namespace
 
-void http_connection::check_proxy(bool lacks_upgrade) {
-  const auto& head = parser_->get();
-  request_route x{.peer = kind_of_peer(peer_, shared_.proxies),
+void public_request::check_proxy(bool lacks_upgrade) const {
+  const auto& head = connection_.parser_->get();
+  request_route x{.peer = kind_of_peer(connection_.peer_, shared_.proxies),
                   .host = head["Host"],
                   .origin = head["Origin"],
                   .names_client = !head["X-Forwarded-For"].empty()
                                   || !head["X-Real-IP"].empty(),
                   .is_http_10 = head.version() == 10,
                   .lacks_upgrade = lacks_upgrade};
-  if (has_proxy_line_) {
+  if (connection_.has_proxy_line_) {
     x.peer = request_route::peer_kind::trusted;
     x.names_client = true;
   }
@@ -77,35 +75,37 @@ void http_connection::check_proxy(bool lacks_upgrade) {
       !first.empty() && x.peer == request_route::peer_kind::trusted)
     x.host = first.substr(0, first.find(','));
   for (const auto what : shared_.proxy_mistakes->check(x, steady_ms()))
-    log_mistake(what, peer_.to_string(), x.host,
+    log_mistake(what, connection_.peer_.to_string(), x.host,
                 shared_.options.config->node.public_url);
 }
 
-waiting<bool> http_connection::serve_socket() {
-  auto upgrade = websocket::answer_request(parser_->get());
+waiting<bool> public_request::serve_socket() {
+  auto upgrade = websocket::answer_request(connection_.parser_->get());
   const auto accepted = upgrade.what == websocket::handshake::verdict::accepted;
   if (accepted || upgrade.lacks_upgrade)
     check_proxy(upgrade.lacks_upgrade);
-  if (!accepted || !parser_->is_done()) {
+  if (!accepted || !connection_.parser_->is_done()) {
     http_answer res{400, R"({"status":400,"code":"invalid_request","msg":)"
                          R"("this path needs a WebSocket upgrade"})"};
     res.header_lines = "Sec-WebSocket-Version: 13\r\n";
-    co_return co_await write(std::move(res), false);
+    co_return co_await connection_.write(std::move(res), false);
   }
-  error_code closed;
-  descriptor socket{socket_.release(closed)};
+  boost::system::error_code closed;
+  descriptor socket{connection_.socket_.release(closed)};
   if (closed)
     co_return false;
   // Otherwise a backup command could keep the connection open.
   ::fcntl(socket.get(), F_SETFD, FD_CLOEXEC);
-  const auto* early = static_cast<const std::byte*>(buffer_.data().data());
+  const auto rest = connection_.buffer_.data();
+  const auto* early = static_cast<const std::byte*>(rest.data());
   upgraded_socket x{.socket = std::move(socket),
-                    .peer = {peer_, peer_port_},
-                    .tls = std::move(tls_),
+                    .peer = {connection_.peer_, connection_.peer_port_},
+                    .tls = std::move(connection_.tls_),
                     .upgrade = std::move(upgrade),
-                    .early = {early, early + buffer_.size()}};
+                    .early = {early, early + rest.size()}};
   if (!shared_.options.adopt_socket(std::move(x)))
-    shared_.complain(peer_, forwarded_, "too many connections");
+    shared_.complain(connection_.peer_, connection_.forwarded_,
+                     "too many connections");
   co_return false;
 }
 
