@@ -94,6 +94,10 @@ export async function endPush(worker: string): Promise<void> {
   if (hasPush()) await turnOff(new URL(worker, location.href).href, true);
 }
 
+/** Returns the user who has notifications on in this browser. */
+export const pushUser = (worker: string): string | undefined =>
+  storedChoice(new URL(worker, location.href).href)?.uid;
+
 /** Keeps the browser's subscription and the node's registration in step. */
 export class WebPush {
   /** Is `unavailable` until the first login, and if the browser or the node has no Web Push. */
@@ -240,7 +244,7 @@ export class WebPush {
   }
 
   private isLeftToOther(): boolean {
-    const uid = storedChoice(this.worker)?.uid;
+    const uid = pushUser(this.worker);
     return uid !== undefined && uid !== this.chat.uid && !!this.options.leavesTo?.(uid);
   }
 

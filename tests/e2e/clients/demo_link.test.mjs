@@ -62,6 +62,11 @@ test('a link logs in until the logout, and its token is in no address and no log
     assert.doesNotMatch([...entries.map(({ url }) => url), ...x.urls].join(), /token=/);
   }
 
+  await second.page.goto(await linkOf('eve'));
+  await second.shows('[role=status]', `logs ${uid} out`);
+  await second.click(`Stay logged in as ${uid}`);
+  await isUser(second, uid);
+
   await tab.click('Log out');
   for (const x of [second, await besides(tab, page)])
     await x.page.waitForSelector('[name=password]');
@@ -100,22 +105,26 @@ test('a second user needs a click, and a notification opens as its receiver', as
   assert.doesNotMatch(await bob.page.evaluate('JSON.stringify([sessionStorage, localStorage])'), /bob/);
   await bob.click('Log in as bob');
   await bob.page.waitForSelector('[role=switch][aria-checked=false]');
-  for (const [tab, uid] of [[ann, 'ann'], [bob, 'bob']]) {
-    await tab.page.reload();
-    await isUser(tab, uid);
-  }
+  await ann.page.reload();
+  await isUser(ann, 'ann');
   await ann.page.close();
 
   await eventually(async () => (await node.must('/user/onlinestatus', ['ann']))?.length !== 1, 'ann offline');
   await sendText(node, 'cem', 'ann', 'for ann');
   const { navigate } = await device.next();
-  const clicked = await besides(bob, navigate);
-  await clicked.endsWith('for ann');
-  assert.equal(clicked.page.url(), `${page}#user=ann&to=cem`);
+  assert.equal(new URL(navigate).search, '?user=ann');
+  // The second address is that of push.web-url, which a very long uid gets.
+  for (const url of [navigate, navigate.replace('?user=ann', '')]) {
+    await bob.page.reload(); // This makes bob's the latest login.
+    await isUser(bob, 'bob');
+    const clicked = await besides(bob, url);
+    await clicked.endsWith('for ann');
+    assert.equal(clicked.page.url(), `${page}#user=ann&to=cem`);
+    await clicked.page.close();
+  }
 
   // The node ends ann's login. The form says so, and a new link leads on to the chat.
   const second = Math.floor(Date.now() / 1000);
-  await clicked.page.close();
   await eventually(() => Date.now() >= (second + 1) * 1000, 'the next second');
   await node.must('/user/device_quit', { uid: 'ann', device_flag: -1 });
   const late = await besides(bob, navigate);

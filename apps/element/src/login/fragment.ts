@@ -1,8 +1,10 @@
 // The user and the open chat are in the fragment of the URL, so links and the Back button work.
 import { type ChatId, person } from '@jindou/client';
+import { pushUser } from '@jindou/client/push';
 
 import { notifiedChat } from '../frame/notifications';
 import type { LoginRequest } from './plan';
+import { urlOf } from './setup';
 
 export interface Fragment {
   /** Chooses among the logins of this browser, or fills in the login form. */
@@ -37,12 +39,14 @@ export type Link = Fragment & LoginRequest;
 
 /**
  * Reads the address, and removes a token from it and from the history of the tab. A notification
- * has its receiver in the query, because the node writes the fragment.
+ * has its receiver in the query, because the node writes the fragment. The query is missing if the
+ * address was too long for the node, which then opens `push.web-url`.
  */
 export function takeLink(): Link {
   const url = new URL(location.href);
   const token = new URLSearchParams(url.hash.slice(1)).get('token') || undefined;
-  const receiver = url.searchParams.get('user') || undefined;
+  const receiver =
+    url.searchParams.get('user') || (notifiedChat() && pushUser(urlOf('jindou-push.js')));
   const { user = receiver, chat } = readFragment();
   if (token || receiver) {
     url.searchParams.delete('user');
