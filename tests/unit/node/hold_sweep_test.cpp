@@ -1,10 +1,10 @@
 // Tests the steps of the sweeper and of an erasure, across Raft groups.
 
-#include "actors/node_api/call_loop.hpp"
 #include "actors/node_api/files/deletion_pause.hpp"
 #include "actors/node_api/files/erased_files.hpp"
 #include "actors/node_api/files/hold_sweep.hpp"
 #include "actors/node_api/files/upload_holds.hpp"
+#include "tests/support/call_runner.hpp"
 #include "tests/support/edit_options.hpp"
 #include "tests/support/managed_files.hpp"
 #include "tests/unit/node/hold_port.hpp"
@@ -101,7 +101,7 @@ protected:
 
   std::size_t erase(auto step) {
     // It can run in the middle of a call of `loop`.
-    actors::call_loop own{node};
+    test::call_runner own{node};
     auto call = own.call();
     return own.run(step(call, files_prefix_of("ann")))->changed_holds;
   }
@@ -115,7 +115,7 @@ protected:
 
   const std::string key = picture_of("ann");
   hold_port node;
-  actors::call_loop loop{node};
+  test::call_runner loop{node};
 };
 
 } // namespace

@@ -1,5 +1,5 @@
-#include "actors/node_api/call_loop.hpp"
 #include "actors/node_api/push_registrations.hpp"
+#include "tests/support/call_runner.hpp"
 #include "tests/unit/node/two_step_port.hpp"
 
 #include <cstdint>
@@ -55,7 +55,7 @@ struct push_registrations_test : testing::Test {
   }
 
   two_step_port node;
-  actors::call_loop loop{node};
+  test::call_runner loop{node};
   std::uint64_t now = 480'000 * hour_ms;
 };
 

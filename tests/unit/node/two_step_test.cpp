@@ -1,11 +1,11 @@
 // Stops each call of docs/design/two-step-writes.md after each of its writes.
 
-#include "actors/node_api/call_loop.hpp"
 #include "actors/node_api/repair_pass.hpp"
 #include "actors/node_api/writes.hpp"
 #include "actors/sessions/presence/evictions.hpp"
 #include "messages/basics/channel_id.hpp"
 #include "messages/tables/feature_tables.hpp"
+#include "tests/support/call_runner.hpp"
 #include "tests/unit/actors/http/http_fixture.hpp"
 #include "tests/unit/node/two_step_port.hpp"
 
@@ -149,7 +149,7 @@ protected:
   const attempt deny_cat
     = of_team("/channel/blacklist_add", R"("uids":["cat"])");
   two_step_port node;
-  actors::call_loop loop{node};
+  test::call_runner loop{node};
 };
 
 } // namespace

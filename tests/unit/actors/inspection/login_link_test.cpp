@@ -1,8 +1,8 @@
 #include "actors/inspection/node_parts.hpp"
 #include "actors/inspection/port/dispatcher.hpp"
-#include "actors/node_api/call_loop.hpp"
 #include "actors/sessions/jwt/verifier.hpp"
 #include "messages/users/erasure_job.hpp"
+#include "tests/support/call_runner.hpp"
 
 #include <gtest/gtest.h>
 
@@ -71,7 +71,7 @@ protected:
   }
 
   static waiting<table> respond(const dispatcher& by, question asked,
-                                call_loop& loop) {
+                                jindou::test::call_runner& loop) {
     const auto replies = loop.call().expect<std::string>();
     by.ask(encode(asked), {{}, {}, loop.gate()}, replies.reply());
     const auto text = co_await replies.one();
@@ -82,7 +82,7 @@ protected:
     const dispatcher by{all_commands(parts()),
                         {"reader", "admin", "moderator"},
                         {std::shared_ptr<void>{}, this}};
-    call_loop loop{*this};
+    jindou::test::call_runner loop{*this};
     return loop.run(respond(
       by, {.secret = secret, .who = "eve", .line = "login-link " + words},
       loop));

@@ -1,13 +1,12 @@
-#include "actors/node_api/call_loop.hpp"
 #include "actors/node_api/reads.hpp"
 #include "actors/node_api/writes.hpp"
 #include "messages/log/commands/command.hpp"
 #include "messages/users/erased_chat.hpp"
+#include "tests/support/call_runner.hpp"
 
 #include <gtest/gtest.h>
 
 #include <deque>
-#include <stop_token>
 #include <vector>
 
 namespace jindou::actors {
@@ -109,7 +108,7 @@ protected:
     return slots().group_of_hash(hash_of_user(name));
   }
 
-  call_loop loop{*this};
+  jindou::test::call_runner loop{*this};
   group_lists barriers;
   bool expects_proposals = false;
   bool barrier_hangs = false;
@@ -226,14 +225,6 @@ TEST_F(node_call_test, waits_once_until_a_change_is_visible) {
   for (int i = 0; i < 2; ++i)
     EXPECT_TRUE(loop.run(call.wait_until_visible()));
   EXPECT_EQ(barriers, group_lists{{group_of("a")}});
-}
-
-TEST_F(node_call_test, stops_to_idle_when_a_stop_is_requested) {
-  std::stop_source stop;
-  EXPECT_TRUE(loop.idle_until(node_call::clock::now(), stop.get_token()));
-  stop.request_stop();
-  EXPECT_FALSE(
-    loop.idle_until(node_call::clock::time_point::max(), stop.get_token()));
 }
 
 TEST_F(node_call_test, changes_one_flag_with_one_command) {
