@@ -5,6 +5,7 @@
 #include "apps/node/node_impl.hpp"
 #include "apps/node/start/memory_meter.hpp"
 #include "apps/node/start/secret_file.hpp"
+#include "apps/node/wiring/background_tasks.hpp"
 #include "apps/node/wiring/channel_links.hpp"
 #include "messages/rate_limits.hpp"
 #include "storage/start/damage_list.hpp"
@@ -37,6 +38,17 @@ void end_all(const std::shared_ptr<Directory>& of) {
       std::this_thread::sleep_for(std::chrono::milliseconds{1});
 }
 
+/// Returns false if requests were still in progress at `deadline`.
+bool wait_until_quiet(std::chrono::steady_clock::time_point deadline,
+                      const auto&... pools) {
+  while (((pools->depth() > 0) || ...)) {
+    if (std::chrono::steady_clock::now() >= deadline)
+      return false;
+    std::this_thread::sleep_for(std::chrono::milliseconds{5});
+  }
+  return true;
+}
+
 void close_if_present(const auto& part) {
   if (part)
     part->close();
@@ -64,15 +76,35 @@ node::impl::build(const std::function<void()>& before_serving) {
   add_file_alerts(*watch_, file_status_);
   add_service_alerts(*watch_, services_->reports());
   actions_ = actors::add_action_saver(*services_, config_->node.data_dir);
-  open_message_repair();
+  add_message_repair(*services_);
   if (peers_)
     share_presence(*system_);
   if (auto ok = open_back_end(); !ok)
     return ok;
   if (auto ok = add_retention(*services_); !ok)
     return ok;
-  if (auto ok = start_services(actors::node_part::store); !ok)
+  if (auto ok = start_services(*services_, actors::node_part::store); !ok)
     return ok;
+  if (auto ok = open_pools(); !ok)
+    return ok;
+  if (auto ok = open_links(); !ok)
+    return ok;
+  if (auto ok = start_background_tasks(); !ok)
+    return ok;
+  before_serving();
+  if (auto ok = open_listeners(); !ok)
+    return ok;
+  add_gauges();
+  open_shell_port();
+  add_alert_sender(*services_, *config_, stats_,
+                   [this] { return alerts_to_post(*watch_, *replicas_); });
+  if (auto ok = start_services(*services_, actors::node_part::listeners); !ok)
+    return ok;
+  built_ = true;
+  return {};
+}
+
+result<void, start_error> node::impl::open_pools() {
   if (auto ok = open_jwt_login(); !ok)
     return ok;
   tokens_ = follow_named_tokens(*change_router_, *replicas_);
@@ -82,27 +114,7 @@ node::impl::build(const std::function<void()>& before_serving) {
   build_pools(*system_);
   probe_ = std::make_unique<scheduler_probe>(*system_);
   http_probe_ = std::make_unique<scheduler_probe>(*system_);
-  if (auto ok = follow_system_accounts(accounts_, *change_router_, *replicas_);
-      !ok)
-    return ok;
-  if (auto ok = open_links(); !ok)
-    return ok;
-  open_search();
-  if (auto ok = start_background_tasks(); !ok)
-    return ok;
-  if (auto ok = start_services(actors::node_part::pools); !ok)
-    return ok;
-  before_serving();
-  if (auto ok = open_listeners(); !ok)
-    return ok;
-  add_gauges();
-  open_shell_port();
-  add_alert_sender(*services_, *config_, stats_,
-                   [this] { return alerts_to_post(*watch_, *replicas_); });
-  if (auto ok = start_services(actors::node_part::listeners); !ok)
-    return ok;
-  built_ = true;
-  return {};
+  return follow_system_accounts(accounts_, *change_router_, *replicas_);
 }
 
 void node::impl::look_at_resources() {
@@ -218,18 +230,6 @@ node::request node::impl::poll() {
 
 // -- stop ---------------------------------------------------------------------
 
-/// Returns false if requests were still in progress at `deadline`.
-bool node::impl::wait_until_quiet(
-  std::chrono::steady_clock::time_point deadline) const {
-  while (users_->depth() > 0 || channels_->depth() > 0
-         || pushers_->depth() > 0) {
-    if (std::chrono::steady_clock::now() >= deadline)
-      return false;
-    std::this_thread::sleep_for(5ms);
-  }
-  return true;
-}
-
 /// True if this node can serve its clients, and another member can take them.
 bool node::impl::serves_with_peers() const {
   return member_ && replicas_->slots()->cache_validity->serves()
@@ -238,7 +238,7 @@ bool node::impl::serves_with_peers() const {
 
 void node::impl::stop_serving(std::chrono::steady_clock::time_point deadline) {
   stopping_ = true;
-  stop_services(actors::node_part::listeners, deadline);
+  stop_services(services_.get(), actors::node_part::listeners, deadline);
   spdlog::info("[node-stopping] node is shutting down and finishing the "
                "requests in progress");
   auto in_waves = gateway_ && serves_with_peers();
@@ -265,7 +265,8 @@ void node::impl::stop_serving(std::chrono::steady_clock::time_point deadline) {
     moderators_->stop();
   if (client_api_)
     client_api_->stop();
-  auto quiet = !users_ || wait_until_quiet(deadline);
+  auto quiet
+    = !users_ || wait_until_quiet(deadline, users_, channels_, pushers_);
   if (!gateway_)
     return;
   // After the waves, each session closes itself behind its last response.
@@ -283,14 +284,14 @@ void node::impl::stop() {
   if (shell_relay_)
     shell_relay_->answer_by(nullptr);
   shells_ = nullptr; // its answers come from what ends now
-  stop_services(actors::node_part::pools, deadline);
+  stop_services(services_.get(), actors::node_part::pools, deadline);
   end_actor(std::exchange(sweeper_, nullptr));
   change_router_->close();
   jwt_.close();
   end_all(users_);
   end_all(channels_);
   back_end_.drain(deadline); // the log-outs
-  stop_services(actors::node_part::store, deadline);
+  stop_services(services_.get(), actors::node_part::store, deadline);
   services_ = nullptr;
   close_if_present(actions_);
   back_end_.close();

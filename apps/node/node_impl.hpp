@@ -85,17 +85,12 @@ private:
   result<void, start_error> read_manager_token();
   result<void, start_error> open_back_end();
   result<void, start_error> open_jwt_login();
+  result<void, start_error> open_pools();
   result<void, start_error> open_links();
   result<void, start_error> start_background_tasks();
-  result<void, start_error> start_services(actors::node_part part);
-  void stop_services(actors::node_part part,
-                     std::chrono::steady_clock::time_point deadline);
   result<void, start_error> open_listeners();
   actors::gateway_options gateway_options_of();
   void open_backups();
-  void begin_backup(const std::string& dir,
-                    const reply_ptr<std::string>& why_not) const;
-  void open_message_repair();
   void open_search();
   void start_notices();
   void open_shell_port();
@@ -103,7 +98,6 @@ private:
   result<void, start_error> reload_shell_secrets();
   actors::inspection::node_parts node_parts_of();
   std::string find_demo();
-  std::string why_console_is_off() const;
   actors::http::console_parts console_parts_of();
   actors::http::node_functions node_functions_of();
   actors::http::http_options http_options_of();
@@ -115,7 +109,6 @@ private:
   void look_at_resources();
   void stop_serving(std::chrono::steady_clock::time_point deadline);
   bool serves_with_peers() const;
-  bool wait_until_quiet(std::chrono::steady_clock::time_point deadline) const;
 
   configs::node_config caf_config_;
   std::chrono::steady_clock::time_point started_
@@ -167,6 +160,9 @@ private:
   request requested_ = request::none;
   bool stopped_ = false;
 };
+
+/// Returns "" if the console is on.
+std::string why_console_is_off(const option_values& config);
 
 inline std::chrono::milliseconds ms(configs::duration d) {
   return std::chrono::duration_cast<std::chrono::milliseconds>(d);

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "actors/services/supervision/service.hpp"
+#include "actors/services/supervision/service_handle.hpp"
 #include "apps/node/backup/backup_command.hpp"
 #include "apps/node/backup/backup_plan.hpp"
 #include "apps/node/backup/backup_runner.hpp"
@@ -79,5 +80,14 @@ private:
   /// True from the end of a backup until the old ones are removed.
   bool prune_due_ = false;
 };
+
+/// Begins a backup into `dir`. Responds with "", or with the reason why not.
+inline void ask_for_backup(const actors::service_handle<backup_scheduler>& to,
+                           const std::string& dir,
+                           const reply_ptr<std::string>& why_not) {
+  to.ask([dir, why_not](backup_scheduler& x) {
+    why_not->answer(x.begin_manual_backup(dir));
+  });
+}
 
 } // namespace jindou::app

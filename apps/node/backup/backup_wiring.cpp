@@ -32,11 +32,4 @@ void node::impl::open_backups() {
     actors::service_id::backups, std::move(parts), std::move(schedule));
 }
 
-void node::impl::begin_backup(const std::string& dir,
-                              const reply_ptr<std::string>& why_not) const {
-  backups_.ask([dir, why_not](backup_scheduler& to) {
-    why_not->answer(to.begin_manual_backup(dir));
-  });
-}
-
 } // namespace jindou::app

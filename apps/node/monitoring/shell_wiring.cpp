@@ -240,7 +240,7 @@ inspection::node_parts node::impl::node_parts_of() {
 /// running, because messages do not depend on this port.
 void node::impl::open_shell_port() {
   if (config_->inspection.addr.empty() && !member_
-      && !why_console_is_off().empty() && !moderators_)
+      && !why_console_is_off(*config_).empty() && !moderators_)
     return;
   auto closed = [this](const std::string& why) {
     spdlog::warn("[shell-closed] cannot open the inspection port {}, so "

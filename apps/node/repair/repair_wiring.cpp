@@ -1,12 +1,13 @@
 // Connects the repair of corrupt messages to the store and the other members.
 
-#include "apps/node/node_impl.hpp"
+#include "actors/services/supervision/service_host.hpp"
 #include "apps/node/repair/repairer.hpp"
 #include "apps/node/sudden_end.hpp"
+#include "apps/node/wiring/node_core.hpp"
 
 namespace jindou::app {
 
-void node::impl::open_message_repair() {
+void node_core::add_message_repair(actors::service_host& to) {
   if (!peers_)
     return;
   const repairer_options options{config_->node.data_dir + "/store.db",
@@ -18,7 +19,7 @@ void node::impl::open_message_repair() {
   peers_->subscribe(
     peer::service::repair,
     repair_receiver(
-      services_->add<repairer>(actors::service_id::message_repair, options),
+      to.add<repairer>(actors::service_id::message_repair, options),
       options.links));
 }
 

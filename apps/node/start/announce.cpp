@@ -79,7 +79,7 @@ void node::impl::announce() const {
   x.demo = demo_there_;
   if (!demo_secret_.empty() && client_api_)
     x.demo_secret_file = demo_secret_file(*config_).path;
-  x.console_off = why_console_is_off();
+  x.console_off = why_console_is_off(*config_);
   x.receives_move = config_->node.receive_move;
   x.start_ms = ms_since(started_);
   std::fputs(whole_banner(x, *config_).c_str(), stdout);

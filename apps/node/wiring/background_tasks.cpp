@@ -1,5 +1,4 @@
-// Starts the work beside the requests: the erasure and the export of users, the
-// repair of unfinished changes, and the deletion of files.
+#include "apps/node/wiring/background_tasks.hpp"
 
 #include "actors/services/file_sweeper/file_deletion.hpp"
 #include "actors/services/repairs/change_finisher.hpp"
@@ -14,7 +13,9 @@
 
 namespace jindou::app {
 
+/// Adds the remaining services that need the pools, and starts all of those.
 result<void, start_error> node::impl::start_background_tasks() {
+  open_search();
   if (auto ok = add_erasure(*services_, actions_); !ok)
     return ok;
   const auto exported
@@ -33,25 +34,23 @@ result<void, start_error> node::impl::start_background_tasks() {
                       return remove_file(*config_, key, port_->external_ms());
                     }},
                    [this] { return stopping_.load(); });
-  return {};
+  return start_services(*services_, actors::node_part::pools);
 }
 
-result<void, start_error> node::impl::start_services(actors::node_part part) {
-  if (await_reply<void>(
-        [&](auto done) { services_->start(part, std::move(done)); }))
+result<void, start_error> start_services(const actors::service_host& all,
+                                         actors::node_part part) {
+  if (await_reply<void>([&](auto done) { all.start(part, std::move(done)); }))
     return {};
   return start_error{configs::exit_failed,
                      "timeout while waiting for the background services to "
                      "start. Earlier log lines may show the reason"};
 }
 
-/// It waits beyond `deadline` for a service that blocks, because the service
-/// still uses the node. The process ends itself after `node.shutdown-time`.
-void node::impl::stop_services(actors::node_part part,
-                               std::chrono::steady_clock::time_point deadline) {
-  if (services_)
+void stop_services(const actors::service_host* all, actors::node_part part,
+                   std::chrono::steady_clock::time_point deadline) {
+  if (all != nullptr)
     std::ignore = await_reply<void>(
-      [&](auto done) { services_->stop(part, deadline, std::move(done)); },
+      [&](auto done) { all->stop(part, deadline, std::move(done)); },
       std::chrono::years{1});
 }
 

@@ -2,6 +2,7 @@
 
 #include "actors/basics/net/upgraded_socket.hpp"
 #include "actors/http/api/files/file_addresses.hpp"
+#include "apps/node/backup/backup_scheduler.hpp"
 #include "apps/node/files/disk_wiring.hpp"
 #include "apps/node/files/file_lookup.hpp"
 #include "apps/node/node_impl.hpp"
@@ -109,11 +110,11 @@ std::vector<node_id> member_ids(const raft_snapshot& status) {
 
 } // namespace
 
-std::string node::impl::why_console_is_off() const {
-  if (!config_->console.on)
+std::string why_console_is_off(const option_values& config) {
+  if (!config.console.on)
     return "the web console is off. Set console.on = true to turn it on";
-  if (config_->console.remote_on
-      || configs::is_loopback(*configs::parse_address(config_->monitor.addr)))
+  if (config.console.remote_on
+      || configs::is_loopback(*configs::parse_address(config.monitor.addr)))
     return {};
   return "the web console is off, because monitor.addr is not a loopback "
          "address. Set console.remote-on = true to turn it on";
@@ -121,7 +122,7 @@ std::string node::impl::why_console_is_off() const {
 
 actors::http::console_parts node::impl::console_parts_of() {
   actors::http::console_parts x;
-  x.why_off = why_console_is_off();
+  x.why_off = why_console_is_off(*config_);
   x.folder = shared_folder("console");
   x.files_source = [this] {
     return actors::http::download_folder_of(config_->files, client_api_url_);
@@ -226,7 +227,7 @@ actors::http::node_functions node::impl::node_functions_of() {
     = [host = peers_ ? replicas_->host() : nullptr, id = replicas_->node()] {
         return data_holders(host.get(), id);
       };
-  x.begin_backup = std::bind_front(&impl::begin_backup, this);
+  x.begin_backup = std::bind_front(ask_for_backup, backups_);
   x.backup_state = [this] { return backup_json(backup_status_->state()); };
   if (shell_relay_)
     x.ask_member = std::bind_front(ask_member, shell_relay_);

@@ -49,6 +49,9 @@ protected:
   void share_presence(caf::actor_system& system);
   void build_pools(caf::actor_system& system);
 
+  /// Does nothing on a single node.
+  void add_message_repair(actors::service_host& to);
+
   /// These add the services that delete data. They need `replicas_`.
   result<void, start_error> add_retention(actors::service_host& to);
   result<void, start_error>
