@@ -125,7 +125,7 @@ TEST(manual_test, finds_a_section_that_is_gone) {
   EXPECT_EQ(faults_of("#ab-or-c") + faults_of("#ab-or-c-1"), 0U);
   EXPECT_EQ(faults_of("#d"), 1U);
   EXPECT_EQ(faults_of("../README.md#gone"), 1U);
-  EXPECT_EQ(faults_of("operate/docker.md"), 1U);
+  EXPECT_EQ(faults_of("back-end/search.md"), 1U);
 }
 
 TEST(manual_test, lists_each_page_in_the_index) {

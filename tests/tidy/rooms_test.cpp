@@ -330,7 +330,7 @@ TEST(rooms_test, finds_an_include_from_a_higher_layer_of_actors) {
   EXPECT_NE(fault("pools", "pools/user"), "");
   EXPECT_NE(fault("services/push_notifications/providers", "http/webhooks"),
             "");
-  EXPECT_NE(fault("services/new_one", "basics"), "");
+  EXPECT_NE(fault("new_one", "basics"), "");
   EXPECT_EQ(fault("http/api/push", "services/push_notifications"), "");
 }
 

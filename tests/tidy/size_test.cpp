@@ -26,6 +26,7 @@ const std::vector<size_exception> file_exceptions{};
 
 /// Files with a function that may be longer; an unused one fails the test.
 const std::vector<size_exception> function_exceptions{
+  {"actors/services/service_table.hpp", "one table has a row for each service"},
   {"messages/basics/errc.cpp",
    "one switch names all errors; -Wswitch completes it"},
   {"messages/log/commands/command_traits.hpp",
