@@ -5,7 +5,7 @@ jindou_test_support(stores support MAY_USE jindou_storage)
 jindou_test(storage unit/storage MAY_USE jindou_test_stores LABELS unit)
 jindou_test(contract contract LONG MAY_USE jindou_test_stores LABELS unit)
 # A program of its own, because its test tables become a part of every store.
-jindou_test(tables unit/tables MAY_USE jindou_test_stores LABELS unit)
+jindou_test(tables unit/tables MAY_USE jindou_test_stores jindou_actors LABELS unit)
 jindou_test(cluster unit/cluster MAY_USE jindou_cluster LABELS unit)
 # The HTTP tests have a namespace `test` of their own, which the others must not see.
 jindou_test(actors unit/actors LONG APART http MAY_USE jindou_actors LABELS unit)

@@ -200,9 +200,10 @@ bool test_may_include(const std::string& path, const std::string& wanted) {
     return true;
   if (starts_with(path, "tests/support/"))
     return room != "apps"; // a fixture serves the tests of one room
-  if (starts_with(path, "tests/contract/")
-      || starts_with(path, "tests/unit/tables/"))
+  if (starts_with(path, "tests/contract/"))
     return room == "storage";
+  if (starts_with(path, "tests/unit/tables/"))
+    return room == "storage" || starts_with(wanted, "actors/pools/channel/");
   if (starts_with(path, "tests/simulation/"))
     return room == "cluster" || room == "storage"
            || starts_with(wanted, "actors/sessions/presence/");

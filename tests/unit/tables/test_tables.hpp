@@ -6,7 +6,7 @@
 #include <cstdint>
 #include <string>
 
-/// Three feature tables that exist only in this test program.
+/// Feature tables that exist only in this test program.
 namespace jindou::test {
 
 using keyed::content;
@@ -82,6 +82,7 @@ struct title_row {
     .key_columns = 2,
     .owned_by = keyed::owner::channel,
     .level = third_feature_level,
+    .cached_by_channel = true,
   };
 
   static constexpr void columns(auto& x, auto&& f) {
@@ -93,7 +94,31 @@ struct title_row {
   bool operator==(const title_row&) const = default;
 };
 
-using test_tables = keyed::table_list<memo_row, vote_row, title_row>;
+/// A user who has a badge in a channel.
+struct badge_row {
+  channel_key channel;
+  std::string uid;
+
+  static constexpr keyed::declaration declared{
+    .id = test_table(3),
+    .name = "test_badge",
+    .key_columns = 3,
+    .owned_by = keyed::owner::channel,
+    .level = third_feature_level,
+    .rows_per_owner_max = 2,
+    .cached_by_channel = true,
+  };
+
+  static constexpr void columns(auto& x, auto&& f) {
+    f({"type"}, x.channel.type);
+    f({"id", content::channel_id}, x.channel.id);
+    f({"uid", content::uid}, x.uid);
+  }
+
+  bool operator==(const badge_row&) const = default;
+};
+
+using test_tables = keyed::table_list<memo_row, vote_row, title_row, badge_row>;
 inline constexpr auto test_descriptions = descriptions_of(test_tables{});
 
 inline const bool has_test_tables
