@@ -61,6 +61,8 @@ const subjects = [
   { title: 'Storage',
     names: /^(store|messages|groups|history|flush|flushes|checkpoints|cuts|fold)_/ },
   { title: 'Backups', names: /^backups?(_|$)/ },
+  { title: 'Background services', names: /^service_/,
+    intro: 'The label `name` is the name that the shell command `services` shows.' },
   { title: 'Alerts', names: /^alert_posts_/ },
   { title: 'Raft', names: /^(raft|proposals|entries)_/,
     intro: 'A single node also writes through a Raft log, so it has most of these metrics.' },

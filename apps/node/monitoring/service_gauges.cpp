@@ -1,6 +1,5 @@
 #include "apps/node/monitoring/service_gauges.hpp"
 
-#include <array>
 #include <cstddef>
 #include <string>
 
@@ -14,7 +13,12 @@ struct service_gauge {
   double (*read)(const actors::service_report&);
 };
 
-constexpr auto service_gauges = std::to_array<service_gauge>({
+constexpr service_gauge service_gauges[]{
+  {"jindou_service_on",
+   "1 if the options of this node need a background service. Otherwise 0.",
+   [](const actors::service_report& x) {
+     return x.state != actors::service_state::off ? 1.0 : 0.0;
+   }},
   {"jindou_service_up",
    "1 while a background service is running and not stuck. Otherwise 0.",
    [](const actors::service_report& x) {
@@ -48,22 +52,19 @@ constexpr auto service_gauges = std::to_array<service_gauge>({
    [](const actors::service_report& x) {
      return static_cast<double>(x.last_success_ms) / 1'000;
    }},
-});
+};
 
 } // namespace
 
 /// The label is not called `service`, because Prometheus in Kubernetes gives
 /// each target a label of that name.
-void add_service_gauges(metrics& to, const option_values& chosen,
-                        const actors::service_reports& reports) {
+void add_service_gauges(metrics& to, const actors::service_reports& reports) {
   for (const auto& gauge : service_gauges)
     for (const auto& row : actors::service_table)
-      if (row.runs_if(chosen))
-        to.gauge(gauge.name, gauge.help,
-                 "name=\"" + std::string{row.name} + '"',
-                 [reports, read = gauge.read, id = row.id] {
-                   return read(reports().at(static_cast<std::size_t>(id)));
-                 });
+      to.gauge(gauge.name, gauge.help, "name=\"" + std::string{row.name} + '"',
+               [reports, read = gauge.read, id = row.id] {
+                 return read(reports().at(static_cast<std::size_t>(id)));
+               });
 }
 
 } // namespace jindou::app
