@@ -93,6 +93,22 @@ TEST_F(notify_feed_test, skips_only_the_history_that_a_new_member_has_copied) {
   EXPECT_EQ(delivered(), texts{"new"});
 }
 
+TEST_F(notify_feed_test, keeps_its_start_over_a_restart_of_the_service) {
+  logs[1].led = false;
+  services.copies = [](group_id group) { return group == 1; };
+  const auto& kept = (*services.starts)[hook::notify] = logs_now(hook::notify);
+  start();
+  store(1, "copied");
+  services.copies = [](group_id) { return false; };
+  pass(100);
+  store(1, "new");
+  restart(
+    std::make_unique<notify_feed>(services, hook::notify, kept, *skipped));
+  logs[1].led = true;
+  pass(500);
+  EXPECT_EQ(delivered(), texts{"new"});
+}
+
 TEST_F(notify_feed_test, reports_the_first_messages_of_a_new_cluster) {
   logs[1].entries.resize(1);
   logs[1].led = false;

@@ -161,6 +161,24 @@ TEST_F(status_truth_test, reports_the_sessions_lost_in_a_crash_once) {
   EXPECT_EQ(after(1'000), texts{});
 }
 
+TEST_F(status_truth_test, a_restart_of_the_service_loses_no_entry) {
+  own("left", 1, true);
+  log_in_at_2("orphan", 2);
+  after(1'000);
+  status = hang;
+  own("left", 1, false);
+  sessions.link_down(2);
+  after(5'000);
+  own("not-in-the-journal", 3, true);
+  status = 200;
+  restart(std::make_unique<status_feed>(services, &sessions));
+  EXPECT_EQ(after(5'000),
+            (texts{"orphan-0-0-2-0-0", "not-in-the-journal-0-1-3-1-1",
+                   "left-0-0-1-0-0"}));
+  start();
+  EXPECT_EQ(after(5'000), texts{"not-in-the-journal-0-0-3-0-0"});
+}
+
 TEST_F(status_truth_test, a_restarted_member_waits_for_the_other_nodes) {
   own("u", 1, true);
   after(1'000);
