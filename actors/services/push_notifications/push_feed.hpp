@@ -12,7 +12,8 @@ public:
   push_feed(push_services services, const std::vector<log_cursor>& at_start);
 
   void on_reaction(const command::reaction_put& x) {
-    intake_.on_reaction(x);
+    if (services_.feeds.config->push.reactions_on)
+      intake_.on_reaction(x);
   }
 
   /// Runs the shell command `push test`.
