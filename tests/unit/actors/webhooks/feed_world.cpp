@@ -18,7 +18,7 @@ feed_world::feed_world() : node_port(std::make_shared<slot_map>()) {
 }
 
 feed_world::~feed_world() {
-  services.loop->close();
+  static_cast<asio_gate&>(*services.loop).close();
 }
 
 void feed_world::ask_applier(look_up_ptr query) {
