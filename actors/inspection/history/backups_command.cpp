@@ -1,4 +1,4 @@
-// The `backups` command. It shows what the backup thread has last seen on the
+// The `backups` command. It shows what the backup service has last seen on the
 // disk, so it never waits for the disk.
 
 #include "actors/inspection/figures.hpp"
