@@ -58,7 +58,7 @@ json_response backup_begin(http_call& call, std::string dir) {
   call.options.node.begin_backup(dir, replies.reply());
   auto why_not = co_await replies.one();
   if (!why_not)
-    co_return error_of(why_not.error());
+    co_return unavailable("the service `backups` did not respond");
   if (!why_not->empty())
     co_return invalid_request(*std::move(why_not));
   co_return ok_json();
