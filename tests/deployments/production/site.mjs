@@ -37,15 +37,6 @@ async function takePhoto({ page }) {
   return { name: 'photo.jpg', mimeType: 'image/jpeg', buffer: Buffer.from(url.split(',')[1], 'base64') };
 }
 
-async function followLink(tab, link, to) {
-  await tab.page.goto(link);
-  await tab.is('online');
-  await tab.click('New chat');
-  await tab.page.locator('dialog').getByRole('textbox').first().fill(to);
-  await tab.page.keyboard.press('Enter');
-  await tab.shows('.conversation h2', to);
-}
-
 export class Site {
   /** `ca` must have signed the certificate of the site. `filesOrigin` is that of a provider's bucket. */
   constructor(url, ca, filesOrigin = new URL(url).origin) {
@@ -79,8 +70,9 @@ export class Site {
     try {
       for (const [i, [user, to]] of [['alice', 'bob'], ['bob', 'alice']].entries()) {
         const tab = await ChatTab.open(t, browser, { ignoreHTTPSErrors: true });
-        await (logins[i].startsWith(`${this.url}/`) ? followLink(tab, logins[i], to)
+        await (logins[i].startsWith(`${this.url}/`) ? tab.page.goto(`${logins[i]}&to=${to}`)
           : tab.logIn(`${this.url}/#user=${user}&to=${to}`, logins[i]));
+        await tab.is('online');
         tabs.push(tab);
       }
     } finally {
