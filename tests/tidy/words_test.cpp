@@ -19,6 +19,8 @@ struct word_rule {
   /// Beginnings of paths that may say the word.
   std::vector<std::string> may;
   std::string why;
+  /// Other words for the same thing. An exception for `word` covers them too.
+  std::vector<std::string> also = {};
 };
 
 const std::vector<word_rule> rules{
@@ -76,12 +78,17 @@ const std::vector<word_rule> rules{
   {"std::mutex",
    place::code,
    {"apps/bench/", "tests/"},
-   "actors share no state"},
+   "actors share no state",
+   {"shared_mutex", "recursive_mutex", "timed_mutex", "condition_variable",
+    "pthread_mutex", "pthread_rwlock"}},
   {"std::thread",
    place::code,
    {"actors/gateway/io_loop.", "actors/http/server/http_listener.",
-    "actors/basics/net/event_loop.", "messages/scheduling/", "apps/", "tests/"},
-   "threads belong to apps, the scheduler and the loops of sockets"},
+    "actors/basics/net/event_loop.", "messages/scheduling/", "apps/bench/",
+    "apps/cli/", "apps/move/", "apps/shell/", "tests/"},
+   "background work is a service. Threads belong to the scheduler, the loops "
+   "of sockets and the tools",
+   {"jthread", "thread_pool", "std::async", "pthread_create"}},
   {"::sleep_for",
    place::code,
    {"apps/bench/", "apps/cli/", "tests/e2e/", "tests/crash/", "tests/support/",
@@ -101,6 +108,22 @@ struct exception {
 };
 
 const std::vector<exception> exceptions{
+  {"apps/node/program.cpp", "std::thread",
+   "a signal must end a start or a stop that hangs"},
+  {"apps/node/commands/check_and_export.cpp", "std::thread",
+   "an offline command has no actors, and checks pages beside the messages"},
+  {"apps/node/commands/check_files.cpp", "std::thread",
+   "an offline command has no actors, and asks for several files at once"},
+  {"storage/offline/export_printer.cpp", "std::thread",
+   "an offline command has no actors, and prints while it reads"},
+  {"actors/http/server/transfers/transfer_service.hpp", "std::thread",
+   "the disk must not block the loop of sockets that streams a file"},
+  {"actors/node_api/side_thread.cpp", "std::thread",
+   "a large request must not block the loop of sockets"},
+  {"actors/basics/control_state/named_tokens.hpp", "std::mutex",
+   "the applier changes the tokens, and each HTTP request checks one"},
+  {"actors/basics/control_state/system_accounts.hpp", "std::mutex",
+   "the applier changes the accounts, and users and channels read them"},
   {"actors/sessions/session_table.hpp", "std::mutex",
    "one table per node, written by users and read by pushers, in shards"},
   {"actors/sessions/presence/presence_service.hpp", "std::mutex",
@@ -225,17 +248,23 @@ bool is_check(const std::string& path) {
   return starts_with(path, "tests/tidy/");
 }
 
+bool has_word(const word_rule& rule, const std::string& text) {
+  return contains(text, rule.word)
+         || std::ranges::any_of(rule.also,
+                                [&text](auto& x) { return contains(text, x); });
+}
+
 bool says(const word_rule& rule, const std::string& line) {
-  return contains(line, rule.word)
+  return has_word(rule, line)
          && (rule.where != place::code
-             || contains(without_comment(line), rule.word));
+             || has_word(rule, without_comment(line)));
 }
 
 findings word_faults(const source& x, bool with_exceptions = true) {
   findings found;
   auto lines = lines_of(x.text);
   for (auto& rule : rules) {
-    if (!contains(x.text, rule.word) || may_say(rule, x.path)
+    if (!has_word(rule, x.text) || may_say(rule, x.path)
         || (with_exceptions && is_excepted(x.path, rule.word)))
       continue;
     for (std::size_t i = 0; i < lines.size(); ++i)
@@ -340,6 +369,16 @@ TEST(words_test, finds_each_word_in_a_wrong_room) {
   for (auto& rule : rules)
     EXPECT_FALSE(word_faults({"messages/x.hpp", rule.word}).empty())
       << rule.word;
+}
+
+TEST(words_test, finds_each_kind_of_thread_and_lock_in_the_node) {
+  for (const auto* line :
+       {"std::thread x;", "std::jthread x;", "asio::thread_pool x;",
+        "std::async(f);", "pthread_create(x);", "std::shared_mutex x;",
+        "std::recursive_mutex x;", "std::shared_timed_mutex x;",
+        "std::condition_variable_any x;"})
+    for (const auto* path : {"apps/node/x.cpp", "actors/services/x.cpp"})
+      EXPECT_FALSE(word_faults({path, line}).empty()) << path << ": " << line;
 }
 
 TEST(words_test, overlooks_words_in_comments) {
