@@ -1,6 +1,8 @@
 // The service of the manager API: it finds the row of a request, checks the
 // manager token, and runs the call as the manager.
 
+#include "actors/http/api/manager_service.hpp"
+
 #include "actors/basics/log.hpp"
 #include "actors/http/api/absent_routes.hpp"
 #include "actors/http/api/console/console_service.hpp"
@@ -218,9 +220,14 @@ private:
 
 } // namespace
 
+std::unique_ptr<http_service>
+make_manager_service(const http_options& options) {
+  return std::make_unique<api_service>(options);
+}
+
 result<std::unique_ptr<http_listener>, std::string>
 serve_api(const http_options& options) {
-  return http_listener::start(options, std::make_unique<api_service>(options));
+  return http_listener::start(options, make_manager_service(options));
 }
 
 } // namespace jindou::actors::http
