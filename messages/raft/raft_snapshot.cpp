@@ -27,6 +27,10 @@ bool raft_snapshot::has_level(feature_level level) const {
   return members.empty() || std::ranges::all_of(groups, is_raised);
 }
 
+bool raft_snapshot::awaits_level(feature_level level) const {
+  return target_level >= level && !has_level(level);
+}
+
 bool raft_snapshot::awaits_finalize() const {
   return list ? target_level < newest_feature_level : members.size() > 1;
 }

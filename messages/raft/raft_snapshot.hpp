@@ -169,6 +169,10 @@ struct raft_snapshot {
   /// replica applies nothing, so it does not count.
   bool has_level(feature_level level) const;
 
+  /// True if the cluster has chosen `level`, but a replica of this node has not
+  /// applied it yet. Other nodes can have used that level for long.
+  bool awaits_level(feature_level level) const;
+
   /// True if the groups reach the newest level only after `upgrade finalize`.
   bool awaits_finalize() const;
 };

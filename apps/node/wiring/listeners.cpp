@@ -218,6 +218,9 @@ actors::http::node_functions node::impl::node_functions_of() {
     x.has_level = [this](feature_level level) {
       return replicas_->host()->snapshot()->has_level(level);
     };
+  x.awaits_level = [this](feature_level level) {
+    return replicas_->host()->snapshot()->awaits_level(level);
+  };
   x.look_for_file = [this](const std::string& key) {
     // The call has 5 seconds for it.
     return look_for_file(*config_, key, port_->external_ms(),

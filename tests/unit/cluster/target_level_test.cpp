@@ -72,6 +72,11 @@ TEST_F(target_level_test, stays_at_level_2_until_the_upgrade_is_finalized) {
   EXPECT_EQ(levels(1) + levels(3), "222222");
   EXPECT_TRUE(world[1].host->snapshot().has_level(second_feature_level));
   EXPECT_FALSE(world[1].host->snapshot().has_level(third_feature_level));
+  auto behind = world[1].host->snapshot();
+  EXPECT_FALSE(behind.awaits_level(third_feature_level));
+  behind.target_level = third_feature_level;
+  EXPECT_TRUE(behind.awaits_level(third_feature_level));
+  EXPECT_FALSE(behind.awaits_level(second_feature_level));
   EXPECT_EQ(world.change(2, {finalize}), "");
   world.run(200);
   EXPECT_EQ(levels(1) + levels(3), newest + newest);

@@ -96,7 +96,10 @@ waiting<result<std::string>> add_file(http_call& call,
     co_return errc::unavailable;
   auto key = new_file_key(x.uid, x.channel, x.content_type,
                           std::as_bytes(std::span{random}));
-  if (!call.options.node.has_level(fifth_feature_level))
+  // Nothing ever deletes a file without a hold.
+  if (const auto& node = call.options.node;
+      !node.awaits_level(fifth_feature_level)
+      && !node.has_level(fifth_feature_level))
     co_return key;
   const auto at = hold_place::in_chat(x.channel, as_managed_key(key));
   std::vector<command::any> one;

@@ -53,6 +53,9 @@ import_messages(http_call& call, std::vector<imported_history> all) {
     if (!fits)
       co_return fits.error();
   }
+  // Without their lists of keys, the messages would lose their files.
+  if (call.options.node.awaits_level(fifth_feature_level))
+    co_return error_of(errc::unavailable, call.options.node);
   const auto has_holds = call.options.node.has_level(fifth_feature_level);
   proposal_list fresh;
   for (const auto& one : all)
