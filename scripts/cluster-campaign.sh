@@ -5,7 +5,8 @@
 #   A        the number of seeds for nodes with in-memory stores
 #   B        the number of seeds for nodes with SQLite stores
 #   C        the number of seeds for three nodes with all their actors
-#   FIRST    the first seed of these four tiers
+#   WEEKS    the number of seeds in which such nodes delete data for three weeks
+#   FIRST    the first seed of all these
 #   X        1 runs the larger exhaustive searches
 #   MUTANTS  1 runs the whole table of mutants (deliberate bugs)
 #   ROUNDS   the number of failure rounds with real processes, and the number
@@ -14,7 +15,7 @@ set -euo pipefail
 cd "$(dirname "$0")/.."
 
 : "${CORES:=50000}" "${A:=50000}" "${B:=5000}" "${C:=1000}" "${FIRST:=1}"
-: "${X:=1}" "${MUTANTS:=1}" "${ROUNDS:=100}"
+: "${WEEKS:=$((C * 3 / 10))}" "${X:=1}" "${MUTANTS:=1}" "${ROUNDS:=100}"
 processors=$(nproc)
 
 # Prints the command line of one test job.
@@ -34,14 +35,15 @@ seeds() {
 }
 
 targets=(test_simulation)
-[ "$C" -eq 0 ] || targets+=(test_whole_cluster)
+[ $((C + WEEKS)) -eq 0 ] || targets+=(test_whole_cluster)
 [ "$ROUNDS" -eq 0 ] || targets+=(jindou-node jindou-shell jindou-node-mutant bad_machine)
 scripts/build.sh release "${targets[@]}"
 
 {
   [ "$X" -eq 0 ] || job test_simulation '*search_test.*' JINDOU_LARGE=1
   [ "$MUTANTS" -eq 0 ] || job test_simulation 'mutants_test.*' JINDOU_LARGE=1
-  seeds "$C" test_whole_cluster '*'
+  seeds "$WEEKS" test_whole_cluster '*.deletes_all*'
+  seeds "$C" test_whole_cluster '-*.deletes_all*'
   seeds "$B" test_simulation 'tier_b_test.keeps*'
   seeds "$A" test_simulation 'tier_a_test.keeps*'
   seeds "$CORES" test_simulation 'world_test.agrees*'

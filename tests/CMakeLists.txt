@@ -124,6 +124,6 @@ if(JINDOU_SANITIZE)
   endforeach()
   set_tests_properties(
     whole_cluster PROPERTIES ENVIRONMENT
-                             "JINDOU_SEEDS=9;GTEST_FILTER=-*.detects_each_deliberate_bug")
+                             "JINDOU_SEEDS=9;GTEST_FILTER=-*.detects_each_deliberate_bug*")
   set_tests_properties(crash PROPERTIES ENVIRONMENT "GTEST_FILTER=-crash_test.turns_red_*")
 endif()

@@ -1,15 +1,24 @@
 #include "tests/whole_cluster/member.hpp"
 
 #include "actors/pools/proposals.hpp"
+#include "actors/services/repairs/change_finisher.hpp"
+#include "actors/services/supervision/service_host.hpp"
 #include "apps/node/cluster/member_join.hpp"
+#include "apps/node/users/erasure_options.hpp"
 #include "apps/node/wiring/node_core.hpp"
+#include "apps/node/wiring/service_store.hpp"
+#include "apps/node/wiring/whole_node_port.hpp"
+#include "messages/metrics/counter.hpp"
 #include "storage/cut_work.hpp"
+#include "tests/whole_cluster/deletion/manager_api.hpp"
+#include "tests/whole_cluster/deletion/service_port.hpp"
 #include "tests/whole_cluster/sabotage.hpp"
 
 #include <caf/send.hpp>
 
 #include <map>
 #include <numeric>
+#include <optional>
 #include <stdexcept>
 #include <utility>
 
@@ -21,8 +30,9 @@ struct member::parts final : app::node_core {
   using node_core::online_;
   using node_core::peers_;
   using node_core::replicas_;
+  using node_core::stats_;
 
-  parts(process& in, const member_options& options)
+  parts(timeline& time, process& in, const member_options& options)
       : node_core(options.config), life(in), broken(options.broken) {
     auto opened = app::local_replicas::open(in.system(), config_, stats_,
                                             {peers_, change_router_});
@@ -34,6 +44,11 @@ struct member::parts final : app::node_core {
     joining = std::make_unique<app::member_join>(*config_, *replicas_,
                                                  peers_->sender());
     peers_->subscribe(peer::service::secrets, joining->receiver());
+    if (options.services != nullptr) {
+      port.emplace(in.system(), *replicas_, *this);
+      start_services(time, *options.services);
+      api.emplace(in.system(), api_options());
+    }
   }
 
   process& life;
@@ -46,8 +61,53 @@ struct member::parts final : app::node_core {
   std::vector<peer::batch> mailbox;
   std::map<node_id, nanos> linked_since;
   std::uint64_t connections = 0;
+  std::optional<app::whole_node_port> port;
+  std::optional<service_port> port_of_services;
+  std::optional<actors::service_host> services;
+  std::optional<manager_api> api;
 
 private:
+  void start_services(timeline& time, surroundings& around) {
+    using actors::service_id;
+    port_of_services.emplace(time, around, replicas_->slots(), *port);
+    services.emplace(life.system(), *port_of_services, config_, stats_);
+    const auto exported
+      = app::open_for_service<storage::scanned_store>(config_->node.data_dir);
+    if (!add_retention(*services) || !add_erasure(*services, nullptr)
+        || !exported)
+      throw std::runtime_error{"a service cannot open the store"};
+    port->exports = services->add<app::user_exporter>(service_id::exports,
+                                                      config_, *exported);
+    services->add<actors::change_finisher>(service_id::repairs, stats_);
+    add_file_sweeper(*services, port_of_services->bucket(),
+                     [] { return false; });
+    for (auto part : {actors::node_part::store, actors::node_part::pools})
+      services->start(part, make_reply<void>([](result<void>) {}));
+  }
+
+  actors::http::http_options api_options() {
+    actors::http::http_options x;
+    x.config = config_;
+    x.counters = stats_;
+    x.memory = memory_;
+    x.user_events = user_events_;
+    x.own_id = replicas_->node();
+    x.files = file_status_;
+    x.port = &*port;
+    x.node.online = online_;
+    x.node.sessions = sessions_;
+    x.node.has_level = [host = replicas_->host()](feature_level level) {
+      return host->snapshot()->has_level(level);
+    };
+    x.node.awaits_level = [host = replicas_->host()](feature_level level) {
+      return host->snapshot()->awaits_level(level);
+    };
+    x.node.data_holders = [this] {
+      return app::data_holders(replicas_->host().get(), replicas_->node());
+    };
+    return x;
+  }
+
   void complete(actors::user_services& x) override {
     sabotage(broken, x, life);
   }
@@ -59,8 +119,11 @@ private:
 
 member::member(timeline& time, const scheduling& turns,
                const member_options& options)
-    : id(options.config.node.id), started(time.now()), life(time, turns) {
-  life.run([&] { parts_ = std::make_unique<parts>(life, options); });
+    : id(options.config.node.id),
+      data_dir(options.config.node.data_dir),
+      started(time.now()),
+      life(time, turns) {
+  life.run([&] { parts_ = std::make_unique<parts>(time, life, options); });
   start_transport(time, options);
   poll_requests(options.exit);
 }
@@ -130,6 +193,29 @@ void member::quarantine(group_id group) {
     caf::anon_send(caf::actor_cast<log_writer_actor>(replicas.writer()),
                    cut_work_ptr{std::move(work)});
   });
+}
+
+void member::call(api_request x) {
+  life.run([this, what = std::move(x)] { parts_->api->call(what); });
+}
+
+void member::count_services(std::map<std::string, std::size_t>& counts) const {
+  if (!parts_->services)
+    return;
+  for (const auto& x : parts_->services->reports()())
+    if (x.restarts > 0)
+      counts["restarts-of-" + std::string{x.row->name}] += x.restarts;
+  counts["messages-removed"]
+    += parts_->stats_->value(counter::messages_removed);
+  counts["files-deleted"] += parts_->stats_->value(counter::files_deleted);
+  counts["changes-repaired"]
+    += parts_->stats_->value(counter::changes_repaired);
+}
+
+std::uint64_t member::applied_index(const channel_key& x) const {
+  const auto& replicas = *parts_->replicas_;
+  return replicas.health()
+    .applied[replicas.slots()->group_of_owner(data_owner::channel(x))];
 }
 
 std::shared_ptr<const raft_snapshot> member::status() const {

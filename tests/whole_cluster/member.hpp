@@ -10,6 +10,7 @@
 #include "tests/whole_cluster/process.hpp"
 
 #include <functional>
+#include <map>
 #include <memory>
 #include <string>
 #include <vector>
@@ -18,9 +19,15 @@ namespace jindou::whole {
 
 constexpr node_id node_count = 3;
 
+struct api_request;
+struct surroundings;
+
 struct member_options {
   option_values config;
   defect broken = defect::none;
+  /// If it is not null, the node has the manager API and the services that
+  /// delete data.
+  surroundings* services = nullptr;
   /// The socket callbacks of the peer transport. See `transport_options`.
   std::function<void(cluster::link::connection, std::string frame)> write;
   std::function<void(cluster::link::connection)> close;
@@ -58,6 +65,15 @@ public:
   /// Quarantines the replica of `group`, as if its state had diverged.
   void quarantine(group_id group);
 
+  /// Shape: the node has `member_options::services`.
+  void call(api_request x);
+
+  /// Adds the work and the failures of the node's services to `counts`.
+  void count_services(std::map<std::string, std::size_t>& counts) const;
+
+  /// Returns the last entry that the node has applied in the group of `x`.
+  std::uint64_t applied_index(const channel_key& x) const;
+
   std::shared_ptr<const raft_snapshot> status() const;
 
   connection_id next_connection();
@@ -74,6 +90,7 @@ public:
   bool is_whole() const;
 
   const node_id id;
+  const std::string data_dir;
   const nanos started;
   process life;
 

@@ -115,8 +115,10 @@ void site::wipe(node_id id) {
 
 std::map<std::string, std::size_t> site::counts() const {
   auto res = exits_;
-  for (auto& x : lives_)
+  for (auto& x : lives_) {
     res["snapshots"] += x.status()->total.snapshots_installed;
+    x.count_services(res);
+  }
   return res;
 }
 
@@ -132,6 +134,7 @@ void site::start(node_id id) {
   x.config.node.id = id;
   x.config.node.data_dir = fmt::format("{}/{}", folder_, lives_.size());
   x.broken = id == node_count ? broken_ : defect::none;
+  x.services = drawn_.services;
   auto former = std::exchange(data_dirs_[id], x.config.node.data_dir);
   if (!former.empty())
     std::filesystem::copy(former, x.config.node.data_dir);

@@ -20,6 +20,8 @@ struct profile {
   /// The upper limits of the network delay of a frame, of the pause between a
   /// client's actions, and of the pause between two failures.
   nanos latency, client_pause, fault_pause;
+  /// See `member_options`.
+  surroundings* services = nullptr;
 };
 
 /// Three simulated machines and the connections between them. This class also
@@ -44,6 +46,9 @@ public:
   /// them, for the last second.
   bool is_calm(node_id a, node_id b);
 
+  /// Kills a node, and starts it again after `time`.
+  void kill(node_id id, nanos time);
+
   /// Kills a node and keeps it down until `resume` is called.
   void stop(node_id id);
   void resume(node_id id);
@@ -52,7 +57,7 @@ public:
   void wipe(node_id id);
 
   /// Returns how often nodes have restarted by themselves, have exited after
-  /// their removal, and have installed a snapshot.
+  /// their removal, and have installed a snapshot, and what their services did.
   std::map<std::string, std::size_t> counts() const;
 
 private:
@@ -81,7 +86,6 @@ private:
              std::function<void(cluster::link::peer_transport&)> input);
   void cut(node_id a, node_id b, nanos time);
   void hang(node_id from, node_id to, nanos time);
-  void kill(node_id id, nanos time);
 
   timeline& time_;
   const profile& drawn_;

@@ -36,6 +36,12 @@ extern "C" ssize_t getrandom(void* to, std::size_t size, unsigned flags) {
   return static_cast<ssize_t>(size);
 }
 
+/// The keys of files come from OpenSSL, which has its own source.
+// NOLINTNEXTLINE(readability-identifier-naming): the name is OpenSSL's
+extern "C" int RAND_bytes(unsigned char* to, int size) {
+  return getrandom(to, static_cast<std::size_t>(size), 0) == size ? 1 : 0;
+}
+
 /// Does nothing, because this simulation has no power failures.
 extern "C" int fsync(int) {
   return 0;

@@ -2,6 +2,8 @@
 
 #include "messages/basics/hash.hpp"
 
+#include <spdlog/fmt/fmt.h>
+
 #include <algorithm>
 #include <cstdio>
 #include <cstdlib>
@@ -62,6 +64,22 @@ bool timeline::run_until(const std::function<bool()>& done, nanos most) {
 
 void timeline::run_for(nanos time) {
   run_until([] { return false; }, time);
+}
+
+void timeline::leap(nanos time) {
+  note(fmt::format("{} minutes pass", time / 1min));
+  now_ += time;
+}
+
+void timeline::end_run(const std::map<std::string, std::string>& violations,
+                       const std::map<std::string, std::size_t>& counts) const {
+  for (const auto& [label, what] : violations)
+    fmt::print("[violated] {}: {}\n", label, what);
+  for (const auto& [name, n] : counts)
+    fmt::print("[count] {} {}\n", name, n);
+  fmt::print("[trace] {}\n", trace_);
+  std::fflush(stdout);
+  std::_Exit(violations.empty() ? 0 : 1);
 }
 
 void timeline::note(const std::string& line) {

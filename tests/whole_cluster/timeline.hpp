@@ -1,6 +1,7 @@
 #pragma once
 
 #include <chrono>
+#include <cstddef>
 #include <cstdint>
 #include <functional>
 #include <map>
@@ -50,13 +51,17 @@ public:
   bool run_until(const std::function<bool()>& done, nanos most);
   void run_for(nanos time);
 
-  /// Prints a line and mixes it into the hash that `trace` returns.
+  /// Advances all clocks, as if all machines were frozen for `time`. The events
+  /// of that time then run late, in their order.
+  void leap(nanos time);
+
+  /// Prints a line and mixes it into the trace.
   void note(const std::string& line);
 
-  /// Returns a hash of all printed lines and of the times of all events so far.
-  std::uint64_t trace() const {
-    return trace_;
-  }
+  /// Prints the results of the run, and exits the process. See `live_through`.
+  [[noreturn]] void
+  end_run(const std::map<std::string, std::string>& violations,
+          const std::map<std::string, std::size_t>& counts) const;
 
   /// The error of the wall clock of the node that is running now.
   nanos skew{};
@@ -65,6 +70,7 @@ private:
   std::mt19937_64 random_;
   nanos now_{};
   std::multimap<nanos, std::function<void()>> events_;
+  /// A hash of all printed lines and of the times of all events so far.
   std::uint64_t trace_ = 0;
 };
 

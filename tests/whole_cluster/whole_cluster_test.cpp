@@ -1,4 +1,5 @@
 #include "tests/support/temp_folder.hpp"
+#include "tests/whole_cluster/deletion/long_run.hpp"
 #include "tests/whole_cluster/world.hpp"
 
 #include <gtest/gtest.h>
@@ -6,6 +7,7 @@
 #include <cstdio>
 #include <cstdlib>
 #include <fstream>
+#include <functional>
 #include <iostream>
 #include <map>
 #include <sstream>
@@ -40,9 +42,27 @@ struct run_report {
   }
 };
 
+/// Runs a seed in a folder, and exits the process.
+using seed_runner
+  = std::function<void(std::uint64_t seed, const std::string& folder)>;
+
+/// The seeds take turns at the `jobs`.
+seed_runner short_run(defect broken = defect::none,
+                      std::vector<member_job> jobs = {member_job::none}) {
+  return [broken, all = std::move(jobs)](auto seed, const auto& folder) {
+    live_through(seed, broken, all[seed % all.size()], folder);
+  };
+}
+
+seed_runner run_of_days(int days, defect broken = defect::none) {
+  return [=](auto seed, const auto& folder) {
+    deletion::live_for(std::chrono::days{days}, seed, broken, folder);
+  };
+}
+
 /// Runs one seed in the forked child process. It is `noexcept` so that an
 /// exception cannot make the child continue with the parent's tests.
-[[noreturn]] void be_child(std::uint64_t seed, defect broken, member_job job,
+[[noreturn]] void be_child(std::uint64_t seed, const seed_runner& run,
                            const test::temp_folder& in) noexcept {
   ::alarm(600);
   if (std::freopen((in / "output").c_str(), "a", stdout) == nullptr)
@@ -51,17 +71,17 @@ struct run_report {
   // Keep the last lines before a crash.
   if (number_in("JINDOU_VERBOSE", 0) != 0)
     std::setvbuf(stdout, nullptr, _IOLBF, 0);
-  live_through(seed, broken, job, in.path());
+  run(seed, in.path());
+  std::abort();
 }
 
 /// Runs one seed in a child process, so that no seed can affect the next one.
-run_report run_seed(std::uint64_t seed, defect broken = defect::none,
-                    member_job job = member_job::none) {
+run_report run_seed(std::uint64_t seed, const seed_runner& run) {
   test::temp_folder folder;
   std::fflush(nullptr);
   auto child = ::fork();
   if (child == 0)
-    be_child(seed, broken, job, folder);
+    be_child(seed, run, folder);
   auto status = -1;
   ::waitpid(child, &status, 0);
   std::ostringstream output;
@@ -69,14 +89,13 @@ run_report run_seed(std::uint64_t seed, defect broken = defect::none,
   return {status == 0, output.str()};
 }
 
-/// Runs `seeds` seeds, which take turns at the `jobs`. Returns the sums of
-/// their counts.
-std::map<std::string, std::uint64_t>
-run_seeds(std::uint64_t seeds, const std::vector<member_job>& jobs) {
+/// Runs `seeds` seeds. Returns the sums of their counts.
+std::map<std::string, std::uint64_t> run_seeds(std::uint64_t seeds,
+                                               const seed_runner& run) {
   auto first = number_in("JINDOU_FIRST_SEED", 1);
   std::map<std::string, std::uint64_t> totals;
   for (auto seed = first; seed < first + seeds; ++seed) {
-    auto x = run_seed(seed, defect::none, jobs[seed % jobs.size()]);
+    auto x = run_seed(seed, run);
     if (number_in("JINDOU_VERBOSE", 0) != 0)
       std::cout << x.output;
     if (!x.good)
@@ -95,7 +114,7 @@ run_seeds(std::uint64_t seeds, const std::vector<member_job>& jobs) {
 
 TEST(whole_cluster_test, keeps_its_guarantees_under_every_seed) {
   auto seeds = number_in("JINDOU_SEEDS", 25);
-  auto totals = run_seeds(seeds, {member_job::none});
+  auto totals = run_seeds(seeds, short_run());
   for (auto* met : {"sendack-1", "sendack-3", "sendack-4", "sendack-15",
                     "sendack-25", "connack-2", "kicks", "repeats", "reads"})
     EXPECT_TRUE(seeds < 25 || totals[met] > 0) << "no seed has met " << met;
@@ -103,19 +122,44 @@ TEST(whole_cluster_test, keeps_its_guarantees_under_every_seed) {
 
 TEST(whole_cluster_test, keeps_its_guarantees_while_members_change) {
   auto seeds = number_in("JINDOU_SEEDS", 12);
-  auto totals = run_seeds(seeds, {member_job::replace, member_job::rebuild,
-                                  member_job::remove_and_add});
+  auto totals = run_seeds(
+    seeds, short_run(defect::none, {member_job::replace, member_job::rebuild,
+                                    member_job::remove_and_add}));
   for (auto* met : {"restarts", "exits", "snapshots"})
     EXPECT_TRUE(seeds < 12 || totals[met] > 0) << "no seed has met " << met;
 }
 
+TEST(whole_cluster_test, deletes_all_that_is_due_and_nothing_else) {
+  auto seeds = number_in("JINDOU_SEEDS", 3);
+  auto totals = run_seeds(seeds, run_of_days(21));
+  for (auto* met : {"messages-kept", "messages-removed", "files-kept",
+                    "files-deleted", "users-erased", "changes-repaired",
+                    "restarts-of-retention", "restarts-of-erasure",
+                    "restarts-of-repairs", "restarts-of-file-sweeper"})
+    EXPECT_TRUE(seeds < 3 || totals[met] > 0) << "no seed has met " << met;
+}
+
 TEST(whole_cluster_test, gives_the_same_trace_for_the_same_seed) {
   auto seed = number_in("JINDOU_FIRST_SEED", 1);
-  // Keep the first result in memory, so that the next run gets other heap
-  // addresses.
-  auto first = run_seed(seed);
-  EXPECT_EQ(first.tagged("[trace]"), run_seed(seed).tagged("[trace]"));
-  EXPECT_NE(first.tagged("[trace]"), run_seed(seed + 1).tagged("[trace]"));
+  for (const auto& run : {short_run(), run_of_days(3)}) {
+    // Keep the first result in memory, so that the next run gets other heap
+    // addresses.
+    auto first = run_seed(seed, run);
+    EXPECT_EQ(first.tagged("[trace]"), run_seed(seed, run).tagged("[trace]"));
+    EXPECT_NE(first.tagged("[trace]"),
+              run_seed(seed + 1, run).tagged("[trace]"));
+  }
+}
+
+/// Runs seeds until one violates the rule `label`.
+void expect_violation(const std::string& label, const seed_runner& run,
+                      std::uint64_t seeds_max) {
+  std::string found;
+  std::uint64_t seed = 0;
+  while (found.empty() && seed < seeds_max)
+    found = run_seed(++seed, run).tagged("[violated] " + label);
+  EXPECT_NE(found, "") << label;
+  std::cout << "seed " << seed << ", " << label << found;
 }
 
 TEST(whole_cluster_test, detects_each_deliberate_bug) {
@@ -131,15 +175,24 @@ TEST(whole_cluster_test, detects_each_deliberate_bug) {
     {"V11:", defect::never_ends_read_lease},
     {"V12:", defect::misses_lost_links},
   };
-  for (auto [label, broken] : cases) {
-    std::string found;
-    std::uint64_t seed = 0;
-    while (found.empty() && seed < 100)
-      found
-        = run_seed(++seed, broken).tagged(std::string{"[violated] "} + label);
-    EXPECT_NE(found, "") << label;
-    std::cout << "seed " << seed << ", " << label << found;
-  }
+  for (auto [label, broken] : cases)
+    expect_violation(label, short_run(broken), 100);
+}
+
+TEST(whole_cluster_test, detects_each_deliberate_bug_of_a_service) {
+  const std::pair<const char*, defect> cases[]{
+    {"D1:", defect::retention_hides_one_more},
+    {"D1:", defect::erasure_purges_groups},
+    {"D2:", defect::retention_hides_nothing},
+    {"D3:", defect::retention_keeps_the_log},
+    {"D4:", defect::sweeper_misses_holds},
+    {"D5:", defect::sweeper_leaves_files},
+    {"D6:", defect::erasure_keeps_memberships},
+    {"D7:", defect::erasure_takes_another_user},
+    {"D8:", defect::repairs_add_nothing},
+  };
+  for (auto [label, broken] : cases)
+    expect_violation(label, run_of_days(7, broken), 15);
 }
 
 } // namespace

@@ -8,8 +8,6 @@
 #include <spdlog/fmt/fmt.h>
 
 #include <algorithm>
-#include <cstdio>
-#include <cstdlib>
 
 namespace jindou::whole {
 
@@ -143,13 +141,7 @@ private:
       ++counts[fmt::format("connack-{}", static_cast<int>(v.connack))];
       counts["kicks"] += v.kicked ? 1 : 0;
     }
-    for (auto& [label, what] : book_.violations)
-      fmt::print("[violated] {}: {}\n", label, what);
-    for (auto& [name, n] : counts)
-      fmt::print("[count] {} {}\n", name, n);
-    fmt::print("[trace] {}\n", time_.trace());
-    std::fflush(stdout);
-    std::_Exit(book_.violations.empty() ? 0 : 1);
+    time_.end_run(book_.violations, counts);
   }
 
   timeline time_;
