@@ -36,7 +36,7 @@ scripts/debian-root.sh "$work/debian" systemd systemd-sysv curl procps sudo
 cp -a "$work/debian" "$work/server"
 run_test systemd "$work/debian"
 chroot "$work/server" sh -ec 'apt-get update -qq
-  apt-get install -y -qq ca-certificates
+  apt-get -o Dpkg::Use-Pty=0 install -y -qq ca-certificates
   apt-get install -y -qq --download-only caddy' >/dev/null
 run_test production "$work/server"
 echo "== all good"

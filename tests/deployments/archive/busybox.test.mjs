@@ -92,14 +92,15 @@ test('the shell reads Chinese from a terminal, without locales and terminfo', as
 });
 
 test('a backup can be restored, and its command inherits no library path', async (t) => {
-  const node = await startNode(t, `--backup.dir=/srv/ann/scheduled --backup.interval=1s \\
+  const node = await startNode(t, `--backup.dir=/srv/ann/scheduled \\
     --backup.free-bytes-min=0 --backup.command='env >~/next; mv ~/next ~/inherited'`);
+  // A scheduled backup that starts later could replace the report of the next one.
+  await eventually(() => existsSync(`${root}/srv/ann/inherited`), 'backup.command');
   await node.call('/message/send', message);
   await run('jindou-node --backup-to /srv/ann/monday');
   assert.match(await run(`jindou-node --node.data-dir=restored --restore-from monday \\
       --storage.free-bytes-min=0 --storage.reserve-bytes=0
     jindou-node --export restored`), /"ann"/);
-  await eventually(() => existsSync(`${root}/srv/ann/inherited`), 'backup.command');
   const inherited = await run('cat inherited');
   assert.match(inherited, /^BACKUP_DIR=/m);
   assert.doesNotMatch(inherited, /^LD_|my programs/m);

@@ -13,7 +13,7 @@ const machine = new Machine(process.env.ROOT);
 machine.folder = '/srv';
 cpSync(process.env.ARCHIVE, `${machine.root}/srv/jindou-VERSION-linux-ARCH.tar.gz`);
 cpSync(new URL('../production/tools/certbot', import.meta.url), `${machine.root}/usr/sbin/certbot`);
-appendFileSync(`${machine.root}/etc/hosts`, `127.0.0.1 ${host}\n`);
+appendFileSync(`${machine.root}/etc/hosts`, `127.0.0.1 localhost ${host}\n`);
 await machine.boot([]);
 after(() => machine.halt());
 

@@ -23,8 +23,11 @@ test('git pull changes neither the containers nor the files that they read', asy
     Caddyfile node.conf start-node.sh defaults.env nginx*.conf start-bucket.sh jindou-bucket.service`)];
   // The programs are already the new ones, so only the files of the set-up change.
   await newMachine('production', previous);
-  for (const heading of ['Choose the set-up', 'Go live', 'Let moderators in', 'Configure and operate it'])
+  await shell(blocksOf('production', 'Choose the set-up', previous)[0]);
+  for (const heading of ['Go live', 'Let moderators in', 'Configure and operate it']) {
     await shell(blocksOf('production', heading, previous)[0]);
+    await publicSite();
+  }
   const earlier = await setUp();
   publish(current);
   await shell(blocksOf('docker', 'Upgrade')[0]);
@@ -38,6 +41,7 @@ test('the move keeps the secrets, the backups, the options and the addresses of 
   const file = await site.upload(tokens[0], 'text/plain', 'before the move');
   // A closed service has other defaults with node.public-url.
   await shell('echo JINDOU_CLIENT_API_CLOSED_ON=true >>.env; docker compose up -d --wait');
+  await publicSite();
   const [oldOptions, oldFiles] = [await options(), await keptFiles()];
   await shell(blocksOf('upgrading', 'Move to the new folder')[0]);
   assert.match(engine.cwd, /deploy$/);

@@ -66,8 +66,8 @@ test('the files move to the disk', async (t) => {
   const [, , copy, , start] = blocksOf('upgrading', 'Move the files');
   const [dir, url, route] = spansOf('upgrading', 'Move the files', '| The disk').slice(-3);
   await machine.shell(fromShippedBucket('| nginx, after'), copy,
-    `sed -i '/^\\[files\\]/q' /etc/jindou/node.conf`,
-    `printf '%s\\n' '${dir}' '${url}' >>/etc/jindou/node.conf; rm ${route}`,
+    `sed -i -E '/^(bucket-url|delete-url|access-key-id|secret-access-key) /d' /etc/jindou/node.conf`,
+    `printf '%s\\n' '[files]' '${dir}' '${url}' >>/etc/jindou/node.conf; rm ${route}`,
     'systemctl reload nginx', start,
     // Only systemd puts the folder of the bucket below `private`.
     spansOf('upgrading', 'Move the files', '| In SeaweedFS')[1].replace('private/', ''),
