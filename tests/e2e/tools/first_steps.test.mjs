@@ -40,7 +40,7 @@ const adapted = (code, node) => code
  * script in that folder.
  */
 async function setUp(t) {
-  const node = await NodeProcess.start('--client-api.addr=127.0.0.1:0',
+  const node = await NodeProcess.start('--client-api.addr=127.0.0.1:0', '--node.public-url=http://127.0.0.1:5002',
     `--config-file=${pathOf('../../../configs/single.conf')}`);
   const folder = mkdtempSync(join(tmpdir(), 'jindou-first-steps-'));
   const running = new Set();
@@ -76,7 +76,8 @@ async function setUp(t) {
 
 test('the commands of "Getting started" deliver a first message', async (t) => {
   const { start } = await setUp(t);
-  assert.match(await start(codeBlock(guide, 'cat data/demo.secret')).output(), /^\S+$/m);
+  const [, printLink] = /`(\S+jindou-shell .*login-link.*?)`/.exec(guide);
+  assert.match(await start(printLink).output(), /#user=alice&token=/);
   const [, response] = /The response is `(.+?)`/.exec(guide);
   assert.equal(await start(codeBlock(guide, '"subscribers"')).output(), response);
   // This client stands in for bob's browser, which adapter/tutorial.test.mjs uses.
