@@ -226,10 +226,9 @@ actors::http::node_functions node::impl::node_functions_of() {
     return look_for_file(*config_, key, port_->external_ms(),
                          std::chrono::seconds{3});
   };
-  x.data_holders
-    = [host = peers_ ? replicas_->host() : nullptr, id = replicas_->node()] {
-        return data_holders(host.get(), id);
-      };
+  x.data_holders = [this, host = peers_ ? replicas_->host() : nullptr] {
+    return data_holders(host.get(), replicas_->node());
+  };
   x.begin_backup = std::bind_front(ask_for_backup, backups_);
   x.backup_state = [this] { return backup_json(backup_status_->state()); };
   if (shell_relay_)
