@@ -39,7 +39,7 @@ double ms_since(std::chrono::steady_clock::time_point begin) {
 /// Returns the banner, with its part for `node.public-url`.
 std::string whole_banner(banner_facts x, const option_values& chosen) {
   if (const auto url = configs::parse_public_url(chosen.node.public_url)) {
-    x.is_public = !url->is_local();
+    x.is_public = url->tls || !url->is_local();
     x.backups_share_disk = share_file_system(chosen.backup.dir, x.data_dir);
     x.public_lines = public_banner(chosen, x);
   }

@@ -49,7 +49,7 @@ struct banner_facts {
   bool quick_build = false;
   /// The address of the moderators' console. Empty if it is off.
   std::string moderators = {};
-  /// True if `node.public-url` names a host that other machines can reach.
+  /// True if `node.public-url` is more than a trial on this machine.
   bool is_public = false;
   /// True if `backup.dir` is on the file system of the data directory.
   bool backups_share_disk = false;
