@@ -22,7 +22,11 @@ include(declarations) # options and counters without their help texts
 include(rooms)
 include(embed)
 
-find_package(CAF 0.17.6 EXACT REQUIRED)
+if(JINDOU_THREAD_SANITIZER)
+  include(thread_sanitizer)
+else()
+  find_package(CAF 0.17.6 EXACT REQUIRED)
+endif()
 find_package(OpenSSL 3 REQUIRED)
 find_package(SQLite3 REQUIRED)
 find_package(spdlog REQUIRED)

@@ -1,6 +1,6 @@
 # The scripts and CMake do the work. `make help` prints the comments that begin with ##,
 # up to the long checks.
-.PHONY: build run test check format lint cluster docs bench deb clean help sanitize vectors \
+.PHONY: build run test check format lint cluster docs bench deb clean help sanitize tsan vectors \
   crash power cluster-campaign model-campaign upgrade-test compatibility-test move-live fuzz api-fuzz \
   deb-test image-test production-test proxy-test helm-test year backup-test push-test cluster-manual \
   frameworks-test expo-test archive archive-test release-check
@@ -58,6 +58,9 @@ release-check: ## Run all long checks. ARGS=help lists their targets, and ARGS=s
 
 sanitize: ## Run the unit, end-to-end and client tests with ASan and UBSan
 	@scripts/test.sh sanitize
+
+tsan: ## Run a node and a cluster under load with ThreadSanitizer. LOAD_SECONDS=40
+	@scripts/tsan.sh $(ARGS)
 
 vectors: ## Check the codec against the golden vectors, or against VECTORS=FILE
 	@scripts/vectors.sh $(VECTORS)

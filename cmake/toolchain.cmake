@@ -25,6 +25,7 @@ target_compile_definitions(jindou_flags INTERFACE BOOST_ASIO_NO_DEPRECATED
                                                   BOOST_BEAST_SEPARATE_COMPILATION)
 
 option(JINDOU_SANITIZE "AddressSanitizer and UndefinedBehaviorSanitizer" OFF)
+option(JINDOU_THREAD_SANITIZER "ThreadSanitizer, also for CAF" OFF)
 if(JINDOU_SANITIZE)
   add_compile_options(-fsanitize=address,undefined -fno-sanitize-recover=all
                       -fno-sanitize=null)
@@ -32,6 +33,9 @@ if(JINDOU_SANITIZE)
     add_compile_options(-fsanitize-ignorelist=${CMAKE_CURRENT_LIST_DIR}/sanitizer_ignorelist.txt)
   endif()
   add_link_options(-fsanitize=address,undefined)
+elseif(JINDOU_THREAD_SANITIZER)
+  add_compile_options(-fsanitize=thread)
+  add_link_options(-fsanitize=thread)
 else()
   find_library(JINDOU_JEMALLOC jemalloc) # measured: twice the message rate
 endif()

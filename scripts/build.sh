@@ -1,6 +1,6 @@
 #!/bin/bash
 # Builds programs and tests of one preset.
-# usage: scripts/build.sh [release|package|dev|asan|sanitize] [target...]
+# usage: scripts/build.sh [release|package|dev|asan|sanitize|tsan] [target...]
 set -euo pipefail
 cd "$(dirname "$0")/.."
 

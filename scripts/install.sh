@@ -1,6 +1,6 @@
 #!/bin/bash
 # Installs what is missing, with apt, on any system whose apt offers the packages.
-# usage: scripts/install.sh build|console|test|peers|count|profile|fuzz|python|lint|package|root|archive|images
+# usage: scripts/install.sh build|console|test|peers|count|profile|fuzz|tsan|python|lint|package|root|archive|images
 set -euo pipefail
 
 # Says why jindou cannot be built here, and what to do instead.
@@ -43,6 +43,7 @@ declare -A more_packages=(
   [count]="linux-perf strace"     # bench/everyday.mjs
   [profile]=valgrind              # bench/instructions.sh
   [fuzz]=libclang-rt-19-dev        # libFuzzer and its sanitizers
+  [tsan]="llvm-19 xz-utils"       # the names in its reports, and the sources of CAF
   [python]=python3-venv           # api-fuzz.sh
   [firefox]=firefox-esr           # push-test.sh
   [lint]="clang-tidy-22 shellcheck flake8" # lint.sh

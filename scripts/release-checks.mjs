@@ -116,6 +116,7 @@ export const checks = {
     run: 'scripts/test.sh --stage sanitize_e2e' },
   'sanitize-clients': { minutes: 70, needs: ['sanitize-build'], locks: ['compiler', 'apps'],
     run: 'scripts/test.sh --stage sanitize_clients' },
+  tsan: { minutes: 120, needs: ['programs'], locks: ['all'], run: 'scripts/tsan.sh' },
   lint: { minutes: 240, needs: ['history', 'install'], locks: ['compiler', 'apps'],
     run: 'scripts/lint.sh --all' },
 };

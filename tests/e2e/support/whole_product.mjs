@@ -21,7 +21,8 @@ export async function startWholeProduct(t, size, { options = [], prepare = () =>
   const bucket = size > 1 ? await Bucket.start() : undefined;
   const jwt = secretFile(folder);
   const shared = [...backEnd.options, ...providers.options(undefined, { delay: '0s' }), jwt.option,
-    ...bucket?.deletingOptions ?? [], `--alerts.webhook-url=${backEnd.url}`, '--cluster.groups=4',
+    ...bucket?.deletingOptions ?? [], `--alerts.webhook-url=${backEnd.url}`,
+    `--webhook.veto-addr=${backEnd.url}`, '--cluster.groups=4',
     '--backup.free-bytes-min=0', '--retention.expire-on=true', ...options];
   const own = (await freeAddresses(size)).map((address, i) => [`--node.public-url=http://${address}`,
     `--client-api.addr=${address}`, `--backup.dir=${join(folder, `backups${i}`)}`]);
