@@ -110,9 +110,10 @@ public:
       co_await run_job(std::move(job));
     } else {
       const auto res = std::make_shared<std::optional<T>>();
-      auto store = [res, f = std::move(job)](std::stop_token stop) mutable {
-        res->emplace(f(std::move(stop)));
-      };
+      auto store
+        = [res, f = std::move(job)](const std::stop_token& stop) mutable {
+            res->emplace(f(stop));
+          };
       co_await run_job(std::move(store));
       co_return std::move(**res);
     }

@@ -52,7 +52,7 @@ void watch_inlet::on_changes(const std::vector<chat_change>& all) {
     });
 }
 
-errc watch_inlet::watch(connection_id connection, std::string watcher,
+errc watch_inlet::watch(connection_id connection, const std::string& watcher,
                         std::string_view payload) {
   auto list = parse_watch_command(payload);
   if (!list)

@@ -35,7 +35,7 @@ public:
   /// Replaces the list of a connection with that in a command.
   /// Errors: those of `parse_watch_command`, `errc::rate_limited`, and
   ///         `errc::busy` if the node or the user has too many watches.
-  errc watch(connection_id connection, std::string watcher,
+  errc watch(connection_id connection, const std::string& watcher,
              std::string_view payload);
 
   /// Responds with `presence_model::state_of` for each uid.

@@ -150,6 +150,17 @@ void add_store_gauges(metrics& to, const local_replicas* replicas) {
   add_report_gauges(to, replicas);
 }
 
+void add_session_gauges(
+  metrics& to, const std::shared_ptr<actors::session_table>& sessions) {
+  to.gauge(
+    "jindou_sessions", "Number of logged-in client sessions on this node.", "",
+    [of = sessions.get()] { return static_cast<double>(of->session_count()); });
+  to.gauge(
+    "jindou_online_users",
+    "Number of users that have at least one session on this node.", "",
+    [of = sessions.get()] { return static_cast<double>(of->user_count()); });
+}
+
 } // namespace
 
 /// Registers the gauges for the number of actors and their queue sizes. The
@@ -258,11 +269,7 @@ void node::impl::add_gauges() {
       "Bytes of memory held by messages that wait to be sent to clients or "
       "wait for a RECVACK.",
       actors::recv_memory::bytes);
-  add("jindou_sessions", "Number of logged-in client sessions on this node.",
-      [this] { return sessions_->session_count(); });
-  add("jindou_online_users",
-      "Number of users that have at least one session on this node.",
-      [this] { return sessions_->user_count(); });
+  add_session_gauges(*stats_, sessions_);
 }
 
 } // namespace jindou::app

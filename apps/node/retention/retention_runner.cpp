@@ -160,7 +160,7 @@ void retention_runner::look(clock::time_point now) {
     x.walked = due ? now : x.walked;
     if (auto done = x.work.look(*options_.store, terms, due); !done)
       failed(x, done.error());
-    held += x.work.held() || x.work.needs_time() ? 1U : 0U;
+    held += static_cast<std::size_t>(x.work.held() || x.work.needs_time());
     paused = paused || x.work.needs_time();
   }
   options_.health->retention_held = held;

@@ -8,6 +8,7 @@
 #include <caf/send.hpp>
 #include <caf/typed_event_based_actor.hpp>
 
+#include <algorithm>
 #include <chrono>
 #include <memory>
 #include <span>
@@ -118,12 +119,13 @@ bool applier_requests::apply_items(std::size_t i, pending_request& order) {
     }
     to.note_applied(record::peek(item.record.span()));
     bytes += item.record.size();
-    for (auto slot : changed_slots_)
+    std::ranges::for_each(changed_slots_, [this](auto slot) {
       options_.cache_validity->raise(slot);
+    });
     stored += stored_messages_in(*done);
     x.note(*done, to.mark().digest);
     notifier_.note(x);
-    if (done->changed != 0 && !report_cached_rows(i, item))
+    if (!report_cached_rows(i, item, *done))
       return false;
   }
   options_.counters->add(counter::entries_applied, x.next() - before);
@@ -137,7 +139,10 @@ bool applier_requests::apply_items(std::size_t i, pending_request& order) {
 /// If the applied entry has changed rows that a channel actor caches, sends
 /// them. A command channel sees the new version of the slot, and reads them.
 /// Returns false if the replica cannot be read.
-bool applier_requests::report_cached_rows(std::size_t i, const apply_item& x) {
+bool applier_requests::report_cached_rows(std::size_t i, const apply_item& x,
+                                          const command::applied& done) {
+  if (done.changed == 0)
+    return true;
   auto key = keyed::channel_of_cached_rows(x.record.span());
   if (!key)
     return true;

@@ -67,7 +67,8 @@ private:
   };
 
   bool apply_items(std::size_t i, pending_request& order);
-  bool report_cached_rows(std::size_t i, const apply_item& x);
+  bool report_cached_rows(std::size_t i, const apply_item& x,
+                          const command::applied& done);
   void answer(pending_request& x, proposal_parts& parts);
   void refuse(const apply_order& x, errc why, std::size_t answered = 0);
   std::optional<channel_key> key_of(group_id group, std::uint32_t chan_no);
