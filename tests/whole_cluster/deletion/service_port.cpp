@@ -15,7 +15,7 @@ namespace {
 /// Returns the command that a service with the bug `how` proposes for `x`.
 command::any spoiled_command(defect how, command::any x) {
   using namespace command;
-  const control_drop nothing{"nothing"};
+  control_drop nothing{"nothing"};
   auto* hide = std::get_if<messages_hide>(&x);
   const auto is_policy = hide != nullptr && hide->to != 0;
   if (how == defect::retention_hides_one_more && is_policy)
