@@ -27,8 +27,12 @@ struct public_setup {
   const public_url& url;
   const surroundings& around;
 
-  bool is_https() const {
-    return url.tls;
+  /// Clients prefer the address for TLS, so it must not hide one that is set.
+  bool has_own_wss_address() const {
+    const auto& other = x.gateway.external_ws_addr;
+    return url.tls
+           && (!other.starts_with("wss://")
+               || other == "ws" + to_string(url).substr(4) + "/socket");
   }
 
   bool needs_proxy() const {
@@ -98,7 +102,8 @@ constexpr public_default public_defaults[]{
   {"client-api.rename-on", "false", &public_setup::is_closed},
   {"client-api.group-lines-on", "true"},
   {"gateway.external-ws-addr", "{ws_url}/socket"},
-  {"gateway.external-wss-addr", "{ws_url}/socket", &public_setup::is_https},
+  {"gateway.external-wss-addr", "{ws_url}/socket",
+   &public_setup::has_own_wss_address},
   {"gateway.trusted-proxies", "127.0.0.1,::1", &public_setup::needs_proxy},
   {"jwt.secret-file", "{data}jwt.secret", &public_setup::takes_jwt_secret},
   {"files.dir", "files", &public_setup::can_store_files},

@@ -170,6 +170,7 @@ TEST_F(public_defaults_test, leaves_out_what_a_set_option_excludes) {
     {{{"moderation.on", "false"}},
      {"moderation.strict-on", "rates.user-burst"}},
     {{{"node.public-url", "http://localhost"}}, {"gateway.external-wss-addr"}},
+    {{{"gateway.external-ws-addr", "wss://a"}}, {"gateway.external-wss-addr"}},
     {own_tls("https://example.com"), {"gateway.trusted-proxies"}},
   };
   for (const auto& [given, absent] : cases)
