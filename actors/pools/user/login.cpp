@@ -44,9 +44,9 @@ login login_of(user_state* self, const user_delivery_ptr& from) {
 
 static errc authenticate_manager(const user_services& services,
                                  std::string_view token) {
-  // With JWT login, no uid is open to everybody.
+  // With JWT login or a public URL, no uid is open to everybody.
   if (services.manager_token.empty()
-        ? !services.jwt
+        ? !services.jwt && services.config->node.public_url.empty()
         : device_policy::same_secret(token, services.manager_token))
     return errc::none;
   if (services.tokens && !services.tokens->current())

@@ -59,6 +59,13 @@ TEST_F(user_test, asks_visitors_and_the_manager_for_no_device_record) {
   EXPECT_EQ(reason(*log_in("____manager", "guess")), 2);
 }
 
+TEST_F(user_test, opens_the_manager_uid_to_nobody_on_a_public_node) {
+  services->manager_token.clear();
+  EXPECT_EQ(reason(*log_in("____manager", "guess")), 1);
+  test::edit(services->config)->node.public_url = "https://example.com";
+  EXPECT_EQ(reason(*log_in("____manager", "guess", "d2")), 2);
+}
+
 TEST_F(user_test, writes_what_a_version_4_and_a_version_2_client_can_read) {
   know("u", "t");
   auto old = log_in("u", "t", "d1", 2);
