@@ -78,8 +78,9 @@ struct service_row {
   std::string_view purpose;
   bool (*runs_if)(const option_values&) = runs::always;
   node_part needs = node_part::pools;
-  /// A service whose handlers block on the disk is a detached actor, and this
-  /// is the name of its thread. All others run on the workers.
+  /// A service whose handlers block on the disk or compute for long is a
+  /// detached actor, and this is the name of its thread. All others run on the
+  /// workers.
   const char* thread = nullptr;
   /// The limit for the total weight of the requests in the mailbox.
   std::size_t mailbox_max = 1'000;
@@ -119,6 +120,8 @@ constexpr auto service_table = std::to_array<service_row>({
    .name = "push",
    .purpose = "Sends push notifications",
    .needs = node_part::store,
+   // The work for a large group would delay the pushers of the same message.
+   .thread = "push",
    .mailbox_max = 10'000},
   {.id = service_id::notices,
    .name = "notices",

@@ -95,6 +95,8 @@ waiting<void> notice_service::send_due() {
     call.tolerate_lag({});
     co_await send_notices(call, ports_, std::move(some));
     context_.note_success();
+    // Some notices need no read, and a long queue must not occupy the thread.
+    co_await context_.sleep_for({});
   }
   --senders_;
   plan_wake_up();
