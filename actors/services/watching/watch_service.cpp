@@ -83,8 +83,11 @@ watch_service::watch_service(service_context& context, notice_ports ports,
       self_(self),
       memory_(std::move(memory)),
       model_(memory_->model) {
-  for (const auto& x : std::exchange(memory_->in_progress, {}))
-    model_.watches.resend(x, now_ms());
+  const auto unsent = std::exchange(memory_->in_progress, {});
+  memory_->is_repeated = !unsent.empty() && !memory_->is_repeated;
+  if (memory_->is_repeated)
+    for (const auto& x : unsent)
+      model_.watches.resend(x, now_ms());
 }
 
 waiting<void> watch_service::run() {
@@ -93,6 +96,7 @@ waiting<void> watch_service::run() {
     auto& due = memory_->in_progress;
     due = model_.take_notices(now_ms(), batch_max);
     co_await check_and_send(due);
+    memory_->is_repeated = false;
     const auto more = std::exchange(due, {}).size() == batch_max;
     co_await context_.sleep_for(more ? std::chrono::milliseconds{0}
                                      : notice_pause);

@@ -20,6 +20,8 @@ struct watch_memory {
   presence_model model;
   /// The notices that have left the model, and may not be sent yet.
   std::vector<due_notice> in_progress = {};
+  /// They get one more attempt, so that a bad notice cannot fail every run.
+  bool is_repeated = false;
 };
 
 /// Sends `onlineStatus` notices to the connections of this node, and stores the
