@@ -284,7 +284,9 @@ void node::impl::stop() {
   if (shell_relay_)
     shell_relay_->answer_by(nullptr);
   shells_ = nullptr; // its answers come from what ends now
-  stop_services(services_.get(), actors::node_part::pools, deadline);
+  // Watching must store "last seen", also if the clients have used up the time.
+  stop_services(services_.get(), actors::node_part::pools,
+                std::max(deadline, std::chrono::steady_clock::now() + 2s));
   end_actor(std::exchange(sweeper_, nullptr));
   change_router_->close();
   jwt_.close();

@@ -107,11 +107,14 @@ void device_pushes::add_service(const back_end::parts& of,
     stats_};
   service_ = of.services->add<push_service>(actors::service_id::push,
                                             std::move(feeds), parts);
-  of.router->watch([to = service_, config = of.config](const command::any& x,
-                                                       bool replayed) {
+  of.router->watch([to = service_, config = of.config,
+                    stats = stats_](const command::any& x, bool replayed) {
     const auto* put = std::get_if<command::reaction_put>(&x);
-    if (put != nullptr && !replayed && config->push.reactions_on)
-      to.tell([one = *put](push_service& in) { in.pushes().on_reaction(one); });
+    if (put == nullptr || replayed || !config->push.reactions_on)
+      return;
+    auto add = [one = *put](push_service& in) { in.pushes().on_reaction(one); };
+    if (!to.tell(std::move(add)))
+      stats->add(device_push::skip_cause::overflow);
   });
   of.router->watch_chats(
     [inbox = parts.changes](const auto& all) { inbox->add(all); });
