@@ -101,7 +101,7 @@ table login_link_table(const option_values& config, const jwt::claims& claims,
 
 waiting<table> run_login_link(shell_call& call) {
   const auto& config = *call.of.config;
-  // Whoever has the link can read all messages of the user.
+  // Anyone with the link can read all messages of the user.
   if (!config.inspection.payloads_on)
     co_return ended(outcome::refused, "a link would show the user's messages, "
                                       "but inspection.payloads-on is false");

@@ -29,7 +29,7 @@ public:
     std::function<std::vector<inspection::alert>()> active;
     /// Posts a body, and blocks until the response or the stop.
     std::function<outbound::response(std::string, std::stop_token)> post;
-    /// It outlives a restart, so that the receiver is told nothing twice.
+    /// It outlives a restart, so that no alert is posted twice.
     std::shared_ptr<inspection::alert_feed> feed
       = std::make_shared<inspection::alert_feed>();
   };
