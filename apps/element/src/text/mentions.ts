@@ -1,7 +1,8 @@
 // Finds mentions in a text. They are read from the text alone, so they survive drafts and edits.
 import type { Mention } from '@jindou/client';
 
-import { labels } from './labels';
+import en from './languages/en';
+import zh from './languages/zh';
 
 export interface Person {
   uid: string;
@@ -9,7 +10,7 @@ export interface Person {
 }
 
 /** The words that mention all members, in both languages. */
-export const wordsForAll: readonly string[] = labels.allWord;
+export const wordsForAll: readonly string[] = [en.allWord, zh.allWord];
 
 /** The node takes no longer uid. */
 const uidBytesMax = 1024;

@@ -43,5 +43,4 @@ export function sizeText(bytes: number): string {
   return `${value.toFixed(power > 0 && value < 10 ? 1 : 0)} ${['B', 'kB', 'MB', 'GB'][power]}`;
 }
 
-export const membersText = (t: Translate, count: number) =>
-  t(count === 1 ? 'oneMember' : 'memberCount', count);
+export const membersText = (t: Translate, count: number) => t('memberCount', count);

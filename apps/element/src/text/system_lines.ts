@@ -1,13 +1,15 @@
 // Makes the sentences of the system account, such as "Ann added Dan".
 import type { ChatId, ChatMessage, Payload } from '@jindou/client';
 
-import type { Label } from './language';
+import type { Label, Translate } from './language';
 import { isUid } from './mentions';
 import { folded, shownName, type Naming } from './names';
 import { oneLine } from './plain';
 
 /** A name is drawn apart from the words, so that it cannot pose as a part of the sentence. */
 export type Piece = string | { name: string };
+
+type Role = 'subject' | 'object' | 'among';
 
 const groupChangeType = 1100;
 const namesMax = 10;
@@ -34,6 +36,36 @@ function labelOf(action: unknown, operator: string, uids: string[]): Label | und
   if (action === 'members_removed')
     return isOwn ? 'lineLeft' : operator ? 'lineRemovedBy' : 'lineRemoved';
   return undefined;
+}
+
+/** The sentences in which the reader has made the change, is its only object, or is one of them. */
+const aboutReader: Partial<Record<Label, Partial<Record<Role, Label>>>> = {
+  lineCreatedBy: { subject: 'lineYouCreated' },
+  lineRenamedBy: { subject: 'lineYouRenamed' },
+  lineJoined: { subject: 'lineYouJoined' },
+  lineLeft: { subject: 'lineYouLeft' },
+  lineAddedBy: { subject: 'lineYouAdded', object: 'lineAddedYouBy', among: 'lineAddedYouTooBy' },
+  lineRemovedBy: {
+    subject: 'lineYouRemoved',
+    object: 'lineRemovedYouBy',
+    among: 'lineRemovedYouTooBy',
+  },
+  lineAdded: { object: 'lineAddedYou' },
+  lineRemoved: { object: 'lineRemovedYou' },
+};
+
+/** A host page that has replaced only the general sentence, or its word for "you", gets these. */
+function labelFor(t: Translate, general: Label, role?: Role): Label {
+  const exact = role && aboutReader[general]?.[role];
+  const word = role === 'subject' ? 'youAsSubject' : 'youAsObject';
+  return exact && (t.isReplaced(exact) || !(t.isReplaced(general) || t.isReplaced(word)))
+    ? exact
+    : general;
+}
+
+function roleOf(reader: string, operator: string, uids: string[], total: number): Role | undefined {
+  if (operator && operator === reader) return 'subject';
+  return uids.includes(reader) ? (total === 1 ? 'object' : 'among') : undefined;
 }
 
 const isUidText = (x: unknown): x is string => typeof x === 'string' && x !== '' && isUid(x);
@@ -71,23 +103,24 @@ function pieceOf(naming: Naming, uid: string, via: ChatId, self: Label): Piece |
 
 /** Lists the names, and counts the other users. */
 function listed({ t }: Naming, names: Piece[], others: number): Piece[] {
-  if (names.length === 0) return [t(others === 1 ? 'onePerson' : 'somePeople', others)];
+  if (names.length === 0) return [t('somePeople', others)];
   const list = names.flatMap((x, i) => [i ? t('comma') : '', x]);
-  return others > 0
-    ? filled(t(others === 1 ? 'andOneMore' : 'andMore', '{0}', others), [list])
-    : list;
+  return others > 0 ? filled(t('andMore', '{0}', others), [list]) : list;
 }
 
 function groupChange(naming: Naming, message: ChatMessage, payload: Payload): Piece[] | undefined {
-  const { t } = naming;
+  const { t, chat } = naming;
   const { action, operator_uid: by, count } = payload;
   const operator = isUidText(by) ? by : '';
   const uids = listIn(payload.uids).filter(isUidText);
   const label = labelOf(action, operator, uids);
   if (!label) return undefined;
-  const names = uids.flatMap((x) => pieceOf(naming, x, message.chat, 'youAsObject') ?? []);
+  const isObject = operator || (t.isReplaced('youAsObject') && !t.isReplaced('youInList'));
+  const self = isObject ? 'youAsObject' : 'youInList';
+  const names = uids.flatMap((x) => pieceOf(naming, x, message.chat, self) ?? []);
   const total = Math.max(uids.length, Number.isSafeInteger(count) ? (count as number) : 0);
-  return filled(t(label, '{0}', '{1}'), [
+  const role = roleOf(chat.uid, operator, uids, total);
+  return filled(t(labelFor(t, label, role), '{0}', '{1}'), [
     [(operator && pieceOf(naming, operator, message.chat, 'youAsSubject')) || t('somebody')],
     listed(naming, names, total - names.length),
   ]);
