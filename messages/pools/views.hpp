@@ -69,6 +69,9 @@ struct conversation_view {
   message_seq read_to = 0;
   message_seq deleted_at = 0;
   std::uint64_t updated = 0; // milliseconds since 1970
+  /// Those of `inbox_mark_row`. `inbox_marks.hpp` says whether they still hold.
+  message_seq archived_until = 0;
+  message_seq unread_until = 0;
 };
 
 /// Where a channel ends. All zero: it has no message, or cannot be read.

@@ -7,10 +7,12 @@
 #include "messages/tables/evidence_tables.hpp"
 #include "messages/tables/forwarded_file_row.hpp"
 #include "messages/tables/group_tables.hpp"
+#include "messages/tables/inbox_mark_row.hpp"
 #include "messages/tables/join_row.hpp"
 #include "messages/tables/last_seen_row.hpp"
 #include "messages/tables/line_run_row.hpp"
 #include "messages/tables/pending_change_row.hpp"
+#include "messages/tables/pin_tables.hpp"
 #include "messages/tables/privacy_tables.hpp"
 #include "messages/tables/push_tables.hpp"
 #include "messages/tables/reaction_tables.hpp"
@@ -58,7 +60,8 @@ using feature_tables = table_list<
   push_changes_row, silenced_member_row, file_hold_row, file_use_row,
   file_due_row, file_totals_row, report_copy_row, kept_subject_row,
   group_creator_row, kept_removal_row, invitation_rule_row, invitation_row,
-  push_options_row, unheld_uses_row, line_run_row>;
+  push_options_row, unheld_uses_row, line_run_row, pin_state_row, pin_row,
+  inbox_mark_row>;
 
 template <class Row>
 constexpr bool is_feature_table = feature_tables::contains<Row>;

@@ -106,6 +106,8 @@ std::vector<command::any> some_commands() {
     c::group_remove{made, "u1", {"u1"}},
     c::settings_put{"u1", group, true, false, "draft"},
     c::marks_put{{{1, "u1", 1, 2}}, {{"u1", group, 1, true}}},
+    c::pin_put{group, 1, 77, "u1"},
+    c::inbox_marks_put{"u1", group, 1, true, true},
     c::log_trim{3},
     c::message_expire{1, 1, 2, 77, "n1"},
     c::messages_hide{group, 0, ""},

@@ -31,7 +31,7 @@ inline command::any random_drop(random_commands& random) {
   return command::control_drop{random.uid()};
 }
 
-/// Returns a command for a reaction to one of the newest messages of a channel.
+/// Returns a reaction, a pin or an inbox mark at the end of a channel.
 inline command::any random_reaction(storage::state& in,
                                     random_commands& random) {
   const auto* of = *in.channels().find(
@@ -39,6 +39,12 @@ inline command::any random_reaction(storage::state& in,
   const auto channel = of != nullptr ? of->row.key : random.channel();
   const auto last = of != nullptr ? of->head.last_seq : 0;
   const auto seq = last - std::min<message_seq>(last, random.below(3));
+  if (random.below(5) == 0)
+    return command::pin_put{channel, seq, seq, random.uid(),
+                            random.below(4) != 0};
+  if (random.below(5) == 0)
+    return command::inbox_marks_put{random.uid(), channel, seq,
+                                    random.below(2) == 0, random.below(2) == 0};
   if (random.below(6) == 0)
     return command::reaction_drop{channel, seq, random.uid()};
   return command::reaction_put{channel, seq, seq, random.uid(),

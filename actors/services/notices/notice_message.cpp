@@ -18,6 +18,8 @@ std::string_view command_name_of(chat_change::kind x) {
     return "syncReceipts";
   case chat_change::kind::reactions:
     return "syncMessageReaction";
+  case chat_change::kind::pins:
+    return "syncPinnedMessage";
   case chat_change::kind::profile:
     return "channelUpdate";
   case chat_change::kind::members:

@@ -21,6 +21,7 @@ struct chat_change {
     profile,
     members,
     reactions,
+    pins,
     /// The remaining kinds concern only the user `uid`. This one says that the
     /// user may have been removed from the subscribers.
     removal,

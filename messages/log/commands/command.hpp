@@ -6,6 +6,7 @@
 #include "messages/files/file_commands.hpp"
 #include "messages/log/commands/command_parts.hpp"
 #include "messages/log/commands/group_commands.hpp"
+#include "messages/log/commands/inbox_commands.hpp"
 #include "messages/log/commands/pending_commands.hpp"
 #include "messages/log/commands/privacy_commands.hpp"
 #include "messages/log/commands/push_commands.hpp"
@@ -96,6 +97,8 @@ enum class op : std::uint8_t {
   push_options_put = 60,
   upload_refund = 61,
   uses_recount = 62,
+  pin_put = 63,
+  inbox_marks_put = 64,
 };
 
 /// Makes or overwrites a channel record. With `only_if_missing` an existing
@@ -360,7 +363,7 @@ struct any
         group_settings, group_disband, push_put, push_claim, push_drop,
         hold_put, holds_revoke, holds_sweep, report_file, report_erase,
         removal_keep, invitations_charge, push_options_put, upload_refund,
-        uses_recount> {
+        uses_recount, pin_put, inbox_marks_put> {
   using variant::variant;
 
   any() = default;

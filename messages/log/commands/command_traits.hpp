@@ -108,6 +108,8 @@ constexpr auto all_traits = std::to_array<traits>({
   {op::push_options_put, 5, notifies::nobody, erased::if_rejected},
   {op::upload_refund, 6, notifies::nobody, erased::never},
   {op::uses_recount, 6, notifies::nobody, erased::never},
+  {op::pin_put, 6, notifies::nobody, erased::if_rejected},
+  {op::inbox_marks_put, 6, notifies::nobody, erased::if_rejected},
 });
 
 /// The last command of each level that a release has, from the first level on.

@@ -56,10 +56,14 @@ struct chat_news {
   change_number extra_version = 0;
   /// In a full list, it is true if the channel has ever had a reaction.
   bool reactions = false;
+  /// In a full list, it is true if the channel has ever had a pin.
+  bool pins = false;
+  /// `pin_state_row::version`.
+  std::uint64_t pin_version = 0;
 
   bool any() const {
     return messages || extras || profile || members || conversation || receipts
-           || reactions;
+           || reactions || pins;
   }
 };
 

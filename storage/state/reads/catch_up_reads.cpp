@@ -6,6 +6,7 @@
 #include "storage/state/formats/stream_holders.hpp"
 #include "storage/state/reads/reaction_reads.hpp"
 #include "storage/state/reads/revision_reads.hpp"
+#include "storage/state/rules/apply_pins.hpp"
 #include "storage/state/rules/change_marks.hpp"
 
 #include <algorithm>
@@ -130,26 +131,31 @@ result<chat_news> channel_news_of(state& of, const channel_key& channel,
   const auto reactions = reaction_state_of(of, channel);
   if (!reactions)
     return reactions.error();
-  const auto has_reactions = reactions->position > after;
+  const auto pins = pin_state_of(of, channel);
+  if (!pins)
+    return pins.error();
+  chat_news res{.messages = true,
+                .extras = true,
+                .profile = true,
+                .members = true,
+                .removal = true,
+                .reactions = reactions->position > after,
+                .pins = pins->position > after,
+                .pin_version = pins->version};
   if (after == 0)
-    return chat_news{.messages = true,
-                     .extras = true,
-                     .profile = true,
-                     .members = true,
-                     .removal = true,
-                     .reactions = has_reactions};
+    return res;
   auto last = last_changes_of(of, channel);
   if (!last)
     return last.error();
   auto message = last_message_position(of, channel, last->extras);
   if (!message)
     return message.error();
-  return chat_news{.messages = *message > after,
-                   .extras = last->extras > after,
-                   .profile = last->profile > after,
-                   .members = last->members > after,
-                   .removal = last->removal > after,
-                   .reactions = has_reactions};
+  res.messages = *message > after;
+  res.extras = last->extras > after;
+  res.profile = last->profile > after;
+  res.members = last->members > after;
+  res.removal = last->removal > after;
+  return res;
 }
 
 result<bool> has_new_profile(state& of, const channel_key& channel,

@@ -1,5 +1,6 @@
 #include "storage/state/reads/social_reads.hpp"
 
+#include "messages/tables/inbox_mark_row.hpp"
 #include "messages/tables/join_row.hpp"
 #include "messages/tables/last_seen_row.hpp"
 #include "storage/state/reads/table_reads.hpp"
@@ -127,6 +128,29 @@ result<void> add_last_claims(state& in, const channel_key& user,
     to.claimed_at_s = row->claimed_at_s;
   }
   return {};
+}
+
+result<std::vector<conversation_view>>
+with_inbox_marks(state& in, const std::string& uid,
+                 std::vector<conversation_view> all) {
+  using keyed::inbox_mark_row;
+  if (all.empty() || in.mark().feature_level < sixth_feature_level)
+    return all;
+  auto next = all.begin();
+  const auto add = [&](row_values& values) {
+    const auto x = keyed::take_row<inbox_mark_row>(values);
+    next = std::ranges::lower_bound(next, all.end(), x.channel, {},
+                                    &conversation_view::channel);
+    if (next != all.end() && next->channel == x.channel) {
+      next->archived_until = x.archived_until;
+      next->unread_until = x.unread_until;
+    }
+    return next != all.end();
+  };
+  const auto range = rows_with<inbox_mark_row>(uid).from(all.front().channel);
+  if (auto done = in.rows().scan(range, add); !done)
+    return done.error();
+  return all;
 }
 
 result<member_facts> view_of(const fetch_member_facts& what, state& of) {

@@ -21,6 +21,12 @@ result<void> add_last_claims(state& in, const channel_key& user, user_view& to);
 /// Sets `never_seen` for a user who has no record.
 result<void> add_never_seen(state& in, std::string_view uid, user_view& to);
 
+/// Adds the archive and unread marks to a user's conversations, with one scan.
+/// Shape: `all` is sorted by channel.
+result<std::vector<conversation_view>>
+with_inbox_marks(state& in, const std::string& uid,
+                 std::vector<conversation_view> all);
+
 /// Returns the first `limit` members in the order of `fetch_successors`. Below
 /// feature level 4, only the time of the join and the uid decide.
 result<std::vector<successor_candidate>> successors_of(state& in,

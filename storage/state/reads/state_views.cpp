@@ -250,7 +250,7 @@ result<std::vector<conversation_view>> view_of(const fetch_conversations& what,
   std::vector<conversation_view> res;
   for (auto& x : *rows)
     res.push_back({std::move(x.channel), x.read_to, x.deleted_at, x.updated});
-  return res;
+  return with_inbox_marks(of, what.uid, std::move(res));
 }
 
 result<std::vector<list_member>> view_of(const fetch_members& what, state& of) {

@@ -7,7 +7,9 @@
 #include "messages/raft/membership.hpp"
 #include "storage/state/formats/deletion_mark.hpp"
 #include "storage/state/rules/apply_files.hpp"
+#include "storage/state/rules/apply_inbox_marks.hpp"
 #include "storage/state/rules/apply_marks.hpp"
+#include "storage/state/rules/apply_pins.hpp"
 #include "storage/state/rules/apply_push.hpp"
 #include "storage/state/rules/apply_reactions.hpp"
 #include "storage/state/rules/apply_reports.hpp"
@@ -65,6 +67,10 @@ result<applied> applying::run(byte_span rec) {
       return mark_rules{state_, head_, res_}.on(cmd);
     else if constexpr (requires(reaction_rules rules) { rules.on(cmd); })
       return reaction_rules{state_, head_, res_}.on(cmd);
+    else if constexpr (requires(pin_rules rules) { rules.on(cmd); })
+      return pin_rules{state_, head_, res_}.on(cmd);
+    else if constexpr (requires(inbox_rules rules) { rules.on(cmd); })
+      return inbox_rules{state_, head_, res_}.on(cmd);
     else if constexpr (requires(report_rules rules) { rules.on(cmd); })
       return report_rules{state_, head_, res_}.on(cmd);
     else if constexpr (requires(push_rules rules) { rules.on(cmd); })

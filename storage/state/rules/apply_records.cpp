@@ -3,7 +3,9 @@
 #include "messages/peers/member_list.hpp"
 #include "messages/raft/feature_level.hpp"
 #include "messages/users/erased_chat.hpp"
+#include "storage/state/rules/apply_inbox_marks.hpp"
 #include "storage/state/rules/applying.hpp"
+#include "storage/state/rules/channel_status.hpp"
 #include "storage/state/rules/join_positions.hpp"
 #include "storage/state/rules/membership_periods.hpp"
 
@@ -22,14 +24,6 @@ std::uint64_t& count_of(channel& x, command::list list) {
 
 std::uint64_t& reset_of(channel& x, command::list list) {
   return x.row.resets[static_cast<std::size_t>(list)];
-}
-
-/// True if a group's flags that clients show differ from those in `before`. The
-/// flags of a user are not shown to the user's peers.
-bool changes_status(const channel_row& x, std::uint32_t before) {
-  using namespace command::channel_flags;
-  return x.key.type != channel_type::person
-         && ((x.flags ^ before) & (ban | disband | send_ban)) != 0;
 }
 
 /// True if the group changes its member list by compare-and-set. The level of
@@ -84,8 +78,7 @@ result<void> applying::on(const command::channel_put& x) {
   res_.changed = 1;
   state_.channels().touch(**to);
   channel_changed(x.channel);
-  return changes_status(row, res_.replaced_flags) ? marks_.profile(x.channel)
-                                                  : done{};
+  return note_status(state_, head_.index, row, res_.replaced_flags);
 }
 
 result<void> applying::on(const command::channel_disband& x) {
@@ -104,7 +97,7 @@ result<void> applying::on(const command::channel_disband& x) {
   res_.changed = 1;
   state_.channels().touch(**to);
   channel_changed(x.channel);
-  return changes_status(row, before) ? marks_.profile(x.channel) : done{};
+  return note_status(state_, head_.index, row, before);
 }
 
 result<void> applying::on(const command::members_add& x) {
@@ -280,6 +273,8 @@ result<void> applying::on(const command::conversation_put& x) {
     return found.error();
   if (!*found && x.how == mode::raise_existing)
     return {};
+  if (auto ended = inbox_rules{state_, head_, res_}.follow(x); !ended)
+    return ended;
   conversation_row row{x.uid,        x.channel,  x.kind,    x.read_to,
                        x.deleted_at, head_.time, head_.time};
   if (auto& old = *found) {

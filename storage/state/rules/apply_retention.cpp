@@ -6,6 +6,7 @@
 #include "storage/state/formats/stream_holders.hpp"
 #include "storage/state/formats/stream_origins.hpp"
 #include "storage/state/reads/revision_reads.hpp"
+#include "storage/state/rules/apply_pins.hpp"
 #include "storage/state/rules/apply_reactions.hpp"
 #include "storage/state/rules/apply_revisions.hpp"
 #include "storage/state/rules/file_holds.hpp"
@@ -91,6 +92,8 @@ result<void> drop_rows_of(state& in, const record::head& head,
     return done;
   if (auto done = drop_reactions_and_mentions(in, of.key, seq, seq); !done)
     return done;
+  if (auto done = drop_pins(in, head.index, of.key, seq, seq); !done)
+    return done;
   if (auto done = drop_finished_streams(in, of.key, seq, seq); !done)
     return done;
   const auto held = release_streams(in, of.chan_no, seq, seq);
@@ -144,6 +147,8 @@ result<void> retention_rules::on(const command::messages_hide& x) {
       return gone;
   }
   auto to = std::max(row.hidden_to, x.to == 0 ? last : std::min(x.to, last));
+  if (auto gone = drop_pins(state_, head_.index, row.key, 1, to); !gone)
+    return gone;
   res_.changed = to - row.hidden_to;
   row.hidden_to = to;
   state_.channels().touch(**found);

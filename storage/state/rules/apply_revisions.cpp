@@ -2,6 +2,7 @@
 
 #include "storage/state/formats/deletion_mark.hpp"
 #include "storage/state/formats/expired_seqs.hpp"
+#include "storage/state/rules/apply_pins.hpp"
 #include "storage/state/rules/apply_reactions.hpp"
 #include "storage/state/rules/apply_retention.hpp"
 #include "storage/state/rules/file_holds.hpp"
@@ -149,6 +150,9 @@ result<void> revision_rules::edit(channel& in, const command::message_edit& x,
   if (auto done = replace_mentions(state_, in, x.seq, body); !done)
     return done;
   if (auto done = file_holds{state_, head_}.replace_uses(in.row, x.seq, body);
+      !done)
+    return done;
+  if (auto done = note_edit_of_pin(state_, head_.index, in.row.key, x.seq);
       !done)
     return done;
   res_.changed = version + 1;

@@ -2,6 +2,7 @@
 
 #include "messages/basics/hash.hpp"
 #include "messages/tables/feature_rows.hpp"
+#include "storage/state/rules/apply_pins.hpp"
 #include "storage/state/rules/apply_revisions.hpp"
 #include "storage/state/rules/file_holds.hpp"
 #include "storage/state/rules/report_evidence.hpp"
@@ -119,6 +120,10 @@ result<void> table_rules::on(const command::table_drop& x) {
     return stored_evidence{state_, head_,
                            std::get<std::string>(old->front()[0])}
       .release_unnamed_files();
+  // The erasure of a user removes that user's pins.
+  if (in->id == keyed::pin_row::declared.id)
+    return note_changed_pins(state_, head_.index,
+                             keyed::channel_in(old->front(), 1));
   if (in->id != keyed::profile_row::declared.id)
     return {};
   const auto profile = keyed::channel_in(old->front(), 1);

@@ -2,6 +2,7 @@
 
 #include "messages/basics/channel_id.hpp"
 #include "messages/basics/hash.hpp"
+#include "messages/tables/inbox_mark_row.hpp"
 #include "messages/tables/receipt_tables.hpp"
 #include "messages/users/read_rule.hpp"
 
@@ -70,6 +71,10 @@ void change_marks::reactions(const channel_key& channel) {
   report(chat_change::kind::reactions, channel);
 }
 
+void change_marks::pins(const channel_key& channel) {
+  report(chat_change::kind::pins, channel);
+}
+
 result<void> change_marks::profile(const channel_key& channel) {
   report(chat_change::kind::profile, channel);
   return mark(channel, &channel_row::profile);
@@ -115,6 +120,12 @@ void change_marks::mark(const std::string& uid, const channel_key& channel) {
   state_.rows().put(keyed::conversation_change_row{uid, channel, index_});
 }
 
+void change_marks::drop_rows_of(const conversation_row& x) {
+  state_.rows().drop<keyed::conversation_change_row>(x.uid, x.channel);
+  if (state_.mark().feature_level >= sixth_feature_level)
+    state_.rows().drop<keyed::inbox_mark_row>(x.uid, x.channel);
+}
+
 result<void> change_marks::settings(const std::string& uid,
                                     const channel_key& channel) {
   if (!are_kept())
@@ -152,8 +163,8 @@ result<void> change_marks::left(const conversation_row& x) {
   if (!marks(x))
     return {};
   report(chat_change::kind::listing, x.channel, x.uid);
+  drop_rows_of(x);
   auto& rows = state_.rows();
-  rows.drop<keyed::conversation_change_row>(x.uid, x.channel);
   auto newest = rows.list(rows_with<left_chat_row>(x.uid), 1);
   if (!newest)
     return newest.error();
@@ -174,7 +185,7 @@ result<void> change_marks::left(const conversation_row& x) {
 result<void> change_marks::forgotten(const conversation_row& x) {
   if (!marks(x))
     return {};
-  state_.rows().drop<keyed::conversation_change_row>(x.uid, x.channel);
+  drop_rows_of(x);
   return end_cursors(x.uid, index_);
 }
 

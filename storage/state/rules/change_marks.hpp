@@ -37,6 +37,9 @@ public:
   /// Only makes the notice, because `reaction_state_row` has the position.
   void reactions(const channel_key& channel);
 
+  /// Only makes the notice, because `pin_state_row` has the position.
+  void pins(const channel_key& channel);
+
   /// The profile of a user is that of the channel (uid, person).
   result<void> profile(const channel_key& channel);
 
@@ -77,6 +80,7 @@ private:
                     std::uint64_t channel_row::* what);
   bool marks(const conversation_row& x) const;
   void mark(const std::string& uid, const channel_key& channel);
+  void drop_rows_of(const conversation_row& x);
   result<void> end_cursors(std::string_view uid, std::uint64_t before);
   void report(chat_change::kind what, const channel_key& channel,
               std::string uid = {}) const;

@@ -129,6 +129,10 @@ std::vector<golden> goldens() {
     {reaction_put{g1, 9, 7, "u", "e"},
      "01020200673109000000000000000700000000000000010075010065"},
     {reaction_drop{g1, 9, "u"}, "0102020067310900000000000000010075"},
+    {pin_put{g1, 9, 7, "u", true, 2},
+     "01020200673109000000000000000700000000000000010075010200000000000000"},
+    {inbox_marks_put{"u", g1, 9, true, {}, 2},
+     "01010075020200673109000000000000000101000200000000000000"},
     {flag_put{g1, 2, true}, "0102020067310200000001"},
     {pending_put{g1, "u", keyed::pending_check::unlisted},
      "01020200673101007502"},
@@ -231,7 +235,7 @@ TEST(command_test, covers_every_alternative_with_its_own_code) {
   EXPECT_EQ(command::op_of(command::conversations_drop{}),
             command::op::conversations_drop);
   EXPECT_EQ(command::op_of(command::event_put{}), command::op::event_put);
-  EXPECT_EQ(command::op_count, 62U);
+  EXPECT_EQ(command::op_count, 64U);
 }
 
 TEST(command_test, appends_the_owner_and_the_offset_of_an_event) {

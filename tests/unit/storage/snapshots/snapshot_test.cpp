@@ -94,7 +94,9 @@ protected:
         keyed::new_contact_row{"ann", "ben", 1},
         keyed::invitation_rule_row{"ben", true},
         keyed::invitation_row{"ann", "ben", group, 1},
-        keyed::line_run_row{group, 1, 1},
+        keyed::line_run_row{group, 1, 1}, keyed::pin_state_row{group, 1, 1},
+        keyed::pin_row{group, 1, 1, "ann"},
+        keyed::inbox_mark_row{"ben", group, 1, 1},
         keyed::forwarded_file_row{group, "key", "ben"});
     source.run(source.make(command::report_put{
       .id = "new", .reporter = "ben", .parts = {{.channel = group}}}));

@@ -1,0 +1,64 @@
+#include "storage/state/rules/apply_inbox_marks.hpp"
+
+#include "messages/marks/inbox_marks.hpp"
+#include "messages/tables/social_tables.hpp"
+
+namespace jindou::storage {
+
+result<void> inbox_rules::on(const command::inbox_marks_put& x) {
+  using keyed::inbox_mark_row;
+  if (x.last_seq > UINT32_MAX)
+    return refuse(errc::invalid_argument);
+  auto& rows = state_.rows();
+  const auto chat = rows.find<conversation_row>(x.uid, x.channel);
+  if (!chat)
+    return chat.error();
+  const auto& listed = *chat;
+  if (!listed || listed->kind != command::conversation_kind::chat
+      || (listed->deleted_at != 0 && listed->deleted_at >= x.last_seq))
+    return refuse(x.archived == true || x.unread == true ? errc::not_found
+                                                         : errc::none);
+  const auto settings = rows.find<keyed::settings_row>(x.uid, x.channel);
+  if (!settings)
+    return settings.error();
+  const auto found = rows.find<inbox_mark_row>(x.uid, x.channel);
+  if (!found)
+    return found.error();
+  const auto old = found->value_or(inbox_mark_row{x.uid, x.channel});
+  const auto muted = settings->value_or(keyed::settings_row{}).mute;
+  return replace(old, changed_inbox_marks(old, x, muted));
+}
+
+result<void> inbox_rules::follow(const command::conversation_put& x) {
+  using mode = command::conversation_put::mode;
+  if (state_.mark().feature_level < sixth_feature_level
+      || (x.how != mode::raise && x.how != mode::raise_existing))
+    return {};
+  const auto found
+    = state_.rows().find<keyed::inbox_mark_row>(x.uid, x.channel);
+  if (!found)
+    return found.error();
+  const auto& old = *found;
+  if (!old)
+    return {};
+  auto now = *old;
+  if (x.deleted_at != 0)
+    now.archived_until = 0;
+  if (x.deleted_at != 0 || x.read_to + 1 >= now.unread_until)
+    now.unread_until = 0;
+  return replace(*old, now);
+}
+
+result<void> inbox_rules::replace(const keyed::inbox_mark_row& old,
+                                  const keyed::inbox_mark_row& now) {
+  if (now == old)
+    return {};
+  if (now.archived_until == 0 && now.unread_until == 0)
+    state_.rows().drop<keyed::inbox_mark_row>(now.uid, now.channel);
+  else
+    state_.rows().put(now);
+  res_.changed = 1;
+  return marks_.settings(now.uid, now.channel);
+}
+
+} // namespace jindou::storage

@@ -1,0 +1,126 @@
+#include "storage/state/rules/apply_pins.hpp"
+
+#include "storage/state/formats/expired_seqs.hpp"
+
+#include <algorithm>
+#include <utility>
+#include <vector>
+
+namespace jindou::storage {
+
+namespace {
+
+using keyed::pin_row;
+
+void raise_pin_version(state& in, raft::log_index index,
+                       keyed::pin_state_row x) {
+  ++x.version;
+  x.position = index;
+  in.rows().put(x);
+  change_marks{in, index}.pins(x.channel);
+}
+
+/// Ascending by their messages.
+result<std::vector<pin_row>> pins_of(state& in, const channel_key& channel) {
+  const auto now = pin_state_of(in, channel);
+  if (!now)
+    return now.error();
+  if (now->version == 0)
+    return std::vector<pin_row>{};
+  return in.rows().list(rows_with<pin_row>(channel));
+}
+
+} // namespace
+
+result<void> pin_rules::on(const command::pin_put& x) {
+  auto now = pin_state_of(state_, x.channel);
+  if (!now)
+    return now.error();
+  const auto is_pinned = state_.rows().has<pin_row>(x.channel, x.seq);
+  if (!is_pinned)
+    return is_pinned.error();
+  if (*is_pinned == x.pinned) {
+    res_.duplicate = true;
+    return {};
+  }
+  if (!x.pinned)
+    state_.rows().drop<pin_row>(x.channel, x.seq);
+  else if (const auto why = add(x); !why || *why != errc::none)
+    return why ? refuse(*why) : why.error();
+  res_.changed = 1;
+  raise_pin_version(state_, head_.index, *std::move(now));
+  return {};
+}
+
+/// Returns why the pin is rejected. A deleted message is marked like an expired
+/// one.
+result<errc> pin_rules::add(const command::pin_put& x) {
+  const auto found = state_.channels().find(x.channel.type, x.channel.id);
+  if (!found)
+    return found.error();
+  auto* in = *found;
+  if (in == nullptr || x.seq <= in->row.hidden_to || x.seq > in->head.last_seq)
+    return errc::not_found;
+  if ((in->row.flags & command::channel_flags::disband) != 0)
+    return errc::disbanded;
+  const auto gone = expired_seqs{state_.rows(), in->row}.contains(x.seq);
+  if (!gone)
+    return gone.error();
+  if (*gone)
+    return errc::not_found;
+  const auto all = pins_of(state_, x.channel);
+  if (!all)
+    return all.error();
+  if (all->size() >= pin_row::per_channel_max) {
+    if (all->front().seq > x.hidden_to)
+      return errc::too_large;
+    state_.rows().drop<pin_row>(x.channel, all->front().seq);
+  }
+  state_.rows().put(pin_row{x.channel, x.seq, x.message_id, x.uid, head_.time});
+  return errc::none;
+}
+
+result<keyed::pin_state_row> pin_state_of(state& in,
+                                          const channel_key& channel) {
+  if (in.mark().feature_level < sixth_feature_level)
+    return keyed::pin_state_row{channel};
+  auto found = in.rows().find<keyed::pin_state_row>(channel);
+  if (!found)
+    return found.error();
+  return std::move(*found).value_or(keyed::pin_state_row{channel});
+}
+
+result<void> note_changed_pins(state& in, raft::log_index index,
+                               const channel_key& channel) {
+  auto now = pin_state_of(in, channel);
+  if (!now)
+    return now.error();
+  if (now->version != 0)
+    raise_pin_version(in, index, *std::move(now));
+  return {};
+}
+
+result<void> note_edit_of_pin(state& in, raft::log_index index,
+                              const channel_key& channel, message_seq seq) {
+  const auto all = pins_of(in, channel);
+  if (!all)
+    return all.error();
+  return std::ranges::binary_search(*all, seq, {}, &pin_row::seq)
+           ? note_changed_pins(in, index, channel)
+           : result<void>{};
+}
+
+result<void> drop_pins(state& in, raft::log_index index,
+                       const channel_key& channel, message_seq first,
+                       message_seq last) {
+  auto all = pins_of(in, channel);
+  if (!all)
+    return all.error();
+  std::erase_if(*all,
+                [=](const auto& x) { return x.seq < first || x.seq > last; });
+  for (const auto& x : *all)
+    in.rows().drop<pin_row>(channel, x.seq);
+  return all->empty() ? result<void>{} : note_changed_pins(in, index, channel);
+}
+
+} // namespace jindou::storage

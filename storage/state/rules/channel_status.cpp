@@ -1,0 +1,21 @@
+#include "storage/state/rules/channel_status.hpp"
+
+#include "storage/state/rules/apply_pins.hpp"
+#include "storage/state/rules/change_marks.hpp"
+
+namespace jindou::storage {
+
+result<void> note_status(state& in, raft::log_index index, const channel_row& x,
+                         std::uint32_t before) {
+  using namespace command::channel_flags;
+  // The flags of a user are not shown to the user's peers.
+  if (x.key.type == channel_type::person
+      || ((x.flags ^ before) & (ban | disband | send_ban)) == 0)
+    return {};
+  if ((x.flags & disband) != 0)
+    if (auto done = drop_pins(in, index, x.key); !done)
+      return done;
+  return change_marks{in, index}.profile(x.key);
+}
+
+} // namespace jindou::storage

@@ -1,0 +1,15 @@
+#pragma once
+
+#include "storage/state/state.hpp"
+
+#include <cstdint>
+
+namespace jindou::storage {
+
+/// Call this when the entry `index` has changed a channel's flags from
+/// `before`. It notifies the members of a ban or a disbanding. A disbanded
+/// group loses its pins, because nobody could remove them.
+result<void> note_status(state& in, raft::log_index index, const channel_row& x,
+                         std::uint32_t before);
+
+} // namespace jindou::storage
