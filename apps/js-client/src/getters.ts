@@ -1,6 +1,5 @@
 import { unaskedBytesMax } from './logic/attachments.js';
 import { chatKey, person, personType } from './logic/ids.js';
-import { reuse } from './logic/reuse.js';
 import { ModerationClient } from './moderation.js';
 import type {
   ChatId,
@@ -18,9 +17,6 @@ import type {
 
 /** The getters and the events of `Chat`. */
 export class Getters extends ModerationClient {
-  /** The last result of each getter, also from before the last change. */
-  private readonly results = new Map<string, unknown>();
-
   get uid(): string {
     const { uid, confirmed } = this.session.api.identity;
     // No uid has these characters, so the guess is wrong.
@@ -54,8 +50,10 @@ export class Getters extends ModerationClient {
   unread = (): number => this.cached('unread', () => this.session.list.unread());
 
   summary(chat: ChatId): ChatSummary {
-    this.session.directory.profile(chat);
-    return this.cached(`summary ${chatKey(chat)}`, () => this.session.summary(chat));
+    return this.session.cache.summary(chat, () => {
+      this.session.directory.profile(chat);
+      return this.session.summary(chat);
+    });
   }
 
   timeline(chat: ChatId): Timeline {
@@ -150,12 +148,6 @@ export class Getters extends ModerationClient {
 
   /** Returns the same object until it changes, which is what UI libraries expect. */
   private cached<Value>(key: string, make: () => Value, depth?: number): Value {
-    const { cache } = this.session;
-    if (!cache.has(key)) {
-      const value = reuse(this.results.get(key), make(), depth);
-      this.results.set(key, value);
-      cache.set(key, value);
-    }
-    return cache.get(key) as Value;
+    return this.session.cache.of(key, make, depth);
   }
 }

@@ -1,6 +1,7 @@
 import type { ClientApi } from './api.js';
 import type { Command, Ack, Link, Outgoing } from './link/link.js';
 import { Listeners } from './listeners.js';
+import { GetterCache } from './logic/getter_cache.js';
 import { chatKey, chatOf, type Named, person, personType } from './logic/ids.js';
 import type { ReceiptRow } from './logic/marks.js';
 import { type Envelope, messageOf } from './logic/messages.js';
@@ -43,13 +44,13 @@ export class Session implements Host {
   readonly connection: Link['connection'];
   readonly sender: Link['sender'];
   readonly mirror: Link['mirror'];
-  /** The results of the getters since the last change. */
-  readonly cache = new Map<string, unknown>();
+  readonly cache = new GetterCache();
   /** The keys of the groups for which `leave` runs. A notice can overtake its response. */
   readonly leaving = new Set<string>();
   private readonly link: Link;
   private readonly marks: MarkReporter;
   private notifying = false;
+  private mustCheck = false;
 
   constructor(
     readonly api: ClientApi,
@@ -128,14 +129,19 @@ export class Session implements Host {
     return this.connection.up;
   }
 
-  changed(): void {
-    this.cache.clear();
+  /** With `draftOf`, only that draft has changed, so a key press does no work for other chats. */
+  changed(draftOf?: ChatId): void {
+    this.cache.clear(draftOf);
+    this.mustCheck ||= !draftOf;
     if (this.notifying) return;
     this.notifying = true;
     soon(() => {
       this.notifying = false;
-      this.marks.check();
-      this.persistence.check();
+      if (this.mustCheck) {
+        this.mustCheck = false;
+        this.marks.check();
+        this.persistence.check();
+      }
       if (this.status !== 'closed') this.listeners.guard(() => this.mirror?.showConversations());
       this.listeners.emitChange();
     });

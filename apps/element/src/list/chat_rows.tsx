@@ -4,13 +4,14 @@ import { LineWords } from '../conversation/system_line';
 import { Badge } from '../frame/launcher';
 import { useSession } from '../frame/session';
 import { LiveAvatar } from '../parts/avatar';
-import { Boundary, Broken, rowsOf } from '../parts/boundary';
+import { Boundary, Broken } from '../parts/boundary';
 import { Icon } from '../parts/icon';
 import { nameOf, typingText } from '../text/names';
 import { oneLine } from '../text/plain';
 import { previewOf } from '../text/previews';
 import { isSystemLine } from '../text/system_lines';
 import { shortTimeText } from '../text/times';
+import { LongList } from './long_list';
 
 function Preview({ summary, isOpen }: { summary: ChatSummary; isOpen: boolean }) {
   const session = useSession();
@@ -92,28 +93,18 @@ function ChatRow({ summary, tabStop }: { summary: ChatSummary; tabStop: boolean 
 export function BrokenRow({ id, at }: { id: ChatId; at?: number }) {
   const { openChat } = useSession();
   return (
-    <li>
-      <button class="row" onClick={() => openChat(id, at)}>
-        <Broken />
-      </button>
-    </li>
+    <button class="row" onClick={() => openChat(id, at)}>
+      <Broken />
+    </button>
   );
 }
 
 /** The list is one stop of the Tab key. The arrow keys move within it. */
 export const ChatRows = ({ chats }: { chats: readonly ChatSummary[] }) => (
-  <ul class="chats">
-    {rowsOf(
-      chats,
-      (x) => x.key,
-      (x, i) => (
-        <li>
-          <ChatRow summary={x} tabStop={i === 0} />
-        </li>
-      ),
-      (x) => (
-        <BrokenRow id={x.chat} />
-      ),
-    )}
-  </ul>
+  <LongList
+    class="chats"
+    items={chats}
+    draw={(x, i) => <ChatRow summary={x} tabStop={i === 0} />}
+    fallback={(x) => <BrokenRow id={x.chat} />}
+  />
 );

@@ -150,7 +150,9 @@ function MessageHits({ words, within }: { words: string; within?: ChatId }) {
             </li>
           ),
           (x) => (
-            <BrokenRow id={x.chat} at={x.seq} />
+            <li>
+              <BrokenRow id={x.chat} at={x.seq} />
+            </li>
           ),
         )}
       </ul>

@@ -59,7 +59,7 @@ export class Drafts {
     if (this.session.status === 'online') this.checkedAt.set(draft, Date.now());
     clearTimeout(this.timer);
     this.timer = setTimeout(() => this.report(), pauseMs);
-    this.session.changed();
+    this.session.changed(chat);
   }
 
   drop(chat: ChatId): void {
