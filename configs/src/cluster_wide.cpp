@@ -71,6 +71,7 @@ constexpr std::string_view cluster_wide_names[]{
   "webhook.http-addr",
   "webhook.refusals-max",
   "webhook.secret-file",
+  "webhook.unread-delay",
   "webhook.veto-",
 };
 

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "messages/files/file_tables.hpp"
+#include "messages/reminders/reminder_tables.hpp"
 #include "messages/tables/catch_up_tables.hpp"
 #include "messages/tables/command_tables.hpp"
 #include "messages/tables/declaration.hpp"
@@ -61,7 +62,7 @@ using feature_tables = table_list<
   file_due_row, file_totals_row, report_copy_row, kept_subject_row,
   group_creator_row, kept_removal_row, invitation_rule_row, invitation_row,
   push_options_row, unheld_uses_row, line_run_row, pin_state_row, pin_row,
-  inbox_mark_row>;
+  inbox_mark_row, reminder_row, reminder_due_row>;
 
 template <class Row>
 constexpr bool is_feature_table = feature_tables::contains<Row>;

@@ -78,6 +78,7 @@ std::vector<command::any> some_commands() {
     c::contacts_charge{"u1", {"u2", "u3"}, 2},
     c::upload_charge{"u1", 5, 9, 2},
     c::upload_refund{"u1", 0, 3},
+    c::reminders_put{{{"u1", group, 0, 5}}},
     c::report_put{.id = "r1", .reporter = "u1", .parts = {{.channel = group}}},
     c::report_file{{.id = "r1", .reporter = "u1"},
                    1,

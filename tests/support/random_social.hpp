@@ -185,6 +185,9 @@ inline command::any random_social_command(random_commands& from) {
   case 9:
     if (from.below(4) == 0)
       return command::upload_refund{uid(), 0, from.below(9)};
+    if (from.below(3) == 0)
+      return command::reminders_put{{{uid(), group, 0, from.below(3)}},
+                                    from.below(2) == 0};
     return command::upload_charge{uid(), from.below(9), 12, 3};
   case 10:
     return random_marks(from, group);

@@ -18,6 +18,7 @@
 #include "messages/log/entries/record.hpp"
 #include "messages/marks/marks_put.hpp"
 #include "messages/reactions/reaction_commands.hpp"
+#include "messages/reminders/reminders_put.hpp"
 #include "messages/tables/table_commands.hpp"
 
 #include <cstdint>
@@ -99,6 +100,7 @@ enum class op : std::uint8_t {
   uses_recount = 62,
   pin_put = 63,
   inbox_marks_put = 64,
+  reminders_put = 65,
 };
 
 /// Makes or overwrites a channel record. With `only_if_missing` an existing
@@ -363,7 +365,7 @@ struct any
         group_settings, group_disband, push_put, push_claim, push_drop,
         hold_put, holds_revoke, holds_sweep, report_file, report_erase,
         removal_keep, invitations_charge, push_options_put, upload_refund,
-        uses_recount, pin_put, inbox_marks_put> {
+        uses_recount, pin_put, inbox_marks_put, reminders_put> {
   using variant::variant;
 
   any() = default;

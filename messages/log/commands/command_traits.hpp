@@ -110,6 +110,7 @@ constexpr auto all_traits = std::to_array<traits>({
   {op::uses_recount, 6, notifies::nobody, erased::never},
   {op::pin_put, 6, notifies::nobody, erased::if_rejected},
   {op::inbox_marks_put, 6, notifies::nobody, erased::if_rejected},
+  {op::reminders_put, 6, notifies::nobody, erased::never},
 });
 
 /// The last command of each level that a release has, from the first level on.

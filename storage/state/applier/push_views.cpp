@@ -1,6 +1,7 @@
 #include "storage/state/applier/push_views.hpp"
 
 #include "messages/basics/channel_id.hpp"
+#include "messages/tables/last_seen_row.hpp"
 #include "messages/tables/push_tables.hpp"
 #include "messages/tables/reaction_tables.hpp"
 #include "messages/tables/social_tables.hpp"
@@ -47,18 +48,20 @@ result<bool> has_finished_erasure(state& of, std::string_view uid) {
   return !found->empty();
 }
 
-/// A uid can be used again after its erasure. Its new user then has a row of
-/// changes, which each registration writes and only an erasure deletes.
+/// A uid can be used again after its erasure. A registration, a token or a
+/// login of its new user writes a row, which only an erasure deletes.
 result<bool> is_erased_receiver(state& of, const std::string& uid) {
   auto running = has_running_erasure(of.rows(), uid);
   if (!running || *running)
     return running;
-  const auto changes = of.rows().find<keyed::push_changes_row>(uid);
-  if (!changes)
-    return changes.error();
-  if (*changes)
-    return false;
-  return has_finished_erasure(of, uid);
+  auto is_used = of.rows().has<keyed::push_changes_row>(uid);
+  if (is_used && !*is_used)
+    is_used = of.rows().has<user_row>(uid);
+  if (is_used && !*is_used)
+    is_used = of.rows().has<keyed::last_seen_row>(uid);
+  if (!is_used)
+    return is_used;
+  return *is_used ? result<bool>{false} : has_finished_erasure(of, uid);
 }
 
 result<void> add_receiver_facts(const push_question& x, state& of,

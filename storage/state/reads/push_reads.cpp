@@ -40,4 +40,17 @@ result<old_push_rows> view_of(const fetch_old_push_rows& what, state& of) {
   return res;
 }
 
+result<due_reminders> view_of(const fetch_due_reminders& what, state& of) {
+  due_reminders res{.applied = of.mark().applied};
+  const auto add = [&](row_values& x) {
+    res.rows.push_back(keyed::take_row<keyed::reminder_due_row>(x));
+    return res.rows.back().due_ms <= what.until_ms
+           && res.rows.size() < fetch_due_reminders::rows_max;
+  };
+  if (auto done = of.rows().scan(rows_with<keyed::reminder_due_row>(), add);
+      !done)
+    return done.error();
+  return res;
+}
+
 } // namespace jindou::storage

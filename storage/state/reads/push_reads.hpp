@@ -1,12 +1,14 @@
 #pragma once
 
 #include "messages/log/queries/push_queries.hpp"
+#include "messages/reminders/fetch_due_reminders.hpp"
 #include "storage/state/state.hpp"
 
-/// Responds to the queries for push registrations.
+/// Responds to the queries for push registrations and reminders.
 namespace jindou::storage {
 
 result<keyed::push_owner_row> view_of(const fetch_push_owner& what, state& of);
 result<old_push_rows> view_of(const fetch_old_push_rows& what, state& of);
+result<due_reminders> view_of(const fetch_due_reminders& what, state& of);
 
 } // namespace jindou::storage

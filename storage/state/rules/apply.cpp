@@ -12,6 +12,7 @@
 #include "storage/state/rules/apply_pins.hpp"
 #include "storage/state/rules/apply_push.hpp"
 #include "storage/state/rules/apply_reactions.hpp"
+#include "storage/state/rules/apply_reminders.hpp"
 #include "storage/state/rules/apply_reports.hpp"
 #include "storage/state/rules/apply_retention.hpp"
 #include "storage/state/rules/apply_revisions.hpp"
@@ -75,6 +76,8 @@ result<applied> applying::run(byte_span rec) {
       return report_rules{state_, head_, res_}.on(cmd);
     else if constexpr (requires(push_rules rules) { rules.on(cmd); })
       return push_rules{state_, head_, res_}.on(cmd);
+    else if constexpr (requires(reminder_rules rules) { rules.on(cmd); })
+      return reminder_rules{state_, head_, res_}.on(cmd);
     else if constexpr (requires(file_rules rules) { rules.on(cmd); })
       return file_rules{state_, head_, res_}.on(cmd);
     else if constexpr (requires(table_rules rules) { rules.on(cmd); })

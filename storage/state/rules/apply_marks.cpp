@@ -17,18 +17,17 @@ result<void> mark_rules::on(const command::marks_put& x) {
   for (const auto& one : x.conversations)
     if (auto done = raise(one); !done)
       return done;
-  // Without a trim, these entries would soon take more space than the messages.
-  if (is_trim_due())
-    request_trim(state_.mark(), head_.index);
+  trim_if_due();
   return {};
 }
 
-bool mark_rules::is_trim_due() const {
-  const auto& mark = state_.mark();
+void mark_rules::trim_if_due() {
+  auto& mark = state_.mark();
   const auto is_time = mark.feature_level < fifth_feature_level
                        || head_.log_time % trim_period_ms < trim_window_ms;
-  return head_.index >= mark.hidden_at
-                          + (is_time ? entries_per_trim : entries_per_trim_max);
+  if (head_.index
+      >= mark.hidden_at + (is_time ? entries_per_trim : entries_per_trim_max))
+    request_trim(mark, head_.index);
 }
 
 result<void> mark_rules::raise(const command::receipt_mark& x) {

@@ -26,8 +26,11 @@ public:
 
   result<void> on(const command::marks_put& x);
 
+  /// Asks for a trim now and then. Without one, frequent small commands would
+  /// soon take more space than the messages.
+  void trim_if_due();
+
 private:
-  bool is_trim_due() const;
   result<void> raise(const command::receipt_mark& x);
   result<void> raise(const command::conversation_mark& x);
 };

@@ -172,6 +172,10 @@ std::vector<golden> goldens() {
      "01010001006b000000020000000000000003"},
     {uses_recount{2, 3, 4, "u", true, "k "},
      "010200000003000000000000000400000001007501020000006b20"},
+    {reminders_put{{{"u", g1, 1, 2, 3, "w", 4, 5, "i", 6, 7}}, true},
+     "0101000100750202006731010000000000000002000000000000000300000000"
+     "0000000100770400000000000000050000000000000001006906000000000000"
+     "00070000000000000001"},
     {invitations_charge{"u", g1, {"v"}, 2},
      "010100750202006731010001007602000000"},
     {report_file{{.id = "r", .reporter = "u"}, 2, {{{}, "s", 3}}},
@@ -235,7 +239,7 @@ TEST(command_test, covers_every_alternative_with_its_own_code) {
   EXPECT_EQ(command::op_of(command::conversations_drop{}),
             command::op::conversations_drop);
   EXPECT_EQ(command::op_of(command::event_put{}), command::op::event_put);
-  EXPECT_EQ(command::op_count, 64U);
+  EXPECT_EQ(command::op_count, 65U);
 }
 
 TEST(command_test, appends_the_owner_and_the_offset_of_an_event) {

@@ -102,6 +102,7 @@ protected:
       .id = "new", .reporter = "ben", .parts = {{.channel = group}}}));
     source.run(source.make(command::push_options_put{{"ben", "id"}, {true}}));
     source.run(source.make(command::push_claim{{"id", "ben"}}));
+    source.run(source.make(command::reminders_put{{{"ben", group, 0, 5}}}));
     add_finished_stream(group);
     add_files(group);
     add_evidence(group);

@@ -1,0 +1,66 @@
+#include "storage/state/rules/apply_reminders.hpp"
+
+#include "messages/tables/feature_rows.hpp"
+#include "storage/state/reads/table_reads.hpp"
+#include "storage/state/rules/apply_marks.hpp"
+
+namespace jindou::storage {
+
+result<void> reminder_rules::on(const command::reminders_put& x) {
+  for (const auto& row : x.rows)
+    if (auto done = check(row, x.ignores_versions);
+        !done || res_.error != errc::none)
+      return done;
+  for (const auto& row : x.rows)
+    if (auto done = replace(row); !done)
+      return done;
+  mark_rules{state_, head_, res_}.trim_if_due();
+  return {};
+}
+
+result<void> reminder_rules::check(const keyed::reminder_row& x,
+                                   bool any_version) {
+  const auto why = keyed::check_limits(
+    keyed::description_of<keyed::reminder_row>, keyed::values_of(x));
+  if (why != errc::none)
+    return refuse(why);
+  const auto old = state_.rows().find<keyed::reminder_row>(x.uid, x.channel);
+  if (!old)
+    return old.error();
+  if (!any_version && x.version != (*old ? (*old)->version : 0))
+    return refuse(errc::version_conflict);
+  return *old || x.due_ms == 0 ? result<void>{} : check_new(x);
+}
+
+result<void> reminder_rules::check_new(const keyed::reminder_row& x) {
+  constexpr auto most = keyed::reminder_row::declared.rows_per_owner_max;
+  const auto erased = has_running_erasure(state_.rows(), x.uid);
+  if (!erased)
+    return erased.error();
+  if (*erased)
+    return refuse(errc::not_allowed);
+  std::size_t count = 0;
+  auto done = state_.rows().scan(rows_with<keyed::reminder_row>(x.uid),
+                                 [&](row_values&) { return ++count < most; });
+  return done && count == most ? refuse(errc::too_large) : done;
+}
+
+result<void> reminder_rules::replace(keyed::reminder_row x) {
+  auto& rows = state_.rows();
+  const auto old = rows.find<keyed::reminder_row>(x.uid, x.channel);
+  if (!old)
+    return old.error();
+  if (*old)
+    rows.drop<keyed::reminder_due_row>((*old)->due_ms, x.uid, x.channel);
+  if (x.due_ms != 0) {
+    x.version = head_.index;
+    rows.put(x);
+    rows.put(keyed::reminder_due_row{x.due_ms, x.uid, x.channel});
+  } else if (*old) {
+    rows.drop<keyed::reminder_row>(x.uid, x.channel);
+  }
+  res_.changed += *old || x.due_ms != 0 ? 1 : 0;
+  return {};
+}
+
+} // namespace jindou::storage
