@@ -62,9 +62,9 @@ struct cluster_start {
 
 /// Lists the clusters that a fragment can have from the normalized byte `first`
 /// on. The last element is their end.
-std::vector<cluster_start> clusters_from(std::string_view text,
+std::vector<cluster_start> clusters_from(std::string_view text, accents mode,
                                          std::size_t first) {
-  text_folder in{text};
+  text_folder in{text, mode};
   std::vector<cluster_start> res(1);
   for (; in.folded.size() <= first; in.next())
     res.front() = {in.position(), in.folded.size()};
@@ -76,19 +76,24 @@ std::vector<cluster_start> clusters_from(std::string_view text,
   return res;
 }
 
-/// Returns 1 for each byte of `text` whose cluster has a part of a term. It
-/// skips occurrences that are too late for the fragment, because a long text
-/// can have millions of them.
-std::string marked_bytes(std::string_view text,
-                         std::span<const std::string> terms) {
-  std::string res(text.size(), '\0');
-  const auto plain = terms.empty() ? std::string{} : normalized(text);
+text_folder fold_whole(std::string_view text, accents mode) {
+  text_folder res{text, mode};
+  while (!res.done())
+    res.next();
+  return res;
+}
+
+/// Sets `to` to 1 for each byte of `text` whose cluster has a part of a term.
+/// It skips occurrences that are too late for the fragment, because a long text
+/// can have millions of them. `plain` is the text, folded with `mode`.
+void mark_terms(std::string_view text, std::string_view plain, accents mode,
+                std::span<const std::string> terms, std::string& to) {
   const auto first = first_hit(plain, terms);
   if (first == std::string_view::npos)
-    return res;
-  const auto starts = clusters_from(text, first);
+    return;
+  const auto starts = clusters_from(text, mode, first);
   auto text_at = [&](auto i) {
-    return res.begin() + (i == starts.end() ? starts.back() : *i).text;
+    return to.begin() + (i == starts.end() ? starts.back() : *i).text;
   };
   for (const auto& term : terms)
     for (auto at = find_term(plain, term, first - std::min(first, 1UL));
@@ -100,6 +105,19 @@ std::string marked_bytes(std::string_view text,
                                                 &cluster_start::plain);
       std::fill(text_at(begin - 1), text_at(end), '\1');
     }
+}
+
+std::string marked_bytes(std::string_view text,
+                         std::span<const std::string> terms) {
+  std::string res(text.size(), '\0');
+  if (terms.empty())
+    return res;
+  for (const auto mode : {accents::kept, accents::dropped}) {
+    const auto plain = fold_whole(text, mode);
+    mark_terms(text, plain.folded, mode, terms, res);
+    if (!plain.has_accents)
+      break;
+  }
   return res;
 }
 
@@ -116,10 +134,14 @@ void append_html(std::string& to, char c) {
 } // namespace
 
 std::string normalized(std::string_view text) {
-  text_folder in{text};
-  while (!in.done())
-    in.next();
-  return std::move(in.folded);
+  return fold_whole(text, accents::kept).folded;
+}
+
+std::string searchable(std::string_view text) {
+  auto exact = fold_whole(text, accents::kept);
+  if (exact.has_accents)
+    exact.folded.append("\3").append(fold_whole(text, accents::dropped).folded);
+  return std::move(exact.folded);
 }
 
 std::vector<std::string_view> words_of(std::string_view keyword) {

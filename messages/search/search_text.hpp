@@ -17,6 +17,12 @@ namespace jindou::search {
 /// UTF-8 counts as white space.
 std::string normalized(std::string_view text);
 
+/// Returns the text in which a search looks for its terms: the normalized form
+/// and, if that has accents, the byte 3 and the form without them. So a term
+/// without accents finds a word that has some, and a term with accents is
+/// exact.
+std::string searchable(std::string_view text);
+
 /// Splits a keyword at white space.
 std::vector<std::string_view> words_of(std::string_view keyword);
 
@@ -24,7 +30,8 @@ std::vector<std::string_view> words_of(std::string_view keyword);
 /// characters which a search ignores.
 std::vector<std::string> terms_of(std::string_view keyword);
 
-/// True if there are terms, and the normalized `text` has all of them.
+/// True if there are terms, and the normalized or searchable `text` has all of
+/// them.
 bool has_terms(std::string_view text, std::span<const std::string> terms);
 
 /// The length of a highlighted fragment, in characters.

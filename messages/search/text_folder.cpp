@@ -1,5 +1,6 @@
 #include "messages/search/text_folder.hpp"
 
+#include "messages/search/accents.hpp"
 #include "messages/wire/json_reader.hpp"
 #include "messages/wire/json_text.hpp"
 
@@ -187,7 +188,8 @@ std::string_view unicode_version() {
   return utf8proc_unicode_version();
 }
 
-text_folder::text_folder(std::string_view text) : text_(text) {
+text_folder::text_folder(std::string_view text, accents mode)
+    : text_(text), mode_(mode) {
   folded.reserve(text.size() + 8);
 }
 
@@ -204,8 +206,15 @@ void text_folder::next() {
   all.add(first);
   for (; !is_plain_character(x.code) && all.add(x.code); x = following())
     at_ += x.size;
-  for (const auto code : all.composed())
-    append(code);
+  for (const auto code : all.composed()) {
+    const auto typed = unaccented(code);
+    has_accents = has_accents || typed;
+    if (!typed || mode_ == accents::kept)
+      append(code);
+    else
+      for (const auto letter : *typed)
+        append(letter);
+  }
 }
 
 void text_folder::append(char32_t code) {

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstddef>
+#include <cstdint>
 #include <string>
 #include <string_view>
 
@@ -16,12 +17,15 @@ std::size_t space_size(std::string_view text);
 /// Returns the version of the Unicode tables that `text_folder` uses.
 std::string_view unicode_version();
 
+/// What happens to the accents that `unaccented` knows.
+enum class accents : std::uint8_t { kept, dropped };
+
 /// Normalizes a text cluster by cluster. A cluster is one character with the
 /// accents, vowel signs and invisible characters after it. The caller thus
 /// knows from which bytes each part of the result comes.
 class text_folder {
 public:
-  explicit text_folder(std::string_view text);
+  explicit text_folder(std::string_view text, accents mode = accents::kept);
 
   bool done() const {
     return at_ == text_.size();
@@ -37,11 +41,14 @@ public:
   }
 
   std::string folded;
+  /// True if the clusters so far have had an accent.
+  bool has_accents = false;
 
 private:
   void append(char32_t code);
 
   std::string_view text_;
+  accents mode_;
   std::size_t at_ = 0;
   bool in_word_ = false;
 };

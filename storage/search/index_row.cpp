@@ -35,7 +35,7 @@ std::optional<index_row> index_row_of(const stored_message& x,
   res.topic = name_digest(x.body.topic);
   res.type = fields->type.value_or(no_payload_type);
   for (const auto& key : keys)
-    res.text += search::normalized(fields->text(key)) + key_text_end;
+    res.text += search::searchable(fields->text(key)) + key_text_end;
   res.text.resize(res.text.find_last_not_of(key_text_end) + 1);
   if (search::has_streams(x.body))
     res.stream = x.body.client_msg_no;
@@ -46,7 +46,7 @@ std::string with_stream_text(std::string_view text, std::string_view streamed) {
   text.remove_prefix(text.find(stream_text_end) + 1);
   if (streamed.empty())
     return std::string{text};
-  return (search::normalized(streamed) + stream_text_end).append(text);
+  return (search::searchable(streamed) + stream_text_end).append(text);
 }
 
 std::optional<bool>

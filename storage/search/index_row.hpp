@@ -14,7 +14,7 @@ namespace jindou::storage {
 
 /// The version of the index's tables and of the rules in `messages/search`. An
 /// index of another version is rebuilt.
-constexpr int index_format = 2;
+constexpr int index_format = 3;
 
 /// The `type` of a payload that has none.
 constexpr std::int64_t no_payload_type = INT64_MIN;
@@ -29,7 +29,7 @@ struct index_row {
   std::uint64_t sender = 0;
   std::uint64_t topic = 0;
   std::int64_t type = no_payload_type;
-  /// The normalized texts of all keys, with the byte 1 between them. The text
+  /// The searchable texts of all keys, with the byte 1 between them. The text
   /// of streams comes first and ends with the byte 2.
   std::string text;
   /// The `client_msg_no` of a message that can have streams, or empty.

@@ -38,7 +38,7 @@ void read_keyword_and_text(std::string_view input) {
   require(std::ranges::none_of(
     plain, [](char c) { return static_cast<unsigned char>(c) < ' '; }));
   const auto html = search::highlighted(text, terms);
-  require(!search::has_terms(plain, terms)
+  require(!search::has_terms(search::searchable(text), terms)
           || html.find("<mark>") != std::string::npos);
   auto open = false;
   for (auto at = html.find('<'); at != std::string::npos;

@@ -12,7 +12,7 @@ namespace jindou::search {
 namespace {
 
 bool finds(std::string_view keyword, std::string_view text) {
-  return has_terms(normalized(text), terms_of(keyword));
+  return has_terms(searchable(text), terms_of(keyword));
 }
 
 std::string marked(std::string_view keyword, std::string_view text) {
@@ -84,12 +84,36 @@ TEST(search_text_test, finds_other_spellings_in_both_directions) {
   }
 }
 
-TEST(search_text_test, keeps_other_accents_apart) {
-  EXPECT_FALSE(finds("resume", "re\u0301sume\u0301"));
-  EXPECT_FALSE(finds("cafe", "cafe\u0301"));
-  EXPECT_FALSE(finds("мои", "мой"));
-  EXPECT_FALSE(finds("カ", "ｶﾞ"));
-  EXPECT_FALSE(finds("\u200b", "a\u200bb"));
+TEST(search_text_test, finds_accents_without_them_but_not_the_reverse) {
+  const std::pair<std::string, std::string> all[]{
+    {"resume", "Résumé"},     {"resume", "re\u0301sume\u0301"},
+    {"l'ecole", "L’ÉCOLE"},   {"duong", "Đường"},
+    {"lodz", "ŁÓDŹ"},         {"coeur", "cœur"},
+    {"sorn", "Sǿrn"},         {"oko", "ọ̀kọ̀"},
+    {"замок", "за\u0301мок"}, {"שלום", "שָׁלוֹם"},
+  };
+  for (const auto& [plain, accented] : all) {
+    EXPECT_TRUE(finds(plain, accented) && finds(accented, accented)) << plain;
+    EXPECT_FALSE(finds(accented, plain)) << plain;
+    EXPECT_EQ(marked(plain, "à " + accented + "!"),
+              "à <mark>" + accented + "</mark>!");
+  }
+  EXPECT_FALSE(finds("côte", "coté côté"));
+  EXPECT_FALSE(finds("sume", "résumé"));
+  EXPECT_FALSE(finds("1é.1e", "1é."));
+  EXPECT_EQ(marked("côte the", "coté côte thé"),
+            "coté <mark>côte</mark> <mark>thé</mark>");
+}
+
+TEST(search_text_test, keeps_the_marks_that_make_another_letter) {
+  const std::pair<std::string, std::string> all[]{
+    {"мои", "мой"}, {"іж", "їж"},           {"カ", "ｶﾞ"},  {"はん", "ぱん"},
+    {"하", "한"},   {"ปา", "ป่า"},           {"कम", "काम"}, {"कल", "कुल"},
+    {"=", "≠"},     {"\u200b", "a\u200bb"},
+  };
+  // The accent makes the text get its second form.
+  for (const auto& [keyword, text] : all)
+    EXPECT_FALSE(finds(keyword, text + " é")) << keyword;
 }
 
 TEST(search_text_test, needs_all_words_and_has_no_query_syntax) {

@@ -79,7 +79,7 @@ bool still_matches(const text_query& query, std::span<const std::string> keys,
            && std::ranges::binary_search(query.types, *fields.type)))
     return false;
   for (std::size_t i = 0; i < query.terms.size(); ++i)
-    if (search::has_terms(search::normalized(fields.text(keys[i])),
+    if (search::has_terms(search::searchable(fields.text(keys[i])),
                           query.terms[i]))
       return true;
   return query.terms.empty();

@@ -313,6 +313,17 @@ TEST_F(search_index_test, rebuilds_for_another_replica_log_or_list_of_keys) {
   EXPECT_EQ(total("three") * 10 + total("four"), 1U);
 }
 
+TEST_F(search_index_test, finds_accents_without_them_and_erases_both_forms) {
+  auto& x = source.send(1, "my résumé");
+  source.send(1, "resume it");
+  EXPECT_EQ(total("resume") * 10 + total("résumé"), 21U);
+  settle();
+  ASSERT_TRUE(holds("my résumé") && holds("my resume"));
+  source.remove(x);
+  settle();
+  EXPECT_FALSE(holds("my résumé") || holds("my resume"));
+}
+
 TEST_F(search_index_test, waits_for_a_replica_that_applies_its_log_again) {
   source.send(1, "one");
   auto before = source;
