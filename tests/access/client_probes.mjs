@@ -1,6 +1,7 @@
 // The calls of the client API. Each returns what the node has responded, and
 // what the model expects.
-import { compareLink, comparePages, compareSearch, compareUnread, compareUpload, deletion, edit,
+import { compareFoundChats,
+  compareLink, comparePages, compareSearch, compareUnread, compareUpload, deletion, edit,
   forwarding, hiddenBy, mayFollow, reaction, recentsOf, search, shown, sorted, textOf, textsOf,
 } from './probes.mjs';
 
@@ -22,6 +23,8 @@ export const clientListProbes = {
   },
   '/conversation/page': (w, path, uid) => comparePages(w, uid,
     async (x) => (await w.client(uid, path, x)).body, (x) => shown(w, x, uid)),
+  '/conversation/search': (w, path, uid) =>
+    compareFoundChats(w, uid, async (x) => (await w.client(uid, path, x)).body),
   '/conversation/unread': (w, path, uid) =>
     compareUnread(async (name, x) => (await w.client(uid, name, x)).body),
   '/message/search': async (w, path, uid) => compareSearch(

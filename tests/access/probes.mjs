@@ -62,6 +62,17 @@ export async function comparePages(w, uid, ask, visibleIn = (x) => x.undeleted(u
   return [[recentsOf(rows), recentsOf(named.conversations)], [expected, expected]];
 }
 
+/** Searches for each channel by the id that the user sees. A deleted chat is not found. */
+export async function compareFoundChats(w, uid, ask) {
+  const idOf = (x) => x.type === 1 ? x.ends.find((end) => end !== uid) : x.id;
+  const found = new Set();
+  for (const x of w.model.channels)
+    for (const row of (await ask({ keyword: idOf(x) })).conversations)
+      found.add(`${row.channel_type}/${row.channel_id}`);
+  const listed = w.model.listed(uid).filter((x) => !x.chats.get(uid) || x.undeleted(uid).length > 0);
+  return [sorted(found), sorted(listed.map((x) => `${x.type}/${idOf(x)}`))];
+}
+
 /** The counts are those of the list of chats, which has its own probe. */
 export async function compareUnread(ask) {
   const countsOf = (rows) => sorted(rows.filter((x) => x.unread > 0)
@@ -82,6 +93,8 @@ export const listProbes = {
       [expected, expected, expected]];
   },
   '/conversation/page': (w, path, uid) => comparePages(w, uid, (x) => w.must(path, { uid, ...x })),
+  '/conversation/search': (w, path, uid) =>
+    compareFoundChats(w, uid, (x) => w.must(path, { uid, ...x })),
   '/conversation/unread': (w, path, uid) =>
     compareUnread((name, x) => w.must(name, { uid, ...x })),
   '/conversation/channels': async (w, path, uid) => [

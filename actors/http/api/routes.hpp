@@ -11,6 +11,7 @@ namespace jindou::actors::http {
 /// The rows of each subject, at the end of its `*_endpoints.cpp`.
 std::span<const route> block_routes();
 std::span<const route> channel_routes();
+std::span<const route> chat_search_routes();
 std::span<const route> command_routes();
 std::span<const route> connection_routes();
 std::span<const route> conversation_routes();

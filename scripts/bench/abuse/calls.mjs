@@ -44,6 +44,7 @@ const readsOf = (x) => ({
   '/conversation/sync': (n) => ({ msg_count: 100, page_size: 100,
     ...n % 2 === 0 ? {} : { cursor: '', preview_bytes: 1_024, reactions_max: 0 } }),
   '/conversation/page': () => ({ limit: 100 }),
+  '/conversation/search': () => ({ keyword: 'nobody' }),
   '/conversation/unread': () => ({ per_chat: 1 }),
   '/channel/messagesync': () => ({ ...large, start_message_seq: 1, pull_mode: 1, limit: 100 }),
   '/messages': () => ({ ...large, message_seqs: range(100, 1) }),

@@ -1,0 +1,95 @@
+#include "actors/http/api/search/chat_search.hpp"
+
+#include "actors/http/api/json/json_text.hpp"
+#include "actors/http/api/request_fields.hpp"
+#include "actors/http/api/search/user_search.hpp"
+#include "messages/basics/hex.hpp"
+#include "messages/search/search_text.hpp"
+
+#include <charconv>
+#include <cstdint>
+
+namespace jindou::actors::http {
+
+namespace {
+
+/// It is longer than the cursor for any stored id.
+constexpr std::size_t chat_cursor_bytes_max = 8 << 10;
+
+/// Returns the type and the id in hex, because an old id need not be UTF-8.
+std::string chat_cursor_of(const channel_key& x) {
+  return hex_of(as_bytes(static_cast<char>(x.type) + x.id));
+}
+
+std::optional<channel_key> chat_at_cursor(std::string_view text) {
+  std::string bytes;
+  for (; text.size() >= 2; text.remove_prefix(2)) {
+    std::uint8_t one = 0;
+    const auto* end = text.data() + 2;
+    if (std::from_chars(text.data(), end, one, 16).ptr != end)
+      return std::nullopt;
+    bytes += static_cast<char>(one);
+  }
+  if (!text.empty() || bytes.empty())
+    return std::nullopt;
+  return channel_key{static_cast<std::uint8_t>(bytes[0]), bytes.substr(1)};
+}
+
+/// Without the spaces before the words, a term matches inside of a word too.
+bool has_terms_anywhere(std::string_view text,
+                        std::span<const std::string> terms) {
+  auto plain = search::searchable(text);
+  std::erase(plain, ' ');
+  return search::has_terms(plain, terms);
+}
+
+} // namespace
+
+chat_search parse_chat_search(json_fields& x) {
+  chat_search res{parse_uid(x), {}};
+  const auto keyword = x.text("keyword", keyword_bytes_max);
+  const auto words = search::words_of(keyword).size();
+  x.refuse_if(words == 0 || words > keyword_terms_max,
+              "keyword must have 1 to 32 words");
+  res.terms = search::terms_of(keyword);
+  for (auto& term : res.terms)
+    std::erase(term, ' ');
+  if (const auto text = x.text("after", chat_cursor_bytes_max); !text.empty()) {
+    const auto after = chat_at_cursor(text);
+    x.refuse_if(!after, "after must be the field next of a response");
+    res.after = after.value_or(channel_key{});
+  }
+  if (const auto limit = x.number("limit", 0, found_chats_max); limit != 0)
+    res.limit = static_cast<std::size_t>(limit);
+  return res;
+}
+
+bool is_found_by(const named_chat& x, std::span<const std::string> terms) {
+  return has_terms_anywhere(x.name, terms)
+         || ((x.name.empty() || x.shown.type == channel_type::person)
+             && has_terms_anywhere(x.shown.id, terms));
+}
+
+std::string found_chats_json(std::vector<named_chat> found, std::size_t limit,
+                             std::optional<channel_key> scanned) {
+  if (found.size() > limit) {
+    found.resize(limit);
+    scanned = found.back().of.channel;
+  }
+  json_object res;
+  res
+    .array("conversations", found,
+           [](const named_chat& x) {
+             return json_object{}
+               .text("channel_id", x.shown.id)
+               .number("channel_type", x.shown.type)
+               .text("name", x.name)
+               .end();
+           })
+    .number("more", scanned ? 1 : 0);
+  if (scanned)
+    res.text("next", chat_cursor_of(*scanned));
+  return res.end();
+}
+
+} // namespace jindou::actors::http

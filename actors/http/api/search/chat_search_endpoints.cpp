@@ -1,0 +1,109 @@
+#include "actors/http/api/catch_up/changed_chats.hpp"
+#include "actors/http/api/conversations/conversation_list.hpp"
+#include "actors/http/api/routes.hpp"
+#include "actors/http/api/search/chat_search.hpp"
+#include "actors/http/api/social/hidden_profiles.hpp"
+#include "actors/node_api/read_access.hpp"
+#include "actors/node_api/reads.hpp"
+
+#include <utility>
+
+// Finds the chats of a user by their names. It needs no index, because a call
+// scans only a part of the list.
+
+namespace jindou::actors::http {
+
+namespace {
+
+/// The HTTP thread compares this many names in about a millisecond.
+constexpr std::size_t chats_scanned_at_once = 250;
+
+/// A scan of this many chats costs a user about 10 calls of the client API.
+constexpr std::size_t chats_scanned_per_call = 1'000;
+
+/// Returns the chats with the names that the caller may see. It checks every
+/// name, so that not even the cost of a call says whether a hidden one matches.
+waiting<result<std::vector<named_chat>>>
+read_chat_names(http_call& call, const std::string& uid,
+                const std::vector<conversation_view>& all) {
+  std::vector<named_chat> res;
+  std::vector<wanted_profile> wanted;
+  for (const auto& x : all) {
+    const channel_key shown{x.channel.type,
+                            std::string{shown_to(uid, x.channel)}};
+    res.push_back({x, shown});
+    wanted.push_back({shown, x.channel});
+  }
+  auto profiles = co_await read_visible_profiles(call, std::move(wanted));
+  if (!profiles)
+    co_return profiles.error();
+  for (std::size_t i = 0; i < res.size(); ++i)
+    res[i].name = std::move((*profiles)[i].name);
+  // The check follows the read, so it returns nothing from after a removal.
+  const auto kept = co_await keep_readable(
+    call, uid, res, [](const auto& x) -> auto& { return x.of.channel; });
+  if (!kept)
+    co_return kept.error();
+  co_return res;
+}
+
+/// Adds those of `some` that match, and that the user's list has.
+waiting<result<void>> add_found_chats(http_call& call, const chat_search& by,
+                                      std::vector<conversation_view> some,
+                                      std::vector<named_chat>& to) {
+  conversation_sync_request list;
+  list.uid = by.uid;
+  std::erase_if(some, [&list](const auto& x) { return is_left_out(x, list); });
+  auto named = co_await read_chat_names(call, by.uid, some);
+  if (!named)
+    co_return named.error();
+  std::erase_if(*named, [&by](auto& x) { return !is_found_by(x, by.terms); });
+  some.clear();
+  for (const auto& x : *named)
+    some.push_back(x.of);
+  const auto ends = co_await read_ends(call, some);
+  if (!ends)
+    co_return ends.error();
+  for (std::size_t i = 0; i < some.size(); ++i)
+    if (!is_deleted_chat(some[i], (*ends)[i]))
+      to.push_back(std::move((*named)[i]));
+  co_return result<void>{};
+}
+
+json_response search_chats(http_call& call, chat_search request) {
+  std::vector<named_chat> found;
+  std::optional<channel_key> last = request.after;
+  for (std::size_t n = 0;
+       last && n < chats_scanned_per_call && found.size() < request.limit;
+       n += chats_scanned_at_once) {
+    call.renew_deadline();
+    auto some = co_await read_conversations(call, request.uid,
+                                            command::conversation_kind::chat,
+                                            *last, chats_scanned_at_once);
+    if (!some)
+      co_return error_of(some.error(), call.options.node);
+    last.reset();
+    if (some->size() == chats_scanned_at_once)
+      last = some->back().channel;
+    const auto done
+      = co_await add_found_chats(call, request, *std::move(some), found);
+    if (!done)
+      co_return error_of(done.error(), call.options.node);
+  }
+  co_return found_chats_json(std::move(found), request.limit, std::move(last));
+}
+
+} // namespace
+
+std::span<const route> chat_search_routes() {
+  static constexpr user_field chat_search_fields[]{
+    {"keyword"}, {"after"}, {"limit", found_chats_max}};
+  static constexpr route rows[]{
+    route::read("/conversation/search", steps<parse_chat_search, search_chats>)
+      .coded()
+      .for_users(user_access::own_data, chat_search_fields),
+  };
+  return rows;
+}
+
+} // namespace jindou::actors::http
