@@ -14,7 +14,7 @@ namespace jindou::actors {
 waiting<result<member_facts>>
 read_member_facts(node_call& call, channel_key channel, std::string uid);
 
-/// Reads the owner and the administrators of a user group.
+/// Reads the owner and the administrators of a group.
 waiting<result<std::vector<keyed::role_row>>> read_roles(node_call& call,
                                                          channel_key group);
 

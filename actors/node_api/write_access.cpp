@@ -84,6 +84,29 @@ excuse_system_accounts(node_call& call, const std::string& uid,
   co_return res;
 }
 
+waiting<result<std::vector<ruling>>>
+rule_on_writes(node_call& call, std::string uid,
+               std::vector<channel_key> channels, bool allow_list_off,
+               bool counts_blocks) {
+  const auto ban = co_await rule_on_bans(call, uid);
+  if (ban == errc::banned || ban == errc::send_banned)
+    co_return std::vector<ruling>(channels.size(), ban);
+  if (ban != errc::none)
+    co_return ban.error;
+  auto all = co_await read_write_cases(call, uid, std::move(channels));
+  if (!all)
+    co_return all.error();
+  for (auto& x : *all)
+    x.of_person.lists.denied &= counts_blocks;
+  // A user who passes does not wait for the Raft group of the system accounts.
+  if (std::ranges::all_of(*all, [&](const write_case& x) {
+        return x.verdict({uid}, allow_list_off) == errc::none;
+      }))
+    co_return std::vector<ruling>(all->size());
+  co_return co_await excuse_system_accounts(call, uid, *std::move(all),
+                                            allow_list_off);
+}
+
 } // namespace
 
 waiting<ruling> rule_on_bans(node_call& call, std::string uid) {
@@ -101,21 +124,16 @@ waiting<errc> check_bans(node_call& call, std::string uid) {
 waiting<result<std::vector<ruling>>>
 may_write(node_call& call, std::string uid, std::vector<channel_key> channels,
           bool allow_list_off) {
-  const auto ban = co_await rule_on_bans(call, uid);
-  if (ban == errc::banned || ban == errc::send_banned)
-    co_return std::vector<ruling>(channels.size(), ban);
-  if (ban != errc::none)
-    co_return ban.error;
-  auto all = co_await read_write_cases(call, uid, std::move(channels));
-  if (!all)
-    co_return all.error();
-  // A user who passes does not wait for the Raft group of the system accounts.
-  if (std::ranges::all_of(*all, [&](const write_case& x) {
-        return x.verdict({uid}, allow_list_off) == errc::none;
-      }))
-    co_return std::vector<ruling>(all->size());
-  co_return co_await excuse_system_accounts(call, uid, *std::move(all),
-                                            allow_list_off);
+  return rule_on_writes(call, std::move(uid), std::move(channels),
+                        allow_list_off, true);
+}
+
+waiting<result<std::vector<ruling>>>
+may_write_unless_blocked(node_call& call, std::string uid,
+                         std::vector<channel_key> channels,
+                         bool allow_list_off) {
+  return rule_on_writes(call, std::move(uid), std::move(channels),
+                        allow_list_off, false);
 }
 
 } // namespace jindou::actors

@@ -24,4 +24,11 @@ waiting<result<std::vector<ruling>>>
 may_write(node_call& call, std::string uid, std::vector<channel_key> channels,
           bool allow_list_off);
 
+/// Like `may_write`, as if nobody had blocked the user, who must not learn
+/// that.
+waiting<result<std::vector<ruling>>>
+may_write_unless_blocked(node_call& call, std::string uid,
+                         std::vector<channel_key> channels,
+                         bool allow_list_off);
+
 } // namespace jindou::actors

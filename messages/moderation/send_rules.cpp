@@ -65,7 +65,7 @@ payload_verdict judge_payload(const send_options& rules, const word_list* words,
 }
 
 errc may_mention_all(const send_options& rules, const member_facts& sender) {
-  if (!sender.user_group
+  if (!sender.has_roles()
       || sender.member_count <= rules.mention_all_members_max)
     return errc::none;
   if (!sender.subscribed)

@@ -62,7 +62,8 @@ using feature_tables = table_list<
   file_due_row, file_totals_row, report_copy_row, kept_subject_row,
   group_creator_row, kept_removal_row, invitation_rule_row, invitation_row,
   push_options_row, unheld_uses_row, line_run_row, pin_state_row, pin_row,
-  inbox_mark_row, reminder_row, reminder_due_row>;
+  inbox_mark_row, reminder_row, reminder_due_row, group_rules_row,
+  silence_by_user_row>;
 
 template <class Row>
 constexpr bool is_feature_table = feature_tables::contains<Row>;

@@ -8,7 +8,7 @@
 #include <cstdint>
 #include <string>
 
-/// The tables of user groups that feature levels 4 and 5 have added.
+/// The tables of groups that feature levels 4 to 6 have added.
 namespace jindou::keyed {
 
 /// A user whom somebody else has removed from a user group. The user cannot
@@ -78,6 +78,82 @@ struct silenced_member_row {
     f({"type"}, x.channel.type);
     f({"id", content::channel_id}, x.channel.id);
     // The export has the entry of the deny list, so it needs no copy of this.
+    f({"uid", content::other_uid}, x.uid);
+  }
+};
+
+/// The settings of a group that only its back end changes. The values are bits,
+/// and are written to disk.
+enum class group_rule : std::uint32_t {
+  /// The owner and the administrators add and remove members, and open the
+  /// group.
+  admins_change_members = 1,
+  admins_change_profile = 2,
+  members_leave = 4,
+  owner_sets_roles = 8,
+  owner_disbands = 16,
+  /// Another member becomes the owner when the owner goes.
+  succession = 32,
+  system_lines = 64,
+};
+
+/// The rules that a back end has turned on and off, as sums of `group_rule`. A
+/// rule that is in neither has its default.
+struct chosen_rules {
+  std::uint32_t on = 0;
+  std::uint32_t off = 0;
+
+  constexpr bool has(group_rule x, bool by_default) const {
+    const auto bit = static_cast<std::uint32_t>(x);
+    return (on & bit) != 0 || (by_default && (off & bit) == 0);
+  }
+
+  constexpr chosen_rules followed_by(const chosen_rules& later) const {
+    return {(on & ~later.off) | later.on, (off | later.off) & ~later.on};
+  }
+
+  bool operator==(const chosen_rules&) const = default;
+};
+
+/// A group with the back end's own id gets this row with its first role or
+/// setting. A user group has it only if the back end has changed a rule.
+struct group_rules_row {
+  channel_key channel;
+  chosen_rules rules = {};
+
+  static constexpr declaration declared{
+    .id = feature_table(59),
+    .name = "group_rules",
+    .key_columns = 2,
+    .owned_by = owner::channel,
+    .level = sixth_feature_level,
+  };
+
+  static constexpr void columns(auto& x, auto&& f) {
+    f({"type"}, x.channel.type);
+    f({"id", content::channel_id}, x.channel.id);
+    f({.name = "rules_on", .most = UINT32_MAX}, x.rules.on);
+    f({.name = "rules_off", .most = UINT32_MAX}, x.rules.off);
+  }
+};
+
+/// An entry in the deny list of a group with its own id that a user has made.
+/// Only the back end can remove the other entries.
+struct silence_by_user_row {
+  channel_key channel;
+  std::string uid;
+
+  static constexpr declaration declared{
+    .id = feature_table(60),
+    .name = "silence_by_user",
+    .key_columns = 3,
+    .owned_by = owner::channel,
+    .level = sixth_feature_level,
+  };
+
+  static constexpr void columns(auto& x, auto&& f) {
+    f({"type"}, x.channel.type);
+    f({"id", content::channel_id}, x.channel.id);
     f({"uid", content::other_uid}, x.uid);
   }
 };

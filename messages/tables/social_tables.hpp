@@ -81,7 +81,7 @@ struct user_group_row {
 /// The values are those of the HTTP API, and are written to disk.
 enum class member_role : std::uint8_t { member, owner, administrator };
 
-/// The owner or an administrator of a user group. A plain member has no row.
+/// The owner or an administrator of a group. A plain member has no row.
 struct role_row {
   static constexpr std::size_t administrators_max = 100;
 

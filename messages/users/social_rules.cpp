@@ -29,52 +29,129 @@ void shorten_name(std::string& x) {
   x.resize(size);
 }
 
-} // namespace
+using keyed::group_rule;
+using keyed::member_role;
 
-errc may_leave(const member_facts& x) {
+errc need_roles(const member_facts& x) {
   if (!x.subscribed)
     return errc::not_subscribed;
-  return x.user_group ? errc::none : errc::unsupported;
+  return x.has_roles() ? errc::none : errc::unsupported;
+}
+
+errc need_rule(const member_facts& x, group_rule rule) {
+  if (auto e = need_roles(x); e != errc::none)
+    return e;
+  return x.has(rule) ? errc::none : errc::vetoed;
+}
+
+errc need_administrator(const member_facts& x, group_rule rule) {
+  const auto e = need_rule(x, rule);
+  return e == errc::none ? may_manage(x) : e;
+}
+
+errc need_owner(const member_facts& x, group_rule rule) {
+  if (auto e = need_administrator(x, rule); e != errc::none)
+    return e;
+  return x.role == member_role::owner ? errc::none : errc::not_allowed;
+}
+
+/// The previous owner can retry a handover, although it has lost the role. In a
+/// group with its own id, any other such success would reveal a member.
+bool is_role_retry(const command::role_put& x, const member_facts& by,
+                   const member_facts& target) {
+  return target.subscribed && target.role == x.role
+         && (x.by.empty() || by.user_group || x.role == member_role::owner);
+}
+
+} // namespace
+
+std::uint64_t members_max_of(const member_facts& x) {
+  // The largest size that is measured. Replicas apply it, so it cannot change.
+  constexpr std::uint64_t with_own_id = 100'000;
+  return x.user_group ? command::group_members_max : with_own_id;
 }
 
 errc may_manage(const member_facts& x) {
-  if (auto e = may_leave(x); e != errc::none)
+  if (auto e = need_roles(x); e != errc::none)
     return e;
   if ((x.flags & command::channel_flags::ban) != 0)
     return errc::banned;
   if ((x.flags & command::channel_flags::disband) != 0)
     return errc::disbanded;
-  if (x.role == keyed::member_role::member)
+  if (x.role == member_role::member)
     return errc::not_allowed;
   return x.denied ? errc::denied : errc::none;
 }
 
+errc may_change_members(const member_facts& x) {
+  return need_administrator(x, group_rule::admins_change_members);
+}
+
+errc may_change_profile(const member_facts& x) {
+  return need_administrator(x, group_rule::admins_change_profile);
+}
+
+errc may_set_roles(const member_facts& x) {
+  return need_owner(x, group_rule::owner_sets_roles);
+}
+
+errc may_leave(const member_facts& x) {
+  return need_rule(x, group_rule::members_leave);
+}
+
+errc may_pin(const channel_key& in, const member_facts& x) {
+  return in.type == channel_type::person ? errc::none : may_manage(x);
+}
+
 errc may_back_end_manage(const member_facts& x) {
-  if (!x.user_group)
+  if (!x.user_group && !x.takes_roles)
     return errc::unsupported;
   return x.is_disbanded() ? errc::disbanded : errc::none;
 }
 
-errc may_silence(const member_facts& by, const member_facts& target) {
-  using keyed::member_role;
+errc may_silence(const member_facts& by, const member_facts& target,
+                 bool silenced) {
   if (auto e = may_manage(by); e != errc::none)
     return e;
   const auto is_above
     = target.role == member_role::member
       || (target.role != member_role::owner && by.role == member_role::owner);
-  return is_above ? errc::none : errc::not_allowed;
+  if (!is_above)
+    return errc::not_allowed;
+  return target.denied_by_back_end && !silenced ? errc::vetoed : errc::none;
+}
+
+errc may_put_role(const command::role_put& x, const member_facts& by,
+                  const member_facts& target) {
+  const auto by_user = !x.by.empty();
+  if (auto e = need_rule(by, group_rule::owner_sets_roles);
+      by_user && e != errc::none)
+    return e;
+  if (!by.user_group && !by.takes_roles)
+    return errc::unsupported;
+  if (is_role_retry(x, by, target))
+    return errc::none;
+  if (by.is_disbanded())
+    return errc::disbanded;
+  if (by_user && by.role != member_role::owner)
+    return errc::not_allowed;
+  if (auto e = may_set_roles(by); by_user && e != errc::none)
+    return e;
+  if (!target.subscribed)
+    return errc::not_found;
+  const auto needs_owner = by_user || by.has(group_rule::succession);
+  return target.role == member_role::owner && needs_owner
+           ? errc::invalid_argument
+           : errc::none;
 }
 
 errc may_disband(const member_facts& x) {
-  if (x.is_disbanded())
-    return may_leave(x);
-  if (auto e = may_manage(x); e != errc::none)
-    return e;
-  return x.role == keyed::member_role::owner ? errc::none : errc::not_allowed;
+  return x.is_disbanded() ? need_rule(x, group_rule::owner_disbands)
+                          : need_owner(x, group_rule::owner_disbands);
 }
 
 errc may_join(const member_facts& x) {
-  if (x.subscribed && x.user_group)
+  if (x.subscribed && (x.user_group || x.is_open()))
     return errc::none;
   if (!x.is_open() || x.member_count == 0 || x.is_disbanded()
       || (x.flags & command::channel_flags::ban) != 0)

@@ -2,6 +2,7 @@
 
 #include "messages/basics/errc.hpp"
 #include "messages/log/commands/social_commands.hpp"
+#include "messages/tables/group_tables.hpp"
 #include "messages/tables/social_tables.hpp"
 
 #include <cstdint>
@@ -9,8 +10,8 @@
 #include <string>
 #include <string_view>
 
-/// The rules for profiles and user groups that the HTTP API and the replicas
-/// share. Pure.
+/// The rules for profiles and groups that the HTTP API and the replicas share.
+/// Pure.
 namespace jindou {
 
 /// What the store knows about a channel and one user's place in it.
@@ -24,6 +25,29 @@ struct member_facts {
   /// The user is on the deny list, which has `denied_count` entries.
   bool denied = false;
   std::uint64_t denied_count = 0;
+  /// No user can remove that entry. It is never true in a user group.
+  bool denied_by_back_end = false;
+  /// The channel is a group with its own id, which the back end can give roles
+  /// and settings. It is false below feature level 6.
+  bool takes_roles = false;
+  /// It has a value if the group has a `group_rules_row`.
+  std::optional<keyed::chosen_rules> rules = {};
+
+  /// False for a group with its own id until it gets a role or a setting.
+  bool has_roles() const {
+    return user_group || rules.has_value();
+  }
+
+  /// By default, a user group has all rules, and another group has none.
+  bool has(keyed::group_rule x) const {
+    return rules ? rules->has(x, user_group) : user_group;
+  }
+
+  /// `option` is `client-api.group-lines-on`, the default for a user group.
+  bool has_system_lines(bool option) const {
+    return rules.value_or(keyed::chosen_rules{})
+      .has(keyed::group_rule::system_lines, user_group && option);
+  }
 
   bool is_disbanded() const {
     return (flags & command::channel_flags::disband) != 0;
@@ -34,28 +58,49 @@ struct member_facts {
   }
 };
 
-/// Checks whether the user may leave a channel.
-/// Errors: `not_subscribed`, or `unsupported` if it is not a user group.
-errc may_leave(const member_facts& x);
+/// Returns the size beyond which users can neither add members nor join.
+std::uint64_t members_max_of(const member_facts& x);
 
-/// Checks whether the user may change the profile and the members of a channel,
-/// and recall the messages of others.
-/// Errors: those of `may_leave`, `banned`, `disbanded`, `not_allowed` for a
-///         plain member, and `denied`.
+/// Checks whether the user is the owner or an administrator, and can use that
+/// role: to recall the messages of others, silence, and set `read_only`.
+/// Errors: `not_subscribed`, `unsupported` if the channel has no roles,
+///         `banned`, `disbanded`, `not_allowed` for a plain member, `denied`.
 errc may_manage(const member_facts& x);
 
-/// The same for the back end.
-/// Errors: `unsupported` if it is not a user group, and `disbanded`.
+/// Check changes that also need a rule of the group.
+/// Errors: those of `may_manage`, and `vetoed` if the rule is off.
+errc may_change_members(const member_facts& x);
+errc may_change_profile(const member_facts& x);
+errc may_set_roles(const member_facts& x);
+
+/// Checks whether the user may leave a channel.
+/// Errors: `not_subscribed`, `unsupported` and `vetoed`, as above.
+errc may_leave(const member_facts& x);
+
+/// Checks whether the user may pin and unpin the messages of a chat.
+/// Shape: in a one-to-one chat, the user is one of its two ends.
+/// Errors: those of `may_manage`.
+errc may_pin(const channel_key& in, const member_facts& x);
+
+/// Checks whether the back end may change roles and settings.
+/// Errors: `unsupported` if the channel cannot have them, and `disbanded`.
 errc may_back_end_manage(const member_facts& x);
 
 /// Checks whether `by` may silence `target`, or end that silence. An
 /// administrator may do so only for plain members, and nobody for the owner.
-/// Errors: those of `may_manage`.
-errc may_silence(const member_facts& by, const member_facts& target);
+/// Errors: those of `may_manage`, and `vetoed` if it would remove a deny entry
+///         of the back end.
+errc may_silence(const member_facts& by, const member_facts& target,
+                 bool silenced);
+
+/// Checks a change of a role. `by` are the facts of the user who makes it.
+/// Errors: those of `command::role_put`, except for its limit.
+errc may_put_role(const command::role_put& x, const member_facts& by,
+                  const member_facts& target);
 
 /// Checks whether the user may disband a channel. Every member passes if it is
 /// disbanded, because the owner has lost the role and can still retry.
-/// Errors: those of `may_manage`.
+/// Errors: those of `may_change_members`.
 errc may_disband(const member_facts& x);
 
 /// Checks whether the user may join a channel. A member passes, for a retry.

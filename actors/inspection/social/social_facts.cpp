@@ -6,6 +6,7 @@
 #include "actors/inspection/stored/stored_reads.hpp"
 #include "actors/node_api/social_reads.hpp"
 #include "actors/services/watching/presence_store.hpp"
+#include "messages/users/group_rule_names.hpp"
 #include "messages/users/revocation.hpp"
 
 #include <array>
@@ -43,9 +44,18 @@ channel_key named_in_row(const table& x, const std::vector<std::string>& row) {
 
 std::string role_cell(const member_facts& x) {
   constexpr std::array names{"member", "owner", "administrator"};
-  return x.user_group && x.subscribed
+  return x.has_roles() && x.subscribed
            ? names.at(static_cast<std::size_t>(x.role))
            : "";
+}
+
+/// Names the rules of a group that are on.
+std::string rules_cell(const shell_call& call, const member_facts& group) {
+  std::string res;
+  for (const auto& x : named_group_rules)
+    if (x.holds_in(group, call.of.config->client_api.group_lines_on))
+      res.append(res.empty() ? "" : " ").append(x.name);
+  return res;
 }
 
 std::string seconds_cell(std::int64_t seconds) {
@@ -141,7 +151,8 @@ waiting<table> with_group_facts(shell_call& call, table x,
                  {{"name", profile ? profile->front().name : ""},
                   {"user_group", group ? yes_or_no(group->user_group) : ""},
                   {"open", group ? yes_or_no(group->is_open()) : ""},
-                  {"owner", owner}});
+                  {"owner", owner},
+                  {"rules", group ? rules_cell(call, *group) : ""}});
   note_later_reads(call, x, profile && group && roles);
   co_return x;
 }

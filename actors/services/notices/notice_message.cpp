@@ -21,6 +21,8 @@ std::string_view command_name_of(chat_change::kind x) {
   case chat_change::kind::pins:
     return "syncPinnedMessage";
   case chat_change::kind::profile:
+  case chat_change::kind::bans:
+  case chat_change::kind::allowed:
     return "channelUpdate";
   case chat_change::kind::members:
   case chat_change::kind::removal:

@@ -143,6 +143,13 @@ waiting<result<void>> announce_reading(node_call& call, const notice_ports& to,
   co_return result<void>{};
 }
 
+/// False for a change of a user's list that has no effect with these options.
+bool is_announced(const notice_ports& to, chat_change::kind what) {
+  if (what == chat_change::kind::blocks)
+    return to.has_blocks;
+  return what != chat_change::kind::allowed || to.has_allow_lists;
+}
+
 waiting<result<void>> send_notice(node_call& call, const notice_ports& to,
                                   chat_change x) {
   using kind = chat_change::kind;
@@ -152,8 +159,9 @@ waiting<result<void>> send_notice(node_call& call, const notice_ports& to,
     push_to_readers(to, x);
     co_return result<void>{};
   }
-  if (x.what == kind::blocks) {
-    if (to.has_blocks)
+  if (x.what == kind::blocks || x.what == kind::bans
+      || x.what == kind::allowed) {
+    if (is_announced(to, x.what))
       push_to_users(to, {x.uid}, notice_payload(x.what, x.channel));
     co_return result<void>{};
   }

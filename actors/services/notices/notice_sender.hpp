@@ -30,6 +30,8 @@ struct notice_ports {
   bool has_blocks = false;
   /// True if `client-api.member-lists-on` is off.
   bool hides_members = false;
+  /// True if the allow list of a user decides who may write to that user.
+  bool has_allow_lists = false;
 };
 
 /// True for the kinds of changes that marks cause. They are frequent, so

@@ -32,6 +32,10 @@ struct chat_change {
     listing,
     /// The deny list of the channel (uid, person) has changed.
     blocks,
+    /// The user's own bans have changed.
+    bans,
+    /// The user has entered or left the allow list of the person `channel`.
+    allowed,
   };
 
   chat_change::kind what = kind::extras;

@@ -136,10 +136,10 @@ constexpr std::uint32_t allow_stranger = 16;
 /// The channel has a stored record of its settings. A channel that has only
 /// messages or member lists does not have this flag.
 constexpr std::uint32_t exists = 32;
-/// Only the owner and the administrators of a user group may write. Only
+/// Only the owner and the administrators of a group may write. Only
 /// `group_settings` changes this flag and the next one.
 constexpr std::uint32_t read_only = 128;
-/// Users can join a user group by themselves.
+/// Users can join a group by themselves.
 constexpr std::uint32_t open = 256;
 /// These *marks* say that a moderator has set `send_ban` or `ban`, by resolving
 /// a report. Any other write of that flag clears its mark. They need feature

@@ -111,6 +111,7 @@ constexpr auto all_traits = std::to_array<traits>({
   {op::pin_put, 6, notifies::nobody, erased::if_rejected},
   {op::inbox_marks_put, 6, notifies::nobody, erased::if_rejected},
   {op::reminders_put, 6, notifies::nobody, erased::never},
+  {op::group_rules_put, 6, notifies::nobody, erased::never},
 });
 
 /// The last command of each level that a release has, from the first level on.
@@ -152,6 +153,7 @@ constexpr auto essential_ops = std::to_array<op>({
   op::role_put,
   op::group_silence,
   op::group_settings,
+  op::group_rules_put,
   op::group_disband,
   op::conversation_put,
   op::conversations_open,

@@ -2,18 +2,19 @@
 
 #include "messages/basics/ids.hpp"
 #include "messages/log/commands/social_commands.hpp"
+#include "messages/tables/group_tables.hpp"
 
 #include <cstdint>
 #include <optional>
 #include <string>
 
-/// The commands that decide who may enter a user group and who may write in it.
+/// The commands that decide who may enter a group and who may write in it.
 /// They need feature level 4. `by` is as in `social_commands.hpp`.
 namespace jindou::command {
 
 /// Adds a user to an open group, at the user's own request.
 /// Errors: those of `may_join`, `denied` if the user has been removed, and
-///         `too_large` if the group has `group_members_max` members.
+///         `too_large` if the group has `members_max_of` members.
 struct group_join {
   channel_key channel;
   std::string uid;
@@ -45,7 +46,7 @@ struct group_silence {
   bool operator==(const group_silence&) const = default;
 };
 
-/// Changes the settings of a user group. Those without a value stay.
+/// Changes the settings of a group. Those without a value stay.
 struct group_settings {
   channel_key channel;
   std::string by;
@@ -62,7 +63,21 @@ struct group_settings {
   bool operator==(const group_settings&) const = default;
 };
 
-/// Disbands a user group, for its owner.
+/// Turns rules of a group on and off, for the back end. The others stay. It
+/// needs feature level 6.
+/// Errors: those of `may_back_end_manage`.
+struct group_rules_put {
+  channel_key channel;
+  keyed::chosen_rules rules;
+
+  static void fields(auto& x, auto& f) {
+    f.channel(x.channel).number(x.rules.on).number(x.rules.off);
+  }
+
+  bool operator==(const group_rules_put&) const = default;
+};
+
+/// Disbands a group, for its owner.
 /// Errors: those of `may_disband`.
 struct group_disband {
   channel_key channel;

@@ -17,7 +17,7 @@
 /// Errors: each command with a `by` can fail with those of `may_manage`.
 namespace jindou::command {
 
-/// Users cannot make a group larger than this.
+/// Users cannot make a user group larger than this.
 constexpr std::size_t group_members_max = 500;
 
 /// The fields of a profile that a command sets. The others stay as they are.
@@ -73,8 +73,9 @@ struct group_create {
   bool operator==(const group_create&) const = default;
 };
 
-/// Adds members to a user group, for its owner or an administrator.
-/// Errors: `too_large` if the group would have more than `members_max`.
+/// Adds members to a group, for its owner or an administrator.
+/// Errors: `too_large` if a user group would have more than `members_max`, or
+///         another group more than `members_max_of`.
 struct group_add {
   channel_key channel;
   std::string by;
@@ -89,8 +90,8 @@ struct group_add {
   bool operator==(const group_add&) const = default;
 };
 
-/// Removes members from a user group. Every member may remove itself. The owner
-/// and the administrators may also remove plain members.
+/// Removes members from a group. Its rules say whether a member may leave, and
+/// whether the owner and the administrators may remove plain members.
 struct group_remove {
   channel_key channel;
   std::string by;
@@ -106,7 +107,8 @@ struct group_remove {
 /// Sets the role of a member, for the owner. A new owner makes the previous one
 /// a plain member.
 /// Errors: `not_found` if `uid` is not a member, `invalid_argument` if it is
-///         the owner, `too_large` beyond `role_row::administrators_max`.
+///         an owner who needs a successor, `too_large` beyond
+///         `role_row::administrators_max`.
 struct role_put {
   channel_key channel;
   std::string by;

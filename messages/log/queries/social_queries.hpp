@@ -22,16 +22,17 @@ struct fetch_member_facts {
   reply_ptr<member_facts> answer;
 };
 
-/// A member who could succeed the owner of a user group.
+/// A member who could succeed the owner of a group.
 struct successor_candidate {
   std::string uid;
   /// The member is on the group's deny list.
   bool denied = false;
 };
 
-/// Asks for the members of a user group in the order of succession: first the
+/// Asks for the members of a group in the order of succession: first the
 /// administrators, then by the time of the join, then by uid. Those on the deny
-/// list come last. Below feature level 4, the response is empty.
+/// list come last. The response is empty below feature level 4, and for a group
+/// without succession.
 struct fetch_successors {
   /// Twice as many as users can put into a group.
   static constexpr std::size_t members_max = 1'000;

@@ -1,5 +1,6 @@
 #include "storage/state/reads/social_reads.hpp"
 
+#include "messages/basics/channel_id.hpp"
 #include "messages/tables/inbox_mark_row.hpp"
 #include "messages/tables/join_row.hpp"
 #include "messages/tables/last_seen_row.hpp"
@@ -12,6 +13,31 @@
 #include <utility>
 
 namespace jindou::storage {
+
+namespace {
+
+/// Adds the facts that a group has from feature level 6 on.
+result<member_facts> with_group_rules(state& in, const channel_key& group,
+                                      std::string_view uid, member_facts x) {
+  if (group.type != channel_type::group || is_command_channel(group.id)
+      || in.mark().feature_level < sixth_feature_level)
+    return x;
+  const auto row = in.rows().find<keyed::group_rules_row>(group);
+  if (!row)
+    return row.error();
+  if (*row)
+    x.rules = (*row)->rules;
+  x.takes_roles = !x.user_group;
+  if (x.user_group || !x.denied)
+    return x;
+  const auto by_user = in.rows().has<keyed::silence_by_user_row>(group, uid);
+  if (!by_user)
+    return by_user.error();
+  x.denied_by_back_end = !*by_user;
+  return x;
+}
+
+} // namespace
 
 result<bool> is_user_group(state& in, const channel_key& channel) {
   if (channel.type != channel_type::group)
@@ -43,13 +69,10 @@ result<member_facts> member_facts_of(state& in, const channel_key& channel,
                   : in.rows().has<member_row>(row.chan_no, list::deny, uid);
   if (!denied)
     return denied.error();
-  return member_facts{row.flags,
-                      row.counts[static_cast<std::size_t>(list::subscriber)],
-                      *marked,
-                      *member,
-                      role->value_or(keyed::role_row{}).role,
-                      *denied,
-                      denied_count};
+  return with_group_rules(
+    in, channel, uid,
+    {row.flags, row.counts[static_cast<std::size_t>(list::subscriber)], *marked,
+     *member, role->value_or(keyed::role_row{}).role, *denied, denied_count});
 }
 
 result<void> add_never_seen(state& in, std::string_view uid, user_view& to) {
@@ -111,7 +134,11 @@ result<std::vector<successor_candidate>> view_of(const fetch_successors& what,
   const auto found = of.channels().find(what.channel.type, what.channel.id);
   if (!found)
     return found.error();
-  if (*found == nullptr || of.mark().feature_level < fourth_feature_level)
+  const auto facts = member_facts_of(of, what.channel, {});
+  if (!facts)
+    return facts.error();
+  if (*found == nullptr || of.mark().feature_level < fourth_feature_level
+      || !facts->has(keyed::group_rule::succession))
     return std::vector<successor_candidate>{};
   return successors_of(of, what.channel, (*found)->row.chan_no,
                        fetch_successors::members_max);

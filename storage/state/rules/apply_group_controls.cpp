@@ -10,7 +10,7 @@
 #include <optional>
 #include <span>
 
-// The rules of user groups from feature level 4 on: the commands of
+// The rules of groups from feature level 4 on: the commands of
 // `group_commands.hpp`, the removed members and the succession.
 
 namespace jindou::storage {
@@ -50,7 +50,7 @@ result<void> social_rules::on(const command::group_join& x) {
     return removed.error();
   if (*removed || x.uid.empty())
     return refuse(errc::denied);
-  if (facts->member_count >= command::group_members_max)
+  if (facts->member_count >= members_max_of(*facts))
     return refuse(errc::too_large);
   if (auto done = lists_.on(command::members_add{
         x.channel, command::list::subscriber, false, {x.uid}});
@@ -130,18 +130,27 @@ result<void> social_rules::on(const command::group_silence& x) {
   const auto target = member_facts_of(state_, x.channel, x.uid);
   if (!target)
     return target.error();
-  const auto e
-    = x.by.empty() ? may_back_end_manage(*by) : may_silence(*by, *target);
-  if (e != errc::none || target->denied == x.silenced)
+  const auto e = x.by.empty() ? may_back_end_manage(*by)
+                              : may_silence(*by, *target, x.silenced);
+  if (e != errc::none)
     return refuse(e);
+  // The back end makes the entry of an administrator its own.
+  if (x.by.empty() && x.silenced && target->denied && by->takes_roles
+      && !target->denied_by_back_end) {
+    state_.rows().drop<keyed::silence_by_user_row>(x.channel, x.uid);
+    return marks_.members(x.channel);
+  }
+  if (target->denied == x.silenced)
+    return {};
   if (x.silenced && !target->subscribed)
     return refuse(errc::not_found);
   if (x.silenced && by->denied_count >= command::group_silence::silenced_max)
     return refuse(errc::too_large);
-  return store_silence(x);
+  return store_silence(x, *by);
 }
 
-result<void> social_rules::store_silence(const command::group_silence& x) {
+result<void> social_rules::store_silence(const command::group_silence& x,
+                                         const member_facts& group) {
   constexpr auto deny = command::list::deny;
   auto done
     = x.silenced
@@ -151,6 +160,8 @@ result<void> social_rules::store_silence(const command::group_silence& x) {
     return done;
   if (x.silenced)
     pending_changes{state_, head_}.silenced(x.channel, x.uid);
+  if (x.silenced && !x.by.empty() && !group.user_group)
+    state_.rows().put(keyed::silence_by_user_row{x.channel, x.uid});
   if (done = marks_.members(x.channel); !done)
     return done;
   return add_event({.channel = x.channel,
@@ -159,13 +170,21 @@ result<void> social_rules::store_silence(const command::group_silence& x) {
                    {x.uid});
 }
 
+void social_rules::begin_roles(const channel_key& key,
+                               const member_facts& group) {
+  if (!group.has_roles())
+    state_.rows().put(keyed::group_rules_row{key});
+}
+
 result<void> social_rules::on(const command::group_settings& x) {
   const auto by = member_facts_of(state_, x.channel, x.by);
   if (!by)
     return by.error();
-  const auto e = x.by.empty() ? may_back_end_manage(*by) : may_manage(*by);
+  const auto rule = x.open ? may_change_members : may_manage;
+  const auto e = x.by.empty() ? may_back_end_manage(*by) : rule(*by);
   if (e != errc::none || x.applied_to(by->flags) == by->flags)
     return refuse(e);
+  begin_roles(x.channel, *by);
   const auto found = state_.channels().find(x.channel.type, x.channel.id);
   if (!found)
     return found.error();
@@ -181,6 +200,22 @@ result<void> social_rules::on(const command::group_settings& x) {
   return add_event(
     {.channel = x.channel, .kind = "settings_changed", .operator_uid = x.by},
     {});
+}
+
+result<void> social_rules::on(const command::group_rules_put& x) {
+  const auto group = member_facts_of(state_, x.channel, {});
+  if (!group)
+    return group.error();
+  const auto before = group->rules.value_or(keyed::chosen_rules{});
+  const auto rules = before.followed_by(x.rules);
+  if (const auto e = may_back_end_manage(*group);
+      e != errc::none || rules == before)
+    return refuse(e);
+  state_.rows().put(keyed::group_rules_row{x.channel, rules});
+  res_.changed = 1;
+  if (auto done = marks_.profile(x.channel); !done)
+    return done;
+  return add_event({.channel = x.channel, .kind = "settings_changed"}, {});
 }
 
 result<void> social_rules::on(const command::group_disband& x) {

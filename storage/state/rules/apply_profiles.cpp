@@ -38,7 +38,7 @@ result<errc> social_rules::check_profile_rights(const command::profile_put& x) {
   auto facts = rights_of(x.channel, x.by);
   if (!facts)
     return facts.error();
-  return may_manage(*facts);
+  return may_change_profile(*facts);
 }
 
 /// Returns true if a field that clients see has changed.

@@ -134,13 +134,14 @@ result<void> applying::on(const command::members_add& x) {
       return ok;
     state_.rows().put(member_row{{uid, head_.time}, ch.row.chan_no, x.list});
     pending_.added(x, uid);
+    marks_.listed(x.channel, x.list, uid);
     ++count_of(ch, x.list);
     ++res_.changed;
   }
-  close_list_change(ch, x.list);
-  return x.list == command::list::subscriber && res_.changed != 0
+  const auto closed = close_list_change(ch, x.list);
+  return closed && x.list == command::list::subscriber && res_.changed != 0
            ? marks_.members(x.channel)
-           : done{};
+           : closed;
 }
 
 result<void> applying::on(const command::members_remove& x) {
@@ -164,14 +165,15 @@ result<void> applying::on(const command::members_remove& x) {
     state_.rows().drop<member_row>(ch.row.chan_no, x.list, uid);
     join_positions{state_, ch, x.list}.remove(uid);
     pending_.removed(x.channel, x.list, uid);
+    marks_.listed(x.channel, x.list, uid);
     --count_of(ch, x.list);
     ++res_.changed;
     removed.push_back(uid);
   }
-  close_list_change(ch, x.list);
-  return x.list == command::list::subscriber && !removed.empty()
+  const auto closed = close_list_change(ch, x.list);
+  return closed && x.list == command::list::subscriber && !removed.empty()
            ? marks_.removal(x.channel, std::move(removed))
-           : done{};
+           : closed;
 }
 
 result<void> applying::on(const command::members_clear& x) {
@@ -186,8 +188,7 @@ result<void> applying::on(const command::members_clear& x) {
   join_positions{state_, **to, x.list}.clear();
   if (auto ok = drop_list(**to, x.list, 0); !ok)
     return ok;
-  close_list_change(**to, x.list);
-  return {};
+  return close_list_change(**to, x.list);
 }
 
 result<void> applying::drop_list(channel& of, command::list list,
@@ -197,16 +198,17 @@ result<void> applying::drop_list(channel& of, command::list list,
   auto& count = count_of(of, list);
   if (count == 0)
     return {};
-  if (list == command::list::subscriber) {
-    // Only the notices need the whole list.
-    auto uids = state_.reported_changes != nullptr
-                  ? uids_on_list(state_.rows(), of.row.chan_no, list)
-                  : std::vector<std::string>{};
-    if (!uids)
-      return uids.error();
+  // Only the notices need the whole list.
+  auto uids = state_.reported_changes != nullptr && list != command::list::deny
+                ? uids_on_list(state_.rows(), of.row.chan_no, list)
+                : std::vector<std::string>{};
+  if (!uids)
+    return uids.error();
+  for (const auto& uid : *uids)
+    marks_.listed(of.row.key, list, uid);
+  if (list == command::list::subscriber)
     if (auto ok = marks_.removal(of.row.key, *std::move(uids)); !ok)
       return ok;
-  }
   if (auto ok = pending_.before_clear(of.row, list); !ok)
     return ok;
   state_.rows().drop<member_row>(of.row.chan_no, list);
@@ -215,15 +217,15 @@ result<void> applying::drop_list(channel& of, command::list list,
   return {};
 }
 
-void applying::close_list_change(channel& of, command::list list) {
+result<void> applying::close_list_change(channel& of, command::list list) {
   res_.chan_no = of.row.chan_no;
   if (res_.changed == 0)
-    return;
+    return {};
   ++of.row.list_version;
   of.row.updated = head_.time;
   state_.channels().touch(of);
   channel_changed(of.row.key);
-  marks_.list_changed(of.row.key, list);
+  return marks_.list_changed(of.row.key, list);
 }
 
 void applying::channel_changed(const channel_key& key) {

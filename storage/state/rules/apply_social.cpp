@@ -29,28 +29,6 @@ bool may_affect_roles(const cut_row& mark, const record::head& head) {
               == command::notifies::channel;
 }
 
-/// Checks a change of a role. `by` are the facts of the user who makes it.
-errc check_role_change(const command::role_put& x, const member_facts& by,
-                       const member_facts& target) {
-  if (!x.by.empty() && !by.subscribed)
-    return errc::not_subscribed;
-  if (!by.user_group)
-    return errc::unsupported;
-  // The previous owner can retry a handover, although it has lost the role.
-  if (target.subscribed && target.role == x.role)
-    return errc::none;
-  if (by.is_disbanded())
-    return errc::disbanded;
-  if (!x.by.empty() && by.role != member_role::owner)
-    return errc::not_allowed;
-  if (auto e = may_manage(by); !x.by.empty() && e != errc::none)
-    return e;
-  if (!target.subscribed)
-    return errc::not_found;
-  return target.role == member_role::owner ? errc::invalid_argument
-                                           : errc::none;
-}
-
 } // namespace
 
 // -- creating a group ---------------------------------------------------------
@@ -153,14 +131,15 @@ result<void> social_rules::on(const command::group_add& x) {
   auto facts = rights_of(x.channel, x.by);
   if (!facts)
     return facts.error();
-  if (auto e = may_manage(*facts); e != errc::none)
+  if (auto e = may_change_members(*facts); e != errc::none)
     return refuse(e);
   auto fresh = select_members(x.channel, x.uids, false);
   if (!fresh)
     return fresh.error();
   if (fresh->empty())
     return {};
-  if (facts->member_count + fresh->size() > x.members_max)
+  const auto most = facts->user_group ? x.members_max : members_max_of(*facts);
+  if (facts->member_count + fresh->size() > most)
     return refuse(errc::too_large);
   if (auto done = lists_.on(command::members_add{
         x.channel, command::list::subscriber, false, *fresh});
@@ -202,8 +181,10 @@ result<errc> social_rules::check_removal(const command::group_remove& x,
   auto is_self = [&x](const std::string& uid) { return uid == x.by; };
   if (std::ranges::all_of(x.uids, is_self))
     return may_leave(by);
-  if (auto e = may_manage(by); e != errc::none)
+  if (auto e = may_change_members(by); e != errc::none)
     return e;
+  if (std::ranges::any_of(x.uids, is_self) && may_leave(by) != errc::none)
+    return may_leave(by);
   auto roles = state_.rows().list(rows_with<role_row>(x.channel));
   if (!roles)
     return roles.error();
@@ -232,19 +213,22 @@ result<void> social_rules::on(const command::role_put& x) {
   auto target = member_facts_of(state_, x.channel, x.uid);
   if (!target)
     return target.error();
-  if (auto e = check_role_change(x, *by, *target); e != errc::none)
+  if (auto e = may_put_role(x, *by, *target); e != errc::none)
     return refuse(e);
-  return target->role == x.role ? result<void>{} : store_role(x);
+  return target->role == x.role ? result<void>{} : store_role(x, *by);
 }
 
-result<void> social_rules::store_role(const command::role_put& x) {
+result<void> social_rules::store_role(const command::role_put& x,
+                                      const member_facts& group) {
   auto roles = state_.rows().list(rows_with<role_row>(x.channel));
   if (!roles)
     return roles.error();
-  // One of the rows is that of the owner.
+  const auto administrators
+    = std::ranges::count(*roles, member_role::administrator, &role_row::role);
   if (x.role == member_role::administrator
-      && roles->size() > role_row::administrators_max)
+      && std::cmp_greater_equal(administrators, role_row::administrators_max))
     return refuse(errc::too_large);
+  begin_roles(x.channel, group);
   for (const auto& old : *roles)
     if (old.uid == x.uid
         || (old.role == member_role::owner && x.role == member_role::owner))
@@ -272,42 +256,42 @@ result<void> social_rules::review_roles() {
   if (*found == nullptr || (*found)->row.key.type != channel_type::group)
     return {};
   const auto key = (*found)->row.key;
-  auto marked = state_.rows().has<keyed::user_group_row>(key);
-  if (!marked || !*marked)
-    return marked ? result<void>{} : marked.error();
-  const auto open
-    = ((*found)->row.flags & command::channel_flags::disband) == 0;
-  const auto& counts = (*found)->row.counts;
-  const auto is_empty
-    = counts[static_cast<std::size_t>(command::list::subscriber)] == 0;
+  const auto group = member_facts_of(state_, key, {});
+  if (!group || !group->has_roles())
+    return group ? result<void>{} : group.error();
   // Nobody can join such a group.
-  if (has_group_controls() && (!open || is_empty))
+  const auto has_ended = group->is_disbanded() || group->member_count == 0;
+  if (has_group_controls() && has_ended)
     state_.rows().drop<keyed::removed_member_row>(key);
-  if (has_kept_removals() && (!open || is_empty))
+  if (has_kept_removals() && has_ended)
     state_.rows().drop<keyed::kept_removal_row>(key);
-  return drop_former_roles(key, open);
+  return drop_former_roles(key, *group);
 }
 
-/// If the group is `open` and loses its owner, it gets a new one.
+/// A user group with succession always gets an owner. A group with its own id
+/// needs none, so only an owner who goes has a successor there.
 result<void> social_rules::drop_former_roles(const channel_key& key,
-                                             bool open) {
+                                             const member_facts& group) {
   auto roles = state_.rows().list(rows_with<role_row>(key));
   if (!roles)
     return roles.error();
-  auto has_owner = false;
+  const auto open = !group.is_disbanded();
+  auto lacks_owner = group.user_group;
   for (const auto& x : *roles) {
     auto stays = state_.rows().has<member_row>(
       res_.chan_no, command::list::subscriber, x.uid);
     if (!stays)
       return stays.error();
-    if (*stays && open)
-      has_owner |= x.role == member_role::owner;
-    else
+    if (!*stays || !open)
       state_.rows().drop<role_row>(key, x.uid);
+    if (x.role == member_role::owner)
+      lacks_owner = !*stays;
   }
-  if (has_owner || (!open && roles->empty()))
+  if (!open)
+    return roles->empty() ? result<void>{} : marks_.members(key);
+  if (!lacks_owner || !group.has(keyed::group_rule::succession))
     return {};
-  if (auto done = marks_.members(key); !done || !open)
+  if (auto done = marks_.members(key); !done)
     return done;
   return choose_owner(key, res_.chan_no);
 }

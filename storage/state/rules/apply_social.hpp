@@ -12,7 +12,7 @@ namespace jindou::storage {
 
 class applying;
 
-/// Applies the commands of `social_commands.hpp`, and keeps the roles of a user
+/// Applies the commands of `social_commands.hpp`, and keeps the roles of a
 /// group consistent with its members.
 class social_rules : public rule_context {
 public:
@@ -35,12 +35,13 @@ public:
   result<void> on(const command::removal_keep& x);
   result<void> on(const command::group_silence& x);
   result<void> on(const command::group_settings& x);
+  result<void> on(const command::group_rules_put& x);
   result<void> on(const command::group_disband& x);
   result<void> on(const command::members_remove& x);
 
   /// Call this after every command. If that has changed the record or the lists
-  /// of a user group, former members then lose their roles, and another
-  /// member succeeds the owner. A disbanded group has no roles.
+  /// of a group, former members then lose their roles, and another member
+  /// can succeed the owner. A disbanded group has no roles.
   result<void> review_roles();
 
 private:
@@ -54,8 +55,11 @@ private:
                                   bool subscribed);
   result<errc> check_removal(const command::group_remove& x,
                              const member_facts& by);
-  result<void> store_role(const command::role_put& x);
-  result<void> drop_former_roles(const channel_key& key, bool open);
+  result<void> store_role(const command::role_put& x,
+                          const member_facts& group);
+  void begin_roles(const channel_key& key, const member_facts& group);
+  result<void> drop_former_roles(const channel_key& key,
+                                 const member_facts& group);
   result<void> choose_owner(const channel_key& of, chan_t chan_no);
   result<void> add_event(keyed::channel_event_row x, const uid_list& uids);
   bool has_group_controls() const;
@@ -63,7 +67,8 @@ private:
   result<member_facts> rights_of(const channel_key& in, std::string_view uid);
   result<void> note_removed(const channel_key& from, const std::string& by,
                             const uid_list& uids);
-  result<void> store_silence(const command::group_silence& x);
+  result<void> store_silence(const command::group_silence& x,
+                             const member_facts& group);
   result<std::string> take_successor(const channel_key& of, chan_t chan_no);
 
   applying& lists_;

@@ -93,7 +93,7 @@ private:
   void store(channel& to, const command::append_message& x,
              const number_hashes& hash);
   done drop_list(channel& of, command::list list, std::uint64_t reset_id);
-  void close_list_change(channel& of, command::list list);
+  done close_list_change(channel& of, command::list list);
   void channel_changed(const channel_key& key);
   void user_changed(std::string_view uid);
 

@@ -98,10 +98,25 @@ result<void> change_marks::removal(const channel_key& channel,
   return mark(channel, &channel_row::removal);
 }
 
-void change_marks::list_changed(const channel_key& channel,
-                                command::list list) {
+result<void> change_marks::list_changed(const channel_key& channel,
+                                        command::list list) {
   if (channel.type == channel_type::person && list == command::list::deny)
     report(chat_change::kind::blocks, channel, channel.id);
+  if (has_two_ends(channel) || list == command::list::subscriber
+      || state_.mark().feature_level < sixth_feature_level)
+    return {};
+  // The list of members shows who is on the deny list.
+  return list == command::list::deny ? members(channel) : profile(channel);
+}
+
+void change_marks::listed(const channel_key& channel, command::list list,
+                          const std::string& uid) {
+  if (channel.type == channel_type::person && list == command::list::allow)
+    report(chat_change::kind::allowed, channel, uid);
+}
+
+void change_marks::bans(const channel_key& user) {
+  report(chat_change::kind::bans, user, user.id);
 }
 
 void change_marks::receipt(const channel_key& channel, raised_receipt x) {

@@ -50,8 +50,17 @@ public:
   result<void> removal(const channel_key& channel,
                        std::vector<std::string> uids);
 
-  /// For a changed list. It only makes a notice, for the deny list of a user.
-  void list_changed(const channel_key& channel, command::list list);
+  /// For a changed deny list or allow list, which decide who may write. It
+  /// stores a position only from feature level 6 on.
+  result<void> list_changed(const channel_key& channel, command::list list);
+
+  /// For a user who has entered or left a list. It only makes a notice, for the
+  /// allow list of a person.
+  void listed(const channel_key& channel, command::list list,
+              const std::string& uid);
+
+  /// For changed bans of a user. It only makes a notice, for that user.
+  void bans(const channel_key& user);
 
   /// For a receipt that has risen.
   void receipt(const channel_key& channel, raised_receipt x);

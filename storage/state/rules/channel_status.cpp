@@ -8,10 +8,13 @@ namespace jindou::storage {
 result<void> note_status(state& in, raft::log_index index, const channel_row& x,
                          std::uint32_t before) {
   using namespace command::channel_flags;
-  // The flags of a user are not shown to the user's peers.
-  if (x.key.type == channel_type::person
-      || ((x.flags ^ before) & (ban | disband | send_ban)) == 0)
+  if (((x.flags ^ before) & (ban | disband | send_ban)) == 0)
     return {};
+  // The flags of a user are not shown to the user's peers.
+  if (x.key.type == channel_type::person) {
+    change_marks{in, index}.bans(x.key);
+    return {};
+  }
   if ((x.flags & disband) != 0)
     if (auto done = drop_pins(in, index, x.key); !done)
       return done;

@@ -96,9 +96,12 @@ void pending_changes::silenced(const channel_key& in, const std::string& uid) {
 
 void pending_changes::named(const channel_key& in, command::list list,
                             const std::string& uid) {
-  if (list == command::list::deny && in.type == channel_type::group
-      && keeps_silences())
+  if (list != command::list::deny || in.type != channel_type::group)
+    return;
+  if (keeps_silences())
     state_.rows().drop<keyed::silenced_member_row>(in, uid);
+  if (state_.mark().feature_level >= sixth_feature_level)
+    state_.rows().drop<keyed::silence_by_user_row>(in, uid);
 }
 
 /// A removed subscriber needs no row, because reads skip the conversation.

@@ -159,7 +159,7 @@ waiting<result<void, api_error>> restrict_to_user(http_call& call,
   }
   if (!why)
     co_return result<void, api_error>{};
-  // The owner and the administrators of a user group recall any message.
+  // The owner and the administrators of a group recall any message.
   auto moderates = co_await need_group_rights(call, request.wanted.channel);
   if (moderates)
     request.from_uid.clear();

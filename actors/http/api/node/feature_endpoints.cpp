@@ -49,6 +49,7 @@ std::string features_json(const http_call& call) {
     .number("files", bit(file_store_of(config->files) != file_store::none))
     .number("group_controls",
             bit(level(fourth_feature_level) && config->client_api.groups_on))
+    .number("group_roles", bit(level(sixth_feature_level)))
     .number("groups", bit(social && config->client_api.groups_on))
     .text("history", config->client_api.history)
     .number("marks", bit(social))

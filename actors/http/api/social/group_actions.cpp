@@ -9,12 +9,13 @@
 #include "actors/node_api/write_access.hpp"
 #include "actors/sessions/session_events.hpp"
 #include "messages/basics/channel_id.hpp"
+#include "messages/users/chat_rights.hpp"
 #include "messages/users/exempt_users.hpp"
 
 #include <algorithm>
 #include <utility>
 
-// Creates user groups, and changes their members and roles. The replicas check
+// Creates user groups, and changes members and roles. The replicas check
 // the rights. The checks here keep rejected requests out of the log, and add
 // the bans of users, which are in other Raft groups.
 
@@ -66,8 +67,12 @@ group_check admit_creation(http_call& call, const command::group_create& x) {
 
 /// The replicas check the role, because a former owner may retry a handover.
 errc may_ask_for_role(const member_facts& x) {
-  const auto res = may_leave(x);
-  return res == errc::none && x.denied ? errc::denied : res;
+  const auto res = may_set_roles(x);
+  const auto can_be_retry
+    = res == errc::not_allowed || res == errc::banned || res == errc::disbanded;
+  if (!can_be_retry)
+    return res;
+  return x.denied ? errc::denied : errc::none;
 }
 
 /// The first attempt can have failed after it created the group. So a retry
@@ -96,8 +101,18 @@ api_error groups_are_off() {
                      "client-api.groups-on is off");
 }
 
-bool may_use_groups(const http_call& call) {
-  return call.caller.is_manager() || call.options.config->client_api.groups_on;
+api_error group_failure(http_call& call, const channel_key& group, errc e,
+                        std::string_view limit) {
+  if (e == errc::unsupported && call.caller.is_manager()
+      && group.type == channel_type::group
+      && !call.options.node.has_level(sixth_feature_level))
+    e = errc::needs_upgrade;
+  return social_failure(call, e, limit);
+}
+
+std::string full_group_text(const member_facts& group) {
+  return "a group has at most " + std::to_string(members_max_of(group))
+         + " members";
 }
 
 waiting<result<void>> change_group(http_call& call, channel_key group,
@@ -117,7 +132,7 @@ group_check need_group_rights(http_call& call, channel_key group,
                                                 call.caller.user().uid);
   if (const auto e = facts ? rule(*facts) : facts.error(); e != errc::none)
     co_return social_failure(call, e);
-  if (!may_use_groups(call))
+  if (is_turned_off(*facts, call.options.config->client_api.groups_on))
     co_return groups_are_off();
   const auto ban = co_await rule_on_bans(call, call.caller.user().uid);
   if (ban == errc::banned || ban == errc::send_banned)
@@ -129,7 +144,7 @@ group_check need_group_rights(http_call& call, channel_key group,
 }
 
 json_response create_group(http_call& call, command::group_create x) {
-  if (!may_use_groups(call))
+  if (call.caller.is_user() && !call.options.config->client_api.groups_on)
     co_return groups_are_off();
   if (auto why = objection_to_words(call, x.profile.name.value_or("")))
     co_return *std::move(why);
@@ -161,8 +176,6 @@ json_response create_group(http_call& call, command::group_create x) {
 }
 
 json_response put_role(http_call& call, command::role_put x) {
-  if (!may_use_groups(call))
-    co_return groups_are_off();
   x.by = acting_user(call);
   if (auto allowed
       = co_await need_group_rights(call, x.channel, may_ask_for_role);
@@ -170,18 +183,22 @@ json_response put_role(http_call& call, command::role_put x) {
     co_return allowed.error();
   const auto owner = data_owner::channel(x.channel);
   call.note_change(owner);
-  auto res = co_await propose_change(call, owner, std::move(x),
-                                     "a group has at most 100 administrators");
+  const std::vector<command::any> one{x};
+  auto done = first_error(co_await call.propose(owner, one));
   // A role decides who may send to a read-only group.
-  if (res)
-    if (auto visible = co_await call.wait_until_visible(); !visible)
-      co_return social_failure(call, visible.error());
-  co_return res;
+  if (done)
+    done = co_await call.wait_until_visible();
+  if (!done)
+    co_return group_failure(call, x.channel, done.error(),
+                            "a group has at most 100 administrators");
+  co_return ok_json();
 }
 
 json_response add_to_group(http_call& call, command::group_add x) {
   x.by = acting_user(call);
-  if (auto allowed = co_await need_group_rights(call, x.channel); !allowed)
+  if (auto allowed
+      = co_await need_group_rights(call, x.channel, may_change_members);
+      !allowed)
     co_return allowed.error();
   if (auto allowed = co_await need_reachable(call, x.uids); !allowed)
     co_return allowed.error();
@@ -189,16 +206,21 @@ json_response add_to_group(http_call& call, command::group_add x) {
     co_return ok.error();
   const auto done
     = co_await change_group(call, x.channel, event_type::subscriber_add, x);
-  if (!done)
-    co_return social_failure(call, done.error(),
-                             "a group has at most 500 members");
-  co_return ok_json();
+  if (done)
+    co_return ok_json();
+  if (done.error() != errc::too_large)
+    co_return social_failure(call, done.error());
+  const auto group = co_await read_member_facts(call, x.channel, {});
+  co_return group ? social_failure(call, done.error(), full_group_text(*group))
+                  : social_failure(call, group.error());
 }
 
 json_response remove_from_group(http_call& call, command::group_remove x) {
   x.by = acting_user(call);
   if (x.uids != std::vector{x.by})
-    if (auto allowed = co_await need_group_rights(call, x.channel); !allowed)
+    if (auto allowed
+        = co_await need_group_rights(call, x.channel, may_change_members);
+        !allowed)
       co_return allowed.error();
   const auto done
     = co_await change_group(call, x.channel, event_type::subscriber_remove, x);

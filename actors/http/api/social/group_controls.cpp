@@ -2,10 +2,11 @@
 #include "actors/http/api/routes.hpp"
 #include "actors/http/api/social/social_actions.hpp"
 #include "actors/node_api/social_reads.hpp"
+#include "messages/users/chat_rights.hpp"
 
 #include <utility>
 
-// The calls that decide who may enter a user group and who may write in it. The
+// The calls that decide who may enter a group and who may write in it. The
 // replicas check the rights, except for the bans of the caller.
 
 namespace jindou::actors::http {
@@ -17,10 +18,9 @@ json_response control_group(http_call& call, channel_key group,
                             std::string_view limit = {}) {
   if (!call.options.node.has_level(fourth_feature_level))
     co_return social_failure(call, errc::needs_upgrade);
-  const auto done
-    = co_await change_group(call, std::move(group), event, std::move(x));
+  const auto done = co_await change_group(call, group, event, std::move(x));
   if (!done)
-    co_return social_failure(call, done.error(), limit);
+    co_return group_failure(call, group, done.error(), limit);
   co_return ok_json();
 }
 
@@ -32,31 +32,49 @@ json_response silence_member(http_call& call, command::group_silence x) {
                                    x, "a group can silence at most 1000 users");
 }
 
-json_response put_group_settings(http_call& call, command::group_settings x) {
+json_response put_group_settings(http_call& call,
+                                 group_settings_request request) {
+  auto& x = request.flags;
   x.by = acting_user(call);
-  if (auto allowed = co_await need_group_rights(call, x.channel); !allowed)
+  if (auto allowed = co_await need_group_rights(
+        call, x.channel, x.open ? may_change_members : may_manage);
+      !allowed)
     co_return allowed.error();
   if (x.open.value_or(false) && call.options.config->client_api.closed_on)
     co_return not_allowed("no group can be open, because client-api.closed-on "
                           "is on");
+  if (request.rules != keyed::chosen_rules{}) {
+    auto done = co_await propose_change(
+      call, data_owner::channel(x.channel),
+      command::group_rules_put{x.channel, request.rules});
+    if (!done || (!x.read_only && !x.open))
+      co_return done;
+  }
   co_return co_await control_group(call, x.channel, event_type::channel_update,
                                    x);
 }
 
 /// A closed group gets the same response as an unknown one.
 json_response join_group(http_call& call, command::group_join x) {
-  if (!may_use_groups(call))
-    co_return groups_are_off();
+  const auto& options = call.options.config->client_api;
   auto facts = co_await read_member_facts(call, x.channel, x.uid);
+  if (!facts)
+    co_return social_failure(call, facts.error());
   // The group may have been opened before the service was closed.
-  if (facts && call.options.config->client_api.closed_on)
+  if (options.closed_on)
     facts->flags &= ~std::uint32_t{command::channel_flags::open};
-  if (const auto e = facts ? may_join(*facts) : facts.error(); e != errc::none)
+  const auto e = may_join(*facts);
+  if (call.caller.is_user()
+      && is_turned_off(e == errc::not_subscribed ? member_facts{} : *facts,
+                       options.groups_on))
+    co_return groups_are_off();
+  if (e != errc::none)
     co_return social_failure(call, e);
   if (facts->subscribed)
     co_return ok_json();
+  const auto limit = full_group_text(*facts);
   co_return co_await control_group(call, x.channel, event_type::subscriber_add,
-                                   x, "a group has at most 500 members");
+                                   x, limit);
 }
 
 } // namespace

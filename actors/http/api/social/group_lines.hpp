@@ -10,7 +10,7 @@
 #include <string_view>
 #include <vector>
 
-/// The messages with which the system account tells the members of a user group
+/// The messages with which the system account tells the members of a group
 /// about a change. Pure.
 namespace jindou::actors::http {
 

@@ -20,15 +20,21 @@ using group_lines = std::vector<group_line>;
 constexpr std::uint32_t messages_checked_for_repeats = 100;
 
 bool may_have_lines(const http_call& call, const channel_key& of) {
-  return call.options.config->client_api.group_lines_on
-         && of.type == channel_type::group;
+  return of.type == channel_type::group
+         && (call.options.config->client_api.group_lines_on
+             || call.options.node.has_level(sixth_feature_level));
 }
 
-waiting<result<bool>> is_small_user_group(http_call& call, channel_key group) {
+/// A line about members names them, so `client-api.member-lists-on` applies.
+waiting<result<bool>> gets_line(http_call& call, channel_key group,
+                                bool names_members) {
+  const auto& options = call.options.config->client_api;
   const auto facts = co_await read_member_facts(call, std::move(group), {});
   if (!facts)
     co_return facts.error();
-  co_return facts->user_group && facts->member_count <= line_members_max;
+  co_return facts->has_system_lines(options.group_lines_on)
+    && facts->member_count <= line_members_max
+    && (!names_members || facts->user_group || options.member_lists_on);
 }
 
 waiting<result<group_lines>> plan_member_lines(http_call& call,
@@ -36,8 +42,10 @@ waiting<result<group_lines>> plan_member_lines(http_call& call,
   if (!may_have_lines(call, x.channel) || x.commands.empty())
     co_return group_lines{};
   if (std::holds_alternative<command::group_create>(x.commands.front()))
-    co_return member_lines({}, x.commands);
-  const auto wanted = co_await is_small_user_group(call, x.channel);
+    co_return call.options.config->client_api.group_lines_on
+      ? member_lines({}, x.commands)
+      : group_lines{};
+  const auto wanted = co_await gets_line(call, x.channel, true);
   if (!wanted)
     co_return wanted.error();
   if (!*wanted)
@@ -56,15 +64,17 @@ waiting<result<group_lines>> plan_name_line(http_call& call,
                                             const command::profile_put& x) {
   if (!may_have_lines(call, x.channel) || !x.change.name)
     co_return group_lines{};
-  const auto wanted = co_await is_small_user_group(call, x.channel);
+  const auto wanted = co_await gets_line(call, x.channel, false);
   if (!wanted)
     co_return wanted.error();
+  if (!*wanted)
+    co_return group_lines{};
   std::vector<channel_key> one{x.channel};
   const auto old = co_await read_profiles(call, std::move(one));
   if (!old)
     co_return old.error();
   group_lines res;
-  if (*wanted && x.change.name != old->front().name)
+  if (x.change.name != old->front().name)
     res.push_back({line_actions::renamed, x.by});
   co_return res;
 }

@@ -1,23 +1,18 @@
 #include "actors/http/api/content_rules.hpp"
 #include "actors/http/api/files/logo_links.hpp"
 #include "actors/http/api/json/json_text.hpp"
-#include "actors/http/api/login_uid_rule.hpp"
-#include "actors/http/api/social/hidden_profiles.hpp"
 #include "actors/http/api/social/line_writes.hpp"
 #include "actors/http/api/social/profile_rules.hpp"
 #include "actors/http/api/social/social_actions.hpp"
-#include "actors/node_api/read_access.hpp"
 #include "actors/node_api/reads.hpp"
 #include "actors/node_api/social_reads.hpp"
 #include "actors/node_api/write_access.hpp"
 #include "actors/sessions/session_events.hpp"
 #include "messages/metrics/counter.hpp"
 
-#include <algorithm>
-#include <functional>
 #include <utility>
 
-// Changes and reads profiles, and lists the members of a channel.
+// Changes profiles, and lists the members of a channel.
 
 namespace jindou::actors::http {
 
@@ -25,77 +20,13 @@ namespace {
 
 using keyed::profile_row;
 
-/// One element of the response of /channel/get.
-struct channel_description {
-  wanted_channel of;
-  profile_row profile = {};
-  member_facts facts = {};
-  keyed::settings_row settings = {};
-};
-
-waiting<result<std::vector<channel_description>>>
-read_descriptions(http_call& call, const channels_request& request) {
-  std::vector<wanted_profile> named;
-  std::vector<channel_key> stored;
-  std::vector<fetch_member_facts> queries;
-  for (const auto& x : request.channels) {
-    named.push_back({x.named, x.via});
-    stored.push_back(x.stored);
-    queries.push_back({x.stored, request.uid, {}});
-  }
-  auto profiles = co_await read_visible_profiles(call, std::move(named));
-  if (!profiles)
-    co_return profiles.error();
-  auto settings = co_await read_settings(call, request.uid, std::move(stored));
-  if (!settings)
-    co_return settings.error();
-  const auto facts = co_await call.read_each(std::move(queries));
-  if (!facts)
-    co_return facts.error();
-  std::vector<channel_description> res;
-  for (std::size_t i = 0; i < facts->size(); ++i) {
-    const auto& of = request.channels[i];
-    // The check follows the reads, so it returns nothing from after a removal.
-    if ((call.caller.is_manager() && !checks_login_uid(call, request.uid))
-        || may_read(of.stored, request.uid, {(*facts)[i].subscribed}))
-      res.push_back(
-        {of, std::move((*profiles)[i]), (*facts)[i], (*settings)[of.stored]});
-  }
-  co_return res;
-}
-
-std::string description_json(const logo_links& links, bool closed,
-                             const channel_description& x) {
-  const auto bit = [](bool set) { return set ? 1U : 0U; };
-  const auto chat = has_two_ends(x.of.stored);
-  json_object res;
-  res.text("channel_id", x.of.named.id)
-    .number("channel_type", x.of.named.type)
-    .text("name", x.profile.name)
-    .text("logo", x.profile.logo);
-  links.add_to(res, x.of.named);
-  return res.json("extra", x.profile.extra.empty() ? "{}" : x.profile.extra)
-    .number("hide_presence", bit(x.profile.hide_presence))
-    .number("member_count", chat ? 0 : x.facts.member_count)
-    .number("user_group", bit(x.facts.user_group))
-    .number("disband",
-            bit((x.facts.flags & command::channel_flags::disband) != 0))
-    .number("read_only",
-            bit((x.facts.flags & command::channel_flags::read_only) != 0))
-    .number("open", bit(x.facts.is_open() && !closed))
-    .number("role", static_cast<unsigned>(x.facts.role))
-    .number("silenced", bit(!chat && x.facts.denied))
-    .number("mute", bit(x.settings.mute))
-    .number("stick", bit(x.settings.stick))
-    .text("draft", x.settings.draft)
-    .end();
-}
-
 std::string member_json(const list_member& x, const profile_row& profile,
                         const member_facts& facts, const logo_links& links) {
   json_object res;
   res.text("uid", x.uid).text("name", profile.name).text("logo", profile.logo);
   links.add_to(res, {channel_type::person, x.uid});
+  if (facts.denied_by_back_end && facts.has_roles())
+    res.number("silenced_by_back_end", 1);
   return res.number("role", static_cast<unsigned>(facts.role))
     .number("silenced", facts.denied ? 1 : 0)
     .number("joined_at_ms", x.since)
@@ -139,7 +70,9 @@ need_allowed_change(http_call& call, channel_key of,
 json_response put_profile(http_call& call, command::profile_put x) {
   x.by = acting_user(call);
   if (x.channel.type != channel_type::person) {
-    if (auto allowed = co_await need_group_rights(call, x.channel); !allowed)
+    if (auto allowed
+        = co_await need_group_rights(call, x.channel, may_change_profile);
+        !allowed)
       co_return allowed.error();
   } else if (call.caller.is_user() && x.channel.id != x.by) {
     co_return not_allowed("a user can change only their own profile");
@@ -164,23 +97,6 @@ json_response put_profile(http_call& call, command::profile_put x) {
   if (auto done = co_await propose_with_line(call, std::move(x)); !done)
     co_return social_failure(call, done.error());
   co_return ok_json();
-}
-
-json_response describe_channels(http_call& call, channels_request request) {
-  call.catch_up_ahead();
-  const auto all = co_await read_descriptions(call, request);
-  if (!all)
-    co_return social_failure(call, all.error());
-  std::vector<profile_row> profiles;
-  for (const auto& x : *all)
-    profiles.push_back(x.profile);
-  const auto links = co_await read_logo_links(call, profiles);
-  if (!links)
-    co_return social_failure(call, links.error());
-  const auto json_of
-    = std::bind_front(description_json, std::cref(*links),
-                      call.options.config->client_api.closed_on);
-  co_return json_object{}.array("channels", *all, json_of).end();
 }
 
 json_response list_members(http_call& call, members_request request) {

@@ -51,9 +51,16 @@ waiting<result<void, api_error>>
 need_allowed_change(http_call& call, channel_key of,
                     const command::profile_change& x);
 
-/// False for a client if `client-api.groups-on` is off.
-bool may_use_groups(const http_call& call);
+/// The error for a client if `client-api.groups-on` is off.
 api_error groups_are_off();
+
+/// Returns the error of a change of a group, as `social_failure` does. It tells
+/// the manager if the change only needs a finalized upgrade.
+api_error group_failure(http_call& call, const channel_key& group, errc e,
+                        std::string_view limit = {});
+
+/// Returns the sentence for a group that has `members_max_of` members.
+std::string full_group_text(const member_facts& group);
 
 /// Passes a command through the channel's actor, which updates its lists and
 /// the conversations of the users.

@@ -3,6 +3,7 @@
 #include "actors/http/api/request_fields.hpp"
 #include "messages/basics/channel_id.hpp"
 #include "messages/basics/visible_text.hpp"
+#include "messages/users/group_rule_names.hpp"
 #include "messages/users/read_rule.hpp"
 #include "messages/users/social_rules.hpp"
 #include "messages/wire/json_reader.hpp"
@@ -221,11 +222,17 @@ command::group_silence parse_group_silence(json_fields& x) {
   return res;
 }
 
-command::group_settings parse_group_settings(json_fields& x) {
-  return {read_named_channel(x),
-          {},
-          read_setting(x, "read_only"),
-          read_setting(x, "open")};
+group_settings_request parse_group_settings(json_fields& x) {
+  group_settings_request res{{read_named_channel(x),
+                              {},
+                              read_setting(x, "read_only"),
+                              read_setting(x, "open")}};
+  for (const auto& [rule, name] : named_group_rules)
+    if (const auto on = read_setting(x, name))
+      (*on ? res.rules.on : res.rules.off) |= static_cast<std::uint32_t>(rule);
+  x.refuse_if(x.is_from_user() && res.rules != keyed::chosen_rules{},
+              "only the back end can change the rules of a group");
+  return res;
 }
 
 command::group_join parse_group_join(json_fields& x) {
@@ -261,6 +268,8 @@ api_error social_error_of(errc e, std::string_view limit) {
     return not_allowed("the channel is not a group from /channel/create");
   case errc::not_allowed:
     return not_allowed("the user's role does not allow this change");
+  case errc::vetoed:
+    return not_allowed("in this group, only the back end may make this change");
   case errc::denied:
     return not_allowed("the user is silenced in the group, or was removed");
   case errc::send_banned:

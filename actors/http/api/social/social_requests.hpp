@@ -57,9 +57,17 @@ command::group_remove parse_group_remove(json_fields& x);
 /// POST /channel/role.
 command::role_put parse_role(json_fields& x);
 
-/// POST /channel/silence, /channel/settings and /channel/join.
+/// POST /channel/settings.
+struct group_settings_request {
+  command::group_settings flags;
+  /// The client API rejects their fields.
+  keyed::chosen_rules rules = {};
+};
+
+group_settings_request parse_group_settings(json_fields& x);
+
+/// POST /channel/silence and /channel/join.
 command::group_silence parse_group_silence(json_fields& x);
-command::group_settings parse_group_settings(json_fields& x);
 command::group_join parse_group_join(json_fields& x);
 
 /// POST /channel/delete of the client API.

@@ -81,6 +81,8 @@ protected:
         keyed::receipt_change_row{group, 1}, keyed::last_seen_row{"ann", 5},
         keyed::removed_member_row{group, "cat"},
         keyed::successor_row{group, "ben"},
+        keyed::group_rules_row{group, {1, 2}},
+        keyed::silence_by_user_row{group, "ben"},
         keyed::silenced_member_row{group, "ben"},
         keyed::membership_row{group, "cat", 0, 1},
         keyed::acknowledged_row{"ben", group, 3, 4},

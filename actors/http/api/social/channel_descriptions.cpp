@@ -1,0 +1,191 @@
+#include "actors/http/api/files/logo_links.hpp"
+#include "actors/http/api/json/json_text.hpp"
+#include "actors/http/api/login_uid_rule.hpp"
+#include "actors/http/api/social/hidden_profiles.hpp"
+#include "actors/http/api/social/social_actions.hpp"
+#include "actors/node_api/social_reads.hpp"
+#include "actors/node_api/write_access.hpp"
+#include "messages/users/chat_rights.hpp"
+#include "messages/users/group_rule_names.hpp"
+#include "messages/users/read_rule.hpp"
+
+#include <optional>
+#include <utility>
+
+// The action of /channel/get.
+
+namespace jindou::actors::http {
+
+namespace {
+
+/// One element of the response.
+struct channel_description {
+  wanted_channel of;
+  keyed::profile_row profile = {};
+  keyed::settings_row settings = {};
+  std::vector<keyed::role_row> roles = {};
+  /// It has a value if the request names a user.
+  std::optional<ruling> writing = {};
+  member_facts facts = {};
+};
+
+using channel_descriptions = std::vector<channel_description>;
+
+std::vector<channel_key> stored_channels_of(const channel_descriptions& all) {
+  std::vector<channel_key> res;
+  res.reserve(all.size());
+  for (const auto& x : all)
+    res.push_back(x.of.stored);
+  return res;
+}
+
+waiting<result<void>> add_roles_to(http_call& call, channel_descriptions& all) {
+  std::vector<fetch_rows> queries;
+  for (const auto& x : all)
+    if (x.of.stored.type == channel_type::group)
+      queries.push_back(
+        keyed::query_rows(keyed::rows_with<keyed::role_row>(x.of.stored)));
+  auto found = co_await call.read_each(std::move(queries));
+  if (!found)
+    co_return found.error();
+  auto next = found->begin();
+  for (auto& x : all)
+    if (x.of.stored.type == channel_type::group)
+      x.roles = keyed::rows_as<keyed::role_row>(std::move(*next++));
+  co_return result<void>{};
+}
+
+waiting<result<void>> add_own_facts_to(http_call& call, const std::string& uid,
+                                       channel_descriptions& all) {
+  if (uid.empty())
+    co_return result<void>{};
+  auto settings = co_await read_settings(call, uid, stored_channels_of(all));
+  if (!settings)
+    co_return settings.error();
+  const auto writing = co_await may_write_unless_blocked(
+    call, uid, stored_channels_of(all),
+    call.options.config->auth.whitelist_off_of_person);
+  if (!writing)
+    co_return writing.error();
+  for (std::size_t i = 0; i < all.size(); ++i) {
+    all[i].settings = (*settings)[all[i].of.stored];
+    all[i].writing = (*writing)[i];
+  }
+  co_return result<void>{};
+}
+
+waiting<result<channel_descriptions>>
+read_descriptions(http_call& call, const channels_request& request) {
+  channel_descriptions res;
+  std::vector<wanted_profile> named;
+  std::vector<fetch_member_facts> queries;
+  for (const auto& x : request.channels) {
+    res.push_back({x});
+    named.push_back({x.named, x.via});
+    queries.push_back({x.stored, request.uid, {}});
+  }
+  auto profiles = co_await read_visible_profiles(call, std::move(named));
+  if (!profiles)
+    co_return profiles.error();
+  if (auto done = co_await add_own_facts_to(call, request.uid, res); !done)
+    co_return done.error();
+  if (auto done = co_await add_roles_to(call, res); !done)
+    co_return done.error();
+  const auto facts = co_await call.read_each(std::move(queries));
+  if (!facts)
+    co_return facts.error();
+  for (std::size_t i = 0; i < res.size(); ++i) {
+    res[i].profile = std::move((*profiles)[i]);
+    res[i].facts = (*facts)[i];
+  }
+  // The check follows the reads, so it returns nothing from after a removal.
+  if (!call.caller.is_manager() || checks_login_uid(call, request.uid))
+    std::erase_if(res, [&request](const channel_description& x) {
+      return !may_read(x.of.stored, request.uid, {x.facts.subscribed});
+    });
+  co_return res;
+}
+
+unsigned flag_bit_in(const member_facts& x, std::uint32_t flag) {
+  return (x.flags & flag) != 0 ? 1 : 0;
+}
+
+/// Administrators know each other also if the members are hidden, because a
+/// role decides whom they can silence.
+void add_rules_and_roles(const http_call& call, const channel_description& x,
+                         json_object& to) {
+  using keyed::member_role;
+  const auto lines_on = call.options.config->client_api.group_lines_on;
+  to.number("exists", flag_bit_in(x.facts, command::channel_flags::exists));
+  for (const auto& one : named_group_rules)
+    to.number(one.name, one.holds_in(x.facts, lines_on) ? 1 : 0);
+  if (hides_members(call, x.facts) && x.facts.role == member_role::member)
+    return;
+  std::string_view owner;
+  std::vector<std::string_view> administrators;
+  for (const auto& one : x.roles)
+    if (one.role == member_role::owner)
+      owner = one.uid;
+    else
+      administrators.push_back(one.uid);
+  to.text("owner_uid", owner).array("admin_uids", administrators, json_text);
+}
+
+std::string rights_json(const http_call& call, const right_facts& facts) {
+  json_object res;
+  for (const auto& x : rights_in_chat(facts, *call.options.config))
+    res.text(x.name, x.verdict);
+  return res.end();
+}
+
+std::string description_json(const http_call& call, const logo_links& links,
+                             const channel_description& x) {
+  namespace flags = command::channel_flags;
+  const auto bit = [](bool set) { return set ? 1U : 0U; };
+  const auto chat = has_two_ends(x.of.stored);
+  json_object res;
+  res.text("channel_id", x.of.named.id)
+    .number("channel_type", x.of.named.type)
+    .text("name", x.profile.name)
+    .text("logo", x.profile.logo);
+  links.add_to(res, x.of.named);
+  res.json("extra", x.profile.extra.empty() ? "{}" : x.profile.extra)
+    .number("hide_presence", bit(x.profile.hide_presence))
+    .number("member_count", chat ? 0 : x.facts.member_count)
+    .number("user_group", bit(x.facts.user_group))
+    .number("disband", flag_bit_in(x.facts, flags::disband))
+    .number("read_only", flag_bit_in(x.facts, flags::read_only))
+    .number("open", bit(x.facts.is_open()
+                        && !call.options.config->client_api.closed_on))
+    .number("role", static_cast<unsigned>(x.facts.role))
+    .number("silenced", bit(!chat && x.facts.denied))
+    .number("mute", bit(x.settings.mute))
+    .number("stick", bit(x.settings.stick))
+    .text("draft", x.settings.draft);
+  if (x.of.stored.type == channel_type::group)
+    add_rules_and_roles(call, x, res);
+  if (x.writing)
+    res.json("rights", rights_json(call, {x.of.stored, x.facts, *x.writing}));
+  return res.end();
+}
+
+} // namespace
+
+json_response describe_channels(http_call& call, channels_request request) {
+  call.catch_up_ahead();
+  const auto all = co_await read_descriptions(call, request);
+  if (!all)
+    co_return social_failure(call, all.error());
+  std::vector<keyed::profile_row> profiles;
+  for (const auto& x : *all)
+    profiles.push_back(x.profile);
+  const auto links = co_await read_logo_links(call, profiles);
+  if (!links)
+    co_return social_failure(call, links.error());
+  const auto json_of = [&](const channel_description& x) {
+    return description_json(call, *links, x);
+  };
+  co_return json_object{}.array("channels", *all, json_of).end();
+}
+
+} // namespace jindou::actors::http
