@@ -15,6 +15,7 @@
 #include "actors/http/api/messages/send_requests.hpp"
 #include "actors/http/api/messages/wanted_messages.hpp"
 #include "actors/http/api/node/connection_list.hpp"
+#include "actors/http/api/pins/pin_requests.hpp"
 #include "actors/http/api/reactions/reaction_requests.hpp"
 #include "actors/http/api/request_fields.hpp"
 #include "actors/http/api/social/social_requests.hpp"
@@ -231,6 +232,14 @@ void check(const members_request& x) {
   require(x.limit >= 1 && x.limit <= social_rows_max);
 }
 
+void check(const settings_request& x) {
+  check_command(x.put);
+}
+
+void check(const pins_request& x) {
+  check_name(x.login_uid);
+}
+
 /// A request that is its command.
 template <std::convertible_to<command::any> Command>
 void check(const Command& x) {
@@ -308,6 +317,8 @@ constexpr parser parsers[] = {parse<parse_user_token>,
                               parse<parse_group_join>,
                               parse<parse_role>,
                               parse<parse_settings>,
+                              parse<parse_pin>,
+                              parse<parse_pins>,
                               parse<parse_edit>,
                               parse<parse_delete>,
                               parse<parse_feed>,

@@ -28,6 +28,7 @@ std::span<const route> message_routes();
 std::span<const route> move_routes();
 std::span<const route> presence_routes();
 std::span<const route> push_routes();
+std::span<const route> pin_routes();
 std::span<const route> reaction_routes();
 std::span<const route> report_routes();
 std::span<const route> retention_routes();

@@ -33,6 +33,13 @@ bool is_newest_chats_cursor(std::string_view x) {
          && parse_browse_cursor(x.substr(message_id_digits + 1));
 }
 
+std::string marks_of(const browsed_conversation& x) {
+  std::string res = x.archived ? "archived" : "";
+  if (x.marked_unread)
+    res += res.empty() ? "unread" : ",unread";
+  return res;
+}
+
 table conversations_table(const std::string& uid, const char* order,
                           const browsed& found) {
   table res;
@@ -48,7 +55,8 @@ table conversations_table(const std::string& uid, const char* order,
                  {"read_to", kind::number},
                  {"deleted_to", kind::number},
                  {"last_seq", kind::number},
-                 {"updated", kind::time}};
+                 {"updated", kind::time},
+                 {"marks"}};
   for (const auto& x : found.conversations) {
     const auto& key = x.view.channel;
     const auto peer = peer_channel_id(key, uid);
@@ -58,7 +66,7 @@ table conversations_table(const std::string& uid, const char* order,
        x.kind == command::conversation_kind::chat ? "chat" : "command",
        std::to_string(x.unread), std::to_string(x.view.read_to),
        std::to_string(x.view.deleted_at), std::to_string(x.last_seq),
-       unless_zero(x.view.updated)});
+       unless_zero(x.view.updated), marks_of(x)});
   }
   return res;
 }

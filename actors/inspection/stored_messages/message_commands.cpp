@@ -7,6 +7,7 @@
 #include "actors/inspection/stored_messages/message_tables.hpp"
 #include "actors/node_api/reads.hpp"
 #include "messages/metrics/counter.hpp"
+#include "messages/tables/feature_rows.hpp"
 
 #include <optional>
 #include <utility>
@@ -99,6 +100,21 @@ stages_on_all_nodes(shell_call& call, const channel_key& channel,
   co_return *co_await answers.one();
 }
 
+/// Both facts are empty for a message that is not pinned.
+waiting<errc> add_pin_facts(shell_call& call, const channel_key& channel,
+                            message_seq seq, table& to) {
+  using keyed::pin_row;
+  auto query = keyed::query_rows(keyed::row_with<pin_row>(channel, seq));
+  auto found = co_await call.read(std::move(query));
+  if (!found)
+    co_return found.error();
+  const auto rows = keyed::rows_as<pin_row>(*std::move(found));
+  const auto pin = rows.empty() ? pin_row{} : rows.front();
+  to.facts.push_back({"pinned", unless_zero(pin.time), kind::time});
+  to.facts.push_back({"pinned_by", pin.uid});
+  co_return errc::none;
+}
+
 waiting<table> run_message(shell_call& call, const channel_key& channel) {
   if (const auto trace = call.asked.options.find("trace");
       trace != call.asked.options.end()) {
@@ -112,6 +128,10 @@ waiting<table> run_message(shell_call& call, const channel_key& channel) {
     co_return x.error();
   if (const auto& found = x->found) {
     add_metadata(x->facts, *found);
+    if (const auto e
+        = co_await add_pin_facts(call, channel, found->seq, x->facts);
+        e != errc::none)
+      co_return failed_read(e);
     add_stages(x->facts, co_await stages_on_all_nodes(call, channel, *found));
   }
   co_return with_stale_fact(call, std::move(x->facts));

@@ -46,6 +46,8 @@ struct browsed_conversation {
   /// These two are 0 if the group of the channel cannot be read.
   message_seq last_seq = 0;
   message_seq unread = 0;
+  bool archived = false;
+  bool marked_unread = false;
 };
 
 struct browsed_channel {

@@ -1,12 +1,14 @@
 #include "storage/state/applier/browse_reads.hpp"
 
 #include "messages/basics/hash.hpp"
+#include "messages/marks/inbox_marks.hpp"
 #include "messages/tables/last_seen_row.hpp"
 #include "messages/users/erased_chat.hpp"
 #include "messages/users/read_rule.hpp"
 #include "storage/state/applier/served_replicas.hpp"
 #include "storage/state/reads/first_names.hpp"
 #include "storage/state/reads/readable_seqs.hpp"
+#include "storage/state/reads/state_views.hpp"
 #include "storage/state/replica_store.hpp"
 #include "storage/state/rules/apply_retention.hpp"
 
@@ -60,6 +62,8 @@ result<void> add_unread(state& in, channel& of, const std::string& uid,
     return unread.error();
   to.last_seq = of.head.last_seq;
   to.unread = *unread;
+  to.archived = to.archived || is_archived(to.view, to.last_seq, false);
+  to.marked_unread = is_marked_unread(to.view, own->exact ? own->seq : 0);
   return {};
 }
 
@@ -214,12 +218,22 @@ result<void> state_browser::add_conversations(replica_store& in) {
   for (auto at = what_.after;
        at.kind <= command::conversation_kind::command && all.size() <= limit_;
        at = {static_cast<std::uint8_t>(at.kind + 1)}) {
-    const auto rows = conversations_after(in.rows(), what_.key.id, at.kind,
-                                          at.key, limit_ + 1 - all.size());
+    const fetch_conversations query{what_.key.id, at.kind, at.key,
+                                    limit_ + 1 - all.size(), nullptr};
+    const auto rows = view_of(query, in);
     if (!rows)
       return rows.error();
-    for (const auto& x : *rows)
-      all.push_back({{x.channel, x.read_to, x.deleted_at, x.updated}, x.kind});
+    for (const auto& x : *rows) {
+      const auto own
+        = in.rows().find<keyed::settings_row>(query.uid, x.channel);
+      if (!own)
+        return own.error();
+      // `add_unread` decides for a chat that is not muted.
+      const auto muted = own->value_or(keyed::settings_row{}).mute;
+      all.push_back({.view = x,
+                     .kind = at.kind,
+                     .archived = muted && x.archived_until != 0});
+    }
   }
   if (all.size() > limit_) {
     all.pop_back();

@@ -1,6 +1,7 @@
 #include "storage/state/applier/push_views.hpp"
 
 #include "messages/basics/channel_id.hpp"
+#include "messages/marks/inbox_marks.hpp"
 #include "messages/tables/last_seen_row.hpp"
 #include "messages/tables/push_tables.hpp"
 #include "messages/tables/reaction_tables.hpp"
@@ -10,6 +11,7 @@
 #include "storage/state/formats/rows.hpp"
 #include "storage/state/reads/mark_reads.hpp"
 #include "storage/state/reads/readable_seqs.hpp"
+#include "storage/state/reads/social_reads.hpp"
 #include "storage/state/reads/state_views.hpp"
 #include "storage/state/reads/table_reads.hpp"
 
@@ -234,11 +236,14 @@ result<std::optional<badge_chat>> listed_chat_of(state& of,
     return reader.error();
   if (!*reader)
     return res;
-  if (end->newest() <= x.read_to)
+  if (is_archived(x, end->last_seq, false)
+      || (end->newest() <= x.read_to && !is_marked_unread(x, 0)))
     return res = {end->last_id, false};
   const auto seen = nothing_unread_to(of, **found, uid, rules);
   if (!seen)
     return seen.error();
+  if (is_marked_unread(x, *seen))
+    return res = {end->last_id, true};
   const auto unread = has_unread(
     of, **found, std::max({*seen, x.read_to, x.deleted_at}), end->newest());
   if (!unread)
@@ -264,6 +269,19 @@ std::optional<badge_chat> badge_chat_of(served_replicas& replicas,
   return std::nullopt;
 }
 
+/// If the marks cannot be read, the chat counts without them.
+conversation_view view_with(const push_question& x, const push_facts& facts,
+                            served_replicas& replicas) {
+  conversation_view res{x.channel, facts.read_to, facts.deleted_to};
+  const auto own = replicas.of_owner(data_owner::user(x.uid));
+  if (!own)
+    return res;
+  const auto marked = with_inbox_marks(replicas[*own], x.uid, {res});
+  if (!marked)
+    replicas.failed(*own, marked.error());
+  return marked ? marked->front() : res;
+}
+
 } // namespace
 
 jindou::result<std::vector<push_facts>>
@@ -276,8 +294,8 @@ push_view_of(const fetch_push_facts& what, served_replicas& replicas,
     auto& facts = res.emplace_back(push_facts_for(x, replicas));
     if (!x.with_count || facts.muted || facts.error != errc::none)
       continue;
-    const auto chat = badge_chat_of(
-      replicas, x.uid, {x.channel, facts.read_to, facts.deleted_to}, rules);
+    const auto chat
+      = badge_chat_of(replicas, x.uid, view_with(x, facts, replicas), rules);
     facts.counts = chat && chat->counts;
   }
   if (replicas.dead())

@@ -78,10 +78,11 @@ std::vector<changed_chat> cut_after_rows(std::vector<changed_chat> page,
 }
 
 std::string change_members_json(const chat_news& x) {
-  const std::array<std::pair<bool, std::string_view>, 7> all{
+  const std::array<std::pair<bool, std::string_view>, 8> all{
     {{x.messages, "messages"},
      {x.extras, "extras"},
      {x.reactions, "reactions"},
+     {x.pins, "pins"},
      {x.profile, "profile"},
      {x.members, "members"},
      {x.receipts, "receipts"},
@@ -90,10 +91,12 @@ std::string change_members_json(const chat_news& x) {
   for (const auto& [changed, name] : all)
     if (changed)
       names.push_back(name);
-  return json_object{}
-    .array("changes", names, json_text)
-    .number("extra_version", x.extra_version)
-    .end();
+  json_object res;
+  res.array("changes", names, json_text)
+    .number("extra_version", x.extra_version);
+  if (x.pin_version != 0)
+    res.number("pin_version", x.pin_version);
+  return res.end();
 }
 
 std::string catch_up_json(std::string_view uid, std::string_view rows,

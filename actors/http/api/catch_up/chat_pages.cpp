@@ -7,6 +7,9 @@
 #include "actors/node_api/reads.hpp"
 #include "actors/node_api/social_reads.hpp"
 
+#include <algorithm>
+#include <functional>
+#include <span>
 #include <utility>
 #include <vector>
 
@@ -21,9 +24,62 @@ static_assert(chat_page_rows_max <= fetch_chat_news::channels_max);
 /// Three numbers of up to 20 digits, and two dots.
 constexpr std::size_t chat_rank_bytes_max = 62;
 
+/// Each chat needs a read of its newest message, which can have 1 MiB.
+constexpr std::size_t unread_candidates_at_once = 16;
+
+/// A chat that can reach the page.
+struct page_candidate {
+  ranked_chat chat;
+  /// Its conversation without the messages that the user may not see.
+  conversation_view visible;
+};
+
+/// Adds those of `all` that are unread. It begins with the highest, and so
+/// reads no message of a chat that the full page would not take.
+waiting<result<void>> add_unread(http_call& call, const std::string& uid,
+                                 std::vector<page_candidate> all,
+                                 ranked_chats& to) {
+  std::ranges::sort(all, std::greater{}, [](auto& x) { return x.chat.rank; });
+  for (std::span left{all}; !left.empty() && to.wants(left[0].chat.rank);) {
+    const auto some
+      = left.first(std::min(unread_candidates_at_once, left.size()));
+    left = left.subspan(some.size());
+    std::vector<history_range> ranges;
+    for (const auto& x : some)
+      ranges.push_back(deciding_range(uid, x.visible, 0, 1));
+    call.renew_deadline();
+    const auto found = co_await read_applied_all(call, ranges);
+    std::vector<ranked_chat> unread;
+    for (std::size_t i = 0; i < some.size(); ++i) {
+      if (!found[i])
+        co_return found[i].error();
+      if (unread_with_mark(some[i].visible, *found[i]) != 0)
+        unread.push_back(std::move(some[i].chat));
+    }
+    to.add(std::move(unread));
+  }
+  co_return result<void>{};
+}
+
+waiting<result<void>> add_readable(http_call& call, const chat_page_request& by,
+                                   std::vector<page_candidate> all,
+                                   ranked_chats& to) {
+  const auto kept = co_await keep_readable(
+    call, by.rows.uid, all,
+    [](const auto& x) -> auto& { return x.visible.channel; });
+  if (!kept)
+    co_return kept;
+  if (by.filter == chat_filter::unread)
+    co_return co_await add_unread(call, by.rows.uid, std::move(all), to);
+  std::vector<ranked_chat> chats(all.size());
+  std::ranges::transform(all, chats.begin(), &page_candidate::chat);
+  to.add(std::move(chats));
+  co_return kept;
+}
+
 /// Offers `some` to the page. Only those that can reach it get the check of the
 /// read rule, which is the most expensive read.
-waiting<result<void>> rank_some(http_call& call, const std::string& uid,
+waiting<result<void>> rank_some(http_call& call, const chat_page_request& by,
                                 std::vector<conversation_view> some,
                                 ranked_chats& to) {
   const auto ends = co_await read_ends(call, some);
@@ -33,25 +89,25 @@ waiting<result<void>> rank_some(http_call& call, const std::string& uid,
   channels.reserve(some.size());
   for (const auto& x : some)
     channels.push_back(x.channel);
-  const auto settings = co_await read_settings(call, uid, std::move(channels));
+  const auto settings
+    = co_await read_settings(call, by.rows.uid, std::move(channels));
   if (!settings)
     co_return settings.error();
   auto visible = some;
   if (auto done = co_await hide_before_join(call, visible); !done)
     co_return done;
-  std::vector<ranked_chat> wanted;
+  const keyed::settings_row none;
+  std::vector<page_candidate> wanted;
   for (std::size_t i = 0; i < some.size(); ++i) {
-    const auto own = settings->find(some[i].channel);
-    const auto rank = rank_chat(visible[i], (*ends)[i],
-                                own != settings->end() && own->second.stick);
-    if (to.wants(rank) && !is_deleted_chat(some[i], (*ends)[i]))
-      wanted.push_back({std::move(some[i]), rank});
+    const auto found = settings->find(some[i].channel);
+    const auto& own = found != settings->end() ? found->second : none;
+    const auto& end = (*ends)[i];
+    const auto rank = rank_chat(visible[i], end, own.stick);
+    if (to.wants(rank) && !is_deleted_chat(some[i], end)
+        && may_be_listed(by.filter, visible[i], end, own.mute))
+      wanted.push_back({{std::move(some[i]), rank}, std::move(visible[i])});
   }
-  const auto kept = co_await keep_readable(
-    call, uid, wanted, [](const auto& x) -> auto& { return x.of.channel; });
-  if (kept)
-    to.add(std::move(wanted));
-  co_return kept;
+  co_return co_await add_readable(call, by, std::move(wanted), to);
 }
 
 } // namespace
@@ -68,6 +124,9 @@ chat_page_request parse_chat_page(json_fields& x) {
     res.after = chat_rank::parse(after);
     x.refuse_if(!res.after, "after must be the field next of a page");
   }
+  const auto filter = chat_filter_named(x.text("filter", 16));
+  x.refuse_if(!filter, "filter must be inbox, unread or archived");
+  res.filter = filter.value_or(chat_filter::all);
   auto named = x.objects("channels");
   x.refuse_if(named.size() > chat_page_rows_max,
               "field channels has more than 100 elements");
@@ -100,8 +159,7 @@ waiting<result<ranked_chats>> rank_chats(http_call& call,
       return is_left_out(x, by.rows)
              || (by.channels && !by.channels->contains(x.channel));
     });
-    const auto done
-      = co_await rank_some(call, by.rows.uid, *std::move(some), res);
+    const auto done = co_await rank_some(call, by, *std::move(some), res);
     if (!done)
       co_return done.error();
   }

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "actors/http/api/catch_up/ranked_chats.hpp"
+#include "actors/http/api/conversations/chat_filter.hpp"
 #include "actors/http/api/conversations/conversation_list.hpp"
 #include "actors/http/api/http_call.hpp"
 
@@ -17,6 +18,7 @@ struct chat_page_request {
   std::optional<chat_rank> after = {};
   /// If it has a value, the page has only chats of these channels.
   std::optional<std::set<channel_key>> channels = {};
+  chat_filter filter = chat_filter::all;
 };
 
 chat_page_request parse_chat_page(json_fields& x);

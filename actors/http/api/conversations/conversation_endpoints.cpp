@@ -257,11 +257,9 @@ constexpr user_field conversation_sync_fields[]{
   {"reactions_max"},
 };
 
-constexpr user_field chat_page_fields[]{{"after"},
-                                        {"limit", 100},
-                                        {"channels", 100},
-                                        {"preview_bytes"},
-                                        {"reactions_max"}};
+constexpr user_field chat_page_fields[]{{"after"},         {"limit", 100},
+                                        {"channels", 100}, {"filter"},
+                                        {"preview_bytes"}, {"reactions_max"}};
 
 constexpr user_field unread_total_fields[]{{"per_chat"}};
 

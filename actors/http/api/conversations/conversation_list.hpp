@@ -30,6 +30,8 @@ struct conversation_sync_request {
   bool only_new = false;
   /// The same, and only conversations in which something is unread.
   bool only_unread = false;
+  /// With `only_unread`, also the chats that are marked as unread.
+  bool with_marked = false;
   /// The newest messages of each conversation; 0: no conversations at all.
   std::uint32_t msg_count = 0;
   /// The last seq that the client has of channels, by the names that it is

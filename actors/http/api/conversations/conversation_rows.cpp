@@ -8,6 +8,7 @@
 #include "actors/http/api/render_aside.hpp"
 #include "actors/node_api/reads.hpp"
 #include "actors/node_api/social_reads.hpp"
+#include "messages/marks/inbox_marks.hpp"
 
 #include <algorithm>
 #include <chrono>
@@ -84,13 +85,16 @@ void add_changes(const shown_conversation& x, const history& found,
 }
 
 /// Adds the settings that are not 0 or empty to the row with which `out` ends.
-void add_settings(const settings_by_channel& all, const channel_key& channel,
-                  std::string& out) {
-  const auto found = all.find(channel);
-  if (found == all.end())
-    return;
-  const auto& x = found->second;
+void add_settings(const settings_by_channel& all, const conversation_view& of,
+                  const history& found, std::string& out) {
+  const keyed::settings_row none;
+  const auto own = all.find(of.channel);
+  const auto& x = own != all.end() ? own->second : none;
   out.pop_back();
+  if (is_archived(of, found.last_seq, x.mute))
+    out += R"(,"archived":1)";
+  if (is_marked_unread(of, found.own_seq))
+    out += R"(,"marked_unread":1)";
   if (x.mute)
     out += R"(,"mute":1)";
   if (x.stick)
@@ -221,7 +225,7 @@ waiting<errc> add_wave(http_call& call, rows_of_user of,
     auto row = co_await row_of(call, of.uid, wave[i], one, to.bytes);
     if (!row)
       co_return row.error();
-    add_settings(*of.settings, wave[i].of.channel, *row);
+    add_settings(*of.settings, wave[i].of, one, *row);
     const auto bytes = to.rows.emplace_back(*std::move(row)).size();
     to.bytes += bytes + 1;
     // After a long row of a user, other calls run first.

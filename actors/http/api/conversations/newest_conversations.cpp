@@ -1,5 +1,8 @@
 #include "actors/http/api/conversations/newest_conversations.hpp"
 
+#include "actors/http/api/catch_up/changed_chats.hpp"
+#include "messages/marks/inbox_marks.hpp"
+
 #include <algorithm>
 #include <iterator>
 #include <utility>
@@ -24,10 +27,12 @@ bool is_newer(const listed_conversation& a, const listed_conversation& b) {
 void newest_conversations::add(conversation_view of, const channel_end& end,
                                bool edited) {
   auto after = edited ? end.newest() - 1 : shown_after(by_, of, end.last_seq);
-  if (end.newest() <= after || is_left_out(of, by_)
-      || (by_.only_unread && end.newest() <= of.read_to))
-    return;
-  candidates_.push_back({std::move(of), end, after});
+  const auto has_news
+    = end.newest() > after && (!by_.only_unread || end.newest() > of.read_to);
+  const auto marked
+    = by_.with_marked && is_marked_unread(of, 0) && !is_deleted_chat(of, end);
+  if ((has_news || marked) && !is_left_out(of, by_))
+    candidates_.push_back({std::move(of), end, after, marked});
 }
 
 bool newest_conversations::is_full() const {

@@ -15,6 +15,8 @@ struct listed_conversation {
   channel_end end;
   /// The messages after this sequence number are shown.
   message_seq shown_after = 0;
+  /// It is wanted for its unread mark, unless the user has answered since.
+  bool marked = false;
 };
 
 /// Selects the conversations with the newest messages for one response. It

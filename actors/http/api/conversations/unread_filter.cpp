@@ -1,5 +1,6 @@
 #include "actors/http/api/conversations/unread_filter.hpp"
 
+#include "actors/http/api/conversations/chat_filter.hpp"
 #include "actors/node_api/reads.hpp"
 #include "messages/users/group_line_type.hpp"
 
@@ -15,6 +16,8 @@ namespace {
 history_range last_word_range(const std::string& uid,
                               const listed_conversation& x) {
   history_range out{x.of.channel, x.end.newest(), x.end.newest(), 1};
+  if (x.marked)
+    return deciding_range(uid, x.of, x.end.last_seq, 1);
   if (x.end.expired != 0) {
     out.own_of = uid;
     out.own_above = x.end.newest();
@@ -55,6 +58,11 @@ waiting<errc> keep_unread(node_call& call, const std::string& uid,
   for (std::size_t i = 0; i < all.size(); ++i) {
     if (!found[i] && !is_down(found[i].error()))
       co_return found[i].error();
+    if (found[i] && all[i].marked) {
+      if (unread_with_mark(all[i].of, *found[i]) != 0)
+        open.push_back(std::move(all[i]));
+      continue;
+    }
     if (!found[i] || found[i]->own_seq > all[i].end.newest())
       continue;
     // Whose word a damaged one was, nobody knows.

@@ -1,10 +1,12 @@
 #include "actors/http/api/conversations/unread_total.hpp"
 
+#include "actors/http/api/conversations/chat_filter.hpp"
 #include "actors/http/api/conversations/conversation_endpoints.hpp"
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/http/api/request_fields.hpp"
 #include "actors/node_api/reads.hpp"
 #include "actors/node_api/social_reads.hpp"
+#include "messages/marks/inbox_marks.hpp"
 
 #include <algorithm>
 #include <functional>
@@ -22,9 +24,32 @@ constexpr std::size_t unread_chats_at_once = 16;
 struct unread_sum {
   std::uint64_t messages = 0;
   std::uint64_t chats = 0;
-  /// The JSON object of each chat with unread messages, also of a muted one.
+  /// The JSON object of each unread chat, also of a muted or archived one.
   std::vector<std::string> rows = {};
 };
+
+void add_unread_chat(std::string_view uid, const conversation_view& of,
+                     const history& found, bool mute, unread_sum& to) {
+  const auto count = unread_with_mark(of, found);
+  if (count == 0)
+    return;
+  const auto archived = is_archived(of, found.last_seq, mute);
+  if (!mute && !archived) {
+    to.messages += count;
+    ++to.chats;
+  }
+  json_object row;
+  row.text("channel_id", shown_to(uid, of.channel))
+    .number("channel_type", of.channel.type)
+    .number("unread", reading_of(of, found).unread)
+    .number("last_msg_seq", newest_of(found))
+    .number("mute", mute ? 1 : 0);
+  if (archived)
+    row.number("archived", 1);
+  if (is_marked_unread(of, found.own_seq))
+    row.number("marked_unread", 1);
+  to.rows.push_back(row.end());
+}
 
 waiting<errc> add_unread_chats(http_call& call, const std::string& uid,
                                std::span<const listed_conversation> some,
@@ -38,21 +63,9 @@ waiting<errc> add_unread_chats(http_call& call, const std::string& uid,
   for (std::size_t i = 0; i < some.size(); ++i) {
     if (!found[i])
       co_return found[i].error();
-    const auto& of = some[i].of;
-    const auto unread = reading_of(of, *found[i]).unread;
-    if (unread == 0)
-      continue;
-    const auto own = settings.find(of.channel);
-    const auto mute = own != settings.end() && own->second.mute;
-    to.messages += mute ? 0 : unread;
-    to.chats += mute ? 0 : 1;
-    to.rows.push_back(json_object{}
-                        .text("channel_id", shown_to(uid, of.channel))
-                        .number("channel_type", of.channel.type)
-                        .number("unread", unread)
-                        .number("last_msg_seq", newest_of(*found[i]))
-                        .number("mute", mute ? 1 : 0)
-                        .end());
+    const auto own = settings.find(some[i].of.channel);
+    add_unread_chat(uid, some[i].of, *found[i],
+                    own != settings.end() && own->second.mute, to);
   }
   co_return errc::none;
 }
@@ -62,6 +75,7 @@ waiting<result<unread_sum>> sum_unread(http_call& call, std::string uid) {
   by.uid = uid;
   by.only_new = true;
   by.only_unread = true;
+  by.with_marked = true;
   const auto all = co_await find_conversations(call, by);
   if (!all)
     co_return all.error();

@@ -1,5 +1,6 @@
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/http/api/routes.hpp"
+#include "actors/http/api/social/inbox_marks_change.hpp"
 #include "actors/http/api/social/social_actions.hpp"
 #include "actors/node_api/read_access.hpp"
 #include "actors/node_api/social_reads.hpp"
@@ -104,9 +105,28 @@ waiting<result<void>> store_settings(http_call& call,
   co_return co_await propose_for(call, x.uid, std::move(all));
 }
 
-bool only_clears(const command::settings_put& x) {
-  return !x.mute.value_or(false) && !x.stick.value_or(false)
-         && x.draft.value_or("").empty();
+waiting<result<void, api_error>> store_inbox_marks(http_call& call,
+                                                   const settings_request& x) {
+  auto change = co_await inbox_marks_change_of(call, x);
+  if (!change)
+    co_return social_failure(call, change.error());
+  auto& put = *change;
+  if (!put)
+    co_return result<void, api_error>{};
+  std::vector<command::any> one;
+  one.emplace_back(*std::move(put));
+  const auto done = co_await propose_for(call, x.put.uid, std::move(one));
+  if (done)
+    co_return result<void, api_error>{};
+  if (done.error() == errc::not_found)
+    co_return api_error{404, "conversation_not_found",
+                        "the chat is not in the user's list"};
+  co_return social_failure(call, done.error());
+}
+
+bool only_clears(const settings_request& x) {
+  return x.put.mute != true && x.put.stick != true && x.archived != true
+         && x.unread != true && x.put.draft.value_or("").empty();
 }
 
 /// Returns the first `limit` one-to-one chats after `last` that have a draft.
@@ -142,24 +162,28 @@ std::string draft_json(const settings_row& x) {
 
 } // namespace
 
-json_response put_settings(http_call& call, command::settings_put x) {
-  if (const auto done = co_await store_settings(call, x); !done)
+json_response put_settings(http_call& call, settings_request x) {
+  if (const auto done = co_await store_inbox_marks(call, x); !done)
+    co_return done.error();
+  if ((x.archived || x.unread) && !x.put.mute && !x.put.stick && !x.put.draft)
+    co_return ok_json();
+  if (const auto done = co_await store_settings(call, x.put); !done)
     co_return social_failure(call, done.error(),
                              "a user has settings for at most 2000 chats. "
                              "Clear those of another chat");
-  if (!x.mute)
+  if (!x.put.mute)
     co_return ok_json();
-  co_return co_await copy_mute(call, x);
+  co_return co_await copy_mute(call, x.put);
 }
 
-json_response put_own_settings(http_call& call, command::settings_put x) {
-  const auto access = co_await need_read_access(call, x.uid, x.channel);
+json_response put_own_settings(http_call& call, settings_request x) {
+  const auto access = co_await need_read_access(call, x.put.uid, x.put.channel);
   if (!access && (access.error() != errc::not_subscribed || !only_clears(x)))
     co_return social_failure(call, access.error());
   if (!access) {
     // A stranger must cause no write in the Raft group of the channel.
-    std::vector<channel_key> one{x.channel};
-    const auto stored = co_await read_settings(call, x.uid, std::move(one));
+    std::vector<channel_key> one{x.put.channel};
+    const auto stored = co_await read_settings(call, x.put.uid, std::move(one));
     if (!stored)
       co_return social_failure(call, stored.error());
     if (stored->empty())

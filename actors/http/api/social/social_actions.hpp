@@ -31,10 +31,10 @@ json_response remove_from_group(http_call& call, command::group_remove x);
 json_response disband_group(http_call& call, command::group_disband x);
 
 /// The action of /conversation/settings.
-json_response put_settings(http_call& call, command::settings_put x);
+json_response put_settings(http_call& call, settings_request x);
 
 /// The same for a client. It needs no right to read a chat to clear settings.
-json_response put_own_settings(http_call& call, command::settings_put x);
+json_response put_own_settings(http_call& call, settings_request x);
 
 /// The action of /conversation/drafts.
 json_response list_drafts(http_call& call, own_page_request request);

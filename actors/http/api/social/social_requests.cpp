@@ -245,7 +245,7 @@ command::group_disband parse_group_disband(json_fields& x) {
   return {read_named_channel(x), {}};
 }
 
-command::settings_put parse_settings(json_fields& x) {
+settings_request parse_settings(json_fields& x) {
   command::settings_put res;
   res.uid = parse_uid(x);
   res.channel
@@ -257,7 +257,13 @@ command::settings_put parse_settings(json_fields& x) {
   res.mute = read_setting(x, "mute");
   res.stick = read_setting(x, "stick");
   res.draft = x.optional_text("draft", keyed::settings_row::draft_bytes_max);
-  return res;
+  settings_request all{std::move(res), read_setting(x, "archived"),
+                       read_setting(x, "marked_unread")};
+  if (!x.json("message_seq", SIZE_MAX).empty())
+    all.seen = static_cast<message_seq>(x.number("message_seq", 0, UINT32_MAX));
+  x.refuse_if(all.seen && all.archived != true,
+              "message_seq needs archived with the value 1");
+  return all;
 }
 
 api_error social_error_of(errc e, std::string_view limit) {

@@ -74,7 +74,15 @@ command::group_join parse_group_join(json_fields& x);
 command::group_disband parse_group_disband(json_fields& x);
 
 /// POST /conversation/settings.
-command::settings_put parse_settings(json_fields& x);
+struct settings_request {
+  command::settings_put put;
+  std::optional<bool> archived = {};
+  std::optional<bool> unread = {};
+  /// The newest message that the user has seen when archiving the chat.
+  std::optional<message_seq> seen = {};
+};
+
+settings_request parse_settings(json_fields& x);
 
 /// Returns the error for a rejection of one of these commands, or a failure of
 /// the node. `limit` is the sentence for `errc::too_large`.

@@ -1,0 +1,205 @@
+#include "actors/http/api/client/visible_history.hpp"
+#include "actors/http/api/messages/message_details.hpp"
+#include "actors/http/api/pins/pin_requests.hpp"
+#include "actors/http/api/render_aside.hpp"
+#include "actors/http/api/request_fields.hpp"
+#include "actors/http/api/routes.hpp"
+#include "actors/http/api/social/social_actions.hpp"
+#include "actors/http/api/write_rights.hpp"
+#include "actors/node_api/read_access.hpp"
+#include "actors/node_api/social_reads.hpp"
+#include "messages/metrics/counter.hpp"
+#include "messages/tables/feature_rows.hpp"
+
+#include <algorithm>
+#include <functional>
+#include <ranges>
+#include <string>
+#include <utility>
+#include <vector>
+
+// The endpoints that pin a message and that list the pinned ones.
+
+namespace jindou::actors::http {
+
+namespace {
+
+using keyed::pin_row;
+
+/// In a one-to-one chat, a pin needs the right to send. So a blocked user
+/// cannot change what the peer sees.
+waiting<result<void, api_error>> need_right_to_pin(http_call& call,
+                                                   const channel_key& channel) {
+  if (call.caller.is_user() && channel.type == channel_type::person)
+    return need_right_to_write(call, acting_user(call), channel);
+  return need_group_rights(call, channel);
+}
+
+/// Checks the caller's rights, and fills in the rest of the command.
+waiting<result<void, api_error>> admit_pin(http_call& call,
+                                           command::pin_put& x) {
+  if (is_foreign_chat(x.channel))
+    co_return not_accessible();
+  if (auto ready = need_level_of(call, command::op::pin_put, "a pin"); !ready)
+    co_return ready;
+  const message_query wanted{.channel = x.channel, .ids = {x.message_id}};
+  const auto found = co_await find_visible(call, wanted);
+  if (!found || found->empty())
+    co_return message_error_of(found ? errc::not_found : found.error());
+  const auto hidden = co_await hidden_up_to(call, x.channel);
+  if (!hidden)
+    co_return message_error_of(hidden.error());
+  x.seq = found->front().seq;
+  x.uid = acting_user(call);
+  x.hidden_to = *hidden;
+  co_return co_await need_right_to_pin(call, x.channel);
+}
+
+api_error pin_failure(http_call& call, errc e) {
+  if (e == errc::too_large) {
+    call.options.counters->add(counter::pins_rejected);
+    return {409, "limit_reached",
+            "a chat has at most 20 pinned messages. Unpin another one"};
+  }
+  return e == errc::not_found ? message_error_of(e) : social_failure(call, e);
+}
+
+json_response set_pin(http_call& call, command::pin_put x) {
+  if (const auto admitted = co_await admit_pin(call, x); !admitted)
+    co_return admitted.error();
+  const auto owner = data_owner::channel(x.channel);
+  std::vector<command::any> one;
+  one.emplace_back(std::move(x));
+  const auto done = co_await call.propose(owner, one);
+  if (auto outcome = first_error(done); !outcome)
+    co_return pin_failure(call, outcome.error());
+  if (!done->front().duplicate)
+    call.options.counters->add(counter::pins_changed);
+  co_return ok_json();
+}
+
+/// What the caller may see of a channel's pins.
+struct visible_pins {
+  std::uint64_t version = 0;
+  /// Ascending. The pin of a message that the caller may not see has no element
+  /// in `messages`.
+  std::vector<pin_row> rows = {};
+  std::vector<stored_message> messages = {};
+  shown_streams details = {};
+};
+
+/// Reads the version first, so that the rows are at least as new.
+waiting<result<visible_pins>> read_pin_rows(http_call& call,
+                                            const channel_key& channel) {
+  using keyed::pin_state_row;
+  std::vector<fetch_rows> queries;
+  queries.push_back(keyed::query_rows(keyed::row_with<pin_state_row>(channel)));
+  queries.push_back(keyed::query_rows(keyed::rows_with<pin_row>(channel)));
+  auto found = co_await call.read_each(std::move(queries));
+  if (!found)
+    co_return found.error();
+  const auto state = keyed::rows_as<pin_state_row>(std::move(found->front()));
+  co_return visible_pins{state.empty() ? 0 : state.front().version,
+                         keyed::rows_as<pin_row>(std::move(found->back()))};
+}
+
+waiting<result<visible_pins>> read_visible_pins(http_call& call,
+                                                const pins_request& request) {
+  auto res = co_await read_pin_rows(call, request.channel);
+  if (!res || res->rows.empty())
+    co_return res;
+  message_query wanted{request.channel};
+  for (const auto& x : res->rows)
+    wanted.seqs.push_back(x.seq);
+  auto messages = co_await find_visible(call, wanted);
+  if (!messages)
+    co_return messages.error();
+  res->messages = *std::move(messages);
+  std::ranges::sort(res->messages, {}, &stored_message::seq);
+  const wanted_details shown{request.brief};
+  auto details
+    = co_await prepare_messages(call, request.channel, res->messages, shown);
+  if (!details)
+    co_return details.error();
+  res->details = *std::move(details);
+  co_return res;
+}
+
+/// Who has pinned a message is an administrator, and so a member.
+waiting<result<void>> hide_pinning_members(http_call& call,
+                                           const channel_key& channel,
+                                           std::vector<pin_row>& rows) {
+  if (rows.empty() || has_two_ends(channel) || !hides_members(call, {}))
+    co_return result<void>{};
+  const auto uid = acting_user(call);
+  const auto facts = co_await read_member_facts(call, channel, uid);
+  if (!facts)
+    co_return facts.error();
+  if (hides_members(call, *facts))
+    for (auto& x : rows)
+      x.uid = x.uid == uid ? uid : "";
+  co_return result<void>{};
+}
+
+std::string pins_json(const pins_request& request, const visible_pins& all,
+                      bool shows_peer, id_form ids) {
+  const auto pin_json = [&](const stored_message& x) {
+    const auto& pin = *std::ranges::find(all.rows, x.seq, &pin_row::seq);
+    return json_object{}
+      .text("pinned_by", pin.uid)
+      .number("pinned_at_ms", pin.time)
+      .json("message", message_json(request.channel, x, all.details,
+                                    shows_peer ? request.login_uid : "", ids))
+      .end();
+  };
+  return json_object{}
+    .number("pin_version", all.version)
+    .array("pins", std::views::reverse(all.messages), pin_json)
+    .end();
+}
+
+/// The read rule is checked last, so the list has nothing from after a removal.
+json_response list_pins(http_call& call, pins_request request) {
+  if (is_foreign_chat(request.channel))
+    co_return not_accessible();
+  auto found = co_await read_visible_pins(call, request);
+  if (!found)
+    co_return message_error_of(found.error());
+  auto done = co_await hide_pinning_members(call, request.channel, found->rows);
+  if (done && !request.login_uid.empty())
+    done = co_await need_read_access(call, request.login_uid, request.channel);
+  if (!done)
+    co_return message_error_of(done.error());
+  const auto is_large = is_large_for_user(call, found->messages);
+  std::function work{[asked = std::move(request), all = *std::move(found),
+                      peer = call.shows_peer({}), ids = call.ids()] {
+    return pins_json(asked, all, peer, ids);
+  }};
+  if (!is_large)
+    co_return work();
+  auto json = co_await render_aside(call, std::move(work));
+  if (!json)
+    co_return message_error_of(json.error());
+  co_return *std::move(json);
+}
+
+} // namespace
+
+std::span<const route> pin_routes() {
+  static constexpr user_field pin_fields[]{
+    {"channel_id"}, {"channel_type"}, {"message_id"}, {"pinned"}};
+  static constexpr user_field pin_list_fields[]{
+    {"channel_id"}, {"channel_type"}, {"preview_bytes"}, {"reactions_max"}};
+  static constexpr route rows[]{
+    route::write("/message/pin", steps<parse_pin, set_pin>)
+      .coded()
+      .for_users(user_access::named_channel, pin_fields),
+    route::read("/message/pins", steps<parse_pins, list_pins>)
+      .coded()
+      .with_epoch()
+      .for_users(user_access::named_channel, pin_list_fields),
+  };
+  return rows;
+}
+
+} // namespace jindou::actors::http

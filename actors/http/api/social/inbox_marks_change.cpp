@@ -1,0 +1,74 @@
+#include "actors/http/api/social/inbox_marks_change.hpp"
+
+#include "actors/http/api/client/visible_history.hpp"
+#include "actors/node_api/reads.hpp"
+#include "messages/tables/feature_rows.hpp"
+
+#include <algorithm>
+#include <utility>
+#include <vector>
+
+namespace jindou::actors::http {
+
+namespace {
+
+waiting<result<bool>> was_archived(http_call& call,
+                                   const command::settings_put& x) {
+  using keyed::inbox_mark_row;
+  if (!call.options.node.has_level(sixth_feature_level))
+    co_return false;
+  auto query
+    = keyed::query_rows(keyed::row_with<inbox_mark_row>(x.uid, x.channel));
+  auto found = co_await call.read(std::move(query));
+  if (!found)
+    co_return found.error();
+  const auto rows = keyed::rows_as<inbox_mark_row>(*std::move(found));
+  co_return !rows.empty() && rows.front().archived_until != 0;
+}
+
+/// Returns how many messages at the end the user has not seen. Deleted and
+/// hidden ones do not count, because the user's device does not know them.
+waiting<result<message_seq>>
+count_unseen(http_call& call, const settings_request& x, message_seq last) {
+  if (!x.seen || *x.seen >= last)
+    co_return message_seq{0};
+  const auto hidden = co_await hidden_up_to(call, x.put.channel);
+  if (!hidden)
+    co_return hidden.error();
+  const std::vector<conversation_view> one{{x.put.channel}};
+  const auto ends = co_await read_ends(call, one);
+  if (!ends)
+    co_return ends.error();
+  const auto& end = ends->front();
+  const auto seen = std::max(*x.seen, *hidden);
+  co_return end.last_at == 0 || end.newest() <= seen
+    ? 0
+    : last - std::min(seen, last);
+}
+
+} // namespace
+
+waiting<result<std::optional<command::inbox_marks_put>>>
+inbox_marks_change_of(http_call& call, const settings_request& x) {
+  std::optional<command::inbox_marks_put> res;
+  if (!x.archived && !x.unread) {
+    if (!x.put.mute)
+      co_return res;
+    const auto archived = co_await was_archived(call, x.put);
+    if (!archived)
+      co_return archived.error();
+    if (!*archived)
+      co_return res;
+  }
+  const auto view = co_await fetch_view(call, x.put.channel);
+  if (!view)
+    co_return view.error();
+  const auto unseen = co_await count_unseen(call, x, view->last_seq);
+  if (!unseen)
+    co_return unseen.error();
+  res
+    = {x.put.uid, x.put.channel, view->last_seq, x.archived, x.unread, *unseen};
+  co_return res;
+}
+
+} // namespace jindou::actors::http
