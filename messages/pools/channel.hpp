@@ -74,6 +74,10 @@ struct submit_batch {
   session_ptr from;
   /// Skips the permission of senders and the duplicate check (HTTP).
   bool system_device = false;
+  /// With `system_device`, keeps the duplicate check.
+  bool once = false;
+  /// See `command::append_flags::keeps_unread`.
+  bool keeps_unread = false;
   /// `distribute`, or `store` for an append without fan-out.
   event_type event = event_type::distribute;
   /// Receivers instead of the subscribers, if not null.

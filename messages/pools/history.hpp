@@ -49,7 +49,7 @@ struct history {
   /// Last seq of the channel when the answer was made; 0 = never used.
   message_seq last_seq = 0;
   /// The last message that `own_of` sent to the channel, however long ago; 0 =
-  /// none above `own_above`.
+  /// none above `own_above`. Messages with `keeps_unread` do not count.
   message_seq own_seq = 0;
   /// Seqs that were looked at and whose messages are damaged, ascending. The
   /// page goes on behind them.
@@ -59,12 +59,21 @@ struct history {
   /// So many have expired behind all of `own_above`, `own_seq` and `hidden_to`,
   /// up to the newest seq of the page. Only with `own_of`.
   message_seq expired_unread = 0;
-  /// So many of the other messages there are system lines, which count as read.
+  /// So many of the other messages there count as read: system lines, and the
+  /// messages of `own_of` with `keeps_unread`.
   message_seq quiet_lines = 0;
   /// The channel's last reaction number, and its last message that can mention
   /// anybody. While they are 0, no reactions or mentions need to be read.
   std::uint32_t last_reaction = 0;
   message_seq last_mention = 0;
+  /// The last message of `own_of` above `own_above` if it has `keeps_unread`,
+  /// or 0.
+  message_seq own_kept_seq = 0;
+
+  /// Returns the last message of `own_of` above `own_above`, of any kind, or 0.
+  message_seq last_own_seq() const {
+    return own_kept_seq != 0 ? own_kept_seq : own_seq;
+  }
 };
 
 } // namespace jindou

@@ -12,7 +12,7 @@ namespace {
 // The order of the members is that of the original; members of no value are
 // left out where it leaves them out.
 
-void write_header(json_writer& w, header_flags f) {
+void write_header(json_writer& w, header_flags f, bool keeps_unread = false) {
   w.open("header");
   if (f.no_persist)
     w.truth("noPersist");
@@ -22,6 +22,8 @@ void write_header(json_writer& w, header_flags f) {
     w.truth("syncOnce");
   if (f.dup)
     w.truth("dup");
+  if (keeps_unread)
+    w.truth("keepUnread");
   w.close();
 }
 
@@ -84,7 +86,8 @@ void add_members(json_writer&, const pong_frame&) {
 }
 
 void add_members(json_writer& w, const recv_frame& f) {
-  write_header(w, f.flags); // some clients need it even if it is empty
+  // Some clients need the header even if it is empty.
+  write_header(w, f.flags, f.keeps_unread);
   add_setting(w, f.setting);
   add_text(w, "msgKey", f.msg_key);
   add_number(w, "expire", f.expire);

@@ -67,6 +67,12 @@ public:
   /// Returns the last message that `uid` sent to a channel.
   virtual result<last_sent> last_of(channel& x, std::string_view uid) = 0;
 
+  /// Returns the channel's last message from the time before the store recorded
+  /// senders, or 0.
+  virtual result<message_seq> last_unnoted(channel& /*of*/) {
+    return message_seq{0};
+  }
+
   /// Returns the sender of a message if that needs no read, and else nothing.
   virtual std::string_view recent_sender(channel& /*of*/, message_seq /*seq*/) {
     return {};

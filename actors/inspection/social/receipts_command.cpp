@@ -23,7 +23,7 @@ waiting<result<message_seq>> read_ticked_seq(shell_call& call,
   const auto found = co_await read_applied(call, range);
   if (!found)
     co_return found.error();
-  co_return found->own_seq;
+  co_return found->last_own_seq();
 }
 
 waiting<result<std::string_view>>

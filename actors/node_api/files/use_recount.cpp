@@ -37,11 +37,12 @@ recount_of(const stored_message& x, const std::set<std::string>& unused) {
   };
   if (std::ranges::none_of(split_key_list(*list), may_lack_use))
     return std::nullopt;
+  // An edit on a node of release 0.6.0 has kept the flag `once`.
+  const auto mark = x.version == 0 ? of_back_end : no_duplicate_check;
   return command::uses_recount{.seq = x.seq,
                                .version = x.version,
                                .sender = user_hash_of(x.body.from_uid),
-                               .is_from_back_end
-                               = has_append_flag(x, no_duplicate_check),
+                               .is_from_back_end = has_append_flag(x, mark),
                                .keys = *std::move(list)};
 }
 

@@ -91,7 +91,8 @@ public:
         co_return end.error();
       if (end->messages.empty() || end->messages.back().time < since_)
         continue;
-      if (auto done = co_await search_chat(chats[i], end->own_seq); !done)
+      if (auto done = co_await search_chat(chats[i], end->last_own_seq());
+          !done)
         co_return done;
     }
     co_return result<void>{};

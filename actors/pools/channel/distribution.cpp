@@ -29,7 +29,10 @@ command::append_message record_of(const submit_batch& batch,
   m.setting = item.setting;
   m.flags = wire::to_bits(item.flags);
   if (batch.system_device)
-    m.flags |= command::append_flags::no_duplicate_check;
+    m.flags |= batch.once ? command::append_flags::once
+                          : command::append_flags::no_duplicate_check;
+  if (batch.keeps_unread)
+    m.flags |= command::append_flags::keeps_unread;
   if (batch.receivers || batch.event == event_type::store)
     m.flags |= command::append_flags::no_fan_out;
   m.from_uid = batch.from_uid;

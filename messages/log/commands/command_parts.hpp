@@ -59,6 +59,15 @@ constexpr std::uint16_t of_third_level = replaced | mentions;
 constexpr std::uint16_t list_version = 1'024;
 /// The record has a list of file keys. It needs feature level 5.
 constexpr std::uint16_t file_keys = 2'048;
+/// The message came through the HTTP API, and is checked for duplicates. So it
+/// lacks `no_duplicate_check`. Earlier releases ignore this flag, and find the
+/// same duplicates. Below feature level 6, no rule may read it.
+constexpr std::uint16_t once = 4'096;
+/// One of these flags marks a message or an edit of the back end.
+constexpr std::uint16_t of_back_end = no_duplicate_check | once;
+/// The message does not raise its sender's read position. It needs feature
+/// level 6.
+constexpr std::uint16_t keeps_unread = 8'192;
 } // namespace append_flags
 
 /// The command that stores a message in a channel and gives it a sequence

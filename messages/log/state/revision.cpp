@@ -44,8 +44,7 @@ result<command::message_edit> edit_of(const channel_key& channel,
   // The checksum of the first payload must not outlive that payload.
   edited.flags &= static_cast<std::uint16_t>(
     ~(command::append_flags::replaced | command::append_flags::mentions
-      | command::append_flags::file_keys
-      | command::append_flags::no_duplicate_check));
+      | command::append_flags::file_keys | command::append_flags::of_back_end));
   if (wish.is_from_back_end)
     edited.flags |= command::append_flags::no_duplicate_check;
   edited.mentions = wish.mentions;

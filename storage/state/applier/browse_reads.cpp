@@ -50,14 +50,13 @@ result<message_seq> count_after(state& in, channel& of, message_seq after) {
 
 result<void> add_unread(state& in, channel& of, const std::string& uid,
                         browsed_conversation& to) {
-  auto own = in.channels().last_of(of, uid);
+  const auto own = own_messages_of(in, of, uid, to.view.read_to);
   if (!own)
     return own.error();
-  const auto read_to
-    = std::max({to.view.read_to, to.view.deleted_at, own->exact ? own->seq : 0,
-                before_visible(of)});
+  const auto read_to = std::max({to.view.read_to, to.view.deleted_at,
+                                 own->answered_to, before_visible(of)});
   const auto unread = readable_seqs{in, of, nullptr}.count_unread(
-    std::min(read_to, of.head.last_seq), of.head.last_seq);
+    std::min(read_to, of.head.last_seq), of.head.last_seq, *own);
   if (!unread)
     return unread.error();
   to.last_seq = of.head.last_seq;

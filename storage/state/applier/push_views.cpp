@@ -32,14 +32,11 @@ result<bool> has_muted(state& of, const std::string& uid,
   return *row && (*row)->mute;
 }
 
-/// Returns the user's last message in a channel, or 0. A user who has answered
-/// has read the messages before.
+/// See `own_messages::answered_to`.
 result<message_seq> answered_to(state& of, channel& in,
                                 const std::string& uid) {
-  const auto own = of.channels().last_of(in, uid);
-  if (!own)
-    return own.error();
-  return own->exact ? message_seq{own->seq} : message_seq{0};
+  const auto own = own_messages_of(of, in, uid);
+  return own ? result<message_seq>{own->answered_to} : own.error();
 }
 
 result<bool> has_finished_erasure(state& of, std::string_view uid) {
@@ -201,15 +198,18 @@ result<message_seq> nothing_unread_to(state& of, channel& in,
 }
 
 /// Shape: `newest` is readable.
-result<bool> has_unread(state& of, channel& in, message_seq read_to,
-                        message_seq newest) {
+result<bool> has_unread(state& of, channel& in, const std::string& uid,
+                        message_seq read_to, message_seq newest) {
   if (newest <= read_to)
     return false;
+  const auto own = own_messages_of(of, in, uid, read_to);
+  if (!own)
+    return own.error();
   const auto last = line_runs{of, in.row}.skip_back(newest);
-  if (!last || *last == newest)
+  if (!last || (*last == newest && own->kept.empty()))
     return last ? result<bool>{true} : last.error();
   const auto count = readable_seqs{of, in, nullptr}.count_unread(
-    std::max<message_seq>(read_to, in.row.hidden_to), newest);
+    std::max<message_seq>(read_to, in.row.hidden_to), newest, *own);
   return count ? result<bool>{*count > 0} : count.error();
 }
 
@@ -244,8 +244,9 @@ result<std::optional<badge_chat>> listed_chat_of(state& of,
     return seen.error();
   if (is_marked_unread(x, *seen))
     return res = {end->last_id, true};
-  const auto unread = has_unread(
-    of, **found, std::max({*seen, x.read_to, x.deleted_at}), end->newest());
+  const auto unread
+    = has_unread(of, **found, uid, std::max({*seen, x.read_to, x.deleted_at}),
+                 end->newest());
   if (!unread)
     return unread.error();
   return res = {end->last_id, *unread};

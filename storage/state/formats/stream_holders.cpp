@@ -199,8 +199,11 @@ result<void> begin_stream(state& in, chan_t chan_no, message_seq seq,
       return held;
   // Only messages from the HTTP API get an origin, so that a client cannot take
   // over the number of a message from the back end.
-  if (level > first_feature_level
-      && (x.flags & command::append_flags::no_duplicate_check) != 0)
+  // Without it, the HTTP call stores the origin in a note.
+  const auto mark = level >= sixth_feature_level
+                      ? command::append_flags::of_back_end
+                      : command::append_flags::no_duplicate_check;
+  if (level > first_feature_level && (x.flags & mark) != 0)
     put_stream_origin(in, chan_no, x);
   return {};
 }

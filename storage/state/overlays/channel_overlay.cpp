@@ -154,10 +154,9 @@ void channel_overlay::drop_sender(channel& x, std::string_view uid) {
   touch(x); // keeps the note in the cache until the next state checkpoint
 }
 
-/// Returns the sequence number of the channel's last message from the time
-/// before the store kept an index of senders. Row ids increase with sequence
-/// numbers, so a binary search works.
-result<message_seq> channel_overlay::last_unnoted(cached_channel& x) {
+/// Row ids increase with sequence numbers, so a binary search works.
+result<message_seq> channel_overlay::last_unnoted(channel& of) {
+  auto& x = cached(of);
   if (x.unnoted)
     return *x.unnoted;
   message_seq low = 0;

@@ -40,6 +40,7 @@ public:
   void append(channel& x, position pos, std::uint16_t hint,
               std::string_view sender) override;
   result<last_sent> last_of(channel& x, std::string_view uid) override;
+  result<message_seq> last_unnoted(channel& of) override;
   void drop_sender(channel& x, std::string_view uid) override;
   std::string_view recent_sender(channel& x, message_seq seq) override;
 
@@ -99,7 +100,6 @@ private:
   result<channel*> take(result<std::optional<channel_row>> row);
   result<std::optional<last_sent>> stored_sender(chan_t chan_no,
                                                  std::string_view uid);
-  result<message_seq> last_unnoted(cached_channel& x);
 
   replica_context shared_;
   cut_row& mark_;

@@ -6,6 +6,7 @@
 #include "messages/tables/social_tables.hpp"
 #include "messages/users/read_rule.hpp"
 #include "storage/state/formats/expired_seqs.hpp"
+#include "storage/state/formats/own_messages.hpp"
 #include "storage/state/reads/revision_reads.hpp"
 
 #include <algorithm>
@@ -224,10 +225,10 @@ result<std::optional<fully_read>> fully_read_of(state& in,
   if (const auto read_to = std::max(x.read_to, x.deleted_at); read_to >= last)
     return res = {read_to, x.deleted_at};
   // A user who has written the last message has read the chat.
-  auto own = in.channels().last_of(**found, x.uid);
+  const auto own = own_messages_of(in, **found, x.uid, last - 1);
   if (!own)
     return own.error();
-  if (!own->exact || own->seq != last)
+  if (own->answered_to != last)
     return res;
   auto expired = expired_seqs{in.rows(), (*found)->row}.contains(last);
   if (!expired)

@@ -91,11 +91,25 @@ result<message_seq> readable_seqs::before_newest(message_seq last,
   return seq ? newest(of_.row.hidden_to, *seq) : seq;
 }
 
+result<message_seq> readable_seqs::count_quiet(message_seq after,
+                                               message_seq last,
+                                               const own_messages& own) {
+  auto res = line_runs{in_, of_.row}.count(after, last);
+  for (auto x = own.kept.begin(); res && x != own.kept.end(); ++x) {
+    const auto from = std::max(x->first - 1, after);
+    const auto to = std::min(x->last, last);
+    const auto more = from < to ? count(from, to) : message_seq{0};
+    res = more ? *res + *more : more;
+  }
+  return res;
+}
+
 result<message_seq> readable_seqs::count_unread(message_seq after,
-                                                message_seq last) {
+                                                message_seq last,
+                                                const own_messages& own) {
   const auto all = count(after, last);
-  const auto lines = all ? line_runs{in_, of_.row}.count(after, last) : all;
-  return lines ? *all - std::min(*all, *lines) : lines;
+  const auto quiet = all ? count_quiet(after, last, own) : all;
+  return quiet ? *all - std::min(*all, *quiet) : quiet;
 }
 
 result<message_seq> readable_seqs::before_unread(message_seq last,

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "storage/state/formats/expired_seqs.hpp"
+#include "storage/state/formats/own_messages.hpp"
 #include "storage/state/reads/message_lifetimes.hpp"
 
 namespace jindou::storage {
@@ -36,8 +37,14 @@ public:
   /// Shape: `hidden_to <= after <= last`.
   result<message_seq> count(message_seq after, message_seq last);
 
-  /// Like `count`, without the system lines that count as read.
-  result<message_seq> count_unread(message_seq after, message_seq last);
+  /// Counts those among them that are not unread for a reader: the system lines
+  /// and the reader's `own` messages.
+  result<message_seq> count_quiet(message_seq after, message_seq last,
+                                  const own_messages& own);
+
+  /// Returns `count` minus `count_quiet`.
+  result<message_seq> count_unread(message_seq after, message_seq last,
+                                   const own_messages& own = {});
 
   /// Returns the read position that leaves `n` messages up to `last` unread,
   /// or 0. It is as exact as `count_unread`.

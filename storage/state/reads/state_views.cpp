@@ -2,7 +2,6 @@
 
 #include "messages/users/revocation.hpp"
 #include "storage/state/formats/expired_seqs.hpp"
-#include "storage/state/formats/line_runs.hpp"
 #include "storage/state/reads/reaction_reads.hpp"
 #include "storage/state/reads/readable_seqs.hpp"
 #include "storage/state/reads/revision_reads.hpp"
@@ -53,15 +52,16 @@ seqs_in(const history_range& x, const channel& in, readable_seqs& readable) {
 }
 
 /// Adds the values needed for the unread count of the user `own_of`: the user's
-/// own last message, and how many later ones have expired or are system lines.
+/// own last message, and how many later ones have expired or count as read.
 result<void> add_reading(state& of, channel& in, readable_seqs& readable,
                          read_rows& to) {
   const auto& range = to.request->range;
-  auto own = of.channels().last_of(in, range.own_of);
+  const auto own = own_messages_of(of, in, range.own_of, range.own_above);
   if (!own)
     return own.error();
-  to.own_seq = own->seq > range.own_above ? own->seq : 0;
+  to.own_seq = own->answered_to > range.own_above ? own->answered_to : 0;
   auto& page = to.request->so_far;
+  page.own_kept_seq = own->kept.empty() ? 0 : own->kept.back().last;
   auto read_to = std::max({range.own_above, to.own_seq, page.hidden_to});
   auto begun = !page.messages.empty() || !page.missing.empty();
   if (begun || to.seqs.empty() || to.seqs.back() <= read_to)
@@ -70,7 +70,7 @@ result<void> add_reading(state& of, channel& in, readable_seqs& readable,
   if (!unread)
     return unread.error();
   page.expired_unread = to.seqs.back() - read_to - *unread;
-  const auto lines = line_runs{of, in.row}.count(read_to, to.seqs.back());
+  const auto lines = readable.count_quiet(read_to, to.seqs.back(), *own);
   if (!lines)
     return lines.error();
   page.quiet_lines = *lines;

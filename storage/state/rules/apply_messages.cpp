@@ -3,6 +3,7 @@
 #include "messages/wire/frame.hpp"
 #include "storage/state/formats/expired_seqs.hpp"
 #include "storage/state/formats/line_runs.hpp"
+#include "storage/state/formats/own_messages.hpp"
 #include "storage/state/formats/stream_holders.hpp"
 #include "storage/state/rules/apply_reactions.hpp"
 #include "storage/state/rules/apply_retention.hpp"
@@ -127,6 +128,8 @@ result<void> applying::on(const command::append_message& x) {
   }
   if (to == nullptr || to->head.last_seq >= seq_max)
     return refuse(errc::unavailable);
+  if (auto noted = note_kept_unread(state_, *to, x); !noted)
+    return noted;
   store(*to, x, hash);
   if (stored_seq_ == 1)
     pending_.first_message(to->row.key);

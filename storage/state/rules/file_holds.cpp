@@ -71,11 +71,10 @@ result<void> file_holds::replace_uses(const user& by,
 
 result<void> file_holds::replace_uses(const channel_row& in, message_seq seq,
                                       const command::append_message& x) {
-  return replace_uses(
-    {keyed::file_holder::of_chat(in.key), seq, in.chan_no,
-     user_hash_of(x.from_uid),
-     (x.flags & command::append_flags::no_duplicate_check) != 0},
-    split_key_list(x.file_keys));
+  return replace_uses({keyed::file_holder::of_chat(in.key), seq, in.chan_no,
+                       user_hash_of(x.from_uid),
+                       (x.flags & command::append_flags::of_back_end) != 0},
+                      split_key_list(x.file_keys));
 }
 
 result<void> file_holds::drop_uses(const channel_key& in, message_seq first,

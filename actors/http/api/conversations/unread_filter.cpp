@@ -25,7 +25,15 @@ history_range last_word_range(const std::string& uid,
   return out;
 }
 
-/// Drops those of `all` in which only system lines are new.
+/// True if the messages before `x` decide whether its chat is unread for `uid`.
+bool says_nothing_of_reading(const command::append_message& x,
+                             const std::string& uid) {
+  return is_quiet_group_line(x)
+         || (x.from_uid == uid
+             && (x.flags & command::append_flags::keeps_unread) != 0);
+}
+
+/// Drops those of `all` in which only such messages are new.
 waiting<errc> drop_lines_alone(node_call& call, const std::string& uid,
                                std::vector<listed_conversation>& all) {
   std::vector<history_range> ranges;
@@ -67,7 +75,7 @@ waiting<errc> keep_unread(node_call& call, const std::string& uid,
       continue;
     // Whose word a damaged one was, nobody knows.
     const auto& last = found[i]->messages;
-    if (!last.empty() && is_quiet_group_line(last.back().body))
+    if (!last.empty() && says_nothing_of_reading(last.back().body, uid))
       with_line.push_back(std::move(all[i]));
     else if (last.empty() || last.back().body.from_uid != uid)
       open.push_back(std::move(all[i]));

@@ -9,11 +9,13 @@ namespace {
 
 std::string header_json(std::uint16_t flags) {
   auto bit = [flags](unsigned which) { return (flags & which) != 0 ? 1U : 0U; };
-  return json_object{}
-    .number("no_persist", bit(command::append_flags::no_persist))
+  json_object res;
+  res.number("no_persist", bit(command::append_flags::no_persist))
     .number("red_dot", bit(command::append_flags::red_dot))
-    .number("sync_once", bit(command::append_flags::sync_once))
-    .end();
+    .number("sync_once", bit(command::append_flags::sync_once));
+  if ((flags & command::append_flags::keeps_unread) != 0)
+    res.number("keep_unread", 1);
+  return res.end();
 }
 
 /// What differs between the forms of a message.

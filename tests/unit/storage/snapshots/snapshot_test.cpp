@@ -98,6 +98,7 @@ protected:
         keyed::invitation_row{"ann", "ben", group, 1},
         keyed::line_run_row{group, 1, 1}, keyed::pin_state_row{group, 1, 1},
         keyed::pin_row{group, 1, 1, "ann"},
+        keyed::kept_unread_row{group, "ben", 1},
         keyed::inbox_mark_row{"ben", group, 1, 1},
         keyed::forwarded_file_row{group, "key", "ben"});
     source.run(source.make(command::report_put{

@@ -1,0 +1,83 @@
+#include "storage/state/formats/own_messages.hpp"
+
+#include "messages/tables/kept_unread_row.hpp"
+
+#include <algorithm>
+#include <charconv>
+#include <string>
+
+namespace jindou::storage {
+
+namespace {
+
+using keyed::kept_unread_row;
+
+own_messages own_messages_in(const kept_unread_row& x) {
+  own_messages res{x.answered_to};
+  std::string_view left = x.runs;
+  const auto next_number = [&left](char end) {
+    const auto digits = left.substr(0, left.find(end));
+    left.remove_prefix(std::min(digits.size() + 1, left.size()));
+    message_seq seq = 0;
+    std::from_chars(digits.data(), digits.data() + digits.size(), seq);
+    return seq;
+  };
+  while (!left.empty())
+    res.kept.push_back({next_number('-'), next_number(',')});
+  return res;
+}
+
+bool can_keep_unread(state& in) {
+  return in.mark().feature_level >= sixth_feature_level;
+}
+
+} // namespace
+
+result<own_messages> own_messages_of(state& in, channel& of,
+                                     std::string_view uid, message_seq above) {
+  const auto last = in.channels().last_of(of, uid);
+  if (!last)
+    return last.error();
+  if (!last->exact || last->seq <= above)
+    return own_messages{};
+  if (!can_keep_unread(in))
+    return own_messages{last->seq};
+  const auto row = in.rows().find<kept_unread_row>(of.row.key, uid);
+  if (!row)
+    return row.error();
+  auto res = *row ? own_messages_in(**row) : own_messages{};
+  if (res.kept.empty() || res.kept.back().last != last->seq)
+    return own_messages{last->seq};
+  return res;
+}
+
+result<void> note_kept_unread(state& in, channel& of,
+                              const command::append_message& x) {
+  if ((x.flags & command::append_flags::keeps_unread) == 0
+      || !can_keep_unread(in))
+    return {};
+  // The replicas must agree, but know different senders up to these messages.
+  const auto unnoted = in.channels().last_unnoted(of);
+  if (!unnoted)
+    return unnoted.error();
+  auto own = own_messages_of(in, of, x.from_uid,
+                             std::max<message_seq>(*unnoted, of.row.hidden_to));
+  if (!own)
+    return own.error();
+  auto& runs = own->kept;
+  const message_seq seq = of.head.last_seq + 1;
+  if (!runs.empty() && runs.back().last + 1 == seq)
+    runs.back().last = seq;
+  else
+    runs.push_back({seq, seq});
+  if (runs.size() > kept_unread_row::runs_max)
+    runs.erase(runs.begin());
+  kept_unread_row row{of.row.key, std::string{x.from_uid}, own->answered_to};
+  for (const auto& one : runs)
+    row.runs
+      += std::to_string(one.first) + '-' + std::to_string(one.last) + ',';
+  in.rows().put(row);
+  return {};
+}
+
+} // namespace jindou::storage
