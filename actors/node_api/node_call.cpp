@@ -193,6 +193,19 @@ waiting<result<void>> node_call::wait_until_visible() {
 
 // -- proposals and messages ---------------------------------------------------
 
+namespace {
+
+waiting<result<applied_list>>
+await_proposal(waiting<result<applied_list>> reply,
+               std::shared_ptr<std::size_t> writes) {
+  auto res = co_await std::move(reply);
+  if (!res && was_not_admitted(res.error()))
+    --*writes;
+  co_return res;
+}
+
+} // namespace
+
 result<void> first_error(const result<applied_list>& done) {
   if (!done)
     return done.error();
@@ -206,14 +219,15 @@ waiting<result<applied_list>>
 node_call::propose(data_owner owner,
                    const std::vector<command::any>& commands) {
   const auto replies = expect<applied_list>();
-  if (auto records = proposal_of(group_of(owner), commands)) {
-    limit_write(**records);
-    work.bytes_written += (*records)->block->size();
-    port_.propose(*std::move(records), replies.reply());
-  } else {
+  auto records = proposal_of(group_of(owner), commands);
+  if (!records) {
     replies.receiver()(records.error());
+    return replies.one();
   }
-  return replies.one();
+  limit_write(**records);
+  work.bytes_written += (*records)->block->size();
+  port_.propose(*std::move(records), replies.reply());
+  return await_proposal(replies.one(), writes_);
 }
 
 waiting<result<applied_list>> node_call::propose_all(proposal_list all) {
@@ -283,8 +297,11 @@ node_call::submit_all(std::vector<submit_batch> all, traces_ptr traces) {
   const auto outcomes = co_await replies.all();
   std::vector<submit_outcome> res;
   res.reserve(outcomes.size());
-  for (const auto& x : outcomes)
+  for (const auto& x : outcomes) {
     res.push_back(x ? *x : submit_outcome{x.error()});
+    if (was_not_admitted(res.back().verdict))
+      --*writes_;
+  }
   if (adds_only_messages_
       && std::ranges::count(res, errc::unknown, &submit_outcome::verdict) == 0)
     writes_until_

@@ -26,6 +26,12 @@ struct submit_outcome {
   rejection_cause cause = rejection_cause::none;
 };
 
+/// True for the errors that one proposal or message gets only before it enters
+/// a log.
+constexpr bool was_not_admitted(errc e) {
+  return e == errc::busy || e == errc::disk_full || e == errc::needs_upgrade;
+}
+
 /// Returns the indexes of `groups` in lists of at most `most`. All indexes of a
 /// list have the same group. Pure.
 std::vector<std::vector<std::size_t>>
@@ -55,7 +61,9 @@ public:
   /// Begins another call on the same loop. Its reads also see the writes that
   /// were acknowledged since this call began.
   node_call next_call(write_deadline writes_until = no_write_deadline) const {
-    return {port_, loop_, timeout_, writes_until};
+    node_call res{port_, loop_, timeout_, writes_until};
+    res.writes_ = writes_;
+    return res;
   }
 
   // -- reading ----------------------------------------------------------------
@@ -183,6 +191,17 @@ public:
     adds_only_messages_ = true;
   }
 
+  /// False only if no write of this call, of its copies and of those from
+  /// `next_call` can have entered a log.
+  bool may_have_written() const {
+    return *writes_ != 0;
+  }
+
+  /// Records a write that does not use the functions of this class.
+  void note_write() {
+    ++*writes_;
+  }
+
   /// Records that the call changes data of `owner` that actors cache.
   void note_change(data_owner owner);
 
@@ -212,6 +231,7 @@ public:
     const auto replies = expect<answer_of<Event>>();
     event.answer = replies.reply();
     limit_write(event);
+    note_write(); // Closing a session has no deadline.
     user_batch batch;
     batch.uid = std::move(uid);
     batch.events.emplace_back(std::move(event));
@@ -302,9 +322,11 @@ private:
   }
 
   template <class Event>
-  void limit_write(Event& x) const {
-    if constexpr (requires { x.deadline; })
+  void limit_write(Event& x) {
+    if constexpr (requires { x.deadline; }) {
       x.deadline = writes_until_;
+      note_write();
+    }
   }
 
   /// Passes a failed delivery on as the answer; a good one answers otherwise.
@@ -330,6 +352,9 @@ private:
   clock::duration timeout_;
   clock::time_point deadline_;
   write_deadline writes_until_;
+  /// The writes that the call has passed on, without those that were not
+  /// admitted.
+  std::shared_ptr<std::size_t> writes_ = std::make_shared<std::size_t>();
   bool adds_only_messages_ = false;
   /// The argument of `tolerate_lag`.
   std::optional<clock::duration> lag_max_;

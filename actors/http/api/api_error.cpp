@@ -9,12 +9,17 @@ namespace jindou::actors::http {
 
 namespace {
 
-std::string coded_error_json(const api_error& x, std::string_view text) {
+bool is_temporary_errc(errc e) {
+  return is_fault(e) || retryable(e);
+}
+
+std::string coded_error_json(const api_error& x, std::string_view text,
+                             error_outcome outcome) {
   json_object res;
   res.number("status", x.status).text("code", x.code).text("msg", text);
   if (x.reason != 0)
     res.number("reason", x.reason);
-  return res.end();
+  return res.text("outcome", to_string(outcome)).end();
 }
 
 std::string header_lines_for(const api_error& x) {
@@ -30,30 +35,42 @@ std::string header_lines_for(const api_error& x) {
 
 } // namespace
 
-http_answer response_for_manager(const api_error& x, error_form form) {
+error_outcome error_outcome_of(const api_error& x, bool may_have_written) {
+  const auto lasts = x.cause == "needs_upgrade" || x.cause == "limit_reached";
+  return error_outcome_of(
+    x.is_temporary.value_or(is_temporary_status(x.status) && !lasts),
+    may_have_written);
+}
+
+http_answer response_for_manager(const api_error& x, error_form form,
+                                 bool may_have_written) {
+  const auto outcome = error_outcome_of(x, may_have_written);
   const auto text = x.detail.empty() ? x.text : x.text + ": " + x.detail;
   switch (form) {
   case error_form::coded:
-    return {x.status, coded_error_json(x, text)};
+    return {x.status, coded_error_json(x, text, outcome)};
   case error_form::plugin_failed:
-    return plain_rejection(502, text);
+    return plain_rejection(502, text, outcome);
   case error_form::plugin_missing:
-    return {400, plain_rejection(404, text).body};
+    return {400, plain_rejection(404, text, outcome).body};
   case error_form::v2:
     break;
   }
-  return plain_rejection(400, text);
+  return plain_rejection(400, text, outcome);
 }
 
-http_answer response_for_user(const api_error& x) {
-  http_answer res{x.status, coded_error_json(x, x.text)};
+http_answer response_for_user(const api_error& x, bool may_have_written) {
+  const auto outcome = error_outcome_of(x, may_have_written);
+  http_answer res{x.status, coded_error_json(x, x.text, outcome)};
   res.header_lines = header_lines_for(x);
   return res;
 }
 
-http_answer plain_rejection(unsigned status, std::string_view text) {
-  return {status,
-          json_object{}.text("msg", text).number("status", status).end()};
+http_answer plain_rejection(unsigned status, std::string_view text,
+                            error_outcome outcome) {
+  json_object res;
+  res.text("msg", text).number("status", status);
+  return {status, res.text("outcome", to_string(outcome)).end()};
 }
 
 api_error with_cause(api_error x, std::string_view cause) {
@@ -90,6 +107,12 @@ api_error unavailable(std::string text, std::string detail) {
   return {503, "unavailable", std::move(text), 0, std::move(detail)};
 }
 
+api_error unavailable_for(errc e) {
+  auto res = unavailable(std::string{to_string(e)});
+  res.is_temporary = is_temporary_errc(e);
+  return res;
+}
+
 api_error needs_finalize(std::string_view action) {
   auto text = std::string{action} + " needs `upgrade finalize` in jindou-shell";
   return with_cause(unavailable(std::move(text)), "needs_upgrade");
@@ -101,11 +124,11 @@ api_error error_of(errc e) {
   if (e == errc::disk_full) // Back ends retry if `msg` begins like this.
     return with_cause(unavailable("unavailable: the disk is full"),
                       "disk_full");
-  const auto is_temporary
-    = is_fault(e) || (retryable(e) && e != errc::rate_limited);
-  std::string name{to_string(e)};
-  return is_temporary ? unavailable(std::move(name))
-                      : invalid_request(std::move(name));
+  auto res = is_temporary_errc(e) && e != errc::rate_limited
+               ? unavailable_for(e)
+               : invalid_request(std::string{to_string(e)});
+  res.is_temporary = is_temporary_errc(e);
+  return res;
 }
 
 api_error message_error_of(errc e) {
@@ -126,9 +149,9 @@ api_error message_error_of(errc e) {
   case errc::disk_full:
     return error_of(e);
   case errc::needs_upgrade:
-    return with_cause(unavailable(std::string{to_string(e)}), to_string(e));
+    return with_cause(unavailable_for(e), to_string(e));
   default:
-    return unavailable(std::string{to_string(e)});
+    return unavailable_for(e);
   }
 }
 

@@ -1,9 +1,11 @@
 #pragma once
 
+#include "actors/http/server/error_outcome.hpp"
 #include "actors/http/server/http_answer.hpp"
 #include "messages/basics/errc.hpp"
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 
@@ -32,6 +34,8 @@ struct api_error {
   std::string_view cause = {};
   /// The line of the word list that has matched. Only the user history has it.
   std::uint32_t word_line = 0;
+  /// Whether the same request can succeed later, if `status` would mislead.
+  std::optional<bool> is_temporary = {};
 
   std::string_view cause_or_code() const {
     return cause.empty() ? code : cause;
@@ -50,12 +54,16 @@ enum class error_form : std::uint8_t {
   plugin_missing,
 };
 
+/// `may_have_written` is that of the `node_call`.
+error_outcome error_outcome_of(const api_error& x, bool may_have_written);
 http_answer response_for_manager(const api_error& x,
-                                 error_form form = error_form::v2);
-http_answer response_for_user(const api_error& x);
+                                 error_form form = error_form::v2,
+                                 bool may_have_written = true);
+http_answer response_for_user(const api_error& x, bool may_have_written = true);
 
-/// Returns `{"msg":...,"status":...}`, for a rejection before a handler runs.
-http_answer plain_rejection(unsigned status, std::string_view text);
+/// Returns an error without a code, for a rejection before a handler runs.
+http_answer plain_rejection(unsigned status, std::string_view text,
+                            error_outcome outcome = error_outcome::final);
 
 /// Returns `x` with a cause for the user history.
 api_error with_cause(api_error x, std::string_view cause);
@@ -75,6 +83,9 @@ api_error too_many_calls(std::int64_t wait_ms);
 
 /// Returns the error with status 503.
 api_error unavailable(std::string text, std::string detail = {});
+
+/// Returns status 503 for any `e`, for calls that have no other status for it.
+api_error unavailable_for(errc e);
 
 /// Returns the error for `action`, such as "deleting a message", in a cluster
 /// whose upgrade is not finalized.

@@ -63,7 +63,17 @@ http_answer unauthorized(const http_request& head) {
 
 http_answer no_such_call(const http_request& head) {
   auto advice = advice_for_absent(head.path);
-  return advice.empty() ? no_such_page() : plain_rejection(404, advice);
+  if (!advice.empty())
+    return plain_rejection(404, advice);
+  // Other callers get the plain text of WuKongIM v2.
+  const auto page = no_such_page();
+  return head.accept.find("application/json") == std::string_view::npos
+           ? page
+           : plain_rejection(404, page.body);
+}
+
+http_answer failure_of(const http_call& call, const api_error& x) {
+  return response_for_manager(x, call.errors, call.may_have_written());
 }
 
 /// It also logs a rejected admin request, because a part of it may be done.
@@ -99,7 +109,7 @@ waiting<std::optional<http_answer>> objection_to_token(http_call& call) {
   const auto& tokens = *call.options.tokens;
   if (!tokens.current())
     if (auto here = co_await call.catch_up(data_owner::cluster()); !here)
-      co_return response_for_manager(error_of(here.error(), call.options.node));
+      co_return failure_of(call, error_of(here.error(), call.options.node));
   if (tokens.name_of(call.request.token).empty())
     co_return unauthorized(call.request);
   co_return std::nullopt;
@@ -115,13 +125,12 @@ waiting<http_answer> run_for_manager(const route& row, http_call& call) {
     co_return *std::move(why);
   if (moves)
     if (auto noted = co_await note_write_of_move(call); !noted)
-      co_return response_for_manager(noted.error());
+      co_return failure_of(call, noted.error());
   if (row.has_epoch && lacks_epoch(call))
     co_await learn_epoch(call);
   call.errors = row.errors;
   auto done = co_await run_handler(row, call);
-  auto res
-    = done ? *std::move(done) : response_for_manager(done.error(), call.errors);
+  auto res = done ? *std::move(done) : failure_of(call, done.error());
   if (row.has_epoch)
     res.content_epoch = call.shared.epoch;
   co_return res;
@@ -191,7 +200,7 @@ private:
                   "exception: {}",
                   request.path, e.what());
     }
-    co_return plain_rejection(400, "internal error");
+    co_return plain_rejection(400, "internal error", error_outcome::unknown);
   }
 
   waiting<http_answer> run_open(const route& row,

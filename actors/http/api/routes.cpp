@@ -21,7 +21,8 @@ std::span<const route> routes() {
                       system_account_routes(), text_search_routes(),
                       token_routes(),          user_routes(),
                       report_routes(),         group_control_routes(),
-                      push_routes(),           pin_routes()})
+                      push_routes(),           pin_routes(),
+                      flag_routes()})
       rows.insert(rows.end(), some.begin(), some.end());
     return rows;
   }();

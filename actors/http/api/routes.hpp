@@ -21,6 +21,7 @@ std::span<const route> event_routes();
 std::span<const route> export_routes();
 std::span<const route> feature_routes();
 std::span<const route> file_routes();
+std::span<const route> flag_routes();
 std::span<const route> group_control_routes();
 std::span<const route> import_routes();
 std::span<const route> mark_routes();

@@ -232,7 +232,8 @@ waiting<bool> http_connection::respond(http_request asked, admission what) {
     // A slow upload does not count toward the deadline, but a stall does.
     const auto upload = shared_.arrivals.running_time(boot_clock_ms()) - began;
     if (ec == asio::error::no_memory)
-      co_return co_await write(reject_for_memory(), false);
+      co_return co_await write(reject_for_memory(error_outcome::not_done),
+                               false);
     if (ec)
       co_return co_await refuse(ec);
     unwatch();
@@ -242,7 +243,7 @@ waiting<bool> http_connection::respond(http_request asked, admission what) {
       = write_deadline_of(arrived_ms_ + upload, asked.body.size());
     what.answer = co_await what.handler(asked);
     if (gated && !can_keep(shared_, what.answer))
-      what.answer = reject_for_memory();
+      what.answer = reject_for_memory(error_outcome::unknown);
     if (shared_.is_public() && what.answer.status == 200
         && (!what.open || asked.path == public_setup_path))
       public_request{*this}.check_proxy();

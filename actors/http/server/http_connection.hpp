@@ -1,5 +1,6 @@
 #pragma once
 
+#include "actors/http/server/error_outcome.hpp"
 #include "actors/http/server/http_service.hpp"
 #include "actors/http/server/http_shared.hpp"
 #include "actors/http/server/stream_arrivals.hpp"
@@ -102,7 +103,7 @@ private:
   waiting<error_code> write_tls(std::string_view head, std::string_view body);
 
   // -- answers ----------------------------------------------------------------
-  http_answer reject_for_memory();
+  http_answer reject_for_memory(error_outcome outcome);
   std::string head_of(const http_answer& answer, bool keep_alive,
                       std::uint64_t body_bytes) const;
   void note_refusal(const http_answer& answer);

@@ -6,12 +6,14 @@
 namespace jindou::actors::http {
 
 /// Also frees the part of the body that was read.
-http_answer http_connection::reject_for_memory() {
+http_answer http_connection::reject_for_memory(error_outcome outcome) {
   std::string{}.swap(parser_->get().body());
   shared_.options.counters->add(counter::memory_rejections);
-  if (port_ == http_port::client)
-    return {503, R"({"status":503,"code":"unavailable","msg":"busy"})"};
-  return {503, R"({"msg":"the node is low on memory","status":503})"};
+  std::string res = port_ == http_port::client
+                      ? R"({"status":503,"code":"unavailable","msg":"busy")"
+                      : R"({"msg":"the node is low on memory","status":503)";
+  res.append(R"(,"outcome":")").append(to_string(outcome)).append(R"("})");
+  return {503, std::move(res)};
 }
 
 } // namespace jindou::actors::http

@@ -133,13 +133,14 @@ waiting<bool> http_connection::write(http_answer answer, bool keep_alive) {
 }
 
 waiting<bool> http_connection::write_status(unsigned status) {
-  if (port_ != http_port::client)
+  if (port_ == http_port::monitor)
     return write({status, {}, "text/plain; charset=utf-8"}, false);
-  return write(
-    {status,
-     fmt::format(R"({{"status":{},"code":"invalid_request","msg":"{}"}})",
-                 status, phrase_of(status))},
-    false);
+  auto body = fmt::format(
+    R"({{"status":{},{}"msg":"{}","outcome":"{}"}})", status,
+    port_ == http_port::client ? R"("code":"invalid_request",)" : "",
+    phrase_of(status),
+    to_string(error_outcome_of(is_temporary_status(status), false)));
+  return write({status, std::move(body)}, false);
 }
 
 waiting<http_connection::error_code>

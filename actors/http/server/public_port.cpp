@@ -86,7 +86,8 @@ waiting<bool> public_request::serve_socket() {
     check_proxy(upgrade.lacks_upgrade);
   if (!accepted || !connection_.parser_->is_done()) {
     http_answer res{400, R"({"status":400,"code":"invalid_request","msg":)"
-                         R"("this path needs a WebSocket upgrade"})"};
+                         R"("this path needs a WebSocket upgrade",)"
+                         R"("outcome":"final"})"};
     res.header_lines = "Sec-WebSocket-Version: 13\r\n";
     co_return co_await connection_.write(std::move(res), false);
   }

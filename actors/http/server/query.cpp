@@ -1,5 +1,7 @@
 #include "actors/http/server/query.hpp"
 
+#include "messages/basics/text_encoding.hpp"
+
 #include <algorithm>
 
 namespace jindou::actors::http {
@@ -84,6 +86,13 @@ std::optional<std::string> query_value(std::string_view query,
                                        std::string_view name) {
   auto raw = take_value(query, name);
   return raw ? decoded(*raw) : std::nullopt;
+}
+
+std::optional<bool> query_flag(std::string_view query, std::string_view name) {
+  const auto value = query_value(query, name);
+  if (!value)
+    return std::nullopt;
+  return *value == "1" || lower_case(*value) == "true";
 }
 
 bool is_ambiguous(std::string_view query, std::string_view name) {

@@ -20,6 +20,10 @@ target_parts split_target(std::string_view target);
 std::optional<std::string> query_value(std::string_view query,
                                        std::string_view name);
 
+/// Returns true for the values `1` and `true` in any letter case, and nothing
+/// if there is no such parameter.
+std::optional<bool> query_flag(std::string_view query, std::string_view name);
+
 /// True if the parameter `name` has two different values, or broken escapes.
 /// `query_value` would then ignore a value that the caller has given.
 bool is_ambiguous(std::string_view query, std::string_view name);

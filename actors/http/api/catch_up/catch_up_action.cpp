@@ -339,7 +339,7 @@ json_response answer_catch_up(http_call& call,
   catch_up x{std::move(request)};
   auto page = co_await read_page(call, std::move(x), std::move(given));
   if (!page)
-    co_return unavailable(std::string{to_string(page.error())});
+    co_return unavailable_for(page.error());
   co_return *std::move(page);
 }
 
@@ -348,7 +348,7 @@ json_response answer_chat_page(http_call& call, chat_page_request request) {
     co_return needs_finalize("/conversation/page");
   auto page = co_await read_ranked_page(call, request);
   if (!page)
-    co_return unavailable(std::string{to_string(page.error())});
+    co_return unavailable_for(page.error());
   co_return *std::move(page);
 }
 

@@ -106,7 +106,7 @@ json_response answer_unread_total(http_call& call,
                                   unread_total_request request) {
   const auto sum = co_await sum_unread(call, std::move(request.uid));
   if (!sum)
-    co_return unavailable(std::string{to_string(sum.error())});
+    co_return unavailable_for(sum.error());
   json_object res;
   res.number("unread", sum->messages).number("chats", sum->chats);
   if (request.per_chat)

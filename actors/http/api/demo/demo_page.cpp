@@ -95,8 +95,8 @@ http_answer sign_demo_token(const http_context& call) {
   const auto given
     = query_value("x=" + std::string{call.request.token}, "x").value_or("");
   if (!same_token(given, options.demo_secret))
-    return {401, R"({"msg":"the header 'token' must hold the content of )"
-                 R"(demo.secret","status":401})"};
+    return plain_rejection(
+      401, "the header 'token' must hold the content of demo.secret");
   const auto uid = parse_body(parse_demo_uid, call.request.body);
   if (!uid)
     return response_for_manager(uid.error());

@@ -86,7 +86,7 @@ waiting<result<user_caller, http_answer>> log_in_to_demo(node_call& call,
   if (who)
     co_return *std::move(who);
   if (who.error().status == 401 || who.error().status == 403)
-    co_return http_answer{401, R"({"msg":"this is no token of this user"})"};
+    co_return plain_rejection(401, "this is no token of this user");
   co_return response_for_manager(who.error(), who.error().status == 429
                                                 ? error_form::coded
                                                 : error_form::v2);

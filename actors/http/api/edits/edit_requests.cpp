@@ -49,7 +49,7 @@ edit_request parse_edit(json_fields& x) {
   res.request_id = needed_name(x, "request_id");
   x.refuse_if(res.request_id.size() > request_id_bytes_max,
               "field request_id is too long");
-  res.payload = x.bytes("payload", limits::payload_bytes_max);
+  res.payload = x.payload(limits::payload_bytes_max);
   x.refuse_if(res.payload.empty(), "payload must not be empty");
   res.from_uid = x.name("from_uid");
   return res;

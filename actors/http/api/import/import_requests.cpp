@@ -51,7 +51,7 @@ imported_message read_imported_message(json_fields& x) {
     out.from_uid = well_known::system_uid;
   out.client_msg_no = x.text("client_msg_no", imported_text_bytes_max);
   out.topic = x.text("topic", imported_text_bytes_max);
-  out.payload = x.bytes("payload", imported_message_bytes_max);
+  out.payload = x.payload(imported_message_bytes_max);
   auto keys = managed_key_list_of(out.payload);
   x.refuse_if(!keys, "a payload can name at most 100 files");
   if (keys)

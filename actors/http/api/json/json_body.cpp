@@ -25,7 +25,7 @@ struct json_value {
   kind is = kind::null;
   /// Of a field, in lower case.
   std::string name;
-  /// Of a number, its digits.
+  /// Of a number, its digits. Of an object named `payload`, its compact JSON.
   std::string text;
   std::vector<json_value> items;
 };
@@ -55,35 +55,51 @@ public:
   }
 
   bool null() override {
+    if (payload_.is_open())
+      payload_.null();
     return add(json_kind::null);
   }
 
   bool truth(bool x) override {
+    if (payload_.is_open())
+      payload_.truth(x);
     return add(json_kind::truth, x ? "true" : "false");
   }
 
   bool number(std::string_view digits) override {
+    if (payload_.is_open())
+      payload_.number(digits);
     return add(json_kind::number, digits);
   }
 
   bool text(std::string_view x) override {
+    if (payload_.is_open())
+      payload_.text(x);
     return add(json_kind::text, x);
   }
 
   bool begin_object() override {
+    if (payload_.is_open() || (name_ == "payload" && depth_ < depth_max))
+      payload_.begin_object();
     return add(json_kind::object);
   }
 
   bool name(std::string_view x) override {
+    if (payload_.is_open())
+      payload_.name(x);
     name_ = lower_case(x);
     return true;
   }
 
   bool begin_array() override {
+    if (payload_.is_open())
+      payload_.begin_array();
     return add(json_kind::array);
   }
 
   bool end() override {
+    if (payload_.is_open() && payload_.end() && !payload_.is_open())
+      open_.back()->text = payload_.take();
     if (--depth_ < depth_max)
       open_.pop_back();
     return true;
@@ -111,6 +127,8 @@ private:
   std::size_t depth_ = 0;
   std::string name_;
   std::size_t values_ = 0;
+  /// The tree loses the case of names and what is nested deeply.
+  json_copier payload_{{}};
 };
 
 } // namespace
@@ -166,7 +184,8 @@ std::string json_fields::user(std::string_view name) {
 
 std::int64_t json_fields::number(std::string_view name, std::int64_t min,
                                  std::int64_t max) {
-  return number_of(find(name), name, min, max);
+  return min == 0 && max == 1 ? flag_of(name, min, max)
+                              : number_of(find(name), name, min, max);
 }
 
 std::int64_t json_fields::id(std::string_view name) {
@@ -183,7 +202,7 @@ std::vector<std::int64_t> json_fields::ids(std::string_view name) {
 }
 
 bool json_fields::flag(std::string_view name) {
-  return number(name, INT64_MIN, INT64_MAX) == 1;
+  return flag_of(name, INT64_MIN, INT64_MAX) == 1;
 }
 
 std::optional<bool> json_fields::optional_flag(std::string_view name) {
@@ -226,6 +245,14 @@ std::string json_fields::bytes(std::string_view name, std::size_t bytes_max) {
   if (!expect(out.size() <= bytes_max, name, "is too long"))
     out.clear();
   return out;
+}
+
+std::string json_fields::payload(std::size_t bytes_max) {
+  constexpr std::string_view name = "payload";
+  const auto& x = find(name);
+  if (x.is != json_kind::object)
+    return bytes(name, bytes_max);
+  return expect(x.text.size() <= bytes_max, name, "is too long") ? x.text : "";
 }
 
 std::string json_fields::json(std::string_view name, std::size_t bytes_max) {
@@ -332,6 +359,14 @@ std::int64_t json_fields::number_of(const json_value& x, std::string_view name,
   expect(x.is == json_kind::number && read.ec == std::errc{} && read.ptr == end,
          name, "must be a whole number");
   return expect(n >= min && n <= max, name, "is out of range") ? n : 0;
+}
+
+std::int64_t json_fields::flag_of(std::string_view name, std::int64_t min,
+                                  std::int64_t max) {
+  const auto& x = find(name);
+  if (x.is == json_kind::truth)
+    return x.text == "true" ? 1 : 0;
+  return number_of(x, name, min, max);
 }
 
 std::int64_t json_fields::id_of(const json_value& x, std::string_view name,

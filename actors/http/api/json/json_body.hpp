@@ -56,7 +56,7 @@ public:
   /// The manager names it in the field `name`.
   std::string user(std::string_view name);
 
-  /// A whole number in `min`...`max`.
+  /// A whole number in `min`...`max`. One in 0...1 can be `true` or `false`.
   std::int64_t number(std::string_view name, std::int64_t min,
                       std::int64_t max);
 
@@ -67,7 +67,7 @@ public:
   /// An array of such ids, of any sign.
   std::vector<std::int64_t> ids(std::string_view name);
 
-  /// An int that is 1 for yes.
+  /// A boolean, or a whole number that is 1 for yes.
   bool flag(std::string_view name);
 
   /// The same, but without a value if the field is absent.
@@ -88,6 +88,10 @@ public:
 
   /// Bytes in base64, at most `bytes_max`.
   std::string bytes(std::string_view name, std::size_t bytes_max);
+
+  /// The field `payload`: bytes in base64, or an object, which is returned as
+  /// compact JSON with the digits of its numbers.
+  std::string payload(std::size_t bytes_max);
 
   /// Any value as JSON, at most `bytes_max`; empty if it is absent.
   /// Shape: of the outermost object, while the text of the body lives.
@@ -130,6 +134,8 @@ private:
   std::vector<std::string> names_of(const json_value& x, std::string_view name);
   std::int64_t number_of(const json_value& x, std::string_view name,
                          std::int64_t min, std::int64_t max);
+  std::int64_t flag_of(std::string_view name, std::int64_t min,
+                       std::int64_t max);
   std::int64_t id_of(const json_value& x, std::string_view name,
                      std::int64_t min);
 

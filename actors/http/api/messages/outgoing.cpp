@@ -36,6 +36,8 @@ submit_batch batch_of(const send_request& request) {
   submit_batch out;
   out.from_uid = request.from_uid;
   out.system_device = true;
+  out.once = request.once;
+  out.keeps_unread = request.keep_unread;
   out.event = event_type::distribute;
   return out;
 }

@@ -48,6 +48,21 @@ void check_receivers_of(json_fields& x, const send_request& request) {
               "subscribers need header.sync_once = 1");
 }
 
+void read_client_msg_no(json_fields& x, send_request& to) {
+  to.client_msg_no = x.name("client_msg_no");
+  if (is_blank(to.client_msg_no))
+    to.client_msg_no.clear();
+}
+
+void check_once_of(json_fields& x, const send_request& request) {
+  if (!request.once)
+    return;
+  x.refuse_if(request.client_msg_no.empty(), "once needs a client_msg_no");
+  x.refuse_if(request.flags.no_persist
+                || request.channel_id == well_known::online_command_channel,
+              "once needs a stored message, so it cannot have no_persist");
+}
+
 } // namespace
 
 send_request parse_send(json_fields& x) {
@@ -57,10 +72,10 @@ send_request parse_send(json_fields& x) {
   auto named = read_channel(x);
   out.channel_id = std::move(named.id);
   out.channel_type = named.type;
-  out.payload = x.bytes("payload", limits::payload_bytes_max);
-  out.client_msg_no = x.name("client_msg_no");
-  if (is_blank(out.client_msg_no))
-    out.client_msg_no.clear();
+  out.payload = x.payload(limits::payload_bytes_max);
+  read_client_msg_no(x, out);
+  out.once = x.flag("once");
+  out.keep_unread = x.flag("keep_unread");
   out.expire = static_cast<std::uint32_t>(x.number("expire", 0, UINT32_MAX));
   out.stream = x.flag("is_stream");
   out.subscribers = x.names("subscribers");
@@ -69,6 +84,7 @@ send_request parse_send(json_fields& x) {
   check_payload_of(x, out);
   check_receivers_of(x, out);
   check_channel_of(x, out);
+  check_once_of(x, out);
   return out;
 }
 
@@ -77,13 +93,18 @@ send_request parse_send_batch(json_fields& x) {
   out.flags = read_header(x);
   out.from_uid = x.name("from_uid");
   out.channel_type = channel_type::person;
-  out.payload = x.bytes("payload", limits::payload_bytes_max);
+  out.payload = x.payload(limits::payload_bytes_max);
   out.subscribers = x.names("subscribers");
+  out.once = x.flag("once");
+  out.keep_unread = x.flag("keep_unread");
+  if (out.once)
+    read_client_msg_no(x, out);
   x.refuse_if(is_blank(out.from_uid), "from_uid must not be empty");
   x.refuse_if(has_special_characters(out.from_uid),
               "from_uid must not contain @, # or &");
   check_payload_of(x, out);
   need_uids(x, out.subscribers);
+  check_once_of(x, out);
   return out;
 }
 

@@ -23,6 +23,10 @@ struct send_request {
   bool stream = false;
   /// Receivers instead of a channel.
   std::vector<std::string> subscribers;
+  /// The message follows the duplicate rule of clients.
+  bool once = false;
+  /// The message leaves the sender's read position alone.
+  bool keep_unread = false;
 };
 
 /// POST /message/send.

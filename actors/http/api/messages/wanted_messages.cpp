@@ -35,8 +35,7 @@ wanted_messages wanted_in(channel_key channel, std::string_view query) {
   wanted_messages out;
   out.channel = std::move(channel);
   out.login_uid = query_value(query, "login_uid").value_or("");
-  if (auto flag = query_value(query, "peer_channel_id"))
-    out.peer_channel_id = *flag == "1";
+  out.peer_channel_id = query_flag(query, "peer_channel_id");
   return out;
 }
 

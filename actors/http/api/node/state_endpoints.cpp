@@ -55,6 +55,7 @@ std::string parse_backup_dir(json_fields& x) {
 json_response backup_begin(http_call& call, std::string dir) {
   call.order = "back up to " + dir;
   const auto replies = call.expect<std::string>();
+  call.note_write();
   call.options.node.begin_backup(dir, replies.reply());
   auto why_not = co_await replies.one();
   if (!why_not)
@@ -70,7 +71,7 @@ http_answer backup_state(const http_context& call) {
 
 json_object addresses_json(const http_context& call) {
   const auto& here = call.options.addresses;
-  auto intranet = query_value(call.request.query, "intranet") == "1";
+  auto intranet = query_flag(call.request.query, "intranet").value_or(false);
   return json_object{}
     .text("tcp_addr", intranet ? here.intranet_tcp : here.tcp)
     .text("ws_addr", intranet ? "" : here.ws)

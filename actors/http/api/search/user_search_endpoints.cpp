@@ -224,7 +224,9 @@ api_error search_failure(errc e, const node_functions& node) {
     return invalid_request(
       "too_large: lower the limit, or search in one channel");
   auto why = error_of(e, node);
-  return unavailable(std::move(why.text), std::move(why.detail));
+  auto res = unavailable(std::move(why.text), std::move(why.detail));
+  res.is_temporary = why.is_temporary;
+  return res;
 }
 
 json_response search_messages(http_call& call, user_search request) {

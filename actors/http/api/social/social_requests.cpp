@@ -301,7 +301,7 @@ api_error social_error_of(errc e, std::string_view limit) {
       return invalid_request("an id or a text is too long");
     if (e == errc::too_large)
       return {409, "limit_reached", std::string{limit}};
-    return {503, "unavailable", std::string{to_string(e)}};
+    return unavailable_for(e);
   }
 }
 

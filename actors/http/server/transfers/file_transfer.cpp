@@ -193,9 +193,13 @@ waiting<bool> file_transfer::reject(rejection why, std::string more_lines) {
     record_failed_transfer(*connection_.shared_.options.user_events, grant_.key,
                            static_cast<std::uint16_t>(why.status), why.code);
   co_await service_.slow_down_flood(holder_.address);
-  http_answer res{why.status,
-                  fmt::format(R"({{"status":{},"code":"{}","msg":"{}"}})",
-                              why.status, why.code, why.text)};
+  const auto outcome = error_outcome_of(is_temporary_status(why.status),
+                                        grant_.kind == transfer_kind::upload
+                                          && why.status >= 500);
+  http_answer res{
+    why.status,
+    fmt::format(R"({{"status":{},"code":"{}","msg":"{}","outcome":"{}"}})",
+                why.status, why.code, why.text, to_string(outcome))};
   res.header_lines = header_lines("no-store") + more_lines;
   if (why.status == 429 || why.status == 503)
     res.header_lines += "Retry-After: 1\r\n";

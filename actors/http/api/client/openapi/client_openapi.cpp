@@ -36,10 +36,12 @@ constexpr std::string_view client_frame = R"({
     {"$ref": "#/components/schemas/ClientError"}}}}},
   "schemas": {"ClientError": {
    "type": "object",
-   "required": ["status", "code", "msg"],
+   "required": ["status", "code", "msg", "outcome"],
    "properties": {
     "status": {"type": "integer", "description": "The HTTP status."},
     "code": {"type": "string", "description": "The reason, for programs."},
+    "outcome": {"type": "string", "enum": ["final", "not_done", "unknown"],
+     "description": "Whether to repeat the call, as in the manager API."},
     "reason": {"type": "integer", "description": "The veto's reason code."},
     "msg": {"type": "string", "description": "The reason, for people."}}}}}})";
 

@@ -1,0 +1,207 @@
+#include "actors/http/api/messages/send_actions.hpp"
+
+#include "actors/http/api/json/json_text.hpp"
+#include "actors/http/api/messages/outgoing.hpp"
+#include "actors/http/api/streams/event_owner.hpp"
+#include "actors/node_api/message_search.hpp"
+#include "messages/basics/channel_id.hpp"
+#include "messages/raft/cache_validity.hpp"
+
+#include <algorithm>
+#include <span>
+
+namespace jindou::actors::http {
+
+namespace {
+
+/// Messages of one wave of /message/sendbatch.
+constexpr std::size_t submit_wave_max = 256;
+
+/// What v2 does not report: it has answered before it asks who may write.
+bool is_refusal(errc e) {
+  return e >= errc::banned && e <= errc::not_subscribed;
+}
+
+bool has_failed(const send_request& request, errc verdict) {
+  return verdict != errc::none && (request.once || !is_refusal(verdict));
+}
+
+/// Nodes of release 0.6.0 would take such a message for an answer.
+result<void, api_error> need_level_for(const http_call& call,
+                                       const send_request& request) {
+  const auto& node = call.options.node;
+  if (!request.keep_unread)
+    return {};
+  if (node.awaits_level(sixth_feature_level))
+    return error_of(errc::unavailable);
+  if (!node.has_level(sixth_feature_level))
+    return needs_finalize("keep_unread");
+  return {};
+}
+
+// -- one message --------------------------------------------------------------
+
+/// A banned or disbanded channel rejects a message before the duplicate check.
+/// Returns the id of an earlier attempt that it has stored, or the error.
+waiting<result<message_id, api_error>>
+find_first_attempt(http_call& call, channel_key channel,
+                   const send_request& request, errc verdict) {
+  message_query same_number{std::move(channel)};
+  same_number.client_msg_nos.push_back(request.client_msg_no);
+  call.renew_deadline();
+  const auto found = co_await find_messages(call, same_number);
+  if (!found)
+    co_return error_of(found.error(), call.options.node);
+  for (const auto& x : *found)
+    if (x.body.from_uid == request.from_uid
+        && (x.version != 0 || x.body.payload == request.payload))
+      co_return x.body.message_id;
+  call.errors = error_form::coded;
+  if (verdict == errc::disbanded)
+    co_return api_error{403, "channel_disbanded", "the channel is disbanded"};
+  co_return api_error{403, "channel_banned", "the channel is banned"};
+}
+
+waiting<result<message_id, api_error>> submit_one(http_call& call,
+                                                  const send_request& request) {
+  std::vector<submit_batch> one;
+  one.push_back(submit_of(request));
+  auto channel = one.front().channel;
+  auto outcomes = co_await call.submit_all(std::move(one), call.options.traces);
+  const auto& got = outcomes.front();
+  if (request.once
+      && (got.verdict == errc::banned || got.verdict == errc::disbanded))
+    co_return co_await find_first_attempt(call, std::move(channel), request,
+                                          got.verdict);
+  if (has_failed(request, got.verdict))
+    co_return error_of(got.verdict, call.options.node);
+  if (request.stream && request.subscribers.empty()) {
+    stream_origin origin{std::move(channel), request.from_uid, got.message_id};
+    call.renew_deadline();
+    auto kept = co_await keep_origin(call, request.client_msg_no, origin,
+                                     request.flags.no_persist);
+    if (!kept)
+      co_return error_of(errc::unknown); // no refusal: the message stands
+  }
+  co_return got.message_id;
+}
+
+// -- many messages ------------------------------------------------------------
+
+/// What /message/sendbatch has done for each receiver.
+class batch_report {
+public:
+  explicit batch_report(const send_request& request) : request_(request) {
+    // nop
+  }
+
+  void add_failure(std::string uid, std::string reason, error_outcome outcome) {
+    failed_.push_back({std::move(uid), std::move(reason), outcome});
+  }
+
+  void add(const std::string& uid, const submit_outcome& x) {
+    const auto e = x.verdict;
+    if (has_failed(request_, e))
+      add_failure(uid, std::string{to_string(e)},
+                  error_outcome_of(error_of(e), !was_not_admitted(e)));
+    else if (request_.once)
+      sent_.push_back({uid, x.message_id});
+  }
+
+  std::string json() const {
+    json_object res;
+    res.array("fail_uids", failed_, [](auto& x) { return json_text(x.uid); })
+      .array("reason", failed_, [](auto& x) { return json_text(x.reason); });
+    if (!request_.once)
+      return res.end();
+    res.array("outcomes", failed_,
+              [](auto& x) { return json_text(to_string(x.outcome)); });
+    return res.array("messages", sent_, sent_json).end();
+  }
+
+private:
+  struct failed_receiver {
+    std::string uid;
+    std::string reason;
+    error_outcome outcome;
+  };
+
+  struct sent_message {
+    std::string uid;
+    message_id id;
+  };
+
+  static std::string sent_json(const sent_message& x) {
+    json_object res;
+    add_message_id(res.text("uid", x.uid), x.id, id_form::number);
+    return res.end();
+  }
+
+  const send_request& request_;
+  std::vector<failed_receiver> failed_;
+  std::vector<sent_message> sent_;
+};
+
+std::vector<submit_batch> wave_of(const send_request& request,
+                                  std::span<const std::string> uids) {
+  std::vector<submit_batch> out;
+  for (const auto& uid : uids)
+    out.push_back(
+      submit_to(request, uid,
+                request.once ? request.client_msg_no : random_number_text()));
+  return out;
+}
+
+} // namespace
+
+json_response send_message(http_call& call, send_request request) {
+  if (auto ready = need_level_for(call, request); !ready)
+    co_return ready.error();
+  // As in v2, a message to a list has no number and no id for its sender.
+  const auto is_anonymous = !request.subscribers.empty() && !request.once;
+  if (request.client_msg_no.empty() || is_anonymous)
+    request.client_msg_no = random_number_text();
+  const auto id = co_await submit_one(call, request);
+  if (!id)
+    co_return id.error();
+  if (is_anonymous)
+    co_return ok_json();
+  json_object sent;
+  add_message_id(sent, *id, id_form::number);
+  co_return ok_with(sent.text("client_msg_no", request.client_msg_no).end());
+}
+
+json_response send_to_each(http_call& call, send_request request) {
+  if (auto ready = need_level_for(call, request); !ready)
+    co_return ready.error();
+  batch_report report{request};
+  std::vector<std::string> uids;
+  for (auto& uid : request.subscribers) {
+    if (has_special_characters(uid))
+      report.add_failure(uid, "the uid must not contain @, # or &",
+                         error_outcome::final);
+    else
+      uids.push_back(std::move(uid));
+  }
+  std::span<const std::string> left{uids};
+  auto stuck = false;
+  call.adds_only_messages();
+  while (!left.empty() && !stuck) {
+    auto wave = left.first(std::min(submit_wave_max, left.size()));
+    left = left.subspan(wave.size());
+    auto batches = wave_of(request, wave);
+    call.renew_deadline();
+    auto outcomes
+      = co_await call.submit_all(std::move(batches), call.options.traces);
+    stuck = boot_clock_ms() >= call.writes_until();
+    for (std::size_t i = 0; i < wave.size(); ++i) {
+      report.add(wave[i], outcomes[i]);
+      stuck = stuck || outcomes[i].verdict == errc::unknown;
+    }
+  }
+  for (const auto& uid : left)
+    report.add_failure(uid, "not tried", error_outcome::not_done);
+  co_return report.json();
+}
+
+} // namespace jindou::actors::http
