@@ -137,6 +137,8 @@ struct settings_row {
   bool mute = false;
   bool stick = false;
   std::string draft = {};
+  /// This is no column. `fetch_settings` copies it from `draft_reply_row`.
+  message_seq draft_reply_seq = 0;
 
   static constexpr declaration declared{
     .id = feature_table(10),
@@ -157,6 +159,29 @@ struct settings_row {
   }
 
   bool operator==(const settings_row&) const = default;
+};
+
+/// The message that a draft answers. The row exists only with its draft, which
+/// limits the number.
+struct draft_reply_row {
+  std::string uid;
+  channel_key channel;
+  message_seq seq = 0;
+
+  static constexpr declaration declared{
+    .id = feature_table(62),
+    .name = "draft_reply",
+    .key_columns = 3,
+    .owned_by = owner::user,
+    .level = sixth_feature_level,
+  };
+
+  static constexpr void columns(auto& x, auto&& f) {
+    f({"uid", content::uid}, x.uid);
+    f({"type"}, x.channel.type);
+    f({"id", content::channel_id}, x.channel.id);
+    f({"message_seq"}, x.seq);
+  }
 };
 
 /// A copy of `settings_row::mute` in the channel's Raft group. With it,

@@ -108,6 +108,7 @@ std::vector<command::any> some_commands() {
     c::group_remove{made, "u1", {"u1"}},
     c::settings_put{"u1", group, true, false, "draft"},
     c::marks_put{{{1, "u1", 1, 2}}, {{"u1", group, 1, true}}},
+    c::draft_put{{"u1", group, {}, {}, "draft"}, 1},
     c::pin_put{group, 1, 77, "u1"},
     c::inbox_marks_put{"u1", group, 1, true, true},
     c::log_trim{3},

@@ -192,6 +192,8 @@ inline command::any random_social_command(random_commands& from) {
   case 10:
     return random_marks(from, group);
   case 11:
+    if (from.below(4) == 0)
+      return command::draft_put{{uid(), group, {}, {}, text()}, from.below(3)};
     return command::settings_put{uid(), group, from.below(2) == 0, {}, text()};
   case 12:
     return from.below(8) == 0

@@ -102,6 +102,7 @@ enum class op : std::uint8_t {
   inbox_marks_put = 64,
   reminders_put = 65,
   group_rules_put = 66,
+  draft_put = 67,
 };
 
 /// Makes or overwrites a channel record. With `only_if_missing` an existing
@@ -366,8 +367,8 @@ struct any
         group_settings, group_disband, push_put, push_claim, push_drop,
         hold_put, holds_revoke, holds_sweep, report_file, report_erase,
         removal_keep, invitations_charge, push_options_put, upload_refund,
-        uses_recount, pin_put, inbox_marks_put, reminders_put,
-        group_rules_put> {
+        uses_recount, pin_put, inbox_marks_put, reminders_put, group_rules_put,
+        draft_put> {
   using variant::variant;
 
   any() = default;

@@ -112,6 +112,7 @@ constexpr auto all_traits = std::to_array<traits>({
   {op::inbox_marks_put, 6, notifies::nobody, erased::if_rejected},
   {op::reminders_put, 6, notifies::nobody, erased::never},
   {op::group_rules_put, 6, notifies::nobody, erased::never},
+  {op::draft_put, 6, notifies::nobody, erased::if_rejected},
 });
 
 /// The last command of each level that a release has, from the first level on.

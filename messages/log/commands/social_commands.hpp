@@ -140,6 +140,20 @@ struct settings_put {
   bool operator==(const settings_put&) const = default;
 };
 
+/// Like `settings_put`, with the message that its draft answers. The next draft
+/// that comes without this command answers none.
+struct draft_put {
+  settings_put settings;
+  message_seq reply_seq = 0;
+
+  static void fields(auto& x, auto& f) {
+    settings_put::fields(x.settings, f);
+    f.number(x.reply_seq);
+  }
+
+  bool operator==(const draft_put&) const = default;
+};
+
 /// Returns `all`, with each command of a user group and each `block_put`
 /// replaced by the `members_add`, `members_remove` or `channel_disband` that it
 /// performs. So code that follows the lists needs to know only those. If

@@ -198,6 +198,14 @@ result<std::vector<keyed::settings_row>> view_of(const fetch_settings& what,
     if (*row)
       res.push_back(std::move(**row));
   }
+  for (auto& x : res) {
+    if (x.draft.empty() || of.mark().feature_level < sixth_feature_level)
+      continue;
+    const auto row = of.rows().find<keyed::draft_reply_row>(x.uid, x.channel);
+    if (!row)
+      return row.error();
+    x.draft_reply_seq = row->value_or(keyed::draft_reply_row{}).seq;
+  }
   return res;
 }
 

@@ -65,7 +65,31 @@ result<bool> social_rules::store_profile(const command::profile_put& x) {
 }
 
 result<void> social_rules::on(const command::settings_put& x) {
+  return on(command::draft_put{x});
+}
+
+result<void> social_rules::store_draft_reply(const command::draft_put& x) {
+  using keyed::draft_reply_row;
+  const auto& of = x.settings;
+  if (!of.draft || state_.mark().feature_level < sixth_feature_level)
+    return {};
+  const auto old = state_.rows().find<draft_reply_row>(of.uid, of.channel);
+  if (!old)
+    return old.error();
+  const auto seq = of.draft->empty() ? 0 : x.reply_seq;
+  if (seq == old->value_or(draft_reply_row{}).seq)
+    return {};
+  if (seq == 0)
+    state_.rows().drop<draft_reply_row>(of.uid, of.channel);
+  else
+    state_.rows().put(draft_reply_row{of.uid, of.channel, seq});
+  res_.changed = 1;
+  return {};
+}
+
+result<void> social_rules::on(const command::draft_put& change) {
   using keyed::settings_row;
+  const auto& x = change.settings;
   if (x.channel.id.empty())
     return refuse(errc::invalid_argument);
   auto found = state_.rows().find<settings_row>(x.uid, x.channel);
@@ -84,6 +108,8 @@ result<void> social_rules::on(const command::settings_put& x) {
                 : tables.on(keyed::put_row(row));
   if (res_.changed != 0 && row.mute != found->value_or(none).mute)
     pending_changes{state_, head_}.muted(x.channel, x.uid);
+  if (done && res_.error == errc::none)
+    done = store_draft_reply(change);
   return done && res_.changed != 0 ? marks_.settings(x.uid, x.channel) : done;
 }
 

@@ -29,6 +29,7 @@ public:
   result<void> on(const command::group_remove& x);
   result<void> on(const command::role_put& x);
   result<void> on(const command::settings_put& x);
+  result<void> on(const command::draft_put& change);
   result<void> on(const command::flag_put& x);
   result<void> on(const command::block_put& x);
   result<void> on(const command::group_join& x);
@@ -49,6 +50,7 @@ private:
 
   result<errc> check_profile_rights(const command::profile_put& x);
   result<bool> store_profile(const command::profile_put& x);
+  result<void> store_draft_reply(const command::draft_put& x);
   result<errc> check_creation(const command::group_create& x);
   result<bool> may_create_more(const command::group_create& x);
   result<uid_list> select_members(const channel_key& of, uid_list uids,

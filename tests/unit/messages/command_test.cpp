@@ -120,6 +120,8 @@ std::vector<golden> goldens() {
      "01020200673101007501007602"},
     {settings_put{"u", g1, false, {}, "d"},
      "010100750202006731010000010100000064"},
+    {draft_put{{"u", g1, false, {}, "d"}, 9},
+     "0101007502020067310100000101000000640900000000000000"},
     {upload_charge{"u", 1, 2, 3},
      "01010075010000000000000002000000000000000300000000000000"},
     {upload_refund{"u", 1, 2}, "0101007501000000000000000200000000000000"},
@@ -240,7 +242,7 @@ TEST(command_test, covers_every_alternative_with_its_own_code) {
   EXPECT_EQ(command::op_of(command::conversations_drop{}),
             command::op::conversations_drop);
   EXPECT_EQ(command::op_of(command::event_put{}), command::op::event_put);
-  EXPECT_EQ(command::op_count, 66U);
+  EXPECT_EQ(command::op_count, 67U);
 }
 
 TEST(command_test, appends_the_owner_and_the_offset_of_an_event) {

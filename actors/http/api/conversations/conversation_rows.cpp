@@ -101,6 +101,9 @@ void add_settings(const settings_by_channel& all, const conversation_view& of,
     out += R"(,"stick":1)";
   if (!x.draft.empty())
     out.append(R"(,"draft":)").append(json_text(x.draft));
+  if (x.draft_reply_seq != 0)
+    out.append(R"(,"draft_reply_seq":)")
+      .append(std::to_string(x.draft_reply_seq));
   out += '}';
 }
 

@@ -87,11 +87,21 @@ find_left_channels(http_call& call, const std::string& uid) {
   co_return res;
 }
 
+/// Before the upgrade is finalized, a draft is stored without its quote.
+command::any settings_command(const http_call& call,
+                              const settings_request& x) {
+  if (x.draft_reply_seq != 0
+      && call.options.node.has_level(sixth_feature_level))
+    return command::draft_put{x.put, x.draft_reply_seq};
+  return x.put;
+}
+
 /// At the limit, the settings of channels that the user has left make room.
 waiting<result<void>> store_settings(http_call& call,
-                                     const command::settings_put& x) {
+                                     const settings_request& request) {
+  const auto& x = request.put;
   std::vector<command::any> all;
-  all.emplace_back(x);
+  all.push_back(settings_command(call, request));
   const auto done = co_await propose_for(call, x.uid, all);
   if (done || done.error() != errc::too_large)
     co_return done;
@@ -101,7 +111,7 @@ waiting<result<void>> store_settings(http_call& call,
   all.clear();
   for (const auto& channel : *left)
     all.emplace_back(command::settings_put{x.uid, channel, false, false, ""});
-  all.emplace_back(x);
+  all.push_back(settings_command(call, request));
   co_return co_await propose_for(call, x.uid, std::move(all));
 }
 
@@ -167,7 +177,7 @@ json_response put_settings(http_call& call, settings_request x) {
     co_return done.error();
   if ((x.archived || x.unread) && !x.put.mute && !x.put.stick && !x.put.draft)
     co_return ok_json();
-  if (const auto done = co_await store_settings(call, x.put); !done)
+  if (const auto done = co_await store_settings(call, x); !done)
     co_return social_failure(call, done.error(),
                              "a user has settings for at most 2000 chats. "
                              "Clear those of another chat");

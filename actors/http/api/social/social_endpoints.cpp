@@ -38,8 +38,9 @@ std::span<const route> social_routes() {
   static constexpr user_field role_fields[]{
     {"channel_id"}, {"channel_type"}, {"member_uid"}, {"role"}};
   static constexpr user_field settings_fields[]{
-    {"channel_id"}, {"channel_type"}, {"mute"},          {"stick"},
-    {"draft"},      {"archived"},     {"marked_unread"}, {"message_seq"}};
+    {"channel_id"},    {"channel_type"}, {"mute"},
+    {"stick"},         {"draft"},        {"archived"},
+    {"marked_unread"}, {"message_seq"},  {"draft_reply_seq"}};
   static constexpr route rows[]{
     route::write("/channel/profile", steps<parse_profile, put_profile>)
       .coded()

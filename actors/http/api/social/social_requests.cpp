@@ -263,6 +263,10 @@ settings_request parse_settings(json_fields& x) {
     all.seen = static_cast<message_seq>(x.number("message_seq", 0, UINT32_MAX));
   x.refuse_if(all.seen && all.archived != true,
               "message_seq needs archived with the value 1");
+  all.draft_reply_seq
+    = static_cast<message_seq>(x.number("draft_reply_seq", 0, UINT32_MAX));
+  x.refuse_if(all.draft_reply_seq != 0 && !all.put.draft,
+              "draft_reply_seq needs draft");
   return all;
 }
 

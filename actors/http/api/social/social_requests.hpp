@@ -80,6 +80,7 @@ struct settings_request {
   std::optional<bool> unread = {};
   /// The newest message that the user has seen when archiving the chat.
   std::optional<message_seq> seen = {};
+  message_seq draft_reply_seq = 0;
 };
 
 settings_request parse_settings(json_fields& x);

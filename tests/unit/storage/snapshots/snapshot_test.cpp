@@ -100,6 +100,7 @@ protected:
         keyed::pin_row{group, 1, 1, "ann"},
         keyed::kept_unread_row{group, "ben", 1},
         keyed::inbox_mark_row{"ben", group, 1, 1},
+        keyed::draft_reply_row{"ben", group, 1},
         keyed::forwarded_file_row{group, "key", "ben"});
     source.run(source.make(command::report_put{
       .id = "new", .reporter = "ben", .parts = {{.channel = group}}}));
