@@ -28,6 +28,8 @@ export default ts.config(
       'max-lines': ['error', 400],
     },
   },
+  // A language has one file with all its texts.
+  { files: ['element/src/text/languages/*.ts'], rules: { 'max-lines': 'off' } },
   {
     files: ['{console,element}/src/**/*.{ts,tsx}'],
     plugins: { 'react-hooks': hooks },

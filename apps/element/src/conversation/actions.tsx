@@ -4,6 +4,7 @@ import type { ChatMessage } from '@jindou/client';
 import { ForwardDialog, isForwardable } from '../dialogs/forward';
 import { report } from '../dialogs/report';
 import { type Session, useSession } from '../frame/session';
+import { letterOf } from '../frame/shortcuts';
 import { IconButton } from '../parts/icon';
 import { type Choice, MenuButton } from '../parts/menu';
 import { nameOf } from '../text/names';
@@ -133,7 +134,7 @@ export function actionsOf(
 export const keysOf =
   ({ root }: Session, actions: Action[]) =>
   (event: KeyboardEvent) => {
-    const action = actions.find(({ keys }) => keys.includes(event.key.toLowerCase()));
+    const action = actions.find(({ keys }) => keys.includes(letterOf(event)));
     const isOwn = root.contains(event.target as Node); // A custom message has its own keys.
     if (action && isOwn && !event.ctrlKey && !event.metaKey && !event.altKey) {
       event.preventDefault();

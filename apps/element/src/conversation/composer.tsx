@@ -7,8 +7,8 @@ import { Boundary, Broken } from '../parts/boundary';
 import { onEscape } from '../parts/escape';
 import { Icon, IconButton } from '../parts/icon';
 import { explained } from '../text/failures';
-import { mentionIn } from '../text/mentions';
-import { nameOf } from '../text/names';
+import { mentionIn, wordsForAll } from '../text/mentions';
+import { replyText } from '../text/names';
 import { previewOf } from '../text/previews';
 import { isEditable } from './actions';
 import type { Target } from './conversation';
@@ -33,7 +33,7 @@ function TargetText({ kind, message }: Target) {
   const { t } = session;
   return (
     <>
-      <b>{kind === 'edit' ? t('editing') : t('replyTo', nameOf(session, message.from))}</b>
+      <b>{kind === 'edit' ? t('editing') : replyText(session, message.from)}</b>
       <span dir="auto">{previewOf(t, message)}</span>
     </>
   );
@@ -75,8 +75,11 @@ export function Composer({ id, target, onTarget }: Props) {
   const hasVoice = can.profiles && has('voice') && canRecord() && chat.fileBytesMax() > 0;
   const prompt = t(!hasUser ? 'connecting' : isCaption ? 'addCaption' : 'write');
   const hasMentions = can.profiles && id.type !== 1;
+  const forAll = wordsForAll(t, editing && !!targeted?.mention?.all);
   const mentionOf = (content: string) =>
-    hasMentions ? mentionIn(content, content.includes('@') ? chat.members(id) : []) : undefined;
+    hasMentions
+      ? mentionIn(content, content.includes('@') ? chat.members(id) : [], forAll)
+      : undefined;
 
   // A chat that opens at a search result leaves the focus to that message. An edit ends when the
   // node responds, and the user may have gone elsewhere by then.

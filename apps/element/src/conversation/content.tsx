@@ -10,7 +10,7 @@ import { linkFinder } from '../text/links';
 import { partAt, partsOf } from '../text/long_texts';
 import type { Tree } from '../text/markdown';
 import { isUid, mentionFinder, wordsForAll } from '../text/mentions';
-import { hasStacks, readable } from '../text/plain';
+import { hasStacks, readable, rightToLeft } from '../text/plain';
 import { isMarkdown, previewOf } from '../text/previews';
 import { Attachment, WaitingFile } from './files/attachment';
 import { focusMessage } from './focus';
@@ -23,8 +23,6 @@ const mentionsMax = 100;
 const unfoldLength = 64_000;
 const stepLength = 4000;
 
-const rightToLeft = /[\p{sc=Arabic}\p{sc=Hebrew}\p{sc=Syriac}\p{sc=Thaana}\p{sc=Nko}\p{sc=Adlam}]/u;
-
 /** Each of several parts is a block, so that the browser lays it out alone. */
 function drawnParts(parts: readonly string[], rest?: (x: string) => ComponentChildren) {
   const findLinks = linkFinder();
@@ -35,12 +33,12 @@ function drawnParts(parts: readonly string[], rest?: (x: string) => ComponentChi
 /** Marks only the names of the users that the payload mentions. It renders when names arrive. */
 function WithMentions({ message, parts }: { message: ChatMessage; parts: readonly string[] }) {
   const { mention, mine } = message;
-  const { chat } = useSession();
+  const { chat, t } = useSession();
   useChanges(chat);
   const uids = useMemo(() => mention?.uids.filter(isUid) ?? [], [mention]);
   const wordsOf = (some: readonly string[]) => [
     ...some.flatMap((x) => [x, chat.profile(x, message.chat).name]),
-    ...(mention?.all ? wordsForAll : []),
+    ...(mention?.all ? wordsForAll(t, true) : []),
   ];
   const own = mine ? [] : wordsOf(uids.filter((x) => x === chat.uid));
   const words = wordsOf(uids);

@@ -3,6 +3,7 @@ import { useEffect, useRef, useState } from 'preact/hooks';
 
 import { useLayer } from '../frame/layers';
 import { useSession } from '../frame/session';
+import { directedKey } from '../frame/shortcuts';
 import { usePart } from '../lazy';
 import { onEscape } from '../parts/escape';
 import { IconButton } from '../parts/icon';
@@ -24,7 +25,7 @@ function LoadedGrid({ emojiGroups, positionAfter, onPick }: Props & typeof Emoji
 
   function onKeyDown(event: KeyboardEvent) {
     const at = buttons().indexOf(event.target as HTMLButtonElement);
-    const next = event.altKey ? undefined : positionAfter(event.key, at, all.length);
+    const next = event.altKey ? undefined : positionAfter(directedKey(t, event), at, all.length);
     if (next === undefined) return;
     event.preventDefault();
     setActive(all[next]);

@@ -4,6 +4,7 @@ import { useLayoutEffect, useRef } from 'preact/hooks';
 
 import { useLayer } from '../frame/layers';
 import { type Session, useSession } from '../frame/session';
+import { directedKey } from '../frame/shortcuts';
 import { rowsOf } from '../parts/boundary';
 import { Dialog, useFailure } from '../parts/dialog';
 import { onEscape } from '../parts/escape';
@@ -11,7 +12,7 @@ import { IconButton } from '../parts/icon';
 import { PersonRow } from '../parts/person_row';
 import { useChanges } from '../store';
 import { dotted, handleOf, nameOf } from '../text/names';
-import { oneLine } from '../text/plain';
+import { isolated, oneLine } from '../text/plain';
 import { EmojiGrid } from './emoji_picker';
 import { focusMessage } from './focus';
 
@@ -70,7 +71,7 @@ export function Reactions({ message, mayRemove }: { message: ChatMessage; mayRem
         const names =
           uids
             .slice(0, namesMax)
-            .map((x) => nameOf(session, x, message.chat))
+            .map((x) => isolated(nameOf(session, x, message.chat), t.dir))
             .join(t('comma')) + (uids.length > namesMax ? '…' : '');
         return (
           <button
@@ -83,7 +84,7 @@ export function Reactions({ message, mayRemove }: { message: ChatMessage; mayRem
             disabled={!can.profiles || !has('reactions')}
             onClick={() => toggle(session, message, emoji)}>
             <bdi>{oneLine(emoji)}</bdi>
-            {uids.length}
+            {t.number(uids.length)}
           </button>
         );
       })}
@@ -129,7 +130,8 @@ export function EmojiPicker({ message, onClose }: { message: ChatMessage; onClos
   useLayer(true, close);
 
   function onKeyDown(event: KeyboardEvent) {
-    const step = event.key === 'ArrowRight' ? 1 : event.key === 'ArrowLeft' ? -1 : 0;
+    const key = directedKey(t, event);
+    const step = key === 'ArrowRight' ? 1 : key === 'ArrowLeft' ? -1 : 0;
     const at = buttons().indexOf(event.target as HTMLButtonElement);
     if (step)
       buttons()

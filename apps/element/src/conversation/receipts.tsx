@@ -78,7 +78,7 @@ export function Ticks({ message, readers, receivers, others }: Counts & { messag
       aria-label={label}
       onClick={() => dialog.set(() => <Readers message={message} />)}>
       <Icon name={icon} />
-      {readers > 0 && readers}
+      {readers > 0 && t.number(readers)}
     </button>
   );
 }

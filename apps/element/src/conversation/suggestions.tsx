@@ -8,7 +8,7 @@ import { Avatar } from '../parts/avatar';
 import { rowsOf } from '../parts/boundary';
 import { Icon } from '../parts/icon';
 import type { Translate } from '../text/language';
-import { queryBefore, wordFor } from '../text/mentions';
+import { queryBefore, wordFor, wordsForAll } from '../text/mentions';
 import { handleOf } from '../text/names';
 
 const rowsMax = 6;
@@ -48,7 +48,7 @@ export function useSuggestions(
       .filter((x) => x.uid !== chat.uid && fits(x.name, x.uid))
       .slice(0, rowsMax)
       .map((x) => ({
-        word: wordFor(x, members),
+        word: wordFor(x, members, wordsForAll(t, true)),
         name: x.name,
         hint: handleOf(session, x.uid),
         picture: <Avatar id={x.uid} profile={x} size="small" />,
@@ -63,7 +63,7 @@ export function useSuggestions(
 
   function choose(word: string) {
     const x = field.current as HTMLTextAreaElement;
-    x.setRangeText(`${word} `, (caret ?? 0) - (query?.length ?? 0), caret ?? 0, 'end');
+    x.setRangeText(`@${word} `, (caret ?? 0) - (query?.length ?? 0) - 1, caret ?? 0, 'end');
     onText(x.value);
     followCaret();
   }
@@ -100,7 +100,7 @@ export function useSuggestions(
             onClick={() => choose(x.word)}>
             {x.picture}
             <bdi class="name">{x.name}</bdi>
-            <span class="subtitle">{x.hint}</span>
+            <bdi class="subtitle">{x.hint}</bdi>
           </li>
         ),
       )}

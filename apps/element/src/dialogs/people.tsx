@@ -77,14 +77,14 @@ export function usePeople(except: readonly string[] = []) {
   const { t, has } = useSession();
   const [ticked, setTicked] = useState<Person[]>([]);
   const [typed, setTyped] = useState('');
-  const texts = typed.split(/[,，]/);
+  const texts = typed.split(/[,，、،]/);
   const { uidsOf, unknown } = useTypedPeople(texts);
   const isTicked = (x: Person) => ticked.some((y) => y.uid === x.uid);
 
   function toggle(x: Person) {
     setTicked(isTicked(x) ? ticked.filter((y) => y.uid !== x.uid) : [...ticked, x]);
     // The last text has served to find this person.
-    if (!isTicked(x)) setTyped(typed.replace(/[^,，]*$/, ''));
+    if (!isTicked(x)) setTyped(typed.replace(/[^,，、،]*$/, ''));
   }
 
   /** A ticked person stays in the list when the text changes. */

@@ -157,6 +157,7 @@ export function Frame({ session, theme: chosen, t, sound, popup }: Props) {
             role={popup && 'dialog'}
             aria-label={popup && t('unnamedChat')}
             lang={t.locale}
+            dir={t.dir}
             data-theme={theme}
             tabIndex={-1}
             onKeyDown={keepTyping}

@@ -14,7 +14,7 @@ export function Badge({ count, quiet, t }: { count: number; quiet?: boolean; t: 
       part="badge"
       role="img"
       aria-label={t('unreadCount', count)}>
-      {count > 99 ? '99+' : count}
+      {count > 99 ? `${t.number(99)}+` : t.number(count)}
     </span>
   ) : null;
 }
@@ -29,6 +29,7 @@ export function Launcher({ popup, theme, t }: { popup: Popup; theme: string; t: 
       part="launcher"
       type="button"
       lang={t.locale}
+      dir={t.dir}
       data-theme={theme}
       aria-expanded={expanded}
       onClick={toggle}>

@@ -2,7 +2,7 @@
 import { chatKey } from '@jindou/client';
 import { useLayoutEffect } from 'preact/hooks';
 
-import type { Label } from '../text/language';
+import type { Label, Translate } from '../text/language';
 import { useSession } from './session';
 
 /** Is true while an input method, such as Pinyin, uses the keys. Safari only sets the code. */
@@ -10,6 +10,18 @@ export const isComposing = (event: KeyboardEvent) => event.isComposing || event.
 
 export const stepOf = ({ key }: KeyboardEvent) =>
   key === 'ArrowDown' ? 1 : key === 'ArrowUp' ? -1 : 0;
+
+/** Returns the key as it would be from left to right, where the right arrow leads to the next. */
+export function directedKey({ dir }: Translate, { key }: KeyboardEvent): string {
+  if (dir === 'ltr') return key;
+  return key === 'ArrowLeft' ? 'ArrowRight' : key === 'ArrowRight' ? 'ArrowLeft' : key;
+}
+
+/** Returns the key in lower case. A Russian or an Arabic layout gives the Latin letter's place. */
+export function letterOf({ key = '', code }: KeyboardEvent): string {
+  const isForeign = /^[^\p{sc=Latin}\P{L}]/u.test(key) && /^Key[A-Z]$/.test(code);
+  return (isForeign ? code.slice(3) : key).toLowerCase();
+}
 
 /** Lets the arrow keys move the focus among the elements of a list that match `selector`. */
 export function moveFocus(event: KeyboardEvent, selector: string) {
@@ -51,7 +63,7 @@ export function useShortcuts() {
     }
     function onKey(event: KeyboardEvent) {
       if (dialog.value || single) return;
-      if (event.key === 'k' && (event.ctrlKey || event.metaKey))
+      if (letterOf(event) === 'k' && !event.shiftKey && (event.ctrlKey || event.metaKey))
         root.querySelector<HTMLInputElement>('#search')?.select();
       else if (event.altKey && stepOf(event)) openNeighbour(stepOf(event));
       else return;
@@ -72,6 +84,13 @@ const keys: [Label, ...string[]][] = [
   ['messageKeys', '+', 'R', 'E', 'Del'],
 ];
 
+const keyLabels: Partial<Record<string, Label>> = {
+  Ctrl: 'keyCtrl',
+  Shift: 'keyShift',
+  Enter: 'keyEnter',
+  Del: 'keyDelete',
+};
+
 export function Shortcuts() {
   const { t, has } = useSession();
   const hidden: Partial<Record<Label, boolean>> = {
@@ -88,7 +107,7 @@ export function Shortcuts() {
             <dt>{t(label)}</dt>
             <dd>
               {names.map((x) => (
-                <kbd>{x}</kbd>
+                <kbd>{keyLabels[x] ? t(keyLabels[x]) : x}</kbd>
               ))}
             </dd>
           </div>

@@ -16,7 +16,7 @@ const initialsOf = (name: string) =>
     .split(/\s+/)
     .slice(0, 2)
     .map((x) => [...x][0])
-    .join('')
+    .join(/^\s*\p{sc=Arabic}/u.test(name) ? '\u200c' : '') // Joined letters would read as a word.
     .toUpperCase();
 
 export type Face = Pick<Profile, 'name' | 'logo' | 'logoUrl'>;

@@ -60,9 +60,16 @@ const paths = {
 
 export type IconName = keyof typeof paths;
 
+/** These point along the line, so a language that runs from right to left mirrors them. */
+const directed: IconName[] = ['back', 'enter', 'forward', 'leave', 'next', 'reply'];
+
 /** Without a `label`, the icon is only a decoration. */
 export const Icon = ({ name, label }: { name: IconName; label?: string }) => (
-  <svg class="icon" viewBox="0 0 24 24" role={label ? 'img' : undefined} aria-hidden={!label}>
+  <svg
+    class={directed.includes(name) ? 'icon directed' : 'icon'}
+    viewBox="0 0 24 24"
+    role={label ? 'img' : undefined}
+    aria-hidden={!label}>
     {label && <title>{label}</title>}
     <path d={paths[name]} />
   </svg>

@@ -24,7 +24,8 @@ function place(menu: HTMLElement) {
   const own = menu.getBoundingClientRect();
   const room = menu.closest('.timeline')?.getBoundingClientRect() ?? own;
   menu.classList.toggle('upward', own.bottom > room.bottom);
-  menu.style.translate = `${Math.max(0, room.left + 8 - own.left)}px`;
+  const shift = Math.max(0, room.left + 8 - own.left) || Math.min(0, room.right - 8 - own.right);
+  menu.style.translate = `${shift}px`;
 }
 
 function Menu({ choices, onChoice }: Props) {

@@ -1,7 +1,7 @@
 // Looks texts up in a language.
 import en from './languages/en';
 import zh from './languages/zh';
-import { oneLine } from './plain';
+import { isolated, oneLine } from './plain';
 
 export type Label = keyof typeof en;
 
@@ -25,8 +25,8 @@ export type Texts = Partial<Language & Record<Singular, string>>;
 export interface Translate {
   /** Returns a text, with `values` in place of `{0}`, `{1}` and so on. Long ones are cut. */
   (label: Label, ...values: (string | number)[]): string;
-  /** Formats a number. */
-  readonly number: (value: number) => string;
+  /** Formats a number. Without `decimals`, it has those that it needs, up to two. */
+  readonly number: (value: number, decimals?: number) => string;
   /** Is true if the host page has replaced this text. */
   readonly isReplaced: (label: Label) => boolean;
   /** The language of times, dates and numbers. */
@@ -44,10 +44,19 @@ function localeOf(language: string): string {
   }
 }
 
+const formatters = new Map<string, unknown>();
+
+/** It is slow to make a formatter of `Intl`, so each is made once. */
+export function kept<T>(key: string, make: () => T): T {
+  if (!formatters.has(key)) formatters.set(key, make());
+  return formatters.get(key) as T;
+}
+
 /** A host page can give anything as a template. */
 function formOf(template: Template, locale: string, count = 0): string {
   if (typeof template !== 'object') return String(template);
-  return String(template[new Intl.PluralRules(locale).select(count)] ?? template.other);
+  const rules = kept(`plural ${locale}`, () => new Intl.PluralRules(locale));
+  return String(template[rules.select(count)] ?? template.other);
 }
 
 function replacement(texts: Texts, label: Label, count?: number): Template | undefined {
@@ -57,30 +66,53 @@ function replacement(texts: Texts, label: Label, count?: number): Template | und
   return texts[singular] ?? (typeof text === 'object' ? text : undefined);
 }
 
-/** A language without texts of its own gets the English ones, and then also English dates. */
-export function translator(language: string, texts?: Texts): Translate {
+/** Returns the name of the file in `languages` that a language tag asks for. */
+export function languageOf(tag: string): string {
+  const locale = new Intl.Locale(localeOf(tag));
+  const isTraditional = locale.language === 'zh' && locale.maximize().script === 'Hant';
+  return isTraditional ? 'zh_hant' : locale.language;
+}
+
+/** English and Chinese write 1000 without a separator. */
+function numberText(locale: string, value: number, decimals?: number): string {
+  const make = () =>
+    new Intl.NumberFormat(locale, {
+      minimumFractionDigits: decimals ?? 0,
+      maximumFractionDigits: decimals ?? 2,
+      ...(/^(en|zh)\b/.test(locale) && { useGrouping: false }),
+    });
+  return kept(`number ${locale} ${decimals}`, make).format(value);
+}
+
+/** A placeholder that is given as a value stays, so that the caller can put markup there. */
+const valueText = (value: string, dir: Translate['dir']) =>
+  /^\{\d\}$/.test(value) ? value : isolated(oneLine(value), dir);
+
+/**
+ * `loaded` are the texts of the language, unless they are built in. A language without texts gets
+ * the English ones, and then also English dates.
+ */
+export function translator(language: string, texts?: Texts, loaded?: Partial<Language>): Translate {
   const wanted = localeOf(language);
-  const isChinese = /^zh\b/.test(wanted);
-  const locale = isChinese || /^en\b/.test(wanted) || texts?.today ? wanted : 'en';
+  const shipped = loaded ?? (/^zh\b/.test(wanted) ? zh : /^en\b/.test(wanted) ? en : undefined);
+  const locale = shipped || texts?.today ? wanted : 'en';
+  const dir: Translate['dir'] = /^(ar|ckb|dv|fa|he|ps|ur|yi)\b/.test(locale) ? 'rtl' : 'ltr';
   const replaced = { ...texts };
-  const number = (value: number) => value.toLocaleString(locale, { useGrouping: false });
+  const number = (value: number, decimals?: number) => numberText(locale, value, decimals);
   function t(label: Label, ...values: (string | number)[]) {
     const count = values.find((x) => typeof x === 'number');
-    const own = replacement(replaced, label, count);
-    const form =
-      own === undefined
-        ? formOf((isChinese ? zh : en)[label], 'en', count)
-        : formOf(own, wanted, count);
+    const own = replacement(replaced, label, count) ?? shipped?.[label];
+    const form = own === undefined ? formOf(en[label], 'en', count) : formOf(own, wanted, count);
     return form.replace(/\{(\d)\}/g, (_, i: string) => {
       const value = values[Number(i)] ?? '';
-      return typeof value === 'number' ? number(value) : oneLine(value);
+      return typeof value === 'number' ? number(value) : valueText(value, dir);
     });
   }
   return Object.assign(t, {
     number,
     isReplaced: (label: Label) => (replaced[label] ?? undefined) !== undefined,
     locale,
-    dir: 'ltr' as const,
-    key: JSON.stringify([wanted, replaced]),
+    dir,
+    key: JSON.stringify([wanted, !!loaded, replaced]),
   });
 }

@@ -1,16 +1,31 @@
 // Finds mentions in a text. They are read from the text alone, so they survive drafts and edits.
 import type { Mention } from '@jindou/client';
 
-import en from './languages/en';
-import zh from './languages/zh';
+import type { Translate } from './language';
 
 export interface Person {
   uid: string;
   name: string;
 }
 
-/** The words that mention all members, in both languages. */
-export const wordsForAll: readonly string[] = [en.allWord, zh.allWord];
+/** These mention all members in every language. */
+const commonWords = ['all', '所有人'];
+
+/** The `allWord` of each further language. A reader sees it without loading that language. */
+const translatedWords = ['alle', 'tous', 'todos', 'все', '全員', '모두', 'الجميع'];
+
+/**
+ * Returns the words that mention all members. In a new text, the word of another language can be
+ * a name. A message that is known to mention all can be from a user of any language.
+ */
+export const wordsForAll = (t: Translate, mentionsAll = false): string[] => [
+  t('allWord'),
+  ...commonWords,
+  ...(mentionsAll ? translatedWords : []),
+];
+
+/** The letters of scripts that put spaces between words. */
+const wordLetter = /^[\w\p{sc=Latin}\p{sc=Cyrillic}\p{sc=Greek}\p{sc=Arabic}\p{sc=Hebrew}]/u;
 
 /** The node takes no longer uid. */
 const uidBytesMax = 1024;
@@ -38,7 +53,7 @@ export function mentionFinder(
   const longestFirst = words.filter((x) => x).sort((a, b) => b.length - a.length);
   let left = countMax;
   return (text) => {
-    const endsWord = (at: number) => !/^[\w\p{sc=Latin}]/u.test(text.slice(at, at + 2));
+    const endsWord = (at: number) => !wordLetter.test(text.slice(at, at + 2));
     const pieces: string[] = [];
     const search = /(?<![\w.])@/g;
     let done = 0;
@@ -56,8 +71,8 @@ export function mentionFinder(
   };
 }
 
-export function mentionIn(text: string, people: readonly Person[]): Mention {
-  const words = [...wordsForAll, ...people.flatMap((x) => [x.name, x.uid])].filter((x) =>
+export function mentionIn(text: string, people: readonly Person[], forAll = commonWords): Mention {
+  const words = [...forAll, ...people.flatMap((x) => [x.name, x.uid])].filter((x) =>
     text.includes(`@${x}`),
   );
   const found = mentionFinder(words)(text).filter((_, i) => i % 2);
@@ -66,21 +81,25 @@ export function mentionIn(text: string, people: readonly Person[]): Mention {
   for (const word of found.map((x) => x.slice(1))) {
     // Users choose their own names, so a uid comes first.
     if (people.some((x) => x.uid === word)) uids.add(word);
-    else if (wordsForAll.includes(word)) all = true;
+    else if (forAll.includes(word)) all = true;
     else people.filter((x) => x.name === word).forEach((x) => uids.add(x.uid));
   }
   return { uids: [...uids], all };
 }
 
 /** Returns the name of `person`, or the uid if the name could mean somebody else. */
-export function wordFor({ uid, name }: Person, people: readonly Person[]): string {
+export function wordFor(
+  { uid, name }: Person,
+  people: readonly Person[],
+  forAll = commonWords,
+): string {
   const isTaken =
-    wordsForAll.includes(name) ||
+    forAll.includes(name) ||
     /\n|^\s|\s$/.test(name) ||
     people.some((x) => x.uid !== uid && (x.name === name || x.uid === name));
   return isTaken ? uid : name;
 }
 
-/** Returns what the user has typed after an `@` just before the caret. */
+/** Returns what the user has typed after an `@` just before the caret. Japanese input gives `＠`. */
 export const queryBefore = (text: string, caret: number): string | undefined =>
-  /(?<![\w.])@([^\s@]{0,64})$/.exec(text.slice(0, caret))?.[1];
+  /(?<![\w.])[@＠]([^\s@＠]{0,64})$/.exec(text.slice(0, caret))?.[1];

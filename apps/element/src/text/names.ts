@@ -2,7 +2,7 @@
 import type { ChatId, Member } from '@jindou/client';
 
 import type { Session } from '../frame/session';
-import { oneLine } from './plain';
+import { isolated, oneLine } from './plain';
 
 export type Naming = Pick<Session, 't' | 'chat' | 'has' | 'foundNames'>;
 
@@ -30,8 +30,17 @@ export function shownName(
 export const nameOf = (naming: Naming, uid: string, via?: ChatId): string =>
   uid ? shownName(naming, { uid, name: naming.chat.profile(uid, via).name }) : naming.t('system');
 
+/** The word "You", which stands for a reader without a name, does not fit into the sentence. */
+export function replyText(naming: Naming, uid: string): string {
+  const { t } = naming;
+  const name = nameOf(naming, uid);
+  const isGeneral = t.isReplaced('replyTo') && !t.isReplaced('replyToSelf');
+  return name === t('you') && !isGeneral ? t('replyToSelf') : t('replyTo', name);
+}
+
 /** Returns `@uid`, or an empty text if the host page hides uids. */
-export const handleOf = ({ has }: Naming, uid: string) => (has('uids') ? `@${uid}` : '');
+export const handleOf = ({ t, has }: Naming, uid: string) =>
+  has('uids') ? isolated(`@${uid}`, t.dir) : '';
 
 /** Joins the facts of a subtitle. */
 export const dotted = (...facts: (string | false | undefined)[]) =>

@@ -23,3 +23,10 @@ export const oneLine = (text: string, length = lineLengthMax): string =>
     /[\p{Cc}\u2028\u2029]+/gu,
     ' ',
   );
+
+export const rightToLeft =
+  /[\p{sc=Arabic}\p{sc=Hebrew}\p{sc=Syriac}\p{sc=Thaana}\p{sc=Nko}\p{sc=Adlam}]/u;
+
+/** Does for a line in a text of the direction `dir` what `<bdi>` does in markup. */
+export const isolated = (line: string, dir: 'ltr' | 'rtl'): string =>
+  line && (dir === 'rtl' || rightToLeft.test(line)) ? `\u2068${line}\u2069` : line;

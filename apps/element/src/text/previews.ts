@@ -37,10 +37,12 @@ export function previewOf(t: Translate, x: ChatMessage): string {
   return (isPicture ? t('photo') : oneLine(fileTitle(t, x))) + (text && `: ${text}`);
 }
 
-export function sizeText(bytes: number): string {
+const sizeLabels = ['sizeBytes', 'sizeKilobytes', 'sizeMegabytes', 'sizeGigabytes'] as const;
+
+export function sizeText(t: Translate, bytes: number): string {
   const power = Math.min(3, Math.floor(Math.log10(bytes || 1) / 3));
   const value = bytes / 1000 ** power;
-  return `${value.toFixed(power > 0 && value < 10 ? 1 : 0)} ${['B', 'kB', 'MB', 'GB'][power]}`;
+  return t(sizeLabels[power] ?? 'sizeBytes', t.number(value, power > 0 && value < 10 ? 1 : 0));
 }
 
 export const membersText = (t: Translate, count: number) => t('memberCount', count);

@@ -76,11 +76,12 @@ const listIn = (x: unknown): unknown[] => (Array.isArray(x) ? x.slice(0, namesMa
 export const uidsInLine = ({ payload }: ChatMessage): string[] =>
   [payload?.operator_uid, ...listIn(payload?.uids)].filter(isUidText);
 
-/** Up to three words without punctuation. A Chinese character says as much as a short word. */
+/** Up to three words without punctuation. A Chinese character or two syllables are like a word. */
 const isPlainName = (name: string) =>
   /^[\p{L}\p{M}\p{N}-]+( [\p{L}\p{M}\p{N}-]+){0,2}$/u.test(
     name.replace(/(\p{L})['’](?=\p{L})/u, '$1'),
-  ) && name.replace(/\p{sc=Han}/gu, '....').length <= 24;
+  ) &&
+  name.replace(/\p{sc=Han}/gu, '....').replace(/[\p{sc=Hira}\p{sc=Hang}]/gu, '..').length <= 24;
 
 /** A screen reader gets no bold type. So a name that could be a sentence gets quotation marks. */
 function quoted(name: string): string {

@@ -1,30 +1,28 @@
 // Formats times, which are milliseconds since 1970.
 import type { Presence } from '@jindou/client';
 
-import type { Translate } from './language';
+import { kept, type Translate } from './language';
 
 const styles = {
-  clock: { hour: '2-digit', minute: '2-digit', hourCycle: 'h23' },
+  clock: { timeStyle: 'short' },
+  plainClock: { hour: '2-digit', minute: '2-digit', hourCycle: 'h23' },
   weekday: { weekday: 'short' },
   day: { month: 'short', day: 'numeric' },
   date: { year: 'numeric', month: 'short', day: 'numeric' },
 } satisfies Record<string, Intl.DateTimeFormatOptions>;
 
-/** It is slow to make a formatter. */
-const formatters = new Map<string, Intl.DateTimeFormat>();
-
 function format(t: Translate, time: number, style: keyof typeof styles): string {
-  const key = `${t.locale} ${style}`;
-  const formatter = formatters.get(key) ?? new Intl.DateTimeFormat(t.locale, styles[style]);
-  formatters.set(key, formatter);
-  return formatter.format(time);
+  const make = () => new Intl.DateTimeFormat(t.locale, styles[style]);
+  return kept(`${style} ${t.locale}`, make).format(time);
 }
 
 export const dayOf = (time: number) => new Date(time).setHours(0, 0, 0, 0);
 
 const daysAgo = (time: number) => Math.round((dayOf(Date.now()) - dayOf(time)) / 86_400_000);
 
-export const clockText = (t: Translate, time: number) => format(t, time, 'clock');
+/** English and Chinese without a region have 24 hours. All others have the clock of the locale. */
+export const clockText = (t: Translate, time: number) =>
+  format(t, time, t.locale === 'en' || t.locale === 'zh' ? 'plainClock' : 'clock');
 
 export function dayText(t: Translate, time: number): string {
   const days = daysAgo(time);

@@ -74,7 +74,7 @@ function Unshown({ message, file, url: preview }: Props) {
     );
   }
   if (file.media) return <Player key={file.key} message={message} file={file} />;
-  const size = sizeText(chat.fileSize(message));
+  const size = sizeText(t, chat.fileSize(message));
   if (file.picture && preview === '') {
     return (
       <button class="file" onClick={() => dialog.set(() => <Viewer message={message} />)}>
@@ -119,7 +119,7 @@ export function WaitingFile({ message, upload }: { message: ChatMessage; upload:
       )}
       <span class="heading">
         <bdi class="name">{fileTitle(t, message)}</bdi>
-        <span class="subtitle">{sizeText(size)}</span>
+        <span class="subtitle">{sizeText(t, size)}</span>
         {!failed && <progress value={progress} aria-label={t('sending')} />}
       </span>
     </span>

@@ -65,7 +65,7 @@ export function Player({ message, file }: Props) {
   const title = fileTitle(t, message);
   const facts = dotted(
     !!file.duration && durationText(file.duration),
-    file.size > 0 && !isVoice(message) && sizeText(chat.fileSize(message)),
+    file.size > 0 && !isVoice(message) && sizeText(t, chat.fileSize(message)),
   );
   const isVideo = file.media === 'video';
   // Without a cover, the preview is the video itself.

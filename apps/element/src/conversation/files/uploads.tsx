@@ -172,7 +172,7 @@ function FileFacts({ file, clean }: Attached) {
       {isPicture(file) ? <PicturePreview file={file} name={file.name} /> : <Icon name="file" />}
       <span class="heading">
         <bdi class="name">{file.name}</bdi>
-        <span class="subtitle">{sizeText(file.size)}</span>
+        <span class="subtitle">{sizeText(t, file.size)}</span>
         {clean === false && <span class="subtitle">{t('mayHaveLocation')}</span>}
       </span>
     </>

@@ -92,7 +92,7 @@ export function Viewer({ message: first }: { message: ChatMessage }) {
     if (event.ctrlKey || event.metaKey || event.altKey) return;
     if (arrow && view.scale > 1)
       zoom(1, centre, { x: arrow.x * keyPixels, y: arrow.y * keyPixels });
-    else if (arrow) turn(-arrow.x);
+    else if (arrow) turn(t.dir === 'rtl' ? arrow.x : -arrow.x);
     else if (event.key === '+' || event.key === '=') zoom(buttonFactor);
     else if (event.key === '-') zoom(1 / buttonFactor);
     else return;
