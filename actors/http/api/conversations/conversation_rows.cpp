@@ -91,10 +91,14 @@ void add_settings(const settings_by_channel& all, const conversation_view& of,
   const auto own = all.find(of.channel);
   const auto& x = own != all.end() ? own->second : none;
   out.pop_back();
-  if (is_archived(of, found.last_seq, x.mute))
+  const auto archived = is_archived(of, found.last_seq, x.mute);
+  const auto marked = is_marked_unread(of, found.own_seq);
+  if (archived)
     out += R"(,"archived":1)";
-  if (is_marked_unread(of, found.own_seq))
+  if (marked)
     out += R"(,"marked_unread":1)";
+  if (archived || marked)
+    out.append(R"(,"marks_seq":)").append(std::to_string(found.last_seq));
   if (x.mute)
     out += R"(,"mute":1)";
   if (x.stick)
