@@ -158,6 +158,15 @@ test('removed text is not found, and leaves the files', async () => {
     && holds(node, 'zqlatest') && !removed.some((x) => holds(node, x)), 'the erasure');
 });
 
+test('a keyword without accents finds them, and marks the original text', async () => {
+  const channel = await room(api, 'accents', 'ivo');
+  for (const text of ['Résumé', 'resume'])
+    await send(api, channel, text);
+  assert.deepEqual(await contents(api, 'ivo', 'resum', { highlights: ['payload.content'] }),
+    ['<mark>resum</mark>e', '<mark>Résum</mark>é']);
+  assert.deepEqual(await contents(api, 'ivo', 'résumé'), ['Résumé']);
+});
+
 test('the index is rebuilt, and deleted when search is off', async () => {
   const restart = async (change) => {
     await node.stop();

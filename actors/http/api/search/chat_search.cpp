@@ -36,11 +36,10 @@ std::optional<channel_key> chat_at_cursor(std::string_view text) {
 }
 
 /// Without the spaces before the words, a term matches inside of a word too.
-bool has_terms_anywhere(std::string_view text,
-                        std::span<const std::string> terms) {
-  auto plain = search::searchable(text);
-  std::erase(plain, ' ');
-  return search::has_terms(plain, terms);
+std::string joined_form(std::string_view text) {
+  auto res = search::searchable(text);
+  std::erase(res, ' ');
+  return res;
 }
 
 } // namespace
@@ -65,9 +64,12 @@ chat_search parse_chat_search(json_fields& x) {
 }
 
 bool is_found_by(const named_chat& x, std::span<const std::string> terms) {
-  return has_terms_anywhere(x.name, terms)
-         || ((x.name.empty() || x.shown.type == channel_type::person)
-             && has_terms_anywhere(x.shown.id, terms));
+  if (search::has_terms(joined_form(x.name.empty() ? x.shown.id : x.name),
+                        terms))
+    return true;
+  // A short name such as Ed is inside of many random uids.
+  return x.shown.type == channel_type::person && terms.size() == 1
+         && joined_form(x.shown.id).starts_with(terms.front());
 }
 
 std::string found_chats_json(std::vector<named_chat> found, std::size_t limit,

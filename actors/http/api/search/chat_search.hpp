@@ -34,8 +34,8 @@ struct named_chat {
   std::string name = {};
 };
 
-/// True if the name has all terms, at any place. The id counts too if a user
-/// sees it: the uid of a person, and the id of a channel without a name.
+/// True if the name has all terms, at any place. A chat without a name has its
+/// id as the name. The beginning of a uid also finds that person.
 bool is_found_by(const named_chat& x, std::span<const std::string> terms);
 
 /// `scanned` is the last chat that the call has scanned, if more may follow.

@@ -42,7 +42,8 @@ TEST(chat_search_test, finds_any_part_of_a_name_without_case_and_accents) {
 TEST(chat_search_test, finds_only_the_ids_that_a_user_sees) {
   EXPECT_TRUE(finds_chat("g7", chat_called("")));
   EXPECT_FALSE(finds_chat("g7", chat_called("Choir")));
-  EXPECT_TRUE(finds_chat("c-42", chat_called("Zora", {1, "c-42"})));
+  EXPECT_TRUE(finds_chat("C-4", chat_called("Zora", {1, "c-42"})));
+  EXPECT_FALSE(finds_chat("ed", chat_called("Zora", {1, "7fed01"})));
 }
 
 TEST(chat_search_test, continues_after_the_last_chat_that_it_has_returned) {

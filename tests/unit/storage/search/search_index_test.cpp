@@ -1,5 +1,6 @@
 #include "messages/metrics/counter.hpp"
 #include "messages/search/search_text.hpp"
+#include "messages/search/text_folder.hpp"
 #include "storage/search/search_index.hpp"
 #include "tests/support/temp_folder.hpp"
 #include "tests/unit/storage/search/fake_index_source.hpp"
@@ -322,6 +323,24 @@ TEST_F(search_index_test, finds_accents_without_them_and_erases_both_forms) {
   source.remove(x);
   settle();
   EXPECT_FALSE(holds("my résumé") || holds("my resume"));
+}
+
+TEST_F(search_index_test, rebuilds_an_index_without_the_second_form) {
+  source.send(1, "résumé");
+  settle();
+  index.reset();
+  {
+    auto db = storage::connection::open({.path = folder / "search.db"});
+    ASSERT_TRUE(db->run("UPDATE message SET text = CAST(' old résumé' AS BLOB);"
+                        "UPDATE identity SET value = CAST('2 "
+                        + std::string{search::unicode_version()}
+                        + " store expire,content' AS BLOB)"));
+  }
+  ASSERT_TRUE(holds(" old "));
+  reopen();
+  EXPECT_TRUE(find(query_for("resume"), false).incomplete);
+  EXPECT_FALSE(holds(" old "));
+  EXPECT_EQ(total("resume"), 1U);
 }
 
 TEST_F(search_index_test, waits_for_a_replica_that_applies_its_log_again) {
