@@ -14,7 +14,9 @@ import {
   textType,
   toBase64,
 } from './logic/payloads.js';
+import type { FindOptions, FoundChats, SearchPage } from './search_types.js';
 import { cancelled } from './storage/waiting_files.js';
+import { findChats } from './sync/chat_search.js';
 import { roles } from './sync/directory.js';
 import type {
   Chat,
@@ -26,7 +28,6 @@ import type {
   Payload,
   ProfileChanges,
   Role,
-  SearchPage,
   SendOptions,
   Settings,
   UploadOptions,
@@ -66,14 +67,22 @@ export class Client extends Getters implements Chat {
     if (!text.trim()) return { messages: [], total: 0, more: false };
     const found = await this.session.api.call('/message/search', {
       ...(chat && named(chat)),
-      payload: { content: text },
+      payload: { content: text, name: text },
       limit: searchRows,
       page,
     });
     const messages = (found.messages ?? []).map((x) =>
       this.marked(messageOfRow(chatOf(x), x, this.uid)),
     );
-    return { messages, total: found.total, more: page * searchRows < found.total } as SearchPage;
+    const { total, incomplete } = found;
+    const more = page * searchRows < total;
+    return { messages, total, more, ...(incomplete && { incomplete }) } as SearchPage;
+  }
+
+  async findChats(text: string, options: FindOptions = {}): Promise<FoundChats> {
+    if (!text.trim()) return { chats: [] };
+    const { found, next } = await findChats(this.session, text, options);
+    return { chats: found.map((x) => this.summary(x)), next };
   }
 
   send(chat: ChatId, content: string | object, options: SendOptions = {}) {

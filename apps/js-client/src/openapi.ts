@@ -256,6 +256,22 @@ export interface paths {
         readonly patch?: never;
         readonly trace?: never;
     };
+    readonly "/conversation/search": {
+        readonly parameters: {
+            readonly query?: never;
+            readonly header?: never;
+            readonly path?: never;
+            readonly cookie?: never;
+        };
+        readonly get?: never;
+        readonly put?: never;
+        readonly post: operations["searchChats"];
+        readonly delete?: never;
+        readonly options?: never;
+        readonly head?: never;
+        readonly patch?: never;
+        readonly trace?: never;
+    };
     readonly "/conversation/settings": {
         readonly parameters: {
             readonly query?: never;
@@ -1472,6 +1488,44 @@ export interface operations {
                     readonly "application/json": {
                         readonly conversations: readonly components["schemas"]["Conversation"][];
                         readonly cursor?: string;
+                        readonly more: number;
+                        readonly next?: string;
+                    };
+                };
+            };
+            readonly 503: components["responses"]["ClientError"];
+            readonly "4XX": components["responses"]["ClientError"];
+        };
+    };
+    readonly searchChats: {
+        readonly parameters: {
+            readonly query?: never;
+            readonly header?: never;
+            readonly path?: never;
+            readonly cookie?: never;
+        };
+        readonly requestBody: {
+            readonly content: {
+                readonly "application/json": {
+                    readonly after?: string;
+                    readonly keyword: string;
+                    readonly limit?: number;
+                };
+            };
+        };
+        readonly responses: {
+            readonly 200: {
+                headers: {
+                    readonly "X-WK-Content-Epoch"?: string;
+                    readonly [name: string]: unknown;
+                };
+                content: {
+                    readonly "application/json": {
+                        readonly conversations: readonly {
+                            readonly channel_id: string;
+                            readonly channel_type: number;
+                            readonly name: string;
+                        }[];
                         readonly more: number;
                         readonly next?: string;
                     };

@@ -9,6 +9,7 @@ import type {
   UploadOptions,
 } from './file_types.js';
 import type { Moderation } from './moderation_types.js';
+import type { Searches } from './search_types.js';
 import type { ChatStorage } from './storage/storage.js';
 
 export type * from './file_types.js';
@@ -201,12 +202,6 @@ export interface Member {
   readonly silenced: boolean;
 }
 
-export interface SearchPage {
-  readonly messages: readonly ChatMessage[];
-  readonly total: number;
-  readonly more: boolean;
-}
-
 /**
  * `connecting` lasts until the list of chats has arrived or the first attempt has failed.
  * While `offline`, the client keeps trying. After `rejected` (the node accepts no token),
@@ -275,7 +270,7 @@ export interface Options {
  * The chats of one user. The getters return at once with what is known, load what is missing
  * in the background, and then call the subscribers. A returned promise fails with `ChatError`.
  */
-export interface Chat extends Moderation, FileGetters {
+export interface Chat extends Moderation, Searches, FileGetters {
   /** Is empty until the first token has arrived, and can change once when the node names it. */
   readonly uid: string;
   readonly status: Status;
@@ -320,7 +315,6 @@ export interface Chat extends Moderation, FileGetters {
   markRead(chat: ChatId, seq?: number): void;
   /** Replaces the list of users whose presence is wanted. Only the first 200 count. */
   watch(users: readonly Watch[]): void;
-  search(text: string, options?: { chat?: ChatId; page?: number }): Promise<SearchPage>;
 
   /** Sends a text or another payload. While offline, the message waits in state `sending`. */
   send(chat: ChatId, content: string | object, options?: SendOptions): ChatMessage;

@@ -95,6 +95,18 @@ describe('the state of a client', { concurrency: true }, () => {
     assert.deepEqual([cem.unread(), idsOf(cem).length, cem.heard], [58, 52, []]);
   });
 
+  it('finds chats by their names, 50 at a time, and loads only those', async (t) => {
+    const [oldest] = await fill('ivy', 60);
+    await node.must('/channel/profile', { channel_id: oldest, channel_type: 1, name: 'Zoë' });
+    const ivy = await online(t, node.url, 'ivy');
+    const { chats: [found], next } = await ivy.findChats('zoe');
+    assert.deepEqual([found.name, found.last.text, next, idsOf(ivy).length], ['Zoë', 'old', undefined, 51]);
+    const first = await ivy.findChats('ivy');
+    const second = await ivy.findChats('ivy', { after: first.next });
+    assert.deepEqual([first.chats.length, second.chats.length, second.next], [50, 10, undefined]);
+    await assert.rejects(ivy.findChats('ivy', { signal: AbortSignal.abort() }), { code: 'cancelled' });
+  });
+
   it('loads the whole list from an older node, and in the adapter', async (t) => {
     await fill('dan', 101);
     const older = counting(['/conversation/page', '/conversation/unread']);

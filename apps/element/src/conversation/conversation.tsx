@@ -119,11 +119,14 @@ export function Conversation({ id }: { id: ChatId }) {
             <Heading id={id} />
           </Boundary>
           <slot name="header" />
-          {can.search && has('search') && !single && (
+          {can.search && has('search') && (
             <IconButton
               icon="search"
+              class="search-chat"
               label={t('searchChat')}
-              onClick={() => search.set({ text: '', within: { ...id } })}
+              onClick={() =>
+                search.set({ text: single ? search.value.text : '', within: { ...id } })
+              }
             />
           )}
           {can.profiles && has('details') && (

@@ -3,6 +3,7 @@ import { ChatError } from '@jindou/client';
 import { useEffect, useState } from 'preact/hooks';
 
 import { type Session, useSession } from '../frame/session';
+import { typingPauseMs, useChatSearch } from '../list/found_chats';
 import { Explained } from '../text/failures';
 import { isUid } from '../text/mentions';
 import {
@@ -19,10 +20,12 @@ import {
 const groupsMax = 20;
 const groupSizeMax = 200;
 
+/** Each name costs a scan of the user's chats, so a long list of names gets none. */
+const scannedNamesMax = 5;
+
 /** `/channel/get` takes this many channels. */
 const profilesMax = 100;
 
-const typingPauseMs = 250;
 const searchWaitMs = 10_000;
 
 export function checkedId(text: string): string {
@@ -92,6 +95,7 @@ export function usePeopleSearch(text: string) {
     };
     // eslint-disable-next-line react-hooks/exhaustive-deps -- React gives `findPeople` a new value at each render.
   }, [wanted]);
+  const chats = useChatSearch(typedUid(text));
   const isCurrent = found.text === wanted;
   const known = knownPeople(session);
   const results = isCurrent ? (found.people ?? []) : matching(found.people ?? [], text);
@@ -100,9 +104,9 @@ export function usePeopleSearch(text: string) {
       isChoosable(session, x),
     ),
     /** Is false if no text can find anybody. */
-    isOffered: known.length > 0 || !!findPeople,
-    isSearching: !!wanted && !isCurrent,
-    failed: isCurrent && !found.people,
+    isOffered: known.length > 0 || !!findPeople || session.chat.hasMoreChats(),
+    isSearching: (!!wanted && !isCurrent) || chats.isSearching,
+    failed: (isCurrent && !found.people) || !!chats.failure,
   };
 }
 
@@ -126,8 +130,15 @@ async function userNamed(session: Session, known: Person[], text: string) {
   return first?.uid;
 }
 
+/** The user whom a text means, or a namesake, can be in a chat that is not loaded. */
+async function loadChatsNamed({ chat }: Session, texts: string[]): Promise<void> {
+  if (chat.hasMoreChats() && chat.status === 'online' && texts.length <= scannedNamesMax)
+    await Promise.allSettled(texts.map((x) => chat.findChats(x)));
+}
+
 /** Returns the user whom each text means, if any. A uid wins, because a name can imitate it. */
 async function usersMeant(session: Session, texts: string[]): Promise<(string | undefined)[]> {
+  await loadChatsNamed(session, texts.map(typedUid));
   const known = knownPeople(session);
   const strangers = texts.map(typedUid).filter((uid) => !known.some((x) => x.uid === uid));
   const existing = await withProfiles(session, strangers);

@@ -4,11 +4,15 @@ import { useState } from 'preact/hooks';
 
 import { writingBarrier } from '../conversation/rights';
 import { useSession } from '../frame/session';
+import { useFoundChats } from '../list/found_chats';
 import { rowsOf } from '../parts/boundary';
 import { Dialog, useFailure } from '../parts/dialog';
 import { PersonRow } from '../parts/person_row';
-import { folded, handleOf } from '../text/names';
+import { handleOf } from '../text/names';
 import { isMarkdown, isText, membersText, previewOf } from '../text/previews';
+
+/** The dialog shows this many chats at first, and as many more at each request. */
+const rowsStep = 50;
 
 /** Other payloads belong to the product, and the user cannot see all that they say. */
 export const isForwardable = (x: ChatMessage) => !!x.file || (isText(x) && x.stream !== 'open');
@@ -21,9 +25,11 @@ async function forward(chat: Chat, x: ChatMessage, to: ChatId) {
 
 export function ForwardDialog({ message: chosen }: { message: ChatMessage }) {
   const session = useSession();
-  const { chat, t, titleOf, isListed } = session;
+  const { chat, t, titleOf } = session;
   const message = chat.message(chosen.chat, chosen.seq) ?? chosen;
   const [text, setText] = useState('');
+  const [rowsMax, setRowsMax] = useState(rowsStep);
+  const { isFound, end } = useFoundChats(text);
   const [states, setStates] = useState<Record<string, 'sending' | 'sent' | undefined>>({});
   const { problem, run } = useFailure();
   // A sent copy moves its chat to the top, but the rows must stay under the pointer.
@@ -31,8 +37,20 @@ export function ForwardDialog({ message: chosen }: { message: ChatMessage }) {
   for (const x of chat.chats()) order.set(x.key, x.chat);
   const targets = [...order.values()]
     .map((x) => chat.summary(x))
-    .filter((x) => isListed(x) && folded(titleOf(x)).includes(folded(text)))
+    .filter(isFound)
     .filter((x) => !writingBarrier(chat, x.chat));
+
+  const isCut = targets.length > rowsMax;
+
+  function onInput(value: string) {
+    setText(value);
+    setRowsMax(rowsStep);
+  }
+
+  function showMore() {
+    setRowsMax(rowsMax + rowsStep);
+    if (!isCut) run(chat.loadMoreChats());
+  }
 
   async function send({ key, chat: to }: ChatSummary) {
     const note = (state?: 'sending' | 'sent') => setStates((all) => ({ ...all, [key]: state }));
@@ -51,11 +69,11 @@ export function ForwardDialog({ message: chosen }: { message: ChatMessage }) {
       </p>
       <label class="field">
         {t('search')}
-        <input value={text} autocomplete="off" onInput={(e) => setText(e.currentTarget.value)} />
+        <input value={text} autocomplete="off" onInput={(e) => onInput(e.currentTarget.value)} />
       </label>
       <ul class="people targets">
         {rowsOf(
-          targets,
+          targets.slice(0, rowsMax),
           (x) => x.key,
           (x) => (
             <PersonRow
@@ -69,12 +87,14 @@ export function ForwardDialog({ message: chosen }: { message: ChatMessage }) {
             />
           ),
         )}
-        {chat.hasMoreChats() && (
+        {isCut || (!text.trim() && chat.hasMoreChats()) ? (
           <li class="member">
-            <button type="button" class="link" onClick={() => run(chat.loadMoreChats())}>
+            <button type="button" class="link" onClick={showMore}>
               {t('showMore')}
             </button>
           </li>
+        ) : (
+          text.trim() && end && <li class="end">{end}</li>
         )}
       </ul>
       {problem}

@@ -4,6 +4,7 @@ import { useEffect, useState } from 'preact/hooks';
 import { Conversation } from '../conversation/conversation';
 import { useRemovalNotice } from '../conversation/removal';
 import { partChanges } from '../lazy';
+import { SingleSearch } from '../list/search_field';
 import { Sidebar } from '../list/sidebar';
 import { Boundary, Broken } from '../parts/boundary';
 import { DialogHost } from '../parts/dialog';
@@ -97,7 +98,7 @@ function Messenger() {
       <div class="messenger" data-status={chat.status}>
         <ConnectionBar />
         <div class={`panes${open ? ' has-chat' : ''}${single ? ' single' : ''}`}>
-          {!single && <Sidebar />}
+          {single ? <SingleSearch key={`search ${open && chatKey(open)}`} /> : <Sidebar />}
           {open ? (
             <Boundary key={chatKey(open)} of={route.value} fallback={<BrokenChat />}>
               <Conversation id={open} />

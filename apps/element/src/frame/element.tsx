@@ -297,7 +297,7 @@ export class ChatElement extends ElementWithProperties implements JindouChatElem
     const { search } = this.#state;
     const { text, within } = search.value;
     const endSearch = () => search.set({ text: '' });
-    if (text && !within) views.push(endSearch);
+    if (text && !within && !this.#only) views.push(endSearch);
     if (route.value.chat && !this.#only) views.push(() => this.#open());
     if (within) views.push(endSearch);
     return [...views, ...layers.value];

@@ -30,6 +30,8 @@ export interface Settings extends Pick<Hooks, 'renderMessage' | 'findPeople'> {
   has: (feature: Feature) => boolean;
   /** Returns the name of a chat, or the one that the host page gives it. */
   titleOf: (summary: ChatSummary) => string;
+  /** Is true if the host page can name chats, so that the node does not know all titles. */
+  hasOwnTitles: boolean;
   /** Is false for a chat that the host page keeps out of the list. */
   isListed: (summary: ChatSummary) => boolean;
 }

@@ -25,6 +25,7 @@ export function trimming(host: Choices, state: State, t: Translate, print: (x: s
   }
   return {
     has,
+    hasOwnTitles: !!host.chatTitle,
     titleOf: (summary: ChatSummary): string => {
       const title = ask('chatTitle', summary);
       if (title && typeof title === 'string') return oneLine(title);

@@ -6,20 +6,20 @@ import { Avatar } from '../parts/avatar';
 import { rowsOf } from '../parts/boundary';
 import { excerptOf } from '../text/excerpts';
 import { failureText } from '../text/failures';
+import { fitting } from '../text/keywords';
 import { nameOf } from '../text/names';
 import { previewOf } from '../text/previews';
 import { isSystemLine } from '../text/system_lines';
 import { shortTimeText } from '../text/times';
 import { BrokenRow, ChatRows } from './chat_rows';
-import { MoreChats } from './more_chats';
-
-const typingPauseMs = 250;
+import { typingPauseMs, useFoundChats } from './found_chats';
 
 interface Found {
   messages: readonly ChatMessage[];
   total: number;
   more: boolean;
   page: number;
+  incomplete?: boolean;
   failure?: unknown;
 }
 
@@ -85,12 +85,18 @@ function Excerpt({ text, words }: { text: string; words: string }) {
   return <>{pieces.map((x, i) => (i % 2 ? <mark>{x}</mark> : x))}</>;
 }
 
+/** A file shows its name, unless only its caption has the words. */
+function textOfHit({ text, file }: ChatMessage, words: string): string {
+  return file?.name && (!text || fitting(words)(file.name)) ? file.name : text;
+}
+
 function Hit({ message, words }: { message: ChatMessage; words: string }) {
   const session = useSession();
   const { chat, t, openChat, search, titleOf } = session;
   const found = chat.summary(message.chat);
   const summary = { ...found, name: titleOf(found) };
   const blocked = chat.isBlocked(message.from);
+  const text = textOfHit(message, words);
   function open() {
     search.set({ text: search.value.text });
     openChat(message.chat, message.seq);
@@ -108,10 +114,10 @@ function Hit({ message, words }: { message: ChatMessage; words: string }) {
             <bdi class="from">{message.mine ? t('you') : nameOf(session, message.from)}</bdi>:{' '}
           </>
         )}
-        {message.recalled || blocked ? (
+        {message.recalled || blocked || !text ? (
           previewOf(t, { ...message, blocked })
         ) : (
-          <Excerpt text={message.text} words={words} />
+          <Excerpt text={text} words={words} />
         )}
       </span>
     </button>
@@ -161,6 +167,11 @@ function MessageHits({ words, within }: { words: string; within?: ChatId }) {
           {t('moreResults')}
         </button>
       )}
+      {found.incomplete && (
+        <p class="hint caption" role="status">
+          {t('searchIncomplete')}
+        </p>
+      )}
       {total <= 0 && (
         <p class="empty" role="status">
           {found.failure ? failureText(t, found.failure) : t('noResults')}
@@ -170,16 +181,10 @@ function MessageHits({ words, within }: { words: string; within?: ChatId }) {
   );
 }
 
-export function SearchResults() {
-  const { chat, can, t, search, titleOf, isListed } = useSession();
-  const { within } = search.value;
-  const words = search.value.text.trim();
-  if (!words) return null;
-  const chats = within
-    ? []
-    : chat
-        .chats()
-        .filter((x) => isListed(x) && titleOf(x).toLowerCase().includes(words.toLowerCase()));
+function ChatHits({ words }: { words: string }) {
+  const { chat, t } = useSession();
+  const { isFound, end } = useFoundChats(words);
+  const chats = chat.chats().filter(isFound);
   return (
     <>
       {chats.length > 0 && (
@@ -188,7 +193,19 @@ export function SearchResults() {
           <ChatRows chats={chats} />
         </>
       )}
-      {!within && chat.hasMoreChats() && <MoreChats />}
+      {end}
+    </>
+  );
+}
+
+export function SearchResults() {
+  const { can, t, search } = useSession();
+  const { within } = search.value;
+  const words = search.value.text.trim();
+  if (!words) return null;
+  return (
+    <>
+      {!within && <ChatHits words={words} />}
       {can.search ? (
         <MessageHits key={`${within && chatKey(within)} ${words}`} {...{ words, within }} />
       ) : (

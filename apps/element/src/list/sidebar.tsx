@@ -1,5 +1,5 @@
 import { person } from '@jindou/client';
-import { useLayoutEffect, useRef } from 'preact/hooks';
+import { useLayoutEffect } from 'preact/hooks';
 
 import { BlockList } from '../dialogs/blocks';
 import { NewChat } from '../dialogs/new_chat';
@@ -8,43 +8,12 @@ import { PushSwitch } from '../frame/notifications';
 import { useSession } from '../frame/session';
 import { isComposing, moveFocus } from '../frame/shortcuts';
 import { Avatar } from '../parts/avatar';
-import { onEscape } from '../parts/escape';
-import { Icon, IconButton } from '../parts/icon';
+import { IconButton } from '../parts/icon';
 import { useStore } from '../store';
 import { ChatRows } from './chat_rows';
 import { MoreChats } from './more_chats';
 import { SearchResults } from './search';
-
-function SearchField() {
-  const { chat, t, search, titleOf } = useSession();
-  const { text, within } = useStore(search);
-  const input = useRef<HTMLInputElement>(null);
-  useLayoutEffect(() => within && input.current?.focus(), [within]);
-  const clear = () => search.set({ text: '' });
-  return (
-    <div class="search" role="search">
-      <Icon name="search" />
-      {within && (
-        <button class="chip" title={t('searchAll')} onClick={() => search.set({ text })}>
-          {t('inChat', titleOf(chat.summary(within)))}
-        </button>
-      )}
-      <input
-        id="search"
-        ref={input}
-        value={text}
-        placeholder={t('search')}
-        autocomplete="off"
-        aria-label={t('search')}
-        enterkeyhint="search"
-        maxLength={100}
-        onInput={(e) => search.set({ text: e.currentTarget.value, within })}
-        onKeyDown={onEscape(text || within ? clear : undefined)}
-      />
-      {(text || within) && <IconButton icon="close" label={t('clearSearch')} onClick={clear} />}
-    </div>
-  );
-}
+import { SearchField } from './search_field';
 
 function AllChats() {
   const { chat, t, dialog, has, isListed } = useSession();

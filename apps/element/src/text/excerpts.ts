@@ -1,4 +1,5 @@
 // The part of a message that a search result shows.
+import { patternOf } from './keywords';
 import { oneLine, readable } from './plain';
 
 const leadLength = 24;
@@ -8,13 +9,9 @@ const restLength = 300;
 
 /** Returns the text around the first of `words`. Each piece at an odd position is such a word. */
 export function excerptOf(text: string, words: string): string[] {
-  const escaped = words
-    .split(/\s+/)
-    .filter((x) => x)
-    .map((x) => x.replace(/[\\^$.*+?()[\]{}|/]/g, '\\$&'));
-  const pattern = new RegExp(`(${escaped.join('|')})`, 'iu');
-  const at = escaped.length > 0 ? text.search(pattern) : -1;
-  if (at < 0) return [oneLine(text, restLength)];
+  const pattern = patternOf(words);
+  const at = pattern ? text.search(pattern) : -1;
+  if (!pattern || at < 0) return [oneLine(text, restLength)];
   const lead = text.slice(Math.max(0, at - leadLength), at).replace(/^[\udc00-\udfff]/, '');
   const shown = oneLine(lead) + oneLine(text.slice(at, at + restLength + 1), restLength);
   return readable(at > leadLength ? `…${shown}` : shown).split(pattern);

@@ -1,5 +1,6 @@
 // Finds people by what the user has typed.
 import type { Face } from '../parts/avatar';
+import { fitting } from './keywords';
 import { isUid } from './mentions';
 import { folded } from './names';
 import { oneLine } from './plain';
@@ -28,10 +29,8 @@ export function withTitle(peer: Person, title: string): Person {
 export const typedUid = (text: string): string => text.trim().replace(/^@/, '');
 
 export function matching(people: readonly Person[], text: string): Person[] {
-  const wanted = folded(typedUid(text));
-  return people.filter((x) =>
-    [x.name, x.uid, x.title].some((y) => y && folded(y).includes(wanted)),
-  );
+  const fits = fitting(typedUid(text));
+  return people.filter((x) => [x.name, x.uid, x.title].some((y) => y && fits(y)));
 }
 
 /** A user can have several entries with different names, and each of them counts. */

@@ -74,6 +74,8 @@ export default {
   inChat: 'In {0}',
   messages: 'Messages',
   noResults: 'No messages found',
+  // Below the results, while the server builds its search index.
+  searchIncomplete: 'The search is still being prepared. Some messages can be missing.',
   searchOff: 'The search in messages is off on this server.',
   moreResults: 'More results',
 

@@ -76,6 +76,7 @@ export default {
   inChat: '在“{0}”中',
   messages: '消息',
   noResults: '没有找到消息',
+  searchIncomplete: '搜索仍在准备中，部分消息可能暂时搜不到。',
   searchOff: '此服务器未开启消息搜索。',
   moreResults: '更多结果',
 

@@ -1,0 +1,90 @@
+// Finds the user's chats by their names, for the search, Forward and New chat.
+import { ChatError, type ChatId, type ChatSummary } from '@jindou/client';
+import { useEffect, useState } from 'preact/hooks';
+
+import { useSession } from '../frame/session';
+import { failureText } from '../text/failures';
+import { fitting } from '../text/keywords';
+import { MoreChats } from './more_chats';
+
+export const typingPauseMs = 250;
+
+interface Found {
+  /** The words and the place that were asked. */
+  words: string;
+  after?: string;
+  next?: string;
+  failure?: unknown;
+}
+
+/** An older node, or a proxy in front of the node, does not have the call. */
+const lacksCall = (x: unknown) => x instanceof ChatError && [403, 404, 405].includes(x.status);
+
+/** After a pause in typing, the node adds the chats that fit `text` to the loaded ones. */
+export function useChatSearch(text: string) {
+  const { chat } = useSession();
+  const words = chat.hasMoreChats() && chat.status === 'online' ? text.trim() : '';
+  const [last, setLast] = useState<Found>();
+  const [more, setMore] = useState<{ words: string; after?: string }>();
+  const found = last?.words === words ? last : undefined;
+  const after = found && more?.words === words ? more.after : undefined;
+  useEffect(() => {
+    if (!words) return undefined;
+    const control = new AbortController();
+    const { signal } = control;
+    const take = (x: Partial<Found>) => signal.aborted || setLast({ words, after, ...x });
+    const ask = () =>
+      void chat.findChats(words, { after, signal }).then(
+        ({ next }) => take({ next }),
+        (failure: unknown) => take({ failure }),
+      );
+    const timer = setTimeout(ask, after ? 0 : typingPauseMs);
+    if (!after) setMore(undefined);
+    return () => {
+      clearTimeout(timer);
+      control.abort();
+    };
+  }, [chat, words, after]);
+  const isSearching = !!words && (!found || found.after !== after);
+  return {
+    isSearching,
+    isMissing: lacksCall(found?.failure),
+    failure: lacksCall(found?.failure) ? undefined : found?.failure,
+    findMore: found?.next && !isSearching ? () => setMore({ words, after: found.next }) : undefined,
+  };
+}
+
+/** Returns a test for the chats that fit `text`, and what the list shows after them. */
+export function useFoundChats(text: string) {
+  const { chat, t, has, titleOf, isListed, hasOwnTitles } = useSession();
+  const { isSearching, isMissing, failure, findMore } = useChatSearch(text);
+  const fits = fitting(text);
+  const uid = has('uids') && text.trim().toLowerCase();
+  const hasUid = ({ id, type }: ChatId) => uid && type === 1 && id.toLowerCase().startsWith(uid);
+  // The node also finds the names and uids that the host page hides.
+  const isFound = (x: ChatSummary) => (hasUid(x.chat) || fits(titleOf(x))) && isListed(x);
+  // Only loaded chats can be compared if the node cannot search, or does not know their titles.
+  const mustLoad = (isMissing || hasOwnTitles) && chat.hasMoreChats();
+  const end = (isSearching || !!failure || !!findMore || mustLoad) && (
+    <>
+      {failure && (
+        <p class="hint caption" role="status">
+          {failureText(t, failure)}
+        </p>
+      )}
+      {findMore && (
+        <button type="button" class="link" onClick={findMore}>
+          {t('moreResults')}
+        </button>
+      )}
+      {isSearching ? (
+        <div class="loading">
+          <span class="spinner" role="img" aria-label={t('loading')} />
+        </div>
+      ) : (
+        mustLoad && <MoreChats />
+      )}
+    </>
+  );
+  return { isFound, end };
+}

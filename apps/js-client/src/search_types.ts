@@ -1,0 +1,32 @@
+import type { ChatId, ChatMessage, ChatSummary } from './types.js';
+
+export interface SearchPage {
+  readonly messages: readonly ChatMessage[];
+  readonly total: number;
+  readonly more: boolean;
+  /** Is true while the node builds its index. Messages can then be missing. */
+  readonly incomplete?: boolean;
+}
+
+export interface FoundChats {
+  readonly chats: readonly ChatSummary[];
+  /** If further chats may match, this is the `after` that finds them. */
+  readonly next?: string;
+}
+
+export interface FindOptions {
+  readonly after?: string;
+  /** Ends the search after the running call. The promise then fails with the code `cancelled`. */
+  readonly signal?: { readonly aborted: boolean };
+}
+
+/** The searches of `Chat`. A word without accents also finds one that has some. */
+export interface Searches {
+  /** Finds messages by their text, and files by their name. The newest comes first. */
+  search(text: string, options?: { chat?: ChatId; page?: number }): Promise<SearchPage>;
+  /**
+   * Finds up to 50 of the user's chats by their names, and adds them to `chats()`. A node before
+   * 0.7.0 responds with status 404.
+   */
+  findChats(text: string, options?: FindOptions): Promise<FoundChats>;
+}
