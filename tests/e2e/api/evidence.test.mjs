@@ -93,6 +93,16 @@ test('padding and other keys hide neither the text nor the picture', async () =>
   assert.ok(await isStored(files.find((x) => x.key === url).url));
 });
 
+test('other keys do not hide the cover of a video', async () => {
+  const [url, cover] = [await upload('rex', user('dan')), await upload('rex', user('dan'))];
+  // These are more keys than a report reads.
+  const invented = Array.from({ length: 300 }, (_, i) =>
+    `${url.slice(0, 33)}${'f'.repeat(32)}/${`${i}`.padStart(32, '0')}`);
+  const video = await say('rex', user('dan'), JSON.stringify({ invented, type: 8, url, cover }));
+  const { files } = (await report('dan', { ...user('rex'), ...video })).evidence;
+  assert.ok(files.some((x) => x.key === cover));
+});
+
 test('a removed member reports what was sent during her membership, and reads nothing', async () => {
   const club = await createGroup('rex', 'club', 'max');
   const change = (path) => as('rex').ok(`/channel/subscriber_${path}`, { ...club, subscribers: ['eve'] });

@@ -78,7 +78,7 @@ copied_message copy_as_evidence(const stored_message& x,
 }
 
 std::vector<std::string> named_file_keys(const stored_message& x) {
-  static const std::array<std::string, 2> names{"thumbnail", "url"};
+  static const std::array<std::string, 3> names{"cover", "thumbnail", "url"};
   const auto payload = x.deleted ? std::string_view{} : x.body.payload;
   auto others = file_keys_in(payload, named_keys_max);
   if (others.empty())

@@ -19,7 +19,7 @@ type Payload = Record<string, unknown>;
 
 const fileTypes: unknown[] = [2, 8];
 const usualFields = ['type', 'content', 'format'];
-const fileFields = ['url', 'name', 'size', 'width', 'height', 'thumbnail'];
+const fileFields = ['url', 'name', 'size', 'width', 'height', 'thumbnail', 'cover', 'second'];
 
 /** A deeper value is left out, so that nesting cannot exhaust the stack. */
 const depthMax = 32;
