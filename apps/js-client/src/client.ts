@@ -99,7 +99,7 @@ export class Client extends Getters implements Chat {
     const data = dataOf(file);
     const { type, size } = data;
     const name = cleanName(options.name ?? (file as File).name);
-    const details = { name, type, size, width, height, original, tracked };
+    const details = { name, type, size, width, height, original, tracked, cover: options.cover };
     const content = { ...payloadWithoutKey(details, duration), content: caption || undefined };
     const payload = this.payloadOf(content, options);
     const clientMsgNo = randomId();

@@ -32,6 +32,19 @@ export interface CleanedFile {
   readonly clean: boolean;
 }
 
+/** What `measureVideo` has found. A value is missing if it is not known. */
+export interface VideoFacts {
+  /** The size in pixels as the video is shown, so after a rotation. */
+  readonly width?: number;
+  readonly height?: number;
+  /** In seconds. */
+  readonly duration?: number;
+  /** A JPEG of an early frame, without metadata. */
+  readonly cover?: Blob;
+  /** Is false if this browser cannot show the picture. The receiver's browser may be able to. */
+  readonly playable?: boolean;
+}
+
 /** The getters of `Chat` for files. */
 export interface FileGetters {
   /** The size of the largest file that the user can send. It is 0 if files are off. */
@@ -87,6 +100,8 @@ export interface FileOptions extends SendOptions, UploadOptions {
   /** The size of a picture or a video in pixels, with which receivers can reserve its place. */
   readonly width?: number;
   readonly height?: number;
+  /** With `false`, a video gets no cover. */
+  readonly cover?: boolean;
   /** The length of a sound or a video in seconds. */
   readonly duration?: number;
 }

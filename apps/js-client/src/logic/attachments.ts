@@ -26,6 +26,7 @@ export interface FileDetails {
   width?: number;
   height?: number;
   original?: boolean;
+  cover?: boolean;
   tracked: boolean;
 }
 
@@ -41,6 +42,8 @@ function mediaOf(key: string): Attachment['media'] {
   if (/\.(mp3|m4a|aac|ogg|opus|weba|wav|flac|amr|3ga)$/.test(key)) return 'audio';
   return /\.(mp4|webm|mov|ogv|mpg|mkv|3gp)$/.test(key) ? 'video' : undefined;
 }
+
+export const isVideoKey = (key: string): boolean => mediaOf(key) === 'video';
 
 const countOr0 = (x: unknown) => (Number.isSafeInteger(x) ? Math.max(0, x as number) : 0);
 
@@ -102,9 +105,12 @@ const isPicture = (key: string, file: { type: string }): boolean =>
 export function payloadOfFile(
   key: string,
   file: { type: string; size: number },
-  { name, width = 0, height = 0 }: Partial<FileDetails>,
+  { name, width = 0, height = 0, duration }: Partial<FileDetails> & { duration?: number },
 ): Payload {
   const common = { url: key, name: cleanName(name), size: file.size };
   if (isPicture(key, file)) return { type: pictureType, ...common, width, height };
-  return { type: fileType, ...common, ...(mediaOf(key) === 'video' && { width, height }) };
+  if (!isVideoKey(key)) return { type: fileType, ...common };
+  // The WuKongIM SDKs read `second` as a whole number.
+  const second = secondsIn(duration) && Math.max(1, Math.round(duration ?? 0));
+  return { type: fileType, ...common, width, height, ...(second && { second }) };
 }

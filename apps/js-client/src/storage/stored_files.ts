@@ -93,8 +93,8 @@ export class StoredFiles {
     const keys = await this.checkKeys(entry.saved);
     if (typeof keys === 'object' && file && (file.data ??= await file.load?.())) {
       // The next attempt uploads the file again.
-      const rest = { ...contentIn(entry.saved).payload, url: undefined, thumbnail: undefined };
-      entry.saved.payload = toBase64(bytesOf(rest));
+      const noKeys = { url: undefined, thumbnail: undefined, cover: undefined };
+      entry.saved.payload = toBase64(bytesOf({ ...contentIn(entry.saved).payload, ...noKeys }));
       file.upload = undefined;
       await steps.save();
       return undefined;

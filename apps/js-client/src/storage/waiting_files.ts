@@ -22,6 +22,8 @@ export interface WaitingFile extends Pick<UploadOptions, 'onProgress'> {
   data?: FileData;
   /** Reads `data` from the storage. */
   load?: () => Promise<Blob | undefined>;
+  /** `data` could not be read, so the copy in the storage was tried. */
+  triedCopy?: boolean;
   progress?: number;
   memoryOnly?: boolean;
   control?: AbortController;
@@ -125,6 +127,13 @@ export class WaitingFiles {
     this.all.forEach((x) => x.control?.abort());
   }
 
+  /** The storage has a file as it was when the user sent it, whatever happens on the disk later. */
+  private async takeCopy(file: WaitingFile, clientMsgNo: string): Promise<boolean> {
+    const data = file.triedCopy ? undefined : await file.load?.();
+    if (data) this.change(clientMsgNo, { data, triedCopy: true });
+    return !!data;
+  }
+
   private async run(file: WaitingFile, clientMsgNo: string, bytes: Uint8Array) {
     const { session } = this;
     const ended = () => session.stopped || !this.all.has(clientMsgNo);
@@ -145,6 +154,8 @@ export class WaitingFiles {
       if (ended()) return undefined;
       const error =
         cause instanceof ChatError ? cause : new ChatError(400, 'upload_failed', String(cause));
+      if (error.code === 'file_unreadable' && (await this.takeCopy(file, clientMsgNo)))
+        return undefined;
       // Without a connection to the node, the file waits as long as a text does.
       const waits =
         ['network', 'no_token', 'other_user'].includes(error.code) ||

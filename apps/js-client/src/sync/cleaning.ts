@@ -6,10 +6,8 @@ import { formatOf, headBytes } from '../logic/media/formats.js';
 import { cleanMatroska } from '../logic/media/matroska.js';
 import { withoutMetadata } from '../logic/media/metadata.js';
 import { cleanMp4 } from '../logic/media/mp4.js';
-import type { Source } from '../logic/media/video.js';
+import { type Part, partOf, sourceOf } from '../logic/media/source.js';
 import { converted } from './pictures.js';
-
-type Part = Bytes | Blob;
 
 const videoCleaners: Record<string, typeof cleanMp4 | undefined> = {
   'video/mp4': cleanMp4,
@@ -19,21 +17,8 @@ const videoCleaners: Record<string, typeof cleanMp4 | undefined> = {
   'video/x-matroska': cleanMatroska,
 };
 
-const partOf = (file: FileData, at: number, end: number): Part =>
-  hasBytes(file) ? new Uint8Array(file.bytes).subarray(at, end) : file.slice(at, end);
-
-/** Each read of a `Blob` is slow, so this reads ahead. */
-function sourceOf(file: FileData): Source {
-  let [start, known] = [0, new Uint8Array()];
-  async function read(at: number, size: number) {
-    if (at < start || Math.min(at + size, file.size) > start + known.length) {
-      const part = partOf(file, at, at + Math.max(size, headBytes));
-      [start, known] = [at, 'buffer' in part ? part : new Uint8Array(await part.arrayBuffer())];
-    }
-    return known.slice(at - start, at - start + size);
-  }
-  return { size: file.size, read };
-}
+/** React Native cannot read the bytes of a `Blob`. */
+const canRead = (file: FileData) => hasBytes(file) || !!(file as Partial<Blob>).arrayBuffer;
 
 /** Returns a file of the same kind as `like`. */
 function joined(like: FileData, parts: Part[], type: string): FileData {
@@ -68,12 +53,23 @@ async function cleanPicture(file: FileData, type: string): Promise<FileData | un
 }
 
 /**
+ * Throws if the file cannot be read. A browser rejects a folder, and a file that has changed on
+ * the disk since the user chose it. An upload reports these like a lost connection.
+ */
+export async function needReadable(file: FileData): Promise<void> {
+  try {
+    if (canRead(file)) await sourceOf(file).read(0, 1);
+  } catch {
+    throw new ChatError(400, 'file_unreadable', 'the file has changed, is gone, or is a folder');
+  }
+}
+
+/**
  * `format` is the true media type of a picture or a video. `result` is missing if its location
  * cannot be removed. Any other file is its own result.
  */
 export async function examined(file: FileData): Promise<{ format?: string; result?: FileData }> {
-  // React Native cannot read the bytes of a `Blob`.
-  if (!hasBytes(file) && !(file as Partial<Blob>).arrayBuffer)
+  if (!canRead(file))
     return /^(image|video)\//i.test(file.type) ? { format: file.type } : { result: file };
   const format = formatOf(await sourceOf(file).read(0, headBytes), file);
   if (!format) return { result: file };

@@ -1,5 +1,5 @@
 // Removes the location from MP4, QuickTime and 3GP. Each box that a player does not need becomes
-// a `free` box of zeros.
+// a `free` box of zeros. It also reads the shape and the length of a video.
 import { type Bytes, codesOf, numberAt, textAt } from './bytes.js';
 import { type Cleaning, type Edit, namesPlace, partBytesMax, type Source, zeros } from './video.js';
 
@@ -43,6 +43,11 @@ function childrenOf(movie: Bytes, parent?: Box): Box[] {
 const find = (movie: Bytes, from: Box | undefined, path: string) =>
   path.split('/').reduce((box, x) => childrenOf(movie, box).find((y) => y.name === x), from);
 
+function textIn(movie: Bytes, track: Box, path: string, at: number): string {
+  const box = find(movie, track, path);
+  return box ? textAt(movie, box.body + at) : '';
+}
+
 function free(movie: Bytes, { at, body, end }: Box): void {
   movie.fill(0, body, end).set(codesOf('free'), at + 4);
 }
@@ -81,16 +86,12 @@ function samplesOf(movie: Bytes, track: Box): [at: number, end: number][] {
 
 /** Cleans the box `moov` in place, and returns the ranges of the file that must become zeros. */
 function cleanMovie(movie: Bytes, root: Box) {
-  const textIn = (track: Box, path: string, at: number) => {
-    const box = find(movie, track, path);
-    return box ? textAt(movie, box.body + at) : '';
-  };
   const tracks = childrenOf(movie, root)
     .filter((x) => x.name === 'trak')
     .map((box) => ({
       box,
-      kind: textIn(box, 'mdia/hdlr', 8),
-      codec: textIn(box, 'mdia/minf/stbl/stsd', 12),
+      kind: textIn(movie, box, 'mdia/hdlr', 8),
+      codec: textIn(movie, box, 'mdia/minf/stbl/stsd', 12),
     }));
   const hasVideo = tracks.some((x) => x.kind === 'vide');
   // Phones and action cameras record their sensors in tracks of their own.
@@ -122,6 +123,12 @@ async function boxesOf(file: Source): Promise<Box[]> {
   return all;
 }
 
+/** Returns the bytes of the box `moov`, and its place in them. */
+async function movieIn(file: Source, moov: Box) {
+  const movie = await file.read(moov.at, moov.end - moov.at);
+  return { movie, root: { ...moov, at: 0, body: moov.body - moov.at, end: movie.length } };
+}
+
 /** Returns nothing, or throws, if a location could remain. */
 export async function cleanMp4(file: Source): Promise<Cleaning | undefined> {
   const boxes = await boxesOf(file);
@@ -135,8 +142,8 @@ export async function cleanMp4(file: Source): Promise<Cleaning | undefined> {
     if (textAt(await file.read(x.body, x.end - x.body), 0, x.end).includes('iloc'))
       return undefined;
 
-  const movie = await file.read(moov.at, moov.end - moov.at);
-  const found = cleanMovie(movie, { ...moov, at: 0, body: moov.body - moov.at, end: movie.length });
+  const { movie, root } = await movieIn(file, moov);
+  const found = cleanMovie(movie, root);
   const samples = boxes.filter((x) => x.name === 'mdat');
   const isSample = ([at, to]: [number, number]) =>
     at === to || samples.some((x) => at >= x.body && to <= Math.min(x.end, file.size));
@@ -151,4 +158,36 @@ export async function cleanMp4(file: Source): Promise<Cleaning | undefined> {
   ];
   if (end < file.size) edits.push({ at: end, end: file.size, bytes: new Uint8Array() });
   return { edits, hasVideo: found.hasVideo };
+}
+
+/** Returns the size of a track as it is shown. A phone stores a video on its side. */
+function sidesOf(movie: Bytes, header: Box) {
+  // The box ends with a matrix of 36 bytes, the width and the height, in 16.16 fixed point.
+  const [width, height] = [8, 4].map((x) => numberAt(movie, header.end - x, 2));
+  const isTurned = numberAt(movie, header.end - 44, 4) === 0;
+  if (header.end - header.body < 84 || !width || !height) return undefined;
+  return isTurned ? { width: height, height: width } : { width, height };
+}
+
+function secondsOf(movie: Bytes, header: Box): number | undefined {
+  const [at, size] = movie[header.body] === 1 ? [20, 8] : [12, 4];
+  const [perSecond, count] = [
+    numberAt(movie, header.body + at, 4),
+    numberAt(movie, header.body + at + 4, size),
+  ];
+  // A fragmented file states 0 or sets all bits.
+  const isKnown = header.body + at + 4 + size <= header.end && count < 2 ** (8 * size) - 1;
+  return isKnown && perSecond > 0 && count > 0 ? count / perSecond : undefined;
+}
+
+/** Returns what the header says of a video. Throws if it is damaged. */
+export async function measureMp4(file: Source) {
+  const moov = (await boxesOf(file)).find((x) => x.name === 'moov');
+  if (!moov || moov.end - moov.at > partBytesMax) return undefined;
+  const { movie, root } = await movieIn(file, moov);
+  const track = childrenOf(movie, root).find(
+    (x) => x.name === 'trak' && textIn(movie, x, 'mdia/hdlr', 8) === 'vide',
+  );
+  const [sides, length] = [find(movie, track, 'tkhd'), find(movie, root, 'mvhd')];
+  return { ...(sides && sidesOf(movie, sides)), duration: length && secondsOf(movie, length) };
 }
