@@ -12,6 +12,7 @@ import { membersText } from '../text/previews';
 import { presenceText } from '../text/times';
 import { Composer } from './composer';
 import { Details } from './details';
+import { VoiceOutput } from './files/voice_player';
 import { writingBarrier } from './rights';
 import { Timeline } from './timeline';
 
@@ -138,6 +139,7 @@ export function Conversation({ id }: { id: ChatId }) {
             />
           )}
         </header>
+        <VoiceOutput />
         <Timeline id={id} onTarget={setTarget} />
         {barrier ? (
           <Barrier id={id} reason={barrier} />

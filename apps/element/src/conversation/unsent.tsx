@@ -30,7 +30,9 @@ export function Unsent({ message: x }: { message: ChatMessage }) {
   useChanges(chat);
   const waits = x.state === 'sending';
   const isGone =
-    x.fileError === 'file_not_found' || (x.fileError === 'file_lost' && !x.upload?.data);
+    x.fileError === 'file_not_found' ||
+    x.fileError === 'file_unreadable' ||
+    (x.fileError === 'file_lost' && !x.upload?.data);
   // With a connection, the line would flash below every text.
   if (waits && chat.status === 'online' && !x.upload) return null;
   return (

@@ -14,7 +14,7 @@ import { useChanges, useStore } from '../store';
 import type { Translate } from '../text/language';
 import { hasEnded } from './connection';
 import { ConnectionBar } from './connection_bar';
-import { Launcher, type Popup } from './launcher';
+import { Launcher, type Popup, useTopLayer } from './launcher';
 import { Announcer, Sound } from './news';
 import { type Session, SessionContext, useSession } from './session';
 import { isComposing, keepTyping, Shortcuts, useShortcuts } from './shortcuts';
@@ -140,6 +140,7 @@ interface Props {
 export function Frame({ session, theme: chosen, t, sound, popup }: Props) {
   const system = useSystemTheme();
   const theme = /^(light|dark)$/.test(chosen) ? chosen : system;
+  const box = useTopLayer(!!popup?.expanded);
   function onKeyDown(event: KeyboardEvent) {
     if (!popup?.expanded || event.key !== 'Escape' || event.defaultPrevented) return;
     if (isComposing(event) || session?.dialog.value) return;
@@ -149,7 +150,7 @@ export function Frame({ session, theme: chosen, t, sound, popup }: Props) {
   }
   return (
     <SessionContext.Provider value={session}>
-      <div class={popup ? 'popup' : 'inline'} onKeyDown={onKeyDown}>
+      <div ref={box} class={popup ? 'popup' : 'inline'} onKeyDown={onKeyDown}>
         {popup && <Launcher popup={popup} theme={theme} t={t} />}
         {popup?.expanded !== false && (
           <div

@@ -11,11 +11,13 @@ import { Frame } from './app';
 import { BackButton } from './back_button';
 import { connectHost, hasEnded } from './connection';
 import type { Details, JindouChatElement } from './host';
+import { smallScreen } from './launcher';
 import { ignoredChoice, mistakeIn, mistakePrinter, urlsIn } from './mistakes';
 import { startPush } from './notifications';
+import { PopupMemory } from './popup_memory';
 import { ElementWithProperties } from './properties';
 import type { Place, Route, Session, State } from './session';
-import { trimming } from './settings';
+import { trimming, wordsIn } from './settings';
 import { stateOf } from './state';
 
 /** A constructed sheet needs no exception in a Content-Security-Policy. */
@@ -41,6 +43,7 @@ export class ChatElement extends ElementWithProperties implements JindouChatElem
   #scheduled = false;
   #restarts = false;
   #wasUsed = false;
+  readonly #memory = new PopupMemory(() => sessionStorage);
   /** The last value that each event has reported. */
   readonly #reported: Partial<Record<keyof Details, string>> = {
     toggle: '{"expanded":false}',
@@ -73,7 +76,8 @@ export class ChatElement extends ElementWithProperties implements JindouChatElem
       restart: () => this.reconnect(),
       mayFocus: () =>
         !!root.activeElement ||
-        ((this.#wasUsed || this.hasAttribute('autofocus')) && pageHasNoFocus()),
+        ((this.#wasUsed || (this.hasAttribute('autofocus') && !this.#memory.hasOpened)) &&
+          pageHasNoFocus()),
     };
     for (const name of ['pointerdown', 'keydown'])
       root.addEventListener(
@@ -117,6 +121,7 @@ export class ChatElement extends ElementWithProperties implements JindouChatElem
 
   async logOut(): Promise<void> {
     this.adoptProperties();
+    this.#memory.clear();
     if (this.chat) {
       await this.chat.logout();
       return;
@@ -240,6 +245,7 @@ export class ChatElement extends ElementWithProperties implements JindouChatElem
     );
     state.chat.subscribe(() => this.#report());
     state.search.subscribe(this.#reportSoon);
+    state.chat.on('logout', () => this.#memory.clear());
     state.chat.on('error', (error) => this.#emit('error', { error }));
   }
 
@@ -312,10 +318,26 @@ export class ChatElement extends ElementWithProperties implements JindouChatElem
     return chat.chats().reduce((sum, x) => sum + (!x.mute && isListed(x) ? x.unread : 0), 0);
   }
 
+  /** On a phone, the pop-up would cover the page to which the user has gone. */
+  #rememberPopup(): void {
+    if (!this.popup || this.#scheduled || wordsIn(this.without).includes('stay-open')) return;
+    const chat = this.#state?.chat;
+    const isKnown = chat?.uid && !hasEnded(chat) && !smallScreen().matches;
+    const earlier = this.#memory.follow(
+      isKnown ? JSON.stringify([this.server, chat.uid, keyOf(this.#only)]) : undefined,
+      this.expanded ? { chat: this.#place.route.value.chat } : undefined,
+    );
+    if (!earlier) return;
+    this.expanded = true;
+    this.#open(earlier.chat);
+  }
+
   #report(): void {
     const chat = this.#state?.chat;
-    const views = this.#views().length;
-    this.#history.follow(this.backButton ? views : 0);
+    this.#rememberPopup();
+    // Back must lead to the previous page, until the user has used a pop-up that opened by itself.
+    const hasEntries = this.backButton && (this.#wasUsed || !this.#memory.hasOpened);
+    this.#history.follow(hasEntries ? this.#views().length : 0);
     if (chat || 'status' in this.#reported) {
       this.#emitChange('status', { status: chat?.status ?? 'closed' });
       // The launcher shows the count.

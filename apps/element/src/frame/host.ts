@@ -11,6 +11,7 @@ export type GetToken = (why: Parameters<TokenSource>[0]) => string | null | Prom
 export const features = [
   'account',
   'blocks',
+  'covers',
   'details',
   'edits',
   'emojis',
@@ -21,8 +22,10 @@ export const features = [
   'replies',
   'reports',
   'search',
+  'stay-open',
   'uids',
   'voice',
+  'voice-player',
 ] as const;
 
 export type Feature = (typeof features)[number];

@@ -4,6 +4,7 @@ import type { WebPush } from '@jindou/client/push';
 import { createContext } from 'preact';
 import { useContext } from 'preact/hooks';
 
+import type { Playback } from '../conversation/files/playback';
 import type { Dialogs } from '../parts/dialog';
 import type { Toasts } from '../parts/toast';
 import type { Store } from '../store';
@@ -58,6 +59,7 @@ export interface State extends Connection, Dialogs, Toasts {
   /** The group whose members are on the screen. */
   shownGroup: Store<ChatId | undefined>;
   foundNames: FoundNames;
+  playback: Playback;
   push?: WebPush;
 }
 

@@ -1,6 +1,7 @@
 // Creates the state of a connection. Dialogs and toasts import `session.ts`, so this is not there.
 import type { ChatId } from '@jindou/client';
 
+import { Playback } from '../conversation/files/playback';
 import { createDialogs } from '../parts/dialog';
 import { createToasts } from '../parts/toast';
 import { Store } from '../store';
@@ -16,4 +17,5 @@ export const stateOf = (connection: Connection): State => ({
   search: new Store({ text: '' }),
   shownGroup: new Store<ChatId | undefined>(undefined),
   foundNames: new FoundNames(),
+  playback: new Playback((x) => connection.chat.fileUrl(x)),
 });

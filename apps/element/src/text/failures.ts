@@ -17,6 +17,7 @@ const ofCodes = new Map<string, Label>([
   ['files_full', 'filesFull'],
   ['file_not_found', 'fileGone'],
   ['file_lost', 'fileLost'],
+  ['file_unreadable', 'fileChanged'],
   ['upload_failed', 'uploadFailed'],
   ['unsupported_picture', 'unsupportedPicture'],
   ['not_a_picture', 'notAPicture'],

@@ -10,6 +10,7 @@ import { frameOf } from './frame';
 import { PicturePreview } from './picture_preview';
 import { Player } from './player';
 import { Viewer } from './viewer';
+import { VoicePlayer } from './voice_player';
 
 /** A node with too many transfers rejects a download. The picture loads again after each pause. */
 const retryPausesMs = [1000, 3000, 8000];
@@ -51,7 +52,7 @@ export function Attachment({ message, file, url }: Props) {
   return (
     <button
       class="photo"
-      style={frameOf(file, 3 / 4)}
+      style={frameOf(file)}
       disabled={!url}
       aria-label={`${t('photo')} ${file.name}`}
       onClick={() => dialog.set(() => <Viewer message={message} />)}>
@@ -62,7 +63,7 @@ export function Attachment({ message, file, url }: Props) {
 
 /** A file that loads only after a click, or that is gone. */
 function Unshown({ message, file, url: preview }: Props) {
-  const { chat, can, t, dialog } = useSession();
+  const { chat, can, t, has, dialog } = useSession();
   useChanges(chat);
   const url = can.profiles ? chat.fileUrl(message) : '';
   const title = fileTitle(t, message);
@@ -73,6 +74,7 @@ function Unshown({ message, file, url: preview }: Props) {
       </span>
     );
   }
+  if (isVoice(message) && has('voice-player')) return <VoicePlayer message={message} />;
   if (file.media) return <Player key={file.key} message={message} file={file} />;
   const size = sizeText(t, chat.fileSize(message));
   if (file.picture && preview === '') {

@@ -9,7 +9,9 @@ import { useChanges } from '../../store';
 import { dotted } from '../../text/names';
 import { fileTitle, isVoice, sizeText } from '../../text/previews';
 import { durationText } from '../../text/times';
-import { frameOf } from './frame';
+import { type Sides, videoFrameOf } from './frame';
+import { pauseMedia } from './playback';
+import { Unplayable } from './saving';
 
 interface Props {
   message: ChatMessage;
@@ -21,6 +23,8 @@ function usePlayback(url?: string) {
   const { chat, root } = useSession();
   const ref = useRef<HTMLMediaElement>(null);
   const [state, setState] = useState<'idle' | 'started' | 'failed'>('idle');
+  /** The true size of a video. It is 0 if the browser knows only the codec of the sound. */
+  const [sides, setSides] = useState<Sides>();
   useLayoutEffect(() => {
     // The button that had the focus is gone.
     if (state === 'started') ref.current?.focus({ preventScroll: true });
@@ -41,6 +45,11 @@ function usePlayback(url?: string) {
     if (!url || !(await chat.isFileGone(url))) setState('failed');
   }
 
+  function measure() {
+    const { videoWidth: width, videoHeight: height } = ref.current as HTMLVideoElement;
+    setSides({ width, height });
+  }
+
   const mediaProps = {
     ref,
     controls: true,
@@ -49,19 +58,18 @@ function usePlayback(url?: string) {
     // An address expires, and the browser can ask for the rest of a file hours later.
     onError: () =>
       url && ref.current?.getAttribute('src') !== url ? load(!ref.current?.paused) : void fail(),
-    onPlay: () =>
-      root
-        .querySelectorAll<HTMLMediaElement>('audio, video')
-        .forEach((x) => x === ref.current || x.pause()),
+    onPlay: () => pauseMedia(root, ref.current),
+    onLoadedData: measure,
+    onResize: measure,
   };
-  return { state, mediaProps, start: () => load(true) };
+  return { state, sides, mediaProps, start: () => load(true) };
 }
 
 export function Player({ message, file }: Props) {
-  const { chat, t } = useSession();
+  const { chat, t, has } = useSession();
   useChanges(chat);
   const url = chat.fileUrl(message);
-  const { state, mediaProps, start } = usePlayback(url);
+  const { state, sides, mediaProps, start } = usePlayback(url);
   const title = fileTitle(t, message);
   const facts = dotted(
     !!file.duration && durationText(file.duration),
@@ -69,11 +77,11 @@ export function Player({ message, file }: Props) {
   );
   const isVideo = file.media === 'video';
   // Without a cover, the preview is the video itself.
-  const cover = file.thumbnail && chat.previewUrl(message);
+  const cover = has('covers') && file.thumbnail && chat.previewUrl(message);
 
   return (
     <div class={`player ${file.media}`} part="player">
-      <div class="screen" style={isVideo ? frameOf(file, 9 / 16) : undefined}>
+      <div class="screen" style={isVideo ? videoFrameOf(sides?.width ? sides : file) : undefined}>
         {h(isVideo ? 'video' : 'audio', {
           ...mediaProps,
           'playsinline': true,
@@ -94,13 +102,8 @@ export function Player({ message, file }: Props) {
           </button>
         )}
       </div>
-      {state === 'failed' && (
-        <p class="unplayable" role="alert">
-          {t('cannotPlay')}{' '}
-          <a href={url} download={file.name} target="_blank" rel="noopener noreferrer">
-            {t('save')} <bdi>{file.name}</bdi>
-          </a>
-        </p>
+      {(state === 'failed' || (isVideo && sides?.width === 0)) && (
+        <Unplayable message={message} why={state === 'failed' ? 'cannotPlay' : 'soundOnly'} />
       )}
     </div>
   );

@@ -6,14 +6,20 @@ import {
   chatKey,
   cleanFile,
   type FileOptions,
+  measureVideo,
+  type VideoFacts,
 } from '@jindou/client';
 import { useEffect, useRef, useState } from 'preact/hooks';
 
 import { useSession } from '../../frame/session';
 import { Dialog } from '../../parts/dialog';
 import { Icon, IconButton } from '../../parts/icon';
+import type { Toasts } from '../../parts/toast';
 import { Store, useChanges } from '../../store';
+import { dotted } from '../../text/names';
+import { oneLine } from '../../text/plain';
 import { sizeText } from '../../text/previews';
+import { durationText } from '../../text/times';
 import { PicturePreview } from './picture_preview';
 import { RecordingPreview } from './voice';
 
@@ -29,6 +35,7 @@ interface Attached {
   clean?: boolean;
   /** Is set until `file` and `clean` are final. It does not fail. */
   cleaning?: Promise<void>;
+  video?: VideoFacts;
 }
 
 /** No browser may be able to show a picture that this one cannot convert, so it is a download. */
@@ -36,10 +43,12 @@ const originalOf = (file: File) =>
   isPicture(file) ? new File([file], file.name, { type: 'application/octet-stream' }) : file;
 
 class Uploads extends Store<readonly Attached[]> {
+  makesCovers = true;
+
   constructor(
     private readonly chat: Chat,
     private readonly id: ChatId,
-    private readonly showFailure: (error: unknown) => void,
+    private readonly toasts: Pick<Toasts, 'toast' | 'showFailure'>,
   ) {
     super([]);
     chat.on('status', (x) => x === 'closed' && this.set([]));
@@ -53,11 +62,19 @@ class Uploads extends Store<readonly Attached[]> {
   add(files: Iterable<File>, duration?: number): void {
     for (const file of files) {
       if (file.size > this.chat.fileBytesMax())
-        this.showFailure(new ChatError(413, 'file_too_large', file.name));
+        this.toasts.showFailure(new ChatError(413, 'file_too_large', file.name));
       else if (this.value.length >= filesMax)
-        this.showFailure(new ChatError(400, 'too_many_files', file.name));
+        this.toasts.showFailure(new ChatError(400, 'too_many_files', file.name));
       else this.set([...this.value, duration ? { file, duration } : this.cleaned(file)]);
     }
+  }
+
+  /** A browser lists a folder like a file, which it then cannot read. */
+  addTransfer({ items, files }: DataTransfer): void {
+    const entries = [...items].filter((x) => x.kind === 'file').map((x) => x.webkitGetAsEntry());
+    this.add([...files].filter((_, i) => !entries[i]?.isDirectory));
+    const folder = entries.find((x) => x?.isDirectory);
+    if (folder) this.reject('isFolder', folder.name);
   }
 
   /** The files that the user must be asked about. */
@@ -81,22 +98,37 @@ class Uploads extends Store<readonly Attached[]> {
       this.chat.queueFile(this.id, original ? originalOf(x.file) : x.file, {
         ...(x === first && options),
         duration: x.duration,
+        cover: this.makesCovers,
         original,
       });
     }
     this.set([]);
   }
 
-  /** After an error, the upload cleans the file, or fails. */
+  private reject(label: 'isFolder' | 'fileUnreadable', name: string): void {
+    this.toasts.toast.set({ icon: 'alert', text: (t) => t(label, oneLine(name)) });
+  }
+
+  /** After another error than that of an unreadable file, the upload cleans the file, or fails. */
   private cleaned(file: File): Attached {
     const x: Attached = { file };
     x.cleaning = cleanFile(file)
-      .catch(() => undefined)
+      .catch((error: unknown) => {
+        if (!(error instanceof ChatError) || error.code !== 'file_unreadable') return;
+        this.value = this.value.filter((y) => y !== x);
+        this.reject('fileUnreadable', file.name);
+      })
       .then((result) => {
         Object.assign(x, result, { cleaning: undefined });
         this.set(this.value);
+        if (result?.file.type.startsWith('video/')) void this.measure(x);
       });
     return x;
+  }
+
+  private async measure(x: Attached): Promise<void> {
+    x.video = await measureVideo(x.file).catch(() => undefined);
+    this.set(this.value);
   }
 }
 
@@ -107,11 +139,12 @@ const uploadsOf = new WeakMap<Chat, Map<string, Uploads>>();
  * `dragging` is true while the user holds files over the element.
  */
 export function useUploads(id: ChatId) {
-  const { chat, can, has, root, showFailure } = useSession();
+  const { chat, can, has, root, toast, showFailure } = useSession();
   const [dragging, setDragging] = useState(false);
   const all = uploadsOf.get(chat) ?? new Map<string, Uploads>();
-  const uploads = all.get(chatKey(id)) ?? new Uploads(chat, id, showFailure);
+  const uploads = all.get(chatKey(id)) ?? new Uploads(chat, id, { toast, showFailure });
   uploadsOf.set(chat, all.set(chatKey(id), uploads));
+  uploads.makesCovers = has('covers');
   const offered = can.profiles && has('files') && chat.fileBytesMax() > 0;
   useChanges(uploads);
   useEffect(() => {
@@ -122,7 +155,7 @@ export function useUploads(id: ChatId) {
       if (!offered || isText || !data?.types.includes('Files')) return;
       event.preventDefault();
       setDragging(event.type === 'dragover');
-      if (event.type !== 'dragover') uploads.add(data.files);
+      if (event.type !== 'dragover') uploads.addTransfer(data);
     }
     const host = root.host as HTMLElement;
     host.addEventListener('paste', (e) => take(e, e.clipboardData), { signal: control.signal });
@@ -165,14 +198,17 @@ export function AttachButton({ onFiles }: { onFiles: (files: File[]) => void }) 
   );
 }
 
-function FileFacts({ file, clean }: Attached) {
-  const { t } = useSession();
+function FileFacts({ file, clean, video }: Attached) {
+  const { t, has } = useSession();
+  const picture = isPicture(file) ? file : has('covers') && video?.cover;
+  const length = !!video?.duration && durationText(Math.max(1, Math.round(video.duration)));
   return (
     <>
-      {isPicture(file) ? <PicturePreview file={file} name={file.name} /> : <Icon name="file" />}
+      {picture ? <PicturePreview file={picture} name={file.name} /> : <Icon name="file" />}
       <span class="heading">
         <bdi class="name">{file.name}</bdi>
-        <span class="subtitle">{sizeText(t, file.size)}</span>
+        <span class="subtitle">{dotted(length, sizeText(t, file.size))}</span>
+        {video?.playable === false && <span class="subtitle note">{t('cannotShow')}</span>}
         {clean === false && <span class="subtitle">{t('mayHaveLocation')}</span>}
       </span>
     </>
@@ -206,7 +242,7 @@ export function UploadList({ uploads }: { uploads: Uploads }) {
   return (
     <ul class="uploads">
       {uploads.value.map((x) => (
-        <li key={x} class={x.duration ? 'recorded' : undefined}>
+        <li key={x} class={x.duration ? 'recorded' : undefined} aria-busy={!!x.cleaning}>
           {x.duration ? <RecordingPreview file={x.file} /> : <FileFacts {...x} />}
           <IconButton
             icon={x.duration ? 'trash' : 'close'}

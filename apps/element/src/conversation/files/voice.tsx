@@ -8,6 +8,7 @@ import { onEscape } from '../../parts/escape';
 import { IconButton } from '../../parts/icon';
 import type { Label } from '../../text/language';
 import { durationText } from '../../text/times';
+import { pauseMedia } from './playback';
 import type { Recorder, Recording } from './recorder';
 
 const tickMs = 100;
@@ -74,11 +75,13 @@ function useRecorder(props: Props) {
 }
 
 export function RecorderBar(props: Props) {
-  const { t, active } = useSession();
+  const { t, root, active } = useSession();
   const bar = useRef<HTMLDivElement>(null);
   const { recorder, isUsable, end } = useRecorder(props);
   const [levels, setLevels] = useState<number[]>([]);
   useLayer(true, () => end('keep'));
+  // The microphone would record what the element plays.
+  useEffect(() => pauseMedia(root), [root]);
   useEffect(() => bar.current?.querySelector<HTMLElement>('.stop')?.focus(), []);
   useEffect(() => {
     if (!recorder) return undefined;
@@ -127,12 +130,19 @@ export function RecorderBar(props: Props) {
 
 /** Lets the user listen to a recording before it is sent. */
 export function RecordingPreview({ file }: { file: File }) {
-  const { t } = useSession();
+  const { t, root } = useSession();
   const [url, setUrl] = useState<string>();
   useEffect(() => {
     const x = URL.createObjectURL(file);
     setUrl(x);
     return () => URL.revokeObjectURL(x);
   }, [file]);
-  return <audio src={url} controls aria-label={t('voiceMessage')} />;
+  return (
+    <audio
+      src={url}
+      controls
+      aria-label={t('voiceMessage')}
+      onPlay={(e) => pauseMedia(root, e.target)}
+    />
+  );
 }

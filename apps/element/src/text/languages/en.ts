@@ -221,6 +221,11 @@ export default {
   fileTooLarge: 'The file is too large.',
   tooManyFiles: 'You can send 10 files at a time.',
   uploadFailed: 'The upload has failed. Send it again.',
+  fileChanged: 'The file was changed, moved or deleted after you attached it. Attach it again.',
+  // {0} is the name of a file, or of a folder.
+  fileUnreadable: 'This browser cannot read {0}.',
+  isFolder: '{0} is a folder. Attach its files, or pack it into a ZIP file.',
+  saveFailed: 'The download has failed. Click the link again to open the file.',
   dropFiles: 'Drop files to attach them',
   zoomIn: 'Zoom in',
   zoomOut: 'Zoom out',
@@ -231,7 +236,17 @@ export default {
   voiceMessage: 'Voice message',
   video: 'Video',
   play: 'Play',
+  pause: 'Pause',
   cannotPlay: 'This browser could not play the file.',
+  soundOnly: 'This browser plays only the sound of this video.',
+  // Below the name of a video that is attached and not sent yet.
+  cannotShow: 'This browser cannot show it. You can still send it.',
+  stopVoice: 'Stop voice message',
+  // The name of the slider of a voice message, and its value, such as "0:12 of 1:30".
+  voicePosition: 'Position',
+  timeOfLength: '{0} of {1}',
+  // {0} is 1, 1.5 or 2.
+  speed: 'Speed: {0}×',
   record: 'Record a voice message',
   recording: 'Recording',
   stopRecording: 'Stop and listen',
