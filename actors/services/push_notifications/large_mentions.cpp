@@ -18,7 +18,8 @@ bool large_mentions::add(arrival x, std::int64_t now_ms) {
     return false;
   recent_.emplace_back(now_ms, group);
   // A new leader must not ring the first pages again.
-  x.push.hold = nullptr;
+  if (!keeps_holds_)
+    x.push.hold = nullptr;
   waiting_.push_back({std::move(x)});
   return true;
 }

@@ -23,6 +23,12 @@ public:
     std::string after = {};
   };
 
+  /// With `keeps_holds`, a new leader begins a mention again.
+  explicit large_mentions(bool keeps_holds = false)
+      : keeps_holds_(keeps_holds) {
+    // nop
+  }
+
   /// Returns false beyond the limit of the group, or of all groups.
   bool add(arrival x, std::int64_t now_ms);
 
@@ -40,6 +46,7 @@ public:
   }
 
 private:
+  bool keeps_holds_;
   /// The time and the group of each mention of the last hour.
   std::deque<std::pair<std::int64_t, channel_key>> recent_;
   std::deque<mention> waiting_;

@@ -2,7 +2,6 @@
 
 #include "actors/node_api/reads.hpp"
 #include "actors/services/push_notifications/push_check.hpp"
-#include "actors/services/push_notifications/push_mentions.hpp"
 #include "messages/search/search_payload.hpp"
 #include "messages/users/read_rule.hpp"
 
@@ -40,29 +39,6 @@ constexpr std::size_t streams_at_once = 16;
 /// The number of reactions whose message is being read.
 constexpr std::size_t open_reactions_max = 1'000;
 
-push_message push_message_of(const channel_key& channel,
-                             const stored_message& x) {
-  push_message res{channel, x.seq, x.body.message_id,
-                   std::string{x.body.from_uid},
-                   static_cast<std::int64_t>(x.time)};
-  if (x.body.expire != 0)
-    res.expires_ms = res.sent_ms + (std::int64_t{x.body.expire} * 1'000);
-  return res;
-}
-
-arrival arrival_of(const logged_message& x) {
-  // Between two users, a reply is no more urgent than any other message.
-  auto mentions
-    = push_mentions_in(x.stored.body.payload, !has_two_ends(x.channel));
-  auto message = push_message_of(x.channel, x.stored);
-  message.mentions_all = mentions.all && !has_two_ends(x.channel);
-  if (search::has_streams(x.stored.body))
-    message.streamed_as = x.stored.body.client_msg_no;
-  return {{.message = std::make_shared<push_message>(std::move(message)),
-           .first_seq = x.stored.seq},
-          std::move(mentions.uids)};
-}
-
 using member_lists = std::map<channel_key, arrival>;
 
 /// Sets `is_large` or `members` of each entry. It removes the channels that
@@ -96,13 +72,16 @@ waiting<void> read_member_lists(node_call call, webhooks::receiver_lists& from,
 
 push_intake::push_intake(const push_services& services,
                          const std::vector<log_cursor>& at_start,
-                         chat_pacer& pacer, change_inbox& changes)
+                         chat_pacer& pacer, change_inbox& changes,
+                         intake_mode mode)
     : services_(services),
+      mode_(mode),
       pacer_(pacer),
       changes_(changes),
-      log_(services.feeds, webhooks::hook::push, at_start,
+      log_(services.feeds, mode.which, at_start,
            [this](const log_page& x) { on_page(x); }),
-      lists_(services.feeds) {
+      lists_(services.feeds),
+      large_(mode.loses_none) {
   // nop
 }
 
@@ -143,11 +122,11 @@ void push_intake::on_page(const log_page& page) {
       changes_.add(x.channel, body.from_uid);
     if (!can_cause_push(x.channel, body))
       continue;
-    if (std::cmp_less(x.stored.time, now.wall_ms - push_age_ms_max)) {
+    if (is_too_old(static_cast<std::int64_t>(x.stored.time), now)) {
       services_.stats->add(skip_cause::too_old);
       continue;
     }
-    auto one = arrival_of(x);
+    auto one = arrival_of(x.channel, x.stored);
     const auto waits = search::has_streams(body) && streams_.has_room();
     one.push.hold = std::make_shared<log_hold>(
       waits ? log_.park(x) : log_.open(x), x.index);
@@ -207,7 +186,8 @@ void push_intake::spread() {
 }
 
 void push_intake::add(std::string_view uid, waiting_push x, push_time now) {
-  const auto delay_ms = whole_ms(services_.feeds.config->push.delay);
+  const auto delay_ms
+    = mode_.delay_ms.value_or(whole_ms(services_.feeds.config->push.delay));
   const auto age_ms
     = std::clamp<std::int64_t>(now.wall_ms - x.message->sent_ms, 0, delay_ms);
   x.due_ms = now.steady_ms;
@@ -262,7 +242,7 @@ waiting<void> push_intake::add_page_of(large_mentions::mention x) {
                                         large_mentions::page_size);
   --reads_;
   const auto now = services_.now();
-  if (now.wall_ms - push.message->sent_ms > push_age_ms_max)
+  if (is_too_old(push.message->sent_ms, now))
     services_.stats->add(skip_cause::too_old);
   else if (!page)
     large_.put_back(std::move(x));

@@ -12,13 +12,24 @@
 
 namespace jindou::actors::device_push {
 
+/// How the intake of the reminders differs from that of the pushes.
+struct intake_mode {
+  /// It names the stored position.
+  webhooks::hook which = webhooks::hook::push;
+  /// It replaces `push.delay`.
+  std::optional<std::int64_t> delay_ms = {};
+  /// No message is too old, and the position waits for the members of a large
+  /// group too. The feed must then ignore a message that it gets again.
+  bool loses_none = false;
+};
+
 /// Reads the messages of the Raft groups that this node leads, and adds them to
 /// the pacer for each receiver.
 class push_intake {
 public:
   push_intake(const push_services& services,
               const std::vector<log_cursor>& at_start, chat_pacer& pacer,
-              change_inbox& changes);
+              change_inbox& changes, intake_mode mode = {});
 
   void step(bool stopping);
 
@@ -49,6 +60,10 @@ public:
   }
 
 private:
+  bool is_too_old(std::int64_t sent_ms, push_time now) const {
+    return !mode_.loses_none && now.wall_ms - sent_ms > push_age_ms_max;
+  }
+
   void on_page(const log_page& page);
   waiting<void> add_members(std::vector<arrival> all);
   waiting<void> look_at_streams(std::vector<waiting_streams::message_ptr> all);
@@ -59,6 +74,7 @@ private:
   void add(std::string_view uid, waiting_push x, push_time now);
 
   const push_services& services_;
+  intake_mode mode_;
   chat_pacer& pacer_;
   change_inbox& changes_;
   webhooks::log_follower log_;

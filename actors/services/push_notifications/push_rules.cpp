@@ -1,5 +1,6 @@
 #include "actors/services/push_notifications/push_rules.hpp"
 
+#include "actors/services/push_notifications/push_mentions.hpp"
 #include "messages/basics/channel_id.hpp"
 #include "messages/search/search_payload.hpp"
 #include "messages/users/group_line_type.hpp"
@@ -27,26 +28,6 @@ struct kept_arrivals {
   std::vector<std::string_view> senders = {};
   arrival* oldest = nullptr;
 };
-
-std::optional<skip_cause> objection_to_push(const waiting_push& x,
-                                            const push_facts& facts,
-                                            const push_facts::item& item,
-                                            std::int64_t wall_ms) {
-  const auto& message = *x.message;
-  if (const auto res = objection_to_receiver(message, facts, item))
-    return res;
-  if (message.is_reaction && item.emoji.empty())
-    return skip_cause::recalled;
-  if (!message.is_reaction && has_read(x, facts))
-    return skip_cause::read;
-  if (facts.muted && !x.mentioned)
-    return skip_cause::muted;
-  if (wall_ms >= message.expires_ms)
-    return skip_cause::expired;
-  if (wall_ms - message.sent_ms > push_age_ms_max)
-    return skip_cause::too_old;
-  return std::nullopt;
-}
 
 int rank_in_chat(const waiting_push& x) {
   return x.message->is_reaction ? -1 : x.urgency();
@@ -76,6 +57,28 @@ bool can_cause_push(const channel_key& channel,
                     const command::append_message& x) {
   return can_cause_push(channel, x.flags)
          && (has_two_ends(channel) || !is_group_line(x));
+}
+
+push_message push_message_of(const channel_key& channel,
+                             const stored_message& x) {
+  push_message res{channel, x.seq, x.body.message_id,
+                   std::string{x.body.from_uid},
+                   static_cast<std::int64_t>(x.time)};
+  if (x.body.expire != 0)
+    res.expires_ms = res.sent_ms + (std::int64_t{x.body.expire} * 1'000);
+  return res;
+}
+
+arrival arrival_of(const channel_key& channel, const stored_message& x) {
+  // Between two users, a reply is no more urgent than any other message.
+  auto mentions = push_mentions_in(x.body.payload, !has_two_ends(channel));
+  auto message = push_message_of(channel, x);
+  message.mentions_all = mentions.all && !has_two_ends(channel);
+  if (search::has_streams(x.body))
+    message.streamed_as = x.body.client_msg_no;
+  return {{.message = std::make_shared<push_message>(std::move(message)),
+           .first_seq = x.seq},
+          std::move(mentions.uids)};
 }
 
 void thin_out(std::vector<arrival>& all) {
@@ -133,10 +136,28 @@ std::optional<skip_cause> objection_to_receiver(const push_message& x,
   return std::nullopt;
 }
 
-bool has_read(const waiting_push& x, const push_facts& facts) {
-  return x.message->seq <= (facts.marked_ms >= x.marks_from_ms
-                              ? facts.read_to
-                              : facts.deleted_to);
+bool has_read(message_seq seq, std::int64_t marks_from_ms,
+              const push_facts& facts) {
+  return seq <= (facts.marked_ms >= marks_from_ms ? facts.read_to
+                                                  : facts.deleted_to);
+}
+
+std::optional<skip_cause> objection_to_push(const waiting_push& x,
+                                            const push_facts& facts,
+                                            const push_facts::item& item,
+                                            std::int64_t wall_ms) {
+  const auto& message = *x.message;
+  if (const auto res = objection_to_receiver(message, facts, item))
+    return res;
+  if (message.is_reaction && item.emoji.empty())
+    return skip_cause::recalled;
+  if (!message.is_reaction && has_read(x, facts))
+    return skip_cause::read;
+  if (facts.muted && !x.mentioned)
+    return skip_cause::muted;
+  if (wall_ms >= message.expires_ms)
+    return skip_cause::expired;
+  return std::nullopt;
 }
 
 push_decision decide(chat_push& x, const push_facts& facts, push_time now) {
@@ -145,7 +166,10 @@ push_decision decide(chat_push& x, const push_facts& facts, push_time now) {
   auto all = std::exchange(x.all, {});
   for (std::size_t i = 0; i < all.size(); ++i) {
     const auto& item = facts.items[i];
-    if (const auto why = objection_to_push(all[i], facts, item, now.wall_ms)) {
+    auto why = objection_to_push(all[i], facts, item, now.wall_ms);
+    if (!why && now.wall_ms - all[i].message->sent_ms > push_age_ms_max)
+      why = skip_cause::too_old;
+    if (why) {
       res.skipped.emplace_back(std::move(all[i]), *why);
       continue;
     }

@@ -30,6 +30,12 @@ struct arrival {
   bool is_large = false;
 };
 
+push_message push_message_of(const channel_key& channel,
+                             const stored_message& x);
+
+/// Returns a message with its mentions, but without a hold and its members.
+arrival arrival_of(const channel_key& channel, const stored_message& x);
+
 /// Removes messages that later ones of the same channel replace for every
 /// receiver. So a busy group costs little more than a quiet one.
 void thin_out(std::vector<arrival>& all);
@@ -53,7 +59,19 @@ std::optional<skip_cause> objection_to_receiver(const push_message& x,
                                                 const push_facts& facts,
                                                 const push_facts::item& item);
 
-bool has_read(const waiting_push& x, const push_facts& facts);
+/// See `waiting_push::marks_from_ms`.
+bool has_read(message_seq seq, std::int64_t marks_from_ms,
+              const push_facts& facts);
+
+inline bool has_read(const waiting_push& x, const push_facts& facts) {
+  return has_read(x.message->seq, x.marks_from_ms, facts);
+}
+
+/// Returns why `x` must cause no push, whatever its age is.
+std::optional<skip_cause> objection_to_push(const waiting_push& x,
+                                            const push_facts& facts,
+                                            const push_facts::item& item,
+                                            std::int64_t wall_ms);
 
 /// Moves the messages that must cause no push out of `x`. If one of the others
 /// is due, it chooses the newest of the most urgent. It prefers any message to
