@@ -9,7 +9,8 @@ set(jindou_units
     "storage/state/rules storage/state/reads storage/retention storage/users"
     "actors/pools"
     "actors/services"
-    "actors/http/webhooks actors/services/log_feeds actors/services/push_notifications"
+    "actors/http/webhooks actors/services/log_feeds actors/services/push_notifications
+     actors/services/reminders"
     "actors/node_api actors/http/server"
     "actors/http/api"
     "actors/http/api/catch_up actors/http/api/conversations actors/http/api/edits

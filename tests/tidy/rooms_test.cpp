@@ -57,6 +57,7 @@ const std::vector<std::string> actor_layers{
   "actors/http/server/",
   "actors/http/api/",
   "actors/http/webhooks/",
+  "actors/services/reminders/",
   "actors/inspection/",
   "actors/services/alerts/",
   "actors/services/admin_actions/",

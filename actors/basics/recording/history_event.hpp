@@ -19,19 +19,32 @@ enum class history_kind : std::uint8_t {
   push_sent,
   push_skipped,
   push_failed,
+  reminder_sent,
+  reminder_skipped,
+  reminder_failed,
 };
 
 /// The names that the shell uses, in the order of `history_kind`.
-constexpr std::array<std::string_view, 8> history_kind_names{
-  "login",         "disconnect", "login_rejected", "send_rejected",
-  "call_rejected", "push_sent",  "push_skipped",   "push_failed"};
+constexpr std::array<std::string_view, 11> history_kind_names{
+  "login",         "disconnect",       "login_rejected", "send_rejected",
+  "call_rejected", "push_sent",        "push_skipped",   "push_failed",
+  "reminder_sent", "reminder_skipped", "reminder_failed"};
 
-constexpr bool is_push(history_kind x) {
+/// True for the event of a push or of a reminder.
+constexpr bool is_notification(history_kind x) {
   return x >= history_kind::push_sent;
 }
 
+constexpr bool is_reminder(history_kind x) {
+  return x >= history_kind::reminder_sent;
+}
+
+constexpr bool is_push(history_kind x) {
+  return is_notification(x) && !is_reminder(x);
+}
+
 constexpr bool is_rejection(history_kind x) {
-  return x >= history_kind::login_rejected && !is_push(x);
+  return x >= history_kind::login_rejected && !is_notification(x);
 }
 
 /// The history keeps this many bytes of an address, a device id or a label.

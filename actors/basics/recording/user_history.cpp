@@ -30,6 +30,7 @@ bool is_selected(const history_event& x, const history_query& by,
       && by.kind != history_kind_names[static_cast<std::size_t>(x.kind)]
       && (by.kind != "rejected" || !is_rejection(x.kind))
       && (by.kind != "upload" || !is_rejected_upload(x))
+      && (by.kind != "reminder" || !is_reminder(x.kind))
       && (by.kind != "push" || !is_push(x.kind)))
     return false;
   const std::string_view text = by.match;
@@ -108,7 +109,7 @@ struct user_history::shard {
   }
 
   history_pool& pool_for(const history_event& x, uid_proof proof) {
-    if (is_push(x.kind))
+    if (is_notification(x.kind))
       return pools[pushes];
     if (proof == uid_proof::authenticated)
       return pools[is_rejection(x.kind) ? requests : connections];

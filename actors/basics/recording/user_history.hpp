@@ -30,8 +30,8 @@ enum class uid_proof : std::uint8_t {
 /// Selects events. An empty text matches all events.
 struct history_query {
   std::string uid = {};
-  /// The name of a `history_kind`, "rejected" for all rejections, or "push"
-  /// for all pushes.
+  /// The name of a `history_kind`, "rejected" for all rejections, "push"
+  /// for all pushes, or "reminder" for all reminders.
   std::string kind = {};
   std::string cause = {};
   /// A uid, or the client message number or message id of a rejected SEND.
@@ -68,8 +68,8 @@ public:
     return is_on_;
   }
 
-  /// Gives a part of the memory to the events of pushes. Call it before the
-  /// first login.
+  /// Gives a part of the memory to the events of pushes and reminders. Call it
+  /// before the first login.
   void make_room_for_pushes();
 
   /// A rejection whose uid is empty or too long is only counted.

@@ -16,6 +16,7 @@ constexpr std::pair<const char*, counter> webhook_losses[]
   = {{"notify_dropped", counter::webhook_notify_dropped},
      {"offline_dropped", counter::webhook_offline_dropped},
      {"status_dropped", counter::webhook_status_dropped},
+     {"unread_dropped", counter::webhook_unread_dropped},
      {"sends_unjudged", counter::sends_unjudged}};
 
 table webhook_table(const std::vector<webhook_state>& hooks,

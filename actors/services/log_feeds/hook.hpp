@@ -32,8 +32,10 @@ enum class hook : std::uint8_t {
   /// The provider `webhook` of the pushes to devices. Its log position serves
   /// all providers.
   push,
+  /// The reminders of unread messages.
+  unread,
 };
-constexpr std::size_t hook_count = 11;
+constexpr std::size_t hook_count = 12;
 
 constexpr std::size_t index_of(hook x) {
   return static_cast<std::size_t>(x);
@@ -45,7 +47,7 @@ constexpr std::string_view name_of(hook x) {
   constexpr std::array<std::string_view, hook_count> names{
     "msg.notify", "agent.notify",  "msg.offline",     "user.onlinestatus",
     "msg.edited", "msg.deleted",   "channel.changed", "report.created",
-    "msg.veto",   "getSystemUIDs", "msg.push"};
+    "msg.veto",   "getSystemUIDs", "msg.push",        "msg.unread"};
   return names[index_of(x)];
 }
 
@@ -59,6 +61,9 @@ constexpr bool reports_changes(hook x) {
 /// hooks that every member calls for itself. Peers exchange these bits, so
 /// never change them.
 constexpr std::uint8_t profile_bit_of(hook x) {
+  // The byte is full, except for the bit of a hook that needs none.
+  if (x == hook::unread)
+    return 1U << index_of(hook::online_status);
   const auto by_leader = x < hook::veto && x != hook::online_status;
   return by_leader ? static_cast<std::uint8_t>(1U << index_of(x)) : 0;
 }

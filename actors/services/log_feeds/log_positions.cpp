@@ -24,6 +24,9 @@ std::string position_name(hook which) {
   // provider of pushes must never delay retention.
   if (which == hook::push)
     return "device-push";
+  // A reminder must not report a message that retention has hidden.
+  if (which == hook::unread)
+    return "reminders";
   return (reports_changes(which) ? "webhook-changes " : "webhook ")
          + std::string{name_of(which)};
 }

@@ -10,6 +10,7 @@
 #include "actors/services/supervision/service_host.hpp"
 #include "actors/sessions/presence/presence_service.hpp"
 #include "apps/node/back_end/device_pushes.hpp"
+#include "apps/node/back_end/reminder_wiring.hpp"
 #include "apps/node/start/secret_file.hpp"
 #include "apps/node/start/start_deadline.hpp"
 #include "configs/src/command_line.hpp"
@@ -123,9 +124,9 @@ hook_positions_of(const back_end::parts& of, const webhooks::destinations& all,
   for (group_id g = 1; g < of.slots->groups.size(); ++g)
     query.page.cursors.push_back({.group = g, .wanted = false});
   webhooks::start_positions res;
-  for (auto which :
-       {hook::notify, hook::agent, hook::offline, hook::edited, hook::deleted,
-        hook::channel_changed, hook::report_created, hook::push}) {
+  for (auto which : {hook::notify, hook::agent, hook::offline, hook::edited,
+                     hook::deleted, hook::channel_changed, hook::report_created,
+                     hook::push, hook::unread}) {
     query.value_name = webhooks::position_name(which);
     auto page = await_reply<log_page>([&](auto answer) {
       auto one = query;
@@ -149,9 +150,10 @@ void add_webhook_gauges(
   const std::shared_ptr<std::atomic<std::size_t>>& skipped) {
   using backlog = actors::webhook_backlog;
   auto add = [&](const char* name, const char* help, double (*read)(backlog)) {
-    for (auto which : {hook::notify, hook::agent, hook::offline,
-                       hook::online_status, hook::edited, hook::deleted,
-                       hook::channel_changed, hook::report_created})
+    for (auto which :
+         {hook::notify, hook::agent, hook::offline, hook::online_status,
+          hook::edited, hook::deleted, hook::channel_changed,
+          hook::report_created, hook::unread})
       to.gauge(name, help, "event=\"" + std::string{name_of(which)} + '"', [=] {
         auto x = of.lock();
         return x ? read(x->backlog_of(which)) : 0;
@@ -199,6 +201,8 @@ result<void, start_error> back_end::open(const parts& of) {
       .text = "timeout while reading the webhook positions from the store"};
   health_ = std::make_shared<webhooks::hook_health>(*all, of.stats);
   add_webhook_gauges(*of.stats, health_, skipped_);
+  reminders_
+    = std::make_unique<reminder_wiring>(*of.stats, all->has(hook::unread));
   if (of.config->node.receive_move)
     return {};
   if (!all->has(hook::online_status))
@@ -214,6 +218,8 @@ result<void, start_error> back_end::open(const parts& of) {
   if (pushes_->is_on())
     pushes_->add_service(of, services,
                          std::move(positions->extract(hook::push).mapped()));
+  if (auto own = positions->extract(hook::unread))
+    reminders_->add_service(of, services, std::move(own.mapped()), health_);
   *services.starts = *std::move(positions);
   // A disabled webhook has positions until the reporter has deleted them.
   if (!services.starts->empty() || all->has(hook::online_status)
@@ -339,15 +345,17 @@ void back_end::describe(member_profile& to) const {
 void back_end::drain(std::chrono::steady_clock::time_point deadline) const {
   const auto left = std::chrono::floor<std::chrono::seconds>(
     deadline - std::chrono::steady_clock::now());
-  const auto ask_both = [this](const reply_ptr<void>& done) {
-    // `done` says `lost` when the last of these two replies has let it go.
+  const auto ask_all = [this](const reply_ptr<void>& done) {
+    // `done` says `lost` when the last of these replies has let it go.
     const auto part
       = [&done] { return make_reply<void>([done](const result<void>&) {}); };
     reporter_.ask([x = part()](webhooks::reporter& in) { in.drain(x); });
     pushes_->drain(part());
+    if (reminders_)
+      reminders_->drain(part());
   };
   std::ignore
-    = await_reply<void>(ask_both, std::min(left, webhooks::back_end_wait));
+    = await_reply<void>(ask_all, std::min(left, webhooks::back_end_wait));
 }
 
 void back_end::close() {

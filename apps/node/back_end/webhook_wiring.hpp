@@ -36,6 +36,7 @@ struct feed_services;
 namespace jindou::app {
 
 class device_pushes;
+class reminder_wiring;
 
 /// Owns everything that calls the back end: the webhooks, the `msg.veto` check,
 /// the data source and the pushes to devices. If none of them is configured, it
@@ -63,11 +64,11 @@ public:
   back_end();
   ~back_end();
 
-  /// Starts the HTTP client, and adds the services `webhooks` and `push` if
-  /// they have work. Call it before the node accepts messages. Otherwise a
-  /// message could be stored before the point in the Raft log at which a
-  /// webhook starts, and would never be reported. Errors: an invalid URL,
-  /// secret file or CA file, or a timeout of the store.
+  /// Starts the HTTP client, and adds the services `webhooks`, `push` and
+  /// `reminders` if they have work. Call it before the node accepts messages.
+  /// Otherwise a message could be stored before the point in the Raft log at
+  /// which a webhook starts, and would never be reported. Errors: an invalid
+  /// URL, secret file or CA file, or a timeout of the store.
   result<void, start_error> open(const parts& of);
 
   /// Reads the secret, the CA files and the keys for pushes, and uses them for
@@ -109,6 +110,7 @@ private:
                     const actors::webhooks::destinations& all);
 
   std::unique_ptr<device_pushes> pushes_;
+  std::unique_ptr<reminder_wiring> reminders_;
   std::shared_ptr<actors::webhooks::hook_health> health_;
   std::unique_ptr<actors::webhooks::http_client> client_;
   actors::service_handle<actors::webhooks::reporter> reporter_;

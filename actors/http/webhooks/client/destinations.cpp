@@ -20,7 +20,7 @@ result<std::set<hook>, std::string> focus_of(std::string_view list) {
   if (trimmed(list).empty())
     return all;
   all.insert({hook::edited, hook::deleted, hook::channel_changed,
-              hook::report_created, hook::push});
+              hook::report_created, hook::push, hook::unread});
   std::set<hook> res;
   while (!list.empty()) {
     auto item = list.substr(0, list.find(','));
@@ -33,7 +33,7 @@ result<std::set<hook>, std::string> focus_of(std::string_view list) {
       return "webhook.focus-events: '" + std::string{name}
              + "' is not one of msg.notify, msg.offline, user.onlinestatus, "
                "msg.edited, msg.deleted, channel.changed, report.created, "
-               "msg.push";
+               "msg.push, msg.unread";
   }
   return res;
 }

@@ -1,0 +1,97 @@
+#pragma once
+
+#include "actors/services/reminders/unread_chat.hpp"
+#include "messages/reminders/reminder_tables.hpp"
+
+#include <span>
+
+namespace jindou::actors::reminders {
+
+/// An unread chat is not reported again for this long.
+constexpr std::int64_t quiet_ms = 86'400'000;
+
+/// The time of a decision, and the option `webhook.unread-delay`.
+struct reminder_time {
+  std::int64_t now_ms = 0;
+  std::int64_t delay_ms = 0;
+};
+
+/// Reads and changes the `reminder_row` of one user and chat. Pure.
+class chat_reminder {
+public:
+  /// A check also reads the newest messages from the history. So the row needs
+  /// only those that it could miss there: the oldest one, and mentions.
+  static constexpr std::size_t noted_max = 6;
+
+  explicit chat_reminder(keyed::reminder_row stored);
+
+  /// Returns the row as it must be stored now.
+  keyed::reminder_row row() const;
+
+  bool has_changed() const {
+    return row() != stored_;
+  }
+
+  const channel_key& channel() const {
+    return row_.channel;
+  }
+
+  /// The oldest is first.
+  const std::vector<noted_message>& noted() const {
+    return noted_;
+  }
+
+  std::int64_t due_ms() const {
+    return static_cast<std::int64_t>(row_.due_ms);
+  }
+
+  /// Returns "" if no request covers the chat.
+  const std::string& request_id() const {
+    return row_.request_id;
+  }
+
+  std::int64_t request_ms() const {
+    return static_cast<std::int64_t>(row_.request_ms);
+  }
+
+  /// The range of the messages that a check considers. 0 means no end.
+  message_seq first_seq() const;
+  message_seq last_seq() const {
+    return row_.request_seq;
+  }
+
+  /// True if the log has had this message before.
+  bool knows(message_seq seq) const;
+
+  /// True if the user has not read the last report, which is less than a day
+  /// old.
+  bool is_withheld(message_seq read_to, std::int64_t now_ms) const;
+
+  /// Takes a new message that the rules of push allow.
+  void add(const device_push::waiting_push& x, const push_facts& facts,
+           reminder_time at);
+
+  /// Takes the result of a check, and sets the time of the next one.
+  void review(const unread_chat& x, reminder_time at);
+
+  void postpone(std::int64_t until_ms);
+
+  /// Lets a request cover the messages up to `last`.
+  void join_request(const std::string& id, message_seq last,
+                    std::int64_t now_ms);
+
+  /// Ends the request. `is_reported` is false if it has left out this chat.
+  void leave_request(bool is_reported, reminder_time at);
+
+private:
+  void insert(const noted_message& x);
+  std::int64_t quiet_until_ms() const;
+  /// Returns when the oldest noted message has waited for the delay.
+  std::int64_t ready_ms(std::int64_t delay_ms) const;
+
+  keyed::reminder_row stored_;
+  keyed::reminder_row row_;
+  std::vector<noted_message> noted_;
+};
+
+} // namespace jindou::actors::reminders

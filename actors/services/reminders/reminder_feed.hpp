@@ -1,0 +1,67 @@
+#pragma once
+
+#include "actors/http/webhooks/retry_pace.hpp"
+#include "actors/services/reminders/reminder_intake.hpp"
+
+#include <deque>
+#include <map>
+#include <set>
+
+namespace jindou::actors::reminders {
+
+/// Runs the intake, and a task for each user with a due chat in the Raft groups
+/// that this node leads. README.md shows the way of a reminder.
+class reminder_feed final : public webhooks::feed {
+public:
+  reminder_feed(reminder_services services,
+                const std::vector<log_cursor>& at_start);
+
+  void step(bool stopping) override;
+
+  bool started() const override {
+    return intake_.positions().started();
+  }
+
+  bool drained() const override {
+    return tasks_ == 0 && intake_.is_idle() && intake_.positions().saved();
+  }
+
+  webhook_backlog backlog() const override;
+
+private:
+  /// What the last look has found in a Raft group.
+  struct group_view {
+    record::log_index applied = 0;
+    std::int64_t first_due_ms = INT64_MAX;
+  };
+
+  /// A request that waits for a retry. Times are milliseconds since 1970.
+  struct failed_request {
+    std::string uid;
+    std::int64_t since_ms = 0;
+    /// By then, it has had another attempt, unless another node has taken it.
+    std::int64_t forget_ms = 0;
+  };
+
+  void look();
+  waiting<void> read_due(std::vector<fetch_due_reminders> queries);
+  waiting<void> run_task(std::string uid);
+  void note_wait(const std::string& uid, std::int64_t since_ms);
+
+  reminder_services services_;
+  reminder_intake intake_;
+  std::map<group_id, group_view> groups_;
+  /// It has at most one page of each group.
+  std::deque<std::pair<group_id, std::string>> queue_;
+  /// The users who are in the queue or have a task.
+  std::set<std::string> taken_;
+  std::size_t tasks_ = 0;
+  bool looking_ = false;
+  std::int64_t next_look_ms_ = 0;
+  /// It delays all tasks while the back end is down, or while the store fails.
+  webhooks::retry_pace pace_;
+  /// The oldest one. It gives the lag of the webhook.
+  std::optional<failed_request> failed_;
+};
+
+} // namespace jindou::actors::reminders

@@ -1,0 +1,24 @@
+#pragma once
+
+#include "actors/node_api/node_call.hpp"
+#include "actors/services/reminders/chat_reminder.hpp"
+#include "actors/services/reminders/reminder_body.hpp"
+
+namespace jindou::actors::reminders {
+
+/// What the check of a chat depends on, besides the store.
+struct check_terms {
+  std::int64_t now_ms = 0;
+  /// The option `push.members-max`.
+  std::size_t members_max = 0;
+};
+
+/// Applies the rules of push to the noted messages of a chat, and to its newest
+/// ones. It sees every change that any node had acknowledged when `call` began.
+waiting<result<unread_chat>> check_chat(node_call& call, chat_reminder x,
+                                        check_terms terms);
+
+/// Adds the names of the user, the chats and the senders.
+waiting<result<void>> add_names(node_call& call, reminder& to);
+
+} // namespace jindou::actors::reminders

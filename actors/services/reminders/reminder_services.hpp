@@ -1,0 +1,46 @@
+#pragma once
+
+#include "actors/services/push_notifications/push_services.hpp"
+#include "actors/services/reminders/chat_reminder.hpp"
+
+#include <atomic>
+
+namespace jindou::actors::reminders {
+
+/// The cause for a message in a chat whose last reminder is still unread.
+constexpr std::string_view withheld_cause = "already_reported";
+
+/// The numbers for the metrics. They outlive a restart of the service.
+struct reminder_stats {
+  /// It counts the causes that reminders share with pushes.
+  device_push::push_stats skipped;
+  std::atomic<std::uint64_t> withheld{0};
+};
+
+/// Consecutive messages of a chat, of which an event tells.
+struct noted_range {
+  message_seq first = 0;
+  message_seq last = 0;
+  message_id id = 0;
+};
+
+/// Everything through which the reminders reach the node.
+struct reminder_services : device_push::push_services {
+  std::shared_ptr<reminder_stats> totals;
+
+  reminder_time time() const {
+    return {feeds.now_ms(), whole_ms(feeds.config->webhook.unread_delay)};
+  }
+
+  /// Adds `event` to the history of the user.
+  void record(std::string_view uid, const channel_key& channel,
+              noted_range about, history_event event) const;
+
+  /// Count messages that cause no reminder, and add them to that history.
+  void note_skipped(std::string_view uid,
+                    const device_push::skipped_pushes& all) const;
+  void note_withheld(std::string_view uid, const channel_key& channel,
+                     noted_range about) const;
+};
+
+} // namespace jindou::actors::reminders

@@ -1,0 +1,214 @@
+#include "actors/services/reminders/reminder_task.hpp"
+
+#include "actors/services/reminders/reminder_reads.hpp"
+#include "actors/services/reminders/user_reminders.hpp"
+#include "messages/metrics/counter.hpp"
+#include "messages/tables/feature_rows.hpp"
+
+#include <functional>
+#include <utility>
+
+namespace jindou::actors::reminders {
+
+namespace {
+
+/// The intake changes a row at most once in several seconds, so a change meets
+/// so many of its writes only by accident.
+constexpr int conflicts_max = 5;
+
+/// Runs the steps of `remind_user`.
+class reminder_task {
+public:
+  reminder_task(const reminder_services& services, std::string uid)
+      : services_(services), uid_(std::move(uid)) {
+    // nop
+  }
+
+  waiting<task_outcome> run();
+
+private:
+  using change_fun = std::function<void(user_reminders&)>;
+
+  waiting<result<user_reminders>> load();
+  waiting<result<user_reminders>> change(change_fun how);
+  waiting<std::vector<unread_chat>> check(node_call& call,
+                                          std::vector<chat_reminder> all);
+  waiting<result<user_reminders>> plan(std::vector<chat_reminder> chats);
+  waiting<void> attempt(std::vector<chat_reminder> chats);
+  waiting<webhooks::response> post(std::string body);
+  waiting<void> retry_later(std::int64_t since_ms);
+  waiting<void> finish(const reminder& x);
+  void record(const reminder& x, history_kind kind,
+              std::string_view cause) const;
+
+  const reminder_services& services_;
+  std::string uid_;
+  task_outcome res_;
+};
+
+waiting<task_outcome> reminder_task::run() {
+  auto now = co_await load();
+  if (now && now->request() == nullptr && !now->to_check().empty())
+    now = co_await plan(now->to_check());
+  res_.store_failed = !now;
+  if (!now || now->request() == nullptr)
+    co_return res_;
+  if (const auto at_ms = now->request()->due_ms();
+      at_ms > services_.feeds.now_ms()) {
+    res_.waits_since_ms = now->request()->request_ms();
+    const change_fun wait = [at_ms](user_reminders& x) { x.postpone(at_ms); };
+    res_.store_failed = !co_await change(wait);
+    co_return res_;
+  }
+  // The attempt has only what is stored, so the next leader would send the
+  // same.
+  now = co_await load();
+  res_.store_failed = !now;
+  if (now && now->request() != nullptr && !now->to_check().empty())
+    co_await attempt(now->to_check());
+  co_return res_;
+}
+
+waiting<result<user_reminders>> reminder_task::load() {
+  using keyed::reminder_row;
+  auto call = services_.call();
+  auto query = keyed::query_rows(keyed::rows_with<reminder_row>(uid_));
+  auto rows = co_await call.read(std::move(query));
+  if (!rows)
+    co_return rows.error();
+  co_return user_reminders{uid_, keyed::rows_as<reminder_row>(*std::move(rows)),
+                           services_.time()};
+}
+
+/// Applies `how` to the current rows, and stores the result.
+waiting<result<user_reminders>> reminder_task::change(change_fun how) {
+  for (int n = 0; n < conflicts_max; ++n) {
+    auto res = co_await load();
+    if (!res)
+      co_return res;
+    how(*res);
+    auto put = res->changes();
+    if (put.rows.empty())
+      co_return res;
+    const std::vector<command::any> commands{std::move(put)};
+    auto call = services_.call();
+    const auto done
+      = first_error(co_await call.propose(data_owner::user(uid_), commands));
+    if (done)
+      co_return res;
+    if (done.error() != errc::version_conflict)
+      co_return done.error();
+  }
+  co_return errc::version_conflict;
+}
+
+/// The result lacks the chats that cannot be read.
+waiting<std::vector<unread_chat>>
+reminder_task::check(node_call& call, std::vector<chat_reminder> all) {
+  std::vector<unread_chat> res;
+  for (auto& x : all) {
+    const check_terms terms{services_.feeds.now_ms(),
+                            services_.feeds.config->push.members_max};
+    if (auto found = co_await check_chat(call, std::move(x), terms))
+      res.push_back(*std::move(found));
+  }
+  co_return res;
+}
+
+waiting<result<user_reminders>>
+reminder_task::plan(std::vector<chat_reminder> chats) {
+  auto call = services_.call();
+  const auto all = co_await check(call, std::move(chats));
+  const change_fun how = [&all](user_reminders& x) { x.plan(all); };
+  auto res = co_await change(how);
+  if (res)
+    for (const auto& x : all)
+      services_.note_skipped(uid_, x.skipped);
+  co_return res;
+}
+
+waiting<void> reminder_task::attempt(std::vector<chat_reminder> chats) {
+  const auto since_ms = chats.front().request_ms();
+  const auto count = chats.size();
+  reminder x{chats.front().request_id(), uid_};
+  auto call = services_.call();
+  x.chats = co_await check(call, std::move(chats));
+  if (x.chats.size() < count)
+    co_return co_await retry_later(since_ms);
+  std::erase_if(x.chats, [](const auto& one) { return one.messages.empty(); });
+  if (x.chats.empty())
+    co_return co_await finish(x);
+  if (!co_await add_names(call, x))
+    co_return co_await retry_later(since_ms);
+  auto got = co_await post(body_of(x));
+  if (got.too_large())
+    got = co_await post(body_of(x, 0));
+  res_.response = got;
+  auto& stats = *services_.feeds.stats;
+  if (got.taken()) {
+    stats.add(counter::webhook_unread_sent);
+    record(x, history_kind::reminder_sent, "sent");
+  } else if (services_.feeds.now_ms() - since_ms >= request_life_ms) {
+    stats.add(counter::webhook_unread_dropped, x.chats.size());
+    record(x, history_kind::reminder_failed, "dropped");
+  } else {
+    record(x, history_kind::reminder_failed, "retried");
+    co_return co_await retry_later(since_ms);
+  }
+  for (const auto& one : x.chats)
+    services_.note_skipped(uid_, one.skipped);
+  co_await finish(x);
+}
+
+/// The HTTP client responds within `webhook.timeout`.
+waiting<webhooks::response> reminder_task::post(std::string body) {
+  const auto replies = services_.feeds.call().expect<webhooks::response>();
+  services_.feeds.post(webhooks::hook::unread, std::move(body),
+                       replies.receiver());
+  auto res = co_await replies.one();
+  co_return res ? *std::move(res) : webhooks::response{};
+}
+
+waiting<void> reminder_task::retry_later(std::int64_t since_ms) {
+  const auto now_ms = services_.feeds.now_ms();
+  const auto at_ms = now_ms + retry_pause_ms(now_ms - since_ms);
+  res_.waits_since_ms = since_ms;
+  const change_fun wait = [at_ms](user_reminders& x) { x.postpone(at_ms); };
+  res_.store_failed = !co_await change(wait);
+}
+
+/// While the store fails, for example with a full disk, the task must not end.
+/// The next one would repeat the request.
+waiting<void> reminder_task::finish(const reminder& x) {
+  const change_fun how = [&x](user_reminders& to) { to.finish(x.id, x.chats); };
+  auto call = services_.call();
+  const auto group = call.group_of(data_owner::user(uid_));
+  while (!co_await change(how) && services_.feeds.leads(group))
+    co_await call.pause(std::chrono::milliseconds{500});
+}
+
+void reminder_task::record(const reminder& x, history_kind kind,
+                           std::string_view cause) const {
+  const auto got = res_.response.value_or(webhooks::response{});
+  const auto reason = got.taken() ? "" : got.summary();
+  history_event event;
+  event.kind = kind;
+  event.cause = cause;
+  event.code = static_cast<std::uint16_t>(got.status);
+  event.label = reason;
+  for (const auto& one : x.chats)
+    services_.record(uid_, one.channel,
+                     {one.messages.front().note.seq,
+                      one.messages.back().note.seq, one.messages.back().id},
+                     event);
+}
+
+} // namespace
+
+waiting<task_outcome> remind_user(const reminder_services& services,
+                                  std::string uid) {
+  reminder_task task{services, std::move(uid)};
+  co_return co_await task.run();
+}
+
+} // namespace jindou::actors::reminders

@@ -1,0 +1,59 @@
+#pragma once
+
+#include "actors/services/push_notifications/push_rules.hpp"
+
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+/// The webhook `msg.unread`. All times are milliseconds since 1970.
+namespace jindou::actors::reminders {
+
+/// A message that waits for a reminder, as a `reminder_row` stores it.
+struct noted_message {
+  message_seq seq = 0;
+  /// For a streamed message, the end of its stream.
+  std::int64_t sent_ms = 0;
+  /// See `waiting_push::marks_from_ms`.
+  std::int64_t marks_from_ms = 0;
+  /// See `waiting_push::urgency`.
+  int urgency = 0;
+
+  bool operator==(const noted_message&) const = default;
+};
+
+inline noted_message note_of(const device_push::waiting_push& x) {
+  return {x.message->seq, x.message->sent_ms, x.marks_from_ms, x.urgency()};
+}
+
+/// A message for which the user may get a reminder now.
+struct unread_message {
+  /// A request leaves out a larger payload.
+  static constexpr std::size_t payload_bytes_max = 2'048;
+
+  noted_message note;
+  message_id id = 0;
+  std::string from_uid = {};
+  std::string from_name = {};
+  std::uint64_t stored_ms = 0;
+  std::string text = {};
+  std::optional<std::string> payload = {};
+};
+
+/// What the store says about a chat at the time of a check.
+struct unread_chat {
+  channel_key channel;
+  /// The user has read, deleted or answered the messages up to this one.
+  message_seq read_to = 0;
+  /// The oldest is first.
+  std::vector<unread_message> messages = {};
+  /// The noted messages that must cause no reminder.
+  device_push::skipped_pushes skipped = {};
+  /// The count that the user's list of chats shows.
+  message_seq unread = 0;
+  std::string name = {};
+};
+
+} // namespace jindou::actors::reminders
