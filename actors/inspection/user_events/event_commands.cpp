@@ -42,7 +42,7 @@ table table_of_history(const node_parts& of) {
 // -- events -------------------------------------------------------------------
 
 std::string reason_of_event(const found_event& x) {
-  if (is_push(x.kind))
+  if (is_notification(x.kind))
     return x.label;
   return x.seq == 0 ? "" : "line " + std::to_string(x.seq);
 }
@@ -69,9 +69,9 @@ std::vector<std::string> row_of_event(node_id node, const found_event& x) {
           is_send || !x.target.empty() ? spell(channel) : "",
           is_send ? x.label : "",
           unless_zero(x.id),
-          is_send || is_push(x.kind) ? "" : x.label,
+          is_send || is_notification(x.kind) ? "" : x.label,
           unless_zero(x.first_seq),
-          is_push(x.kind) ? unless_zero(x.seq) : "",
+          is_notification(x.kind) ? unless_zero(x.seq) : "",
           reason_of_event(x)};
 }
 
@@ -117,12 +117,13 @@ void run_events(const node_parts& of, const request& asked,
   if (!asked.arguments.empty() && query.uid.empty())
     return answer->answer(ended(outcome::usage, "the uid must not be empty"));
   if (!query.kind.empty() && query.kind != "rejected" && query.kind != "push"
-      && query.kind != "upload"
+      && query.kind != "reminder" && query.kind != "upload"
       && std::ranges::count(history_kind_names, query.kind) == 0)
     return answer->answer(ended(
       outcome::usage, "--event must be login, disconnect, login_rejected, "
                       "send_rejected, call_rejected, rejected, push_sent, "
-                      "push_skipped, push_failed, push or upload"));
+                      "push_skipped, push_failed, push, reminder_sent, "
+                      "reminder_skipped, reminder_failed, reminder or upload"));
   answer_dated_page(of, asked, [&] { return local_events(of, query); }, answer);
 }
 
@@ -196,14 +197,15 @@ void add_event_commands(registry& to, const node_parts& of) {
   shell_command list;
   list.name = "events";
   list.usage = "[UID]";
-  list.sentence = "List the recent logins, disconnects, rejected requests "
-                  "and pushes of a user, or of all users";
+  list.sentence = "List the recent logins, disconnects, rejected requests, "
+                  "pushes and reminders of a user, or of all users";
   list.example = "events alice --event rejected";
   list.arguments_max = 1;
   list.options
     = {{"event", type::text, 1, 40,
         "Only this kind of event. `rejected` selects all rejections, "
-        "`push` all pushes, and `upload` the rejected uploads"},
+        "`push` all pushes, `reminder` all reminders, and `upload` the "
+        "rejected uploads"},
        {"cause", type::text, 1, 40, "Only events with this cause"},
        {"match", type::text, 1, limits::name_bytes_max,
         "Only events with this uid, client message number or message id"},

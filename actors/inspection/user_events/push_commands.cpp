@@ -5,11 +5,9 @@
 #include "actors/inspection/stored/stored_reads.hpp"
 #include "actors/inspection/user_events/event_commands.hpp"
 #include "actors/inspection/user_events/push_story.hpp"
+#include "actors/inspection/user_events/reminder_story.hpp"
+#include "actors/inspection/user_events/stored_causes.hpp"
 #include "actors/node_api/push_registrations.hpp"
-#include "actors/node_api/reads.hpp"
-#include "actors/node_api/social_reads.hpp"
-#include "actors/services/push_notifications/push_mentions.hpp"
-#include "actors/services/push_notifications/push_rules.hpp"
 #include "actors/services/push_notifications/push_setup.hpp"
 
 #include <spdlog/fmt/fmt.h>
@@ -69,13 +67,6 @@ void run_push_test(const node_parts& of, const request& asked,
 
 // -- why ----------------------------------------------------------------------
 
-/// A stored message and one user, as `why` has found them.
-struct asked_push {
-  channel_key channel;
-  std::string uid;
-  message_seq seq = 0;
-};
-
 /// The providers of a user's registrations.
 struct user_providers {
   bool has_one_on = false;
@@ -105,51 +96,12 @@ void note_providers_off(table& to, const std::set<push_provider>& all) {
       to_string(x), device_push::option_of(x)));
 }
 
-/// Returns why the feed never considers the message for the user, or "".
-waiting<std::string_view> cause_in_message(shell_call& call, asked_push x) {
-  const history_range range{x.channel, x.seq, x.seq, 1};
-  const auto found = co_await read_applied(call, range);
-  if (!found || found->messages.empty())
-    co_return "";
-  const auto& message = found->messages.front().body;
-  if (message.from_uid == x.uid)
-    co_return "own_message";
-  co_return device_push::can_cause_push(x.channel, message) ? ""
-                                                            : "not_pushable";
-}
-
-/// Returns what in the store explains now that no event exists, or "".
-waiting<std::string_view> cause_in_store(shell_call& call, asked_push x) {
-  fetch_push_facts query;
-  query.questions.push_back({x.uid, x.channel});
-  const auto facts = co_await call.read(std::move(query));
-  if (facts && facts->front().error == errc::none
-      && (!facts->front().may_read || x.seq <= facts->front().joined_after))
-    co_return "not_member";
-  history_range range{x.channel, x.seq, x.seq, 1};
-  range.with_deleted = true;
-  const auto found = co_await read_applied(call, range);
-  if (!found || found->messages.empty())
-    co_return "";
-  if (found->messages.front().deleted)
-    co_return "recalled";
-  const auto mentions
-    = device_push::push_mentions_in(found->messages.front().body.payload);
-  const auto group = co_await read_member_facts(call, x.channel, "");
-  const auto is_left_out
-    = group && group->member_count > call.of.config->push.members_max
-      && std::ranges::count(mentions.uids, x.uid) == 0;
-  co_return is_left_out ? "large_group" : "";
-}
-
 waiting<table> with_push(shell_call& call, table res) {
-  const auto& words = call.asked.arguments;
-  const std::string uid{read_uid(words[2])};
-  const auto channel = read_channel_name(words[0], uid);
-  const auto seq = decimal_in(fact_in(res, "seq"));
-  if (res.end != outcome::ok || !channel || !seq)
+  const auto asked = asked_message_of(call.asked, res);
+  if (!asked)
     co_return res;
-  const asked_push x{*channel, uid, *seq};
+  const auto& x = *asked;
+  const auto& uid = x.uid;
   const auto providers = co_await providers_of_user(call, uid);
   const auto has_one_off = providers && !providers->off.empty();
   // A service that has never had pushes needs no answer about them.
@@ -202,7 +154,8 @@ void explain_pushes(registry& all, const node_parts& of) {
       auto res = co_await replies.one();
       if (!res)
         co_return failed_read(res.error());
-      co_return co_await with_push(call, *std::move(res));
+      auto explained = co_await with_push(call, *std::move(res));
+      co_return co_await with_reminder(call, std::move(explained));
     };
     start_call(of, asked, task, answer);
   };

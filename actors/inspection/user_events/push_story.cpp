@@ -42,13 +42,6 @@ constexpr std::pair<std::string_view, std::string_view> push_sentences[]{
                 "node remembers it."},
 };
 
-std::string push_sentence_of(std::string_view cause) {
-  for (const auto& [word, sentence] : push_sentences)
-    if (word == cause)
-      return std::string{sentence};
-  return std::string{cause};
-}
-
 /// One row of `events`.
 struct push_row {
   std::string cell(std::string_view name) const {
@@ -90,6 +83,13 @@ std::vector<push_row> push_rows_about(const table& events,
 }
 
 } // namespace
+
+std::string push_sentence_of(std::string_view cause) {
+  for (const auto& [word, sentence] : push_sentences)
+    if (word == cause)
+      return std::string{sentence};
+  return std::string{cause};
+}
 
 void add_push_answer(table& to, std::string_view answer,
                      std::string_view cause) {

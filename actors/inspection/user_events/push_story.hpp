@@ -9,6 +9,9 @@
 /// Adds the push of a message to the response of `why`. Pure.
 namespace jindou::actors::inspection {
 
+/// Returns the sentence that explains a cause.
+std::string push_sentence_of(std::string_view cause);
+
 /// Adds the facts `push` and `push_cause`, and a sentence about the cause.
 void add_push_answer(table& to, std::string_view answer,
                      std::string_view cause);
