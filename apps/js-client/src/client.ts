@@ -1,6 +1,7 @@
 import { ChatError, flag, otherUser } from './api.js';
 import type { CallPath, CallRequest, CallResponse } from './calls.js';
 import { Getters } from './getters.js';
+import { roles } from './logic/access.js';
 import { cleanName, payloadWithoutKey } from './logic/attachments.js';
 import { dataOf } from './logic/file_data.js';
 import { chatKey, chatOf, named, personType, randomId } from './logic/ids.js';
@@ -17,7 +18,6 @@ import {
 import type { FindOptions, FoundChats, SearchPage } from './search_types.js';
 import { cancelled } from './storage/waiting_files.js';
 import { findChats } from './sync/chat_search.js';
-import { roles } from './sync/directory.js';
 import type {
   Chat,
   ChatId,

@@ -6,6 +6,7 @@ export { cleanFile, measureVideo } from './clean_file.js';
 export { chatKey, group, person } from './logic/ids.js';
 export { previewText } from './logic/payloads.js';
 export type * from './moderation_types.js';
+export type * from './rights_types.js';
 export type * from './search_types.js';
 export { clearStorage } from './storage/clear.js';
 export { indexedDbStorage } from './storage/indexed_db.js';

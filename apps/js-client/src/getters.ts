@@ -1,6 +1,8 @@
+import { roleIn } from './logic/access.js';
 import { unaskedBytesMax } from './logic/attachments.js';
 import { chatKey, person, personType } from './logic/ids.js';
 import { ModerationClient } from './moderation.js';
+import type { ChatRights } from './rights_types.js';
 import type {
   ChatId,
   ChatMessage,
@@ -11,6 +13,7 @@ import type {
   Profile,
   Reaction,
   Receipt,
+  Role,
   Status,
   Timeline,
 } from './types.js';
@@ -78,6 +81,19 @@ export class Getters extends ModerationClient {
 
   members(group: ChatId): readonly Member[] {
     return this.session.directory.members(group);
+  }
+
+  rights(chat: ChatId): ChatRights {
+    return this.session.directory.access(chat).rights;
+  }
+
+  roleOf(group: ChatId, uid: string): Role {
+    return roleIn(this.session.directory.access(group), uid, this.uid);
+  }
+
+  changeableUntil({ time }: Pick<ChatMessage, 'time'>): number {
+    const { editAgeMs, clockOffsetMs = 0 } = this.session.account;
+    return time + editAgeMs - clockOffsetMs;
   }
 
   typing(chat: ChatId): readonly string[] {

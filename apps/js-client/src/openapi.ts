@@ -1015,6 +1015,7 @@ export interface operations {
                         readonly channel_type: components["schemas"]["Byte"];
                         readonly via?: components["schemas"]["Channel"];
                     }[];
+                    readonly check_users?: number;
                 };
             };
         };
@@ -1027,10 +1028,12 @@ export interface operations {
                 content: {
                     readonly "application/json": {
                         readonly channels: readonly {
+                            readonly admin_uids?: readonly string[];
                             readonly channel_id: string;
                             readonly channel_type: number;
                             readonly disband: number;
                             readonly draft: string;
+                            readonly exists?: number;
                             readonly extra: Record<string, unknown>;
                             readonly hide_presence: number;
                             readonly logo: string;
@@ -1040,7 +1043,11 @@ export interface operations {
                             readonly mute: number;
                             readonly name: string;
                             readonly open?: number;
+                            readonly owner_uid?: string;
                             readonly read_only?: number;
+                            readonly rights?: {
+                                readonly send: string;
+                            };
                             readonly role: number;
                             readonly silenced?: number;
                             readonly stick: number;
@@ -1116,6 +1123,7 @@ export interface operations {
                             readonly name: string;
                             readonly role: number;
                             readonly silenced?: number;
+                            readonly silenced_by_back_end?: number;
                             readonly uid: string;
                         }[];
                         readonly more: number;

@@ -298,6 +298,7 @@ export class Session implements Host {
     if (name === 'onlineStatus') {
       this.watcher.onNotice(param);
     } else if (chat && name === 'channelUpdate') {
+      if (chat.type === personType && chat.id === this.api.uid) this.directory.outdateRights();
       this.directory.profileChanged(chat);
       this.watcher.onChatChanged(chat);
     } else if (state?.listed && name === 'syncReceipts') {
@@ -318,6 +319,7 @@ export class Session implements Host {
   }
 
   private onRow(chat: ChatId, changes: readonly string[]): void {
+    this.directory.listed(chat);
     if (changes.includes('profile')) this.directory.profileChanged(chat);
     if (changes.includes('members') && chat.type !== personType) {
       this.directory.membersChanged(chat);
@@ -375,7 +377,7 @@ export class Session implements Host {
     this.persistence.outbox?.finish(clientMsgNo, ack);
     const result: Partial<ChatMessage> =
       reason === success
-        ? { state: 'sent', id, seq }
+        ? { state: 'sent', id, seq, ...this.account.stamp() }
         : { state: 'failed', reason, ...(held && { held }), ...(fileError && { fileError }) };
     this.touch(chat, ({ state }) => state.acknowledge(clientMsgNo, result));
     this.persistence.files.finish(clientMsgNo, ack);

@@ -9,6 +9,7 @@ import type {
   UploadOptions,
 } from './file_types.js';
 import type { Moderation } from './moderation_types.js';
+import type { RightGetters } from './rights_types.js';
 import type { Searches } from './search_types.js';
 import type { ChatStorage } from './storage/storage.js';
 
@@ -200,6 +201,7 @@ export interface Member {
   readonly logoUrl?: string;
   readonly role: Role;
   readonly silenced: boolean;
+  readonly silencedByBackEnd?: true;
 }
 
 /**
@@ -270,7 +272,7 @@ export interface Options {
  * The chats of one user. The getters return at once with what is known, load what is missing
  * in the background, and then call the subscribers. A returned promise fails with `ChatError`.
  */
-export interface Chat extends Moderation, Searches, FileGetters {
+export interface Chat extends Moderation, RightGetters, Searches, FileGetters {
   /** Is empty until the first token has arrived, and can change once when the node names it. */
   readonly uid: string;
   readonly status: Status;

@@ -1,9 +1,9 @@
 // Converts the values of the adapter into the objects of the SDK.
 import type * as Library from 'wukongimjssdk';
 
+import { roles } from '../../../js-client/src/logic/access.js';
 import { contentOf, fromBase64, utf8 } from '../../../js-client/src/logic/payloads.js';
 import type { ExtraRow } from '../../../js-client/src/sync/chat_loader.js';
-import { roles } from '../../../js-client/src/sync/directory.js';
 import type {
   ChatId,
   ChatMessage,

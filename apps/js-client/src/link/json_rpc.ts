@@ -8,7 +8,7 @@ import { failure, payloadDecodeError } from './sender.js';
 const settingBits = { receipt: 0x80, signal: 0x20, topic: 0x08, stream: 0x02 };
 
 export type Frame =
-  | { kind: 'connack' | 'disconnect'; reason: number }
+  | { kind: 'connack' | 'disconnect'; reason: number; time?: number }
   | { kind: 'sendack'; clientSeq: number; ack: Ack }
   | { kind: 'recv'; envelope: Envelope; bytes: Uint8Array }
   | { kind: 'event'; type: string; data: Payload };
@@ -18,6 +18,7 @@ interface Fields {
   header?: { noPersist?: boolean; redDot?: boolean; syncOnce?: boolean };
   setting?: Record<string, boolean>;
   reasonCode: number;
+  timeDiff?: number;
   messageId: string;
   messageSeq: number;
   clientMsgNo?: string;
@@ -85,7 +86,9 @@ export function frameOf(text: string): Frame | undefined {
   if (id === 'connect') {
     // A rejected login has its reason code only at the end of the error's text.
     const code = /reasonCode (\d+)$/.exec(error?.message ?? '')?.[1];
-    return { kind: 'connack', reason: result?.reasonCode ?? Number(code) };
+    // The login has no `clientTimestamp`, so the difference to it is the node's time.
+    const time = result?.timeDiff;
+    return { kind: 'connack', reason: result?.reasonCode ?? Number(code), ...(!!time && { time }) };
   }
   if (Number(id) > 0) {
     return {

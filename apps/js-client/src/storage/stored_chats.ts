@@ -2,7 +2,7 @@ import { restoreChat, type SavedChat, saveChat } from '../logic/saved_chat.js';
 import type { BlockedUser, Features } from '../moderation_types.js';
 import type { Session } from '../session.js';
 import type { ListPosition } from '../sync/chat_list.js';
-import type { ChatId, Profile } from '../types.js';
+import type { KnownChat } from '../sync/directory.js';
 import type { UserStorage } from './storage.js';
 
 /** Raise the number when `Saved` changes. A copy in another format is ignored and replaced. */
@@ -20,7 +20,7 @@ interface Saved {
   epoch?: string;
   position: ListPosition;
   chats: SavedChat[];
-  profiles: { chat: ChatId; profile: Profile }[];
+  profiles: KnownChat[];
   blocks: readonly BlockedUser[];
   features: Features;
 }
@@ -50,7 +50,7 @@ export class StoredChats {
     api.epoch ??= saved.epoch;
     account.features = saved.features;
     account.blocks.replace(saved.blocks);
-    saved.profiles.forEach((x) => directory.restore(x.chat, x.profile));
+    saved.profiles.forEach((x) => directory.restore(x));
     saved.chats.forEach((x) => restoreChat(list.of(x.chat).state, x));
     list.position = saved.position;
   }

@@ -67,6 +67,10 @@ export class Account {
   takesMarks = false;
   /** A larger group has no receipts. A node before 0.6.0 does not say it. */
   receiptMembersMax = Infinity;
+  /** For how long the sender can edit or recall a message. */
+  editAgeMs = Infinity;
+  /** The node's time minus that of this device, as of the last login. */
+  clockOffsetMs?: number;
   readonly blocks = new Blocks();
   private readonly outdated = new Set<Part>();
 
@@ -75,6 +79,11 @@ export class Account {
     private readonly host: Host,
     private readonly observer: AccountObserver,
   ) {}
+
+  /** Returns the time that the node gives to a message that it stores now, if that is known. */
+  stamp(): { time?: number } {
+    return this.clockOffsetMs === undefined ? {} : { time: Date.now() + this.clockOffsetMs };
+  }
 
   /** Makes the next `refresh` load these parts, and drop their responses that are under way. */
   outdate(...parts: Part[]): void {
@@ -135,6 +144,7 @@ export class Account {
       const row = this.api.takeFeatures() ?? (await this.api.call('/features', {}));
       this.takesMarks = !!row.marks;
       this.receiptMembersMax = row.receipt_members_max ?? Infinity;
+      this.editAgeMs = row.edit_age_seconds ? row.edit_age_seconds * 1000 : Infinity;
       return featuresOf(row);
     } catch (error) {
       if (!isFinal(error)) throw error;

@@ -1,16 +1,14 @@
 import { ChatError, type ClientApi } from '../api.js';
 import type { CallResponse } from '../calls.js';
-import { chatKey, chatOf, named, person, personType } from '../logic/ids.js';
+import { type Access, accessOf, noAccess, roles, unknownAccess } from '../logic/access.js';
+import { chatKey, chatOf, groupType, named, person, personType } from '../logic/ids.js';
 import { lastOf } from '../logic/last.js';
 import { LogoLinks } from '../logic/logo_links.js';
 import { Meetings } from '../logic/meetings.js';
 import { reuse } from '../logic/reuse.js';
-import type { ChatId, Member, Profile, Role } from '../types.js';
+import type { ChatId, Member, Profile } from '../types.js';
 import { pageRowsMax } from './chat_loader.js';
 import { type Host, Job } from './job.js';
-
-/** The roles, at the positions of their numbers in the client API. */
-export const roles: readonly Role[] = ['member', 'owner', 'admin'];
 
 /** Of a larger group, only this many members are loaded. */
 const membersMax = 10_000;
@@ -18,6 +16,12 @@ const membersMax = 10_000;
 type ProfileRow = CallResponse<'/channel/get'>['channels'][number];
 
 type MemberRow = CallResponse<'/channel/members'>['members'][number];
+
+export interface KnownChat {
+  chat: ChatId;
+  profile: Profile;
+  access?: Access;
+}
 
 export interface DirectoryObserver {
   /** Says whether the node needs `via` for the profile of a user. */
@@ -52,9 +56,11 @@ const profileOf = (row: ProfileRow): Profile => ({
 const isEmpty = (row: ProfileRow): boolean =>
   !row.name && !row.logo && !row.hide_presence && Object.keys(row.extra).length === 0;
 
-/** The profiles and member lists that the application has asked for. */
+/** The profiles, rights and member lists that the application has asked for. */
 export class Directory {
-  readonly profiles = new Map<string, { chat: ChatId; profile: Profile }>();
+  readonly profiles = new Map<string, KnownChat>();
+  /** The chats whose rights can have changed without a notice of their own. */
+  private outdatedRights = new Set<string>();
   private readonly groups = new Map<string, { chat: ChatId; members: readonly Member[] }>();
   private readonly logos = new LogoLinks();
   private readonly meetings = new Meetings();
@@ -101,6 +107,25 @@ export class Directory {
     return profile;
   }
 
+  /** Returns what is known. Outdated rights are loaded only when they are wanted. */
+  access(chat: ChatId): Access {
+    this.profile(chat);
+    if (this.outdatedRights.delete(chatKey(chat))) this.profileChanged(chat);
+    return this.profiles.get(chatKey(chat))?.access ?? unknownAccess;
+  }
+
+  /** A ban of the user, or an option of the node, concerns all chats. */
+  outdateRights(): void {
+    this.outdatedRights = new Set(this.profiles.keys());
+    this.host.changed();
+  }
+
+  /** The conversation of a new member can arrive after the change of the members. */
+  listed(chat: ChatId): void {
+    if (this.profiles.get(chatKey(chat))?.access?.rights.send === 'not_member')
+      this.profileChanged(chat);
+  }
+
   /** Notes that a user has written in a chat, or is a member. That can reveal the profile. */
   met(uid: string, chat: ChatId): void {
     if (this.observer.isClosed() && this.meetings.note(uid, chat)) this.profileChanged(person(uid));
@@ -108,6 +133,7 @@ export class Directory {
 
   left(chat: ChatId): void {
     this.meetings.forget(chat);
+    this.outdatedRights.add(chatKey(chat));
   }
 
   /** Call it when the features are known. */
@@ -119,8 +145,8 @@ export class Directory {
   }
 
   /** Shows a stored profile until the current one is loaded. */
-  restore(chat: ChatId, profile: Profile): void {
-    this.remember(chat, profile);
+  restore({ chat, profile, access }: KnownChat): void {
+    this.remember(chat, profile, access);
     this.profileChanged(chat);
   }
 
@@ -147,6 +173,7 @@ export class Directory {
 
   /** The conversation sync does not name the user, nor the users who only share a group. */
   loggedIn(isListed: (chat: ChatId) => boolean): void {
+    this.outdateRights();
     for (const { chat } of this.profiles.values()) {
       if (!isListed(chat)) this.profileChanged(chat);
     }
@@ -171,6 +198,7 @@ export class Directory {
   private async loadProfiles(chats: readonly ChatId[]): Promise<void> {
     const closed = this.observer.isClosed();
     this.askedPlainly ||= !closed;
+    chats.forEach((x) => this.outdatedRights.delete(chatKey(x)));
     const asked = chats.flatMap((x) =>
       closed && x.type === personType
         ? this.meetings.viasOf(x.id).map((via) => ({ ...named(x), via: named(via) }))
@@ -186,7 +214,14 @@ export class Directory {
     }
     for (const row of rows.values()) {
       const chat = chatOf(row);
-      this.remember(chat, { ...profileOf(row), ...this.logos.take(chat, row, Date.now()) });
+      const profile = { ...profileOf(row), ...this.logos.take(chat, row, Date.now()) };
+      this.remember(chat, profile, accessOf(row));
+    }
+    for (const key of chats.filter((x) => x.type === groupType).map(chatKey)) {
+      const known = this.profiles.get(key);
+      if (!known || rows.has(key)) continue;
+      this.profiles.set(key, { ...known, access: noAccess });
+      this.host.changed();
     }
   }
 
@@ -223,12 +258,17 @@ export class Directory {
       logo,
       role: roles[role] ?? 'member',
       silenced: !!silenced,
+      ...(!!row.silenced_by_back_end && { silencedByBackEnd: true }),
       ...this.logos.take(person(uid), row, Date.now()),
     };
   }
 
-  private remember(chat: ChatId, profile: Profile): void {
-    this.profiles.set(chatKey(chat), reuse(this.profiles.get(chatKey(chat)), { chat, profile }));
+  private remember(chat: ChatId, profile: Profile, access?: Access): void {
+    const known = this.profiles.get(chatKey(chat));
+    this.profiles.set(
+      chatKey(chat),
+      reuse(known, { chat, profile, access: access ?? known?.access }),
+    );
     this.observer.onProfile(chat);
     this.host.changed();
   }
