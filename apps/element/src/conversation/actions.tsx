@@ -16,6 +16,9 @@ import { discard } from './unsent';
 
 export interface Rights {
   message: ChatMessage;
+  mayReply: boolean;
+  mayReact: boolean;
+  mayEdit: boolean;
   mayRecall: boolean;
   mayReport: boolean;
   mayBar: boolean;
@@ -105,21 +108,22 @@ export function actionsOf(
   onTarget: (x: Target) => void,
   pickEmoji: () => void,
 ): Action[] {
-  const { message } = rights;
+  const { message, mayReply, mayReact, mayEdit } = rights;
   const { can, has } = session;
   const all: (Action | false)[] = !isStanding(message)
     ? []
     : [
         can.profiles &&
+          mayReact &&
           has('reactions') && { label: 'react', icon: 'smile', keys: ['+', '='], run: pickEmoji },
-        has('replies') && {
-          label: 'reply',
-          icon: 'reply',
-          keys: ['r'],
-          run: () => onTarget({ kind: 'reply', message }),
-        },
-        can.edit &&
-          has('edits') &&
+        has('replies') &&
+          mayReply && {
+            label: 'reply',
+            icon: 'reply',
+            keys: ['r'],
+            run: () => onTarget({ kind: 'reply', message }),
+          },
+        mayEdit &&
           isEditable(message) && {
             label: 'edit',
             icon: 'edit',

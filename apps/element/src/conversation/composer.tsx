@@ -17,6 +17,7 @@ import { EmojiButton } from './emoji_picker';
 import type { Recording } from './files/recorder';
 import { AttachButton, DropSign, OriginalsDialog, UploadList, useUploads } from './files/uploads';
 import { canRecord, RecorderBar } from './files/voice';
+import { mayChange } from './rights';
 import { useSuggestions } from './suggestions';
 
 /** On a touch screen, the focus would open the keyboard, and that has no Shift+Enter. */
@@ -187,7 +188,7 @@ export function Composer({ id, target, onTarget }: Props) {
     if (event.key === 'Enter' && hasKeyboard()) {
       submit(event);
     } else if (event.key === 'ArrowUp' && !text && !target && can.edit && has('edits')) {
-      const message = messages.filter(isEditable).at(-1);
+      const message = messages.filter((x) => isEditable(x) && mayChange(chat, x, 'edit')).at(-1);
       event.preventDefault();
       onTarget(message && { kind: 'edit', message });
     }

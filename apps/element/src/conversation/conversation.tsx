@@ -45,7 +45,7 @@ function Barrier({ id, reason }: { id: ChatId; reason: Label }) {
   const { chat, t, attempt } = useSession();
   return (
     <p class="barrier" role="status">
-      {t(reason)}
+      {t(reason, id.type)}
       {reason === 'youBlocked' && (
         <button class="link" onClick={() => attempt(chat.unblock(id.id))}>
           {t('unblock')}

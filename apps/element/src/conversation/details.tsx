@@ -1,4 +1,4 @@
-import type { ChatId, Role } from '@jindou/client';
+import type { ChatId } from '@jindou/client';
 import { useEffect, useRef } from 'preact/hooks';
 
 import { askToBlock, LeaveDialog } from '../dialogs/blocks';
@@ -16,6 +16,7 @@ import { handleOf } from '../text/names';
 import { oneLine } from '../text/plain';
 import { membersText } from '../text/previews';
 import { Members } from './members';
+import { may } from './rights';
 
 const item = (icon: IconName, text: string, run: () => void, kind = 'danger') => (
   <button class={`item ${kind}`} onClick={run}>
@@ -30,33 +31,32 @@ function GroupSettings({ id }: { id: ChatId }) {
   const { readOnly, open } = chat.summary(id);
   return (
     <>
-      {item('edit', t('editGroup'), () => dialog.set(() => <ProfileDialog id={id} />), '')}
-      {chat.features().groupControls && (
-        <>
-          <Switch
-            icon="lock"
-            on={readOnly}
-            onChange={(on) => attempt(chat.changeGroup(id, { readOnly: on }))}>
-            {t('readOnly')}
-          </Switch>
-          {!chat.features().closed && (
-            <Switch
-              icon="enter"
-              on={open}
-              onChange={(on) => attempt(chat.changeGroup(id, { open: on }))}>
-              {t('openGroup')}
-            </Switch>
-          )}
-        </>
+      {may(chat, id, 'changeProfile') &&
+        item('edit', t('editGroup'), () => dialog.set(() => <ProfileDialog id={id} />), '')}
+      {may(chat, id, 'setReadOnly') && (
+        <Switch
+          icon="lock"
+          on={readOnly}
+          onChange={(on) => attempt(chat.changeGroup(id, { readOnly: on }))}>
+          {t('readOnly')}
+        </Switch>
+      )}
+      {may(chat, id, 'setOpen') && (
+        <Switch
+          icon="enter"
+          on={open}
+          onChange={(on) => attempt(chat.changeGroup(id, { open: on }))}>
+          {t('openGroup')}
+        </Switch>
       )}
     </>
   );
 }
 
-function LastResorts({ id, role }: { id: ChatId; role?: Role }) {
+function LastResorts({ id }: { id: ChatId }) {
   const session = useSession();
   const { chat, t, has, dialog, confirm, attempt } = session;
-  const { blocks, reports, groupControls } = chat.features();
+  const { blocks, reports } = chat.features();
   const isPeer = id.type === 1 && id.id !== chat.uid;
   const asking = (icon: IconName, label: Label, question: Label, run: () => Promise<void>) =>
     item(icon, t(label), () => confirm(t(label), t(question), run));
@@ -72,10 +72,9 @@ function LastResorts({ id, role }: { id: ChatId; role?: Role }) {
         reports &&
         has('reports') &&
         item('flag', t(isPeer ? 'reportUser' : 'reportGroup'), () => report(session, id))}
-      {role && item('leave', t('leave'), () => dialog.set(() => <LeaveDialog id={id} />))}
-      {role === 'owner' &&
-        groupControls &&
-        !chat.summary(id).disbanded &&
+      {may(chat, id, 'leave') &&
+        item('leave', t('leave'), () => dialog.set(() => <LeaveDialog id={id} />))}
+      {may(chat, id, 'disband') &&
         asking('close', 'disband', 'disbandQuestion', () => chat.disband(id))}
       {asking('trash', 'deleteChat', 'deleteQuestion', () => chat.deleteChat(id))}
     </section>
@@ -85,18 +84,12 @@ function LastResorts({ id, role }: { id: ChatId; role?: Role }) {
 /** The side panel with the profile, the settings and the members of a chat. */
 export function Details({ id, onClose }: { id: ChatId; onClose: () => void }) {
   const session = useSession();
-  const { chat, can, t, has, titleOf, attempt } = session;
+  const { chat, t, has, titleOf, attempt } = session;
   const panel = useRef<HTMLElement>(null);
   useEffect(() => panel.current?.focus(), []);
   useLayer(true, onClose);
   const summary = chat.summary(id);
   const isGroup = id.type !== 1;
-  const members = isGroup ? chat.members(id) : [];
-  // Only a group that a user has created has an owner. The back end manages the others.
-  const role =
-    can.groups && members.some((x) => x.role === 'owner')
-      ? members.find((x) => x.uid === chat.uid)?.role
-      : undefined;
 
   const toggle = (name: 'pinned' | 'mute', label: 'pin' | 'mute') => (
     <Switch
@@ -138,10 +131,10 @@ export function Details({ id, onClose }: { id: ChatId; onClose: () => void }) {
       <section>
         {toggle('pinned', 'pin')}
         {toggle('mute', 'mute')}
-        {role && role !== 'member' && !summary.disbanded && <GroupSettings id={id} />}
+        <GroupSettings id={id} />
       </section>
-      {isGroup && <Members id={id} role={summary.disbanded ? undefined : role} />}
-      <LastResorts id={id} role={role} />
+      {isGroup && <Members id={id} />}
+      <LastResorts id={id} />
     </aside>
   );
 }

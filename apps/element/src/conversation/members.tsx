@@ -1,4 +1,4 @@
-import { type ChatId, type Member, person, type Role } from '@jindou/client';
+import { type ChatId, type Member, person } from '@jindou/client';
 import { useEffect, useState } from 'preact/hooks';
 
 import { AddMembers } from '../dialogs/people';
@@ -7,17 +7,12 @@ import { LiveAvatar } from '../parts/avatar';
 import { rowsOf } from '../parts/boundary';
 import { Icon, IconButton } from '../parts/icon';
 import { dotted, handleOf, shownName } from '../text/names';
+import { may } from './rights';
 
 const pageRows = 100;
 const ranks = { owner: 0, admin: 1, member: 2 };
 
-/** `role` is that of the user. It is undefined in a group that users cannot manage. */
-interface Props {
-  id: ChatId;
-  role?: Role;
-}
-
-function MemberActions({ id, role, member }: Props & { member: Member }) {
+function MemberActions({ id, member }: { id: ChatId; member: Member }) {
   const session = useSession();
   const { chat, t, confirm, attempt } = session;
   const { uid, silenced } = member;
@@ -27,9 +22,14 @@ function MemberActions({ id, role, member }: Props & { member: Member }) {
     confirm(t('handOver'), t('handOverQuestion', name), () => chat.changeRole(id, uid, 'owner'));
   const remove = () =>
     confirm(t('remove'), t('removeQuestion', name), () => chat.removeMembers(id, [uid]));
+  const isBelow = ranks[chat.roleOf(id, chat.uid)] < ranks[member.role];
+  const setsRoles = may(chat, id, 'setRoles');
+  const silences = isBelow && may(chat, id, 'silence') && !member.silencedByBackEnd;
+  const removes = member.role === 'member' && may(chat, id, 'removeMembers');
+  if (!setsRoles && !silences && !removes) return null;
   return (
     <span class="member-actions">
-      {role === 'owner' && (
+      {setsRoles && (
         <>
           <IconButton
             icon="shield"
@@ -39,21 +39,19 @@ function MemberActions({ id, role, member }: Props & { member: Member }) {
           <IconButton icon="crown" label={t('makeOwner', name)} onClick={handOver} />
         </>
       )}
-      {chat.features().groupControls && (role === 'owner' || member.role === 'member') && (
+      {silences && (
         <IconButton
           icon="mute"
           label={t(silenced ? 'unsilence' : 'silence', name)}
           onClick={() => attempt(chat.silence(id, uid, !silenced))}
         />
       )}
-      {member.role === 'member' && (
-        <IconButton icon="close" label={t('removeMember', name)} onClick={remove} />
-      )}
+      {removes && <IconButton icon="close" label={t('removeMember', name)} onClick={remove} />}
     </span>
   );
 }
 
-export function Members({ id, role }: Props) {
+export function Members({ id }: { id: ChatId }) {
   const session = useSession();
   const { chat, t, has, openChat, single, dialog, shownGroup } = session;
   const [rows, setRows] = useState(pageRows);
@@ -62,12 +60,11 @@ export function Members({ id, role }: Props) {
     return () => shownGroup.set(undefined);
     // eslint-disable-next-line react-hooks/exhaustive-deps -- Each chat has its own component, but `id` can be a new object.
   }, []);
-  const manages = role === 'owner' || role === 'admin';
   const members = [...chat.members(id)].sort((a, b) => ranks[a.role] - ranks[b.role]);
   return (
     <section>
       <h3 class="caption">{t('members')}</h3>
-      {manages && (
+      {may(chat, id, 'addMembers') && (
         <button class="item accent" onClick={() => dialog.set(() => <AddMembers id={id} />)}>
           <Icon name="plus" />
           {t('addMembers')}
@@ -100,7 +97,7 @@ export function Members({ id, role }: Props) {
                   </span>
                 </span>
               </button>
-              {manages && x.uid !== chat.uid && <MemberActions id={id} role={role} member={x} />}
+              {x.uid !== chat.uid && <MemberActions id={id} member={x} />}
             </li>
           ),
         )}

@@ -15,6 +15,7 @@ import { dotted, handleOf, nameOf } from '../text/names';
 import { isolated, oneLine } from '../text/plain';
 import { EmojiGrid } from './emoji_picker';
 import { focusMessage } from './focus';
+import { may } from './rights';
 
 const choices = ['👍', '❤️', '😂', '😮', '😢', '🎉', '🙏'];
 
@@ -81,7 +82,7 @@ export function Reactions({ message, mayRemove }: { message: ChatMessage; mayRem
             aria-pressed={emoji === own}
             title={names}
             aria-label={`${emoji} ${uids.length} ${names}`}
-            disabled={!can.profiles || !has('reactions')}
+            disabled={!can.profiles || !has('reactions') || !may(chat, message.chat, 'react')}
             onClick={() => toggle(session, message, emoji)}>
             <bdi>{oneLine(emoji)}</bdi>
             {t.number(uids.length)}

@@ -1,35 +1,53 @@
-// What the user may do in a chat. The node decides, and the page only hides what would fail.
-import type { Chat, ChatId } from '@jindou/client';
+// Turns the rights that the node has named into what the page shows.
+import type { Chat, ChatId, ChatMessage, Verdict } from '@jindou/client';
+import { useEffect, useReducer } from 'preact/hooks';
 
 import type { Label } from '../text/language';
 
-/** A larger group has no roles, so its members are loaded only for the details. */
-const userGroupMax = 500;
+/** A timer with a longer delay would fire at once. */
+const delayMaxMs = 2 ** 31 - 1;
 
-/** Returns true if the user is the owner or an administrator. */
-export function manages(chat: Chat, id: ChatId): boolean {
-  const { memberCount } = chat.summary(id);
-  return (
-    id.type !== 1 &&
-    memberCount > 0 &&
-    memberCount <= userGroupMax &&
-    chat.members(id).some((x) => x.uid === chat.uid && x.role !== 'member')
-  );
-}
+const barriers: Partial<Record<Verdict, Label>> = {
+  user_banned: 'youAreMuted',
+  channel_banned: 'chatClosed',
+  disbanded: 'disbanded',
+  silenced: 'youAreSilenced',
+  read_only: 'readOnlyNote',
+  not_member: 'notMember',
+  turned_off: 'typeRefused',
+};
 
-/** Returns a test for the users whom this user can keep out of an open group, members or not. */
-export function barring(chat: Chat, id: ChatId): (uid: string) => boolean {
-  const { open, disbanded } = chat.summary(id);
-  if (!open || disbanded || !manages(chat, id)) return () => false;
-  const managers = chat.members(id).filter((x) => x.role !== 'member');
-  return (uid) => uid !== '' && !managers.some((x) => x.uid === uid);
-}
+type Right = keyof ReturnType<Chat['rights']>;
+
+export const may = (chat: Chat, id: ChatId, right: Right) => chat.rights(id)[right] === 'allowed';
 
 /** Returns why the user cannot write in a chat, if that is known. */
 export function writingBarrier(chat: Chat, id: ChatId): Label | undefined {
-  if (id.type === 1) return chat.isBlocked(id.id) ? 'youBlocked' : undefined;
-  const { disbanded, silenced, readOnly } = chat.summary(id);
-  if (disbanded) return 'disbanded';
-  if (silenced) return 'youAreSilenced';
-  return readOnly && !manages(chat, id) ? 'readOnlyNote' : undefined;
+  if (id.type === 1 && chat.isBlocked(id.id)) return 'youBlocked';
+  const { send } = chat.rights(id);
+  return send === 'allowed' ? undefined : (barriers[send] ?? 'blocked');
+}
+
+/** Returns true if the user can still edit or recall a message as its sender. */
+export const mayChange = (chat: Chat, x: ChatMessage, right: 'edit' | 'recall') =>
+  x.mine && may(chat, x.chat, right) && Date.now() < chat.changeableUntil(x);
+
+/** Returns true if the user can keep the sender out of an open group, member or not. */
+export const mayBar = (chat: Chat, { chat: id, from, mine }: ChatMessage) =>
+  !!from &&
+  !mine &&
+  chat.summary(id).open &&
+  may(chat, id, 'removeMembers') &&
+  chat.roleOf(id, from) === 'member';
+
+/** Renders the component again when one of these messages becomes too old for a change. */
+export function useTimeLimits(chat: Chat, messages: readonly ChatMessage[]) {
+  const [renders, render] = useReducer((x: number) => x + 1, 0);
+  const ends = messages.filter((x) => x.mine).map((x) => chat.changeableUntil(x));
+  const next = Math.min(...ends.filter((x) => x > Date.now()));
+  useEffect(() => {
+    if (next === Infinity) return undefined;
+    const timer = setTimeout(render, Math.min(next - Date.now(), delayMaxMs));
+    return () => clearTimeout(timer);
+  }, [next, renders]);
 }

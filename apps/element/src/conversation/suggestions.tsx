@@ -10,6 +10,7 @@ import { Icon } from '../parts/icon';
 import type { Translate } from '../text/language';
 import { queryBefore, wordFor, wordsForAll } from '../text/mentions';
 import { handleOf } from '../text/names';
+import { may } from './rights';
 
 const rowsMax = 6;
 
@@ -53,7 +54,9 @@ export function useSuggestions(
         hint: handleOf(session, x.uid),
         picture: <Avatar id={x.uid} profile={x} size="small" />,
       })),
-    ...(members.length > 0 && fits('all', t('allWord')) ? [rowForAll(t)] : []),
+    ...(members.length > 0 && may(chat, id, 'mentionAll') && fits('all', t('allWord'))
+      ? [rowForAll(t)]
+      : []),
   ];
   const active = Math.min(position, rows.length - 1);
   useLayoutEffect(() => setPosition(0), [query]);

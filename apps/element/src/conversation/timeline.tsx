@@ -14,7 +14,7 @@ import { BrokenMessage, Message } from './message';
 import { noteSpot, useOpening, usePaging } from './opening';
 import { useReading } from './reading';
 import { countsOf } from './receipts';
-import { barring, manages } from './rights';
+import { may, mayBar, mayChange, useTimeLimits, writingBarrier } from './rights';
 import { type Screen, useScrolling } from './scrolling';
 import { type Range, sliceAround } from './slice';
 
@@ -131,14 +131,18 @@ export function Timeline({ id, onTarget }: { id: ChatId; onTarget: (x: Target) =
   const tabStop =
     (!place.atEnd && rendered.find((x) => x.key === place.lastOnScreen)) || rendered.at(-1);
 
-  const isManager = manages(chat, id);
-  const { reports, groupControls } = chat.features();
-  const mayBar = barring(chat, id);
+  useTimeLimits(chat, rendered);
+  const isManager = may(chat, id, 'recallAny');
+  const { reports } = chat.features();
+  const hasEdits = can.edit && has('edits');
   const rightsFor = (x: ChatMessage) => ({
     message: x,
-    mayRecall: can.edit && has('edits') && (x.mine || isManager),
+    mayReply: !writingBarrier(chat, id),
+    mayReact: may(chat, id, 'react'),
+    mayEdit: hasEdits && mayChange(chat, x, 'edit'),
+    mayRecall: hasEdits && (isManager || mayChange(chat, x, 'recall')),
     mayReport: reports && has('reports') && !x.mine && !!x.from,
-    mayBar: mayBar(x.from),
+    mayBar: mayBar(chat, x),
   });
   const rowOf = (x: ChatMessage, i: number) => (
     <>
@@ -162,7 +166,7 @@ export function Timeline({ id, onTarget }: { id: ChatId; onTarget: (x: Target) =
         marked={x.seq === shown?.at && shown.offset === undefined}
         tabStop={x === tabStop}
         mayDiscard={x.state === 'sending' && chat.status === 'online' && !x.upload}
-        mayRemoveReactions={isManager && groupControls}
+        mayRemoveReactions={isManager}
       />
     </>
   );

@@ -6,6 +6,7 @@ import { Icon } from '../parts/icon';
 import { useChanges } from '../store';
 import { fileErrorText, reasonText } from '../text/failures';
 import type { Translate } from '../text/language';
+import { may } from './rights';
 
 /** Tells the user if the message can arrive in spite of this. */
 export async function discard({ chat, toast }: Session, message: ChatMessage): Promise<void> {
@@ -48,7 +49,7 @@ export function Unsent({ message: x }: { message: ChatMessage }) {
         {noteOf(t, x, chat.features().channelTypes)}
       </span>
       <span class="choices">
-        {!waits && !isGone && (
+        {!waits && !isGone && may(chat, x.chat, 'send') && (
           <button class="link" onClick={() => chat.resend(x)}>
             {t(x.held ? 'sendNow' : 'retry')}
           </button>

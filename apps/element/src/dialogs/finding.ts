@@ -13,6 +13,7 @@ import {
   peopleIn,
   type Person,
   typedUid,
+  uidFirst,
   withTitle,
 } from '../text/people';
 
@@ -42,6 +43,8 @@ function knownPeople({ chat, can, t, isListed, titleOf, foundNames }: Session): 
       const [peer, title] = [{ ...x, uid: x.chat.id }, titleOf(x)];
       return title === t('unnamedChat') ? peer : withTitle(peer, title);
     });
+  // In a closed service, a common group does not allow a one-to-one chat.
+  if (chat.features().closed) return peers;
   const members = chats
     .filter((x) => can.profiles && x.memberCount > 0 && x.memberCount <= groupSizeMax)
     .slice(0, groupsMax)
@@ -100,8 +103,8 @@ export function usePeopleSearch(text: string) {
   const known = knownPeople(session);
   const results = isCurrent ? (found.people ?? []) : matching(found.people ?? [], text);
   return {
-    people: distinct([...matching(known, text), ...(wanted ? results : [])]).filter((x) =>
-      isChoosable(session, x),
+    people: uidFirst(distinct([...matching(known, text), ...(wanted ? results : [])]), text).filter(
+      (x) => isChoosable(session, x),
     ),
     /** Is false if no text can find anybody. */
     isOffered: known.length > 0 || !!findPeople || session.chat.hasMoreChats(),
@@ -110,13 +113,20 @@ export function usePeopleSearch(text: string) {
   };
 }
 
-/** The node has no list of users, so a profile is the only sign that a user exists. */
-async function withProfiles({ chat }: Session, uids: string[]): Promise<string[]> {
+/** Returns the uids that the node knows. A closed service says only to whom the user may write. */
+async function existingUsers({ chat }: Session, uids: string[]): Promise<string[]> {
   const asked = uids.filter(isUid).map((uid) => ({ channel_id: uid, channel_type: 1 }));
+  const { closed } = chat.features();
   const found: string[] = [];
   while (asked.length > 0 && chat.status === 'online') {
-    const page = await chat.call('/channel/get', { channels: asked.splice(0, profilesMax) });
-    found.push(...page.channels.filter((x) => x.name || x.logo).map((x) => x.channel_id));
+    const channels = asked.splice(0, profilesMax);
+    // A node before 0.7.0 rejects the field. A profile is then the only sign of a user.
+    const page = await chat
+      .call('/channel/get', { channels, check_users: 1 })
+      .catch(() => chat.call('/channel/get', { channels }));
+    for (const x of page.channels)
+      if (x.exists || x.name || x.logo || (closed && x.rights?.send === 'allowed'))
+        found.push(x.channel_id);
   }
   return found;
 }
@@ -141,7 +151,7 @@ async function usersMeant(session: Session, texts: string[]): Promise<(string | 
   await loadChatsNamed(session, texts.map(typedUid));
   const known = knownPeople(session);
   const strangers = texts.map(typedUid).filter((uid) => !known.some((x) => x.uid === uid));
-  const existing = await withProfiles(session, strangers);
+  const existing = await existingUsers(session, strangers);
   const meant = [];
   for (const text of texts) {
     const uid = typedUid(text);
@@ -157,7 +167,7 @@ async function usersMeant(session: Session, texts: string[]): Promise<(string | 
  */
 export function useTypedPeople(typed: readonly string[]) {
   const session = useSession();
-  const { chat, can } = session;
+  const { can } = session;
   const texts = typed.map((x) => x.trim()).filter((x) => x);
   const [warning, warn] = useState<{ of: string; unknown: string[] }>();
   const isWarned = warning?.of === texts.join();
@@ -166,8 +176,8 @@ export function useTypedPeople(typed: readonly string[]) {
     const meant = await usersMeant(session, texts);
     const uids = texts.map((x, i) => meant[i] ?? checkedId(typedUid(x)));
     const unknown = texts.filter((_, i) => !meant[i]);
-    // Such a login, and a closed service, show no profile of a stranger.
-    if (unknown.length === 0 || isWarned || !can.profiles || chat.features().closed) return uids;
+    // Such a login shows no profile of a stranger.
+    if (unknown.length === 0 || isWarned || !can.profiles) return uids;
     warn({ of: texts.join(), unknown });
     return undefined;
   }

@@ -27,8 +27,10 @@ export function NewChat() {
   const peer = useTypedPeople([text]);
   const people = usePeople();
   const creates = kind === 'group' && can.groups;
-  const kinds: Kind[] =
-    can.groups && chat.features().groupControls ? ['person', 'group', 'join'] : ['person', 'group'];
+  const { closed, groupControls } = chat.features();
+  const kinds: Kind[] = ['person'];
+  if (can.groups || !closed) kinds.push('group');
+  if (can.groups && groupControls && !closed) kinds.push('join');
   const isWarned = creates ? people.isWarned : kind === 'person' && peer.unknown.length > 0;
   const action = creates ? 'createGroup' : kind === 'join' ? 'joinGroup' : 'openChat';
   const personLabel = has('uids') ? 'nameOrUid' : 'name';
@@ -58,14 +60,16 @@ export function NewChat() {
       title={t('newChat')}
       onSubmit={() => chosenChat().then((id) => (id ? open(id) : false))}
       action={t(isWarned ? 'anyway' : action)}>
-      <div class="segments">
-        {kinds.map((x) => (
-          <label key={x}>
-            <input type="radio" name="kind" checked={kind === x} onChange={() => setKind(x)} />
-            <span>{t(x)}</span>
-          </label>
-        ))}
-      </div>
+      {kinds.length > 1 && (
+        <div class="segments">
+          {kinds.map((x) => (
+            <label key={x}>
+              <input type="radio" name="kind" checked={kind === x} onChange={() => setKind(x)} />
+              <span>{t(x)}</span>
+            </label>
+          ))}
+        </div>
+      )}
       <div class="fields" onKeyDown={(e) => isComposing(e) || moveFocus(e, 'input, button')}>
         <label class="field">
           {t(creates ? 'groupName' : kind === 'person' ? personLabel : 'groupId')}

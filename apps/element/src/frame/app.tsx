@@ -16,18 +16,18 @@ import { hasEnded } from './connection';
 import { ConnectionBar } from './connection_bar';
 import { Launcher, type Popup, useTopLayer } from './launcher';
 import { Announcer, Sound } from './news';
-import { type Session, SessionContext, useSession } from './session';
+import { offersNewChat, type Session, SessionContext, useSession } from './session';
 import { isComposing, keepTyping, Shortcuts, useShortcuts } from './shortcuts';
 import { useWatching } from './watching';
 
 function Welcome() {
-  const { chat, t, has } = useSession();
-  const canStart = has('new-chat') && !chat.features().closed;
+  const session = useSession();
+  const { t } = session;
   return (
     <div class="conversation welcome">
       <div class="empty">
         <Icon name="chat" />
-        <h2>{t(canStart ? 'chooseChat' : 'chooseListedChat')}</h2>
+        <h2>{t(offersNewChat(session) ? 'chooseChat' : 'chooseListedChat')}</h2>
       </div>
       <Shortcuts />
     </div>

@@ -68,3 +68,7 @@ export type Session = Settings & Place & State;
 export const SessionContext = createContext<Session | undefined>(undefined);
 
 export const useSession = () => useContext(SessionContext) as Session;
+
+/** In a closed service, only the product knows whom the user can meet. */
+export const offersNewChat = ({ chat, has, findPeople }: Session): boolean =>
+  has('new-chat') && (!chat.features().closed || !!findPeople);

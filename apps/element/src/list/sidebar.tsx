@@ -5,7 +5,7 @@ import { BlockList } from '../dialogs/blocks';
 import { NewChat } from '../dialogs/new_chat';
 import { ProfileDialog } from '../dialogs/profile';
 import { PushSwitch } from '../frame/notifications';
-import { useSession } from '../frame/session';
+import { offersNewChat, useSession } from '../frame/session';
 import { isComposing, moveFocus } from '../frame/shortcuts';
 import { Avatar } from '../parts/avatar';
 import { IconButton } from '../parts/icon';
@@ -16,7 +16,8 @@ import { SearchResults } from './search';
 import { SearchField } from './search_field';
 
 function AllChats() {
-  const { chat, t, dialog, has, isListed } = useSession();
+  const session = useSession();
+  const { chat, t, dialog, isListed } = session;
   const chats = chat.chats().filter(isListed);
   if (chats.length > 0 || chat.hasMoreChats())
     return (
@@ -29,7 +30,7 @@ function AllChats() {
   return (
     <div class="empty">
       <p>{t('noChats')}</p>
-      {has('new-chat') && !chat.features().closed && (
+      {offersNewChat(session) && (
         <button class="button primary" onClick={() => dialog.set(() => <NewChat />)}>
           {t('newChat')}
         </button>
@@ -59,8 +60,9 @@ function Account() {
 }
 
 export function Sidebar() {
-  const { chat, t, dialog, search, has } = useSession();
-  const { privacy, closed } = chat.features();
+  const session = useSession();
+  const { chat, t, dialog, search, has } = session;
+  const { privacy } = chat.features();
   const { text, within } = useStore(search);
   useLayoutEffect(() => () => search.set({ text: '' }), [search]);
   return (
@@ -79,7 +81,7 @@ export function Sidebar() {
             onClick={() => dialog.set(() => <BlockList />)}
           />
         )}
-        {has('new-chat') && !closed && (
+        {offersNewChat(session) && (
           <IconButton
             icon="plus"
             class="soft"

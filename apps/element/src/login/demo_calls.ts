@@ -19,6 +19,7 @@ interface Request extends Named {
   extra_version?: number;
   message_seqs?: number[];
   message_ids?: string[];
+  channels?: Named[];
 }
 
 interface FeedPage {
@@ -97,7 +98,10 @@ export class DemoCalls {
       case '/message/readed':
         return {};
       case '/channel/get':
-        return { channels: [] };
+        // A group that is left out would count as one that the user has left.
+        return {
+          channels: x.channels?.map((y) => ({ ...y, logo: '', extra: {}, member_count: 0 })),
+        };
       default:
         throw new ChatError(403, 'not_allowed', 'this needs the client API');
     }

@@ -33,9 +33,20 @@ export function matching(people: readonly Person[], text: string): Person[] {
   return people.filter((x) => [x.name, x.uid, x.title].some((y) => y && fits(y)));
 }
 
-/** A user can have several entries with different names, and each of them counts. */
+/** Puts the user with exactly this uid before those with a similar uid or name. */
+export const uidFirst = (people: readonly Person[], text: string): Person[] =>
+  distinct([...people.filter((x) => x.uid === typedUid(text)), ...people]);
+
+/**
+ * A user can have several entries with different names, and each of them counts. A uid that stands
+ * for a missing name does not count, because `Bob` and `bob` are two users.
+ */
 export const namedExactly = (people: readonly Person[], text: string): Person[] =>
-  distinct(people.filter((x) => [x.name, x.title].some((y) => y && folded(y) === folded(text))));
+  distinct(
+    people.filter((x) =>
+      [x.name, x.title].some((y) => y && y !== x.uid && folded(y) === folded(text)),
+    ),
+  );
 
 /** Takes what the host page's search has returned, which can be anything. */
 export function peopleIn(found: unknown): Person[] {

@@ -316,6 +316,10 @@ export default {
   silence: 'Silence {0}',
   unsilence: 'Let {0} write again',
   silenced: 'Silenced',
+  // In place of the text field: a moderator or the service has banned the user from sending.
+  youAreMuted: 'You cannot send messages at the moment.',
+  // In place of the text field: nobody can write here any more.
+  chatClosed: 'This chat is closed for new messages.',
   youAreSilenced: 'You have been silenced in this group.',
   removeReaction: 'Remove a reaction',
   bar: 'Bar from the group',

@@ -309,6 +309,8 @@ export default {
   silence: '禁言 {0}',
   unsilence: '解除 {0} 的禁言',
   silenced: '已禁言',
+  youAreMuted: '你目前无法发送消息。',
+  chatClosed: '此聊天已关闭，无法发送新消息。',
   youAreSilenced: '你在此群聊中已被禁言。',
   removeReaction: '移除回应',
   bar: '禁止加入群聊',
