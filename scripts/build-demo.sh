@@ -24,8 +24,9 @@ source tools/bundler.sh
 rm -f "$to/index.html"
 mkdir -p "$to"
 
-# This script includes its parts, so that a product can serve a copy of this one file.
-scripts jindou-chat=src/main.ts --outdir="$to"
+# This script includes its parts, so that a product can serve a copy of this one file. It loads
+# only further languages from the node.
+scripts jindou-chat=src/main.ts --define:LANGUAGES_APART=true --outdir="$to"
 scripts app=src/login/main.tsx --define:PARTS_FOLDER='"./"' --outdir="$to"
 
 # The port of the client API serves the folder `client`.
@@ -38,6 +39,13 @@ cp static/embed.html "$to/client/"
 scripts markdown=src/text/markdown.ts --format=esm --outdir="$to/client/jindou-chat"
 bundle emojis=src/text/emojis.ts recorder=src/conversation/files/recorder.ts --format=esm \
   --outdir="$to/client/jindou-chat"
+# English and Chinese are in the scripts.
+languages=()
+for file in src/text/languages/*.ts; do
+  name=$(basename "$file" .ts)
+  [[ $name == en || $name == zh ]] || languages+=("texts-$name=$file")
+done
+bundle "${languages[@]}" --format=esm --outdir="$to/client/jindou-chat"
 cp "$to"/client/jindou-chat/*.js "$to/"
 gzip -9nkf "$to/jindou-chat.js" "$to"/client/{,jindou-chat/}*.js
 # The page comes last, because its time marks a complete build.

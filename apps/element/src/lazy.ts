@@ -39,11 +39,17 @@ async function importFirst(folders: string[], file: string): Promise<unknown> {
   });
 }
 
+/** A script that includes its parts has no folder for them, so it looks beside itself last. */
+export function importServed(name: string, attempt: number): Promise<unknown> {
+  const others = servers.map((x) => `${x.replace(/\/$/, '')}/jindou-chat/`);
+  const folders = typeof PARTS_FOLDER === 'string' ? [PARTS_FOLDER, ...others] : [...others, './'];
+  // A browser remembers that an address has failed.
+  return importFirst(folders, `${name}.js${attempt ? `?${attempt}` : ''}`);
+}
+
 function importPart(name: Name, attempt: number): Promise<unknown> {
   if (typeof PARTS_FOLDER === 'string') {
-    const others = servers.map((x) => `${x.replace(/\/$/, '')}/jindou-chat/`);
-    // A browser remembers that an address has failed.
-    return importFirst([PARTS_FOLDER, ...others], `${name}.js${attempt ? `?${attempt}` : ''}`);
+    return importServed(name, attempt);
   } else {
     return {
       markdown: () => import('./text/markdown'),

@@ -13,7 +13,7 @@ export interface PushOptions {
   /** The address of `jindou-push.js` on the origin of the page. */
   readonly worker: string;
   /** What a notification without a preview says. The default is `New message`. */
-  readonly text?: string;
+  readonly text?: string | (() => string);
   /** That of the chat, so that `/user/device_quit` ends the pushes too. The default is 1 (web). */
   readonly deviceFlag?: number;
   /**
@@ -272,7 +272,7 @@ export class WebPush {
       token: subscription.endpoint,
       ...subscription.toJSON().keys,
       device_flag: deviceFlag,
-      fallback: text,
+      fallback: typeof text === 'function' ? text() : text,
     } as const;
     try {
       await this.chat.call('/push/register', { ...request, ...(page && { page }) });

@@ -5,7 +5,7 @@ import { connect } from '../frame/connection';
 import type { ChatElement } from '../frame/element';
 import { DevicePush } from './device_push';
 import { type FromApp, type FromPage, messageIn, type Start } from './protocol';
-import { paint } from './screen';
+import { paint, translatePage } from './screen';
 import { TokenRequests } from './tokens';
 
 export class EmbedPage {
@@ -82,6 +82,7 @@ export class EmbedPage {
     paint(start);
     Object.assign(element, { person, group, theme, without, texts, hidden: false });
     element.lang = lang || navigator.language;
+    translatePage(element.lang, texts);
     if (login?.uid === uid && login.deviceFlag === deviceFlag && login.chat.status !== 'other_user')
       return;
     element.connector = () => {

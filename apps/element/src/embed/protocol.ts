@@ -1,6 +1,8 @@
 // The messages between the page /embed and the app that shows it. docs/clients/phones.md has them.
 import type { CallRequest, ChatId, Status } from '@jindou/client';
 
+import type { Texts } from '../text/language';
+
 /** It grows only if an app that knows the earlier version would break. */
 export const version = 1;
 
@@ -31,7 +33,7 @@ export interface Start {
   theme: string;
   without: string;
   colours: Record<string, string>;
-  texts: Record<string, string>;
+  texts: Texts;
 }
 
 export type FromApp =
@@ -67,6 +69,14 @@ const textsIn = (x: unknown) =>
     Object.entries(isObject(x) ? x : {}).filter(([, value]) => typeof value === 'string'),
   ) as Record<string, string>;
 
+/** A text can also be an object with its plural forms. */
+const templatesIn = (x: unknown): Texts =>
+  Object.fromEntries(
+    Object.entries(isObject(x) ? x : {})
+      .map(([key, value]) => [key, isObject(value) ? textsIn(value) : value] as const)
+      .filter(([, value]) => typeof (isObject(value) ? value.other : value) === 'string'),
+  );
+
 const invalid = (why: string): FromApp => ({ type: 'invalid', why });
 
 function startIn(x: Fields): FromApp {
@@ -86,7 +96,7 @@ function startIn(x: Fields): FromApp {
     theme: textOf(x.theme),
     without: textOf(x.without),
     colours: textsIn(x.colours),
-    texts: textsIn(x.texts),
+    texts: templatesIn(x.texts),
   };
 }
 

@@ -1,4 +1,6 @@
-// Fits the page to a phone's screen, and to the colours of the app.
+// Fits the page to a phone's screen, and to the colours and the language of the app.
+import type { Texts } from '../text/language';
+import { languageChanges, loadedTranslator } from '../text/language_files';
 import { colourNames, type Start } from './protocol';
 
 const root = document.documentElement;
@@ -31,5 +33,21 @@ export function paint({ theme, colours }: Pick<Start, 'theme' | 'colours'>): voi
     root.dataset.theme = /^(light|dark)$/.test(theme) ? theme : system;
   };
   prefersDark.onchange = follow;
+  follow();
+}
+
+let leaveLanguage: (() => void) | undefined;
+
+/** A screen reader says the title and the heading of the page, so they follow the element. */
+export function translatePage(language: string, texts: Texts): void {
+  const follow = () => {
+    const t = loadedTranslator(language, texts);
+    if (!t) return;
+    Object.assign(root, { lang: t.locale, dir: t.dir });
+    document.title = t('unnamedChat');
+    document.querySelector('h1')?.replaceChildren(document.title);
+  };
+  leaveLanguage?.();
+  leaveLanguage = languageChanges.subscribe(follow);
   follow();
 }

@@ -7,6 +7,7 @@ import { render } from 'preact';
 import { findPartsAlsoAt } from '../lazy';
 import { Store } from '../store';
 import { translator } from '../text/language';
+import { languageChanges, loadedTranslator, loadLanguage } from '../text/language_files';
 import { Frame } from './app';
 import { BackButton } from './back_button';
 import { connectHost, hasEnded } from './connection';
@@ -40,6 +41,9 @@ export class ChatElement extends ElementWithProperties implements JindouChatElem
   /** The only chat that is shown, if there is no list. */
   #only?: ChatId;
   #t = translator('en');
+  /** Is false until the first language has arrived, so that no English is seen before it. */
+  #hasTexts = false;
+  #leaveLanguages?: () => void;
   #scheduled = false;
   #restarts = false;
   #wasUsed = false;
@@ -146,11 +150,14 @@ export class ChatElement extends ElementWithProperties implements JindouChatElem
   connectedCallback(): void {
     this.adoptProperties();
     addEventListener('popstate', this.#onPopState);
+    this.#leaveLanguages?.();
+    this.#leaveLanguages = languageChanges.subscribe(() => this.changed());
     this.changed();
   }
 
   disconnectedCallback(): void {
     removeEventListener('popstate', this.#onPopState);
+    this.#leaveLanguages?.();
     this.changed();
   }
 
@@ -163,18 +170,16 @@ export class ChatElement extends ElementWithProperties implements JindouChatElem
   #updateIfScheduled(): void {
     if (!this.#scheduled) return;
     this.#scheduled = false;
-    const language = this.closest('[lang]:not([lang=""])')?.getAttribute('lang');
-    const t = translator(language ?? navigator.language, this.texts);
-    this.#t = t.key === this.#t.key ? this.#t : t;
+    if (this.isConnected) this.#followLanguage();
     this.#followSource();
     this.#followChat();
     this.#checkSetup();
     if (this.#isFolded()) this.#state?.dialog.set(undefined);
     const popup = { expanded: this.expanded, unread: this.#unread(), toggle: () => this.#toggle() };
     render(
-      this.isConnected && (
+      this.isConnected && (this.#hasTexts || !this.popup) && (
         <Frame
-          session={this.#session()}
+          session={this.#hasTexts ? this.#session() : undefined}
           theme={this.theme}
           t={this.#t}
           sound={this.sound}
@@ -184,6 +189,19 @@ export class ChatElement extends ElementWithProperties implements JindouChatElem
       this.#place.root,
     );
     this.#report();
+  }
+
+  #language(): string {
+    return this.closest('[lang]:not([lang=""])')?.getAttribute('lang') ?? navigator.language;
+  }
+
+  /** The former language stays until the new one has arrived. */
+  #followLanguage(): void {
+    const urls = this.server.trim() && !this.connector && urlsIn(this.server.trim());
+    if (urls) findPartsAlsoAt(urls);
+    const t = loadedTranslator(this.#language(), this.texts);
+    if (t && t.key !== this.#t.key) this.#t = t;
+    this.#hasTexts ||= !!t;
   }
 
   #session(): Session | undefined {
@@ -230,13 +248,12 @@ export class ChatElement extends ElementWithProperties implements JindouChatElem
       !!source &&
       (this.connector?.() ?? (urls && connectHost(urls, this.tokenUrl, () => this.getToken)));
     if (!connection) return;
-    if (urls && !this.connector) findPartsAlsoAt(urls);
     const state = (this.#state = stateOf(connection));
     state.push = startPush(
       state.chat,
       {
         worker: this.pushWorker,
-        text: this.#t('pushText'),
+        text: () => this.#t('pushText'),
         page: this.pushPage || undefined,
         oneChat: !!this.#wantedChat(),
         leavesTo: connection.leavesPushTo,
@@ -244,6 +261,8 @@ export class ChatElement extends ElementWithProperties implements JindouChatElem
       (x) => this.#show(x),
     );
     state.chat.subscribe(() => this.#report());
+    // After a failure, the language gets another attempt while the chat is in use.
+    state.chat.subscribe(() => loadLanguage(this.#language()));
     state.search.subscribe(this.#reportSoon);
     state.chat.on('logout', () => this.#memory.clear());
     state.chat.on('error', (error) => this.#emit('error', { error }));

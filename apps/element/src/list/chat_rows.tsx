@@ -22,7 +22,8 @@ function Preview({ summary, isOpen }: { summary: ChatSummary; isOpen: boolean })
   if (draft && !isOpen)
     return (
       <span class="preview">
-        <em>{t('draft')}:</em> <bdi>{oneLine(draft)}</bdi>
+        <em>{t('draft') + t('colon')}</em>
+        <bdi>{oneLine(draft)}</bdi>
       </span>
     );
   if (!last) return <span class="preview">{t('noMessages')}</span>;
@@ -42,7 +43,8 @@ function Preview({ summary, isOpen }: { summary: ChatSummary; isOpen: boolean })
         !last.recalled &&
         !last.blocked && (
           <>
-            <bdi class="from">{sender}</bdi>:{' '}
+            <bdi class="from">{sender}</bdi>
+            {t('colon')}
           </>
         )
       )}

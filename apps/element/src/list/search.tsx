@@ -111,7 +111,8 @@ function Hit({ message, words }: { message: ChatMessage; words: string }) {
       <span class="preview">
         {!blocked && (
           <>
-            <bdi class="from">{message.mine ? t('you') : nameOf(session, message.from)}</bdi>:{' '}
+            <bdi class="from">{message.mine ? t('you') : nameOf(session, message.from)}</bdi>
+            {t('colon')}
           </>
         )}
         {message.recalled || blocked || !text ? (

@@ -21,7 +21,7 @@ import {
   saveTabLogin,
 } from './saved_logins';
 import { urlOf } from './setup';
-import { Switches, theme, useTexts } from './switches';
+import { Switches, texts, theme, useTexts } from './switches';
 
 declare module 'preact' {
   // eslint-disable-next-line @typescript-eslint/no-namespace -- JSX knows no other way.
@@ -84,10 +84,6 @@ function Inbox({ login: { uid, connector }, onEnd }: { login: LoggedIn; onEnd: (
   const title = `${unread ? `(${unread}) ` : ''}${name} · ${t('title')}`;
   useEffect(() => {
     document.title = title;
-    return () => {
-      document.title = t('title');
-    };
-    // eslint-disable-next-line react-hooks/exhaustive-deps -- A new language also changes `title`.
   }, [title]);
 
   return (
@@ -118,16 +114,19 @@ function Inbox({ login: { uid, connector }, onEnd }: { login: LoggedIn; onEnd: (
 const firstLink = takeLink();
 
 function Page() {
-  const { locale } = useTexts();
+  const t = useStore(texts);
   const colours = useStore(theme);
   const [link, setLink] = useState(firstLink);
   const [login, setLogin] = useState<LoggedIn>();
   /** The client that this tab has shown last, unless its user has logged out. */
   const shown = useRef<{ uid: string; chat: Chat }>();
   useLayoutEffect(() => {
-    document.documentElement.lang = locale;
+    if (t) Object.assign(document.documentElement, { lang: t.locale, dir: t.dir });
     document.documentElement.dataset.theme = colours;
-  }, [locale, colours]);
+  }, [t, colours]);
+  useEffect(() => {
+    if (t && !login) document.title = t('title');
+  }, [t, login]);
 
   function start(next: Link) {
     setLogin(undefined);
@@ -178,6 +177,7 @@ function Page() {
     start({ user: '' });
   }
 
+  if (!t) return null;
   return login ? (
     <Inbox login={login} onEnd={end} />
   ) : (

@@ -32,6 +32,7 @@ const paths = {
   file: 'M13.5 3.5h-7v17h12v-12zM13.5 3.5v5h5',
   flag: 'M6 21V4h12l-2.5 4.5L18 13H6',
   forward: 'M15 6l5 5l-5 5M20 11H10a6 6 0 0 0-6 6v1',
+  globe: `${circle}M3 12h18M12 3c-5 5-5 13 0 18M12 3c5 5 5 13 0 18`,
   info: `${circle}M12 11v5M12 7.7v.1`,
   leave: 'M10 4H7a2 2 0 0 0-2 2v12a2 2 0 0 0 2 2h3M11 12h9M16 8l4 4l-4 4',
   lock: 'M5.5 11h13v9h-13zM8.5 11V7.5a3.5 3.5 0 0 1 7 0V11',

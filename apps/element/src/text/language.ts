@@ -38,7 +38,7 @@ export interface Translate {
 
 function localeOf(language: string): string {
   try {
-    return Intl.getCanonicalLocales(language.replace('_', '-'))[0] ?? 'en';
+    return Intl.getCanonicalLocales(language.replaceAll('_', '-'))[0] ?? 'en';
   } catch {
     return 'en';
   }
@@ -56,7 +56,7 @@ export function kept<T>(key: string, make: () => T): T {
 function formOf(template: Template, locale: string, count = 0): string {
   if (typeof template !== 'object') return String(template);
   const rules = kept(`plural ${locale}`, () => new Intl.PluralRules(locale));
-  return String(template[rules.select(count)] ?? template.other);
+  return String(template[rules.select(count)] ?? template.other ?? '');
 }
 
 function replacement(texts: Texts, label: Label, count?: number): Template | undefined {
@@ -68,9 +68,11 @@ function replacement(texts: Texts, label: Label, count?: number): Template | und
 
 /** Returns the name of the file in `languages` that a language tag asks for. */
 export function languageOf(tag: string): string {
-  const locale = new Intl.Locale(localeOf(tag));
-  const isTraditional = locale.language === 'zh' && locale.maximize().script === 'Hant';
-  return isTraditional ? 'zh_hant' : locale.language;
+  return kept(`language ${tag}`, () => {
+    const locale = new Intl.Locale(localeOf(tag));
+    const isTraditional = locale.language === 'zh' && locale.maximize().script === 'Hant';
+    return isTraditional ? 'zh_hant' : locale.language;
+  });
 }
 
 /** English and Chinese write 1000 without a separator. */

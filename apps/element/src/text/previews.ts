@@ -34,7 +34,7 @@ export function previewOf(t: Translate, x: ChatMessage): string {
   const text = oneLine(markdown ? markdown.withoutMarkdown(startOf(source, 200)) : source);
   if (!x.file && !x.upload) return text || (isMarkdown(x) ? '…' : t('unsupported'));
   const isPicture = x.file ? x.file.picture : x.upload?.type.startsWith('image/');
-  return (isPicture ? t('photo') : oneLine(fileTitle(t, x))) + (text && `: ${text}`);
+  return (isPicture ? t('photo') : oneLine(fileTitle(t, x))) + (text && t('colon') + text);
 }
 
 const sizeLabels = ['sizeBytes', 'sizeKilobytes', 'sizeMegabytes', 'sizeGigabytes'] as const;

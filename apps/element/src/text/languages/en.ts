@@ -8,11 +8,13 @@ export default {
   retry: 'Try again',
   lightTheme: 'Light theme',
   darkTheme: 'Dark theme',
+  language: 'Language',
   today: 'Today',
   yesterday: 'Yesterday',
   you: 'You',
   system: 'System',
   comma: ', ',
+  colon: ': ',
   loading: 'Loading',
   broken: 'This cannot be shown',
 

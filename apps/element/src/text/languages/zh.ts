@@ -10,11 +10,13 @@ export default {
   retry: '重试',
   lightTheme: '浅色主题',
   darkTheme: '深色主题',
+  language: '语言',
   today: '今天',
   yesterday: '昨天',
   you: '我',
   system: '系统',
   comma: '、',
+  colon: ': ',
   loading: '加载中',
   broken: '无法显示此内容',
 

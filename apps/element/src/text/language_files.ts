@@ -1,0 +1,87 @@
+// Loads a language when an element first needs it. All elements of a page share it.
+import { importServed } from '../lazy';
+import { Store } from '../store';
+import { type Language, languageOf, type Texts, type Translate, translator } from './language';
+
+/** With either of these, the script does not include the languages. See scripts/build-demo.sh. */
+declare const PARTS_FOLDER: string | undefined;
+declare const LANGUAGES_APART: boolean | undefined;
+
+/** The files in `languages`, without the two that are built in. */
+export const loadedLanguages = ['ar', 'de', 'es', 'fr', 'ja', 'ko', 'pt', 'ru', 'zh_hant'] as const;
+
+type Name = (typeof loadedLanguages)[number];
+
+interface Load {
+  texts?: Partial<Language>;
+  attempts: number;
+  /** Is true until the first attempt has ended, or has taken too long. */
+  isAwaited: boolean;
+  failedAt?: number;
+}
+
+/** A chat in English is better than an empty box. */
+const waitMs = 5000;
+const retryMs = 10_000;
+
+const loads = new Map<Name, Load>();
+
+/** Changes when a language has arrived, or is no longer awaited. */
+export const languageChanges = new Store(undefined);
+
+function importLanguage(name: Name, attempt: number): Promise<unknown> {
+  if (typeof PARTS_FOLDER === 'string' || typeof LANGUAGES_APART === 'boolean') {
+    return importServed(`texts-${name}`, attempt);
+  } else {
+    return {
+      ar: () => import('./languages/ar'),
+      de: () => import('./languages/de'),
+      es: () => import('./languages/es'),
+      fr: () => import('./languages/fr'),
+      ja: () => import('./languages/ja'),
+      ko: () => import('./languages/ko'),
+      pt: () => import('./languages/pt'),
+      ru: () => import('./languages/ru'),
+      zh_hant: () => import('./languages/zh_hant'),
+    }[name]();
+  }
+}
+
+async function attempt(name: Name, load: Load) {
+  function endWait() {
+    load.isAwaited = false;
+    languageChanges.set(undefined);
+  }
+  const timer = setTimeout(endWait, waitMs);
+  load.failedAt = undefined;
+  try {
+    load.texts = ((await importLanguage(name, load.attempts++)) as { default: Language }).default;
+  } catch {
+    load.failedAt = Date.now();
+    if (load.attempts === 1)
+      console.error(
+        `jindou-chat: cannot load texts-${name}.js. Allow scripts from "server" in your ` +
+          'Content-Security-Policy, or copy that file of share/jindou/demo beside the script',
+      );
+  }
+  clearTimeout(timer);
+  endWait();
+}
+
+/** Starts to load the language of a tag if it needs a file, also again after a failure. */
+export function loadLanguage(tag: string): Load | undefined {
+  const wanted = languageOf(tag);
+  const name = loadedLanguages.find((x) => x === wanted);
+  if (!name) return undefined;
+  const load = loads.get(name) ?? { attempts: 0, isAwaited: true };
+  loads.set(name, load);
+  const mayRetry = load.failedAt !== undefined && Date.now() - load.failedAt > retryMs;
+  if (load.attempts === 0 || mayRetry) void attempt(name, load);
+  return load;
+}
+
+/** Returns nothing while the language is on its way. If it does not come, English stands in. */
+export function loadedTranslator(tag: string, texts?: Texts): Translate | undefined {
+  const load = loadLanguage(tag);
+  return load?.isAwaited ? undefined : translator(tag, texts, load?.texts);
+}
