@@ -9,6 +9,7 @@
 // - The example request is the `example` of the body or of the parameters.
 //   `x-example-response` of the operation is the shortened response. With
 //   several `examples`, each one has its own `x-example-response`.
+// - `x-webhooks` has the requests that the node sends, by the name of the event.
 // - `docs/folder/page.md`, with or without an anchor, and `POST /path` in
 //   backticks become links.
 import { existsSync, readFileSync, realpathSync, writeFileSync } from 'node:fs';
@@ -51,11 +52,10 @@ import { fileURLToPath } from 'node:url';
  * @typedef {{ summary?: string, target: string, body?: unknown,
  *   response: unknown }} Example
  *
- * @typedef {object} Description
- * @property {{ description: string }} info
- * @property {Tag[]} tags
- * @property {Record<string, Record<string, Operation>>} paths
- * @property {{ schemas: Record<string, Schema> }} components
+ * @typedef {{ info: { description: string }, tags: Tag[],
+ *   paths: Record<string, Record<string, Operation>>,
+ *   'x-webhooks': Record<string, { post: Operation }>,
+ *   components: { schemas: Record<string, Schema> } }} Description
  */
 
 const sourcePath = 'actors/http/api/openapi.json';
@@ -63,12 +63,12 @@ const pagePath = 'docs/reference/http-api.md';
 const columnsMax = 100;
 
 /** Schemas that the page describes once, at its end. Calls link to them. */
-const sharedObjects = ['Message', 'Header', 'EventMeta', 'Page', 'Conversation',
+const sharedObjects = ['Message', 'Header', 'NewHeader', 'EventMeta', 'Page', 'Conversation',
   'Addresses', 'Connection', 'MovedMessage', 'Imported', 'Health', 'Status',
-  'Refusal'];
+  'Refusal', 'WebhookMessage', 'MessageChange', 'Mention', 'Reply'];
 
 /** @type {Record<string, string>} */
-const simpleTypes = { Flag: 'flag', Payload: 'base64 string' };
+const simpleTypes = { Flag: 'flag', StrictFlag: 'flag (0 or 1)', Payload: 'base64 string' };
 
 /** @param {string} path relative to the root of the repository */
 const fileAt = (path) => new URL(`../${path}`, import.meta.url);
@@ -200,7 +200,9 @@ const resolved = (schema) =>
 function typeOf(schema) {
   const name = nameOf(schema);
   if (sharedObjects.includes(name))
-    return linkTo(name);
+    return linkTo(name) + (schema.allOf?.[1] ? ' with further fields' : '');
+  if (simpleTypes[name])
+    return simpleTypes[name];
   const { type = 'any JSON', oneOf, items, minimum, maximum } = resolved(schema);
   if (oneOf)
     return oneOf.map(typeOf).join(' or ');
@@ -208,7 +210,7 @@ function typeOf(schema) {
     return `array of ${typeOf(items)}`;
   if (minimum !== undefined && maximum !== undefined)
     return `${type} (${minimum} to ${maximum.toLocaleString('en-US')})`;
-  return simpleTypes[name] ?? type;
+  return type;
 }
 
 /**
@@ -219,6 +221,8 @@ function typeOf(schema) {
  * @returns {{ name: string, required: boolean, schema: Schema }[]}
  */
 function fieldsOf(schema, path = '') {
+  if (schema.allOf?.[1])
+    return schema.allOf.flatMap((x) => fieldsOf(x, path));
   if (sharedObjects.includes(nameOf(schema)))
     return [];
   const { oneOf, items, properties = {}, required = [] } = resolved(schema);
@@ -313,8 +317,34 @@ function subjectBlocks(tag) {
 function objectBlocks(name) {
   const schema = description.components.schemas[name];
   return [`### ${name}`, prose(schema.description ?? ''),
-    fieldTable('Field', schema, name === 'MovedMessage')];
+    fieldTable('Field', schema, name === 'MovedMessage' || payloads.includes(name))];
 }
+
+const aboutWebhooks = `## Webhooks
+
+The node sends each event as \`POST <address>?event=<name>\`, with a JSON body.
+[Webhooks](../back-end/webhooks.md) explains how to receive them. OpenAPI 3.0 has no place for
+webhooks, so the description has them in \`x-webhooks\`.`;
+
+const webhooks = Object.entries(description['x-webhooks']);
+
+/** @param {[string, { post: Operation }]} webhook */
+function webhookBlocks([event, { post }]) {
+  /**
+   * @param {string} label
+   * @param {Body} [body]
+   */
+  const blocksOf = (label, body) => {
+    const schema = mediaOf(body)?.schema;
+    return schema ? [prose(`**${label}:** ${typeOf(schema)}. ${body.description ?? ''}`.trim()),
+      fieldTable(`${label} field`, schema, false)] : [];
+  };
+  return [`### ${event}`, prose(`**${post.summary}.** ${post.description}`),
+    ...blocksOf('Request', post.requestBody), ...blocksOf('Response', post.responses['2XX'])];
+}
+
+const { StandardPayload: standardPayload } = description.components.schemas;
+const payloads = (standardPayload.oneOf ?? []).map(nameOf);
 
 function contents() {
   const rules = [...description.info.description.matchAll(/^## (.*)$/gm)]
@@ -325,6 +355,8 @@ function contents() {
     ['General rules', links([...rules, 'Examples'])],
     ...description.tags.map((tag) => [linkTo(tag['x-displayName']),
       callsOf(tag).map((x) => linkTo(titleOf(x), x.summary)).join(', ')]),
+    [linkTo('Webhooks'), links(webhooks.map(([event]) => event))],
+    [linkTo('Standard payloads'), links(payloads)],
     [linkTo('Shared objects'), links(sharedObjects)]]);
 }
 
@@ -352,6 +384,9 @@ function page() {
   const [intro, ...rules] = description.info.description.split('\n\n');
   const blocks = ['# HTTP API', notice, prose(intro), contents(),
     ...rules.map(prose), aboutExamples, ...description.tags.flatMap(subjectBlocks),
+    aboutWebhooks, ...webhooks.flatMap(webhookBlocks),
+    '## Standard payloads', prose(standardPayload.description ?? ''),
+    ...payloads.flatMap(objectBlocks),
     '## Shared objects', ...sharedObjects.flatMap(objectBlocks)];
   return `${blocks.filter(Boolean).join('\n\n')}\n`;
 }
