@@ -855,6 +855,7 @@ export interface components {
             readonly no_persist?: components["schemas"]["Flag"];
             readonly red_dot?: components["schemas"]["Flag"];
             readonly sync_once?: components["schemas"]["Flag"];
+            readonly keep_unread?: number;
         };
         readonly Message: {
             readonly channel_id: string;

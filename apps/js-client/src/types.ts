@@ -112,6 +112,8 @@ export interface ChatMessage {
   readonly blocked: boolean;
   /** Is true if a preview has only the start of the text. See `Options.previewBytes`. */
   readonly shortened?: boolean;
+  /** Is true if the back end has sent it in the user's name, without marking the chat as read. */
+  readonly keepsUnread?: boolean;
   readonly file?: Attachment;
   /** An own message has this in place of `file`, until the file is uploaded. */
   readonly upload?: Upload;

@@ -298,7 +298,7 @@ export class ChatState {
     this.preview(message);
     this.typing.stop(message.from);
     if (message.mine) {
-      this.unread.read(message.seq);
+      if (!message.keepsUnread) this.unread.read(message.seq);
       return;
     }
     this.marks.deliver(message.seq);

@@ -23,6 +23,7 @@ export interface Envelope {
   redDot: boolean;
   syncOnce: boolean;
   noPersist?: boolean;
+  keepsUnread?: boolean;
 }
 
 export function messageOf(envelope: Envelope, bytes: Uint8Array, uid: string): ChatMessage {
@@ -67,6 +68,7 @@ export function messageOfRow(chat: ChatId, row: MessageRow, uid: string): ChatMe
       setting: row.setting ?? 0,
       redDot: row.header?.red_dot === 1,
       syncOnce: row.header?.sync_once === 1,
+      ...(row.header?.keep_unread === 1 && { keepsUnread: true }),
     },
     fromBase64(row.payload),
     uid,
