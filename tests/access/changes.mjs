@@ -25,12 +25,21 @@ const chatChange = (apply) => async (w, path) => {
     apply(channel, uid);
 };
 
+async function flagChange(w, path) {
+  const channel = w.channel((x) => x.type === 2);
+  const disband = w.flag();
+  await w.must(path, { ...channel.key, disband });
+  channel.disbanded = disband === 1;
+}
+
 export const changes = {
   ...blockChanges,
   '/channel': listChange('subscribers', (x, uids, reset) => {
     x.subscribe(uids, reset);
     x.disbanded = false;
   }),
+  '/channel/info': flagChange,
+  '/channel/flags': flagChange,
   '/channel/subscriber_add':
     listChange('subscribers', (x, uids, reset) => x.subscribe(uids, reset)),
   '/channel/subscriber_remove':
@@ -53,13 +62,6 @@ export const changes = {
     const channel = w.channel((x) => x.type === 2);
     await w.must(path, channel.key);
     channel.disbanded = true;
-  },
-
-  async '/channel/info'(w, path) {
-    const channel = w.channel((x) => x.type === 2);
-    const disband = w.flag();
-    await w.must(path, { ...channel.key, disband });
-    channel.disbanded = disband === 1;
   },
 
   async '/tmpchannel/subscriber_set'(w, path) {

@@ -1,4 +1,6 @@
 // The tests of release 0.5.0 that fail with this build. tests/README.md describes the fields.
+export { everywhere } from './differences-0.6.0.mjs';
+
 const newUid = '/features did not tell a client its uid, so logins with jwt.uid-claim failed.';
 const pinsFormat = (test) => ({ file: 'storage/golden_data.test.mjs', test,
   reason: 'The test pins the store format of its release.',

@@ -7,6 +7,11 @@ const pinsPage = (file, test, ...copy) => ({ file, test, copy,
 const countsLines = (test, ...replace) => ({ file: 'api/group_lines.test.mjs', test, replace,
   reason: 'One user could fill a group with unread lines, by leaving and joining.' });
 
+export const everywhere = [{
+  reason: 'The tests compare each error with a closed schema, which lacks the new field outcome.',
+  replace: ['["msg", "status"],\n    ', '["status", "msg"],\n     '].map((required) =>
+    [`${required}"additionalProperties": false,`, required, 'actors/http/api/openapi.json']) }];
+
 export default [
   pinsPage('api/api_manual.test.mjs', 'the node serves the description from the source tree',
     'actors/http/api/openapi.json'),

@@ -17,7 +17,8 @@ const [release, listFile] = process.argv.slice(2, 4).map((x) => resolve(x));
 const chosen = process.argv.slice(4).map((x) => x.replace(/^tests\/e2e\//, ''));
 const suite = join(release, 'tests/e2e');
 const logs = join(release, 'build/compatibility');
-const list = existsSync(listFile) ? (await import(pathToFileURL(listFile))).default : [];
+const { default: list = [], everywhere = [] } = existsSync(listFile)
+  ? await import(pathToFileURL(listFile)) : {};
 
 /** Returns the full names of the passed and of the failed tests. */
 function resultIn(tap, file) {
@@ -59,26 +60,35 @@ async function run(file, attempt) {
   return result;
 }
 
-/** Runs a file with the changes of its entries, and then restores the release. */
-async function runAdapted(file, entries) {
-  const originals = new Map();
+/** Makes the changes of the entries, and keeps the text of each changed file in `originals`. */
+function adapt(entries, originals) {
   const change = (name, edit) => {
     const path = join(release, name);
     const text = readFileSync(path, 'utf8');
     originals.set(path, originals.get(path) ?? text);
     writeFileSync(path, edit(text));
   };
+  for (const { file, copy = [], replace = [] } of entries) {
+    for (const name of copy)
+      change(name, () => readFileSync(new URL(`../../${name}`, import.meta.url)));
+    for (const [from, to, name = `tests/e2e/${file}`] of replace)
+      change(name, (text) => text.replaceAll(from, () => to));
+  }
+}
+
+function restore(originals) {
+  for (const [path, text] of originals)
+    writeFileSync(path, text);
+}
+
+/** Runs a file with the changes of its entries, and then restores the release. */
+async function runAdapted(file, entries) {
+  const originals = new Map();
   try {
-    for (const { copy = [], replace = [] } of entries) {
-      for (const name of copy)
-        change(name, () => readFileSync(new URL(`../../${name}`, import.meta.url)));
-      for (const [from, to, name = `tests/e2e/${file}`] of replace)
-        change(name, (text) => text.replaceAll(from, () => to));
-    }
+    adapt(entries, originals);
     return await run(file, 'adapted');
   } finally {
-    for (const [path, text] of originals)
-      writeFileSync(path, text);
+    restore(originals);
   }
 }
 
@@ -108,6 +118,9 @@ for (const signal of ['SIGINT', 'SIGTERM'])
   process.on(signal, () => process.exit(1));
 rmSync(logs, { recursive: true, force: true });
 mkdirSync(logs, { recursive: true });
+const unchanged = new Map();
+process.on('exit', () => restore(unchanged));
+adapt(everywhere, unchanged);
 
 const files = chosen.length > 0 ? chosen : readdirSync(suite, { recursive: true })
   .filter((x) => x.endsWith('.test.mjs') && !x.includes('node_modules')).sort();
