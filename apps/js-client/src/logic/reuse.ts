@@ -3,6 +3,19 @@ const depthMax = 12;
 
 type Fields = Record<string, unknown>;
 
+const isEmptyList = (x: unknown) => Array.isArray(x) && x.length === 0;
+
+/** A quick test for the usual case. After each change, it runs for every chat of the list. */
+function hasSameFields(old: Fields, next: Fields): boolean {
+  const names = Object.keys(next);
+  return (
+    names.length === Object.keys(old).length &&
+    names.every(
+      (x) => x in old && (old[x] === next[x] || (isEmptyList(old[x]) && isEmptyList(next[x]))),
+    )
+  );
+}
+
 /**
  * Returns a value that equals `next`, in which each unchanged part is the object of `old`.
  * UI libraries compare by identity, so they then render only what has changed.
@@ -18,6 +31,7 @@ export function reuse<Value>(old: unknown, next: Value, depth = depthMax): Value
     Array.isArray(old) !== Array.isArray(next)
   )
     return next;
+  if (hasSameFields(old as Fields, next as Fields)) return old as Value;
   const isList = Array.isArray(old);
   // An element of a list is found by its key, also if it has moved.
   const idOf = (name: string, x?: Fields) => (isList && (x?.key ?? x?.uid)) || name;
