@@ -50,6 +50,7 @@ std::string flag_names_of(const command::append_message& x) {
        {std::pair{x.flags & flags::red_dot, "red_dot"},
         std::pair{x.flags & flags::sync_once, "sync_once"},
         std::pair{x.flags & flags::imported, "imported"},
+        std::pair{x.flags & flags::keeps_unread, "keep_unread"},
         std::pair{x.setting & wire::setting::stream, "stream"}})
     if (is_set != 0)
       add_to_comma_list(res, name);
