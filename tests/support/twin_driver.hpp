@@ -290,6 +290,8 @@ private:
     x.payload = payload_;
     if (below(10) == 0)
       x.flags = command::append_flags::no_duplicate_check;
+    if (x.message_id % 3 == 0)
+      x.flags |= command::append_flags::keeps_unread;
     return x;
   }
 

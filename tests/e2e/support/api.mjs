@@ -50,9 +50,14 @@ export class Api {
    * description.
    */
   static check(value, ...place) {
+    Api.checkSchema(value, ...place, 'schema');
+  }
+
+  /** The same for a schema that has another name than `schema`. */
+  static checkSchema(value, ...place) {
     const pointer = place
       .map((x) => encodeURIComponent(x.replaceAll('/', '~1'))).join('/');
-    assert.ok(ajv.validate(`api#/${pointer}/schema`, value),
+    assert.ok(ajv.validate(`api#/${pointer}`, value),
       `${place.join(' ')}: ${ajv.errorsText()}`);
   }
 

@@ -137,6 +137,17 @@ TEST_F(stream_events_test, keeps_origins_and_checks_events_from_level_2) {
   EXPECT_EQ(origin.id, 9U);
 }
 
+// Release 0.6.0 applies the same entries, and does not know the flag.
+TEST_F(stream_events_test, keeps_the_origin_of_once_only_from_level_6) {
+  node.run(node.make.level(fifth_feature_level));
+  send(command::append_flags::once);
+  EXPECT_FALSE(stream_origin_of(node.replica(), "n")->has_value());
+  raise_level();
+  node.make.head().log_time += 4ULL * 24 * 3'600'000; // It is no duplicate.
+  send(command::append_flags::once);
+  EXPECT_TRUE(stream_origin_of(node.replica(), "n")->has_value());
+}
+
 } // namespace
 
 } // namespace jindou::storage

@@ -153,6 +153,21 @@ TEST_F(file_rules_test, lets_the_back_end_revive_only_a_released_hold) {
   EXPECT_EQ(shown(chat), "released");
 }
 
+TEST_F(file_rules_test, takes_a_message_with_once_for_one_of_the_back_end) {
+  const auto list = key + ' ';
+  auto post = message_with_files(a, "bot", list);
+  post.flags |= command::append_flags::once;
+  post.client_msg_no = "n";
+  put(chat);
+  sweep(chat, found::unused);
+  run(post);
+  EXPECT_TRUE(run(post).duplicate);
+  EXPECT_EQ(shown(chat), "used1");
+  run(*edit_of(a, at(1), {"new", 0, "r"}));
+  run(*edit_of(a, at(1), {"by the user", 1, "s", {}, list, false}));
+  EXPECT_EQ(shown(chat), "released");
+}
+
 TEST_F(file_rules_test, lets_an_edit_revive_by_the_rights_of_its_editor) {
   const auto none = std::string{};
   auto post = message_with_files(a, "cat", none);

@@ -11,14 +11,17 @@ TEST(answers_test, say_what_keeps_messages_out_of_the_store) {
   node_functions node;
   auto body
     = [&](errc e) { return response_for_manager(error_of(e, node)).body; };
-  EXPECT_EQ(body(errc::unavailable), R"({"msg":"unavailable","status":400})");
+  EXPECT_EQ(body(errc::unavailable),
+            R"({"msg":"unavailable","status":400,"outcome":"unknown"})");
   node.lacks = [] { return std::string{"5 MiB are missing"}; };
   EXPECT_EQ(body(errc::unavailable),
-            R"({"msg":"unavailable: 5 MiB are missing","status":400})");
+            R"({"msg":"unavailable: 5 MiB are missing","status":400,)"
+            R"("outcome":"unknown"})");
   EXPECT_EQ(error_of(errc::disk_full, node).text,
             "unavailable: the disk is full");
   EXPECT_EQ(error_of(errc::disk_full, node).detail, "5 MiB are missing");
-  EXPECT_EQ(body(errc::busy), R"({"msg":"busy","status":400})");
+  EXPECT_EQ(body(errc::busy),
+            R"({"msg":"busy","status":400,"outcome":"unknown"})");
 }
 
 TEST(answers_test, write_any_bytes_as_nlohmann_does) {

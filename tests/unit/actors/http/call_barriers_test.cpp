@@ -115,7 +115,8 @@ TEST_F(call_barriers_test, a_leaderless_group_fails_no_other_conversations) {
 TEST_F(call_barriers_test, a_list_never_shows_a_stale_conversation) {
   leaderless = group_of(2, "g");
   map->cache_validity->publish(*leaderless, 0, false);
-  EXPECT_EQ(sync_conversations().body, R"({"msg":"unavailable","status":400})");
+  EXPECT_EQ(sync_conversations().body,
+            R"({"msg":"unavailable","status":400,"outcome":"not_done"})");
   EXPECT_EQ(node.longest_look, 0u);
 }
 
@@ -129,13 +130,15 @@ TEST_F(call_barriers_test, the_channels_of_a_list_need_no_second_round_trip) {
 
 TEST_F(call_barriers_test, a_node_that_cannot_catch_up_changes_nothing) {
   failing = false;
-  EXPECT_EQ(deny().body, R"({"msg":"unavailable","status":400})");
+  EXPECT_EQ(deny().body,
+            R"({"msg":"unavailable","status":400,"outcome":"not_done"})");
   EXPECT_TRUE(node.channels.empty());
 }
 
 TEST_F(call_barriers_test, a_failed_barrier_after_a_write_returns_unknown) {
   failing = true;
-  EXPECT_EQ(deny().body, R"({"msg":"unknown","status":400})");
+  EXPECT_EQ(deny().body,
+            R"({"msg":"unknown","status":400,"outcome":"unknown"})");
 }
 
 TEST_F(call_barriers_test, messages_health_and_routes_wait_for_none) {

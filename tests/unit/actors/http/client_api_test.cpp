@@ -95,9 +95,11 @@ TEST(client_api_test, rejects_command_channels_and_stored_ids_of_chats) {
 TEST(client_api_test, gives_errors_a_code_and_hides_details_of_the_node) {
   const auto full = unavailable("unavailable", "/data is full");
   EXPECT_EQ(response_for_user(full).body,
-            R"({"status":503,"code":"unavailable","msg":"unavailable"})");
+            R"({"status":503,"code":"unavailable","msg":"unavailable",)"
+            R"("outcome":"unknown"})");
   EXPECT_EQ(response_for_manager(full).body,
-            R"({"msg":"unavailable: /data is full","status":400})");
+            R"({"msg":"unavailable: /data is full","status":400,)"
+            R"("outcome":"unknown"})");
   for (const auto e :
        {errc::busy, errc::lost, errc::quarantined, errc::stopping,
         errc::not_leader, errc::unavailable, errc::unknown, errc::corrupt,

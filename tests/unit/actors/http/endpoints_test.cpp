@@ -29,8 +29,9 @@ protected:
     listener.reset(); // before the node that it calls
   }
 
+  /// Returns the start of an error. error_outcomes_test.cpp checks the rest.
   static std::string failed(std::string_view text) {
-    return R"({"msg":")" + std::string{text} + R"(","status":400})";
+    return R"({"msg":")" + std::string{text} + R"(","status":400,"outcome":)";
   }
 
   void expect_ok(std::string_view path, std::string_view body) {
@@ -43,7 +44,7 @@ protected:
                       std::string_view text) {
     auto got = post(path, body);
     EXPECT_EQ(got.status, 400u) << path << " " << body;
-    EXPECT_EQ(got.body, failed(text)) << path << " " << body;
+    EXPECT_TRUE(got.body.starts_with(failed(text))) << path << " " << got.body;
   }
 
   /// Returns when nobody can connect any more.
@@ -137,7 +138,7 @@ TEST_F(endpoints_test, say_when_the_outcome_is_not_known_in_time) {
     expect_failure(x.path, x.body, "unknown");
   raw_client client{api()};
   client.write(text("GET", "/channel/whitelist?channel_id=g", ""));
-  EXPECT_EQ(client.read().body, failed("unknown"));
+  EXPECT_EQ(client.read().body, failed("unknown") + R"("not_done"})");
 }
 
 TEST_F(endpoints_test, bear_answers_that_come_after_the_caller_has_gone) {

@@ -202,3 +202,38 @@ TEST(json_body_test, keeps_the_first_fault) {
   EXPECT_EQ(x.error().text, "field a must be a whole number");
   EXPECT_EQ(x.name("b"), "");
 }
+
+TEST(json_body_test, reads_a_boolean_as_a_flag_but_as_no_other_number) {
+  json_fields x{R"({"a":true,"b":false})"};
+  EXPECT_TRUE(x.flag("a"));
+  EXPECT_EQ(x.optional_flag("b"), false);
+  EXPECT_EQ(x.number("a", 0, 1), 1);
+  EXPECT_TRUE(x.good());
+  x.number("a", 0, 2);
+  EXPECT_FALSE(x.good());
+}
+
+TEST(json_body_test, keeps_the_names_numbers_and_depth_of_a_payload) {
+  const auto deep = std::string(40, '[') + std::string(40, ']');
+  const auto payload = R"({"Id":18446744073709551617,"id":1.50e+3,"n":null,)"
+                       R"("payload":{"t":"a\"é"},"e":{},"d":)"
+                       + deep + R"(,"z":[true,false]})";
+  const auto body = R"({"all":[{"PAYLOAD": )" + payload
+                    + R"(},{"payload":{ "a" : [ 1 , 2 ] },"b":7}]})";
+  json_fields x{body};
+  auto all = x.objects("all");
+  EXPECT_EQ(all.at(0).payload(payload.size()), payload);
+  EXPECT_EQ(all.at(1).payload(99), R"({"a":[1,2]})");
+  EXPECT_EQ(all.at(1).number("b", 0, 9), 7);
+  EXPECT_EQ(all.at(0).payload(payload.size() - 1), "");
+  EXPECT_EQ(x.error().text, "field payload is too long");
+}
+
+TEST(json_body_test, rejects_a_payload_of_another_kind_and_two_payloads) {
+  for (const auto* body : {R"({"payload":[1]})", R"({"payload":1})",
+                           R"({"payload":{"a":1},"payload":{"A":1}})"}) {
+    json_fields x{body};
+    x.payload(99);
+    EXPECT_FALSE(x.good()) << body;
+  }
+}

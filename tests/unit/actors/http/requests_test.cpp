@@ -190,7 +190,7 @@ TEST(requests_test, send_refuses_what_v2_refuses) {
      "from_uid must not contain @, # or &"},
     {R"({"header":1,"channel_id":"g","payload":"aGk="})",
      "field header must be an object"},
-    {R"({"header":{"red_dot":true},"channel_id":"g","payload":"aGk="})",
+    {R"({"header":{"red_dot":"1"},"channel_id":"g","payload":"aGk="})",
      "field red_dot must be a whole number"},
     {R"({"channel_id":"g","payload":"aGk=","expire":4294967296})",
      "field expire is out of range"},

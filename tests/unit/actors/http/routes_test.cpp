@@ -208,9 +208,11 @@ TEST_F(routes_test, makes_backups_for_the_manager_on_the_monitor_port) {
   EXPECT_EQ(*asked, "/b");
   auto refused = ask("POST", R"({"dir":"/full"})", "secret");
   EXPECT_EQ(refused.status, 400u);
-  EXPECT_EQ(refused.body, R"({"msg":"no room","status":400})");
+  EXPECT_EQ(refused.body,
+            R"({"msg":"no room","status":400,"outcome":"final"})");
   EXPECT_EQ(ask("POST", R"({"dir":"/dropped"})", "secret").body,
-            R"({"msg":"the service `backups` did not respond","status":400})");
+            R"({"msg":"the service `backups` did not respond","status":400,)"
+            R"("outcome":"unknown"})");
   EXPECT_EQ(ask("POST", "{", "secret").status, 400u);
   EXPECT_EQ(ask("GET", "", "secret").body, R"({"state":"done"})");
   EXPECT_EQ(post("/backup", R"({"dir":"/b"})").status, 404u);

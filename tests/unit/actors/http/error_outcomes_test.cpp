@@ -1,0 +1,121 @@
+#include "actors/http/api/api_error.hpp"
+#include "tests/unit/actors/http/fake_node.hpp"
+#include "tests/unit/actors/http/http_fixture.hpp"
+
+#include <nlohmann/json.hpp>
+
+#include <chrono>
+#include <string>
+#include <string_view>
+
+// Tests what an error says about a retry, and the sends that allow one.
+
+namespace jindou::actors::http::test {
+
+namespace {
+
+class error_outcomes_test : public http_fixture {
+protected:
+  error_outcomes_test() {
+    node.serve(options);
+  }
+
+  ~error_outcomes_test() override {
+    listener.reset(); // before the node that it calls
+  }
+
+  nlohmann::json body_of(std::string_view path, std::string_view body) {
+    return nlohmann::json::parse(post(path, body).body);
+  }
+
+  std::string outcome(std::string_view path, std::string_view body) {
+    return body_of(path, body).value("outcome", "none");
+  }
+
+  static constexpr auto message
+    = R"({"channel_id":"g","channel_type":2,"payload":{}})";
+  static constexpr auto team = R"({"channel_id":"g","channel_type":2})";
+  static constexpr auto clearing
+    = R"({"uid":"a","channel_id":"g","channel_type":2})";
+
+  fake_node node;
+};
+
+} // namespace
+
+TEST_F(error_outcomes_test, calls_a_wrong_request_final) {
+  EXPECT_EQ(outcome("/message/send", team), "final");
+  EXPECT_EQ(outcome("/channel/flags", "{}"), "final");
+  EXPECT_EQ(outcome("/message/send", message), "none");
+}
+
+TEST_F(error_outcomes_test, says_not_done_only_of_a_message_before_the_log) {
+  for (const auto e : {errc::busy, errc::disk_full}) {
+    node.verdict = e;
+    EXPECT_EQ(outcome("/message/send", message), "not_done");
+  }
+  for (const auto e : {errc::unknown, errc::unavailable, errc::not_leader,
+                       errc::lost, errc::stopping, errc::quarantined}) {
+    node.verdict = e;
+    EXPECT_EQ(outcome("/message/send", message), "unknown") << to_string(e);
+  }
+}
+
+TEST_F(error_outcomes_test, says_not_done_only_of_a_proposal_before_the_log) {
+  node.proposal_error = errc::busy;
+  EXPECT_EQ(outcome("/conversations/delete", clearing), "not_done");
+  node.proposal_error = errc::unknown;
+  EXPECT_EQ(outcome("/conversations/delete", clearing), "unknown");
+}
+
+TEST_F(error_outcomes_test, knows_whether_a_failed_read_follows_a_write) {
+  node.fetch_error = errc::busy;
+  EXPECT_EQ(outcome("/channel/flags", team), "not_done");
+  EXPECT_EQ(
+    outcome("/channel/flags", R"({"channel_id":"g","channel_type":2,"ban":1})"),
+    "unknown");
+}
+
+TEST_F(error_outcomes_test, calls_the_timeout_of_a_write_unknown) {
+  options.times.request = std::chrono::milliseconds{20};
+  node.silent = true;
+  EXPECT_EQ(outcome("/message/send", message), "unknown");
+  EXPECT_EQ(outcome("/channel/delete", team), "unknown");
+}
+
+TEST_F(error_outcomes_test, gives_each_failed_receiver_of_a_batch_an_outcome) {
+  constexpr auto batch = R"({"from_uid":"a","subscribers":["b@","c"],"once":1,
+                             "client_msg_no":"n","payload":{}})";
+  const auto outcomes = [&](errc e) {
+    node.verdict = e;
+    return body_of("/message/sendbatch", batch)["outcomes"].dump();
+  };
+  EXPECT_EQ(outcomes(errc::none), R"(["final"])");
+  EXPECT_EQ(outcomes(errc::busy), R"(["final","not_done"])");
+  EXPECT_EQ(outcomes(errc::unknown), R"(["final","unknown"])");
+  EXPECT_EQ(outcomes(errc::banned), R"(["final","final"])");
+}
+
+TEST_F(error_outcomes_test, takes_once_but_no_keep_unread_before_level_6) {
+  options.node.has_level
+    = [](feature_level x) { return x < sixth_feature_level; };
+  EXPECT_EQ(body_of("/features", "{}")["once"], 0);
+  auto send = nlohmann::json::parse(message);
+  send.update({{"once", 1}, {"client_msg_no", "n"}});
+  EXPECT_EQ(outcome("/message/send", send.dump()), "none");
+  EXPECT_TRUE(node.submitted_batch().once);
+  send["keep_unread"] = 1;
+  EXPECT_EQ(outcome("/message/send", send.dump()), "final");
+  EXPECT_EQ(node.channels.size(), 1U);
+}
+
+TEST(error_outcome_test, follows_the_cause_where_the_status_misleads) {
+  using enum error_outcome;
+  EXPECT_EQ(error_outcome_of(error_of(errc::rate_limited), false), not_done);
+  EXPECT_EQ(error_outcome_of(too_many_calls(1), false), not_done);
+  EXPECT_EQ(error_outcome_of(error_of(errc::needs_upgrade), false), final);
+  for (const auto e : {errc::too_large, errc::needs_upgrade, errc::bad_name})
+    EXPECT_EQ(error_outcome_of(message_error_of(e), true), final);
+}
+
+} // namespace jindou::actors::http::test
