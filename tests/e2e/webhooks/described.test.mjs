@@ -1,0 +1,55 @@
+// Compares the webhooks of a node and the payloads of @jindou/client with the OpenAPI description.
+import assert from 'node:assert/strict';
+import { it } from 'node:test';
+
+import { description } from '../../../scripts/api-reference.mjs';
+import { chatNode, person } from '../support/adapter.mjs';
+import { plain } from '../support/api.mjs';
+import { BackEnd } from '../support/back_end.mjs';
+import { online } from '../support/js_client.mjs';
+import { eventually } from '../support/node_process.mjs';
+import { checkStandardPayload, checkWebhook } from '../support/webhook_schemas.mjs';
+
+const events = Object.keys(description['x-webhooks']);
+const picture = Buffer.from('R0lGODlhAQABAAAAACH5BAEKAAEALAAAAAABAAEAAAICTAEAOw==', 'base64');
+
+it('sends each webhook and each standard payload as described', async (t) => {
+  const back = await BackEnd.start(t);
+  back.answer = ({ event, body }) => (event === 'msg.veto' ? body.map(() => true) : 200);
+  const node = await chatNode(...back.options, `--webhook.veto-addr=${back.url}`,
+    `--webhook.focus-events=${events.filter((x) => x !== 'msg.veto')}`, '--webhook.unread-delay=1s',
+    '--moderation.on=true', '--client-api.groups-on=true', '--client-api.group-lines-on=true',
+    '--files.dir=files', '--storage.free-bytes-min=0');
+  t.after(() => node.discard());
+  const ann = await online(t, node.url, 'ann');
+  const ben = person('ben');
+  await node.must('/push/register', { uid: 'ben', provider: 'webhook', token: 'T' });
+  const { data: { channel_id } } = await node.must('/channel/create',
+    { login_uid: 'ann', request_id: 'r', subscribers: ['ben'] });
+  const team = { channel_id, channel_type: 2 };
+  await node.must('/channel/role', { ...team, member_uid: 'ben', role: 2 });
+  await node.must('/conversation/settings', { ...team, uid: 'ben', mute: true });
+
+  await ann.open(ben);
+  ann.send({ id: channel_id, type: 2 }, 'hello', { mention: { uids: ['ben'] } });
+  ann.send(ben, 'first');
+  const first = await eventually(() => ann.heard.find((x) => x.text === 'first'), 'the message');
+  ann.send(ben, 'second', { replyTo: first });
+  await ann.sendFile(ben, { bytes: picture, type: 'image/gif', name: 'a.gif' });
+  await ann.sendFile(ben, { bytes: Buffer.from('text'), type: 'text/plain', name: 'a.txt' });
+  ann.sendTyping(ben);
+  await ann.edit(first, 'changed');
+  await eventually(() => back.of('msg.edited').length, 'msg.edited');
+  await node.must('/report/create', { login_uid: 'ben', channel_id: 'ann', channel_type: 1,
+    message_id: first.id, reason: 'spam' });
+  await ann.recall(first);
+  await eventually(() => events.every((x) => back.of(x).length > 0), `one each of ${events}`);
+
+  const standard = () => new Set(['msg.notify', 'msg.veto'].flatMap((x) => back.taken(x))
+    .map((x) => checkStandardPayload(JSON.parse(plain(x.payload)))));
+  const { oneOf } = description.components.schemas.StandardPayload;
+  await eventually(() => standard().size === oneOf.length, 'each standard payload');
+  assert.ok(back.taken('channel.changed').some((x) => x.role === 2));
+  for (const { event, body } of back.requests)
+    checkWebhook(event, body);
+});
