@@ -26,6 +26,14 @@ void add_channel_types(json_object& to, const moderation::send_options& rules) {
            [](unsigned type) { return std::to_string(type); });
 }
 
+/// Adds the features that need only feature level 6.
+void add_sixth_level(json_object& to, const node_functions& node) {
+  const auto has_level = node.has_level(sixth_feature_level) ? 1U : 0U;
+  for (const auto* name :
+       {"group_roles", "inbox_marks", "keep_unread", "once", "pins"})
+    to.number(name, has_level);
+}
+
 std::string features_json(const http_call& call) {
   const auto& config = call.options.config;
   const auto& level = call.options.node.has_level;
@@ -40,6 +48,7 @@ std::string features_json(const http_call& call) {
   if (call.caller.is_user())
     res.text("uid", call.caller.user().uid);
   add_channel_types(res, config->moderation);
+  add_sixth_level(res, call.options.node);
   return res.number("blocks", bit(privacy && config->moderation.on))
     .number("catch_up", bit(social))
     .number("closed", bit(config->client_api.closed_on))
@@ -49,16 +58,11 @@ std::string features_json(const http_call& call) {
     .number("files", bit(file_store_of(config->files) != file_store::none))
     .number("group_controls",
             bit(level(fourth_feature_level) && config->client_api.groups_on))
-    .number("group_roles", bit(level(sixth_feature_level)))
     .number("groups", bit(social && config->client_api.groups_on))
     .text("history", config->client_api.history)
-    .number("inbox_marks", bit(level(sixth_feature_level)))
-    .number("keep_unread", bit(level(sixth_feature_level)))
     .number("marks", bit(social))
     .number("member_lists", bit(config->client_api.member_lists_on))
-    .number("once", bit(level(sixth_feature_level)))
     .number("only_contacts_add", bit(level(fifth_feature_level)))
-    .number("pins", bit(level(sixth_feature_level)))
     .number("presence", bit(social && config->client_api.watches_max != 0))
     .number("privacy", bit(privacy))
     .number("profiles", bit(social))
