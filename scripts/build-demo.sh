@@ -39,11 +39,11 @@ cp static/embed.html "$to/client/"
 scripts markdown=src/text/markdown.ts --format=esm --outdir="$to/client/jindou-chat"
 bundle emojis=src/text/emojis.ts recorder=src/conversation/files/recorder.ts --format=esm \
   --outdir="$to/client/jindou-chat"
-# English and Chinese are in the scripts.
+# English is in every script.
 languages=()
 for file in src/text/languages/*.ts; do
   name=$(basename "$file" .ts)
-  [[ $name == en || $name == zh ]] || languages+=("texts-$name=$file")
+  [[ $name == en ]] || languages+=("texts-$name=$file")
 done
 bundle "${languages[@]}" --format=esm --outdir="$to/client/jindou-chat"
 cp "$to"/client/jindou-chat/*.js "$to/"

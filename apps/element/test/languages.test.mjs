@@ -27,7 +27,7 @@ const speaking = (tag, texts) =>
 const placeholdersIn = (text) => [...new Set(text.match(/\{[^}]*\}/g))].sort();
 
 test('every file of a language is built in or can be loaded', () => {
-  assert.deepEqual(Object.keys(all).sort(), ['en', 'zh', ...loadedLanguages].sort());
+  assert.deepEqual(Object.keys(all).sort(), ['en', ...loadedLanguages].sort());
 });
 
 for (const [name, texts] of Object.entries(all))

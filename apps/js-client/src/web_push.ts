@@ -12,8 +12,8 @@ export type PushState = 'unavailable' | 'denied' | 'off' | 'on';
 export interface PushOptions {
   /** The address of `jindou-push.js` on the origin of the page. */
   readonly worker: string;
-  /** What a notification without a preview says. The default is `New message`. */
-  readonly text?: string | (() => string);
+  /** What a notification without a preview says, or its source. The default is `New message`. */
+  readonly text?: string | (() => string | Promise<string>);
   /** That of the chat, so that `/user/device_quit` ends the pushes too. The default is 1 (web). */
   readonly deviceFlag?: number;
   /**
@@ -260,11 +260,13 @@ export class WebPush {
   }
 
   private async register(subscription: PushSubscription, defaultPage?: string): Promise<void> {
+    const { text } = this.options;
+    const fallback = typeof text === 'function' ? await text() : text;
     if (this.loggedOut) {
       await subscription.unsubscribe();
       return;
     }
-    const { deviceFlag = 1, text, page: wanted = defaultPage } = this.options;
+    const { deviceFlag = 1, page: wanted = defaultPage } = this.options;
     const page = wanted && withoutFragment(wanted);
     storeChoice(this.worker, { uid: this.chat.uid, page });
     const request = {
@@ -272,7 +274,7 @@ export class WebPush {
       token: subscription.endpoint,
       ...subscription.toJSON().keys,
       device_flag: deviceFlag,
-      fallback: typeof text === 'function' ? text() : text,
+      fallback,
     } as const;
     try {
       await this.chat.call('/push/register', { ...request, ...(page && { page }) });

@@ -7,7 +7,12 @@ import { render } from 'preact';
 import { findPartsAlsoAt } from '../lazy';
 import { Store } from '../store';
 import { translator } from '../text/language';
-import { languageChanges, loadedTranslator, loadLanguage } from '../text/language_files';
+import {
+  awaitedTranslator,
+  languageChanges,
+  loadedTranslator,
+  loadLanguage,
+} from '../text/language_files';
 import { Frame } from './app';
 import { BackButton } from './back_button';
 import { connectHost, hasEnded } from './connection';
@@ -253,7 +258,7 @@ export class ChatElement extends ElementWithProperties implements JindouChatElem
       state.chat,
       {
         worker: this.pushWorker,
-        text: () => this.#t('pushText'),
+        text: async () => (await awaitedTranslator(this.#language(), this.texts))('pushText'),
         page: this.pushPage || undefined,
         oneChat: !!this.#wantedChat(),
         leavesTo: connection.leavesPushTo,

@@ -39,7 +39,7 @@ const languages = {
 type Name = keyof typeof languages;
 
 const names = Object.keys(languages) as Name[];
-const isBuiltIn = (name: Name) => name === 'en' || name === 'zh';
+const isPaired = (name: Name) => name === 'en' || name === 'zh';
 const preferred = [navigator.language, ...navigator.languages];
 
 const language = preference(
@@ -54,7 +54,7 @@ export const texts = new Store<Translate | undefined>(undefined);
 function followLanguage() {
   const name = language.value;
   // English and Chinese keep their 24 hours in every region.
-  const regional = !isBuiltIn(name) && preferred.find((x) => languageOf(x) === name);
+  const regional = !isPaired(name) && preferred.find((x) => languageOf(x) === name);
   const t = loadedTranslator(regional || languages[name][1]);
   if (t && t.key !== texts.value?.key) texts.set(t);
 }
@@ -65,7 +65,7 @@ followLanguage();
 export const useTexts = () => useStore(texts) as Translate;
 
 /** English and Chinese are one click apart. */
-function OtherBuiltIn({ name }: { name: 'en' | 'zh' }) {
+function OtherOfPair({ name }: { name: 'en' | 'zh' }) {
   const chinese = name === 'zh';
   return (
     <button
@@ -85,7 +85,7 @@ export function Switches() {
   const name = useStore(language);
   return (
     <>
-      {isBuiltIn(name) && <OtherBuiltIn name={name} />}
+      {isPaired(name) && <OtherOfPair name={name} />}
       <span class="icon-button language" title={t('language')}>
         <Icon name="globe" />
         <select

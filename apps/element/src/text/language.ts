@@ -3,6 +3,11 @@ import en from './languages/en';
 import zh from './languages/zh';
 import { isolated, oneLine } from './plain';
 
+declare const PARTS_FOLDER: string | undefined;
+
+/** The scripts that the node serves load Chinese like a further language. All others include it. */
+export const includedChinese = typeof PARTS_FOLDER === 'string' ? undefined : zh;
+
 export type Label = keyof typeof en;
 
 /** A text, or its plural forms. The first number among the values chooses the form. */
@@ -96,7 +101,8 @@ const valueText = (value: string, dir: Translate['dir']) =>
  */
 export function translator(language: string, texts?: Texts, loaded?: Partial<Language>): Translate {
   const wanted = localeOf(language);
-  const shipped = loaded ?? (/^zh\b/.test(wanted) ? zh : /^en\b/.test(wanted) ? en : undefined);
+  const included = /^en\b/.test(wanted) ? en : /^zh\b/.test(wanted) ? includedChinese : undefined;
+  const shipped = loaded ?? included;
   const locale = shipped || texts?.today ? wanted : 'en';
   const dir: Translate['dir'] = /^(ar|ckb|dv|fa|he|ps|ur|yi)\b/.test(locale) ? 'rtl' : 'ltr';
   const replaced = { ...texts };

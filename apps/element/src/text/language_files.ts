@@ -1,14 +1,32 @@
 // Loads a language when an element first needs it. All elements of a page share it.
 import { importServed } from '../lazy';
 import { Store } from '../store';
-import { type Language, languageOf, type Texts, type Translate, translator } from './language';
+import {
+  includedChinese,
+  type Language,
+  languageOf,
+  type Texts,
+  type Translate,
+  translator,
+} from './language';
 
 /** With either of these, the script does not include the languages. See scripts/build-demo.sh. */
 declare const PARTS_FOLDER: string | undefined;
 declare const LANGUAGES_APART: boolean | undefined;
 
-/** The files in `languages`, without the two that are built in. */
-export const loadedLanguages = ['ar', 'de', 'es', 'fr', 'ja', 'ko', 'pt', 'ru', 'zh_hant'] as const;
+/** The files in `languages`, without English. */
+export const loadedLanguages = [
+  'ar',
+  'de',
+  'es',
+  'fr',
+  'ja',
+  'ko',
+  'pt',
+  'ru',
+  'zh',
+  'zh_hant',
+] as const;
 
 type Name = (typeof loadedLanguages)[number];
 
@@ -42,6 +60,7 @@ function importLanguage(name: Name, attempt: number): Promise<unknown> {
       ko: () => import('./languages/ko'),
       pt: () => import('./languages/pt'),
       ru: () => import('./languages/ru'),
+      zh: () => Promise.resolve({ default: includedChinese }),
       zh_hant: () => import('./languages/zh_hant'),
     }[name]();
   }
@@ -72,12 +91,26 @@ async function attempt(name: Name, load: Load) {
 export function loadLanguage(tag: string): Load | undefined {
   const wanted = languageOf(tag);
   const name = loadedLanguages.find((x) => x === wanted);
-  if (!name) return undefined;
+  if (!name || (name === 'zh' && includedChinese)) return undefined;
   const load = loads.get(name) ?? { attempts: 0, isAwaited: true };
   loads.set(name, load);
   const mayRetry = load.failedAt !== undefined && Date.now() - load.failedAt > retryMs;
   if (load.attempts === 0 || mayRetry) void attempt(name, load);
   return load;
+}
+
+/** Waits for the language, at most as long as the element does. */
+export function awaitedTranslator(tag: string, texts?: Texts): Promise<Translate> {
+  return new Promise((resolve) => {
+    const leave = languageChanges.subscribe(check);
+    function check() {
+      const t = loadedTranslator(tag, texts);
+      if (!t) return;
+      leave();
+      resolve(t);
+    }
+    check();
+  });
 }
 
 /** Returns nothing while the language is on its way. If it does not come, English stands in. */
