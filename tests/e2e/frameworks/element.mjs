@@ -55,7 +55,7 @@ async function addressOf(app, path) {
   return `${origins[app]}${path}?${new URLSearchParams({ server: site.api, token })}`;
 }
 
-/** Checks attributes, properties, an event, a part that loads later, and sending. */
+/** Checks attributes, properties, an event, a part and a language that load later, and sending. */
 async function checkChat(tab) {
   await tab.shows('.sidebar h2', 'Orders');
   await tab.shows('output', '1');
@@ -64,6 +64,8 @@ async function checkChat(tab) {
   await tab.say('Thanks');
   await tab.page.waitForSelector('.message.mine[data-seq="2"]');
   await becomes(() => tab.page.textContent('output'), '0');
+  await tab.page.evaluate(() => document.querySelector('jindou-chat').setAttribute('lang', 'de'));
+  await tab.page.waitForSelector('textarea[placeholder="Nachricht schreiben"]');
   assert.deepEqual([...tab.problems, ...tab.printed], []);
 }
 
