@@ -6,7 +6,8 @@ import { isolated, oneLine } from './plain';
 declare const PARTS_FOLDER: string | undefined;
 
 /** The scripts that the node serves load Chinese like a further language. All others include it. */
-export const includedChinese = typeof PARTS_FOLDER === 'string' ? undefined : zh;
+export const includedChinese: Language | undefined =
+  typeof PARTS_FOLDER === 'string' ? undefined : zh;
 
 export type Label = keyof typeof en;
 
@@ -25,7 +26,9 @@ const singulars = {
 type Singular = (typeof singulars)[keyof typeof singulars];
 
 /** The texts that a host page has replaced. */
-export type Texts = Partial<Language & Record<Singular, string>>;
+export type Texts = { [T in Label]?: (typeof en)[T] extends string ? string : Template } & Partial<
+  Record<Singular, string>
+>;
 
 export interface Translate {
   /** Returns a text, with `values` in place of `{0}`, `{1}` and so on. Long ones are cut. */

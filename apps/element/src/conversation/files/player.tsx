@@ -72,7 +72,7 @@ export function Player({ message, file }: Props) {
   const { state, sides, mediaProps, start } = usePlayback(url);
   const title = fileTitle(t, message);
   const facts = dotted(
-    !!file.duration && durationText(file.duration),
+    !!file.duration && durationText(file.duration, t),
     file.size > 0 && !isVoice(message) && sizeText(t, chat.fileSize(message)),
   );
   const isVideo = file.media === 'video';

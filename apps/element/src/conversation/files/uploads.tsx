@@ -201,7 +201,7 @@ export function AttachButton({ onFiles }: { onFiles: (files: File[]) => void }) 
 function FileFacts({ file, clean, video }: Attached) {
   const { t, has } = useSession();
   const picture = isPicture(file) ? file : has('covers') && video?.cover;
-  const length = !!video?.duration && durationText(Math.max(1, Math.round(video.duration)));
+  const length = !!video?.duration && durationText(Math.max(1, Math.round(video.duration)), t);
   return (
     <>
       {picture ? <PicturePreview file={picture} name={file.name} /> : <Icon name="file" />}

@@ -107,7 +107,7 @@ export function RecorderBar(props: Props) {
       onKeyDown={onEscape(() => end('keep'))}>
       <IconButton icon="trash" label={t('discard')} onClick={() => end('discard')} />
       <span class={recorder ? 'recording-dot' : 'spinner'} />
-      <span role="timer">{durationText(recorder?.seconds() ?? 0)}</span>
+      <span role="timer">{durationText(recorder?.seconds() ?? 0, t)}</span>
       <svg
         class="levels"
         viewBox={`0 0 ${levelsMax * 5} 28`}
