@@ -1,10 +1,10 @@
 import { ChatError, flag, otherUser } from './api.js';
 import type { CallPath, CallRequest, CallResponse } from './calls.js';
-import { Getters } from './getters.js';
+import { InboxClient } from './inbox.js';
 import { roles } from './logic/access.js';
 import { cleanName, payloadWithoutKey } from './logic/attachments.js';
 import { dataOf } from './logic/file_data.js';
-import { chatKey, chatOf, named, personType, randomId } from './logic/ids.js';
+import { chatKey, chatOf, named, randomId } from './logic/ids.js';
 import { messageOfRow, recalled } from './logic/messages.js';
 import { typingCommand } from './logic/notices.js';
 import {
@@ -29,7 +29,6 @@ import type {
   ProfileChanges,
   Role,
   SendOptions,
-  Settings,
   UploadOptions,
   Watch,
 } from './types.js';
@@ -37,11 +36,7 @@ import type {
 const searchRows = 20;
 
 /** The actions of `Chat`. */
-export class Client extends Getters implements Chat {
-  loadMoreChats(): Promise<void> {
-    return this.session.list.loadMore();
-  }
-
+export class Client extends InboxClient implements Chat {
   async open(chat: ChatId, around?: number | 'unread'): Promise<void> {
     await this.session.list.ready(chat);
     await this.session.list.of(chat).open(around);
@@ -243,26 +238,6 @@ export class Client extends Getters implements Chat {
     this.session.persistence.drafts.set(chat, text);
   }
 
-  async changeSettings(chat: ChatId, changes: Partial<Settings>): Promise<void> {
-    if (changes.draft !== undefined) this.session.persistence.drafts.drop(chat);
-    const body = { mute: flag(changes.mute), stick: flag(changes.pinned), draft: changes.draft };
-    await this.session.list
-      .of(chat)
-      .inOrder(() => this.call('/conversation/settings', { ...named(chat), ...body }));
-    const state = this.stateOf(chat);
-    const { mute, pinned, draft } = state.settings;
-    state.settings = {
-      mute: changes.mute ?? mute,
-      pinned: changes.pinned ?? pinned,
-      draft: changes.draft ?? draft,
-    };
-    if (!state.listed && changes.draft !== undefined) {
-      this.session.account.outdate('drafts');
-      this.session.list.request();
-    }
-    this.session.changed();
-  }
-
   async changeProfile(chat: ChatId, changes: ProfileChanges): Promise<void> {
     const { name, logo, extra, hidePresence } = changes;
     await this.call('/channel/profile', {
@@ -282,18 +257,6 @@ export class Client extends Getters implements Chat {
   ): Promise<void> {
     const logo = await this.upload(chat, picture, { ...options, tracked: options.tracked ?? true });
     await this.changeProfile(chat, { logo });
-  }
-
-  async deleteChat(chat: ChatId): Promise<void> {
-    // A draft would keep the chat in the list.
-    this.session.persistence.drafts.drop(chat);
-    if (chat.type === personType && this.features().drafts && this.stateOf(chat).settings.draft)
-      await this.changeSettings(chat, { draft: '' });
-    const before = this.stateOf(chat).sequencer.newest;
-    await this.call('/conversations/delete', named(chat));
-    // Only the node knows whether a message that came meanwhile is deleted too.
-    if (this.stateOf(chat).sequencer.newest === before) this.session.list.remove(chat, false);
-    this.session.list.request();
   }
 
   async createGroup(name: string, uids: readonly string[]): Promise<ChatId> {

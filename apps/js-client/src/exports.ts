@@ -3,6 +3,7 @@ export { ChatError, type TokenSource } from './api.js';
 export type * from './calls.js';
 export { canReadCanvas } from './canvas.js';
 export { cleanFile, measureVideo } from './clean_file.js';
+export type * from './inbox_types.js';
 export { chatKey, group, person } from './logic/ids.js';
 export { previewText } from './logic/payloads.js';
 export type * from './moderation_types.js';

@@ -1,6 +1,8 @@
+import type { ChatFilter } from './inbox_types.js';
 import { roleIn } from './logic/access.js';
 import { unaskedBytesMax } from './logic/attachments.js';
 import { chatKey, person, personType } from './logic/ids.js';
+import { filterIn, passes } from './logic/inbox_marks.js';
 import { ModerationClient } from './moderation.js';
 import type { ChatRights } from './rights_types.js';
 import type {
@@ -37,8 +39,11 @@ export class Getters extends ModerationClient {
     return this.session.listeners.add(name, listener);
   }
 
-  chats = (): readonly ChatSummary[] =>
-    this.cached(
+  chats = (filter?: ChatFilter): readonly ChatSummary[] => {
+    const only = filterIn(filter);
+    if (only)
+      return this.cached(`chats ${only}`, () => this.chats().filter((x) => passes(x, only)), 1);
+    return this.cached(
       'chats',
       () =>
         this.session.list
@@ -47,8 +52,10 @@ export class Getters extends ModerationClient {
           .sort((a, b) => Number(b.pinned) - Number(a.pinned) || b.time - a.time),
       1,
     );
+  };
 
-  hasMoreChats = (): boolean => this.session.list.hasMore;
+  hasMoreChats = (filter?: ChatFilter): boolean =>
+    !!this.session.list.pages.nextOf(this.nodeFilter(filter));
 
   unread = (): number => this.cached('unread', () => this.session.list.unread());
 
@@ -147,6 +154,11 @@ export class Getters extends ModerationClient {
 
   isFileGone(url: string): Promise<boolean> {
     return this.session.files.isGone(url);
+  }
+
+  /** A node before 0.7.0 has no filters, so the client then filters the pages of all chats. */
+  protected nodeFilter(filter?: ChatFilter): ChatFilter | undefined {
+    return this.features().inboxMarks ? filterIn(filter) : undefined;
   }
 
   protected stateOf(chat: ChatId) {

@@ -18,6 +18,10 @@ export interface Features {
   readonly search: boolean;
   /** `edit` and `recall`. */
   readonly edits: boolean;
+  /** The settings of `InboxMarks`. */
+  readonly inboxMarks: boolean;
+  /** `pin` and `unpin`. */
+  readonly pins: boolean;
   /** Only the back end decides who meets whom, and no group is open. */
   readonly closed: boolean;
   /** The setting of this name in `Privacy`. */

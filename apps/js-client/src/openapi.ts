@@ -624,6 +624,38 @@ export interface paths {
         readonly patch?: never;
         readonly trace?: never;
     };
+    readonly "/message/pin": {
+        readonly parameters: {
+            readonly query?: never;
+            readonly header?: never;
+            readonly path?: never;
+            readonly cookie?: never;
+        };
+        readonly get?: never;
+        readonly put?: never;
+        readonly post: operations["pinMessage"];
+        readonly delete?: never;
+        readonly options?: never;
+        readonly head?: never;
+        readonly patch?: never;
+        readonly trace?: never;
+    };
+    readonly "/message/pins": {
+        readonly parameters: {
+            readonly query?: never;
+            readonly header?: never;
+            readonly path?: never;
+            readonly cookie?: never;
+        };
+        readonly get?: never;
+        readonly put?: never;
+        readonly post: operations["listPinnedMessages"];
+        readonly delete?: never;
+        readonly options?: never;
+        readonly head?: never;
+        readonly patch?: never;
+        readonly trace?: never;
+    };
     readonly "/reaction/set": {
         readonly parameters: {
             readonly query?: never;
@@ -822,6 +854,11 @@ export interface components {
                 readonly message_id: components["schemas"]["Decimal"];
                 readonly message_seq: number;
             }[];
+            readonly archived?: number;
+            readonly draft_reply_seq?: number;
+            readonly marked_unread?: number;
+            readonly marks_seq?: number;
+            readonly pin_version?: number;
             readonly mute?: number;
             readonly offset_msg_seq: number;
             readonly reaction_seq?: number;
@@ -1481,6 +1518,7 @@ export interface operations {
                 readonly "application/json": {
                     readonly after?: string;
                     readonly channels?: readonly components["schemas"]["Channel"][];
+                    readonly filter?: "inbox" | "unread" | "archived";
                     readonly limit?: number;
                     readonly preview_bytes?: number;
                     readonly reactions_max?: number;
@@ -1557,6 +1595,10 @@ export interface operations {
                     readonly channel_id: components["schemas"]["Name"];
                     readonly channel_type: components["schemas"]["Byte"];
                     readonly draft?: string;
+                    readonly archived?: number;
+                    readonly draft_reply_seq?: number;
+                    readonly marked_unread?: number;
+                    readonly message_seq?: number;
                     readonly mute?: number;
                     readonly stick?: number;
                 };
@@ -1640,6 +1682,8 @@ export interface operations {
                             readonly channel_id: string;
                             readonly channel_type: number;
                             readonly last_msg_seq: number;
+                            readonly archived?: number;
+                            readonly marked_unread?: number;
                             readonly mute: number;
                             readonly unread: number;
                         }[];
@@ -1773,6 +1817,8 @@ export interface operations {
                         readonly marks: number;
                         readonly member_lists?: number;
                         readonly only_contacts_add?: number;
+                        readonly inbox_marks?: number;
+                        readonly pins?: number;
                         readonly presence: number;
                         readonly privacy: number;
                         readonly profiles: number;
@@ -2351,6 +2397,77 @@ export interface operations {
                 };
                 content: {
                     readonly "application/json": components["schemas"]["Status"];
+                };
+            };
+            readonly 503: components["responses"]["ClientError"];
+            readonly "4XX": components["responses"]["ClientError"];
+        };
+    };
+    readonly pinMessage: {
+        readonly parameters: {
+            readonly query?: never;
+            readonly header?: never;
+            readonly path?: never;
+            readonly cookie?: never;
+        };
+        readonly requestBody: {
+            readonly content: {
+                readonly "application/json": {
+                    readonly channel_id: components["schemas"]["Name"];
+                    readonly channel_type: components["schemas"]["Byte"];
+                    readonly message_id: components["schemas"]["Decimal"];
+                    readonly pinned?: number;
+                };
+            };
+        };
+        readonly responses: {
+            readonly 200: {
+                headers: {
+                    readonly "X-WK-Content-Epoch"?: string;
+                    readonly [name: string]: unknown;
+                };
+                content: {
+                    readonly "application/json": {
+                        readonly status: number;
+                    };
+                };
+            };
+            readonly 503: components["responses"]["ClientError"];
+            readonly "4XX": components["responses"]["ClientError"];
+        };
+    };
+    readonly listPinnedMessages: {
+        readonly parameters: {
+            readonly query?: never;
+            readonly header?: never;
+            readonly path?: never;
+            readonly cookie?: never;
+        };
+        readonly requestBody: {
+            readonly content: {
+                readonly "application/json": {
+                    readonly channel_id: components["schemas"]["Name"];
+                    readonly channel_type: components["schemas"]["Byte"];
+                    readonly preview_bytes?: number;
+                    readonly reactions_max?: number;
+                };
+            };
+        };
+        readonly responses: {
+            readonly 200: {
+                headers: {
+                    readonly "X-WK-Content-Epoch"?: string;
+                    readonly [name: string]: unknown;
+                };
+                content: {
+                    readonly "application/json": {
+                        readonly pin_version: number;
+                        readonly pins: readonly {
+                            readonly message: components["schemas"]["Message"];
+                            readonly pinned_at_ms: number;
+                            readonly pinned_by: string;
+                        }[];
+                    };
                 };
             };
             readonly 503: components["responses"]["ClientError"];

@@ -159,10 +159,12 @@ export class Session implements Host {
     return {
       ...this.directory.knownProfile(chat),
       ...state.settings,
+      ...state.inbox.now(state.progress),
       chat: state.chat,
       last,
       key: chatKey(chat),
       unread: state.unread.value,
+      badge: state.badge,
       time: Math.max(state.time, last?.time ?? 0),
       readTo: state.unread.readTo,
       draft: this.persistence.drafts.of(chat) ?? state.settings.draft,
@@ -176,9 +178,10 @@ export class Session implements Host {
   }
 
   markRead(chat: ChatId, seq?: number): void {
-    const state = this.list.find(chat)?.state;
+    const { state, feedback } = this.list.find(chat) ?? {};
     if (state?.markRead(seq)) this.changed();
     else if (state?.marks.due) this.marks.check();
+    if (state?.inbox.endIsDue) feedback?.check();
   }
 
   presence(uid: string): Presence | undefined {

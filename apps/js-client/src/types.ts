@@ -8,6 +8,7 @@ import type {
   Upload,
   UploadOptions,
 } from './file_types.js';
+import type { ChatFilter, InboxMarks, PinnedMessages } from './inbox_types.js';
 import type { Moderation } from './moderation_types.js';
 import type { RightGetters } from './rights_types.js';
 import type { Searches } from './search_types.js';
@@ -168,11 +169,13 @@ export interface Settings {
 }
 
 /** A row in the list of chats. */
-export interface ChatSummary extends Profile, Settings {
+export interface ChatSummary extends Profile, Settings, InboxMarks {
   readonly chat: ChatId;
   /** Is unique among the chats. */
   readonly key: string;
   readonly unread: number;
+  /** What the chat adds to `unread()`: 0 if it is muted or archived, else at least 1 if marked. */
+  readonly badge: number;
   /** The user has read the messages up to this sequence number. */
   readonly readTo: number;
   /** The ten newest unread messages that mention the user, newest first. */
@@ -274,7 +277,7 @@ export interface Options {
  * The chats of one user. The getters return at once with what is known, load what is missing
  * in the background, and then call the subscribers. A returned promise fails with `ChatError`.
  */
-export interface Chat extends Moderation, RightGetters, Searches, FileGetters {
+export interface Chat extends Moderation, RightGetters, Searches, FileGetters, PinnedMessages {
   /** Is empty until the first token has arrived, and can change once when the node names it. */
   readonly uid: string;
   readonly status: Status;
@@ -287,11 +290,11 @@ export interface Chat extends Moderation, RightGetters, Searches, FileGetters {
   subscribe(listener: () => void): () => void;
   on<Name extends keyof Events>(name: Name, listener: (value: Events[Name]) => void): () => void;
 
-  /** Pinned chats come first, then the newest. */
-  chats(): readonly ChatSummary[];
+  /** Pinned chats come first, then the newest. Without `filter`, it has archived chats too. */
+  chats(filter?: ChatFilter): readonly ChatSummary[];
   /** Is true if `loadMoreChats` can add older chats to the list. */
-  hasMoreChats(): boolean;
-  /** The unread messages of all chats that are not muted, also of those that are not loaded. */
+  hasMoreChats(filter?: ChatFilter): boolean;
+  /** The sum of the `badge` of all chats, also of those that are not loaded. */
   unread(): number;
   /** Also works for a chat that is not in the list. */
   summary(chat: ChatId): ChatSummary;
@@ -310,7 +313,7 @@ export interface Chat extends Moderation, RightGetters, Searches, FileGetters {
   presence(uid: string): Presence | undefined;
 
   /** Loads the next page of the list. Calls that are made together load one page. */
-  loadMoreChats(): Promise<void>;
+  loadMoreChats(filter?: ChatFilter): Promise<void>;
   /** Loads the newest messages, or those around a sequence number or the first unread one. */
   open(chat: ChatId, around?: number | 'unread'): Promise<void>;
   loadOlder(chat: ChatId): Promise<void>;
@@ -364,12 +367,12 @@ export interface Chat extends Moderation, RightGetters, Searches, FileGetters {
   /** Call this at each key press. `summary` has the draft at once, the node a second later. */
   setDraft(chat: ChatId, text: string): void;
 
-  changeSettings(chat: ChatId, changes: Partial<Settings>): Promise<void>;
+  changeSettings(chat: ChatId, changes: Partial<Settings & InboxMarks>): Promise<void>;
   /** Changes the profile of a group, or the user's own with `person(uid)`. */
   changeProfile(chat: ChatId, changes: ProfileChanges): Promise<void>;
   /** Uploads a picture, and makes it the `logo` of that profile. */
   changeLogo(chat: ChatId, picture: Blob | FileBytes, options?: UploadOptions): Promise<void>;
-  /** Hides a chat and its messages from this user, until it gets a new message. */
+  /** Hides a chat's messages from this user for good. A new message lists the chat again. */
   deleteChat(chat: ChatId): Promise<void>;
   createGroup(name: string, uids: readonly string[]): Promise<ChatId>;
   addMembers(group: ChatId, uids: readonly string[]): Promise<void>;

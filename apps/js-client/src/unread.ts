@@ -20,7 +20,7 @@ async function addPages(api: ClientApi, page = 1): Promise<number> {
 }
 
 /**
- * Returns the number of unread messages in the chats that are not muted. It makes one call and
+ * Returns the number of unread messages like `Chat.unread`. It makes one call and
  * opens no connection, so it suits a badge on a page without a chat.
  */
 export async function fetchUnread(

@@ -1,6 +1,7 @@
 import type { CallResponse } from '../calls.js';
 import type { ChatId, ChatMessage, Payload, Settings, Timeline } from '../types.js';
 import { personType } from './ids.js';
+import { badgeOf, ChatMarks, type Progress } from './inbox_marks.js';
 import { OwnMarks, Receipts } from './marks.js';
 import { Mentions } from './mentions.js';
 import {
@@ -11,6 +12,7 @@ import {
   type MessageRow,
   streamTextOf,
 } from './messages.js';
+import { Pins } from './pins.js';
 import { type ReactionRow, Reactions } from './reactions.js';
 import { Sequencer } from './sequencer.js';
 import { SingleMessages } from './single_messages.js';
@@ -42,6 +44,8 @@ export class ChatState {
   readonly receipts = new Receipts();
   readonly reactions = new Reactions();
   readonly mentions = new Mentions();
+  readonly inbox = new ChatMarks();
+  readonly pins = new Pins();
   settings: Settings = { mute: false, pinned: false, draft: '' };
   /** Is true if the chat is in the user's list of conversations. */
   listed = false;
@@ -72,6 +76,15 @@ export class ChatState {
 
   get hasNewer(): boolean {
     return this.window.loaded && this.window.end < (this.sequencer.released ?? 0);
+  }
+
+  get progress(): Progress {
+    return { newest: this.sequencer.newest, readTo: this.unread.readTo, mute: this.settings.mute };
+  }
+
+  /** What the chat adds to the unread total. */
+  get badge(): number {
+    return badgeOf(this.unread.value, this.settings.mute, this.inbox.now(this.progress));
   }
 
   timeline(): Timeline {
@@ -124,6 +137,8 @@ export class ChatState {
     this.time = Math.max(this.time, Math.round(row.version / 1e6));
     this.newestExtraVersion = Math.max(this.newestExtraVersion, row.extra_version ?? 0);
     this.settings = { mute: !!row.mute, pinned: !!row.stick, draft: row.draft ?? '' };
+    this.inbox.report(row);
+    this.pins.expect(row.pin_version);
     this.unread.report(row.unread, row.last_msg_seq, row.readed_to_msg_seq);
     this.sequencer.expect(row.last_msg_seq);
     this.hide(hiddenTo);
@@ -136,9 +151,10 @@ export class ChatState {
   markRead(seq = Infinity): boolean {
     const through = Math.min(seq, this.sequencer.released ?? 0);
     const before = this.unread.readTo;
+    const wasMarked = this.inbox.read(this.progress);
     this.unread.read(through);
     this.marks.read(through);
-    return through > before;
+    return through > before || wasMarked;
   }
 
   /** Returns true if the notice `unreadClear` only repeats what this device has reported. */
@@ -232,6 +248,8 @@ export class ChatState {
     this.droppedTo = this.sequencer.released ?? 0;
     this.unread.forget();
     this.mentions.forget();
+    this.inbox.report({});
+    this.pins.forget();
     this.singles.forget();
     if (this.window.loaded) this.window.replace([], false, this.droppedTo);
   }
@@ -291,6 +309,7 @@ export class ChatState {
     this.sequencer.offer(message);
     if (this.newest?.seq === message.seq) this.preview(message);
     this.window.update(message);
+    this.pins.update(message);
     this.singles.update(message);
   }
 

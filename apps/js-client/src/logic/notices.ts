@@ -13,6 +13,7 @@ const noticeNames = new Set([
   'conversationUpdate',
   'syncReceipts',
   'syncMessageReaction',
+  'syncPinnedMessage',
   'onlineStatus',
   'blocksUpdate',
 ]);

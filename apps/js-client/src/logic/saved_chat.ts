@@ -1,5 +1,6 @@
 // Converts the state of a chat to JSON and back, with the work that the chat still has to do.
 import type { ChatState } from './chat_state.js';
+import type { SavedMarks } from './inbox_marks.js';
 
 export type SavedChat = NonNullable<ReturnType<typeof saveChat>>;
 
@@ -13,6 +14,8 @@ export function saveChat(state: ChatState, count: number) {
     chat,
     settings,
     time,
+    inbox: state.inbox.saved as SavedMarks | undefined,
+    pinVersion: state.pins.version || undefined,
     messages,
     last: state.newest,
     hasOlder: window.hasOlder || messages?.length !== loaded?.length,
@@ -51,6 +54,8 @@ export function restoreChat(state: ChatState, saved: SavedChat): void {
   state.listed = true;
   state.settings = saved.settings;
   state.time = saved.time;
+  state.inbox.saved = saved.inbox ?? {}; // Version 0.6.0 has not saved it.
+  state.pins.expect(saved.pinVersion);
   state.newest = saved.last;
   state.extraVersion = extraVersion;
   state.newestExtraVersion = newestExtraVersion;

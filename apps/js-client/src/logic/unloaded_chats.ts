@@ -1,6 +1,8 @@
 import type { CallResponse } from '../calls.js';
+import type { ChatFilter } from '../inbox_types.js';
 import type { ChatId } from '../types.js';
 import { chatKey, chatOf } from './ids.js';
+import { badgeOf } from './inbox_marks.js';
 
 /** A chat in the response of `/conversation/unread`. */
 export type UnreadRow = NonNullable<CallResponse<'/conversation/unread'>['conversations']>[number];
@@ -12,20 +14,37 @@ export interface SavedPages {
   unread: Record<string, [count: number, lastSeq: number]>;
 }
 
+const badgeOfRow = (x: UnreadRow) =>
+  badgeOf(x.unread, !!x.mute, { archived: !!x.archived, markedUnread: !!x.marked_unread });
+
 /** What is known of the chats on the pages that are not loaded. */
 export class UnloadedChats {
   /** Plain JSON, which belongs to the cursor. It is undefined if the first list was whole. */
   saved?: SavedPages;
+  /** The place of the next page of each filtered list that has loaded one. */
+  private readonly filtered = new Map<ChatFilter, string | undefined>();
+
+  /** A filtered list begins where that of all chats ends, because the chats above are loaded. */
+  nextOf(filter?: ChatFilter): string | undefined {
+    const next = this.saved?.next;
+    return next && filter && this.filtered.has(filter) ? this.filtered.get(filter) : next;
+  }
+
+  advance(filter: ChatFilter | undefined, next: string | undefined): void {
+    if (filter) this.filtered.set(filter, next);
+    else if (this.saved) this.saved.next = next;
+  }
 
   get unread(): number {
     return Object.values(this.saved?.unread ?? {}).reduce((sum, [count]) => sum + count, 0);
   }
 
   begin(next: string, rows: readonly UnreadRow[]): void {
+    this.filtered.clear();
     this.saved = {
       next,
       unread: Object.fromEntries(
-        rows.map((x) => [chatKey(chatOf(x)), [x.mute ? 0 : x.unread, x.last_msg_seq]]),
+        rows.map((x) => [chatKey(chatOf(x)), [badgeOfRow(x), x.last_msg_seq]]),
       ),
     };
   }

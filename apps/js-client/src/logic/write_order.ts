@@ -44,6 +44,7 @@ export function thingsOf(path: string, body: Body): string[] {
     case '/conversation/settings':
       return [nameOf(path, body)];
     case '/message/update':
+    case '/message/pin':
     case '/reaction/set':
       return [nameOf(path, body, String(body.message_id))];
     default:

@@ -28,6 +28,8 @@ const featuresOf = (row: Partial<CallResponse<'/features'>>): Features => ({
   groups: !!row.groups,
   search: !!row.search,
   edits: !!row.edits,
+  inboxMarks: !!row.inbox_marks,
+  pins: !!row.pins,
   closed: !!row.closed,
   onlyContactsAdd: !!row.only_contacts_add,
   uploadedLogosOnly: !!row.uploaded_logos_only,

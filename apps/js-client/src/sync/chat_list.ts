@@ -1,7 +1,8 @@
 import { ChatError, type ClientApi, isFinal } from '../api.js';
-import type { CallResponse } from '../calls.js';
+import type { CallRequest, CallResponse } from '../calls.js';
+import type { ChatFilter } from '../inbox_types.js';
 import { type ChatObserver, ChatState, type ConversationRow } from '../logic/chat_state.js';
-import { chatKey, chatOf, named, type Named, personType } from '../logic/ids.js';
+import { chatKey, chatOf, named, personType } from '../logic/ids.js';
 import { type SavedPages, UnloadedChats } from '../logic/unloaded_chats.js';
 import type { ChatId } from '../types.js';
 import { ChatLoader, pageRowsMax } from './chat_loader.js';
@@ -61,8 +62,8 @@ export class ChatList {
   private resetting = false;
   /** The chats whose row has arrived, or for which the node has none. */
   private readonly asked = new WeakSet<ChatLoader>();
-  /** The place of the page that the application waits for. */
-  private wantedPage?: string;
+  /** For each list, the place of the page that the application waits for. */
+  private readonly wantedPages = new Map<ChatFilter | undefined, string | undefined>();
   private waiting: { done: () => void; fail: (error: unknown) => void }[] = [];
   private stopped = false;
 
@@ -94,7 +95,7 @@ export class ChatList {
 
   unread(): number {
     return this.all().reduce(
-      (sum, { state: x }) => sum + (x.listed && !x.settings.mute ? x.unread.value : 0),
+      (sum, { state: x }) => sum + (x.listed ? x.badge : 0),
       this.pages.unread,
     );
   }
@@ -162,9 +163,10 @@ export class ChatList {
     return this.syncWhile(() => this.first || (!!chat && this.lacksRow(this.of(chat))));
   }
 
-  loadMore(): Promise<void> {
-    const next = (this.wantedPage = this.pages.saved?.next);
-    return this.syncWhile(() => !!next && next === this.pages.saved?.next);
+  loadMore(filter?: ChatFilter): Promise<void> {
+    const next = this.pages.nextOf(filter);
+    this.wantedPages.set(filter, next);
+    return this.syncWhile(() => !!next && next === this.pages.nextOf(filter));
   }
 
   remove(chat: ChatId, left: boolean): void {
@@ -206,7 +208,7 @@ export class ChatList {
   }
 
   private put(state: ChatState): ChatLoader {
-    const loader = new ChatLoader(state, this.api, this.host);
+    const loader = new ChatLoader(state, this.api, this.host, this.previewBytes);
     this.byKey.set(chatKey(state.chat), loader);
     return loader;
   }
@@ -266,10 +268,10 @@ export class ChatList {
 
   /** Loads the next page, and the chats of later pages that the application has named. */
   private async loadWantedRows(): Promise<void> {
-    const { saved } = this.pages;
-    if (saved?.next && saved.next === this.wantedPage) {
-      const page = await this.listPage({ after: saved.next, limit: listRows });
-      saved.next = page.next;
+    for (const [filter, after] of this.wantedPages) {
+      if (!after || after !== this.pages.nextOf(filter)) continue;
+      const page = await this.listPage({ after, limit: listRows, filter });
+      this.pages.advance(filter, page.next);
       this.takeRows(page.conversations);
     }
     for (const lacking = this.all().filter((x) => this.lacksRow(x)); lacking.length > 0;) {
@@ -284,7 +286,7 @@ export class ChatList {
     }
   }
 
-  private listPage(which: { limit?: number; after?: string; channels?: Named[] }) {
+  private listPage(which: CallRequest<'/conversation/page'>) {
     return this.api.call('/conversation/page', {
       ...which,
       ...(this.previewBytes > 0 && { preview_bytes: this.previewBytes, reactions_max: 0 }),

@@ -30,6 +30,7 @@ export class ChatLoader {
     readonly state: ChatState,
     private readonly api: ClientApi,
     private readonly host: Host,
+    previewBytes = 0,
   ) {
     this.repairing = new Job(host, 100, () => this.inOrder(() => this.repair()));
     this.reopening = new Job(host, 100, () => this.reopen());
@@ -37,6 +38,7 @@ export class ChatLoader {
     this.feedback = new FeedbackLoader(state, api, host, {
       inOrder: (x) => this.inOrder(x),
       reread: (seqs) => this.reread({ message_seqs: seqs }),
+      previewBytes,
     });
   }
 

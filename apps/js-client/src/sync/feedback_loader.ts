@@ -1,12 +1,15 @@
 import { type ClientApi, isFinal } from '../api.js';
 import type { ChatState } from '../logic/chat_state.js';
 import { named } from '../logic/ids.js';
+import { messageOfRow } from '../logic/messages.js';
 import { type Host, Job } from './job.js';
 
 /** The calls of the chat that the reactions must keep their order with. */
 export interface History {
   inOrder(work: () => Promise<void>): Promise<void>;
   reread(seqs: number[]): Promise<void>;
+  /** The size to which the node shortens a pinned message, or 0. */
+  previewBytes: number;
 }
 
 /** Clears `stale` before `load`, so that a change during the call causes another one. */
@@ -19,38 +22,88 @@ async function refresh(part: { stale: boolean }, load: () => Promise<void>): Pro
   });
 }
 
-/** Keeps the reactions and the receipts of one chat current. */
+/** Keeps the reactions, the receipts, the pins and the unread mark of one chat current. */
 export class FeedbackLoader {
   private readonly reacting: Job;
   private readonly receiving: Job;
+  private readonly pinning: Job;
+  private readonly unmarking: Job;
 
   constructor(
     private readonly state: ChatState,
     private readonly api: ClientApi,
-    host: Host,
+    private readonly host: Host,
     private readonly history: History,
   ) {
     this.reacting = new Job(host, 200, () =>
       refresh(state.reactions, () => history.inOrder(() => this.followReactions())),
     );
     this.receiving = new Job(host, 1000, () => refresh(state.receipts, () => this.loadReceipts()));
+    this.pinning = new Job(host, 200, () => this.refreshPins());
+    this.unmarking = new Job(host, 200, () => history.inOrder(() => this.endUnreadMark()));
   }
 
   check(): void {
-    const { reactions, receipts } = this.state;
+    const { reactions, receipts, pins, inbox } = this.state;
     if (reactions.stale) this.reacting.request();
     if (receipts.wanted && receipts.stale) this.receiving.request();
+    if (pins.wanted && pins.stale) this.pinning.request();
+    if (inbox.endIsDue) this.unmarking.request();
   }
 
   stop(): void {
     this.reacting.stop();
     this.receiving.stop();
+    this.pinning.stop();
+    this.unmarking.stop();
+  }
+
+  /** Loads the pins after a change by this user. If that fails, a job repeats it. */
+  async reloadPins(): Promise<void> {
+    this.state.pins.stale = true;
+    await this.refreshPins().catch((error: unknown) => this.host.failed(error));
+    this.check();
   }
 
   /** Loads the receipts now, unless they are current. They are then kept current. */
   async needReceipts(): Promise<void> {
     this.state.receipts.wanted = true;
     await refresh(this.state.receipts, () => this.loadReceipts());
+  }
+
+  private refreshPins(): Promise<void> {
+    return this.history.inOrder(() => refresh(this.state.pins, () => this.loadPins()));
+  }
+
+  private async loadPins(): Promise<void> {
+    const { state, api } = this;
+    const { previewBytes } = this.history;
+    const page = await api.call('/message/pins', {
+      ...named(state.chat),
+      reactions_max: 0,
+      ...(previewBytes > 0 && { preview_bytes: previewBytes }),
+    });
+    const all = page.pins.map(({ message: row, pinned_by: by, pinned_at_ms: time }) => ({
+      by,
+      time,
+      message: {
+        ...messageOfRow(state.chat, row, api.uid),
+        ...(row.payload_size !== undefined && { shortened: true }),
+      },
+    }));
+    state.pins.replace(page.pin_version, all, (seq) => state.find(seq));
+  }
+
+  private async endUnreadMark(): Promise<void> {
+    const { state } = this;
+    if (!state.inbox.endIsDue) return;
+    await this.api
+      .call('/conversation/settings', { ...named(state.chat), marked_unread: 0 })
+      .catch((error: unknown) => {
+        state.inbox.endIsDue &&= !isFinal(error);
+        throw error;
+      });
+    state.inbox.change({ markedUnread: false }, state.progress);
   }
 
   private async loadReceipts(): Promise<void> {

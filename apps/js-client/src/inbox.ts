@@ -1,0 +1,84 @@
+import { flag } from './api.js';
+import { Getters } from './getters.js';
+import type { ChatFilter, InboxMarks, Pin, PinnedMessages } from './inbox_types.js';
+import { chatKey, named, personType } from './logic/ids.js';
+import type { ChatId, ChatMessage, Settings } from './types.js';
+
+/** The actions with which a user sorts chats and messages. `Client` adds the rest of `Chat`. */
+export class InboxClient extends Getters implements PinnedMessages {
+  loadMoreChats(filter?: ChatFilter): Promise<void> {
+    return this.session.list.loadMore(this.nodeFilter(filter));
+  }
+
+  async changeSettings(chat: ChatId, changes: Partial<Settings & InboxMarks>): Promise<void> {
+    const { api, list, persistence, account } = this.session;
+    if (changes.draft !== undefined) persistence.drafts.drop(chat);
+    const loader = list.of(chat);
+    const { listed, progress: seen } = loader.state;
+    const body = {
+      mute: flag(changes.mute),
+      stick: flag(changes.pinned),
+      draft: changes.draft,
+      archived: flag(changes.archived),
+      // A message that is still on its way keeps the chat in the inbox.
+      message_seq: changes.archived && listed ? seen.newest : undefined,
+      marked_unread: flag(changes.markedUnread),
+    };
+    await loader.inOrder(async () => {
+      await api.call('/conversation/settings', { ...named(chat), ...body });
+      const state = this.stateOf(chat);
+      const { mute, pinned, draft } = state.settings;
+      const isMarking = changes.archived === true || changes.markedUnread === true;
+      state.inbox.change(changes, isMarking ? { ...seen, mute } : state.progress);
+      state.settings = {
+        mute: changes.mute ?? mute,
+        pinned: changes.pinned ?? pinned,
+        draft: changes.draft ?? draft,
+      };
+    });
+    if (!this.stateOf(chat).listed && changes.draft !== undefined) {
+      account.outdate('drafts');
+      list.request();
+    }
+    this.session.changed();
+  }
+
+  async deleteChat(chat: ChatId): Promise<void> {
+    // A draft would keep the chat in the list.
+    this.session.persistence.drafts.drop(chat);
+    if (chat.type === personType && this.features().drafts && this.stateOf(chat).settings.draft)
+      await this.changeSettings(chat, { draft: '' });
+    const before = this.stateOf(chat).sequencer.newest;
+    await this.session.api.call('/conversations/delete', named(chat));
+    // Only the node knows whether a message that came meanwhile is deleted too.
+    if (this.stateOf(chat).sequencer.newest === before) this.session.list.remove(chat, false);
+    this.session.list.request();
+  }
+
+  pins(chat: ChatId): readonly Pin[] {
+    const { state, feedback } = this.session.list.of(chat);
+    if (!state.pins.wanted) {
+      state.pins.wanted = true;
+      feedback.check();
+    }
+    return this.session.cache.of(`pins ${chatKey(chat)}`, () =>
+      state.pins.after(state.hiddenTo).map((x) => ({ ...x, message: this.marked(x.message) })),
+    );
+  }
+
+  pin(message: ChatMessage): Promise<void> {
+    return this.setPin(message, true);
+  }
+
+  unpin(message: ChatMessage): Promise<void> {
+    return this.setPin(message, false);
+  }
+
+  private async setPin({ chat, id }: ChatMessage, pinned: boolean): Promise<void> {
+    const { api, list } = this.session;
+    await api.call('/message/pin', { ...named(chat), message_id: id, pinned: Number(pinned) });
+    // The notice can take a second.
+    await list.of(chat).feedback.reloadPins();
+    this.session.changed();
+  }
+}

@@ -1,0 +1,76 @@
+import type { ChatFilter, InboxMarks } from '../inbox_types.js';
+import type { ChatSummary } from '../types.js';
+
+/** What decides whether a mark still holds. */
+export interface Progress {
+  /** The last message that is known to exist. */
+  newest: number;
+  readTo: number;
+  mute: boolean;
+}
+
+interface Row {
+  archived?: number;
+  marked_unread?: number;
+  marks_seq?: number;
+}
+
+/** Each number is the last message up to which its mark holds. */
+export interface SavedMarks {
+  archivedTo?: number;
+  markedTo?: number;
+}
+
+/**
+ * The archive and unread marks of one chat. The node sends no notice when a message ends a mark,
+ * so this class decides that like the node, in whatever order rows and pushes arrive.
+ */
+export class ChatMarks {
+  saved: SavedMarks = {};
+  /** Is true from the reading of a marked chat until the node knows that the mark has ended. */
+  endIsDue = false;
+
+  now({ newest, readTo, mute }: Progress): InboxMarks {
+    const { archivedTo, markedTo } = this.saved;
+    return {
+      archived: archivedTo !== undefined && (mute || newest <= archivedTo),
+      markedUnread: markedTo !== undefined && readTo <= markedTo && !this.endIsDue,
+    };
+  }
+
+  report({ archived, marked_unread: marked, marks_seq: seq }: Row): void {
+    this.saved = { archivedTo: archived ? seq : undefined, markedTo: marked ? seq : undefined };
+  }
+
+  /** Takes a confirmed change. `before` has the old `mute`, whose change must move no chat. */
+  change(changes: Partial<InboxMarks>, before: Progress): void {
+    const { archived = this.now(before).archived, markedUnread } = changes;
+    const { newest, readTo } = before;
+    const markedTo = markedUnread ? Math.max(newest, readTo) : undefined;
+    this.saved = {
+      archivedTo: archived ? Math.max(newest, this.saved.archivedTo ?? 0) : undefined,
+      markedTo: markedUnread === undefined ? this.saved.markedTo : markedTo,
+    };
+    if (markedUnread !== undefined) this.endIsDue = false;
+  }
+
+  /** Returns true if that ends an unread mark. */
+  read(before: Progress): boolean {
+    const { markedUnread } = this.now(before);
+    this.endIsDue ||= markedUnread;
+    return markedUnread;
+  }
+}
+
+/** Returns what a chat adds to the unread total. */
+export const badgeOf = (unread: number, mute: boolean, marks: InboxMarks): number =>
+  mute || marks.archived ? 0 : Math.max(unread, Number(marks.markedUnread));
+
+/** A function that is passed as a listener gets an event in place of its filter. */
+export const filterIn = (x: unknown): ChatFilter | undefined =>
+  x === 'inbox' || x === 'unread' || x === 'archived' ? x : undefined;
+
+export function passes(x: ChatSummary, filter: ChatFilter): boolean {
+  if (x.archived) return filter === 'archived';
+  return filter === 'unread' ? x.unread > 0 || x.markedUnread : filter === 'inbox';
+}
