@@ -15,7 +15,7 @@ enum class rejection_cause : std::uint8_t {
   none,
   /// With `errc::not_allowed`: the group is read-only.
   read_only,
-  /// With `errc::denied`: the sender is on the deny list of a user group.
+  /// With `errc::denied`: the sender is on the deny list of a group with roles.
   silenced,
   /// With `errc::send_banned`: a moderator has set the flag.
   muted,

@@ -56,8 +56,8 @@ struct channel_view {
   std::vector<std::string> allowed;
   /// It rises with each change of a list.
   std::uint64_t list_version = 0;
-  /// A user has created the channel. It is read together with the lists.
-  bool user_group = false;
+  /// As in `member_facts`. It is read together with the lists.
+  bool has_roles = false;
   /// They are read together with the lists, also if there is no record.
   keyed::channel_rows rows = {};
 };

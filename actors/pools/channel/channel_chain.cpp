@@ -136,7 +136,7 @@ step channel_state::check_permission(distribution& x) {
     return self.follower_.reader.ask_accounts(came);
   if (verdict != errc::none)
     return reject_batch(
-      x, permission::by_channel(verdict, self.follower_.lists.is_user_group()));
+      x, permission::by_channel(verdict, self.follower_.lists.has_roles()));
   return permission::asks_channel(who, key.type, key.id)
            ? check_role(x, self.follower_, flags)
            : step::next();

@@ -112,10 +112,14 @@ void channel_follower::edit(std::span<const command::any> commands,
   // go to the previous receivers.
   pushes.flush(lists);
   auto loaded = reader.has_lists();
-  for (std::size_t i = 0; i < commands.size() && loaded; ++i)
-    if (std::holds_alternative<command::group_create>(commands[i])
-        && results[i].error == errc::none)
+  for (std::size_t i = 0; i < commands.size() && loaded; ++i) {
+    if (results[i].error != errc::none)
+      continue;
+    if (std::holds_alternative<command::group_create>(commands[i]))
       lists.note_record();
+    else if (std::holds_alternative<command::group_silence>(commands[i]))
+      lists.note_silence();
+  }
   std::vector<command::any> copy;
   commands = command::as_list_commands(commands, copy);
   if (loaded && owns_lists_)

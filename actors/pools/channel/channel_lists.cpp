@@ -30,7 +30,7 @@ void replace_list(subscriber_set& list, std::vector<std::string> uids,
 void channel_lists::assign(const channel_view& x, bool may_move) {
   rows = x.rows;
   flags_ = x.flags;
-  is_user_group_ = x.user_group;
+  has_roles_ = x.has_roles;
   assigned_version_ = x.list_version;
   replace_list(subscribers_, x.subscribers, may_move);
   denied_.assign(x.denied);
@@ -98,7 +98,7 @@ void channel_lists::edit_one(const command::any& x, bool may_move) {
 
 void channel_lists::note_record() {
   flags_ |= command::channel_flags::exists;
-  is_user_group_ = true;
+  has_roles_ = true;
 }
 
 errc channel_lists::ask_as_sender(std::string_view uid) const {

@@ -54,13 +54,18 @@ public:
   /// Notes that a `group_create` has stored the record of a user group.
   void note_record();
 
+  /// Notes a `group_silence`, after which every group has roles.
+  void note_silence() {
+    has_roles_ = true;
+  }
+
   /// Returns the `command::channel_flags` of the channel record.
   std::uint32_t flags() const {
     return flags_;
   }
 
-  bool is_user_group() const {
-    return is_user_group_;
+  bool has_roles() const {
+    return has_roles_;
   }
 
   /// Returns the version of the lists at the last `assign`. A command channel
@@ -107,7 +112,7 @@ private:
   bool is_receiver(std::string_view uid) const;
 
   std::uint32_t flags_ = 0;
-  bool is_user_group_ = false;
+  bool has_roles_ = false;
   std::uint64_t assigned_version_ = 0;
   subscriber_set subscribers_;
   subscriber_set denied_;

@@ -33,10 +33,10 @@ ruling of_user(std::uint32_t flags) {
                                : rejection_cause::none};
 }
 
-ruling by_channel(errc verdict, bool is_user_group) {
+ruling by_channel(errc verdict, bool has_roles) {
   if (verdict == errc::banned)
     return {verdict, rejection_cause::channel_banned};
-  if (verdict == errc::denied && is_user_group)
+  if (verdict == errc::denied && has_roles)
     return {verdict, rejection_cause::silenced};
   return {verdict};
 }

@@ -23,7 +23,7 @@ errc of_channel(std::uint8_t type, std::uint32_t flags);
 ruling of_user(std::uint32_t flags);
 
 /// Adds the cause to a result of `of_channel` or `of_group`.
-ruling by_channel(errc verdict, bool is_user_group);
+ruling by_channel(errc verdict, bool has_roles);
 
 /// The result for a member without a role in a read-only group.
 constexpr ruling in_read_only_group{errc::not_allowed,

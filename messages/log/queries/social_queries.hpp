@@ -47,7 +47,7 @@ struct sender_facts {
   std::uint32_t flags = 0;
   bool subscribed = false;
   person_view lists = {};
-  /// The sender is on the deny list of a user group.
+  /// The sender is on the deny list of a group with roles.
   bool silenced = false;
 };
 

@@ -12,8 +12,8 @@ namespace jindou::storage {
 result<member_facts> member_facts_of(state& in, const channel_key& channel,
                                      std::string_view uid);
 
-/// True if a user has created the channel with `/channel/create`.
-result<bool> is_user_group(state& in, const channel_key& channel);
+/// Reads only `member_facts::has_roles`.
+result<bool> has_roles(state& in, const channel_key& channel);
 
 /// Copies the claims in the profile of `user` to the user's view.
 result<void> add_last_claims(state& in, const channel_key& user, user_view& to);

@@ -169,10 +169,10 @@ result<channel_view> view_of(const fetch_channel& what, state& of) {
   res.list_version = row.list_version;
   if (!what.with_lists)
     return res;
-  const auto marked = is_user_group(of, what.channel);
+  const auto marked = has_roles(of, what.channel);
   if (!marked)
     return marked.error();
-  res.user_group = *marked;
+  res.has_roles = *marked;
   auto counts = row.counts;
   std::vector<std::string>* lists[]
     = {&res.subscribers, &res.denied, &res.allowed};
@@ -235,7 +235,7 @@ result<sender_facts> view_of(const fetch_sender_facts& what, state& of) {
   if (!subscribed)
     return subscribed.error();
   const auto silenced
-    = lists->denied ? is_user_group(of, what.channel) : result<bool>{false};
+    = lists->denied ? has_roles(of, what.channel) : result<bool>{false};
   if (!silenced)
     return silenced.error();
   return sender_facts{row.flags, *subscribed, *lists, *silenced};

@@ -152,6 +152,7 @@ result<void> social_rules::on(const command::group_silence& x) {
 result<void> social_rules::store_silence(const command::group_silence& x,
                                          const member_facts& group) {
   constexpr auto deny = command::list::deny;
+  begin_roles(x.channel, group);
   auto done
     = x.silenced
         ? lists_.on(command::members_add{x.channel, deny, false, {x.uid}})

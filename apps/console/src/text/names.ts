@@ -111,6 +111,7 @@ export const names = {
   large: ['Large group', '超大群'],
   user_group: ['User group', '用户群组'],
   open_group: ['Open to all', '允许任何人加入'],
+  rules: ['Group rules', '群组规则'],
   owner: ['Owner', '群主'],
   members: ['Members', '成员数'],
   deny: ['Deny list', '黑名单'],

@@ -110,6 +110,7 @@ export function ChannelPage({ name = '' }: Params) {
                     'user_group',
                     { name: 'open', title: 'open_group' },
                     'owner',
+                    'rules',
                   ]}
                 />
               </section>
