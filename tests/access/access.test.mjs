@@ -28,7 +28,7 @@ import { checkModerator } from './moderator.mjs';
 import { channelProbes, listProbes, readRuleProbes } from './probes.mjs';
 import { pushProbes } from './push.mjs';
 import { checkReportsAreHidden, clientReportProbes, managerReportProbes } from './reports.mjs';
-import { checkUserGroup } from './user_groups.mjs';
+import { checkGroup } from './user_groups.mjs';
 import { World } from './world.mjs';
 
 const seed = chooseSeed();
@@ -214,7 +214,13 @@ describe('the model', { concurrency: true }, () => {
   test('equals the rights in user groups', async (t) => {
     const node = await NodeProcess.startFor(t, ...options, '--client-api.groups-on=true');
     await Promise.all(Array.from({ length: 2 * rounds }, (_, i) =>
-      checkUserGroup(node, new Dice(`${seed} group ${i}`), `user${i}`)));
+      checkGroup(node, new Dice(`${seed} group ${i}`), `user${i}`)));
+  });
+
+  test('equals the rights in groups with their own id', async (t) => {
+    const node = await NodeProcess.startFor(t, ...options);
+    await Promise.all(Array.from({ length: 2 * rounds }, (_, i) =>
+      checkGroup(node, new Dice(`${seed} class ${i}`), `class${i}`, true)));
   });
 
   test('equals three nodes', async (t) => {

@@ -88,7 +88,12 @@ inline command::any random_control_command(random_commands& from,
                                            const std::string& by) {
   const auto uid = "u" + std::to_string(from.below(4));
   const auto on = from.below(3) != 0;
-  switch (from.below(9)) {
+  switch (from.below(10)) {
+  case 9:
+    return command::group_rules_put{
+      group,
+      {static_cast<std::uint32_t>(from.below(128)),
+       static_cast<std::uint32_t>(from.below(128))}};
   case 0:
     return command::group_disband{group, by};
   case 1:

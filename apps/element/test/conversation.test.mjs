@@ -11,7 +11,7 @@ const { trimming } = await load('frame/settings.ts');
 const { FoundNames } = await load('text/found_names.ts');
 const { translator } = await load('text/language.ts');
 const { nameOf } = await load('text/names.ts');
-const { matching, namedExactly, peopleIn, withTitle } = await load('text/people.ts');
+const { matching, namedExactly, peopleIn, uidFirst, withTitle } = await load('text/people.ts');
 const { isSystemLine, lineText, piecesOfLine } = await load('text/system_lines.ts');
 const { durationText } = await load('text/times.ts');
 const { contentOf } = await load('../../js-client/src/logic/payloads.ts');
@@ -101,6 +101,12 @@ test('people are found by a part of the name or the uid, in any case and without
   assert.deepEqual(['zoe b', '@U-1', '', 'x'].map((x) => matching(people, x).length), [1, 1, 2, 0]);
   assert.deepEqual(['zoe berg', 'zoe'].map((x) => namedExactly(people, x).length), [1, 0]);
   assert.deepEqual([Array(99).fill({ uid: 'a' }), { users: [] }].map((x) => peopleIn(x).length), [20, 0]);
+});
+
+test('a uid is not taken for one that differs in case', () => {
+  const people = ['Bob', 'bobby', 'bob'].map((uid) => ({ uid, name: uid }));
+  assert.deepEqual(namedExactly(people.slice(0, 2), 'bob'), []);
+  assert.deepEqual(uidFirst(people, '@bob').map((x) => x.uid), ['bob', 'Bob', 'bobby']);
 });
 
 test('a known user is also found by the name from the search, and by the title of the chat', () => {
