@@ -74,6 +74,6 @@ test('the time limit of edits does not depend on the clock of the device', async
   assert.equal(chat.changeableUntil({ time: Date.now() + aheadMs }), Date.now() + 60_000);
   chat.send(person('ann'), 'Hi');
   await node.pass(100);
-  const left = chat.changeableUntil(chat.timeline(person('ann')).messages[0]) - Date.now();
+  const left = chat.changeableUntil(chat.summary(person('ann')).last) - Date.now();
   assert.ok(left > 59_000 && left <= 60_000, `${left} ms`);
 });
