@@ -100,8 +100,10 @@ void log_positions::on_loaded(const log_cursor& x) {
   to.done.merge(saved);
   // Without a saved position, the applied index is no valid start. Messages
   // can be acknowledged before the first leader has saved its position.
-  if (to.done.passed == 0)
+  if (to.done.passed == 0) {
     to.done.passed = to.begin;
+    to.begins_here = true;
+  }
   if (to.stored == 0)
     to.due = to.done.passed;
 }

@@ -52,6 +52,11 @@ public:
   /// True if `reports` is true and this node still leads the group.
   bool leads(group_id group) const;
 
+  /// True if this node has found no saved position in the group.
+  bool begins_here(group_id group) const {
+    return places_.at(group).begins_here;
+  }
+
   /// Returns what is reported of a group. After a change to its held channels
   /// or parked entries, call `note_held`.
   log_progress& progress(group_id group) {
@@ -99,6 +104,7 @@ private:
     /// A long value is saved less often, and not again before this time.
     std::int64_t next_save_ms = 0;
     bool saving = false;
+    bool begins_here = false;
 
     bool needs_save() const {
       return stored < due || held_changes_stored < held_changes;

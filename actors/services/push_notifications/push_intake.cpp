@@ -113,6 +113,15 @@ void push_intake::drop_lost(chat_push& x) const {
 
 // -- messages -----------------------------------------------------------------
 
+/// A feed that is turned on begins where the replica was at the start. That can
+/// be far behind the end of the log, if the node was down for a while.
+bool push_intake::is_before_start(const logged_message& x,
+                                  push_time now) const {
+  return mode_.loses_none && log_.positions().begins_here(x.group)
+         && std::cmp_less(x.stored.time,
+                          now.wall_ms - (now.steady_ms - start_ms_));
+}
+
 void push_intake::on_page(const log_page& page) {
   const auto now = services_.now();
   std::vector<arrival> all;
@@ -120,7 +129,7 @@ void push_intake::on_page(const log_page& page) {
     const auto& body = x.stored.body;
     if (!body.from_uid.empty())
       changes_.add(x.channel, body.from_uid);
-    if (!can_cause_push(x.channel, body))
+    if (!can_cause_push(x.channel, body) || is_before_start(x, now))
       continue;
     if (is_too_old(static_cast<std::int64_t>(x.stored.time), now)) {
       services_.stats->add(skip_cause::too_old);

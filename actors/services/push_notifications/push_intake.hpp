@@ -18,8 +18,9 @@ struct intake_mode {
   webhooks::hook which = webhooks::hook::push;
   /// It replaces `push.delay`.
   std::optional<std::int64_t> delay_ms = {};
-  /// No message is too old, and the position waits for the members of a large
-  /// group too. The feed must then ignore a message that it gets again.
+  /// No message since the first start is too old, and the position waits for
+  /// the members of a large group too. The feed must then ignore a message that
+  /// it gets again.
   bool loses_none = false;
 };
 
@@ -64,6 +65,7 @@ private:
     return !mode_.loses_none && now.wall_ms - sent_ms > push_age_ms_max;
   }
 
+  bool is_before_start(const logged_message& x, push_time now) const;
   void on_page(const log_page& page);
   waiting<void> add_members(std::vector<arrival> all);
   waiting<void> look_at_streams(std::vector<waiting_streams::message_ptr> all);
@@ -75,6 +77,8 @@ private:
 
   const push_services& services_;
   intake_mode mode_;
+  /// The start of the feed, on the steady clock.
+  std::int64_t start_ms_ = services_.feeds.steady_ms();
   chat_pacer& pacer_;
   change_inbox& changes_;
   webhooks::log_follower log_;
