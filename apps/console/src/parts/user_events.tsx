@@ -1,4 +1,4 @@
-// The logins, disconnects, rejections and pushes that the nodes remember.
+// The logins, disconnects, rejections, pushes and reminders that the nodes remember.
 import type { ComponentChildren } from 'preact';
 
 import { usePages } from '../api/paging';
@@ -8,6 +8,7 @@ import { causes } from '../text/causes';
 import { format } from '../text/format';
 import { lookUp, say, t, translate } from '../text/language';
 import { pushCauses } from '../text/pushes';
+import { reminderCauses } from '../text/reminders';
 import { eventKinds } from '../text/support';
 import { Badge } from './badge';
 import { ChannelLink, NodeLink } from './links';
@@ -18,11 +19,15 @@ import { Text } from './text';
 const toneOf = (event: string) =>
   /_(rejected|failed)$/.test(event)
     ? 'bad'
-    : ['login', 'push_sent'].includes(event)
+    : ['login', 'push_sent', 'reminder_sent'].includes(event)
       ? 'good'
       : 'plain';
 
-const isPush = (x: Row) => x.event?.startsWith('push_');
+/** The code of these events is an HTTP status. */
+const hasStatus = (x: Row) => /^(call|push|reminder)_/.test(x.event ?? '');
+
+const causesOf = (event = '') =>
+  event.startsWith('push_') ? pushCauses : event.startsWith('reminder_') ? reminderCauses : causes;
 
 export const EventKind = ({ event = '' }: { event?: string }) => (
   <Badge tone={toneOf(event)}>{translate(eventKinds, event)}</Badge>
@@ -32,12 +37,13 @@ interface CauseProps {
   cause?: string;
   brief?: boolean;
   to?: string;
-  ofPush?: boolean;
+  /** The kind of the event. Pushes and reminders have causes of their own. */
+  event?: string;
 }
 
 /** Names a cause, as a link if there is an address. Unless `brief`, it also says what to do. */
-export function Cause({ cause, brief, to, ofPush }: CauseProps) {
-  const known = lookUp(ofPush ? pushCauses : causes, cause);
+export function Cause({ cause, brief, to, event }: CauseProps) {
+  const known = lookUp(causesOf(event), cause);
   const name = known ? say(known[0]) : <Text value={cause} />;
   return (
     <>
@@ -77,11 +83,7 @@ const when = (x: Row) => (
 const what = (x: Row) => (
   <>
     <EventKind event={x.event} />
-    <Detail
-      text={
-        x.code && t(x.event === 'call_rejected' || isPush(x) ? 'httpStatus' : 'reasonCode', x.code)
-      }
-    />
+    <Detail text={x.code && t(hasStatus(x) ? 'httpStatus' : 'reasonCode', x.code)} />
     {numberIn(x.count) > 1 && <Detail text={t('repeated', format(x.count))} />}
   </>
 );
@@ -118,7 +120,7 @@ function columnsOf(table: Table, withUid?: boolean): Item[] {
       wide: true,
       show: (x) => (
         <>
-          <Cause cause={x.cause} brief={isExplained(x)} ofPush={isPush(x)} />
+          <Cause cause={x.cause} brief={isExplained(x)} event={x.event} />
           <Detail text={x.reason} />
         </>
       ),

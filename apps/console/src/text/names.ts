@@ -205,6 +205,7 @@ export const names = {
   last_failure: ['Last failure', '最近的失败'],
   notify_dropped: ['Lost messages', '丢失的消息通知'],
   offline_dropped: ['Lost offline events', '丢失的离线通知'],
+  unread_dropped: ['Lost reminders', '丢失的未读提醒'],
   status_dropped: ['Lost status events', '丢失的在线状态通知'],
   sends_unjudged: ['Unchecked SENDs', '未经审核的发送'],
   skipped: ['Skipped at', '跳过时间'],

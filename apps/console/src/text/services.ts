@@ -8,6 +8,7 @@ export const purposes = {
   'message-repair': ['Fetches corrupt messages from other members', '从其他成员获取已损坏的消息'],
   webhooks: ['Sends webhooks, and loads the system accounts', '发送 Webhook 并加载系统账号'],
   push: ['Sends push notifications', '发送推送通知'],
+  reminders: ['Reports users with unread messages', '上报有未读消息的用户'],
   notices: ['Tells clients about changes of their chats', '通知客户端会话的变更'],
   marks: ['Stores read and delivery marks', '存储已读和送达标记'],
   watching: ['Tells clients who is online', '通知客户端谁在线'],

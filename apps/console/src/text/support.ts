@@ -11,6 +11,7 @@ export const support = {
   allEvents: ['All', '全部'],
   onlyRejections: ['Rejections', '仅拒绝'],
   onlyPushes: ['Pushes', '仅推送'],
+  onlyReminders: ['Reminders', '仅提醒'],
   pushReplaced: ['The push of message {0} has replaced this one.', '消息 {0} 的推送取代了这一条。'],
   historyOff: [
     'Nodes that keep no history: {0}. See the option inspection.user-history-bytes-max.',
@@ -65,4 +66,9 @@ export const eventKinds: Record<string, Phrase> = {
   push_skipped: ['Push skipped', '推送已跳过'],
   push_failed: ['Push failed', '推送失败'],
   push_unknown: ['Push unknown', '推送状态未知'],
+  reminder_sent: ['Reminder sent', '提醒已发送'],
+  reminder_skipped: ['Reminder skipped', '提醒已跳过'],
+  reminder_failed: ['Reminder failed', '提醒失败'],
+  reminder_waiting: ['Reminder not sent yet', '提醒尚未发送'],
+  reminder_unknown: ['Reminder unknown', '提醒状态未知'],
 };

@@ -29,10 +29,19 @@ const badge = (x: Row) => <Badge tone={verdictOf(x).tone}>{say(verdictOf(x).titl
 const Push = ({ facts }: { facts: Row }) =>
   facts.push ? (
     <p class="notice" data-push={facts.push_cause}>
-      <EventKind event={`push_${facts.push}`} /> <Cause cause={facts.push_cause} ofPush />
+      <EventKind event={`push_${facts.push}`} />{' '}
+      <Cause cause={facts.push_cause} event={`push_${facts.push}`} />
       {facts.push_replaced_by && (
         <span class="detail">{t('pushReplaced', facts.push_replaced_by)}</span>
       )}
+    </p>
+  ) : null;
+
+const Reminder = ({ facts }: { facts: Row }) =>
+  facts.reminder ? (
+    <p class="notice" data-reminder={facts.reminder_cause}>
+      <EventKind event={`reminder_${facts.reminder}`} />{' '}
+      <Cause cause={facts.reminder_cause} event={`reminder_${facts.reminder}`} />
     </p>
   ) : null;
 
@@ -70,6 +79,7 @@ function Result({ table, linked }: { table: Table; linked?: boolean }) {
         </button>
       </div>
       <Push facts={table.facts} />
+      <Reminder facts={table.facts} />
       <Facts table={table} items={['reason', 'rejected_by', 'waits_because', 'deleted', 'ban']} />
       {linked && <Facts table={table} items={['seq', 'from', { name: 'sent', title: 'time' }]} />}
       {table.rows.length > 0 && (

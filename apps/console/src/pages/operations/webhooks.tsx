@@ -78,7 +78,13 @@ export function Webhooks({ node }: { node?: string }) {
             <Facts
               figures
               table={table}
-              items={['notify_dropped', 'offline_dropped', 'status_dropped', 'sends_unjudged']}
+              items={[
+                'notify_dropped',
+                'offline_dropped',
+                'status_dropped',
+                'unread_dropped',
+                'sends_unjudged',
+              ]}
             />
             <List
               table={table}

@@ -40,7 +40,7 @@ function Connections({ user }: { user: string }) {
 }
 
 function Events({ user }: { user: string }) {
-  const filter = chosen('filter', ['', 'rejected', 'push', 'upload']);
+  const filter = chosen('filter', ['', 'rejected', 'push', 'reminder', 'upload']);
   const tools = (
     <Choice
       param="filter"
@@ -50,6 +50,7 @@ function Events({ user }: { user: string }) {
         ['', t('allEvents')],
         ['rejected', t('onlyRejections')],
         ['push', t('onlyPushes')],
+        ['reminder', t('onlyReminders')],
         ['upload', t('onlyUploads')],
       ]}
     />
