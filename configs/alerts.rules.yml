@@ -288,6 +288,8 @@ groups:
           or 60 * irate(jindou_webhook_status_dropped_total[3m]))
           + (increase(jindou_sends_unjudged_total[1m])
           or 60 * irate(jindou_sends_unjudged_total[3m])) > 0
+          or (increase(jindou_webhook_unread_dropped_total[1m])
+          or 60 * irate(jindou_webhook_unread_dropped_total[3m])) > 0
         labels: {severity: warning}
         annotations:
           summary: >-

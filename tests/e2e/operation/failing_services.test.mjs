@@ -14,6 +14,7 @@ import { httpCall } from '../support/http_call.mjs';
 import { binFolder, eventually, NodeProcess } from '../support/node_process.mjs';
 import { PushProviders } from '../support/push_providers.mjs';
 import { peer, say as sayWithRedDot } from '../support/pushes.mjs';
+import { reminderFor, remindersOn } from '../support/reminders.mjs';
 import { ask } from '../support/shell.mjs';
 import { damage } from '../support/verbs.mjs';
 
@@ -118,6 +119,18 @@ const cases = {
     await sayWithRedDot(node, 'ann', peer('ben'), 'hello');
     fail(node);
     assert.equal((await device.next()).body, 'hello');
+  },
+
+  async reminders(t, fail) {
+    const backEnd = await BackEnd.start(t);
+    const node = await startNode(t, ...remindersOn(backEnd, '1s'));
+    backEnd.answer = () => {
+      backEnd.answer = () => 200;
+      fail(node);
+      return 'hang';
+    };
+    await sayWithRedDot(node, 'ann', peer('ben'), 'hello');
+    assert.equal((await reminderFor(backEnd, 'ben')).id, backEnd.requests[0].body.id);
   },
 
   async notices(t, fail) {

@@ -426,6 +426,8 @@ tests:
         values: 0+1x10
       - series: jindou_webhook_status_dropped_total{instance="n1"}
         values: 7x10
+      - series: jindou_webhook_unread_dropped_total{instance="n2"}
+        values: 0+2x10
       - series: jindou_sends_unjudged_total{instance="n1"}
         values: 0x10
     alert_rule_test:
@@ -441,6 +443,9 @@ tests:
           - exp_labels: {severity: warning, instance: n1}
             exp_annotations:
               summary: "n1: 4 webhook events or veto results were lost within a minute"
+          - exp_labels: {severity: warning, instance: n2}
+            exp_annotations:
+              summary: "n2: 8 webhook events or veto results were lost within a minute"
 
   - name: nodes that are down, beside other targets
     interval: 15s

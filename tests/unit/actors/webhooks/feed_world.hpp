@@ -103,9 +103,9 @@ protected:
   std::vector<response_fun> hanging;
 
   void ask_applier(look_up_ptr query) override;
+  void propose(propose_ptr records, reply_ptr<applied_list> answer) override;
 
 private:
-  void propose(propose_ptr records, reply_ptr<applied_list> answer) override;
   void read_members(const fetch_members& x);
   void read_history(const history_request& x);
   void read_log(const log_page_request& x);

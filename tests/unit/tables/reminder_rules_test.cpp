@@ -1,0 +1,81 @@
+#include "messages/users/erasure_job.hpp"
+#include "storage/state/reads/push_reads.hpp"
+#include "tests/unit/storage/erasure/erasure_world.hpp"
+
+#include <string>
+#include <vector>
+
+// Tests the command and the query for the rows of reminders.
+
+namespace jindou::test {
+
+namespace {
+
+struct reminder_rules_test : testing::Test, erasure_world {
+  reminder_rules_test() {
+    raise_level();
+  }
+
+  errc put(std::vector<keyed::reminder_row> rows) {
+    return run(command::reminders_put{std::move(rows)}).error;
+  }
+
+  std::uint64_t version_of(const std::string& uid) {
+    const auto row = node.replica().rows().find<keyed::reminder_row>(uid, team);
+    return row->value_or(keyed::reminder_row{}).version;
+  }
+
+  std::string due_until(std::uint64_t ms) {
+    const auto found
+      = storage::view_of(fetch_due_reminders{1, ms}, node.replica());
+    std::string res;
+    for (const auto& x : found->rows)
+      res += x.uid + std::to_string(x.due_ms) + ' ';
+    return res;
+  }
+
+  channel_key team{channel_type::group, "team"};
+};
+
+TEST_F(reminder_rules_test, lists_each_row_once_in_the_order_of_time) {
+  put({{"ann", team, 0, 30}, {"ben", team, 0, 10}, {"cat", team, 0, 20}});
+  EXPECT_EQ(due_until(10), "ben10 cat20 ");
+  node.state_checkpoint();
+  put({{"ben", team, version_of("ben"), 40}, {"cat", team, version_of("cat")}});
+  EXPECT_EQ(due_until(99), "ann30 ben40 ");
+  EXPECT_EQ(version_of("cat"), 0U);
+}
+
+TEST_F(reminder_rules_test, writes_no_row_if_one_has_another_version) {
+  put({{"ann", team, 0, 10}});
+  const auto old = version_of("ann");
+  EXPECT_EQ(put({{"ann", team, old, 20}}), errc::none);
+  EXPECT_EQ(put({{"ben", team, 0, 5}, {"ann", team, old, 30}}),
+            errc::version_conflict);
+  EXPECT_EQ(put({{"ann", team}}), errc::version_conflict);
+  EXPECT_EQ(due_until(99), "ann20 ");
+  run(command::reminders_put{{{"ann", team}}, true});
+  EXPECT_EQ(due_until(99), "");
+}
+
+TEST_F(reminder_rules_test, limits_the_rows_of_a_user) {
+  put({{"ann", team, 0, 10}});
+  for (int n = 1; n < 1'000; ++n)
+    ASSERT_EQ(put({{"ann", {2, std::to_string(n)}, 0, 10}}), errc::none);
+  EXPECT_EQ(put({{"ann", {2, "more"}, 0, 10}}), errc::too_large);
+  EXPECT_EQ(put({{"ann", team, version_of("ann"), 20}}), errc::none);
+  EXPECT_EQ(put({{"ben", team, 0, 10, 0, std::string(513, '1')}}),
+            errc::too_large);
+  EXPECT_EQ(put({{"", team, 0, 10}}), errc::invalid_argument);
+}
+
+TEST_F(reminder_rules_test, adds_no_row_while_its_user_is_erased) {
+  run(command::control_put{
+    std::string{running_erasure_prefix} + erasure_key("ann"), "job"});
+  EXPECT_EQ(put({{"ann", team, 0, 10}}), errc::not_allowed);
+  EXPECT_EQ(put({{"ben", team, 0, 10}}), errc::none);
+}
+
+} // namespace
+
+} // namespace jindou::test
