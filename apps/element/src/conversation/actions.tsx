@@ -12,6 +12,7 @@ import { readable } from '../text/plain';
 import { isText } from '../text/previews';
 import type { Target } from './conversation';
 import { focusMessage } from './focus';
+import { pinChoice } from './pins';
 import { discard } from './unsent';
 
 export interface Rights {
@@ -20,6 +21,8 @@ export interface Rights {
   mayReact: boolean;
   mayEdit: boolean;
   mayRecall: boolean;
+  mayPin: boolean;
+  pinned: boolean;
   mayReport: boolean;
   mayBar: boolean;
   /** Is false if the line below the message has that button. */
@@ -131,6 +134,11 @@ export function actionsOf(
             run: () => onTarget({ kind: 'edit', message }),
           },
         ...sharingActionsOf(session, message),
+        rights.mayPin && {
+          ...pinChoice(session, message, rights.pinned),
+          keys: ['p'],
+          inMenu: true,
+        },
       ];
   return [...all.filter((x) => x !== false), ...removingActionsOf(session, rights)];
 }

@@ -2,6 +2,7 @@ import type { ChatId, ChatMessage } from '@jindou/client';
 import { useEffect, useRef, useState } from 'preact/hooks';
 
 import { useSession } from '../frame/session';
+import { ChatMenu } from '../list/chat_menu';
 import { LiveAvatar } from '../parts/avatar';
 import { Boundary, Broken } from '../parts/boundary';
 import { IconButton } from '../parts/icon';
@@ -13,6 +14,7 @@ import { presenceText } from '../text/times';
 import { Composer } from './composer';
 import { Details } from './details';
 import { VoiceOutput } from './files/voice_player';
+import { PinBar } from './pins';
 import { writingBarrier } from './rights';
 import { Timeline } from './timeline';
 
@@ -138,7 +140,11 @@ export function Conversation({ id }: { id: ChatId }) {
               onClick={() => showDetails(!showsDetails)}
             />
           )}
+          <ChatMenu summary={summary} />
         </header>
+        <Boundary of={summary}>
+          <PinBar id={id} />
+        </Boundary>
         <VoiceOutput />
         <Timeline id={id} onTarget={setTarget} />
         {barrier ? (

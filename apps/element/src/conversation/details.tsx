@@ -6,6 +6,7 @@ import { ProfileDialog } from '../dialogs/profile';
 import { report } from '../dialogs/report';
 import { useLayer } from '../frame/layers';
 import { useSession } from '../frame/session';
+import { askToDelete } from '../list/chat_menu';
 import { Avatar } from '../parts/avatar';
 import { Boundary, Broken } from '../parts/boundary';
 import { onEscape } from '../parts/escape';
@@ -76,7 +77,7 @@ function LastResorts({ id }: { id: ChatId }) {
         item('leave', t('leave'), () => dialog.set(() => <LeaveDialog id={id} />))}
       {may(chat, id, 'disband') &&
         asking('close', 'disband', 'disbandQuestion', () => chat.disband(id))}
-      {asking('trash', 'deleteChat', 'deleteQuestion', () => chat.deleteChat(id))}
+      {item('trash', t('deleteChat'), () => askToDelete(session, id))}
     </section>
   );
 }

@@ -49,6 +49,7 @@ function Marks(props: Props) {
   const note = x.stream ? streamLabels[x.stream] : x.edited && 'edited';
   return (
     <span class="marks">
+      {props.pinned && <Icon name="pin" label={t('pinnedMessage')} />}
       {note && <span>{t(note)}</span>}
       <time>{clockText(t, x.time)}</time>
       {x.state === 'sending' && <Icon name="clock" label={t('sending')} />}

@@ -33,6 +33,7 @@ export function useReading(id: ChatId, box: { current: HTMLElement | null }, opt
   const state = useRef({
     options,
     active,
+    hasRead: false,
     attention: undefined as Attention | undefined,
     observed: new Set<Element>(),
     seen: new Set<Element>(),
@@ -45,6 +46,10 @@ export function useReading(id: ChatId, box: { current: HTMLElement | null }, opt
     const seqs = [...state.seen].map(seqOf).filter((x) => x > 0);
     if (state.active === false || !state.attention?.isPresent(!!state.active)) return;
     if (!isPlaced() || (seqs.length === 0 && messages.length > 0)) return;
+    // Opening the chat has ended its unread mark. One that the user has set since then stays.
+    const { markedUnread, unread } = chat.summary(id);
+    if (state.hasRead && markedUnread && unread === 0) return;
+    state.hasRead = true;
     const now = chat.timeline(id);
     const newest = Math.min(Math.max(0, ...seqs), lastToMark(messages));
     // Commands have no row. They are read together with the last message.

@@ -12,6 +12,7 @@ import type { Target } from './conversation';
 import { useFocusKeeping } from './focus';
 import { BrokenMessage, Message } from './message';
 import { noteSpot, useOpening, usePaging } from './opening';
+import { mayPin, pinsOf } from './pins';
 import { useReading } from './reading';
 import { countsOf } from './receipts';
 import { may, mayBar, mayChange, useTimeLimits, writingBarrier } from './rights';
@@ -141,6 +142,8 @@ export function Timeline({ id, onTarget }: { id: ChatId; onTarget: (x: Target) =
     mayReact: may(chat, id, 'react'),
     mayEdit: hasEdits && mayChange(chat, x, 'edit'),
     mayRecall: hasEdits && (isManager || mayChange(chat, x, 'recall')),
+    mayPin: mayPin(session, id),
+    pinned: pinsOf(session, id).some((pin) => pin.message.seq === x.seq),
     mayReport: reports && has('reports') && !x.mine && !!x.from,
     mayBar: mayBar(chat, x),
   });

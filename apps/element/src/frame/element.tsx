@@ -336,10 +336,11 @@ export class ChatElement extends ElementWithProperties implements JindouChatElem
   #unread(): number {
     if (!this.#state || hasEnded(this.#state.chat)) return 0;
     const { chat } = this.#state;
-    if (this.#only) return chat.summary(this.#only).unread;
+    const only = this.#only && chat.summary(this.#only);
+    if (only) return Math.max(only.unread, Number(only.markedUnread));
     if (!this.chatFilter) return chat.unread();
     const { isListed } = trimming(this, this.#state, this.#t, this.#printMistake);
-    return chat.chats().reduce((sum, x) => sum + (!x.mute && isListed(x) ? x.unread : 0), 0);
+    return chat.chats().reduce((sum, x) => sum + (isListed(x) ? x.badge : 0), 0);
   }
 
   /** On a phone, the pop-up would cover the page to which the user has gone. */

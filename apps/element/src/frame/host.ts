@@ -10,6 +10,7 @@ export type GetToken = (why: Parameters<TokenSource>[0]) => string | null | Prom
 /** What the attribute `without` can name. */
 export const features = [
   'account',
+  'archive',
   'blocks',
   'covers',
   'details',
@@ -17,13 +18,16 @@ export const features = [
   'emojis',
   'files',
   'forward',
+  'mark-unread',
   'new-chat',
+  'pins',
   'reactions',
   'replies',
   'reports',
   'search',
   'stay-open',
   'uids',
+  'unread-filter',
   'voice',
   'voice-player',
 ] as const;

@@ -1,5 +1,5 @@
 // All state of one element. A page can have many elements, so none of it is in a module.
-import type { ChatId, ChatSummary } from '@jindou/client';
+import type { ChatFilter, ChatId, ChatSummary } from '@jindou/client';
 import type { WebPush } from '@jindou/client/push';
 import { createContext } from 'preact';
 import { useContext } from 'preact/hooks';
@@ -56,6 +56,8 @@ export interface State extends Connection, Dialogs, Toasts {
   isGuest: Store<boolean>;
   /** `within` limits the search to one chat. */
   search: Store<{ text: string; within?: ChatId }>;
+  /** Which chats the list shows. */
+  filter: Store<ChatFilter>;
   /** The group whose members are on the screen. */
   shownGroup: Store<ChatId | undefined>;
   foundNames: FoundNames;

@@ -2,6 +2,7 @@
 import { chatKey } from '@jindou/client';
 import { useLayoutEffect } from 'preact/hooks';
 
+import { shownChats } from '../list/shown_chats';
 import type { Label, Translate } from '../text/language';
 import { useSession } from './session';
 
@@ -21,6 +22,11 @@ export function directedKey({ dir }: Translate, { key }: KeyboardEvent): string 
 export function letterOf({ key = '', code }: KeyboardEvent): string {
   const isForeign = /^[^\p{sc=Latin}\P{L}]/u.test(key) && /^Key[A-Z]$/.test(code);
   return (isForeign ? code.slice(3) : key).toLowerCase();
+}
+
+/** Keeps the arrow keys of a control from the list around it. */
+export function keepArrows(event: KeyboardEvent) {
+  if (stepOf(event) && !event.altKey) event.stopPropagation();
 }
 
 /** Lets the arrow keys move the focus among the elements of a list that match `selector`. */
@@ -53,10 +59,11 @@ export function keepTyping(event: KeyboardEvent) {
 
 /** The keys work only while the focus is in the element. */
 export function useShortcuts() {
-  const { chat, root, route, openChat, dialog, single, isListed } = useSession();
+  const session = useSession();
   useLayoutEffect(() => {
+    const { root, route, openChat, dialog, single } = session;
     function openNeighbour(step: number) {
-      const all = chat.chats().filter(isListed);
+      const all = shownChats(session);
       const open = route.value.chat;
       const next = all[open ? all.findIndex((x) => x.key === chatKey(open)) + step : 0];
       if (next) openChat(next.chat);
@@ -72,7 +79,7 @@ export function useShortcuts() {
     }
     root.host.addEventListener('keydown', onKey as EventListener);
     return () => root.host.removeEventListener('keydown', onKey as EventListener);
-  }, [chat, dialog, isListed, openChat, root, route, single]);
+  }, [session]);
 }
 
 const keys: [Label, ...string[]][] = [

@@ -1,5 +1,5 @@
 // Creates the state of a connection. Dialogs and toasts import `session.ts`, so this is not there.
-import type { ChatId } from '@jindou/client';
+import type { ChatFilter, ChatId } from '@jindou/client';
 
 import { Playback } from '../conversation/files/playback';
 import { createDialogs } from '../parts/dialog';
@@ -15,6 +15,7 @@ export const stateOf = (connection: Connection): State => ({
   ...createDialogs(),
   ...createToasts(),
   search: new Store({ text: '' }),
+  filter: new Store<ChatFilter>('inbox'),
   shownGroup: new Store<ChatId | undefined>(undefined),
   foundNames: new FoundNames(),
   playback: new Playback((x) => connection.chat.fileUrl(x)),

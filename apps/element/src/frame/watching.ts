@@ -2,6 +2,7 @@
 import type { ChatId, Watch } from '@jindou/client';
 import { useEffect } from 'preact/hooks';
 
+import { shownChats } from '../list/shown_chats';
 import { useStore } from '../store';
 import { useSession } from './session';
 
@@ -9,11 +10,16 @@ import { useSession } from './session';
 const peersMax = 100;
 
 export function useWatching(open?: ChatId) {
-  const { chat, can, single, shownGroup } = useSession();
+  const session = useSession();
+  const { chat, can, single, shownGroup, filter } = session;
+  useStore(filter);
   const group = useStore(shownGroup);
   useEffect(() => {
     if (!can.profiles) return;
-    const peers = [...(open ? [open] : []), ...(single ? [] : chat.chats().map((x) => x.chat))]
+    const peers = [
+      ...(open ? [open] : []),
+      ...(single ? [] : shownChats(session).map((x) => x.chat)),
+    ]
       .filter((x) => x.type === 1)
       .slice(0, peersMax)
       .map((x): Watch => ({ uid: x.id }));

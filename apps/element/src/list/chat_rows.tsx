@@ -11,6 +11,7 @@ import { oneLine } from '../text/plain';
 import { previewOf } from '../text/previews';
 import { isSystemLine } from '../text/system_lines';
 import { shortTimeText } from '../text/times';
+import { ChatMenu, openRowMenu } from './chat_menu';
 import { LongList } from './long_list';
 
 function Preview({ summary, isOpen }: { summary: ChatSummary; isOpen: boolean }) {
@@ -54,7 +55,7 @@ function Preview({ summary, isOpen }: { summary: ChatSummary; isOpen: boolean })
 }
 
 function ChatRow({ summary, tabStop }: { summary: ChatSummary; tabStop: boolean }) {
-  const { chat, t, route, openChat, titleOf } = useSession();
+  const { chat, t, has, route, filter, openChat, titleOf } = useSession();
   const name = titleOf(summary);
   const { chat: id, unread, mentions, mute, pinned, time } = summary;
   const isOpen = !!route.value.chat && chatKey(route.value.chat) === summary.key;
@@ -64,6 +65,7 @@ function ChatRow({ summary, tabStop }: { summary: ChatSummary; tabStop: boolean 
       part="row"
       aria-current={isOpen}
       tabIndex={tabStop ? 0 : -1}
+      onContextMenu={openRowMenu}
       onClick={() => openChat(id)}>
       <LiveAvatar
         id={id.id}
@@ -74,6 +76,9 @@ function ChatRow({ summary, tabStop }: { summary: ChatSummary; tabStop: boolean 
         <bdi class="name">{name}</bdi>
         {mute && <Icon name="mute" label={t('muted')} />}
         {pinned && <Icon name="pin" label={t('pinned')} />}
+        {summary.archived && has('archive') && filter.value !== 'archived' && (
+          <Icon name="archive" label={t('archivedChat')} />
+        )}
         <time>{time > 0 && shortTimeText(t, time)}</time>
       </span>
       <span class="line">
@@ -86,6 +91,14 @@ function ChatRow({ summary, tabStop }: { summary: ChatSummary; tabStop: boolean 
           </span>
         )}
         <Badge count={unread} quiet={mute} t={t} />
+        {summary.markedUnread && unread === 0 && (
+          <span
+            class={mute ? 'badge dot quiet' : 'badge dot'}
+            part="badge"
+            role="img"
+            aria-label={t('markedUnread')}
+          />
+        )}
       </span>
     </button>
   );
@@ -106,7 +119,12 @@ export const ChatRows = ({ chats }: { chats: readonly ChatSummary[] }) => (
   <LongList
     class="chats"
     items={chats}
-    draw={(x, i) => <ChatRow summary={x} tabStop={i === 0} />}
+    draw={(x, i) => (
+      <>
+        <ChatRow summary={x} tabStop={i === 0} />
+        <ChatMenu summary={x} />
+      </>
+    )}
     fallback={(x) => <BrokenRow id={x.chat} />}
   />
 );

@@ -1,3 +1,4 @@
+import type { ChatFilter } from '@jindou/client';
 import { useEffect, useRef, useState } from 'preact/hooks';
 
 import { useSession } from '../frame/session';
@@ -5,7 +6,7 @@ import { useSession } from '../frame/session';
 const retryMs = 3000;
 
 /** Stands at the end of the list, and loads the next page of chats while it is in view. */
-export function MoreChats() {
+export function MoreChats({ filter }: { filter?: ChatFilter }) {
   const { chat, t } = useSession();
   const mark = useRef<HTMLDivElement>(null);
   const [round, setRound] = useState(0);
@@ -15,13 +16,13 @@ export function MoreChats() {
       if (!online || !changes.some((x) => x.isIntersecting)) return;
       observer.disconnect();
       void chat
-        .loadMoreChats()
+        .loadMoreChats(filter)
         .catch(() => new Promise((done) => setTimeout(done, retryMs)))
         .then(() => setRound((x) => x + 1));
     });
     observer.observe(mark.current as HTMLElement);
     return () => observer.disconnect();
-  }, [chat, round, online]);
+  }, [chat, filter, round, online]);
   return (
     <div class="loading" ref={mark}>
       <span class="spinner" role="img" aria-label={t('loading')} />

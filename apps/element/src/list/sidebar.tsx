@@ -11,25 +11,30 @@ import { Avatar } from '../parts/avatar';
 import { IconButton } from '../parts/icon';
 import { useStore } from '../store';
 import { ChatRows } from './chat_rows';
+import { Filters } from './filters';
 import { MoreChats } from './more_chats';
 import { SearchResults } from './search';
 import { SearchField } from './search_field';
+import { filterOf, shownChats } from './shown_chats';
 
 function AllChats() {
   const session = useSession();
   const { chat, t, dialog, isListed } = session;
-  const chats = chat.chats().filter(isListed);
-  if (chats.length > 0 || chat.hasMoreChats())
+  const filter = filterOf(session);
+  const chats = shownChats(session);
+  if (chats.length > 0 || chat.hasMoreChats(filter))
     return (
       <>
         <ChatRows chats={chats} />
-        {chat.hasMoreChats() && <MoreChats />}
+        {chat.hasMoreChats(filter) && <MoreChats filter={filter} />}
       </>
     );
   if (chat.status !== 'online') return null;
+  if (filter === 'unread' || filter === 'archived')
+    return <p class="empty">{t(filter === 'unread' ? 'noUnreadChats' : 'noArchivedChats')}</p>;
   return (
     <div class="empty">
-      <p>{t('noChats')}</p>
+      <p>{t(chat.chats().some(isListed) ? 'allArchived' : 'noChats')}</p>
       {offersNewChat(session) && (
         <button class="button primary" onClick={() => dialog.set(() => <NewChat />)}>
           {t('newChat')}
@@ -64,6 +69,8 @@ export function Sidebar() {
   const { chat, t, dialog, search, has } = session;
   const { privacy } = chat.features();
   const { text, within } = useStore(search);
+  const filter = useStore(session.filter);
+  const isSearching = !!text.trim() || !!within;
   useLayoutEffect(() => () => search.set({ text: '' }), [search]);
   return (
     <nav
@@ -91,7 +98,10 @@ export function Sidebar() {
         )}
       </header>
       {has('search') && <SearchField />}
-      <div class="rows">{text.trim() || within ? <SearchResults /> : <AllChats />}</div>
+      {!isSearching && <Filters />}
+      <div class="rows" key={filter}>
+        {isSearching ? <SearchResults /> : <AllChats />}
+      </div>
       {has('account') && <Account />}
     </nav>
   );

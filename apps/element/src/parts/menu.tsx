@@ -15,20 +15,22 @@ export interface Choice {
 }
 
 interface Props {
+  /** Names the button and the menu. */
+  label?: Label;
   choices: Choice[];
   onChoice: (choice: Choice, button: Element) => void;
 }
 
-/** Moves the menu into the list of messages, which would cut it off. */
+/** Moves the menu into the list or the pane, which would cut it off. */
 function place(menu: HTMLElement) {
   const own = menu.getBoundingClientRect();
-  const room = menu.closest('.timeline')?.getBoundingClientRect() ?? own;
-  menu.classList.toggle('upward', own.bottom > room.bottom);
+  const room = menu.closest('.timeline, .rows, .conversation')?.getBoundingClientRect() ?? own;
+  menu.classList.toggle('upward', own.bottom > room.bottom && own.top - room.top > own.height + 40);
   const shift = Math.max(0, room.left + 8 - own.left) || Math.min(0, room.right - 8 - own.right);
   menu.style.translate = `${shift}px`;
 }
 
-function Menu({ choices, onChoice }: Props) {
+function Menu({ label = 'more', choices, onChoice }: Props) {
   const { t } = useSession();
   const box = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
@@ -42,7 +44,7 @@ function Menu({ choices, onChoice }: Props) {
   }
 
   return (
-    <div class="menu" ref={box} role="menu" aria-label={t('more')} onKeyDown={onKeyDown}>
+    <div class="menu" ref={box} role="menu" aria-label={t(label)} onKeyDown={onKeyDown}>
       {choices.map((x) => (
         <button
           key={x.label}
@@ -77,7 +79,7 @@ export function MenuButton(props: Props) {
       onKeyDown={onEscape(open ? close : undefined)}>
       <IconButton
         icon="more"
-        label={t('more')}
+        label={t(props.label ?? 'more')}
         aria-haspopup="menu"
         aria-expanded={open}
         onClick={() => (open ? close() : setOpen(true))}

@@ -69,6 +69,34 @@ export default {
   draft: 'Draft',
   pinned: 'Pinned',
   muted: 'Muted',
+  // The filters above the list of chats. "All" has the chats that are not archived.
+  allChats: 'All',
+  unreadChats: 'Unread',
+  archivedChats: 'Archived',
+  chatFilters: 'Which chats to show',
+  noUnreadChats: 'No unread chats',
+  noArchivedChats: 'No archived chats',
+  allArchived: 'All your chats are archived',
+  // These two describe one chat in its row.
+  archivedChat: 'Archived',
+  markedUnread: 'Marked as unread',
+  // The menu of a chat, and its items.
+  chatMenu: 'Chat actions',
+  markUnread: 'Mark as unread',
+  markRead: 'Mark as read',
+  archive: 'Archive',
+  unarchive: 'Move out of the archive',
+  unpin: 'Unpin from the top',
+  unmute: 'Unmute',
+  chatArchived: 'The chat is archived.',
+  // Pinned messages, which all users of a chat see.
+  pinMessage: 'Pin the message',
+  unpinMessage: 'Unpin the message',
+  pinnedMessage: 'Pinned message',
+  pinnedMessageOf: 'Pinned message {0} of {1}',
+  pinnedMessages: 'Pinned messages',
+  noPins: 'No pinned messages',
+  tooManyPins: 'A chat can have 20 pinned messages. Unpin another one first.',
   search: 'Search',
   searchChat: 'Search in this chat',
   searchAll: 'Search all chats',
@@ -306,7 +334,11 @@ export default {
   leave: 'Leave group',
   leaveQuestion: 'You can then no longer read this group.',
   deleteChat: 'Delete chat',
-  deleteQuestion: 'This hides the messages from you. The others keep them.',
+  deleteQuestion:
+    'You lose all messages of this chat, with their pictures and files, on all your devices. You cannot get them back. The others keep them.',
+  deleteDraft: 'Your draft is deleted too.',
+  deleteStayMember: 'You stay in the group, and get its new messages.',
+  deleteArchiveHint: 'To keep the messages, archive the chat instead.',
 
   // What the owner of a group can do
   readOnly: 'Only admins can write',

@@ -1,0 +1,29 @@
+// Decides which chats the list shows.
+import { type ChatFilter, chatKey, type ChatSummary } from '@jindou/client';
+
+import type { Session } from '../frame/session';
+
+export function offeredFilters({ chat, can, has }: Session): ChatFilter[] {
+  return [
+    'inbox' as const,
+    ...(can.profiles && has('unread-filter') ? ['unread' as const] : []),
+    ...(chat.features().inboxMarks && has('archive') ? ['archived' as const] : []),
+  ];
+}
+
+/** Without an archive, the list has all chats, also those that another app has archived. */
+export function filterOf(session: Session): ChatFilter | undefined {
+  const { filter, has } = session;
+  const chosen = offeredFilters(session).includes(filter.value) ? filter.value : 'inbox';
+  return chosen === 'inbox' && !has('archive') ? undefined : chosen;
+}
+
+/** The open chat stays among the unread ones while the user reads it. */
+export function shownChats(session: Session): readonly ChatSummary[] {
+  const { chat, route, isListed } = session;
+  const filter = filterOf(session);
+  const shown = chat.chats(filter);
+  if (filter !== 'unread' || !route.value.chat) return shown.filter(isListed);
+  const keys = new Set([chatKey(route.value.chat), ...shown.map((x) => x.key)]);
+  return chat.chats().filter((x) => keys.has(x.key) && isListed(x));
+}
