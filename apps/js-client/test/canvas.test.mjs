@@ -35,6 +35,19 @@ for (const [name, change] of [['noise', (_, i) => i * 91 % 256], ['white', () =>
   });
 }
 
+it('makes no still thumbnail of an animation, unless that is too large to load unasked', async (t) => {
+  browserWith(t, (x) => x);
+  const chunk = (name, size = 0) => [Buffer.from([0, size >> 16, size >> 8, size]), name, Buffer.alloc(size + 4)];
+  const png = (...parts) => ['image/png', Buffer.from('\x89PNG\r\n\x1a\n', 'latin1'), ...parts.flat()];
+  const webp = (flags) => ['image/webp', 'RIFF....WEBPVP8X....', Uint8Array.of(flags)];
+  const hasThumbnail = async ([type, ...parts], size = 60_000) =>
+    !!(await measured(new Blob([...parts, new Uint8Array(size)], { type }))).thumbnail;
+  assert.deepEqual(await Promise.all([
+    hasThumbnail(png(chunk('iCCP', 70_000), chunk('acTL'), chunk('IDAT'))), hasThumbnail(webp(0x12)),
+    hasThumbnail(png(chunk('IDAT'), chunk('acTL'))), hasThumbnail(webp(0x10)), hasThumbnail(webp(2), 11 * 2 ** 20),
+  ]), [false, false, true, true, true]);
+});
+
 it('uses a canvas whose changes nobody can see', async (t) => {
   browserWith(t, (x, i) => i % 50 ? x : x ^ 1);
   assert.ok((await measured(photo)).thumbnail);

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { gzipSync } from 'node:zlib';
 
-import { cleanFile } from '../build/index.js';
+import { cleanFile, measureVideo } from '../build/index.js';
 import { cleaned, examined } from '../build/sync/cleaning.js';
 import { measured } from '../build/sync/pictures.js';
 
@@ -42,7 +42,12 @@ const webp = (flags, ...more) =>
 const gif = (...more) => bytes('GIF89a', [1, 0, 1, 0, 0x80, 0, 0], 'blkwht', '!\xff\x0bNETSCAPE2.0\x03abc\0',
   ...more, '!\xf9\x04time\0', ',', [0, 0, 0, 0, 1, 0, 1, 0, 0x80], ';;;;;;', '\x02\x02!;\0', ';');
 
+const frames = [pngChunk('acTL', 'count'), pngChunk('fcTL', 'time'), pngChunk('fdAT', 'frame')];
+const moves = [riff('ANIM', 'loop'), riff('ANMF', 'frame')];
+
 const samples = {
+  'moving PNG': [png(...frames, pngChunk('tEXt', 'location')), png(...frames)],
+  'moving WebP': [webp(6, ...moves, riff('XMP ', 'location')), webp(2, ...moves)],
   GIF: [bytes(gif('!\xff\x0bXMP DataXMP\x08location\0', '!\xfe\x08location\0'), 'rest'), gif()],
   JPEG: [bytes(jpeg(bytes(segment(0xe1, bytes('Exif\0\0', exif)), segment(0xe1, 'http://ns.adobe'),
     segment(0xed, 'Photoshop')), segment(0xfe, 'JFIF comment')), 'a video'),
@@ -138,6 +143,22 @@ test('an MP4 file is rejected if a location could remain', async () => {
     plainMovie(track('vide', table('stsd', 1, 8, 0x6a706567))),
     bytes(plainMovie(video), box('meta', box('iloc'))), bytes(plainMovie(video), '\xff'.repeat(999))])
     assert.equal(await clean(x), undefined);
+});
+
+test('without a decoder, the header of an MP4 file gives the shape and the length', async () => {
+  const one = 0x10000;
+  const sides = (a, b) => table('tkhd', ...Array(9).fill(0), a, b, 0, -b, a, 0, 0, 0, 2 ** 30, 1920 * one, 1080 * one);
+  const video = (header) => box('trak', header, box('mdia', box('hdlr', number(0), number(0), 'vide')));
+  const long = box('mvhd', ...[2 ** 24, 0, 0, 0, 0, 600, 0, 1500].map(number));
+  const factsOf = async (...parts) => {
+    const { width, height, duration, playable } = await measureVideo(new Blob([plainMovie(...parts)]));
+    assert.equal(playable, undefined);
+    return [width, height, duration];
+  };
+  assert.deepEqual(await factsOf(table('mvhd', 0, 0, 600, 1500), track('soun'), video(sides(one, 0))), [1920, 1080, 2.5]);
+  assert.deepEqual(await factsOf(long, video(sides(0, -one))), [1080, 1920, 2.5]);
+  for (const header of [table('mvhd', 0, 0, 0, 9), table('mvhd', 0, 0, 600, -1), box('mvhd'), number(99)])
+    assert.deepEqual(await factsOf(header, track('vide')), [undefined, undefined, undefined]);
 });
 
 test('a sound keeps its type and its title, but no place', async () => {

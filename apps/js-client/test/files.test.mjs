@@ -474,6 +474,38 @@ it('uploads only the bytes of a view, and stores them as a Blob', async (t) => {
   assert.equal(await node.files.get(two.summary(ben).last.file.key).text(), 'note');
 });
 
+/** Returns a file that cannot be read after `change`, like one that a program has saved again. */
+function fileOnDisk(text) {
+  const file = fileOf(text);
+  const fail = () => ({ arrayBuffer: () => Promise.reject(new DOMException('changed', 'NotReadableError')) });
+  return Object.assign(file, { change: () => { file.slice = fail; } });
+}
+
+it('names a file that has changed as the cause, before and during its upload', async (t) => {
+  const node = new FileNode(t);
+  const chat = await node.start({ storage: memory() });
+  const [early, late] = [fileOnDisk('one'), fileOnDisk('two')];
+  early.change();
+  node.statusFor = () => late.change() ?? 0;
+  const results = [early, late].map((x) => outcomeOf(chat.sendFile(ben, x, { original: true })));
+  await node.pass(30_000);
+  assert.deepEqual([await Promise.all(results), node.bodiesOf('/file/upload').length],
+    [['file_unreadable', 'file_unreadable'], 1]);
+});
+
+it('sends the stored copy of a file that changes while it waits', async (t) => {
+  const [node, storage] = [new FileNode(t), memory()];
+  const writeFile = (key, x) => storage.writeFile(key, new Blob([x]));
+  const chat = await node.start({ storage: { ...storage, writeFile }, offline: true });
+  const file = fileOnDisk('one');
+  chat.queueFile(ben, file);
+  await node.pass();
+  file.change();
+  chat.restore();
+  await node.pass(10_000);
+  assert.deepEqual(await node.received(), ['[one]']);
+});
+
 it('forwards a video without a cover that is gone', async (t) => {
   const node = new FileNode(t);
   const [url, cover] = ['.mp4', '.jpg'].map((x) => Array(3).fill('a'.repeat(32)).join('/') + x);

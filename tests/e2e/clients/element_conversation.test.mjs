@@ -8,6 +8,7 @@ import { becomes, phone, sendAs, sendText, signerOptions } from '../support/chat
 import { fakeMicrophone, launchBrowser } from '../support/console.mjs';
 import { HostSite } from '../support/host_page.mjs';
 import { NodeProcess } from '../support/node_process.mjs';
+import { wave } from '../support/sounds.mjs';
 
 const css = 'body { margin: 0; } h1 { position: fixed; left: -100px; } #a { height: 100vh; }';
 const inGroup = { channel_type: 2 };
@@ -103,15 +104,6 @@ const landscape = async (tab) => (await tab.page.evaluate(`(async () => {
   return Promise.all([picture, new Blob(chunks)].map(async (x) => [...new Uint8Array(await x.arrayBuffer())]));
 })()`)).map((x) => Buffer.from(x));
 
-/** A silent minute of 8-bit sound. */
-function wave() {
-  const header = Buffer.from('52494646000000005741564566'
-    + '6d74201000000001000100401f0000401f0000010008006461746100000000', 'hex');
-  header.writeUInt32LE(480_036, 4);
-  header.writeUInt32LE(480_000, 40);
-  return Buffer.concat([header, Buffer.alloc(480_000, 128)]);
-}
-
 const hasPlayed = (media) => becomes(() => media.evaluate((x) => x.currentTime > 0 || x.ended), true);
 
 /** Waits until the observers of the page have seen the current layout. */
@@ -192,7 +184,7 @@ test('players load nothing before a click, and only files of the node', async (t
   await check(tab, 'players');
 
   await play('Voice message');
-  const audio = tab.page.locator('audio:visible');
+  const audio = tab.page.locator('audio').first();
   await hasPlayed(audio);
   const address = await audio.getAttribute('src');
   await tab.page.evaluate(`{

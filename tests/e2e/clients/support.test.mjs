@@ -169,6 +169,7 @@ it('streams an answer into the pop-up, and hands over to an inbox that names eac
   await team.shows('.message', 'When are you open?');
 
   // The visitor comes back, and the launcher shows the answer of the team.
+  await ann.page.locator('[part~=launcher]').click();
   await ann.page.reload();
   await team.say('Hello! What can I do for you?');
   await becomes(() => ann.page.locator('jindou-chat').evaluate((x) => x.unread > 0), true);
