@@ -7,14 +7,7 @@ import { dataOf } from './logic/file_data.js';
 import { chatKey, chatOf, named, randomId } from './logic/ids.js';
 import { messageOfRow, recalled } from './logic/messages.js';
 import { typingCommand } from './logic/notices.js';
-import {
-  bytesOf,
-  commandType,
-  mentionField,
-  replyTo,
-  textType,
-  toBase64,
-} from './logic/payloads.js';
+import { bytesOf, commandType, replyTo, textFields, textType, toBase64 } from './logic/payloads.js';
 import type { FindOptions, FoundChats, SearchPage } from './search_types.js';
 import { cancelled } from './storage/waiting_files.js';
 import { findChats } from './sync/chat_search.js';
@@ -23,6 +16,7 @@ import type {
   ChatId,
   ChatMessage,
   DiscardResult,
+  DraftDetails,
   FileBytes,
   FileOptions,
   Payload,
@@ -169,7 +163,7 @@ export class Client extends InboxClient implements Chat {
   async edit(
     message: ChatMessage,
     content: string | object,
-    { mention }: SendOptions = {},
+    options: Omit<SendOptions, 'replyTo'> = {},
   ): Promise<void> {
     if (message.shortened)
       throw new ChatError(400, 'invalid_request', 'the message is only a preview');
@@ -187,11 +181,7 @@ export class Client extends InboxClient implements Chat {
         expected_version: String(message.version),
         expected_content_epoch: this.session.api.epoch ?? '0',
         payload: toBase64(
-          bytesOf({
-            type: old.type ?? textType,
-            ...fields,
-            ...(mention && { mention: mentionField(mention) }),
-          }),
+          bytesOf({ type: old.type ?? textType, ...fields, ...textFields(options) }),
         ),
       });
     } catch (error) {
@@ -234,8 +224,8 @@ export class Client extends InboxClient implements Chat {
     );
   }
 
-  setDraft(chat: ChatId, text: string): void {
-    this.session.persistence.drafts.set(chat, text);
+  setDraft(chat: ChatId, text: string, details?: DraftDetails): void {
+    this.session.persistence.drafts.set(chat, text, details);
   }
 
   async changeProfile(chat: ChatId, changes: ProfileChanges): Promise<void> {
@@ -324,11 +314,12 @@ export class Client extends InboxClient implements Chat {
     return (await Promise.all([this.session.persistence.logout(), ...others]))[0];
   }
 
-  private payloadOf(content: string | object, { replyTo: quoted, mention }: SendOptions): Payload {
+  private payloadOf(content: string | object, options: SendOptions): Payload {
+    const quoted = options.replyTo;
     return {
       ...(typeof content === 'string' ? { type: textType, content } : content),
       ...(quoted && { reply: replyTo(quoted, this.profile(quoted.from).name) }),
-      ...(mention && { mention: mentionField(mention) }),
+      ...textFields(options),
     };
   }
 

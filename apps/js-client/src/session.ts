@@ -168,6 +168,7 @@ export class Session implements Host {
       time: Math.max(state.time, last?.time ?? 0),
       readTo: state.unread.readTo,
       draft: this.persistence.drafts.of(chat) ?? state.settings.draft,
+      ...this.persistence.drafts.detailsOf(chat),
       mentions: state.mentions.after(state.unread.readTo, (uid) => blocks.has(uid)),
     };
   }

@@ -79,6 +79,16 @@ export interface Presence {
 export interface SendOptions {
   readonly replyTo?: ChatMessage;
   readonly mention?: Partial<Mention>;
+  /** With `markdown`, receivers show the text with bold, italics, code and lists. */
+  readonly format?: 'markdown' | 'plain';
+}
+
+/** What belongs to a draft besides its text. */
+export interface DraftDetails {
+  /** The sequence number of the message that the draft answers. */
+  readonly replySeq?: number;
+  /** The users that were chosen for its mentions. They stay on this device. */
+  readonly mentioned?: readonly string[];
 }
 
 export interface ChatMessage {
@@ -180,6 +190,7 @@ export interface ChatSummary extends Profile, Settings, InboxMarks {
   readonly readTo: number;
   /** The ten newest unread messages that mention the user, newest first. */
   readonly mentions: readonly MessageRef[];
+  readonly draftDetails?: DraftDetails;
   /** The newest message, for the preview. If it is recalled, it has no text. */
   readonly last?: ChatMessage;
   /** The time of the last activity, in milliseconds since 1970. */
@@ -357,7 +368,7 @@ export interface Chat extends Moderation, RightGetters, Searches, FileGetters, P
   edit(
     message: ChatMessage,
     content: string | object,
-    options?: Pick<SendOptions, 'mention'>,
+    options?: Omit<SendOptions, 'replyTo'>,
   ): Promise<void>;
   /** Replaces the user's reaction to a message. An empty `emoji` removes it. */
   react(message: ChatMessage, emoji: string): Promise<void>;
@@ -365,7 +376,7 @@ export interface Chat extends Moderation, RightGetters, Searches, FileGetters, P
   /** Call this at each key press. The client limits the rate. */
   sendTyping(chat: ChatId): void;
   /** Call this at each key press. `summary` has the draft at once, the node a second later. */
-  setDraft(chat: ChatId, text: string): void;
+  setDraft(chat: ChatId, text: string, details?: DraftDetails): void;
 
   changeSettings(chat: ChatId, changes: Partial<Settings & InboxMarks>): Promise<void>;
   /** Changes the profile of a group, or the user's own with `person(uid)`. */

@@ -47,6 +47,8 @@ export class ChatState {
   readonly inbox = new ChatMarks();
   readonly pins = new Pins();
   settings: Settings = { mute: false, pinned: false, draft: '' };
+  /** The message that the draft of the node answers. */
+  draftReplySeq?: number;
   /** Is true if the chat is in the user's list of conversations. */
   listed = false;
   time = 0;
@@ -137,6 +139,7 @@ export class ChatState {
     this.time = Math.max(this.time, Math.round(row.version / 1e6));
     this.newestExtraVersion = Math.max(this.newestExtraVersion, row.extra_version ?? 0);
     this.settings = { mute: !!row.mute, pinned: !!row.stick, draft: row.draft ?? '' };
+    this.draftReplySeq = row.draft_reply_seq;
     this.inbox.report(row);
     this.pins.expect(row.pin_version);
     this.unread.report(row.unread, row.last_msg_seq, row.readed_to_msg_seq);

@@ -1,5 +1,5 @@
 // Reads and writes payloads. Another user can send any bytes, so nothing here throws on input.
-import type { ChatMessage, Mention, Payload, Quote } from '../types.js';
+import type { ChatMessage, Mention, Payload, Quote, SendOptions } from '../types.js';
 import { attachmentIn } from './attachments.js';
 import { textIn, utf8 } from './encoding.js';
 
@@ -47,6 +47,12 @@ function mentionIn(mention: unknown): Mention | undefined {
 /** Returns the field `mention` in the form that the WuKongIM SDKs use. */
 export const mentionField = ({ uids = [], all }: Partial<Mention>): Payload | undefined =>
   all || uids.length > 0 ? { uids, all: Number(!!all) } : undefined;
+
+/** Returns the fields that say how to read a text. An undefined one removes that of an edited message. */
+export const textFields = ({ mention, format }: SendOptions): Payload => ({
+  ...(mention && { mention: mentionField(mention) }),
+  ...(format && { format: format === 'plain' ? undefined : format }),
+});
 
 function isJson(text: string, isStart?: boolean): boolean {
   if (!/^\s*[[{]/.test(text)) return false;

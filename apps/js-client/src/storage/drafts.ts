@@ -4,7 +4,7 @@ import { merged, type OwnDraft, winnerOf, withSeen } from '../logic/draft_confli
 import { chatKey, named } from '../logic/ids.js';
 import { utf8 } from '../logic/payloads.js';
 import type { Session } from '../session.js';
-import type { ChatId } from '../types.js';
+import type { ChatId, ChatSummary, DraftDetails } from '../types.js';
 import type { UserStorage } from './storage.js';
 
 const pauseMs = 1000;
@@ -18,7 +18,7 @@ const nodeBytesMax = 4096;
 /** No message can be longer, so the storage keeps only this many characters. */
 const storedLengthMax = 64 * 1024;
 
-interface Draft extends OwnDraft {
+interface Draft extends OwnDraft, DraftDetails {
   chat: ChatId;
   /** Without it, the draft is still due. `device` is for one that the node must not get. */
   keeper?: 'node' | 'device';
@@ -47,14 +47,21 @@ export class Drafts {
     return draft?.keeper === 'device' ? merged(draft, this.ofNode(chat)) : draft?.text;
   }
 
-  set(chat: ChatId, text: string): void {
+  detailsOf(chat: ChatId): Pick<ChatSummary, 'draftDetails'> {
+    const { replySeq, mentioned }: DraftDetails = this.all.get(keyOf(chat)) ?? {
+      replySeq: this.session.list.of(chat).state.draftReplySeq,
+    };
+    return replySeq || mentioned?.length ? { draftDetails: { replySeq, mentioned } } : {};
+  }
+
+  set(chat: ChatId, text: string, { replySeq, mentioned }: DraftDetails = {}): void {
     const before = this.all.get(keyOf(chat));
     // A due draft hides that of the node, so the user has not seen a change of that one.
     const seen =
       before && !before.keeper
         ? before.seen
         : withSeen(before?.seen, before?.keeper === 'node' ? before.text : this.ofNode(chat));
-    const draft = { chat: this.session.list.of(chat).state.chat, text, seen };
+    const draft = { chat: this.session.list.of(chat).state.chat, text, seen, replySeq, mentioned };
     this.put(draft);
     if (this.session.status === 'online') this.checkedAt.set(draft, Date.now());
     clearTimeout(this.timer);
@@ -89,8 +96,8 @@ export class Drafts {
   /** Follows the changes of other devices, and repeats the reports that have failed. */
   afterSync(): void {
     for (const x of this.settled) {
-      const { draft } = this.session.list.of(x.chat).state.settings;
-      if (this.isCurrent(x) && (!draft || draft !== x.text)) this.drop(x.chat);
+      const isEmpty = !x.text && !x.replySeq;
+      if (this.isCurrent(x) && (isEmpty || this.isReplaced(x))) this.drop(x.chat);
     }
     this.due()
       .filter((x) => !this.isFresh(x))
@@ -128,7 +135,7 @@ export class Drafts {
 
   private async send(draft: Draft): Promise<void> {
     const { api, list, account } = this.session;
-    const { chat, text } = draft;
+    const { chat, text, replySeq } = draft;
     if (!this.isCurrent(draft)) return;
     if (!this.isFresh(draft)) return list.request();
     let taken = utf8(text).length <= nodeBytesMax;
@@ -139,12 +146,17 @@ export class Drafts {
       // The node can have a newer draft by the next attempt, but `close` has no time to check.
       await api.call(
         '/conversation/settings',
-        { ...named(chat), draft: taken ? text : '' },
+        {
+          ...named(chat),
+          draft: taken ? text : '',
+          ...(taken && replySeq && account.features.inboxMarks && { draft_reply_seq: replySeq }),
+        },
         this.session.status === 'closed' ? undefined : 1,
       );
       this.failures = 0;
       const { state } = list.of(chat);
       state.settings = { ...state.settings, draft: taken ? text : '' };
+      state.draftReplySeq = taken && text ? replySeq : undefined;
       if (!state.listed) account.outdate('drafts');
     } catch (error) {
       if (!isFinal(error) || this.session.stopped) {
@@ -155,8 +167,21 @@ export class Drafts {
       taken = false;
     }
     if (this.isCurrent(draft))
-      this.put(taken || !text ? { chat, text, keeper: 'node' } : { ...draft, keeper: 'device' });
+      this.put(
+        taken || !text
+          ? { ...draft, seen: undefined, keeper: 'node' }
+          : { ...draft, keeper: 'device' },
+      );
     list.request();
+  }
+
+  /** Is true if another device has changed a draft that the node has taken. */
+  private isReplaced({ chat, text, replySeq = 0 }: Draft): boolean {
+    const { list, account } = this.session;
+    // The node keeps no quote without a text, and an older node keeps none at all.
+    const keepsQuote = text !== '' && account.features.inboxMarks;
+    const ofNode = list.of(chat).state.draftReplySeq ?? 0;
+    return text !== this.ofNode(chat) || (keepsQuote && replySeq !== ofNode);
   }
 
   private ofNode(chat: ChatId): string {
