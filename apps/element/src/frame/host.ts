@@ -10,6 +10,8 @@ export type GetToken = (why: Parameters<TokenSource>[0]) => string | null | Prom
 /** What the attribute `without` can name. */
 export const features = [
   'account',
+  'actions',
+  'admin-badges',
   'archive',
   'blocks',
   'covers',
@@ -17,7 +19,9 @@ export const features = [
   'edits',
   'emojis',
   'files',
+  'formatting',
   'forward',
+  'link-previews',
   'mark-unread',
   'new-chat',
   'pins',
@@ -40,7 +44,29 @@ export interface FoundPerson {
   name?: string;
 }
 
+/** An item that the product adds to a menu. If `run` fails, the user sees an error. */
+export interface HostAction {
+  label: string;
+  run: () => unknown;
+}
+
+export interface LinkPreview {
+  title: string;
+  description?: string;
+  /** The address of a picture. Its server sees the IP address of each reader. */
+  image?: string;
+}
+
 export interface Hooks {
+  /** Adds items to the menu of a stored message. */
+  messageActions?: (message: ChatMessage, chat: Chat) => readonly HostAction[] | null | undefined;
+  /** Adds items to the menu of a chat. */
+  chatActions?: (summary: ChatSummary, chat: Chat) => readonly HostAction[] | null | undefined;
+  /** Describes the first link of a message to its reader. `signal` aborts after 10 seconds. */
+  linkPreview?: (
+    url: string,
+    options: { signal: AbortSignal },
+  ) => LinkPreview | null | undefined | Promise<LinkPreview | null | undefined>;
   /** Draws a message. Without a result, the message gets the default. */
   renderMessage?: (message: ChatMessage, chat: Chat) => Node | null | undefined;
   /** Names a chat. Without a result, the chat keeps its name. */
@@ -85,6 +111,8 @@ export interface Attributes {
   popup: boolean;
   /** Is true while the pop-up is open. */
   expanded: boolean;
+  /** Formats what users type with Markdown: bold, italics, code and lists. */
+  formatting: boolean;
   /** Plays a sound for new messages. */
   sound: boolean;
   /** Lets the Back button of the browser call `back()`. */

@@ -15,6 +15,9 @@ const properties: (keyof Given)[] = [
   'chatTitle',
   'chatFilter',
   'findPeople',
+  'messageActions',
+  'chatActions',
+  'linkPreview',
   'connector',
 ];
 
@@ -29,7 +32,7 @@ const texts = [
   'pushPage',
   'without',
 ];
-const switches = ['popup', 'expanded', 'sound', 'backButton'];
+const switches = ['popup', 'expanded', 'sound', 'backButton', 'formatting'];
 
 const attributeOf = (name: string) => name.replace(/[A-Z]/, (x) => `-${x.toLowerCase()}`);
 

@@ -10,6 +10,7 @@ import type { Toasts } from '../parts/toast';
 import type { Store } from '../store';
 import type { FoundNames } from '../text/found_names';
 import type { Translate } from '../text/language';
+import type { LinkPreviews } from '../text/link_previews';
 import type { Connection } from './connection';
 import type { Feature, Hooks } from './host';
 
@@ -21,8 +22,10 @@ export interface Route {
 }
 
 /** What the host page has chosen. It can change while the connection stays. */
-export interface Settings extends Pick<Hooks, 'renderMessage' | 'findPeople'> {
+export interface Settings extends Omit<Hooks, 'chatTitle' | 'chatFilter'> {
   t: Translate;
+  /** Is true if what the user types can be Markdown. */
+  formats: boolean;
   /** Is true if the element shows one chat and no list. */
   single: boolean;
   /** While it is false, nothing is marked as read. If it is undefined, the focus decides. */
@@ -62,6 +65,7 @@ export interface State extends Connection, Dialogs, Toasts {
   shownGroup: Store<ChatId | undefined>;
   foundNames: FoundNames;
   playback: Playback;
+  linkPreviews: LinkPreviews;
   push?: WebPush;
 }
 

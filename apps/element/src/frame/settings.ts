@@ -6,7 +6,7 @@ import { oneLine } from '../text/plain';
 import type { Attributes, Feature, Hooks } from './host';
 import type { State } from './session';
 
-type Choices = Hooks & Pick<Attributes, 'without'>;
+type Choices = Hooks & Pick<Attributes, 'without' | 'formatting'>;
 
 export const wordsIn = (text: string) => text.split(/[\s,]+/).filter((x) => x);
 
@@ -26,6 +26,10 @@ export function trimming(host: Choices, state: State, t: Translate, print: (x: s
   return {
     has,
     hasOwnTitles: !!host.chatTitle,
+    formats: host.formatting && has('formatting'),
+    linkPreview: has('link-previews') ? host.linkPreview : undefined,
+    messageActions: has('actions') ? host.messageActions : undefined,
+    chatActions: has('actions') ? host.chatActions : undefined,
     titleOf: (summary: ChatSummary): string => {
       const title = ask('chatTitle', summary);
       if (title && typeof title === 'string') return oneLine(title);

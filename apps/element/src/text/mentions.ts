@@ -71,7 +71,13 @@ export function mentionFinder(
   };
 }
 
-export function mentionIn(text: string, people: readonly Person[], forAll = commonWords): Mention {
+/** A name of one of the uids in `chosen` means only those users, and none of their namesakes. */
+export function mentionIn(
+  text: string,
+  people: readonly Person[],
+  forAll = commonWords,
+  chosen: readonly string[] = [],
+): Mention {
   const words = [...forAll, ...people.flatMap((x) => [x.name, x.uid])].filter((x) =>
     text.includes(`@${x}`),
   );
@@ -79,10 +85,13 @@ export function mentionIn(text: string, people: readonly Person[], forAll = comm
   const uids = new Set<string>();
   let all = false;
   for (const word of found.map((x) => x.slice(1))) {
-    // Users choose their own names, so a uid comes first.
-    if (people.some((x) => x.uid === word)) uids.add(word);
+    const named = people.filter((x) => x.name === word).map((x) => x.uid);
+    const meant = named.filter((x) => chosen.includes(x));
+    if (meant.length > 0) meant.forEach((x) => uids.add(x));
+    // Users choose their own names, so a uid comes before other names.
+    else if (people.some((x) => x.uid === word)) uids.add(word);
     else if (forAll.includes(word)) all = true;
-    else people.filter((x) => x.name === word).forEach((x) => uids.add(x.uid));
+    else named.forEach((x) => uids.add(x));
   }
   return { uids: [...uids], all };
 }

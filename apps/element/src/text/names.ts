@@ -38,6 +38,10 @@ export function replyText(naming: Naming, uid: string): string {
   return name === t('you') && !isGeneral ? t('replyToSelf') : t('replyTo', name);
 }
 
+/** Returns the members with the names by which a text mentions them. */
+export const mentionable = (naming: Naming, members: readonly Member[]): readonly Member[] =>
+  naming.has('uids') ? members : members.map((x) => ({ ...x, name: shownName(naming, x).trim() }));
+
 /** Returns `@uid`, or an empty text if the host page hides uids. */
 export const handleOf = ({ t, has }: Naming, uid: string) =>
   has('uids') ? isolated(`@${uid}`, t.dir) : '';

@@ -1,0 +1,68 @@
+// Tests formatted texts, mentions of namesakes, and the previews of links.
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { setImmediate as turn } from 'node:timers/promises';
+
+import { load } from './load.mjs';
+
+const { firstWebLink, LinkPreviews, previewIn } = await load('text/link_previews.ts');
+const { parseMarkdown } = await load('text/markdown.ts');
+const { hasMarkup } = await load('text/markup.ts');
+const { mentionIn } = await load('text/mentions.ts');
+
+test('bold, italics, code and lists make a text Markdown', () => {
+  const texts = ['**Due** today', 'a *b* c', 'It is _not_.', '(__x__)', '***both***', 'Run `make`', '```\nx\n```',
+    '- one\n- two', 'Bring:\n1. a pen\n2. paper', '* a\n  * b', '请**注意**时间', '**Привет**', '*a* and *b*'];
+  assert.deepEqual(texts.filter((x) => !hasMarkup(x)), []);
+});
+
+test('a text without them stays as it was typed', () => {
+  const texts = ['2*3*4', '2 * 3 * 4', 'snake_case_name', 'мой_новый_файл', '# of items', '> 5', '- yes', '1. Mai',
+    '¯\\_(ツ)_/¯', '*correction', '****', 'https://example.com/a_b_c', 'it`s', 'a\n---', '&amp;', '@ann_lee_2'];
+  assert.deepEqual(texts.filter(hasMarkup), []);
+});
+
+test('a chosen name mentions none of its namesakes', () => {
+  const people = [{ uid: 'u1', name: 'Ann' }, { uid: 'u2', name: 'Ann' }, { uid: 'u3', name: 'u1' },
+    { uid: 'u4', name: 'all' }];
+  const mention = (text, ...chosen) => mentionIn(text, people, undefined, chosen);
+  assert.deepEqual(mention('@Ann', 'u2'), { uids: ['u2'], all: false });
+  assert.deepEqual(mention('@Ann', 'u3', 'gone'), { uids: ['u1', 'u2'], all: false });
+  assert.deepEqual(mention('@u1 @all', 'u3', 'u4'), { uids: ['u3', 'u4'], all: false });
+  assert.deepEqual(mention('@u1 @all'), { uids: ['u1'], all: true });
+});
+
+test('only a link that the reader sees gets a preview', () => {
+  const first = (text) => firstWebLink(parseMarkdown(text));
+  assert.equal(first('[x]: https://a.example\n\n`https://b.example` [c](mailto:c@c.example) **https://d.example**'),
+    'https://d.example/');
+  assert.equal(first('[https://a.example](https://b.example)'), 'https://b.example/');
+});
+
+test('a preview has only short texts, and a picture from the web', () => {
+  assert.deepEqual(previewIn({ title: `a\n${'b'.repeat(999)}`, description: {}, image: 'javascript:x', url: 'y' }),
+    { title: `a ${'b'.repeat(198)}`, description: '', image: '' });
+  assert.deepEqual([undefined, null, 'text', 7, {}, { title: ' ' }].map(previewIn), Array(6).fill(null));
+});
+
+test('the hook gets each link once, four at a time, and none that has left the page', async (t) => {
+  t.mock.timers.enable({ apis: ['setTimeout'] });
+  const [previews, calls, shown] = [new LinkPreviews(), new Map(), []];
+  const hook = (url, { signal }) => new Promise((resolve) => calls.set(url, { resolve, signal }));
+  const want = (url) => previews.want(url, hook, () => shown.push(url));
+  const [leave] = [...'abcdeff'].map(want);
+  await turn();
+  assert.deepEqual([...calls.keys()], [...'fedc']);
+  leave();
+  calls.get('f').resolve({ title: 'F' });
+  await turn();
+  assert.deepEqual([[...calls.keys()], shown, previews.of('f').title], [[...'fedcb'], ['f', 'f'], 'F']);
+
+  t.mock.timers.tick(10_000);
+  await turn();
+  assert.ok(calls.get('e').signal.aborted && !calls.get('f').signal.aborted);
+  calls.clear();
+  [...'ef'].forEach(want);
+  await turn();
+  assert.deepEqual([...calls.keys()], ['e'], 'only the failed one is asked again');
+});
