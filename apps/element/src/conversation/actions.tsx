@@ -5,6 +5,7 @@ import { ForwardDialog, isForwardable } from '../dialogs/forward';
 import { report } from '../dialogs/report';
 import { type Session, useSession } from '../frame/session';
 import { letterOf } from '../frame/shortcuts';
+import { hostChoices } from '../parts/host_actions';
 import { IconButton } from '../parts/icon';
 import { type Choice, MenuButton } from '../parts/menu';
 import { nameOf } from '../text/names';
@@ -154,14 +155,18 @@ export const keysOf =
     }
   };
 
-export function ActionButtons({ actions }: { actions: Action[] }) {
-  const { t } = useSession();
-  const inMenu = actions.filter((x) => x.inMenu);
-  function choose({ run }: Choice, button: Element) {
+export function ActionButtons({ message, actions }: { message: ChatMessage; actions: Action[] }) {
+  const session = useSession();
+  const { chat, t, messageActions } = session;
+  const inMenu = [
+    ...actions.filter((x) => x.inMenu),
+    ...hostChoices(session, () => (isStanding(message) ? messageActions?.(message, chat) : [])),
+  ];
+  function choose({ run }: Pick<Choice, 'run'>, button: Element) {
     focusMessage(button); // A dialog returns the focus to it.
     run();
   }
-  if (actions.length === 0) return null;
+  if (actions.length + inMenu.length === 0) return null;
   return (
     <div class="actions">
       {actions

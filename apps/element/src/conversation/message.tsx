@@ -1,4 +1,4 @@
-import type { Reaction } from '@jindou/client';
+import type { Reaction, Role } from '@jindou/client';
 import { useMemo, useState } from 'preact/hooks';
 
 import { type Session, useSession } from '../frame/session';
@@ -25,6 +25,7 @@ interface Props extends Counts, Rights {
   /** The address of the message's thumbnail or file. */
   url?: string;
   name: string;
+  role: Role;
   logo: string;
   logoUrl?: string;
   /** Is true if the message starts a run of its sender. */
@@ -115,6 +116,11 @@ function render(session: Session, props: Props, { slot, picking, pick }: Extras)
         <Avatar id={x.from} profile={{ name, logo, logoUrl }} size="small" />
       )}
       <div class="bubble" part={x.mine ? 'message own' : 'message'}>
+        {showsSender && props.role !== 'member' && (
+          <span class="role-badge" part="role">
+            {t(props.role)}
+          </span>
+        )}
         {showsSender && <Sender {...props} />}
         {x.reply && (
           <Boundary of={x}>
@@ -128,7 +134,7 @@ function render(session: Session, props: Props, { slot, picking, pick }: Extras)
         )}
         <Marks {...props} />
         {picking && !x.recalled && <EmojiPicker message={x} onClose={() => pick(false)} />}
-        {!picking && <ActionButtons actions={actions} />}
+        {!picking && <ActionButtons message={x} actions={actions} />}
       </div>
       {props.reactions.length > 0 && !x.recalled && (
         <Boundary of={props.reactions}>
@@ -179,7 +185,7 @@ export function BrokenMessage(props: Rights & Pick<Props, 'tabStop'>) {
       onKeyDown={keysOf(session, actions)}>
       <div class="bubble">
         <span class="text absent">{t('unsupported')}</span>
-        <ActionButtons actions={actions} />
+        <ActionButtons message={x} actions={actions} />
       </div>
     </article>
   );

@@ -160,6 +160,7 @@ export function Timeline({ id, onTarget }: { id: ChatId; onTarget: (x: Target) =
         onTarget={onTarget}
         t={t}
         name={nameOf(session, x.from)}
+        role={x.from && has('admin-badges') ? chat.roleOf(id, x.from) : 'member'}
         logo={chat.profile(x.from).logo}
         logoUrl={chat.profile(x.from).logoUrl}
         first={!continues(messages[i - 1], x) || x.seq === line}

@@ -5,6 +5,7 @@ import { useLayoutEffect, useRef } from 'preact/hooks';
 import { type Session, useSession } from '../frame/session';
 import { keepArrows } from '../frame/shortcuts';
 import { Dialog } from '../parts/dialog';
+import { hostChoices } from '../parts/host_actions';
 import { type Choice, MenuButton } from '../parts/menu';
 
 function DeleteDialog({ id }: { id: ChatId }) {
@@ -73,9 +74,12 @@ export function chatChoicesOf(session: Session, summary: ChatSummary): Choice[] 
 /** In a row, it keeps the focus in the list when a choice removes that row. */
 export function ChatMenu({ summary }: { summary: ChatSummary }) {
   const session = useSession();
-  const { root } = session;
+  const { chat, root, chatActions } = session;
   const box = useRef<HTMLDivElement>(null);
-  const choices = chatChoicesOf(session, summary);
+  const choices = [
+    ...chatChoicesOf(session, summary),
+    ...hostChoices(session, () => chatActions?.(summary, chat)),
+  ];
   useLayoutEffect(() => {
     const row = box.current?.closest('li');
     return () => {
@@ -86,7 +90,7 @@ export function ChatMenu({ summary }: { summary: ChatSummary }) {
       )?.focus();
     };
   }, [root]);
-  function choose({ run }: Choice) {
+  function choose({ run }: Pick<Choice, 'run'>) {
     // That closes the menu, and a dialog returns the focus there.
     const row = box.current?.closest('li')?.querySelector('button');
     if (row) row.focus();

@@ -14,11 +14,17 @@ export interface Choice {
   run: () => void;
 }
 
+/** An item of the host page. */
+export interface HostChoice {
+  text: string;
+  run: () => void;
+}
+
 interface Props {
   /** Names the button and the menu. */
   label?: Label;
-  choices: Choice[];
-  onChoice: (choice: Choice, button: Element) => void;
+  choices: (Choice | HostChoice)[];
+  onChoice: (choice: Choice | HostChoice, button: Element) => void;
 }
 
 /** Moves the menu into the list or the pane, which would cut it off. */
@@ -47,12 +53,12 @@ function Menu({ label = 'more', choices, onChoice }: Props) {
     <div class="menu" ref={box} role="menu" aria-label={t(label)} onKeyDown={onKeyDown}>
       {choices.map((x) => (
         <button
-          key={x.label}
+          key={'text' in x ? x.text : x.label}
           class="item"
           role="menuitem"
           onClick={(e) => onChoice(x, e.currentTarget)}>
-          <Icon name={x.icon} />
-          {t(x.label)}
+          <Icon name={'text' in x ? 'next' : x.icon} />
+          {'text' in x ? <bdi>{x.text}</bdi> : t(x.label)}
         </button>
       ))}
     </div>
