@@ -6,15 +6,18 @@ import { useEffect, useMemo, useState } from 'preact/hooks';
 import { useSession } from '../frame/session';
 import { usePart } from '../lazy';
 import { useChanges } from '../store';
+import { firstWebLink } from '../text/link_previews';
 import { linkFinder } from '../text/links';
 import { partAt, partsOf } from '../text/long_texts';
 import type { Tree } from '../text/markdown';
 import { isUid, mentionFinder, wordsForAll } from '../text/mentions';
+import { nameOf } from '../text/names';
 import { hasStacks, readable, rightToLeft } from '../text/plain';
 import { isMarkdown, previewOf } from '../text/previews';
 import { Attachment, WaitingFile } from './files/attachment';
 import { focusMessage } from './focus';
-import { drawn, withLinks } from './rich_text';
+import { LinkCard } from './link_card';
+import { drawn, type Marking, withLinks } from './rich_text';
 
 /** Further mentions stay plain text. */
 const mentionsMax = 100;
@@ -24,20 +27,23 @@ const unfoldLength = 64_000;
 const stepLength = 4000;
 
 /** Each of several parts is a block, so that the browser lays it out alone. */
-function drawnParts(parts: readonly string[], rest?: (x: string) => ComponentChildren) {
+function drawnParts(parts: readonly string[], rest?: Marking) {
   const findLinks = linkFinder();
   const all = parts.map((x) => withLinks(findLinks(x), rest));
   return all.length === 1 ? all : all.map((x) => <span class="part">{x}</span>);
 }
 
+type Drawing = (marked?: Marking) => ComponentChildren;
+
 /** Marks only the names of the users that the payload mentions. It renders when names arrive. */
-function WithMentions({ message, parts }: { message: ChatMessage; parts: readonly string[] }) {
+function WithMentions({ message, draw }: { message: ChatMessage; draw: Drawing }) {
   const { mention, mine } = message;
-  const { chat, t } = useSession();
+  const session = useSession();
+  const { chat, t } = session;
   useChanges(chat);
   const uids = useMemo(() => mention?.uids.filter(isUid) ?? [], [mention]);
   const wordsOf = (some: readonly string[]) => [
-    ...some.flatMap((x) => [x, chat.profile(x, message.chat).name]),
+    ...some.flatMap((x) => [x, chat.profile(x, message.chat).name, nameOf(session, x)]),
     ...(mention?.all ? wordsForAll(t, true) : []),
   ];
   const own = mine ? [] : wordsOf(uids.filter((x) => x === chat.uid));
@@ -48,10 +54,17 @@ function WithMentions({ message, parts }: { message: ChatMessage; parts: readonl
       <span class={own.includes(x.slice(1)) ? 'mention of-me' : 'mention'}>{x}</span>
     );
     const withMarks = (text: string) => findMentions(text).map((x, i) => (i % 2 ? marked(x) : x));
-    return <>{drawnParts(parts, withMarks)}</>;
+    return <>{draw(withMarks)}</>;
     // eslint-disable-next-line react-hooks/exhaustive-deps -- The lists are new at each render, so their JSON is compared.
-  }, [parts, JSON.stringify([words, own])]);
+  }, [draw, JSON.stringify([words, own])]);
 }
+
+const withMentions = (message: ChatMessage, draw: Drawing) =>
+  message.mention && message.text.includes('@') ? (
+    <WithMentions message={message} draw={draw} />
+  ) : (
+    draw()
+  );
 
 /** Text from left to right is inline, so that the time can stand in its last line. */
 function plainText(message: ChatMessage, written: readonly string[]) {
@@ -64,20 +77,18 @@ function plainText(message: ChatMessage, written: readonly string[]) {
   ];
   return (
     <span class={classes.filter((x) => x).join(' ')} dir="auto">
-      {message.mention && parts.some((x) => x.includes('@')) ? (
-        <WithMentions message={message} parts={parts} />
-      ) : (
-        drawnParts(parts)
-      )}
+      {withMentions(message, (marked) => drawnParts(parts, marked))}
     </span>
   );
 }
 
-const markdownText = (trees: Tree[]) => <div class="text markdown">{drawn(trees, 'auto')}</div>;
+const markdownText = (message: ChatMessage, trees: Tree[]) => (
+  <div class="text markdown">{withMentions(message, (marked) => drawn(trees, marked, 'auto'))}</div>
+);
 
 /** Shows the first part of a text, and more on request. */
 function Text({ message: x }: { message: ChatMessage }) {
-  const { t } = useSession();
+  const { t, linkPreview } = useSession();
   const [wanted, want] = useState(0);
   const [reached, reach] = useState(0);
   const unfolded = wanted > 0;
@@ -86,8 +97,17 @@ function Text({ message: x }: { message: ChatMessage }) {
   const markdown = useMemo(() => {
     const source = unfolded ? x.text : partAt(x.text);
     const trees = code?.parseMarkdown(source);
-    return trees?.length ? { length: source.length, view: markdownText(trees) } : undefined;
-  }, [x.text, code, unfolded]);
+    return trees?.length
+      ? { length: source.length, view: markdownText(x, trees), trees }
+      : undefined;
+    // eslint-disable-next-line react-hooks/exhaustive-deps -- Other changes of the message leave the text as it is.
+  }, [x.text, x.mention, code, unfolded]);
+  // The link of a stream can still grow, and Markdown can hide one.
+  const hasCard = !!linkPreview && x.stream !== 'open' && !x.file && (!!code || !isMarkdown(x));
+  const href = useMemo(
+    () => hasCard && firstWebLink(markdown?.trees ?? linkFinder()(readable(partAt(x.text)))),
+    [hasCard, markdown, x.text],
+  );
   const { length, view } = useMemo(() => {
     if (markdown) return markdown;
     const parts = partsOf(x.text, reached);
@@ -114,6 +134,7 @@ function Text({ message: x }: { message: ChatMessage }) {
           {t(label)}
         </button>
       )}
+      {href && <LinkCard key={href} href={href} />}
     </>
   );
 }

@@ -24,8 +24,10 @@ const Anchor = ({ href, target, children }: Link & { children: ComponentChildren
   </a>
 );
 
-/** `rest` draws the text between the links. */
-export const withLinks = (pieces: TextPiece[], rest: (x: string) => ComponentChildren = (x) => x) =>
+/** Draws the text between links and code. */
+export type Marking = (text: string) => ComponentChildren;
+
+export const withLinks = (pieces: TextPiece[], rest: Marking = (x) => x) =>
   pieces.map((x) => (typeof x === 'string' ? rest(x) : <Anchor {...x}>{x.label}</Anchor>));
 
 /** A wide table scrolls, so the keyboard must be able to reach it. */
@@ -39,11 +41,11 @@ function Table({ children }: { children: ComponentChildren }) {
 }
 
 /** Only the outer blocks get a direction, because `auto` skips elements that have their own. */
-export const drawn = (trees: Tree[], dir?: 'auto'): ComponentChildren =>
+export const drawn = (trees: Tree[], marked?: Marking, dir?: 'auto'): ComponentChildren =>
   trees.map((x) => {
-    if (typeof x === 'string') return x;
+    if (typeof x === 'string') return marked ? marked(x) : x;
     const { tag, href, start, align } = x;
-    const children = drawn(x.children);
+    const children = drawn(x.children, /^(a|code|pre)$/.test(tag) ? undefined : marked);
     if (href)
       return (
         <Anchor href={href} target={x.target}>
