@@ -15,7 +15,7 @@ it('ignores unknown types and fields', () => {
     assert.equal(read({ type }), undefined);
   assert.deepEqual(read({ type: 'start', uid: 'ann', server: 'x', token: 'x', group: null, lang: 1,
     texts: { send: 'Go', back: {} }, colours: ['red'] }),
-  { type: 'start', uid: 'ann', deviceFlag: 0, person: '', group: '', lang: '', theme: '', without: '',
+  { type: 'start', uid: 'ann', deviceFlag: 0, person: '', group: '', lang: '', theme: '', without: '', formatting: false,
     texts: { send: 'Go' }, colours: {} });
 });
 

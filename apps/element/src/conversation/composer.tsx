@@ -3,22 +3,22 @@ import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 
 import { useSession } from '../frame/session';
 import { isComposing } from '../frame/shortcuts';
+import { usePart } from '../lazy';
 import { Boundary, Broken } from '../parts/boundary';
 import { onEscape } from '../parts/escape';
 import { Icon, IconButton } from '../parts/icon';
 import { explained } from '../text/failures';
-import { mentionIn, wordsForAll } from '../text/mentions';
 import { replyText } from '../text/names';
 import { previewOf } from '../text/previews';
 import { isEditable } from './actions';
 import type { Target } from './conversation';
-import { useDraft } from './draft';
 import { EmojiButton } from './emoji_picker';
 import type { Recording } from './files/recorder';
 import { AttachButton, DropSign, OriginalsDialog, UploadList, useUploads } from './files/uploads';
 import { canRecord, RecorderBar } from './files/voice';
 import { mayChange } from './rights';
 import { useSuggestions } from './suggestions';
+import { useWriting } from './writing';
 
 /** On a touch screen, the focus would open the keyboard, and that has no Shift+Enter. */
 const hasKeyboard = () => !matchMedia('(pointer: coarse)').matches;
@@ -56,31 +56,25 @@ function TargetBar({ target, onCancel }: { target: Target; onCancel: () => void 
 }
 
 export function Composer({ id, target, onTarget }: Props) {
-  const { chat, can, t, has, root, route, dialog, mayFocus, showFailure } = useSession();
+  const { chat, can, t, has, formats, root, route, dialog, mayFocus, showFailure } = useSession();
   const field = useRef<HTMLTextAreaElement>(null);
-  const [draft, setDraft] = useDraft(id);
-  const [edit, setEdit] = useState<{ of: Target; text: string }>();
+  const writing = useWriting(id, target);
+  const { text, edited: editing, quoted } = writing;
   const [saving, setSaving] = useState(false);
   const [records, setRecords] = useState(false);
   // The browser keeps a text under the uid of its author. Without one, it would be lost.
   const hasUser = chat.uid !== '';
-  const editing = target?.kind === 'edit' ? target : undefined;
-  const text = editing ? (edit?.of === editing ? edit : editing.message).text : draft;
-  const { messages } = chat.timeline(id);
-  /** The current copy, which has the version for an edit. */
-  const targeted = target && (messages.find((x) => x.key === target.message.key) ?? target.message);
+  const shown: Target | undefined = editing
+    ? { kind: 'edit', message: editing }
+    : quoted && { kind: 'reply', message: quoted };
   const suggestions = useSuggestions(id, field, text, onInput);
   const { uploads, offered, dragging } = useUploads(id);
   const hasFiles = !editing && uploads.value.length > 0;
   const isCaption = !editing && !!uploads.captioned;
   const hasVoice = can.profiles && has('voice') && canRecord() && chat.fileBytesMax() > 0;
   const prompt = t(!hasUser ? 'connecting' : isCaption ? 'addCaption' : 'write');
-  const hasMentions = can.profiles && id.type !== 1;
-  const forAll = wordsForAll(t, editing && !!targeted?.mention?.all);
-  const mentionOf = (content: string) =>
-    hasMentions
-      ? mentionIn(content, content.includes('@') ? chat.members(id) : [], forAll)
-      : undefined;
+  // Without the renderer, a sent text would first show its marks.
+  usePart('markdown', formats);
 
   // A chat that opens at a search result leaves the focus to that message. An edit ends when the
   // node responds, and the user may have gone elsewhere by then.
@@ -97,9 +91,9 @@ export function Composer({ id, target, onTarget }: Props) {
     wasShown.current = true;
   }, [target, records, hasUser, mayFocus, root, route]);
   useEffect(() => {
-    if (targeted?.recalled) onTarget();
-    // eslint-disable-next-line react-hooks/exhaustive-deps -- Only the recall ends the reply or the edit.
-  }, [targeted?.recalled]);
+    if (editing?.recalled) onTarget();
+    // eslint-disable-next-line react-hooks/exhaustive-deps -- Only the recall ends the edit.
+  }, [editing?.recalled]);
   useLayoutEffect(() => {
     const x = field.current as HTMLTextAreaElement;
     x.style.height = '';
@@ -110,7 +104,7 @@ export function Composer({ id, target, onTarget }: Props) {
     setSaving(true);
     try {
       if (content !== message.text) {
-        await explained(chat.edit(message, content, { mention: mentionOf(content) }), {
+        await explained(chat.edit(message, content, writing.optionsFor(content)), {
           not_allowed: 'editRefused',
         });
       }
@@ -125,8 +119,8 @@ export function Composer({ id, target, onTarget }: Props) {
     event.preventDefault();
     const content = field.current?.value.trim() ?? '';
     if ((!content && !hasFiles) || saving) return;
-    if (editing && targeted) {
-      void saveEdit(targeted, content);
+    if (editing) {
+      void saveEdit(editing, content);
       return;
     }
     sendWhenClean(content);
@@ -143,21 +137,22 @@ export function Composer({ id, target, onTarget }: Props) {
   }
 
   function send(content: string, originals: readonly File[]) {
-    const options = { replyTo: targeted, mention: mentionOf(content) };
+    const options = { replyTo: quoted, ...writing.optionsFor(content) };
     const isAlone = content !== '' && !uploads.captioned;
     if (isAlone) chat.send(id, content, options);
     uploads.send(isAlone ? {} : { ...options, caption: content || undefined }, originals);
-    setDraft('');
+    writing.clear();
     onTarget();
   }
 
-  function onInput(value: string) {
-    if (editing) {
-      setEdit({ of: editing, text: value });
-      return;
-    }
-    setDraft(value);
-    if (value) chat.sendTyping(id);
+  function onInput(value: string, chosenUid?: string) {
+    writing.write(value, chosenUid);
+    if (value && !editing) chat.sendTyping(id);
+  }
+
+  function endTarget() {
+    if (quoted) writing.dropQuote();
+    onTarget();
   }
 
   function attach(files: File[]) {
@@ -170,8 +165,8 @@ export function Composer({ id, target, onTarget }: Props) {
       uploads.add([file], duration);
       return;
     }
-    chat.queueFile(id, file, { duration, replyTo: editing ? undefined : targeted });
-    if (!editing) onTarget();
+    chat.queueFile(id, file, { duration, replyTo: quoted });
+    if (!editing) endTarget();
   }
 
   function insert(emoji: string) {
@@ -187,7 +182,8 @@ export function Composer({ id, target, onTarget }: Props) {
     if (isComposing(event) || event.altKey || event.shiftKey || suggestions.takesKey(event)) return;
     if (event.key === 'Enter' && hasKeyboard()) {
       submit(event);
-    } else if (event.key === 'ArrowUp' && !text && !target && can.edit && has('edits')) {
+    } else if (event.key === 'ArrowUp' && !text && !shown && can.edit && has('edits')) {
+      const { messages } = chat.timeline(id);
       const message = messages.filter((x) => isEditable(x) && mayChange(chat, x, 'edit')).at(-1);
       event.preventDefault();
       onTarget(message && { kind: 'edit', message });
@@ -199,11 +195,9 @@ export function Composer({ id, target, onTarget }: Props) {
       class="composer"
       part="composer"
       onSubmit={submit}
-      onKeyDown={onEscape(target && (() => onTarget()))}>
+      onKeyDown={onEscape(shown && endTarget)}>
       {dragging && <DropSign />}
-      {target && targeted && (
-        <TargetBar target={{ ...target, message: targeted }} onCancel={() => onTarget()} />
-      )}
+      {shown && <TargetBar target={shown} onCancel={endTarget} />}
       <UploadList uploads={uploads} />
       {records && <RecorderBar onRecorded={onRecorded} onClose={() => setRecords(false)} />}
       <div class="entry" hidden={records}>

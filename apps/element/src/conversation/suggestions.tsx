@@ -9,12 +9,13 @@ import { rowsOf } from '../parts/boundary';
 import { Icon } from '../parts/icon';
 import type { Translate } from '../text/language';
 import { queryBefore, wordFor, wordsForAll } from '../text/mentions';
-import { handleOf } from '../text/names';
+import { handleOf, mentionable } from '../text/names';
 import { may } from './rights';
 
 const rowsMax = 6;
 
 const rowForAll = (t: Translate) => ({
+  uid: '',
   word: t('allWord'),
   name: t('everyone'),
   hint: `@${t('allWord')}`,
@@ -25,15 +26,15 @@ const rowForAll = (t: Translate) => ({
   ),
 });
 
-/** `onText` gets the text with the chosen name. */
+/** `onText` gets the text with the chosen name, and the uid of that user. */
 export function useSuggestions(
   id: ChatId,
   field: { current: HTMLTextAreaElement | null },
   text: string,
-  onText: (text: string) => void,
+  onText: (text: string, uid: string) => void,
 ) {
   const session = useSession();
-  const { chat, can, t } = session;
+  const { chat, can, t, has } = session;
   const [caret, setCaret] = useState<number>();
   const [position, setPosition] = useState(0);
   const [closedAt, closeAt] = useState<string>();
@@ -41,7 +42,7 @@ export function useSuggestions(
     can.profiles && id.type !== 1 && caret !== undefined && closedAt !== text
       ? queryBefore(text, caret)
       : undefined;
-  const members = query === undefined ? [] : chat.members(id);
+  const members = query === undefined ? [] : mentionable(session, chat.members(id));
   const fits = (...words: string[]) =>
     query !== undefined && words.some((x) => x.toLowerCase().includes(query.toLowerCase()));
   const rows = [
@@ -49,7 +50,8 @@ export function useSuggestions(
       .filter((x) => x.uid !== chat.uid && fits(x.name, x.uid))
       .slice(0, rowsMax)
       .map((x) => ({
-        word: wordFor(x, members, wordsForAll(t, true)),
+        uid: x.uid,
+        word: has('uids') ? wordFor(x, members, wordsForAll(t, true)) : x.name,
         name: x.name,
         hint: handleOf(session, x.uid),
         picture: <Avatar id={x.uid} profile={x} size="small" />,
@@ -64,10 +66,10 @@ export function useSuggestions(
 
   const followCaret = () => setCaret(field.current?.selectionStart);
 
-  function choose(word: string) {
+  function choose({ word, uid }: { word: string; uid: string }) {
     const x = field.current as HTMLTextAreaElement;
     x.setRangeText(`@${word} `, (caret ?? 0) - (query?.length ?? 0) - 1, caret ?? 0, 'end');
-    onText(x.value);
+    onText(x.value, uid);
     followCaret();
   }
 
@@ -76,7 +78,7 @@ export function useSuggestions(
     const row = rows[active];
     if (!row) return false;
     if (stepOf(event)) setPosition((active + stepOf(event) + rows.length) % rows.length);
-    else if (event.key === 'Enter' || event.key === 'Tab') choose(row.word);
+    else if (event.key === 'Enter' || event.key === 'Tab') choose(row);
     else if (event.key === 'Escape') closeAt(text);
     else return false;
     event.preventDefault();
@@ -93,14 +95,14 @@ export function useSuggestions(
       onMouseDown={(e) => e.preventDefault() /* keeps the focus in the field */}>
       {rowsOf(
         rows,
-        (x) => `${x.word} ${x.hint}`,
+        (x) => x.uid,
         (x, i) => (
           <li
             id={`suggestion-${i}`}
             class="member"
             role="option"
             aria-selected={i === active}
-            onClick={() => choose(x.word)}>
+            onClick={() => choose(x)}>
             {x.picture}
             <bdi class="name">{x.name}</bdi>
             <bdi class="subtitle">{x.hint}</bdi>

@@ -32,6 +32,7 @@ export interface Start {
   lang: string;
   theme: string;
   without: string;
+  formatting: boolean;
   colours: Record<string, string>;
   texts: Texts;
 }
@@ -95,6 +96,7 @@ function startIn(x: Fields): FromApp {
     lang: textOf(x.lang),
     theme: textOf(x.theme),
     without: textOf(x.without),
+    formatting: x.formatting === true,
     colours: textsIn(x.colours),
     texts: templatesIn(x.texts),
   };

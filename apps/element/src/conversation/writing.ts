@@ -1,0 +1,83 @@
+// What the text field holds: the draft of a chat, or the new text of a message.
+import type { ChatId, ChatMessage, DraftDetails, SendOptions } from '@jindou/client';
+import { useLayoutEffect, useState } from 'preact/hooks';
+
+import { useSession } from '../frame/session';
+import { hasMarkup } from '../text/markup';
+import { mentionIn, wordsForAll } from '../text/mentions';
+import { mentionable } from '../text/names';
+import type { Target } from './conversation';
+
+interface Written {
+  text: string;
+  /** The users who were chosen from the list, if the text may not name them by uid. */
+  mentioned: readonly string[];
+}
+
+/** The client keeps the draft in the browser, and gives it to the node. */
+function useDraft(id: ChatId, chosen?: ChatMessage) {
+  const { chat, has } = useSession();
+  const [, render] = useState({});
+  const { draft: text, draftDetails: { replySeq, mentioned = [] } = {} } = chat.summary(id);
+  function change(changes: DraftDetails & { text?: string }) {
+    const now = chat.summary(id);
+    chat.setDraft(id, changes.text ?? now.draft, { ...now.draftDetails, ...changes });
+    render({});
+  }
+  const quoted =
+    replySeq && has('replies')
+      ? (chat.message(id, replySeq) ?? (chosen?.seq === replySeq ? chosen : undefined))
+      : undefined;
+  return { text, mentioned, change, quoted: quoted?.recalled ? undefined : quoted };
+}
+
+/** `target` is what the user has chosen last. After an edit, the draft returns with its quote. */
+export function useWriting(id: ChatId, target?: Target) {
+  const session = useSession();
+  const { chat, can, t, has, formats } = session;
+  const draft = useDraft(id, target?.message);
+  const [edit, setEdit] = useState<Written & { of: Target }>();
+  useLayoutEffect(() => {
+    if (target?.kind === 'reply') draft.change({ replySeq: target.message.seq });
+    // eslint-disable-next-line react-hooks/exhaustive-deps -- It runs once for each choice.
+  }, [target]);
+
+  const editing = target?.kind === 'edit' ? target : undefined;
+  const before = editing?.message;
+  /** The current copy, which has the version for an edit. */
+  const edited = before && (chat.timeline(id).messages.find((x) => x.key === before.key) ?? before);
+  const { text, mentioned }: Written = !before
+    ? draft
+    : edit?.of === editing
+      ? edit
+      : { text: before.text, mentioned: before.mention?.uids ?? [] };
+
+  function mentionOf(content: string, chosen: readonly string[]) {
+    const people = mentionable(session, content.includes('@') ? chat.members(id) : []);
+    const forAll = wordsForAll(t, !!edited?.mention?.all);
+    return mentionIn(content, people, forAll, has('uids') ? [] : chosen);
+  }
+
+  /** A choice ends when its name is deleted, so that the user can choose a namesake instead. */
+  function write(value: string, chosenUid?: string) {
+    const all = chosenUid && !has('uids') ? [...mentioned, chosenUid] : mentioned;
+    const left = all.length > 0 && chat.members(id).length > 0 ? mentionOf(value, all).uids : all;
+    const next = { text: value, mentioned: left.filter((x) => all.includes(x)) };
+    if (editing) setEdit({ of: editing, ...next });
+    else draft.change(next);
+  }
+
+  const optionsFor = (content: string): SendOptions => ({
+    mention: can.profiles && id.type !== 1 ? mentionOf(content, mentioned) : undefined,
+    format: !formats ? undefined : hasMarkup(content) ? 'markdown' : 'plain',
+  });
+  return {
+    text,
+    edited,
+    quoted: editing ? undefined : draft.quoted,
+    write,
+    optionsFor,
+    dropQuote: () => draft.change({ replySeq: undefined }),
+    clear: () => draft.change({ text: '', replySeq: undefined, mentioned: undefined }),
+  };
+}
