@@ -193,6 +193,7 @@ std::span<const route> pin_routes() {
   static constexpr route rows[]{
     route::write("/message/pin", steps<parse_pin, set_pin>)
       .coded()
+      .with_reader()
       .for_users(user_access::named_channel, pin_fields),
     route::read("/message/pins", steps<parse_pins, list_pins>)
       .coded()
