@@ -55,6 +55,7 @@ const texts: Record<string, Show> = {
   uid: user,
   user,
   from: user,
+  pinned_by: user,
   peer: user,
   owner: user,
   channel: (x) => <ChannelLink name={x} />,
