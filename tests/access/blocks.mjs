@@ -30,6 +30,21 @@ export const blockChanges = {
     }
   },
 
+  /** The back end pins the last message of each channel. Then the users of the chat repeat that. */
+  '/message/pin': (w, path) => Promise.all(w.model.channels.map(async (x) => {
+    const { status } = await w.post(path, { ...x.key, message_id: x.lastId });
+    const fits = x.pins.size < 20 || x.pins.has(x.messages.at(-1));
+    assert.equal(status, x.disbanded ? 403 : fits ? 200 : 409, x.id);
+    if (status !== 200)
+      return;
+    x.pins.add(x.messages.at(-1));
+    for (const uid of x.type === 1 ? x.ends.filter((end) => x.undeleted(end).length > 0) : []) {
+      const peer = x.ends.find((end) => end !== uid);
+      assert.equal((await w.client(uid, path, { ...x.key, channel_id: peer, message_id: x.lastId })).status,
+        x.ends.some((end) => w.model.blocks.get(end).has(uid)) ? 403 : 200, `${uid} in ${x.id}`);
+    }
+  })),
+
   /** All users try to react. The model knows who may write only for the chat of two. */
   '/reaction/set': (w, path) => Promise.all(w.model.channels.flatMap((x) => users.map(async (uid) => {
     const { status } = await w.post(path, { ...x.key, login_uid: uid, emoji: '👍', message_id: x.lastId });

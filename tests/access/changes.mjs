@@ -30,6 +30,8 @@ async function flagChange(w, path) {
   const disband = w.flag();
   await w.must(path, { ...channel.key, disband });
   channel.disbanded = disband === 1;
+  if (disband)
+    channel.pins.clear();
 }
 
 export const changes = {
@@ -62,6 +64,7 @@ export const changes = {
     const channel = w.channel((x) => x.type === 2);
     await w.must(path, channel.key);
     channel.disbanded = true;
+    channel.pins.clear();
   },
 
   async '/tmpchannel/subscriber_set'(w, path) {

@@ -2,7 +2,7 @@
 // what the model expects.
 import { compareFoundChats,
   compareLink, comparePages, compareSearch, compareUnread, compareUpload, deletion, edit,
-  forwarding, hiddenBy, mayFollow, reaction, recentsOf, search, shown, sorted, textOf, textsOf,
+  forwarding, hiddenBy, mayFollow, pinnedTexts, reaction, recentsOf, search, shown, sorted, textOf, textsOf,
 } from './probes.mjs';
 
 const rowsMax = 100;
@@ -85,6 +85,15 @@ export const clientChannelProbes = {
     (await w.client(uid, path, keyFor(x, uid))).status, mayFollow(x, uid) ? 200 : 403],
   '/message/extra/sync': async (w, path, uid, x) => [
     (await w.client(uid, path, keyFor(x, uid))).status, x.mayRead(uid) ? 200 : 403],
+  '/message/pins': async (w, path, uid, x) => [
+    pinnedTexts(await w.client(uid, path, keyFor(x, uid))), x.mayRead(uid) ? x.pinned(shown(w, x, uid)) : 403],
+  // Nobody in the model is an administrator. In the chat of two, `blocks.mjs` pins.
+  async '/message/pin'(w, path, uid, x) {
+    if (x.type === 1 && x.mayRead(uid))
+      return [];
+    const { status } = await w.client(uid, path, { ...keyFor(x, uid), message_id: x.editableId });
+    return [status, x.mayRead(uid) && !shown(w, x, uid).includes(x.messages[1]) ? 404 : 403];
+  },
   '/reaction/sync': async (w, path, uid, x) => [
     (await w.client(uid, path, keyFor(x, uid))).status, x.mayRead(uid) ? 200 : 403],
   '/reaction/set': async (w, path, uid, x) => [
@@ -96,9 +105,11 @@ export const clientChannelProbes = {
   '/message/delete': async (w, path, uid, x) => [
     (await w.client(uid, path, { ...keyFor(x, uid), ...deletion(x.mayRead(uid)) })).status,
     x.mayRead(uid) ? 200 : 403],
+  // A reader's marks would change the counts of other probes.
   '/conversation/settings': async (w, path, uid, x) => [
-    (await w.client(uid, path, { ...keyFor(x, uid), draft: `by ${uid}` })).status,
-    x.mayRead(uid) ? 200 : 403],
+    await Promise.all([{ draft: `by ${uid}` }, { archived: +!x.mayRead(uid) }, { marked_unread: +!x.mayRead(uid) }]
+      .map(async (change) => (await w.client(uid, path, { ...keyFor(x, uid), ...change })).status)),
+    Array(3).fill(x.mayRead(uid) ? 200 : 403)],
   '/channel/get': async (w, path, uid, x) => [
     (await w.client(uid, path, { channels: [
       // `via` opens no channel, whichever it names.

@@ -18,6 +18,8 @@ export class Channel {
   senders = [];
   /** Each is a sequence number and a uid, such as "3 ann". */
   reactions = new Set();
+  /** The texts of the pinned messages. */
+  pins = new Set();
   /** Maps a uid to the position up to which the user has deleted the chat. */
   chats = new Map();
   /** Maps a uid to the number of commands that the user has read. */
@@ -116,6 +118,11 @@ export class Channel {
     const first = Math.max(this.commandChats.get(uid),
       sinceJoin ? this.leavers.get(uid) ?? this.joinOf(uid).commands : 0);
     return this.commands.filter((_, i) => i >= first && !this.absent[i].includes(uid));
+  }
+
+  /** Returns the pinned ones among `texts`. */
+  pinned(texts) {
+    return texts.filter((x) => this.pins.has(x));
   }
 
   /** The messages after the user's deletion of the chat. */

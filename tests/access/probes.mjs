@@ -133,6 +133,7 @@ export const edit = (channel, allowed) => ({ expected_version: '0', request_id: 
   message_id: allowed ? '1' : channel.editableId });
 export const reaction = (channel, allowed) =>
   ({ emoji: '👍', message_id: allowed ? '1' : channel.editableId });
+export const pinnedTexts = ({ status, body }) => body.pins?.map((x) => textOf(x.message)).reverse() ?? status;
 export const deletion = (allowed) => ({ message_seqs: [allowed ? 1e6 : 2] });
 
 const policyProbe = async (w, path, uid, channel) => [
@@ -151,6 +152,7 @@ export const readRuleProbes = Object.fromEntries(Object.entries({
   '/channel/receipts': () => ({}),
   '/message/update': (x) => edit(x, false),
   '/message/delete': () => deletion(false),
+  '/message/pin': (x) => ({ message_id: x.lastId }),
   '/retention/set': () => ({ max_count: 1 }),
   '/retention/clear': () => ({}),
   '/retention/get': () => ({}),
@@ -194,6 +196,11 @@ export const channelProbes = {
     (await w.post(path, named(x, uid))).status, mayFollow(x, uid) ? 200 : 403],
   '/message/extra/sync': async (w, path, uid, x) => [
     (await w.post(path, named(x, uid))).status, x.mayRead(uid) ? 200 : 403],
+  '/message/pins': async (w, path, uid, x) => [
+    pinnedTexts(await w.post(path, named(x, uid))), x.mayRead(uid) ? x.pinned(x.messages) : 403],
+  '/message/pin': async (w, path, uid, x) => [
+    (await w.post(path, { ...named(x, uid), message_id: mayChange(x, uid) ? '1' : x.editableId })).status,
+    mayChange(x, uid) ? 404 : 403],
   '/reaction/sync': async (w, path, uid, x) => [
     (await w.post(path, named(x, uid))).status, x.mayRead(uid) ? 200 : 403],
   '/reaction/set': async (w, path, uid, x) => [

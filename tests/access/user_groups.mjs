@@ -133,6 +133,7 @@ const groupCalls = {
   '/reaction/set': (m, { by, target, on, message_id }) => on || by === target
     ? [{ message_id, emoji: '👍' }, statusIf(m.mayWrite(by))]
     : [{ message_id, emoji: '', member_uid: target }, statusIf(m.manages(by))],
+  '/message/pin': (m, { by, on, message_id }) => [{ message_id, pinned: 1 - on }, statusIf(m.manages(by))],
   '/channel/delete': (m, { by }) => !m.owns(by, 'owner_disbands') && [{}, 403],
   '/user/block_group'(m, { target, on }) {
     setIn(m.blockedGroup, target, on);

@@ -29,6 +29,8 @@ export async function storeHistory(node) {
   await send(own, smallPayload);
   await node.must('/channel', { ...large, subscribers: [heavyUid, ...members] });
   await Promise.all(range(100).map(() => send(large, largePayload)));
+  for (const { message_idstr: message_id } of await node.history(heavyUid, large.channel_id, 2, 20))
+    await node.must('/message/pin', { ...large, message_id });
   const [edited, popular] = [await newest(own), await newest(large)];
   for (const first of range(5))
     await Promise.all(members.slice(100 * first, 100 * (first + 1)).map(async (uid) => {
@@ -43,7 +45,7 @@ const readsOf = (x) => ({
   '/features': () => ({}),
   '/conversation/sync': (n) => ({ msg_count: 100, page_size: 100,
     ...n % 2 === 0 ? {} : { cursor: '', preview_bytes: 1_024, reactions_max: 0 } }),
-  '/conversation/page': () => ({ limit: 100 }),
+  '/conversation/page': (n) => ({ limit: 100, ...n % 2 === 0 ? {} : { filter: 'unread' } }),
   '/conversation/search': () => ({ keyword: 'nobody' }),
   '/conversation/unread': () => ({ per_chat: 1 }),
   '/channel/messagesync': () => ({ ...large, start_message_seq: 1, pull_mode: 1, limit: 100 }),
@@ -53,6 +55,7 @@ const readsOf = (x) => ({
   '/message/sync': () => ({ limit: 100 }),
   '/channel/messageupdates': () => ({ ...x.own, limit: 100 }),
   '/message/extra/sync': () => ({ ...x.own, extra_version: 0, limit: 100 }),
+  '/message/pins': () => large,
   '/reaction/sync': () => ({ ...large, seq: 0, limit: 100 }),
   '/channel/receipts': () => large,
   '/channel/get': () => ({ channels: members.slice(0, 100).map(person) }),
@@ -76,6 +79,7 @@ const chatWritesOf = (x) => ({
     expected_version: `${x.answers['/message/update']?.data.version ?? 0}`,
     expected_content_epoch: '0', payload: btoa(largePayload) }),
   '/message/delete': (n) => ({ ...x.own, message_seqs: range(10, 2 + 10 * n) }),
+  '/message/pin': (n) => ({ ...x.own, message_id: x.edited, pinned: 1 - n % 2 }),
   '/reaction/set': (n) => ({ ...large, message_id: x.popular, emoji: n % 2 === 0 ? '🎉' : '👍' }),
   '/report/create': () => ({ ...person(members[0]), reason: 'spam', note: 'x'.repeat(1_024) }),
   '/user/block': (n) => ({ target_uid: members[499], blocked: 1 - n % 2 }),

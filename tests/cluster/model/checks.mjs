@@ -4,6 +4,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 
+import { compareExportedMarks, compareInbox } from './inbox.mjs';
 import { keywords, markersIn, mentionsIn, ownersIn, payloadOf, plain } from './texts.mjs';
 
 /** The time that the manual states for the erasure of old payloads. */
@@ -31,13 +32,14 @@ const wantedRow = (x) => [wanted(x), ...[...x.reactions.values()]
   .join(' | ');
 
 /** The types of export lines that the model predicts. */
-const modelled = ['user', 'device', 'conversation', 'membership', 'message', 'reaction', 'mention'];
+const modelled = ['user', 'device', 'conversation', 'membership', 'message', 'reaction', 'mention',
+  'pinned_message'];
 
 const storedName = (x) => x.channel_id.split('@').sort().join('@');
 
 export class Checker {
-  constructor({ model, driver, isClosed }, node, dice) {
-    Object.assign(this, { model, driver, isClosed, node, dice });
+  constructor({ model, driver, isClosed, devices }, node, dice) {
+    Object.assign(this, { model, driver, isClosed, devices, node, dice });
   }
 
   /** Without a `node`, each request goes to any node. */
@@ -69,6 +71,7 @@ export class Checker {
     }
     for (const uid of [...users, ...erased.slice(-2)]) {
       await this.conversations(uid);
+      await compareInbox(this, uid, this.devices);
       await this.export(uid);
       pages.push(await this.search(uid, 'zq', {}),
         await this.search(uid, this.dice.pick(keywords),
@@ -215,9 +218,11 @@ export class Checker {
         ...c.groupId || this.isClosed ? [`membership ${c.as(uid).channel_id}`] : [],
         ...c.reactions.filter((x) => x.uid === uid)
           .map((x) => `reaction ${c.name} ${x.message.seq} ${x.emoji}`.trim()),
+        ...c.pins.filter((x) => x.pinnedBy === uid).map((x) => `pinned_message ${c.name} ${x.seq}`),
         ...c.live.filter((x) => mentionsIn(x.text).includes(uid))
           .map((x) => `mention ${c.name} ${x.seq}`)]),
       ...model.exported(uid).map(wanted)].sort(), `export of ${uid}`);
+    compareExportedMarks(this, uid, lines.filter((x) => x.type === 'inbox_mark').map(storedName));
   }
 
   /** Returns the markers in the node's files whose names begin with `prefix`. */

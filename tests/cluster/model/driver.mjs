@@ -45,11 +45,11 @@ export class Driver {
   }
 
   /** Makes one attempt. Message ids become strings. */
-  async post(node, path, body) {
+  async post(node, path, body, headers = { token: node.token }) {
     let status, text;
     try {
       ({ status, text } = await httpCall(node.http, path, {
-        headers: { token: node.token }, body: JSON.stringify(body),
+        headers, body: JSON.stringify(body),
         signal: AbortSignal.timeout(patienceMs) }));
     } catch (e) {
       text = e.message;

@@ -15,6 +15,8 @@ export class Channel {
   receipts = new Map();
   /** The highest reaction number that a call has returned. */
   lastReaction = 0;
+  /** Maps a uid to the result of `marksOf`. */
+  marks = new Map();
 
   /** A channel without a `groupId` is a one-to-one chat. */
   constructor(members, groupId) {
@@ -53,8 +55,22 @@ export class Channel {
     this.messages.push(x);
     for (const uid of this.members)
       this.readTo.set(uid, uid === x.from ? x.seq : this.readTo.get(uid) ?? 0);
+    for (const marks of this.marks.values())
+      marks.archived &&= marks.mute;
     return x;
   }
+
+  /** `markedAt` is the last message at the time at which the user marked the chat as unread. */
+  marksOf(uid) {
+    if (!this.marks.has(uid))
+      this.marks.set(uid, { archived: false, mute: false, markedAt: undefined });
+    return this.marks.get(uid);
+  }
+
+  isMarked(uid) { return this.readTo.get(uid) <= this.marksOf(uid).markedAt; }
+
+  /** The pinned messages, newest first. Their `pinnedBy` is empty for the back end. */
+  get pins() { return this.live.filter((x) => x.pinnedBy !== undefined).reverse(); }
 
   edit(x, text) {
     Object.assign(x, { text, version: x.version + 1, change: ++this.changes });
@@ -123,6 +139,8 @@ export class Channel {
     own.forEach((x) => { x.from = ''; });
     for (const x of this.messages.filter((y) => y.reactions.delete(uid)))
       x.lostReaction = true;
+    for (const x of this.messages.filter((y) => y.pinnedBy === uid))
+      x.pinnedBy = undefined;
     // The erasure takes reaction numbers too.
     this.mayHaveSkipped = true;
     this.receipts.delete(uid);

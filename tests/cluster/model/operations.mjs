@@ -1,5 +1,6 @@
 // The operations on one channel. Each changes the cluster and the model, and
 // compares the response. A channel runs one at a time, so its order is known.
+import { storedToken } from '../../e2e/support/client_api.mjs';
 import { Dice } from '../rig.mjs';
 import { Checker } from './checks.mjs';
 import { base64, keywords, ownText, payloadOf, textOf } from './texts.mjs';
@@ -8,7 +9,7 @@ import { base64, keywords, ownText, payloadOf, textOf } from './texts.mjs';
 export const deck = ['send', 'send', 'send', 'send', 'post', 'post', 'stream',
   'resend', 'resend', 'edit', 'edit', 'edit', 'retryEdit', 'rejectedEdit',
   'delete', 'delete', 'clearUnread', 'search', 'mark', 'mark', 'mark',
-  'react', 'react', 'react', 'react', 'saveDraft'];
+  'react', 'react', 'react', 'react', 'saveDraft', 'pin', 'pin', 'pin', 'sort', 'sort', 'sort'];
 
 const words = (delta) => ({ kind: 'text', delta });
 
@@ -184,6 +185,7 @@ export class Operations {
     await this.driver.ok('/conversations/clearUnread',
       { ...this.channel.as(uid), uid });
     this.channel.readTo.set(uid, this.channel.last);
+    this.channel.marksOf(uid).markedAt = undefined;
   }
 
   /** The positions can be below the stored ones, or beyond the last message. */
@@ -221,6 +223,34 @@ export class Operations {
     channel.mayHaveSkipped = false;
     channel.react(x, uid, emoji, body.seq);
     return this.check.lookups(channel, [x]);
+  }
+
+  /** The back end or a user pins a message, or removes a pin. All members are administrators. */
+  async pin() {
+    const { channel, dice, driver } = this;
+    const pinned = channel.pins.length < 20 && dice.chance(0.75);
+    const x = (!pinned && dice.pick(channel.pins)) || this.anyMessage();
+    const by = dice.pick(['', ...channel.members]);
+    const { login_uid, ...chat } = channel.as(by || undefined);
+    const fields = { ...chat, message_id: x.id, pinned: Number(pinned) };
+    const { body } = await driver.persist(`the pin of ${x.number}`, (node) => by
+      ? driver.post({ http: node.clientApi }, '/message/pin', fields, storedToken(by))
+      : driver.post(node, '/message/pin', { ...fields, login_uid }));
+    this.check.same(body.code, channel.isLive(x) ? undefined : 'message_not_found', `the pin of ${x.number}`);
+    x.pinnedBy = pinned ? x.pinnedBy ?? by : undefined;
+  }
+
+  /** Archives or mutes the chat or marks it as unread, or ends that. */
+  async sort() {
+    const { channel, dice } = this;
+    const uid = dice.pick(channel.members);
+    const names = dice.shuffle(['archived', 'mute', 'marked_unread']).slice(0, dice.pick([1, 1, 2]));
+    const change = Object.fromEntries(names.map((x) => [x, dice.chance(0.7) ? 1 : 0]));
+    await this.driver.ok('/conversation/settings', { ...channel.as(uid), uid, ...change });
+    for (const [name, on] of Object.entries(change))
+      Object.assign(channel.marksOf(uid), name === 'marked_unread'
+        ? { markedAt: on ? channel.last : undefined } : { [name]: !!on });
+    await this.check.receipts(channel);
   }
 
   /** Only the check of the files reads it. */

@@ -65,6 +65,8 @@ export class Run {
   /** Maps each channel to its operations, and to two cursors of its feed. */
   operations = new Map();
   cursors = new Map();
+  /** What the catch-ups of the users have reported so far. */
+  devices = new Map();
   /** The log output of the earlier processes of the nodes. */
   logs = '';
   done = 0;
@@ -94,6 +96,7 @@ export class Run {
     for (const id of ['team', 'club']) {
       await this.driver.ok('/channel',
         { channel_id: id, channel_type: 2, subscribers: [reader] });
+      await this.driver.ok('/channel/role', { channel_id: id, channel_type: 2, member_uid: reader, role: 2 });
       await this.addChannel(new Channel([reader], id));
     }
     for (const uid of ['ann', 'ben', 'cem'])
@@ -113,6 +116,7 @@ export class Run {
     for (const group of model.channels.filter((x) => x.groupId)) {
       await driver.ok('/channel/subscriber_add',
         { ...group.as(), subscribers: [uid] });
+      await driver.ok('/channel/role', { ...group.as(), member_uid: uid, role: 2 });
       group.join(uid);
     }
     // This call creates no conversations, so the first message must do that.

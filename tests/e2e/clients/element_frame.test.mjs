@@ -106,7 +106,7 @@ test('a page trims the element, names and filters the chats, and styles its part
   await becomes(() => page.locator('.row .name').allTextContents(), ['Order 42', 'Chat']);
   await has(tab, 'a.unread', 2);
   assert.deepEqual(tab.printed.map((x) => x.includes('chatTitle has thrown TypeError')), [true]);
-  assert.equal(await page.locator('.sidebar button:not(.row)').count(), 0);
+  assert.equal(await page.locator('.sidebar button:not(.row, .chat-menu *)').count(), 0);
   const [room, text] = await Promise.all(['.preview', '.preview bdi'].map((x) =>
     page.locator(x).first().boundingBox()));
   assert.ok(text.width >= room.width, 'the preview fills its room');
