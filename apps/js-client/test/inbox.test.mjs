@@ -23,6 +23,14 @@ it('brings an archived chat back with a push, also if an older row arrives after
   assert.deepEqual([marksOf(state), state.badge], [{ archived: false, markedUnread: true }, 1]);
 });
 
+it('keeps a chat in the archive that gets only a system line', () => {
+  const state = marked();
+  state.receive(message(4, { type: 1100 }, { from_uid: '' }));
+  assert.equal(marksOf(state).archived, true);
+  state.receive(message(5));
+  assert.equal(marksOf(state).archived, false);
+});
+
 it('moves no chat into the archive or out of it when the user changes mute', () => {
   for (const mute of [0, 1]) {
     const state = marked({ mute });

@@ -8,6 +8,7 @@
 #include "storage/state/applier/served_replicas.hpp"
 #include "storage/state/reads/first_names.hpp"
 #include "storage/state/reads/readable_seqs.hpp"
+#include "storage/state/reads/social_reads.hpp"
 #include "storage/state/reads/state_views.hpp"
 #include "storage/state/replica_store.hpp"
 #include "storage/state/rules/apply_retention.hpp"
@@ -61,8 +62,11 @@ result<void> add_unread(state& in, channel& of, const std::string& uid,
     return unread.error();
   to.last_seq = of.head.last_seq;
   to.unread = *unread;
-  to.archived = to.archived || is_archived(to.view, to.last_seq, false);
-  to.marked_unread = is_marked_unread(to.view, own->exact ? own->seq : 0);
+  const auto archived = stays_archived(in, of, to.view);
+  if (!archived)
+    return archived.error();
+  to.archived = to.archived || *archived;
+  to.marked_unread = is_marked_unread(to.view, own->answered_to);
   return {};
 }
 

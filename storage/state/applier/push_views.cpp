@@ -236,8 +236,10 @@ result<std::optional<badge_chat>> listed_chat_of(state& of,
     return reader.error();
   if (!*reader)
     return res;
-  if (is_archived(x, end->last_seq, false)
-      || (end->newest() <= x.read_to && !is_marked_unread(x, 0)))
+  const auto archived = stays_archived(of, **found, x);
+  if (!archived)
+    return archived.error();
+  if (*archived || (end->newest() <= x.read_to && !is_marked_unread(x, 0)))
     return res = {end->last_id, false};
   const auto seen = nothing_unread_to(of, **found, uid, rules);
   if (!seen)

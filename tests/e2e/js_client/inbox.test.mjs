@@ -9,7 +9,7 @@ import { ask } from '../support/shell.mjs';
 let node;
 before(async () => {
   node = await chatNode('--cluster.groups=2', '--moderation.on', '--client-api.history=since-join',
-    '--client-api.calls-per-second=0', '--client-api.member-lists-on=false');
+    '--client-api.calls-per-second=0', '--client-api.member-lists-on=false', '--client-api.group-lines-on');
 });
 after(() => node.discard());
 
@@ -74,6 +74,24 @@ it('does not archive a message that the user has not seen, or a chat that is not
   assert.equal((await node.post('/conversation/page', { uid: 'cem', filter: 'read' })).status, 400);
   await archive('ann', { draft: 'yes', draft_reply_seq: 1 });
   assert.equal((await node.must('/conversation/sync', { uid: 'cem', msg_count: 1 }))[0].draft_reply_seq, 1);
+});
+
+it('keeps a group in the archive while only its members change', async (t) => {
+  const [jo, kim] = await Promise.all([online(t, node.url, 'jo'), online(t, node.url, 'kim')]);
+  const id = await jo.createGroup('Club', ['kim']);
+  await say(jo, id, 'hello');
+  await becomes(() => kim.unread(), 1);
+  await kim.changeSettings(id, { archived: true });
+  const states = async () => [kim.summary(id).archived, await total('kim'),
+    (await kim.call('/conversation/page', { filter: 'archived' })).conversations.map((x) => x.archived),
+    (await ask(node, 'user kim conversations')).rows[0].marks];
+  await jo.addMembers(id, ['lee']);
+  await becomes(() => kim.summary(id).last.payload.type, 1100);
+  await becomes(states, [true, 0, [1], 'archived']);
+  await kim.changeSettings(id, { mute: false });
+  await becomes(states, [true, 0, [1], 'archived']);
+  await say(jo, id, 'welcome');
+  await becomes(states, [false, 2, [], '']);
 });
 
 it('has complete lists for 2,000 chats, and loads only the chats that they show', async (t) => {

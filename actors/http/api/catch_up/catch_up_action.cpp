@@ -5,6 +5,7 @@
 #include "actors/http/api/catch_up/rollback_check.hpp"
 #include "actors/http/api/client/visible_history.hpp"
 #include "actors/http/api/content_epoch.hpp"
+#include "actors/http/api/conversations/archived_groups.hpp"
 #include "actors/http/api/conversations/conversation_rows.hpp"
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/node_api/read_access.hpp"
@@ -217,6 +218,8 @@ waiting<result<rendered_rows>> rows_of(http_call& call,
   for (const auto& x : page)
     views.push_back(x.of);
   if (auto done = co_await hide_before_join(call, views); !done)
+    co_return done.error();
+  if (auto done = co_await skip_system_lines(call, views); !done)
     co_return done.error();
   std::vector<shown_conversation> shown;
   for (std::size_t i = 0; i < page.size(); ++i)

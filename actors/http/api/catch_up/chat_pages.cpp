@@ -2,6 +2,7 @@
 
 #include "actors/http/api/catch_up/changed_chats.hpp"
 #include "actors/http/api/client/visible_history.hpp"
+#include "actors/http/api/conversations/archived_groups.hpp"
 #include "actors/http/api/request_fields.hpp"
 #include "actors/node_api/read_access.hpp"
 #include "actors/node_api/reads.hpp"
@@ -96,6 +97,9 @@ waiting<result<void>> rank_some(http_call& call, const chat_page_request& by,
   auto visible = some;
   if (auto done = co_await hide_before_join(call, visible); !done)
     co_return done;
+  if (by.filter != chat_filter::all)
+    if (auto done = co_await skip_system_lines(call, visible); !done)
+      co_return done;
   const keyed::settings_row none;
   std::vector<page_candidate> wanted;
   for (std::size_t i = 0; i < some.size(); ++i) {

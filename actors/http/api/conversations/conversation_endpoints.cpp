@@ -2,6 +2,7 @@
 
 #include "actors/http/api/catch_up/catch_up_action.hpp"
 #include "actors/http/api/client/visible_history.hpp"
+#include "actors/http/api/conversations/archived_groups.hpp"
 #include "actors/http/api/conversations/conversation_rows.hpp"
 #include "actors/http/api/conversations/misnamed_chats.hpp"
 #include "actors/http/api/conversations/newest_conversations.hpp"
@@ -49,9 +50,12 @@ public:
       more_ = true;
       after_ = page->back().channel;
     }
-    if (page)
-      if (auto done = co_await hide_before_join(call_, *page); !done)
-        co_return done.error();
+    if (!page)
+      co_return page;
+    if (auto done = co_await hide_before_join(call_, *page); !done)
+      co_return done.error();
+    if (auto done = co_await skip_system_lines(call_, *page); !done)
+      co_return done.error();
     co_return page;
   }
 

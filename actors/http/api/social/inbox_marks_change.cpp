@@ -1,6 +1,7 @@
 #include "actors/http/api/social/inbox_marks_change.hpp"
 
 #include "actors/http/api/client/visible_history.hpp"
+#include "actors/http/api/conversations/archived_groups.hpp"
 #include "actors/node_api/reads.hpp"
 #include "messages/tables/feature_rows.hpp"
 
@@ -12,18 +13,23 @@ namespace jindou::actors::http {
 
 namespace {
 
-waiting<result<bool>> was_archived(http_call& call,
-                                   const command::settings_put& x) {
+/// Returns the message that ends the archive mark, or 0.
+waiting<result<message_seq>> end_of_archive(http_call& call,
+                                            const command::settings_put& x) {
   using keyed::inbox_mark_row;
   if (!call.options.node.has_level(sixth_feature_level))
-    co_return false;
+    co_return message_seq{0};
   auto query
     = keyed::query_rows(keyed::row_with<inbox_mark_row>(x.uid, x.channel));
   auto found = co_await call.read(std::move(query));
   if (!found)
     co_return found.error();
-  const auto rows = keyed::rows_as<inbox_mark_row>(*std::move(found));
-  co_return !rows.empty() && rows.front().archived_until != 0;
+  std::vector<conversation_view> one{{x.channel}};
+  for (const auto& row : keyed::rows_as<inbox_mark_row>(*std::move(found)))
+    one.front().archived_until = row.archived_until;
+  if (auto done = co_await skip_system_lines(call, one); !done)
+    co_return done.error();
+  co_return message_seq{one.front().archived_until};
 }
 
 /// Returns how many messages at the end the user has not seen. Deleted and
@@ -51,23 +57,27 @@ count_unseen(http_call& call, const settings_request& x, message_seq last) {
 waiting<result<std::optional<command::inbox_marks_put>>>
 inbox_marks_change_of(http_call& call, const settings_request& x) {
   std::optional<command::inbox_marks_put> res;
-  if (!x.archived && !x.unread) {
-    if (!x.put.mute)
-      co_return res;
-    const auto archived = co_await was_archived(call, x.put);
-    if (!archived)
-      co_return archived.error();
-    if (!*archived)
-      co_return res;
-  }
+  if (!x.archived && !x.unread && !x.put.mute)
+    co_return res;
+  // This read comes first, so that the next one covers all lines up to it.
   const auto view = co_await fetch_view(call, x.put.channel);
   if (!view)
     co_return view.error();
+  auto archived = x.archived;
+  if (!archived) {
+    const auto end = co_await end_of_archive(call, x.put);
+    if (!end)
+      co_return end.error();
+    if (*end == 0 && !x.unread)
+      co_return res;
+    // The rule cannot know that only system lines have followed the mark.
+    if (view->last_seq < *end)
+      archived = true;
+  }
   const auto unseen = co_await count_unseen(call, x, view->last_seq);
   if (!unseen)
     co_return unseen.error();
-  res
-    = {x.put.uid, x.put.channel, view->last_seq, x.archived, x.unread, *unseen};
+  res = {x.put.uid, x.put.channel, view->last_seq, archived, x.unread, *unseen};
   co_return res;
 }
 

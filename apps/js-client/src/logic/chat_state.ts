@@ -325,7 +325,8 @@ export class ChatState {
     }
     this.marks.deliver(message.seq);
     this.mentions.arrive(message);
-    if (!message.recalled && !isQuietLine(message)) this.unread.arrive(message.seq);
+    if (isQuietLine(message)) this.inbox.skip(message.seq);
+    else if (!message.recalled) this.unread.arrive(message.seq);
   }
 
   private preview(message: ChatMessage): void {

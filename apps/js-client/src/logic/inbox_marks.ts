@@ -54,6 +54,11 @@ export class ChatMarks {
     if (markedUnread !== undefined) this.endIsDue = false;
   }
 
+  /** A system line brings no archived chat back. */
+  skip(line: number): void {
+    if (this.saved.archivedTo === line - 1) this.saved = { ...this.saved, archivedTo: line };
+  }
+
   /** Returns true if that ends an unread mark. */
   read(before: Progress): boolean {
     const { markedUnread } = this.now(before);

@@ -1,0 +1,16 @@
+#pragma once
+
+#include "actors/node_api/node_call.hpp"
+#include "messages/pools/views.hpp"
+
+#include <vector>
+
+namespace jindou::actors::http {
+
+/// Raises the `archived_until` of each group past the system lines that begin
+/// there, because a line brings no archived chat back. It reads nothing for
+/// other chats. If a Raft group is down, the lines count as messages.
+waiting<result<void>> skip_system_lines(node_call& call,
+                                        std::vector<conversation_view>& page);
+
+} // namespace jindou::actors::http
