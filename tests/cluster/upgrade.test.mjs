@@ -339,6 +339,33 @@ if (old.level === 5)
     }
   });
 
+test('a send with once is stored once while nodes of both releases run', async (t) => {
+  const cluster = await Cluster.plan(['--cluster.groups=2']);
+  t.after(() => cluster.discard());
+  begin(cluster);
+  await cluster.run();
+  const [one, two, three] = cluster.nodes;
+  const upgrade = (node) => cluster.restart(Object.assign(node, { program: newer }).id);
+  const chat = { ...chatOf('bot'), from_uid: 'bot', client_msg_no: 'n' };
+  const body = { ...chat, once: true, is_stream: true, payload: { content: 'hi' } };
+  const send = async (node, more) => (await node.must('/message/send', { ...body, ...more })).data.message_idstr;
+  await upgrade(one);
+  await upgrade(two);
+  const id = await retry(() => send(one));
+  assert.equal(await retry(() => send(two)), id);
+  await retry(() => three.must('/message/event', { ...chat, from_uid: '', event_id: 'e',
+    event_type: 'stream.delta', offset: 0, payload: { kind: 'text', delta: 'text' } }));
+  assert.equal((await two.must('/features', {})).once, 0);
+  assert.equal((await two.post('/message/send', { ...body, keep_unread: true })).body.outcome, 'final');
+  for (const node of cluster.nodes)
+    assert.deepEqual((await node.history('reader', 'bot', 1)).map((x) => atob(x.stream_data)), ['text']);
+  await upgrade(three);
+  await order(one, 'upgrade finalize');
+  await retry(async () => assert.equal((await three.must('/features', {})).once, 1));
+  assert.equal(await send(three), id);
+  assert.notEqual(await send(three, { client_msg_no: 'm', keep_unread: true }), id);
+});
+
 test('JWT login begins with level 3, and respects earlier logouts', async (t) => {
   const cluster = await Cluster.plan(['--cluster.groups=2']);
   t.after(() => cluster.discard());
