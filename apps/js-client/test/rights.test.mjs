@@ -4,6 +4,7 @@ import { test } from 'node:test';
 import { FakeNode, person } from './fake_node.mjs';
 
 const group = (id) => ({ id, type: 2 });
+const row = { message_idstr: '1', message_seq: 1, from_uid: 'me', timestamp: 1, payload: btoa('{}') };
 
 /** `groups` has the further fields of each group that the user may read. */
 function nodeWith(t, groups) {
@@ -34,7 +35,6 @@ test('the rights and roles of many chats come with one call, and without the mem
 test('a ban of the user and a new login renew only the rights that are wanted', async (t) => {
   const rows = { ann: { rights: { send: 'allowed' } }, ben: {} };
   const node = nodeWith(t, rows);
-  const row = { message_idstr: '1', message_seq: 1, from_uid: 'me', timestamp: 1, payload: btoa('{}') };
   node.rows.set('ann', [row]).set('ben', [row]);
   const chat = await node.start();
   chat.chats();
@@ -70,6 +70,7 @@ test('the time limit of edits does not depend on the clock of the device', async
   const answer = node.answer.bind(node);
   node.answer = (method, params) => ({ ...answer(method, params), timeDiff: Date.now() + aheadMs });
   node.routes['/features'] = () => ({ edit_age_seconds: 60 });
+  node.rows.set('ann', [row]);
   const chat = await node.start();
   assert.equal(chat.changeableUntil({ time: Date.now() + aheadMs }), Date.now() + 60_000);
   chat.send(person('ann'), 'Hi');

@@ -139,9 +139,8 @@ result<void> applying::on(const command::members_add& x) {
     ++res_.changed;
   }
   const auto closed = close_list_change(ch, x.list);
-  return closed && x.list == command::list::subscriber && res_.changed != 0
-           ? marks_.members(x.channel)
-           : closed;
+  const auto grew = x.list == command::list::subscriber && res_.changed > 0;
+  return closed && grew ? marks_.members(x.channel) : closed;
 }
 
 result<void> applying::on(const command::members_remove& x) {

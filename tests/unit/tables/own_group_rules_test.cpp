@@ -198,15 +198,17 @@ TEST_F(own_group_test, reveals_no_member_to_a_user_who_sets_a_role) {
 TEST_F(own_group_test, limits_administrators_without_an_owner) {
   raise_level();
   std::vector<std::string> uids;
-  uids.reserve(600);
-  for (int i = 0; i < 600; ++i)
+  uids.reserve(200);
+  for (int i = 0; i < 200; ++i)
     uids.push_back("u" + std::to_string(i));
   set_members(uids);
   for (std::size_t i = 0; i < keyed::role_row::administrators_max; ++i)
     ASSERT_EQ(give(uids[i], role::administrator), errc::none);
   EXPECT_EQ(give(uids.back(), role::administrator), errc::too_large);
+  // The limit in the command is that of a user group.
   turn(rule::admins_change_members, true);
-  EXPECT_EQ(run(command::group_add{group, "u0", {"eve"}}).error, errc::none);
+  EXPECT_EQ(run(command::group_add{group, "u0", {"eve"}, 200}).error,
+            errc::none);
 }
 
 } // namespace jindou::test
