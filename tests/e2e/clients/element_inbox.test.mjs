@@ -96,7 +96,7 @@ test('a bar leads to the pinned messages, which only administrators change', asy
   await admin.act('Note 60.', 'More');
   await choose(admin, 'Pin the message');
   await member.shows('.pin-bar', /1 of 2.*Note 60/);
-  await member.message('Note 60.').getByLabel('Pinned message').waitFor();
+  await member.message('Note 60.').getByRole('img', { name: 'Pinned message' }).waitFor();
   await look(admin, 'pins-bar');
   await member.act('Note 60.', 'More');
   assert.equal(await member.page.getByRole('menuitem', { name: /pin/i }).count(), 0);
