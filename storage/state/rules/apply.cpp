@@ -43,6 +43,32 @@ decode_at_level(const cut_row& mark, const record::head& head, byte_span rec) {
   return command::decode(rec);
 }
 
+template <class Rules, class Command>
+concept applies = requires(Rules rules, Command x) { rules.on(x); };
+
+/// Classes of rules. The first one that takes a command applies it.
+template <class First, class... Others>
+struct rule_list {
+  template <class Command>
+  static constexpr bool has
+    = (applies<First, Command> || ... || applies<Others, Command>);
+
+  template <class Command>
+  static result<void> apply(const Command& x, state& in,
+                            const record::head& head, applied& res) {
+    if constexpr (applies<First, const Command&>)
+      return First{in, head, res}.on(x);
+    else
+      return rule_list<Others...>::apply(x, in, head, res);
+  }
+};
+
+/// The rules that need only a `rule_context`.
+using plain_rules
+  = rule_list<retention_rules, revision_rules, mark_rules, reaction_rules,
+              pin_rules, inbox_rules, report_rules, push_rules, reminder_rules,
+              file_rules, table_rules>;
+
 } // namespace
 
 result<applied> applying::run(byte_span rec) {
@@ -60,28 +86,8 @@ result<applied> applying::run(byte_span rec) {
     return finish(refuse(x.error()));
   social_rules social{state_, head_, res_, *this};
   auto by_its_rules = [this, &social](const auto& cmd) {
-    if constexpr (requires(retention_rules rules) { rules.on(cmd); })
-      return retention_rules{state_, head_, res_}.on(cmd);
-    else if constexpr (requires(revision_rules rules) { rules.on(cmd); })
-      return revision_rules{state_, head_, res_}.on(cmd);
-    else if constexpr (requires(mark_rules rules) { rules.on(cmd); })
-      return mark_rules{state_, head_, res_}.on(cmd);
-    else if constexpr (requires(reaction_rules rules) { rules.on(cmd); })
-      return reaction_rules{state_, head_, res_}.on(cmd);
-    else if constexpr (requires(pin_rules rules) { rules.on(cmd); })
-      return pin_rules{state_, head_, res_}.on(cmd);
-    else if constexpr (requires(inbox_rules rules) { rules.on(cmd); })
-      return inbox_rules{state_, head_, res_}.on(cmd);
-    else if constexpr (requires(report_rules rules) { rules.on(cmd); })
-      return report_rules{state_, head_, res_}.on(cmd);
-    else if constexpr (requires(push_rules rules) { rules.on(cmd); })
-      return push_rules{state_, head_, res_}.on(cmd);
-    else if constexpr (requires(reminder_rules rules) { rules.on(cmd); })
-      return reminder_rules{state_, head_, res_}.on(cmd);
-    else if constexpr (requires(file_rules rules) { rules.on(cmd); })
-      return file_rules{state_, head_, res_}.on(cmd);
-    else if constexpr (requires(table_rules rules) { rules.on(cmd); })
-      return table_rules{state_, head_, res_}.on(cmd);
+    if constexpr (plain_rules::has<decltype(cmd)>)
+      return plain_rules::apply(cmd, state_, head_, res_);
     else if constexpr (requires(pending_changes rules) { rules.on(cmd); })
       return pending_.on(cmd);
     else if constexpr (requires { social.on(cmd); })
