@@ -116,12 +116,13 @@ void chat_reminder::leave_request(bool is_reported, reminder_time at) {
                           : std::max(at.now_ms, ready_ms(at.delay_ms)));
 }
 
-/// The oldest message stays, or a busy chat would never become due.
+/// The oldest message stays, or a busy chat would never become due. The second
+/// one takes its place after a recall.
 void chat_reminder::insert(const noted_message& x) {
   noted_.insert(
     std::ranges::lower_bound(noted_, x.seq, {}, &noted_message::seq), x);
   if (noted_.size() > noted_max)
-    noted_.erase(std::ranges::min_element(noted_.begin() + 1, noted_.end() - 1,
+    noted_.erase(std::ranges::min_element(noted_.begin() + 2, noted_.end() - 1,
                                           {}, &noted_message::urgency));
 }
 

@@ -20,7 +20,7 @@ struct reminder_time {
 class chat_reminder {
 public:
   /// A check also reads the newest messages from the history. So the row needs
-  /// only those that it could miss there: the oldest one, and mentions.
+  /// only those that it could miss there: the oldest ones, and mentions.
   static constexpr std::size_t noted_max = 6;
 
   explicit chat_reminder(keyed::reminder_row stored);
