@@ -32,8 +32,8 @@ test('the element shows the names of those whom the user has met, and offers onl
 
   await tab.page.click('.self');
   await tab.page.getByRole('switch', { name: 'Only people I have written to' }).click();
-  assert.deepEqual([await tab.page.getByRole('radio').count(), await tab.page.getByPlaceholder('https://').count()],
-    [1, 0]);
+  assert.deepEqual([await tab.page.locator('dialog').getByRole('radio').count(),
+    await tab.page.getByPlaceholder('https://').count()], [1, 0]);
   await tab.page.setInputFiles('dialog [type=file]',
     { name: 'me.png', mimeType: 'image/png', buffer: await tab.page.screenshot() });
   await tab.page.getByRole('radio', { name: 'Picture 1', checked: true }).waitFor();

@@ -148,15 +148,16 @@ TEST_F(social_rules_test, lets_an_administrator_manage_only_plain_members) {
   EXPECT_EQ(members(), "ann1 ben2 dan0 ");
 }
 
-TEST_F(social_rules_test, changes_no_channel_of_the_back_end) {
+TEST_F(social_rules_test, lets_no_user_change_a_channel_of_the_back_end) {
   const channel_key team{2, "team"};
   run(command::members_add{team, subscribers, false, {"ann", "ben"}});
   EXPECT_EQ(run(command::group_add{team, "ann", {"x"}}).error,
             errc::unsupported);
   EXPECT_EQ(run(command::group_remove{team, "ann", {"ann"}}).error,
             errc::unsupported);
-  EXPECT_EQ(run(command::role_put{team, "", "ann", member_role::owner}).error,
-            errc::unsupported);
+  EXPECT_EQ(
+    run(command::role_put{team, "ann", "ann", member_role::owner}).error,
+    errc::unsupported);
   EXPECT_EQ(rename("ann", team), errc::unsupported);
   EXPECT_EQ(all<keyed::role_row>().size(), 2U);
 }
