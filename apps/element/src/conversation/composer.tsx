@@ -206,7 +206,7 @@ export function Composer({ id, target, onTarget }: Props) {
           ref={field}
           part="field"
           rows={1}
-          dir="auto"
+          dir={/\p{L}/u.test(text) ? 'auto' : undefined}
           value={text}
           readOnly={saving}
           disabled={!hasUser}

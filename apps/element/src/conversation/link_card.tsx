@@ -20,9 +20,9 @@ export function LinkCard({ href }: { href: string }) {
   return (
     <a class="link-card" part="link-preview" href={href} target="_blank" rel="noopener noreferrer">
       <span>
-        <span class="site" dir="ltr">
+        <span class="site">
           <Icon name="link" />
-          <span>{new URL(href).host}</span>
+          <span dir="ltr">{new URL(href).host}</span>
         </span>
         <b dir="auto">{preview.title}</b>
         {preview.description && <span dir="auto">{preview.description}</span>}

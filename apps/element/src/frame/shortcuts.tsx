@@ -112,7 +112,7 @@ export function Shortcuts() {
         .map(([label, ...names]) => (
           <div key={label}>
             <dt>{t(label)}</dt>
-            <dd>
+            <dd dir="ltr">
               {names.map((x) => (
                 <kbd>{keyLabels[x] ? t(keyLabels[x]) : x}</kbd>
               ))}

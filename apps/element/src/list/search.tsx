@@ -115,11 +115,13 @@ function Hit({ message, words }: { message: ChatMessage; words: string }) {
             {t('colon')}
           </>
         )}
-        {message.recalled || blocked || !text ? (
-          previewOf(t, { ...message, blocked })
-        ) : (
-          <Excerpt text={text} words={words} />
-        )}
+        <bdi>
+          {message.recalled || blocked || !text ? (
+            previewOf(t, { ...message, blocked })
+          ) : (
+            <Excerpt text={text} words={words} />
+          )}
+        </bdi>
       </span>
     </button>
   );
@@ -143,7 +145,7 @@ function MessageHits({ words, within }: { words: string; within?: ChatId }) {
       {total > 0 && (
         <h2 class="caption">
           <span role="status">
-            {t('messages')} · {total}
+            {t('messages')} · {t.number(total)}
           </span>
         </h2>
       )}

@@ -8,15 +8,15 @@ import { hashOf } from './pictures';
 /** The class that gives a user or a group its colour. */
 export const toneOf = (id: string) => `tone-${hashOf(id) % 6}`;
 
-/** A remark in brackets is no part of a name. */
+/** A remark in brackets is no part of a name, and nor is the Arabic article. */
 const initialsOf = (name: string) =>
   name
     .trim()
     .replace(/(?!^)[(（].*/, '')
     .split(/\s+/)
-    .slice(0, 2)
-    .map((x) => [...x][0])
-    .join(/^\s*\p{sc=Arabic}/u.test(name) ? '\u200c' : '') // Joined letters would read as a word.
+    .slice(0, /^\s*\p{sc=Arabic}/u.test(name) ? 1 : 2) // Two Arabic letters would join to a word.
+    .map((x) => [...x.replace(/^ال(?=..)/, '')][0])
+    .join('')
     .toUpperCase();
 
 export type Face = Pick<Profile, 'name' | 'logo' | 'logoUrl'>;

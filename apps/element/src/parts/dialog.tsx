@@ -99,7 +99,9 @@ export function Dialog(props: Props) {
       onClose={() => dialog.set(undefined)}>
       <form onSubmit={(e) => void submit(e)}>
         <header>
-          <h2 id="dialog-title">{title}</h2>
+          <h2 id="dialog-title" dir="auto">
+            {title}
+          </h2>
           <IconButton icon="close" label={t('close')} onClick={close} />
         </header>
         {children}
