@@ -9,6 +9,7 @@ import { HostSite } from '../support/host_page.mjs';
 import { NodeProcess } from '../support/node_process.mjs';
 
 const count = 300;
+// The chat with Xena is archived.
 const oldest = { zora: 'Zora Müller', yves: 'Yves Noël', xena: 'Xena Łoś', will: 'Will Old' };
 let node, site, browser;
 
@@ -21,9 +22,11 @@ before(async () => {
     await node.must('/channel/profile', { channel_id: `u-${id}`, channel_type: 1, name });
     await sendText(node, `u-${id}`, 'ann', 'Please resume');
   }
+  await becomes(async () => (await node.must('/conversation/unread', { uid: 'ann' })).chats, 4);
+  await node.must('/conversation/settings', { uid: 'ann', channel_id: 'u-xena', channel_type: 1, archived: 1 });
   for (let i = 4; i < count; i += 37)
     await Promise.all(Array.from({ length: 37 }, (_, n) => sendText(node, `c${i + n}`, 'ann', 'Hello')));
-  await becomes(async () => (await node.must('/conversation/unread', { uid: 'ann' })).chats, count);
+  await becomes(async () => (await node.must('/conversation/channels', { uid: 'ann' })).length, count);
 });
 
 after(async () => {
@@ -48,13 +51,14 @@ test('Forward, New chat and the search find an old chat without loading the list
 
   await tab.click('New chat');
   await page.fill('dialog .field input', 'noel');
-  await tab.shows('dialog .member', oldest.yves);
+  await tab.shows('dialog li', oldest.yves);
+  await assertAccessible(page);
   await page.fill('dialog .field input', oldest.will);
   await page.keyboard.press('Enter');
   await tab.shows('.conversation .subtitle', '@u-will');
 
   await page.fill('#search', 'los xena');
-  await tab.shows('.chats .row', /Xena Łoś.*Please resume/);
+  await tab.shows('.chats .row', /Xena Łoś.*Archived.*Please resume/);
   assert.equal(await loaded(tab), 54);
   assert.deepEqual(tab.problems, []);
 });
@@ -94,13 +98,13 @@ test('a key press does the same work with 300 loaded chats as with 50', async (t
   await becomes(async () => (await scrollToEnd(), page.locator('.row .name').last().textContent()), oldest.zora);
   await workOfKey();
   const many = await workOfKey();
-  assert.deepEqual([await loaded(tab), many.summaries], [count, few.summaries]);
+  assert.deepEqual([await loaded(tab), many.summaries], [count - 1, few.summaries]);
   assert.ok(few.summaries < 5 && few.rows >= 50 && many.rows < 1.3 * few.rows, JSON.stringify([few, many]));
 
   // The rows that are left out keep their room, and the row with the focus stays.
   const rows = page.locator('.row');
   const { height } = await rows.last().boundingBox();
-  assert.ok(Math.abs((await page.locator('.chats').boundingBox()).height - count * height) < 10);
+  assert.ok(Math.abs((await page.locator('.chats').boundingBox()).height - (count - 1) * height) < 10);
   await rows.last().focus();
   await page.locator('.rows').evaluate((x, top) => { x.scrollTop = top; }, 150 * height);
   await page.waitForSelector('[aria-posinset="151"]');

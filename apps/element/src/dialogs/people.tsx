@@ -4,7 +4,7 @@ import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
 
 import { useSession } from '../frame/session';
-import { Broken, rowsOf } from '../parts/boundary';
+import { rowsOf } from '../parts/boundary';
 import { Dialog } from '../parts/dialog';
 import { Icon } from '../parts/icon';
 import { Identity } from '../parts/person_row';
@@ -46,22 +46,24 @@ export function PeopleList({ text, arrange = (x) => x, wrap }: ListProps) {
     <fieldset>
       <legend>{t(findPeople && text.trim() ? 'people' : 'contacts')}</legend>
       <div class="contacts">
-        {rowsOf(
-          shown,
-          (x) => x.uid,
-          (x) =>
-            wrap(
-              x,
-              <Identity
-                id={x.uid}
-                profile={{ ...x, name: shownName(session, x) }}
-                subtitle={dotted(x.title, handleOf(session, x.uid))}
-              />,
+        <ul>
+          {rowsOf(
+            shown,
+            (x) => x.uid,
+            (x) => (
+              <li>
+                {wrap(
+                  x,
+                  <Identity
+                    id={x.uid}
+                    profile={{ ...x, name: shownName(session, x) }}
+                    subtitle={dotted(x.title, handleOf(session, x.uid))}
+                  />,
+                )}
+              </li>
             ),
-          () => (
-            <Broken />
-          ),
-        )}
+          )}
+        </ul>
         <p class="hint" role="status">
           {isSearching && `${t('loading')}…`}
           {failed && t('peopleSearchFailed')}
