@@ -33,6 +33,9 @@ build_packages="clang-19 lld-19 make cmake ninja-build ccache libcaf-dev libssl-
 other_boost=libboost1.81-dev
 test_packages="clang-format-19 libclang-rt-19-dev chromium-headless-shell sqlite3
   python3-grpcio python3-botocore python3-pip"
+# For the Python library: what it needs, builds it, and calls it in the tests.
+python_packages="python3-httpx python3-flask"
+test_packages+=" $python_packages flit git python3-aiosmtpd python3-django python3-starlette"
 # For the tests that run nodes as containers.
 test_packages+=" iproute2 wget"
 declare -A more_packages=(
@@ -46,7 +49,7 @@ declare -A more_packages=(
   [tsan]="llvm-19 xz-utils"       # the names in its reports, and the sources of CAF
   [python]=python3-venv           # api-fuzz.sh
   [firefox]=firefox-esr           # push-test.sh
-  [lint]="clang-tidy-22 shellcheck flake8" # lint.sh
+  [lint]="clang-tidy-22 shellcheck flake8 mypy $python_packages" # lint.sh
   [package]="dpkg-dev fakeroot file" # deb.sh
   [root]="debootstrap systemd-container" # deb-test.sh, unit-test.sh
   [archive]="busybox-static debootstrap iproute2 procps systemd-container" # archive-test.sh

@@ -1,6 +1,6 @@
 # Runs the tests for every change. For a tag, it also builds the Debian packages, the images, the
-# archives for Linux and the npm archives, and attaches them to the run. It uploads nothing
-# to a registry.
+# archives for Linux, the npm archives and the Python wheel, and attaches them to the run. It
+# uploads nothing to a registry.
 name: CI
 
 on:
@@ -126,4 +126,21 @@ jobs:
         with:
           name: npm
           path: ${{ runner.temp }}/*.tgz
+          if-no-files-found: error
+
+  python-wheel:
+    if: github.ref_type == 'tag'
+    needs: test
+    runs-on: ubuntu-24.04
+    timeout-minutes: 15
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - name: Build the wheel
+        run: python3 -m pip wheel --no-deps --wheel-dir "$RUNNER_TEMP" ./apps/server-python
+      - uses: actions/upload-artifact@v4
+        with:
+          name: python
+          path: ${{ runner.temp }}/*.whl
           if-no-files-found: error

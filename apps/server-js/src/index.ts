@@ -1,0 +1,118 @@
+import { addressOf, checked, type Target } from './channels.js';
+import type { Json } from './encoding.js';
+import { Files } from './files.js';
+import { Groups } from './groups.js';
+import { type Content, history, type HistoryOptions, type Message } from './messages.js';
+import { payloadOf, sendMessage, type SendOptions, targetOf } from './messages.js';
+import { secretIn, signJwt } from './secrets.js';
+import { Stream } from './stream.js';
+import { Call, Nodes } from './transport.js';
+import { Contacts, Users } from './users.js';
+import { Webhooks } from './webhooks.js';
+
+export type { Target } from './channels.js';
+export { JindouError, type Outcome, WebhookError } from './errors.js';
+export type { UploadOptions } from './files.js';
+export type { Group, GroupOptions } from './groups.js';
+export type { Content, HistoryOptions, Message, SendOptions } from './messages.js';
+export type { Profile } from './profiles.js';
+export type { EraseOptions, ErasureState } from './users.js';
+export type { Reminder, UnreadChat, UnreadMessage } from './webhooks.js';
+export type { WebhookEvent, WebhookHeaders, WebhookRequest } from './webhooks.js';
+export type { Contacts, Files, Groups, Stream, Users, Webhooks };
+
+/** Each secret can also be the whole content of its file. */
+export interface Options {
+  /** The manager token. */
+  token?: string;
+  /** The secret in `jwt.secret-file`. Only `token()` needs it. */
+  jwtSecret?: string;
+  /** The secret in `webhook.secret-file`. While you change it, give the old and the new one. */
+  webhookSecret?: string | readonly string[];
+  /** How long a call can take with all its retries. The default is 20,000. */
+  timeoutMs?: number;
+  fetch?: typeof fetch;
+}
+
+export interface TokenOptions {
+  /** These two update the profile when the user logs in. */
+  name?: string;
+  picture?: string;
+  /** In seconds. The default is an hour. */
+  expiresIn?: number;
+  /** Further claims, such as `iss` and `aud`. */
+  claims?: Json;
+}
+
+export interface CallOptions {
+  /** Says that the call may arrive twice, so it is also retried if its result is unknown. */
+  repeatable?: boolean;
+  timeoutMs?: number;
+}
+
+/** Controls a node or a cluster of jindou through its manager API. */
+export class Jindou {
+  readonly users: Users;
+  readonly contacts: Contacts;
+  readonly groups: Groups;
+  readonly files: Files;
+  readonly webhooks: Webhooks;
+  readonly #nodes: Nodes;
+  readonly #jwtSecret: string;
+
+  /** `url` is the address of the manager API, or those of several nodes of one cluster. */
+  constructor(url: string | readonly string[], options: Options = {}) {
+    const { token, jwtSecret, webhookSecret = [], timeoutMs = 20_000 } = options;
+    const nodes = new Nodes([url].flat(), secretIn(token), timeoutMs, options.fetch);
+    this.#nodes = nodes;
+    this.#jwtSecret = secretIn(jwtSecret);
+    this.users = new Users(nodes);
+    this.contacts = new Contacts(nodes);
+    this.groups = new Groups(nodes);
+    this.files = new Files(nodes);
+    this.webhooks = new Webhooks([webhookSecret].flat().map(secretIn).filter(Boolean));
+  }
+
+  /** Signs a token with which the user can log in. It makes no request. */
+  async token(uid: string, options: TokenOptions = {}): Promise<string> {
+    const { name, picture, expiresIn = 3600, claims } = options;
+    if (!this.#jwtSecret) throw new TypeError('tokens need the option jwtSecret');
+    if (/[@#&]/.test(checked('uid', uid))) throw new TypeError('a uid cannot contain @, # or &');
+    const iat = Math.floor(Date.now() / 1000);
+    const times = { iat, exp: iat + Math.ceil(expiresIn) };
+    return signJwt(this.#jwtSecret, { name, picture, ...claims, sub: uid, ...times });
+  }
+
+  /** Stores and delivers a message, and returns its id. */
+  async send(options: Target & Content & SendOptions): Promise<string> {
+    return (await sendMessage(this.#nodes, options, payloadOf(options))).id;
+  }
+
+  /** Sends an empty message, whose text you then write piece by piece. */
+  async stream(options: Target & SendOptions): Promise<Stream> {
+    const { id, address } = await sendMessage(this.#nodes, options, payloadOf({ text: '' }), true);
+    return new Stream(this.#nodes, address, id);
+  }
+
+  /** Continues a message of the history that is still `streaming`, for example after a crash. */
+  resumeStream(message: Message): Stream {
+    if (!message.streaming) throw new TypeError('the message has no open stream');
+    const address = { ...addressOf(targetOf(message)), client_msg_no: message.idempotencyKey };
+    return new Stream(this.#nodes, address, message.id, message.text);
+  }
+
+  /** Reads the messages of a chat, oldest first. It loads each page when the loop reaches it. */
+  history(options: HistoryOptions): AsyncGenerator<Message> {
+    return history(this.#nodes, options);
+  }
+
+  /**
+   * Makes any call of the manager API: POST with a body, and GET without. It returns the JSON of
+   * the response, in which an integer that a number cannot hold exactly is a string.
+   */
+  async call<T = Json>(path: string, body?: object, options: CallOptions = {}): Promise<T> {
+    if (!/^\/\S*$/.test(path)) throw new TypeError('path must begin with /, and have no spaces');
+    const kind = !body ? 'read' : options.repeatable ? 'repeatable' : 'single';
+    return new Call(this.#nodes, options.timeoutMs).request(kind, path, body);
+  }
+}

@@ -1,0 +1,89 @@
+import { type Json, utf8 } from './encoding.js';
+import { randomId } from './secrets.js';
+import { Call, type Nodes } from './transport.js';
+
+/** A message whose text arrives piece by piece. Its calls take effect in their order. */
+export class Stream {
+  readonly #nodes: Nodes;
+  readonly #address: object;
+  #text: string;
+  /** The text that the node has. It is not known after a failure. */
+  #sent: string | undefined;
+  #queue: Promise<unknown> = Promise.resolve();
+  #hasEnded = false;
+
+  /** Use `stream` or `resumeStream` of `Jindou`. */
+  constructor(
+    nodes: Nodes,
+    address: object,
+    /** The id of the message. */
+    readonly id: string,
+    text = '',
+  ) {
+    this.#nodes = nodes;
+    this.#address = address;
+    this.#text = this.#sent = text;
+  }
+
+  /** Appends a piece. If the call fails, the next one still delivers the piece. */
+  async write(piece: string): Promise<void> {
+    if (typeof piece !== 'string') throw new TypeError('a piece must be a string');
+    await this.replace(this.#text + piece);
+  }
+
+  /** Replaces the whole text. If the new one only continues it, the node gets just the rest. */
+  async replace(text: string): Promise<void> {
+    if (typeof text !== 'string') throw new TypeError('text must be a string');
+    if (this.#hasEnded) throw new TypeError('the stream has ended');
+    this.#text = text;
+    await this.#enqueue(() => this.#flush());
+  }
+
+  /** Ends the stream. `text` replaces what was written. */
+  close(text?: string): Promise<void> {
+    return this.#end('close', text);
+  }
+
+  /** Ends the stream, and lets clients show that it has failed. */
+  fail(text?: string): Promise<void> {
+    return this.#end('error', text);
+  }
+
+  #end(type: string, last?: string): Promise<void> {
+    this.#hasEnded = true;
+    return this.#enqueue(() => {
+      const text = last ?? this.#wholeLetters();
+      return this.#post(type, text === this.#sent ? {} : { snapshot: { kind: 'text', text } });
+    });
+  }
+
+  /** A piece can end between the two halves of an emoji. */
+  #wholeLetters(): string {
+    return this.#text.replace(/[\ud800-\udbff]$/, '');
+  }
+
+  async #flush(): Promise<void> {
+    const [text, sent] = [this.#wholeLetters(), this.#sent];
+    if (text === sent) return;
+    this.#sent = undefined;
+    if (sent !== undefined && text.startsWith(sent))
+      await this.#post(
+        'delta',
+        { kind: 'text', delta: text.slice(sent.length) },
+        utf8(sent).length,
+      );
+    else await this.#post('snapshot', { kind: 'text', text });
+    this.#sent = text;
+  }
+
+  #enqueue(step: () => Promise<void>): Promise<void> {
+    const done = this.#queue.then(step);
+    this.#queue = done.catch(() => undefined);
+    return done;
+  }
+
+  async #post(type: string, payload: Json, offset?: number): Promise<void> {
+    const event = { event_id: await randomId(), event_type: `stream.${type}`, payload, offset };
+    await new Call(this.#nodes).write('/message/event', { ...this.#address, ...event });
+  }
+}

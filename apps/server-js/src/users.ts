@@ -1,0 +1,121 @@
+import { checked, personType, userChannel } from './channels.js';
+import { flag } from './encoding.js';
+import { type Profile, profileOf, readProfile, writeProfile } from './profiles.js';
+import { Call, type Nodes, sleep } from './transport.js';
+
+/**
+ * `hiding`: reads can still return data. `erasing`: they cannot, but the data can be in files.
+ * `done`: it has left the files too. `none`: the node knows no erasure of this user.
+ */
+export type ErasureState = 'none' | 'hiding' | 'erasing' | 'done';
+
+export interface EraseOptions {
+  /** A banned user stays banned. */
+  keepBan?: boolean;
+  /** Open reports about the user keep their evidence. */
+  keepReports?: boolean;
+}
+
+/** A node revokes only the tokens of earlier seconds, so this waits for the next second. */
+const outlastTokens = () => sleep(1001 - (Date.now() % 1000));
+
+export class Users {
+  readonly #nodes: Nodes;
+
+  constructor(nodes: Nodes) {
+    this.#nodes = nodes;
+  }
+
+  /** Changes the given fields of a profile. It returns true if one of them was different. */
+  async set(uid: string, profile: Partial<Profile>): Promise<boolean> {
+    const [call, channel] = [new Call(this.#nodes), userChannel(uid)];
+    await writeProfile(call, channel, await readProfile(call, channel), profile);
+    return call.hasWritten;
+  }
+
+  /** The profile of an unknown user is empty. */
+  async get(uid: string): Promise<Profile> {
+    return profileOf(await readProfile(new Call(this.#nodes), userChannel(uid)));
+  }
+
+  /** Closes the user's connections, and rejects further logins. */
+  ban(uid: string): Promise<void> {
+    return this.#change('/channel/flags', uid, { ban: 1 });
+  }
+
+  unban(uid: string): Promise<void> {
+    return this.#change('/channel/flags', uid, { ban: 0 });
+  }
+
+  /** The user can still log in and read, but cannot write anywhere. */
+  silence(uid: string): Promise<void> {
+    return this.#change('/channel/flags', uid, { send_ban: 1 });
+  }
+
+  unsilence(uid: string): Promise<void> {
+    return this.#change('/channel/flags', uid, { send_ban: 0 });
+  }
+
+  /** `other` can no longer write to `uid` in their one-to-one chat. */
+  async block(uid: string, other: string): Promise<void> {
+    await this.#change('/channel/blacklist_add', uid, { uids: [checked('other', other)] });
+  }
+
+  async unblock(uid: string, other: string): Promise<void> {
+    await this.#change('/channel/blacklist_remove', uid, { uids: [checked('other', other)] });
+  }
+
+  /** Closes all connections of the user, and revokes the tokens that were signed until now. */
+  async logOut(uid: string): Promise<void> {
+    const body = { uid: checked('uid', uid), device_flag: -1 };
+    await outlastTokens();
+    await new Call(this.#nodes).write('/user/device_quit', body);
+  }
+
+  /** Logs the user out, and starts to remove all data of the user. You cannot undo this. */
+  async erase(uid: string, { keepBan, keepReports }: EraseOptions = {}): Promise<ErasureState> {
+    const kept = { keep_ban: flag(keepBan), keep_reports: flag(keepReports) };
+    const body = { uid: checked('uid', uid), ...kept };
+    await outlastTokens();
+    return (await new Call(this.#nodes).write<{ state: ErasureState }>('/user/erase', body)).state;
+  }
+
+  async erasureState(uid: string): Promise<ErasureState> {
+    const [call, body] = [new Call(this.#nodes), { uid: checked('uid', uid) }];
+    return (await call.read<{ state: ErasureState }>('/user/erase_status', body)).state;
+  }
+
+  async #change(path: string, uid: string, fields: object): Promise<void> {
+    await new Call(this.#nodes).write(path, { ...userChannel(uid), ...fields });
+  }
+}
+
+/** Who may write to whom in a closed service. In any other service, everybody may. */
+export class Contacts {
+  readonly #nodes: Nodes;
+
+  constructor(nodes: Nodes) {
+    this.#nodes = nodes;
+  }
+
+  /** Lets two users write to each other. */
+  add(uid: string, other: string): Promise<void> {
+    return this.#change('add', uid, other);
+  }
+
+  remove(uid: string, other: string): Promise<void> {
+    return this.#change('remove', uid, other);
+  }
+
+  /** Returns the users who may write to `uid`. */
+  async get(uid: string): Promise<string[]> {
+    const id = encodeURIComponent(checked('uid', uid));
+    return new Call(this.#nodes).read(`/cluster/channels/${id}/${personType}/allowlist`);
+  }
+
+  async #change(verb: string, uid: string, other: string): Promise<void> {
+    const [call, first, second] = [new Call(this.#nodes), userChannel(uid), userChannel(other)];
+    await call.write(`/channel/whitelist_${verb}`, { ...first, uids: [other] });
+    await call.write(`/channel/whitelist_${verb}`, { ...second, uids: [uid] });
+  }
+}

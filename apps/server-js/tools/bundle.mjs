@@ -1,0 +1,17 @@
+// Writes the package as an ES module and as a CommonJS module to the folder build.
+import { mkdirSync, renameSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { buildSync } from 'esbuild';
+
+const root = fileURLToPath(new URL('..', import.meta.url));
+mkdirSync(join(root, 'build'), { recursive: true });
+
+for (const [name, format] of [['index.js', 'esm'], ['index.cjs', 'cjs']]) {
+  const { outputFiles } = buildSync({ absWorkingDir: root, entryPoints: ['src/index.ts'],
+    write: false, bundle: true, target: 'es2022', platform: 'node', format });
+  // Another test can import the package at the same time, so a file appears only when complete.
+  const draft = join(root, 'build', `${process.pid}.part`);
+  writeFileSync(draft, outputFiles[0].text);
+  renameSync(draft, join(root, 'build', name));
+}

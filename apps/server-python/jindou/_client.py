@@ -1,0 +1,177 @@
+from __future__ import annotations
+
+import math
+import re
+import time
+from collections.abc import AsyncIterator, Mapping, Sequence
+from typing import Any
+
+from ._channels import SYSTEM_UID, address_of, checked, group_channel, user_channel
+from ._encoding import Json, flag, secret_in, sign_jwt
+from ._files import Files
+from ._groups import Groups
+from ._messages import Message, Outgoing, message_of, payload_of
+from ._modes import Async, Mode, Part, Sync, iterator, method
+from ._stream import Stream
+from ._transport import Call, Kind, Nodes
+from ._users import Contacts, Users
+from ._webhooks import Webhooks
+
+PAGE_SIZE = 100
+
+
+def _each(value: str | Sequence[str] | None) -> list[str]:
+    return [value] if isinstance(value, str) else list(value or [])
+
+
+def _reader_of(group: str | None, between: Sequence[str] | None) -> Json:
+    if group is not None and between is None:
+        return {**group_channel(group), "login_uid": SYSTEM_UID}
+    if group is not None or between is None or isinstance(between, str) or len(between) != 2:
+        raise TypeError("give either group, or two uids as between")
+    return {**user_channel(between[1]), "login_uid": checked("uid", between[0])}
+
+
+class Client(Part[Mode]):
+    _mode_class: type[Mode]
+
+    def __init__(self, url: str | Sequence[str], *, token: str | None = None,
+                 jwt_secret: str | None = None, webhook_secret: str | Sequence[str] | None = None,
+                 timeout: float = 20) -> None:
+        """`url` is the address of the manager API, or those of several nodes of one cluster.
+
+        Each secret can also be the whole content of its file. While you change `webhook_secret`,
+        give the old and the new one. `timeout` is how many seconds a call can take with all its
+        retries.
+        """
+        self._mode = mode = self._mode_class()
+        self._nodes = nodes = Nodes(mode, _each(url), secret_in(token), timeout)
+        self._jwt_secret = secret_in(jwt_secret)
+        secrets = [x for x in map(secret_in, _each(webhook_secret)) if x]
+        self.users: Users[Mode] = Users(mode, nodes)
+        self.contacts: Contacts[Mode] = Contacts(mode, nodes)
+        self.groups: Groups[Mode] = Groups(mode, nodes)
+        self.files: Files[Mode] = Files(mode, nodes)
+        self.webhooks: Webhooks[Mode] = Webhooks(mode, secrets)
+
+    def __repr__(self) -> str:
+        return f"{type(self).__name__}({self._nodes.urls})"
+
+    def token(self, uid: str, *, name: str | None = None, picture: str | None = None,
+              expires_in: float = 3600, claims: Mapping[str, Any] | None = None) -> str:
+        """Signs a token with which the user can log in. It makes no request.
+
+        `name` and `picture` update the profile at the login. `expires_in` is in seconds. `claims`
+        adds further claims, such as "iss" and "aud".
+        """
+        if not self._jwt_secret:
+            raise TypeError("tokens need the argument jwt_secret")
+        if re.search("[@#&]", checked("uid", uid)):
+            raise ValueError("a uid cannot contain @, # or &")
+        now = int(time.time())
+        profile = {x: y for x, y in (("name", name), ("picture", picture)) if y is not None}
+        return sign_jwt(self._jwt_secret, {
+            **profile, **(claims or {}), "sub": uid, "iat": now,
+            "exp": now + math.ceil(expires_in)})
+
+    @method
+    async def send(self, *, group: str | None = None, to: str | None = None,
+                   sender: str | None = None, text: str | None = None,
+                   payload: Mapping[str, Any] | None = None, idempotency_key: str | None = None,
+                   red_dot: bool = True, keep_unread: bool = False) -> str:
+        """Stores and delivers a message, and returns its id.
+
+        It goes to a `group`, or from `sender` `to` one user. In a group, the system can send.
+        With a `text`, `payload` adds fields to it.
+
+        A message with the same chat, sender, `idempotency_key` and content is stored once.
+        Without `red_dot`, it causes no push notification and no reminder. `keep_unread` leaves
+        the sender's own unread messages unread. Use it for automatic replies.
+        """
+        return await Outgoing(address_of(group, to, sender), payload_of(text, payload),
+                              idempotency_key, red_dot, keep_unread).send(self._nodes)
+
+    def stream(self, *, group: str | None = None, to: str | None = None, sender: str | None = None,
+               idempotency_key: str | None = None, red_dot: bool = True,
+               keep_unread: bool = False) -> Stream[Mode]:
+        """Returns a message whose text you write piece by piece. Use it in a `with` block."""
+        return Stream(self._mode, self._nodes, Outgoing(
+            address_of(group, to, sender), payload_of("", None), idempotency_key, red_dot,
+            keep_unread, is_stream=True))
+
+    def resume_stream(self, message: Message) -> Stream[Mode]:
+        """Continues a message of the history that is still `streaming`, as after a crash."""
+        if not message.streaming:
+            raise ValueError("the message has no open stream")
+        return Stream(self._mode, self._nodes, message)
+
+    @iterator
+    async def history(self, *, group: str | None = None, between: Sequence[str] | None = None,
+                      after: int = 0, before: int | None = None, newest_first: bool = False,
+                      limit: int | None = None) -> AsyncIterator[Message]:
+        """Reads the messages of a `group`, or those `between` two users, oldest first.
+
+        `after` and `before` are values of `seq`, and are not included. Each page is loaded when
+        the loop reaches it.
+        """
+        # Tombstones are read too, so that each page says where the next one begins.
+        fixed = {**_reader_of(group, between), "include_deleted": 1, "peer_channel_id": 0,
+                 "event_summary_mode": "basic", "pull_mode": flag(not newest_first)}
+        end, left = (math.inf if x is None else x for x in (before, limit))
+        while left > 0 and after + 1 < end:
+            newest = 0 if end == math.inf else end - 1
+            page = await Call(self._nodes).read("/channel/messagesync", {
+                **fixed, "start_message_seq": newest if newest_first else after + 1,
+                "limit": min(left, PAGE_SIZE)})
+            for row in reversed(page["messages"]) if newest_first else page["messages"]:
+                seq = row["message_seq"]
+                if not after < seq < end:
+                    return
+                after, end = (after, seq) if newest_first else (seq, end)
+                if not row.get("is_deleted"):
+                    left -= 1
+                    yield message_of(row)
+            if not page["more"] or not page["messages"]:
+                return
+
+    @method
+    async def call(self, path: str, body: Mapping[str, Any] | Sequence[Any] | None = None, *,
+                   repeatable: bool = False, timeout: float | None = None) -> Any:
+        """Makes any call of the manager API, and returns its JSON: POST with a body, else GET.
+
+        `repeatable` says that the call may arrive twice, so it is also retried if its result is
+        unknown.
+        """
+        if not re.fullmatch(r"/\S*", path):
+            raise ValueError("path must begin with /, and have no spaces")
+        kind: Kind = "read" if body is None else "repeatable" if repeatable else "single"
+        return await Call(self._nodes, timeout).request(kind, path, body)
+
+    @method
+    async def close(self) -> None:
+        """Closes the idle connections. A `with` block does that at its end."""
+        await self._mode.close()
+
+
+class Jindou(Client[Sync]):
+    """Controls a node or a cluster of jindou through its manager API. Threads can share it."""
+
+    _mode_class = Sync
+
+    def __enter__(self) -> Jindou:
+        return self
+
+    def __exit__(self, *_: object) -> None:
+        self.close()
+
+
+class AsyncJindou(Client[Async]):
+    """The same as `Jindou`, for asyncio."""
+
+    _mode_class = Async
+
+    async def __aenter__(self) -> AsyncJindou:
+        return self
+
+    async def __aexit__(self, *_: object) -> None:
+        await self.close()

@@ -1,0 +1,57 @@
+import mimetypes
+import re
+
+import httpx
+
+from ._channels import SYSTEM_UID, address_of, checked
+from ._encoding import Json
+from ._messages import Message, address_in
+from ._modes import Mode, method
+from ._transport import Call, Subject
+
+PICTURE_TYPE = 2
+FILE_TYPE = 8
+KEY_FORM = re.compile(r"([0-9a-f]{32}/){2}[0-9a-f]{32}(\.[a-z0-9]{1,4})?")
+
+# An upload gets the usual timeout, and the time of its transfer at this speed.
+BYTES_PER_SECOND = 100_000
+
+
+class Files(Subject[Mode]):
+    @method
+    async def upload(self, data: bytes, *, name: str, group: str | None = None,
+                     to: str | None = None, sender: str | None = None,
+                     content_type: str | None = None, width: int = 0, height: int = 0) -> Json:
+        """Stores a file for one chat, and returns the payload to send there. Its "url" is the key.
+
+        `content_type` follows from `name` by default. With the `width` and the `height` of a
+        picture, clients reserve its space before it has loaded.
+        """
+        if not isinstance(data, (bytes, bytearray)):
+            raise TypeError("data must be bytes")
+        guessed, _ = mimetypes.guess_type(checked("name", name))
+        kind, size, nodes = content_type or guessed or "", len(data), self._nodes
+        address = address_of(group, to, sender)
+        uid = address.pop("from_uid")
+        grant = await Call(nodes).write("/file/upload", {
+            **address, "login_uid": uid, "size": size, "content_type": kind, "tracked": 1})
+        await Call(nodes, nodes.timeout + size / BYTES_PER_SECOND).upload(httpx.Request(
+            grant["method"], grant["url"], headers=grant["headers"], content=bytes(data)))
+        payload = {"type": FILE_TYPE, "url": grant["key"], "name": name, "size": size}
+        # Only the key of a file that a browser may show has an extension.
+        if kind.startswith("image/") and "." in grant["key"]:
+            payload.update(type=PICTURE_TYPE, width=width, height=height)
+        return payload
+
+    @method
+    async def link(self, message: Message) -> str | None:
+        """Returns an address of the message's file for an hour, or None if it has no file."""
+        key = (message.payload or {}).get("url")
+        if not isinstance(key, str) or not KEY_FORM.fullmatch(key):
+            return None
+        address = address_in(message)
+        sender = address.pop("from_uid")
+        # The sender may have left the group.
+        body = {**address, "login_uid": sender if message.to else SYSTEM_UID, "keys": [key]}
+        files = (await Call(self._nodes).read("/file/link", body))["files"]
+        return str(files[0]["url"]) if files else None

@@ -1,0 +1,143 @@
+from collections.abc import Iterable, Mapping
+from dataclasses import dataclass, field
+from typing import Any
+
+from ._channels import checked, group_channel, list_path, uids_in
+from ._encoding import Json, flag
+from ._errors import JindouError
+from ._modes import Mode, method
+from ._profiles import Profile, differences, read_profile, write_profile
+from ._transport import Call, Subject
+
+MEMBER, OWNER, ADMIN = 0, 1, 2
+
+# The node writes this many members well within its deadline.
+BATCH_SIZE = 1000
+
+
+@dataclass(frozen=True)
+class Group(Profile):
+    id: str
+    members: list[str]
+    """All members, including the administrators and the owner."""
+    admins: list[str]
+    owner: str | None
+    read_only: bool
+    disbanded: bool
+    raw: Json = field(repr=False)
+    """The row of `/channel/get`, which has the other flags."""
+
+
+def _role_changes(row: Json, admins: list[str] | None, owner: str | None) -> list[tuple[str, int]]:
+    """Returns the roles to set. Demotions come before the administrators, which have a limit."""
+    now = dict.fromkeys(row.get("admin_uids", []), ADMIN)
+    if row.get("owner_uid"):
+        now[row["owner_uid"]] = OWNER
+    wanted = {uid: held if (admins if held == ADMIN else owner) is None else MEMBER
+              for uid, held in now.items()}
+    wanted.update(dict.fromkeys(admins or [], ADMIN))
+    if owner:
+        wanted[owner] = OWNER
+    # The owner of a user group loses the role only to a new owner, who must therefore be first.
+    return [(uid, role) for role in (OWNER, MEMBER, ADMIN) for uid in wanted
+            if wanted[uid] == role != now.get(uid)]
+
+
+async def _change_members(call: Call, verb: str, channel: Json, uids: list[str]) -> None:
+    for at in range(0, len(uids), BATCH_SIZE):
+        await call.write(f"/channel/subscriber_{verb}",
+                         {**channel, "subscribers": uids[at:at + BATCH_SIZE]})
+
+
+class Groups(Subject[Mode]):
+    @method
+    async def set(
+        self, group: str, *, name: str | None = None, picture: str | None = None,
+        extra: Mapping[str, Any] | None = None, members: Iterable[str] | None = None,
+        admins: Iterable[str] | None = None, owner: str | None = None,
+        read_only: bool | None = None, open: bool | None = None,
+        admins_change_members: bool | None = None, admins_change_profile: bool | None = None,
+        members_leave: bool | None = None, owner_sets_roles: bool | None = None,
+        owner_disbands: bool | None = None, succession: bool | None = None,
+        system_lines: bool | None = None,
+    ) -> bool:
+        """Creates or changes a group, and returns True if it has written anything.
+
+        It writes only what differs, so you can call it at each page view. An argument that you
+        omit stays as it is. All flags are off in a new group.
+
+        With `members`, everybody else is removed, except `admins` and `owner` of the same call,
+        who become members too. With `admins`, every other administrator becomes a plain member.
+        A group needs no owner, and "" takes that role away.
+        """
+        call, channel = Call(self._nodes), group_channel(group)
+        members = None if members is None else uids_in("members", members)
+        admins = None if admins is None else uids_in("admins", admins)
+        owners: list[str] = [checked("owner", owner)] if owner else []
+        wanted = dict.fromkeys([*(members or []), *(admins or []), *owners])
+        flags = {
+            "read_only": read_only, "open": open, "admins_change_members": admins_change_members,
+            "admins_change_profile": admins_change_profile, "members_leave": members_leave,
+            "owner_sets_roles": owner_sets_roles, "owner_disbands": owner_disbands,
+            "succession": succession, "system_lines": system_lines}
+
+        row = await read_profile(call, channel)
+        if row["disband"]:
+            raise JindouError("the group is disbanded", "final", "channel_disbanded")
+        present: dict[str, None] = {}
+        if members is not None or wanted:
+            present = dict.fromkeys(await call.read(list_path(channel, "subscribers")))
+
+        # The settings come before the members, so that nobody can write in a new read-only group.
+        if row.get("exists") == 0:
+            await call.write("/channel", channel)
+        if settings := differences(row, {x: flag(y) for x, y in flags.items()}):
+            await call.write("/channel/settings", {**channel, **settings})
+        await write_profile(call, channel, row, name, picture, extra)
+        await _change_members(call, "add", channel, [x for x in wanted if x not in present])
+        for uid, role in _role_changes(row, admins, owner):
+            await call.write("/channel/role", {**channel, "member_uid": uid, "role": role})
+        if members is not None:
+            await _change_members(call, "remove", channel, [x for x in present if x not in wanted])
+        return call.has_written
+
+    @method
+    async def get(self, group: str) -> Group | None:
+        """Returns None if the group does not exist."""
+        call, channel = Call(self._nodes), group_channel(group)
+        row = await read_profile(call, channel)
+        if row.get("exists") == 0:
+            return None
+        return Group(
+            id=group, name=row["name"], picture=row["logo"], extra=row["extra"],
+            members=await call.read(list_path(channel, "subscribers")),
+            admins=row.get("admin_uids", []), owner=row.get("owner_uid") or None,
+            read_only=row.get("read_only") == 1, disbanded=row["disband"] == 1, raw=row)
+
+    @method
+    async def add(self, group: str, members: Iterable[str]) -> None:
+        uids = uids_in("members", members)
+        await _change_members(Call(self._nodes), "add", group_channel(group), uids)
+
+    @method
+    async def remove(self, group: str, members: Iterable[str]) -> None:
+        uids = uids_in("members", members)
+        await _change_members(Call(self._nodes), "remove", group_channel(group), uids)
+
+    @method
+    async def silence(self, group: str, uid: str) -> None:
+        """The member can still read the group, but cannot write in it."""
+        await self._silence(group, uid, 1)
+
+    @method
+    async def unsilence(self, group: str, uid: str) -> None:
+        await self._silence(group, uid, 0)
+
+    @method
+    async def disband(self, group: str) -> None:
+        """Nobody can write in the group any more. Its messages stay."""
+        await Call(self._nodes).write("/channel/delete", group_channel(group))
+
+    async def _silence(self, group: str, uid: str, silenced: int) -> None:
+        await Call(self._nodes).write("/channel/silence", {
+            **group_channel(group), "member_uid": checked("uid", uid), "silenced": silenced})

@@ -1,0 +1,111 @@
+import time
+from collections.abc import Mapping
+from typing import Any, Literal
+
+from ._channels import checked, list_path, user_channel
+from ._encoding import Json, flag
+from ._modes import Mode, method
+from ._profiles import Profile, read_profile, write_profile
+from ._transport import Call, Subject
+
+# "hiding": reads can still return data. "erasing": they cannot, but the data can be in files.
+# "done": it has left the files too. "none": the node knows no erasure of this user.
+ErasureState = Literal["none", "hiding", "erasing", "done"]
+
+
+class Users(Subject[Mode]):
+    @method
+    async def set(self, uid: str, *, name: str | None = None, picture: str | None = None,
+                  extra: Mapping[str, Any] | None = None) -> bool:
+        """Changes the given fields of a profile. It returns True if one of them was different."""
+        call, channel = Call(self._nodes), user_channel(uid)
+        await write_profile(call, channel, await read_profile(call, channel), name, picture, extra)
+        return call.has_written
+
+    @method
+    async def get(self, uid: str) -> Profile:
+        """The profile of an unknown user is empty."""
+        row = await read_profile(Call(self._nodes), user_channel(uid))
+        return Profile(name=row["name"], picture=row["logo"], extra=row["extra"])
+
+    @method
+    async def ban(self, uid: str) -> None:
+        """Closes the user's connections, and rejects further logins."""
+        await self._change("/channel/flags", uid, ban=1)
+
+    @method
+    async def unban(self, uid: str) -> None:
+        await self._change("/channel/flags", uid, ban=0)
+
+    @method
+    async def silence(self, uid: str) -> None:
+        """The user can still log in and read, but cannot write anywhere."""
+        await self._change("/channel/flags", uid, send_ban=1)
+
+    @method
+    async def unsilence(self, uid: str) -> None:
+        await self._change("/channel/flags", uid, send_ban=0)
+
+    @method
+    async def block(self, uid: str, other: str) -> None:
+        """`other` can no longer write to `uid` in their one-to-one chat."""
+        await self._change("/channel/blacklist_add", uid, uids=[checked("other", other)])
+
+    @method
+    async def unblock(self, uid: str, other: str) -> None:
+        await self._change("/channel/blacklist_remove", uid, uids=[checked("other", other)])
+
+    @method
+    async def log_out(self, uid: str) -> None:
+        """Closes all connections of the user, and revokes the tokens that were signed until now."""
+        await self._revoke("/user/device_quit", uid, device_flag=-1)
+
+    @method
+    async def erase(self, uid: str, *, keep_ban: bool = False,
+                    keep_reports: bool = False) -> ErasureState:
+        """Logs the user out, and starts to remove all data of the user. You cannot undo this.
+
+        With `keep_ban`, a banned user stays banned. With `keep_reports`, open reports about the
+        user keep their evidence.
+        """
+        state: ErasureState = (await self._revoke(
+            "/user/erase", uid, keep_ban=flag(keep_ban), keep_reports=flag(keep_reports)))["state"]
+        return state
+
+    @method
+    async def erasure_state(self, uid: str) -> ErasureState:
+        body = {"uid": checked("uid", uid)}
+        state: ErasureState = (await Call(self._nodes).read("/user/erase_status", body))["state"]
+        return state
+
+    async def _change(self, path: str, uid: str, **fields: object) -> None:
+        await Call(self._nodes).write(path, {**user_channel(uid), **fields})
+
+    async def _revoke(self, path: str, uid: str, **fields: object) -> Any:
+        body: Json = {"uid": checked("uid", uid), **fields}
+        # A node revokes only the tokens of earlier seconds, so this waits for the next second.
+        await self._mode.sleep(1.001 - time.time() % 1)
+        return await Call(self._nodes).write(path, body)
+
+
+class Contacts(Subject[Mode]):
+    """Who may write to whom in a closed service. In any other service, everybody may."""
+
+    @method
+    async def add(self, uid: str, other: str) -> None:
+        """Lets two users write to each other."""
+        await self._change("add", uid, other)
+
+    @method
+    async def remove(self, uid: str, other: str) -> None:
+        await self._change("remove", uid, other)
+
+    @method
+    async def get(self, uid: str) -> list[str]:
+        """Returns the users who may write to `uid`."""
+        return list(await Call(self._nodes).read(list_path(user_channel(uid), "allowlist")))
+
+    async def _change(self, verb: str, uid: str, other: str) -> None:
+        call, first, second = Call(self._nodes), user_channel(uid), user_channel(other)
+        await call.write(f"/channel/whitelist_{verb}", {**first, "uids": [other]})
+        await call.write(f"/channel/whitelist_{verb}", {**second, "uids": [uid]})
