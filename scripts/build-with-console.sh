@@ -29,6 +29,7 @@ build_console() {
       npm_config_fetch_retries=0 timeout 60 "scripts/build-$name.sh" || return
     fi
   done
+  [ "$preset" = package ] || node apps/server-js/tools/bundle.mjs # The examples import it.
 }
 
 mkdir -p build

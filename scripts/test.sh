@@ -85,7 +85,10 @@ stage_prepare_clients() {
   scripts/npm-install.sh apps
   scripts/build-demo.sh "$pages/demo"
   scripts/build-console.sh "$pages/console"
+  node apps/server-js/tools/bundle.mjs
   scripts/npm-install.sh examples/marketplace
+  scripts/npm-install.sh examples/support --omit=dev
+  scripts/npm-install.sh examples/token-signer --omit=dev
   scripts/npm-install.sh tests/e2e
   scripts/fcm-schema.sh >/dev/null
 }

@@ -1,10 +1,10 @@
 // The back end of the marketplace. It signs tokens, opens a chat for each listing and buyer, and
 // sends the order cards. See README.md.
-import { createHmac } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { Jindou } from '@jindou/server';
 
 const here = fileURLToPath(new URL('.', import.meta.url));
 const {
@@ -14,13 +14,12 @@ const {
   JINDOU_SOCKET = `${JINDOU_CLIENT_API.replace(/^http/, 'ws')}/socket`,
   ADDRESS = '127.0.0.1:8080',
 } = process.env;
-const secretIn = (name) => readFileSync(join(JINDOU_DATA, name), 'utf8').trim();
-const jwtSecret = secretIn('jwt.secret');
-const managerToken = secretIn('manager.token');
+const secret = (name) => readFileSync(join(JINDOU_DATA, name), 'utf8');
+const chat = new Jindou(JINDOU_API,
+  { token: secret('manager.token'), jwtSecret: secret('jwt.secret') });
 
 /** With `moderation.on`, the node rejects the types from 1000 to 2000 if a client sends them. */
 const orderType = 1500;
-const groupType = 2;
 
 // A real marketplace has these in its database.
 const names = new Map([['alice', 'Alice Liddell'], ['bob', 'Bob Cratchit'], ['sam', 'Sam Weller']]);
@@ -30,36 +29,21 @@ const listings = [
   { id: 'camera', emoji: '📷', title: 'Film camera', price: 95, seller: 'bob' },
 ];
 
-function sign(uid) {
-  const iat = Math.floor(Date.now() / 1000);
-  const text = [{ alg: 'HS256' }, { sub: uid, name: names.get(uid), iat, exp: iat + 3600 }]
-    .map((part) => Buffer.from(JSON.stringify(part)).toString('base64url')).join('.');
-  return `${text}.${createHmac('sha256', jwtSecret).update(text).digest('base64url')}`;
-}
-
-async function callNode(path, body) {
-  const response = await fetch(JINDOU_API + path, { method: 'POST', body: JSON.stringify(body),
-    headers: { token: managerToken }, signal: AbortSignal.timeout(15_000) });
-  if (!response.ok)
-    throw new Error(`${path} has returned status ${response.status}`);
-}
-
 /** Two users can talk about several listings, so each chat is a group of two. */
 async function openChat(listing, buyer) {
-  const channel = { channel_id: `listing-${listing.id}-${buyer}`, channel_type: groupType };
-  await callNode('/channel/subscriber_add', { ...channel, subscribers: [buyer, listing.seller] });
-  await callNode('/channel/profile', { ...channel, name: `${listing.title}: ${names.get(buyer)}` });
-  return channel;
+  const group = `listing-${listing.id}-${buyer}`;
+  await chat.groups.set(group,
+    { name: `${listing.title}: ${names.get(buyer)}`, members: [buyer, listing.seller] });
+  return group;
 }
 
 async function placeOrder(listing, buyer) {
-  const channel = await openChat(listing, buyer);
+  const group = await openChat(listing, buyer);
   // The list of chats shows `content`. The page draws the other fields as a card.
   const card = { type: orderType, content: `Order: ${listing.title}`, title: listing.title,
     price: listing.price, buyer: names.get(buyer) };
-  await callNode('/message/send', { ...channel, header: { red_dot: 1 },
-    payload: Buffer.from(JSON.stringify(card)).toString('base64') });
-  return channel;
+  await chat.send({ group, payload: card });
+  return group;
 }
 
 const actions = new Map([['POST /api/chat', openChat], ['POST /api/order', placeOrder]]);
@@ -71,13 +55,13 @@ async function answer(route, query) {
   if (!names.has(uid))
     return [401, { error: 'not logged in' }];
   if (route === 'GET /api/token')
-    return [200, { token: sign(uid) }];
+    return [200, { token: await chat.token(uid, { name: names.get(uid) }) }];
   if (route === 'GET /api/shop')
     return [200, { server: JINDOU_CLIENT_API, users: [...names.keys()], listings }];
   const listing = listings.find(({ id }) => id === query.get('listing'));
   if (!actions.has(route) || !listing || listing.seller === uid)
     return [404, { error: 'not found' }];
-  return [200, { group: (await actions.get(route)(listing, uid)).channel_id }];
+  return [200, { group: await actions.get(route)(listing, uid) }];
 }
 
 const read = (path) => readFileSync(join(here, path), 'utf8');

@@ -2,11 +2,11 @@
 //
 // A webhook only wakes the bot, which then reads the chat and does what is missing. So a repeated
 // webhook, a failed call and a restart cause no second answer.
-import { randomUUID } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { JindouError } from '@jindou/server';
 
 import {
-  answerNo,
+  answerKey,
   botUid,
   coveredBy,
   isOpenAnswer,
@@ -14,7 +14,7 @@ import {
   turnsUpTo,
   wantsPerson,
 } from './history.mjs';
-import { call, group, membersOf } from './jindou.mjs';
+import { jindou } from './jindou.mjs';
 import { HourlyLimit } from './limit.mjs';
 import { ask, BusyError, hasModel, LastingError } from './model.mjs';
 
@@ -32,64 +32,40 @@ const patienceMs = 120_000;
 
 /** prompt.txt tells the model to reply with this word if it cannot help. */
 const handoverWord = 'HANDOVER';
-/** Stands in for a text that is taken back. The history shows an empty snapshot as its JSON. */
+/** Stands in for a text that is taken back. */
 const placeholder = '…';
 const apology = 'Sorry, I cannot answer this.';
 const handoverNote = 'I have passed this chat to our team. A person will answer here.';
 
-/** @param {string} chat @returns {Promise<Message[]>} */
-const historyOf = async (chat) =>
-  (await call('/channel/messagesync', { ...group(chat), login_uid: botUid, limit: 100 })).messages;
-
-/** @param {string} chat @param {string} number */
-const named = (chat, number) => ({ ...group(chat), from_uid: botUid, client_msg_no: number });
-
-/** @param {object} message @param {string} content */
-const send = (message, content) =>
-  call('/message/send', {
-    ...message,
-    header: { red_dot: 1 },
-    payload: Buffer.from(JSON.stringify({ type: 1, content })).toString('base64'),
-  });
-
-/** @param {object} message @param {string} type @param {object} payload @param {number=} offset */
-const event = (message, type, payload, offset) =>
-  call('/message/event', {
-    ...message,
-    event_id: randomUUID(),
-    event_type: `stream.${type}`,
-    payload,
-    offset,
-  });
-
-/** @param {object} message @param {string} text */
-const replace = (message, text) => event(message, 'snapshot', { kind: 'text', text });
+/** Returns the newest messages, oldest first. @param {string} group */
+async function historyOf(group, limit = 100) {
+  const messages = [];
+  for await (const x of jindou.history({ group, newestFirst: true, limit })) messages.unshift(x);
+  return messages;
+}
 
 /**
  * Streams the model's answer into a message, which has the text `sent`. Returns false if a person
  * must answer instead.
- * @param {object} message @param {string} sent @param {import('./history.mjs').Turn[]} turns
+ * @param {import('@jindou/server').Stream} message @param {string} sent
+ * @param {import('./history.mjs').Turn[]} turns
  */
 async function stream(message, sent, turns) {
   let [text, sentMs] = ['', 0];
   for await (text of ask(turns)) {
-    if (!text.startsWith(sent) && sent !== placeholder)
-      await replace(message, (sent = placeholder));
+    if (!text.startsWith(sent)) await message.replace((sent = placeholder));
     if (text.length > answerLengthMax) throw new LastingError('the answer is too long');
     // The node writes each event to disk, so collect the pieces of a tenth of a second. Wait also
-    // for the rest of the handover word, and for the second half of an emoji.
-    const waits =
-      Date.now() - sentMs < 100 || handoverWord.startsWith(text.trim()) || /\p{Cs}$/u.test(text);
+    // for the rest of the handover word.
+    const waits = Date.now() - sentMs < 100 || handoverWord.startsWith(text.trim());
     // The word counts only at the end, because `</think>` can still follow it.
     if (waits || text === sent || text.includes(handoverWord)) continue;
-    const delta = text.slice(sent.length);
-    if (!text.startsWith(sent)) await replace(message, text);
-    else await event(message, 'delta', { kind: 'text', delta }, Buffer.byteLength(sent));
+    await message.replace(text);
     [sent, sentMs] = [text, Date.now()];
   }
   if (text.includes(handoverWord)) return false;
   if (!text.trim()) throw new LastingError('the answer is empty');
-  await event(message, 'close', { snapshot: { kind: 'text', text } });
+  await message.close(text);
   return true;
 }
 
@@ -106,12 +82,15 @@ async function answer(chat, history, seq) {
     console.error(`${chat}: the limit of model calls is reached`);
     return false;
   }
-  const message = named(chat, answerNo(chat, seq));
   // An interrupted answer begins again, in the same message.
-  const isRepeat = history.some(isOpenAnswer);
-  if (isRepeat) await replace(message, placeholder);
-  else await send({ ...message, is_stream: 1 }, '');
-  return stream(message, isRepeat ? placeholder : '', turns).catch((error) => {
+  const open = history.find(isOpenAnswer);
+  const message = open
+    ? jindou.resumeStream(open)
+    : await jindou.stream({ group: chat, sender: botUid, idempotencyKey: answerKey(chat, seq) });
+  if (open) await message.replace(placeholder);
+  return stream(message, open ? placeholder : '', turns).catch((error) => {
+    // An outage of the node is no reason for a handover.
+    if (error instanceof JindouError && error.outcome !== 'final') throw error;
     console.error(`${chat}: the answer has failed: ${error.cause?.code ?? error.message}`);
     return error;
   });
@@ -122,16 +101,13 @@ async function answer(chat, history, seq) {
  * @param {string} chat
  */
 async function handOver(chat) {
-  await call('/channel/subscriber_add', { ...group(chat), subscribers: [teamUid] });
-  const own = (await historyOf(chat)).filter((x) => x.from_uid === botUid);
-  for (const x of own.filter(isOpenAnswer))
-    await event(named(chat, x.client_msg_no), 'close', {
-      snapshot: { kind: 'text', text: apology },
-    });
+  await jindou.groups.add(chat, [teamUid]);
+  for (const x of (await historyOf(chat)).filter(isOpenAnswer))
+    await jindou.resumeStream(x).close(apology);
   // Earlier messages count as read for a new member. This one makes the chat unread in the inbox.
-  if (!own.some((x) => x.client_msg_no === 'handover'))
-    await send(named(chat, 'handover'), handoverNote);
-  await call('/channel/subscriber_remove', { ...group(chat), subscribers: [botUid] });
+  const note = { sender: botUid, text: handoverNote, idempotencyKey: 'handover' };
+  await jindou.send({ group: chat, ...note });
+  await jindou.groups.remove(chat, [botUid]);
 }
 
 /**
@@ -147,7 +123,7 @@ function pauseAfter(error, failures, waitedMs) {
 
 /** @param {string} chat */
 async function serve(chat) {
-  const members = await membersOf(chat);
+  const members = (await jindou.groups.get(chat))?.members ?? [];
   let [failures, startMs] = [0, Date.now()];
   while (members.includes(botUid)) {
     const history = await historyOf(chat);
@@ -189,12 +165,16 @@ export async function wake(chat) {
  * process has accepted, so look at the last message of the bot's 1,000 newest chats.
  */
 export async function resume() {
-  await call('/channel/profile', { channel_id: botUid, channel_type: 1, name: 'AI assistant' });
-  /** @type {{ channel_id: string, recents: Message[] }[]} */
-  const chats = await call('/conversation/sync', { uid: botUid, msg_count: 1 });
-  for (const { channel_id: chat, recents } of chats) {
-    const [last] = recents;
-    const isDone = last?.end && coveredBy(last) === last.message_seq - 1;
+  await jindou.users.set(botUid, { name: 'AI assistant' });
+  /** @type {{ channel_id: string }[]} */
+  const chats = await jindou.call(
+    '/conversation/sync',
+    { uid: botUid, msg_count: 1 },
+    { repeatable: true },
+  );
+  for (const { channel_id: chat } of chats) {
+    const [last] = await historyOf(chat, 1);
+    const isDone = last?.sender === botUid && !last.streaming && coveredBy(last) === last.seq - 1;
     if (!isDone) void wake(chat);
   }
 }

@@ -2,13 +2,13 @@
 import { randomBytes } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { createServer } from 'node:http';
-import { buffer } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { WebhookError } from '@jindou/server';
 
-import { cookieFor, isFromNode, isTeam, tokenFor, visitorOf } from './access.mjs';
+import { cookieFor, isTeam, visitorOf } from './access.mjs';
 import { resume, teamUid, wake } from './bot.mjs';
 import { botUid } from './history.mjs';
-import { call, group, JINDOU_API, JINDOU_DATA, membersOf } from './jindou.mjs';
+import { jindou, JINDOU_API, JINDOU_DATA } from './jindou.mjs';
 import { HourlyLimit } from './limit.mjs';
 import { hasModel } from './model.mjs';
 
@@ -21,8 +21,6 @@ const { ADDRESS = '127.0.0.1:8400', JINDOU_CLIENT_API = 'http://127.0.0.1:5402' 
 const socketUrl = `${JINDOU_CLIENT_API.replace(/^http/, 'ws')}/socket`;
 
 const newVisitors = new HourlyLimit(10, 300);
-/** The node ends a request at 512 KiB of messages. */
-const webhookBytesMax = 2_000_000;
 
 const colours = ['Amber', 'Blue', 'Coral', 'Green', 'Indigo', 'Olive', 'Red', 'Teal'];
 const animals = ['Badger', 'Crane', 'Fox', 'Heron', 'Lynx', 'Otter', 'Panda', 'Wolf'];
@@ -40,14 +38,13 @@ function nameOf(id) {
 async function admit({ headers, socket }) {
   const known = visitorOf(headers);
   // An erased visitor is no member, and begins again.
-  if (known && (await membersOf(`help-${known}`)).includes(`visitor-${known}`))
+  if (known && (await jindou.groups.get(`help-${known}`))?.members.includes(`visitor-${known}`))
     return [200, `help-${known}`];
   if (!newVisitors.take(socket.remoteAddress ?? '')) return [429, 'Too many new visitors.'];
   const id = randomBytes(16).toString('hex');
   const chat = `help-${id}`;
-  await call('/channel', { ...group(chat), subscribers: [`visitor-${id}`, botUid] });
   // The inbox shows this name. The visitor's page shows its own title instead.
-  await call('/channel/profile', { ...group(chat), name: nameOf(id) });
+  await jindou.groups.set(chat, { name: nameOf(id), members: [`visitor-${id}`, botUid] });
   const secure = JINDOU_CLIENT_API.startsWith('https:') ? '; Secure' : '';
   return [
     200,
@@ -58,14 +55,9 @@ async function admit({ headers, socket }) {
 
 /** @param {Request} request @returns {Promise<Reply>} */
 async function receiveWebhook(request) {
-  if (!(Number(request.headers['content-length']) <= webhookBytesMax)) return [413];
-  const body = await buffer(request);
-  if (!isFromNode(request.headers, body)) return [401];
-  /** @type {import('./history.mjs').Message[]} */
-  const messages = JSON.parse(body.toString());
+  const { messages } = await jindou.webhooks.parse(request);
   // The node sends one request at a time, so do not wait for the model.
-  for (const x of messages)
-    if (x.channel_type === 2 && x.from_uid.startsWith('visitor-')) void wake(x.channel_id);
+  for (const x of messages) if (x.group && x.sender?.startsWith('visitor-')) void wake(x.group);
   return [200];
 }
 
@@ -82,7 +74,7 @@ function file(name, type, isKnown = false) {
 /** @param {Request} request @returns {Promise<Reply>} */
 async function route(request) {
   const visitor = visitorOf(request.headers);
-  const [path, query] = `${request.url}`.split('?');
+  const [path] = `${request.url}`.split('?');
   if (path.startsWith('/inbox') && !isTeam(request.headers))
     return [401, 'Log in as "team".', { 'www-authenticate': 'Basic realm="Inbox"' }];
   switch (`${request.method} ${path}`) {
@@ -95,13 +87,14 @@ async function route(request) {
     case 'PUT /visitor': // Unlike a POST, another site cannot send this.
       return admit(request);
     case 'GET /token':
-      return visitor ? [200, tokenFor(`visitor-${visitor}`, nameOf(visitor))] : [401];
+      if (!visitor) return [401];
+      return [200, await jindou.token(`visitor-${visitor}`, { name: nameOf(visitor) })];
     case 'GET /inbox':
       return file('inbox.html', 'text/html');
     case 'GET /inbox/token':
-      return [200, tokenFor(teamUid, 'Support team')];
+      return [200, await jindou.token(teamUid, { name: 'Support team' })];
     case 'POST /webhook':
-      return query === 'event=msg.notify' ? receiveWebhook(request) : [204];
+      return receiveWebhook(request);
     default:
       return [404, 'Not found.'];
   }
@@ -115,7 +108,7 @@ const policy =
 const server = createServer(async (request, response) => {
   const [status, body, headers] = await route(request).catch((error) => {
     console.error(`a request has failed: ${error.message}`);
-    return /** @type {Reply} */ ([503]);
+    return /** @type {Reply} */ ([error instanceof WebhookError ? 401 : 503]);
   });
   response
     .writeHead(status, {

@@ -6,11 +6,14 @@ set -euo pipefail
 here=$(dirname "$0")
 data=${JINDOU_DATA:-$here/data}
 
-[ -n "${JINDOU_BIN_DIR:-}" ] || "$here/../../scripts/build-with-console.sh" jindou-node
+if [ -z "${JINDOU_BIN_DIR:-}" ]; then
+  "$here/../../scripts/build-with-console.sh" jindou-node
+  "$here/../../scripts/npm-install.sh" examples/support --omit=dev
+fi
 
 umask 077
 mkdir -p "$data"
-for file in "$data"/{jwt.secret,webhook.secret,inbox.password}; do
+for file in "$data"/{manager.token,jwt.secret,webhook.secret,inbox.password}; do
   [ -s "$file" ] || node -p 'crypto.randomBytes(24).toString("hex")' >"$file"
 done
 

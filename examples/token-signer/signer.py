@@ -1,22 +1,18 @@
 """Signs login tokens for jindou, and deletes accounts. See docs/back-end/jwt-login.md."""
-import base64, hmac, json, os, pathlib, sys, time, urllib.request  # noqa: E401
+import json
+import os
+import pathlib
+import sys
 import wsgiref.simple_server as server
+
+from jindou import Jindou, JindouError
 
 # Replace this too: mark the account in your database, because a restart empties this set.
 deleted = set()
 
-
-def secret_in(variable):
-    file = pathlib.Path(os.environ[variable]).read_bytes().removeprefix(b"\xef\xbb\xbf")
-    return file.strip().split(b"\n")[0].removeprefix(b"literal:").strip()
-
-
-def sign(uid):
-    def encode(data): return base64.urlsafe_b64encode(data).rstrip(b"=")  # noqa: E704
-    secret, now = secret_in("JWT_SECRET_FILE"), int(time.time())
-    parts = [{"alg": "HS256", "typ": "JWT"}, {"sub": uid, "iat": now, "exp": now + 3600}]
-    text = b".".join(encode(json.dumps(x).encode()) for x in parts)
-    return (text + b"." + encode(hmac.digest(secret, text, "sha256"))).decode()
+jwt_secret, token = (x and pathlib.Path(x).read_text("utf-8")
+                     for x in map(os.getenv, ["JWT_SECRET_FILE", "MANAGER_TOKEN_FILE"]))
+chat = Jindou(os.getenv("JINDOU_API", "http://127.0.0.1:5001"), token=token, jwt_secret=jwt_secret)
 
 
 def user_of_session(request):
@@ -25,14 +21,10 @@ def user_of_session(request):
 
 def delete_account(uid):
     deleted.add(uid)
-    time.sleep(1)  # The erasure revokes only the tokens of earlier seconds.
-    url = os.getenv("JINDOU_API", "http://127.0.0.1:5001") + "/user/erase"
-    body = json.dumps({"uid": uid, "keep_ban": 1, "keep_reports": 1}).encode()
     try:
-        call = urllib.request.Request(url, body, {"token": secret_in("MANAGER_TOKEN_FILE")})
-        urllib.request.urlopen(call, timeout=30).close()
-    except (OSError, KeyError) as error:
-        print(repr(error), file=sys.stderr)
+        chat.users.erase(uid, keep_ban=True, keep_reports=True)
+    except JindouError as error:
+        print(error, file=sys.stderr)
         return "502 Bad Gateway", {"error": "the data is not erased yet, try again"}
     return "200 OK", {"uid": uid}
 
@@ -42,7 +34,7 @@ def answer(request):
     uid = (deletes or request["PATH_INFO"] == "/token") and user_of_session(request)
     if not uid or (uid in deleted and not deletes):
         return "401 Unauthorized", {"error": "not logged in"}
-    return delete_account(uid) if deletes else ("200 OK", {"uid": uid, "token": sign(uid)})
+    return delete_account(uid) if deletes else ("200 OK", {"uid": uid, "token": chat.token(uid)})
 
 
 def app(request, respond):
@@ -52,6 +44,6 @@ def app(request, respond):
 
 
 if __name__ == "__main__" and sys.argv[1:]:
-    print(sign(sys.argv[1]))
+    print(chat.token(sys.argv[1]))
 elif __name__ == "__main__":
     server.make_server("127.0.0.1", int(os.getenv("PORT", 3000)), app).serve_forever()

@@ -1,7 +1,7 @@
 // Runs the token signers of examples/ against a real node.
 import assert from 'node:assert/strict';
 import { execFileSync, spawn } from 'node:child_process';
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { after, before, test } from 'node:test';
@@ -10,12 +10,15 @@ import { fileURLToPath } from 'node:url';
 import { freeAddresses } from '../support/cluster.mjs';
 import { httpCall } from '../support/http_call.mjs';
 import { outcomeOf, secretFile } from '../support/jwt.mjs';
+import { python, pythonEnv, repository } from '../support/libraries.mjs';
 import { eventually, NodeProcess } from '../support/node_process.mjs';
 
 const folder = mkdtempSync(join(tmpdir(), 'jindou-signer-'));
 const shared = secretFile(folder);
-const env = { ...process.env, JWT_SECRET_FILE: shared.path };
+const env = { ...pythonEnv, JWT_SECRET_FILE: shared.path };
 const managerToken = join(folder, 'manager.token');
+writeFileSync(managerToken, 'wrong\n');
+symlinkSync(join(repository, 'examples/token-signer/node_modules'), join(folder, 'node_modules'));
 let node;
 
 before(async () => { node = await NodeProcess.start(shared.option); });
@@ -48,7 +51,7 @@ async function askSigner(program, path, more) {
 
 for (const [program, name, ...ownSession] of [
   [process.execPath, 'signer.mjs', 'async () => undefined', 'async () => "ann"'],
-  ['python3', 'signer.py', /"""Replace this.*/, 'return "ann"'],
+  [python, 'signer.py', /"""Replace this.*/, 'return "ann"'],
 ]) {
   const path = fileURLToPath(new URL(`../../../examples/token-signer/${name}`, import.meta.url));
   const source = readFileSync(path, 'utf8');
@@ -75,9 +78,10 @@ for (const [program, name, ...ownSession] of [
       assert.equal(await statusOf('GET', '/account'), 401);
       assert.equal(await statusOf('DELETE', '/account'), 502);
       assert.equal(await statusOf('GET', '/token'), 401);
-      writeFileSync(managerToken, `${node.token}\n`);
-      assert.equal(await statusOf('DELETE', '/account'), 200);
     });
+    writeFileSync(managerToken, `${node.token}\n`);
+    await askSigner(program, join(folder, name), async (statusOf) =>
+      assert.equal(await statusOf('DELETE', '/account'), 200));
     assert.notEqual((await node.must('/user/erase_status', { uid: name })).state, 'none');
     assert.equal(await outcomeOf(node, name, JSON.parse(text).token), 2);
   });
