@@ -1,7 +1,7 @@
 #!/bin/bash
 # Checks the files that came after the first release: clang-tidy for C++, ESLint
-# for JavaScript, tsc and ESLint for TypeScript, flake8 for Python, shellcheck for
-# scripts. Older ones stay as they are, under new names, too.
+# for JavaScript, tsc and ESLint for TypeScript, flake8 and mypy for Python, shellcheck
+# for scripts. Older ones stay as they are, under new names, too.
 # C++ sources are checked in batches, and those with a finding again alone. That takes
 # some 15 s of a core, so those found good are noted by their content in scripts/linted:
 # commit it with them. It also checks that each changed source compiles alone, which
@@ -176,6 +176,12 @@ lint_python() {
   { grep -E '\.py$' "$1" || true; } | xargs -r -d '\n' flake8 --max-line-length 100
 }
 
+# Only the interpreter of the system finds mypy and the libraries of its packages.
+check_python_types() {
+  /usr/bin/python3 -m mypy --strict --no-error-summary --cache-dir build/lint/mypy \
+    apps/server-python/jindou examples/school/app.py tests/e2e/libraries/typed_use.py
+}
+
 lint_scripts() {
   local file first shell='^#!.*[/ ](ba|da)?sh\b'
   while read -r file; do
@@ -195,6 +201,7 @@ main() {
   files=$(mktemp)
   new_files >"$files"
   lint_python "$files" || code=1
+  check_python_types || code=1
   lint_scripts "$files" || code=1
   lint_js "$files" || code=1
   lint_typescript apps || code=1

@@ -1,0 +1,89 @@
+"""Tests what only the Python library has. runtimes.test.mjs runs this with a node."""
+import asyncio
+import hmac
+import os
+import pickle
+import time
+import unittest
+from concurrent.futures import ThreadPoolExecutor
+
+import django.conf
+import django.test
+import flask
+import starlette.requests
+
+from jindou import AsyncJindou, Jindou, JindouError
+
+URL, OPTIONS = os.environ["NODE_URL"], {"token": os.environ["NODE_TOKEN"], "webhook_secret": "s"}
+chat, async_chat = Jindou(URL, **OPTIONS), AsyncJindou(URL, **OPTIONS)
+django.conf.settings.configure()
+
+
+def streams_in(group):
+    return [(x.text, x.raw["event_meta"]["events"][0]["status"]) for x in chat.history(group=group)]
+
+
+class PythonOnly(unittest.TestCase):
+    def test_a_block_closes_its_stream_or_lets_it_fail(self):
+        async def with_asyncio():
+            async with AsyncJindou(URL, **OPTIONS) as own, own.stream(group="block") as stream:
+                await stream.write("async")
+                raise KeyError
+
+        with chat.stream(group="block") as stream:
+            stream.write("whole")
+        with self.assertRaises(KeyError), chat.stream(group="block") as stream:
+            stream.write("half")
+            raise KeyError
+        self.assertRaises(KeyError, asyncio.run, with_asyncio())
+        chat.stream(group="block").close("no block")
+        self.assertEqual(streams_in("block"), [
+            ("whole", "closed"), ("half", "error"), ("async", "error"), ("no block", "closed")])
+
+    def test_threads_processes_and_event_loops_share_a_client(self):
+        def read_own(uid):
+            return all(chat.users.get(uid).name == uid for _ in range(20))
+
+        async def blocking_in_a_loop():
+            return read_own("a") and list(chat.history(group="empty")) == []
+
+        for uid in "abcd":
+            chat.users.set(uid, name=uid)
+        if (child := os.fork()) == 0:
+            try:
+                os._exit(0 if read_own("b") else 1)
+            finally:
+                os._exit(2)
+        self.assertEqual((read_own("a"), os.waitpid(child, 0)[1]), (True, 0))
+        with ThreadPoolExecutor(4) as pool:
+            self.assertTrue(all(pool.map(read_own, "abcd")))
+        self.assertEqual([asyncio.run(async_chat.users.get(x)).name for x in "ab"], ["a", "b"])
+        self.assertTrue(asyncio.run(blocking_in_a_loop()))
+
+    def test_an_error_can_be_pickled_and_has_no_cause(self):
+        with self.assertRaises(JindouError) as caught:
+            chat.call("/nothing")
+        self.assertIsNone(caught.exception.__context__)
+        self.assertEqual(pickle.loads(pickle.dumps(caught.exception)).status, 404)
+
+    def test_parses_the_requests_of_frameworks(self):
+        now, path, body = int(time.time()), "/hook?event=user.onlinestatus", '["é"]'.encode()
+        value = f"t={now},v1={hmac.digest(b's', b'%d.%s' % (now, body), 'sha256').hex()}"
+
+        async def receive():
+            return {"type": "http.request", "body": body}
+
+        of_starlette = starlette.requests.Request(
+            {"type": "http", "query_string": path.split("?")[1].encode(),
+             "headers": [(b"x-jindou-signature", value.encode())]}, receive)
+        self.assertRaisesRegex(TypeError, "AsyncJindou", chat.webhooks.parse, of_starlette)
+        events = [asyncio.run(async_chat.webhooks.parse(of_starlette)), chat.webhooks.parse(
+            django.test.RequestFactory().post(path, body, "application/json",
+                                              HTTP_X_JINDOU_SIGNATURE=value))]
+        with flask.Flask("test").test_request_context(
+                path, method="POST", data=body, headers={"X-Jindou-Signature": value}):
+            events.append(chat.webhooks.parse(flask.request))
+        self.assertEqual([(x.name, x.raw) for x in events], [("user.onlinestatus", ["é"])] * 3)
+
+
+unittest.main()

@@ -1,0 +1,47 @@
+// Runs examples/school with a real node and a real SMTP server.
+import assert from 'node:assert/strict';
+import { join } from 'node:path';
+import { it } from 'node:test';
+
+import { freeAddresses } from '../support/cluster.mjs';
+import { startAsOn, startProgram } from '../support/documented_node.mjs';
+import { tryLogin } from '../support/jwt.mjs';
+import { python, pythonEnv, repository } from '../support/libraries.mjs';
+import { eventually } from '../support/node_process.mjs';
+
+it('has classes and announcements, and mails a reminder after an outage of the mail server', async (t) => {
+  const [{ node, site }, [smtp]] = [await startAsOn(t, 'examples/school/README.md'), await freeAddresses(1)];
+  const [host, port] = site.split(':');
+  const app = startProgram(t, python,
+    ['-m', 'flask', '--app', join(repository, 'examples/school/app.py'), 'run', '--host', host, '--port', port],
+    { env: { ...pythonEnv, JINDOU_DATA: node.dataFolder, JINDOU_API: `http://${node.http}`, SMTP_SERVER: smtp } });
+  await eventually(() => app.output.includes('Running on'), 'Flask');
+
+  const ask = (cookie, path, form) => fetch(`http://${site}${path}`, { headers: { cookie }, redirect: 'manual',
+    ...form && { method: 'POST', body: new URLSearchParams(form) } });
+  const cookieOf = async (uid) => (await ask('', `/login/${uid}`)).headers.get('set-cookie').split(';')[0];
+  const [tess, ann] = [await cookieOf('tess'), await cookieOf('ann')];
+  const [, key] = /name="key" value="(\w+)"/.exec(await (await ask(tess, '/')).text());
+  assert.doesNotMatch(await (await ask(ann, '/')).text(), /<form/);
+  const login = async (uid, cookie) => tryLogin(node, uid, (await (await ask(cookie, '/token')).json()).token);
+  const [, student] = [await login('tess', tess), await login('ann', ann)];
+  const reasons = [];
+  for (const group of ['class-7', 'news-7', 'class-8'])
+    reasons.push((await student.send('{"type":1,"content":"Hello"}', group, 2)).reason);
+  assert.deepEqual(reasons, [1, 13, 3]);
+
+  const statuses = [];
+  for (const cookie of ['', ann, tess, tess])
+    statuses.push((await ask(cookie, '/announce/7', { key, text: 'No school on Monday' })).status);
+  assert.deepEqual(statuses, [401, 403, 303, 303]);
+  assert.equal((await node.history('ann', 'news-7', 2)).length, 1);
+  assert.equal((await ask('', '/webhook?event=msg.unread', {})).status, 401);
+
+  await eventually(() => app.output.includes('ConnectionRefusedError'), 'a mail that fails');
+  const server = startProgram(t, python, ['-u', '-m', 'aiosmtpd', '-n', '-l', smtp]);
+  const mailsTo = (uid) => server.output.split('MESSAGE FOLLOWS')
+    .filter((x) => x.includes(`To: ${uid}@school.example`) && x.includes('Tess Moreau: No school on Monday'));
+  await eventually(() => mailsTo('ann').length > 0 && mailsTo('ben').length > 0, 'the mails');
+  assert.match(mailsTo('ben')[0], /^Announcements of class 7$/m);
+  assert.deepEqual(['ann', 'ben', 'tess', 'cem'].map((x) => mailsTo(x).length), [1, 1, 0, 0]);
+});

@@ -1,0 +1,17 @@
+"""mypy checks this use of the library. It also reports each `ignore` that hides no error."""
+from jindou import AsyncJindou, Group, Jindou
+
+
+def blocking(chat: Jindou) -> list[str]:
+    with chat.stream(group="team") as answer:
+        answer.write("hi")
+    chat.groups.set("team", member=["ann"])  # type: ignore[call-arg]
+    chat.send(group="team", text=7)  # type: ignore[arg-type]
+    return [chat.send(group="team", text="hi"), *(x.text for x in chat.history(group="team"))]
+
+
+async def with_asyncio(chat: AsyncJindou) -> tuple[Group | None, list[int]]:
+    async with chat.stream(group="team") as answer:
+        await answer.write("hi")
+    chat.users.ban("ann")  # type: ignore[unused-coroutine]
+    return await chat.groups.get("team"), [x.seq async for x in chat.history(group="team")]

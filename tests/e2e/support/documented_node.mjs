@@ -1,0 +1,46 @@
+// Runs the commands of a page against a node that has the options of the page.
+import assert from 'node:assert/strict';
+import { spawn } from 'node:child_process';
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+
+import { freeAddresses } from './cluster.mjs';
+import { repository } from './libraries.mjs';
+import { NodeProcess } from './node_process.mjs';
+
+/** Returns the first code block of a page that contains `text`. */
+export function codeBlock(path, text) {
+  const blocks = [...readFileSync(join(repository, path), 'utf8').matchAll(/^( *)```\w*\n(.*?)^\1```/gms)];
+  const found = blocks.map((x) => x[2]).find((x) => x.includes(text));
+  assert.ok(found, `no code block of ${path} contains: ${text}`);
+  return found;
+}
+
+export function temporaryFolder(t) {
+  const folder = mkdtempSync(join(tmpdir(), 'jindou-page-'));
+  t.after(() => rmSync(folder, { recursive: true, force: true }));
+  return folder;
+}
+
+/** Starts a node as `make run` does on that page. Its webhooks go to the address `site`. */
+export async function startAsOn(t, path) {
+  const [site, clientApi] = await freeAddresses(2);
+  const node = new NodeProcess();
+  const options = /ARGS="(.*)"/.exec(codeBlock(path, 'make run'))[1].replace('127.0.0.1:8000', site)
+    .replace('=data/', `=${node.dataFolder}/`).replace('=10s', '=1s').split(' ');
+  node.options = [`--config-file=${join(repository, 'configs/single.conf')}`, '--cluster.groups=4',
+    `--client-api.addr=${clientApi}`, `--node.public-url=http://${clientApi}`, ...options];
+  t.after(() => node.discard());
+  await node.run();
+  return { node, site };
+}
+
+/** Starts a program for the time of a test. Its `output` has both of its streams. */
+export function startProgram(t, program, args, options) {
+  const child = Object.assign(spawn(program, args, options), { output: '' });
+  for (const x of [child.stdout, child.stderr])
+    x.on('data', (text) => { child.output += text; });
+  t.after(() => child.kill('SIGKILL'));
+  return child;
+}
