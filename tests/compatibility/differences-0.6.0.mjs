@@ -10,7 +10,10 @@ const countsLines = (test, ...replace) => ({ file: 'api/group_lines.test.mjs', t
 export const everywhere = [{
   reason: 'The tests compare each error with a closed schema, which lacks the new field outcome.',
   replace: ['["msg", "status"],\n    ', '["status", "msg"],\n     '].map((required) =>
-    [`${required}"additionalProperties": false,`, required, 'actors/http/api/openapi.json']) }];
+    [`${required}"additionalProperties": false,`, required, 'actors/http/api/openapi.json']) }, {
+  reason: 'A test compares an error with that of WuKongIM v2, which lacks the new field outcome.',
+  replace: [['delete res.body.data?.message_idstr;', 'delete res.body.outcome; delete res.body.data?.message_idstr;',
+    'tests/e2e/api/api_manual.test.mjs']] }];
 
 export default [
   pinsPage('api/api_manual.test.mjs', 'the node serves the description from the source tree',

@@ -166,7 +166,10 @@ it('recognizes a repeat at another node and after a crash of all nodes', async (
   await cluster.kill(1);
   ids.push(await retried(three));
   await cluster.kill(2);
-  const alone = await three.call('/channel/messagesync', { ...peer('ben'), login_uid: 'ann' });
+  const alone = await eventually(async () => {
+    const res = await three.call('/channel/messagesync', { ...peer('ben'), login_uid: 'ann' });
+    return res.status !== 200 && res;
+  }, 'the end of the read lease');
   assert.deepEqual([alone.status, alone.body.outcome], [400, 'not_done']);
   await cluster.kill(3);
   await cluster.run();

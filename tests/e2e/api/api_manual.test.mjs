@@ -170,6 +170,7 @@ test('single messages and a whole stream are as v2 has shown them', async (t) =>
     const res = await api.call(x.request.split(' ')[1], x.body);
     assert.equal(res.status, x.status, x.request);
     delete res.body.data?.message_idstr; // v2's response to a send lacks it.
+    delete res.body.outcome; // And its errors lack this.
     assert.deepEqual(comparable(JSON.stringify(res.body)), comparable(x.answer));
   }
   const frames = answers.flatMap((x) => x.receiver_gets ?? [])

@@ -25,6 +25,6 @@ it('keeps a question unread after an automatic reply, and shows a notice', async
 
   await node.must('/channel/profile', { channel_id: 'notices', channel_type: 1, name: 'Notices' });
   await say(node, 'notices', 'ben', 'Shipped');
-  await becomes(() => ben.chats()[0].last?.text, 'Shipped');
+  await becomes(() => ben.chats().find((x) => x.chat.id === 'notices')?.last?.text, 'Shipped');
   await becomes(() => ben.profile('notices').name, 'Notices');
 });

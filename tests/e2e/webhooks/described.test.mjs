@@ -24,7 +24,7 @@ it('sends each webhook and each standard payload as described', async (t) => {
   const ann = await online(t, node.url, 'ann');
   const ben = person('ben');
   await node.must('/push/register', { uid: 'ben', provider: 'webhook', token: 'T' });
-  const { data: { channel_id } } = await node.must('/channel/create',
+  const { channel_id } = await node.must('/channel/create',
     { login_uid: 'ann', request_id: 'r', subscribers: ['ben'] });
   const team = { channel_id, channel_type: 2 };
   await node.must('/channel/role', { ...team, member_uid: 'ben', role: 2 });

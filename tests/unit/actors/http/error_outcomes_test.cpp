@@ -62,6 +62,7 @@ TEST_F(error_outcomes_test, says_not_done_only_of_a_message_before_the_log) {
 }
 
 TEST_F(error_outcomes_test, says_not_done_only_of_a_proposal_before_the_log) {
+  node.views[{2, "g"}].last_seq = 1;
   node.proposal_error = errc::busy;
   EXPECT_EQ(outcome("/conversations/delete", clearing), "not_done");
   node.proposal_error = errc::unknown;
