@@ -249,6 +249,10 @@ private:
     x.answer->answer(std::vector<keyed::settings_row>{});
   }
 
+  void on_fetch(fetch_member_facts& x) {
+    x.answer->answer(member_facts{});
+  }
+
   void on_fetch(fetch_rows& x) {
     x.answer->answer(std::vector<keyed::row_values>{});
   }
