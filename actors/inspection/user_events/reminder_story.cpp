@@ -31,7 +31,8 @@ constexpr std::pair<std::string_view, std::string_view> reminder_sentences[]{
   {"large_group", "The group has more than push.members-max members, and the "
                   "user is not mentioned by uid."},
   {"no_record", "The message is very new, its stream has not ended, it is "
-                "older than the webhook, or no node remembers it."},
+                "older than the webhook or `upgrade finalize`, or no node "
+                "remembers it."},
 };
 
 struct reminder_answer {
