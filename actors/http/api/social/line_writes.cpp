@@ -39,7 +39,11 @@ waiting<result<bool>> gets_line(http_call& call, channel_key group,
 
 waiting<result<group_lines>> plan_member_lines(http_call& call,
                                                const channel_order& x) {
-  if (!may_have_lines(call, x.channel) || x.commands.empty())
+  const auto sets_flags = [](const command::any& one) {
+    return std::holds_alternative<command::channel_put>(one);
+  };
+  if (!may_have_lines(call, x.channel)
+      || std::ranges::all_of(x.commands, sets_flags))
     co_return group_lines{};
   if (std::holds_alternative<command::group_create>(x.commands.front()))
     co_return call.options.config->client_api.group_lines_on
