@@ -49,6 +49,7 @@ test('a user marks chats as unread, archives them and filters the list', async (
   await choose(desk, 'Mark as unread');
   for (const tab of [desk, mobile])
     await rowOf(tab, 'bea').getByLabel('Marked as unread').waitFor();
+  assert.equal((await page.getByLabel('Marked as unread').boundingBox()).width, 12);
   assert.deepEqual([await page.evaluate('a.unread'), await page.locator('.timeline').count()], [3, 0]);
 
   // The keyboard reaches the menu, and keeps its place when the row has gone.
@@ -111,7 +112,8 @@ test('a bar leads to the pinned messages, which only administrators change', asy
   await pin('rude', 'An insult');
   await admin.shows('.pin-bar', 'An insult');
   await member.click('Pinned messages');
-  await becomes(() => member.page.locator('.pin-list li').count(), 3);
+  await becomes(() => member.page.evaluate("a.chat.pins({ id: 'team', type: 2 }).length"), 3);
+  assert.equal(await member.page.locator('.pin-list li').count(), 2);
   assert.doesNotMatch(await member.page.textContent('.frame'), /insult/);
   await look(member, 'pins-phone-list');
   await admin.click('Pinned messages');
@@ -119,7 +121,7 @@ test('a bar leads to the pinned messages, which only administrators change', asy
   await admin.click('Unpin the message', 'dialog');
   await admin.page.locator('.pin-list .pin', { hasText: 'The exam' }).click();
   await admin.shows('.message.marked', 'The exam');
-  await becomes(() => member.page.locator('.pin-list li').count(), 2);
+  await becomes(() => member.page.evaluate("a.chat.pins({ id: 'team', type: 2 }).length"), 2);
   await admin.page.evaluate("a.without = 'pins'");
   await admin.lacks('.pin-bar');
   assert.deepEqual([admin.problems, member.problems], [[], []]);

@@ -29,7 +29,8 @@ function PinList({ id }: { id: ChatId }) {
   const session = useSession();
   const { chat, t, root, openChat } = session;
   const { problem, run } = useFailure();
-  const pins = pinsOf(session, id);
+  // The message of a blocked user has no text here, and is listed only to be unpinned.
+  const pins = pinsOf(session, id).filter((x) => !x.message.blocked || mayPin(session, id));
   function show(x: ChatMessage) {
     root.querySelector('dialog')?.close();
     openChat(id, x.seq);

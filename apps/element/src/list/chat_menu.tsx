@@ -13,7 +13,7 @@ function DeleteDialog({ id }: { id: ChatId }) {
   const { draft, archived } = chat.summary(id);
   const action = t('deleteChat');
   return (
-    <Dialog title={action} action={action} danger onSubmit={() => chat.deleteChat(id)}>
+    <Dialog title={action} action={action} danger cautious onSubmit={() => chat.deleteChat(id)}>
       <p>{t('deleteQuestion')}</p>
       {id.type === 1 ? draft && <p>{t('deleteDraft')}</p> : <p>{t('deleteStayMember')}</p>}
       {has('archive') && chat.features().inboxMarks && !archived && !single && (

@@ -93,7 +93,7 @@ function ChatRow({ summary, tabStop }: { summary: ChatSummary; tabStop: boolean 
         <Badge count={unread} quiet={mute} t={t} />
         {summary.markedUnread && unread === 0 && (
           <span
-            class={mute ? 'badge dot quiet' : 'badge dot'}
+            class={mute ? 'badge blank quiet' : 'badge blank'}
             part="badge"
             role="img"
             aria-label={t('markedUnread')}
