@@ -480,6 +480,38 @@ export interface paths {
         readonly patch?: never;
         readonly trace?: never;
     };
+    readonly "/message/pin": {
+        readonly parameters: {
+            readonly query?: never;
+            readonly header?: never;
+            readonly path?: never;
+            readonly cookie?: never;
+        };
+        readonly get?: never;
+        readonly put?: never;
+        readonly post: operations["pinMessage"];
+        readonly delete?: never;
+        readonly options?: never;
+        readonly head?: never;
+        readonly patch?: never;
+        readonly trace?: never;
+    };
+    readonly "/message/pins": {
+        readonly parameters: {
+            readonly query?: never;
+            readonly header?: never;
+            readonly path?: never;
+            readonly cookie?: never;
+        };
+        readonly get?: never;
+        readonly put?: never;
+        readonly post: operations["listPinnedMessages"];
+        readonly delete?: never;
+        readonly options?: never;
+        readonly head?: never;
+        readonly patch?: never;
+        readonly trace?: never;
+    };
     readonly "/message/readed": {
         readonly parameters: {
             readonly query?: never;
@@ -618,38 +650,6 @@ export interface paths {
         readonly get?: never;
         readonly put?: never;
         readonly post: operations["unregisterFromPush"];
-        readonly delete?: never;
-        readonly options?: never;
-        readonly head?: never;
-        readonly patch?: never;
-        readonly trace?: never;
-    };
-    readonly "/message/pin": {
-        readonly parameters: {
-            readonly query?: never;
-            readonly header?: never;
-            readonly path?: never;
-            readonly cookie?: never;
-        };
-        readonly get?: never;
-        readonly put?: never;
-        readonly post: operations["pinMessage"];
-        readonly delete?: never;
-        readonly options?: never;
-        readonly head?: never;
-        readonly patch?: never;
-        readonly trace?: never;
-    };
-    readonly "/message/pins": {
-        readonly parameters: {
-            readonly query?: never;
-            readonly header?: never;
-            readonly path?: never;
-            readonly cookie?: never;
-        };
-        readonly get?: never;
-        readonly put?: never;
-        readonly post: operations["listPinnedMessages"];
         readonly delete?: never;
         readonly options?: never;
         readonly head?: never;
@@ -837,30 +837,31 @@ export interface components {
         readonly ClientError: {
             readonly code: string;
             readonly msg: string;
+            readonly outcome: "final" | "not_done" | "unknown";
             readonly reason?: number;
             readonly status: number;
         };
         readonly Conversation: {
+            readonly archived?: number;
             readonly changes?: readonly string[];
             readonly channel_id: string;
             readonly channel_type: number;
             readonly deleted_to_seq?: number;
             readonly draft?: string;
+            readonly draft_reply_seq?: number;
             readonly extra_version?: components["schemas"]["Count"];
             readonly hidden_to_seq?: number;
             readonly last_client_msg_no: string;
             readonly last_msg_seq: number;
+            readonly marked_unread?: number;
+            readonly marks_seq?: number;
             readonly mentions?: readonly {
                 readonly message_id: components["schemas"]["Decimal"];
                 readonly message_seq: number;
             }[];
-            readonly archived?: number;
-            readonly draft_reply_seq?: number;
-            readonly marked_unread?: number;
-            readonly marks_seq?: number;
-            readonly pin_version?: number;
             readonly mute?: number;
             readonly offset_msg_seq: number;
+            readonly pin_version?: number;
             readonly reaction_seq?: number;
             readonly readed_to_msg_seq: number;
             readonly recents: readonly components["schemas"]["Message"][];
@@ -887,12 +888,12 @@ export interface components {
             readonly last_msg_event_seq?: number;
             readonly open_event_count?: number;
         };
-        readonly Flag: number;
+        readonly Flag: number | boolean;
         readonly Header: {
-            readonly no_persist?: components["schemas"]["Flag"];
-            readonly red_dot?: components["schemas"]["Flag"];
-            readonly sync_once?: components["schemas"]["Flag"];
             readonly keep_unread?: number;
+            readonly no_persist?: number;
+            readonly red_dot?: number;
+            readonly sync_once?: number;
         };
         readonly Message: {
             readonly channel_id: string;
@@ -929,6 +930,9 @@ export interface components {
         readonly MessageId: components["schemas"]["Count"] | string;
         readonly Name: string;
         readonly Names: readonly components["schemas"]["Name"][];
+        readonly NewPayload: components["schemas"]["Payload"] | {
+            readonly [key: string]: unknown;
+        };
         readonly Page: {
             readonly end_message_seq: number;
             readonly messages: readonly components["schemas"]["Message"][];
@@ -1067,6 +1071,8 @@ export interface operations {
                     readonly "application/json": {
                         readonly channels: readonly {
                             readonly admin_uids?: readonly string[];
+                            readonly admins_change_members?: number;
+                            readonly admins_change_profile?: number;
                             readonly channel_id: string;
                             readonly channel_type: number;
                             readonly disband: number;
@@ -1078,17 +1084,37 @@ export interface operations {
                             readonly logo_size?: number;
                             readonly logo_url?: string;
                             readonly member_count: number;
+                            readonly members_leave?: number;
                             readonly mute: number;
                             readonly name: string;
                             readonly open?: number;
+                            readonly owner_disbands?: number;
+                            readonly owner_sets_roles?: number;
                             readonly owner_uid?: string;
                             readonly read_only?: number;
                             readonly rights?: {
+                                readonly add_members: string;
+                                readonly change_profile: string;
+                                readonly disband: string;
+                                readonly edit: string;
+                                readonly leave: string;
+                                readonly mention_all: string;
+                                readonly pin: string;
+                                readonly react: string;
+                                readonly recall: string;
+                                readonly recall_any: string;
+                                readonly remove_members: string;
                                 readonly send: string;
+                                readonly set_open: string;
+                                readonly set_read_only: string;
+                                readonly set_roles: string;
+                                readonly silence: string;
                             };
                             readonly role: number;
                             readonly silenced?: number;
                             readonly stick: number;
+                            readonly succession?: number;
+                            readonly system_lines?: number;
                             readonly user_group: number;
                         }[];
                     };
@@ -1592,10 +1618,10 @@ export interface operations {
         readonly requestBody: {
             readonly content: {
                 readonly "application/json": {
+                    readonly archived?: number;
                     readonly channel_id: components["schemas"]["Name"];
                     readonly channel_type: components["schemas"]["Byte"];
                     readonly draft?: string;
-                    readonly archived?: number;
                     readonly draft_reply_seq?: number;
                     readonly marked_unread?: number;
                     readonly message_seq?: number;
@@ -1679,10 +1705,10 @@ export interface operations {
                     readonly "application/json": {
                         readonly chats: number;
                         readonly conversations?: readonly {
+                            readonly archived?: number;
                             readonly channel_id: string;
                             readonly channel_type: number;
                             readonly last_msg_seq: number;
-                            readonly archived?: number;
                             readonly marked_unread?: number;
                             readonly mute: number;
                             readonly unread: number;
@@ -1812,12 +1838,15 @@ export interface operations {
                         readonly edits: number;
                         readonly files: number;
                         readonly group_controls?: number;
+                        readonly group_roles?: number;
                         readonly groups: number;
                         readonly history: string;
+                        readonly inbox_marks?: number;
+                        readonly keep_unread?: number;
                         readonly marks: number;
                         readonly member_lists?: number;
+                        readonly once?: number;
                         readonly only_contacts_add?: number;
-                        readonly inbox_marks?: number;
                         readonly pins?: number;
                         readonly presence: number;
                         readonly privacy: number;
@@ -2071,6 +2100,75 @@ export interface operations {
             readonly "4XX": components["responses"]["ClientError"];
         };
     };
+    readonly pinMessage: {
+        readonly parameters: {
+            readonly query?: never;
+            readonly header?: never;
+            readonly path?: never;
+            readonly cookie?: never;
+        };
+        readonly requestBody: {
+            readonly content: {
+                readonly "application/json": {
+                    readonly channel_id: components["schemas"]["Name"];
+                    readonly channel_type: components["schemas"]["Byte"];
+                    readonly message_id: components["schemas"]["Decimal"];
+                    readonly pinned?: number;
+                };
+            };
+        };
+        readonly responses: {
+            readonly 200: {
+                headers: {
+                    readonly "X-WK-Content-Epoch"?: string;
+                    readonly [name: string]: unknown;
+                };
+                content: {
+                    readonly "application/json": components["schemas"]["Status"];
+                };
+            };
+            readonly 503: components["responses"]["ClientError"];
+            readonly "4XX": components["responses"]["ClientError"];
+        };
+    };
+    readonly listPinnedMessages: {
+        readonly parameters: {
+            readonly query?: never;
+            readonly header?: never;
+            readonly path?: never;
+            readonly cookie?: never;
+        };
+        readonly requestBody: {
+            readonly content: {
+                readonly "application/json": {
+                    readonly channel_id: components["schemas"]["Name"];
+                    readonly channel_type: components["schemas"]["Byte"];
+                    readonly preview_bytes?: number;
+                    readonly reactions_max?: number;
+                };
+            };
+        };
+        readonly responses: {
+            readonly 200: {
+                headers: {
+                    readonly "X-WK-Content-Epoch"?: string;
+                    readonly [name: string]: unknown;
+                };
+                content: {
+                    readonly "application/json": {
+                        readonly pin_version: number;
+                        readonly pins: readonly {
+                            readonly message: components["schemas"]["Message"];
+                            readonly pinned_at_ms: number;
+                            readonly pinned_by: string;
+                        }[];
+                    };
+                };
+            };
+            readonly 503: components["responses"]["ClientError"];
+            readonly "4XX": components["responses"]["ClientError"];
+        };
+    };
     readonly markMessages: {
         readonly parameters: {
             readonly query?: never;
@@ -2245,7 +2343,7 @@ export interface operations {
                     readonly expected_content_epoch: components["schemas"]["Decimal"];
                     readonly expected_version: components["schemas"]["Decimal"];
                     readonly message_id: components["schemas"]["Decimal"];
-                    readonly payload: components["schemas"]["Payload"];
+                    readonly payload: components["schemas"]["NewPayload"];
                     readonly request_id: string;
                 };
             };
@@ -2397,77 +2495,6 @@ export interface operations {
                 };
                 content: {
                     readonly "application/json": components["schemas"]["Status"];
-                };
-            };
-            readonly 503: components["responses"]["ClientError"];
-            readonly "4XX": components["responses"]["ClientError"];
-        };
-    };
-    readonly pinMessage: {
-        readonly parameters: {
-            readonly query?: never;
-            readonly header?: never;
-            readonly path?: never;
-            readonly cookie?: never;
-        };
-        readonly requestBody: {
-            readonly content: {
-                readonly "application/json": {
-                    readonly channel_id: components["schemas"]["Name"];
-                    readonly channel_type: components["schemas"]["Byte"];
-                    readonly message_id: components["schemas"]["Decimal"];
-                    readonly pinned?: number;
-                };
-            };
-        };
-        readonly responses: {
-            readonly 200: {
-                headers: {
-                    readonly "X-WK-Content-Epoch"?: string;
-                    readonly [name: string]: unknown;
-                };
-                content: {
-                    readonly "application/json": {
-                        readonly status: number;
-                    };
-                };
-            };
-            readonly 503: components["responses"]["ClientError"];
-            readonly "4XX": components["responses"]["ClientError"];
-        };
-    };
-    readonly listPinnedMessages: {
-        readonly parameters: {
-            readonly query?: never;
-            readonly header?: never;
-            readonly path?: never;
-            readonly cookie?: never;
-        };
-        readonly requestBody: {
-            readonly content: {
-                readonly "application/json": {
-                    readonly channel_id: components["schemas"]["Name"];
-                    readonly channel_type: components["schemas"]["Byte"];
-                    readonly preview_bytes?: number;
-                    readonly reactions_max?: number;
-                };
-            };
-        };
-        readonly responses: {
-            readonly 200: {
-                headers: {
-                    readonly "X-WK-Content-Epoch"?: string;
-                    readonly [name: string]: unknown;
-                };
-                content: {
-                    readonly "application/json": {
-                        readonly pin_version: number;
-                        readonly pins: readonly {
-                            readonly message: components["schemas"]["Message"];
-                            readonly pinned_at_ms: number;
-                            readonly pinned_by: string;
-                        }[];
-                    };
                 };
             };
             readonly 503: components["responses"]["ClientError"];
