@@ -135,6 +135,14 @@ test('each request that takes a message id takes it as a string', () => {
     assert.ok(types.includes('string'), `${path} ${name}`);
 });
 
+test('each flag of a request can be a boolean', () => {
+  for (const { path, requestBody } of calls) {
+    const { properties = {} } = resolved(requestBody?.content['application/json'].schema ?? {});
+    for (const [name, { type, maximum }] of Object.entries(properties))
+      assert.ok(type !== 'integer' || maximum !== 1, `${path} ${name} must refer to StrictFlag`);
+  }
+});
+
 test('the reference page is up to date', () => {
   const script = new URL('../../../scripts/api-reference.mjs', import.meta.url);
   const { status, stderr } = spawnSync(process.execPath,
