@@ -8,6 +8,9 @@ const countsLines = (test, ...replace) => ({ file: 'api/group_lines.test.mjs', t
   reason: 'One user could fill a group with unread lines, by leaving and joining.' });
 
 export const everywhere = [{
+  reason: 'The tests compare /channel/get with a closed schema, which lacks the rights and the rules.',
+  replace: [['"stick", "draft"],\n        "additionalProperties": false,', '"stick", "draft"],',
+    'actors/http/api/openapi.json']] }, {
   reason: 'The tests compare each error with a closed schema, which lacks the new field outcome.',
   replace: ['["msg", "status"],\n    ', '["status", "msg"],\n     '].map((required) =>
     [`${required}"additionalProperties": false,`, required, 'actors/http/api/openapi.json']) }, {
@@ -16,6 +19,10 @@ export const everywhere = [{
     'tests/e2e/api/api_manual.test.mjs']] }];
 
 export default [
+  { file: 'api/callers.test.mjs', test: 'tells an app which features are on',
+    reason: 'The test pins the list of features of its release.',
+    replace: [["assert.deepEqual(await new ClientApi(node, 'app').ok('/features'), {",
+      "const features = await new ClientApi(node, 'app').ok('/features');\n  assert.deepEqual(features, { ...features,"]] },
   pinsPage('api/api_manual.test.mjs', 'the node serves the description from the source tree',
     'actors/http/api/openapi.json'),
   pinsPage('js_client/types.test.mjs', 'has the types of the calls that the node describes',

@@ -20,6 +20,9 @@ import { Timeline } from './timeline';
 
 const pollMs = 2000;
 
+/** A larger group has no system lines, and its members would cost many calls. */
+const namedGroupMax = 200;
+
 /** The message that the text field answers or edits. */
 export interface Target {
   kind: 'reply' | 'edit';
@@ -101,6 +104,8 @@ export function Conversation({ id }: { id: ChatId }) {
   // After a login has ended, the user is still known, and the browser keeps what is written.
   const barrier = useStore(isGuest) && !chat.uid ? 'notLoggedIn' : writingBarrier(chat, id);
   usePolling(id);
+  // No notice names the new name of a member, but the list of members has it after each change.
+  if (summary.memberCount > 0 && summary.memberCount <= namedGroupMax) chat.members(id);
   function closeDetails() {
     showDetails(false);
     setTimeout(() => header.current?.querySelector<HTMLElement>('[aria-expanded]')?.focus());
