@@ -335,7 +335,8 @@ export default {
   leaveQuestion: 'You can then no longer read this group.',
   deleteChat: 'Delete chat',
   deleteQuestion:
-    'You lose all messages of this chat, with their pictures and files, on all your devices. You cannot get them back. The others keep them.',
+    'You lose all messages of this chat, with their pictures and files, on all your devices. ' +
+    'You cannot get them back. The others keep them.',
   deleteDraft: 'Your draft is deleted too.',
   deleteStayMember: 'You stay in the group, and get its new messages.',
   deleteArchiveHint: 'To keep the messages, archive the chat instead.',
