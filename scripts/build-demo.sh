@@ -35,8 +35,8 @@ scripts jindou-chat=src/main.ts embed=src/embed/main.ts \
   --define:PARTS_FOLDER='"./jindou-chat/"' --outdir="$to/client"
 cp static/embed.html "$to/client/"
 
-# The parts that src/lazy.ts loads. Only the first one has libraries.
-scripts markdown=src/text/markdown.ts --format=esm --outdir="$to/client/jindou-chat"
+# The parts that src/lazy.ts loads. Only the first two have libraries.
+scripts markdown=src/text/markdown.ts links=src/text/links.ts --format=esm --outdir="$to/client/jindou-chat"
 bundle emojis=src/text/emojis.ts recorder=src/conversation/files/recorder.ts --format=esm \
   --outdir="$to/client/jindou-chat"
 # English is in every script.
@@ -48,5 +48,7 @@ done
 bundle "${languages[@]}" --format=esm --outdir="$to/client/jindou-chat"
 cp "$to"/client/jindou-chat/*.js "$to/"
 gzip -9nkf "$to/jindou-chat.js" "$to"/client/{,jindou-chat/}*.js
+# Every page of a product loads this one. Zopfli takes 3 seconds, and saves a further 4 %.
+! command -v pigz >/dev/null || pigz -11 -nkf "$to/client/jindou-chat.js"
 # The page comes last, because its time marks a complete build.
 cp ../js-client/jindou-push.js static/{icon.svg,app.webmanifest,index.html} "$to/"

@@ -31,7 +31,7 @@ build_packages="clang-19 lld-19 make cmake ninja-build ccache libcaf-dev libssl-
   libedit-dev libutf8proc-dev libyaml-cpp-dev libcurl4-openssl-dev curl"
 # For a system whose default Boost is too old, such as Debian 12.
 other_boost=libboost1.81-dev
-test_packages="clang-format-19 libclang-rt-19-dev chromium-headless-shell sqlite3
+test_packages="clang-format-19 libclang-rt-19-dev chromium-headless-shell sqlite3 pigz
   python3-grpcio python3-botocore python3-pip"
 # For the Python library: what it needs, builds it, and calls it in the tests.
 python_packages="python3-httpx python3-flask"
@@ -40,7 +40,7 @@ test_packages+=" $python_packages flit git python3-aiosmtpd python3-django pytho
 test_packages+=" iproute2 wget"
 declare -A more_packages=(
   [build]=""
-  [console]="" # npm, unless it is there; build-console.sh
+  [console]=pigz # and npm, unless it is there; build-console.sh, build-demo.sh
   [test]="" # test_packages, as far as nothing else serves
   [peers]="mosquitto nats-server" # bench/peers.sh
   [count]="linux-perf strace"     # bench/everyday.mjs

@@ -7,7 +7,7 @@ import { useSession } from '../frame/session';
 import { usePart } from '../lazy';
 import { useChanges } from '../store';
 import { firstWebLink } from '../text/link_previews';
-import { linkFinder } from '../text/links';
+import type { linkFinder, TextPiece } from '../text/links';
 import { partAt, partsOf } from '../text/long_texts';
 import type { Tree } from '../text/markdown';
 import { isUid, mentionFinder, wordsForAll } from '../text/mentions';
@@ -26,9 +26,17 @@ const mentionsMax = 100;
 const unfoldLength = 64_000;
 const stepLength = 4000;
 
+type Finder = typeof linkFinder;
+
+/** Stands in until the code that finds links has arrived. Most texts never need it. */
+const noLinks: Finder =
+  () =>
+  (text): TextPiece[] => [text];
+const mayHaveLink = /https?:\/\/|www\./i;
+
 /** Each of several parts is a block, so that the browser lays it out alone. */
-function drawnParts(parts: readonly string[], rest?: Marking) {
-  const findLinks = linkFinder();
+function drawnParts(parts: readonly string[], finder: Finder, rest?: Marking) {
+  const findLinks = finder();
   const all = parts.map((x) => withLinks(findLinks(x), rest));
   return all.length === 1 ? all : all.map((x) => <span class="part">{x}</span>);
 }
@@ -67,7 +75,7 @@ const withMentions = (message: ChatMessage, draw: Drawing) =>
   );
 
 /** Text from left to right is inline, so that the time can stand in its last line. */
-function plainText(message: ChatMessage, written: readonly string[]) {
+function plainText(message: ChatMessage, written: readonly string[], finder: Finder) {
   const parts = written.map(readable);
   const classes = [
     'text',
@@ -77,7 +85,7 @@ function plainText(message: ChatMessage, written: readonly string[]) {
   ];
   return (
     <span class={classes.filter((x) => x).join(' ')} dir="auto">
-      {withMentions(message, (marked) => drawnParts(parts, marked))}
+      {withMentions(message, (marked) => drawnParts(parts, finder, marked))}
     </span>
   );
 }
@@ -102,18 +110,23 @@ function Text({ message: x }: { message: ChatMessage }) {
       : undefined;
     // eslint-disable-next-line react-hooks/exhaustive-deps -- Other changes of the message leave the text as it is.
   }, [x.text, x.mention, code, unfolded]);
+  const needsLinks = useMemo(() => mayHaveLink.test(x.text), [x.text]);
+  const finder = usePart('links', needsLinks && !markdown).code?.linkFinder ?? noLinks;
   // The link of a stream can still grow, and Markdown can hide one.
   const hasCard = !!linkPreview && x.stream !== 'open' && !x.file && (!!code || !isMarkdown(x));
   const href = useMemo(
-    () => hasCard && firstWebLink(markdown?.trees ?? linkFinder()(readable(partAt(x.text)))),
-    [hasCard, markdown, x.text],
+    () => hasCard && firstWebLink(markdown?.trees ?? finder()(readable(partAt(x.text)))),
+    [hasCard, markdown, x.text, finder],
   );
   const { length, view } = useMemo(() => {
     if (markdown) return markdown;
     const parts = partsOf(x.text, reached);
-    return { length: parts.reduce((sum, y) => sum + y.length, 0), view: plainText(x, parts) };
+    return {
+      length: parts.reduce((sum, y) => sum + y.length, 0),
+      view: plainText(x, parts, finder),
+    };
     // eslint-disable-next-line react-hooks/exhaustive-deps -- Other changes of the message leave the text as it is.
-  }, [markdown, x.text, x.mention, reached]);
+  }, [markdown, x.text, x.mention, reached, finder]);
   const grows = length < Math.min(wanted, x.text.length);
   useEffect(() => {
     const timer = grows ? setTimeout(() => reach(length + stepLength)) : undefined;

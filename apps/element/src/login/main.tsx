@@ -8,6 +8,7 @@ import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 
 import type { Connection } from '../frame/connection';
 import type { ChatElement } from '../frame/element';
+import { part } from '../lazy';
 import { IconButton } from '../parts/icon';
 import { useStore } from '../store';
 import { type Fragment, type Link, readFragment, takeLink, writeFragment } from './fragment';
@@ -190,4 +191,5 @@ function Page() {
   );
 }
 
+part('links'); // It arrives during the login.
 render(<Page />, document.getElementById('app') as HTMLElement);
