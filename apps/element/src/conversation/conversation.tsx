@@ -145,7 +145,7 @@ export function Conversation({ id }: { id: ChatId }) {
               onClick={() => showDetails(!showsDetails)}
             />
           )}
-          <ChatMenu summary={summary} />
+          <ChatMenu summary={summary} inHeader />
         </header>
         <Boundary of={summary}>
           <PinBar id={id} />

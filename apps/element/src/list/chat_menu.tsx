@@ -72,12 +72,13 @@ export function chatChoicesOf(session: Session, summary: ChatSummary): Choice[] 
 }
 
 /** In a row, it keeps the focus in the list when a choice removes that row. */
-export function ChatMenu({ summary }: { summary: ChatSummary }) {
+export function ChatMenu({ summary, inHeader }: { summary: ChatSummary; inHeader?: boolean }) {
   const session = useSession();
-  const { chat, root, chatActions } = session;
+  const { chat, has, root, chatActions } = session;
   const box = useRef<HTMLDivElement>(null);
   const choices = [
-    ...chatChoicesOf(session, summary),
+    // A page that hides the details wants no button of the element in their place.
+    ...(inHeader && !has('details') ? [] : chatChoicesOf(session, summary)),
     ...hostChoices(session, () => chatActions?.(summary, chat)),
   ];
   useLayoutEffect(() => {
