@@ -13,7 +13,7 @@ const { mentionIn, queryBefore, wordFor, wordsForAll } = await load('text/mentio
 const { replyText } = await load('text/names.ts');
 const { sizeText } = await load('text/previews.ts');
 const { lineText } = await load('text/system_lines.ts');
-const { clockText, durationText } = await load('text/times.ts');
+const { clockText, localDuration } = await load('text/times.ts');
 
 const filesIn = (folder) => readdirSync(new URL(folder, import.meta.url));
 
@@ -112,7 +112,7 @@ test('times and sizes follow the locale, and plain en and zh keep 24 hours', () 
   const time = new Date(2025, 0, 1, 14, 5).getTime();
   assert.deepEqual(['en', 'zh', 'zh-CN', 'en-GB', 'de', 'it', 'en-US'].map((x) => clockText(speaking(x), time).replace(/\s/, ' ')),
     ['14:05', '14:05', '14:05', '14:05', '14:05', '14:05', '2:05 PM']);
-  assert.equal(durationText(65, speaking('ar-EG')), '١:٠٥');
+  assert.equal(localDuration(65, speaking('ar-EG')), '١:٠٥');
   assert.deepEqual(['en', 'de', 'fr'].map((x) => sizeText(speaking(x), 1_500_000)), ['1.5 MB', '1,5 MB', '1,5 Mo']);
 });
 

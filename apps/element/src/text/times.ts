@@ -39,13 +39,16 @@ export function shortTimeText(t: Translate, time: number): string {
 }
 
 /** The sender states the length of a sound, so it has a limit. */
-export function durationText(seconds: number, t?: Translate): string {
+export function durationText(seconds: number): string {
   const all = Math.min(359_999, Math.floor(seconds));
   const [hours, minutes] = [Math.floor(all / 3600), Math.floor(all / 60) % 60];
   const padded = (x: number) => String(x).padStart(2, '0');
-  const text = `${hours ? `${hours}:${padded(minutes)}` : minutes}:${padded(all % 60)}`;
-  return t ? text.replace(/\d/g, (x) => t.number(Number(x))) : text;
+  return `${hours ? `${hours}:${padded(minutes)}` : minutes}:${padded(all % 60)}`;
 }
+
+/** The same with the digits of the locale. */
+export const localDuration = (seconds: number, t: Translate) =>
+  durationText(seconds).replace(/\d/g, (x) => t.number(Number(x)));
 
 export function presenceText(t: Translate, { online, lastSeen }: Presence): string {
   if (online || !lastSeen) return t(online ? 'online' : 'away');

@@ -8,7 +8,7 @@ import { Icon } from '../../parts/icon';
 import { useChanges } from '../../store';
 import { dotted } from '../../text/names';
 import { fileTitle, isVoice, sizeText } from '../../text/previews';
-import { durationText } from '../../text/times';
+import { localDuration } from '../../text/times';
 import { type Sides, videoFrameOf } from './frame';
 import { pauseMedia } from './playback';
 import { Unplayable } from './saving';
@@ -72,7 +72,7 @@ export function Player({ message, file }: Props) {
   const { state, sides, mediaProps, start } = usePlayback(url);
   const title = fileTitle(t, message);
   const facts = dotted(
-    !!file.duration && durationText(file.duration, t),
+    !!file.duration && localDuration(file.duration, t),
     file.size > 0 && !isVoice(message) && sizeText(t, chat.fileSize(message)),
   );
   const isVideo = file.media === 'video';

@@ -19,7 +19,7 @@ import { Store, useChanges } from '../../store';
 import { dotted } from '../../text/names';
 import { oneLine } from '../../text/plain';
 import { sizeText } from '../../text/previews';
-import { durationText } from '../../text/times';
+import { localDuration } from '../../text/times';
 import { PicturePreview } from './picture_preview';
 import { RecordingPreview } from './voice';
 
@@ -201,7 +201,7 @@ export function AttachButton({ onFiles }: { onFiles: (files: File[]) => void }) 
 function FileFacts({ file, clean, video }: Attached) {
   const { t, has } = useSession();
   const picture = isPicture(file) ? file : has('covers') && video?.cover;
-  const length = !!video?.duration && durationText(Math.max(1, Math.round(video.duration)), t);
+  const length = !!video?.duration && localDuration(Math.max(1, Math.round(video.duration)), t);
   return (
     <>
       {picture ? <PicturePreview file={picture} name={file.name} /> : <Icon name="file" />}

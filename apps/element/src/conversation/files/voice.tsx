@@ -7,7 +7,7 @@ import { usePart } from '../../lazy';
 import { onEscape } from '../../parts/escape';
 import { IconButton } from '../../parts/icon';
 import type { Label } from '../../text/language';
-import { durationText } from '../../text/times';
+import { localDuration } from '../../text/times';
 import { pauseMedia } from './playback';
 import type { Recorder, Recording } from './recorder';
 
@@ -107,7 +107,7 @@ export function RecorderBar(props: Props) {
       onKeyDown={onEscape(() => end('keep'))}>
       <IconButton icon="trash" label={t('discard')} onClick={() => end('discard')} />
       <span class={recorder ? 'recording-dot' : 'spinner'} />
-      <span role="timer">{durationText(recorder?.seconds() ?? 0, t)}</span>
+      <span role="timer">{localDuration(recorder?.seconds() ?? 0, t)}</span>
       <svg
         class="levels"
         viewBox={`0 0 ${levelsMax * 5} 28`}

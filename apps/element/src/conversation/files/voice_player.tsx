@@ -6,7 +6,7 @@ import { useSession } from '../../frame/session';
 import { Icon, IconButton } from '../../parts/icon';
 import { useChanges, useStore } from '../../store';
 import type { Translate } from '../../text/language';
-import { durationText } from '../../text/times';
+import { localDuration } from '../../text/times';
 import { pauseMedia } from './playback';
 import { Unplayable } from './saving';
 
@@ -24,14 +24,14 @@ interface Props {
   message: ChatMessage;
 }
 
-const lengthText = (seconds: number, t: Translate) => durationText(Math.round(seconds), t);
+const lengthText = (seconds: number, t: Translate) => localDuration(Math.round(seconds), t);
 
 function PlayButton({ message }: Props) {
   const { chat, t, playback } = useSession();
   const { seconds, length } = playback.placeOf(message);
   const action = playback.isPlaying(message) ? 'pause' : 'play';
   const hasBegun = seconds > 0 || playback.isLoaded(message);
-  const times = [hasBegun && durationText(seconds, t), length > 0 && lengthText(length, t)];
+  const times = [hasBegun && localDuration(seconds, t), length > 0 && lengthText(length, t)];
   return (
     <button class="play" disabled={!chat.fileUrl(message)} onClick={() => playback.toggle(message)}>
       <span class="play-icon">
@@ -81,7 +81,7 @@ function SeekBar({ message }: Props) {
       value={seconds}
       disabled={!length}
       aria-label={t('voicePosition')}
-      aria-valuetext={t('timeOfLength', durationText(seconds, t), lengthText(length, t))}
+      aria-valuetext={t('timeOfLength', localDuration(seconds, t), lengthText(length, t))}
       onKeyDown={onKeyDown}
       onInput={(e) => playback.seek(message, e.currentTarget.valueAsNumber)}
     />
