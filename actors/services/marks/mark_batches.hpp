@@ -28,7 +28,8 @@ struct mark_pace {
 /// An HTTP call holds a connection while it waits, for at most about 70 ms.
 constexpr mark_pace pace_of_calls{std::chrono::milliseconds{2}, 8, 4};
 
-/// A command holds nothing, so it can wait for about half a second.
+/// A command holds nothing, so on a busy node it can wait for about half a
+/// second.
 constexpr mark_pace pace_of_commands{std::chrono::milliseconds{16}, 4, 8};
 
 /// Merges the marks of many requests into few log entries, and decides when
@@ -66,6 +67,11 @@ public:
   /// Shape: `x` is within the limits of one command.
   void add(group_id group, command::marks_put x, callback done,
            write_deadline deadline = no_write_deadline);
+
+  /// Replaces `mark_pace::pause_per_entry` for the next rounds.
+  void change_pause(std::chrono::milliseconds per_entry) {
+    pace_.pause_per_entry = per_entry;
+  }
 
   /// Returns the oldest entries. The round is empty if no mark waits.
   round take();

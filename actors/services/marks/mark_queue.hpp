@@ -3,6 +3,7 @@
 #include "actors/node_api/node_call.hpp"
 #include "actors/services/marks/mark_batches.hpp"
 
+#include <chrono>
 #include <map>
 #include <memory>
 
@@ -23,6 +24,11 @@ public:
   /// Errors: `errc::busy` if too many marks wait, or the error of a proposal.
   /// The marks of other groups may have been applied then.
   waiting<result<void>> store(node_call& call, marks_by_group all);
+
+  /// See `mark_batches::change_pause`.
+  void change_pause(std::chrono::milliseconds per_entry) {
+    batches_.change_pause(per_entry);
+  }
 
 private:
   void run_round();

@@ -63,6 +63,8 @@ void mark_service::run_round() {
   collects_ = !collected_.empty();
   if (!collects_)
     return;
+  load_.note(work_done(*options_.stats), context_.now());
+  queue_->change_pause(load_.shorten(pace_of_commands.pause_per_entry));
   std::vector<mark_command> some;
   std::size_t marks = 0;
   for (auto& x : std::exchange(collected_, {})) {

@@ -2,6 +2,7 @@
 
 #include "actors/services/marks/mark_effects.hpp"
 #include "actors/services/marks/mark_queue.hpp"
+#include "actors/services/marks/node_load.hpp"
 #include "actors/services/notices/expected_changes.hpp"
 #include "actors/services/supervision/service.hpp"
 
@@ -51,6 +52,7 @@ private:
   /// What the next message to the service for notices says.
   expected_changes::update unsent_;
   std::shared_ptr<mark_queue> queue_;
+  node_load load_;
 };
 
 } // namespace jindou::actors

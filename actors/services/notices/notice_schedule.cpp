@@ -29,7 +29,7 @@ bool notice_schedule::add(chat_change x, clock::time_point now) {
   for (auto& one : raised)
     merge_receipt(std::move(one), where->second.raised);
   if (is_new && where->first.what == chat_change::kind::removal)
-    quiet_.push_back({where, now + interval});
+    quiet_.emplace(now + interval, where);
   else if (is_new)
     due_.push_back(where);
   return true;
@@ -42,7 +42,8 @@ std::optional<chat_change> notice_schedule::take(clock::time_point now) {
   const auto next = due_.front();
   due_.pop_front();
   next->second.needs_notice = false;
-  quiet_.push_back({next, now + interval});
+  const auto is_receipt = next->first.what == chat_change::kind::receipts;
+  quiet_.emplace(now + (is_receipt ? receipt_interval_ : interval), next);
   auto res = next->first;
   res.raised = std::exchange(next->second.raised, {});
   return res;
@@ -52,17 +53,17 @@ std::optional<notice_schedule::clock::time_point>
 notice_schedule::next_time() const {
   if (quiet_.empty())
     return std::nullopt;
-  return quiet_.front().quiet_until;
+  return quiet_.begin()->first;
 }
 
 void notice_schedule::end_intervals(clock::time_point now) {
-  for (; !quiet_.empty() && quiet_.front().quiet_until <= now;
-       quiet_.pop_front()) {
-    const auto change = quiet_.front().change;
+  while (!quiet_.empty() && quiet_.begin()->first <= now) {
+    const auto change = quiet_.begin()->second;
+    quiet_.erase(quiet_.begin());
     if (!change->second.needs_notice)
       known_.erase(change);
     else if (awaits_members(change, now))
-      quiet_.push_back({change, now + interval});
+      quiet_.emplace(now + interval, change);
     else
       due_.push_back(change);
   }

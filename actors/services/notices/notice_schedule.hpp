@@ -13,7 +13,8 @@ namespace jindou::actors {
 
 /// Decides when the notice of a change is sent. The first one is due at once.
 /// Equal changes within the next second are merged into one notice at the end
-/// of that second, so a notice always follows the last change. Pure.
+/// of that second, so a notice always follows the last change. Receipts can
+/// have a shorter interval. Pure.
 ///
 /// A removal waits until the channel's members have not changed for a second.
 /// The reset of a long list first removes everybody, and its later commands add
@@ -34,6 +35,11 @@ public:
 
   /// Returns false if the change is dropped because of that limit.
   bool add(chat_change x, clock::time_point now);
+
+  /// Sets the interval that follows each later notice of receipts.
+  void change_receipt_interval(clock::duration x) {
+    receipt_interval_ = x;
+  }
 
   /// Returns the next change whose notice must be sent now.
   std::optional<chat_change> take(clock::time_point now);
@@ -56,20 +62,17 @@ private:
   /// The keys have no `raised`, so a chat has one entry for all its receipts.
   using change_map = std::map<chat_change, known_change>;
 
-  struct quiet_change {
-    change_map::iterator change;
-    clock::time_point quiet_until;
-  };
-
   void end_intervals(clock::time_point now);
   bool awaits_members(change_map::const_iterator x,
                       clock::time_point now) const;
 
   std::size_t most_;
+  clock::duration receipt_interval_ = interval;
   change_map known_;
   // Each known change is in exactly one of these two.
   std::deque<change_map::iterator> due_;
-  std::deque<quiet_change> quiet_;
+  /// The key is the end of the interval.
+  std::multimap<clock::time_point, change_map::iterator> quiet_;
 };
 
 } // namespace jindou::actors

@@ -63,6 +63,8 @@ bool notice_service::is_known_to_all(const chat_change& x) {
 
 void notice_service::add(std::vector<chat_change> all) {
   const auto now = context_.now();
+  load_.note(work_done(*ports_.stats), now);
+  schedule_->change_receipt_interval(load_.shorten(notice_schedule::interval));
   for (auto& x : all)
     if (!is_known_to_all(x) && !schedule_->add(std::move(x), now))
       ports_.stats->add(counter::notices_dropped);
@@ -102,13 +104,16 @@ waiting<void> notice_service::send_due() {
   plan_wake_up();
 }
 
-/// One timer is enough, because intervals end in the order of their starts.
+/// A short interval can end before the running timer, and then replaces it.
 void notice_service::plan_wake_up() {
   const auto when = schedule_->next_time();
-  if (!when || std::exchange(wakes_up_, true))
+  if (!when || (wakes_at_ && *wakes_at_ <= *when))
     return;
-  context_.gate()->post_after(*when - context_.now(), [this] {
-    wakes_up_ = false;
+  wakes_at_ = when;
+  context_.gate()->post_after(*when - context_.now(), [this, when] {
+    if (wakes_at_ != when)
+      return;
+    wakes_at_.reset();
     start_senders();
   });
 }

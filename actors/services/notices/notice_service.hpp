@@ -1,5 +1,6 @@
 #pragma once
 
+#include "actors/services/marks/node_load.hpp"
 #include "actors/services/notices/expected_changes.hpp"
 #include "actors/services/notices/notice_schedule.hpp"
 #include "actors/services/notices/notice_sender.hpp"
@@ -7,6 +8,7 @@
 
 #include <cstddef>
 #include <memory>
+#include <optional>
 #include <vector>
 
 namespace jindou::actors {
@@ -43,7 +45,9 @@ private:
   expected_changes expected_;
   /// The number of running calls of `send_due`.
   std::size_t senders_ = 0;
-  bool wakes_up_ = false;
+  node_load load_;
+  /// The time of the timer that counts.
+  std::optional<notice_schedule::clock::time_point> wakes_at_;
 };
 
 service_handle<notice_service> add_notice_service(service_host& to,

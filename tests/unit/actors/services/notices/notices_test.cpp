@@ -90,6 +90,23 @@ TEST_F(notice_schedule_test, merges_the_receipts_of_a_chat) {
   EXPECT_EQ(schedule.take(at(1'000)).value_or(chat_change{}).raised, later);
 }
 
+TEST_F(notice_schedule_test, shortens_only_the_interval_of_receipts) {
+  const chat_change receipts{chat_change::kind::receipts, {2, "r"}};
+  schedule.change_receipt_interval(std::chrono::milliseconds{125});
+  add("a", 0);
+  schedule.add(receipts, at(0));
+  EXPECT_EQ(take_all(0), "ar");
+  add("a", 1);
+  schedule.add(receipts, at(1));
+  EXPECT_EQ(schedule.next_time(), at(125));
+  EXPECT_EQ(take_all(124), "");
+  schedule.change_receipt_interval(notice_schedule::interval);
+  EXPECT_EQ(take_all(125), "r");
+  schedule.add(receipts, at(126));
+  EXPECT_EQ(take_all(1'124), "a");
+  EXPECT_EQ(take_all(1'125), "r");
+}
+
 TEST_F(notice_schedule_test, rejects_only_new_changes_at_its_limit) {
   EXPECT_TRUE(add("a", 0) && add("b", 0));
   EXPECT_FALSE(add("c", 0));
