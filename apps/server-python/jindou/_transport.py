@@ -4,7 +4,7 @@ import re
 import time
 from collections.abc import Awaitable, Callable, Sequence
 from dataclasses import dataclass
-from typing import Any, Literal, cast
+from typing import Any, Literal
 
 import httpx
 
@@ -36,8 +36,10 @@ class Failure:
 
 def _outcome_of(status: int, text: str, named: object) -> Outcome:
     """A proxy, or a node before release 0.7.0, does not name the outcome."""
-    if named in ("final", "not_done", "unknown"):
-        return cast(Outcome, named)
+    outcomes: list[Outcome] = ["final", "not_done", "unknown"]
+    for outcome in outcomes:
+        if named == outcome:
+            return outcome
     if status == 429:
         return "not_done"
     temporary = text.startswith(("unknown", "busy", "unavailable", "lost", "stopping",
