@@ -117,11 +117,10 @@ export class Getters extends ModerationClient {
       state: { receipts },
       feedback,
     } = this.session.list.of(chat);
-    if (!receipts.wanted) {
-      receipts.wanted = true;
-      feedback.check();
-    }
-    return this.cached(`receipt ${seq} ${chatKey(chat)}`, () => receipts.of(seq, this.uid));
+    return this.cached(`receipt ${seq} ${chatKey(chat)}`, () => {
+      if (receipts.show(seq, this.uid, Date.now())) feedback.check();
+      return receipts.of(seq, this.uid);
+    });
   }
 
   presence(uid: string): Presence | undefined {

@@ -311,6 +311,8 @@ export class Session implements Host {
       this.touch(state.chat, () => {
         state.reactions.stale = true;
       });
+    } else if (state?.listed && name === 'unreadClear' && state.takeReading(param)) {
+      this.changed();
     } else if (name !== 'unreadClear' || !state?.knowsReading(param)) {
       this.list.request();
     }

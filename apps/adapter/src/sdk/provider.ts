@@ -228,7 +228,8 @@ export class Provider {
       left = page.more && start > 0 ? left - shown.length : 0;
     }
     const { feedback, state } = this.sources.list.of(chat);
-    if (messages.some((x) => x.mine)) await feedback.needReceipts().catch(this.sources.onError);
+    const own = messages.filter((x) => x.mine).map((x) => x.seq);
+    if (own.length > 0) await feedback.needReceipts(own).catch(this.sources.onError);
     return messages
       .sort((a, b) => a.seq - b.seq)
       .map((x) =>

@@ -162,11 +162,20 @@ export class ChatState {
 
   /** Returns true if the notice `unreadClear` only repeats what this device has reported. */
   knowsReading({ unread, readed_to_msg_seq: readTo, deleted_to_seq: deletedTo }: Payload): boolean {
-    return (
-      unread === this.unread.value &&
-      readTo === this.unread.readTo &&
-      Number(deletedTo) <= Math.min(this.hiddenTo, readTo - 1)
-    );
+    const seq = Number(readTo);
+    const isSame = unread === this.unread.value && seq === this.unread.readTo;
+    // The mark that is due will replace what the notice says.
+    const isOutdated = seq < this.unread.readTo && this.marks.readIsDue;
+    return (isSame || isOutdated) && Number(deletedTo) <= Math.min(this.hiddenTo, seq - 1);
+  }
+
+  /** Takes an `unreadClear` that another device has caused. Returns false if it needs a sync. */
+  takeReading({ unread, readed_to_msg_seq: readTo, deleted_to_seq: deletedTo }: Payload): boolean {
+    const seq = Number(readTo);
+    const isComplete = unread === 0 && seq > this.unread.readTo && seq === this.sequencer.released;
+    if (!isComplete || !(Number(deletedTo) <= Math.min(this.hiddenTo, seq - 1))) return false;
+    this.unread.read(seq);
+    return true;
   }
 
   /** Takes a change of a reaction. */
@@ -303,7 +312,8 @@ export class ChatState {
       row.last_msg_seq,
     );
     this.reactions.stale ||= (row.reaction_seq ?? 0) > this.reactions.position;
-    this.receipts.stale ||= !!row.changes?.some((x) => x === 'receipts' || x === 'members');
+    this.receipts.stale ||= !!row.changes?.includes('members');
+    if (row.changes?.includes('receipts')) this.receipts.expect(row.last_msg_seq);
     if (row.unread > 0) this.marks.deliver(row.last_msg_seq);
     else if (first) this.marks.expect(row.last_msg_seq);
   }

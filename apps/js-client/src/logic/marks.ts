@@ -56,13 +56,52 @@ export class OwnMarks {
   }
 }
 
-/** The marks of the members of one chat. */
+/** While the connection lasts, the pause between two checks doubles up to the second value. */
+const checkPauseMinMs = 2 * 60_000;
+const checkPauseMaxMs = 8 * 60_000;
+
+/**
+ * The marks of the members of one chat. Notices keep them current for the user's own messages. A
+ * notice can be lost, so a change that the sync reports is checked, if it can alter a shown receipt.
+ */
 export class Receipts {
   /** Is true once the application has asked for them. Until then, they are not loaded. */
   wanted = false;
   stale = true;
   private listed = false;
   private byUid = new Map<string, ReceiptRow>();
+  /** A lost notice can have changed the receipts of the messages up to here. */
+  private uncheckedTo = 0;
+  private checkPauseMs = 0;
+  private checkedAt = 0;
+
+  /** The sync has reported new marks in a chat that ends at `lastSeq`. */
+  expect(lastSeq: number): void {
+    this.uncheckedTo = Math.max(this.uncheckedTo, lastSeq);
+  }
+
+  /** No notice has arrived while the connection was down, so the next check does not wait. */
+  reconnected(): void {
+    this.checkPauseMs = 0;
+  }
+
+  /** The list that is requested now covers all changes that were reported so far. */
+  beginLoad(): void {
+    this.uncheckedTo = 0;
+  }
+
+  /** Notes that the receipt of a message is shown. Returns true if the list must be loaded. */
+  show(seq: number, sender: string, now: number): boolean {
+    this.wanted = true;
+    const pauses = Math.abs(now - this.checkedAt) < this.checkPauseMs;
+    if (this.stale || seq > this.uncheckedTo || pauses) return this.stale;
+    const known = this.of(seq, sender);
+    if (known && known.delivered.length + known.waiting.length === 0) return false;
+    this.checkedAt = now;
+    this.checkPauseMs = Math.min(Math.max(2 * this.checkPauseMs, checkPauseMinMs), checkPauseMaxMs);
+    this.stale = true;
+    return true;
+  }
 
   /** Takes all current members. A group that is too large has none. */
   replace(rows: readonly ReceiptRow[]): void {

@@ -8,8 +8,11 @@ import type { ChatId } from '../types.js';
 import { ChatLoader, pageRowsMax } from './chat_loader.js';
 import { type Host, Job } from './job.js';
 
-/** A notice, or the last push of a chat, can be lost. This sync then finds the change. */
-const periodMs = 60_000;
+/**
+ * A notice, or the last push of a chat, can be lost. A sync after this pause finds the change. The
+ * pause is random, so that clients do not stay in step after a common login or notice.
+ */
+const syncPauseMs = () => 30_000 + Math.random() * 60_000;
 
 /** With this many messages per chat, a short absence needs no call per chat. */
 const recentsAfterLogin = 10;
@@ -47,10 +50,12 @@ export class ChatList {
   readonly pages = new UnloadedChats();
   private readonly byKey = new Map<string, ChatLoader>();
   private readonly job: Job;
-  private readonly period = setInterval(() => this.request(), periodMs);
+  private nextSync?: ReturnType<typeof setTimeout>;
   private cursor = '';
   private first = true;
   private afterLogin = false;
+  /** Is true from a login until a sync has named all that has changed before it. */
+  private missedNotices = false;
   private wantsFullList = false;
   /** Is false if a node has rejected the fields for short previews. */
   private shortens = true;
@@ -153,6 +158,7 @@ export class ChatList {
   loggedIn(): void {
     this.shortens = true;
     this.afterLogin = true;
+    this.missedNotices = true;
     for (const x of this.all()) x.state.streams.interrupt();
     this.request();
   }
@@ -188,7 +194,7 @@ export class ChatList {
 
   stop(): void {
     this.stopped = true;
-    clearInterval(this.period);
+    clearTimeout(this.nextSync);
     this.job.stop();
     this.all().forEach((x) => x.stop());
     this.waiting.splice(0).forEach((x) => x.fail(new ChatError(0, 'closed', 'the chat is closed')));
@@ -214,6 +220,8 @@ export class ChatList {
   }
 
   private async sync(): Promise<void> {
+    clearTimeout(this.nextSync);
+    if (!this.stopped) this.nextSync = setTimeout(() => this.request(), syncPauseMs());
     await this.observer.beforeSync();
     if (this.wantsFullList) this.cursor = '';
     this.wantsFullList = false;
@@ -243,6 +251,8 @@ export class ChatList {
       state.release();
     }
     this.first = false;
+    if (this.missedNotices) this.all().forEach((x) => x.state.receipts.reconnected());
+    this.missedNotices = this.afterLogin;
     this.all().forEach((x) => x.check());
     this.waiting.splice(0).forEach((x) => x.done());
     this.observer.onSynced();

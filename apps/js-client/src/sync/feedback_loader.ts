@@ -65,9 +65,9 @@ export class FeedbackLoader {
     this.check();
   }
 
-  /** Loads the receipts now, unless they are current. They are then kept current. */
-  async needReceipts(): Promise<void> {
-    this.state.receipts.wanted = true;
+  /** Loads the receipts now, unless those of these own messages are current. */
+  async needReceipts(seqs: readonly number[]): Promise<void> {
+    seqs.forEach((x) => this.state.receipts.show(x, this.api.uid, Date.now()));
     await refresh(this.state.receipts, () => this.loadReceipts());
   }
 
@@ -107,6 +107,7 @@ export class FeedbackLoader {
   }
 
   private async loadReceipts(): Promise<void> {
+    this.state.receipts.beginLoad();
     const { receipts } = await this.api.call('/channel/receipts', named(this.state.chat));
     this.state.receipts.replace(receipts);
   }

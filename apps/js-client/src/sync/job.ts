@@ -25,7 +25,7 @@ export class Job {
 
   constructor(
     private readonly host: Host,
-    private readonly pauseMs: number,
+    private readonly pauseMs: number | (() => number),
     private readonly work: () => Promise<void>,
   ) {}
 
@@ -43,10 +43,11 @@ export class Job {
 
   private async run(): Promise<void> {
     this.wanted = false;
-    let waitMs = this.pauseMs;
+    let waitMs: number;
     try {
       await this.work();
       this.failures = 0;
+      waitMs = typeof this.pauseMs === 'number' ? this.pauseMs : this.pauseMs();
     } catch (error) {
       this.failures += 1;
       const askedMs = error instanceof ChatError ? error.retryAfterMs : 0;

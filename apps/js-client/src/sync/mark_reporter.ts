@@ -2,6 +2,7 @@ import { type ClientApi, isFinal } from '../api.js';
 import type { Command } from '../link/link.js';
 import type { ChatState } from '../logic/chat_state.js';
 import { named } from '../logic/ids.js';
+import { collectMs, MarkPace } from '../logic/mark_pace.js';
 import type { Mark } from '../logic/marks.js';
 import { rateLimit, systemError } from '../logic/outbox.js';
 import type { Account } from './account.js';
@@ -9,10 +10,8 @@ import { pageRowsMax } from './chat_loader.js';
 import { type Host, Job } from './job.js';
 
 const path = '/message/readed';
-const periodMs = 2000;
 
-/** A message in an open chat is read just after its delivery. One call then reports both. */
-const collectMs = 200;
+const sleep = (ms: number) => new Promise((done) => setTimeout(done, ms));
 
 interface Due {
   state: ChatState;
@@ -23,9 +22,10 @@ const bodyOf = (all: readonly Due[]) => ({
   channels: all.map(({ state, mark }) => ({ ...named(state.chat), ...mark })),
 });
 
-/** Reports the read and delivery marks of all chats, in one request every 2 seconds. */
+/** Reports the read and delivery marks of all chats together. On a busy node, it does so every 2 s. */
 export class MarkReporter {
   private readonly job: Job;
+  private readonly pace = new MarkPace();
   private reporting = false;
   /** The page is closed or reloaded, so the marks cannot wait. */
   private readonly flush = () => {
@@ -40,12 +40,16 @@ export class MarkReporter {
     private readonly account: Account,
     private readonly command: Command,
   ) {
-    this.job = new Job(host, periodMs - collectMs, () => {
-      this.reporting = true;
-      return this.report().finally(() => {
-        this.reporting = false;
-      });
-    });
+    this.job = new Job(
+      host,
+      () => this.pace.pauseMs,
+      () => {
+        this.reporting = true;
+        return this.report().finally(() => {
+          this.reporting = false;
+        });
+      },
+    );
     globalThis.addEventListener?.('pagehide', this.flush);
   }
 
@@ -72,18 +76,24 @@ export class MarkReporter {
     const { api, account } = this;
     return api.writes.run(path, body, async (onUnanswered) => {
       if (account.takesMarks && this.host.connected()) {
+        const began = Date.now();
         const { reason, seq } = await this.command('markRead', body);
-        if (seq > 0) return; // Only a node that has stored the marks responds with a number.
+        // Only a node that has stored the marks responds with a number.
+        if (seq > 0) return this.pace.note(Date.now() - began);
         if (reason === systemError) onUnanswered();
         // During an upgrade, this node can be an earlier one.
         else if (reason !== rateLimit) account.takesMarks = false;
       }
+      this.pace.note(Infinity); // A call is expensive, and its time says nothing about the load.
       await api.attempt(path, body, onUnanswered);
     });
   }
 
   private async report(): Promise<void> {
-    await new Promise((done) => setTimeout(done, collectMs));
+    const { readWaitMs } = this.pace;
+    await sleep(readWaitMs);
+    if (readWaitMs < collectMs && !this.states().some((x) => x.marks.readIsDue))
+      await sleep(collectMs - readWaitMs);
     if (!this.host.connected()) return; // The marks stay due until the next login.
     for (const due = this.due(); due.length > 0;) {
       const batch = due.splice(0, pageRowsMax);
