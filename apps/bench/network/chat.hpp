@@ -33,7 +33,8 @@ struct chat_options {
   bool store = false;
 
   /// If true, the users also read through the client API, fetch the reactions
-  /// of which they get a notice, and try again after a temporary failure.
+  /// of which they get a notice, sync periodically, and try again after a
+  /// temporary failure.
   bool like_our_client() const {
     return !http.jwt_secret.empty();
   }

@@ -12,8 +12,6 @@ namespace jindou::bench {
 
 namespace {
 
-constexpr std::int64_t mark_interval_ns = 2'000'000'000;
-
 /// After this time, the node may have closed a connection that is not used.
 constexpr std::int64_t lane_silence_max_ns = 4'000'000'000;
 
@@ -85,7 +83,8 @@ chat_features::chat_features(client::thread_kit& kit,
     : kit_(kit),
       options_(options),
       on_fault_(std::move(on_fault)),
-      timer_(kit.io) {
+      timer_(kit.io),
+      syncs_(options.seed) {
   // nop
 }
 
@@ -93,6 +92,11 @@ chat_features::~chat_features() = default;
 
 void chat_features::on_message(std::uint32_t user, const wire::recv_frame& f,
                                bool reacts) {
+  if (options_.like_our_client()) {
+    if (devices_.try_emplace(user).second)
+      syncs_.add(user, now_ns());
+    sync_due_users();
+  }
   const auto marks = members_in(f) <= options_.marked_members_max;
   if (!marks && !reacts)
     return;
@@ -108,12 +112,28 @@ void chat_features::on_message(std::uint32_t user, const wire::recv_frame& f,
     return;
   const auto [mine, is_first] = unreported_.try_emplace(user);
   mine->second[chat] = f.message_seq;
-  if (!is_first)
-    return;
-  // Each user has its own phase, and neighbours are far apart.
-  const auto phase = std::int64_t{user} * 1'236'067'977;
+  auto& own = devices_[user];
+  if (f.channel_type != channel_type::person)
+    own.open_group = chat;
+  if (is_first && !own.reporting)
+    plan_report(user);
+}
+
+/// Messages drive the syncs, so that these end with the load.
+void chat_features::sync_due_users() {
   const auto now = now_ns();
-  const auto next = now + mark_interval_ns - (now + phase) % mark_interval_ns;
+  while (const auto user = syncs_.take(now)) {
+    auto& x = devices_[*user];
+    post(*user, "/conversation/sync",
+         R"({"msg_count":1,"cursor":")" + x.cursor + "\"}", &x.cursor);
+    // A group has offline members, so its receipts stay incomplete.
+    if (!x.open_group.empty() && x.receipts.take(now))
+      post(*user, "/channel/receipts", x.open_group + "}");
+  }
+}
+
+void chat_features::plan_report(std::uint32_t user) {
+  const auto next = devices_[user].marks.due(now_ns());
   if (const auto added = due_.emplace(next, user); added == due_.begin())
     report_due_marks();
 }
@@ -131,8 +151,11 @@ void chat_features::on_notice(std::uint32_t user, const wire::recv_frame& f) {
 }
 
 void chat_features::send_marks(std::uint32_t user, std::string body) {
-  if (!node_takes_commands_)
+  if (!node_takes_commands_) {
+    devices_[user].marks.note_call(now_ns());
     return post(user, "/message/readed", std::move(body));
+  }
+  devices_[user].reporting = true;
   const auto payload = R"({"type":99,"cmd":"markRead","param":)" + body + "}";
   const auto number = "c" + std::to_string(++last_command_);
   commands_[last_command_] = {user, std::move(body), now_ns()};
@@ -155,9 +178,13 @@ bool chat_features::on_sendack(const wire::sendack_frame& f) {
   if (sent.empty())
     return false;
   auto& x = sent.mapped();
+  auto& own = devices_[x.user];
+  own.reporting = false;
+  own.marks.note(now_ns() - x.planned_ns, now_ns());
   const auto reason = static_cast<wire::reason>(f.reason);
   if (options_.http.retries != nullptr && is_temporary(f)) {
     ++*options_.http.retries;
+    own.marks.note_call(now_ns());
     post(x.user, "/message/readed", std::move(x.body));
   } else if (reason != wire::reason::success
              && reason != wire::reason::not_allow_send) {
@@ -168,6 +195,8 @@ bool chat_features::on_sendack(const wire::sendack_frame& f) {
     node_takes_commands_ = false;
     send_marks(x.user, std::move(x.body));
   }
+  if (unreported_.contains(x.user))
+    plan_report(x.user);
   return true;
 }
 
@@ -223,7 +252,9 @@ void chat_features::finish(const job& done, std::string_view body) {
   --unanswered_;
   // The rows of a feed have the member `seq` too, and come first.
   constexpr std::string_view seq = R"("seq":)";
-  if (done.position != nullptr)
+  if (done.call.path == "/conversation/sync")
+    *done.position = json_member(body, R"("cursor":)");
+  else if (done.position != nullptr)
     *done.position = json_member(body.substr(body.rfind(seq)), seq);
   else if (body.find("channel_id") != std::string_view::npos)
     ++rejected_;

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "apps/bench/network/chat.hpp"
+#include "apps/bench/network/client_pace.hpp"
 #include "apps/bench/network/crowd.hpp"
 #include "messages/wire/frame.hpp"
 
@@ -25,8 +26,9 @@ bool is_temporary(const wire::sendack_frame& f);
 /// Returns the bytes that the store then uses.
 double settled_store_bytes(const chat_options& options);
 
-/// The read marks and the reactions of the users of the chat benchmark. Marks
-/// go to the client API if the node does not take them on the connections.
+/// The read marks, the reactions and the periodic syncs of the users of the
+/// chat benchmark. Marks go to the client API if the node does not take them on
+/// the connections.
 class chat_features {
 public:
   /// A call waits if this many are unanswered. The wait is part of its latency.
@@ -64,7 +66,8 @@ private:
   struct job {
     http_call call;
     std::int64_t planned_ns = 0;
-    /// For a read of a feed of reactions: where its new position goes.
+    /// For a sync, or a read of a feed of reactions: where its new position
+    /// goes.
     std::string* position = nullptr;
   };
 
@@ -73,8 +76,20 @@ private:
     std::string body;
     std::int64_t planned_ns = 0;
   };
+
+  struct device {
+    report_pace marks;
+    /// True while a command with marks has no SENDACK.
+    bool reporting = false;
+    std::string cursor;
+    /// The group whose receipts the user sees, as `channel_fields` names it.
+    std::string open_group;
+    receipt_pace receipts;
+  };
   struct lane;
 
+  void sync_due_users();
+  void plan_report(std::uint32_t user);
   void report_due_marks();
   void send_marks(std::uint32_t user, std::string body);
   void post(std::uint32_t user, std::string path, std::string body,
@@ -86,6 +101,8 @@ private:
   const chat_options& options_;
   std::function<void(const std::string&)> on_fault_;
   boost::asio::steady_timer timer_;
+  std::map<std::uint32_t, device> devices_;
+  sync_plan syncs_;
   /// For each user, the last received message of each chat.
   std::map<std::uint32_t, std::map<std::string, std::uint32_t>> unreported_;
   /// The users with unreported marks, by the time of their next report.

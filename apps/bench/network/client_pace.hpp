@@ -1,0 +1,107 @@
+#pragma once
+
+#include <algorithm>
+#include <array>
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <random>
+
+// When `@jindou/client` does its background work. All of it is pure.
+// Units: ns.
+
+namespace jindou::bench {
+
+/// When one user reports marks. It follows `logic/mark_pace.ts` of the client.
+class report_pace {
+public:
+  /// Takes the end of a report that has needed `took`.
+  void note(std::int64_t took, std::int64_t now) {
+    std::ranges::rotate(recent_, recent_.begin() + 1);
+    recent_.back() = took;
+    ended_ = now;
+  }
+
+  /// The end of a report that was a call. It counts as slow.
+  void note_call(std::int64_t now) {
+    note(slow, now);
+  }
+
+  /// Returns the time of the report for a message that is read `now`.
+  std::int64_t due(std::int64_t now) const {
+    constexpr std::int64_t pause_min = 200'000'000;
+    constexpr std::int64_t pause_max = 1'800'000'000;
+    const auto slowest = std::clamp(std::ranges::max(recent_), quick, slow);
+    const auto pause
+      = pause_min
+        + (slowest - quick) * (pause_max - pause_min) / (slow - quick);
+    return std::max(now, ended_ + pause) + pause / 9;
+  }
+
+private:
+  static constexpr std::int64_t quick = 100'000'000;
+  static constexpr std::int64_t slow = 250'000'000;
+
+  std::array<std::int64_t, 4> recent_{};
+  std::int64_t ended_ = 0;
+};
+
+/// When one user checks a receipt that stays incomplete. It follows
+/// `logic/marks.ts` of the client.
+class receipt_pace {
+public:
+  /// Returns true if a sync at the time `now` causes a check.
+  bool take(std::int64_t now) {
+    constexpr std::int64_t minute = 60'000'000'000;
+    if (now < next_)
+      return false;
+    pause_ = std::clamp(2 * pause_, 2 * minute, 8 * minute);
+    next_ = now + pause_;
+    return true;
+  }
+
+private:
+  std::int64_t pause_ = 0;
+  std::int64_t next_ = 0;
+};
+
+/// When the users sync their conversations: each after 30 to 90 seconds.
+class sync_plan {
+public:
+  explicit sync_plan(std::uint64_t seed) : random_(seed) {
+    // nop
+  }
+
+  /// The first sync comes within a minute, as for a user who has long been
+  /// online. So a short run has its share.
+  void add(std::uint32_t user, std::int64_t now) {
+    due_.emplace(now + within_a_minute(), user);
+  }
+
+  /// Returns the next user who must sync. Syncs that a pause of the load has
+  /// delayed are left out, because they would come all at once.
+  std::optional<std::uint32_t> take(std::int64_t now) {
+    while (!due_.empty() && due_.begin()->first <= now) {
+      const auto [time, user] = *due_.begin();
+      due_.erase(due_.begin());
+      if (now - time < 2 * second) {
+        add(user, now + 30 * second);
+        return user;
+      }
+      add(user, now);
+    }
+    return std::nullopt;
+  }
+
+private:
+  static constexpr std::int64_t second = 1'000'000'000;
+
+  std::int64_t within_a_minute() {
+    return std::uniform_int_distribution<std::int64_t>{1, 60 * second}(random_);
+  }
+
+  std::mt19937_64 random_;
+  std::multimap<std::int64_t, std::uint32_t> due_;
+};
+
+} // namespace jindou::bench
