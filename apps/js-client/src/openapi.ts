@@ -960,6 +960,7 @@ export interface components {
         readonly Status: {
             readonly status: number;
         };
+        readonly StrictFlag: number | boolean;
     };
     responses: {
         readonly ClientError: {
@@ -1057,7 +1058,7 @@ export interface operations {
                         readonly channel_type: components["schemas"]["Byte"];
                         readonly via?: components["schemas"]["Channel"];
                     }[];
-                    readonly check_users?: number;
+                    readonly check_users?: components["schemas"]["StrictFlag"];
                 };
             };
         };
@@ -1285,7 +1286,7 @@ export interface operations {
                     readonly channel_id: components["schemas"]["Name"];
                     readonly channel_type: components["schemas"]["Byte"];
                     readonly extra?: Record<string, unknown>;
-                    readonly hide_presence?: number;
+                    readonly hide_presence?: components["schemas"]["StrictFlag"];
                     readonly logo?: string;
                     readonly name?: string;
                 };
@@ -1386,8 +1387,8 @@ export interface operations {
                 readonly "application/json": {
                     readonly channel_id: components["schemas"]["Name"];
                     readonly channel_type: components["schemas"]["Byte"];
-                    readonly open?: number;
-                    readonly read_only?: number;
+                    readonly open?: components["schemas"]["StrictFlag"];
+                    readonly read_only?: components["schemas"]["StrictFlag"];
                 };
             };
         };
@@ -1418,7 +1419,7 @@ export interface operations {
                     readonly channel_id: components["schemas"]["Name"];
                     readonly channel_type: components["schemas"]["Byte"];
                     readonly member_uid: components["schemas"]["Name"];
-                    readonly silenced: number;
+                    readonly silenced: components["schemas"]["StrictFlag"];
                 };
             };
         };
@@ -1618,15 +1619,15 @@ export interface operations {
         readonly requestBody: {
             readonly content: {
                 readonly "application/json": {
-                    readonly archived?: number;
+                    readonly archived?: components["schemas"]["StrictFlag"];
                     readonly channel_id: components["schemas"]["Name"];
                     readonly channel_type: components["schemas"]["Byte"];
                     readonly draft?: string;
                     readonly draft_reply_seq?: number;
-                    readonly marked_unread?: number;
+                    readonly marked_unread?: components["schemas"]["StrictFlag"];
                     readonly message_seq?: number;
-                    readonly mute?: number;
-                    readonly stick?: number;
+                    readonly mute?: components["schemas"]["StrictFlag"];
+                    readonly stick?: components["schemas"]["StrictFlag"];
                 };
             };
         };
@@ -2113,7 +2114,7 @@ export interface operations {
                     readonly channel_id: components["schemas"]["Name"];
                     readonly channel_type: components["schemas"]["Byte"];
                     readonly message_id: components["schemas"]["Decimal"];
-                    readonly pinned?: number;
+                    readonly pinned?: components["schemas"]["StrictFlag"];
                 };
             };
         };
@@ -2442,7 +2443,7 @@ export interface operations {
             readonly content: {
                 readonly "application/json": {
                     readonly auth?: string;
-                    readonly data_only?: number;
+                    readonly data_only?: components["schemas"]["StrictFlag"];
                     readonly device_flag?: number;
                     readonly fallback?: string;
                     readonly fid?: string;
@@ -2450,10 +2451,10 @@ export interface operations {
                     readonly p256dh?: string;
                     readonly page?: string;
                     readonly provider: "webpush" | "apns" | "fcm" | "webhook";
-                    readonly sandbox?: number;
+                    readonly sandbox?: components["schemas"]["StrictFlag"];
                     readonly token?: string;
                     readonly topic?: string;
-                    readonly updates?: number;
+                    readonly updates?: components["schemas"]["StrictFlag"];
                 };
             };
         };
@@ -2642,7 +2643,7 @@ export interface operations {
         readonly requestBody: {
             readonly content: {
                 readonly "application/json": {
-                    readonly blocked: number;
+                    readonly blocked: components["schemas"]["StrictFlag"];
                     readonly target_uid: components["schemas"]["Name"];
                 };
             };
@@ -2671,7 +2672,7 @@ export interface operations {
         readonly requestBody: {
             readonly content: {
                 readonly "application/json": {
-                    readonly blocked: number;
+                    readonly blocked: components["schemas"]["StrictFlag"];
                     readonly channel_id: components["schemas"]["Name"];
                     readonly channel_type: components["schemas"]["Byte"];
                 };
@@ -2774,8 +2775,8 @@ export interface operations {
         readonly requestBody: {
             readonly content: {
                 readonly "application/json": {
-                    readonly hide_read_marks?: number;
-                    readonly only_contacts_add?: number;
+                    readonly hide_read_marks?: components["schemas"]["StrictFlag"];
+                    readonly only_contacts_add?: components["schemas"]["StrictFlag"];
                 };
             };
         };
