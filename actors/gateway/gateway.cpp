@@ -29,7 +29,7 @@ std::string gateway::start() {
   if (has_tls())
     if (auto wrong = reload_certificates(); !wrong.empty())
       return wrong;
-  for (std::size_t i = 0; i < state_->config().io_threads; ++i)
+  for (std::size_t i = 0; i < state_->threads(); ++i)
     loops_.push_back(std::make_shared<io_loop>(state_));
   if (auto wrong = open_all(); !wrong.empty()) {
     listeners_.clear();

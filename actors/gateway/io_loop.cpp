@@ -271,7 +271,7 @@ bool io_loop::others_send(std::int64_t now_ms) const {
 
 void io_loop::size_bulk_window() {
   bulk_.change(bulk_line<client_session_ptr>::bounds_of(
-    config().node_window, config().bulk_window, config().io_threads));
+    config().node_window, config().bulk_window, state_->threads()));
 }
 
 void io_loop::admit_bulk() {

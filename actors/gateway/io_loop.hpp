@@ -59,6 +59,12 @@ struct gateway_state {
     return options.config->gateway;
   }
 
+  /// The node has replaced an `io_threads` of 0 with its choice. Another user
+  /// of the gateway gets one thread.
+  std::size_t threads() const {
+    return std::max<std::size_t>(config().io_threads, 1);
+  }
+
   /// What TLS connections begin with from now on.
   tls_context_ptr tls() const {
     std::lock_guard guard{mx_};

@@ -120,9 +120,11 @@ result<void, start_error> node::impl::open_pools() {
 void node::impl::look_at_resources() {
   memory_ = make_memory_gate(configs::memory_limit(*config_));
   spdlog::info("[node-resources] node runs its actors on {} threads and may "
-               "use {} MiB of memory",
+               "use {} MiB of memory. I/O threads: {}. The caches of channels "
+               "and of rows have up to {} MiB each.",
                configs::scheduler_threads(config_->scheduler),
-               memory_->limit() >> 20);
+               memory_->limit() >> 20, config_->gateway.io_threads,
+               configs::state_cache_bytes(memory_->limit()) >> 20);
   auto files = raise_open_files();
   files_ = share_files(files, config_->webhook.pool_size
                                 + push_connections_max(*config_));

@@ -49,7 +49,7 @@ class node::impl final : public node_core {
 public:
   explicit impl(const configs::options& chosen)
       : node_core(
-          configs::fitted_to_memory(chosen, configs::memory_limit(chosen))),
+          configs::fitted_to_machine(chosen, configs::memory_limit(chosen))),
         caf_config_(chosen) {
     caf_config_.add_message_types<caf::id_block::jindou_messages>();
   }

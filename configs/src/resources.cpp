@@ -9,6 +9,7 @@
 #include <fstream>
 #include <sched.h>
 #include <unistd.h>
+#include <utility>
 
 namespace jindou::configs {
 
@@ -88,6 +89,24 @@ std::uint64_t memory_limit(const option_values& x) {
   return given == 0 ? found : std::min(given, found);
 }
 
+/// The other half of the cores is for the actors. With more than eight threads,
+/// each would get too little of `gateway.node-window`.
+std::size_t io_threads(const option_sections::gateway& x, std::size_t cores,
+                       std::uint64_t limit) {
+  constexpr std::uint64_t bytes_per_thread = 256 << 20;
+  if (x.io_threads > 0)
+    return x.io_threads;
+  return std::clamp<std::size_t>(
+    std::min<std::uint64_t>(cores / 2, limit / bytes_per_thread), 1, 8);
+}
+
+/// Both caches together take a 32nd of a large limit, so most of it stays for
+/// the connections and the page cache. They fill only with use.
+std::uint64_t state_cache_bytes(std::uint64_t limit) {
+  return std::clamp<std::uint64_t>(limit / 64,
+                                   scaled_to_memory(64 << 20, limit), 1 << 30);
+}
+
 option_values fitted_to_memory(option_values x, std::uint64_t limit) {
   static const option_values usual;
   auto scale = [limit](auto& value, auto by_default, std::uint64_t least) {
@@ -107,6 +126,11 @@ option_values fitted_to_memory(option_values x, std::uint64_t limit) {
   lower_default(x.gateway.recv_bytes_max, usual.gateway.recv_bytes_max,
                 limit / 8);
   return x;
+}
+
+option_values fitted_to_machine(option_values x, std::uint64_t limit) {
+  x.gateway.io_threads = io_threads(x.gateway, own_resources().cores, limit);
+  return fitted_to_memory(std::move(x), limit);
 }
 
 } // namespace jindou::configs

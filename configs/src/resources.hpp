@@ -29,8 +29,20 @@ const resources& own_resources();
 /// Returns the memory limit of a node with the options `x`, in bytes.
 std::uint64_t memory_limit(const option_values& x);
 
+/// Returns the number of I/O threads: the option, or the choice for a machine
+/// with `cores` and a memory limit of `limit` bytes. Pure.
+std::size_t io_threads(const option_sections::gateway& x, std::size_t cores,
+                       std::uint64_t limit);
+
+/// Returns the size of the applier's cache of channels, and of that of rows,
+/// for a memory limit of `limit` bytes. Pure.
+std::uint64_t state_cache_bytes(std::uint64_t limit);
+
 /// Lowers the options for caches and buffers so that they fit into `limit`
 /// bytes. An option that differs from its default stays as it is.
 option_values fitted_to_memory(option_values x, std::uint64_t limit);
+
+/// Returns the options with which a node runs on this machine.
+option_values fitted_to_machine(option_values x, std::uint64_t limit);
 
 } // namespace jindou::configs

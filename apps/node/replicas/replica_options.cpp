@@ -106,7 +106,7 @@ applier_options_of(const shared_options& config,
   auto memory = configs::memory_limit(*config);
   x.state.cache_kib
     = static_cast<std::uint32_t>(scaled_to_memory(x.state.cache_kib, memory));
-  x.state.clean_bytes_max = scaled_to_memory(x.state.clean_bytes_max, memory);
+  x.state.clean_bytes_max = configs::state_cache_bytes(memory);
   x.state.salt = std::random_device{}();
   x.report = std::move(report);
   x.cache_validity = std::move(versions);

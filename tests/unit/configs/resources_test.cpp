@@ -95,4 +95,36 @@ TEST_F(resources_test, lowers_only_defaults_and_only_in_little_memory) {
   EXPECT_TRUE(validate(x));
 }
 
+TEST(machine_defaults_test, gives_the_sockets_half_of_the_cores) {
+  const auto chosen = [](std::size_t cores, std::uint64_t mib) {
+    return io_threads({}, cores, mib << 20);
+  };
+  EXPECT_EQ(chosen(1, 4'096), 1U);
+  EXPECT_EQ(chosen(3, 4'096), 1U);
+  EXPECT_EQ(chosen(4, 4'096), 2U);
+  EXPECT_EQ(chosen(256, 65'536), 8U);
+  EXPECT_EQ(chosen(32, 512), 2U) << "a small container on a large machine";
+  EXPECT_EQ(chosen(32, 64), 1U);
+}
+
+TEST(machine_defaults_test, keeps_the_io_threads_that_are_set) {
+  option_values x;
+  for (const std::size_t given : {1, 20}) {
+    x.gateway.io_threads = given;
+    EXPECT_EQ(io_threads(x.gateway, 32, 1 << 30), given);
+    EXPECT_EQ(fitted_to_machine(x, 64 << 20).gateway.io_threads, given);
+  }
+  EXPECT_EQ(fitted_to_machine({}, 64 << 20).gateway.io_threads, 1U);
+}
+
+TEST(machine_defaults_test, lets_the_state_caches_follow_the_memory) {
+  const auto mib_for
+    = [](std::uint64_t mib) { return state_cache_bytes(mib << 20) >> 20; };
+  EXPECT_EQ(mib_for(384), 16U);
+  EXPECT_EQ(mib_for(1'536), 64U);
+  EXPECT_EQ(mib_for(4'096), 64U);
+  EXPECT_EQ(mib_for(16'384), 256U);
+  EXPECT_EQ(mib_for(1'048'576), 1'024U);
+}
+
 } // namespace jindou::configs
