@@ -32,6 +32,8 @@ struct response {
   bool timed_out = false;
   /// The seconds that the header `Retry-After` asks for, or 0.
   std::int64_t retry_after_s = 0;
+  /// For how long a multiplexed request has waited until it could be sent.
+  std::int64_t stream_wait_ms = 0;
 
   /// True if the server accepted the request, which any 2xx status means.
   bool taken() const {

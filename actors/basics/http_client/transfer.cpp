@@ -39,12 +39,13 @@ transfer::transfer(const http_request& request, host_memory& host,
     : request_(request),
       host_(host),
       on_kept_http2_(on_kept_http2),
+      began_ms_(steady_ms()),
       handle_(curl_easy_init(), curl_easy_cleanup) {
   choose(CURLOPT_NOSIGNAL, 1L);
   // Without this option, a timeout or a shutdown waits for the name server.
   choose(CURLOPT_QUICK_EXIT, 1L);
   // libcurl also divides this time among the addresses of the host.
-  auto time_ms = std::max(request.deadline_ms - steady_ms(), 1L);
+  auto time_ms = std::max(request.deadline_ms - began_ms_, 1L);
   choose(CURLOPT_TIMEOUT_MS, time_ms);
   if (request.to.grpc)
     choose_grpc(request, time_ms);
@@ -192,7 +193,9 @@ curl_socket_t transfer::on_address(void* of, curlsocktype, curl_sockaddr* to) {
 }
 
 int transfer::on_connected(void* of, char*, char*, int, int) {
-  static_cast<transfer*>(of)->connected_ = true;
+  auto& self = *static_cast<transfer*>(of);
+  self.connected_ = true;
+  self.connected_ms_ = steady_ms();
   return CURL_PREREQFUNC_OK;
 }
 
@@ -246,6 +249,8 @@ response transfer::finish(CURLcode code) {
   curl_off_t wait_s = 0;
   curl_easy_getinfo(handle_.get(), CURLINFO_RETRY_AFTER, &wait_s);
   res.retry_after_s = wait_s;
+  if (request_.multiplexed)
+    res.stream_wait_ms = connected_ms_ - began_ms_;
   char* location = nullptr;
   curl_easy_getinfo(handle_.get(), CURLINFO_REDIRECT_URL, &location);
   if (location != nullptr)

@@ -81,6 +81,8 @@ private:
   std::size_t header_bytes_ = 0;
   bool on_kept_http2_;
   bool usable_ = true;
+  std::int64_t began_ms_;
+  std::int64_t connected_ms_ = 0;
   bool looking_up_ = false;
   bool skipped_ = false;
   bool refused_ = false;

@@ -68,7 +68,9 @@ transfer_runner::transfer_runner(const event_loop& loop)
 
 transfer_runner::~transfer_runner() = default;
 
-void transfer_runner::limit_host_connections(long count) {
+void transfer_runner::limit_host_connections(long count, long streams) {
+  curl_multi_setopt(parts_->multi.get(), CURLMOPT_MAX_CONCURRENT_STREAMS,
+                    streams);
   curl_multi_setopt(parts_->multi.get(), CURLMOPT_MAX_HOST_CONNECTIONS, count);
   parts_->limits_connections = true;
 }

@@ -18,8 +18,9 @@ public:
   ~transfer_runner();
 
   /// Makes transfers wait while their connection cache has `count` connections
-  /// to their host.
-  void limit_host_connections(long count);
+  /// to their host. Each carries at most `streams` transfers, or fewer if the
+  /// server says so.
+  void limit_host_connections(long count, long streams);
 
   /// Starts a transfer, or returns false. When the transfer ends, the runner
   /// calls `done`, which must call `remove`.

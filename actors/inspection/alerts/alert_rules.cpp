@@ -31,7 +31,7 @@ std::int64_t delay_of(const alert& x) {
              || x.rule == "JindouReplicasDiffer"
              || x.rule == "JindouClockOffset"
              || x.rule == "JindouReportsWaiting"
-             || x.rule == "JindouPushFailing"
+             || x.rule.starts_with("JindouPush")
              || x.rule == "JindouMemberUnstable"
              || x.rule.starts_with("JindouFile")
              || x.rule.starts_with("JindouService")

@@ -20,4 +20,16 @@ inline std::vector<alert> failing_pushes(std::string_view provider,
              + " minutes (threshold: 5 minutes)"}};
 }
 
+/// Returns an alert if a push that is due has waited for too long. `waits_for`
+/// is a provider, or "node". Pure.
+inline std::vector<alert> late_pushes(std::string_view waits_for,
+                                      std::int64_t late_s) {
+  constexpr std::int64_t threshold_s = 30;
+  if (late_s < threshold_s)
+    return {};
+  return {{"JindouPushLate", std::string{waits_for},
+           "a push that is due has waited for " + std::to_string(late_s)
+             + " s (threshold: 30 s)"}};
+}
+
 } // namespace jindou::actors::inspection

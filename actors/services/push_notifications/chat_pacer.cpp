@@ -53,9 +53,17 @@ void chat_pacer::add(std::string_view uid, waiting_push x) {
 std::vector<chat_push> chat_pacer::take_due(std::int64_t now_ms,
                                             std::size_t most) {
   std::vector<chat_push> res;
-  while (res.size() < most && !wakes_.empty()
-         && wakes_.begin()->first <= now_ms) {
-    auto& x = *wakes_.extract(wakes_.begin()).mapped();
+  const auto is_due = [now_ms](const timetable& x) {
+    return !x.empty() && x.begin()->first <= now_ms;
+  };
+  while (res.size() < most && (is_due(first_wakes_) || is_due(other_wakes_))) {
+    // To forget a chat takes no turn.
+    const auto forgets = is_due(other_wakes_)
+                         && other_wakes_.begin()->second->waiting.all.empty();
+    auto& from = wakes_of(
+      !forgets
+      && turns_.next_is_first(is_due(first_wakes_), is_due(other_wakes_)));
+    auto& x = *from.extract(from.begin()).mapped();
     x.wake.reset();
     if (x.waiting.all.empty()) {
       bytes_ -= x.bytes;
@@ -78,6 +86,14 @@ void chat_pacer::finish(chat_push x, std::int64_t not_before_ms) {
   schedule(to);
 }
 
+std::int64_t chat_pacer::late_ms(std::int64_t now_ms) const {
+  std::int64_t res = 0;
+  for (const auto* x : {&first_wakes_, &other_wakes_})
+    if (!x->empty())
+      res = std::max(res, now_ms - x->begin()->first);
+  return res;
+}
+
 /// A chat without messages wakes at the end of its pause, to be forgotten.
 void chat_pacer::schedule(chat& x) {
   auto& all = x.waiting.all;
@@ -91,11 +107,13 @@ void chat_pacer::schedule(chat& x) {
   if (!all.empty())
     at_ms = std::max(
       at_ms, std::ranges::min_element(all, {}, &waiting_push::due_ms)->due_ms);
-  if (x.wake && (*x.wake)->first == at_ms)
+  const auto goes_first = x.waiting.goes_first();
+  if (x.wake && (*x.wake)->first == at_ms && x.goes_first == goes_first)
     return;
   if (x.wake)
-    wakes_.erase(*x.wake);
-  x.wake = wakes_.emplace(at_ms, &x);
+    wakes_of(x.goes_first).erase(*x.wake);
+  x.goes_first = goes_first;
+  x.wake = wakes_of(goes_first).emplace(at_ms, &x);
 }
 
 } // namespace jindou::actors::device_push

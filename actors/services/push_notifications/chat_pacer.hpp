@@ -16,9 +16,12 @@ public:
   /// few older ones wait too.
   static constexpr std::size_t waiting_max = 4;
 
-  /// At this size, the feed stops reading the log. It is enough for about
-  /// 35,000 chats.
+  /// At this size, the messages of groups wait in `arrival_queue`. It is enough
+  /// for about 35,000 chats.
   static constexpr std::size_t bytes_max = 32 << 20;
+
+  /// The further room for the pushes that go first.
+  static constexpr std::size_t reserve_bytes = 8 << 20;
 
   void add(std::string_view uid, waiting_push x);
 
@@ -29,6 +32,9 @@ public:
   /// Lets the messages that are left in `x` wait again. The chat is not due
   /// before `not_before_ms`.
   void finish(chat_push x, std::int64_t not_before_ms);
+
+  /// Returns for how long the oldest due chat has waited.
+  std::int64_t late_ms(std::int64_t now_ms) const;
 
   std::size_t bytes() const {
     return bytes_;
@@ -47,13 +53,21 @@ private:
     std::int64_t not_before_ms = 0;
     std::size_t bytes = 0;
     bool taken = false;
+    /// It says in which timetable `wake` is.
+    bool goes_first = false;
     std::optional<timetable::iterator> wake = {};
   };
+
+  timetable& wakes_of(bool goes_first) {
+    return goes_first ? first_wakes_ : other_wakes_;
+  }
 
   void schedule(chat& x);
 
   std::map<std::pair<std::string, channel_key>, chat> chats_;
-  timetable wakes_;
+  timetable first_wakes_;
+  timetable other_wakes_;
+  push_turns turns_;
   std::size_t bytes_ = 0;
 };
 

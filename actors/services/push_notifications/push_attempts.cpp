@@ -4,6 +4,7 @@
 #include "actors/services/push_notifications/providers/response_table.hpp"
 
 #include <algorithm>
+#include <functional>
 #include <utility>
 
 namespace jindou::actors::device_push {
@@ -53,26 +54,44 @@ providers::outcome webhook_outcome_of(unsigned retries,
 
 } // namespace
 
-std::size_t push_attempts::room_at(push_provider x) const {
-  // `msg.offline` can have half of the connections, and `msg.veto` needs some.
-  const auto most = x == push_provider::webhook
-                      ? services_.feeds.config->webhook.pool_size / 4
-                      : providers::attempts_max;
-  return most - std::min(most, running_at_[static_cast<std::size_t>(x)]);
+/// Of the connections to the back end, `msg.offline` can have half, and
+/// `msg.veto` needs some.
+push_attempts::push_attempts(const push_services& services, shown_pushes& shown)
+    : services_(services),
+      shown_(shown),
+      requests_(services.connections_max,
+                services.feeds.config->webhook.pool_size / 4),
+      random_(services.feeds.node) {
+  // nop
+}
+
+/// While requests are scarce, a new push does not pass those that wait. It
+/// would take each request that ends during its check.
+bool push_attempts::must_wait(const chat_push& x, bool is_new,
+                              std::int64_t now_ms) const {
+  const auto to = x.destination();
+  return !requests_.has_room(to, x.goes_first())
+         || (is_new && requests_.is_crowded(to)
+             && waiting_.has_due_before(x, now_ms));
 }
 
 void push_attempts::start(chat_push x, const push_registration& to,
                           providers::content what, push_effect effect) {
   const auto now_ms = services_.feeds.steady_ms();
+  const auto is_new = x.device.empty();
   x.device = to.id;
   x.provider = to.provider;
+  x.host = destination_of(to).host;
   x.failed_reads = 0;
   if (limits_.is_resting(rest_key_of(to), now_ms))
     return services_.note(x, skip_cause::resting);
   if (const auto free_ms = limits_.free_from(to.id); free_ms > now_ms)
     return wait_for_device(std::move(x), free_ms);
-  if (room_at(to.provider) == 0) {
-    const auto due_ms = now_ms + (x.shown ? shown_pushes::delay_ms : 0);
+  if (must_wait(x, is_new, now_ms)) {
+    // A busy chat keeps its place in the queue, or it would never get a turn.
+    const auto due_ms
+      = x.shown ? now_ms + shown_pushes::delay_ms
+                : std::min(now_ms, waiting_.due_of(x).value_or(now_ms));
     return postpone(std::move(x), due_ms);
   }
   if (!x.shown)
@@ -112,22 +131,22 @@ void push_attempts::wait_for_device(chat_push x, std::int64_t due_ms) {
 std::vector<chat_push> push_attempts::take_due(std::size_t most) {
   const auto now_ms = services_.feeds.steady_ms();
   std::vector<chat_push> res;
-  ++turn_;
-  for (std::size_t i = 0; i < running_at_.size(); ++i) {
-    const auto x = static_cast<push_provider>((turn_ + i) % running_at_.size());
-    const auto end = std::min(most, res.size() + room_at(x));
-    while (res.size() < end) {
-      std::vector<chat_push> one;
-      waiting_.take_due(x, now_ms, 1, one);
-      if (one.empty())
-        break;
-      const auto free_ms = limits_.free_from(one.front().device);
-      if (free_ms > now_ms)
-        wait_for_device(std::move(one.front()), free_ms);
-      else
-        res.push_back(std::move(one.front()));
+  const retry_queue::room_fun has_room
+    = std::bind_front(&request_limits::has_room, &requests_);
+  while (res.size() < most) {
+    auto one = waiting_.take_due(now_ms, has_room);
+    if (!one)
+      break;
+    if (const auto free_ms = limits_.free_from(one->device); free_ms > now_ms) {
+      wait_for_device(*std::move(one), free_ms);
+      continue;
     }
+    requests_.begin(one->destination(), one->goes_first());
+    res.push_back(*std::move(one));
   }
+  // The requests were only counted. They begin after the check.
+  for (const auto& x : res)
+    requests_.end(x.destination(), x.goes_first());
   return res;
 }
 
@@ -137,7 +156,7 @@ void push_attempts::send(attempt x) {
   const auto& sent = running_.emplace(number, std::move(x)).first->second;
   const auto& push = sent.push;
   const auto& to = sent.to;
-  ++running_at_[static_cast<std::size_t>(to.provider)];
+  requests_.begin(destination_of(to), push.goes_first());
   if (to.provider == push_provider::webhook)
     return services_.feeds.post(
       webhooks::hook::push, providers::webhook_body(to, sent.what),
@@ -155,7 +174,9 @@ void push_attempts::send(attempt x) {
 void push_attempts::on_outcome(std::uint64_t number,
                                const providers::outcome& got) {
   auto x = std::move(running_.extract(number).mapped());
-  --running_at_[static_cast<std::size_t>(x.to.provider)];
+  const auto to = destination_of(x.to);
+  requests_.learn(to, got, services_.feeds.steady_ms());
+  requests_.end(to, x.push.goes_first());
   x.push.after_renewal = got.next == action::renew;
   if (x.tested && x.push.after_renewal)
     return send(std::move(x));

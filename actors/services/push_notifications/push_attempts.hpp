@@ -3,6 +3,7 @@
 #include "actors/basics/recording/push_test.hpp"
 #include "actors/services/push_notifications/device_limits.hpp"
 #include "actors/services/push_notifications/push_check.hpp"
+#include "actors/services/push_notifications/request_limits.hpp"
 #include "actors/services/push_notifications/retry_queue.hpp"
 #include "actors/services/push_notifications/updates/shown_pushes.hpp"
 
@@ -14,10 +15,7 @@ namespace jindou::actors::device_push {
 /// ask for. A push that must wait comes back from `take_due` for a new check.
 class push_attempts {
 public:
-  push_attempts(const push_services& services, shown_pushes& shown)
-      : services_(services), shown_(shown), random_(services.feeds.node) {
-    // nop
-  }
+  push_attempts(const push_services& services, shown_pushes& shown);
 
   /// Shape: `x` has one message.
   void start(chat_push x, const push_registration& to, providers::content what,
@@ -41,6 +39,11 @@ public:
     return waiting_.bytes();
   }
 
+  /// Returns for how long the oldest due push has waited for a request.
+  std::int64_t late_ms(push_provider of) const {
+    return waiting_.late_ms(of, services_.feeds.steady_ms());
+  }
+
 private:
   struct attempt {
     chat_push push;
@@ -54,7 +57,7 @@ private:
     std::uint64_t preview = 0;
   };
 
-  std::size_t room_at(push_provider x) const;
+  bool must_wait(const chat_push& x, bool is_new, std::int64_t now_ms) const;
   void wait_for_device(chat_push x, std::int64_t due_ms);
   void send(attempt x);
   void note_shown(const attempt& x, const providers::outcome& got);
@@ -67,11 +70,9 @@ private:
   device_limits limits_;
   retry_queue waiting_;
   std::map<std::uint64_t, attempt> running_;
-  std::array<std::size_t, push_provider_names.size()> running_at_{};
+  request_limits requests_;
   std::uint64_t last_number_ = 0;
   std::size_t removals_ = 0;
-  /// The provider with which `take_due` begins.
-  std::size_t turn_ = 0;
   std::minstd_rand random_;
 };
 

@@ -41,9 +41,7 @@ void push_feed::test(std::string uid,
 
 void push_feed::step(bool stopping) {
   intake_.step(stopping);
-  services_.stats->waiting_bytes
-    = intake_.waiting_bytes() + pacer_.bytes() + attempts_.waiting_bytes();
-  services_.stats->remembered_bytes = shown_.bytes();
+  publish_stats();
   if (checking_)
     return;
   take_changes();
@@ -65,6 +63,17 @@ void push_feed::step(bool stopping) {
   }
   checking_ = true;
   services_.feeds.loop->start(check_and_send(std::move(all)));
+}
+
+void push_feed::publish_stats() const {
+  auto& to = *services_.stats;
+  to.waiting_bytes
+    = intake_.waiting_bytes() + pacer_.bytes() + attempts_.waiting_bytes();
+  to.remembered_bytes = shown_.bytes();
+  to.check_late_ms
+    = std::max(intake_.late_ms(), pacer_.late_ms(services_.feeds.steady_ms()));
+  for (std::size_t i = 0; i < to.late_ms.size(); ++i)
+    to.late_ms[i] = attempts_.late_ms(static_cast<push_provider>(i));
 }
 
 /// No check runs now. So a change that a check has missed finds the push that

@@ -37,6 +37,7 @@ public:
   }
 
 private:
+  void publish_stats() const;
   void take_changes();
   std::vector<chat_push> take_due();
   waiting<void> check_and_send(std::vector<checked_push> all);

@@ -87,7 +87,7 @@ push_intake::push_intake(const push_services& services,
 
 void push_intake::step(bool stopping) {
   spread();
-  const auto has_room = reads_ == 0 && arrived_.empty() && pacer_.has_room();
+  const auto has_room = reads_ == 0 && arrived_.has_room();
   log_.step(stopping, has_room);
   if (stopping || !has_room)
     return;
@@ -103,6 +103,15 @@ void push_intake::step(bool stopping) {
     ++reads_;
     services_.feeds.loop->start(add_page_of(*std::move(due)));
   }
+}
+
+/// The rest of a log is no backlog after its group has got another leader.
+std::int64_t push_intake::late_ms() const {
+  const auto now = services_.now();
+  const auto unread_ms = read_to_ms_ && positions().entries_behind() > 0
+                           ? now.wall_ms - *read_to_ms_
+                           : 0;
+  return std::max(unread_ms, arrived_.late_ms(now.steady_ms));
 }
 
 void push_intake::drop_lost(chat_push& x) const {
@@ -125,6 +134,7 @@ bool push_intake::is_before_start(const logged_message& x,
 void push_intake::on_page(const log_page& page) {
   const auto now = services_.now();
   std::vector<arrival> all;
+  read_to_ms_.reset();
   for (const auto& x : page.messages) {
     const auto& body = x.stored.body;
     if (!body.from_uid.empty())
@@ -136,6 +146,9 @@ void push_intake::on_page(const log_page& page) {
       continue;
     }
     auto one = arrival_of(x.channel, x.stored);
+    if (page.more)
+      read_to_ms_
+        = std::max(read_to_ms_.value_or(0), one.push.message->sent_ms);
     const auto waits = search::has_streams(body) && streams_.has_room();
     one.push.hold = std::make_shared<log_hold>(
       waits ? log_.park(x) : log_.open(x), x.index);
@@ -170,27 +183,22 @@ waiting<void> push_intake::add_members(std::vector<arrival> all) {
     }
     if (x.is_large && x.push.message->mentions_all)
       co_await add_if_from_owner(x);
-    arrived_.push_back(std::move(x));
+    arrived_.add(std::move(x), services_.feeds.steady_ms());
   }
   --reads_;
 }
 
 void push_intake::spread() {
   const auto now = services_.now();
-  for (std::size_t n = 0; !arrived_.empty() && pacer_.has_room(); ++n) {
+  for (std::size_t n = 0;
+       pacer_.bytes() < chat_pacer::bytes_max + chat_pacer::reserve_bytes;
+       ++n) {
     if (n == receivers_per_step)
       return services_.feeds.run([] {}); // A task causes the next step.
-    const auto& from = arrived_.front();
-    if (receivers_.empty())
-      receivers_ = receivers_of(from);
-    if (!receivers_.empty()) {
-      auto x = from.push;
-      x.mentioned = std::ranges::count(from.mentions, receivers_.back()) != 0;
-      add(receivers_.back(), std::move(x), now);
-      receivers_.pop_back();
-    }
-    if (receivers_.empty())
-      arrived_.pop_front();
+    auto next = arrived_.take(!pacer_.has_room());
+    if (!next)
+      return;
+    add(next->uid, std::move(next->push), now);
   }
 }
 

@@ -2,13 +2,12 @@
 
 #include "actors/services/log_feeds/log_follower.hpp"
 #include "actors/services/log_feeds/receiver_lists.hpp"
+#include "actors/services/push_notifications/arrival_queue.hpp"
 #include "actors/services/push_notifications/chat_pacer.hpp"
 #include "actors/services/push_notifications/large_mentions.hpp"
 #include "actors/services/push_notifications/push_services.hpp"
 #include "actors/services/push_notifications/updates/change_inbox.hpp"
 #include "actors/services/push_notifications/waiting_streams.hpp"
-
-#include <deque>
 
 namespace jindou::actors::device_push {
 
@@ -49,8 +48,11 @@ public:
   }
 
   std::size_t waiting_bytes() const {
-    return streams_.bytes();
+    return streams_.bytes() + arrived_.bytes();
   }
+
+  /// Returns for how long messages wait until they reach the pacer.
+  std::int64_t late_ms() const;
 
   /// Removes the untried messages of Raft groups that this node no longer
   /// leads. The next leader reads them again.
@@ -85,9 +87,10 @@ private:
   webhooks::receiver_lists lists_;
   waiting_streams streams_;
   large_mentions large_;
-  std::deque<arrival> arrived_;
-  /// The receivers of the first arrival that are not in the pacer yet.
-  std::vector<std::string_view> receivers_;
+  arrival_queue arrived_;
+  /// The time of the newest message that was read, if more follow it.
+  /// Units: ms since 1970.
+  std::optional<std::int64_t> read_to_ms_;
   std::size_t reactions_ = 0;
   /// The number of running reads of members and streams.
   std::size_t reads_ = 0;

@@ -21,6 +21,8 @@ struct push_parts {
   user_history_ptr history = no_user_history();
   std::shared_ptr<push_stats> stats = std::make_shared<push_stats>();
   std::shared_ptr<change_inbox> changes = std::make_shared<change_inbox>();
+  /// See `provider_connections_max`.
+  std::size_t connections_max = 64;
 };
 
 /// Everything through which the pushes reach the node and the providers.

@@ -44,6 +44,10 @@ public:
   /// Returns for how long all attempts of a provider have failed, or 0.
   std::int64_t failing_ms(push_provider of, std::int64_t now_ms) const;
 
+  /// For how long the oldest due push has waited for its check, and for a
+  /// request to each provider.
+  std::atomic<std::int64_t> check_late_ms{0};
+  std::array<std::atomic<std::int64_t>, push_provider_names.size()> late_ms{};
   /// The memory of all pushes that wait.
   std::atomic<std::size_t> waiting_bytes{0};
   /// The memory of `shown_pushes`.

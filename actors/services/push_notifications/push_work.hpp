@@ -2,7 +2,9 @@
 
 #include "messages/basics/ids.hpp"
 #include "messages/tables/push_tables.hpp"
+#include "messages/users/read_rule.hpp"
 
+#include <algorithm>
 #include <array>
 #include <cstddef>
 #include <cstdint>
@@ -41,6 +43,11 @@ constexpr std::array<std::string_view, 14> skip_cause_names{
   "no_device",  "read",     "recalled",    "expired",    "too_old",
   "not_member", "banned",   "erased",      "blocked",    "muted",
   "resting",    "overflow", "unavailable", "large_group"};
+
+/// True for a chat of two users, and for that of a visitor with a team.
+inline bool is_direct_chat(const channel_key& x) {
+  return has_two_ends(x) || !visitor_in(x.type, x.id).empty();
+}
 
 /// A stored message, or a reaction to one. It has no text, because each attempt
 /// reads the current one.
@@ -88,6 +95,36 @@ struct waiting_push {
   bool is_mention() const {
     return urgency() > 0;
   }
+
+  /// Direct messages and mentions go first. A mention of all does not, because
+  /// it is as much work as any message to its group.
+  bool goes_first() const {
+    return mentioned
+           || (!message->is_reaction && is_direct_chat(message->channel));
+  }
+};
+
+/// Chooses between the pushes that go first and the others. While both kinds
+/// wait, the others get every fourth turn, so that they never starve.
+class push_turns {
+public:
+  /// True if the next push is one of those that go first.
+  bool next_is_first(bool first_waits, bool other_waits) {
+    return first_waits && (!other_waits || ++contested_ % 4 != 0);
+  }
+
+private:
+  unsigned contested_ = 0;
+};
+
+/// The server that gets a push. Each has its own queue and its own limit.
+struct push_destination {
+  push_provider provider = push_provider::webpush;
+  /// The origin of a Web Push endpoint, "sandbox" for that of APNs, or "".
+  std::string host = {};
+
+  friend auto operator<=>(const push_destination&, const push_destination&)
+    = default;
 };
 
 /// What a device has made of the last push of a chat.
@@ -131,12 +168,22 @@ struct chat_push {
   /// It is set for an *update*, which corrects an earlier push and never rings.
   /// `all` then has the message of that push.
   std::optional<shown_state> shown = {};
+  /// See `push_destination`.
+  std::string host = {};
+
+  bool goes_first() const {
+    return !shown && std::ranges::any_of(all, &waiting_push::goes_first);
+  }
+
+  push_destination destination() const {
+    return {provider, host};
+  }
 };
 
 /// Returns an upper limit for the memory that `x` takes in a queue. It counts a
 /// message in full for each of its receivers.
 inline std::size_t queued_bytes_of(const chat_push& x) {
-  auto res = 512 + (2 * (x.uid.size() + x.channel.id.size()));
+  auto res = 512 + (2 * (x.uid.size() + x.channel.id.size() + x.host.size()));
   for (const auto& one : x.all)
     res += 360 + x.channel.id.size() + one.message->from_uid.size()
            + one.message->streamed_as.size();

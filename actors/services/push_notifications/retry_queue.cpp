@@ -6,19 +6,22 @@
 namespace jindou::actors::device_push {
 
 std::vector<chat_push> retry_queue::add(chat_push x, std::int64_t due_ms) {
-  replace_with(x);
+  cover(x, key_of(x));
   const auto [known, is_new] = by_key_.try_emplace(key_of(x));
   if (!is_new)
     return {};
-  bytes_ += queued_bytes_of(x);
-  auto& times = due_[static_cast<std::size_t>(x.provider)];
-  known->second = all_.insert(all_.end(), entry{std::move(x)});
+  auto& to = kind_of(x);
+  auto& times = lanes_[x.destination()].times_of(x);
+  to.bytes += queued_bytes_of(x);
+  known->second = to.all.insert(to.all.end(), entry{std::move(x)});
   known->second->due = times.emplace(due_ms, known->second);
   std::vector<chat_push> dropped;
   if (const auto oldest = excess_of(known->second->push.device))
     dropped.push_back(remove(*oldest));
-  while (bytes_ > bytes_max_)
-    dropped.push_back(remove(all_.begin()));
+  while (bytes() > bytes_max_) {
+    auto& larger = first_.bytes > others_.bytes ? first_ : others_;
+    dropped.push_back(remove(larger.all.begin()));
+  }
   return dropped;
 }
 
@@ -38,8 +41,18 @@ retry_queue::excess_of(const std::string& device) const {
   return std::ranges::min_element(first, last, {}, worth_of)->second;
 }
 
+/// A mention overtakes the other pushes of its chat. An older one of them must
+/// not ring after it.
 void retry_queue::replace_with(chat_push& x) {
-  const auto found = all_.empty() ? by_key_.end() : by_key_.find(key_of(x));
+  if (by_key_.empty())
+    return;
+  cover(x, key_of(x));
+  if (x.all.front().mentioned)
+    cover(x, {x.device, x.uid, x.channel, false});
+}
+
+void retry_queue::cover(chat_push& x, const key& older_key) {
+  const auto found = by_key_.find(older_key);
   if (found == by_key_.end())
     return;
   const auto& older = found->second->push.all.front();
@@ -55,19 +68,60 @@ void retry_queue::replace_with(chat_push& x) {
   remove(found->second);
 }
 
-void retry_queue::take_due(push_provider of, std::int64_t now_ms,
-                           std::size_t most, std::vector<chat_push>& to) {
-  const auto& times = due_[static_cast<std::size_t>(of)];
-  for (; most > 0 && !times.empty() && times.begin()->first <= now_ms; --most)
-    to.push_back(remove(times.begin()->second));
+std::optional<std::int64_t> retry_queue::due_of(const chat_push& x) const {
+  const auto found = by_key_.find(key_of(x));
+  if (found == by_key_.end())
+    return std::nullopt;
+  return found->second->due->first;
+}
+
+bool retry_queue::has_due_before(const chat_push& x,
+                                 std::int64_t now_ms) const {
+  const auto found = lanes_.find(x.destination());
+  return found != lanes_.end()
+         && (has_due(found->second.first, now_ms)
+             || (!x.goes_first() && has_due(found->second.others, now_ms)));
+}
+
+std::optional<chat_push> retry_queue::take_due(std::int64_t now_ms,
+                                               const room_fun& has_room) {
+  auto next = lanes_.upper_bound(last_taken_);
+  for (auto n = lanes_.size(); n > 0; --n, ++next) {
+    if (next == lanes_.end())
+      next = lanes_.begin();
+    auto& [to, x] = *next;
+    const auto first = has_due(x.first, now_ms) && has_room(to, true);
+    const auto other = has_due(x.others, now_ms) && has_room(to, false);
+    if (!first && !other)
+      continue;
+    last_taken_ = to;
+    const auto& times
+      = x.turns.next_is_first(first, other) ? x.first : x.others;
+    return remove(times.begin()->second);
+  }
+  return std::nullopt;
+}
+
+std::int64_t retry_queue::late_ms(push_provider of, std::int64_t now_ms) const {
+  std::int64_t res = 0;
+  for (auto i = lanes_.lower_bound({of});
+       i != lanes_.end() && i->first.provider == of; ++i)
+    for (const auto* x : {&i->second.first, &i->second.others})
+      if (!x->empty())
+        res = std::max(res, now_ms - x->begin()->first);
+  return res;
 }
 
 chat_push retry_queue::remove(place x) {
   auto res = std::move(x->push);
-  bytes_ -= queued_bytes_of(res);
-  due_[static_cast<std::size_t>(res.provider)].erase(x->due);
+  const auto in = lanes_.find(res.destination());
+  in->second.times_of(res).erase(x->due);
+  if (in->second.first.empty() && in->second.others.empty())
+    lanes_.erase(in);
   by_key_.erase(key_of(res));
-  all_.erase(x);
+  auto& from = kind_of(res);
+  from.bytes -= queued_bytes_of(res);
+  from.all.erase(x);
   return res;
 }
 

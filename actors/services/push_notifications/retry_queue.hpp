@@ -2,6 +2,7 @@
 
 #include "actors/services/push_notifications/push_work.hpp"
 
+#include <functional>
 #include <list>
 #include <map>
 #include <tuple>
@@ -9,7 +10,7 @@
 namespace jindou::actors::device_push {
 
 /// Holds the pushes to single registrations that wait for a retry, for the rate
-/// limit or for a free request of their provider. Each provider has its own
+/// limit or for a free request of their provider. Each destination has its own
 /// order, so that none delays another. Pure.
 class retry_queue {
 public:
@@ -23,20 +24,34 @@ public:
 
   /// Adds `x`. Of two pushes for one registration and chat, only the newer one
   /// stays, unless one of them is a mention. Returns the pushes that had to
-  /// make room: the oldest of that registration, or of all.
+  /// make room: the oldest of that registration, or of all. Those that go first
+  /// are safe while they take at most half of the memory.
   /// Shape: `x` names a registration and has one message.
   std::vector<chat_push> add(chat_push x, std::int64_t due_ms);
 
-  /// Removes a waiting push that the newer `x` makes useless, and lets `x`
-  /// cover its messages.
+  /// Removes the waiting pushes that `x` makes useless if it starts now, and
+  /// lets `x` cover their messages.
   void replace_with(chat_push& x);
 
-  /// Moves at most `most` due pushes of one provider to `to`.
-  void take_due(push_provider of, std::int64_t now_ms, std::size_t most,
-                std::vector<chat_push>& to);
+  /// Returns when the waiting push is due whose place `x` would take.
+  std::optional<std::int64_t> due_of(const chat_push& x) const;
+
+  /// True if a due push to the same destination is ahead of a new push `x`.
+  bool has_due_before(const chat_push& x, std::int64_t now_ms) const;
+
+  /// Says whether a push to a destination can start.
+  using room_fun
+    = std::function<bool(const push_destination&, bool goes_first)>;
+
+  /// Removes a due push that can start. The destinations take turns.
+  std::optional<chat_push> take_due(std::int64_t now_ms,
+                                    const room_fun& has_room);
+
+  /// Returns for how long the oldest due push of a provider has waited.
+  std::int64_t late_ms(push_provider of, std::int64_t now_ms) const;
 
   std::size_t bytes() const {
-    return bytes_;
+    return first_.bytes + others_.bytes;
   }
 
 private:
@@ -50,19 +65,46 @@ private:
     timetable::iterator due = {};
   };
 
+  /// The pushes that go first, or the others. The one added first is first.
+  struct kind {
+    std::list<entry> all = {};
+    std::size_t bytes = 0;
+  };
+
+  /// The pushes to one destination.
+  struct lane {
+    timetable first = {};
+    timetable others = {};
+    push_turns turns = {};
+
+    timetable& times_of(const chat_push& x) {
+      return x.goes_first() ? first : others;
+    }
+  };
+
   static key key_of(const chat_push& x) {
     return {x.device, x.uid, x.channel, x.all.front().is_mention()};
   }
 
+  static bool has_due(const timetable& x, std::int64_t now_ms) {
+    return !x.empty() && x.begin()->first <= now_ms;
+  }
+
+  kind& kind_of(const chat_push& x) {
+    return x.goes_first() ? first_ : others_;
+  }
+
+  void cover(chat_push& x, const key& older_key);
   chat_push remove(place x);
   std::optional<place> excess_of(const std::string& device) const;
 
   std::size_t bytes_max_;
-  std::size_t bytes_ = 0;
-  /// The entry that was added first is first.
-  std::list<entry> all_;
+  kind first_;
+  kind others_;
   std::map<key, place> by_key_;
-  std::array<timetable, push_provider_names.size()> due_;
+  /// No lane is empty.
+  std::map<push_destination, lane> lanes_;
+  push_destination last_taken_;
 };
 
 } // namespace jindou::actors::device_push

@@ -60,7 +60,26 @@ void add_update_gauges(metrics& to, const push_stats_ptr& of) {
            "", [of] { return static_cast<double>(of->remembered_bytes); });
 }
 
+/// Calls `f` with the name and the value of each wait that makes pushes late.
+void for_each_push_wait(const device_push::push_stats& of, const auto& f) {
+  f("node", of.check_late_ms);
+  for (std::size_t i = 0; i < push_provider_names.size(); ++i)
+    f(push_provider_names[i], of.late_ms[i]);
+}
+
+void add_late_gauges(metrics& to, const push_stats_ptr& of) {
+  for_each_push_wait(*of, [&](std::string_view name, const auto& late_ms) {
+    to.gauge("jindou_push_late_seconds",
+             "Time for which the oldest push that is due has waited. The label "
+             "waits_for is node for the reads before a push, or the provider "
+             "that has no free request.",
+             push_label("waits_for", name),
+             [of, ms = &late_ms] { return static_cast<double>(*ms) / 1'000; });
+  });
+}
+
 void add_push_gauges(metrics& to, const push_stats_ptr& of) {
+  add_late_gauges(to, of);
   add_update_gauges(to, of);
   for (std::size_t i = 0; i < push_provider_names.size(); ++i)
     add_provider_gauges(to, of, i);
@@ -76,7 +95,7 @@ void add_push_gauges(metrics& to, const push_stats_ptr& of) {
              });
   to.gauge("jindou_push_waiting_bytes",
            "Memory of the pushes that wait for their time, for the end of a "
-           "stream, for their provider or for a retry. It is at most 72 MiB.",
+           "stream, for their provider or for a retry. It is at most 96 MiB.",
            "", [of] { return static_cast<double>(of->waiting_bytes); });
 }
 
@@ -98,13 +117,14 @@ void device_pushes::add_service(const back_end::parts& of,
   of.user_events->make_room_for_pushes();
   feeds.starts = std::make_shared<actors::webhooks::start_positions>();
   feeds.starts->emplace(actors::webhooks::hook::push, std::move(at_start));
-  const device_push::push_parts parts{
+  device_push::push_parts parts{
     [online = of.online](auto uid) { return !online.devices(uid).empty(); },
     providers_.sender(),
     {!chosen.web_key_file.empty(), !chosen.apns_key_file.empty(),
      !chosen.fcm_key_file.empty(), has_webhook_},
     of.user_events,
     stats_};
+  parts.connections_max = connections_per_provider(*of.config);
   service_ = of.services->add<push_service>(actors::service_id::push,
                                             std::move(feeds), parts);
   of.router->watch([to = service_, config = of.config,
@@ -133,6 +153,11 @@ actors::push_test_fun device_pushes::test() const {
 }
 
 void device_pushes::attach(actors::inspection::watch& to) const {
+  for_each_push_wait(*stats_, [&](std::string_view name, const auto& late_ms) {
+    to.add_rules([of = stats_, name, ms = &late_ms] {
+      return actors::inspection::late_pushes(name, *ms / 1'000);
+    });
+  });
   for (std::size_t i = 0; i < push_provider_names.size(); ++i)
     to.add_rules([of = push_stats_ptr{stats_}, i] {
       return actors::inspection::failing_pushes(push_provider_names[i],

@@ -1,7 +1,10 @@
 #include "apps/node/back_end/push_providers.hpp"
 
 #include "actors/services/push_notifications/providers/provider_settings.hpp"
+#include "actors/services/push_notifications/request_limits.hpp"
+#include "apps/node/start/open_files.hpp"
 #include "configs/src/command_line.hpp"
+#include "configs/src/resources.hpp"
 #include "configs/src/strict_load.hpp"
 
 #include <unistd.h>
@@ -53,8 +56,13 @@ result<void, start_error> check_push_providers(const option_values& x) {
   return {};
 }
 
+std::size_t connections_per_provider(const option_values& x) {
+  return actors::device_push::provider_connections_max(configs::memory_limit(x),
+                                                       raise_open_files());
+}
+
 std::size_t push_connections_max(const option_values& x) {
-  constexpr auto each = actors::device_push::providers::attempts_max;
+  const auto each = connections_per_provider(x);
   // Both environments of APNs have two connections.
   return (x.push.web_key_file.empty() ? 0 : each)
          + (x.push.fcm_key_file.empty() ? 0 : each + 1)
@@ -71,7 +79,8 @@ push_providers::open(const option_values& x, std::shared_ptr<metrics> stats,
     web_key_ = {x.push.web_key_file, settings->web->key.private_text()};
   if (calls_a_provider(x.push))
     sender_ = std::make_unique<actors::device_push::providers::push_sender>(
-      *std::move(settings), std::move(stats), std::move(now_ms));
+      *std::move(settings), std::move(stats), std::move(now_ms),
+      connections_per_provider(x));
   return {};
 }
 

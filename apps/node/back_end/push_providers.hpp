@@ -11,6 +11,9 @@ namespace jindou::app {
 /// `push.web-key-file`, because the start creates that file.
 result<void, start_error> check_push_providers(const option_values& x);
 
+/// Returns the number of connections that Web Push may have, and also FCM.
+std::size_t connections_per_provider(const option_values& x);
+
 /// Returns the number of connections that the push providers can have.
 std::size_t push_connections_max(const option_values& x);
 

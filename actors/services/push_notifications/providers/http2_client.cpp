@@ -7,7 +7,8 @@ namespace jindou::actors::device_push::providers {
 http2_client::http2_client(const event_loop& loop) : runner_(loop) {
   // Without a limit, libcurl opens a connection for each request that finds no
   // free stream. APNs allows one stream until it has seen a valid token.
-  runner_.limit_host_connections(2);
+  // Afterwards it allows up to 1,000, and libcurl would use only 100.
+  runner_.limit_host_connections(2, 512);
 }
 
 http2_client::~http2_client() {

@@ -12,7 +12,6 @@ namespace jindou::actors::device_push::providers {
 
 /// The providers that the node calls itself.
 enum class service : std::uint8_t { webpush, apns, fcm };
-constexpr std::size_t service_count = 3;
 
 /// The address of one device at its provider.
 struct device {
@@ -97,6 +96,10 @@ struct outcome {
   std::string reason = {};
   /// The provider wants no further push for this device for `delay_ms`.
   bool throttled = false;
+  /// The provider may have had too many requests at a time.
+  bool overloaded = false;
+  /// The request has waited long for a stream of its HTTP/2 connection.
+  bool lacked_stream = false;
 };
 
 using outcome_fun = std::function<void(outcome)>;
@@ -104,11 +107,6 @@ using outcome_fun = std::function<void(outcome)>;
 /// Starts an attempt. It is thread-safe. The callback is called exactly once,
 /// on the thread of the sender, unless the sender is destroyed first.
 using send_fun = std::function<void(push_job, outcome_fun)>;
-
-/// The number of attempts that one service can have at a time. Further ones end
-/// with `action::retry`. With responses after 50 ms, this allows 1,280 pushes
-/// per second.
-constexpr std::size_t attempts_max = 64;
 
 /// The time limit of one request.
 constexpr std::int64_t request_ms_max = 15'000;

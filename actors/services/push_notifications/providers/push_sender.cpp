@@ -8,7 +8,6 @@
 #include "actors/services/push_notifications/providers/http2_client.hpp"
 #include "actors/services/push_notifications/providers/push_bodies.hpp"
 #include "actors/services/push_notifications/providers/response_table.hpp"
-#include "actors/services/push_notifications/providers/silent_hosts.hpp"
 #include "actors/services/push_notifications/providers/web_encryption.hpp"
 #include "messages/metrics/counter.hpp"
 #include "messages/metrics/metrics.hpp"
@@ -36,8 +35,12 @@ bool has_same_key(const std::optional<Settings>& x,
 
 class push_sender::worker {
 public:
-  worker(std::shared_ptr<metrics> stats, std::function<std::int64_t()> now_ms)
-      : stats_(std::move(stats)), now_ms_(std::move(now_ms)) {
+  worker(std::shared_ptr<metrics> stats, std::function<std::int64_t()> now_ms,
+         std::size_t connections)
+      : stats_(std::move(stats)),
+        now_ms_(std::move(now_ms)),
+        web_pool_(dial_with(web_hosts_), connections),
+        fcm_pool_(dial_with(fcm_hosts_), connections + 1) {
     // nop
   }
 
@@ -70,9 +73,6 @@ public:
 
   void send(push_job job, outcome_fun done) {
     const auto at = job.to.at;
-    if (running_at(at) >= attempts_max)
-      return done({action::retry, 1'000, 0, "too many requests are running"});
-    ++running_at(at);
     const auto x
       = std::make_shared<attempt>(attempt{std::move(job), std::move(done)});
     auto& apple = x->job.to.sandbox ? sandbox_ : production_;
@@ -83,7 +83,7 @@ public:
     else if (at == service::fcm && settings_.fcm)
       send_fcm(x);
     else
-      end(*x, {.reason = "the provider is off"});
+      x->done({.reason = "the provider is off"});
   }
 
 private:
@@ -112,10 +112,6 @@ private:
     return now_ms_() / 1'000;
   }
 
-  std::size_t& running_at(service x) {
-    return running_[static_cast<std::size_t>(x)];
-  }
-
   request_ptr request_to(outbound::url to, std::string_view type,
                          std::string body) const {
     auto res = std::make_shared<outbound::http_request>();
@@ -132,23 +128,16 @@ private:
     return outcome_of(x.job, y, std::uniform_real_distribution{}(random_));
   }
 
-  void end(const attempt& x, outcome res) {
-    --running_at(x.job.to.at);
-    x.done(std::move(res));
-  }
-
   void send_web(const attempt_ptr& x, const web_settings& with) {
     const auto to = with.hosts.check(x->job.to.token);
     if (!to) {
       stats_->add(counter::push_addresses_refused);
-      return end(*x, {.reason = "the endpoint " + std::string{to.error()}});
+      return x->done({.reason = "the endpoint " + std::string{to.error()}});
     }
     const auto& page = x->job.to.page.empty() ? with.page : x->job.to.page;
     auto body = encrypt_for(x->job.to, web_push_text(x->job.what, page));
     if (body.empty())
-      return end(*x, {.reason = "the ids are too long, or a key is invalid"});
-    if (!silent_.admit(to->origin()))
-      return end(*x, judge(*x, {.failure = "earlier requests got no answer"}));
+      return x->done({.reason = "the ids are too long, or a key is invalid"});
     auto request = request_to(*to, "application/octet-stream", std::move(body));
     request->headers.insert(
       request->headers.end(),
@@ -160,24 +149,22 @@ private:
       request->may_connect = [more = with.private_networks](const sockaddr& y) {
         return may_reach(y, more);
       };
-    web_pool_.add(
-      {request, [this, x, origin = to->origin()](const response& y) {
-         silent_.on_end(origin, y.timed_out);
-         if (y.address_refused)
-           stats_->add(counter::push_addresses_refused);
-         end(*x, judge(*x, y));
-       }});
+    web_pool_.add({request, [this, x](const response& y) {
+                     if (y.address_refused)
+                       stats_->add(counter::push_addresses_refused);
+                     x->done(judge(*x, y));
+                   }});
   }
 
   void send_apns(const attempt_ptr& x, apns_environment& at) {
     const auto& [to, what] = std::tie(x->job.to, x->job.what);
     if (to.token.find_first_not_of("0123456789abcdefABCDEF")
         != std::string::npos)
-      return end(*x, {.reason = "the token does not consist of hex digits"});
+      return x->done({.reason = "the token does not consist of hex digits"});
     const auto& topics = at.settings->topics;
     const auto& topic = to.topic.empty() ? topics.front() : to.topic;
     if (std::ranges::count(topics, topic) == 0)
-      return end(*x, {.reason = "the app is no longer in push.apns-topic"});
+      return x->done({.reason = "the app is no longer in push.apns-topic"});
     auto request = request_to(at.settings->address, "application/json",
                               apns_body(to, what));
     const auto& token = at.token.current(*at.settings, now_s());
@@ -191,7 +178,7 @@ private:
         auto res = judge(*x, y);
         if (res.next == action::renew && !at.token.renew(token, now_s()))
           res.next = action::drop;
-        end(*x, std::move(res));
+        x->done(std::move(res));
       });
   }
 
@@ -218,7 +205,7 @@ private:
   void post_to_fcm(const attempt_ptr& x) {
     const auto token = fcm_token_.current(now_s());
     if (token.empty() || !settings_.fcm)
-      return end(*x, judge(*x, {.failure = fcm_token_.failure()}));
+      return x->done(judge(*x, {.failure = fcm_token_.failure()}));
     auto request = request_to(settings_.fcm->send_address, "application/json",
                               fcm_body(x->job.to, x->job.what, now_s()));
     request->headers.push_back("Authorization: Bearer " + token);
@@ -226,7 +213,7 @@ private:
                      auto res = judge(*x, y);
                      if (res.next == action::renew)
                        fcm_token_.reject(token);
-                     end(*x, std::move(res));
+                     x->done(std::move(res));
                    }});
   }
 
@@ -248,9 +235,7 @@ private:
   std::function<std::int64_t()> now_ms_;
   provider_settings settings_;
   std::minstd_rand random_{std::random_device{}()};
-  std::array<std::size_t, service_count> running_{};
   vapid_tokens vapid_;
-  silent_hosts silent_;
   fcm_token fcm_token_;
   std::vector<attempt_ptr> awaiting_token_;
   /// Clients choose the hosts of Web Push, so all of them share one memory.
@@ -259,16 +244,18 @@ private:
   // Each of these uses the previous ones until it is destroyed.
   event_loop loop_;
   outbound::transfer_runner runner_{loop_};
-  outbound::connection_pool web_pool_{dial_with(web_hosts_), attempts_max};
-  outbound::connection_pool fcm_pool_{dial_with(fcm_hosts_), attempts_max + 1};
+  outbound::connection_pool web_pool_;
+  outbound::connection_pool fcm_pool_;
   apns_environment production_{http2_client{loop_}};
   apns_environment sandbox_{http2_client{loop_}};
 };
 
 push_sender::push_sender(provider_settings settings,
                          std::shared_ptr<metrics> stats,
-                         std::function<std::int64_t()> now_ms)
-    : worker_(std::make_unique<worker>(std::move(stats), std::move(now_ms))) {
+                         std::function<std::int64_t()> now_ms,
+                         std::size_t connections)
+    : worker_(std::make_unique<worker>(std::move(stats), std::move(now_ms),
+                                       connections)) {
   use(std::move(settings));
   worker_->start();
 }

@@ -16,9 +16,10 @@ struct provider_settings;
 /// which it shares neither with the others nor with the webhooks.
 class push_sender {
 public:
-  /// `now_ms` returns the time for tokens, in ms since 1970.
+  /// `now_ms` returns the time for tokens, in ms since 1970. Web Push gets
+  /// `connections`, and FCM gets one more for its token.
   push_sender(provider_settings settings, std::shared_ptr<metrics> stats,
-              std::function<std::int64_t()> now_ms);
+              std::function<std::int64_t()> now_ms, std::size_t connections);
   push_sender(const push_sender&) = delete;
   ~push_sender();
 

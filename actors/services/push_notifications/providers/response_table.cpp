@@ -9,6 +9,9 @@ namespace jindou::actors::device_push::providers {
 
 namespace {
 
+/// A longer wait is not for a new connection, but for a free stream.
+constexpr std::int64_t stream_wait_ms_max = 500;
+
 /// The rows of the table in README.md.
 enum class table_row : std::uint8_t {
   done,
@@ -107,9 +110,18 @@ table_row row_for(const device& to, const outbound::response& x) {
 outcome outcome_of(const push_job& job, const outbound::response& x,
                    double jitter) {
   const auto row = row_for(job.to, x);
+  const auto throttled = row == table_row::throttled;
+  // Status 429 of APNs is always about one device.
+  const auto overloaded = x.timed_out || x.status == 503
+                          || (throttled && job.to.at != service::apns);
   const auto with = [&](action next, std::int64_t delay_ms = 0) {
-    return outcome{next, delay_ms, x.status, reason_of(x),
-                   row == table_row::throttled};
+    return outcome{next,
+                   delay_ms,
+                   x.status,
+                   reason_of(x),
+                   throttled,
+                   overloaded,
+                   x.stream_wait_ms > stream_wait_ms_max};
   };
   // No push is tried for so long. The limits only prevent an overflow.
   const auto asked_ms

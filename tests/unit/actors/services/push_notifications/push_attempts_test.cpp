@@ -36,6 +36,17 @@ protected:
     return {"ben", test::pushed_group, {test::waiting_message(seq)}};
   }
 
+  static chat_push mention(message_seq seq) {
+    return {"ben", test::pushed_group, {test::waiting_mention(seq)}};
+  }
+
+  /// Starts pushes to further devices until one of them must wait.
+  void fill(const chat_push& x) {
+    for (auto before = attempts.waiting_bytes();
+         attempts.waiting_bytes() == before;)
+      start(x, std::to_string(++devices));
+  }
+
   void respond(const providers::outcome& x) {
     const auto done = open.front();
     open.pop_front();
@@ -48,6 +59,7 @@ protected:
   }
 
   std::int64_t now_ms = 0;
+  unsigned devices = 0;
   std::vector<providers::push_job> jobs;
   std::deque<providers::outcome_fun> open;
   std::vector<outbound::response_fun> posts;
@@ -137,13 +149,49 @@ TEST_F(push_attempts_test, repeats_a_message_after_a_newer_reaction) {
 }
 
 TEST_F(push_attempts_test, queues_only_the_pushes_of_a_provider_that_hangs) {
-  for (std::size_t i = 0; i < providers::attempts_max + 2; ++i)
-    start(message(1), std::to_string(i));
+  fill(message(1));
+  const auto running = jobs.size();
   start(message(1), "other", push_provider::fcm);
-  EXPECT_EQ(jobs.size(), providers::attempts_max + 1);
-  EXPECT_TRUE(due_at(1).empty());
+  EXPECT_EQ(jobs.size(), running + 1);
+  EXPECT_TRUE(due_at(40).empty());
+  EXPECT_EQ(attempts.late_ms(push_provider::apns), 40);
   respond({action::done, 0, 200});
-  EXPECT_EQ(due_at(1).size(), 1U);
+  EXPECT_EQ(due_at(40).size(), 1U);
+}
+
+TEST_F(push_attempts_test, starts_a_mention_at_once_and_no_older_push_later) {
+  fill(message(1));
+  const auto running = jobs.size();
+  start(mention(2), std::to_string(devices));
+  EXPECT_EQ(jobs.size(), running + 1);
+  EXPECT_EQ(attempts.waiting_bytes(), 0U);
+}
+
+TEST_F(push_attempts_test, gives_groups_every_fourth_free_request) {
+  fill(mention(1));
+  for (const auto* device : {"a", "b", "c"})
+    start(message(1), device);
+  for (const auto* device : {"2", "3", "4", "5"})
+    start(mention(1), std::string{"m"} + device);
+  std::string order;
+  for (int i = 0; i < 8; ++i) {
+    respond({action::done, 0, 200});
+    start(mention(1), "new" + std::to_string(i));
+    const auto next = due_at(i).at(0);
+    order += next.goes_first() ? "-" : next.device;
+    start(next, next.device);
+  }
+  EXPECT_EQ(order, "---a---b");
+}
+
+TEST_F(push_attempts_test, lets_a_busy_chat_keep_its_place_in_the_queue) {
+  fill(message(1));
+  now_ms = 10;
+  start(message(1), "later");
+  now_ms = 20;
+  start(message(2), std::to_string(devices));
+  respond({action::done, 0, 200});
+  EXPECT_EQ(test::pushed_ranges(due_at(20).at(0).all), "1-2");
 }
 
 TEST_F(push_attempts_test, keeps_a_device_if_the_webhook_is_set_up_wrongly) {

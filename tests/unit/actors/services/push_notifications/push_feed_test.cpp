@@ -176,6 +176,23 @@ TEST_F(push_feed_test, sends_waiting_pushes_at_a_stop_and_repeats_none) {
   EXPECT_EQ(taken.size(), 1U);
 }
 
+TEST_F(push_feed_test, pushes_a_direct_message_while_groups_hang) {
+  response = hang;
+  const auto before = store(1, "").index;
+  for (int i = 0; i < 99; ++i) {
+    subscribers[std::to_string(i)] = {"ann", "ben"};
+    say({channel_type::group, std::to_string(i)});
+  }
+  pass(31'000);
+  EXPECT_GE(stats->late_ms.back(), 30'000);
+  EXPECT_EQ(stats->check_late_ms, 0);
+  response = 200;
+  say();
+  pass(2'000);
+  EXPECT_EQ(taken.size(), 1U);
+  EXPECT_LE(position(), before) << "the waiting pushes hold the position";
+}
+
 TEST_F(push_feed_test, starts_no_push_late_in_a_stop) {
   response = hang;
   for (int i = 0; i < 99; ++i)

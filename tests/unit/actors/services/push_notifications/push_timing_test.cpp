@@ -59,6 +59,20 @@ TEST(chat_pacer_test, lets_no_flood_replace_a_mention_or_another_sender) {
   EXPECT_EQ(pushed_ranges(x.take_due(0, 9).at(0).all), "1 2 3 4-9");
 }
 
+TEST(chat_pacer_test, gives_mentions_three_of_four_turns) {
+  chat_pacer x;
+  for (const auto* uid : {"a", "b", "c", "1", "2", "3", "4"})
+    x.add(uid, waiting_message(1));
+  for (const auto* uid : {"1", "2", "3", "4"})
+    x.add(uid, test::waiting_mention(2));
+  EXPECT_EQ(x.late_ms(70), 70);
+  std::string order;
+  for (int i = 0; i < 7; ++i)
+    order += x.take_due(70, 1).at(0).uid;
+  EXPECT_EQ(order, "123a4bc");
+  EXPECT_EQ(x.late_ms(70), 0);
+}
+
 TEST(chat_pacer_test, fills_up_and_forgets_a_chat_after_its_pause) {
   chat_pacer x;
   std::size_t users = 0;
@@ -82,28 +96,40 @@ chat_push push_to_device(std::string device, message_seq seq,
           provider};
 }
 
-TEST(retry_queue_test, returns_the_due_pushes_of_one_provider) {
+bool room_at_apns(const push_destination& x, bool) {
+  return x.provider == push_provider::apns;
+}
+
+TEST(retry_queue_test, returns_the_due_pushes_that_have_room) {
   retry_queue x;
   x.add(push_to_device("a", 1), 20);
   x.add(push_to_device("b", 1), 10);
   x.add(push_to_device("c", 1, push_provider::fcm), 0);
-  std::vector<chat_push> due;
-  x.take_due(push_provider::apns, 19, 9, due);
-  ASSERT_EQ(due.size(), 1U);
-  EXPECT_EQ(due[0].device, "b");
-  x.take_due(push_provider::apns, 20, 0, due);
-  EXPECT_EQ(due.size(), 1U);
+  EXPECT_EQ(x.take_due(19, room_at_apns).value_or(chat_push{}).device, "b");
+  EXPECT_FALSE(x.take_due(19, room_at_apns));
+  EXPECT_EQ(x.late_ms(push_provider::apns, 19), 0);
+  EXPECT_EQ(x.late_ms(push_provider::fcm, 19), 19);
 }
 
 TEST(retry_queue_test, keeps_the_newest_push_of_a_device_and_chat) {
   retry_queue x;
   for (const message_seq seq : {2, 4, 3})
     x.add(push_to_device("a", seq), 0);
-  std::vector<chat_push> due;
-  x.take_due(push_provider::apns, 0, 9, due);
-  ASSERT_EQ(due.size(), 1U);
-  EXPECT_EQ(pushed_ranges(due[0].all), "2-4");
+  const auto due = x.take_due(0, room_at_apns).value_or(chat_push{});
+  EXPECT_EQ(pushed_ranges(due.all), "2-4");
   EXPECT_EQ(x.bytes(), 0U);
+}
+
+TEST(retry_queue_test, lets_no_group_displace_a_mention) {
+  retry_queue x{4 * queued_bytes_of(push_to_device("a", 1))};
+  auto mention = push_to_device("m", 1);
+  mention.all = {test::waiting_mention(1)};
+  x.add(mention, 0);
+  std::string dropped;
+  for (const auto* device : {"a", "b", "c", "d", "e"})
+    for (const auto& lost : x.add(push_to_device(device, 2), 0))
+      dropped += lost.device;
+  EXPECT_EQ(dropped, "ab");
 }
 
 TEST(retry_queue_test, drops_the_oldest_push_at_its_limit) {

@@ -1,6 +1,5 @@
 #include "actors/basics/net/public_addresses.hpp"
 #include "actors/services/push_notifications/providers/endpoint_rules.hpp"
-#include "actors/services/push_notifications/providers/silent_hosts.hpp"
 #include "messages/options.hpp"
 
 #include <boost/asio/ip/tcp.hpp>
@@ -108,21 +107,6 @@ TEST(endpoint_rules_test, reads_ports_and_rejects_other_stars) {
   for (const auto* x : {"*", "*.", "*:443", "*.*", "*a.example", "a.*.example",
                         "https://a.example", "a.example/b", "a.example:0"})
     EXPECT_FALSE(endpoint_rules::parse(x)) << x;
-}
-
-TEST(silent_hosts_test, limits_a_host_from_its_timeout_until_its_response) {
-  silent_hosts x;
-  for (int i = 0; i < 5; ++i)
-    EXPECT_TRUE(x.admit("a"));
-  x.on_end("a", true);
-  EXPECT_FALSE(x.admit("a"));
-  EXPECT_TRUE(x.admit("b"));
-  x.on_end("a", true);
-  EXPECT_TRUE(x.admit("a"));
-  EXPECT_FALSE(x.admit("a"));
-  x.on_end("a", false);
-  for (int i = 0; i < 5; ++i)
-    EXPECT_TRUE(x.admit("a"));
 }
 
 } // namespace
