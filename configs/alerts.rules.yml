@@ -153,6 +153,18 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }}: all pushes to {{ $labels.provider }} have failed for 5 minutes"
+      - alert: JindouPushLate
+        expr: jindou_push_late_seconds >= 30
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }}: pushes are late, and wait for {{ $labels.waits_for }}"
+      # Group commit keeps log-writer busy under an ordinary load. Its limit is log-writer-cpu.
+      - alert: JindouThreadBusy
+        expr: jindou_busy_ratio{part!="log-writer"} > 0.9
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }}: {{ $labels.part }} is busy for more than 90 % of the time"
       - alert: JindouServiceFailed
         expr: jindou_service_failed_recently > 0
         labels: {severity: warning}

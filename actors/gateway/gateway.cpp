@@ -36,8 +36,8 @@ std::string gateway::start() {
     loops_.clear();
     return wrong;
   }
-  for (auto& x : loops_)
-    x->start();
+  for (std::size_t i = 0; i < loops_.size(); ++i)
+    loops_[i]->start(i);
   for (auto& x : listeners_)
     x->start();
   const std::lock_guard guard{adopting_mx_};

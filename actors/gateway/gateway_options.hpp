@@ -11,6 +11,7 @@
 #include "messages/metrics/metrics.hpp"
 #include "messages/options.hpp"
 #include "messages/pools/user.hpp"
+#include "messages/scheduling/busy_time.hpp"
 #include "messages/scheduling/local_queue.hpp"
 
 #include <chrono>
@@ -18,6 +19,7 @@
 #include <cstdint>
 #include <functional>
 #include <memory>
+#include <vector>
 
 namespace jindou::actors {
 
@@ -41,6 +43,8 @@ struct gateway_options {
   std::function<void(user_delivery_ptr)> deliver;
   /// Lets an I/O thread run the actors that `deliver` makes ready.
   scheduling::local_queue_options ready_actors;
+  /// Each gets the time for which one I/O thread is awake. It may be empty.
+  std::vector<scheduling::busy_time_ptr> busy_times;
   /// Makes the message ids of refused SENDs. Required.
   std::function<message_id()> next_message_id;
   /// Required.

@@ -57,25 +57,30 @@ io_loop::io_loop(std::shared_ptr<gateway_state> state)
 
 io_loop::~io_loop() = default;
 
-void io_loop::start() {
+void io_loop::start(std::size_t number) {
   poller_.every(options().sweep_interval, [this] { sweep(); });
-  thread_ = std::thread{[this] { run(); }};
+  const auto& all = options().busy_times;
+  auto awake = number < all.size() ? all[number]
+                                   : std::make_shared<scheduling::busy_time>();
+  thread_ = std::thread{[this, time = std::move(awake)] { run(*time); }};
 }
 
 /// The actors run outside the lock of the poller. So another thread can serve
 /// the sockets if one of their handlers is slow.
-void io_loop::run() {
+void io_loop::run(scheduling::busy_time& awake) {
   pthread_setname_np(pthread_self(), "jindou-gateway");
   auto chosen = options().ready_actors;
   chosen.stand_in = [this] { poller_.poll(stand_in_poll_ms, [] {}); };
   scheduling::local_queue ready{std::move(chosen)};
   const std::function between = [&ready] { ready.hand_over_if_due(); };
+  awake.begin();
   while (running_) {
-    poller_.poll(-1, between);
+    poller_.poll(-1, between, &awake);
     ready.run();
     if (yields_.exchange(false, std::memory_order_relaxed))
       std::this_thread::yield();
   }
+  awake.end();
 }
 
 void io_loop::stop() {

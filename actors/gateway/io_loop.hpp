@@ -110,8 +110,8 @@ public:
   explicit io_loop(std::shared_ptr<gateway_state> state);
   ~io_loop() override;
 
-  /// Starts the thread.
-  void start();
+  /// Starts the thread. `number` counts the I/O threads from 0.
+  void start(std::size_t number);
 
   /// Ends the thread; sessions that are left lose their sockets. Not from the
   /// io thread.
@@ -221,7 +221,7 @@ public:
   void at_next_sweep(std::function<void()> f);
 
 private:
-  void run();
+  void run(scheduling::busy_time& awake);
   void run_here() override;
   void hand_over() override;
   bool others_send(std::int64_t now_ms) const;

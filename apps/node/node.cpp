@@ -1,6 +1,7 @@
 #include "actors/services/admin_actions/action_saver.hpp"
 #include "apps/node/back_end/push_providers.hpp"
 #include "apps/node/monitoring/alert_wiring.hpp"
+#include "apps/node/monitoring/busy_wiring.hpp"
 #include "apps/node/move/move_wiring.hpp"
 #include "apps/node/node_impl.hpp"
 #include "apps/node/start/memory_meter.hpp"
@@ -75,6 +76,8 @@ node::impl::build(const std::function<void()>& before_serving) {
   add_upkeep_alerts(*watch_, *config_, *replicas_, backup_status_);
   add_file_alerts(*watch_, file_status_);
   add_service_alerts(*watch_, services_->reports());
+  io_times_ = add_busy_shares(watch_, *stats_, *system_, *services_,
+                              config_->gateway.io_threads);
   actions_ = actors::add_action_saver(*services_, config_->node.data_dir);
   add_message_repair(*services_);
   if (peers_)

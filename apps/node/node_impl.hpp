@@ -148,6 +148,7 @@ private:
   std::unique_ptr<cluster_member> member_;
   std::shared_ptr<actors::inspection::shell_relay> shell_relay_;
   std::unique_ptr<actors::http::http_listener> http_;
+  std::vector<scheduling::busy_time_ptr> io_times_;
   std::unique_ptr<actors::gateway> gateway_;
   /// Null if the client API is off.
   std::unique_ptr<actors::http::http_listener> client_api_;

@@ -10,6 +10,7 @@ class resumable;
 /// where it can. The README of this folder explains the design.
 namespace jindou::scheduling {
 
+class busy_time;
 class job_queue;
 
 /// The kinds of actor, in the order in which a thread runs them.
@@ -57,6 +58,9 @@ struct job {
   job_kind kind = job_kind::ordinary;
   /// The queue of the threads that run this kind of actor.
   job_queue* home = nullptr;
+  /// These get the duration and the processor time of each run, unless null.
+  busy_time* busy = nullptr;
+  busy_time* processor = nullptr;
 };
 
 } // namespace jindou::scheduling

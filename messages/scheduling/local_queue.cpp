@@ -1,5 +1,6 @@
 #include "messages/scheduling/local_queue.hpp"
 
+#include "messages/scheduling/busy_time.hpp"
 #include "messages/scheduling/job_queue.hpp"
 #include "messages/scheduling/thread_names.hpp"
 #include "messages/scheduling/watchdog.hpp"
@@ -7,6 +8,7 @@
 #include <caf/resumable.hpp>
 
 #include <algorithm>
+#include <ctime>
 #include <system_error>
 #include <utility>
 
@@ -26,6 +28,29 @@ void submit_all(std::span<const job> jobs) {
     home->submit(jobs.first(n));
     jobs = jobs.subspan(n);
   }
+}
+
+/// It takes a system call.
+std::chrono::microseconds thread_processor_time() {
+  timespec x{};
+  ::clock_gettime(CLOCK_THREAD_CPUTIME_ID, &x);
+  return std::chrono::seconds{x.tv_sec}
+         + std::chrono::microseconds{x.tv_nsec / 1'000};
+}
+
+/// Gives the actor one run. Returns true if it has more messages.
+bool resume_timed(const job& x) {
+  std::chrono::microseconds before{};
+  if (x.busy != nullptr)
+    x.busy->begin();
+  if (x.processor != nullptr)
+    before = thread_processor_time();
+  const auto res = x.actor->resume(x.home->context, x.home->turn_messages);
+  if (x.processor != nullptr)
+    x.processor->add(thread_processor_time() - before);
+  if (x.busy != nullptr)
+    x.busy->end();
+  return res == caf::resumable::resume_later;
 }
 
 } // namespace
@@ -157,9 +182,9 @@ bool local_queue::run_follow_ups(bool here) {
 /// not wait for that.
 void local_queue::execute(job x, time_point deadline) {
   const auto resume = [this, x] {
-    const auto res = x.actor->resume(x.home->context, x.home->turn_messages);
+    const auto res = resume_timed(x);
     ++step_;
-    return res == caf::resumable::resume_later;
+    return res;
   };
   auto more = resume();
   while (more && x.kind != job_kind::ordinary && options_.now() < deadline) {

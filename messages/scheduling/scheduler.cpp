@@ -48,7 +48,7 @@ public:
     for (std::size_t i = 0; i < service_kinds; ++i)
       if (services_[i].load(std::memory_order_relaxed) == actor)
         return local_queue::schedule(
-          {actor, static_cast<job_kind>(i), &service_queue_});
+          service_job(actor, static_cast<job_kind>(i)));
     local_queue::schedule({actor, job_kind::ordinary, &*worker_queue_});
   }
 
@@ -103,8 +103,18 @@ public:
   }
 
   watchdog watcher;
+  const std::shared_ptr<service_times> times
+    = std::make_shared<service_times>();
 
 private:
+  job service_job(caf::resumable* actor, job_kind kind) {
+    if (kind == job_kind::log_writer)
+      return {actor, kind, &service_queue_, &times->log_writer,
+              &times->log_writer_processor};
+    return {actor, kind, &service_queue_,
+            kind == job_kind::applier ? &times->applier : &times->raft_host};
+  }
+
   static void serve(job_queue& shared, local_queue_options options) {
     semaphore wake_up;
     local_queue local{std::move(options)};
@@ -150,6 +160,12 @@ local_queue_options client_io_options(caf::actor_system& system) {
   auto* x = node_scheduler::of(system);
   return x != nullptr ? x->options_for(thread_kind::client_io)
                       : local_queue_options{};
+}
+
+std::shared_ptr<const service_times>
+service_times_of(caf::actor_system& system) {
+  const auto* x = node_scheduler::of(system);
+  return x != nullptr ? x->times : std::make_shared<service_times>();
 }
 
 std::uint64_t rescues_of(caf::actor_system& system) {

@@ -1,13 +1,25 @@
 #pragma once
 
+#include "messages/scheduling/busy_time.hpp"
 #include "messages/scheduling/job.hpp"
 #include "messages/scheduling/local_queue.hpp"
 
 #include <caf/fwd.hpp>
 
 #include <cstdint>
+#include <memory>
 
 namespace jindou::scheduling {
+
+/// The time in the runs of the Raft host, the applier and the log writer.
+struct service_times {
+  busy_time raft_host;
+  busy_time applier;
+  busy_time log_writer;
+  /// Without the waits for the disk. This clock takes a system call, but each
+  /// message of the log writer is a whole batch.
+  busy_time log_writer_processor;
+};
 
 /// Makes the actor systems of this configuration use the scheduler of this
 /// folder. It reads `scheduler.max-threads` and `scheduler.max-throughput`.
@@ -23,6 +35,10 @@ void declare_service(const caf::strong_actor_ptr& actor, job_kind kind);
 /// Returns the options for the local queue of a thread that serves clients.
 /// With another scheduler, that queue stays empty.
 local_queue_options client_io_options(caf::actor_system& system);
+
+/// The result is never null. With another scheduler, its times stay 0.
+std::shared_ptr<const service_times>
+service_times_of(caf::actor_system& system);
 
 /// Returns how often the watchdog has moved work away from a slow handler.
 std::uint64_t rescues_of(caf::actor_system& system);

@@ -45,15 +45,21 @@ void socket_poller::post(std::function<void()> task) {
   ::eventfd_write(signal_.get(), 1);
 }
 
-void socket_poller::poll(int timeout_ms, const std::function<void()>& between) {
+void socket_poller::poll(int timeout_ms, const std::function<void()>& between,
+                         scheduling::busy_time* awake) {
   std::unique_lock tasks{tasks_lock_};
   const auto timeout = tasks_.empty() ? timeout_ms : 0;
   const auto sleeps = timeout != 0 ? 1 : 0;
   waiting_ += sleeps;
   tasks.unlock();
   std::array<epoll_event, poll_events_max> events;
+  const auto pauses = awake != nullptr && timeout != 0;
+  if (pauses)
+    awake->end();
   const auto n
     = ::epoll_wait(epoll_.get(), events.data(), poll_events_max, timeout);
+  if (pauses)
+    awake->begin();
   tasks.lock();
   waiting_ -= sleeps;
   signalled_ = false;

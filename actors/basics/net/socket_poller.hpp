@@ -1,6 +1,7 @@
 #pragma once
 
 #include "actors/basics/net/descriptor.hpp"
+#include "messages/scheduling/busy_time.hpp"
 
 #include <chrono>
 #include <cstdint>
@@ -37,7 +38,9 @@ public:
 
   /// Waits for events, but at most `timeout_ms` (-1 means no limit), and runs
   /// their handlers and the posted tasks. Calls `between` after each handler.
-  void poll(int timeout_ms, const std::function<void()>& between);
+  /// If `awake` is set, the caller has begun it, and it pauses for the wait.
+  void poll(int timeout_ms, const std::function<void()>& between,
+            scheduling::busy_time* awake = nullptr);
 
   /// Runs `f` under the loop lock. Returns false at once if that is taken. Not
   /// for handlers and tasks.

@@ -85,6 +85,12 @@ constexpr std::pair<std::string_view, std::string_view> alert_advice[]{
    "Run `reports`, or open the page Reports of the console, and resolve them."},
   {"JindouPushFailing", "Run `events --event push_failed` to see the reason, "
                         "and check the options in [push] and the network."},
+  {"JindouPushLate",
+   "If the pushes wait for a provider, run `events --event push_failed` and "
+   "check the network. If they wait for the node, run `busy`."},
+  {"JindouThreadBusy",
+   "Run `busy`. For an I/O thread, raise gateway.io-threads. Any other part "
+   "needs less load, a faster core or a faster disk."},
   {"JindouServiceFailed", "Run `services` to see the error. The node restarts "
                           "the service by itself."},
   {"JindouServiceStuck", "Run `services`, and check the disk. Restart the node "

@@ -72,6 +72,8 @@ void watch::look(std::int64_t steady_ns, std::int64_t wall_ms,
     std::ranges::move(broken_rules(cluster), std::back_inserter(broken));
     std::ranges::move(broken_rules(now->members), std::back_inserter(broken));
   }
+  now->busy = busy_trend_.add(scheduling::busy_time::clock::now());
+  std::ranges::move(busy_alerts(now->busy), std::back_inserter(broken));
   for (const auto& rules : more_rules_)
     std::ranges::move(rules(), std::back_inserter(broken));
   find_webhook_faults(broken, now->minute, webhooks());

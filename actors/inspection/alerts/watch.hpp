@@ -2,6 +2,7 @@
 
 #include "actors/basics/recording/webhook_state.hpp"
 #include "actors/inspection/alerts/alert_rules.hpp"
+#include "actors/inspection/alerts/busy_shares.hpp"
 #include "actors/inspection/alerts/trend.hpp"
 #include "actors/inspection/history/series_history.hpp"
 #include "messages/metrics/metrics.hpp"
@@ -25,6 +26,7 @@ struct watch_report {
   pool_loads loads{};
   std::vector<member_health> members;
   std::vector<alert> alerts;
+  std::vector<busy_share> busy = {};
 };
 
 /// The current values of the series that the metrics do not count.
@@ -68,6 +70,12 @@ public:
     more_rules_.push_back(std::move(broken));
   }
 
+  /// Sets the parts whose busy shares it reports. Call this before the first
+  /// call of `look`.
+  void measure_busy(std::vector<serial_part> parts) {
+    busy_trend_ = busy_trend{std::move(parts)};
+  }
+
   /// Starts the history of the series. Any thread may call it.
   void measure_with(std::function<resource_use()> resources);
 
@@ -102,6 +110,7 @@ private:
   std::vector<std::function<std::vector<alert>()>> more_rules_;
   trend trend_;
   member_trend member_trend_;
+  busy_trend busy_trend_;
   alert_book book_;
   std::int64_t next_ns_ = 0;
   std::atomic<std::shared_ptr<const watch_report>> last_{

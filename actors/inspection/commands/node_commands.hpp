@@ -29,6 +29,9 @@ void add_search_command(registry& to, const node_parts& of);
 /// Adds the `services` command.
 void add_services_command(registry& to, const node_parts& of);
 
+/// Adds the `busy` command.
+void add_busy_command(registry& to, const node_parts& of);
+
 /// Adds the `help` command. Call this last, because `help` describes only
 /// itself and the commands that were added before it.
 void add_help_command(registry& to);

@@ -27,6 +27,10 @@ alert_subject subject_of(const std::string& rule, const std::string& what,
   const auto first = what.substr(0, what.find(' '));
   if (rule.starts_with("JindouWebhook"))
     return {"webhook", what};
+  if (rule == "JindouThreadBusy")
+    return {"part", what};
+  if (rule == "JindouPushLate")
+    return {"service", "push"};
   if (rule == "JindouNodeLagging" || rule == "JindouClockAhead")
     return {"node", node};
   if (rule == "JindouOptionsDiffer" || rule == "JindouCertificateExpiring"

@@ -172,7 +172,7 @@ void spread_over_nodes(registry& all, const node_parts& of) {
     if (is({"health", "node", "version", "search"}))
       allow_other_nodes(x, of, true);
     else if (is({"alerts", "pools", "config", "webhooks", "quarantine",
-                 "services", "log", "hold", "step", "release"}))
+                 "services", "busy", "log", "hold", "step", "release"}))
       allow_other_nodes(x, of, false);
   }
 }

@@ -104,6 +104,7 @@ private:
   template <class F>
   void handle(F f) {
     status().handler_began = self_->clock().now();
+    status().busy.begin();
     try {
       f();
       if (start_due_ && jobs_.empty() && !stopping_)
@@ -118,6 +119,7 @@ private:
     }
     if (run_ && run_->finished)
       run_.reset();
+    status().busy.end();
     status().handler_began = service_status::never;
     if (stopping_ && !run_ && jobs_.empty())
       end_actor();

@@ -52,6 +52,13 @@ public:
 
   service_reports reports() const;
 
+  /// Returns the time in the handlers of a service. It outlives the host.
+  std::shared_ptr<const scheduling::busy_time>
+  busy_time_of(service_id id) const {
+    const auto& x = all_.at(static_cast<std::size_t>(id));
+    return {x, &x->busy};
+  }
+
 private:
   service_status_ptr spawn(service_id id, service_factory make);
   std::vector<service_status_ptr> needing(node_part part) const;

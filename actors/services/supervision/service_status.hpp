@@ -2,6 +2,7 @@
 
 #include "actors/services/service_table.hpp"
 #include "messages/metrics/metrics.hpp"
+#include "messages/scheduling/busy_time.hpp"
 
 #include <caf/actor_addr.hpp>
 
@@ -87,6 +88,8 @@ struct service_status {
   std::atomic<clock::time_point> handler_began{never};
   std::atomic<clock::time_point> job_began{never};
   std::atomic<clock::time_point> last_failure{never};
+  /// The time in its handlers. Blocking jobs have threads of their own.
+  scheduling::busy_time busy;
 };
 
 using service_status_ptr = std::shared_ptr<service_status>;

@@ -1,7 +1,10 @@
 #include "apps/node/monitoring/service_gauges.hpp"
 
+#include <atomic>
 #include <cstddef>
+#include <memory>
 #include <string>
+#include <utility>
 
 namespace jindou::app {
 
@@ -57,13 +60,21 @@ constexpr service_gauge service_gauges[]{
 } // namespace
 
 /// The label is not called `service`, because Prometheus in Kubernetes gives
-/// each target a label of that name.
+/// each target a label of that name. A scrape reads the gauges in this order,
+/// so the first one builds the reports for all.
 void add_service_gauges(metrics& to, const actors::service_reports& reports) {
+  using report_list = const std::vector<actors::service_report>;
+  const auto latest
+    = std::make_shared<std::atomic<std::shared_ptr<report_list>>>();
+  auto is_first = true;
   for (const auto& gauge : service_gauges)
     for (const auto& row : actors::service_table)
       to.gauge(gauge.name, gauge.help, "name=\"" + std::string{row.name} + '"',
-               [reports, read = gauge.read, id = row.id] {
-                 return read(reports().at(static_cast<std::size_t>(id)));
+               [reports, latest, builds = std::exchange(is_first, false),
+                read = gauge.read, id = row.id] {
+                 if (builds)
+                   *latest = std::make_shared<report_list>(reports());
+                 return read(latest->load()->at(static_cast<std::size_t>(id)));
                });
 }
 

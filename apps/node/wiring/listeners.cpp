@@ -44,6 +44,7 @@ actors::gateway_options node::impl::gateway_options_of() {
   x.senders = senders_;
   x.deliver = [this](const user_delivery_ptr& d) { deliver(d); };
   x.ready_actors = scheduling::client_io_options(*system_);
+  x.busy_times = io_times_;
   x.next_message_id
     = [this, now = cluster_clock()] { return ids_->next(now()); };
   x.stats = stats_;

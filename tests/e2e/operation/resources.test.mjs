@@ -13,7 +13,7 @@ test('a node follows its affinity and its memory limit', async (t) => {
   execFileSync('taskset', ['-cp', core, String(process.pid)]);
   const node = await NodeProcess.startFor(t, '--node.memory-bytes-max=1G');
   await eventually(() => node.output.includes('[node-resources]'), 'the line');
-  assert.match(node.output, /on 1 threads and may use 1024 MiB/);
+  assert.match(node.output, /on 1 threads and may use 1024 MiB of memory\. I\/O threads: 1\. .* up to 42 MiB each/);
   await eventually(async () => /^jindou_memory_used_bytes [1-9]/m.test(
     await node.metrics()), 'the use');
   node.child.kill('SIGHUP');

@@ -209,6 +209,33 @@ tests:
             exp_annotations:
               summary: "n1: all pushes to apns have failed for 5 minutes"
 
+  - name: late pushes and a full thread
+    interval: 15s
+    input_series:
+      - series: jindou_push_late_seconds{instance="n1",waits_for="fcm"}
+        values: 0+15x10
+      - series: jindou_push_late_seconds{instance="n1",waits_for="node"}
+        values: 29x10
+      - series: jindou_busy_ratio{instance="n1",part="applier"}
+        values: 0.95x10
+      - series: jindou_busy_ratio{instance="n1",part="log-writer"}
+        values: 1x10
+      - series: jindou_busy_ratio{instance="n1",part="log-writer-cpu"}
+        values: 0.3x10
+    alert_rule_test:
+      - alertname: JindouPushLate
+        eval_time: 2m
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: n1, waits_for: fcm}
+            exp_annotations:
+              summary: "n1: pushes are late, and wait for fcm"
+      - alertname: JindouThreadBusy
+        eval_time: 2m
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: n1, part: applier}
+            exp_annotations:
+              summary: "n1: applier is busy for more than 90 % of the time"
+
   - name: a failed and a stuck service
     interval: 15s
     input_series:

@@ -62,6 +62,10 @@ tests:
         values: 1x20
       - series: jindou_reports_oldest_seconds{instance="n1"}
         values: 43200x20
+      - series: jindou_push_late_seconds{instance="n1",waits_for="apns"}
+        values: 30x20
+      - series: jindou_busy_ratio{instance="n1",part="applier"}
+        values: 1x20
       - series: jindou_push_failing_seconds{instance="n1",provider="apns"}
         values: 300x20
       - series: jindou_service_failed_recently{instance="n1",name="search"}
@@ -127,6 +131,8 @@ tests:
           - {labels: '{alertname="JindouFileDeletionStuck"}', value: 1}
           - {labels: '{alertname="JindouReportsWaiting"}', value: 1}
           - {labels: '{alertname="JindouPushFailing"}', value: 1}
+          - {labels: '{alertname="JindouPushLate"}', value: 1}
+          - {labels: '{alertname="JindouThreadBusy"}', value: 1}
           - {labels: '{alertname="JindouServiceFailed"}', value: 1}
           - {labels: '{alertname="JindouServiceStuck"}', value: 1}
           - {labels: '{alertname="JindouMessagesDamaged"}', value: 1}

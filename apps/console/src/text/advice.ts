@@ -147,6 +147,14 @@ export const advice: Record<keyof typeof alerts, Phrase> = {
     'Read the reason in the pushes of a user, and check the options push.* and the network.',
     '请在用户的推送记录中查看原因，并检查 push 配置项和网络。',
   ],
+  JindouPushLate: [
+    'Check the provider and the network. If the pushes wait for the node, look for a busy thread.',
+    '请检查推送服务和网络。如果推送在等待节点，请查看是否有线程满载。',
+  ],
+  JindouThreadBusy: [
+    'For an I/O thread, raise gateway.io-threads. Any other part needs less load or a faster machine.',
+    '如果是 I/O 线程，请调高 gateway.io-threads。其他组件需要降低负载或使用更快的机器。',
+  ],
   JindouServiceFailed: [
     'Read the last error of the service. The node restarts the service by itself.',
     '请查看该服务最近的错误。节点会自动重启该服务。',

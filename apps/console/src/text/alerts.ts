@@ -45,6 +45,8 @@ export const alerts = {
     '有文件已等待删除超过一天',
   ],
   JindouPushFailing: ['All pushes to a provider fail', '某个推送服务的推送全部失败'],
+  JindouPushLate: ['Pushes are late', '推送延迟过高'],
+  JindouThreadBusy: ['A thread is nearly always busy', '某个线程接近满载'],
   JindouServiceFailed: ['A background service has failed', '后台服务发生故障'],
   JindouServiceStuck: ['A background service is stuck', '后台服务卡住'],
   JindouWebhookLagging: ['A webhook is lagging', 'Webhook 延迟过高'],

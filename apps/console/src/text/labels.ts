@@ -127,6 +127,11 @@ export const labels = {
   longestQueue: ['Longest queue', '最长队列'],
   busiest: ['Busiest actors · {0}', '最忙的 Actor · {0}'],
   eventsOf: ['Events and handlers · {0}', '事件与处理器 · {0}'],
+  threads: ['Busy threads', '线程繁忙度'],
+  threadsHint: [
+    'Each part can use only one core. The log writer is full only if log-writer-cpu is high.',
+    '每个组件只能使用一个核心。只有 log-writer-cpu 很高时，日志写入器才算满载。',
+  ],
   lastMinute: ['In the last minute', '最近一分钟'],
   sortBy: ['Sort by', '排序依据'],
   noActors: ['No actor of this pool is in memory.', '内存中没有该池的 Actor。'],

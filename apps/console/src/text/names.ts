@@ -58,6 +58,8 @@ export const names = {
   queue: ['Queue', '队列'],
   age: ['Oldest event', '最久等待'],
   busy: ['Busy', '繁忙度'],
+  last_minute: ['Last minute', '最近一分钟'],
+  part: ['Part', '组件'],
   p50: ['P50', 'P50'],
   p99: ['P99', 'P99'],
   errors: ['Errors', '错误'],

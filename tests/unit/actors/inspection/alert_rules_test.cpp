@@ -1,5 +1,6 @@
 #include "actors/inspection/alerts/advice.hpp"
 #include "actors/inspection/alerts/alert_rules.hpp"
+#include "actors/inspection/alerts/busy_shares.hpp"
 #include "actors/inspection/alerts/disk_alerts.hpp"
 #include "actors/inspection/alerts/file_alerts.hpp"
 #include "actors/inspection/alerts/jwt_alerts.hpp"
@@ -224,6 +225,9 @@ TEST(alert_rules_test, names_its_rules_as_the_file_for_prometheus_does) {
   ours.emplace(waiting_reports(1, 12UL * 3'600).at(0).rule);
   EXPECT_TRUE(failing_pushes("apns", 299).empty());
   ours.emplace(failing_pushes("apns", 300).at(0).rule);
+  EXPECT_TRUE(late_pushes("apns", 29).empty());
+  ours.emplace(late_pushes("apns", 30).at(0).rule);
+  ours.emplace(busy_alerts({{"applier", 1, 1}}).at(0).rule);
   EXPECT_TRUE(skipped_alerts(0).empty());
   ours.emplace(skipped_alerts(1).at(0).rule);
   ours.emplace(failing_key_fetches(3).at(0).rule);
@@ -239,7 +243,7 @@ TEST(alert_rules_test, names_its_rules_as_the_file_for_prometheus_does) {
   for (std::string line; std::getline(in, line);)
     if (auto at = line.find("alert: "); at != line.npos)
       theirs.insert(line.substr(at + 7));
-  EXPECT_EQ(ours.size(), 37U);
+  EXPECT_EQ(ours.size(), 39U);
   EXPECT_EQ(theirs.erase("JindouNodeDown"), 1U); // A node cannot raise it.
   EXPECT_EQ(ours, theirs);
 }

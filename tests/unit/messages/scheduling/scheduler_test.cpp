@@ -72,6 +72,25 @@ TEST_F(scheduler_test, services_run_while_all_workers_are_blocked) {
     EXPECT_TRUE(x.get_future().get());
 }
 
+TEST_F(scheduler_test, counts_a_wait_of_the_log_writer_only_as_busy_time) {
+  using namespace std::chrono_literals;
+  const auto times = service_times_of(system);
+  std::promise<void> began;
+  const auto writer = spawn([&began, until = signalled](int) {
+    began.set_value();
+    happens(until);
+  });
+  declare_service(caf::actor_cast<caf::strong_actor_ptr>(writer),
+                  job_kind::log_writer);
+  caf::anon_send(writer, 0);
+  began.get_future().wait();
+  const auto later = busy_time::clock::now() + 1h;
+  EXPECT_GE(times->log_writer.total(later), 1h);
+  EXPECT_EQ(times->log_writer_processor.total(later), 0s);
+  EXPECT_EQ(times->applier.total(later), 0s);
+  signal.set_value();
+}
+
 TEST_F(scheduler_test, every_message_passes_a_chain_of_all_kinds_in_order) {
   constexpr int count = 5'000;
   int expected = 0;

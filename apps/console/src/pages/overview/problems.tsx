@@ -19,6 +19,8 @@ function causeOf({ alert, subject, target, node }: Row) {
   switch (subject) {
     case 'pool':
       return href('pools', { pool: target, node });
+    case 'part':
+      return href('pools', { node });
     case 'node':
       return href('node', { id: target });
     case 'group':
@@ -59,7 +61,7 @@ const causeKey = (x: Row) => JSON.stringify([causeOf(x), x.what, x.subject === '
 function nameOf({ subject, target, what }: Row) {
   if (subject === 'node') return t('nodeN', target);
   if (subject === 'group') return t('groupN', target);
-  if (subject === 'service') return target;
+  if (subject === 'service' || subject === 'part') return target;
   return subject === 'webhook' ? translate(names, target) : translate(subjects, what || subject);
 }
 

@@ -16,12 +16,31 @@ import { Flow, type Pool, pools } from './flow';
 
 const rankings = ['rate', 'queue', 'busy', 'age'] as const;
 
-const busy = (x: Row) => (
-  <span class="gauge">
-    <Meter part={numberIn(x.busy) / 100} label={say(names.busy)} />
-    {format(x.busy, 'percent')}
-  </span>
-);
+const share = (name: 'busy' | 'last_minute') => ({
+  name,
+  show: (x: Row) => (
+    <span class="gauge">
+      <Meter part={numberIn(x[name]) / 100} label={say(names[name])} />
+      {format(x[name], 'percent')}
+    </span>
+  ),
+});
+
+function Threads({ node }: { node?: string }) {
+  const answer = useCommand(`busy --limit 1000${option('node', node ?? 'all')}`, every.normal);
+  const busiestFirst = (a: Row, b: Row) => numberIn(b.last_minute) - numberIn(a.last_minute);
+  return (
+    <Panel id="threads" title={t('threads')} hint={t('threadsHint')} answer={answer}>
+      {(table) => (
+        <List
+          table={{ ...table, rows: [...table.rows].sort(busiestFirst) }}
+          size={10}
+          columns={['part', 'node', share('busy'), share('last_minute')]}
+        />
+      )}
+    </Panel>
+  );
+}
 
 function Busiest({ pool, node }: { pool: Pool; node?: string }) {
   const sort = chosen('sort', rankings);
@@ -48,7 +67,7 @@ function Busiest({ pool, node }: { pool: Pool; node?: string }) {
         <List
           table={table}
           size={10}
-          columns={['actor', 'node', 'state', 'rate', 'queue', 'age', { name: 'busy', show: busy }]}
+          columns={['actor', 'node', 'state', 'rate', 'queue', 'age', share('busy')]}
         />
       )}
     </Panel>
@@ -97,6 +116,7 @@ export function PoolsPage({ node }: Params) {
       </section>
       <Busiest pool={pool} node={node} />
       <Events pool={pool} node={node} />
+      <Threads node={node} />
     </>
   );
 }

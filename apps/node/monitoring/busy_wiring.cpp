@@ -1,0 +1,71 @@
+#include "apps/node/monitoring/busy_wiring.hpp"
+
+#include "messages/scheduling/scheduler.hpp"
+
+#include <string>
+#include <utility>
+
+namespace jindou::app {
+
+namespace {
+
+using actors::inspection::serial_part;
+
+/// The log writer begins its next commit as soon as the last one has ended, so
+/// it is always busy under an ordinary load. Larger batches then share an
+/// fsync. Only its processor time sets a limit.
+void add_store_parts(std::vector<serial_part>& to, caf::actor_system& system) {
+  const auto x = scheduling::service_times_of(system);
+  to.push_back({"raft-host", {x, &x->raft_host}});
+  to.push_back({"applier", {x, &x->applier}});
+  to.push_back({"log-writer", {x, &x->log_writer}, false});
+  to.push_back({"log-writer-cpu", {x, &x->log_writer_processor}});
+}
+
+/// The watch holds the metrics, so these must not hold the watch.
+void add_busy_gauges(metrics& to, const std::vector<serial_part>& parts,
+                     const std::weak_ptr<actors::inspection::watch>& watching) {
+  for (std::size_t i = 0; i < parts.size(); ++i)
+    to.gauge("jindou_busy_ratio",
+             "Share of the last minute, from 0 to 1, for which a part has "
+             "worked that can use only one core. The label part is "
+             "io-thread-N, raft-host, applier, log-writer, log-writer-cpu or "
+             "service-NAME. Only log-writer-cpu leaves out the waits for the "
+             "disk.",
+             "part=\"" + parts[i].name + '"', [watching, i] {
+               const auto of = watching.lock();
+               const auto report = of ? of->last() : nullptr;
+               return report && i < report->busy.size() ? report->busy[i].minute
+                                                        : 0.0;
+             });
+  for (const auto& x : parts)
+    to.gauge("jindou_busy_seconds_total",
+             "Time for which a part has worked. The label part is that of "
+             "jindou_busy_ratio.",
+             "part=\"" + x.name + '"', [time = x.time] {
+               return std::chrono::duration<double>{time->total()}.count();
+             });
+}
+
+} // namespace
+
+std::vector<scheduling::busy_time_ptr>
+add_busy_shares(const std::shared_ptr<actors::inspection::watch>& to,
+                metrics& stats, caf::actor_system& system,
+                const actors::service_host& services, std::size_t io_threads) {
+  std::vector<scheduling::busy_time_ptr> res(io_threads);
+  std::vector<serial_part> parts;
+  for (auto& x : res) {
+    x = std::make_shared<scheduling::busy_time>();
+    parts.push_back({"io-thread-" + std::to_string(parts.size() + 1), x});
+  }
+  add_store_parts(parts, system);
+  for (const auto& x : actors::service_table)
+    parts.push_back(
+      {"service-" + std::string{x.name}, services.busy_time_of(x.id)});
+  add_busy_gauges(stats, parts, to);
+  to->measure_busy(std::move(parts));
+  return res;
+}
+
+} // namespace jindou::app
