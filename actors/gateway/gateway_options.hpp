@@ -28,6 +28,8 @@ struct gateway_options {
   shared_options config;
   /// Connections that this process has files for, whatever `config` allows.
   std::size_t files_max = SIZE_MAX;
+  /// The number of I/O threads if `gateway.io-threads` is 0.
+  std::size_t default_threads = 1;
   std::size_t unacked_max = limits::unacked_max;
 
   /// How often timeouts are looked at.

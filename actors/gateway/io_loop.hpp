@@ -59,10 +59,9 @@ struct gateway_state {
     return options.config->gateway;
   }
 
-  /// The node has replaced an `io_threads` of 0 with its choice. Another user
-  /// of the gateway gets one thread.
   std::size_t threads() const {
-    return std::max<std::size_t>(config().io_threads, 1);
+    return config().io_threads > 0 ? config().io_threads
+                                   : options.default_threads;
   }
 
   /// What TLS connections begin with from now on.

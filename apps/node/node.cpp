@@ -76,8 +76,8 @@ node::impl::build(const std::function<void()>& before_serving) {
   add_upkeep_alerts(*watch_, *config_, *replicas_, backup_status_);
   add_file_alerts(*watch_, file_status_);
   add_service_alerts(*watch_, services_->reports());
-  io_times_ = add_busy_shares(watch_, *stats_, *system_, *services_,
-                              config_->gateway.io_threads);
+  io_times_
+    = add_busy_shares(watch_, *stats_, *system_, *services_, io_threads_);
   actions_ = actors::add_action_saver(*services_, config_->node.data_dir);
   add_message_repair(*services_);
   if (peers_)
@@ -122,11 +122,13 @@ result<void, start_error> node::impl::open_pools() {
 
 void node::impl::look_at_resources() {
   memory_ = make_memory_gate(configs::memory_limit(*config_));
+  io_threads_ = configs::io_threads(
+    config_->gateway, configs::own_resources().cores, memory_->limit());
   spdlog::info("[node-resources] node runs its actors on {} threads and may "
                "use {} MiB of memory. I/O threads: {}. The caches of channels "
                "and of rows have up to {} MiB each.",
                configs::scheduler_threads(config_->scheduler),
-               memory_->limit() >> 20, config_->gateway.io_threads,
+               memory_->limit() >> 20, io_threads_,
                configs::state_cache_bytes(memory_->limit()) >> 20);
   auto files = raise_open_files();
   files_ = share_files(files, config_->webhook.pool_size

@@ -49,7 +49,7 @@ class node::impl final : public node_core {
 public:
   explicit impl(const configs::options& chosen)
       : node_core(
-          configs::fitted_to_machine(chosen, configs::memory_limit(chosen))),
+          configs::fitted_to_memory(chosen, configs::memory_limit(chosen))),
         caf_config_(chosen) {
     caf_config_.add_message_types<caf::id_block::jindou_messages>();
   }
@@ -114,6 +114,7 @@ private:
   std::chrono::steady_clock::time_point started_
     = std::chrono::steady_clock::now();
   file_shares files_;
+  std::size_t io_threads_ = 1;
   /// Null without `files.dir`.
   std::shared_ptr<actors::http::disk_files> disk_files_;
   /// Empty if the client API is off.

@@ -9,7 +9,6 @@
 #include <fstream>
 #include <sched.h>
 #include <unistd.h>
-#include <utility>
 
 namespace jindou::configs {
 
@@ -126,11 +125,6 @@ option_values fitted_to_memory(option_values x, std::uint64_t limit) {
   lower_default(x.gateway.recv_bytes_max, usual.gateway.recv_bytes_max,
                 limit / 8);
   return x;
-}
-
-option_values fitted_to_machine(option_values x, std::uint64_t limit) {
-  x.gateway.io_threads = io_threads(x.gateway, own_resources().cores, limit);
-  return fitted_to_memory(std::move(x), limit);
 }
 
 } // namespace jindou::configs

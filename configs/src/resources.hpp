@@ -42,7 +42,4 @@ std::uint64_t state_cache_bytes(std::uint64_t limit);
 /// bytes. An option that differs from its default stays as it is.
 option_values fitted_to_memory(option_values x, std::uint64_t limit);
 
-/// Returns the options with which a node runs on this machine.
-option_values fitted_to_machine(option_values x, std::uint64_t limit);
-
 } // namespace jindou::configs

@@ -39,6 +39,7 @@ actors::gateway_options node::impl::gateway_options_of() {
   actors::gateway_options x;
   x.config = config_;
   x.files_max = files_.clients;
+  x.default_threads = io_threads_;
   x.node = replicas_->node();
   x.boot = replicas_->boot();
   x.senders = senders_;

@@ -24,7 +24,7 @@ void log_changes(const option_values& before, const option_values& after) {
 } // namespace
 
 void node::impl::reload(const configs::options& given) {
-  auto fresh = configs::fitted_to_machine(given, memory_->limit());
+  auto fresh = configs::fitted_to_memory(given, memory_->limit());
   log_changes(*config_, fresh);
   config_.replace(configs::taken_over(*config_, fresh));
   configs::change_levels(config_->log, config_->log_levels);

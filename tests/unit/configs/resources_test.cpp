@@ -112,9 +112,8 @@ TEST(machine_defaults_test, keeps_the_io_threads_that_are_set) {
   for (const std::size_t given : {1, 20}) {
     x.gateway.io_threads = given;
     EXPECT_EQ(io_threads(x.gateway, 32, 1 << 30), given);
-    EXPECT_EQ(fitted_to_machine(x, 64 << 20).gateway.io_threads, given);
+    EXPECT_EQ(io_threads(x.gateway, 1, 64 << 20), given);
   }
-  EXPECT_EQ(fitted_to_machine({}, 64 << 20).gateway.io_threads, 1U);
 }
 
 TEST(machine_defaults_test, lets_the_state_caches_follow_the_memory) {
