@@ -1,6 +1,7 @@
 #include "storage/sqlite.hpp"
 
 #include "messages/basics/hex.hpp"
+#include "storage/sqlite_cached_reads.hpp"
 #include "storage/sqlite_inner.hpp"
 #include "storage/sqlite_pages.hpp"
 
@@ -49,7 +50,8 @@ bool configure_once() {
   static const bool done = [] {
     return sqlite3_config(SQLITE_CONFIG_MULTITHREAD) == SQLITE_OK
            && sqlite3_config(SQLITE_CONFIG_MEMSTATUS, 0) == SQLITE_OK
-           && wrap_page_cache() && sqlite3_initialize() == SQLITE_OK;
+           && wrap_page_cache() && sqlite3_initialize() == SQLITE_OK
+           && cached_reads::install();
   }();
   return done;
 }
@@ -263,7 +265,12 @@ void statement::bind_one(int i, const value& x) {
 
 result<bool> statement::step() {
   if (code_ == SQLITE_OK) {
-    auto rc = sqlite3_step(stmt_);
+    const auto stepped = cached_reads::step(stmt_);
+    if (!stepped) {
+      sqlite3_reset(stmt_);
+      return error{fault::io, SQLITE_IOERR_READ, EAGAIN, {}};
+    }
+    const auto rc = *stepped;
     if (rc == SQLITE_ROW)
       return true;
     if (rc == SQLITE_DONE) {
