@@ -48,9 +48,11 @@ using flush_result_ptr = std::shared_ptr<const flush_result>;
 namespace storage {
 struct cut_work; // what the applier hands the log writer; see storage/
 struct read_entries;
+struct read_pages;
 struct snapshot_work; // one step of sending or receiving a snapshot
 } // namespace storage
 using read_entries_ptr = std::shared_ptr<const storage::read_entries>;
+using read_pages_ptr = std::shared_ptr<storage::read_pages>;
 using snapshot_work_ptr = std::shared_ptr<storage::snapshot_work>;
 using cut_work_ptr = std::shared_ptr<const storage::cut_work>;
 
@@ -129,6 +131,8 @@ using applier_actor = caf::typed_actor<
   caf::reacts_to<look_up_ptr>,
   // Hears from a READER what it was to look for.
   caf::reacts_to<search_own_ptr>,
+  // Repeats a query after a READER has loaded the pages that it lacked.
+  caf::reacts_to<read_pages_ptr>,
   // Switches a group to the replica that the log writer has installed.
   caf::reacts_to<snapshot_work_ptr>,
   // INTERNAL: looks which replica is due for a cut or a fold.
@@ -142,6 +146,8 @@ using reader_actor = caf::typed_actor<
   caf::reacts_to<read_rows_ptr>, caf::reacts_to<read_entries_ptr>,
   // Reads the rows and hands them back to the APPLIER.
   caf::reacts_to<log_page_request_ptr>,
+  // Loads pages into memory for a query of the APPLIER.
+  caf::reacts_to<read_pages_ptr>,
   // Looks through records and tells the APPLIER.
   caf::reacts_to<search_own_ptr>>
   // Conforms to the STATUS protocol.
@@ -298,6 +304,7 @@ CAF_ALLOW_UNSAFE_MESSAGE_TYPE(jindou::history_request_ptr)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(jindou::read_rows_ptr)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(jindou::fetch_entries_ptr)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(jindou::read_entries_ptr)
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(jindou::read_pages_ptr)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(jindou::search_own_ptr)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(jindou::channel_fetched)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(jindou::person_fetched)

@@ -7,6 +7,7 @@
 #include "storage/log/history_part.hpp"
 #include "storage/log/page_rows.hpp"
 #include "storage/read_entries.hpp"
+#include "storage/read_pages.hpp"
 #include "storage/state/state.hpp"
 
 #include <caf/send.hpp>
@@ -36,6 +37,7 @@ reading(reader_actor::stateful_pointer<reader_state> self,
     [self](const read_rows_ptr& x) { self->state.on_read(x); },
     [self](const read_entries_ptr& x) { self->state.on_read(*x); },
     [self](const log_page_request_ptr& x) { self->state.on_log_page(x); },
+    [self](const read_pages_ptr& x) { self->state.on_read(x); },
     [self](const search_own_ptr& x) { self->state.on_search(x); },
     [self](atom::status) { return self->state.on_status(); },
   };
@@ -78,6 +80,11 @@ void reader_state::on_read(const read_entries& x) {
     return answer.answer(*std::move(found));
   answer.answer(is_damage(found.error()) ? errc::corrupt
                                          : errc_of(found.error()));
+}
+
+void reader_state::on_read(const read_pages_ptr& x) {
+  x->failed = !load_into_page_cache(x->pages);
+  self_->send(caf::actor_cast<applier_actor>(self_->current_sender()), x);
 }
 
 std::string reader_state::on_status() const {

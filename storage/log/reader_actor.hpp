@@ -39,6 +39,7 @@ public:
   void start(reader_options options);
   void on_read(const read_rows_ptr& rows);
   void on_read(const read_entries& x);
+  void on_read(const read_pages_ptr& x);
   void on_log_page(const log_page_request_ptr& x);
   void on_search(const search_own_ptr& x);
   std::string on_status() const;

@@ -30,13 +30,14 @@ applier_actor::behavior_type applier_state::handlers() {
   return {
     [this](const apply_order_ptr& x) { orders_.on_request(x); },
     [this](const cut_work_ptr& x) { on_durable(*x); },
-    [this](const fetch_user_ptr& x) { reads_.on_fetch_user(*x); },
-    [this](const fetch_channel_ptr& x) { reads_.on_fetch_channel(*x); },
-    [this](const fetch_person_ptr& x) { reads_.on_fetch_person(*x); },
-    [this](const fetch_unopened_ptr& x) { reads_.on_fetch_unopened(*x); },
+    [this](const fetch_user_ptr& x) { reads_.on_fetch_user(x); },
+    [this](const fetch_channel_ptr& x) { reads_.on_fetch_channel(x); },
+    [this](const fetch_person_ptr& x) { reads_.on_fetch_person(x); },
+    [this](const fetch_unopened_ptr& x) { reads_.on_fetch_unopened(x); },
     [this](const log_page_request_ptr& x) { reads_.on_log_page(x); },
     [this](const history_request_ptr& x) { reads_.on_history(x); },
     [this](const search_own_ptr& x) { reads_.on_searched(*x); },
+    [this](const read_pages_ptr& x) { reads_.queries().on_loaded(*x); },
     [this](const look_up_ptr& x) { reads_.on_look_up(x); },
     [this](const fetch_entries_ptr& x) { reads_.on_fetch_entries(x); },
     [this](const snapshot_work_ptr& x) { on_installed(x); },
@@ -66,7 +67,7 @@ applier_actor::behavior_type applier_state::start(applier_options options) {
 void applier_state::on_tick() {
   orders_.resume();
   cuts_.on_tick();
-  reads_.resume();
+  reads_.queries().resume();
 }
 
 void applier_state::on_durable(const cut_work& work) {

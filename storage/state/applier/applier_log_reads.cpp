@@ -18,7 +18,7 @@ void applier_reads::on_log_page(const log_page_request_ptr& what) {
   if (what->rows.empty()) {
     locate_page(replicas_, *what);
     if (!what->rows.empty())
-      return self_->send(next_reader(), what);
+      return self_->send(queries_.next_reader(), what);
   }
   name_page(replicas_, *what);
   what->answer->answer(std::move(what->page));
@@ -30,7 +30,7 @@ void applier_reads::on_fetch_entries(const fetch_entries_ptr& what) {
     return what->answer->answer(index.error());
   auto places = locate_entries(replicas_[*index], what->first, what->last);
   if (places)
-    return self_->send(next_reader(),
+    return self_->send(queries_.next_reader(),
                        std::make_shared<const read_entries>(
                          read_entries{*std::move(places), what}));
   const auto& why = places.error();

@@ -5,6 +5,7 @@
 #include "messages/metrics/metrics.hpp"
 #include "messages/options.hpp"
 #include "messages/raft/cache_validity.hpp"
+#include "storage/sqlite_cached_reads.hpp"
 #include "storage/state/state_store.hpp"
 #include "storage/store_health.hpp"
 
@@ -43,6 +44,8 @@ struct applier_options {
   std::function<void(const error&)> fatal;
   /// Receives the applied index of each group.
   std::shared_ptr<store_health> health = std::make_shared<store_health>();
+  /// Reads the pages of queries.
+  cached_read read_cached = read_without_waiting;
   /// Returns the time by which messages expire. Units: ms since 1970.
   std::function<std::uint64_t()> now = [] {
     const auto wall = std::chrono::system_clock::now().time_since_epoch();

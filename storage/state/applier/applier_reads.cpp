@@ -1,9 +1,8 @@
 #include "storage/state/applier/applier_reads.hpp"
 
+#include "messages/basics/assert.hpp"
 #include "messages/basics/channel_id.hpp"
 #include "messages/basics/hash.hpp"
-#include "messages/limits.hpp"
-#include "messages/metrics/counter.hpp"
 #include "messages/users/kept_ban.hpp"
 #include "storage/state/applier/browse_reads.hpp"
 #include "storage/state/applier/group_news.hpp"
@@ -23,8 +22,6 @@
 #include "storage/state/reads/revision_reads.hpp"
 #include "storage/state/reads/social_reads.hpp"
 #include "storage/state/reads/state_views.hpp"
-
-#include <caf/typed_event_based_actor.hpp>
 
 #include <memory>
 #include <type_traits>
@@ -49,9 +46,10 @@ result<std::vector<answer_of<Query>>> view_of(const fetch_each<Query>& what,
   res.reserve(what.queries.size());
   for (const auto& x : what.queries) {
     auto view = storage::view_of(x, of);
-    if (!view)
+    if (view)
+      res.push_back(*std::move(view));
+    else if (!cached_reads::has_missed()) // The others may lack pages too.
       return view.error();
-    res.push_back(*std::move(view));
   }
   return res;
 }
@@ -62,13 +60,13 @@ template <class Fetch>
 void applier_reads::answer_fetch(const Fetch& what, data_owner owner) {
   auto index = replicas_.of_owner(owner);
   if (!index)
-    return what.answer->answer(index.error());
+    return respond(what, index.error());
   const auto held
     = requires { what.queries; } ? replicas_.hold() : std::nullopt;
   auto view = view_of(what, replicas_[*index]);
   if (!view)
-    return what.answer->answer(replicas_.failed(*index, view.error()));
-  what.answer->answer(std::move(*view));
+    return respond(what, replicas_.failed(*index, view.error()));
+  respond(what, std::move(*view));
 }
 
 template <class Fetch>
@@ -76,8 +74,8 @@ void applier_reads::answer_for_pushes(const Fetch& what) {
   auto view = push_view_of(what, replicas_,
                            {begin_step(), is_since_join(*options_.config)});
   if (lifetimes_.exhausted())
-    return pause([this, what] { answer_for_pushes(what); });
-  what.answer->answer(std::move(view));
+    return queries_.repeat_later();
+  respond(what, std::move(view));
 }
 
 // -- requests that depend on the lifetimes of messages ------------------------
@@ -90,41 +88,17 @@ message_lifetimes* applier_reads::begin_step() {
   return &lifetimes_;
 }
 
-/// Repeats a request after the messages that wait in the applier's mailbox. A
-/// request is dropped at its deadline, so it gets `errc::lost`.
-void applier_reads::pause(std::function<void()> repeat) {
-  auto now = clock::now();
-  auto since = resumed_since_.value_or(now);
-  if (now - since > limits::request_deadline)
-    return;
-  if (paused_.empty() && !resumed_since_)
-    self_->send(self_, atom::tick::value);
-  paused_.push_back({since, std::move(repeat)});
-}
-
-void applier_reads::resume() {
-  if (paused_.empty())
-    return;
-  auto next = std::move(paused_.front());
-  paused_.pop_front();
-  resumed_since_ = next.since;
-  next.repeat();
-  resumed_since_.reset();
-  if (!paused_.empty())
-    self_->send(self_, atom::tick::value);
-}
-
 template <class Fetch>
 void applier_reads::answer_in_steps(const Fetch& what) {
   auto index = replicas_.of_owner(owner_of(what));
   if (!index)
-    return what.answer->answer(index.error());
+    return respond(what, index.error());
   auto view = view_of(what, replicas_[*index], begin_step());
   if (lifetimes_.exhausted())
-    return pause([this, what] { answer_in_steps(what); });
+    return queries_.repeat_later();
   if (!view)
-    return what.answer->answer(replicas_.failed(*index, view.error()));
-  what.answer->answer(std::move(*view));
+    return respond(what, replicas_.failed(*index, view.error()));
+  respond(what, std::move(*view));
 }
 
 template <class Verdict, class Fetch>
@@ -137,13 +111,13 @@ void applier_reads::check_messages(const Fetch& what) {
       continue;
     auto readable = view_of(what.messages[i], replicas_[*index], lifetimes);
     if (lifetimes_.exhausted())
-      return pause([this, what] { check_messages<Verdict>(what); });
+      return queries_.repeat_later();
     if (readable)
       res[i] = *readable;
     else
       replicas_.failed(*index, readable.error());
   }
-  what.answer->answer(std::move(res));
+  respond(what, std::move(res));
 }
 
 // -- other requests for the state ---------------------------------------------
@@ -165,7 +139,7 @@ void applier_reads::on_fetch_origins(const fetch_stream_origins& what) {
         break;
     }
   }
-  what.answer->answer(std::move(res));
+  respond(what, std::move(res));
 }
 
 void applier_reads::on_fetch_access(const fetch_access& what) {
@@ -175,8 +149,8 @@ void applier_reads::on_fetch_access(const fetch_access& what) {
   for (const auto& channel : what.channels)
     res.push_back(access_to(channel, what));
   if (replicas_.dead())
-    return what.answer->answer(errc::disk_failed);
-  what.answer->answer(std::move(res));
+    return respond(what, errc::disk_failed);
+  respond(what, std::move(res));
 }
 
 errc applier_reads::access_to(const channel_key& channel,
@@ -198,7 +172,7 @@ errc applier_reads::access_to(const channel_key& channel,
 void applier_reads::on_fetch_named_values(const fetch_named_values& what) {
   if (what.group != 0)
     if (auto index = replicas_.of_group(what.group); !index)
-      return what.answer->answer(index.error());
+      return respond(what, index.error());
   std::vector<named_value> res;
   for (std::size_t i = 0; i < replicas_.size(); ++i) {
     const auto group = replicas_.broken(i) ? 0 : replicas_[i].group();
@@ -206,39 +180,39 @@ void applier_reads::on_fetch_named_values(const fetch_named_values& what) {
       continue;
     auto all = control_values_with(replicas_[i].rows(), what.prefix);
     if (!all)
-      return what.answer->answer(replicas_.failed(i, all.error()));
+      return respond(what, replicas_.failed(i, all.error()));
     for (auto& [name, value] : *all)
       res.push_back({group, name, std::move(value)});
   }
-  what.answer->answer(std::move(res));
+  respond(what, std::move(res));
 }
 
 void applier_reads::on_start_checkpoint(const start_checkpoint& what) {
   auto index = replicas_.of_owner(owner_of(what));
   if (!index)
-    return what.answer->answer(index.error());
+    return respond(what, index.error());
   checkpoints_.final_state_checkpoint(*index);
-  what.answer->answer(replicas_[*index].mark().applied);
+  respond(what, replicas_[*index].mark().applied);
 }
 
-void applier_reads::on_fetch_user(const fetch_user& what) {
+void applier_reads::read_user(const fetch_user& what) {
   // The record of (uid, person) may lie in another group than the user, and
   // what is damaged there is no fault of this one.
   auto key = person(what.uid);
   auto other = replicas_.of_hash(hash_of(key));
   if (!other)
-    return what.answer->answer(other.error());
+    return respond(what, other.error());
   auto mine = replicas_.of_hash(hash_of_user(what.uid));
   if (!mine)
-    return what.answer->answer(mine.error());
+    return respond(what, mine.error());
   // Every call of the client API makes these lookups.
   const auto held = replicas_.hold();
   auto view = view_of(what, replicas_[*mine]);
   if (!view)
-    return what.answer->answer(replicas_.failed(*mine, view.error()));
+    return respond(what, replicas_.failed(*mine, view.error()));
   auto record = replicas_[*other].channels().find(key.type, key.id);
   if (!record)
-    return what.answer->answer(replicas_.failed(*other, record.error()));
+    return respond(what, replicas_.failed(*other, record.error()));
   // A ban creates the record, and an erasure leaves it. So users without one
   // need no further lookup.
   if (*record != nullptr) {
@@ -246,30 +220,54 @@ void applier_reads::on_fetch_user(const fetch_user& what) {
     auto kept
       = replicas_[*mine].rows().has<control_row>(kept_ban_name(what.uid));
     if (!kept)
-      return what.answer->answer(replicas_.failed(*mine, kept.error()));
+      return respond(what, replicas_.failed(*mine, kept.error()));
     view->channel_flags |= *kept ? command::channel_flags::ban : 0;
   }
   if (what.with_revocation)
     if (auto done = add_last_claims(replicas_[*other], key, *view); !done)
-      return what.answer->answer(replicas_.failed(*other, done.error()));
-  what.answer->answer(std::move(*view));
+      return respond(what, replicas_.failed(*other, done.error()));
+  respond(what, std::move(*view));
 }
 
-void applier_reads::on_fetch_channel(const fetch_channel& what) {
-  answer_fetch(what, owner_of(what));
+void applier_reads::on_fetch_user(const fetch_user_ptr& x) {
+  queries_.run_urgent([this, x] { read_user(*x); });
+}
+
+void applier_reads::on_fetch_channel(const fetch_channel_ptr& x) {
+  queries_.run_urgent([this, x] { answer_fetch(*x, owner_of(*x)); });
+}
+
+void applier_reads::on_fetch_person(const fetch_person_ptr& x) {
+  queries_.run_urgent([this, x] { answer_fetch(*x, owner_of(*x)); });
+}
+
+void applier_reads::on_fetch_unopened(const fetch_unopened_ptr& x) {
+  queries_.run_urgent(
+    [this, x] { answer_fetch(*x, data_owner::user(x->uids.front())); });
+}
+
+/// The first three change their request or the state, so they run only once.
+void applier_reads::on_look_up(const look_up_ptr& x) {
+  if (auto* page = std::get_if<log_page_request>(&x->what))
+    on_log_page({x, page});
+  else if (auto* entries = std::get_if<fetch_entries>(&x->what))
+    on_fetch_entries({x, entries});
+  else if (const auto* checkpoint = std::get_if<start_checkpoint>(&x->what))
+    on_start_checkpoint(*checkpoint);
+  else if (auto* user = std::get_if<fetch_user>(&x->what))
+    on_fetch_user({x, user});
+  else
+    queries_.run([this, x] { read_any(x); });
 }
 
 /// A query that is not listed here is answered by the replica of its owner.
-void applier_reads::on_look_up(const look_up_ptr& x) {
+void applier_reads::read_any(const look_up_ptr& x) {
   auto answer = [this, &x]<class Fetch>(Fetch& what) {
-    if constexpr (std::is_same_v<Fetch, history_request>)
-      on_history({x, &what});
-    else if constexpr (std::is_same_v<Fetch, log_page_request>)
-      on_log_page({x, &what});
-    else if constexpr (std::is_same_v<Fetch, fetch_entries>)
-      on_fetch_entries({x, &what});
-    else if constexpr (std::is_same_v<Fetch, fetch_user>)
-      on_fetch_user(what);
+    if constexpr (listed_in<Fetch, log_page_request, fetch_entries,
+                            start_checkpoint, fetch_user>)
+      JINDOU_ASSERT(false);
+    else if constexpr (std::is_same_v<Fetch, history_request>)
+      read_history({x, &what});
     else if constexpr (std::is_same_v<Fetch, fetch_ends>)
       on_fetch_ends(what);
     else if constexpr (std::is_same_v<Fetch, fetch_stream_origins>)
@@ -279,35 +277,25 @@ void applier_reads::on_look_up(const look_up_ptr& x) {
     else if constexpr (std::is_same_v<Fetch, fetch_access>)
       on_fetch_access(what);
     else if constexpr (requires { news_of(what, replicas_); })
-      what.answer->answer(news_of(what, replicas_));
+      respond(what, news_of(what, replicas_));
     else if constexpr (requires { marks_of(what, replicas_); })
-      what.answer->answer(marks_of(what, replicas_));
+      respond(what, marks_of(what, replicas_));
     else if constexpr (std::is_same_v<Fetch, fetch_reader_ranges>)
-      what.answer->answer(reader_ranges_of(what, replicas_));
+      respond(what, reader_ranges_of(what, replicas_));
     else if constexpr (std::is_same_v<Fetch, fetch_presence>)
-      what.answer->answer(presence_facts_of(what, replicas_));
+      respond(what, presence_facts_of(what, replicas_));
     else if constexpr (listed_in<Fetch, fetch_push_facts, fetch_badge_page>)
       answer_for_pushes(what);
     else if constexpr (std::is_same_v<Fetch, fetch_named_values>)
       on_fetch_named_values(what);
-    else if constexpr (std::is_same_v<Fetch, start_checkpoint>)
-      on_start_checkpoint(what);
     else if constexpr (std::is_same_v<Fetch, browse>)
-      what.answer->answer(browse_replicas(what, replicas_));
+      respond(what, browse_replicas(what, replicas_));
     else if constexpr (requires { view_of(what, replicas_[0], &lifetimes_); })
       answer_in_steps(what);
     else
       answer_fetch(what, owner_of(what));
   };
   std::visit(answer, x->what);
-}
-
-void applier_reads::on_fetch_person(const fetch_person& what) {
-  answer_fetch(what, owner_of(what));
-}
-
-void applier_reads::on_fetch_unopened(const fetch_unopened& what) {
-  answer_fetch(what, data_owner::user(what.uids.front()));
 }
 
 /// A damaged group costs its channels, not the answer.
@@ -322,68 +310,15 @@ void applier_reads::on_fetch_ends(const fetch_ends& what) {
       continue;
     auto found = end_of(key, replicas_[*index], lifetimes);
     if (lifetimes_.exhausted())
-      return pause([this, what] { on_fetch_ends(what); });
+      return queries_.repeat_later();
     if (found)
       end = *found;
     else
       replicas_.failed(*index, found.error());
   }
   if (replicas_.dead())
-    return what.answer->answer(errc::disk_failed);
-  what.answer->answer(std::move(res));
-}
-
-// -- history ------------------------------------------------------------------
-
-void applier_reads::on_history(const history_request_ptr& what) {
-  auto index = replicas_.of_owner(owner_of(*what));
-  if (!index)
-    return what->answer->answer(index.error());
-  auto search = search_for(what, replicas_[*index]);
-  if (!search)
-    return what->answer->answer(replicas_.failed(*index, search.error()));
-  if (*search)
-    return self_->send(next_reader(), std::move(*search));
-  auto rows = resolve(what, replicas_[*index], begin_step());
-  if (lifetimes_.exhausted())
-    return pause([this, what] { on_history(what); });
-  if (!rows)
-    return what->answer->answer(replicas_.failed(*index, rows.error()));
-  options_.counters->add(counter::history_reads);
-  if (options_.state.damage)
-    (*rows)->removals = options_.state.damage->removals();
-  if (!(*rows)->positions.empty())
-    return self_->send(next_reader(), std::move(*rows));
-  auto all = std::move(what->so_far);
-  all.last_seq = (*rows)->last_seq;
-  all.own_seq = (*rows)->own_seq;
-  what->answer->answer(std::move(all));
-}
-
-const reader_actor& applier_reads::next_reader() {
-  return options_.readers[next_reader_++ % options_.readers.size()];
-}
-
-/// Notes what was found, so that nobody looks there again, and goes on.
-void applier_reads::on_searched(const search_own& x) {
-  auto& range = x.request->range;
-  auto index = replicas_.of_hash(hash_of(range.channel));
-  if (!index)
-    return x.request->answer->answer(index.error());
-  auto& of = replicas_[*index];
-  auto to = of.channels().find(range.channel.type, range.channel.id);
-  if (!to || *to == nullptr)
-    return x.request->answer->answer(to ? errc::corrupt
-                                        : replicas_.failed(*index, to.error()));
-  auto seq = last_own_message(of, **to, x);
-  if (!seq)
-    return x.request->answer->answer(replicas_.failed(*index, seq.error()));
-  auto last
-    = *seq != 0 ? last_sent{*seq, true} : last_sent{x.first - 1, x.first == 1};
-  of.channels().found_last(**to, range.own_of, last);
-  checkpoints_.schedule_compaction(*index);
-  checkpoints_.plan_tick();
-  on_history(x.request);
+    return respond(what, errc::disk_failed);
+  respond(what, std::move(res));
 }
 
 } // namespace jindou::storage

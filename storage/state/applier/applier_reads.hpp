@@ -2,14 +2,10 @@
 
 #include "messages/log/queries/look_up.hpp"
 #include "storage/state/applier/applier_checkpoints.hpp"
+#include "storage/state/applier/query_runner.hpp"
 #include "storage/state/reads/message_lifetimes.hpp"
 
-#include <chrono>
-#include <cstddef>
-#include <cstdint>
-#include <deque>
-#include <functional>
-#include <optional>
+#include <utility>
 
 namespace jindou::storage {
 
@@ -26,18 +22,19 @@ public:
     // nop
   }
 
-  void on_fetch_user(const fetch_user& what);
-  void on_fetch_channel(const fetch_channel& what);
-  void on_fetch_person(const fetch_person& what);
-  void on_fetch_unopened(const fetch_unopened& what);
+  void on_fetch_user(const fetch_user_ptr& x);
+  void on_fetch_channel(const fetch_channel_ptr& x);
+  void on_fetch_person(const fetch_person_ptr& x);
+  void on_fetch_unopened(const fetch_unopened_ptr& x);
   void on_look_up(const look_up_ptr& x);
   void on_log_page(const log_page_request_ptr& what);
   void on_history(const history_request_ptr& what);
   void on_searched(const search_own& x);
   void on_fetch_entries(const fetch_entries_ptr& what);
 
-  /// Runs the next step of the oldest paused request, if there is one.
-  void resume();
+  query_runner& queries() {
+    return queries_;
+  }
 
   /// Forgets what was read from a replica that a snapshot has replaced.
   void replaced() {
@@ -45,16 +42,19 @@ public:
   }
 
 private:
-  using clock = std::chrono::steady_clock;
-
-  /// A request that needs more message lifetimes than one step may read.
-  struct paused_read {
-    clock::time_point since;
-    std::function<void()> repeat;
-  };
+  /// The receiver's code runs here, and must not inherit the rule for reads.
+  template <class Fetch, class Value>
+  static void respond(const Fetch& what, Value&& x) {
+    if (cached_reads::has_missed())
+      return;
+    const cached_reads::suspension may_wait;
+    what.answer->answer(std::forward<Value>(x));
+  }
 
   message_lifetimes* begin_step();
-  void pause(std::function<void()> repeat);
+  void read_any(const look_up_ptr& x);
+  void read_user(const fetch_user& what);
+  void read_history(const history_request_ptr& what);
   void on_fetch_ends(const fetch_ends& what);
   void on_fetch_origins(const fetch_stream_origins& what);
   template <class Verdict, class Fetch>
@@ -67,7 +67,6 @@ private:
   void answer_in_steps(const Fetch& what);
   template <class Fetch>
   void answer_for_pushes(const Fetch& what);
-  const reader_actor& next_reader();
   template <class Fetch>
   void answer_fetch(const Fetch& what, data_owner owner);
 
@@ -75,11 +74,8 @@ private:
   const applier_options& options_;
   served_replicas& replicas_;
   applier_checkpoints& checkpoints_;
-  std::size_t next_reader_ = 0;
+  query_runner queries_{self_, options_};
   message_lifetimes lifetimes_;
-  std::deque<paused_read> paused_;
-  /// When the request that `resume` is running was first paused.
-  std::optional<clock::time_point> resumed_since_;
 };
 
 } // namespace jindou::storage

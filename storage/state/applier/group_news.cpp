@@ -21,6 +21,8 @@ public:
   }
 
   chat_news of_chat(const channel_key& chat) {
+    if (cached_reads::has_missed())
+      failure_ = errc::none; // This chat may lack pages too.
     const auto owner = data_owner::channel(chat);
     auto res = read<chat_news>(owner, [&](state& of, std::uint64_t after) {
       return channel_news_of(of, chat, after);

@@ -62,6 +62,8 @@ jindou::result<std::vector<mark_facts>> marks_of(const fetch_mark_facts& what,
         return mark_facts_of(in, x, what.members_max,
                              row ? std::optional{row->read_to} : std::nullopt);
       });
+    if (!one && cached_reads::has_missed())
+      continue; // The other chats may lack pages too.
     if (!one)
       return one.error();
     one->hides_reading = *hides;

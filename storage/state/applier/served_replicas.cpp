@@ -62,6 +62,7 @@ bool served_replicas::usable(std::size_t i) {
     return false;
   if ((*this)[i].loaded())
     return true;
+  const cached_reads::suspension may_wait; // A load cannot be repeated.
   auto done = (*this)[i].load();
   if (!done)
     failed(i, done.error());
@@ -69,6 +70,8 @@ bool served_replicas::usable(std::size_t i) {
 }
 
 errc served_replicas::failed(std::size_t i, const error& why) {
+  if (cached_reads::has_missed())
+    return errc::busy;
   if (is_damage(why)) {
     log().error("[replica-damaged] the replica of group {} has a corrupt row "
                 "({}). It is quarantined and serves no more requests.",

@@ -54,7 +54,8 @@ public:
 
   /// Handles an error of the replica `i`. A corrupt row quarantines the
   /// replica, and any other error stops the node. Returns the error code for
-  /// the response to the failed request.
+  /// the response to the failed request. It ignores the errors of a query that
+  /// lacks a page, because that query runs again.
   errc failed(std::size_t i, const error& why);
 
   /// True if the replica is corrupt. It then applies no entries and serves no

@@ -163,6 +163,11 @@ protected:
     }
   }
 
+  virtual void load_pages(const read_pages_ptr& x) {
+    x->failed = !storage::load_into_page_cache(x->pages);
+    caf::anon_send(aut, x);
+  }
+
   temp_folder folder;
   store_driver driver{folder.path()};
   std::shared_ptr<cache_validity> versions = std::make_shared<cache_validity>();
@@ -217,6 +222,7 @@ private:
       },
       [](const read_entries_ptr&) {},
       [](const log_page_request_ptr&) {},
+      [world](const read_pages_ptr& x) { world->load_pages(x); },
       [world](const search_own_ptr& x) {
         auto last = x->first + x->positions.size() - 1;
         world->searches.push_back({x->first, last});

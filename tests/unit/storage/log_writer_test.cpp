@@ -41,6 +41,7 @@ applier_actor::behavior_type fake_applier(applier_actor::pointer, heard* to) {
     [](const fetch_unopened_ptr&) {},
     [](const history_request_ptr&) {},
     [](const search_own_ptr&) {},
+    [](const read_pages_ptr&) {},
     [](const look_up_ptr&) {},
     [](const fetch_entries_ptr&) {},
     [](const log_page_request_ptr&) {},

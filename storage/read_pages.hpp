@@ -1,0 +1,28 @@
+#pragma once
+
+#include "storage/sqlite_cached_reads.hpp"
+
+#include <chrono>
+#include <functional>
+#include <vector>
+
+namespace jindou::storage {
+
+/// A query of the applier that has not run yet, or must run again.
+struct waiting_query {
+  std::function<void()> run;
+  /// When it first had to wait.
+  std::chrono::steady_clock::time_point since;
+  /// It runs before the queries that wait, because a SEND or a login needs it.
+  bool urgent = false;
+};
+
+/// The applier sends this to a reader actor, which loads the pages into the
+/// page cache of the system, and sends it back.
+struct read_pages {
+  std::vector<file_range> pages;
+  waiting_query query;
+  bool failed = false;
+};
+
+} // namespace jindou::storage

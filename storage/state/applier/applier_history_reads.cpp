@@ -1,0 +1,66 @@
+// The part of `applier_reads` that finds the messages of a page of history.
+
+#include "messages/metrics/counter.hpp"
+#include "storage/state/applier/applier_reads.hpp"
+#include "storage/state/reads/state_views.hpp"
+
+#include <caf/typed_event_based_actor.hpp>
+
+#include <utility>
+
+namespace jindou::storage {
+
+void applier_reads::on_history(const history_request_ptr& what) {
+  queries_.run([this, what] { read_history(what); });
+}
+
+void applier_reads::read_history(const history_request_ptr& what) {
+  auto index = replicas_.of_owner(owner_of(*what));
+  if (!index)
+    return respond(*what, index.error());
+  auto search = search_for(what, replicas_[*index]);
+  if (!search)
+    return respond(*what, replicas_.failed(*index, search.error()));
+  if (*search && !cached_reads::has_missed())
+    return self_->send(queries_.next_reader(), std::move(*search));
+  auto rows = resolve(what, replicas_[*index], begin_step());
+  if (lifetimes_.exhausted())
+    return queries_.repeat_later();
+  if (!rows)
+    return respond(*what, replicas_.failed(*index, rows.error()));
+  if (cached_reads::has_missed())
+    return;
+  options_.counters->add(counter::history_reads);
+  if (options_.state.damage)
+    (*rows)->removals = options_.state.damage->removals();
+  if (!(*rows)->positions.empty())
+    return self_->send(queries_.next_reader(), std::move(*rows));
+  auto all = std::move(what->so_far);
+  all.last_seq = (*rows)->last_seq;
+  all.own_seq = (*rows)->own_seq;
+  respond(*what, std::move(all));
+}
+
+/// Notes what was found, so that nobody looks there again, and goes on.
+void applier_reads::on_searched(const search_own& x) {
+  auto& range = x.request->range;
+  auto index = replicas_.of_owner(owner_of(*x.request));
+  if (!index)
+    return x.request->answer->answer(index.error());
+  auto& of = replicas_[*index];
+  auto to = of.channels().find(range.channel.type, range.channel.id);
+  if (!to || *to == nullptr)
+    return x.request->answer->answer(to ? errc::corrupt
+                                        : replicas_.failed(*index, to.error()));
+  auto seq = last_own_message(of, **to, x);
+  if (!seq)
+    return x.request->answer->answer(replicas_.failed(*index, seq.error()));
+  auto last
+    = *seq != 0 ? last_sent{*seq, true} : last_sent{x.first - 1, x.first == 1};
+  of.channels().found_last(**to, range.own_of, last);
+  checkpoints_.schedule_compaction(*index);
+  checkpoints_.plan_tick();
+  on_history(x.request);
+}
+
+} // namespace jindou::storage

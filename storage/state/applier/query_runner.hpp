@@ -1,0 +1,95 @@
+#pragma once
+
+#include "storage/read_pages.hpp"
+#include "storage/state/applier/applier_options.hpp"
+
+#include <cstddef>
+#include <deque>
+#include <utility>
+#include <vector>
+
+namespace jindou::storage {
+
+/// Decides when the applier runs a query, so that no query delays `apply` for
+/// long (ADR 18). A query that lacks a page runs again after a reader has
+/// loaded it. Many queries in a row let the other messages of the mailbox pass.
+///
+/// Shape: a query can run several times. It changes only caches, and responds
+/// only if `cached_reads::has_missed` is false.
+class query_runner {
+public:
+  /// The work after which other messages pass, in steps of SQL statements. It
+  /// takes about a millisecond. It is no time, so that tests can be repeated.
+  static constexpr std::size_t slice_steps = 512;
+
+  /// What a query counts without its statements.
+  static constexpr std::size_t query_steps = 16;
+
+  query_runner(applier_actor::pointer self, const applier_options& options)
+      : self_(self), options_(options) {
+    // nop
+  }
+
+  /// Runs `query` now, or after the queries that wait.
+  template <class Query>
+  void run(Query query) {
+    if (!queue_.empty() || spent_ >= slice_steps)
+      return enqueue({std::move(query), clock::now()});
+    if (!attempt(query))
+      postpone({std::move(query), clock::now()});
+  }
+
+  /// Runs a short query now.
+  template <class Query>
+  void run_urgent(Query query) {
+    if (!attempt(query))
+      postpone({std::move(query), clock::now(), true});
+  }
+
+  /// The running query calls this if it has done enough work for one turn.
+  void repeat_later() {
+    repeats_ = true;
+  }
+
+  /// Runs the next slice of the queries that wait.
+  void resume();
+
+  /// Runs the query again for which a reader has loaded pages.
+  void on_loaded(read_pages& x);
+
+  const reader_actor& next_reader() {
+    return options_.readers[next_reader_++ % options_.readers.size()];
+  }
+
+private:
+  using clock = std::chrono::steady_clock;
+
+  /// Returns false if the query must run again.
+  template <class Query>
+  bool attempt(Query& query) {
+    cached_reads reads{options_.read_cached};
+    repeats_ = false;
+    query();
+    spent_ += query_steps + reads.steps();
+    missing_ = std::move(reads.missing());
+    return missing_.empty() && !repeats_;
+  }
+
+  void retry(waiting_query x);
+  void postpone(waiting_query x);
+  void enqueue(waiting_query x);
+  void plan_slice();
+
+  applier_actor::pointer self_;
+  const applier_options& options_;
+  std::deque<waiting_query> queue_;
+  /// The work since other messages have last passed.
+  std::size_t spent_ = 0;
+  bool has_tick_ = false;
+  /// Why the last attempt must be repeated.
+  std::vector<file_range> missing_;
+  bool repeats_ = false;
+  std::size_t next_reader_ = 0;
+};
+
+} // namespace jindou::storage

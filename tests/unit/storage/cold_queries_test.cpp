@@ -1,0 +1,157 @@
+#include "messages/metrics/counter.hpp"
+#include "tests/unit/storage/applier_world.hpp"
+
+#include <cerrno>
+#include <fcntl.h>
+#include <set>
+#include <unistd.h>
+
+namespace jindou::test {
+
+namespace {
+
+/// The page cache of the system has only the pages that the test has loaded.
+class cold_queries_test : public applier_world {
+protected:
+  static constexpr std::size_t chats = 1'000;
+
+  static std::string id_of(std::size_t i) {
+    return std::string(100, 'c') + std::to_string(i);
+  }
+
+  cold_queries_test() {
+    start();
+    std::vector<command::any> all;
+    for (std::size_t i = 0; i < chats; ++i)
+      all.emplace_back(
+        message(keys.emplace_back(channel_type::group, id_of(i)).id, ""));
+    run(all);
+    run({message("warm", "1")});
+    pass(1s);
+    pass(40s); // The journal is compacted, so a start reads no channel.
+    stop();
+    driver.open();
+    auto x = options();
+    x.read_cached = [this](const storage::file_range& page, void* to) {
+      errno = EAGAIN;
+      return in_memory.contains(page.offset)
+               ? ::pread(page.descriptor, to, page.size, page.offset)
+               : ssize_t{-1};
+    };
+    aut = sys.spawn(storage::applier, std::move(x));
+    run({message("warm", "2")});
+  }
+
+  void load_pages(const read_pages_ptr& x) override {
+    loads.push_back(x);
+  }
+
+  /// Lets the disk work until no query waits. Returns the number of rounds.
+  std::size_t finish_loads() {
+    std::size_t res = 0;
+    for (; !loads.empty(); ++res) {
+      for (const auto& x : std::exchange(loads, {})) {
+        for (const auto& page : x->pages)
+          in_memory.insert(page.offset);
+        caf::anon_send(aut, x);
+      }
+      settle();
+    }
+    return res;
+  }
+
+  /// Sends a query. Its response is the sum of the last sequence numbers.
+  void ask_for_ends(std::vector<channel_key> channels) {
+    auto answer = make_reply<std::vector<channel_end>>([this](const auto& x) {
+      sums.push_back(0);
+      applied_at_answer.push_back(counters->value(counter::messages_stored));
+      for (const auto& end : x ? *x : std::vector<channel_end>{})
+        sums.back() += end.last_seq;
+    });
+    fetch_ends query;
+    query.channels = std::move(channels);
+    query.answer = std::move(answer);
+    caf::anon_send(aut, std::make_shared<look_up>(std::move(query)));
+  }
+
+  std::vector<channel_key> keys;
+  std::set<off_t> in_memory;
+  std::vector<read_pages_ptr> loads;
+  std::vector<message_seq> sums;
+  std::vector<std::uint64_t> applied_at_answer;
+};
+
+} // namespace
+
+TEST_F(cold_queries_test, applies_and_responds_while_a_query_waits_for_pages) {
+  ask_for_ends(keys);
+  settle();
+  ASSERT_EQ(loads.size(), 1U);
+  answers.clear();
+  run({message("warm", "3"), message(id_of(7), "1")});
+  EXPECT_EQ(answers.size(), 1U);
+  ask_for_ends({{channel_type::group, "warm"}});
+  settle();
+  EXPECT_EQ(sums, std::vector<message_seq>{3});
+
+  const auto rounds = finish_loads();
+  EXPECT_EQ(sums, (std::vector<message_seq>{3, chats + 1}));
+  EXPECT_LT(rounds * 3, in_memory.size()) << "a round loads many pages";
+  EXPECT_EQ(counters->value(counter::query_disk_waits), rounds);
+  EXPECT_TRUE(faults.empty());
+  EXPECT_TRUE(aside.empty());
+}
+
+TEST_F(cold_queries_test, sends_a_page_of_history_to_a_reader_once) {
+  constexpr std::size_t step = 50;
+  for (std::size_t i = 0; i < chats; i += step) {
+    auto request = std::make_shared<history_request>();
+    request->range.channel = keys[i];
+    request->range.limit = 10;
+    request->answer = make_reply<history>([](const auto&) {});
+    caf::anon_send(aut, std::move(request));
+  }
+  settle();
+  EXPECT_GT(finish_loads(), 0U);
+  ASSERT_EQ(reads.size(), chats / step);
+  for (const auto& x : reads)
+    EXPECT_EQ(x->seqs, std::vector<message_seq>{1});
+}
+
+TEST_F(cold_queries_test, reads_a_page_itself_if_the_reader_cannot) {
+  ask_for_ends(keys);
+  settle();
+  loads.at(0)->failed = true;
+  EXPECT_EQ(finish_loads(), 1U);
+  EXPECT_EQ(sums, std::vector<message_seq>{chats});
+}
+
+TEST_F(cold_queries_test, applies_an_entry_before_most_queries_ahead_of_it) {
+  const auto entry = order({message("warm", "3")});
+  const auto before = counters->value(counter::messages_stored);
+  for (int i = 0; i < 500; ++i)
+    ask_for_ends({{channel_type::group, "warm"}});
+  send(entry);
+  ASSERT_EQ(sums.size(), 500U);
+  using runner = storage::query_runner;
+  EXPECT_LE(std::ranges::count(applied_at_answer, before),
+            runner::slice_steps / runner::query_steps);
+}
+
+TEST(cached_read_test, reads_a_file_to_its_end_after_its_pages_are_loaded) {
+  const temp_folder folder;
+  const auto file = ::open((folder / "x").c_str(), O_RDWR | O_CREAT, 0600);
+  ASSERT_EQ(::write(file, "abcd", 4), 4);
+  ::fdatasync(file);
+  ::posix_fadvise(file, 0, 0, POSIX_FADV_DONTNEED);
+  const std::vector<storage::file_range> pages{{file, 1, 8}, {file, 4, 8}};
+  ASSERT_TRUE(storage::load_into_page_cache(pages));
+  std::string text(8, ' ');
+  EXPECT_EQ(storage::read_without_waiting(pages[0], text.data()), 3);
+  EXPECT_EQ(storage::read_without_waiting(pages[1], text.data()), 0);
+  EXPECT_EQ(text, "bcd     ");
+  ::close(file);
+  EXPECT_FALSE(storage::load_into_page_cache(pages));
+}
+
+} // namespace jindou::test
