@@ -43,7 +43,7 @@ export const builds = {
       done
       scripts/npm-install.sh tests/e2e` },
   programs: { minutes: 90, needs: ['install'], locks: ['compiler', 'apps'],
-    run: 'scripts/build-with-console.sh --package programs bad_names failing_disk bad_machine failing_services',
+    run: 'scripts/build-with-console.sh --package programs bad_names failing_disk bad_machine slow_disk failing_services',
     gives: { JINDOU_BIN_DIR: resolve('build/package/bin') } },
   'debian-root': { minutes: 30, needs: ['root', 'install'],
     run: `[ ! -d "$BASE" ] || exit 0

@@ -52,7 +52,7 @@ stage_tidy() {
 
 # What the JavaScript tests start. The C++ tests compile while those run.
 stage_programs() {
-  scripts/build.sh release programs bad_names failing_disk bad_machine failing_services
+  scripts/build.sh release programs bad_names failing_disk bad_machine slow_disk failing_services
 }
 
 stage_build() {

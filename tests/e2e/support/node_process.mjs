@@ -128,6 +128,14 @@ export class NodeProcess {
     };
   }
 
+  /** From the next start on, the first read of each page of the store takes `microseconds`. */
+  slowDisk(microseconds) {
+    this.env = {
+      LD_PRELOAD: join(binFolder, '../tests/slow_disk.so'), JINDOU_SLOW_DISK_US: String(microseconds),
+      ASAN_OPTIONS: `verify_asan_link_order=0:${process.env.ASAN_OPTIONS ?? ''}`,
+    };
+  }
+
   address(pattern, text = this.output) {
     const found = pattern.exec(text);
     if (!found)
