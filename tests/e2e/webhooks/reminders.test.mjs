@@ -5,6 +5,7 @@ import { after, before, describe, it } from 'node:test';
 import { BackEnd } from '../support/back_end.mjs';
 import { ClientApi, clientApiOn } from '../support/client_api.mjs';
 import { Cluster } from '../support/cluster.mjs';
+import { launchBrowser, logIn, pageOf } from '../support/console.mjs';
 import { httpCall } from '../support/http_call.mjs';
 import { eventually, NodeProcess } from '../support/node_process.mjs';
 import { peer, say, textPayload } from '../support/pushes.mjs';
@@ -100,6 +101,20 @@ describe('one node', { concurrency: true }, () => {
     await say(node, 'ann', peer('ben'), 'third');
     assert.deepEqual(textsIn(await reminderFor(back, 'ben', 1)), ['third']);
     assert.ok((await ask(node, 'events ben --event reminder')).rows.some((x) => x.event === 'reminder_sent'));
+  });
+
+  it('explains a reminder in the console', async (t) => {
+    await say(node, 'ann', peer('cora'), 'first');
+    await reminderFor(back, 'cora');
+    await explained(node, await say(node, 'ann', peer('cora'), 'second'), 'cora', 'already_reported', 'ann');
+    const browser = await launchBrowser();
+    t.after(() => browser.close());
+    const page = await browser.newPage({ locale: 'en-US' });
+    await logIn(page, node, 'look');
+    await page.goto(pageOf(node, 'user', { uid: 'cora', filter: 'reminder' }));
+    await page.locator('#events td', { hasText: 'Accepted by the back end' }).waitFor();
+    await page.goto(pageOf(node, 'message', { channel: 'ann@cora/1', seq: 2 }));
+    assert.match(await page.innerText('[data-reminder]'), /Reminder skipped\s+Chat was already reported/);
   });
 
   it('reports only mentions in a muted chat, and nothing without a red dot', async () => {
