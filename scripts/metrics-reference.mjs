@@ -51,7 +51,7 @@ const subjects = [
   { title: 'Edits, deletions and erased users',
     names: /^(messages_(edited|deleted)|user_erasures)_/ },
   { title: 'Read and delivery marks', names: /^marks_/ },
-  { title: 'Reactions and mentions', names: /^(reactions|mentions)_/ },
+  { title: 'Reactions, mentions and pins', names: /^(reactions|mentions|pins)_/ },
   { title: 'Profiles and groups', names: /^(social|changes_repaired)_/ },
   { title: 'Moderation',
     names: /^(moderation|words|reports|blocks|new_contacts|bans_kept|invitations|profile_changes|messages_purged)_/ },

@@ -241,6 +241,22 @@ describe('the request', () => {
     }
   });
 
+  it('has a badge that leaves out an archived chat, and counts a marked one', async () => {
+    const device = providers.device('apns');
+    const uid = await userWith(device);
+    const chat = { uid, channel_id: 'ann', channel_type: 1 };
+    const badge = async () => (await device.next()).json.aps.badge;
+    await send(uid);
+    assert.equal(await badge(), 1);
+    await node.must('/conversation/settings', { ...chat, archived: 1 });
+    assert.equal(await badge(), 0);
+    await node.must('/conversations/clearUnread', chat);
+    await node.must('/conversation/settings', { ...chat, archived: 0, marked_unread: 1 });
+    await node.must('/message/send', { header: { red_dot: 1 }, from_uid: 'cem', channel_id: uid, channel_type: 1,
+      payload: base64('{"type":1}') });
+    assert.equal(await badge(), 2);
+  });
+
   it('has no preview of a custom type whose content is itself JSON', async () => {
     const device = providers.device('apns');
     await node.must('/message/send', { header: { red_dot: 1 }, from_uid: 'ann', channel_id: await userWith(device),
