@@ -1,4 +1,4 @@
-// The two ways on which the client reports its marks.
+// The two ways on which the client reports its marks, and the receipts that follow.
 import assert from 'node:assert/strict';
 import { after, before, it } from 'node:test';
 
@@ -47,4 +47,42 @@ it('sends its marks on the connection', async (t) => {
 it('makes calls if the node takes the command as a message, as an earlier release does', async (t) => {
   assert.deepEqual(await read(t, 'cem', (x) => x.replace('markRead', 'unknown')),
     { commands: 1, calls: 2 });
+});
+
+it('loads receipts after a sync only if their notice was lost', async (t) => {
+  const line = { loses: false, loads: 0 };
+  class Socket extends WebSocket {
+    emit(name, data, ...more) {
+      const [, payload = ''] = (name === 'message' && /"payload":"([^"]*)"/.exec(data)) || [];
+      return (line.loses && atob(payload).includes('syncReceipts')) || super.emit(name, data, ...more);
+    }
+  }
+  const dan = await online(t, node.url, 'dan', { WebSocket: Socket, fetch: (url, request) => {
+    line.loads += Number(url.endsWith('/channel/receipts'));
+    return fetch(url, request);
+  } });
+  const eve = await online(t, node.url, 'eve');
+  const stored = async () => (await node.must('/channel/receipts',
+    { login_uid: 'dan', channel_id: 'eve', channel_type: 1 })).receipts.find((x) => x.uid === 'eve');
+  /** Lets `eve` read a message, and then causes a sync. Returns the loads that this needs. */
+  const loadsFor = async (message) => {
+    await becomes(() => eve.heard.at(-1)?.seq, message.seq);
+    eve.markRead(person('dan'));
+    await becomes(async () => (await stored()).read_seq, message.seq);
+    if (!line.loses)
+      await becomes(() => dan.receipt(message).read, ['eve']);
+    line.loads = 0;
+    await node.must('/conversation/settings',
+      { uid: 'dan', channel_id: 'eve', channel_type: 1, draft: message.text });
+    await becomes(() => dan.summary(person('eve')).draft, message.text);
+    await becomes(() => dan.receipt(message).read, ['eve']);
+    await new Promise(setImmediate);
+    return line.loads;
+  };
+  const first = await say(dan, person('eve'), 'one');
+  await becomes(() => dan.receipt(first)?.read, []);
+  await becomes(() => dan.receipt(first).delivered, ['eve']);
+  assert.equal(await loadsFor(first), 0);
+  line.loses = true;
+  assert.equal(await loadsFor(await say(dan, person('eve'), 'two')), 1);
 });

@@ -62,7 +62,7 @@ const checkPauseMaxMs = 8 * 60_000;
 
 /**
  * The marks of the members of one chat. Notices keep them current for the user's own messages. A
- * notice can be lost, so a change that the sync reports is checked, if it can alter a shown receipt.
+ * notice can be lost, so a change that the sync reports is checked if it matters on screen.
  */
 export class Receipts {
   /** Is true once the application has asked for them. Until then, they are not loaded. */

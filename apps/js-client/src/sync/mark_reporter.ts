@@ -22,7 +22,7 @@ const bodyOf = (all: readonly Due[]) => ({
   channels: all.map(({ state, mark }) => ({ ...named(state.chat), ...mark })),
 });
 
-/** Reports the read and delivery marks of all chats together. On a busy node, it does so every 2 s. */
+/** Reports the read and delivery marks of all chats together, on a busy node every 2 seconds. */
 export class MarkReporter {
   private readonly job: Job;
   private readonly pace = new MarkPace();
