@@ -196,11 +196,9 @@ waiting<result<void>> node_call::wait_until_visible() {
 namespace {
 
 waiting<result<applied_list>>
-await_proposal(waiting<result<applied_list>> reply,
-               std::shared_ptr<std::size_t> writes) {
+await_proposal(waiting<result<applied_list>> reply, write_record writes) {
   auto res = co_await std::move(reply);
-  if (!res && was_not_admitted(res.error()))
-    --*writes;
+  writes.settle(res ? errc::none : res.error());
   co_return res;
 }
 
@@ -227,7 +225,7 @@ node_call::propose(data_owner owner,
   limit_write(**records);
   work.bytes_written += (*records)->block->size();
   port_.propose(*std::move(records), replies.reply());
-  return await_proposal(replies.one(), writes_);
+  return await_proposal(replies.one(), writes);
 }
 
 waiting<result<applied_list>> node_call::propose_all(proposal_list all) {
@@ -299,8 +297,7 @@ node_call::submit_all(std::vector<submit_batch> all, traces_ptr traces) {
   res.reserve(outcomes.size());
   for (const auto& x : outcomes) {
     res.push_back(x ? *x : submit_outcome{x.error()});
-    if (was_not_admitted(res.back().verdict))
-      --*writes_;
+    writes.settle(res.back().verdict);
   }
   if (adds_only_messages_
       && std::ranges::count(res, errc::unknown, &submit_outcome::verdict) == 0)

@@ -5,6 +5,7 @@
 #include "actors/node_api/node_port.hpp"
 #include "actors/node_api/pending_replies.hpp"
 #include "actors/node_api/proposal_list.hpp"
+#include "actors/node_api/write_record.hpp"
 #include "messages/limits.hpp"
 
 #include <algorithm>
@@ -25,12 +26,6 @@ struct submit_outcome {
   jindou::message_id message_id = 0;
   rejection_cause cause = rejection_cause::none;
 };
-
-/// True for the errors that one proposal or message gets only before it enters
-/// a log.
-constexpr bool was_not_admitted(errc e) {
-  return e == errc::busy || e == errc::disk_full || e == errc::needs_upgrade;
-}
 
 /// Returns the indexes of `groups` in lists of at most `most`. All indexes of a
 /// list have the same group. Pure.
@@ -62,7 +57,7 @@ public:
   /// were acknowledged since this call began.
   node_call next_call(write_deadline writes_until = no_write_deadline) const {
     node_call res{port_, loop_, timeout_, writes_until};
-    res.writes_ = writes_;
+    res.writes = writes;
     return res;
   }
 
@@ -191,17 +186,6 @@ public:
     adds_only_messages_ = true;
   }
 
-  /// False only if no write of this call, of its copies and of those from
-  /// `next_call` can have entered a log.
-  bool may_have_written() const {
-    return *writes_ != 0;
-  }
-
-  /// Records a write that does not use the functions of this class.
-  void note_write() {
-    ++*writes_;
-  }
-
   /// Records that the call changes data of `owner` that actors cache.
   void note_change(data_owner owner);
 
@@ -231,7 +215,7 @@ public:
     const auto replies = expect<answer_of<Event>>();
     event.answer = replies.reply();
     limit_write(event);
-    note_write(); // Closing a session has no deadline.
+    writes.add(); // Closing a session has no deadline.
     user_batch batch;
     batch.uid = std::move(uid);
     batch.events.emplace_back(std::move(event));
@@ -288,6 +272,10 @@ public:
   /// a query that can return many.
   call_work work;
 
+  /// The writes of this call and of those from `next_call`. Add a write that
+  /// does not use the functions of this class.
+  write_record writes;
+
   /// `read_all` sends so many queries, and then waits for their results. The
   /// work of others must wait for those that are in the applier's queue.
   std::size_t queries_at_once = SIZE_MAX;
@@ -325,7 +313,7 @@ private:
   void limit_write(Event& x) {
     if constexpr (requires { x.deadline; }) {
       x.deadline = writes_until_;
-      note_write();
+      writes.add();
     }
   }
 
@@ -352,9 +340,6 @@ private:
   clock::duration timeout_;
   clock::time_point deadline_;
   write_deadline writes_until_;
-  /// The writes that the call has passed on, without those that were not
-  /// admitted.
-  std::shared_ptr<std::size_t> writes_ = std::make_shared<std::size_t>();
   bool adds_only_messages_ = false;
   /// The argument of `tolerate_lag`.
   std::optional<clock::duration> lag_max_;

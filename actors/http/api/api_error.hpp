@@ -54,7 +54,7 @@ enum class error_form : std::uint8_t {
   plugin_missing,
 };
 
-/// `may_have_written` is that of the `node_call`.
+/// `may_have_written` comes from `node_call::writes`.
 error_outcome error_outcome_of(const api_error& x, bool may_have_written);
 http_answer response_for_manager(const api_error& x,
                                  error_form form = error_form::v2,

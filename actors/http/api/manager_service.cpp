@@ -73,7 +73,7 @@ http_answer no_such_call(const http_request& head) {
 }
 
 http_answer failure_of(const http_call& call, const api_error& x) {
-  return response_for_manager(x, call.errors, call.may_have_written());
+  return response_for_manager(x, call.errors, call.writes.any());
 }
 
 /// It also logs a rejected admin request, because a part of it may be done.

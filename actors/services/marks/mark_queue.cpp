@@ -33,7 +33,7 @@ waiting<result<void>> mark_queue::store(node_call& call, marks_by_group all) {
   // It would make the other calls of its log entry fail.
   if (call.writes_until() <= boot_clock_ms())
     co_return errc::unavailable;
-  call.note_write();
+  call.writes.add();
   const auto replies = call.expect<void>(all.size());
   std::size_t i = 0;
   for (auto& [group, marks] : all)

@@ -189,7 +189,7 @@ private:
 
   static http_answer reject(const attempt& x, const api_error& why) {
     record_rejected_call(x, x.row, x.login, why);
-    return response_for_user(why, x.may_have_written());
+    return response_for_user(why, x.writes.any());
   }
 
   http_answer client_file(const attempt& x) const {
@@ -256,7 +256,7 @@ private:
     } catch (const std::exception& e) {
       log().error("[client-api-threw] the handler of {} threw an exception: {}",
                   x.row->user_path, e.what());
-      x.note_write();
+      x.writes.add();
       res = reject(x, unavailable("internal error"));
     }
     budget_.end(x.login.uid, kind_of(*x.row));

@@ -174,7 +174,7 @@ end_connection(http_call& call, const connection_request& x, kick_request how) {
     how.uid = x.uid;
     how.connection = named->connection;
     const auto closed = call.expect<void>();
-    call.note_write();
+    call.writes.add();
     node.online.kick(std::move(how), closed.reply());
     auto done = co_await closed.one();
     if (!done)

@@ -55,7 +55,7 @@ std::string parse_backup_dir(json_fields& x) {
 json_response backup_begin(http_call& call, std::string dir) {
   call.order = "back up to " + dir;
   const auto replies = call.expect<std::string>();
-  call.note_write();
+  call.writes.add();
   call.options.node.begin_backup(dir, replies.reply());
   auto why_not = co_await replies.one();
   if (!why_not)
