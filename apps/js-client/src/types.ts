@@ -12,9 +12,9 @@ import type { ChatFilter, InboxMarks, PinnedMessages } from './inbox_types.js';
 import type { Moderation } from './moderation_types.js';
 import type { RightGetters } from './rights_types.js';
 import type { Searches } from './search_types.js';
-import type { ChatStorage } from './storage/storage.js';
 
 export type * from './file_types.js';
+export type * from './option_types.js';
 
 /** A channel. For type 1 (person), `id` is the other user. Type 2 is a group. */
 export interface ChatId {
@@ -248,40 +248,6 @@ export interface Events {
   logout: (work: Promise<unknown>) => void;
   /** Work in the background has failed. The client retries it by itself. */
   error: unknown;
-}
-
-/** A class with the interface of the browser's `WebSocket`. */
-export type SocketClass = new (url: string) => { send(text: string): void; close(): void };
-
-export interface Options {
-  /** The uid, which a stored token needs. By default, the node names the uid of the JWT. */
-  readonly uid?: string;
-  /** The WebSocket address. By default, the client asks the node. */
-  readonly socketUrl?: string;
-  /** The device flag of the login, for which a stored token is valid. The default is 1 (web). */
-  readonly deviceFlag?: number;
-  /** Makes the HTTP requests and the uploads in place of the global `fetch`. */
-  readonly fetch?: (url: string, request: RequestInit) => Promise<Response>;
-  /** Replaces the global `WebSocket`, which Node.js lacks before version 22. */
-  readonly WebSocket?: SocketClass;
-  /**
-   * The list of chats gets only this many bytes of a message, from 64 to 65,536. Large messages
-   * then cannot slow the start. By default, it gets whole messages.
-   */
-  readonly previewBytes?: number;
-  /** Keeps unsent messages, files and drafts. The default is IndexedDB, except in the adapter. */
-  readonly storage?: ChatStorage | false;
-  /** A message that has waited this long is `held`, and only `resend` sends it. */
-  readonly confirmAfterMs?: number;
-  /** Also keeps the chats in the storage. To show them without a token, pass `uid` too. */
-  readonly keepChats?: boolean;
-  /** Loads the list of chats in pages. It is on in `@jindou/client`, and off in the adapter. */
-  readonly paging?: boolean;
-  /**
-   * Removes the metadata of pictures and videos, such as the location, and makes thumbnails.
-   * It is on in `@jindou/client`, and off in the adapter.
-   */
-  readonly cleanPictures?: boolean;
 }
 
 /**
