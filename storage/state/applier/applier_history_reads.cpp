@@ -2,6 +2,7 @@
 
 #include "messages/metrics/counter.hpp"
 #include "storage/state/applier/applier_reads.hpp"
+#include "storage/state/reads/revision_reads.hpp"
 #include "storage/state/reads/state_views.hpp"
 
 #include <caf/typed_event_based_actor.hpp>
