@@ -21,6 +21,14 @@ export function checked(name: string, value: unknown): string {
   return value;
 }
 
+/** A misspelled option must not be ignored: without it, a group is writable or a send is doubled. */
+export function checkKeys(options: object, known: readonly string[]): void {
+  const unknown = Object.keys(options).find((x) => !known.includes(x));
+  if (unknown) throw new TypeError(`unknown option ${unknown}. It can be: ${known.join(', ')}`);
+}
+
+export const targetKeys = ['group', 'to', 'sender'];
+
 export function uidsIn(name: string, values: Iterable<string>): string[] {
   if (typeof values === 'string') throw new TypeError(`${name} must be a list of uids`);
   return [...new Set(values)].map((x) => checked(`each uid in ${name}`, x));
@@ -39,6 +47,8 @@ export const userChannel = (uid: string): Channel => ({
 export function addressOf({ group, to, sender }: Target): Channel & { from_uid: string } {
   if ((group === undefined) === (to === undefined)) throw new TypeError('give either group or to');
   // No chat list would show a one-to-one message of the system.
-  const uid = sender === undefined && to === undefined ? systemUid : checked('sender', sender);
+  if (sender === undefined && to !== undefined)
+    throw new TypeError('a message to one user needs a sender, such as an account for notices');
+  const uid = sender === undefined ? systemUid : checked('sender', sender);
   return { ...(to === undefined ? groupChannel(group) : userChannel(to)), from_uid: uid };
 }

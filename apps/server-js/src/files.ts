@@ -1,4 +1,4 @@
-import { addressOf, checked, systemUid, type Target } from './channels.js';
+import { addressOf, checked, checkKeys, systemUid, type Target, targetKeys } from './channels.js';
 import type { Json } from './encoding.js';
 import { type Message, targetOf } from './messages.js';
 import { Call, type Nodes } from './transport.js';
@@ -35,6 +35,7 @@ export class Files {
 
   /** Stores a file for one chat, and returns the payload to send there. Its `url` is the key. */
   async upload(data: Blob | Uint8Array, options: UploadOptions): Promise<Json & { url: string }> {
+    checkKeys(options, [...targetKeys, 'name', 'contentType', 'width', 'height']);
     const body = ArrayBuffer.isView(data) ? new Blob([data as Uint8Array<ArrayBuffer>]) : data;
     if (typeof body.size !== 'number') throw new TypeError('data must be a Blob or bytes');
     const { contentType = body.type, width = 0, height = 0 } = options;

@@ -1,8 +1,8 @@
-import { type Channel, checked, groupChannel, uidsIn } from './channels.js';
+import { type Channel, checked, checkKeys, groupChannel, uidsIn } from './channels.js';
 import { flag, type Json } from './encoding.js';
 import { JindouError } from './errors.js';
 import { differences, type Profile, profileOf, type ProfileRow } from './profiles.js';
-import { readProfile, writeProfile } from './profiles.js';
+import { profileKeys, readProfile, writeProfile } from './profiles.js';
 import { Call, type Nodes } from './transport.js';
 
 /** A field that you omit stays as it is. All flags are off in a new group. */
@@ -57,6 +57,10 @@ const settingsOf = (x: GroupOptions): Json => ({
   system_lines: flag(x.systemLines),
 });
 
+const settingKeys = Object.keys(settingsOf({})).map((name) =>
+  name.replace(/_(.)/g, (_, letter: string) => letter.toUpperCase()),
+);
+
 /** Returns the roles to set. Demotions come first, because the administrators have a limit. */
 function roleChanges(row: ProfileRow, admins?: string[], owner?: string): [string, number][] {
   const now = new Map((row.admin_uids ?? []).map((x) => [x, role.admin]));
@@ -95,6 +99,7 @@ export class Groups {
    * differs, so you can call it at each page view.
    */
   async set(id: string, options: GroupOptions = {}): Promise<boolean> {
+    checkKeys(options, [...profileKeys, 'members', 'admins', 'owner', ...settingKeys]);
     const [call, channel, { owner }] = [new Call(this.#nodes), groupChannel(id), options];
     const members = options.members === undefined ? undefined : uidsIn('members', options.members);
     const admins = options.admins === undefined ? undefined : uidsIn('admins', options.admins);

@@ -1,4 +1,4 @@
-import { addressOf, checked, type Target } from './channels.js';
+import { addressOf, checked, checkKeys, type Target, targetKeys } from './channels.js';
 import type { Json } from './encoding.js';
 import { Files } from './files.js';
 import { Groups } from './groups.js';
@@ -50,6 +50,8 @@ export interface CallOptions {
   timeoutMs?: number;
 }
 
+const sendKeys = [...targetKeys, 'idempotencyKey', 'redDot', 'keepUnread'];
+
 /** Controls a node or a cluster of jindou through its manager API. */
 export class Jindou {
   readonly users: Users;
@@ -62,6 +64,7 @@ export class Jindou {
 
   /** `url` is the address of the manager API, or those of several nodes of one cluster. */
   constructor(url: string | readonly string[], options: Options = {}) {
+    checkKeys(options, ['token', 'jwtSecret', 'webhookSecret', 'timeoutMs', 'fetch']);
     const { token, jwtSecret, webhookSecret = [], timeoutMs = 20_000 } = options;
     const nodes = new Nodes([url].flat(), secretIn(token), timeoutMs, options.fetch);
     this.#nodes = nodes;
@@ -75,6 +78,7 @@ export class Jindou {
 
   /** Signs a token with which the user can log in. It makes no request. */
   async token(uid: string, options: TokenOptions = {}): Promise<string> {
+    checkKeys(options, ['name', 'picture', 'expiresIn', 'claims']);
     const { name, picture, expiresIn = 3600, claims } = options;
     if (!this.#jwtSecret) throw new TypeError('tokens need the option jwtSecret');
     if (/[@#&]/.test(checked('uid', uid))) throw new TypeError('a uid cannot contain @, # or &');
@@ -85,11 +89,13 @@ export class Jindou {
 
   /** Stores and delivers a message, and returns its id. */
   async send(options: Target & Content & SendOptions): Promise<string> {
+    checkKeys(options, [...sendKeys, 'text', 'payload']);
     return (await sendMessage(this.#nodes, options, payloadOf(options))).id;
   }
 
   /** Sends an empty message, whose text you then write piece by piece. */
   async stream(options: Target & SendOptions): Promise<Stream> {
+    checkKeys(options, sendKeys);
     const { id, address } = await sendMessage(this.#nodes, options, payloadOf({ text: '' }), true);
     return new Stream(this.#nodes, address, id);
   }
@@ -112,6 +118,7 @@ export class Jindou {
    */
   async call<T = Json>(path: string, body?: object, options: CallOptions = {}): Promise<T> {
     if (!/^\/\S*$/.test(path)) throw new TypeError('path must begin with /, and have no spaces');
+    checkKeys(options, ['repeatable', 'timeoutMs']);
     const kind = !body ? 'read' : options.repeatable ? 'repeatable' : 'single';
     return new Call(this.#nodes, options.timeoutMs).request(kind, path, body);
   }

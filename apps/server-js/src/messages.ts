@@ -2,6 +2,7 @@ import {
   addressOf,
   type Channel,
   checked,
+  checkKeys,
   groupChannel,
   groupType,
   personType,
@@ -154,6 +155,7 @@ function readerOf({ group, between }: HistoryOptions) {
 }
 
 export async function* history(nodes: Nodes, options: HistoryOptions): AsyncGenerator<Message> {
+  checkKeys(options, ['group', 'between', 'after', 'before', 'newestFirst', 'limit']);
   // Tombstones are read too, so that each page says where the next one begins.
   const fixed = { ...readerOf(options), include_deleted: 1, peer_channel_id: 0 };
   const { newestFirst = false } = options;

@@ -54,3 +54,5 @@ export async function writeProfile(
   const changed = differences(row, { name: name?.replace(controls, ''), logo: picture, extra });
   if (changed) await call.write('/channel/profile', { ...channel, ...changed });
 }
+
+export const profileKeys = ['name', 'picture', 'extra'];

@@ -1,6 +1,6 @@
-import { checked, personType, userChannel } from './channels.js';
+import { checked, checkKeys, personType, userChannel } from './channels.js';
 import { flag } from './encoding.js';
-import { type Profile, profileOf, readProfile, writeProfile } from './profiles.js';
+import { type Profile, profileKeys, profileOf, readProfile, writeProfile } from './profiles.js';
 import { Call, type Nodes, sleep } from './transport.js';
 
 /**
@@ -28,6 +28,7 @@ export class Users {
 
   /** Changes the given fields of a profile. It returns true if one of them was different. */
   async set(uid: string, profile: Partial<Profile>): Promise<boolean> {
+    checkKeys(profile, profileKeys);
     const [call, channel] = [new Call(this.#nodes), userChannel(uid)];
     await writeProfile(call, channel, await readProfile(call, channel), profile);
     return call.hasWritten;
@@ -73,8 +74,9 @@ export class Users {
   }
 
   /** Logs the user out, and starts to remove all data of the user. You cannot undo this. */
-  async erase(uid: string, { keepBan, keepReports }: EraseOptions = {}): Promise<ErasureState> {
-    const kept = { keep_ban: flag(keepBan), keep_reports: flag(keepReports) };
+  async erase(uid: string, options: EraseOptions = {}): Promise<ErasureState> {
+    checkKeys(options, ['keepBan', 'keepReports']);
+    const kept = { keep_ban: flag(options.keepBan), keep_reports: flag(options.keepReports) };
     const body = { uid: checked('uid', uid), ...kept };
     await outlastTokens();
     return (await new Call(this.#nodes).write<{ state: ErasureState }>('/user/erase', body)).state;

@@ -108,7 +108,9 @@ function signatureIn(headers: WebhookHeaders) {
       : Object.entries(headers as Json).find(([x]) => x.toLowerCase() === name)?.[1];
   const [, time, mac] = /^t=(\d{1,12}),v1=([0-9a-f]{64})$/.exec(String(value)) ?? [];
   if (!time || !mac)
-    throw new WebhookError('the request has no signature: set webhook.secret-file');
+    throw new WebhookError(
+      'the request has no signature, which a node adds with webhook.secret-file',
+    );
   if (Math.abs(Date.now() / 1000 - Number(time)) > ageSecondsMax)
     throw new WebhookError('the time of the signature is wrong: check the clocks');
   return { time, mac };

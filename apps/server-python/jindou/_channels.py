@@ -41,5 +41,7 @@ def address_of(group: str | None, to: str | None, sender: str | None) -> Json:
     if (group is None) == (to is None):
         raise TypeError("give either group or to")
     # No chat list would show a one-to-one message of the system.
-    uid = SYSTEM_UID if sender is None and to is None else checked("sender", sender)
+    if sender is None and to is not None:
+        raise TypeError("a message to one user needs a sender, such as an account for notices")
+    uid = SYSTEM_UID if sender is None else checked("sender", sender)
     return {**(group_channel(group) if to is None else user_channel(to)), "from_uid": uid}

@@ -138,7 +138,10 @@ for (const library of libraries) describe(library.name, () => {
     const { chat, proxy, group } = await setUp(t, () => undefined, { jwtSecret: undefined, webhookSecret: '' });
     const signer = await open(proxy.url);
     for (const [call, message] of [
-      [() => chat.send({ to: 'ann', text: 'no list would show this' }), /sender must/],
+      [() => chat.send({ to: 'ann', text: 'no list would show this' }), /needs a sender/],
+      [() => chat.send({ group, text: 'hi', key: 'k' }), /unknown option key|argument 'key'/],
+      [() => chat.groups.set(group, { readonly: true }), /readonly/],
+      [() => chat.users.erase('ann', { keepban: true }), /keepban/],
       [() => chat.send({ group, sender: '', text: 'hi' }), /sender must/],
       [() => chat.send({ group, to: 'ann', sender: 'ben', text: 'hi' }), /either group or to/],
       [() => chat.send({ group }), /text, or a payload/],
