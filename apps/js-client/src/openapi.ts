@@ -1058,7 +1058,6 @@ export interface operations {
                         readonly channel_type: components["schemas"]["Byte"];
                         readonly via?: components["schemas"]["Channel"];
                     }[];
-                    readonly check_users?: components["schemas"]["StrictFlag"];
                 };
             };
         };

@@ -20,8 +20,8 @@ before(async () => {
 after(() => Promise.all([node, closed].map((x) => x?.discard())));
 
 const as = (uid, at = node) => new ClientApi(at, uid);
-const rowOf = async (uid, x, at, more) =>
-  (await as(uid, at).ok('/channel/get', { channels: [x], ...more })).channels[0];
+const rowOf = async (uid, x, at) =>
+  (await as(uid, at).ok('/channel/get', { channels: [x] })).channels[0];
 const rightsOf = async (...all) => (await rowOf(...all)).rights;
 const reasonOf = async (client, x) => (await client.send(text, x.channel_id, x.channel_type)).reason;
 
@@ -117,18 +117,18 @@ it('notifies a client of each change of its right to write', async () => {
   }
 });
 
-it('does not show that the peer has blocked the user, or is banned', async () => {
+it('does not show that the peer has blocked the user, is banned, or exists', async () => {
   await node.addUsers('peer');
-  const first = await rowOf('ann', peer('peer'), node, { check_users: 1 });
+  const first = await rowOf('ann', peer('peer'));
   assert.deepEqual([first.rights.send, first.rights.pin, first.rights.leave], ['allowed', 'allowed', 'unsupported']);
   await as('peer').ok('/user/block', { target_uid: 'ann', blocked: 1 });
   await node.must('/channel/info', { ...peer('peer'), ban: 1, send_ban: 1 });
-  assert.deepEqual(await rowOf('ann', peer('peer'), node, { check_users: 1 }), first);
-  assert.deepEqual([first.exists, (await rowOf('ann', peer('typo'), node, { check_users: 1 })).exists], [1, 0]);
+  assert.deepEqual(await rowOf('ann', peer('peer')), first);
+  assert.deepEqual(await rowOf('ann', peer('typo')), { ...first, channel_id: 'typo' });
 });
 
 it('shows a stranger of a closed service the same for every uid', async () => {
-  const rowFor = (uid) => rowOf('eve', peer(uid), closed, { check_users: 1 });
+  const rowFor = (uid) => rowOf('eve', peer(uid), closed);
   await closed.must('/channel/whitelist_add', { ...peer('ben'), uids: ['ann'] });
   assert.deepEqual(await rowFor('ben'), { ...await rowFor('nobody'), channel_id: 'ben' });
   const eve = await closed.login('eve');

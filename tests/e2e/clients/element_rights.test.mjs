@@ -67,16 +67,11 @@ test('the text field and the actions follow the rights in a class of 600', async
   await tab.shows('.barrier', 'You cannot send messages at the moment.');
 });
 
-test('Edit disappears at its time limit, and New chat takes the exact uid of a nameless user', async (t) => {
+test('Edit disappears at its time limit', async (t) => {
   const { node, tabOf } = await start(t, '--client-api.edit-age=4s');
-  await node.addUsers('bob');
-  await node.must('/channel/profile', { ...peer('u-1'), name: 'Bob' });
-  await sendText(node, 'u-1', 'ann', 'Hello');
+  await sendText(node, 'bob', 'ann', 'Hello');
   const tab = await tabOf('ann');
-  await tab.click('New chat');
-  await tab.page.getByLabel('Name or user ID').fill('bob');
-  await tab.page.keyboard.press('Enter');
-  await tab.shows('.conversation h2', /^bob$/);
+  await tab.openChat('bob');
   await tab.say('Soon too old');
   await becomes(() => actionsOf(tab, 'Soon too old'), 'React,Reply');
 });

@@ -27,8 +27,6 @@ struct channel_description {
   /// It has a value if the request names a user.
   std::optional<ruling> writing = {};
   member_facts facts = {};
-  /// It has a value for a user, if the request has `check_users`.
-  std::optional<bool> is_known_user = {};
 };
 
 using channel_descriptions = std::vector<channel_description>;
@@ -72,31 +70,6 @@ waiting<result<void>> add_own_facts_to(http_call& call, const std::string& uid,
   for (std::size_t i = 0; i < all.size(); ++i) {
     all[i].settings = (*settings)[all[i].of.stored];
     all[i].writing = (*writing)[i];
-  }
-  co_return result<void>{};
-}
-
-/// A user without a profile differs from a mistyped uid only by this. In a
-/// closed service, a client must not learn it.
-waiting<result<void>> add_known_users_to(http_call& call,
-                                         channel_descriptions& all) {
-  if (call.caller.is_user() && call.options.config->client_api.closed_on)
-    co_return result<void>{};
-  std::vector<fetch_user> queries;
-  for (const auto& x : all)
-    if (x.of.named.type == channel_type::person) {
-      queries.emplace_back().uid = x.of.named.id;
-      queries.back().with_revocation = true; // It reads `never_seen`.
-    }
-  const auto users = co_await call.read_all(std::move(queries));
-  auto next = users.begin();
-  for (auto& x : all) {
-    if (x.of.named.type != channel_type::person)
-      continue;
-    const auto& user = *next++;
-    if (!user)
-      co_return user.error();
-    x.is_known_user = !user->never_seen;
   }
   co_return result<void>{};
 }
@@ -191,8 +164,6 @@ std::string description_json(const http_call& call, const logo_links& links,
     .text("draft", x.settings.draft);
   if (x.of.stored.type == channel_type::group)
     add_rules_and_roles(call, x, res);
-  if (x.is_known_user)
-    res.number("exists", bit(*x.is_known_user));
   if (x.writing)
     res.json("rights", rights_json(call, {x.of.stored, x.facts, *x.writing}));
   return res.end();
@@ -202,12 +173,9 @@ std::string description_json(const http_call& call, const logo_links& links,
 
 json_response describe_channels(http_call& call, channels_request request) {
   call.catch_up_ahead();
-  auto all = co_await read_descriptions(call, request);
+  const auto all = co_await read_descriptions(call, request);
   if (!all)
     co_return social_failure(call, all.error());
-  if (request.check_users)
-    if (auto done = co_await add_known_users_to(call, *all); !done)
-      co_return social_failure(call, done.error());
   std::vector<keyed::profile_row> profiles;
   for (const auto& x : *all)
     profiles.push_back(x.profile);

@@ -30,8 +30,7 @@ std::span<const route> social_routes() {
   static constexpr user_field profile_fields[]{
     {"channel_id"}, {"channel_type"}, {"name"},
     {"logo"},       {"extra"},        {"hide_presence"}};
-  static constexpr user_field channel_list_fields[]{{"channels", 100},
-                                                    {"check_users"}};
+  static constexpr user_field channel_list_fields[]{{"channels", 100}};
   static constexpr user_field member_page_fields[]{
     {"channel_id"}, {"channel_type"}, {"after"}, {"limit", 100}};
   static constexpr user_field new_group_fields[]{

@@ -153,8 +153,7 @@ command::profile_put parse_profile(json_fields& x) {
 }
 
 channels_request parse_channels(json_fields& x) {
-  channels_request res{
-    x.user("login_uid"), {}, read_setting(x, "check_users").value_or(false)};
+  channels_request res{x.user("login_uid"), {}};
   auto all = x.objects("channels");
   x.refuse_if(all.size() > social_rows_max,
               "field channels has more than 100 elements");

@@ -34,8 +34,6 @@ struct channels_request {
   /// The user whose role and settings are wanted, or "".
   std::string uid;
   std::vector<wanted_channel> channels;
-  /// The response says of each user whether the node knows the uid.
-  bool check_users = false;
 };
 
 channels_request parse_channels(json_fields& x);

@@ -113,19 +113,15 @@ export function usePeopleSearch(text: string) {
   };
 }
 
-/** Returns the uids that the node knows. A closed service says only to whom the user may write. */
+/** Only a profile, or in a closed service the right to write, shows that a user exists. */
 async function existingUsers({ chat }: Session, uids: string[]): Promise<string[]> {
   const asked = uids.filter(isUid).map((uid) => ({ channel_id: uid, channel_type: 1 }));
   const { closed } = chat.features();
   const found: string[] = [];
   while (asked.length > 0 && chat.status === 'online') {
-    const channels = asked.splice(0, profilesMax);
-    // A node before 0.7.0 rejects the field. A profile is then the only sign of a user.
-    const page = await chat
-      .call('/channel/get', { channels, check_users: 1 })
-      .catch(() => chat.call('/channel/get', { channels }));
+    const page = await chat.call('/channel/get', { channels: asked.splice(0, profilesMax) });
     for (const x of page.channels)
-      if (x.exists || x.name || x.logo || (closed && x.rights?.send === 'allowed'))
+      if (x.name || x.logo || (closed && x.rights?.send === 'allowed'))
         found.push(x.channel_id);
   }
   return found;

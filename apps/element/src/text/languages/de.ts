@@ -284,8 +284,8 @@ export default {
   peopleSearchFailed: 'Die Personensuche ist fehlgeschlagen.',
   severalPeople: 'Mehrere Personen haben diesen Namen. Wähle eine aus der Liste.',
   unknownPerson:
-    'Nicht gefunden: {0}. Prüfe die Schreibweise. Wenn niemand diese ID hat, liest auch niemand ' +
-    'deine Nachrichten.',
+    'Nicht gefunden: {0}. Vielleicht ist die ID falsch geschrieben, oder die Person hat noch ' +
+    'kein Profil. Wenn niemand diese ID hat, liest auch niemand deine Nachrichten.',
   anyway: 'Trotzdem fortfahren',
   unnamed: 'Person ohne Namen',
   userNamed: '{0} (Benutzer)',

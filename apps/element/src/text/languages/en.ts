@@ -299,7 +299,8 @@ export default {
   peopleSearchFailed: 'The search for people has failed.',
   severalPeople: 'Several people have this name. Choose one from the list.',
   unknownPerson:
-    'Not found: {0}. Check the spelling. If no user has this ID, nobody will read your messages.',
+    'Not found: {0}. The ID may be misspelled, or the user may have no profile yet. If no user ' +
+    'has this ID, nobody will read your messages.',
   anyway: 'Continue anyway',
   unnamed: 'Unnamed user',
   userNamed: '{0} (a user)',

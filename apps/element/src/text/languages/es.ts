@@ -282,8 +282,8 @@ export default {
   peopleSearchFailed: 'No se pudo buscar personas.',
   severalPeople: 'Varias personas tienen este nombre. Elige una de la lista.',
   unknownPerson:
-    'No se encontró: {0}. Revisa cómo está escrito. Si nadie tiene este ID, nadie leerá tus ' +
-    'mensajes.',
+    'No se encontró: {0}. Puede que el ID esté mal escrito o que la persona aún no tenga ' +
+    'perfil. Si nadie tiene este ID, nadie leerá tus mensajes.',
   anyway: 'Continuar de todos modos',
   unnamed: 'Usuario sin nombre',
   userNamed: '{0} (usuario)',

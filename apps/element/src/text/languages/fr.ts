@@ -284,8 +284,8 @@ export default {
   peopleSearchFailed: 'La recherche de personnes a échoué.',
   severalPeople: 'Plusieurs personnes portent ce nom. Choisissez-en une dans la liste.',
   unknownPerson:
-    'Introuvable\u00a0: {0}. Vérifiez l’orthographe. Si personne n’a cet identifiant, personne ' +
-    'ne lira vos messages.',
+    'Introuvable\u00a0: {0}. L’identifiant est peut-être mal écrit, ou la personne n’a pas ' +
+    'encore de profil. Si personne n’a cet identifiant, personne ne lira vos messages.',
   anyway: 'Continuer quand même',
   unnamed: 'Utilisateur sans nom',
   userNamed: '{0} (utilisateur)',

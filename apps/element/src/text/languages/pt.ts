@@ -279,8 +279,8 @@ export default {
   peopleSearchFailed: 'A pesquisa de pessoas falhou.',
   severalPeople: 'Várias pessoas têm este nome. Escolha uma da lista.',
   unknownPerson:
-    'Não encontrado: {0}. Confira a grafia. Se ninguém tiver este ID, ninguém lerá suas ' +
-    'mensagens.',
+    'Não encontrado: {0}. O ID pode estar errado, ou a pessoa ainda não tem perfil. Se ninguém ' +
+    'tiver este ID, ninguém lerá suas mensagens.',
   anyway: 'Continuar mesmo assim',
   unnamed: 'Usuário sem nome',
   userNamed: '{0} (usuário)',

@@ -288,7 +288,9 @@ export default {
   nobodyFits: '这里没有同名的用户。',
   peopleSearchFailed: '搜索用户失败。',
   severalPeople: '有多位用户使用此名称，请从列表中选择。',
-  unknownPerson: '未找到：{0}。请检查拼写。如果没有用户使用此 ID，你的消息将无人查看。',
+  unknownPerson:
+    '未找到：{0}。可能是 ID 拼写有误，或该用户还没有资料。如果没有用户使用此 ' +
+    'ID，你的消息将无人查看。',
   anyway: '仍然继续',
   unnamed: '未命名用户',
   userNamed: '{0}（用户）',

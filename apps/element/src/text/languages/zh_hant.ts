@@ -275,7 +275,9 @@ export default {
   nobodyFits: '這裡沒有人使用此名稱。',
   peopleSearchFailed: '搜尋使用者失敗。',
   severalPeople: '有多位使用者使用此名稱，請從列表中選擇。',
-  unknownPerson: '找不到：{0}。請檢查拼字。如果沒有人使用此 ID，就不會有人看到你的訊息。',
+  unknownPerson:
+    '找不到：{0}。可能是 ID 拼錯了，或對方還沒有個人資料。如果沒有人使用此 ' +
+    'ID，就不會有人看到你的訊息。',
   anyway: '仍要繼續',
   unnamed: '未命名使用者',
   userNamed: '{0}（使用者）',
