@@ -106,7 +106,7 @@ it('rejects wrong blocks and the 1,001st, and lists the entries of the back end'
   await manager.must('/user/systemuids_add', { uids: ['robot'] });
   for (const target of [ann.uid, '____system', 'robot', '', 'a\0'])
     assert.equal(await block(ann, target), '400 invalid_request', target);
-  for (const blocked of [null, 2, true])
+  for (const blocked of [null, 2, '1'])
     assert.equal(await block(ann, 'x', blocked), '400 invalid_request');
 
   await manager.must('/channel/blacklist_add', { ...peer(ann.uid), uids: numbered('u', 999) });
