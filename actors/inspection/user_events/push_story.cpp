@@ -36,8 +36,9 @@ constexpr std::pair<std::string_view, std::string_view> push_sentences[]{
    "Only a message with redDot in a chat causes a push. "
    "Commands, imports and the system lines of groups cause none."},
   {"large_group", "The group has more than push.members-max members, and the "
-                  "user is not mentioned by uid. An owner's mention of all "
-                  "causes a push there, at a limited rate."},
+                  "user is not mentioned by uid. A mention of all by the "
+                  "owner or an administrator causes a push there, at a "
+                  "limited rate."},
   {"no_record", "The push still waits, perhaps for the end of a stream, or no "
                 "node remembers it."},
 };

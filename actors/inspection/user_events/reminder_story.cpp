@@ -98,7 +98,7 @@ waiting<reminder_answer> stored_answer(shell_call& call, asked_message x) {
                                  : keyed::take_row<reminder_row>(rows->front());
   const reminders::chat_reminder chat{row};
   const auto read_to = facts->front().read_to;
-  // An owner's mention of all is noted also in a large group.
+  // A mention of all can be noted also in a large group.
   if (!cause.empty() && (cause != "large_group" || !chat.knows(x.seq)))
     co_return reminder_answer{"skipped", cause};
   const auto is_covered = !rows->empty() && x.seq >= row.first_seq;

@@ -182,7 +182,7 @@ waiting<void> push_intake::add_members(std::vector<arrival> all) {
         services_.stats->add(skip_cause::unavailable);
     }
     if (x.is_large && x.push.message->mentions_all)
-      co_await add_if_from_owner(x);
+      co_await add_if_sender_has_role(x);
     arrived_.add(std::move(x), services_.feeds.steady_ms());
   }
   --reads_;
@@ -237,14 +237,14 @@ push_intake::look_at_streams(std::vector<waiting_streams::message_ptr> all) {
 
 // -- mentions of all in large groups ------------------------------------------
 
-waiting<void> push_intake::add_if_from_owner(arrival x) {
+waiting<void> push_intake::add_if_sender_has_role(arrival x) {
   const auto& message = *x.push.message;
   fetch_member_facts query{message.channel, message.from_uid, {}};
   auto call = services_.feeds.call();
   const auto sender = co_await call.read_local(std::move(query));
   if (!sender)
     services_.stats->add(skip_cause::unavailable);
-  else if (sender->role != keyed::member_role::owner
+  else if (sender->role == keyed::member_role::member
            || log_.note_loss(*x.push.hold->in)
            || !large_.add(std::move(x), services_.feeds.steady_ms()))
     services_.stats->add(skip_cause::large_group);

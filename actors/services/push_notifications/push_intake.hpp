@@ -71,7 +71,7 @@ private:
   void on_page(const log_page& page);
   waiting<void> add_members(std::vector<arrival> all);
   waiting<void> look_at_streams(std::vector<waiting_streams::message_ptr> all);
-  waiting<void> add_if_from_owner(arrival x);
+  waiting<void> add_if_sender_has_role(arrival x);
   waiting<void> add_page_of(large_mentions::mention x);
   waiting<void> add_reaction(command::reaction_put x);
   void spread();

@@ -195,18 +195,19 @@ describe('a mention', { concurrency: true }, () => {
     assert.deepEqual([blocker, outsider].map((x) => x.device.requests.length), [0, 0]);
   });
 
-  it('of all rings a large group only from its owner, and six times an hour', async () => {
+  it('of all rings a large group only from its owner and administrators, and six times an hour', async () => {
     const [owner, first, last] = await Promise.all(['owner', 'm000', 'm119'].map((x) => userWith(x)));
     const { channel_id } = await owner.ok('/channel/create', { name: 'Large', subscribers: ['m000', 'm119'], request_id: 'r' });
     const group = { channel_id, channel_type: 2 };
     await node.must('/channel/subscriber_add', { ...group,
       subscribers: Array.from({ length: 118 }, (_, i) => `m${String(i + 1).padStart(3, '0')}`) });
     const toAll = (from, text) => say(node, from, group, '', { payload: textPayload(text, { mention: { all: 1 } }) });
+    await owner.ok('/channel/role', { ...group, member_uid: 'm002', role: 2 });
     await toAll('m001', 'member');
     for (let i = 1; i <= 7; ++i)
-      await toAll('owner', `all ${i}`);
+      await toAll(i % 2 ? 'owner' : 'm002', `all ${i}`);
     for (const { device } of [first, last])
-      await ringOf(device, (x) => x.body === 'owner: all 6');
+      await ringOf(device, (x) => x.body === 'm002: all 6');
     await say(node, 'owner', group, '', mention('end', 'm000'));
     await ringOf(first.device, (x) => x.body === 'owner: end');
     assert.deepEqual(first.device.pushes.filter((x) => /member|all 7/.test(x.body)), []);
