@@ -160,18 +160,20 @@ export async function* history(nodes: Nodes, options: HistoryOptions): AsyncGene
   const fixed = { ...readerOf(options), include_deleted: 1, peer_channel_id: 0 };
   const { newestFirst = false } = options;
   let { after = 0, before = Infinity, limit = Infinity } = options;
+  const pageFrom = (start: number, size: number) =>
+    new Call(nodes).read<{ messages: MessageRow[]; more: number }>('/channel/messagesync', {
+      ...fixed,
+      event_summary_mode: 'basic',
+      start_message_seq: start,
+      pull_mode: flag(!newestFirst),
+      limit: size,
+    });
+  // The node counts a page back from its start, even if that is beyond the newest message.
+  if (newestFirst && before !== Infinity)
+    before = Math.min(before, ((await pageFrom(0, 1)).messages[0]?.message_seq ?? 0) + 1);
   while (limit > 0 && after + 1 < before) {
     const newest = before === Infinity ? 0 : before - 1;
-    const page = await new Call(nodes).read<{ messages: MessageRow[]; more: number }>(
-      '/channel/messagesync',
-      {
-        ...fixed,
-        event_summary_mode: 'basic',
-        start_message_seq: newestFirst ? newest : after + 1,
-        pull_mode: flag(!newestFirst),
-        limit: Math.min(limit, pageSize),
-      },
-    );
+    const page = await pageFrom(newestFirst ? newest : after + 1, Math.min(limit, pageSize));
     for (const row of newestFirst ? page.messages.reverse() : page.messages) {
       if (row.message_seq <= after || row.message_seq >= before) return;
       if (newestFirst) before = row.message_seq;

@@ -32,6 +32,12 @@ def _reader_of(group: str | None, between: Sequence[str] | None) -> Json:
     return {**user_channel(between[1]), "login_uid": checked("uid", between[0])}
 
 
+async def _read_page(nodes: Nodes, fixed: Json, start: float, size: float) -> Json:
+    page: Json = await Call(nodes).read(
+        "/channel/messagesync", {**fixed, "start_message_seq": start, "limit": size})
+    return page
+
+
 class Client(Part[Mode]):
     _mode_class: type[Mode]
 
@@ -118,11 +124,14 @@ class Client(Part[Mode]):
         fixed = {**_reader_of(group, between), "include_deleted": 1, "peer_channel_id": 0,
                  "event_summary_mode": "basic", "pull_mode": flag(not newest_first)}
         end, left = (math.inf if x is None else x for x in (before, limit))
+        # The node counts a page back from its start, even if that is beyond the newest message.
+        if newest_first and end != math.inf:
+            last = (await _read_page(self._nodes, fixed, 0, 1))["messages"]
+            end = min(end, last[0]["message_seq"] + 1 if last else 0)
         while left > 0 and after + 1 < end:
             newest = 0 if end == math.inf else end - 1
-            page = await Call(self._nodes).read("/channel/messagesync", {
-                **fixed, "start_message_seq": newest if newest_first else after + 1,
-                "limit": min(left, PAGE_SIZE)})
+            page = await _read_page(self._nodes, fixed, newest if newest_first else after + 1,
+                                    min(left, PAGE_SIZE))
             for row in reversed(page["messages"]) if newest_first else page["messages"]:
                 seq = row["message_seq"]
                 if not after < seq < end:

@@ -125,6 +125,7 @@ export const scenarios = {
     assert.deepEqual(await seqs({ after: 92, before: 238 }), [93, 94, 236, 237]);
     assert.deepEqual(await seqs({ newestFirst: true, after: 327 }), [330, 329, 328]);
     assert.deepEqual(await seqs({ newestFirst: true, before: 101, limit: 2 }), [94, 93]);
+    assert.deepEqual(await seqs({ newestFirst: true, before: 340, limit: 2 }), [330, 329]);
     assert.deepEqual([await seqs({ newestFirst: true, before: 1 }), await seqs({ after: 330 })], [[], []]);
     assert.deepEqual(await textsOf(chat.history({ group, limit: 6 })), ['', '', '', '', '', '6']);
     assert.deepEqual(await all(chat.history({ group: named('unknown') })), []);
