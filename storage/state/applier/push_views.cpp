@@ -2,14 +2,13 @@
 
 #include "messages/basics/channel_id.hpp"
 #include "messages/marks/inbox_marks.hpp"
-#include "messages/tables/last_seen_row.hpp"
 #include "messages/tables/push_tables.hpp"
 #include "messages/tables/reaction_tables.hpp"
 #include "messages/tables/social_tables.hpp"
-#include "messages/users/erasure_job.hpp"
 #include "storage/state/formats/line_runs.hpp"
 #include "storage/state/formats/rows.hpp"
 #include "storage/state/reads/mark_reads.hpp"
+#include "storage/state/reads/push_reads.hpp"
 #include "storage/state/reads/readable_seqs.hpp"
 #include "storage/state/reads/social_reads.hpp"
 #include "storage/state/reads/state_views.hpp"
@@ -37,30 +36,6 @@ result<message_seq> answered_to(state& of, channel& in,
                                 const std::string& uid) {
   const auto own = own_messages_of(of, in, uid);
   return own ? result<message_seq>{own->answered_to} : own.error();
-}
-
-result<bool> has_finished_erasure(state& of, std::string_view uid) {
-  const auto found = control_values_with(
-    of.rows(), std::string{finished_erasure_prefix} + erasure_key(uid));
-  if (!found)
-    return found.error();
-  return !found->empty();
-}
-
-/// A uid can be used again after its erasure. A registration, a token or a
-/// login of its new user writes a row, which only an erasure deletes.
-result<bool> is_erased_receiver(state& of, const std::string& uid) {
-  auto running = has_running_erasure(of.rows(), uid);
-  if (!running || *running)
-    return running;
-  auto is_used = of.rows().has<keyed::push_changes_row>(uid);
-  if (is_used && !*is_used)
-    is_used = of.rows().has<user_row>(uid);
-  if (is_used && !*is_used)
-    is_used = of.rows().has<keyed::last_seen_row>(uid);
-  if (!is_used)
-    return is_used;
-  return *is_used ? result<bool>{false} : has_finished_erasure(of, uid);
 }
 
 result<void> add_receiver_facts(const push_question& x, state& of,

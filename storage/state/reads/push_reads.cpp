@@ -1,5 +1,12 @@
 #include "storage/state/reads/push_reads.hpp"
 
+#include "messages/tables/last_seen_row.hpp"
+#include "messages/users/erasure_job.hpp"
+#include "storage/state/formats/rows.hpp"
+#include "storage/state/reads/table_reads.hpp"
+
+#include <algorithm>
+
 namespace jindou::storage {
 
 result<keyed::push_owner_row> view_of(const fetch_push_owner& what, state& of) {
@@ -51,6 +58,36 @@ result<due_reminders> view_of(const fetch_due_reminders& what, state& of) {
       !done)
     return done.error();
   return res;
+}
+
+result<bool> has_finished_erasure(state& of, std::string_view uid) {
+  const auto found = control_values_with(
+    of.rows(), std::string{finished_erasure_prefix} + erasure_key(uid));
+  if (!found)
+    return found.error();
+  return !found->empty();
+}
+
+/// A registration, a login or a token shows a new user. A `user_row` does not,
+/// because a logout writes one too.
+result<bool> is_erased_receiver(state& of, const std::string& uid) {
+  auto running = has_running_erasure(of.rows(), uid);
+  if (!running || *running)
+    return running;
+  auto finished = has_finished_erasure(of, uid);
+  if (!finished || !*finished)
+    return finished;
+  auto is_used = of.rows().has<keyed::push_changes_row>(uid);
+  if (is_used && !*is_used)
+    is_used = of.rows().has<keyed::last_seen_row>(uid);
+  if (!is_used)
+    return is_used;
+  const auto devices = of.rows().list(rows_with<device_row>(uid));
+  if (!devices)
+    return devices.error();
+  return !*is_used && std::ranges::all_of(*devices, [](const device_row& x) {
+    return x.token.empty();
+  });
 }
 
 } // namespace jindou::storage

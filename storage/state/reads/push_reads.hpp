@@ -11,4 +11,9 @@ result<keyed::push_owner_row> view_of(const fetch_push_owner& what, state& of);
 result<old_push_rows> view_of(const fetch_old_push_rows& what, state& of);
 result<due_reminders> view_of(const fetch_due_reminders& what, state& of);
 
+result<bool> has_finished_erasure(state& of, std::string_view uid);
+
+/// True during an erasure, and after it until the uid has a new user.
+result<bool> is_erased_receiver(state& of, const std::string& uid);
+
 } // namespace jindou::storage

@@ -175,6 +175,8 @@ describe('one node', { concurrency: true }, () => {
     await node.addUsers('gone');
     await betweenAttempts('gone', () => node.erase('gone'));
     assert.deepEqual((await ask(node, 'events gone --event reminder')).rows, []);
+    await eventually(async () => (await node.must('/user/erase_status', { uid: 'gone' })).state === 'done',
+      'the end of the erasure', 60_000);
     await node.addUsers('gone');
     await say(node, 'ann', peer('gone'), 'welcome');
     assert.deepEqual(textsIn(await reminderFor(back, 'gone')), ['welcome']);

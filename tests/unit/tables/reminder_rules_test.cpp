@@ -1,4 +1,7 @@
+#include "messages/tables/feature_rows.hpp"
+#include "messages/tables/last_seen_row.hpp"
 #include "messages/users/erasure_job.hpp"
+#include "messages/users/logout.hpp"
 #include "storage/state/reads/push_reads.hpp"
 #include "tests/unit/storage/erasure/erasure_world.hpp"
 
@@ -74,6 +77,24 @@ TEST_F(reminder_rules_test, adds_no_row_while_its_user_is_erased) {
     std::string{running_erasure_prefix} + erasure_key("ann"), "job"});
   EXPECT_EQ(put({{"ann", team, 0, 10}}), errc::not_allowed);
   EXPECT_EQ(put({{"ben", team, 0, 10}}), errc::none);
+}
+
+TEST_F(reminder_rules_test, takes_a_token_or_a_login_for_a_new_user_of_a_uid) {
+  const auto is_erased = [this](const std::string& uid) {
+    return *storage::is_erased_receiver(node.replica(), uid);
+  };
+  EXPECT_FALSE(is_erased("ann"));
+  for (const std::string uid : {"ann", "ben"}) {
+    run(command::control_put{
+      std::string{finished_erasure_prefix} + erasure_key(uid), "result"});
+    for (const auto& x : logout_commands(uid, std::nullopt, {}, true))
+      run(x);
+    EXPECT_TRUE(is_erased(uid)) << "a logout makes no new user";
+  }
+  run(command::device_put{"ann", 1, device_level::master, "token"});
+  EXPECT_FALSE(is_erased("ann"));
+  run(keyed::put_row(keyed::last_seen_row{"ben"}));
+  EXPECT_FALSE(is_erased("ben"));
 }
 
 } // namespace
