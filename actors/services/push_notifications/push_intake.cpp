@@ -39,10 +39,13 @@ constexpr std::size_t streams_at_once = 16;
 /// The number of reactions whose message is being read.
 constexpr std::size_t open_reactions_max = 1'000;
 
+/// The pause after the read of a member list has failed twice.
+constexpr std::chrono::seconds list_retry_pause{1};
+
 using member_lists = std::map<channel_key, arrival>;
 
-/// Sets `is_large` or `members` of each entry. It removes the channels that
-/// cannot be read. A long list is not read, because that would delay SENDs.
+/// Sets `is_large` or `members` of each entry. A channel that cannot be read
+/// gets neither. A long list is not read, because that would delay SENDs.
 waiting<void> read_member_lists(node_call call, webhooks::receiver_lists& from,
                                 std::size_t members_max, member_lists& to) {
   std::vector<fetch_member_facts> queries;
@@ -168,11 +171,20 @@ waiting<void> push_intake::add_members(std::vector<arrival> all) {
   for (const auto& x : all)
     if (!has_two_ends(x.push.message->channel))
       lists.try_emplace(x.push.message->channel);
-  if (!lists.empty()) {
-    auto call = services_.feeds.call();
+  const auto& feeds = services_.feeds;
+  const auto needs_retry = [&](const member_lists::value_type& x) {
+    return mode_.loses_none && !x.second.members && !x.second.is_large
+           && feeds.leads(feeds.call().group_of(data_owner::channel(x.first)));
+  };
+  for (std::chrono::seconds pause{0}; !lists.empty();
+       pause = list_retry_pause) {
+    auto call = feeds.call();
     call.tolerate_lag({});
-    co_await read_member_lists(call, lists_,
-                               services_.feeds.config->push.members_max, lists);
+    co_await read_member_lists(call, lists_, feeds.config->push.members_max,
+                               lists);
+    if (std::ranges::none_of(lists, needs_retry))
+      break;
+    co_await call.pause(pause);
   }
   for (auto& x : all) {
     if (const auto i = lists.find(x.push.message->channel); i != lists.end()) {

@@ -72,6 +72,7 @@ protected:
   std::vector<json> attempts;
   std::size_t writes = 0;
   std::size_t queries = 0;
+  std::size_t failing_group_reads = 0;
   /// It runs once, before the next write of a row.
   std::function<void()> before_write;
 
@@ -104,6 +105,13 @@ private:
     x.answer->answer(std::move(res));
   }
 
+  void answer(const fetch_member_facts& x) {
+    if (failing_group_reads == 0)
+      return x.answer->answer(member_facts{.member_count = 2});
+    --failing_group_reads;
+    x.answer->answer(errc::unknown);
+  }
+
   void answer(const history_request& x) {
     const auto& range = x.range;
     history res;
@@ -133,6 +141,8 @@ private:
       answer(*due);
     } else if (const auto* facts = std::get_if<fetch_push_facts>(x)) {
       answer(*facts);
+    } else if (const auto* group = std::get_if<fetch_member_facts>(x)) {
+      answer(*group);
     } else if (const auto* page = std::get_if<history_request>(x)) {
       answer(*page);
     } else if (const auto* events = std::get_if<fetch_streams>(x)) {
@@ -325,6 +335,32 @@ TEST_F(reminder_feed_test, keeps_the_position_while_the_store_takes_no_row) {
   start();
   jump(5 * minute_ms);
   EXPECT_EQ(taken.size(), 1U);
+}
+
+TEST_F(reminder_feed_test, reads_a_member_list_again_after_a_failure) {
+  subscribers["team"] = {"ann", "ben"};
+  failing_group_reads = 1;
+  say().channel = {channel_type::group, "team"};
+  pass(2'000);
+  jump(6 * minute_ms);
+  ASSERT_EQ(taken.size(), 1U);
+  EXPECT_EQ(taken[0]["uid"], "ben");
+}
+
+TEST_F(reminder_feed_test, leaves_out_what_expires_between_two_attempts) {
+  status = 503;
+  say().stored.body.expire = 600;
+  const auto lasting = say().stored.seq;
+  say("ann@cat").stored.body.expire = 600;
+  jump(6 * minute_ms);
+  ASSERT_GE(attempts.size(), 2U);
+  EXPECT_EQ(attempts[0]["chats"][0]["messages"].size(), 2U);
+  status = 200;
+  jump(5 * minute_ms);
+  ASSERT_EQ(taken.size(), 1U);
+  EXPECT_EQ(taken[0]["id"], attempts[0]["id"]);
+  EXPECT_EQ(last_reported(), std::vector{lasting});
+  EXPECT_EQ(rows.size(), 1U);
 }
 
 TEST_F(reminder_feed_test, keeps_a_message_that_is_noted_during_a_check) {
