@@ -13,6 +13,8 @@ export interface Features {
   readonly drafts: boolean;
   /** Is false if only the token and the back end can set the user's name. */
   readonly rename: boolean;
+  /** Is false if `members` is empty for the groups that the back end has made. */
+  readonly memberLists: boolean;
   /** `createGroup` and the functions that manage members. */
   readonly groups: boolean;
   readonly search: boolean;

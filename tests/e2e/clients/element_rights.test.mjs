@@ -67,6 +67,33 @@ test('the text field and the actions follow the rights in a class of 600', async
   await tab.shows('.barrier', 'You cannot send messages at the moment.');
 });
 
+test('an administrator silences and mentions all, although the members are hidden', async (t) => {
+  const { node, tabOf } = await start(t, '--client-api.member-lists-on=false');
+  const g = { channel_id: 'class', channel_type: 2 };
+  await node.must('/channel', { ...g, subscribers: ['ann', 'ben', 'tea'] });
+  for (const uid of ['ann', 'tea'])
+    await node.must('/channel/role', { ...g, member_uid: uid, role: 2 });
+  for (const uid of ['tea', 'ben'])
+    await sendText(node, uid, 'class', `By ${uid}`, { channel_type: 2 });
+  const tab = await tabOf('ann');
+  await tab.openChat('class');
+  async function openMenu(text) {
+    await tab.message(text).hover();
+    await tab.message(text).getByRole('button', { name: 'More' }).click();
+  }
+  const isSilenced = async () => (await node.must('/channel/get', { login_uid: 'ben', channels: [g] })).channels[0].silenced;
+  for (const [name, silenced] of [[/^Silence/, 1], [/write again/, 0]]) {
+    await openMenu('By ben');
+    await tab.page.getByRole('menuitem', { name }).click();
+    await becomes(isSilenced, silenced);
+  }
+  await openMenu('By tea');
+  await tab.page.getByRole('menu').waitFor();
+  assert.equal(await tab.page.getByRole('menuitem', { name: /^Silence/ }).count(), 0);
+  await tab.page.locator('textarea').pressSequentially('@al');
+  await tab.page.getByRole('option', { name: /@all/ }).waitFor();
+});
+
 test('Edit disappears at its time limit', async (t) => {
   const { node, tabOf } = await start(t, '--client-api.edit-age=4s');
   await sendText(node, 'bob', 'ann', 'Hello');

@@ -26,6 +26,7 @@ export interface Rights {
   pinned: boolean;
   mayReport: boolean;
   mayBar: boolean;
+  maySilence: boolean;
   /** Is false if the line below the message has that button. */
   mayDiscard: boolean;
 }
@@ -39,6 +40,20 @@ export const isEditable = (x: ChatMessage) =>
   x.mine && x.state === 'sent' && !x.stream && (isText(x) || (!!x.file && x.text !== ''));
 
 const isStanding = (x: ChatMessage) => x.state === 'sent' && !x.recalled;
+
+/** Only the list of members says who is silenced, so both directions are offered. */
+function silencingActionsOf(session: Session, { chat: id, from }: ChatMessage): Action[] {
+  const { chat, attempt, showSuccess } = session;
+  return [true, false].map((on) => ({
+    label: on ? 'silence' : 'unsilence',
+    name: nameOf(session, from),
+    icon: 'mute',
+    keys: [],
+    inMenu: true,
+    run: () =>
+      attempt(chat.silence(id, from, on).then(() => showSuccess(on ? 'silenced' : 'unsilenced'))),
+  }));
+}
 
 /** The actions that also a message has that cannot be shown. */
 export function removingActionsOf(session: Session, rights: Rights): Action[] {
@@ -65,6 +80,7 @@ export function removingActionsOf(session: Session, rights: Rights): Action[] {
       keys: ['!'],
       run: () => report(session, message),
     },
+    ...(rights.maySilence ? silencingActionsOf(session, message) : []),
     // An open group remembers a removal even if the user has left before it.
     mayBar && {
       label: 'bar',

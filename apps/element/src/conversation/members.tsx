@@ -7,10 +7,9 @@ import { LiveAvatar } from '../parts/avatar';
 import { rowsOf } from '../parts/boundary';
 import { Icon, IconButton } from '../parts/icon';
 import { dotted, handleOf, shownName } from '../text/names';
-import { may } from './rights';
+import { may, maySilence, ranks } from './rights';
 
 const pageRows = 100;
-const ranks = { owner: 0, admin: 1, member: 2 };
 
 function MemberActions({ id, member }: { id: ChatId; member: Member }) {
   const session = useSession();
@@ -22,9 +21,8 @@ function MemberActions({ id, member }: { id: ChatId; member: Member }) {
     confirm(t('handOver'), t('handOverQuestion', name), () => chat.changeRole(id, uid, 'owner'));
   const remove = () =>
     confirm(t('remove'), t('removeQuestion', name), () => chat.removeMembers(id, [uid]));
-  const isBelow = ranks[chat.roleOf(id, chat.uid)] < ranks[member.role];
   const setsRoles = may(chat, id, 'setRoles');
-  const silences = isBelow && may(chat, id, 'silence') && !member.silencedByBackEnd;
+  const silences = maySilence(chat, id, member.role) && !member.silencedByBackEnd;
   const removes = member.role === 'member' && may(chat, id, 'removeMembers');
   if (!setsRoles && !silences && !removes) return null;
   return (

@@ -1,5 +1,5 @@
 // Turns the rights that the node has named into what the page shows.
-import type { Chat, ChatId, ChatMessage, Verdict } from '@jindou/client';
+import type { Chat, ChatId, ChatMessage, Role, Verdict } from '@jindou/client';
 import { useEffect, useReducer } from 'preact/hooks';
 
 import type { Label } from '../text/language';
@@ -16,6 +16,8 @@ const barriers: Partial<Record<Verdict, Label>> = {
   not_member: 'notMember',
   turned_off: 'typeRefused',
 };
+
+export const ranks = { owner: 0, admin: 1, member: 2 };
 
 type Right = keyof ReturnType<Chat['rights']>;
 
@@ -39,6 +41,14 @@ export const mayBar = (chat: Chat, { chat: id, from, mine }: ChatMessage) =>
   chat.summary(id).open &&
   may(chat, id, 'removeMembers') &&
   chat.roleOf(id, from) === 'member';
+
+/** Returns true if the user can silence a member, which needs a higher role. */
+export const maySilence = (chat: Chat, id: ChatId, role: Role) =>
+  may(chat, id, 'silence') && ranks[chat.roleOf(id, chat.uid)] < ranks[role];
+
+/** If the members are hidden, only a message leads to its sender. */
+export const maySilenceSender = (chat: Chat, { chat: id, from }: ChatMessage) =>
+  !!from && !chat.features().memberLists && maySilence(chat, id, chat.roleOf(id, from));
 
 /** Renders the component again when one of these messages becomes too old for a change. */
 export function useTimeLimits(chat: Chat, messages: readonly ChatMessage[]) {

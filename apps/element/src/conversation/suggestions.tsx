@@ -56,7 +56,7 @@ export function useSuggestions(
         hint: handleOf(session, x.uid),
         picture: <Avatar id={x.uid} profile={x} size="small" />,
       })),
-    ...(members.length > 0 && may(chat, id, 'mentionAll') && fits('all', t('allWord'))
+    ...(fits('all', t('allWord')) && chat.summary(id).memberCount > 0 && may(chat, id, 'mentionAll')
       ? [rowForAll(t)]
       : []),
   ];

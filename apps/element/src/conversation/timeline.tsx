@@ -15,7 +15,7 @@ import { noteSpot, useOpening, usePaging } from './opening';
 import { mayPin, pinsOf } from './pins';
 import { useReading } from './reading';
 import { countsOf } from './receipts';
-import { may, mayBar, mayChange, useTimeLimits, writingBarrier } from './rights';
+import { may, mayBar, mayChange, maySilenceSender, useTimeLimits, writingBarrier } from './rights';
 import { type Screen, useScrolling } from './scrolling';
 import { type Range, sliceAround } from './slice';
 
@@ -146,6 +146,7 @@ export function Timeline({ id, onTarget }: { id: ChatId; onTarget: (x: Target) =
     pinned: pinsOf(session, id).some((pin) => pin.message.seq === x.seq),
     mayReport: reports && has('reports') && !x.mine && !!x.from,
     mayBar: mayBar(chat, x),
+    maySilence: maySilenceSender(chat, x),
   });
   const rowOf = (x: ChatMessage, i: number) => (
     <>

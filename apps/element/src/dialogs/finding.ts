@@ -121,8 +121,7 @@ async function existingUsers({ chat }: Session, uids: string[]): Promise<string[
   while (asked.length > 0 && chat.status === 'online') {
     const page = await chat.call('/channel/get', { channels: asked.splice(0, profilesMax) });
     for (const x of page.channels)
-      if (x.name || x.logo || (closed && x.rights?.send === 'allowed'))
-        found.push(x.channel_id);
+      if (x.name || x.logo || (closed && x.rights?.send === 'allowed')) found.push(x.channel_id);
   }
   return found;
 }

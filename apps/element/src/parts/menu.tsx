@@ -10,6 +10,8 @@ import { Icon, IconButton, type IconName } from './icon';
 
 export interface Choice {
   label: Label;
+  /** Fills the placeholder of the label. */
+  name?: string;
   icon: IconName;
   run: () => void;
 }
@@ -58,7 +60,7 @@ function Menu({ label = 'more', choices, onChoice }: Props) {
           role="menuitem"
           onClick={(e) => onChoice(x, e.currentTarget)}>
           <Icon name={'text' in x ? 'next' : x.icon} />
-          {'text' in x ? <bdi>{x.text}</bdi> : t(x.label)}
+          {'text' in x ? <bdi>{x.text}</bdi> : t(x.label, x.name ?? '')}
         </button>
       ))}
     </div>

@@ -25,6 +25,7 @@ const featuresOf = (row: Partial<CallResponse<'/features'>>): Features => ({
   groupControls: !!row.group_controls,
   drafts: !!row.drafts,
   rename: row.rename !== 0,
+  memberLists: row.member_lists !== 0,
   groups: !!row.groups,
   search: !!row.search,
   edits: !!row.edits,

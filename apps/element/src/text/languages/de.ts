@@ -336,6 +336,7 @@ export default {
   silence: '{0} das Schreiben verbieten',
   unsilence: '{0} wieder schreiben lassen',
   silenced: 'Darf nicht schreiben',
+  unsilenced: 'Diese Person kann wieder schreiben.',
   youAreMuted: 'Du kannst zurzeit keine Nachrichten senden.',
   chatClosed: 'Dieser Chat ist für neue Nachrichten geschlossen.',
   youAreSilenced: 'Du darfst in dieser Gruppe nicht mehr schreiben.',

@@ -352,6 +352,7 @@ export default {
   silence: 'Silence {0}',
   unsilence: 'Let {0} write again',
   silenced: 'Silenced',
+  unsilenced: 'This user can write again.',
   // In place of the text field: a moderator or the service has banned the user from sending.
   youAreMuted: 'You cannot send messages at the moment.',
   // In place of the text field: nobody can write here any more.

@@ -334,6 +334,7 @@ export default {
   silence: 'Impedir que {0} escriba',
   unsilence: 'Permitir que {0} vuelva a escribir',
   silenced: 'No puede escribir',
+  unsilenced: 'Esta persona ya puede volver a escribir.',
   youAreMuted: 'No puedes enviar mensajes en este momento.',
   chatClosed: 'Este chat ya no admite mensajes nuevos.',
   youAreSilenced: 'Ya no tienes permiso para escribir en este grupo.',

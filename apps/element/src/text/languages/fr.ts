@@ -336,6 +336,7 @@ export default {
   silence: 'Empêcher {0} d’écrire',
   unsilence: 'Autoriser {0} à écrire de nouveau',
   silenced: 'Ne peut pas écrire',
+  unsilenced: 'Cette personne peut de nouveau écrire.',
   youAreMuted: 'Vous ne pouvez pas envoyer de messages pour le moment.',
   chatClosed: 'Cette discussion n’accepte plus de nouveaux messages.',
   youAreSilenced: 'Vous n’avez plus le droit d’écrire dans ce groupe.',

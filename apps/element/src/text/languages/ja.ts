@@ -333,6 +333,7 @@ export default {
   silence: '{0}さんの投稿を禁止',
   unsilence: '{0}さんの投稿禁止を解除',
   silenced: '投稿禁止中',
+  unsilenced: 'このユーザーは再び発言できます。',
   youAreMuted: '現在メッセージを送信できません。',
   chatClosed: 'このチャットには新しいメッセージを送信できません。',
   youAreSilenced: 'このグループでの投稿が禁止されています。',

@@ -332,6 +332,7 @@ export default {
   silence: '{0} 님 채팅 금지',
   unsilence: '{0} 님 채팅 금지 해제',
   silenced: '채팅 금지됨',
+  unsilenced: '이 사용자는 다시 메시지를 보낼 수 있습니다.',
   youAreMuted: '지금은 메시지를 보낼 수 없습니다.',
   chatClosed: '이 채팅에는 더 이상 메시지를 보낼 수 없습니다.',
   youAreSilenced: '이 그룹에서 채팅이 금지되었습니다.',

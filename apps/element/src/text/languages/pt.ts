@@ -331,6 +331,7 @@ export default {
   silence: 'Impedir {0} de escrever',
   unsilence: 'Permitir que {0} volte a escrever',
   silenced: 'Não pode escrever',
+  unsilenced: 'Esta pessoa pode voltar a escrever.',
   youAreMuted: 'Você não pode enviar mensagens no momento.',
   chatClosed: 'Esta conversa não aceita novas mensagens.',
   youAreSilenced: 'Você não tem mais permissão para escrever neste grupo.',

@@ -341,6 +341,7 @@ export default {
   silence: '禁言 {0}',
   unsilence: '解除 {0} 的禁言',
   silenced: '已禁言',
+  unsilenced: '该用户可以再次发言了。',
   youAreMuted: '你目前无法发送消息。',
   chatClosed: '此聊天已关闭，无法发送新消息。',
   youAreSilenced: '你在此群聊中已被禁言。',

@@ -327,6 +327,7 @@ export default {
   silence: '禁止 {0} 發言',
   unsilence: '允許 {0} 再次發言',
   silenced: '已禁言',
+  unsilenced: '這位使用者可以再次發言了。',
   youAreMuted: '你目前無法傳送訊息。',
   chatClosed: '此聊天已關閉，無法傳送新訊息。',
   youAreSilenced: '你在此群組中已被禁言。',
