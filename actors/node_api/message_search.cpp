@@ -79,9 +79,9 @@ waiting<errc> add_by_id(node_call& call, const message_query& wanted,
 }
 
 /// Adds the newest message for each requested `client_msg_no` to `to`, newest
-/// first.
+/// first. It skips those that a given `fits` rejects.
 waiting<errc> add_by_number(node_call& call, const message_query& wanted,
-                            found_messages& to) {
+                            found_messages& to, message_filter fits) {
   fetch_candidates open;
   open.channel = wanted.channel;
   open.client_msg_nos = wanted.client_msg_nos;
@@ -96,7 +96,8 @@ waiting<errc> add_by_number(node_call& call, const message_query& wanted,
     if (e != errc::none)
       co_return e;
     for (const auto& x : read.all)
-      if (std::erase(open.client_msg_nos, x.body.client_msg_no) > 0)
+      if ((!fits || fits(x))
+          && std::erase(open.client_msg_nos, x.body.client_msg_no) > 0)
         to.add(x);
   }
   co_return to.verdict();
@@ -124,7 +125,7 @@ waiting<result<std::vector<stored_message>>>
 find_messages(node_call& call, const message_query& wanted) {
   found_messages found;
   found_messages numbered;
-  auto e = co_await add_by_number(call, wanted, numbered);
+  auto e = co_await add_by_number(call, wanted, numbered, nullptr);
   for (std::span left{wanted.seqs}; e == errc::none && !left.empty();)
     e = co_await add_by_seq(call, wanted, take_wave(left), found);
   for (std::span left{wanted.ids}; e == errc::none && !left.empty();)
@@ -135,6 +136,20 @@ find_messages(node_call& call, const message_query& wanted) {
   if (found.verdict() != errc::none)
     co_return found.verdict();
   co_return std::move(found.all);
+}
+
+waiting<result<message_id>> find_id_by_number(node_call& call,
+                                              channel_key channel,
+                                              std::string client_msg_no,
+                                              message_filter fits) {
+  message_query wanted{std::move(channel)};
+  wanted.client_msg_nos.push_back(std::move(client_msg_no));
+  found_messages found;
+  const auto e = co_await add_by_number(call, wanted, found, std::move(fits));
+  if (e != errc::none)
+    co_return e;
+  co_return found.all.empty() ? message_id{0}
+                              : found.all.front().body.message_id;
 }
 
 } // namespace jindou::actors

@@ -3,6 +3,8 @@
 #include "actors/node_api/message_query.hpp"
 #include "actors/node_api/node_call.hpp"
 
+#include <functional>
+#include <string>
 #include <vector>
 
 namespace jindou::actors {
@@ -18,5 +20,14 @@ namespace jindou::actors {
 /// Errors: `too_large` if the result exceeds `limits::history_bytes_max`.
 waiting<result<std::vector<stored_message>>>
 find_messages(node_call& call, const message_query& wanted);
+
+using message_filter = std::function<bool(const stored_message&)>;
+
+/// Returns the id of the newest message that has `client_msg_no` and that
+/// `fits` accepts, or 0.
+waiting<result<message_id>> find_id_by_number(node_call& call,
+                                              channel_key channel,
+                                              std::string client_msg_no,
+                                              message_filter fits);
 
 } // namespace jindou::actors

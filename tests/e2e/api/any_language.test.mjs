@@ -85,6 +85,7 @@ for (const [flag, code] of [['ban', 'channel_banned'], ['disband', 'channel_disb
     const to = group(flag);
     await api.ok('/channel', { ...to, subscribers: ['ann'] });
     const id = await sent(once(to, 'early'));
+    await sent(once(to, 'early', { from_uid: 'cem' }));
     await api.ok('/channel/flags', { ...to, [flag]: true });
     assert.equal(await sent(once(to, 'early')), id);
     for (const body of [once(to, 'late'), once(to, 'early', { from_uid: 'ben' }),

@@ -46,16 +46,17 @@ result<void, api_error> need_level_for(const http_call& call,
 waiting<result<message_id, api_error>>
 find_first_attempt(http_call& call, channel_key channel,
                    const send_request& request, errc verdict) {
-  message_query same_number{std::move(channel)};
-  same_number.client_msg_nos.push_back(request.client_msg_no);
+  message_filter is_same = [&request](const stored_message& x) {
+    return x.body.from_uid == request.from_uid
+           && (x.version != 0 || x.body.payload == request.payload);
+  };
   call.renew_deadline();
-  const auto found = co_await find_messages(call, same_number);
-  if (!found)
-    co_return error_of(found.error(), call.options.node);
-  for (const auto& x : *found)
-    if (x.body.from_uid == request.from_uid
-        && (x.version != 0 || x.body.payload == request.payload))
-      co_return x.body.message_id;
+  const auto id = co_await find_id_by_number(
+    call, std::move(channel), request.client_msg_no, std::move(is_same));
+  if (!id)
+    co_return error_of(id.error(), call.options.node);
+  if (*id != 0)
+    co_return *id;
   call.errors = error_form::coded;
   if (verdict == errc::disbanded)
     co_return api_error{403, "channel_disbanded", "the channel is disbanded"};
