@@ -35,9 +35,12 @@ void query_runner::on_loaded(read_pages& x) {
   }
 }
 
-/// A query is dropped at its deadline, so it gets `errc::lost`.
+/// A query that is dropped gets `errc::lost`.
 void query_runner::retry(waiting_query x) {
-  if (clock::now() - x.since <= limits::request_deadline && !attempt(x.run))
+  const auto waited = clock::now() - x.since;
+  if (waited > wait_max || attempt(x.run))
+    return;
+  if (!repeats_ || waited <= limits::request_deadline)
     postpone(std::move(x));
 }
 

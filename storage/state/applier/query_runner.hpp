@@ -3,6 +3,7 @@
 #include "storage/read_pages.hpp"
 #include "storage/state/applier/applier_options.hpp"
 
+#include <chrono>
 #include <cstddef>
 #include <deque>
 #include <utility>
@@ -24,6 +25,12 @@ public:
 
   /// What a query counts without its statements.
   static constexpr std::size_t query_steps = 16;
+
+  /// A query is dropped after this time. It is longer than the deadline of a
+  /// request, because the node reads its API tokens and system accounts only
+  /// once, while the applier loads its replicas. A query that calls
+  /// `repeat_later` is dropped at that deadline.
+  static constexpr std::chrono::seconds wait_max{60};
 
   query_runner(applier_actor::pointer self, const applier_options& options)
       : self_(self), options_(options) {

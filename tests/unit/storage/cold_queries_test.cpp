@@ -126,6 +126,17 @@ TEST_F(cold_queries_test, reads_a_page_itself_if_the_reader_cannot) {
   EXPECT_EQ(sums, std::vector<message_seq>{chats});
 }
 
+TEST_F(cold_queries_test, outlasts_the_deadline_of_a_request_but_not_a_minute) {
+  ask_for_ends({keys.front()});
+  ask_for_ends({keys.back()});
+  settle();
+  loads.at(0)->query.since -= 2 * limits::request_deadline;
+  loads.at(1)->query.since -= 2 * storage::query_runner::wait_max;
+  finish_loads();
+  std::ranges::sort(sums);
+  EXPECT_EQ(sums, (std::vector<message_seq>{0, 1}));
+}
+
 TEST_F(cold_queries_test, applies_an_entry_before_most_queries_ahead_of_it) {
   const auto entry = order({message("warm", "3")});
   const auto before = counters->value(counter::messages_stored);
