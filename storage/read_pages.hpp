@@ -3,6 +3,7 @@
 #include "storage/sqlite_cached_reads.hpp"
 
 #include <chrono>
+#include <cstddef>
 #include <functional>
 #include <vector>
 
@@ -15,6 +16,12 @@ struct waiting_query {
   std::chrono::steady_clock::time_point since;
   /// It runs before the queries that wait, because a SEND or a login needs it.
   bool urgent = false;
+  /// The applier itself waits for the pages that the query still lacks.
+  bool waits_for_disk = false;
+  /// The attempts that lacked pages, and their work beyond what finding these
+  /// pages is worth.
+  std::size_t rounds = 0;
+  std::size_t lost_steps = 0;
 };
 
 /// The applier sends this to a reader actor, which loads the pages into the

@@ -5,7 +5,9 @@
 
 #include <caf/typed_event_based_actor.hpp>
 
+#include <algorithm>
 #include <memory>
+#include <unistd.h>
 
 namespace jindou::storage {
 
@@ -22,23 +24,22 @@ void query_runner::resume() {
 }
 
 void query_runner::on_loaded(read_pages& x) {
-  if (x.failed) {
-    // SQLite must see the error itself, so that the usual rules handle it.
-    repeats_ = false;
-    x.query.run();
-    if (repeats_)
-      enqueue(std::move(x.query));
-  } else if (x.query.urgent) {
+  // SQLite must see an error itself, so that the usual rules handle it.
+  x.query.waits_for_disk = x.query.waits_for_disk || x.failed;
+  if (x.query.urgent)
     retry(std::move(x.query));
-  } else {
+  else
     enqueue(std::move(x.query));
-  }
 }
 
 /// A query that is dropped gets `errc::lost`.
 void query_runner::retry(waiting_query x) {
   const auto waited = clock::now() - x.since;
-  if (waited > wait_max || attempt(x.run))
+  static const cached_read waiting_read = [](const file_range& page, void* to) {
+    return ::pread64(page.descriptor, to, page.size, page.offset);
+  };
+  const auto& read = x.waits_for_disk ? waiting_read : options_.read_cached;
+  if (waited > wait_max || attempt(x.run, read))
     return;
   if (!repeats_ || waited <= limits::request_deadline)
     postpone(std::move(x));
@@ -47,6 +48,9 @@ void query_runner::retry(waiting_query x) {
 void query_runner::postpone(waiting_query x) {
   if (missing_.empty())
     return enqueue(std::move(x));
+  x.lost_steps += last_steps_;
+  x.lost_steps -= std::min(x.lost_steps, missing_.size() * steps_per_page);
+  x.waits_for_disk = ++x.rounds >= rounds_max || x.lost_steps > lost_steps_max;
   options_.counters->add(counter::query_disk_waits);
   self_->send(next_reader(), std::make_shared<read_pages>(read_pages{
                                std::exchange(missing_, {}), std::move(x)}));

@@ -26,6 +26,15 @@ public:
   /// What a query counts without its statements.
   static constexpr std::size_t query_steps = 16;
 
+  /// A scan finds only one missing page in each attempt, so its work would grow
+  /// with the square of its length. The applier therefore waits for the disk
+  /// after this many attempts, or once they have taken about 30 ms.
+  static constexpr std::size_t rounds_max = 100;
+  static constexpr std::size_t lost_steps_max = 32 * slice_steps;
+
+  /// The work that does not count as lost, for each missing page that it finds.
+  static constexpr std::size_t steps_per_page = 64;
+
   /// A query is dropped after this time. It is longer than the deadline of a
   /// request, because the node reads its API tokens and system accounts only
   /// once, while the applier loads its replicas. A query that calls
@@ -42,14 +51,14 @@ public:
   void run(Query query) {
     if (!queue_.empty() || spent_ >= slice_steps)
       return enqueue({std::move(query), clock::now()});
-    if (!attempt(query))
+    if (!attempt(query, options_.read_cached))
       postpone({std::move(query), clock::now()});
   }
 
   /// Runs a short query now.
   template <class Query>
   void run_urgent(Query query) {
-    if (!attempt(query))
+    if (!attempt(query, options_.read_cached))
       postpone({std::move(query), clock::now(), true});
   }
 
@@ -73,11 +82,12 @@ private:
 
   /// Returns false if the query must run again.
   template <class Query>
-  bool attempt(Query& query) {
-    cached_reads reads{options_.read_cached};
+  bool attempt(Query& query, const cached_read& read) {
+    cached_reads reads{read};
     repeats_ = false;
     query();
-    spent_ += query_steps + reads.steps();
+    last_steps_ = query_steps + reads.steps();
+    spent_ += last_steps_;
     missing_ = std::move(reads.missing());
     return missing_.empty() && !repeats_;
   }
@@ -92,6 +102,7 @@ private:
   std::deque<waiting_query> queue_;
   /// The work since other messages have last passed.
   std::size_t spent_ = 0;
+  std::size_t last_steps_ = 0;
   bool has_tick_ = false;
   /// Why the last attempt must be repeated.
   std::vector<file_range> missing_;

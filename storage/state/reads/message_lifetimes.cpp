@@ -1,5 +1,6 @@
 #include "storage/state/reads/message_lifetimes.hpp"
 
+#include "storage/sqlite_cached_reads.hpp"
 #include "storage/state/reads/revision_reads.hpp"
 
 #include <algorithm>
@@ -71,6 +72,8 @@ result<bool> message_lifetimes::has_ended(state& in, channel& of,
   auto& [known, ended, pending] = at->second;
   if ((known & lifetime_bit(seq - 1)) == 0) {
     auto end = read_end(in, of, seq);
+    if (!end && !exhausted_ && cached_reads::has_missed())
+      return false; // The other messages may lack pages too.
     if (!end)
       return end.error();
     known |= lifetime_bit(seq - 1);

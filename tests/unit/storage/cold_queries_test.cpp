@@ -14,6 +14,8 @@ namespace {
 class cold_queries_test : public applier_world {
 protected:
   static constexpr std::size_t chats = 1'000;
+  static constexpr std::size_t subscribers = 16'000;
+  static constexpr std::size_t messages = 160;
 
   static std::string id_of(std::size_t i) {
     return std::string(100, 'c') + std::to_string(i);
@@ -26,20 +28,36 @@ protected:
       all.emplace_back(
         message(keys.emplace_back(channel_type::group, id_of(i)).id, ""));
     run(all);
+    add_large_chat();
     run({message("warm", "1")});
     pass(1s);
     pass(40s); // The journal is compacted, so a start reads no channel.
     stop();
     driver.open();
     auto x = options();
+    edit(x.config)->retention.expire_on = true;
     x.read_cached = [this](const storage::file_range& page, void* to) {
       errno = EAGAIN;
-      return in_memory.contains(page.offset)
+      return keeps_pages && in_memory.contains(page.offset)
                ? ::pread(page.descriptor, to, page.size, page.offset)
                : ssize_t{-1};
     };
     aut = sys.spawn(storage::applier, std::move(x));
     run({message("warm", "2")});
+  }
+
+  /// Its subscribers take about 80 pages, and so do its messages.
+  void add_large_chat() {
+    for (std::size_t i = 0; i < subscribers;) {
+      command::members_add some{.channel = large, .uids = {}};
+      for (; some.uids.size() < limits::uids_per_command_max; ++i)
+        some.uids.push_back(std::string(20, 'u') + std::to_string(i));
+      run({some});
+    }
+    const std::string payload(3'000, 'p');
+    auto one = message(large.id, "");
+    one.payload = payload;
+    run(std::vector<command::any>(messages, one));
   }
 
   void load_pages(const read_pages_ptr& x) override {
@@ -74,6 +92,9 @@ protected:
     caf::anon_send(aut, std::make_shared<look_up>(std::move(query)));
   }
 
+  const channel_key large{channel_type::group, "large"};
+  /// False if the system drops each page again before the applier reads it.
+  bool keeps_pages = true;
   std::vector<channel_key> keys;
   std::set<off_t> in_memory;
   std::vector<read_pages_ptr> loads;
@@ -135,6 +156,37 @@ TEST_F(cold_queries_test, outlasts_the_deadline_of_a_request_but_not_a_minute) {
   finish_loads();
   std::ranges::sort(sums);
   EXPECT_EQ(sums, (std::vector<message_seq>{0, 1}));
+}
+
+TEST_F(cold_queries_test, does_not_repeat_a_long_scan_for_each_of_its_pages) {
+  std::size_t found = 0;
+  auto answer = make_reply<channel_view>(
+    [&found](const auto& x) { found = x ? x->subscribers.size() : 0; });
+  caf::anon_send(aut, std::make_shared<fetch_channel>(large, answer));
+  settle();
+  EXPECT_LT(finish_loads(), 30U);
+  EXPECT_EQ(found, subscribers);
+}
+
+TEST_F(cold_queries_test, responds_although_no_loaded_page_stays_in_memory) {
+  keeps_pages = false;
+  ask_for_ends({keys.front()});
+  settle();
+  EXPECT_EQ(finish_loads(), storage::query_runner::rounds_max);
+  EXPECT_EQ(sums, std::vector<message_seq>{1});
+}
+
+TEST_F(cold_queries_test, loads_the_lifetimes_of_many_messages_in_one_round) {
+  auto request = std::make_shared<history_request>();
+  request->range.channel = large;
+  request->range.limit = messages;
+  request->answer = make_reply<history>([](const auto&) {});
+  caf::anon_send(aut, std::move(request));
+  settle();
+  EXPECT_LT(finish_loads(), 20U);
+  EXPECT_GE(in_memory.size(), messages / 2);
+  ASSERT_EQ(reads.size(), 1U);
+  EXPECT_EQ(reads[0]->seqs.size(), messages);
 }
 
 TEST_F(cold_queries_test, applies_an_entry_before_most_queries_ahead_of_it) {
