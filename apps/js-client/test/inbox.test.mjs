@@ -4,7 +4,7 @@ import { it } from 'node:test';
 
 import { restoreChat, saveChat } from '../build/logic/saved_chat.js';
 import { chatState, conversation, message, row } from './chats.mjs';
-import { FakeNode, person } from './fake_node.mjs';
+import { FakeNode, memory, person } from './fake_node.mjs';
 
 const marksOf = (state) => state.inbox.now(state.progress);
 const both = { archived: 1, marked_unread: 1, readed_to_msg_seq: 3, marks_seq: 3 };
@@ -124,4 +124,33 @@ it('sends no filter to a node that has none', async (t) => {
   assert.deepEqual([chat.chats('unread').map((x) => x.chat.id), chat.hasMoreChats('unread')],
     [['n'], false]);
   assert.ok(node.calls.every(([, body]) => !body.filter));
+});
+
+/** Opens the chat, lets it store its copy, and closes it. Then the node names no changed chat. */
+async function storedBy(node) {
+  const options = { storage: memory(), keepChats: true };
+  const first = await node.start(options);
+  await node.pass(2000);
+  await first.close();
+  const sync = node.routes['/conversation/sync'];
+  node.routes['/conversation/sync'] = (x) => ({ ...sync(), ...x.cursor && { conversations: [] } });
+  node.calls = [];
+  return options;
+}
+
+it('keeps the quote of a draft in the stored copy of the chats', async (t) => {
+  const node = nodeWith(t, { draft: 'Yes', draft_reply_seq: 2 });
+  const chat = await node.start(await storedBy(node));
+  assert.equal(chat.summary(person('ann')).draftDetails?.replySeq, 2);
+  assert.ok(node.callsOf('/conversation/sync').every((x) => x.cursor));
+});
+
+it('learns the marks that a copy from version 0.6.0 lacks', async (t) => {
+  const node = nodeWith(t, both);
+  const options = await storedBy(node);
+  const { values } = options.storage;
+  for (const [key, x] of values)
+    values.set(key, x.replace(/"inbox":\{.*?\},/, ''));
+  const chat = await node.start(options);
+  assert.equal(chat.summary(person('ann')).archived, true);
 });

@@ -13,6 +13,7 @@ export function saveChat(state: ChatState, count: number) {
   return {
     chat,
     settings,
+    draftReplySeq: state.draftReplySeq,
     time,
     inbox: state.inbox.saved as SavedMarks | undefined,
     pinVersion: state.pins.version || undefined,
@@ -53,6 +54,7 @@ export function restoreChat(state: ChatState, saved: SavedChat): void {
   state.hide(hiddenTo);
   state.listed = true;
   state.settings = saved.settings;
+  state.draftReplySeq = saved.draftReplySeq;
   state.time = saved.time;
   state.inbox.saved = saved.inbox ?? {}; // Version 0.6.0 has not saved it.
   state.pins.expect(saved.pinVersion);

@@ -53,6 +53,8 @@ export class StoredChats {
     saved.profiles.forEach((x) => directory.restore(x));
     saved.chats.forEach((x) => restoreChat(list.of(x.chat).state, x));
     list.position = saved.position;
+    // The cursor of version 0.6.0 has passed marks and pins that its copy lacks.
+    if (saved.chats.some((x) => !x.inbox)) list.requestFullList();
   }
 
   saveSoon(): void {
