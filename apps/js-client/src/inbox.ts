@@ -6,8 +6,12 @@ import type { ChatId, ChatMessage, Settings } from './types.js';
 
 /** The actions with which a user sorts chats and messages. `Client` adds the rest of `Chat`. */
 export class InboxClient extends Getters implements PinnedMessages {
-  loadMoreChats(filter?: ChatFilter): Promise<void> {
-    return this.session.list.loadMore(this.nodeFilter(filter));
+  async loadMoreChats(filter?: ChatFilter): Promise<void> {
+    const { list } = this.session;
+    const before = list.shown().length;
+    // The list of another filter can have loaded all chats of a page.
+    do await list.loadMore(this.nodeFilter(filter));
+    while (this.hasMoreChats(filter) && list.shown().length === before);
   }
 
   async changeSettings(chat: ChatId, changes: Partial<Settings & InboxMarks>): Promise<void> {

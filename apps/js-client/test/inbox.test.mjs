@@ -154,3 +154,15 @@ it('learns the marks that a copy from version 0.6.0 lacks', async (t) => {
   const chat = await node.start(options);
   assert.equal(chat.summary(person('ann')).archived, true);
 });
+
+it('loads more of all chats, also after a filtered list has passed their next page', async (t) => {
+  const node = nodeWith(t, {});
+  node.routes['/conversation/sync'] = () => ({ removed: [], cursor: 'c', more: 0, conversations: [] });
+  node.routes['/conversation/unread'] = () => ({ conversations: [] });
+  node.routes['/conversation/page'] = ({ after = '0' }) => ({ cursor: 'c', next: `${Number(after) + 1}`,
+    conversations: [conversation(1, { channel_id: after, channel_type: 1 })] });
+  const chat = await node.start({ paging: true });
+  for (const filter of ['inbox', 'inbox', undefined])
+    await Promise.all([chat.loadMoreChats(filter), node.pass(2000)]);
+  assert.equal(chat.chats().length, 4);
+});
