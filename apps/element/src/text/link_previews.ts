@@ -48,7 +48,10 @@ export class LinkPreviews {
 
   /** Calls `listener` when `of` has the preview. The result ends that, and a request that waits. */
   want(url: string, hook: Hook, listener: () => void): () => void {
-    if (this.known.has(url)) return () => undefined;
+    if (this.known.has(url)) {
+      listener(); // It can have arrived since the caller has looked.
+      return () => undefined;
+    }
     const request = this.requests.get(url) ?? { hook, listeners: new Set() };
     request.listeners.add(listener);
     this.requests.set(url, request);
