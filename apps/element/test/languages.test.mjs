@@ -11,7 +11,7 @@ const { languageOf, translator } = await load('text/language.ts');
 const { loadedLanguages } = await load('text/language_files.ts');
 const { mentionIn, queryBefore, wordFor, wordsForAll } = await load('text/mentions.ts');
 const { replyText } = await load('text/names.ts');
-const { sizeText } = await load('text/previews.ts');
+const { sizeText, wordsToSave } = await load('text/previews.ts');
 const { lineText } = await load('text/system_lines.ts');
 const { clockText, localDuration } = await load('text/times.ts');
 
@@ -100,6 +100,17 @@ test('a replaced text holds where it has been split, or has got plural forms', (
   assert.deepEqual(members({ memberCount: '{0} pupils' }), ['1 member', '2 pupils']);
   assert.deepEqual(members({ oneMember: 'alone' }), ['alone', '2 members']);
   assert.deepEqual(members({ memberCount: { one: 'a pupil', other: '{0} pupils' } }), ['a pupil', '2 pupils']);
+});
+
+test('the link that saves a file has the word order of its language', () => {
+  const link = (t, name = 'a.mov') => {
+    const [before, after = ''] = wordsToSave(t, name);
+    return before + name + after;
+  };
+  assert.deepEqual(['en', 'de', 'ko'].map((x) => link(speaking(x))), ['Save a.mov', 'a.mov speichern', 'a.mov 저장']);
+  assert.equal(link(speaking('de'), ''), 'Speichern');
+  assert.equal(link(speaking('it', { save: 'Salva' })), 'Salva a.mov');
+  assert.equal(link(speaking('nl', { save: 'Opslaan', saveFile: '{0} opslaan' })), 'a.mov opslaan');
 });
 
 test('an app can send plural forms to its WebView', () => {

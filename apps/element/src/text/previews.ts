@@ -26,6 +26,16 @@ export function fileTitle(t: Translate, x: ChatMessage): string {
   return (x.file ?? x.upload)?.name || t(x.file?.media === 'video' ? 'video' : 'file');
 }
 
+/**
+ * Returns the words before and after the name in the link that saves a file. A host page that has
+ * replaced only `save` keeps its word.
+ */
+export function wordsToSave(t: Translate, name: string): string[] {
+  if (!name) return [t('save')];
+  const isOwn = t.isReplaced('save') && !t.isReplaced('saveFile');
+  return isOwn ? [`${t('save')} `] : t('saveFile', '{0}').split('{0}');
+}
+
 export function previewOf(t: Translate, x: ChatMessage): string {
   if (x.recalled) return t('recalled');
   if (x.blocked) return t('folded');

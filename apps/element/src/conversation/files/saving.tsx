@@ -4,6 +4,7 @@ import { useRef, useState } from 'preact/hooks';
 
 import { useSession } from '../../frame/session';
 import type { Label } from '../../text/language';
+import { wordsToSave } from '../../text/previews';
 
 /** A browser needs the address of a `Blob` until its download has begun. */
 const addressLifeMs = 60_000;
@@ -27,6 +28,7 @@ export function Unplayable({ message, why }: { message: ChatMessage; why: Label 
   const hasFailed = useRef(false);
   const url = chat.fileUrl(message);
   const { name = '', key = '' } = message.file ?? {};
+  const [before, after] = wordsToSave(t, name);
 
   async function onClick(event: Event) {
     // The page for WebViews passes a link to its app. After a failure, the browser can still open
@@ -52,7 +54,9 @@ export function Unplayable({ message, why }: { message: ChatMessage; why: Label 
         rel="noopener noreferrer"
         aria-busy={isBusy}
         onClick={(e) => void onClick(e)}>
-        {t('save')} <bdi>{name}</bdi>
+        {before}
+        <bdi>{name}</bdi>
+        {after}
       </a>
     </p>
   );

@@ -244,6 +244,7 @@ export default {
     'Die Datei wurde nach dem Anhängen geändert, verschoben oder gelöscht. Hänge sie erneut an.',
   fileUnreadable: 'Der Browser kann {0} nicht lesen.',
   isFolder: '{0} ist ein Ordner. Hänge seine Dateien an oder packe ihn in eine ZIP-Datei.',
+  saveFile: '{0} speichern',
   saveFailed:
     'Der Download ist fehlgeschlagen. Klicke erneut auf den Link, um die Datei zu öffnen.',
   dropFiles: 'Dateien zum Anhängen hier ablegen',

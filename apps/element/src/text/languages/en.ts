@@ -255,6 +255,7 @@ export default {
   // {0} is the name of a file, or of a folder.
   fileUnreadable: 'This browser cannot read {0}.',
   isFolder: '{0} is a folder. Attach its files, or pack it into a ZIP file.',
+  saveFile: 'Save {0}',
   saveFailed: 'The download has failed. Click the link again to open the file.',
   dropFiles: 'Drop files to attach them',
   zoomIn: 'Zoom in',

@@ -243,6 +243,7 @@ export default {
     'El archivo se modificó, se movió o se eliminó después de adjuntarlo. Vuelve a adjuntarlo.',
   fileUnreadable: 'Este navegador no puede leer {0}.',
   isFolder: '{0} es una carpeta. Adjunta sus archivos o comprímela en un ZIP.',
+  saveFile: 'Guardar {0}',
   saveFailed: 'La descarga falló. Vuelve a hacer clic en el enlace para abrir el archivo.',
   dropFiles: 'Suelta los archivos para adjuntarlos',
   zoomIn: 'Acercar',

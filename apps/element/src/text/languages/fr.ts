@@ -245,6 +245,7 @@ export default {
     'Le fichier a été modifié, déplacé ou supprimé après avoir été joint. Joignez-le à nouveau.',
   fileUnreadable: 'Ce navigateur ne peut pas lire {0}.',
   isFolder: '{0} est un dossier. Joignez ses fichiers, ou compressez-le en fichier ZIP.',
+  saveFile: 'Enregistrer {0}',
   saveFailed: 'Le téléchargement a échoué. Cliquez à nouveau sur le lien pour ouvrir le fichier.',
   dropFiles: 'Déposez des fichiers pour les joindre',
   zoomIn: 'Agrandir',

@@ -32,8 +32,7 @@ export default {
   token: 'トークン',
   secretHint: 'ユーザー ID は自由に選べます。シークレットはノードのデータディレクトリにあります：',
   tokenHint: 'このユーザーの JWT、またはバックエンドが次の API で保存したトークン：',
-  basicHint:
-    '名前、画像、' + 'グループのメンバーには JWT と client-api.addr オプションが必要です。',
+  basicHint: '名前、画像、グループのメンバーには JWT と client-api.addr オプションが必要です。',
   linkHint: '管理者にログイン用のリンクを依頼することもできます。',
   useToken: '保存済みのトークンを使う',
   useSecret: 'デモ用シークレットを使う',
@@ -242,6 +241,7 @@ export default {
   fileChanged: '添付した後にファイルが変更、移動、または削除されました。もう一度添付してください。',
   fileUnreadable: 'このブラウザでは「{0}」を読み込めません。',
   isFolder: '「{0}」はフォルダです。中のファイルを添付するか、ZIP ファイルに圧縮してください。',
+  saveFile: '{0} を保存',
   saveFailed: 'ダウンロードに失敗しました。もう一度リンクをクリックするとファイルを開きます。',
   dropFiles: 'ドロップしてファイルを添付',
   zoomIn: '拡大',

@@ -32,7 +32,7 @@ export default {
   token: '토큰',
   secretHint: '사용자 ID는 자유롭게 정하세요. 비밀 키는 노드의 데이터 디렉터리에 있습니다:',
   tokenHint: '이 사용자의 JWT 또는 백엔드가 다음 API로 저장한 토큰:',
-  basicHint: '이름, 사진, 그룹 멤버를 보려면 JWT와 client-api.addr 옵션이 ' + '필요합니다.',
+  basicHint: '이름, 사진, 그룹 멤버를 보려면 JWT와 client-api.addr 옵션이 필요합니다.',
   linkHint: '운영자에게 로그인 링크를 요청할 수도 있습니다.',
   useToken: '저장된 토큰 사용',
   useSecret: '데모 비밀 키 사용',
@@ -90,7 +90,7 @@ export default {
   pinnedMessages: '고정된 메시지 목록',
   noPins: '고정된 메시지가 없습니다',
   tooManyPins:
-    '메시지는 채팅마다 20개까지 고정할 수 있습니다. 먼저 다른 메시지의 고정을 ' + '해제하세요.',
+    '메시지는 채팅마다 20개까지 고정할 수 있습니다. 먼저 다른 메시지의 고정을 해제하세요.',
   search: '검색',
   searchChat: '이 채팅에서 검색',
   searchAll: '모든 채팅에서 검색',
@@ -233,14 +233,14 @@ export default {
   fileGone: '파일이 더 이상 서버에 없습니다.',
   fileLost: '브라우저가 파일을 보관하지 못했습니다. 다시 첨부하세요.',
   filesFull: '서버에 파일을 저장할 공간이 없습니다. 나중에 다시 시도하세요.',
-  keepOpen:
-    '파일이 전송될 때까지 이 페이지에 머물러 주세요. 브라우저가 파일을 보관할 수 ' + '없습니다.',
+  keepOpen: '파일이 전송될 때까지 이 페이지에 머물러 주세요. 브라우저가 파일을 보관할 수 없습니다.',
   fileTooLarge: '파일이 너무 큽니다.',
   tooManyFiles: '파일은 한 번에 10개까지 보낼 수 있습니다.',
   uploadFailed: '업로드하지 못했습니다. 다시 보내세요.',
   fileChanged: '첨부한 뒤 파일이 변경, 이동 또는 삭제되었습니다. 다시 첨부하세요.',
   fileUnreadable: '이 브라우저에서 읽을 수 없습니다: {0}',
   isFolder: '{0} 항목은 폴더입니다. 안의 파일을 첨부하거나 ZIP 파일로 압축하세요.',
+  saveFile: '{0} 저장',
   saveFailed: '다운로드하지 못했습니다. 링크를 다시 눌러 파일을 여세요.',
   dropFiles: '파일을 놓아 첨부하세요',
   zoomIn: '확대',
@@ -370,7 +370,7 @@ export default {
   reportNote: '메모(선택 사항)',
   reportHint: '신고 내용은 운영진만 볼 수 있습니다.',
   reportMessageHint:
-    '신고 내용은 운영진만 볼 수 있습니다. 이 메시지와 이전 메시지 5개의 사본이 ' + '전달됩니다.',
+    '신고 내용은 운영진만 볼 수 있습니다. 이 메시지와 이전 메시지 5개의 사본이 전달됩니다.',
   sendReport: '신고하기',
   reportSent: '감사합니다. 운영진이 신고를 검토하겠습니다.',
 

@@ -240,6 +240,7 @@ export default {
   fileChanged: 'O arquivo foi alterado, movido ou apagado depois de anexado. Anexe-o novamente.',
   fileUnreadable: 'Este navegador não consegue ler {0}.',
   isFolder: '{0} é uma pasta. Anexe os arquivos dela ou compacte-a em um ZIP.',
+  saveFile: 'Salvar {0}',
   saveFailed: 'O download falhou. Clique no link novamente para abrir o arquivo.',
   dropFiles: 'Solte os arquivos para anexá-los',
   zoomIn: 'Ampliar',

@@ -248,6 +248,7 @@ export default {
   fileChanged: '该文件在添加后被修改、移动或删除，请重新添加。',
   fileUnreadable: '此浏览器无法读取 {0}。',
   isFolder: '{0} 是文件夹。请添加其中的文件，或将其压缩为 ZIP 文件。',
+  saveFile: '保存 {0}',
   saveFailed: '下载失败。请再次点击链接以打开该文件。',
   dropFiles: '松开即可添加文件',
   zoomIn: '放大',

@@ -237,6 +237,7 @@ export default {
   fileChanged: '檔案在附加後已被修改、移動或刪除，請重新附加。',
   fileUnreadable: '此瀏覽器無法讀取「{0}」。',
   isFolder: '「{0}」是資料夾。請附加其中的檔案，或先壓縮成 ZIP 檔。',
+  saveFile: '儲存 {0}',
   saveFailed: '下載失敗。請再按一次連結以開啟檔案。',
   dropFiles: '放開即可附加檔案',
   zoomIn: '放大',
@@ -377,8 +378,7 @@ export default {
   refused:
     '伺服器不允許傳送這則訊息。訊息可能包含違禁詞或不允許的提及，' +
     '或是你今天聯絡的新使用者過多。',
-  typeRefused:
-    '伺服器不允許在此類聊天中傳送訊息。' + '其選項 moderation.channel-types 中沒有類型 {0}。',
+  typeRefused: '伺服器不允許在此類聊天中傳送訊息。其選項 moderation.channel-types 中沒有類型 {0}。',
   editRefused: '伺服器不允許此變更。訊息可能已超過可編輯時間，或包含違禁詞。',
   nameRefused: '伺服器不允許此變更。名稱可能包含違禁詞，或是你已被禁言。',
   notAPicture: '此檔案不是圖片。',
