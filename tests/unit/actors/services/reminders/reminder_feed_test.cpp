@@ -340,7 +340,8 @@ TEST_F(reminder_feed_test, keeps_the_position_while_the_store_takes_no_row) {
 TEST_F(reminder_feed_test, reads_a_member_list_again_after_a_failure) {
   subscribers["team"] = {"ann", "ben"};
   failing_group_reads = 1;
-  say().channel = {channel_type::group, "team"};
+  store(1, "", {channel_type::group, "team"}).stored.body.flags
+    = command::append_flags::red_dot;
   pass(2'000);
   jump(6 * minute_ms);
   ASSERT_EQ(taken.size(), 1U);
@@ -355,8 +356,9 @@ TEST_F(reminder_feed_test, leaves_out_what_expires_between_two_attempts) {
   jump(6 * minute_ms);
   ASSERT_GE(attempts.size(), 2U);
   EXPECT_EQ(attempts[0]["chats"][0]["messages"].size(), 2U);
+  now += 5 * minute_ms;
   status = 200;
-  jump(5 * minute_ms);
+  pass(2'000);
   ASSERT_EQ(taken.size(), 1U);
   EXPECT_EQ(taken[0]["id"], attempts[0]["id"]);
   EXPECT_EQ(last_reported(), std::vector{lasting});
