@@ -30,12 +30,13 @@ protected:
     run(all);
     add_large_chat();
     run({message("warm", "1")});
-    pass(1s);
-    pass(40s); // The journal is compacted, so a start reads no channel.
+    // The journal is compacted step by step, so a start reads no channel.
+    for (int i = 0; i < 120; ++i)
+      pass(1s);
     stop();
     driver.open();
     auto x = options();
-    edit(x.config)->retention.expire_on = true;
+    x.config = config;
     x.read_cached = [this](const storage::file_range& page, void* to) {
       errno = EAGAIN;
       return keeps_pages && in_memory.contains(page.offset)
@@ -92,6 +93,7 @@ protected:
     caf::anon_send(aut, std::make_shared<look_up>(std::move(query)));
   }
 
+  shared_options config;
   const channel_key large{channel_type::group, "large"};
   /// False if the system drops each page again before the applier reads it.
   bool keeps_pages = true;
@@ -177,6 +179,7 @@ TEST_F(cold_queries_test, responds_although_no_loaded_page_stays_in_memory) {
 }
 
 TEST_F(cold_queries_test, loads_the_lifetimes_of_many_messages_in_one_round) {
+  edit(config)->retention.expire_on = true;
   auto request = std::make_shared<history_request>();
   request->range.channel = large;
   request->range.limit = messages;
