@@ -45,8 +45,8 @@ for (const [provider, count, most] of [['apns', 700, 250], ['fcm', 400, 150], ['
     // Each response makes room for about two requests.
     while (held.length < most) {
       const before = held.length;
-      release(20);
-      await eventually(() => held.length >= before + 10, `more than ${before} requests at a time`);
+      release(8);
+      await eventually(() => held.length >= before + 4, `more than ${before} requests at a time`);
     }
     providers[provider].answer = { status: 200 };
     release(held.length);

@@ -21,7 +21,7 @@ test('each I/O thread, the store and each service have a busy share', async (t) 
   const services = (await ask(node, 'services', 'look')).rows.map((x) => `service-${x.name}`);
   const { rows } = await ask(node, 'busy', 'look');
   assert.deepEqual(rows.map((x) => x.part), [...fixed, ...services]);
-  assert.deepEqual(Object.keys(rows[0]), ['part', 'busy', 'last_minute']);
+  assert.deepEqual(Object.keys(rows[0]), ['part', 'busy_percent', 'last_minute_percent']);
 
   const browser = await launchBrowser();
   t.after(() => browser.close());
