@@ -59,7 +59,7 @@ const subjects = [
   { title: 'Search', names: /^search(es)?_/ },
   { title: 'Retention', names: /^(retention|erased|rows_erased|messages_removed)_/ },
   { title: 'Storage',
-    names: /^(store|messages|groups|history|flush|flushes|checkpoints|cuts|fold)_/ },
+    names: /^(store|messages|groups|history|query|flush|flushes|checkpoints|cuts|fold)_/ },
   { title: 'Backups', names: /^backups?(_|$)/ },
   { title: 'Background services', names: /^service_/,
     intro: 'The label `name` is the name that the shell command `services` shows.' },
