@@ -52,6 +52,25 @@ waiting<errc> drop_lines_alone(node_call& call, const std::string& uid,
   co_return errc::none;
 }
 
+/// With `line`, the earlier messages decide whether the chat is unread.
+enum class chat_end : std::uint8_t { read, unread, line };
+
+chat_end chat_end_of(const std::string& uid, const listed_conversation& x,
+                     const history& found) {
+  if (x.marked)
+    return unread_with_mark(x.of, found) != 0 ? chat_end::unread
+                                              : chat_end::read;
+  if (found.own_seq > x.end.newest())
+    return chat_end::read;
+  // The sender of a corrupt message is not known.
+  if (found.messages.empty())
+    return chat_end::unread;
+  const auto& last = found.messages.back().body;
+  if (says_nothing_of_reading(last, uid))
+    return chat_end::line;
+  return last.from_uid == uid ? chat_end::read : chat_end::unread;
+}
+
 } // namespace
 
 waiting<errc> keep_unread(node_call& call, const std::string& uid,
@@ -66,19 +85,10 @@ waiting<errc> keep_unread(node_call& call, const std::string& uid,
   for (std::size_t i = 0; i < all.size(); ++i) {
     if (!found[i] && !is_down(found[i].error()))
       co_return found[i].error();
-    if (found[i] && all[i].marked) {
-      if (unread_with_mark(all[i].of, *found[i]) != 0)
-        open.push_back(std::move(all[i]));
-      continue;
-    }
-    if (!found[i] || found[i]->own_seq > all[i].end.newest())
-      continue;
-    // Whose word a damaged one was, nobody knows.
-    const auto& last = found[i]->messages;
-    if (!last.empty() && says_nothing_of_reading(last.back().body, uid))
-      with_line.push_back(std::move(all[i]));
-    else if (last.empty() || last.back().body.from_uid != uid)
-      open.push_back(std::move(all[i]));
+    const auto end
+      = found[i] ? chat_end_of(uid, all[i], *found[i]) : chat_end::read;
+    if (end != chat_end::read)
+      (end == chat_end::line ? with_line : open).push_back(std::move(all[i]));
   }
   const auto e = co_await drop_lines_alone(call, uid, with_line);
   std::ranges::move(with_line, std::back_inserter(open));
