@@ -2,7 +2,7 @@
 
 #include "actors/services/marks/mark_effects.hpp"
 #include "actors/services/marks/mark_queue.hpp"
-#include "actors/services/marks/node_load.hpp"
+#include "actors/services/node_load.hpp"
 #include "actors/services/notices/expected_changes.hpp"
 #include "actors/services/supervision/service.hpp"
 

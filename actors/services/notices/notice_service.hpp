@@ -1,6 +1,6 @@
 #pragma once
 
-#include "actors/services/marks/node_load.hpp"
+#include "actors/services/node_load.hpp"
 #include "actors/services/notices/expected_changes.hpp"
 #include "actors/services/notices/notice_schedule.hpp"
 #include "actors/services/notices/notice_sender.hpp"

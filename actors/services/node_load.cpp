@@ -1,4 +1,4 @@
-#include "actors/services/marks/node_load.hpp"
+#include "actors/services/node_load.hpp"
 
 #include "messages/metrics/counter.hpp"
 

@@ -1,5 +1,5 @@
 #include "actors/services/marks/mark_batches.hpp"
-#include "actors/services/marks/node_load.hpp"
+#include "actors/services/node_load.hpp"
 
 #include <gtest/gtest.h>
 
