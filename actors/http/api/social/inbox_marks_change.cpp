@@ -29,7 +29,7 @@ waiting<result<message_seq>> end_of_archive(http_call& call,
     one.front().archived_until = row.archived_until;
   if (auto done = co_await skip_system_lines(call, one); !done)
     co_return done.error();
-  co_return message_seq{one.front().archived_until};
+  co_return one.front().archived_until;
 }
 
 /// Returns how many messages at the end the user has not seen. Deleted and
