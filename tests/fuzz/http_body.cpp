@@ -246,6 +246,10 @@ void check(const Command& x) {
   check_command(x);
 }
 
+void check(const group_settings_request& x) {
+  check(x.flags);
+}
+
 template <class T>
 void check(const std::vector<T>& all) {
   for (auto& x : all)
