@@ -53,9 +53,10 @@ export default [
     reason: 'A voice message had the controls of the browser, and ended when its row left the list.',
     replace: [["locator('audio:visible')", "locator('audio').first()"]] },
   { file: 'clients/support.test.mjs', test: 'streams an answer into the pop-up, and hands over to an inbox that names each visitor',
-    reason: 'On a computer, an open pop-up closed at each page load.',
+    reason: 'On a computer, an open pop-up closed at each page load. A chat had a text field although each send failed.',
     replace: [['// The visitor comes back, and the launcher shows the answer of the team.',
-      "await ann.page.locator('[part~=launcher]').click();"]] },
+      "await ann.page.locator('[part~=launcher]').click();"],
+    ["await team.say('Hello');\n  await team.shows('.failure',", "await team.shows('.barrier',"]] },
   ...[3, 6, 8, 9, 10, 11].flatMap((format) => ['stopped', 'killed'].map((how) => pinsFormat(
     `the data of a ${how} node of store format ${format} > gets the newest format at the start`))),
   ...[6, 8, 9, 10].map((format) => pinsFormat(`a cluster keeps store format ${format} until it is finalized`)),

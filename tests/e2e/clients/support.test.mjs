@@ -200,8 +200,7 @@ it('streams an answer into the pop-up, and hands over to an inbox that names eac
 
   // The element must not blame a word for a type that moderation.channel-types lacks.
   await team.page.locator('jindou-chat').evaluate((x) => x.open({ id: 'team|desk', type: 3 }));
-  await team.say('Hello');
-  await team.shows('.failure', 'moderation.channel-types lacks type 3');
+  await team.shows('.barrier', 'moderation.channel-types lacks type 3');
 });
 
 it('answers each question once, also after a crash before or during the answer', async () => {

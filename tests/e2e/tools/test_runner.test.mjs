@@ -78,6 +78,7 @@ test('a failed stage ends with a command that repeats only the failed test, with
       test("ann's $1 (a/b)", (t) => t.test('inner', () => { throw new Error('drew ' + seed); }));
     });`);
   tree.write('apps/package.json', '{"scripts": {"test": "true"}}');
+  tree.write('apps/server-js/tools/bundle.mjs', '');
   const first = tree.run('scripts/test.sh clients');
   assert.equal(first.status, 1);
   assert.match(first.stdout, /^2 passed, 2 failed$/m);
