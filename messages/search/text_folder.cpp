@@ -206,15 +206,17 @@ void text_folder::next() {
   all.add(first);
   for (; !is_plain_character(x.code) && all.add(x.code); x = following())
     at_ += x.size;
-  for (const auto code : all.composed()) {
-    const auto typed = unaccented(code);
-    has_accents = has_accents || typed;
-    if (!typed || mode_ == accents::kept)
-      append(code);
-    else
-      for (const auto letter : *typed)
-        append(letter);
-  }
+  for (const auto code : all.composed())
+    append_by_mode(code);
+}
+
+void text_folder::append_by_mode(char32_t code) {
+  const auto typed = unaccented(code);
+  has_accents = has_accents || typed;
+  if (!typed || mode_ == accents::kept)
+    return append(code);
+  for (const auto letter : *typed)
+    append(letter);
 }
 
 void text_folder::append(char32_t code) {

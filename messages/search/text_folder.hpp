@@ -45,6 +45,7 @@ public:
   bool has_accents = false;
 
 private:
+  void append_by_mode(char32_t code);
   void append(char32_t code);
 
   std::string_view text_;

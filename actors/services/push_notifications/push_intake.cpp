@@ -134,6 +134,16 @@ bool push_intake::is_before_start(const logged_message& x,
                           now.wall_ms - (now.steady_ms - start_ms_));
 }
 
+/// Counts a message that is too old.
+bool push_intake::admits(const logged_message& x, push_time now) const {
+  if (!can_cause_push(x.channel, x.stored.body) || is_before_start(x, now))
+    return false;
+  if (!is_too_old(static_cast<std::int64_t>(x.stored.time), now))
+    return true;
+  services_.stats->add(skip_cause::too_old);
+  return false;
+}
+
 void push_intake::on_page(const log_page& page) {
   const auto now = services_.now();
   std::vector<arrival> all;
@@ -142,12 +152,8 @@ void push_intake::on_page(const log_page& page) {
     const auto& body = x.stored.body;
     if (!body.from_uid.empty())
       changes_.add(x.channel, body.from_uid);
-    if (!can_cause_push(x.channel, body) || is_before_start(x, now))
+    if (!admits(x, now))
       continue;
-    if (is_too_old(static_cast<std::int64_t>(x.stored.time), now)) {
-      services_.stats->add(skip_cause::too_old);
-      continue;
-    }
     auto one = arrival_of(x.channel, x.stored);
     if (page.more)
       read_to_ms_
@@ -165,12 +171,7 @@ void push_intake::on_page(const log_page& page) {
   services_.feeds.loop->start(add_members(std::move(all)));
 }
 
-/// Shape: the caller has counted it in `reads_`.
-waiting<void> push_intake::add_members(std::vector<arrival> all) {
-  member_lists lists;
-  for (const auto& x : all)
-    if (!has_two_ends(x.push.message->channel))
-      lists.try_emplace(x.push.message->channel);
+waiting<void> push_intake::read_members(member_lists& lists) {
   const auto& feeds = services_.feeds;
   const auto needs_retry = [&](const member_lists::value_type& x) {
     return mode_.loses_none && !x.second.members && !x.second.is_large
@@ -186,6 +187,15 @@ waiting<void> push_intake::add_members(std::vector<arrival> all) {
       break;
     co_await call.pause(pause);
   }
+}
+
+/// Shape: the caller has counted it in `reads_`.
+waiting<void> push_intake::add_members(std::vector<arrival> all) {
+  member_lists lists;
+  for (const auto& x : all)
+    if (!has_two_ends(x.push.message->channel))
+      lists.try_emplace(x.push.message->channel);
+  co_await read_members(lists);
   for (auto& x : all) {
     if (const auto i = lists.find(x.push.message->channel); i != lists.end()) {
       x.members = i->second.members;

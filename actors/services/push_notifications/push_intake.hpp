@@ -69,6 +69,8 @@ private:
 
   bool is_before_start(const logged_message& x, push_time now) const;
   void on_page(const log_page& page);
+  bool admits(const logged_message& x, push_time now) const;
+  waiting<void> read_members(std::map<channel_key, arrival>& lists);
   waiting<void> add_members(std::vector<arrival> all);
   waiting<void> look_at_streams(std::vector<waiting_streams::message_ptr> all);
   waiting<void> add_if_sender_has_role(arrival x);

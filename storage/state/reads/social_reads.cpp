@@ -44,7 +44,7 @@ result<member_facts> with_group_rules(state& in, const channel_key& group,
 result<bool> has_roles(state& in, const channel_key& channel) {
   if (channel.type != channel_type::group)
     return false;
-  const auto by_user = in.rows().has<keyed::user_group_row>(channel);
+  auto by_user = in.rows().has<keyed::user_group_row>(channel);
   if (!by_user || *by_user || in.mark().feature_level < sixth_feature_level)
     return by_user;
   return in.rows().has<keyed::group_rules_row>(channel);
