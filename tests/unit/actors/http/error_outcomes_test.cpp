@@ -85,8 +85,8 @@ TEST_F(error_outcomes_test, calls_the_timeout_of_a_write_unknown) {
 }
 
 TEST_F(error_outcomes_test, gives_each_failed_receiver_of_a_batch_an_outcome) {
-  constexpr auto batch = R"({"from_uid":"a","subscribers":["b@","c"],"once":1,
-                             "client_msg_no":"n","payload":{}})";
+  const std::string batch = R"({"from_uid":"a","subscribers":["b@","c"],
+                                "once":1,"client_msg_no":"n","payload":{}})";
   const auto outcomes = [&](errc e) {
     node.verdict = e;
     return body_of("/message/sendbatch", batch)["outcomes"].dump();

@@ -137,7 +137,7 @@ TEST_F(change_marks_test, names_each_kind_of_change_and_no_other) {
   EXPECT_EQ(news_by(deletion({2})), "");
   EXPECT_EQ(news_by(joining({"ann", "ben"})), "u");
   EXPECT_EQ(news_by(joining({"ann"})), "");
-  EXPECT_EQ(news_by(command::members_add{a, list::deny, false, {"ann"}}), "");
+  EXPECT_EQ(news_by(command::members_add{a, list::deny, false, {"ann"}}), "u");
   EXPECT_EQ(news_by(command::members_remove{a, list::subscriber, {"x"}}), "");
   EXPECT_EQ(news_by(command::members_remove{a, list::subscriber, {"ann"}}),
             "ur");
