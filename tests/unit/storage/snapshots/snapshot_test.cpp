@@ -101,8 +101,6 @@ protected:
         keyed::inbox_mark_row{"ben", group, 1, 1},
         keyed::draft_reply_row{"ben", group, 1},
         keyed::forwarded_file_row{group, "key", "ben"});
-    source.run(source.make(command::report_put{
-      .id = "new", .reporter = "ben", .parts = {{.channel = group}}}));
     source.run(source.make(command::push_options_put{{"ben", "id"}, {true}}));
     source.run(source.make(command::push_claim{{"id", "ben"}}));
     source.run(source.make(command::reminders_put{{{"ben", group, 0, 5}}}));
@@ -112,6 +110,8 @@ protected:
   }
 
   void add_evidence(const channel_key& group) {
+    source.run(source.make(command::report_put{
+      .id = "new", .reporter = "ben", .parts = {{.channel = group}}}));
     source.run(source.make(
       command::report_file{{.id = "new", .reporter = "ben"},
                            1,
