@@ -31,10 +31,10 @@ result<bool> has_muted(state& of, const std::string& uid,
   return *row && (*row)->mute;
 }
 
-/// See `own_messages::answered_to`.
-result<message_seq> answered_to(state& of, channel& in,
-                                const std::string& uid) {
-  const auto own = own_messages_of(of, in, uid);
+/// See `own_messages::answered_to`. It can be 0 instead of up to `read_to`.
+result<message_seq> answered_to(state& of, channel& in, const std::string& uid,
+                                message_seq read_to) {
+  const auto own = own_messages_of(of, in, uid, read_to);
   return own ? result<message_seq>{own->answered_to} : own.error();
 }
 
@@ -112,7 +112,7 @@ result<void> add_membership_facts(const push_question& x, state& of,
   if (!joined)
     return joined.error();
   to.joined_after = *joined;
-  const auto answered = answered_to(of, **found, x.uid);
+  const auto answered = answered_to(of, **found, x.uid, to.read_to);
   if (!answered)
     return answered.error();
   to.read_to = std::max(to.read_to, *answered);
@@ -164,8 +164,9 @@ push_facts push_facts_for(const push_question& x, served_replicas& replicas) {
 /// Returns the message up to which a reader has nothing unread.
 result<message_seq> nothing_unread_to(state& of, channel& in,
                                       const std::string& uid,
+                                      message_seq read_to,
                                       listing_rules rules) {
-  auto answered = answered_to(of, in, uid);
+  auto answered = answered_to(of, in, uid, read_to);
   if (!answered || !rules.since_join)
     return answered;
   const auto joined = joined_after(of, in.row.key, uid);
@@ -216,7 +217,7 @@ result<std::optional<badge_chat>> listed_chat_of(state& of,
     return archived.error();
   if (*archived || (end->newest() <= x.read_to && !is_marked_unread(x, 0)))
     return res = {end->last_id, false};
-  const auto seen = nothing_unread_to(of, **found, uid, rules);
+  const auto seen = nothing_unread_to(of, **found, uid, x.read_to, rules);
   if (!seen)
     return seen.error();
   if (is_marked_unread(x, *seen))

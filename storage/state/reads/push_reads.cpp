@@ -74,12 +74,14 @@ result<bool> is_erased_receiver(state& of, const std::string& uid) {
   auto running = has_running_erasure(of.rows(), uid);
   if (!running || *running)
     return running;
+  // This lookup is cached, and spares most receivers the scan below.
+  const auto is_registered = of.rows().has<keyed::push_changes_row>(uid);
+  if (!is_registered || *is_registered)
+    return is_registered ? result<bool>{false} : is_registered.error();
   auto finished = has_finished_erasure(of, uid);
   if (!finished || !*finished)
     return finished;
-  auto is_used = of.rows().has<keyed::push_changes_row>(uid);
-  if (is_used && !*is_used)
-    is_used = of.rows().has<keyed::last_seen_row>(uid);
+  auto is_used = of.rows().has<keyed::last_seen_row>(uid);
   if (!is_used)
     return is_used;
   const auto devices = of.rows().list(rows_with<device_row>(uid));

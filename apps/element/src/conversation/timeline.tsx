@@ -136,14 +136,18 @@ export function Timeline({ id, onTarget }: { id: ChatId; onTarget: (x: Target) =
   const isManager = may(chat, id, 'recallAny');
   const { reports } = chat.features();
   const hasEdits = can.edit && has('edits');
-  const rightsFor = (x: ChatMessage) => ({
-    message: x,
+  const pins = pinsOf(session, id);
+  const rightsInChat = {
     mayReply: !writingBarrier(chat, id),
     mayReact: may(chat, id, 'react'),
+    mayPin: mayPin(session, id),
+  };
+  const rightsFor = (x: ChatMessage) => ({
+    ...rightsInChat,
+    message: x,
     mayEdit: hasEdits && mayChange(chat, x, 'edit'),
     mayRecall: hasEdits && (isManager || mayChange(chat, x, 'recall')),
-    mayPin: mayPin(session, id),
-    pinned: pinsOf(session, id).some((pin) => pin.message.seq === x.seq),
+    pinned: pins.some((pin) => pin.message.seq === x.seq),
     mayReport: reports && has('reports') && !x.mine && !!x.from,
     mayBar: mayBar(chat, x),
     maySilence: maySilenceSender(chat, x),
