@@ -99,10 +99,6 @@ errc may_leave(const member_facts& x) {
   return need_rule(x, group_rule::members_leave);
 }
 
-errc may_pin(const channel_key& in, const member_facts& x) {
-  return in.type == channel_type::person ? errc::none : may_manage(x);
-}
-
 errc may_back_end_manage(const member_facts& x) {
   if (!x.user_group && !x.takes_roles)
     return errc::unsupported;

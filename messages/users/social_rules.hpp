@@ -77,11 +77,6 @@ errc may_set_roles(const member_facts& x);
 /// Errors: `not_subscribed`, `unsupported` and `vetoed`, as above.
 errc may_leave(const member_facts& x);
 
-/// Checks whether the user may pin and unpin the messages of a chat.
-/// Shape: in a one-to-one chat, the user is one of its two ends.
-/// Errors: those of `may_manage`.
-errc may_pin(const channel_key& in, const member_facts& x);
-
 /// Checks whether the back end may change roles and settings.
 /// Errors: `unsupported` if the channel cannot have them, and `disbanded`.
 errc may_back_end_manage(const member_facts& x);

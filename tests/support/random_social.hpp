@@ -161,6 +161,18 @@ inline command::any random_marks(random_commands& from,
                             {{uid(), group, few(), from.below(2) == 0}}};
 }
 
+/// Returns a command for the uploads or the reminders of a user.
+inline command::any random_user_command(random_commands& from,
+                                        const channel_key& group) {
+  auto uid = [&from] { return "u" + std::to_string(from.below(4)); };
+  if (from.below(4) == 0)
+    return command::upload_refund{uid(), 0, from.below(9)};
+  if (from.below(3) == 0)
+    return command::reminders_put{{{uid(), group, 0, from.below(3)}},
+                                  from.below(2) == 0};
+  return command::upload_charge{uid(), from.below(9), 12, 3};
+}
+
 /// Returns a random command for a user group, a profile, a setting, marks or an
 /// upload. Few users and groups take part, so that many commands succeed.
 inline command::any random_social_command(random_commands& from) {
@@ -188,12 +200,7 @@ inline command::any random_social_command(random_commands& from) {
   case 8:
     return command::profile_put{group, uid(), {text()}, from.below(3)};
   case 9:
-    if (from.below(4) == 0)
-      return command::upload_refund{uid(), 0, from.below(9)};
-    if (from.below(3) == 0)
-      return command::reminders_put{{{uid(), group, 0, from.below(3)}},
-                                    from.below(2) == 0};
-    return command::upload_charge{uid(), from.below(9), 12, 3};
+    return random_user_command(from, group);
   case 10:
     return random_marks(from, group);
   case 11:

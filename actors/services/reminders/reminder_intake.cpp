@@ -12,7 +12,7 @@ namespace {
 
 using device_push::chat_push;
 
-/// So many chats can be on their way to the store.
+/// The maximum number of chats whose write is in progress.
 constexpr std::size_t open_chats_max = 500;
 
 /// The pause before the store is asked again after a failure.

@@ -20,7 +20,7 @@ namespace {
 using device_push::skip_cause;
 using device_push::waiting_push;
 
-/// A check reads so many of the newest messages. It is more than a request
+/// The number of newest messages that a check reads. It is more than a request
 /// shows, because the rules leave out some.
 constexpr std::uint32_t newest_checked = 20;
 

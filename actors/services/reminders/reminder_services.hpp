@@ -17,7 +17,7 @@ struct reminder_stats {
   std::atomic<std::uint64_t> withheld{0};
 };
 
-/// Consecutive messages of a chat, of which an event tells.
+/// The consecutive messages of a chat that an event reports.
 struct noted_range {
   message_seq first = 0;
   message_seq last = 0;

@@ -12,8 +12,8 @@ namespace jindou::actors::reminders {
 
 namespace {
 
-/// The intake changes a row at most once in several seconds, so a change meets
-/// so many of its writes only by accident.
+/// The maximum number of version conflicts for one change. The intake writes a
+/// row at most once in several seconds, so conflicts are rare.
 constexpr int conflicts_max = 5;
 
 /// Runs the steps of `remind_user`.

@@ -84,7 +84,7 @@ void add_changes(const shown_conversation& x, const history& found,
              1);
 }
 
-/// Adds the settings that are not 0 or empty to the row with which `out` ends.
+/// Adds the settings and marks that are set to the row with which `out` ends.
 void add_settings(const settings_by_channel& all, const conversation_view& of,
                   const history& found, std::string& out) {
   const keyed::settings_row none;

@@ -34,8 +34,8 @@ bool says_nothing_of_reading(const command::append_message& x,
 }
 
 /// Drops those of `all` in which only such messages are new.
-waiting<errc> drop_lines_alone(node_call& call, const std::string& uid,
-                               std::vector<listed_conversation>& all) {
+waiting<errc> drop_only_quiet(node_call& call, const std::string& uid,
+                              std::vector<listed_conversation>& all) {
   std::vector<history_range> ranges;
   ranges.reserve(all.size());
   for (const auto& x : all)
@@ -52,8 +52,8 @@ waiting<errc> drop_lines_alone(node_call& call, const std::string& uid,
   co_return errc::none;
 }
 
-/// With `line`, the earlier messages decide whether the chat is unread.
-enum class chat_end : std::uint8_t { read, unread, line };
+/// With `quiet`, the earlier messages decide whether the chat is unread.
+enum class chat_end : std::uint8_t { read, unread, quiet };
 
 chat_end chat_end_of(const std::string& uid, const listed_conversation& x,
                      const history& found) {
@@ -67,7 +67,7 @@ chat_end chat_end_of(const std::string& uid, const listed_conversation& x,
     return chat_end::unread;
   const auto& last = found.messages.back().body;
   if (says_nothing_of_reading(last, uid))
-    return chat_end::line;
+    return chat_end::quiet;
   return last.from_uid == uid ? chat_end::read : chat_end::unread;
 }
 
@@ -81,17 +81,18 @@ waiting<errc> keep_unread(node_call& call, const std::string& uid,
     ranges.push_back(last_word_range(uid, x));
   auto found = co_await read_applied_all(call, ranges);
   std::vector<listed_conversation> open;
-  std::vector<listed_conversation> with_line;
+  std::vector<listed_conversation> with_quiet_end;
   for (std::size_t i = 0; i < all.size(); ++i) {
     if (!found[i] && !is_down(found[i].error()))
       co_return found[i].error();
     const auto end
       = found[i] ? chat_end_of(uid, all[i], *found[i]) : chat_end::read;
     if (end != chat_end::read)
-      (end == chat_end::line ? with_line : open).push_back(std::move(all[i]));
+      (end == chat_end::quiet ? with_quiet_end : open)
+        .push_back(std::move(all[i]));
   }
-  const auto e = co_await drop_lines_alone(call, uid, with_line);
-  std::ranges::move(with_line, std::back_inserter(open));
+  const auto e = co_await drop_only_quiet(call, uid, with_quiet_end);
+  std::ranges::move(with_quiet_end, std::back_inserter(open));
   all = std::move(open);
   co_return e;
 }

@@ -125,7 +125,7 @@ waiting<result<visible_pins>> read_visible_pins(http_call& call,
   co_return res;
 }
 
-/// Who has pinned a message is an administrator, and so a member.
+/// Hides `pinned_by` if the members are hidden, because it names a member.
 waiting<result<void>> hide_pinning_members(http_call& call,
                                            const channel_key& channel,
                                            std::vector<pin_row>& rows) {

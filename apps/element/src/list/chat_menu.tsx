@@ -27,7 +27,7 @@ export const askToDelete = ({ dialog }: Session, id: ChatId) =>
   dialog.set(() => <DeleteDialog id={id} />);
 
 /** Returns the items of a chat's menu. */
-export function chatChoicesOf(session: Session, summary: ChatSummary): Choice[] {
+function chatChoicesOf(session: Session, summary: ChatSummary): Choice[] {
   const { chat, can, has, single, route, openChat, attempt, showSuccess } = session;
   const { chat: id, archived, pinned, mute } = summary;
   if (single || !can.profiles) return [];
