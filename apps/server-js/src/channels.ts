@@ -21,7 +21,7 @@ export function checked(name: string, value: unknown): string {
   return value;
 }
 
-/** A misspelled option must not be ignored: without it, a group is writable or a send is doubled. */
+/** If a misspelled option were ignored, a group could stay writable, or a send be stored twice. */
 export function checkKeys(options: object, known: readonly string[]): void {
   const unknown = Object.keys(options).find((x) => !known.includes(x));
   if (unknown) throw new TypeError(`unknown option ${unknown}. It can be: ${known.join(', ')}`);

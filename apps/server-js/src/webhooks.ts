@@ -109,7 +109,7 @@ function signatureIn(headers: WebhookHeaders) {
   const [, time, mac] = /^t=(\d{1,12}),v1=([0-9a-f]{64})$/.exec(String(value)) ?? [];
   if (!time || !mac)
     throw new WebhookError(
-      'the request has no signature, which a node adds with webhook.secret-file',
+      'the request has no signature. A node adds one with webhook.secret-file',
     );
   if (Math.abs(Date.now() / 1000 - Number(time)) > ageSecondsMax)
     throw new WebhookError('the time of the signature is wrong: check the clocks');

@@ -95,7 +95,8 @@ def _signature_in(headers: Any) -> tuple[str, str]:
     found = {name.lower(): value for name, value in headers.items()}
     match = re.fullmatch(r"t=([0-9]{1,12}),v1=([0-9a-f]{64})", found.get("x-jindou-signature", ""))
     if not match:
-        raise WebhookError("the request has no signature, which a node adds with webhook.secret-file")
+        raise WebhookError(
+            "the request has no signature. A node adds one with webhook.secret-file")
     if abs(time.time() - int(match[1])) > AGE_SECONDS_MAX:
         raise WebhookError("the time of the signature is wrong: check the clocks")
     if re.fullmatch("[0-9]{1,18}", length := found.get("content-length", "")):

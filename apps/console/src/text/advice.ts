@@ -152,7 +152,8 @@ export const advice: Record<keyof typeof alerts, Phrase> = {
     '请检查推送服务和网络。如果推送在等待节点，请查看是否有线程满载。',
   ],
   JindouThreadBusy: [
-    'For an I/O thread, raise gateway.io-threads. Any other part needs less load or a faster machine.',
+    'For an I/O thread, raise gateway.io-threads. ' +
+      'Any other part needs less load or a faster machine.',
     '如果是 I/O 线程，请调高 gateway.io-threads。其他组件需要降低负载或使用更快的机器。',
   ],
   JindouServiceFailed: [

@@ -64,7 +64,8 @@ export const reminderCauses: typeof pushCauses = {
   large_group: [
     ['Large group', '群成员过多'],
     [
-      'Above push.members-max, only mentions by uid, replies and @all of the owner or an administrator count.',
+      'Above push.members-max, only mentions by uid, replies and @all of the owner or an ' +
+        'administrator count.',
       '成员数超过 push.members-max 时，只有按 UID 提及、回复，或群主、管理员提及所有人才会提醒。',
     ],
   ],

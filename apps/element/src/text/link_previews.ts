@@ -12,7 +12,7 @@ const waitMs = 10_000;
 
 const textOf = (x: unknown) => (typeof x === 'string' ? oneLine(x).trim() : '');
 
-/** Takes what the hook has returned. It usually comes from the linked site, so it can be anything. */
+/** Takes what the hook has returned. It comes from the linked site, so it can be anything. */
 export function previewIn(value: unknown): LinkPreview | null {
   const { title, description, image } = (value ?? {}) as Record<string, unknown>;
   const isAddress = typeof image === 'string' && /^(https?:|data:image\/|blob:|\/)/i.test(image);

@@ -48,7 +48,7 @@ function mentionIn(mention: unknown): Mention | undefined {
 export const mentionField = ({ uids = [], all }: Partial<Mention>): Payload | undefined =>
   all || uids.length > 0 ? { uids, all: Number(!!all) } : undefined;
 
-/** Returns the fields that say how to read a text. An undefined one removes that of an edited message. */
+/** Returns the fields that say how to read a text. In an edit, `undefined` removes a field. */
 export const textFields = ({ mention, format }: SendOptions): Payload => ({
   ...(mention && { mention: mentionField(mention) }),
   ...(format && { format: format === 'plain' ? undefined : format }),
