@@ -29,7 +29,7 @@ export default [
   pinsPage('api/api_manual.test.mjs', 'the node serves the description from the source tree',
     'actors/http/api/openapi.json'),
   pinsPage('js_client/types.test.mjs', 'has the types of the calls that the node describes',
-    'apps/js-client/src/openapi.ts', 'docs/reference/client-calls.md'),
+    'apps/js-client/src/openapi.ts', 'docs/reference/client-calls.md', 'actors/http/api/openapi.json'),
   pinsPage('operation/metrics_page.test.mjs', 'the metrics reference is up to date',
     'docs/reference/metrics.md', 'scripts/metrics-reference.mjs'),
   pinsPage('shell/commands_page.test.mjs', 'the reference of the shell commands is up to date',
