@@ -10,7 +10,6 @@ import { promisify } from 'node:util';
 import { codeBlock, startAsOn, startProgram, temporaryFolder } from '../support/documented_node.mjs';
 import { outcomeOf } from '../support/jwt.mjs';
 import { python, repository } from '../support/libraries.mjs';
-import { eventually } from '../support/node_process.mjs';
 
 const [guide, reference] = ['docs/back-end/integration.md', 'docs/reference/libraries.md'];
 const block = (text) => codeBlock(guide, text);
@@ -47,7 +46,7 @@ for (const [name, { ending, program, install, client, first, more, server }] of 
     assert.equal(await run(cwd, `${program} first.${ending}`), '1 tess No school on Monday\n');
 
     const app = startProgram(t, program, [`app.${ending}`], { cwd });
-    await eventually(() => app.output.includes('Mail to ben Class 7 No school on Monday\n'), 'the reminder');
+    await app.until(() => app.out.includes('Mail to ben Class 7 No school on Monday\n'), 'the reminder');
     assert.match(await (await fetch(`http://${site}/ann/`)).text(), /<jindou-chat/);
     const { token } = await (await fetch(`http://${site}/ann/token`)).json();
     assert.equal(await outcomeOf(node, 'ann', token), 1);

@@ -7,7 +7,6 @@ import { freeAddresses } from '../support/cluster.mjs';
 import { startAsOn, startProgram } from '../support/documented_node.mjs';
 import { tryLogin } from '../support/jwt.mjs';
 import { python, pythonEnv, repository } from '../support/libraries.mjs';
-import { eventually } from '../support/node_process.mjs';
 
 it('has classes and announcements, and mails a reminder after an outage of the mail server', async (t) => {
   const [{ node, site }, [smtp]] = [await startAsOn(t, 'examples/school/README.md'), await freeAddresses(1)];
@@ -15,7 +14,7 @@ it('has classes and announcements, and mails a reminder after an outage of the m
   const app = startProgram(t, python,
     ['-m', 'flask', '--app', join(repository, 'examples/school/app.py'), 'run', '--host', host, '--port', port],
     { env: { ...pythonEnv, JINDOU_DATA: node.dataFolder, JINDOU_API: `http://${node.http}`, SMTP_SERVER: smtp } });
-  await eventually(() => app.output.includes('Running on'), 'Flask');
+  await app.until(() => app.err.includes('Running on'), 'Flask');
 
   const ask = (cookie, path, form) => fetch(`http://${site}${path}`, { headers: { cookie }, redirect: 'manual',
     ...form && { method: 'POST', body: new URLSearchParams(form) } });
@@ -37,11 +36,11 @@ it('has classes and announcements, and mails a reminder after an outage of the m
   assert.equal((await node.history('ann', 'news-7', 2)).length, 1);
   assert.equal((await ask('', '/webhook?event=msg.unread', {})).status, 401);
 
-  await eventually(() => app.output.includes('ConnectionRefusedError'), 'a mail that fails');
+  await app.until(() => app.err.includes('ConnectionRefusedError'), 'a mail that fails');
   const server = startProgram(t, python, ['-u', '-m', 'aiosmtpd', '-n', '-l', smtp]);
-  const mailsTo = (uid) => server.output.split('MESSAGE FOLLOWS')
+  const mailsTo = (uid) => server.out.split('MESSAGE FOLLOWS')
     .filter((x) => x.includes(`To: ${uid}@school.example`) && x.includes('Tess Moreau: No school on Monday'));
-  await eventually(() => mailsTo('ann').length > 0 && mailsTo('ben').length > 0, 'the mails');
+  await server.until(() => mailsTo('ann').length > 0 && mailsTo('ben').length > 0, 'the mails');
   assert.match(mailsTo('ben')[0], /^Announcements of class 7$/m);
   assert.deepEqual(['ann', 'ben', 'tess', 'cem'].map((x) => mailsTo(x).length), [1, 1, 0, 0]);
 });

@@ -7,7 +7,7 @@ import { join } from 'node:path';
 
 import { freeAddresses } from './cluster.mjs';
 import { repository } from './libraries.mjs';
-import { NodeProcess } from './node_process.mjs';
+import { eventually, NodeProcess } from './node_process.mjs';
 
 /** Returns the first code block of a page that contains `text`. */
 export function codeBlock(path, text) {
@@ -36,11 +36,23 @@ export async function startAsOn(t, path) {
   return { node, site };
 }
 
-/** Starts a program for the time of a test. Its `output` has both of its streams. */
+/**
+ * Starts a program for the time of a test. `out` and `err` have the text of its two streams. They
+ * stay apart, because a log line could otherwise land inside a printed line. `until` waits like
+ * `eventually`, but fails as soon as the program ends, and its error has both texts.
+ */
 export function startProgram(t, program, args, options) {
-  const child = Object.assign(spawn(program, args, options), { output: '' });
-  for (const x of [child.stdout, child.stderr])
-    x.on('data', (text) => { child.output += text; });
+  const child = spawn(program, args, options);
   t.after(() => child.kill('SIGKILL'));
-  return child;
+  let end;
+  const res = {
+    out: '',
+    err: '',
+    until: (probe, what) => eventually(() => probe() || (end && assert.fail(`${end} before ${what}`)), what)
+      .catch((e) => { throw new Error(`${e.message}\nstdout:\n${res.out}\nstderr:\n${res.err}`); }),
+  };
+  child.stdout.setEncoding('utf8').on('data', (text) => { res.out += text; });
+  child.stderr.setEncoding('utf8').on('data', (text) => { res.err += text; });
+  child.on('close', (code, signal) => { end = `the program ended with ${code ?? signal}`; });
+  return res;
 }
