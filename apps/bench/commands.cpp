@@ -216,6 +216,7 @@ void add_chat(CLI::App& app, int& code) {
   cmd->add_option("--monitor", w->monitor,
                   "Address of the server's /metrics, to wait for its webhooks");
   add_feature_options(*cmd, *o);
+  add_peer_option(*cmd, *o);
   on_run(
     *cmd, w, code,
     [w, o] {

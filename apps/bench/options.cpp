@@ -1,9 +1,12 @@
 #include "apps/bench/options.hpp"
 
+#include "apps/bench/network/idle.hpp"
 #include "apps/cli/words.hpp"
 
 #include <CLI/Config.hpp>
 #include <CLI/Formatter.hpp>
+
+#include <sstream>
 
 namespace jindou::bench {
 
@@ -39,6 +42,29 @@ void add_plan_options(CLI::App& to, words& w) {
   to.add_option("--runs", w.runs, "Number of runs")
     ->capture_default_str()
     ->check(CLI::Range(1, 1'000));
+}
+
+void add_peer_option(CLI::App& to, chat_options& o) {
+  to.add_option_function<std::vector<std::string>>(
+    "--peer",
+    [&o](const std::vector<std::string>& all) {
+      for (const auto& text : all) {
+        std::istringstream parts{text};
+        int pid = 0;
+        std::string addr;
+        std::string api;
+        parts >> pid >> addr >> api;
+        const auto server = client::parse_address(addr);
+        const auto api_server = client::parse_address(api);
+        if (!server || !api_server || !resident_bytes(pid))
+          throw CLI::ValidationError{
+            "--peer must have the id of a running process and two addresses: "
+            + text};
+        o.peers.push_back({pid, *server, {api, *api_server, {}}});
+      }
+    },
+    "Another node of the cluster, as \"PID ADDR CLIENT-API\". The users are "
+    "spread over all nodes, and their costs are summed");
 }
 
 void add_feature_options(CLI::App& to, chat_options& o) {

@@ -31,6 +31,9 @@ void add_plan_options(CLI::App& to, words& w);
 /// Adds the options of `chat` for marks, reactions and watching.
 void add_feature_options(CLI::App& to, chat_options& o);
 
+/// Adds the option of `chat` for the other nodes of a cluster.
+void add_peer_option(CLI::App& to, chat_options& o);
+
 /// Gives the words their meaning.
 /// Returns what is wrong with them, or nothing.
 std::string complete(const words& w, client::endpoint& server);

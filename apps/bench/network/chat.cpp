@@ -4,9 +4,9 @@
 #include "apps/bench/network/chat_features.hpp"
 #include "apps/bench/network/chat_mix.hpp"
 #include "apps/bench/network/chat_reads.hpp"
+#include "apps/bench/network/chat_usage.hpp"
 #include "apps/bench/network/crowd.hpp"
 #include "apps/bench/network/idle.hpp"
-#include "apps/bench/results/process_io.hpp"
 
 #include <algorithm>
 #include <numeric>
@@ -65,26 +65,21 @@ public:
       x->clear();
     messages_ = 0;
     features_.begin_run();
-    server_began_ = process_seconds(options_.pid);
+    began_ = usage_of(options_);
     own_began_ = process_seconds(0);
-    io_began_ = process_io::of(options_.pid);
   }
 
   std::string end_run(double seconds) override {
     const auto keep = [this](const char* name, const char* unit, double x) {
       phase_.at(std::string{"chat."} + name, unit).runs.push_back(x);
     };
-    const auto server = process_seconds(options_.pid) - server_began_;
     const auto own = (process_seconds(0) - own_began_) / seconds;
     keep("sent", "messages/s", messages_ / seconds);
     keep("delivered", "RECVs/s", static_cast<double>(recv_.count()) / seconds);
-    keep("server", "% of a core", 100 * server / seconds);
-    keep("server_per_message", "us", 1e6 * server / std::max(messages_, 1.0));
-    keep("memory", "MB", resident_bytes(options_.pid).value_or(0) / 1e6);
-    process_io::of(options_.pid)
-      .report_since(io_began_, seconds, messages_, phase_);
+    usage_of(options_).report_since(began_, seconds, messages_, phase_);
     keep("generator", "% of a core", 100 * own);
     features_.end_run(seconds, phase_);
+    keep("ack.p90", "ms", static_cast<double>(ack_.quantile(0.9)) / 1e6);
     std::uint64_t worst = 0;
     for (const auto& [name, x] : {std::pair{"chat.ack", &ack_},
                                   {"chat.recv", &recv_},
@@ -151,6 +146,8 @@ private:
     events.on_sendack = [this](const wire::sendack_frame& f) { on_sendack(f); };
     crowd_ = std::make_unique<crowd>(kit_, options_.http, options_.server,
                                      std::move(online), std::move(events));
+    for (const auto& x : options_.peers)
+      crowd_->add_server(x.server);
     features_.connections = crowd_.get();
     crowd_->start();
     kit_.io.run();
@@ -378,9 +375,8 @@ private:
   histogram direct_recv_;
   histogram late_;
   double messages_ = 0;
-  double server_began_ = 0;
   double own_began_ = 0;
-  process_io io_began_;
+  server_usage began_;
   bool generator_behind_ = false;
 };
 
@@ -391,6 +387,8 @@ report run_chat(chat_options options, std::string& fault) {
     return chat_load{options}.run(fault);
   std::uint64_t retries = 0;
   options.http.retries = options.client_api.retries = &retries;
+  for (auto& x : options.peers)
+    x.client_api.retries = &retries;
   auto res = chat_load{options}.run(fault);
   res.at("chat.retries", "in total").runs = {static_cast<double>(retries)};
   return res;

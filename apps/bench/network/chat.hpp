@@ -7,8 +7,16 @@
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <vector>
 
 namespace jindou::bench {
+
+/// A further node of the server's cluster.
+struct chat_peer {
+  int pid = 0;
+  client::endpoint server;
+  http_access client_api;
+};
 
 struct chat_options {
   client::endpoint server;
@@ -31,6 +39,18 @@ struct chat_options {
   bool watching = false;
   /// If true, the growth of the store is measured. It needs `monitor`.
   bool store = false;
+  /// The connections go to all nodes in turn, and their costs are summed.
+  std::vector<chat_peer> peers;
+
+  const client::endpoint& server_of(std::size_t connection) const {
+    const auto i = connection % (peers.size() + 1);
+    return i == 0 ? server : peers[i - 1].server;
+  }
+
+  const http_access& client_api_of(std::size_t connection) const {
+    const auto i = connection % (peers.size() + 1);
+    return i == 0 ? client_api : peers[i - 1].client_api;
+  }
 
   /// If true, the users also read through the client API, fetch the reactions
   /// of which they get a notice, sync periodically, and try again after a

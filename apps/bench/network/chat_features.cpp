@@ -52,7 +52,9 @@ double settled_store_bytes(const chat_options& options) {
 
 struct chat_features::lane final : http_lane::owner {
   explicit lane(chat_features& all)
-      : self(all), http(all.kit_.io, all.options_.client_api, *this) {
+      : self(all),
+        http(all.kit_.io, all.options_.client_api_of(all.lanes_.size()),
+             *this) {
     // nop
   }
 

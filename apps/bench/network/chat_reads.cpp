@@ -33,8 +33,9 @@ struct chat_reads::lane final : http_lane::owner {
   explicit lane(chat_reads& reads)
       : self(reads),
         http(reads.kit_.io,
-             reads.options_.like_our_client() ? reads.options_.client_api
-                                              : reads.options_.http,
+             reads.options_.like_our_client()
+               ? reads.options_.client_api_of(reads.lanes_.size())
+               : reads.options_.http,
              *this) {
     // nop
   }
@@ -69,7 +70,8 @@ struct chat_reads::visitor final : client::im_connection::listener {
 
   void start() {
     link = std::make_unique<client::im_connection>(self.kit_, *this);
-    link->start(self.options_.server, login_of(self.options_.http, uid));
+    link->start(self.options_.server_of(number_in(uid)),
+                login_of(self.options_.http, uid));
   }
 
   void on_login(std::uint8_t reason) override {

@@ -23,6 +23,7 @@ struct crowd::member final : client::im_connection::listener {
   member(crowd& owner, const std::string& user)
       : self(owner),
         uid(user),
+        server(owner.servers_[owner.members_.size() % owner.servers_.size()]),
         retry(owner.kit_.io, owner.access_.retries),
         ack_timer(owner.kit_.io),
         ping_timer(owner.kit_.io) {
@@ -31,7 +32,7 @@ struct crowd::member final : client::im_connection::listener {
 
   void start() {
     link = std::make_unique<client::im_connection>(self.kit_, *this);
-    link->start(self.server_, login_of(self.access_, uid));
+    link->start(server, login_of(self.access_, uid));
     web = dynamic_cast<const web_format*>(link->who().format.get());
   }
 
@@ -83,6 +84,7 @@ struct crowd::member final : client::im_connection::listener {
 
   crowd& self;
   const std::string& uid;
+  client::endpoint server;
   retry_timer retry;
   std::unique_ptr<client::im_connection> link;
   bool logged_in = false;
@@ -96,7 +98,7 @@ crowd::crowd(client::thread_kit& kit, const http_access& access,
              client::endpoint server, std::vector<std::string> uids, events who)
     : kit_(kit),
       access_(access),
-      server_(server),
+      servers_{server},
       uids_(std::move(uids)),
       events_(std::move(who)) {
   // nop

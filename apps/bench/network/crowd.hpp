@@ -26,6 +26,11 @@ public:
         client::endpoint server, std::vector<std::string> uids, events who);
   ~crowd();
 
+  /// Adds a server. The users log in at all servers in turn.
+  void add_server(const client::endpoint& server) {
+    servers_.push_back(server);
+  }
+
   /// Starts the logins; `on_ready` or `on_fault` follows.
   void start();
 
@@ -40,7 +45,7 @@ private:
 
   client::thread_kit& kit_;
   const http_access& access_;
-  client::endpoint server_;
+  std::vector<client::endpoint> servers_;
   std::vector<std::string> uids_;
   events events_;
   std::vector<std::unique_ptr<member>> members_;
