@@ -17,7 +17,7 @@ struct kept_unread_row {
   /// That other message, or 0.
   message_seq answered_to = 0;
   /// The first and the last sequence number of each run of consecutive
-  /// messages, oldest first, such as "4-4,7-9,".
+  /// messages, oldest first, such as "4 4 7 9".
   std::string runs = {};
 
   static constexpr std::size_t run_bytes_max = 22;

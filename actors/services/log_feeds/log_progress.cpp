@@ -1,6 +1,6 @@
 #include "actors/services/log_feeds/log_progress.hpp"
 
-#include "actors/services/log_feeds/stored_text.hpp"
+#include "messages/basics/number_list.hpp"
 
 #include <algorithm>
 

@@ -1,6 +1,6 @@
 #include "actors/services/reminders/chat_reminder.hpp"
 
-#include "actors/services/log_feeds/stored_text.hpp"
+#include "messages/basics/number_list.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -21,7 +21,6 @@ constexpr std::int64_t far_check_ms = 3'600'000;
 
 chat_reminder::chat_reminder(keyed::reminder_row stored)
     : stored_(stored), row_(std::move(stored)) {
-  using webhooks::take_number;
   std::string_view text = row_.waiting;
   for (noted_message x; take_number(text, x.seq) && take_number(text, x.sent_ms)
                         && take_number(text, x.marks_from_ms)
@@ -33,10 +32,7 @@ keyed::reminder_row chat_reminder::row() const {
   auto res = row_;
   res.waiting.clear();
   for (const auto& x : noted_)
-    res.waiting += (res.waiting.empty() ? "" : " ") + std::to_string(x.seq)
-                   + ':' + std::to_string(x.sent_ms) + ':'
-                   + std::to_string(x.marks_from_ms) + ':'
-                   + std::to_string(x.urgency);
+    append_numbers(res.waiting, x.seq, x.sent_ms, x.marks_from_ms, x.urgency);
   return res;
 }
 

@@ -1,9 +1,9 @@
 #include "storage/state/formats/own_messages.hpp"
 
+#include "messages/basics/number_list.hpp"
 #include "messages/tables/kept_unread_row.hpp"
 
 #include <algorithm>
-#include <charconv>
 #include <string>
 
 namespace jindou::storage {
@@ -15,15 +15,10 @@ using keyed::kept_unread_row;
 own_messages own_messages_in(const kept_unread_row& x) {
   own_messages res{x.answered_to};
   std::string_view left = x.runs;
-  const auto next_number = [&left](char end) {
-    const auto digits = left.substr(0, left.find(end));
-    left.remove_prefix(std::min(digits.size() + 1, left.size()));
-    message_seq seq = 0;
-    std::from_chars(digits.data(), digits.data() + digits.size(), seq);
-    return seq;
-  };
-  while (!left.empty())
-    res.kept.push_back({next_number('-'), next_number(',')});
+  message_seq first = 0;
+  message_seq last = 0;
+  while (take_number(left, first) && take_number(left, last))
+    res.kept.push_back({first, last});
   return res;
 }
 
@@ -74,8 +69,7 @@ result<void> note_kept_unread(state& in, channel& of,
     runs.erase(runs.begin());
   kept_unread_row row{of.row.key, std::string{x.from_uid}, own->answered_to};
   for (const auto& one : runs)
-    row.runs
-      += std::to_string(one.first) + '-' + std::to_string(one.last) + ',';
+    append_numbers(row.runs, one.first, one.last);
   in.rows().put(row);
   return {};
 }

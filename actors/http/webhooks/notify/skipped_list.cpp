@@ -3,7 +3,7 @@
 #include "actors/basics/log.hpp"
 #include "actors/http/api/json/message_json.hpp"
 #include "actors/services/log_feeds/rejection.hpp"
-#include "actors/services/log_feeds/stored_text.hpp"
+#include "messages/basics/number_list.hpp"
 #include "messages/metrics/counter.hpp"
 
 #include <algorithm>

@@ -372,7 +372,7 @@ TEST_F(reminder_feed_test, keeps_a_message_that_is_noted_during_a_check) {
   before_write = [this, first] {
     auto& row = rows.begin()->second;
     row.waiting
-      += ' ' + std::to_string(first + 100) + ':' + std::to_string(now) + ":0:0";
+      += ' ' + std::to_string(first + 100) + ' ' + std::to_string(now) + " 0 0";
     ++row.version;
   };
   jump(6 * minute_ms);

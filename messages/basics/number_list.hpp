@@ -1,9 +1,17 @@
 #pragma once
 
 #include <charconv>
+#include <string>
 #include <string_view>
 
-namespace jindou::actors::webhooks {
+/// Lists of numbers in stored text, such as "4 4 7 9".
+namespace jindou {
+
+/// Appends decimal numbers to the list in `text`, with a space between two.
+template <class... Numbers>
+void append_numbers(std::string& text, Numbers... all) {
+  ((text += (text.empty() ? "" : " ") + std::to_string(all)), ...);
+}
 
 /// Removes a decimal number and the separator after it from the front of
 /// `text`. Returns false if `text` does not begin with a number that fits.
@@ -18,4 +26,4 @@ bool take_number(std::string_view& text, Number& to) {
   return true;
 }
 
-} // namespace jindou::actors::webhooks
+} // namespace jindou
