@@ -2,6 +2,9 @@
 
 #include "messages/basics/bytes.hpp"
 
+#include <charconv>
+#include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 
@@ -15,6 +18,22 @@ inline std::string hex_of(byte_span bytes) {
   for (auto b : bytes) {
     res += digits[std::to_integer<std::size_t>(b) >> 4];
     res += digits[std::to_integer<std::size_t>(b) & 15];
+  }
+  return res;
+}
+
+/// Reverses `hex_of`, and also accepts capital digits. Returns nothing unless
+/// all of `text` consists of pairs of digits.
+inline std::optional<byte_vector> parse_hex(std::string_view text) {
+  if (text.size() % 2 != 0)
+    return std::nullopt;
+  byte_vector res;
+  for (; !text.empty(); text.remove_prefix(2)) {
+    std::uint8_t one = 0;
+    const auto* end = text.data() + 2;
+    if (std::from_chars(text.data(), end, one, 16).ptr != end)
+      return std::nullopt;
+    res.push_back(std::byte{one});
   }
   return res;
 }

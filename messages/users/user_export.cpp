@@ -3,8 +3,6 @@
 #include "messages/basics/hex.hpp"
 #include "messages/basics/little_endian.hpp"
 
-#include <charconv>
-
 namespace jindou {
 
 std::string to_string(const export_cursor& x) {
@@ -19,15 +17,10 @@ std::string to_string(const export_cursor& x) {
 }
 
 std::optional<export_cursor> parse_export_cursor(std::string_view text) {
-  byte_vector fields;
-  for (; text.size() >= 2; text.remove_prefix(2)) {
-    std::uint8_t byte = 0;
-    const auto* end = text.data() + 2;
-    if (std::from_chars(text.data(), end, byte, 16).ptr != end)
-      return std::nullopt;
-    fields.push_back(std::byte{byte});
-  }
-  le_reader from{fields};
+  const auto fields = parse_hex(text);
+  if (!fields)
+    return std::nullopt;
+  le_reader from{*fields};
   export_cursor res;
   res.part = from.number<group_id>();
   res.chan_no = from.number<std::uint32_t>();
@@ -35,7 +28,7 @@ std::optional<export_cursor> parse_export_cursor(std::string_view text) {
   res.seq = from.number<std::uint32_t>();
   res.after.type = from.number<std::uint8_t>();
   res.after.id = from.text(from.left());
-  if (!from.good() || !text.empty())
+  if (!from.good())
     return std::nullopt;
   return res;
 }

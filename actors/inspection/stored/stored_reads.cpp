@@ -3,7 +3,6 @@
 #include "actors/inspection/commands/member_commands.hpp"
 #include "messages/basics/hex.hpp"
 
-#include <charconv>
 #include <utility>
 
 namespace jindou::actors::inspection {
@@ -91,16 +90,10 @@ std::string cursor_text(const browse_cursor& x) {
 }
 
 std::optional<browse_cursor> parse_browse_cursor(std::string_view text) {
-  std::string bytes;
-  for (; text.size() >= 2; text.remove_prefix(2)) {
-    std::uint8_t byte = 0;
-    const auto* end = text.data() + 2;
-    if (std::from_chars(text.data(), end, byte, 16).ptr != end)
-      return std::nullopt;
-    bytes += static_cast<char>(byte);
-  }
-  if (!text.empty() || bytes.size() < 3)
+  const auto parsed = parse_hex(text);
+  if (!parsed || parsed->size() < 3)
     return std::nullopt;
+  const std::string bytes{as_text(*parsed)};
   return browse_cursor{static_cast<std::uint8_t>(bytes[0]),
                        {static_cast<std::uint8_t>(bytes[1]), bytes.substr(2)}};
 }

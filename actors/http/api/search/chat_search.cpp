@@ -6,7 +6,6 @@
 #include "messages/basics/hex.hpp"
 #include "messages/search/search_text.hpp"
 
-#include <charconv>
 #include <cstdint>
 
 namespace jindou::actors::http {
@@ -22,16 +21,10 @@ std::string chat_cursor_of(const channel_key& x) {
 }
 
 std::optional<channel_key> chat_at_cursor(std::string_view text) {
-  std::string bytes;
-  for (; text.size() >= 2; text.remove_prefix(2)) {
-    std::uint8_t one = 0;
-    const auto* end = text.data() + 2;
-    if (std::from_chars(text.data(), end, one, 16).ptr != end)
-      return std::nullopt;
-    bytes += static_cast<char>(one);
-  }
-  if (!text.empty() || bytes.empty())
+  const auto parsed = parse_hex(text);
+  if (!parsed || parsed->empty())
     return std::nullopt;
+  const std::string bytes{as_text(*parsed)};
   return channel_key{static_cast<std::uint8_t>(bytes[0]), bytes.substr(1)};
 }
 
