@@ -79,6 +79,11 @@ channel_key read_stored_channel(json_fields& x) {
   return key;
 }
 
+std::optional<bool> read_setting(json_fields& x, std::string_view name) {
+  x.number(name, 0, 1);
+  return x.optional_flag(name);
+}
+
 wire::header_flags read_header(json_fields& x) {
   auto header = x.object("header");
   wire::header_flags flags;

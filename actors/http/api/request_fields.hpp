@@ -30,6 +30,9 @@ channel_key read_stored_channel(json_fields& x);
 /// NUL. Before release 0.5.0, a client could start such a chat.
 channel_key read_removable_channel(json_fields& x);
 
+/// Reads a flag that may be missing, and rejects a number other than 0 or 1.
+std::optional<bool> read_setting(json_fields& x, std::string_view name);
+
 /// Reads the message flags from the `header` object.
 wire::header_flags read_header(json_fields& x);
 

@@ -41,10 +41,8 @@ own_page_request parse_own_page(json_fields& x) {
 
 privacy_request parse_privacy(json_fields& x) {
   privacy_request res{parse_uid(x)};
-  x.number("hide_read_marks", 0, 1);
-  res.hide_read_marks = x.optional_flag("hide_read_marks");
-  x.number("only_contacts_add", 0, 1);
-  res.only_contacts_add = x.optional_flag("only_contacts_add");
+  res.hide_read_marks = read_setting(x, "hide_read_marks");
+  res.only_contacts_add = read_setting(x, "only_contacts_add");
   return res;
 }
 

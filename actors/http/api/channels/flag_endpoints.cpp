@@ -37,9 +37,8 @@ flag_changes parse_flag_changes(json_fields& x) {
   x.refuse_if(is_command_channel(key.id), "channel_id must not end in ____cmd");
   flag_changes res{{key, event_type::channel_update, {}, {}}};
   for (const auto& [name, bit] : changeable_flags)
-    if (x.optional_flag(name))
-      res.order.commands.emplace_back(
-        command::flag_put{key, bit, x.number(name, 0, 1) == 1});
+    if (const auto on = read_setting(x, name))
+      res.order.commands.emplace_back(command::flag_put{key, bit, *on});
   res.bans_user = key.type == channel_type::person && x.flag("ban");
   return res;
 }

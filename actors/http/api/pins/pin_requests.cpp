@@ -20,7 +20,7 @@ command::pin_put parse_pin(json_fields& x) {
   res.channel = read_channel_of_pins(x);
   res.message_id = static_cast<message_id>(x.id("message_id"));
   x.refuse_if(res.message_id == 0, "message_id must not be 0");
-  res.pinned = !x.optional_flag("pinned") || x.number("pinned", 0, 1) == 1;
+  res.pinned = read_setting(x, "pinned").value_or(true);
   return res;
 }
 

@@ -133,11 +133,6 @@ std::vector<std::string> read_group_members(json_fields& x,
   return res;
 }
 
-std::optional<bool> read_setting(json_fields& x, std::string_view name) {
-  x.number(name, 0, 1);
-  return x.optional_flag(name);
-}
-
 } // namespace
 
 command::profile_put parse_profile(json_fields& x) {
