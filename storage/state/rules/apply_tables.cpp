@@ -115,18 +115,22 @@ result<void> table_rules::on(const command::table_drop& x) {
     return {};
   state_.rows().drop_values(*in, *std::move(prefix));
   res_.changed = 1;
-  if (in->id == keyed::report_part_row::declared.id
-      || in->id == keyed::report_copy_row::declared.id)
-    return stored_evidence{state_, head_,
-                           std::get<std::string>(old->front()[0])}
+  return after_drop(*in, old->front());
+}
+
+/// Updates what depends on the deleted rows, of which `row` was the first.
+result<void> table_rules::after_drop(const keyed::description& in,
+                                     const row_values& row) {
+  if (in.id == keyed::report_part_row::declared.id
+      || in.id == keyed::report_copy_row::declared.id)
+    return stored_evidence{state_, head_, std::get<std::string>(row[0])}
       .release_unnamed_files();
   // The erasure of a user removes that user's pins.
-  if (in->id == keyed::pin_row::declared.id)
-    return note_changed_pins(state_, head_.index,
-                             keyed::channel_in(old->front(), 1));
-  if (in->id != keyed::profile_row::declared.id)
+  if (in.id == keyed::pin_row::declared.id)
+    return note_changed_pins(state_, head_.index, keyed::channel_in(row, 1));
+  if (in.id != keyed::profile_row::declared.id)
     return {};
-  const auto profile = keyed::channel_in(old->front(), 1);
+  const auto profile = keyed::channel_in(row, 1);
   return file_holds{state_, head_}.replace_uses(
     {keyed::file_holder::of_profile(profile)}, {});
 }

@@ -22,6 +22,7 @@ private:
   const keyed::description* table_at_level(std::uint8_t id) const;
   result<void> add(const keyed::description& to, row_values row);
   void store(const keyed::description& in, row_values row);
+  result<void> after_drop(const keyed::description& in, const row_values& row);
 };
 
 } // namespace jindou::storage
