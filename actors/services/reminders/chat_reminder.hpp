@@ -32,6 +32,10 @@ public:
     return row() != stored_;
   }
 
+  const std::string& uid() const {
+    return row_.uid;
+  }
+
   const channel_key& channel() const {
     return row_.channel;
   }

@@ -28,7 +28,7 @@ constexpr std::uint32_t newest_checked = 20;
 class chat_checker {
 public:
   chat_checker(node_call& call, const chat_reminder& of, check_terms terms)
-      : call_(call), of_(of), uid_(of.row().uid), terms_(terms) {
+      : call_(call), of_(of), uid_(of.uid()), terms_(terms) {
     res_.channel = of.channel();
   }
 

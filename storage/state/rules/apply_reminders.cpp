@@ -47,6 +47,7 @@ result<void> reminder_rules::check_new(const keyed::reminder_row& x) {
 
 result<void> reminder_rules::replace(keyed::reminder_row x) {
   auto& rows = state_.rows();
+  // A command can name a row twice, so the row that `check` saw may be gone.
   const auto old = rows.find<keyed::reminder_row>(x.uid, x.channel);
   if (!old)
     return old.error();
