@@ -11,7 +11,7 @@
 #include "storage/state/reads/social_reads.hpp"
 #include "storage/state/reads/state_views.hpp"
 #include "storage/state/replica_store.hpp"
-#include "storage/state/rules/apply_retention.hpp"
+#include "storage/state/rules/history/apply_retention.hpp"
 
 #include <algorithm>
 #include <functional>

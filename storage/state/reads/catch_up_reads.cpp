@@ -6,8 +6,8 @@
 #include "storage/state/formats/stream_holders.hpp"
 #include "storage/state/reads/reaction_reads.hpp"
 #include "storage/state/reads/revision_reads.hpp"
-#include "storage/state/rules/apply_pins.hpp"
 #include "storage/state/rules/change_marks.hpp"
+#include "storage/state/rules/history/apply_pins.hpp"
 
 #include <algorithm>
 #include <set>

@@ -6,7 +6,7 @@
 #include "storage/state/formats/stream_holders.hpp"
 #include "storage/state/reads/readable_seqs.hpp"
 #include "storage/state/reads/revision_reads.hpp"
-#include "storage/state/rules/apply_retention.hpp"
+#include "storage/state/rules/history/apply_retention.hpp"
 
 #include <algorithm>
 #include <bitset>

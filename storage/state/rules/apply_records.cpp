@@ -3,11 +3,11 @@
 #include "messages/peers/member_list.hpp"
 #include "messages/raft/feature_level.hpp"
 #include "messages/users/erased_chat.hpp"
-#include "storage/state/rules/apply_inbox_marks.hpp"
 #include "storage/state/rules/applying.hpp"
 #include "storage/state/rules/channel_status.hpp"
-#include "storage/state/rules/join_positions.hpp"
-#include "storage/state/rules/membership_periods.hpp"
+#include "storage/state/rules/social/join_positions.hpp"
+#include "storage/state/rules/social/membership_periods.hpp"
+#include "storage/state/rules/unread/apply_inbox_marks.hpp"
 
 #include <algorithm>
 #include <utility>

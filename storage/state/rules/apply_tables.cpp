@@ -2,10 +2,10 @@
 
 #include "messages/basics/hash.hpp"
 #include "messages/tables/feature_rows.hpp"
-#include "storage/state/rules/apply_pins.hpp"
-#include "storage/state/rules/apply_revisions.hpp"
-#include "storage/state/rules/file_holds.hpp"
-#include "storage/state/rules/report_evidence.hpp"
+#include "storage/state/rules/files/file_holds.hpp"
+#include "storage/state/rules/history/apply_pins.hpp"
+#include "storage/state/rules/history/apply_revisions.hpp"
+#include "storage/state/rules/social/report_evidence.hpp"
 
 #include <algorithm>
 #include <utility>

@@ -1,7 +1,7 @@
 #include "storage/state/rules/channel_status.hpp"
 
-#include "storage/state/rules/apply_pins.hpp"
 #include "storage/state/rules/change_marks.hpp"
+#include "storage/state/rules/history/apply_pins.hpp"
 
 namespace jindou::storage {
 

@@ -1,5 +1,5 @@
 #include "storage/state/reads/mark_reads.hpp"
-#include "storage/state/rules/apply_marks.hpp"
+#include "storage/state/rules/unread/apply_marks.hpp"
 #include "tests/unit/storage/erasure/erasure_world.hpp"
 
 #include <string>

@@ -1,10 +1,10 @@
-#include "storage/state/rules/apply_reports.hpp"
+#include "storage/state/rules/social/apply_reports.hpp"
 
 #include "messages/files/payload_keys.hpp"
 #include "messages/log/state/revision.hpp"
 #include "messages/tables/feature_rows.hpp"
-#include "storage/state/rules/file_holds.hpp"
-#include "storage/state/rules/report_evidence.hpp"
+#include "storage/state/rules/files/file_holds.hpp"
+#include "storage/state/rules/social/report_evidence.hpp"
 
 #include <algorithm>
 #include <array>

@@ -1,10 +1,10 @@
 #include "messages/tables/feature_rows.hpp"
 #include "storage/state/reads/social_reads.hpp"
-#include "storage/state/rules/apply_revisions.hpp"
-#include "storage/state/rules/apply_social.hpp"
 #include "storage/state/rules/apply_tables.hpp"
-#include "storage/state/rules/file_holds.hpp"
+#include "storage/state/rules/files/file_holds.hpp"
+#include "storage/state/rules/history/apply_revisions.hpp"
 #include "storage/state/rules/pending_changes.hpp"
+#include "storage/state/rules/social/apply_social.hpp"
 
 // Applies the commands for profiles and conversation settings. `table_rules`
 // writes their rows, and so erases a text that they replace.

@@ -1,4 +1,4 @@
-#include "storage/state/rules/apply_reactions.hpp"
+#include "storage/state/rules/history/apply_reactions.hpp"
 
 #include "messages/reactions/mentions.hpp"
 #include "messages/users/read_rule.hpp"

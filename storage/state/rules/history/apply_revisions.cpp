@@ -1,11 +1,11 @@
-#include "storage/state/rules/apply_revisions.hpp"
+#include "storage/state/rules/history/apply_revisions.hpp"
 
 #include "storage/state/formats/deletion_mark.hpp"
 #include "storage/state/formats/expired_seqs.hpp"
-#include "storage/state/rules/apply_pins.hpp"
-#include "storage/state/rules/apply_reactions.hpp"
-#include "storage/state/rules/apply_retention.hpp"
-#include "storage/state/rules/file_holds.hpp"
+#include "storage/state/rules/files/file_holds.hpp"
+#include "storage/state/rules/history/apply_pins.hpp"
+#include "storage/state/rules/history/apply_reactions.hpp"
+#include "storage/state/rules/history/apply_retention.hpp"
 
 #include <string>
 #include <utility>

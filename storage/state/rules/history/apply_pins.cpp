@@ -1,4 +1,4 @@
-#include "storage/state/rules/apply_pins.hpp"
+#include "storage/state/rules/history/apply_pins.hpp"
 
 #include "storage/state/formats/expired_seqs.hpp"
 

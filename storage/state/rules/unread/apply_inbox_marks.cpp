@@ -1,4 +1,4 @@
-#include "storage/state/rules/apply_inbox_marks.hpp"
+#include "storage/state/rules/unread/apply_inbox_marks.hpp"
 
 #include "messages/marks/inbox_marks.hpp"
 #include "messages/tables/social_tables.hpp"

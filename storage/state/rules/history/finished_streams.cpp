@@ -1,4 +1,4 @@
-#include "storage/state/rules/finished_streams.hpp"
+#include "storage/state/rules/history/finished_streams.hpp"
 
 #include "messages/log/state/revision.hpp"
 #include "messages/log/state/stream_result.hpp"

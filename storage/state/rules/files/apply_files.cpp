@@ -1,4 +1,4 @@
-#include "storage/state/rules/apply_files.hpp"
+#include "storage/state/rules/files/apply_files.hpp"
 
 #include "messages/files/file_keys.hpp"
 #include "messages/files/payload_keys.hpp"

@@ -1,8 +1,8 @@
 #include "storage/state/formats/expired_seqs.hpp"
-#include "storage/state/rules/apply_retention.hpp"
-#include "storage/state/rules/apply_revisions.hpp"
 #include "storage/state/rules/applying.hpp"
-#include "storage/state/rules/file_holds.hpp"
+#include "storage/state/rules/files/file_holds.hpp"
+#include "storage/state/rules/history/apply_retention.hpp"
+#include "storage/state/rules/history/apply_revisions.hpp"
 
 // Applies imported messages, which got their sequence numbers and ids from
 // another server.

@@ -1,4 +1,4 @@
-#include "storage/state/rules/file_holds.hpp"
+#include "storage/state/rules/files/file_holds.hpp"
 
 #include "messages/files/file_keys.hpp"
 #include "messages/files/payload_keys.hpp"

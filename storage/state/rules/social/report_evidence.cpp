@@ -1,4 +1,4 @@
-#include "storage/state/rules/report_evidence.hpp"
+#include "storage/state/rules/social/report_evidence.hpp"
 
 #include "messages/files/file_keys.hpp"
 #include "messages/files/payload_keys.hpp"

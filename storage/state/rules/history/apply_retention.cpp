@@ -1,4 +1,4 @@
-#include "storage/state/rules/apply_retention.hpp"
+#include "storage/state/rules/history/apply_retention.hpp"
 
 #include "messages/raft/feature_level.hpp"
 #include "storage/state/formats/expired_seqs.hpp"
@@ -6,11 +6,11 @@
 #include "storage/state/formats/stream_holders.hpp"
 #include "storage/state/formats/stream_origins.hpp"
 #include "storage/state/reads/revision_reads.hpp"
-#include "storage/state/rules/apply_pins.hpp"
-#include "storage/state/rules/apply_reactions.hpp"
-#include "storage/state/rules/apply_revisions.hpp"
-#include "storage/state/rules/file_holds.hpp"
-#include "storage/state/rules/finished_streams.hpp"
+#include "storage/state/rules/files/file_holds.hpp"
+#include "storage/state/rules/history/apply_pins.hpp"
+#include "storage/state/rules/history/apply_reactions.hpp"
+#include "storage/state/rules/history/apply_revisions.hpp"
+#include "storage/state/rules/history/finished_streams.hpp"
 
 #include <algorithm>
 

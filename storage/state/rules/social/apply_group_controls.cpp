@@ -1,10 +1,10 @@
 #include "messages/tables/feature_rows.hpp"
 #include "messages/users/erasure_job.hpp"
 #include "storage/state/reads/social_reads.hpp"
-#include "storage/state/rules/apply_social.hpp"
 #include "storage/state/rules/apply_tables.hpp"
 #include "storage/state/rules/applying.hpp"
 #include "storage/state/rules/pending_changes.hpp"
+#include "storage/state/rules/social/apply_social.hpp"
 
 #include <algorithm>
 #include <optional>

@@ -1,4 +1,4 @@
-#include "storage/state/rules/membership_periods.hpp"
+#include "storage/state/rules/social/membership_periods.hpp"
 
 #include "messages/basics/channel_id.hpp"
 #include "messages/tables/join_row.hpp"

@@ -1,4 +1,4 @@
-#include "storage/state/rules/apply_social.hpp"
+#include "storage/state/rules/social/apply_social.hpp"
 
 #include "messages/basics/hash.hpp"
 #include "messages/log/commands/command_traits.hpp"

@@ -1,4 +1,4 @@
-#include "storage/state/rules/join_positions.hpp"
+#include "storage/state/rules/social/join_positions.hpp"
 
 #include "messages/tables/join_row.hpp"
 #include "storage/state/reads/table_reads.hpp"

@@ -2,7 +2,7 @@
 #include "storage/state/formats/expired_seqs.hpp"
 #include "storage/state/formats/stream_holders.hpp"
 #include "storage/state/rules/applying.hpp"
-#include "storage/state/rules/finished_streams.hpp"
+#include "storage/state/rules/history/finished_streams.hpp"
 
 #include <algorithm>
 #include <span>

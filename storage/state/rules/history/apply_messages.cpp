@@ -5,11 +5,11 @@
 #include "storage/state/formats/line_runs.hpp"
 #include "storage/state/formats/own_messages.hpp"
 #include "storage/state/formats/stream_holders.hpp"
-#include "storage/state/rules/apply_reactions.hpp"
-#include "storage/state/rules/apply_retention.hpp"
-#include "storage/state/rules/apply_revisions.hpp"
 #include "storage/state/rules/applying.hpp"
-#include "storage/state/rules/file_holds.hpp"
+#include "storage/state/rules/files/file_holds.hpp"
+#include "storage/state/rules/history/apply_reactions.hpp"
+#include "storage/state/rules/history/apply_retention.hpp"
+#include "storage/state/rules/history/apply_revisions.hpp"
 
 #include <algorithm>
 

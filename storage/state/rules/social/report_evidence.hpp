@@ -1,7 +1,7 @@
 #pragma once
 
 #include "messages/log/commands/report_commands.hpp"
-#include "storage/state/rules/file_holds.hpp"
+#include "storage/state/rules/files/file_holds.hpp"
 
 #include <cstdint>
 #include <map>
