@@ -11,14 +11,13 @@ if [ -z "${JINDOU_BIN_DIR:-}" ]; then
   scripts/build.sh release jindou-node
 fi
 scripts/npm-install.sh tests/e2e
-scripts/npm-install.sh apps
 
 # Outside the source tree, the apps can find only what the archive has.
 FRAMEWORKS_DIR=$(mktemp -d)
 export FRAMEWORKS_DIR
 trap 'rm -rf "$FRAMEWORKS_DIR"' EXIT
 cp -r tests/frameworks/. "$FRAMEWORKS_DIR"
-(cd apps/element && npm pack --silent --ignore-scripts=false --pack-destination "$FRAMEWORKS_DIR")
+scripts/build-libraries.sh "$FRAMEWORKS_DIR" element >/dev/null
 (
   cd "$FRAMEWORKS_DIR"
   npm ci --ignore-scripts --no-audit --no-fund

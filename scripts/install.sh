@@ -1,6 +1,6 @@
 #!/bin/bash
 # Installs what is missing, with apt, on any system whose apt offers the packages.
-# usage: scripts/install.sh build|console|test|peers|count|profile|fuzz|tsan|python|lint|package|root|archive|images
+# usage: scripts/install.sh build|console|libraries|test|peers|count|profile|fuzz|tsan|python|lint|package|root|archive|images
 set -euo pipefail
 
 # Says why jindou cannot be built here, and what to do instead.
@@ -41,6 +41,7 @@ test_packages+=" iproute2 wget"
 declare -A more_packages=(
   [build]=""
   [console]=pigz # and npm, unless it is there; build-console.sh, build-demo.sh
+  [libraries]=flit # and npm; build-libraries.sh
   [test]="" # test_packages, as far as nothing else serves
   [peers]="mosquitto nats-server" # bench/peers.sh
   [count]="linux-perf strace"     # bench/everyday.mjs
@@ -50,7 +51,7 @@ declare -A more_packages=(
   [python]=python3-venv           # api-fuzz.sh
   [firefox]=firefox-esr           # push-test.sh
   [lint]="clang-tidy-22 shellcheck flake8 mypy $python_packages" # lint.sh
-  [package]="dpkg-dev fakeroot file" # deb.sh
+  [package]="dpkg-dev fakeroot file flit" # deb.sh
   [root]="debootstrap systemd-container" # deb-test.sh, unit-test.sh
   [archive]="busybox-static debootstrap iproute2 procps systemd-container" # archive-test.sh
   [images]="debootstrap buildah iproute2" # image-test.sh
@@ -80,11 +81,12 @@ has_node() {
 }
 
 missing_packages() {
-  local name
-  for name in $build_packages ${more_packages[$1]}; do
+  local name compiler=$build_packages
+  [ "$1" != libraries ] || compiler=
+  for name in $compiler ${more_packages[$1]}; do
     is_installed "$name" || echo "$name"
   done
-  [ "$1" != console ] || command -v npm >/dev/null || echo npm
+  [[ $1 != console && $1 != libraries ]] || command -v npm >/dev/null || echo npm
   [ "$1" = test ] || return 0
   for name in $test_packages; do
     [ "$name" = chromium-headless-shell ] && [ -n "${JINDOU_CHROMIUM:-}" ] && continue
