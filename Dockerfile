@@ -5,6 +5,8 @@
 #   docker build -t jindou:drop-in --target drop-in .
 #   docker build --target archive --output FOLDER .
 #
+# A release has this file without the sources. There, the first two commands need
+# `--build-context package=FOLDER`, with the folder of the release.
 # That page also describes the arguments BASE_IMAGE, APT_MIRROR, NPM_REGISTRY and JOBS.
 
 ARG BASE_IMAGE=debian:12-slim

@@ -3,7 +3,7 @@
 .PHONY: build run test check format lint cluster docs bench deb clean help sanitize tsan vectors \
   crash power cluster-campaign model-campaign upgrade-test compatibility-test move-live fuzz api-fuzz \
   deb-test image-test production-test proxy-test helm-test year backup-test push-test cluster-manual \
-  frameworks-test expo-test archive archive-test release-check
+  frameworks-test expo-test archive archive-test libraries release release-check
 
 ##@ Every day
 
@@ -36,6 +36,9 @@ docs: ## Regenerate configs/node.conf and the generated reference pages
 bench: ## Run the basic benchmarks (25 minutes), or ARGS=NAME. ARGS=help lists the names
 	@scripts/bench/run.sh $(ARGS)
 
+libraries: ## Pack the npm packages and the Python wheel into build/share/jindou/libraries
+	@scripts/install.sh libraries >&2 && scripts/build-libraries.sh
+
 deb: ## Build the Debian package in build/package
 	@scripts/deb.sh
 
@@ -50,6 +53,9 @@ help: ## List these targets
 	  /^[a-z-]+:.*## / { printf "  %-18s %s\n", $$1, $$2 }' Makefile
 
 ##@ Before a release
+
+release: ## Put all files of a release into build/release-files. PACKAGE=FILE compiles nothing
+	@scripts/release.sh $(PACKAGE)
 
 release-check: ## Run all long checks. ARGS=help lists their targets, and ARGS=status their results
 	@scripts/release-check.sh $(ARGS)

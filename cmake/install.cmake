@@ -51,6 +51,18 @@ endfunction()
 install_web_pages(console "web console")
 install_web_pages(demo "chat page")
 
+# -- the npm packages and the Python wheel: scripts/deb.sh has built them too --
+
+set(folder "${jindou_build}/share/jindou/libraries")
+execute_process(COMMAND "${jindou_source}/scripts/build-libraries.sh" "${folder}"
+                OUTPUT_QUIET RESULT_VARIABLE failed)
+if(failed)
+  message(WARNING "cannot build the libraries, so they are not installed. They need "
+                  "npm and flit (scripts/install.sh libraries), and npm's registry.")
+else()
+  file(INSTALL "${folder}" DESTINATION "${prefix}/share/jindou")
+endif()
+
 # -- man pages: what the programs say of themselves ----------------------------
 
 function(output_of program flag)
@@ -100,9 +112,20 @@ install_page(jindou.conf 5)
 
 # -- documents, and all that they link to; a dead link ends the installation ---
 
-file(GLOB_RECURSE pages RELATIVE "${jindou_source}" "${jindou_source}/docs/*")
-file(GLOB first_pages RELATIVE "${jindou_source}" "${jindou_source}/README*.md")
-list(APPEND pages ${first_pages} CHANGELOG.md)
+# Appends the files of a folder to `pages`. Running an example or a set-up leaves
+# builds, data and secrets in its folder, and those must not enter a package.
+function(add_folder folder)
+  file(GLOB_RECURSE files RELATIVE "${jindou_source}" "${jindou_source}/${folder}/*")
+  list(FILTER files EXCLUDE REGEX "/(node_modules|build|data|local|__pycache__|\\.[^/]+)/")
+  list(FILTER files EXCLUDE REGEX "/\\.env|\\.(secret|token|key|pem)$")
+  list(FILTER files EXCLUDE REGEX "^examples/expo/(android|dist|ios)/|^configs/src/")
+  set(pages ${pages} ${files} PARENT_SCOPE)
+endfunction()
+
+# The files keep their paths, so the examples and the set-ups work without a clone.
+file(GLOB pages RELATIVE "${jindou_source}" "${jindou_source}/README*.md"
+     "${jindou_source}/configs/*/local/.gitignore")
+list(APPEND pages CHANGELOG.md Dockerfile .dockerignore docs examples configs)
 set(seen "")
 while(pages)
   list(POP_FRONT pages page)
@@ -113,8 +136,18 @@ while(pages)
   if(NOT EXISTS "${jindou_source}/${page}")
     message(FATAL_ERROR "a document links to ${page}, which does not exist")
   endif()
+  if(IS_DIRECTORY "${jindou_source}/${page}")
+    add_folder("${page}")
+    continue()
+  endif()
+  file(READ "${jindou_source}/${page}" start LIMIT 2 HEX)
+  set(type FILE)
+  if(start STREQUAL 2321) # "#!"
+    set(type PROGRAM)
+  endif()
   cmake_path(GET page PARENT_PATH folder)
-  file(INSTALL "${jindou_source}/${page}" DESTINATION "${prefix}/share/doc/jindou/${folder}")
+  file(INSTALL "${jindou_source}/${page}" TYPE ${type}
+       DESTINATION "${prefix}/share/doc/jindou/${folder}")
   if(NOT page MATCHES "\\.md$")
     continue()
   endif()

@@ -1,7 +1,8 @@
 #!/bin/bash
 # Builds release targets, the web console and the chat page. Those two need npm and its
 # registry, so they are made while the C++ code compiles. If that fails, the script prints
-# a warning. With --package, it uses the preset `package`, and fails without them.
+# a warning. With --package, it uses the preset `package`, also packs the libraries, and
+# fails without any of them.
 # usage: scripts/build-with-console.sh [--package] [target...]
 set -euo pipefail
 cd "$(dirname "$0")/.."
@@ -29,7 +30,11 @@ build_console() {
       npm_config_fetch_retries=0 timeout 60 "scripts/build-$name.sh" || return
     fi
   done
-  [ "$preset" = package ] || node apps/server-js/tools/bundle.mjs # The examples import it.
+  if [ "$preset" = package ]; then
+    scripts/install.sh libraries && scripts/build-libraries.sh build/package/share/jindou/libraries
+  else
+    node apps/server-js/tools/bundle.mjs # The examples import it.
+  fi
 }
 
 mkdir -p build
@@ -39,7 +44,7 @@ code=0
 scripts/build.sh "$preset" "$@" || code=$?
 if ! wait "$console"; then
   tail -n 20 build/console.log >&2
-  echo "Cannot build the chat page or the web console. See build/console.log." >&2
+  echo "Cannot build the chat page, the web console or a library. See build/console.log." >&2
   [ "$preset" != package ] || exit 1
   echo "Warning: continuing without it. To try again, repeat this command." >&2
 fi

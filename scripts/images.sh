@@ -44,12 +44,16 @@ printf 'FROM scratch\nCOPY . /\n' >"$work/Dockerfile"
 build -f "$work/Dockerfile" -t test-base "$work/base"
 
 flags=(--build-arg BASE_IMAGE=test-base)
+context=.
 if [ -n "${PACKAGE:-}" ]; then
   cp "$PACKAGE" "$work/package/jindou.deb"
   flags+=(--build-context "package=$work/package")
+  # A user without a clone has only the Dockerfile and the set-ups of the release.
+  dpkg-deb --extract "$PACKAGE" "$work/unpacked"
+  context=$work/unpacked/usr/share/doc/jindou
 fi
 say "default image"
-build "${flags[@]}" -t jindou .
+build "${flags[@]}" -t jindou "$context"
 
 # Runs the test files of the folder $1. The other arguments are flags of `node --test`.
 # The kernel removes all processes, mounts and links of a test file when it ends.

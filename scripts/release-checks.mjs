@@ -52,12 +52,13 @@ export const builds = {
       env -u BASE scripts/debian-root.sh "$BASE.new"
       mv "$BASE.new" "$BASE"`,
     gives: { BASE: resolve(process.env.BASE || `${folder}/debian-root`) } },
-  'deb-file': { minutes: 20, needs: ['programs'], locks: ['compiler', 'apps'],
-    run: 'file=$(scripts/deb.sh); cp "$file" "$PACKAGE"',
-    gives: { PACKAGE: `${folder}/jindou.deb` } },
-  'archive-file': { minutes: 20, needs: ['deb-file'],
-    run: 'file=$(scripts/archive.sh "$PACKAGE"); cp "$file" "$ARCHIVE"',
-    gives: { ARCHIVE: `${folder}/jindou.tar.gz` } },
+  'release-files': { minutes: 30, needs: ['programs'], locks: ['compiler', 'apps'],
+    run: `files=$(scripts/release.sh)
+      (cd "$files" && sha256sum --check --strict SHA256SUMS)
+      JINDOU_LIBRARIES=$files node --test tests/e2e/libraries/packages.test.mjs
+      cp "$files"/*.deb "$PACKAGE"
+      cp "$files"/*.tar.gz "$ARCHIVE"`,
+    gives: { PACKAGE: `${folder}/jindou.deb`, ARCHIVE: `${folder}/jindou.tar.gz` } },
   'previous-release': { minutes: 90, needs: ['history', 'install'],
     locks: ['compiler', 'exported'], run: 'scripts/release-package.sh' },
   'first-release': { minutes: 90, needs: ['history', 'install'], locks: ['compiler'],
@@ -66,7 +67,7 @@ export const builds = {
     run: 'scripts/build.sh sanitize' },
 };
 
-const packaged = ['deb-file', 'debian-root'];
+const packaged = ['release-files', 'debian-root'];
 
 /**
  * The limits only end a hang. Those of checks that compile include a build from nothing.
@@ -74,8 +75,7 @@ const packaged = ['deb-file', 'debian-root'];
  */
 export const checks = {
   package: { minutes: 30, needs: packaged, run: 'scripts/deb-test.sh' },
-  archive: { minutes: 20, needs: ['archive-file', 'debian-root'],
-    run: 'scripts/archive-test.sh' },
+  archive: { minutes: 20, needs: packaged, run: 'scripts/archive-test.sh' },
   e2e: { minutes: 70, needs: ['programs'], locks: ['apps'],
     run: 'scripts/test.sh --stage clients' },
   images: { minutes: 60, needs: [...packaged, 'compose'], run: 'scripts/image-test.sh' },
@@ -84,7 +84,7 @@ export const checks = {
   backup: { minutes: 30, needs: [...packaged, 'weed'], run: 'scripts/backup-test.sh' },
   year: { minutes: 30, needs: [...packaged, 'first-release'],
     run: 'MESSAGES=40000 scripts/year.sh' },
-  proxies: { minutes: 20, needs: ['archive-file', 'root', 'caddy', 'nginx'],
+  proxies: { minutes: 20, needs: ['release-files', 'root', 'caddy', 'nginx'],
     run: 'scripts/proxy-test.sh' },
   helm: { minutes: 35, needs: ['programs', 'root', 'Helm'], run: 'scripts/helm-test.sh' },
   'cluster-manual': { minutes: 20, needs: ['programs', 'root'],

@@ -46,6 +46,14 @@ test('the archive has the licence and names the source of each library', () => {
     assert.ok(existsSync(`${licences}/${name}`), name);
 });
 
+test('the archive has what a user would otherwise take from a clone', async () => {
+  await run(`cd '${home}/share/jindou/libraries'
+    ls jindou-server-*.tgz jindou-client-*.tgz jindou-element-*.tgz jindou-adapter-*.tgz *.whl`);
+  await run(`cd '${home}/share/doc/jindou'
+    ls docs/README.md Dockerfile configs/deploy/local configs/helm/jindou/templates examples/school`);
+  await run(`test -x '${home}/share/doc/jindou/examples/support/start.sh'`);
+});
+
 test('the process has its own name', async (t) => {
   const { child: { pid } } = await startNode(t);
   assert.equal(await run('pidof jindou-node'), `${pid}\n`);
