@@ -1,6 +1,5 @@
-# Runs the tests for every change. For a tag, it also builds the Debian packages, the images, the
-# archives for Linux, the npm archives and the Python wheel, and attaches them to the run. It
-# uploads nothing to a registry.
+# Runs the tests for every change. For a tag, it also runs the script of `make release`, and
+# attaches its folder to the GitHub release. It uploads nothing to a registry.
 name: CI
 
 on:
@@ -39,108 +38,55 @@ jobs:
           name: logs
           path: build/logs
 
-  package-and-images:
-    if: github.ref_type == 'tag'
-    needs: test
-    runs-on: ubuntu-24.04
-    timeout-minutes: 90
-    strategy:
-      matrix:
-        debian: [12, 13]
-    env:
-      BASE_IMAGE: debian:${{ matrix.debian }}-slim
-    steps:
-      - uses: actions/checkout@v5
-        with:
-          persist-credentials: false
-      - name: Build the package
-        run: docker build --build-arg BASE_IMAGE --target package --output "$RUNNER_TEMP/release" .
-      - name: Build the images from that package
-        if: matrix.debian == 12
-        run: |
-          version=$(dpkg-deb --field "$RUNNER_TEMP"/release/*.deb Version)
-          package=package=$RUNNER_TEMP/release
-          docker build --build-context "$package" -t "jindou:$version" .
-          docker build --build-context "$package" -t "jindou:$version-drop-in" --target drop-in .
-          docker run --rm "jindou:$version" --version
-          docker save -o "$RUNNER_TEMP/release/images.tar" "jindou:$version" "jindou:$version-drop-in"
-      - uses: actions/upload-artifact@v4
-        with:
-          name: debian-${{ matrix.debian }}
-          path: ${{ runner.temp }}/release
-          if-no-files-found: error
-
-  linux-archives:
+  release:
     if: github.ref_type == 'tag'
     needs: test
     strategy:
       fail-fast: false
       matrix:
+        # The release gets one folder. The others are only artifacts of the run.
         include:
-          - { architecture: amd64, runner: ubuntu-24.04 }
-          - { architecture: arm64, runner: ubuntu-24.04-arm }
+          - { debian: 12, architecture: amd64, runner: ubuntu-24.04, attach: true }
+          - { debian: 13, architecture: amd64, runner: ubuntu-24.04 }
+          - { debian: 12, architecture: arm64, runner: ubuntu-24.04-arm }
     runs-on: ${{ matrix.runner }}
     timeout-minutes: 90
+    permissions:
+      contents: write
+    env:
+      BASE_IMAGE: debian:${{ matrix.debian }}-slim
+      FILES: ${{ github.workspace }}/build/release-files
     steps:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
-      - name: Build the archive
-        run: docker build --target archive --output "$RUNNER_TEMP/release" .
-      - name: Start the node on this runner, which is not Debian
+      - name: Build the files of the release
+        run: docker run --rm -v "$PWD:/src" "$BASE_IMAGE" /src/scripts/release.sh
+      - name: Start the archive on this runner, which is not Debian, and build the image
         working-directory: ${{ runner.temp }}
         run: |
-          tar -xzf release/*.tar.gz
+          tar -xzf "$FILES"/*.tar.gz
           jindou/bin/jindou-node --demo.on &
           curl -fsS --retry 30 --retry-delay 1 --retry-all-errors 127.0.0.1:5300/readyz
           curl -fsS -o /dev/null 127.0.0.1:5001/demo/app.js
           kill $!
           wait $!
+          docker build --build-arg BASE_IMAGE --build-context "package=$FILES" -t jindou \
+            jindou/share/doc/jindou
+          docker run --rm jindou --version
       - uses: actions/upload-artifact@v4
         with:
-          name: linux-${{ matrix.architecture }}
-          path: ${{ runner.temp }}/release
+          name: debian-${{ matrix.debian }}-${{ matrix.architecture }}
+          path: ${{ env.FILES }}
           if-no-files-found: error
-
-  npm-archives:
-    if: github.ref_type == 'tag'
-    needs: test
-    runs-on: ubuntu-24.04
-    timeout-minutes: 15
-    steps:
-      - uses: actions/checkout@v5
-        with:
-          persist-credentials: false
-      - uses: actions/setup-node@v5
-        with:
-          node-version: 20
-      - name: Pack each package that is not private
+      - name: Attach the files to the release
+        if: matrix.attach
+        env:
+          GH_TOKEN: ${{ github.token }}
+          TAG: ${{ github.ref_name }}
         run: |
-          npm ci --prefix apps --ignore-scripts
-          for file in apps/*/package.json; do
-            grep -q '"private": true' "$file" && continue
-            (cd "$(dirname "$file")" &&
-              npm pack --ignore-scripts=false --pack-destination "$RUNNER_TEMP")
-          done
-      - uses: actions/upload-artifact@v4
-        with:
-          name: npm
-          path: ${{ runner.temp }}/*.tgz
-          if-no-files-found: error
-
-  python-wheel:
-    if: github.ref_type == 'tag'
-    needs: test
-    runs-on: ubuntu-24.04
-    timeout-minutes: 15
-    steps:
-      - uses: actions/checkout@v5
-        with:
-          persist-credentials: false
-      - name: Build the wheel
-        run: python3 -m pip wheel --no-deps --wheel-dir "$RUNNER_TEMP" ./apps/server-python
-      - uses: actions/upload-artifact@v4
-        with:
-          name: python
-          path: ${{ runner.temp }}/*.whl
-          if-no-files-found: error
+          # This fails for a tag that is not the version of the files.
+          ls "$FILES/jindou-${TAG#v}-linux-amd64.tar.gz"
+          gh release view "$TAG" >/dev/null ||
+            gh release create "$TAG" --verify-tag --notes "CHANGELOG.md lists the changes."
+          gh release upload "$TAG" "$FILES"/*
