@@ -1,8 +1,11 @@
-// The client is a link to its folder in this repository. An app that installs the package needs no such file.
+// In a clone, the client is a link to its source folder. An app that installs the package needs
+// no such file.
 const { getDefaultConfig } = require('expo/metro-config');
+const { existsSync } = require('node:fs');
 const { join } = require('node:path');
 
 const config = getDefaultConfig(__dirname);
-config.watchFolders.push(join(__dirname, '../../apps/js-client'));
+const sources = join(__dirname, '../../apps/js-client');
+if (existsSync(sources)) config.watchFolders.push(sources);
 config.resolver.nodeModulesPaths.push(join(__dirname, 'node_modules'));
 module.exports = config;
