@@ -64,8 +64,9 @@ async function install(ids) {
 
 async function prepare(ids) {
   ids.forEach((id) => copyFromDesk(`node-${id}`, id));
-  await follow('Prepare a machine', [ids, ids],
-    (text, id) => text.replace(/(node-|id = |10\.0\.0\.)1\b/g, `$1${id}`));
+  const forNode = (text, id) => text.replace(/(node-|id = |10\.0\.0\.)1\b/g, `$1${id}`);
+  await follow('Prepare a machine', [ids, ids], forNode);
+  await follow('Open the ports for other clients', [ids], forNode);
 }
 
 const empty = (ids) => follow('Empty the data directory', [ids]);
@@ -120,8 +121,9 @@ async function createACluster() {
   hosts.set(desk, await new Host(desk).boot());
   await follow('Create the certificates', [[desk]]);
   await newMachines(all);
+  const secrets = ['manager.token', 'jwt.secret', 'web-push.key'];
   await follow('Create a cluster', [[desk],
-    () => all.forEach((id) => copyFromDesk('manager.token', id)),
+    () => all.forEach((id) => secrets.forEach((name) => copyFromDesk(name, id))),
     all, all, [3, 1, 2], () => settled(all), [2], [desk]]);
   await openLedger();
   await check(all);
