@@ -68,6 +68,14 @@ test('a back end on another machine and moderators get in', async () => {
     { headers: { 'content-type': 'application/json' }, body: JSON.stringify({ secret }) })).status === 200);
 });
 
+test('a repeated configuration changes neither file', async () => {
+  const files = () => ['/etc/jindou/node.conf', '/etc/caddy/Caddyfile'].map(read);
+  const before = files();
+  const [, configure, check] = steps('Keep it running');
+  await run(configure + steps('Let moderators in')[0] + check);
+  assert.deepEqual(files(), before);
+});
+
 test('the node serves port 443 itself, and takes a renewed certificate', async () => {
   const [certify, start] = blocksOf('nginx', 'Go live without a proxy');
   const [options] = blocksOf('nginx', 'Go live without a proxy', undefined, 'ini');
