@@ -37,20 +37,29 @@ let browser;
 before(async () => { browser = await launchBrowser(); });
 after(() => browser.close());
 
-/** Starts a node as `make run` does, and saves the back end of the first tutorial in `clone`. */
+/** Starts a node as step 1 of the first tutorial does, and follows its step 3 in `folder`. */
 async function setUp(t) {
-  const clone = mkdtempSync(join(tmpdir(), 'jindou-tutorial-'));
-  t.after(() => rmSync(clone, { recursive: true, force: true }));
+  const top = mkdtempSync(join(tmpdir(), 'jindou-tutorial-'));
+  t.after(() => rmSync(top, { recursive: true, force: true }));
   const [api, site] = await freeAddresses(2);
   const [ip, port] = site.split(':');
+  const [option] = /(?<=jindou-node )--.*/.exec(read(tutorial));
   const node = await NodeProcess.startFor(t, `--client-api.addr=${api}`,
-    `--config-file=${join(repository, 'configs/single.conf')}`);
-  symlinkSync(node.dataFolder, join(clone, 'data'));
-  symlinkSync(join(repository, 'apps'), join(clone, 'apps'));
+    option.replace('127.0.0.1:5002', api));
+  symlinkSync(node.dataFolder, join(top, 'data'));
   const page = (name) => read(name).replaceAll('127.0.0.1:5002', api)
-    .replace("8080, '127.0.0.1'", `${port}, '${ip}'`);
-  saveFiles(page(tutorial), clone);
-  return { clone, node, site, page };
+    .replaceAll('127.0.0.1:5001', node.http).replace("8080, '127.0.0.1'", `${port}, '${ip}'`);
+
+  const libraries = join(top, 'jindou/share/jindou/libraries');
+  const env = { ...process.env, npm_config_prefer_offline: 'true', npm_config_audit: 'false',
+    npm_config_update_notifier: 'false' };
+  execFileSync(join(repository, 'scripts/build-libraries.sh'), [libraries, 'server-js'],
+    { env, stdio: 'pipe' });
+  execFileSync('bash', ['-ec', blocks(read(tutorial), 'sh').find((x) => x.includes('npm install'))],
+    { cwd: top, env, stdio: 'pipe' });
+  const folder = join(top, 'my-chat');
+  saveFiles(page(tutorial), folder);
+  return { folder, env: { ...env, LIBRARIES: libraries }, node, site, page };
 }
 
 function saveFiles(text, folder) {
@@ -69,11 +78,14 @@ it('has the same code in the Chinese tutorial', () => {
 });
 
 it('puts the element into a page', async (t) => {
-  const { clone, node, site, page } = await setUp(t);
-  const text = page(tutorial);
-  const command = (part) => blocks(text, 'sh').find((x) => x.includes(part));
-  writeFileSync(join(clone, 'index.html'), blocks(text, 'html').join(''));
-  await serve(t, command('server.mjs'), clone);
+  const { folder, node, site, page } = await setUp(t);
+  const command = (part) => blocks(page(tutorial), 'sh').find((x) => x.includes(part));
+  const run = (part) => execFileSync('bash', ['-ec', command(part)
+    .replace(/\S+\/jindou-shell/g, `'${binFolder}'/jindou-shell ${shellAddress(node)}`)],
+  { cwd: folder, stdio: 'pipe', encoding: 'utf8' });
+  assert.match(run('login-link'), /#user=alice&token=[^]*#user=bob&token=/);
+
+  await serve(t, command('server.mjs'), folder);
   const [alice, bob] = await Promise.all(['alice', 'bob'].map(async (uid) => {
     const tab = await ChatTab.open(t, browser);
     await tab.page.goto(`http://${site}/${uid}/`);
@@ -96,15 +108,12 @@ it('puts the element into a page', async (t) => {
   await node.run();
   await becomes(() => bob.texts(), ['hello', 'hi', 'later']);
 
-  const run = (part) => execFileSync('bash', ['-ec', command(part)
-    .replace('127.0.0.1:5001', node.http)
-    .replace('build/bin/jindou-shell', `'${binFolder}'/jindou-shell ${shellAddress(node)}`)],
-  { cwd: clone, stdio: 'pipe', encoding: 'utf8' });
-  run('"subscribers"');
-  run('/message/send');
+  saveFiles(page(tutorial), folder); // The restart has changed the port of the manager API.
+  run('team.mjs');
   for (const tab of [alice, bob])
     await tab.page.getByText('hello team').first().waitFor();
-  await eventually(() => /^answer +acknowledged$/m.test(run('why team/2')), 'the answer of why');
+  const [, answer] = /The answer is `(.+?)`/.exec(read(tutorial));
+  await eventually(() => new RegExp(`^answer +${answer}$`, 'm').test(run('why team/2')), answer);
   assert.deepEqual([...alice.problems, ...bob.problems], []);
 });
 

@@ -1,6 +1,5 @@
-// Runs the commands of "Getting started" and the JavaScript example of the
-// SDK page against a real node, and checks the output that these pages promise.
-// Only addresses and paths are replaced.
+// Runs the JavaScript example of the SDK page against a real node, and checks
+// the output that the page promises. Only addresses and paths are replaced.
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync,
@@ -14,7 +13,6 @@ import { NodeProcess, binFolder, eventually } from '../support/node_process.mjs'
 import { shellAddress } from '../support/shell.mjs';
 
 const pathOf = (relative) => fileURLToPath(new URL(relative, import.meta.url));
-const guide = readFileSync(pathOf('../../../docs/get-started/getting-started.md'), 'utf8');
 const sdkPage = readFileSync(pathOf('../../../docs/wukongim/sdks.md'), 'utf8');
 
 /** Returns the first fenced code block that contains `text`, not indented. */
@@ -73,28 +71,6 @@ async function setUp(t) {
   }
   return { node, folder, start };
 }
-
-test('the commands of "Getting started" deliver a first message', async (t) => {
-  const { start } = await setUp(t);
-  const [, printLink] = /`(\S+jindou-shell .*login-link.*?)`/.exec(guide);
-  assert.match(await start(printLink).output(), /#user=alice&token=/);
-  const [, response] = /The response is `(.+?)`/.exec(guide);
-  assert.equal(await start(codeBlock(guide, '"subscribers"')).output(), response);
-  // This client stands in for bob's browser, which adapter/tutorial.test.mjs uses.
-  const bob = start(`curl -fsS 127.0.0.1:5001/user/token -H "token: $(cat data/manager.token)" \\
-      -d '{"uid":"bob","token":"bob-secret"}'
-    build/bin/jindou-client listen --uid bob --token bob-secret --count 1`);
-  await eventually(() => (bob.stdout + bob.stderr).includes('listening as bob'), 'bob online');
-  await start(codeBlock(guide, '/message/send')).output();
-  assert.match(await bob.output(), /alice -> team #1 +hello team/);
-
-  // The node may handle bob's acknowledgement after his client has exited.
-  const [, answer] = /The answer is `(.+?)`/.exec(guide);
-  const why = codeBlock(guide, 'why team/2 1 bob');
-  await eventually(async () =>
-    new RegExp(`^answer +${answer}$`, 'm').test(await start(why).output()),
-  `the answer "${answer}"`);
-});
 
 test('the JavaScript example of the SDK page delivers a message', async (t) => {
   const { node, folder, start } = await setUp(t);
