@@ -1,5 +1,5 @@
 // Follows the two tutorials for web pages in a folder outside the checkout, with other ports. This
-// also tests that both packages work after `npm pack`.
+// also tests the packed libraries.
 import assert from 'node:assert/strict';
 import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -13,6 +13,7 @@ import { ChatTab, becomes } from '../support/chat_page.mjs';
 import { freeAddresses } from '../support/cluster.mjs';
 import { launchBrowser } from '../support/console.mjs';
 import { NodeProcess, binFolder, eventually } from '../support/node_process.mjs';
+import { packedLibraries } from '../support/packed_libraries.mjs';
 import { shellAddress } from '../support/shell.mjs';
 
 const repository = fileURLToPath(new URL('../../..', import.meta.url));
@@ -33,6 +34,9 @@ const chat = connectChat('', () => new Promise(() => {}));
 if (chat.sdk === require('wukongimjssdk').WKSDK.shared())
   chat.close();`;
 
+const npmEnv = { ...process.env, npm_config_prefer_offline: 'true', npm_config_audit: 'false',
+  npm_config_update_notifier: 'false' };
+
 let browser;
 before(async () => { browser = await launchBrowser(); });
 after(() => browser.close());
@@ -50,16 +54,13 @@ async function setUp(t) {
   const page = (name) => read(name).replaceAll('127.0.0.1:5002', api)
     .replaceAll('127.0.0.1:5001', node.http).replace("8080, '127.0.0.1'", `${port}, '${ip}'`);
 
-  const libraries = join(top, 'jindou/share/jindou/libraries');
-  const env = { ...process.env, npm_config_prefer_offline: 'true', npm_config_audit: 'false',
-    npm_config_update_notifier: 'false' };
-  execFileSync(join(repository, 'scripts/build-libraries.sh'), [libraries, 'server-js'],
-    { env, stdio: 'pipe' });
+  mkdirSync(join(top, 'jindou/share/jindou'), { recursive: true });
+  symlinkSync(await packedLibraries('server-js'), join(top, 'jindou/share/jindou/libraries'));
   execFileSync('bash', ['-ec', blocks(read(tutorial), 'sh').find((x) => x.includes('npm install'))],
-    { cwd: top, env, stdio: 'pipe' });
+    { cwd: top, env: npmEnv, stdio: 'pipe' });
   const folder = join(top, 'my-chat');
   saveFiles(page(tutorial), folder);
-  return { folder, env: { ...env, LIBRARIES: libraries }, node, site, page };
+  return { folder, node, site, page };
 }
 
 function saveFiles(text, folder) {
@@ -118,18 +119,14 @@ it('puts the element into a page', async (t) => {
 });
 
 it('leads from an empty folder to an own interface', async (t) => {
-  const { clone, site, page } = await setUp(t);
-  const folder = join(clone, 'project');
-  mkdirSync(folder);
+  const { folder, site, page } = await setUp(t);
   const text = page('clients/client.md');
-  const [, install, start] = blocks(text, 'sh');
-  const env = { ...process.env, JINDOU: clone, npm_config_prefer_offline: 'true',
-    npm_config_audit: 'false', npm_config_update_notifier: 'false' };
+  const [install, start] = blocks(text, 'sh');
+  const env = { ...npmEnv, LIBRARIES: await packedLibraries('js-client', 'adapter') };
   const run = (program, ...args) => execFileSync(program, args,
     { cwd: folder, env, stdio: 'pipe', encoding: 'utf8', timeout: 180_000 });
 
-  run('bash', '-ec', `${install}npm pack "$JINDOU/apps/adapter"
-    npm install ./jindou-adapter-*.tgz wukongimjssdk@1.3.5`);
+  run('bash', '-ec', `${install}npm install "$LIBRARIES"/jindou-adapter-*.tgz wukongimjssdk@1.3.5`);
   writeFileSync(join(folder, 'client.mts'), usage('@jindou/client'));
   writeFileSync(join(folder, 'adapter.mts'), usage('jindou-adapter'));
   run(join(repository, 'apps/node_modules/.bin/tsc'), '--noEmit', '--strict',
