@@ -90,7 +90,8 @@ gzip -t "$root/usr/share/jindou/demo/jindou-chat.js.gz" || fail "no chat element
 [ -s "$root/usr/share/jindou/demo/client/embed.html" ] || fail "no files for the client port"
 grep -q Copyright "$root/usr/share/doc/jindou/copyright.demo" \
   || fail "no licence notices of the chat page"
-for file in "$root"/usr/share/jindou/libraries/jindou-{{adapter,client,element,server}-*.tgz,*.whl}; do
+libraries=$root/usr/share/jindou/libraries
+for file in "$libraries"/jindou-{{adapter,client,element,server}-*.tgz,*.whl}; do
   [ -s "$file" ] || fail "no library ${file##*/}"
 done
 stop_node

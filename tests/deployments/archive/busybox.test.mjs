@@ -50,7 +50,8 @@ test('the archive has what a user would otherwise take from a clone', async () =
   await run(`cd '${home}/share/jindou/libraries'
     ls jindou-server-*.tgz jindou-client-*.tgz jindou-element-*.tgz jindou-adapter-*.tgz *.whl`);
   await run(`cd '${home}/share/doc/jindou'
-    ls docs/README.md Dockerfile configs/deploy/local configs/helm/jindou/templates examples/school`);
+    ls docs/README.md Dockerfile configs/deploy/local examples/school
+    ls configs/helm/jindou/templates`);
   await run(`test -x '${home}/share/doc/jindou/examples/support/start.sh'`);
 });
 
