@@ -1,8 +1,8 @@
-// Installs both libraries outside the checkout, and runs the code of the guide for back ends there.
+// Packs both libraries as a release does, and runs the code of the guide for back ends with them.
 // Only addresses are replaced, and pip takes httpx and Flask from the system instead of a registry.
 import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';
-import { cpSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { it } from 'node:test';
 import { promisify } from 'node:util';
@@ -10,35 +10,44 @@ import { promisify } from 'node:util';
 import { codeBlock, startAsOn, startProgram, temporaryFolder } from '../support/documented_node.mjs';
 import { outcomeOf } from '../support/jwt.mjs';
 import { python, repository } from '../support/libraries.mjs';
+import { packedLibraries } from '../support/packed_libraries.mjs';
 
-const [guide, reference] = ['docs/back-end/integration.md', 'docs/reference/libraries.md'];
+const guide = 'docs/back-end/integration.md';
 const block = (text) => codeBlock(guide, text);
 const newVenv = `${python} -m venv --system-site-packages --without-pip .venv\n`;
 
-/** pip reads "0" here as "do not isolate". */
-const env = { ...process.env, JINDOU: repository, PIP_NO_INDEX: '1', PIP_NO_BUILD_ISOLATION: '0',
+const env = { ...process.env, JINDOU: repository, PIP_NO_INDEX: '1',
   npm_config_offline: 'true', npm_config_audit: 'false' };
 
-const run = async (cwd, script, more) =>
-  (await promisify(execFile)('bash', ['-ec', script], { cwd, env: { ...env, ...more } })).stdout;
+const run = async (cwd, script) =>
+  (await promisify(execFile)('bash', ['-ec', script], { cwd, env })).stdout;
+
+/** Returns a folder that has a library where the unpacked archive has it. */
+async function releaseWith(t, library) {
+  const folder = temporaryFolder(t);
+  mkdirSync(join(folder, 'jindou/share/jindou'), { recursive: true });
+  symlinkSync(await packedLibraries(library), join(folder, 'jindou/share/jindou/libraries'));
+  return folder;
+}
 
 const languages = {
-  Python: { ending: 'py', program: '.venv/bin/python',
+  Python: { ending: 'py', program: '.venv/bin/python', library: 'server-python',
     install: block('-m venv').replace(/.*\n/, newVenv),
     client: 'import Jindou', first: 'name="Tess', more: 'with chat.stream', server: 'Flask(' },
-  JavaScript: { ending: 'mjs', program: process.execPath,
-    install: block('npm pack').replace(/npm ci .*\n/, ''), // `make test` has done that.
+  JavaScript: { ending: 'mjs', program: process.execPath, library: 'server-js',
+    install: block('npm install'),
     client: 'new Jindou', first: "name: 'Tess", more: 'await chat.stream', server: 'createServer(' },
 };
 
-for (const [name, { ending, program, install, client, first, more, server }] of Object.entries(languages)) {
+for (const [name, { ending, program, library, install, client, first, more, server }] of Object.entries(languages)) {
   it(`the ${name} code of the guide works`, async (t) => {
-    const [{ node, site }, cwd] = [await startAsOn(t, guide), temporaryFolder(t)];
+    const [{ node, site }, release] = [await startAsOn(t, guide), await releaseWith(t, library)];
+    const cwd = join(release, 'my-app');
     const [host, port] = site.split(':');
     const save = (file, code) => writeFileSync(join(cwd, file), code.replace('127.0.0.1:5001', node.http)
       .replace('port=8000', `"${host}", ${port}`).replace("8000, '127.0.0.1'", `${port}, '${host}'`));
-    symlinkSync(node.dataFolder, join(cwd, 'data'));
-    await run(cwd, install);
+    symlinkSync(node.dataFolder, join(release, 'data'));
+    await run(release, block('export LIBRARIES') + install);
     save(`chat.${ending}`, block(client));
     save(`app.${ending}`, block(server));
     save('index.html', block('<jindou-chat'));
@@ -56,6 +65,7 @@ for (const [name, { ending, program, install, client, first, more, server }] of 
     assert.equal(await run(cwd, `${program} first.${ending}`), `${/ (\d+)\n$/.exec(block(more))[1]}\n`);
     if (name === 'JavaScript')
       return checkPackage(cwd);
+    await checkWheel(cwd);
     const printed = await run(cwd, (block('/tokens/set') + block('/message/send').repeat(2)).replace('127.0.0.1:5001', node.http));
     assert.doesNotMatch(printed, /"outcome"/);
     assert.equal(JSON.parse(printed.trim().split('\n').at(-1)).messages.length, 1);
@@ -72,18 +82,9 @@ async function checkPackage(cwd) {
   await run(cwd, '"$JINDOU/apps/node_modules/.bin/tsc" --strict --noEmit --module nodenext --lib es2022,dom --skipDefaultLibCheck use.mts');
 }
 
-it('installs the Python package from a wheel and from a git URL', async (t) => {
-  // This repository has the files as they are now, also if they are not committed.
-  const copy = temporaryFolder(t);
-  cpSync(join(repository, 'apps/server-python'), join(copy, 'apps/server-python'), { recursive: true });
-  await run(copy, 'git init -q; git add .; git -c user.name=test -c user.email=test@example.com commit -qm test');
+/** The installed package has its types, and the version of the release. */
+async function checkWheel(cwd) {
   const { version } = JSON.parse(readFileSync(join(repository, 'apps/js-client/package.json')));
-  for (const install of [codeBlock(reference, 'git+file'),
-    `${codeBlock(reference, 'pip wheel').split('\n')[0]}\npython -m pip install ./jindou-*.whl\n`]) {
-    const printed = await run(temporaryFolder(t), `${newVenv}. .venv/bin/activate\n${install}
-      ls .venv/lib/*/site-packages/jindou/py.typed
-      python -c 'import jindou, importlib.metadata as x; print(x.version("jindou"), jindou.Jindou("http://a"))'`,
-    { JINDOU: copy });
-    assert.ok(printed.endsWith(`${version} Jindou(['http://a'])\n`), printed);
-  }
-});
+  assert.equal(await run(cwd, `test -f .venv/lib/*/site-packages/jindou/py.typed
+    .venv/bin/python -c 'import importlib.metadata as x; print(x.version("jindou"))'`), `${version}\n`);
+}

@@ -9,10 +9,15 @@ import { freeAddresses } from './cluster.mjs';
 import { repository } from './libraries.mjs';
 import { eventually, NodeProcess } from './node_process.mjs';
 
+/** Returns the code blocks of a page, in one language or in all. */
+export function codeBlocks(path, language) {
+  const blocks = [...readFileSync(join(repository, path), 'utf8').matchAll(/^( *)```(\w*)\n(.*?)^\1```/gms)];
+  return blocks.filter((x) => !language || x[2] === language).map((x) => x[3]);
+}
+
 /** Returns the first code block of a page that contains `text`. */
 export function codeBlock(path, text) {
-  const blocks = [...readFileSync(join(repository, path), 'utf8').matchAll(/^( *)```\w*\n(.*?)^\1```/gms)];
-  const found = blocks.map((x) => x[2]).find((x) => x.includes(text));
+  const found = codeBlocks(path).find((x) => x.includes(text));
   assert.ok(found, `no code block of ${path} contains: ${text}`);
   return found;
 }
@@ -23,14 +28,13 @@ export function temporaryFolder(t) {
   return folder;
 }
 
-/** Starts a node as `make run` does on that page. Its webhooks go to the address `site`. */
+/** Starts a node with the options of that page. Its webhooks go to the address `site`. */
 export async function startAsOn(t, path) {
   const [site, clientApi] = await freeAddresses(2);
   const node = new NodeProcess();
-  const options = /ARGS="(.*)"/.exec(codeBlock(path, 'make run'))[1].replace('127.0.0.1:8000', site)
-    .replace('=data/', `=${node.dataFolder}/`).replace('=10s', '=1s').split(' ');
-  node.options = [`--config-file=${join(repository, 'configs/single.conf')}`, '--cluster.groups=4',
-    `--client-api.addr=${clientApi}`, `--node.public-url=http://${clientApi}`, ...options];
+  const options = codeBlock(path, 'bin/jindou-node').replace('127.0.0.1:8000', site).replace('127.0.0.1:5002', clientApi)
+    .replace('=data/', `=${node.dataFolder}/`).replace('=10s', '=1s').match(/--\S+/g);
+  node.options = ['--cluster.groups=4', `--client-api.addr=${clientApi}`, ...options];
   t.after(() => node.discard());
   await node.run();
   return { node, site };
