@@ -40,7 +40,7 @@ files           files.sh         Downloads beside nginx, and SENDs beside 100 sl
 group-size      group-size.sh    The same jobs in groups of 10,000 and of 100,000 members
 instructions    instructions.sh  Instructions per message. Argument: --save
 peers           peers.sh         The same load on mosquitto and nats-server. Argument: --json
-product         product.sh       The chat load with the whole product, as our client uses it
+product         product.sh       The chat load with the whole product, on a new or an old store
 push            push.sh          The chat load without push, with push and with a provider that hangs
 reconnect       reconnect.sh     Presence notices while 10,000 watched users reconnect
 retention       retention.sh     SENDs while old messages are removed. Arguments: node options

@@ -25,13 +25,25 @@ function summary(values) {
   return min === max ? `${median}` : `${median} (${min} to ${max})`;
 }
 
-const rows = [['', ...servers, ...servers.slice(1).map((x) => `${servers[0]} / ${x}`)]];
+// A name can have several parts, as in `build:store`. The two servers of a ratio differ in one
+// part, which the numerator has in common with the first server.
+const parts = servers.map((x) => x.split(':'));
+const pairs = parts.flatMap((upper, a) => parts.flatMap((lower, b) => {
+  const differing = [...upper.keys()].filter((i) => upper[i] !== lower[i]);
+  return differing.length === 1 && upper[differing[0]] === parts[0][differing[0]] ? [[a, b]] : [];
+}));
+
+const rows = [['', ...servers, ...pairs.map(([a, b]) =>
+  parts[a].map((x, i) => x === parts[b][i] ? x : `${x} / ${parts[b][i]}`).join(':'))]];
 for (const { name, unit } of reports[0][0].figures) {
-  const values = reports.map((all) => all.map((x) => x.figures.find((y) => y.name === name)?.median ?? NaN));
-  const ratios = values.slice(1).map((other) => other.map((x, i) => values[0][i] / x));
+  const values = reports.map((all) =>
+    all.map((x) => x.figures.find((y) => y.name === name)?.median ?? NaN));
+  const ratios = pairs.map(([a, b]) => values[b].map((x, i) => values[a][i] / x));
   rows.push([`${name}, ${unit}`, ...[...values, ...ratios].map(summary)]);
 }
-const widths = rows[0].map((_, i) => Math.max(...rows.map((x) => x[i].length)));
+rows.push(['faults', ...reports.map((all) =>
+  String(all.flatMap((x) => Object.values(x.faults)).reduce((a, b) => a + b, 0)))]);
+const widths = rows[0].map((_, i) => Math.max(...rows.map((x) => x[i]?.length ?? 0)));
 for (const row of rows)
   console.log(row.map((x, i) => x.padEnd(widths[i])).join('  ').trimEnd());
 

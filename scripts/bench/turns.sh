@@ -2,7 +2,7 @@
 # Sourced by the benchmarks that run one load on several servers in turn.
 
 # Calls `measure SERVER REPORT` for each server in each of $RUNS rounds. Each round begins with
-# another server. Then prints the figures, and the ratios of the first server to the others.
+# another server. Then prints the figures, and their ratios (see turns.mjs).
 # usage: measure_in_turns FOLDER SERVER ...
 measure_in_turns() {
   local folder=$1 order=("${@:2}") round server
