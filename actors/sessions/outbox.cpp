@@ -5,11 +5,13 @@
 
 namespace jindou::actors {
 
-outbox::verdict outbox::push(shared_bytes frames, std::size_t weight_max) {
+outbox::verdict outbox::push(shared_bytes frames, std::size_t weight_max,
+                             bool may_wait) {
   if (weight_ > 0 && weight_ + weight_of(frames) > weight_max)
     return verdict::full;
   push_last(std::move(frames));
-  return open_ && mark() ? verdict::wake : verdict::queued;
+  const auto wakes = open_ && (may_wait ? !told_ : mark());
+  return wakes ? verdict::wake : verdict::queued;
 }
 
 void outbox::push_last(shared_bytes frames) {

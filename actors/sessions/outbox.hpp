@@ -23,7 +23,9 @@ public:
 
   /// Adds a block of whole frames. Before `open` it waits behind what comes
   /// with that. While nothing waits, one block of any size fits.
-  verdict push(shared_bytes frames, std::size_t weight_max);
+  /// A block that `may_wait` does not count as told, so it delays no later one.
+  verdict push(shared_bytes frames, std::size_t weight_max,
+               bool may_wait = false);
 
   /// Adds a block beyond the bound: the last words of a connection.
   void push_last(shared_bytes frames);

@@ -6,6 +6,9 @@
 #include "messages/pools/session.hpp"
 #include "messages/pools/views.hpp"
 
+#include <algorithm>
+#include <chrono>
+#include <cstddef>
 #include <cstdint>
 #include <memory>
 #include <string>
@@ -48,7 +51,19 @@ struct push_content {
   std::shared_ptr<const pushed_event> event = {};
   /// A notice is pushed alone, and not to sessions that only listen by SUB.
   bool is_notice = false;
+  /// The receivers get it one after the other, within this time.
+  std::chrono::milliseconds spread{0};
 };
+
+/// Most receivers of a notice make a call when they get it. If a large group
+/// did that at the same moment, its calls would delay everybody's messages. So
+/// each receiver gets a millisecond, and all together at most a second.
+constexpr std::chrono::milliseconds notice_spread(std::size_t receivers) {
+  constexpr std::size_t at_once_max = 16;
+  constexpr std::size_t spread_ms_max = 1'000;
+  return std::chrono::milliseconds{
+    receivers <= at_once_max ? 0 : std::min(receivers, spread_ms_max)};
+}
 
 /// Messages for one part of the receivers (events PushOnline, PushBatch and
 /// PushOffline).

@@ -42,6 +42,15 @@ void keep_those_here(std::vector<subscriber_set::part>& parts,
   std::ranges::copy(here.parts(), parts.begin());
 }
 
+/// Returns an upper bound for the receivers that are online on this node.
+std::size_t online_at_most(const std::vector<subscriber_set::part>& parts,
+                           const session_table& sessions) {
+  std::size_t receivers = 0;
+  for (const auto& x : parts)
+    receivers += x->size();
+  return std::min(receivers, sessions.session_count());
+}
+
 void give_up(const channel_services& services, const push_batch& x) {
   services.stats->add(counter::deliveries_lost);
   if (services.sessions)
@@ -96,11 +105,14 @@ void fan_out::push_alone(std::shared_ptr<push_content> content,
 void fan_out::flush(channel_lists& to) {
   if (!gathered_)
     return;
-  std::shared_ptr<const push_content> content = std::exchange(gathered_, {});
+  const auto content = std::exchange(gathered_, {});
   gathered_bytes_ = 0;
   auto receivers = to.receivers(quiet());
   if (content->foreign && services_->sessions && !has_two_ends(to.key))
     keep_those_here(receivers, to.subscribers(), *services_->sessions);
+  if (content->is_notice && services_->sessions)
+    content->spread
+      = notice_spread(online_at_most(receivers, *services_->sessions));
   auto parts = to.listeners(quiet());
   for (std::size_t i = 0; i < parts.size(); ++i)
     if (!parts[i].uids->empty() && !content->is_notice)

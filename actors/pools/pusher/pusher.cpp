@@ -45,6 +45,7 @@ void pusher_state::on_push(const push_delivery_ptr& x) {
   totals sum;
   now_ms_ = options_.steady_ms();
   batch.content = options_.revisions->current(batch.content, now_ms_);
+  spread_ = batch.content->spread;
   writer_.begin(batch.content);
   pushed_to_.clear();
   presence_.look(*options_.sessions, batch);
@@ -131,7 +132,8 @@ void pusher_state::push_to(const recv_block& block, session_ptr to,
       to->remember({f.id, block.bytes.window(f.begin, f.end), now_ms_,
                     static_cast<std::uint32_t>(block.bytes.size()), 0, f.mark,
                     f.seq, block.channel_type, block.channel_id});
-  auto how = to->append(block.bytes, {n, block.frames.front().id != 0});
+  auto how = to->append(block.bytes,
+                        {n, block.frames.front().id != 0, spread_.count() > 0});
   pushed_to_.push_back({to->id(), traces::push_that(how)});
   switch (how) {
   case session::pushed::wake:
@@ -167,9 +169,14 @@ void pusher_state::mark_dirty(session_ptr who) {
 }
 
 void pusher_state::wake_dirty() {
-  for (auto& [port, who] : dirty_)
-    if (!who.empty())
+  for (auto& [port, who] : dirty_) {
+    if (who.empty())
+      continue;
+    if (spread_.count() > 0)
+      port->wake_gradually(std::exchange(who, {}), spread_);
+    else
       port->wake(std::exchange(who, {}));
+  }
 }
 
 } // namespace jindou::actors

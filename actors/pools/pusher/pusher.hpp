@@ -11,6 +11,7 @@
 #include "messages/limits.hpp"
 #include "messages/metrics/metrics.hpp"
 
+#include <chrono>
 #include <cstdint>
 #include <functional>
 #include <memory>
@@ -70,6 +71,7 @@ private:
   pusher_options options_;
   recv_writer writer_;
   std::int64_t now_ms_ = 0;
+  std::chrono::milliseconds spread_{0};
   presence presence_;
   std::vector<traces::push_to> pushed_to_;
   std::vector<std::pair<io_port*, std::vector<session_ptr>>> dirty_;

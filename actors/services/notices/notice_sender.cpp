@@ -37,8 +37,10 @@ void push_to_users(const notice_ports& to, std::vector<std::string> uids,
   if (uids.empty())
     return;
   const auto lane = hash_of_user(uids.front());
+  auto notice = next_notice(to, std::move(payload));
+  notice->spread = notice_spread(uids.size());
   push_batch batch{
-    next_notice(to, std::move(payload)),
+    std::move(notice),
     std::make_shared<const std::vector<std::string>>(std::move(uids)), nullptr,
     lane};
   auto count_loss = [stats = to.stats](push_batch&, errc e) {
