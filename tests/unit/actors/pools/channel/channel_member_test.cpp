@@ -395,6 +395,26 @@ TEST_F(channel_member_test, remote_push_waits_for_the_previous_message) {
   EXPECT_EQ(*res, errc::none);
 }
 
+TEST_F(channel_member_test, spreads_a_notice_by_the_receivers_who_are_online) {
+  std::vector<std::string> members(200);
+  for (std::size_t i = 0; i < members.size(); ++i)
+    members[i] = "u" + std::to_string(i);
+  group(g, members);
+  for (std::size_t i = 0; i < 50; ++i)
+    log_in(members[i], i + 1);
+  const auto spread_of = [this](bool is_notice) {
+    auto content = std::make_shared<push_content>();
+    content->items.push_back({{{}, from_a("x")}});
+    content->is_notice = is_notice;
+    router.on_push(std::make_shared<channel_delivery>(
+      remote_push{g, content, nullptr}, 1, [](auto&, errc) {}));
+    settle();
+    return pushes.empty() ? -1 : pushes.back().content->spread.count();
+  };
+  EXPECT_EQ(spread_of(true), 50);
+  EXPECT_EQ(spread_of(false), 0);
+}
+
 TEST_F(channel_member_test, drops_a_remote_push_after_a_timeout) {
   log_in("b");
   auto res = push_after(9, "never");

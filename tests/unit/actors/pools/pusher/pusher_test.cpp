@@ -104,6 +104,19 @@ TEST_F(pusher_test, reaches_all_sessions_but_the_one_that_sent) {
   EXPECT_EQ(web->remembered[0].pushed_at_ms, 7'000);
 }
 
+TEST_F(pusher_test, lets_only_the_frames_of_a_spread_push_wait) {
+  const auto peer = log_in("b");
+  peer->answer = session::pushed::wake;
+  auto content = content_of(channel_type::group, "a");
+  content->spread = std::chrono::milliseconds{70};
+  push(content, {"b"});
+  EXPECT_TRUE(peer->last_may_wait);
+  EXPECT_EQ(std::exchange(io.spread, {}).count(), 70);
+  push(content_of(channel_type::group, "a"), {"b"});
+  EXPECT_FALSE(peer->last_may_wait);
+  EXPECT_EQ(io.spread.count(), 0);
+}
+
 TEST_F(pusher_test, charges_a_large_message_for_each_connection_that_gets_it) {
   constexpr auto limit = declared_rate<rate_limits::user_delivered_bytes>;
   constexpr auto large = rate_limits::large_payload_bytes;
