@@ -75,26 +75,12 @@ void io_loop::run(scheduling::busy_time& awake) {
   const std::function between = [&ready] { ready.hand_over_if_due(); };
   awake.begin();
   while (running_) {
-    poller_.poll(wake_spread_sessions(), between, &awake);
+    poller_.poll(-1, between, &awake);
     ready.run();
     if (yields_.exchange(false, std::memory_order_relaxed))
       std::this_thread::yield();
   }
   awake.end();
-}
-
-/// Returns how long the thread may sleep, as `socket_poller::poll` takes it.
-int io_loop::wake_spread_sessions() {
-  const auto now = steady_ms();
-  std::unique_lock guard{mx_};
-  auto due = spread_.take(now);
-  const auto res = spread_.wait_ms(now);
-  if (due.empty())
-    return res;
-  std::ranges::move(due, std::back_inserter(dirty_));
-  guard.unlock();
-  hand_over();
-  return res;
 }
 
 void io_loop::stop() {
@@ -107,13 +93,11 @@ void io_loop::stop() {
   thread_.join();
   std::vector<session_ptr> dirty;
   std::deque<session_ptr> fanned_out;
-  spread_queue<session_ptr> spread;
   std::vector<std::shared_ptr<session_port>> unreported;
   std::lock_guard guard{mx_};
   stopped_ = true;
   dirty.swap(dirty_);
   fanned_out.swap(fanned_out_);
-  std::swap(spread, spread_);
   unreported.swap(unreported_);
 }
 
@@ -141,16 +125,6 @@ void io_loop::wake(std::vector<session_ptr> dirty) {
   guard.unlock();
   if (!few || !scheduling::defer(shared_from_this()))
     hand_over();
-}
-
-void io_loop::wake_gradually(std::vector<session_ptr> dirty,
-                             std::chrono::milliseconds spread) {
-  std::unique_lock guard{mx_};
-  if (stopped_)
-    return;
-  spread_.add(std::move(dirty), steady_ms(), spread.count());
-  guard.unlock();
-  hand_over(); // The thread must plan its sleep again.
 }
 
 void io_loop::run_here() {

@@ -9,7 +9,6 @@
 #include "actors/gateway/frame_share.hpp"
 #include "actors/gateway/gateway_options.hpp"
 #include "actors/gateway/login_scheduler.hpp"
-#include "actors/gateway/spread_queue.hpp"
 #include "actors/sessions/recv_memory.hpp"
 #include "messages/pools/session.hpp"
 #include "messages/scheduling/hand_over.hpp"
@@ -120,8 +119,6 @@ public:
   // -- any thread -------------------------------------------------------------
 
   void wake(std::vector<session_ptr> dirty) override;
-  void wake_gradually(std::vector<session_ptr> dirty,
-                      std::chrono::milliseconds spread) override;
 
   /// Takes over an accepted socket. `upgraded` has the rest of a connection
   /// from the public port. Returns false, and closes the socket, if the gate is
@@ -224,7 +221,6 @@ public:
 
 private:
   void run(scheduling::busy_time& awake);
-  int wake_spread_sessions();
   void run_here() override;
   void hand_over() override;
   bool others_send(std::int64_t now_ms) const;
@@ -259,7 +255,6 @@ private:
   std::vector<session_ptr> dirty_;
   std::deque<session_ptr> fanned_out_; // The receivers of large pushes.
   std::int64_t small_slices_until_ms_ = 0;
-  spread_queue<session_ptr> spread_; // The receivers of frames that may wait.
   std::vector<std::shared_ptr<session_port>> unreported_;
   bool posted_ = false;
   bool stopped_ = false;

@@ -98,7 +98,7 @@ session::pushed session_port::append(shared_bytes frames, frame_count count) {
   auto size = frames.size();
   auto verdict = outbox::verdict::full;
   if (!crowded || size <= most)
-    verdict = outbox_.push(std::move(frames), most, count.may_wait);
+    verdict = outbox_.push(std::move(frames), most);
   if (verdict != outbox::verdict::full) {
     out_.add(count.frames, size, count.recvs);
     return verdict == outbox::verdict::wake || awaits_slice ? pushed::wake

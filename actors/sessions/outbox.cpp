@@ -5,13 +5,11 @@
 
 namespace jindou::actors {
 
-outbox::verdict outbox::push(shared_bytes frames, std::size_t weight_max,
-                             bool may_wait) {
+outbox::verdict outbox::push(shared_bytes frames, std::size_t weight_max) {
   if (weight_ > 0 && weight_ + weight_of(frames) > weight_max)
     return verdict::full;
   push_last(std::move(frames));
-  const auto wakes = open_ && (may_wait ? !told_ : mark());
-  return wakes ? verdict::wake : verdict::queued;
+  return open_ && mark() ? verdict::wake : verdict::queued;
 }
 
 void outbox::push_last(shared_bytes frames) {

@@ -23,9 +23,7 @@ public:
 
   /// Adds a block of whole frames. Before `open` it waits behind what comes
   /// with that. While nothing waits, one block of any size fits.
-  /// A block that `may_wait` does not count as told, so it delays no later one.
-  verdict push(shared_bytes frames, std::size_t weight_max,
-               bool may_wait = false);
+  verdict push(shared_bytes frames, std::size_t weight_max);
 
   /// Adds a block beyond the bound: the last words of a connection.
   void push_last(shared_bytes frames);

@@ -51,7 +51,8 @@ struct push_content {
   std::shared_ptr<const pushed_event> event = {};
   /// A notice is pushed alone, and not to sessions that only listen by SUB.
   bool is_notice = false;
-  /// The receivers get it one after the other, within this time.
+  /// The receivers get it one after the other, within this time. Later pushes
+  /// can overtake it.
   std::chrono::milliseconds spread{0};
 };
 

@@ -13,7 +13,6 @@
 #include <optional>
 #include <string>
 #include <string_view>
-#include <utility>
 #include <vector>
 
 namespace jindou {
@@ -58,13 +57,6 @@ public:
   /// Flushes the outboxes of `dirty` soon, each by one gather write. Called
   /// once per batch, not per session. Any thread.
   virtual void wake(std::vector<session_ptr> dirty) = 0;
-
-  /// The same for frames that may wait. It flushes the outboxes one after the
-  /// other, within `spread`.
-  virtual void wake_gradually(std::vector<session_ptr> dirty,
-                              std::chrono::milliseconds /*spread*/) {
-    wake(std::move(dirty));
-  }
 };
 
 /// What a RECVACK of a command says beside that it came: the receiver has read
@@ -97,8 +89,6 @@ struct unacked_recv {
 struct frame_count {
   std::size_t frames = 1;
   bool recvs = false;
-  /// The block waits for `wake_gradually`, or until a later block is written.
-  bool may_wait = false;
 };
 
 /// The frames of one direction of a connection since its login.

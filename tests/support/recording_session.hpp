@@ -21,13 +21,6 @@ public:
     woken += dirty.size();
   }
 
-  void wake_gradually(std::vector<session_ptr> dirty,
-                      std::chrono::milliseconds time) override {
-    spread = time;
-    wake(std::move(dirty));
-  }
-
-  std::chrono::milliseconds spread{0};
   std::size_t wakes = 0;
   std::size_t woken = 0;
 };
@@ -71,8 +64,7 @@ public:
     append(std::move(connack), {});
   }
 
-  pushed append(shared_bytes frames, frame_count count) override {
-    last_may_wait = count.may_wait;
+  pushed append(shared_bytes frames, frame_count) override {
     if (failures > 0) {
       --failures;
       throw std::runtime_error{"no room"};
@@ -146,7 +138,6 @@ public:
   /// Runs in front of the CONNACK.
   std::function<void()> on_welcome;
   bool refused = false;
-  bool last_may_wait = false;
   bool opted_in = false;
   pushed answer = pushed::wake;
   /// So many of the next appends throw.

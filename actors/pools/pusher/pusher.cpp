@@ -7,9 +7,18 @@
 #include "messages/metrics/counter.hpp"
 
 #include <algorithm>
+#include <chrono>
+#include <span>
 #include <utility>
 
 namespace jindou::actors {
+
+namespace {
+
+/// So many receivers of a spread push share one wake-up.
+constexpr std::size_t spread_piece_size = 6;
+
+} // namespace
 
 pusher_actor::behavior_type pusher(pusher_pointer self,
                                    pusher_options options) {
@@ -40,12 +49,16 @@ void pusher_state::start(pusher_pointer self, pusher_options options) {
 }
 
 void pusher_state::on_push(const push_delivery_ptr& x) {
-  auto began = steady_ns();
   auto& batch = x->content;
+  if (batch.content->spread.count() > 0
+      && batch.receivers->size() > spread_piece_size) {
+    push_later_in_pieces(batch);
+    return x->answer(errc::none);
+  }
+  auto began = steady_ns();
   totals sum;
   now_ms_ = options_.steady_ms();
   batch.content = options_.revisions->current(batch.content, now_ms_);
-  spread_ = batch.content->spread;
   writer_.begin(batch.content);
   pushed_to_.clear();
   presence_.look(*options_.sessions, batch);
@@ -80,6 +93,27 @@ std::string pusher_state::on_status() const {
 }
 
 // -- helpers ------------------------------------------------------------------
+
+/// The lanes of a channel begin at different times, so that their pieces do not
+/// coincide. A waiting piece has no place in the queue, because it must not
+/// keep messages out.
+void pusher_state::push_later_in_pieces(const push_batch& all) {
+  constexpr std::size_t phases = 8;
+  const std::span uids{*all.receivers};
+  const auto pieces = (uids.size() + spread_piece_size - 1) / spread_piece_size;
+  const auto step
+    = std::chrono::microseconds{all.content->spread} / (pieces * phases);
+  for (std::size_t i = 0; i < pieces; ++i) {
+    const auto rest = uids.subspan(i * spread_piece_size);
+    const auto some = rest.first(std::min(rest.size(), spread_piece_size));
+    auto piece = all;
+    piece.receivers = std::make_shared<const std::vector<std::string>>(
+      some.begin(), some.end());
+    self_->delayed_send(
+      pusher_actor{self_}, step * ((i * phases) + (all.lane % phases)),
+      std::make_shared<push_delivery>(std::move(piece), 0, nullptr));
+  }
+}
 
 /// What throws gets a second chance; then this session is closed and the others
 /// get theirs.
@@ -132,8 +166,7 @@ void pusher_state::push_to(const recv_block& block, session_ptr to,
       to->remember({f.id, block.bytes.window(f.begin, f.end), now_ms_,
                     static_cast<std::uint32_t>(block.bytes.size()), 0, f.mark,
                     f.seq, block.channel_type, block.channel_id});
-  auto how = to->append(block.bytes,
-                        {n, block.frames.front().id != 0, spread_.count() > 0});
+  auto how = to->append(block.bytes, {n, block.frames.front().id != 0});
   pushed_to_.push_back({to->id(), traces::push_that(how)});
   switch (how) {
   case session::pushed::wake:
@@ -169,14 +202,9 @@ void pusher_state::mark_dirty(session_ptr who) {
 }
 
 void pusher_state::wake_dirty() {
-  for (auto& [port, who] : dirty_) {
-    if (who.empty())
-      continue;
-    if (spread_.count() > 0)
-      port->wake_gradually(std::exchange(who, {}), spread_);
-    else
+  for (auto& [port, who] : dirty_)
+    if (!who.empty())
       port->wake(std::exchange(who, {}));
-  }
 }
 
 } // namespace jindou::actors

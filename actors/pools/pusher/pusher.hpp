@@ -11,7 +11,6 @@
 #include "messages/limits.hpp"
 #include "messages/metrics/metrics.hpp"
 
-#include <chrono>
 #include <cstdint>
 #include <functional>
 #include <memory>
@@ -58,6 +57,7 @@ private:
     std::uint64_t failed = 0;
   };
 
+  void push_later_in_pieces(const push_batch& all);
   void try_push(const push_batch& x, const session_ptr& to,
                 const session_identity& who, totals& sum);
   void set_aside(const push_batch& x, const session_identity& who,
@@ -71,7 +71,6 @@ private:
   pusher_options options_;
   recv_writer writer_;
   std::int64_t now_ms_ = 0;
-  std::chrono::milliseconds spread_{0};
   presence presence_;
   std::vector<traces::push_to> pushed_to_;
   std::vector<std::pair<io_port*, std::vector<session_ptr>>> dirty_;

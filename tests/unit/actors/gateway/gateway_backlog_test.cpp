@@ -191,29 +191,6 @@ TEST_F(gateway_backlog_test, resumes_writing_when_the_client_reads_on) {
   }
 }
 
-TEST_F(gateway_backlog_test, writes_a_spread_frame_in_its_turn_or_earlier) {
-  options.sweep_interval = 1h; // No other timer wakes the thread.
-  start();
-  test_client first{server->tcp_address()};
-  test_client second{server->tcp_address()};
-  first.login("a");
-  second.login("b");
-  const std::vector both{session_of("a"), session_of("b")};
-  const auto frame = actors::encoded_frame(5, false, wire::recv_frame{});
-  const auto spread_over = [&](std::chrono::milliseconds time) {
-    for (const auto& x : both)
-      x->append(frame, {.may_wait = true});
-    both.front()->io().wake_gradually(both, time);
-  };
-  spread_over(40ms);
-  ASSERT_TRUE(first.read() && second.read());
-  spread_over(1h);
-  ASSERT_TRUE(first.read());
-  EXPECT_NE(both.back()->load().outbox_bytes, 0U);
-  both.back()->send(frame, both.back());
-  EXPECT_TRUE(second.read() && second.read());
-}
-
 TEST_F(gateway_backlog_test, writes_every_slice_of_a_push_to_many_sessions) {
   start();
   std::deque<test_client> clients;

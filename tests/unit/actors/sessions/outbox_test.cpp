@@ -36,15 +36,6 @@ TEST(outbox_test, wakes_once_per_burst) {
   EXPECT_EQ(aut.push(block(3), 1'000), outbox::verdict::wake);
 }
 
-TEST(outbox_test, a_block_that_may_wait_delays_no_later_one) {
-  outbox aut;
-  aut.open({});
-  EXPECT_EQ(aut.push(block(1), 1'000, true), outbox::verdict::wake);
-  EXPECT_EQ(aut.push(block(2), 1'000), outbox::verdict::wake);
-  EXPECT_EQ(aut.push(block(3), 1'000, true), outbox::verdict::queued);
-  EXPECT_EQ(sizes_taken(aut), (sizes{1, 2, 3}));
-}
-
 TEST(outbox_test, weighs_blocks_until_they_are_written) {
   constexpr auto most = 100 + 2 * cost;
   outbox aut;

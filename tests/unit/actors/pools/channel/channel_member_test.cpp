@@ -413,6 +413,8 @@ TEST_F(channel_member_test, spreads_a_notice_by_the_receivers_who_are_online) {
   };
   EXPECT_EQ(spread_of(true), 50);
   EXPECT_EQ(spread_of(false), 0);
+  EXPECT_EQ(notice_spread(16).count(), 0);
+  EXPECT_EQ(notice_spread(100'000).count(), 1'000);
 }
 
 TEST_F(channel_member_test, drops_a_remote_push_after_a_timeout) {

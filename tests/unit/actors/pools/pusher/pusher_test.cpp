@@ -104,17 +104,24 @@ TEST_F(pusher_test, reaches_all_sessions_but_the_one_that_sent) {
   EXPECT_EQ(web->remembered[0].pushed_at_ms, 7'000);
 }
 
-TEST_F(pusher_test, lets_only_the_frames_of_a_spread_push_wait) {
-  const auto peer = log_in("b");
-  peer->answer = session::pushed::wake;
-  auto content = content_of(channel_type::group, "a");
-  content->spread = std::chrono::milliseconds{70};
-  push(content, {"b"});
-  EXPECT_TRUE(peer->last_may_wait);
-  EXPECT_EQ(std::exchange(io.spread, {}).count(), 70);
-  push(content_of(channel_type::group, "a"), {"b"});
-  EXPECT_FALSE(peer->last_may_wait);
-  EXPECT_EQ(io.spread.count(), 0);
+TEST_F(pusher_test, spreads_a_push_evenly_and_lets_later_ones_pass) {
+  using std::chrono::milliseconds;
+  uids all;
+  std::vector<std::shared_ptr<test::recording_session>> online;
+  for (int i = 0; i < 59; ++i)
+    online.push_back(log_in(all.emplace_back(std::to_string(i))));
+  const auto with_recvs = [&](std::size_t n) {
+    return std::ranges::count(online, n, [](auto& x) { return recvs(*x); });
+  };
+  const auto spread = content_of(channel_type::group, "a");
+  spread->spread = milliseconds{1'000};
+  push(spread, all);
+  pass(milliseconds{499});
+  EXPECT_EQ(with_recvs(1), 30);
+  push(content_of(channel_type::group, "a"), all);
+  EXPECT_EQ(with_recvs(0), 0);
+  pass(milliseconds{501});
+  EXPECT_EQ(with_recvs(2), 59);
 }
 
 TEST_F(pusher_test, charges_a_large_message_for_each_connection_that_gets_it) {
