@@ -4,6 +4,7 @@
 #include "actors/basics/log.hpp"
 #include "actors/basics/net/public_addresses.hpp"
 #include "actors/basics/steady_ms.hpp"
+#include "actors/node_api/side_thread.hpp"
 #include "actors/services/push_notifications/providers/credentials.hpp"
 #include "actors/services/push_notifications/providers/http2_client.hpp"
 #include "actors/services/push_notifications/providers/push_bodies.hpp"
@@ -53,6 +54,9 @@ public:
   void start() {
     loop_.start(
       "push-http", [this] { return step(); }, report_sender_exception);
+    // The encryption and the TLS handshakes for a large group can fill a core,
+    // and must not delay SENDs.
+    loop_.entrance()(lower_priority_of_this_thread);
   }
 
   executor entrance() const {
