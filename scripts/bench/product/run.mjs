@@ -10,7 +10,7 @@ import { binFolder } from '../../../tests/e2e/support/node_process.mjs';
 import { copyStore, startNodes, stopNodes } from './nodes.mjs';
 
 const [work, users, build, store, readUs, ...options] = process.argv.slice(2);
-const { NODES = '1', DURATION = '120s', WARMUP = '30s' } = process.env;
+const { NODES = '1', DURATION = '120s', WARMUP = '60s' } = process.env;
 const secretFile = join(work, 'jwt.secret');
 
 /** Runs a program with the output of this one. The table names the faults of the load. */
