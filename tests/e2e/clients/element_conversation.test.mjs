@@ -366,6 +366,21 @@ test('the screen reader gets the name of a new sender, if there is one', async (
   await tab.shows('.unseen[aria-live]', 'Assistant: Hello');
 });
 
+test('the screen reader loses a message when its chat is removed or the session ends', async (t) => {
+  const { channel_id: staff } = await createGroup('pia', 'Staff', ['quin']);
+  const tab = await tabOf(t, 'quin');
+  await tab.shows('.row', 'Staff');
+  const announced = () => tab.page.evaluate('a.shadowRoot.querySelector(".unseen[aria-live]")?.textContent ?? ""');
+  await sendText(node, 'pia', staff, 'The code is 1234', inGroup);
+  await tab.shows('.unseen[aria-live]', 'pia: The code is 1234');
+  await node.must('/channel/subscriber_remove', { channel_id: staff, ...inGroup, subscribers: ['quin'] });
+  await becomes(announced, '');
+  await sendText(node, 'pia', 'quin', 'Goodbye');
+  await tab.shows('.unseen[aria-live]', 'pia: Goodbye');
+  await node.must('/user/device_quit', { uid: 'quin', device_flag: -1 });
+  await becomes(announced, '');
+});
+
 test('a file is dropped, viewed with zoom and forwarded, and a text is copied', async (t) => {
   await sendText(node, 'ned', 'lea', 'Hi');
   await sendJson('max', 'lea', { type: 1, content: 'Meet at **eight**', format: 'markdown', hidden: 'x' });

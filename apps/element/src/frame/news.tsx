@@ -63,7 +63,17 @@ function useNameWait(message?: ChatMessage): boolean {
 /** Reads new messages to the user of a screen reader. */
 export function Announcer() {
   const [message, announce] = useState<ChatMessage>();
+  const { chat } = useSession();
   useNews((x) => announce(x));
+  // The text stays in the page, so it must go when the user may no longer read it.
+  useLayoutEffect(
+    () =>
+      chat.on('removed', (id) =>
+        announce((x) => (x && chatKey(x.chat) === chatKey(id) ? undefined : x)),
+      ),
+    [chat],
+  );
+  useLayoutEffect(() => chat.on('status', () => announce(undefined)), [chat]);
   const isWaiting = useNameWait(message);
   return (
     <p class="unseen" aria-live="polite">
