@@ -22,6 +22,7 @@ copy_package() {
   dpkg-deb --extract "$package" "$unpacked"
   mkdir -p "$top"/{bin,etc,lib/locale/C.utf8,libexec}
   mv "$unpacked/usr/share" "$top/"
+  install -m 0644 "$project/configs/archive/release-readme.md" "$top/README.md"
   cp "$unpacked/etc/jindou/node.conf" "$top/etc/"
   cp "$unpacked/usr/lib/sysusers.d/jindou.conf" "$top/etc/sysusers.conf"
   # An old systemd blocks the system calls that it does not know, such as clone3.

@@ -1,6 +1,6 @@
 #!/bin/bash
 # Puts all files of a release into one folder, and prints its path: the Debian package, the
-# archive for any Linux, the npm packages, the Python wheel and SHA256SUMS.
+# archive for any Linux, the npm packages, the Python wheel, a README and SHA256SUMS.
 # usage: scripts/release.sh [package.deb]     Without a package, it builds one.
 set -euo pipefail
 package=${1:+$(realpath -e "$1")}
@@ -19,6 +19,7 @@ cp "$package" "$draft/$name"
 archive=$(scripts/archive.sh "$package" "$draft")
 # The libraries come from the archive, so all three copies have the same bytes.
 tar -C "$draft" -xzf "$archive" --strip-components=4 jindou/share/jindou/libraries
+cp configs/archive/release-readme.md "$draft/README.md"
 
 sums=$(cd "$draft" && sha256sum -- *)
 echo "$sums" >"$draft/SHA256SUMS"
