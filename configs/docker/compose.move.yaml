@@ -10,7 +10,7 @@
 #
 #   V2_FILE     your compose file      default: docker-compose.yaml
 #   V2_SERVICE  the service of v2      default: wukongim
-#   CLONE_DIR   the clone of jindou    default: jindou
+#   CLONE_DIR   the folder of jindou   default: jindou
 services:
   move:
     # The service gets the variables and volumes of v2, and so finds the same

@@ -50,7 +50,8 @@ test('with a host name, they exchange one behind TLS', async (t) => {
   await shell(start);
   site = await publicSite();
   writeFileSync(pathOf('ca.crt'), site.ca);
-  assert.match(await shell(check, { CURL_CA_BUNDLE: 'ca.crt' }), /"signer_on":false/);
+  await shell(check, { CURL_CA_BUNDLE: 'ca.crt' });
+  assert.match(await shell(`curl -fsS --cacert ca.crt https://${host}/demo/setup`), /"signer_on":false/);
   const links = await loginLinks();
   const tabs = await site.openTabs(t, links);
   await site.showsPhoto(tabs[1], photos[0], 0);
