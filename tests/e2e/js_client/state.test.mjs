@@ -161,16 +161,16 @@ describe('the state of a client', { concurrency: true }, () => {
   it('sends, edits and previews a custom type', async (t) => {
     const hal = await online(t, node.url, 'hal');
     const order = { type: 3001, content: 'Order 17: paid', state: 'paid', note: 'x'.repeat(200) };
-    const sent = await say(hal, person('ivy'), order);
-    const ivy = await online(t, node.url, 'ivy', { previewBytes: 64 });
-    await becomes(() => ivy.chats()[0]?.last.payload, { type: 3001, content: order.content });
-    await assert.rejects(ivy.edit(ivy.chats()[0].last, 'text'), /only a preview/);
-    await ivy.open(person('hal'));
+    const sent = await say(hal, person('iva'), order);
+    const iva = await online(t, node.url, 'iva', { previewBytes: 64 });
+    await becomes(() => iva.chats()[0]?.last.payload, { type: 3001, content: order.content });
+    await assert.rejects(iva.edit(iva.chats()[0].last, 'text'), /only a preview/);
+    await iva.open(person('hal'));
     await hal.edit(sent, { content: 'Order 17: shipped', state: 'shipped' });
-    await becomes(() => ivy.timeline(person('hal')).messages[0].payload,
+    await becomes(() => iva.timeline(person('hal')).messages[0].payload,
       { type: 3001, content: 'Order 17: shipped', state: 'shipped' });
-    await becomes(() => ivy.chats()[0].last.text, 'Order 17: shipped');
-    await sendAs(node, 'hal', 'ivy', '{"type":3002}');
-    await becomes(() => [ivy.chats()[0].last.payload, ivy.chats()[0].last.text], [{ type: 3002 }, '']);
+    await becomes(() => iva.chats()[0].last.text, 'Order 17: shipped');
+    await sendAs(node, 'hal', 'iva', '{"type":3002}');
+    await becomes(() => [iva.chats()[0].last.payload, iva.chats()[0].last.text], [{ type: 3002 }, '']);
   });
 });

@@ -174,9 +174,10 @@ describe('one node', { concurrency: true }, () => {
   it('forgets an erased user, and serves the next user of that uid', async () => {
     await node.addUsers('gone');
     await betweenAttempts('gone', () => node.erase('gone'));
-    assert.deepEqual((await ask(node, 'events gone --event reminder')).rows, []);
     await eventually(async () => (await node.must('/user/erase_status', { uid: 'gone' })).state === 'done',
       'the end of the erasure', 60_000);
+    // An attempt that was under way can add an event, which only the last step of the erasure removes.
+    assert.deepEqual((await ask(node, 'events gone --event reminder')).rows, []);
     await node.addUsers('gone');
     await say(node, 'ann', peer('gone'), 'welcome');
     assert.deepEqual(textsIn(await reminderFor(back, 'gone')), ['welcome']);
