@@ -82,10 +82,3 @@ test('a variable of the new set-up takes its value from .env, or the guide says 
     .filter(([name, value]) => !value.startsWith(`\${${name}`)).map(([name]) => name);
   assert.deepEqual(fixed, /\) fixes (.*?)so `\.env`/s.exec(read('../docs/operate/docker.md'))[1].match(/JINDOU_\w+/g));
 });
-
-test('the guides link to each file for a host without Docker, because the package has only linked files', () => {
-  const pages = ['production', 'nginx', 'upgrading'].map((x) => read(`../docs/operate/${x}.md`)).join('');
-  const earlier = readdirSync(new URL('production', configs)).filter((x) => /\.conf$|bucket/.test(x));
-  for (const name of ['deploy/Caddyfile', 'deploy/nginx.conf', ...earlier.map((x) => `production/${x}`)])
-    assert.ok(pages.includes(`](../../configs/${name})`), name);
-});

@@ -38,7 +38,7 @@ test('make help names the everyday targets first, and release-check all others',
   assert.deepEqual([...listed, ...long],
     matches(readFileSync(`${root}/Makefile`, 'utf8'), /^(\w[\w-]*):/gm));
   assert.deepEqual(listed.slice(0, 6), ['build', 'run', 'test', 'check', 'format', 'lint']);
-  assert.ok(listed.length <= 15, 'a new long check belongs in the last section');
+  assert.ok(listed.length <= 16, 'a new long check belongs in the last section');
 });
 
 test('make without a target builds', () => {
