@@ -1,5 +1,4 @@
 // Compares the webhooks of a node and the payloads of @jindou/client with the OpenAPI description.
-import assert from 'node:assert/strict';
 import { it } from 'node:test';
 
 import { description } from '../../../scripts/api-reference.mjs';
@@ -49,7 +48,7 @@ it('sends each webhook and each standard payload as described', async (t) => {
     .map((x) => checkStandardPayload(JSON.parse(plain(x.payload)))));
   const { oneOf } = description.components.schemas.StandardPayload;
   await eventually(() => standard().size === oneOf.length, 'each standard payload');
-  assert.ok(back.taken('channel.changed').some((x) => x.role === 2));
+  await eventually(() => back.taken('channel.changed').some((x) => x.role === 2), 'the new role');
   for (const { event, body } of back.requests)
     checkWebhook(event, body);
 });
