@@ -270,7 +270,8 @@ api_error social_error_of(errc e, std::string_view limit) {
   case errc::not_subscribed:
     return not_accessible();
   case errc::unsupported:
-    return not_allowed("the channel is not a group from /channel/create");
+    return not_allowed("the channel is not a group from /channel/create, and "
+                       "the back end has given it no role or setting");
   case errc::not_allowed:
     return not_allowed("the user's role does not allow this change");
   case errc::vetoed:
