@@ -110,11 +110,12 @@ export class Groups {
     if (row.disband) throw new JindouError('the group is disbanded', 'final', 'channel_disbanded');
     const present = new Set(members || wanted.size > 0 ? await readMembers(call, channel) : []);
 
-    // The settings come before the members, so that nobody can write in a new read-only group.
     if (row.exists === 0) await call.write('/channel', channel);
+    // The name comes before the settings, so that no system line calls a new group renamed.
+    await writeProfile(call, channel, row, options);
+    // The settings come before the members, so that nobody can write in a new read-only group.
     const settings = differences(row, settingsOf(options));
     if (settings) await call.write('/channel/settings', { ...channel, ...settings });
-    await writeProfile(call, channel, row, options);
     const added = [...wanted].filter((x) => !present.has(x));
     await changeMembers(call, 'add', channel, added);
     for (const [uid, given] of roleChanges(row, admins, owner))

@@ -88,12 +88,13 @@ class Groups(Subject[Mode]):
         if members is not None or wanted:
             present = dict.fromkeys(await call.read(list_path(channel, "subscribers")))
 
-        # The settings come before the members, so that nobody can write in a new read-only group.
         if row.get("exists") == 0:
             await call.write("/channel", channel)
+        # The name comes before the settings, so that no system line calls a new group renamed.
+        await write_profile(call, channel, row, name, picture, extra)
+        # The settings come before the members, so that nobody can write in a new read-only group.
         if settings := differences(row, {x: flag(y) for x, y in flags.items()}):
             await call.write("/channel/settings", {**channel, **settings})
-        await write_profile(call, channel, row, name, picture, extra)
         await _change_members(call, "add", channel, [x for x in wanted if x not in present])
         for uid, role in _role_changes(row, admins, owner):
             await call.write("/channel/role", {**channel, "member_uid": uid, "role": role})

@@ -85,6 +85,14 @@ export const scenarios = {
     assert.deepEqual(await state(), ['Class 7', [], [], undefined, false]);
   },
 
+  async 'writes a system line for a new name, but not for the first'({ chat, named }) {
+    const group = named('club');
+    await chat.groups.set(group, { name: 'Dune', members: [named('ann')], systemLines: true });
+    await chat.groups.set(group, { name: 'Emma' });
+    assert.deepEqual((await all(chat.history({ group }))).map((x) => x.payload.action),
+      ['members_added', 'profile_changed']);
+  },
+
   async 'sets a group of many members, and keeps its ban'({ chat, node, named }) {
     const [id, members] = [named('large'), range(1000, 2001).map((i) => `u${i}`)];
     const flags = (more) => node.must('/channel/flags', { channel_id: id, channel_type: 2, ...more });
