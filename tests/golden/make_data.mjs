@@ -5,9 +5,11 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
+import { BackEnd } from '../e2e/support/back_end.mjs';
 import { clientApiOn } from '../e2e/support/client_api.mjs';
 import { Cluster } from '../e2e/support/cluster.mjs';
 import { holdOptions, readHolds, useHolds } from '../e2e/support/golden_holds.mjs';
+import { inboxOptions, readInbox, useInbox } from '../e2e/support/golden_inbox.mjs';
 import { publicOptions, readPublic, usePublic } from '../e2e/support/golden_public.mjs';
 import { readSocial, useSocial } from '../e2e/support/golden_social.mjs';
 import { keepStore, loadStore } from '../e2e/support/golden_stores.mjs';
@@ -50,11 +52,15 @@ await node.stop();
 
 // The clients of `talk` and `lastWords` break the rules of moderation.
 const providers = await PushProviders.start();
+const back = await BackEnd.start({ after: () => {} });
+back.answer = () => 500;
+const allFeatures = [...publicOptions(providers), ...holdOptions, ...inboxOptions(back)];
 const plainOptions = node.options;
-node.options = [...plainOptions, ...publicOptions(providers), ...holdOptions];
+node.options = [...plainOptions, ...allFeatures];
 await node.run();
 await usePublic(node, 'pia');
 await useHolds(node, 'hugo');
+await useInbox(node, 'ida');
 await node.stop();
 keep(node, 'stopped');
 node.options = plainOptions;
@@ -66,6 +72,7 @@ const read = {};
 const social = {};
 const moderated = {};
 const holds = {};
+const inbox = {};
 for (const name of ['stopped', 'killed']) {
   const copy = new NodeProcess(holdOptions);
   loadStore(join(folder, name), copy);
@@ -75,17 +82,20 @@ for (const name of ['stopped', 'killed']) {
   social[name] = await readSocial(copy, 'olga');
   moderated[name] = await readPublic(copy, 'pia');
   holds[name] = await readHolds(copy, 'hugo');
+  inbox[name] = await readInbox(copy, 'ida');
   await copy.discard();
 }
 
 const cluster = await Cluster.start('--cluster.groups=2', ...mentionsOn);
 answers.cluster = await fill(cluster.node(1));
 for (const x of cluster.nodes) {
-  x.more.push(...publicOptions(providers), ...holdOptions);
+  x.more.push(...allFeatures);
   await cluster.restart(x.id);
 }
 await usePublic(cluster.node(1), 'pia');
 await useHolds(cluster.node(1), 'hugo');
+await useInbox(cluster.node(1), 'ida');
+inbox.cluster = await readInbox(cluster.node(2), 'ida');
 holds.cluster = await readHolds(cluster.node(2), 'hugo');
 moderated.cluster = await readPublic(cluster.node(2), 'pia');
 read.cluster = await readAll(cluster.node(2));
@@ -96,7 +106,8 @@ for (const x of cluster.nodes) {
 }
 await cluster.discard();
 providers.close();
+back.down();
 
-const text = JSON.stringify({ answers, read, social, moderated, holds }, undefined, 1);
+const text = JSON.stringify({ answers, read, social, moderated, holds, inbox }, undefined, 1);
 writeFileSync(join(folder, 'read.json'), `${text.replace(/\n {4,}/g, ' ')}\n`);
 await node.discard();

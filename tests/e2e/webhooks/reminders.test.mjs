@@ -6,17 +6,14 @@ import { BackEnd } from '../support/back_end.mjs';
 import { ClientApi, clientApiOn } from '../support/client_api.mjs';
 import { Cluster } from '../support/cluster.mjs';
 import { launchBrowser, logIn, pageOf } from '../support/console.mjs';
-import { httpCall } from '../support/http_call.mjs';
 import { eventually, NodeProcess } from '../support/node_process.mjs';
 import { peer, say, textPayload } from '../support/pushes.mjs';
-import { attemptsFor, explained, reminderFor, remindersOn, textsIn } from '../support/reminders.mjs';
+import { attemptsFor, explained, exportOf, reminderFor, remindersOn, textsIn } from '../support/reminders.mjs';
 import { ask } from '../support/shell.mjs';
 import { checkWebhook } from '../support/webhook_schemas.mjs';
 
 const read = (node, uid, chat) => node.must('/conversations/clearUnread', { uid, ...chat });
 const mention = (content, whom) => ({ payload: textPayload(content, { mention: whom }) });
-const exportOf = async (node, uid) => (await httpCall(node.http, '/user/export',
-  { headers: { token: node.token }, body: JSON.stringify({ uid }) })).text.trim().split('\n').map((x) => JSON.parse(x));
 
 describe('one node', { concurrency: true }, () => {
   let node, back;
