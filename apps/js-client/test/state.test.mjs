@@ -17,13 +17,13 @@ test('equal parts keep their identity, also after they have moved', () => {
 });
 
 test('no change is lost', () => {
-  const deep = (x) => JSON.parse(`${'['.repeat(50_000)}${x}${']'.repeat(50_000)}`);
+  const deep = (x) => new Array(50_000).fill().reduce((inner) => [inner], x);
   const values = [{}, [], [1], [1, 2], [null], { 0: 1 }, { a: 1 }, { a: null }, { a: {} }, null, 0,
     JSON.parse('{"__proto__":{}}'), JSON.parse('{"__proto__":{"a":1}}'), { constructor: {} },
     [{ key: 1 }, { key: 1, a: 2 }]];
   for (const old of values) {
     for (const next of values)
-      assert.deepEqual(reuse(old, structuredClone(next)), next);
+      assert.deepEqual(reuse(old, JSON.parse(JSON.stringify(next))), next);
   }
   const old = deep(1);
   assert.ok(reuse(old, deep(2)) !== old);
