@@ -2,7 +2,7 @@
 // this module applies the result.
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
-import { existsSync, mkdirSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 
 import { Container, Network, volume } from './container.mjs';
@@ -16,6 +16,9 @@ const knownKeys = ['build', 'command', 'container_name', 'depends_on', 'deploy',
 
 /** The targets from which scripts/image-test.sh builds the images. */
 const targets = { 'jindou': 'jindou', 'jindou:drop-in': 'drop-in' };
+
+/** The Dockerfile of an earlier release builds the same image if only its comments differ. */
+const instructionsIn = (file) => readFileSync(file, 'utf8').replace(/^#.*\n/gm, '');
 
 export class Project {
   networks = {};
@@ -45,7 +48,7 @@ export class Project {
     assert.deepEqual(Object.keys(service).filter((x) => !knownKeys.includes(x)), []);
     if (service.build) {
       const { context, dockerfile, target } = service.build;
-      execFileSync('cmp', [`${context}/${dockerfile}`, `${clone}/Dockerfile`]);
+      assert.equal(instructionsIn(`${context}/${dockerfile}`), instructionsIn(`${clone}/Dockerfile`));
       assert.equal(target, targets[service.image]);
     }
     const container = new Container(service.image, {
