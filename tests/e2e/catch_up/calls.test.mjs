@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { after, before, test } from 'node:test';
 
+import { Api } from '../support/api.mjs';
 import { NodeProcess } from '../support/node_process.mjs';
 import { verb } from '../support/verbs.mjs';
 
@@ -97,6 +98,7 @@ test('rejects a malformed cursor and that of another user', async () => {
     { cursor, uid: 'ben' }]) {
     const { status, body } = await node.post('/conversation/sync', { uid: 'ann', ...wrong });
     assert.deepEqual([status, body.code], [400, 'invalid_cursor']);
+    Api.check(body, 'paths', '/conversation/sync', 'post', 'responses', '4XX', 'content', 'application/json');
   }
   for (const wrong of [{ cursor: 5 }, { cursor, page: 2 }, { cursor, only_unread: 1 }])
     assert.equal((await node.post('/conversation/sync', { uid: 'ann', ...wrong })).status, 400);
