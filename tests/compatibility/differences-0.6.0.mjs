@@ -1,13 +1,13 @@
 // The tests of release 0.6.0 that fail with this build. tests/README.md describes the fields.
-const pinsFormat = (test) => ({ file: 'storage/golden_data.test.mjs', test,
-  reason: 'The test pins the store format of its release.',
-  replace: [['const newestFormat = 11;', 'const newestFormat = 12;']] });
 const pinsPage = (file, test, ...copy) => ({ file, test, copy,
   reason: 'The test pins a description of its release, which lacks the additions.' });
 const countsLines = (test, ...replace) => ({ file: 'api/group_lines.test.mjs', test, replace,
   reason: 'One user could fill a group with unread lines, by leaving and joining.' });
 
 export const everywhere = [{
+  // As entries of the list, 16 tests would each first wait a minute for the old format.
+  reason: 'The tests pin the store format of their release.',
+  replace: [['const newestFormat = 11;', 'const newestFormat = 12;', 'tests/e2e/storage/golden_data.test.mjs']] }, {
   reason: 'The tests compare /channel/get with a closed schema, which lacks the rights and the rules.',
   replace: [['"stick", "draft"],\n        "additionalProperties": false,', '"stick", "draft"],',
     'actors/http/api/openapi.json']] }, {
@@ -61,7 +61,4 @@ export default [
     replace: [['// The visitor comes back, and the launcher shows the answer of the team.',
       "await ann.page.locator('[part~=launcher]').click();"],
     ["await team.say('Hello');\n  await team.shows('.failure',", "await team.shows('.barrier',"]] },
-  ...[3, 6, 8, 9, 10, 11].flatMap((format) => ['stopped', 'killed'].map((how) => pinsFormat(
-    `the data of a ${how} node of store format ${format} > gets the newest format at the start`))),
-  ...[6, 8, 9, 10].map((format) => pinsFormat(`a cluster keeps store format ${format} until it is finalized`)),
 ];
