@@ -75,7 +75,8 @@ node::impl::build(const std::function<void()>& before_serving) {
     return ok;
   add_upkeep_alerts(*watch_, *config_, *replicas_, backup_status_);
   add_file_alerts(*watch_, file_status_);
-  add_service_alerts(*watch_, services_->reports());
+  service_reports_ = services_->reports();
+  add_service_alerts(*watch_, service_reports_);
   io_times_
     = add_busy_shares(watch_, *stats_, *system_, *services_, io_threads_);
   actions_ = actors::add_action_saver(*services_, config_->node.data_dir);

@@ -134,6 +134,9 @@ private:
   certificate_ends certificates_{config_};
   std::unique_ptr<whole_node_port> port_;
   std::unique_ptr<actors::service_host> services_;
+  /// It outlives `services_`. Each service holds the metrics, so a gauge that
+  /// had its own copy would keep both alive forever.
+  actors::service_reports service_reports_;
   std::shared_ptr<actors::admin_actions> actions_;
   back_end back_end_;
   jwt_login jwt_;

@@ -22,7 +22,7 @@ void add_store_parts(std::vector<serial_part>& to, caf::actor_system& system) {
   to.push_back({"log-writer-cpu", {x, &x->log_writer_processor}});
 }
 
-/// The watch holds the metrics, so these must not hold the watch.
+/// The watch and the services hold the metrics, so these must hold neither.
 void add_busy_gauges(metrics& to, const std::vector<serial_part>& parts,
                      const std::weak_ptr<actors::inspection::watch>& watching) {
   for (std::size_t i = 0; i < parts.size(); ++i)
@@ -42,8 +42,11 @@ void add_busy_gauges(metrics& to, const std::vector<serial_part>& parts,
     to.gauge("jindou_busy_seconds_total",
              "Time for which a part has worked. The label part is that of "
              "jindou_busy_ratio.",
-             "part=\"" + x.name + '"', [time = x.time] {
-               return std::chrono::duration<double>{time->total()}.count();
+             "part=\"" + x.name + '"', [weak = std::weak_ptr{x.time}] {
+               const auto time = weak.lock();
+               return time
+                        ? std::chrono::duration<double>{time->total()}.count()
+                        : 0.0;
              });
 }
 

@@ -238,7 +238,7 @@ void node::impl::add_gauges() {
   add_known_gauges();
   add_pool_gauges();
   add_version_gauge(*stats_);
-  add_service_gauges(*stats_, services_->reports());
+  add_service_gauges(*stats_, [this] { return service_reports_(); });
   add_file_gauges(*stats_, file_status_);
   add_user_history_gauge(*stats_, user_events_);
   add_scheduler_gauge(*stats_, system_.get());

@@ -223,7 +223,7 @@ inspection::node_parts node::impl::node_parts_of() {
   x.push_providers_on = push_providers_in(*config_);
   x.actions = actions_;
   x.watching = watch_;
-  x.services = services_->reports();
+  x.services = service_reports_;
   x.ask_status = status_function(*system_);
   add_replica_parts(x, *replicas_);
   add_file_parts(x, file_status_);
