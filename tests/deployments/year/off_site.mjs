@@ -129,6 +129,18 @@ async function fillTheDisk() {
   await alerted(/Ended: JindouDiskFilling/);
 }
 
+/** A machine can be lost while restic removes old snapshots, which it does under an exclusive lock. */
+async function leaveTheBucketLocked() {
+  // This command takes the same lock, and then opens the pipe.
+  await machine.run(`systemctl stop jindou-node
+    /etc/jindou/restic unlock --remove-all
+    mkfifo /run/password
+    /etc/jindou/restic key passwd --new-password-file /run/password &
+    exec 3>/run/password
+    kill -KILL $!`);
+  await assert.rejects(machine.run('/etc/jindou/restic snapshots'), /locked exclusively/);
+}
+
 async function restoreOnAnEmptyMachine() {
   await boot('second');
   await follow('Restore on an empty machine');
@@ -148,7 +160,7 @@ for (const signal of ['SIGINT', 'SIGTERM'])
   process.on(signal, () => cleanUp().then(() => process.exit(1)));
 try {
   for (const event of [startTheBucket, copyTheFirstBackup, freezeTheBucket, fillTheDisk,
-    restoreOnAnEmptyMachine]) {
+    leaveTheBucketLocked, restoreOnAnEmptyMachine]) {
     console.log(`== ${event.name.replace(/[A-Z]/g, (c) => ` ${c.toLowerCase()}`)}`);
     await event();
   }
