@@ -91,11 +91,13 @@ void node::impl::start_notices() {
       std::make_shared<shared_changes>(notices_.watches, notices, ports));
   }
   const auto watches = notices_.watches;
+  // The service holds the metrics, so these must not hold its handle.
   stats_->gauge("jindou_presence_watches",
                 "Number of entries in the watch lists of this node's "
                 "connections. The option client-api.watches-max limits it.",
-                "", [watches] {
-                  return watches ? static_cast<double>(watches->weight()) : 0.0;
+                "", [weak = std::weak_ptr{watches}] {
+                  const auto of = weak.lock();
+                  return of ? static_cast<double>(of->weight()) : 0.0;
                 });
   if (watches && presence_)
     presence_->parts()->presence->watch(
