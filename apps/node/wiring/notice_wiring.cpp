@@ -71,13 +71,14 @@ void notice_inlets::attach(actors::user_services& to) const {
 /// The services use the pools only when a client is connected.
 void node::impl::start_notices() {
   if (!config_->client_api.addr.empty()) {
+    // The router gets a copy of these ports, so they must not hold it.
     const actors::notice_ports ports{
       sessions_,
       stats_,
       [this] { return channel_services_->next_id(); },
       cluster_clock(),
       [this](const auto& x) { pushers_->push(x); },
-      [to = change_router_](const auto& x) { to->on_push(x); },
+      [this](const auto& x) { change_router_->on_push(x); },
       is_since_join(*config_),
       config_->moderation.on,
       !config_->client_api.member_lists_on,
