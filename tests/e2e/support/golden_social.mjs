@@ -25,7 +25,7 @@ export async function useSocial(node, owner) {
   await node.must('/conversation/settings', { uid: ben, ...group, mute: 1, draft: 'later' });
 }
 
-const pick = (rows, ...names) => rows.map((x) => names.map((name) => x[name] ?? null));
+export const pick = (rows, ...names) => rows.map((x) => names.map((name) => x[name] ?? null));
 
 /** Reads the data of `useSocial` without changing it. */
 export async function readSocial(node, owner) {
