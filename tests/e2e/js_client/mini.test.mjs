@@ -89,6 +89,8 @@ it('opens offline, sends later what has waited, and stores nothing after a logou
   await first.open(person('fay'));
   first.send(person('fay'), 'one');
   await becomes(() => [first.status, first.summary(person('fay')).last.seq], ['online', 1]);
+  // A close during a sync keeps the earlier copy of the chats, and a new chat can start a sync.
+  await becomes(() => [...values].some(([key, x]) => key.endsWith('chats') && x.includes('"one"')), true);
   await first.close();
   const offline = launch(t, 'eve', values, { offline: true });
   await becomes(() => [offline.status, textsOf(offline.timeline(person('fay')).messages)], ['offline', ['one']]);
