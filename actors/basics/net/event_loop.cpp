@@ -46,10 +46,11 @@ void event_loop::start(const char* name, std::function<std::int64_t()> step,
 }
 
 void event_loop::stop() {
-  parts_->gate->close();
   parts_->io.stop();
   if (parts_->thread.joinable())
     parts_->thread.join();
+  // A task that is still running can make timers, which needs an open gate.
+  parts_->gate->close();
 }
 
 executor event_loop::entrance() const {
