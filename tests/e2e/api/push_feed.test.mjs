@@ -339,6 +339,8 @@ describe('no push', { concurrency: true }, () => {
     it(`starts after a change between two attempts: ${cause}`, async () => {
       const user = await userWith(`late-${cause}`, 'fcm');
       const message = await betweenAttempts(user, (...all) => change(user, ...all));
+      // `why` finds some causes in the store, even before the second attempt.
+      await eventually(async () => (await causesOf(user.uid)).length >= 2, 'the events of both attempts');
       assert.equal((await explained(node, message, user.uid, cause)).push, 'skipped');
       assert.deepEqual(await causesOf(user.uid), ['retried', cause]);
       assert.equal(user.device.requests.length, 1);
