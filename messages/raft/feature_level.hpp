@@ -34,7 +34,8 @@ constexpr feature_level fourth_feature_level = 4;
 /// options of push registrations.
 constexpr feature_level fifth_feature_level = 5;
 
-/// The level that all work after release 0.6.0 shares, until the next release.
+/// The level of release 0.7.0. It adds pins, the archive, reminders, and roles
+/// and rules in every group.
 constexpr feature_level sixth_feature_level = 6;
 
 /// The highest level that this program knows. A feature asks for its own level

@@ -55,6 +55,7 @@ constexpr auto released_tables = std::to_array<released_level>({
   {third_feature_level, 23, 0x9b0e3199d2545578},
   {fourth_feature_level, 17, 0x4026ae332f7551fa},
   {fifth_feature_level, 12, 0xb447e77504e0525d},
+  {sixth_feature_level, 11, 0x4d82fc7686d181ff},
 });
 
 static_assert(released_tables.back().level + 1 >= newest_feature_level,

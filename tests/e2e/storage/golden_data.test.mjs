@@ -10,6 +10,7 @@ import { fileURLToPath } from 'node:url';
 import { Client } from '../support/client5.mjs';
 import { Cluster } from '../support/cluster.mjs';
 import { holdOptions, readHolds } from '../support/golden_holds.mjs';
+import { readInbox } from '../support/golden_inbox.mjs';
 import { readPublic } from '../support/golden_public.mjs';
 import { readSocial } from '../support/golden_social.mjs';
 import { formatOf, loadStore } from '../support/golden_stores.mjs';
@@ -25,7 +26,7 @@ function goldenOf(format) {
 }
 
 function describeSingleNode(format, name) {
-  const { golden, read, social, moderated, holds } = goldenOf(format);
+  const { golden, read, social, moderated, holds, inbox } = goldenOf(format);
   describe(`the data of a ${name} node of store format ${format}`, () => {
     let node;
 
@@ -45,6 +46,8 @@ function describeSingleNode(format, name) {
         assert.deepEqual(await readPublic(node, 'pia'), moderated[name]);
       if (holds)
         assert.deepEqual(await readHolds(node, 'hugo'), holds[name]);
+      if (inbox)
+        assert.deepEqual(await readInbox(node, 'ida'), inbox[name]);
     });
 
     test('gets the newest format at the start', async () => {
@@ -68,13 +71,13 @@ function describeSingleNode(format, name) {
   });
 }
 
-for (const format of [3, 6, 8, 9, 10, 11])
+for (const format of [3, 6, 8, 9, 10, 11, 12])
   for (const name of ['stopped', 'killed'])
     describeSingleNode(format, name);
 
-for (const [format, level] of [[6, 1], [8, 2], [9, 3], [10, 4], [11, 5]])
+for (const [format, level] of [[6, 1], [8, 2], [9, 3], [10, 4], [11, 5], [12, 6]])
   test(`a cluster keeps store format ${format} until it is finalized`, async (t) => {
-    const { golden, read, social, moderated, holds } = goldenOf(format);
+    const { golden, read, social, moderated, holds, inbox } = goldenOf(format);
     const cluster = await Cluster.plan(['--cluster.groups=2', ...holds ? holdOptions : []]);
     t.after(() => cluster.discard());
     for (const x of cluster.nodes)
@@ -83,10 +86,13 @@ for (const [format, level] of [[6, 1], [8, 2], [9, 3], [10, 4], [11, 5]])
     const formats = () => cluster.nodes.map(formatOf);
     assert.deepEqual(await readAll(cluster.node(3)), read.cluster);
     const status = await ask(cluster.node(1), 'upgrade status');
-    assert.deepEqual([status.level, status.step], [level, 'finalize']);
+    assert.equal(status.level, level);
     assert.deepEqual(formats(), [format, format, format]);
-    await ask(cluster.node(1), 'upgrade finalize');
-    await eventually(() => formats().every((x) => x === newestFormat), 'the migration');
+    if (format < newestFormat) {
+      assert.equal(status.step, 'finalize');
+      await ask(cluster.node(1), 'upgrade finalize');
+      await eventually(() => formats().every((x) => x === newestFormat), 'the migration');
+    }
     assert.deepEqual(await readAll(cluster.node(2)), read.cluster);
     if (social)
       assert.deepEqual(await readSocial(cluster.node(2), 'olga'), social.cluster);
@@ -94,6 +100,8 @@ for (const [format, level] of [[6, 1], [8, 2], [9, 3], [10, 4], [11, 5]])
       assert.deepEqual(await readPublic(cluster.node(2), 'pia'), moderated.cluster);
     if (holds)
       assert.deepEqual(await readHolds(cluster.node(2), 'hugo'), holds.cluster);
+    if (inbox)
+      assert.deepEqual(await readInbox(cluster.node(2), 'ida'), inbox.cluster);
   });
 
 test('a member exits at a target level that it does not know', async (t) => {
