@@ -25,8 +25,21 @@ function goldenOf(format) {
   return { golden, ...JSON.parse(readFileSync(join(golden, 'read.json'))) };
 }
 
+/** Checks the kinds of data that only the later formats have. */
+async function assertLaterData(node, format, name) {
+  const { social, moderated, holds, inbox } = goldenOf(format);
+  if (social)
+    assert.deepEqual(await readSocial(node, 'olga'), social[name]);
+  if (moderated)
+    assert.deepEqual(await readPublic(node, 'pia'), moderated[name]);
+  if (holds)
+    assert.deepEqual(await readHolds(node, 'hugo'), holds[name]);
+  if (inbox)
+    assert.deepEqual(await readInbox(node, 'ida'), inbox[name]);
+}
+
 function describeSingleNode(format, name) {
-  const { golden, read, social, moderated, holds, inbox } = goldenOf(format);
+  const { golden, read, holds } = goldenOf(format);
   describe(`the data of a ${name} node of store format ${format}`, () => {
     let node;
 
@@ -40,14 +53,7 @@ function describeSingleNode(format, name) {
 
     test('is read as it was', async () => {
       assert.deepEqual(await readAll(node), read[name]);
-      if (social)
-        assert.deepEqual(await readSocial(node, 'olga'), social[name]);
-      if (moderated)
-        assert.deepEqual(await readPublic(node, 'pia'), moderated[name]);
-      if (holds)
-        assert.deepEqual(await readHolds(node, 'hugo'), holds[name]);
-      if (inbox)
-        assert.deepEqual(await readInbox(node, 'ida'), inbox[name]);
+      await assertLaterData(node, format, name);
     });
 
     test('gets the newest format at the start', async () => {
@@ -77,7 +83,7 @@ for (const format of [3, 6, 8, 9, 10, 11, 12])
 
 for (const [format, level] of [[6, 1], [8, 2], [9, 3], [10, 4], [11, 5], [12, 6]])
   test(`a cluster keeps store format ${format} until it is finalized`, async (t) => {
-    const { golden, read, social, moderated, holds, inbox } = goldenOf(format);
+    const { golden, read, holds } = goldenOf(format);
     const cluster = await Cluster.plan(['--cluster.groups=2', ...holds ? holdOptions : []]);
     t.after(() => cluster.discard());
     for (const x of cluster.nodes)
@@ -94,14 +100,7 @@ for (const [format, level] of [[6, 1], [8, 2], [9, 3], [10, 4], [11, 5], [12, 6]
       await eventually(() => formats().every((x) => x === newestFormat), 'the migration');
     }
     assert.deepEqual(await readAll(cluster.node(2)), read.cluster);
-    if (social)
-      assert.deepEqual(await readSocial(cluster.node(2), 'olga'), social.cluster);
-    if (moderated)
-      assert.deepEqual(await readPublic(cluster.node(2), 'pia'), moderated.cluster);
-    if (holds)
-      assert.deepEqual(await readHolds(cluster.node(2), 'hugo'), holds.cluster);
-    if (inbox)
-      assert.deepEqual(await readInbox(cluster.node(2), 'ida'), inbox.cluster);
+    await assertLaterData(cluster.node(2), format, 'cluster');
   });
 
 test('a member exits at a target level that it does not know', async (t) => {
