@@ -44,6 +44,33 @@ test('each voice message keeps its place, and starts again after its end', () =>
   assert.deepEqual([audio.currentTime, playback.placeOf(voice(2)).seconds], [20, 0]);
 });
 
+test('a seek waits for the one that is running, and only the last of them counts', () => {
+  const { playback, audio } = playing(voice(1));
+  const places = () => [audio.currentTime, playback.placeOf(voice(1)).seconds];
+  playback.seek(voice(1), 10);
+  audio.seeking = true;
+  for (const seconds of [15, 20, 25])
+    playback.seek(voice(1), seconds);
+  audio.reach(10);
+  assert.deepEqual(places(), [10, 25]);
+  audio.seeking = false;
+  audio.onseeked();
+  assert.deepEqual(places(), [25, 25]);
+  audio.reach(26);
+  assert.deepEqual(places(), [26, 26]);
+});
+
+test('a seek that still waits stays with its own message', () => {
+  const { playback, audio } = playing(voice(1));
+  audio.reach(10);
+  audio.seeking = true;
+  playback.seek(voice(1), 40);
+  playback.toggle(voice(2));
+  audio.seeking = false;
+  audio.reach(1);
+  assert.deepEqual([audio.currentTime, ...[1, 2].map((x) => playback.placeOf(voice(x)).seconds)], [1, 40, 1]);
+});
+
 test('the true length replaces the stated one, unless the file has none', () => {
   for (const [stated, real, expected] of [[1e300, 60, 60], [1, 60, 60], [45, Infinity, 45], [1, Infinity, 30],
     [1e300, Infinity, 359_999]]) {

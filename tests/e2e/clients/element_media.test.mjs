@@ -168,8 +168,8 @@ test('a voice message goes on during an answer, keeps its place, and ends with i
   for (const key of ['Tab', 'Home', 'ArrowRight', 'ArrowUp', 'ArrowRight', 'ArrowLeft'])
     await page.keyboard.press(key);
   await becomes(() => slider.getAttribute('aria-valuetext').then((x) => x.replace(/[^ -~]/g, '')), '0:10 of 5:00');
-  assert.deepEqual(await audio.evaluate((x) => [x.paused, Math.round(x.currentTime), x.playbackRate]),
-    [true, 10, 1.5]);
+  await becomes(() => audio.evaluate((x) => [x.paused, x.seeking, Math.round(x.currentTime), x.playbackRate]),
+    [true, false, 10, 1.5]);
   await check(tab, 'voice');
 
   await tab.click('Play Voice message');

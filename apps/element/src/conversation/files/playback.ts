@@ -34,6 +34,8 @@ export class Playback extends Store<ChatMessage | undefined> {
   /** Is false while the loaded message is off the screen. */
   isInSight = true;
   private audio?: HTMLAudioElement;
+  /** The target, in seconds, of a seek that waits for the running one. */
+  private nextSeek?: number;
   private readonly places = new Map<string, Place>();
 
   /** `urlOf` returns the current address of a file, like `Chat.fileUrl`. */
@@ -46,7 +48,11 @@ export class Playback extends Store<ChatMessage | undefined> {
     this.stop();
     this.audio = audio;
     if (!audio) return;
-    audio.ontimeupdate = audio.ondurationchange = audio.onpause = () => this.notePlace();
+    audio.ontimeupdate = audio.onseeked = () => {
+      this.startNextSeek();
+      this.notePlace();
+    };
+    audio.ondurationchange = audio.onpause = () => this.notePlace();
     audio.onplaying = () => this.set(this.value);
     audio.onended = () => this.stop(0);
     audio.onerror = () => this.onError(audio);
@@ -77,7 +83,10 @@ export class Playback extends Store<ChatMessage | undefined> {
   /** Loads nothing. */
   seek(x: ChatMessage, wanted: number): void {
     const seconds = Math.max(0, Math.min(wanted, this.placeOf(x).length));
-    if (this.audio && this.isLoaded(x)) this.audio.currentTime = seconds;
+    if (this.isLoaded(x)) {
+      this.nextSeek = seconds;
+      this.startNextSeek();
+    }
     this.change(x, { seconds });
   }
 
@@ -105,7 +114,7 @@ export class Playback extends Store<ChatMessage | undefined> {
     const { audio, value: x } = this;
     if (!audio || !x) return;
     this.notePlace();
-    this.value = undefined;
+    this.value = this.nextSeek = undefined;
     audio.pause();
     audio.removeAttribute('src');
     audio.load();
@@ -131,6 +140,14 @@ export class Playback extends Store<ChatMessage | undefined> {
     this.audio?.play().catch(() => undefined);
   }
 
+  /** Chromium can seek forever if a later seek returns to the target of the running one. */
+  private startNextSeek(): void {
+    const { audio, nextSeek } = this;
+    if (!audio || audio.seeking || nextSeek === undefined) return;
+    this.nextSeek = undefined;
+    audio.currentTime = nextSeek;
+  }
+
   /** An address expires, and the browser can ask for the rest of a file hours later. */
   private onError(audio: HTMLAudioElement): void {
     const x = this.value;
@@ -149,7 +166,7 @@ export class Playback extends Store<ChatMessage | undefined> {
     // A recording can lack its length, which is then infinite.
     if (!x || !audio?.readyState) return;
     const length = Number.isFinite(audio.duration) ? audio.duration : undefined;
-    this.change(x, { seconds: audio.currentTime, ...(length && { length }) });
+    this.change(x, { seconds: this.nextSeek ?? audio.currentTime, ...(length && { length }) });
   }
 
   private change(x: ChatMessage, changes: Partial<Place>): void {
