@@ -121,7 +121,7 @@ public:
     --under_way_;
     if (count_of(R"("message_seq":)", body) != expected())
       ++incomplete_;
-    else if (++pages_ % verify_every == 0 && !is_right(body))
+    else if (pages_++ % verify_every == 0 && !is_right(body))
       ++wrong_;
   }
 

@@ -62,9 +62,6 @@ TEST_F(history_test, sees_pages_that_lack_messages) {
 
 TEST_F(history_test, sees_pages_that_are_old) {
   api.planted.older = 1;
-  // Only every 16th page is verified. Each connection reads at least one page,
-  // so this gives 16 pages on a slow machine, too.
-  options.connections = 16;
   EXPECT_GT(bench::test::faults_of(run(), "wrong"), 0u);
 }
 
