@@ -111,6 +111,10 @@ JINDOU_FILES_DELETE_DELAY=1s\n`);
   const [option, start, check] = blocksOf('upgrading', 'Let the node delete files')[0].split('\n');
   await shell(`${option}\n${start}`);
   await publicSite();
+  // The test's `up` restarts the bucket, too. SeaweedFS then holds its first upload for about
+  // 20 seconds, and the check waits only 15.
+  const first = await site.announce(tokens[0], 'text/plain', 5);
+  assert.equal((await site.request('PUT', first.url, { headers: first.headers, body: 'first' })).status, 200);
   appendFileSync(join(service('jindou').root, 'etc/hosts'), `${hostAddress} ${host}\n`);
   assert.match(await shell(check), /^ok +download after the deletion/m);
   // The way back has restored the store, which pauses the deletion.
