@@ -143,6 +143,8 @@ describe('the state of a client', { concurrency: true }, () => {
     await fay.open(id);
     await becomes(() => [fay.timeline(id).messages.length, fay.chats().length, fay.profile('gil').name],
       [3, 4, 'GIL']);
+    // The profile of a chat can arrive later, and then replaces its row.
+    await becomes(() => fay.chats().every((x) => x.extra), true);
     const { chats, subscribe } = fay;
     t.after(subscribe(chats));
     const [rows, timeline, typing] = [chats(), fay.timeline(id), fay.typing(person('fay-1'))];
