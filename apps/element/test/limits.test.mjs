@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { HostilePayloads } from '../../../tests/e2e/support/hostile_payloads.mjs';
+import { HostilePayloads, longClusterLinks } from '../../../tests/e2e/support/hostile_payloads.mjs';
 import { load } from './load.mjs';
 
 const { excerptOf } = await load('text/excerpts.ts');
@@ -46,6 +46,21 @@ test('invisible characters do not hide a stack of accents', () => {
   assert.ok(hasStacks(`a${'\u0301\u200d'.repeat(4)}`));
   for (const text of ['👩‍❤️‍👨', '🏴󠁧󠁢󠁳󠁣󠁴󠁿', 'Việt'.normalize('NFD'), 'ที่นี่'])
     assert.deepEqual([readable(text), hasStacks(text)], [text, false]);
+});
+
+test('a chain of joined characters can be wrapped, and loses nothing', () => {
+  for (const link of longClusterLinks) {
+    const chain = link.repeat(700);
+    const shown = readable(chain);
+    const lengths = [...new Intl.Segmenter().segment(shown)].map((x) => [...x.segment].length);
+    assert.ok(Math.max(...lengths) <= 24, link);
+    assert.ok(shown.replaceAll('\u200b', '') === chain, link);
+  }
+});
+
+test('long words and rows of emojis stay as they are', () => {
+  for (const word of ['👩🏻‍❤️‍💋‍👨🏼', '🏴󠁧󠁢󠁳󠁣󠁴󠁿', '🇩🇪', '👍🏽', 'कार्त्स्न्यं', 'น้ำที่นี่', 'مرحبا', 'ｶﾞｷﾞ', '한글'.normalize('NFD')])
+    assert.ok(readable(word.repeat(300)) === word.repeat(300), word);
 });
 
 test('a name cannot turn or push away the sentence around it', () => {

@@ -5,7 +5,7 @@ import { after, before, test } from 'node:test';
 import { becomes, sendAs, sendText, signerOptions } from '../support/chat_page.mjs';
 import { launchBrowser } from '../support/console.mjs';
 import { HostSite } from '../support/host_page.mjs';
-import { HostilePayloads } from '../support/hostile_payloads.mjs';
+import { HostilePayloads, longClusterLinks } from '../support/hostile_payloads.mjs';
 import { NodeProcess } from '../support/node_process.mjs';
 
 let node;
@@ -68,6 +68,15 @@ test('generated payloads are drawn in bounded rows, and the next message appears
   await tab.page.waitForSelector('.hit, p.empty');
   assert.ok((await tab.page.locator('.preview').allTextContents()).every((x) => x.length < 700));
   assert.deepEqual([tab.problems, tab.printed], [[], []]);
+});
+
+test('a chain of joined characters stays in its bubble', async (t) => {
+  for (const link of longClusterLinks)
+    await sendText(node, 'rex', 'ada', link.repeat(200));
+  const tab = await tabOf(t, 'ada', 'person="rex"');
+  const overflows = () => tab.page.locator('.bubble').evaluateAll((all) =>
+    all.map((x) => x.scrollWidth > x.clientWidth));
+  await becomes(overflows, longClusterLinks.map(() => false));
 });
 
 test('a row that throws leaves the others, and can be reported', async (t) => {

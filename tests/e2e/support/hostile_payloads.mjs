@@ -2,12 +2,16 @@
 // because the unit tests of the element use it too.
 import { chooseSeed } from './seed.mjs';
 
+/** Each of these, repeated, is one grapheme cluster, by a different rule of Unicode. */
+export const longClusterLinks = ['\u200d👨‍👩‍👧', '©\u200d', '🏽', 'क्', '\u1100', '\u0600', '\u0e33', '\uff9e'];
+
 /** What texts are made of: scripts, marks, line breaks, links, mentions and Markdown. */
 const atoms = ['a', 'word ', 'aب', 'ب1', 'مرحبا ', 'שלום', '中', 'कि', '😀', '👨‍👩‍👧', '﷽', '\u0301', '\u0489',
   '\u200d', '\u202e', '\u2067', '\u200f', '\ud800', '\0', '\t', ' ', '\n', '\r', '\r\n', '\u2028', '\n\n',
   '@', '@all ', '@ann ', 'http://a.b/', 'www.', 'https://example.com ', '.', '(', ')', '[', ']', '![',
   '[a](http://a.b)', '[a]: http://a.b\n', '[a]', '<', '<img src=x>', '*', '**', '_', '~~', '`', '```\n',
-  '> ', '- ', '1. ', '# ', '---\n', '|a', '|-', '|a|\n|-|\n', '\\', '&#10;', '&#1576;', '&#x301;', '{0}'];
+  '> ', '- ', '1. ', '# ', '---\n', '|a', '|-', '|a|\n|-|\n', '\\', '&#10;', '&#1576;', '&#x301;', '{0}',
+  ...longClusterLinks];
 
 const key = `${'a'.repeat(32)}/${'b'.repeat(32)}/${'c'.repeat(32)}`;
 

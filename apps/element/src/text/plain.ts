@@ -7,12 +7,35 @@ const lineLengthMax = 200;
 /** An invisible character does not end a stack of accents. */
 const tallStack = /([\p{M}\p{DI}]{8})[\p{M}\p{DI}]+/gu;
 
+/** Finding clusters is slow, so this skips short words, Latin letters, Han and Hangul syllables. */
+const mayBeLongCluster = /[^\0-\xa8\xaf-\u02ff\u3400-\u9fff\uac00-\ud7a3]{13,500}/gu;
+
+/** The longest emoji has 10 code points. */
+const fullCluster = /[^]{12}(?=[^])/gu;
+
+/** Firefox has it from version 125. */
+const graphemes = 'Segmenter' in Intl ? new Intl.Segmenter() : undefined;
+
+/**
+ * A browser never wraps a line within a grapheme cluster, and a chain of joined emojis or letters
+ * is one cluster of any width. A zero-width space ends the cluster.
+ */
+function withShortClusters(text: string): string {
+  if (!graphemes) return text;
+  return [...graphemes.segment(text)]
+    .map((x) => x.segment.replace(fullCluster, '$&\u200b'))
+    .join('');
+}
+
 /**
  * Removes the two characters that make letters run backwards, and tall stacks of accents. Both
- * could disguise an address.
+ * could disguise an address. The result can be wrapped to the width of a bubble.
  */
 export const readable = (text: string): string =>
-  text.replace(/[\u202d\u202e]/g, '').replace(tallStack, '$1');
+  text
+    .replace(/[\u202d\u202e]/g, '')
+    .replace(tallStack, '$1')
+    .replace(mayBeLongCluster, withShortClusters);
 
 /** Is true if accents can reach into the rows above and below the text. */
 export const hasStacks = (text: string): boolean => /\p{M}(?:\p{DI}*\p{M}){3}/u.test(text);
