@@ -238,6 +238,22 @@ test('lines say who came and went, no user looks like the system, and a removal 
   await tab.lacks('.toast');
 });
 
+test('the notice of a removal goes away when the user is a member again', async (t) => {
+  const team = { channel_id: 'tigers', channel_type: 2 };
+  await node.must('/channel', { ...team, subscribers: ['ida', 'jon'] });
+  await sendText(node, 'jon', 'tigers', 'Training at six', inGroup);
+  const tab = await tabOf(t, 'ida', 'group="tigers"');
+  await tab.endsWith('Training at six');
+  await node.must('/channel/subscriber_remove', { ...team, subscribers: ['ida'] });
+  await tab.shows('.toast', 'You are no longer a member');
+  await sendText(node, 'jon', 'ida', 'Another chat');
+  await becomes(() => tab.page.evaluate('a.chat.chats().some((x) => x.last?.text === "Another chat")'), true);
+  await tab.shows('.toast', 'You are no longer a member');
+  await node.must('/channel/subscriber_add', { ...team, subscribers: ['ida'] });
+  await tab.shows('.message', 'Training at six');
+  await tab.lacks('.toast');
+});
+
 test('a uid that is a sentence stands in no line, preview or announcement', async (t) => {
   await Promise.all([rename('rex', 'Rex'), rename('uma', 'Uma')]);
   const club = await createGroup('rex', 'Club', ['tom']);

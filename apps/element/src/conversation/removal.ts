@@ -2,7 +2,10 @@ import { useEffect } from 'preact/hooks';
 
 import { useSession } from '../frame/session';
 
-/** Says why a group has left the list. The user may be away, so the text stays. */
+/**
+ * Says why a group has left the list. The user may be away, so the text stays until the user
+ * closes it or is a member again.
+ */
 export function useRemovalNotice() {
   const { chat, toast, titleOf, isListed } = useSession();
   useEffect(
@@ -14,9 +17,20 @@ export function useRemovalNotice() {
         toast.set({
           icon: 'leave',
           stays: true,
+          leftChat: summary.key,
           text: (t) => (title === id.id ? t('excludedUnnamed') : t('excluded', title)),
         });
       }),
     [chat, toast, titleOf, isListed],
+  );
+  useEffect(
+    () =>
+      chat.subscribe(() => {
+        const key = toast.value?.leftChat;
+        // Unsent messages also keep the group in the list of a former member.
+        if (key && chat.chats().some((x) => x.key === key && x.last?.state === 'sent'))
+          toast.set(undefined);
+      }),
+    [chat, toast],
   );
 }

@@ -8,9 +8,17 @@ import { Icon, IconButton, type IconName } from './icon';
 
 const shownMs = 5000;
 
+interface Notice {
+  icon: IconName;
+  /** A toast that stays has a button that closes it. */
+  stays?: boolean;
+  /** The key of the chat, if the toast says that the user is no longer its member. */
+  leftChat?: string;
+  text(t: Translate): string;
+}
+
 export interface Toasts {
-  /** A toast that `stays` has a button that closes it. */
-  toast: Store<{ icon: IconName; stays?: boolean; text(t: Translate): string } | undefined>;
+  toast: Store<Notice | undefined>;
   showFailure: (error: unknown) => void;
   /** Confirms an action that changes nothing on the screen. */
   showSuccess: (label: Label) => void;
