@@ -1,13 +1,14 @@
 // Runs the token signers of examples/ against a real node.
 import assert from 'node:assert/strict';
 import { execFileSync, spawn } from 'node:child_process';
+import { randomInt } from 'node:crypto';
 import { mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { after, before, test } from 'node:test';
 import { fileURLToPath } from 'node:url';
 
-import { freeAddresses } from '../support/cluster.mjs';
 import { httpCall } from '../support/http_call.mjs';
 import { outcomeOf, secretFile } from '../support/jwt.mjs';
 import { python, pythonEnv, repository } from '../support/libraries.mjs';
@@ -29,17 +30,27 @@ after(async () => {
 });
 
 /**
+ * The signers listen only on 127.0.0.1, which all tests share. The other tests get their ports
+ * from the kernel, and by default those begin at 32768.
+ */
+const unusedPort = () => eventually(() => new Promise((done) => {
+  const port = randomInt(20_000, 32_768);
+  const server = createServer().on('error', () => done(false))
+    .listen(port, '127.0.0.1', () => server.close(() => done(port)));
+}), 'an unused port');
+
+/**
  * Starts a signer, and returns its response to a caller who claims to be `root`. `more` gets a
  * function that returns the status of a further request.
  */
 async function askSigner(program, path, more) {
-  const port = (await freeAddresses(1))[0].split(':')[1];
-  const child = spawn(program, [path], { stdio: 'ignore', env: { ...env, PORT: port,
+  const port = await unusedPort();
+  const child = spawn(program, [path], { stdio: ['ignore', 'ignore', 'inherit'], env: { ...env, PORT: port,
     JINDOU_API: `http://${node.http}`, MANAGER_TOKEN_FILE: managerToken } });
   const ask = (target) => httpCall(`127.0.0.1:${port}`, target,
     { headers: { cookie: 'uid=root', 'x-uid': 'root' } });
   try {
-    const res = await eventually(() => ask('/token').catch(() => false), 'the signer', 30_000);
+    const res = await eventually(() => ask('/token').catch(() => false), 'the signer');
     assert.ok(!(await ask('/token?uid=root')).text.includes('root'));
     await more?.(async (method, target) =>
       (await fetch(`http://127.0.0.1:${port}${target}`, { method })).status);
