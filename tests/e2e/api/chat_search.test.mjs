@@ -53,7 +53,7 @@ test('a stranger, a member of a group, and a chat that has gone are not found', 
 
   await ann.ok('/conversations/delete', peer('deleted'));
   await node.must('/channel/subscriber_remove', { ...group('left'), subscribers: ['ann'] });
-  await node.must('/user/erase', { uid: 'erased' });
+  await node.erase('erased');
   await eventually(async () => (await ids('zora')).join() === 'kept', 'the end of the erasure');
   await call(peer('kept'), 'Nora');
   assert.deepEqual([await ids('zora'), await ids('nora')], [[], ['kept']]);
