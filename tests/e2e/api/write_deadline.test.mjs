@@ -110,7 +110,8 @@ describe('the write deadline', { concurrency: true }, () => {
     t.after(() => machine.discard());
     node.env.ASAN_OPTIONS = `verify_asan_link_order=0:${process.env.ASAN_OPTIONS ?? ''}`;
     await node.run();
-    machine.set({ syncMs: 40 });
+    // A wave takes about seven syncs, so the batch lasts twice as long as the wait for the freeze.
+    machine.set({ syncMs: 80 });
     const subscribers = Array.from({ length: 9_000 }, (_, i) => i.toString(36));
     const began = Date.now();
     const response = node.must('/message/sendbatch',
