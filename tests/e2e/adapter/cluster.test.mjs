@@ -19,8 +19,9 @@ it('loses, doubles and reorders nothing when a node of three is killed', async (
     [online(t, urls, 'ann'), online(t, [urls[1], urls[2]], 'ben')]);
   const team = await ann.createGroup('Team', ['ben']);
   const doomed = await say(ben, team, 'to be recalled');
-  await Promise.all([ann.open(team), ben.open(team)]);
+  // If `open` came before the push, the message would count as history, and not be announced.
   await becomes(() => ann.heard.length, 1);
+  await Promise.all([ann.open(team), ben.open(team)]);
 
   const texts = { ann: numbered('ann', 60), ben: numbered('ben', 60) };
   const killed = new Promise((done) => {

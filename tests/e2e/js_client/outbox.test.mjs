@@ -5,6 +5,7 @@ import { after, before, describe, it } from 'node:test';
 import * as adapter from '../support/adapter.mjs';
 import * as client from '../support/js_client.mjs';
 import { Browser, Tab } from '../support/tabs.mjs';
+import { pushedTo } from './pushed.mjs';
 
 const { becomes, chatNode, numbered, person, say } = adapter;
 
@@ -20,8 +21,8 @@ describe('a public service', { concurrency: true }, () => {
   for (const [name, { online, start }] of Object.entries({ client, adapter })) {
     it(`takes two lines to each of 70 people from the ${name}`, async (t) => {
       const [uid, peers] = [`many-${name}`, numbered(name, 70)];
-      await Promise.all(peers.map((x) => node.must('/message/send',
-        { from_uid: x, channel_id: uid, channel_type: 1, payload: btoa('{"content":"hi"}') })));
+      await pushedTo(node, uid, peers.length, () => Promise.all(peers.map((x) => node.must('/message/send',
+        { from_uid: x, channel_id: uid, channel_type: 1, payload: btoa('{"content":"hi"}') }))));
       const chat = await online(t, node.url, uid, name === 'client' ? { storage: storage() } : {});
       const closed = { id: 'no-member', type: 2 };
       for (const [i, x] of peers.entries()) {

@@ -6,6 +6,7 @@ import { becomes, chatNode, Line, numbered, online as adapter, person, say, sign
   from '../support/adapter.mjs';
 import { sendAs, sendText } from '../support/chat_page.mjs';
 import { jindou, online, start } from '../support/js_client.mjs';
+import { pushedTo } from './pushed.mjs';
 
 const idsOf = (chat) => chat.chats().map((x) => x.chat.id);
 
@@ -26,10 +27,12 @@ describe('the state of a client', { concurrency: true }, () => {
   /** Gives `uid` chats with one unread message each. The first three are the oldest. */
   async function fill(uid, count) {
     const peers = numbered(`${uid}-`, count);
-    for (const peer of peers.slice(0, 3))
-      await sendText(node, peer, uid, 'old');
-    for (let i = 3; i < count; i += 50)
-      await Promise.all(peers.slice(i, i + 50).map((x) => sendText(node, x, uid, 'hello')));
+    await pushedTo(node, uid, count, async () => {
+      for (const peer of peers.slice(0, 3))
+        await sendText(node, peer, uid, 'old');
+      for (let i = 3; i < count; i += 50)
+        await Promise.all(peers.slice(i, i + 50).map((x) => sendText(node, x, uid, 'hello')));
+    });
     await becomes(async () => (await node.must('/conversation/unread', { uid })).chats, count);
     return peers;
   }
@@ -163,7 +166,7 @@ describe('the state of a client', { concurrency: true }, () => {
   it('sends, edits and previews a custom type', async (t) => {
     const hal = await online(t, node.url, 'hal');
     const order = { type: 3001, content: 'Order 17: paid', state: 'paid', note: 'x'.repeat(200) };
-    const sent = await say(hal, person('iva'), order);
+    const sent = await pushedTo(node, 'iva', 1, () => say(hal, person('iva'), order));
     const iva = await online(t, node.url, 'iva', { previewBytes: 64 });
     await becomes(() => iva.chats()[0]?.last.payload, { type: 3001, content: order.content });
     await assert.rejects(iva.edit(iva.chats()[0].last, 'text'), /only a preview/);

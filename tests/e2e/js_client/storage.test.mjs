@@ -9,6 +9,7 @@ import * as adapter from '../support/adapter.mjs';
 import { launchBrowser } from '../support/console.mjs';
 import { jindou, online, script, start } from '../support/js_client.mjs';
 import { Browser, Tab } from '../support/tabs.mjs';
+import { pushedTo } from './pushed.mjs';
 
 const { becomes, chatNode, numbered, person, say, sign, textsOf } = adapter;
 
@@ -241,7 +242,7 @@ describe('the storage of @jindou/client', { concurrency: true }, () => {
 
     await jon.recall(doomed);
     await kim.close();
-    await node.must('/user/erase', { uid: 'kim' });
+    await node.erase('kim');
     await say(jon, team, 'missed');
     let token = () => Promise.reject(new Error('offline'));
     const second = open({ offline: true, token: () => token() });
@@ -259,8 +260,8 @@ describe('the storage of @jindou/client', { concurrency: true }, () => {
 
   it('keeps the badge and the later pages of a stored list', async (t) => {
     const open = tabsOf(t, 'pia', { keepChats: true, uid: 'pia' });
-    await Promise.all(numbered('pal', 55).map((uid) => node.must('/message/send',
-      { from_uid: uid, channel_id: 'pia', channel_type: 1, header: { red_dot: 1 }, payload: 'e30=' })));
+    await pushedTo(node, 'pia', 55, () => Promise.all(numbered('pal', 55).map((uid) => node.must('/message/send',
+      { from_uid: uid, channel_id: 'pia', channel_type: 1, header: { red_dot: 1 }, payload: 'e30=' }))));
     await becomes(() => jindou.fetchUnread(node.url, () => sign('pia')), 55);
     const first = await open.online();
     await becomes(() => /pal/.test(open.browser.text), true);
