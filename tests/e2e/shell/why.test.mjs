@@ -1,7 +1,7 @@
 // Causes delivery problems on purpose, and checks that the shell's `why`
 // command names the right cause.
 import assert from 'node:assert/strict';
-import { mkdtempSync, rmSync, statfsSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { after, before, test } from 'node:test';
@@ -272,13 +272,12 @@ test('does not miss a stored message that has no trace', async () => {
 });
 
 test('a full disk is named', async () => {
-  const { bavail, bsize } = statfsSync(tmpdir());
   const full = await NodeProcess.start('--auth.token-auth-on=false',
     '--storage.reserve-bytes=8388608');
   try {
     await full.stop();
-    full.options.push(
-      `--storage.free-bytes-min=${bavail * bsize + 2 ** 30}`);
+    // This is the highest value, because other tests free gigabytes at any time.
+    full.options.push('--storage.free-bytes-min=1024G');
     full.readyStatus = 503;
     await full.run();
     const a = new Client('a', '');
