@@ -138,6 +138,9 @@ test('three accounts cannot bury a report, and a moderator dismisses theirs', as
   for (const uid of trolls)
     for (let i = 0; i < 20; ++i)
       await report(uid, person(`invented${i}`), { reason: 'child_safety' });
+  // Reports of the same millisecond are sorted by their ids.
+  const flooded = Date.now();
+  await eventually(() => Date.now() > flooded, 'the next millisecond');
   const spam = await report('cem', person('max'));
   const threat = await report('dan', person('max'), { reason: 'violence' });
   const list = async (fields) => (await node.must('/report/list', fields)).reports.map((x) => x.report_id);
