@@ -33,18 +33,20 @@ after(async () => {
   await node.discard();
 });
 
-/** Who has received `text`, once all have what was sent behind it. */
-async function receivers(text) {
+const received = (uid, text) => all[uid].recvs.find((m) => m.text === text);
+
+/** Asserts that only the users `due` have `text`, once all have what was sent behind it. */
+async function reaches(text, due) {
+  // The marks use other channels, so they can overtake the text.
+  await eventually(() => due.every((uid) => received(uid, text)), `${text} at ${due}`);
   for (const uid of people) {
     const mark = `behind ${text}`;
     await node.must('/message/send', { from_uid: 'backend', channel_id: uid,
       channel_type: 1, payload: Buffer.from(mark).toString('base64') });
     await eventually(() => all[uid].recvs.some((m) => m.text === mark), mark);
   }
-  return people.filter((uid) => all[uid].recvs.some((m) => m.text === text));
+  assert.deepEqual(people.filter((uid) => received(uid, text)).sort(), due.toSorted(), text);
 }
-
-const received = (uid, text) => all[uid].recvs.find((m) => m.text === text);
 
 /** Sends by HTTP; `to` is a channel or a list. */
 const post = (text, to, header) => node.must('/message/send', { header,
@@ -83,9 +85,8 @@ for (const { what, type, id, subscribers, reasons, receive } of [
       const text = `${what} from ${uid}`;
       assert.equal((await all[uid].send(text, id, type)).reason, reason, text);
       const due = reason === 1 ? receive.filter((x) => x !== uid) : [];
-      const got = await receivers(text);
-      assert.deepEqual(got.sort(), due.sort(), text);
-      for (const m of got.map((x) => received(x, text)))
+      await reaches(text, due);
+      for (const m of due.map((x) => received(x, text)))
         assert.deepEqual([m.channelId, m.channelType, m.fromUid],
           [id, type, uid]);
     }
@@ -94,7 +95,7 @@ for (const { what, type, id, subscribers, reasons, receive } of [
 test('an agent answers over HTTP into the channel of its user', async () => {
   await post('reply', { channel_id: 'member@agent', channel_type: 11,
     from_uid: 'agent' }, {});
-  assert.deepEqual(await receivers('reply'), ['member', 'agent']);
+  await reaches('reply', ['member', 'agent']);
 });
 
 test('a list of receivers is a temporary channel of its own', async () => {
@@ -102,7 +103,7 @@ test('a list of receivers is a temporary channel of its own', async () => {
   for (const header of [stored, { ...stored, no_persist: 1 }]) {
     const text = `list ${JSON.stringify(header)}`;
     await post(text, { subscribers: ['staff', visitor] }, header);
-    assert.deepEqual(await receivers(text), ['staff', visitor]);
+    await reaches(text, ['staff', visitor]);
     const m = received('staff', text);
     assert.equal(m.channelType, 8);
     assert.match(m.channelId, header.no_persist ? /^systemcmdonline$/
@@ -115,7 +116,7 @@ test('a command goes to the members, beside the messages', async () => {
   const group = { channel_id: 'crew', channel_type: 2 };
   await node.must('/channel', { ...group, subscribers: ['member', visitor] });
   await post('order', group, { sync_once: 1 });
-  assert.deepEqual(await receivers('order'), ['member', visitor]);
+  await reaches('order', ['member', visitor]);
   const m = received('member', 'order');
   assert.deepEqual([m.channelId, m.channelType, m.flags & 4], ['crew', 2, 4]);
   assert.deepEqual(await node.history('member', 'crew', 2), []);

@@ -108,6 +108,8 @@ test('pushes from another node have no streams', async (t) => {
     { ...crew, subscribers: ['bot', 'phone', 'web'] });
   await bot.send('direct', 'crew', 2,
     { flags: noPersist, setting: oldStream | stream });
+  // A stored message waits for a direct one only for 250 ms.
+  await eventually(() => phone.recvs.length > 0 && web.recvs.length > 0, 'the direct message');
   await streamTo(cluster.node(1), crew, [phone, web]);
   const settings = (c) => c.recvs.map((x) => x.setting);
   assert.deepEqual(settings(phone), [0, 0, 0]);
@@ -127,10 +129,13 @@ test('strict payloads stop the commands of clients only', async (t) => {
     { type: 99, cmd: 'typing' }, { type: 99, cmd: 'messageEerase' }];
   for (const [payload, flags, reason] of [[text, 0, 1], [typing, noPersist, 1],
     [typing, 0, 11], [erase, noPersist, 11], [{ type: '99' }, 0, 11]]) {
+    const count = phone.recvs.length + (reason === 1 ? 2 : 0);
     const binary = await ann.send(JSON.stringify(payload), 'phone', 1, { flags });
     const json = await web.send('phone', 1, payload,
       { header: { noPersist: flags === noPersist } });
     assert.deepEqual([binary.reason, json.reasonCode], [reason, reason]);
+    // The two senders have different channels, whose pushes can overtake each other.
+    await eventually(() => phone.recvs.length >= count, 'the accepted messages');
   }
 
   const chat = { login_uid: 'ann', channel_id: 'phone', channel_type: 1 };

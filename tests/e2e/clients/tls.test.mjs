@@ -91,6 +91,8 @@ test('messages go both ways between TLS, WebSocket over TLS and TCP',
     assert.equal((await a.send('b', 1, long)).reasonCode, 1);
     assert.equal((await b.send('a', 1, long)).reasonCode, 1);
     assert.equal((await a.send('c', 1, 'to frames')).reasonCode, 1);
+    // The push of another channel could overtake this one.
+    await eventually(() => a.recvs.length === 1, 'the first RECV of a');
     assert.equal((await c.send('"to texts"', 'a')).reason, 1);
     await eventually(() => a.recvs.length === 2, 'RECVs of a');
     await eventually(() => b.recvs.length === 1, 'RECV of b');
