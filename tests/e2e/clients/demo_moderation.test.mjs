@@ -44,6 +44,8 @@ async function createGroup(tab, name, uids) {
 
 test('a user reports and blocks, the sender recalls, and a moderator reads and bans', async (t) => {
   const [alice, bob] = await Promise.all([tabOf(t, { user: 'alice' }), tabOf(t, { user: 'bob' })]);
+  // The page stores a profile beside the login. Until then, nobody finds the user or has the name.
+  await Promise.all([alice.shows('.self .name', /Alice/), bob.shows('.self .name', /Bob/)]);
   await createGroup(bob, 'Club', 'alice');
   await bob.say('Listen');
   await bob.say(insult);
