@@ -52,6 +52,8 @@ async function tabOf(t, uid, attributes = '', js = '') {
 async function sendPicture(tab, caption) {
   await tab.page.setInputFiles('[type=file]', picture);
   await tab.say(caption);
+  // The picture waits here while it is cleaned, and a further one would join its message.
+  await tab.lacks('.uploads li');
 }
 
 /** The texts that the node has, each with a plus if the bucket has its picture. */
@@ -218,7 +220,8 @@ test('a dropped or pasted picture is checked too, and so is a profile picture', 
   await sendAs(node, 'ben', 'hal', 'Hi');
   await tab.openChat('ben');
   await tab.page.waitForSelector('.attach');
-  await tab.page.locator('textarea').evaluate((field) => {
+  // The element listens for files a moment after it has rendered, when it also takes the focus.
+  await tab.page.locator('textarea:focus').evaluate((field) => {
     const { DataTransfer, DragEvent, ClipboardEvent } = globalThis;
     const data = new DataTransfer();
     data.items.add(new File(['II*\0location'], 'RAW.NEF'));

@@ -53,7 +53,7 @@ test('typed Markdown is formatted, also after an edit, and other texts stay as t
   for (const [tag, text] of [['strong', 'Due'], ['code', 'Monday'], ['li em', 'paper'], ['.mention', '@all']])
     await tab.shows(`.markdown ${tag}`, text);
   await tab.shows('span.text', '2*3*4');
-  await becomes(async () => (await lastPayload('ada', group)).format, 'markdown');
+  await becomes(async () => (await lastPayload('ada', group))?.format, 'markdown');
 
   await tab.act('Due', 'Edit');
   await tab.say('# 1');
