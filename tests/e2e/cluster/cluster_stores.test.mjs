@@ -103,6 +103,9 @@ describe('stores of a cluster', { concurrency: true }, () => {
       await damage(two, 'needle');
       await said(two);
       await logs(two, /\[message-repaired\]/);
+      // The node writes that line before it takes the message off its list.
+      await eventually(async () => await two.metric('jindou_messages_damaged') === 0,
+        'the end of the repair');
       assert.deepEqual(await said(two), texts);
       const shown = await two.metrics();
       assert.match(shown, /^jindou_messages_repaired_total 1$/m);

@@ -203,10 +203,15 @@ test('backups keep the pictures after a start with an empty folder', async (t) =
   await node.run();
   await node.must('/file/delete', { key: revoked.key });
   await node.must('/message/send', { ...chat, from_uid: 'ann', payload: btoa('after the loss') });
-  const newest = await rotate(node);
-  assert.deepEqual([...pictures, untracked, revoked].map((x) => existsSync(fileIn(newest, x))),
-    [true, true, true, false]);
-  assert.ok((await verb('--export', newest, '--channel', '2/g1')).out.includes(btoa('after the loss')));
+  // A backup stays for at most two seconds, and its removal begins with backup.txt.
+  const { kept, out } = await eventually(async () => {
+    const newest = await rotate(node);
+    const seen = { kept: [...pictures, untracked, revoked].map((x) => existsSync(fileIn(newest, x))),
+      ...await verb('--export', newest, '--channel', '2/g1') };
+    return existsSync(join(newest, 'backup.txt')) && seen;
+  }, 'a backup that stays while it is read');
+  assert.deepEqual(kept, [true, true, true, false]);
+  assert.ok(out.includes(btoa('after the loss')));
   await eventually(async () => `${await alertsOf(node)}` === 'JindouFilesMissing', 'the alert', 60_000);
   assert.equal(await node.metric('jindou_files_missing'), 3);
 

@@ -100,9 +100,11 @@ async function readiness(node) {
 }
 
 async function expectAllOf(node, sender) {
+  // A running sender can get further SENDACKs after the node has read the history.
+  const acked = [...sender.acked];
   const stored = await node.history('ann', 'ben', 1);
   stored.forEach((m, n) => assert.equal(m.message_seq, n + 1));
-  for (const x of sender.acked)
+  for (const x of acked)
     assert.equal(Buffer.from(stored[x.seq - 1].payload, 'base64').toString(),
       x.text);
 }
