@@ -4,6 +4,7 @@ import { after, before, describe, test } from 'node:test';
 
 import { becomes, chatNode, Line, online, person, say } from '../support/adapter.mjs';
 import { Bucket } from '../support/bucket.mjs';
+import { pushedTo } from '../support/pushed.mjs';
 
 let node;
 let bucket;
@@ -141,7 +142,7 @@ describe('the adapter in a public chat', { concurrency: true }, () => {
     const content = 'x'.repeat(600_000);
     const sendLarge = (from) => node.must('/message/send', { from_uid: from, channel_id: 'kim', channel_type: 1,
       payload: Buffer.from(JSON.stringify({ type: 1, content })).toString('base64') });
-    await Promise.all(['s1', 's2', 's3'].map(sendLarge));
+    await pushedTo(node, 'kim', 3, () => Promise.all(['s1', 's2', 's3'].map(sendLarge)));
     const line = await Line.to(t, node);
     const [whole, short] = await Promise.all([online(t, node.url, 'kim'),
       online(t, node.url, 'kim', { previewBytes: 100, socketUrl: line.socketUrl })]);

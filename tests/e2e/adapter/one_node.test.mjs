@@ -6,6 +6,7 @@ import {
   becomes, chatNode, Line, numbered, online, person, say, sign, start, textsOf,
 } from '../support/adapter.mjs';
 import { eventually } from '../support/node_process.mjs';
+import { pushedTo } from '../support/pushed.mjs';
 
 let node;
 
@@ -77,7 +78,7 @@ it('shows names, previews, unread counts, typing and replies', async (t) => {
 it('pages through the history, and jumps to a search result', async (t) => {
   const [cat] = await users(t, 'cat');
   const texts = numbered('word', 130);
-  await say(cat, person('dan'), ...texts);
+  await pushedTo(node, 'dan', texts.length, () => say(cat, person('dan'), ...texts));
   const [dan] = await users(t, 'dan');
   const id = person('cat');
   await dan.open(id);

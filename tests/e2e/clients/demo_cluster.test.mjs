@@ -21,10 +21,7 @@ async function shortenTokens(tab, sub) {
 }
 
 const steps = {
-  async 'names, unread counts and typing'({ alice, bob, carol }) {
-    // The page stores a profile beside the login. Until then, nobody finds the user or has the name.
-    for (const [name, tab] of Object.entries({ Alice: alice, Bob: bob, Carol: carol }))
-      await tab.shows('.self .name', new RegExp(name));
+  async 'names, unread counts and typing'({ alice, bob }) {
     await alice.view('no-chats');
     await alice.click('New chat');
     await alice.page.keyboard.type('bob\n');

@@ -36,10 +36,7 @@ async function drawPicture({ page }) {
 }
 
 const steps = {
-  async 'ticks and presence'({ alice, bob, carol }) {
-    // The page stores a profile beside the login. Until then, nobody finds the user or has the name.
-    for (const [name, tab] of Object.entries({ Alice: alice, Bob: bob, Carol: carol }))
-      await tab.shows('.self .name', new RegExp(name));
+  async 'ticks and presence'({ alice, bob }) {
     await alice.click('New chat');
     await alice.page.keyboard.type('bob\n');
     await alice.say('Are you there?');

@@ -51,8 +51,10 @@ const mistakesOf = (tab) => tab.printed.filter((x) => !x.includes('in time'));
 
 const hasStored = (tab, text) => tab.page.evaluate(async (wanted) => {
   const done = (x) => new Promise((resolve) => { x.onsuccess = () => resolve(x.result); });
-  const [{ name }] = await indexedDB.databases();
-  const database = await done(indexedDB.open(name));
+  const [first] = await indexedDB.databases();
+  if (!first)
+    return false;
+  const database = await done(indexedDB.open(first.name));
   const all = await done(database.transaction('entries').objectStore('entries').getAll());
   database.close();
   return all.join().includes(wanted);

@@ -4,8 +4,8 @@ import { after, before, describe, it } from 'node:test';
 
 import * as adapter from '../support/adapter.mjs';
 import * as client from '../support/js_client.mjs';
+import { pushedTo } from '../support/pushed.mjs';
 import { Browser, Tab } from '../support/tabs.mjs';
-import { pushedTo } from './pushed.mjs';
 
 const { becomes, chatNode, numbered, person, say } = adapter;
 

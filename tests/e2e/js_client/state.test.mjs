@@ -6,7 +6,7 @@ import { becomes, chatNode, Line, numbered, online as adapter, person, say, sign
   from '../support/adapter.mjs';
 import { sendAs, sendText } from '../support/chat_page.mjs';
 import { jindou, online, start } from '../support/js_client.mjs';
-import { pushedTo } from './pushed.mjs';
+import { pushedTo } from '../support/pushed.mjs';
 
 const idsOf = (chat) => chat.chats().map((x) => x.chat.id);
 

@@ -8,8 +8,8 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import * as adapter from '../support/adapter.mjs';
 import { launchBrowser } from '../support/console.mjs';
 import { jindou, online, script, start } from '../support/js_client.mjs';
+import { pushedTo } from '../support/pushed.mjs';
 import { Browser, Tab } from '../support/tabs.mjs';
-import { pushedTo } from './pushed.mjs';
 
 const { becomes, chatNode, numbered, person, say, sign, textsOf } = adapter;
 

@@ -46,6 +46,9 @@ export async function runSteps(t, steps, options) {
         const url = `http://${cluster.nodes[i].http}/demo/#user=${uid}`;
         return [uid, await tab.logIn(url, secrets['demo.secret'])];
       })));
+    // The page stores a profile beside the login. Until then, nobody finds the user or has the name.
+    for (const name of ['Alice', 'Bob', 'Carol'])
+      await tabs[name.toLowerCase()].shows('.self .name', new RegExp(name));
     for (const [name, step] of Object.entries(steps)) {
       const start = Date.now();
       await step({ ...tabs, cluster }).catch(async (cause) => {

@@ -1,6 +1,6 @@
-import { sign } from '../support/adapter.mjs';
-import { eventually } from '../support/eventually.mjs';
-import { tryLogin } from '../support/jwt.mjs';
+import { sign } from './adapter.mjs';
+import { eventually } from './eventually.mjs';
+import { tryLogin } from './jwt.mjs';
 
 /**
  * Runs `send`, and waits until the node has pushed `count` messages to `uid`. A push follows the
