@@ -21,7 +21,7 @@ const hook = (node) => new Promise((done) => {
 test('the stop hook waits for a silent node, but not for one that has ended', async (t) => {
   const node = await NodeProcess.startFor(t);
   assert.equal(await hook(node), 0, 'a single node');
-  node.child.kill('SIGSTOP');
+  await node.freeze();
   const silent = await hook(node);
   await node.kill();
   assert.equal(silent, 1);

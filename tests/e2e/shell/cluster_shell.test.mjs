@@ -134,7 +134,7 @@ function shell() {
   });
 
   test('names an unresponsive node and shows its lag', async () => {
-    c.node(3).child.kill('SIGSTOP');
+    await c.node(3).freeze();
     const top = await cells('top --limit 1', 'node', 'state');
     assert.match(top[1], /^3 silent: no/);
     assert.equal((await ask(c.node(2), 'show user:bob')).silent, '3');

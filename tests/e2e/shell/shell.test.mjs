@@ -273,7 +273,7 @@ test('a stopped node is named as one, and serves shells again afterwards',
   async () => {
     const open = onTerminal(node, { HOME: folder });
     await eventually(() => open.screen.includes('jindou> '), 'the prompt');
-    node.child.kill('SIGSTOP');
+    await node.freeze();
     const got = await run([...toNode(node), '-e', 'version']);
     open.type('version\r');
     await eventually(() => /does not answer|closed the connection/

@@ -210,7 +210,7 @@ test('why knows every answer while all nodes run', async (t) => {
 test('why says nothing false during and after the freeze of a node', async (t) => {
   const node = cluster.node(dice.pick(messages.flatMap((m) => [...m.confirmed])).node);
   frozen = node.id;
-  node.child.kill('SIGSTOP');
+  await node.freeze();
   try {
     await send(dice.pick(groups));
     await askAll(t);
