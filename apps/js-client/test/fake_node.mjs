@@ -30,6 +30,23 @@ export function memory({ plain = false } = {}) {
   };
 }
 
+/**
+ * Makes intervals of mocked timeouts, so that each fires once after a sleep, as on a device. A mocked
+ * interval of Node.js fires for every missed period, and goes on if its own callback clears it.
+ */
+function mockIntervals(t) {
+  t.mock.method(globalThis, 'setInterval', (callback, ms) => {
+    const interval = {};
+    const fire = () => {
+      interval.next = setTimeout(fire, ms);
+      callback();
+    };
+    interval.next = setTimeout(fire, ms);
+    return interval;
+  });
+  t.mock.method(globalThis, 'clearInterval', (interval) => clearTimeout(interval?.next));
+}
+
 /** It has the one-to-one chats of one user. */
 export class FakeNode {
   /** The rows of each chat, and the drafts, by the uid of the peer. */
@@ -67,7 +84,8 @@ export class FakeNode {
 
   constructor(t) {
     this.t = t;
-    t.mock.timers.enable({ apis: ['setTimeout', 'setInterval', 'Date'], now: 1e12 });
+    t.mock.timers.enable({ apis: ['setTimeout', 'Date'], now: 1e12 });
+    mockIntervals(t);
   }
 
   async pass(ms = 1000) {
