@@ -32,7 +32,7 @@ const introduction = `# Rate limits and quotas
 
 All users of a node share its threads, its memory and its disk. This page lists how much of them a user,
 an address, a connection or a channel can take. The limits on messages and calls do not apply to your back
-end. Limits per user help only if new accounts are hard to get, and your token signer decides that.
+end. Limits per user help only if new accounts are hard to get. That depends on who gets a token from you.
 
 - **Each node counts separately,** unless a row says "in the cluster".
 - A *burst* is the amount that passes at once after a pause. A burst option of 0 uses the rate.
