@@ -208,7 +208,8 @@ test('players load nothing before a click, and only files of the node', async (t
 });
 
 test('lines say who came and went, no user looks like the system, and a removal is told', async (t) => {
-  await Promise.all([rename('gil', 'Gil Ross'), rename('sly', 'System')]);
+  // A new name is announced only in one-to-one chats, so the names come first.
+  await Promise.all([rename('gil', 'Gil Ross'), rename('hal', 'Hal Berg'), rename('sly', 'System')]);
   const trip = await createGroup('gil', 'Trip', ['fay', 'sly']);
   const tab = await tabOf(t, 'fay', '', { js: `a.renderMessage = (x) =>
     x.payload?.type === 1500 ? new Text('Drawn by the page') : null;` });
@@ -220,7 +221,6 @@ test('lines say who came and went, no user looks like the system, and a removal 
   await sendText(node, '', trip.channel_id, 'The service pauses at midnight.', inGroup);
   await sendJson('', trip.channel_id, { type: 1500 }, inGroup);
   await callAs('gil', '/channel/profile', { ...trip, name: 'Trip to Rome' });
-  await rename('hal', 'Hal Berg');
   await becomes(() => tab.page.locator('.system-line').allTextContents(), ['Gil Ross created the group',
     'Gil Ross added Hal Berg', 'System (a user) left', 'Gil Ross renamed the group']);
   assert.equal(await tab.page.locator('.system-line button').count(), 0);
