@@ -73,6 +73,13 @@ void timer_clock::cancel_all() {
 }
 
 void timer_clock::wake_for(time_point due, std::unique_lock<std::mutex> guard) {
+  if (stopped_) {
+    // A detached actor can outlive the thread of the clock. Its timer would
+    // keep it alive, and the actor system would wait for it forever.
+    guard.unlock();
+    cancel_all();
+    return;
+  }
   if (due >= wakes_at_)
     return;
   wakes_at_ = time_point::min();

@@ -34,7 +34,8 @@ public:
   void cancel_timeouts(caf::abstract_actor* self) override;
   void cancel_all() override;
 
-  /// Delivers the timers until `stop`, and then drops the remaining ones.
+  /// Delivers the timers until `stop`, and then drops the remaining ones. A
+  /// timer that is set after `stop` is dropped at once.
   void run();
   void stop();
 

@@ -1,4 +1,5 @@
 #include "messages/scheduling/scheduler.hpp"
+#include "messages/scheduling/timer_clock.hpp"
 
 #include <caf/actor_system.hpp>
 #include <caf/actor_system_config.hpp>
@@ -123,6 +124,21 @@ TEST_F(scheduler_test, an_early_timer_does_not_wait_for_a_late_one) {
   caf::delayed_anon_send(target, 1ms, 1);
   EXPECT_TRUE(happens(signalled));
   caf::anon_send_exit(target, caf::exit_reason::user_shutdown);
+}
+
+TEST_F(scheduler_test, a_stopped_clock_keeps_no_actor_alive) {
+  const auto target = caf::actor_cast<caf::strong_actor_ptr>(spawn([](int) {}));
+  timer_clock clock;
+  clock.stop();
+  clock.run();
+  const auto references = target->strong_refs.load();
+  const auto due = clock.now() + std::chrono::seconds{1};
+  clock.schedule_message(
+    due, target,
+    caf::make_mailbox_element(target, caf::make_message_id(), {}, 0));
+  EXPECT_EQ(target->strong_refs.load(), references);
+  clock.set_request_timeout(due, target->get(), caf::make_message_id());
+  EXPECT_EQ(target->strong_refs.load(), references);
 }
 
 TEST_F(scheduler_test, a_request_without_a_response_times_out) {
