@@ -94,7 +94,8 @@ for (const library of libraries) describe(library.name, () => {
     await assert.rejects(chat.groups.set(group, { name: 'Half', members: ['ann'] }), { outcome: 'unknown' });
   });
 
-  it('leaves a frozen node for the next one', (t) => retryIfLate(1500, async () => {
+  // One attempt gets a third of the timeout.
+  it('leaves a frozen node for the next one', (t) => retryIfLate(500, async () => {
     const { proxy, group, stored } = await setUp(t, ({ path }) => path === send ? 'hang' : undefined);
     const chat = await open([proxy.url, `http://${node.http}`], { timeoutMs: 1500 });
     await chat.send({ group, text: 'one' });

@@ -271,7 +271,8 @@ plugin: {install: ["https://example.org/ai.wkp?key=s3cret"]}`);
     await Promise.all(cluster.nodes.map((x) => x.run()));
     for (const x of cluster.nodes)
       await becomes(x, '503 receiving-move');
-    await importMessage(one, 1);
+    // Only the node that responds has certainly applied the import.
+    await importMessage(three, 1);
     await three.stop();
     await eventually(async () => (await two.post('/import/complete', {}))
       .status === 200, 'the mark', 60_000);

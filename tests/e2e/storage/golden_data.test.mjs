@@ -95,7 +95,9 @@ for (const [format, level] of [[6, 1], [8, 2], [9, 3], [10, 4], [11, 5], [12, 6]
     assert.equal(status.level, level);
     assert.deepEqual(formats(), [format, format, format]);
     if (format < newestFormat) {
-      assert.equal(status.step, 'finalize');
+      // After a start, a member can count as missing for a moment.
+      await eventually(async () => (await ask(cluster.node(1), 'upgrade status')).step === 'finalize',
+        'the step finalize');
       await ask(cluster.node(1), 'upgrade finalize');
       await eventually(() => formats().every((x) => x === newestFormat), 'the migration');
     }

@@ -80,5 +80,5 @@ test('the service with a built image differs only in its build', () => {
 test('a variable of the new set-up takes its value from .env, or the guide says that it is fixed', () => {
   const fixed = Object.entries(servicesOf('deploy/compose.yaml').jindou.environment)
     .filter(([name, value]) => !value.startsWith(`\${${name}`)).map(([name]) => name);
-  assert.deepEqual(fixed, /\) fixes (.*?)so `\.env`/s.exec(read('../docs/operate/docker.md'))[1].match(/JINDOU_\w+/g));
+  assert.deepEqual(fixed, /\) hard-codes (.*?)so `\.env`/s.exec(read('../docs/operate/docker.md'))[1].match(/JINDOU_\w+/g));
 });
