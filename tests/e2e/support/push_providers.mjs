@@ -67,6 +67,9 @@ export class StandIn {
   #receive(request, response) {
     const [parts, connection] = [[], request.socket.remotePort];
     request.on('error', () => {}).on('data', (part) => parts.push(part)).on('end', async () => {
+      // With HTTP/2, this event also comes if the node is killed in the middle of the request.
+      if (request.aborted)
+        return;
       const seen = { path: request.url, headers: request.headers, bytes: Buffer.concat(parts),
         version: request.httpVersion, connection, session: request.stream?.session, time: Date.now() };
       const device = this.deviceOf(seen);
