@@ -49,6 +49,6 @@ bundle "${languages[@]}" --format=esm --outdir="$to/client/jindou-chat"
 cp "$to"/client/jindou-chat/*.js "$to/"
 gzip -9nkf "$to/jindou-chat.js" "$to"/client/{,jindou-chat/}*.js
 # Every page of a product loads this one. Zopfli takes 3 seconds, and saves a further 4 %.
-! command -v pigz >/dev/null || pigz -11 -nkf "$to/client/jindou-chat.js"
+! command -v pigz >/dev/null || pigz -11 -b 1024 -nkf "$to/client/jindou-chat.js"
 # The page comes last, because its time marks a complete build.
 cp ../js-client/jindou-push.js static/{icon.svg,app.webmanifest,index.html} "$to/"

@@ -8,11 +8,10 @@ exec 9<..
 flock --shared 9
 
 # The licences of the libraries ask for their notice in every copy.
-libraries=(preact markdown-it linkify-it entities mdurl punycode.js uc.micro)
 notices() {
   local name
   echo '/*! jindou is under the Apache License 2.0.'
-  for name in "${libraries[@]}"; do
+  for name; do
     printf '\n%s:\n' "$name"
     cat "../node_modules/$name"/LICEN[CS]E*
   done
@@ -28,5 +27,8 @@ styles=$(mktemp --suffix=.txt)
 trap 'rm -f "$styles"' EXIT
 bundle styles/index.css >"$styles"
 scripts() {
-  bundle --alias:jindou-styles="$styles" --banner:js="$(notices)" "$@"
+  local libraries=(preact)
+  # The other libraries belong to the parts, which a script with a folder for them loads later.
+  [[ $* == *PARTS_FOLDER* ]] || libraries+=(markdown-it linkify-it entities mdurl punycode.js uc.micro)
+  bundle --alias:jindou-styles="$styles" --banner:js="$(notices "${libraries[@]}")" "$@"
 }
