@@ -38,9 +38,12 @@ constexpr feature_level fifth_feature_level = 5;
 /// and rules in every group.
 constexpr feature_level sixth_feature_level = 6;
 
+/// The level that all work after release 0.7.0 shares, until the next release.
+constexpr feature_level seventh_feature_level = 7;
+
 /// The highest level that this program knows. A feature asks for its own level
 /// and never for this one, which rises after each release.
-constexpr feature_level newest_feature_level = sixth_feature_level;
+constexpr feature_level newest_feature_level = seventh_feature_level;
 
 /// Returns the sentences that tell an operator why the node stops at `level`,
 /// which is above `newest_feature_level`. There is no final full stop.

@@ -42,6 +42,8 @@ constexpr std::array all_migrations{
   migration{10},
   // Feature level 6. This step also runs while the node serves requests.
   migration{11},
+  // Feature level 7. This step also runs while the node serves requests.
+  migration{12},
 };
 
 static_assert(std::ssize(all_migrations) == version);

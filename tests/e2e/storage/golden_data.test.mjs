@@ -18,7 +18,7 @@ import { readAll } from '../support/golden_talk.mjs';
 import { eventually, NodeProcess } from '../support/node_process.mjs';
 import { ask } from '../support/shell.mjs';
 
-const newestFormat = 12;
+const newestFormat = 13;
 
 function goldenOf(format) {
   const golden = fileURLToPath(new URL(`../../golden/data-v${format}`, import.meta.url));

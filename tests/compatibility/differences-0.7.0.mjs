@@ -1,0 +1,7 @@
+// The tests of release 0.7.0 that fail with this build. tests/README.md describes the fields.
+export const everywhere = [{
+  // As entries of the list, 16 tests would each first wait a minute for the old format.
+  reason: 'The tests pin the store format of their release.',
+  replace: [['const newestFormat = 12;', 'const newestFormat = 13;', 'tests/e2e/storage/golden_data.test.mjs']] }];
+
+export default [];
