@@ -71,6 +71,7 @@ const std::map<std::string, names> may_use{
   {"messages/moderation", {"utf8proc.h"}},
   {"messages/reactions", {"utf8proc.h"}},
   {"messages/search", {"utf8proc.h"}},
+  {"messages/text", {"utf8proc.h"}},
   {"messages/wire", {"openssl", "nlohmann"}},
   {"configs", {"caf", "spdlog"}},
   {"storage", {"caf", "spdlog", "sqlite3.h"}},

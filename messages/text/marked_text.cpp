@@ -1,0 +1,81 @@
+#include "messages/text/marked_text.hpp"
+
+#include "messages/wire/json_reader.hpp"
+
+#include <utf8proc.h>
+
+namespace jindou {
+
+namespace {
+
+/// It is no code point.
+constexpr char32_t hidden_character = 0xffff'ffff;
+
+utf8proc_category_t unicode_category_of(char32_t x) {
+  return utf8proc_category(static_cast<utf8proc_int32_t>(x));
+}
+
+} // namespace
+
+std::optional<marked_text> marked_text::decode(std::string_view text) {
+  marked_text res;
+  while (!text.empty()) {
+    utf8proc_int32_t code = 0;
+    const auto size
+      = utf8proc_iterate(reinterpret_cast<const utf8proc_uint8_t*>(text.data()),
+                         std::ssize(text), &code);
+    if (size <= 0)
+      return std::nullopt;
+    res.source_ += static_cast<char32_t>(code);
+    text.remove_prefix(static_cast<std::size_t>(size));
+  }
+  res.shown_ = res.source_;
+  return res;
+}
+
+void marked_text::hide(std::u32string_view part) {
+  const auto at = static_cast<std::size_t>(part.data() - source_.data());
+  shown_.replace(at, part.size(), part.size(), hidden_character);
+}
+
+void marked_text::replace(std::u32string_view part, char32_t x) {
+  hide(part);
+  shown_[static_cast<std::size_t>(part.data() - source_.data())] = x;
+}
+
+std::string marked_text::shown() const {
+  std::string res;
+  for (const auto x : shown_)
+    if (x != hidden_character)
+      wire::append_utf8(res, x);
+  return res;
+}
+
+bool is_space_character(char32_t x) {
+  const auto category = unicode_category_of(x);
+  return (x >= '\t' && x <= '\r') || x == 0xfeff
+         || (category >= UTF8PROC_CATEGORY_ZS
+             && category <= UTF8PROC_CATEGORY_ZP);
+}
+
+bool is_letter_or_digit(char32_t x) {
+  const auto category = unicode_category_of(x);
+  return (category >= UTF8PROC_CATEGORY_LU && category <= UTF8PROC_CATEGORY_LO)
+         || (category >= UTF8PROC_CATEGORY_ND
+             && category <= UTF8PROC_CATEGORY_NO);
+}
+
+/// Unicode counts the last character of some emojis as an accent.
+bool is_word_character(char32_t x) {
+  const auto category = unicode_category_of(x);
+  return category >= UTF8PROC_CATEGORY_LU && category <= UTF8PROC_CATEGORY_NO
+         && x != 0xfe0f && x != 0x20e3;
+}
+
+bool is_unspaced_letter(char32_t x) {
+  return (x >= 0xe00 && x <= 0xe7f) || (x >= 0x3040 && x <= 0x30ff)
+         || (x >= 0x3400 && x <= 0x9fff) || (x >= 0xac00 && x <= 0xd7a3)
+         || (x >= 0x20000 && x <= 0x3ffff);
+}
+
+} // namespace jindou
