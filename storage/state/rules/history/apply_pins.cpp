@@ -36,15 +36,23 @@ result<void> pin_rules::on(const command::pin_put& x) {
   auto now = pin_state_of(state_, x.channel);
   if (!now)
     return now.error();
-  const auto is_pinned = state_.rows().has<pin_row>(x.channel, x.seq);
-  if (!is_pinned)
-    return is_pinned.error();
-  if (*is_pinned == x.pinned) {
+  const auto old = state_.rows().find<pin_row>(x.channel, x.seq);
+  if (!old)
+    return old.error();
+  const auto is_pinned = old->has_value();
+  const auto takes_over = is_pinned && x.pinned
+                          && is_protected(x.channel, x.uid)
+                          && !(*old)->uid.empty();
+  if (is_pinned == x.pinned && !takes_over) {
     res_.duplicate = true;
     return {};
   }
+  if (!x.pinned && !may_remove(x, **old))
+    return refuse(errc::vetoed);
   if (!x.pinned)
     state_.rows().drop<pin_row>(x.channel, x.seq);
+  else if (takes_over)
+    store(x);
   else if (const auto why = add(x); !why || *why != errc::none)
     return why ? refuse(*why) : why.error();
   res_.changed = 1;
@@ -72,12 +80,29 @@ result<errc> pin_rules::add(const command::pin_put& x) {
   if (!all)
     return all.error();
   if (all->size() >= pin_row::per_channel_max) {
-    if (all->front().seq > x.hidden_to)
+    const auto oldest = std::ranges::find_if(
+      *all, [&](const pin_row& one) { return may_remove(x, one); });
+    if (oldest == all->end() || oldest->seq > x.hidden_to)
       return errc::too_large;
-    state_.rows().drop<pin_row>(x.channel, all->front().seq);
+    state_.rows().drop<pin_row>(x.channel, oldest->seq);
   }
-  state_.rows().put(pin_row{x.channel, x.seq, x.message_id, x.uid, head_.time});
+  store(x);
   return errc::none;
+}
+
+void pin_rules::store(const command::pin_put& x) {
+  state_.rows().put(pin_row{x.channel, x.seq, x.message_id, x.uid, head_.time});
+}
+
+/// True for a pin of the back end in a one-to-one chat.
+bool pin_rules::is_protected(const channel_key& channel,
+                             const std::string& pinned_by) const {
+  return pinned_by.empty() && channel.type == channel_type::person
+         && state_.mark().feature_level >= seventh_feature_level;
+}
+
+bool pin_rules::may_remove(const command::pin_put& by, const pin_row& x) const {
+  return by.uid.empty() || !is_protected(x.channel, x.uid);
 }
 
 result<keyed::pin_state_row> pin_state_of(state& in,

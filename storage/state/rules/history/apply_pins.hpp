@@ -14,6 +14,10 @@ public:
 
 private:
   result<errc> add(const command::pin_put& x);
+  void store(const command::pin_put& x);
+  bool is_protected(const channel_key& channel,
+                    const std::string& pinned_by) const;
+  bool may_remove(const command::pin_put& by, const keyed::pin_row& x) const;
 };
 
 // These functions find no channel, so a pointer to one stays valid. `index` is
