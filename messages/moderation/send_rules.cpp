@@ -15,6 +15,10 @@ bool reads_payloads(const send_options& rules) {
          || rules.mention_all_members_max != 0;
 }
 
+bool is_reserved(const send_options& rules, const payload_facts& facts) {
+  return facts.type && lists_number(rules.reserved_types, *facts.type);
+}
+
 /// Markdown is checked in every message, because each app decides for itself
 /// which messages it renders. Other apps show the source.
 std::uint32_t line_for_payload(const word_list& words,
@@ -44,6 +48,11 @@ bool needs_facts(const send_options& rules, std::size_t payload_bytes) {
          && (reads_payloads(rules) || !rules.words_file.empty());
 }
 
+bool has_reserved_type(const send_options& rules, std::string_view payload) {
+  return !rules.reserved_types.empty()
+         && is_reserved(rules, facts_of_payload(payload));
+}
+
 payload_verdict judge_payload(const send_options& rules, const word_list* words,
                               std::uint8_t to, std::string_view payload,
                               const payload_facts* known) {
@@ -53,7 +62,7 @@ payload_verdict judge_payload(const send_options& rules, const word_list* words,
     return {};
   const auto parsed = known ? payload_facts{} : facts_of_payload(payload);
   const auto& facts = known ? *known : parsed;
-  if (facts.type && lists_number(rules.reserved_types, *facts.type))
+  if (is_reserved(rules, facts))
     return {errc::reserved_type};
   if (rules.shapes_on && facts.has_bad_shape)
     return {errc::bad_shape};

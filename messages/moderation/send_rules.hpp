@@ -28,6 +28,9 @@ bool allows_channel_type(const send_options& rules, std::uint8_t type);
 /// True if `judge_payload` needs the facts of a payload of this size.
 bool needs_facts(const send_options& rules, std::size_t payload_bytes);
 
+/// True if `moderation.reserved-types` lists the type of the payload.
+bool has_reserved_type(const send_options& rules, std::string_view payload);
+
 struct payload_verdict {
   /// One of `none`, `payload_too_large`, `reserved_type`, `bad_shape` and
   /// `forbidden_word`.

@@ -36,6 +36,16 @@ std::optional<api_error> objection_to_words(const http_call& call,
   return broken_content_rule(call, errc::forbidden_word, line);
 }
 
+std::optional<api_error> objection_to_replacing(const http_call& call,
+                                                std::string_view stored) {
+  if (!moderation::has_reserved_type(call.options.config->moderation, stored))
+    return std::nullopt;
+  auto res = broken_content_rule(call, errc::reserved_type);
+  res.text = "Only the back end may edit a message of this payload type "
+             "(moderation.reserved-types).";
+  return res;
+}
+
 waiting<std::optional<api_error>> objection_to_content(http_call& call,
                                                        channel_key channel,
                                                        std::string payload) {

@@ -13,6 +13,11 @@ namespace jindou::actors::http {
 std::optional<api_error> objection_to_words(const http_call& call,
                                             std::string_view text);
 
+/// Returns an error if only the back end can have written the `stored` payload
+/// of a message. A user cannot edit it, even if it has that user's name.
+std::optional<api_error> objection_to_replacing(const http_call& call,
+                                                std::string_view stored);
+
 /// Applies the rules for a SEND to an edit by the calling user.
 waiting<std::optional<api_error>>
 objection_to_content(http_call& call, channel_key channel, std::string payload);

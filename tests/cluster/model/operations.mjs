@@ -236,8 +236,13 @@ export class Operations {
     const { body } = await driver.persist(`the pin of ${x.number}`, (node) => by
       ? driver.post({ http: node.clientApi }, '/message/pin', fields, storedToken(by))
       : driver.post(node, '/message/pin', { ...fields, login_uid }));
-    this.check.same(body.code, channel.isLive(x) ? undefined : 'message_not_found', `the pin of ${x.number}`);
-    x.pinnedBy = pinned ? x.pinnedBy ?? by : undefined;
+    // In a one-to-one chat, the back end's pin replaces that of a user, and no user removes it.
+    const isProtected = (pinner) => !channel.groupId && pinner === '';
+    const isRejected = by && !pinned && isProtected(x.pinnedBy);
+    this.check.same(body.code, !channel.isLive(x) ? 'message_not_found' : isRejected ? 'not_allowed' : undefined,
+      `the pin of ${x.number}`);
+    if (!isRejected)
+      x.pinnedBy = !pinned ? undefined : isProtected(by) ? by : x.pinnedBy ?? by;
   }
 
   /** Archives or mutes the chat or marks it as unread, or ends that. */

@@ -2,6 +2,7 @@
 
 #include "actors/http/api/client/visible_history.hpp"
 #include "actors/http/api/content_rules.hpp"
+#include "actors/http/api/pins/back_end_pins.hpp"
 #include "actors/http/api/routes.hpp"
 #include "actors/http/api/social/social_actions.hpp"
 #include "actors/http/api/write_rights.hpp"
@@ -12,6 +13,7 @@
 
 #include <chrono>
 #include <utility>
+#include <vector>
 
 namespace jindou::actors::http {
 
@@ -119,6 +121,13 @@ waiting<result<void, api_error>> check_user_edit(http_call& call,
                                                  const stored_message& x) {
   if (auto why = objection_to_change(call, x))
     co_return *std::move(why);
+  if (auto why = objection_to_replacing(call, x.body.payload))
+    co_return *std::move(why);
+  std::vector<std::uint64_t> seqs(1, x.seq);
+  if (auto unpinned
+      = co_await need_no_back_end_pin(call, request.channel, std::move(seqs));
+      !unpinned)
+    co_return unpinned;
   if (auto why = objection_to_payload(call, request.payload))
     co_return *std::move(why);
   if (auto why
@@ -158,7 +167,8 @@ waiting<result<void, api_error>> restrict_to_user(http_call& call,
     request.wanted.seqs.push_back(x.seq);
   }
   if (!why)
-    co_return result<void, api_error>{};
+    co_return co_await need_no_back_end_pin(call, request.wanted.channel,
+                                            request.wanted.seqs);
   // The owner and the administrators of a group recall any message.
   auto moderates = co_await need_group_rights(call, request.wanted.channel);
   if (moderates)

@@ -1,5 +1,6 @@
 #include "actors/http/api/client/visible_history.hpp"
 #include "actors/http/api/messages/message_details.hpp"
+#include "actors/http/api/pins/back_end_pins.hpp"
 #include "actors/http/api/pins/pin_requests.hpp"
 #include "actors/http/api/render_aside.hpp"
 #include "actors/http/api/request_fields.hpp"
@@ -8,6 +9,7 @@
 #include "actors/http/api/write_rights.hpp"
 #include "actors/node_api/read_access.hpp"
 #include "actors/node_api/social_reads.hpp"
+#include "actors/node_api/write_access.hpp"
 #include "messages/metrics/counter.hpp"
 #include "messages/tables/feature_rows.hpp"
 
@@ -26,13 +28,29 @@ namespace {
 
 using keyed::pin_row;
 
+/// The peer's lists do not count. Otherwise a user could pin an insult, and
+/// then block its victim.
+waiting<result<void, api_error>>
+need_right_to_unpin(http_call& call, const command::pin_put& x) {
+  std::vector<channel_key> one{x.channel};
+  const auto found
+    = co_await may_write_unless_blocked(call, x.uid, std::move(one), true);
+  const auto why = found ? found->front() : ruling{found.error()};
+  if (why.error != errc::none)
+    co_return rejected_like_send(why);
+  // The command checks this again, but only from feature level 7 on.
+  std::vector<std::uint64_t> seqs(1, x.seq);
+  co_return co_await need_no_back_end_pin(call, x.channel, std::move(seqs));
+}
+
 /// In a one-to-one chat, a pin needs the right to send. So a blocked user
-/// cannot change what the peer sees.
+/// cannot add a pin that the peer sees.
 waiting<result<void, api_error>> need_right_to_pin(http_call& call,
-                                                   const channel_key& channel) {
-  if (call.caller.is_user() && channel.type == channel_type::person)
-    return need_right_to_write(call, acting_user(call), channel);
-  return need_group_rights(call, channel);
+                                                   const command::pin_put& x) {
+  if (call.caller.is_manager() || x.channel.type != channel_type::person)
+    return need_group_rights(call, x.channel);
+  return x.pinned ? need_right_to_write(call, x.uid, x.channel)
+                  : need_right_to_unpin(call, x);
 }
 
 /// Checks the caller's rights, and fills in the rest of the command.
@@ -52,7 +70,7 @@ waiting<result<void, api_error>> admit_pin(http_call& call,
   x.seq = found->front().seq;
   x.uid = acting_user(call);
   x.hidden_to = *hidden;
-  co_return co_await need_right_to_pin(call, x.channel);
+  co_return co_await need_right_to_pin(call, x);
 }
 
 api_error pin_failure(http_call& call, errc e) {
@@ -61,6 +79,8 @@ api_error pin_failure(http_call& call, errc e) {
     return {409, "limit_reached",
             "a chat has at most 20 pinned messages. Unpin another one"};
   }
+  if (e == errc::vetoed)
+    return pinned_by_back_end();
   return e == errc::not_found ? message_error_of(e) : social_failure(call, e);
 }
 

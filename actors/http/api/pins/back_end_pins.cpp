@@ -1,0 +1,32 @@
+#include "actors/http/api/pins/back_end_pins.hpp"
+
+#include "messages/tables/feature_rows.hpp"
+#include "messages/tables/pin_tables.hpp"
+
+#include <algorithm>
+#include <utility>
+
+namespace jindou::actors::http {
+
+api_error pinned_by_back_end() {
+  return not_allowed("the back end has pinned this message, and only the back "
+                     "end can unpin it");
+}
+
+waiting<result<void, api_error>>
+need_no_back_end_pin(http_call& call, channel_key channel,
+                     std::vector<std::uint64_t> seqs) {
+  using keyed::pin_row;
+  if (call.caller.is_manager() || channel.type != channel_type::person)
+    co_return result<void, api_error>{};
+  auto query = keyed::query_rows(keyed::rows_with<pin_row>(channel));
+  auto found = co_await call.read(std::move(query));
+  if (!found)
+    co_return message_error_of(found.error());
+  for (const auto& x : keyed::rows_as<pin_row>(*std::move(found)))
+    if (x.uid.empty() && std::ranges::count(seqs, x.seq) != 0)
+      co_return pinned_by_back_end();
+  co_return result<void, api_error>{};
+}
+
+} // namespace jindou::actors::http
