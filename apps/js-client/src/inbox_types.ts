@@ -28,7 +28,10 @@ export interface Pin {
 export interface PinnedMessages {
   /** The newest message comes first. */
   pins(chat: ChatId): readonly Pin[];
-  /** In a group, only the owner and the administrators can call these two. */
+  /**
+   * In a group, only the owner and the administrators can call these two. In a one-to-one chat,
+   * `unpin` fails for a pin of the back end.
+   */
   pin(message: ChatMessage): Promise<void>;
   unpin(message: ChatMessage): Promise<void>;
 }

@@ -126,3 +126,19 @@ test('a bar leads to the pinned messages, which only administrators change', asy
   await admin.lacks('.pin-bar');
   assert.deepEqual([admin.problems, member.problems], [[], []]);
 });
+
+test("a one-to-one chat offers no way to remove the back end's pin", async (t) => {
+  const { data } = await sendText(node, 'gina', 'hugo', 'Pay only in the app.');
+  await node.must('/message/pin',
+    { login_uid: 'gina', channel_id: 'hugo', channel_type: 1, message_id: data.message_idstr });
+  const seller = await open(t, 'gina', 'person="hugo"');
+  await seller.shows('.pin-bar', 'Pay only');
+  await seller.act('Pay only in the app.', 'More');
+  await seller.page.getByRole('menuitem').first().waitFor();
+  assert.equal(await seller.page.locator('.message').getByRole('button', { name: /edit|recall/i })
+    .or(seller.page.getByRole('menuitem', { name: /pin|edit|recall/i })).count(), 0);
+  await seller.page.keyboard.press('Escape');
+  await seller.click('Pinned messages');
+  await seller.shows('.pin-list', 'Pay only');
+  assert.equal(await seller.page.getByRole('button', { name: 'Unpin the message' }).count(), 0);
+});

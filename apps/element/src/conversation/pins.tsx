@@ -10,13 +10,18 @@ import { explained } from '../text/failures';
 import { nameOf } from '../text/names';
 import { previewOf } from '../text/previews';
 import { shortTimeText } from '../text/times';
-import { may } from './rights';
+import { isHeldByBackEnd } from './rights';
 
 export const pinsOf = ({ chat, has }: Session, id: ChatId): readonly Pin[] =>
   has('pins') ? chat.pins(id) : [];
 
-export const mayPin = ({ chat, has }: Session, id: ChatId) =>
-  has('pins') && chat.features().pins && may(chat, id, 'pin');
+/** Returns true if the user can pin the message, or unpin it if it is `pinned`. */
+export function mayPin({ chat, has }: Session, x: ChatMessage, pinned: boolean) {
+  if (!has('pins') || !chat.features().pins || isHeldByBackEnd(chat, x)) return false;
+  const { pin } = chat.rights(x.chat);
+  // The peer cannot keep a pin by taking the user off the allow list.
+  return pin === 'allowed' || (pinned && x.chat.type === 1 && pin === 'not_on_allow_list');
+}
 
 export const pinChoice = ({ chat, attempt }: Session, x: ChatMessage, pinned: boolean): Choice => ({
   label: pinned ? 'unpinMessage' : 'pinMessage',
@@ -30,7 +35,7 @@ function PinList({ id }: { id: ChatId }) {
   const { chat, t, root, openChat } = session;
   const { problem, run } = useFailure();
   // The message of a blocked user has no text here, and is listed only to be unpinned.
-  const pins = pinsOf(session, id).filter((x) => !x.message.blocked || mayPin(session, id));
+  const pins = pinsOf(session, id).filter(({ message: x }) => !x.blocked || mayPin(session, x, true));
   function show(x: ChatMessage) {
     root.querySelector('dialog')?.close();
     openChat(id, x.seq);
@@ -52,7 +57,7 @@ function PinList({ id }: { id: ChatId }) {
               </span>
               <bdi class="preview">{previewOf(t, x)}</bdi>
             </button>
-            {mayPin(session, id) && (
+            {mayPin(session, x, true) && (
               <IconButton icon="close" label={t('unpinMessage')} onClick={() => unpin(x)} />
             )}
           </li>

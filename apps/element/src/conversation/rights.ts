@@ -30,9 +30,16 @@ export function writingBarrier(chat: Chat, id: ChatId): Label | undefined {
   return send === 'allowed' ? undefined : (barriers[send] ?? 'blocked');
 }
 
+/** In a one-to-one chat, no user can unpin or change a message that the back end has pinned. */
+export const isHeldByBackEnd = (chat: Chat, x: ChatMessage) =>
+  x.chat.type === 1 && chat.pins(x.chat).some((pin) => pin.message.seq === x.seq && !pin.by);
+
 /** Returns true if the user can still edit or recall a message as its sender. */
 export const mayChange = (chat: Chat, x: ChatMessage, right: 'edit' | 'recall') =>
-  x.mine && may(chat, x.chat, right) && Date.now() < chat.changeableUntil(x);
+  x.mine &&
+  may(chat, x.chat, right) &&
+  Date.now() < chat.changeableUntil(x) &&
+  !isHeldByBackEnd(chat, x);
 
 /** Returns true if the user can keep the sender out of an open group, member or not. */
 export const mayBar = (chat: Chat, { chat: id, from, mine }: ChatMessage) =>

@@ -140,14 +140,15 @@ export function Timeline({ id, onTarget }: { id: ChatId; onTarget: (x: Target) =
   const rightsInChat = {
     mayReply: !writingBarrier(chat, id),
     mayReact: may(chat, id, 'react'),
-    mayPin: mayPin(session, id),
   };
+  const isPinned = (x: ChatMessage) => pins.some((pin) => pin.message.seq === x.seq);
   const rightsFor = (x: ChatMessage) => ({
     ...rightsInChat,
     message: x,
     mayEdit: hasEdits && mayChange(chat, x, 'edit'),
     mayRecall: hasEdits && (isManager || mayChange(chat, x, 'recall')),
-    pinned: pins.some((pin) => pin.message.seq === x.seq),
+    mayPin: mayPin(session, x, isPinned(x)),
+    pinned: isPinned(x),
     mayReport: reports && has('reports') && !x.mine && !!x.from,
     mayBar: mayBar(chat, x),
     maySilence: maySilenceSender(chat, x),
