@@ -51,12 +51,14 @@ for n in 1 2 3; do
   setsid "$bin/jindou-node" --config-file="configs/cluster-$n.conf" "$@" \
     >"$banners/$n" 2> >(trap '' INT HUP; exec sed -u "s/^/node $n: /" >&2) &
   pids+=($!)
-  await grep -qs 'send --addr' "$banners/$n"
+  await grep -qsE 'send --addr|</jindou-chat>' "$banners/$n"
 done
 for n in 1 2 3; do await is_whole "$n"; done
 
 for n in 1 2 3; do sed -E '/^(Chat in|A first message)/,$d' "$banners/$n"; done
 echo "All three are ready (processes ${pids[*]}); Ctrl-C ends them."
+# With node.public-url, the banners above say how to log in.
+grep -q 'listen --addr' "$banners/3" || { wait && exit; }
 sed -n '/^Chat in/,/#user=alice/p' "$banners/1"
 sed -n '/#user=bob/p' "$banners/3"
 echo "A first message from node 1 to node 3, from another terminal:"

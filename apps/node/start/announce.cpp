@@ -42,6 +42,7 @@ std::string whole_banner(banner_facts x, const option_values& chosen) {
     x.is_public = url->tls || !url->is_local();
     x.backups_share_disk = share_file_system(chosen.backup.dir, x.data_dir);
     x.public_lines = public_banner(chosen, x);
+    x.has_public_login = !x.client_api.empty();
   }
   return banner(x);
 }

@@ -37,18 +37,6 @@ std::string console_lines(const banner_facts& x) {
                      x.secret_dir.empty() ? x.data_dir : x.secret_dir);
 }
 
-/// Returns the lines that say how to open the chat page as two users. They name
-/// only the file of the secret, because this output often ends up in a log.
-std::string chat_lines(const banner_facts& x) {
-  if (!x.demo || x.demo_secret_file.empty())
-    return {};
-  return fmt::format(
-    "Chat in two browser tabs. Log in with the content of {0}:\n"
-    "  http://{1}/demo/#user=alice&to=bob\n"
-    "  http://{1}/demo/#user=bob&to=alice\n",
-    x.demo_secret_file, from_here(x.http));
-}
-
 /// Returns the line that says which token the HTTP API asks for.
 std::string token_line(const banner_facts& x) {
   if (x.token_given)
@@ -119,6 +107,18 @@ std::string from_here(const std::string& addr) {
   return to_string(*x);
 }
 
+/// The lines name only the file of the secret, because this output often ends
+/// up in a log.
+std::string chat_lines(const banner_facts& x) {
+  if (!x.demo || x.demo_secret_file.empty())
+    return {};
+  return fmt::format(
+    "Chat in two browser tabs. Log in with the content of {0}:\n"
+    "  http://{1}/demo/#user=alice&to=bob\n"
+    "  http://{1}/demo/#user=bob&to=alice\n",
+    x.demo_secret_file, from_here(x.http));
+}
+
 std::string shell_command(const banner_facts& x) {
   auto res = shell_word(x.shell);
   auto address = from_here(x.inspection);
@@ -180,8 +180,9 @@ std::string banner(const banner_facts& x) {
   res += look_inside(x);
   if (x.receives_move)
     return res + copy_command(x);
-  res += x.public_lines + chat_lines(x);
-  return res + first_message_lines(x);
+  res += x.public_lines;
+  return x.has_public_login ? res
+                            : res + chat_lines(x) + first_message_lines(x);
 }
 
 } // namespace jindou::app

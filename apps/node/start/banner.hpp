@@ -55,10 +55,15 @@ struct banner_facts {
   bool backups_share_disk = false;
   /// The result of `public_banner`.
   std::string public_lines = {};
+  /// True if `public_lines` say how to log in. The banner shows no other way.
+  bool has_public_login = false;
 };
 
 /// Returns where this machine reaches a listener that is bound to `addr`.
 std::string from_here(const std::string& addr);
+
+/// Returns the lines that say how to open the chat page with its secret, or "".
+std::string chat_lines(const banner_facts& x);
 
 /// Returns the command that connects `jindou-shell` to the node.
 std::string shell_command(const banner_facts& x);

@@ -57,6 +57,25 @@ std::string location_lines(const option_values& x, const banner_facts& node) {
   return res;
 }
 
+/// Returns the option of the listener that has `port`, or null.
+const char* option_with_port(const banner_facts& node, std::uint16_t port) {
+  const std::pair<const char*, const std::string&> listeners[]{
+    {"client-api.addr", node.client_api},
+    {"gateway.tcp-addr", node.tcp},
+    {"gateway.ws-addr", node.ws},
+    {"gateway.tls-addr", node.tls},
+    {"gateway.wss-addr", node.wss},
+    {"http.addr", node.http},
+    {"monitor.addr", node.monitor},
+    {"inspection.addr", node.inspection},
+    {"console.moderator-addr", node.moderators},
+  };
+  for (const auto& [option, address] : listeners)
+    if (const auto x = configs::parse_address(address); x && x->port == port)
+      return option;
+  return nullptr;
+}
+
 /// Returns the proxy that users need, unless they reach the node itself.
 std::string proxy_lines(const configs::public_url& url,
                         const banner_facts& node) {
@@ -71,19 +90,28 @@ std::string proxy_lines(const configs::public_url& url,
                        "TLS, add:\n  --client-api.addr={}:{}\n",
                        url.host.starts_with('[') ? "[::]" : "0.0.0.0",
                        url.port);
+  if (const auto* option = option_with_port(node, url.port))
+    return fmt::format(
+      "A proxy on this machine cannot use port {}, because the "
+      "node listens on it.\nChoose another port in "
+      "node.public-url or in {}.\n",
+      url.port, option);
   const auto target = from_here(node.client_api);
-  if (!url.path.empty())
+  // Caddy's command serves no path, and decides by these two ports about TLS.
+  if (!url.path.empty() || url.port == (url.tls ? 80 : 443))
     return fmt::format("Let a proxy pass {}/ to {}, with WebSocket upgrades.\n",
                        to_string(url), target);
+  // With a host name, Caddy 2.6 uses TLS even for an address with `http://`.
+  const auto from = url.tls ? url.authority() : fmt::format(":{}", url.port);
   return fmt::format("Put a proxy in front of the node, for example:\n"
                      "  caddy reverse-proxy --from {} --to {}\n",
-                     url.tls ? url.authority() : url.origin(), target);
+                     from, target);
 }
 
 std::string login_lines(const option_values& x, const banner_facts& node) {
   if (!node.demo || node.inspection.empty() || x.jwt.secret_file.empty()
       || !x.inspection.payloads_on)
-    return {};
+    return chat_lines(node);
   return fmt::format("Get a link that opens the chat page as a user:\n"
                      "  {} -e \"login-link alice\"\n",
                      shell_command(node));

@@ -57,6 +57,7 @@ test('a node creates its secrets once, and its banner names them', async (t) => 
   assert.match(node.banner, /share a disk/);
   assert.ok(node.banner.includes(`<jindou-chat server="${url}"`));
   assert.equal((await as(node, 'ann').ok('/route')).wss_addr, 'wss://chat.example.com/socket');
+  assert.doesNotMatch(node.output, /demo\.secret:|#user=|--token/);
   const loginLink = /^ +(.* -e "login-link alice")$/m.exec(node.banner)[1];
   assert.ok(execFileSync('sh', ['-c', loginLink], user).includes(`${url}/demo/#`));
 

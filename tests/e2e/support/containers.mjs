@@ -108,7 +108,7 @@ export class Container extends Member {
     await eventually(() => {
       if (this.exit)
         throw new Error(`node ended at start: ${this.output}`);
-      return this.output.includes(' send --addr ');
+      return / send --addr |<\/jindou-chat>/.test(this.output);
     }, 'the banner', 60_000);
   }
 }

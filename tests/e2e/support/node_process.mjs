@@ -101,7 +101,7 @@ export class NodeProcess {
     this.child.stdout.on('data', (bytes) => {
       text += bytes;
       const banner = text
-        .match(/^jindou \d[^]*?(send --addr|jindou-move --from).*\n/gm)?.at(-1);
+        .match(/^jindou \d[^]*?(send --addr|<\/jindou-chat>|jindou-move --from).*\n/gm)?.at(-1);
       if (!banner)
         return;
       text = text.slice(text.lastIndexOf(banner) + banner.length);

@@ -55,6 +55,33 @@ TEST_F(public_banner_test, names_a_proxy_only_if_users_need_one) {
   EXPECT_FALSE(has("proxy"));
 }
 
+TEST_F(public_banner_test, gives_a_caddy_command_only_if_it_works) {
+  x.node.public_url = "http://chat.example.com";
+  EXPECT_TRUE(has("--from :80 --to 127.0.0.1:5002\n"));
+  x.node.public_url = "http://10.0.0.1:8080";
+  EXPECT_TRUE(has("--from :8080 --to 127.0.0.1:5002\n"));
+  x.node.public_url = "http://chat.example.com:443";
+  EXPECT_TRUE(has("Let a proxy pass") && !has("caddy"));
+  x.node.public_url = "https://chat.example.com:5002";
+  EXPECT_TRUE(has("or in client-api.addr.\n") && !has("caddy"));
+  x.node.public_url = "http://chat.example.com:5301";
+  EXPECT_TRUE(has("or in inspection.addr.\n") && !has("caddy"));
+}
+
+TEST_F(public_banner_test, shows_one_way_to_log_in) {
+  node.demo_secret_file = "data/demo.secret";
+  node.has_public_login = true;
+  const auto shows = [this](std::string_view text) {
+    node.public_lines = public_banner(x, node);
+    return banner(node).find(text) != std::string::npos;
+  };
+  EXPECT_TRUE(shows("login-link"));
+  EXPECT_FALSE(shows("demo.secret") || shows("--token"));
+  x.inspection.payloads_on = false;
+  EXPECT_TRUE(shows("demo.secret"));
+  EXPECT_FALSE(shows("login-link") || shows("--token"));
+}
+
 TEST_F(public_banner_test, gives_a_login_command_only_if_it_works) {
   EXPECT_TRUE(has("  jindou-shell -e \"login-link alice\"\n"));
   node.data_dir = "/ann's data";
