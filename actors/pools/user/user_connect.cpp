@@ -4,6 +4,7 @@
 #include "actors/pools/user/user_rejections.hpp"
 #include "actors/pools/user/user_slots.hpp"
 #include "actors/sessions/jwt/profile_claims.hpp"
+#include "actors/sessions/jwt/verifier.hpp"
 #include "actors/sessions/presence/member_sessions.hpp"
 #include "actors/sessions/rules/login_rules.hpp"
 #include "actors/sessions/session_table.hpp"
@@ -47,7 +48,8 @@ profile_of_login(const user_services& services, const login& x) {
   if (const auto line = jwt::line_for_name(*x.claims, *x.view, words.get());
       line != 0)
     record_rejected_name(services, *x.from->content.from, line);
-  return jwt::profile_update(*x.claims, *x.view, words.get());
+  return jwt::profile_update(*x.claims, *x.view, words.get(),
+                             services.jwt->now_ms());
 }
 
 } // namespace
@@ -66,7 +68,7 @@ step user_state::fetch_login_view(login& x) {
 
 step user_state::authenticate_login(login& x) {
   if (const auto& move = x.self->services_->move; move && move->only_receives())
-    return step::stop(errc::unavailable);
+    return step::reject(errc::unavailable);
   auto& f = x.request->frame;
   x.who.uid = f.uid;
   x.who.device_id = f.device_id;

@@ -1,7 +1,10 @@
 #include "actors/sessions/jwt/profile_claims.hpp"
 
 #include "messages/tables/feature_rows.hpp"
+#include "messages/users/revocation.hpp"
 #include "messages/users/social_rules.hpp"
+
+#include <utility>
 
 namespace jindou::actors::jwt {
 
@@ -17,12 +20,16 @@ std::uint32_t line_for_name(const claims& x, const user_view& view,
 
 std::optional<command::profile_put>
 profile_update(const claims& x, const user_view& view,
-               const moderation::word_list* words) {
+               const moderation::word_list* words, std::int64_t now_ms) {
   const auto name = line_for_name(x, view, words) == 0 ? x.name : std::nullopt;
   if (!name && !x.picture)
     return std::nullopt;
   auto res = profile_from_claims(x.uid, name, x.picture,
                                  static_cast<std::uint64_t>(x.issued_s));
+  // A token from a clock that was ahead must not outrank all later tokens.
+  if (std::cmp_greater(view.claimed_at_s,
+                       (now_ms / 1'000) + jwt_leeway.count()))
+    res.claimed_at_s = view.claimed_at_s;
   const keyed::profile_row last{.channel = {},
                                 .claimed_name = view.claimed_name,
                                 .claimed_logo = view.claimed_logo,

@@ -19,9 +19,10 @@ std::uint32_t line_for_name(const claims& x, const user_view& view,
 /// and `picture` change it. So a later login writes nothing. It leaves out a
 /// name that `words` forbids. Pure.
 /// Shape: the view was read with `fetch_user::with_revocation`.
+/// Units: `now_ms` since 1970, as the verifier has it.
 std::optional<command::profile_put>
 profile_update(const claims& x, const user_view& view,
-               const moderation::word_list* words);
+               const moderation::word_list* words, std::int64_t now_ms);
 
 /// Returns the command that notes the user's first login, if this is one. A JWT
 /// creates no record of its user, and the succession in user groups needs to

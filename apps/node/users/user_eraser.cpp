@@ -151,13 +151,15 @@ user_eraser::stepped user_eraser::scan_files_again(const erasure_job& job,
 
 user_eraser::stepped user_eraser::confirm(const erasure_job& job,
                                           local_work& mine) {
-  if (mine.applied_ms == 0) {
+  // After the clock was set back, the old time would delay the job by as much.
+  if (mine.applied_ms == 0 || mine.applied_ms > wall_clock_ms()) {
     auto call = context_.call();
     if (auto done = co_await call.catch_up(call.data_groups()); !done)
       co_return done.error();
     mine.applied_ms = wall_clock_ms();
   }
-  if (options_.health->erased_to_ms <= mine.applied_ms
+  const std::int64_t erased_to = options_.health->erased_to_ms;
+  if (erased_to <= mine.applied_ms || erased_to > wall_clock_ms()
       || options_.health->search_erased_to_ms <= mine.applied_ms)
     co_return no_job_work;
   if (options_.actions && !options_.actions->erase_user(job.key))

@@ -43,7 +43,8 @@ waiting<verdict> authenticate(node_call& call, verifier& by, credentials given,
   if (!check.outcome)
     co_return check.outcome;
   const auto list = moderation::current(words);
-  if (auto update = profile_update(**check.outcome, *view, list.get()))
+  if (auto update
+      = profile_update(**check.outcome, *view, list.get(), by.now_ms()))
     co_await try_to_store(call, data_owner::channel(update->channel), *update);
   if (auto note = first_login_note(**check.outcome, *view))
     co_await try_to_store(call, command::owner_of(*note), *note);

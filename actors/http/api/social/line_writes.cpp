@@ -96,7 +96,8 @@ waiting<void> drop_repeats(http_call& call, channel_key group,
   const auto now = static_cast<std::uint64_t>(call.options.port->cluster_ms());
   std::vector<std::string_view> recent;
   for (const auto& x : found->messages)
-    if (is_own_group_line(x.body) && x.time + line_repeat_ms > now)
+    if (is_own_group_line(x.body) && x.time + line_repeat_ms > now
+        && x.time < now + line_repeat_ms) // The clock can have been ahead.
       recent.push_back(x.body.payload);
   std::erase_if(lines, [&](const auto& x) { return repeats_line(x, recent); });
 }

@@ -26,7 +26,8 @@ constexpr std::chrono::minutes number_tied_for{10};
 bool has_recent(const stream_origins& all, std::int64_t now_ms) {
   return std::ranges::any_of(all, [now_ms](const stream_origin& x) {
     const auto made = id_generator::milliseconds_of(x.id);
-    return std::chrono::milliseconds{now_ms - made} < number_tied_for;
+    // A clock that was ahead has made ids far in the future.
+    return abs(std::chrono::milliseconds{now_ms - made}) < number_tied_for;
   });
 }
 

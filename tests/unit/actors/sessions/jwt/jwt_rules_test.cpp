@@ -2,6 +2,7 @@
 #include "actors/basics/json/json_tree.hpp"
 #include "actors/sessions/jwt/claims_cache.hpp"
 #include "actors/sessions/jwt/failure_limit.hpp"
+#include "actors/sessions/jwt/profile_claims.hpp"
 #include "actors/sessions/jwt/token.hpp"
 #include "messages/users/revocation.hpp"
 
@@ -134,6 +135,21 @@ TEST(jwt_rules_test, revokes_only_tokens_of_an_earlier_second) {
   EXPECT_EQ(check_user({.uid = "ann", .issued_s = 999}, view),
             rejection::revoked);
   EXPECT_FALSE(check_user({.uid = "ann", .issued_s = 1'000}, view));
+}
+
+TEST(jwt_rules_test, takes_a_new_name_after_a_token_from_the_future) {
+  claims x;
+  x.uid = "ann";
+  x.name = "Ann";
+  x.issued_s = 1'000;
+  user_view view;
+  view.claimed_name = "Anne";
+  view.claimed_at_s = 1'060;
+  EXPECT_FALSE(profile_update(x, view, nullptr, 1'000'000));
+  view.claimed_at_s = 30'000;
+  const auto update = profile_update(x, view, nullptr, 1'000'000);
+  ASSERT_TRUE(update);
+  EXPECT_EQ(update->claimed_at_s, 30'000U) << "the replicas must accept it";
 }
 
 TEST(jwt_rules_test, moves_a_future_revocation_to_the_present) {
