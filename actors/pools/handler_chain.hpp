@@ -23,12 +23,18 @@ struct step {
   errc error = errc::none;
   /// Resume with this very handler instead of the next one.
   bool again = false;
+  /// The event itself has caused `error`, so the handler has not failed.
+  bool is_rejection = false;
 
   static step next() {
     return {};
   }
   static step stop(errc e) {
     return {kind::stop, e, false};
+  }
+  /// Like `stop`, for an error that says nothing about the health of the node.
+  static step reject(errc e) {
+    return {kind::stop, e, false, true};
   }
   /// Resumes behind the handler that said so.
   static step wait() {
@@ -100,7 +106,8 @@ private:
     };
     try {
       auto res = link.fun(ctx);
-      count(res.what == step::kind::stop && is_fault(res.error));
+      count(res.what == step::kind::stop && !res.is_rejection
+            && is_fault(res.error));
       return res;
     } catch (...) {
       count(true);

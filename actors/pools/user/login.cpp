@@ -110,6 +110,9 @@ void refuse_login(const user_services& services, const login& x, errc why) {
   to.refuse(why, refused_in_silence(why, x.request->json_rpc)
                    ? shared_bytes{}
                    : connack_for(services, *x.request, to, why, {}));
+  // Such a login has waited for the identity provider, and not for the node.
+  if (x.jwt_rejection && is_about_key(*x.jwt_rejection))
+    return services.logins.ended(0, steady_ns());
   services.logins.ended(x.from->arrived_ns(), steady_ns(), 1,
                         is_fault(why) ? 1 : 0);
 }

@@ -57,8 +57,10 @@ step jwt_handler::run(login& x) {
     x.check.advance(by, given, &*x.view);
   }
   if (!x.check.outcome) {
-    x.jwt_rejection = x.check.outcome.error();
-    return step::stop(errc_of(x.check.outcome.error()));
+    const auto why = x.check.outcome.error();
+    x.jwt_rejection = why;
+    return is_about_key(why) ? step::reject(errc_of(why))
+                             : step::stop(errc_of(why));
   }
   x.who.level = x.claims->level;
   x.who.expires_ms = expiry_of(services, *x.claims);

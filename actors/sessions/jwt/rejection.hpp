@@ -48,4 +48,11 @@ std::string_view advice_for(rejection x);
 /// Returns `auth_failed`, `banned`, or an error that is `retryable`.
 errc errc_of(rejection x);
 
+/// True if the token names a key that the node lacks. Anybody can invent such a
+/// token, so it must raise no alert. `JindouJwtFetchFailing` reports a key set
+/// that cannot be fetched.
+constexpr bool is_about_key(rejection x) {
+  return x == rejection::unknown_key || x == rejection::keys_unavailable;
+}
+
 } // namespace jindou::actors::jwt

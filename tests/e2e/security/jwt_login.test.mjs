@@ -194,6 +194,8 @@ test('a key set is fetched over TLS, and an unknown key is a temporary failure',
   await rejects('keys_unavailable', 'ann', old, { at, outcome: 'closed' });
   await assert.rejects(new JsonClient(`ws://${at.ws}`, 'ann', old).connect(), /reasonCode 15$/);
   assert.equal(requests, 2);
+  assert.doesNotMatch(await at.metrics(), /^jindou_handler_errors_total.* [1-9]\d*$/m,
+    'a token with an invented key raises JindouHandlerErrors');
   served = '';
   await reload(at, '[jwt-keys-failed]');
   assert.equal(await outcomeOf(at, 'bob', await sign(es, 'bob')), 1);
