@@ -37,8 +37,8 @@ cp static/embed.html "$to/client/"
 
 # The parts that src/lazy.ts loads. Only the first two have libraries.
 scripts markdown=src/text/markdown.ts links=src/text/links.ts --format=esm --outdir="$to/client/jindou-chat"
-bundle emojis=src/text/emojis.ts recorder=src/conversation/files/recorder.ts --format=esm \
-  --outdir="$to/client/jindou-chat"
+bundle typed=src/text/typed.ts emojis=src/text/emojis.ts recorder=src/conversation/files/recorder.ts \
+  --format=esm --outdir="$to/client/jindou-chat"
 # English is in every script.
 languages=()
 for file in src/text/languages/*.ts; do

@@ -10,6 +10,7 @@ declare const PARTS_FOLDER: string | undefined;
 /** scripts/build-demo.sh has the same list. */
 interface Parts {
   markdown: typeof import('./text/markdown');
+  typed: typeof import('./text/typed');
   links: typeof import('./text/links');
   emojis: typeof import('./text/emojis');
   recorder: typeof import('./conversation/files/recorder');
@@ -54,6 +55,7 @@ function importPart(name: Name, attempt: number): Promise<unknown> {
   } else {
     return {
       markdown: () => import('./text/markdown'),
+      typed: () => import('./text/typed'),
       links: () => import('./text/links'),
       emojis: () => import('./text/emojis'),
       recorder: () => import('./conversation/files/recorder'),

@@ -14,6 +14,7 @@ const { parseMarkdown } = await load('text/markdown.ts');
 const { isUid, mentionFinder, mentionIn } = await load('text/mentions.ts');
 const { hasStacks, oneLine, readable } = await load('text/plain.ts');
 const { previewOf } = await load('text/previews.ts');
+const { typedParts } = await load('text/typed.ts');
 const { pictures } = await load('parts/pictures.ts');
 const { contentOf } = await load('../../js-client/src/logic/payloads.ts');
 
@@ -115,6 +116,9 @@ test('every generated payload gives a bounded result', (context) => {
     checkParts(text, mention?.uids ?? []);
     for (const source of [partAt(text), text])
       assert.ok(elementsIn(parseMarkdown(source) ?? []) <= Math.min(6100, 200 + source.length));
+    const parts = partsOf(text, 6000);
+    for (const [i, trees] of typedParts(text, parts, linkFinder()).entries())
+      assert.ok(elementsIn(trees) <= 10 + parts[i].length / 2);
     for (const line of [previewOf(t, message), oneLine(text), t('replyTo', text),
       excerptOf(text, random.text(100)).join('')])
       assert.ok(line.length <= 500 && !/[\n\r\u202e\u2067]/.test(line));

@@ -73,6 +73,20 @@ test('Markdown becomes tables, lists, code and links', () => {
   assert.equal(withoutMarkdown('## A\n- **b**c\n- [d](https://example.com)'), 'A bc d');
 });
 
+test('Markdown finds an address before it reads marks', () => {
+  const links = (text) => [...tree(text).matchAll(/a (http\S+?)[ ⟦]/g)].map((x) => x[1]);
+  for (const path of ['shop/__init__.py', 'a.html#object.__dict__', 'Lamp_-_Red_-_Sale', '1aB-_x9Qz_-Kp/view',
+    'web/*/a/*/b', '?q=*a*&r=**b**&s', '~~a~~/b']) {
+    const url = `https://example.com/${path}`;
+    for (const text of [url, `- **See** ${url}, ${url}`, `**${url}**`, `_see ${url} now_`, `| a |\n|-|\n| ${url} |`])
+      assert.deepEqual(new Set(links(text)), new Set([url]), text);
+  }
+  assert.equal(tree('_www.example.com/a_b_'), 'p⟦em⟦a https://www.example.com/a_b⟦www.example.com/a_b⟧⟧⟧');
+  assert.match(tree('[a](https://example.com),**b**,[https://example.com/](https://example.com),*c*'), /strong⟦b⟧.*em⟦c⟧/);
+  assert.match(tree('看https://example.com这个**问题**'), /这个strong⟦问题⟧/);
+  assert.equal(tree('3. a\n17. b 2*3*4'), 'ol 3⟦li⟦a⟧li⟦b 2em⟦3⟧4⟧⟧');
+});
+
 test('HTML stays text, and a picture becomes a link', () => {
   assert.equal(tree('<img src=x onerror=run()>'), 'p⟦<img src=x onerror=run()>⟧');
   assert.equal(tree('![cat](https://example.com/c.png)'),

@@ -1,4 +1,4 @@
-// Tests formatted texts, mentions of namesakes, and the previews of links.
+// Tests mentions of namesakes and the previews of links.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { setImmediate as turn } from 'node:timers/promises';
@@ -7,20 +7,7 @@ import { load } from './load.mjs';
 
 const { firstWebLink, LinkPreviews, previewIn } = await load('text/link_previews.ts');
 const { parseMarkdown } = await load('text/markdown.ts');
-const { hasMarkup } = await load('text/markup.ts');
 const { mentionIn } = await load('text/mentions.ts');
-
-test('bold, italics, code and lists make a text Markdown', () => {
-  const texts = ['**Due** today', 'a *b* c', 'It is _not_.', '(__x__)', '***both***', 'Run `make`', '```\nx\n```',
-    '- one\n- two', 'Bring:\n1. a pen\n2. paper', '* a\n  * b', '请**注意**时间', '**Привет**', '*a* and *b*'];
-  assert.deepEqual(texts.filter((x) => !hasMarkup(x)), []);
-});
-
-test('a text without them stays as it was typed', () => {
-  const texts = ['2*3*4', '2 * 3 * 4', 'snake_case_name', 'мой_новый_файл', '# of items', '> 5', '- yes', '1. Mai',
-    '¯\\_(ツ)_/¯', '*correction', '****', 'https://example.com/a_b_c', 'it`s', 'a\n---', '&amp;', '@ann_lee_2'];
-  assert.deepEqual(texts.filter(hasMarkup), []);
-});
 
 test('a chosen name mentions none of its namesakes', () => {
   const people = [{ uid: 'u1', name: 'Ann' }, { uid: 'u2', name: 'Ann' }, { uid: 'u3', name: 'u1' },

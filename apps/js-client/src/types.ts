@@ -79,8 +79,11 @@ export interface Presence {
 export interface SendOptions {
   readonly replyTo?: ChatMessage;
   readonly mention?: Partial<Mention>;
-  /** With `markdown`, receivers show the text with bold, italics, code and lists. */
-  readonly format?: 'markdown' | 'plain';
+  /**
+   * With `markdown`, receivers show the text as CommonMark. Use `typed` for a text that a person
+   * has typed. It gets bold, italics, code and lists, but only paired marks around words disappear.
+   */
+  readonly format?: 'markdown' | 'typed' | 'plain';
 }
 
 /** What belongs to a draft besides its text. */

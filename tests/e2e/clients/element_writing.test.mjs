@@ -64,6 +64,41 @@ test('typed Markdown is formatted, also after an edit, and other texts stay as t
   await becomes(() => lastPayload('ada', group), { type: 1, content: '**as typed**' });
 });
 
+test('a typed text keeps its numbers and links in every place, and Markdown stays Markdown', async (t) => {
+  const [group, other] = [await groupOf('trips', ['ida', 'jo']), await groupOf('copies', ['ida'])];
+  await sendText(node, 'shop', 'copies', 'Hello', { channel_type: 2 });
+  const tab = await tabOf(t, 'ida', 'formatting');
+  await tab.page.evaluate(() => { document.querySelector('#a').chat.send({ id: 'trips', type: 2 }, '# Plan', { format: 'markdown' }); });
+  await tab.openChat('trips');
+  await tab.shows('[data-state=sent] .title', 'Plan');
+  await tab.act('Plan', 'Edit');
+  await tab.say('# Plan **B**');
+  await becomes(() => lastPayload('ida', group), { type: 1, content: '# Plan **B**', format: 'markdown' });
+  await tab.lacks('.target');
+
+  const url = 'https://example.com/shop/__init__.py';
+  const content = `3. **Mai** 20*30*2\n17. Mai ${url}`;
+  const typed = { type: 1, content, format: 'markdown', typed: true };
+  const line = `3. Mai 20*30*2 17. Mai ${url}`;
+  await tab.say(content);
+  await tab.shows(`[data-state=sent] li a[href="${url}"]`, url);
+  assert.deepEqual(await tab.page.locator('.message li').allTextContents(), ['3. Mai 20*30*2\n', `17. Mai ${url}`]);
+  assert.deepEqual(await lastPayload('ida', group), typed);
+  await tab.shows('.chats .preview', line);
+  await tab.view('typed');
+
+  await tab.act('17. Mai', 'More');
+  await tab.page.getByRole('menuitem', { name: 'Forward' }).click();
+  await tab.page.locator('dialog .member', { hasText: 'copies' }).getByRole('button').click();
+  await becomes(() => lastPayload('ida', other), typed);
+  await tab.page.keyboard.press('Escape');
+  await tab.act('17. Mai', 'Reply');
+  await tab.say('Fine');
+  await tab.shows('.message .quote', line);
+  await tab.page.fill('#search', 'Mai');
+  await tab.shows('.hit .preview', line);
+});
+
 test('a draft keeps its quote in another chat, after a reload and on another device', async (t) => {
   await sendText(node, 'dan', 'cyd', 'Is Monday fine?');
   await sendText(node, 'eve', 'cyd', 'Hello');

@@ -78,6 +78,7 @@ export class HostilePayloads {
       type,
       content: mostly(() => this.pick(['', '@ann ']) + this.text()),
       format: this.below(2) ? mostly(() => 'markdown') : undefined,
+      typed: this.below(2) ? mostly(() => true) : undefined,
       mention: sometimes(() => ({ uids: mostly(uids), all: mostly(() => 1) })),
       reply: sometimes(() => ({ message_seq: mostly(() => this.below(40)),
         message_id: sometimes(() => '1'), from_uid: mostly(uid), from_name: this.junk(),

@@ -3,7 +3,6 @@ import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 
 import { useSession } from '../frame/session';
 import { isComposing } from '../frame/shortcuts';
-import { usePart } from '../lazy';
 import { Boundary, Broken } from '../parts/boundary';
 import { onEscape } from '../parts/escape';
 import { Icon, IconButton } from '../parts/icon';
@@ -56,7 +55,7 @@ function TargetBar({ target, onCancel }: { target: Target; onCancel: () => void 
 }
 
 export function Composer({ id, target, onTarget }: Props) {
-  const { chat, can, t, has, formats, root, route, dialog, mayFocus, showFailure } = useSession();
+  const { chat, can, t, has, root, route, dialog, mayFocus, showFailure } = useSession();
   const field = useRef<HTMLTextAreaElement>(null);
   const writing = useWriting(id, target);
   const { text, edited: editing, quoted } = writing;
@@ -73,8 +72,6 @@ export function Composer({ id, target, onTarget }: Props) {
   const isCaption = !editing && !!uploads.captioned;
   const hasVoice = can.profiles && has('voice') && canRecord() && chat.fileBytesMax() > 0;
   const prompt = t(!hasUser ? 'connecting' : isCaption ? 'addCaption' : 'write');
-  // Without the renderer, a sent text would first show its marks.
-  usePart('markdown', formats);
 
   // A chat that opens at a search result leaves the focus to that message. An edit ends when the
   // node responds, and the user may have gone elsewhere by then.

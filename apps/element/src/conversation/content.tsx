@@ -9,15 +9,16 @@ import { useChanges } from '../store';
 import { firstWebLink } from '../text/link_previews';
 import type { linkFinder, TextPiece } from '../text/links';
 import { partAt, partsOf } from '../text/long_texts';
-import type { Tree } from '../text/markdown';
 import { isUid, mentionFinder, wordsForAll } from '../text/mentions';
 import { nameOf } from '../text/names';
 import { hasStacks, readable, rightToLeft } from '../text/plain';
-import { isMarkdown, previewOf } from '../text/previews';
+import { formatOf, previewOf } from '../text/previews';
+import { type Tree, treeOf } from '../text/trees';
+import type { typedParts } from '../text/typed';
 import { Attachment, WaitingFile } from './files/attachment';
 import { focusMessage } from './focus';
 import { LinkCard } from './link_card';
-import { drawn, type Marking, withLinks } from './rich_text';
+import { drawn, type Marking } from './rich_text';
 
 /** Further mentions stay plain text. */
 const mentionsMax = 100;
@@ -35,9 +36,8 @@ const noLinks: Finder =
 const mayHaveLink = /https?:\/\/|www\./i;
 
 /** Each of several parts is a block, so that the browser lays it out alone. */
-function drawnParts(parts: readonly string[], finder: Finder, rest?: Marking) {
-  const findLinks = finder();
-  const all = parts.map((x) => withLinks(findLinks(x), rest));
+function drawnParts(parts: readonly Tree[][], marked?: Marking) {
+  const all = parts.map((x) => drawn(x, marked));
   return all.length === 1 ? all : all.map((x) => <span class="part">{x}</span>);
 }
 
@@ -74,20 +74,31 @@ const withMentions = (message: ChatMessage, draw: Drawing) =>
     draw()
   );
 
-/** Text from left to right is inline, so that the time can stand in its last line. */
-function plainText(message: ChatMessage, written: readonly string[], finder: Finder) {
-  const parts = written.map(readable);
+/** Shows a plain or a typed text. A plain one is inline, so the time can stand in its last line. */
+function writtenText(
+  message: ChatMessage,
+  parts: readonly string[],
+  finder: Finder,
+  typed?: typeof typedParts,
+) {
+  const findLinks = finder();
+  const trees = typed
+    ? typed(message.text, parts, findLinks)
+    : parts.map((x) => findLinks(readable(x)).map(treeOf));
   const classes = [
     'text',
+    typed && 'markdown typed',
     parts.some((x) => rightToLeft.test(x)) && 'right-to-left',
     parts.some(hasStacks) && 'stacked',
     parts.length > 1 && 'in-parts',
   ];
-  return (
-    <span class={classes.filter((x) => x).join(' ')} dir="auto">
-      {withMentions(message, (marked) => drawnParts(parts, finder, marked))}
-    </span>
+  const Tag = typed ? 'div' : 'span';
+  const view = (
+    <Tag class={classes.filter((x) => x).join(' ')} dir="auto">
+      {withMentions(message, (marked) => drawnParts(trees, marked))}
+    </Tag>
   );
+  return { length: parts.reduce((sum, x) => sum + x.length, 0), view, trees: trees[0] ?? [] };
 }
 
 const markdownText = (message: ChatMessage, trees: Tree[]) => (
@@ -101,7 +112,9 @@ function Text({ message: x }: { message: ChatMessage }) {
   const [reached, reach] = useState(0);
   const unfolded = wanted > 0;
   // Until the parser has arrived, the text is shown as it was written.
-  const { code } = usePart('markdown', isMarkdown(x));
+  const format = formatOf(x);
+  const { code } = usePart('markdown', format === 'markdown');
+  const typed = usePart('typed', format === 'typed').code?.typedParts;
   const markdown = useMemo(() => {
     const source = unfolded ? x.text : partAt(x.text);
     const trees = code?.parseMarkdown(source);
@@ -112,21 +125,15 @@ function Text({ message: x }: { message: ChatMessage }) {
   }, [x.text, x.mention, code, unfolded]);
   const needsLinks = useMemo(() => mayHaveLink.test(x.text), [x.text]);
   const finder = usePart('links', needsLinks && !markdown).code?.linkFinder ?? noLinks;
-  // The link of a stream can still grow, and Markdown can hide one.
-  const hasCard = !!linkPreview && x.stream !== 'open' && !x.file && (!!code || !isMarkdown(x));
-  const href = useMemo(
-    () => hasCard && firstWebLink(markdown?.trees ?? finder()(readable(partAt(x.text)))),
-    [hasCard, markdown, x.text, finder],
-  );
-  const { length, view } = useMemo(() => {
-    if (markdown) return markdown;
-    const parts = partsOf(x.text, reached);
-    return {
-      length: parts.reduce((sum, y) => sum + y.length, 0),
-      view: plainText(x, parts, finder),
-    };
+  const { length, view, trees } = useMemo(
+    () => markdown ?? writtenText(x, partsOf(x.text, reached), finder, typed),
     // eslint-disable-next-line react-hooks/exhaustive-deps -- Other changes of the message leave the text as it is.
-  }, [markdown, x.text, x.mention, reached, finder]);
+    [markdown, x.text, x.mention, reached, finder, typed],
+  );
+  // The link of a stream can still grow, and code can hide one.
+  const hasCard =
+    !!linkPreview && x.stream !== 'open' && !x.file && (!!code || !!typed || format === 'plain');
+  const href = useMemo(() => hasCard && firstWebLink(trees), [hasCard, trees]);
   const grows = length < Math.min(wanted, x.text.length);
   useEffect(() => {
     const timer = grows ? setTimeout(() => reach(length + stepLength)) : undefined;

@@ -2,8 +2,8 @@
 import { type ComponentChildren, h } from 'preact';
 
 import { useSession } from '../frame/session';
-import type { Link, TextPiece } from '../text/links';
-import type { Tree } from '../text/markdown';
+import type { Link } from '../text/links';
+import type { Tree } from '../text/trees';
 
 const Anchor = ({ href, target, children }: Link & { children: ComponentChildren }) => (
   <a
@@ -27,9 +27,6 @@ const Anchor = ({ href, target, children }: Link & { children: ComponentChildren
 /** Draws the text between links and code. */
 export type Marking = (text: string) => ComponentChildren;
 
-export const withLinks = (pieces: TextPiece[], rest: Marking = (x) => x) =>
-  pieces.map((x) => (typeof x === 'string' ? rest(x) : <Anchor {...x}>{x.label}</Anchor>));
-
 /** A wide table scrolls, so the keyboard must be able to reach it. */
 function Table({ children }: { children: ComponentChildren }) {
   const { t } = useSession();
@@ -44,7 +41,7 @@ function Table({ children }: { children: ComponentChildren }) {
 export const drawn = (trees: Tree[], marked?: Marking, dir?: 'auto'): ComponentChildren =>
   trees.map((x) => {
     if (typeof x === 'string') return marked ? marked(x) : x;
-    const { tag, href, start, align } = x;
+    const { tag, href, start, value, align } = x;
     const children = drawn(x.children, /^(a|code|pre)$/.test(tag) ? undefined : marked);
     if (href)
       return (
@@ -62,7 +59,7 @@ export const drawn = (trees: Tree[], marked?: Marking, dir?: 'auto'): ComponentC
       );
     return h(
       tag === 'th' && x.children.length === 0 ? 'td' : tag,
-      { start, 'data-align': align, 'dir': tag === 'pre' || tag === 'code' ? 'ltr' : dir },
+      { start, value, 'data-align': align, 'dir': tag === 'pre' || tag === 'code' ? 'ltr' : dir },
       children,
     );
   });

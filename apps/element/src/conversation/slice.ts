@@ -1,7 +1,7 @@
 // Chooses the part of a long history that has elements in the page.
 import type { ChatMessage } from '@jindou/client';
 
-import { isMarkdown } from '../text/previews';
+import { formatOf } from '../text/previews';
 
 type Row = Pick<ChatMessage, 'key' | 'text' | 'stream' | 'payload'>;
 
@@ -16,7 +16,7 @@ const marginRows = 40;
 const marginCharacters = 30_000;
 
 /** Markdown can have an element for every few characters, so it counts four times. */
-const sizeOf = (x?: Row) => (x ? x.text.length * (isMarkdown(x) ? 4 : 1) : 0);
+const sizeOf = (x?: Row) => (x ? x.text.length * (formatOf(x) === 'plain' ? 1 : 4) : 0);
 
 /** Returns the index of the last row of the margin that begins at `from`. */
 function reach(rows: readonly Row[], from: number, step: number): number {

@@ -3,9 +3,10 @@ import type { ChatId, ChatMessage, DraftDetails, SendOptions } from '@jindou/cli
 import { useLayoutEffect, useState } from 'preact/hooks';
 
 import { useSession } from '../frame/session';
-import { hasMarkup } from '../text/markup';
+import { usePart } from '../lazy';
 import { mentionIn, wordsForAll } from '../text/mentions';
 import { mentionable } from '../text/names';
+import { formatOf } from '../text/previews';
 import type { Target } from './conversation';
 
 interface Written {
@@ -13,6 +14,9 @@ interface Written {
   /** The users who were chosen from the list, if the text may not name them by uid. */
   mentioned: readonly string[];
 }
+
+/** Stands in until the parser has arrived. A mark that has no partner stays in the text. */
+const mayHaveMarks = (text: string) => /\*\*|(^|\s)[*_`]\S|\n[-*] /.test(text);
 
 /** The client keeps the draft in the browser, and gives it to the node. */
 function useDraft(id: ChatId, chosen?: ChatMessage) {
@@ -35,6 +39,7 @@ function useDraft(id: ChatId, chosen?: ChatMessage) {
 export function useWriting(id: ChatId, target?: Target) {
   const session = useSession();
   const { chat, can, t, has, formats } = session;
+  const hasFormatting = usePart('typed', formats).code?.hasFormatting ?? mayHaveMarks;
   const draft = useDraft(id, target?.message);
   const [edit, setEdit] = useState<Written & { of: Target }>();
   useLayoutEffect(() => {
@@ -67,9 +72,11 @@ export function useWriting(id: ChatId, target?: Target) {
     else draft.change(next);
   }
 
+  // An edit must not take the tables and links from a text that is Markdown.
+  const format = edited && formatOf(edited) === 'markdown' ? 'markdown' : 'typed';
   const optionsFor = (content: string): SendOptions => ({
     mention: can.profiles && id.type !== 1 ? mentionOf(content, mentioned) : undefined,
-    format: !formats ? undefined : hasMarkup(content) ? 'markdown' : 'plain',
+    format: !formats ? undefined : hasFormatting(content) ? format : 'plain',
   });
   return {
     text,

@@ -9,7 +9,7 @@ import { rowsOf } from '../parts/boundary';
 import { Dialog, useFailure } from '../parts/dialog';
 import { PersonRow } from '../parts/person_row';
 import { handleOf } from '../text/names';
-import { isMarkdown, isText, membersText, previewOf } from '../text/previews';
+import { formatOf, isText, membersText, previewOf } from '../text/previews';
 
 /** The dialog shows this many chats at first, and as many more at each request. */
 const rowsStep = 50;
@@ -20,7 +20,7 @@ export const isForwardable = (x: ChatMessage) => !!x.file || (isText(x) && x.str
 /** A text goes out as the user has seen it, without further fields of its payload. */
 async function forward(chat: Chat, x: ChatMessage, to: ChatId) {
   if (x.file) await chat.forward(x, to);
-  else chat.send(to, { type: 1, content: x.text, ...(isMarkdown(x) && { format: 'markdown' }) });
+  else chat.send(to, x.text, { format: formatOf(x) });
 }
 
 export function ForwardDialog({ message: chosen }: { message: ChatMessage }) {

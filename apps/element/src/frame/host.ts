@@ -111,7 +111,7 @@ export interface Attributes {
   popup: boolean;
   /** Is true while the pop-up is open. */
   expanded: boolean;
-  /** Formats what users type with Markdown: bold, italics, code and lists. */
+  /** Formats what users type: bold, italics, code and lists. */
   formatting: boolean;
   /** Plays a sound for new messages. */
   sound: boolean;

@@ -24,7 +24,7 @@ export interface Route {
 /** What the host page has chosen. It can change while the connection stays. */
 export interface Settings extends Omit<Hooks, 'chatTitle' | 'chatFilter'> {
   t: Translate;
-  /** Is true if what the user types can be Markdown. */
+  /** Is true if what the user types can be formatted. */
   formats: boolean;
   /** Is true if the element shows one chat and no list. */
   single: boolean;

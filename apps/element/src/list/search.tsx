@@ -2,13 +2,14 @@ import { type ChatId, chatKey, type ChatMessage } from '@jindou/client';
 import { useEffect, useMemo, useState } from 'preact/hooks';
 
 import { useSession } from '../frame/session';
+import { usePart } from '../lazy';
 import { Avatar } from '../parts/avatar';
 import { rowsOf } from '../parts/boundary';
 import { excerptOf } from '../text/excerpts';
 import { failureText } from '../text/failures';
 import { fitting } from '../text/keywords';
 import { nameOf } from '../text/names';
-import { previewOf } from '../text/previews';
+import { formatOf, previewOf } from '../text/previews';
 import { isSystemLine } from '../text/system_lines';
 import { shortTimeText } from '../text/times';
 import { BrokenRow, ChatRows } from './chat_rows';
@@ -86,8 +87,11 @@ function Excerpt({ text, words }: { text: string; words: string }) {
 }
 
 /** A file shows its name, unless only its caption has the words. */
-function textOfHit({ text, file }: ChatMessage, words: string): string {
-  return file?.name && (!text || fitting(words)(file.name)) ? file.name : text;
+function useTextOfHit(message: ChatMessage, words: string): string {
+  const { text, file } = message;
+  const { code } = usePart('typed', formatOf(message) === 'typed');
+  const shown = useMemo(() => code?.withoutMarks(text) ?? text, [code, text]);
+  return file?.name && (!text || fitting(words)(file.name)) ? file.name : shown;
 }
 
 function Hit({ message, words }: { message: ChatMessage; words: string }) {
@@ -96,7 +100,7 @@ function Hit({ message, words }: { message: ChatMessage; words: string }) {
   const found = chat.summary(message.chat);
   const summary = { ...found, name: titleOf(found) };
   const blocked = chat.isBlocked(message.from);
-  const text = textOfHit(message, words);
+  const text = useTextOfHit(message, words);
   function open() {
     search.set({ text: search.value.text });
     openChat(message.chat, message.seq);

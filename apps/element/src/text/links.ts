@@ -1,6 +1,8 @@
 // Finds the links in a text, and decides what a reader must see of their targets.
 import { LinkifyIt } from 'linkify-it';
 
+import { punctuation } from './addresses';
+
 export interface Link {
   href: string;
   /** Where the link leads. It is shown beside a label that does not say that. */
@@ -19,8 +21,7 @@ const cjk = '\\p{sc=Han}\\p{sc=Hiragana}\\p{sc=Katakana}\\p{sc=Hangul}';
 
 /** An address has no space, no invisible character, and no Chinese or Arabic punctuation. */
 const candidate = new RegExp(
-  '(?<![\\w@./-])(?:https?://|www\\.)' +
-    '[^\\s\\p{C}\\p{DI}、。，；：！？（）【】《》「」『』“”‘…،؛؟]+',
+  `(?<![\\w@./-])(?:https?://|www\\.)[^\\s\\p{C}\\p{DI}${punctuation}]+`,
   'giu',
 );
 

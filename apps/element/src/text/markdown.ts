@@ -1,21 +1,11 @@
 // Turns Markdown into a tree of a few known elements. No part of the text becomes HTML.
 import markdownIt, { type Token } from 'markdown-it';
 
-import { type Link, linkFinder, linkTo } from './links';
+import { address } from './addresses';
+import { linkFinder, linkTo } from './links';
 import { runsIn } from './long_texts';
 import { readable } from './plain';
-
-export interface Branch extends Partial<Link> {
-  /** The name of an HTML element, or `heading`. */
-  tag: string;
-  children: Tree[];
-  /** The first number of a list. */
-  start?: number;
-  /** The alignment of a cell: `left`, `center` or `right`. */
-  align?: string;
-}
-
-export type Tree = string | Branch;
+import { textOf, type Tree, treeOf } from './trees';
 
 /** Any user can send Markdown. A text beyond these limits is shown as it was written. */
 const lengthMax = 32_000;
@@ -66,10 +56,30 @@ parser.block.State = class extends parser.block.State {
   }
 };
 
-// CommonMark wants a space after `**注意：**`, which Chinese does not have.
+/** An address after `](` or `<` belongs to a link, and one before `](` is its label. */
+const bareAddress = new RegExp(`(?<!\\]\\(|<)${address}`, 'giu');
+
+/** Has a 1 at each position of `text` that belongs to a bare address. */
+function addressesIn(text: string): Uint8Array {
+  const found = new Uint8Array(text.length);
+  for (const x of text.matchAll(bareAddress))
+    found.fill(1, x.index, x.index + (x[0].split('](')[0]?.length ?? 0));
+  return found;
+}
+
 parser.inline.State = class extends parser.inline.State {
+  private addresses?: Uint8Array;
+
   override scanDelims(start: number, canSplitWord: boolean) {
     const run = super.scanDelims(start, canSplitWord);
+    this.addresses ??= addressesIn(this.src);
+    if (this.addresses[start]) return { ...run, can_open: false, can_close: false };
+    // The `__` at the end of `#object.__dict__` must not close an earlier `_`.
+    if (!canSplitWord && this.addresses[start - 1])
+      run.can_close &&= this.delimiters
+        .slice(-20)
+        .some((x) => x.open && x.marker === 0x5f && x.length === run.length);
+    // CommonMark wants a space after `**注意：**`, which Chinese does not have.
     const [before = ' ', after = ' '] = [this.src[start - 1], this.src[start + run.length]];
     if (canSplitWord) {
       run.can_open ||= cjk.test(before) && /\S/.test(after);
@@ -80,8 +90,6 @@ parser.inline.State = class extends parser.inline.State {
 };
 
 const attribute = (token: Token, name: string) => String(token.attrGet(name) ?? '');
-
-const textOf = (x: Tree): string => (typeof x === 'string' ? x : x.children.map(textOf).join(''));
 
 /** A link that is not allowed leaves only its label. */
 function anchor(address: string, children: Tree[]): Tree[] {
@@ -160,9 +168,7 @@ class Builder {
     if (this.open.some((x) => x.token.type === 'link_open')) return [content];
     // Loading a picture would tell its server who reads the message, and when.
     if (type === 'image') return anchor(attribute(token, 'src'), [content]);
-    return this.findLinks(content).map((x) =>
-      typeof x === 'string' ? x : { tag: 'a', href: x.href, target: x.target, children: [x.label] },
-    );
+    return this.findLinks(content).map(treeOf);
   }
 }
 

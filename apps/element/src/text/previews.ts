@@ -10,10 +10,17 @@ import { oneLine } from './plain';
 export const isText = (x: ChatMessage) =>
   x.stream !== undefined || (x.text !== '' && (x.payload?.type ?? 1) === 1);
 
-export const isMarkdown = (x: Pick<ChatMessage, 'stream' | 'payload'>) =>
-  x.stream !== undefined || x.payload?.format === 'markdown';
+/** Returns the option `format` that a copy of the text needs. */
+export function formatOf({ stream, payload }: Pick<ChatMessage, 'stream' | 'payload'>) {
+  if (stream !== undefined) return 'markdown';
+  if (payload?.format !== 'markdown') return 'plain';
+  return payload.typed === true ? 'typed' : 'markdown';
+}
 
 const voiceType = 4;
+
+/** A preview looks this far for the end of a pair of marks. */
+const typedLengthMax = 2000;
 
 /** A voice message is a sound with a length, or has the type of WuKongIM's voice messages. */
 export function isVoice({ file, upload, payload }: ChatMessage): boolean {
@@ -36,13 +43,20 @@ export function wordsToSave(t: Translate, name: string): string[] {
   return isOwn ? [`${t('save')} `] : t('saveFile', '{0}').split('{0}');
 }
 
+/** Returns the start of a text without its marks. */
+function wordsOf(x: ChatMessage): string {
+  const [source, format] = [previewText(x), formatOf(x)];
+  if (format === 'typed')
+    return part('typed')?.withoutMarks(startOf(source, typedLengthMax)) ?? source;
+  const markdown = format === 'markdown' && part('markdown');
+  return markdown ? markdown.withoutMarkdown(startOf(source, 200)) : source;
+}
+
 export function previewOf(t: Translate, x: ChatMessage): string {
   if (x.recalled) return t('recalled');
   if (x.blocked) return t('folded');
-  const markdown = isMarkdown(x) && part('markdown');
-  const source = previewText(x);
-  const text = oneLine(markdown ? markdown.withoutMarkdown(startOf(source, 200)) : source);
-  if (!x.file && !x.upload) return text || (isMarkdown(x) ? '…' : t('unsupported'));
+  const text = oneLine(wordsOf(x));
+  if (!x.file && !x.upload) return text || (formatOf(x) === 'plain' ? t('unsupported') : '…');
   const isPicture = x.file ? x.file.picture : x.upload?.type.startsWith('image/');
   return (isPicture ? t('photo') : oneLine(fileTitle(t, x))) + (text && t('colon') + text);
 }

@@ -51,7 +51,10 @@ export const mentionField = ({ uids = [], all }: Partial<Mention>): Payload | un
 /** Returns the fields that say how to read a text. In an edit, `undefined` removes a field. */
 export const textFields = ({ mention, format }: SendOptions): Payload => ({
   ...(mention && { mention: mentionField(mention) }),
-  ...(format && { format: format === 'plain' ? undefined : format }),
+  ...(format && {
+    format: format === 'plain' ? undefined : 'markdown',
+    typed: format === 'typed' || undefined,
+  }),
 });
 
 function isJson(text: string, isStart?: boolean): boolean {

@@ -18,7 +18,7 @@ export interface Content {
 type Payload = Record<string, unknown>;
 
 const fileTypes: unknown[] = [2, 8];
-const usualFields = ['type', 'content', 'format'];
+const usualFields = ['type', 'content', 'format', 'typed'];
 const fileFields = ['url', 'name', 'size', 'width', 'height', 'thumbnail', 'cover', 'second'];
 
 /** A deeper value is left out, so that nesting cannot exhaust the stack. */
