@@ -56,6 +56,33 @@ test('a tag names its file', () => {
     ['de', 'pt', 'zh_hant', 'zh_hant', 'zh_hant', 'zh_hant', 'zh', 'zh', 'en']);
 });
 
+test('a tag that Intl rejects, or does not take for Chinese, names its file too', () => {
+  const tags = {
+    zh: ['zh-cmn-Hans', 'zh-cmn-Hans-CN', 'ZH-CMN', 'cmn-Hans', 'zh-CHS', 'zh_CN.UTF-8', 'zh_CN_#Hans', 'yue-Hans', 'zh-min-nan'],
+    zh_hant: ['zh-cmn-Hant', 'zh-cmn-Hant-HK', 'cmn-TW', 'zh-CHT', 'zh-yue', 'yue', 'yue-Hant-HK', 'zh_TW_#Hant'],
+    de: ['de_DE@euro', 'de-informal', 'de-', `de${'-?'.repeat(99_999)}`],
+    de_formal: ['de-x-formal', 'de-formal', 'de-CH-x-formal', 'de_DE_formal', 'de@formal', 'DE-X-FORMAL'],
+    ar: ['ar-arb'],
+  };
+  for (const [name, some] of Object.entries(tags))
+    for (const tag of some) assert.equal(languageOf(tag), name, tag.slice(0, 20));
+  assert.deepEqual([translator('zh-cmn-Hans')('send'), translator('zh-cmn-Hans').locale], ['发送', 'zh-Hans']);
+  assert.equal(speaking('de-CH-x-formal').number(1.5), '1.5');
+});
+
+test('the formal German never says "du"', () => {
+  const pronoun = /\b(du|dich|dir|dein\w*|hast|bist|wirst|kannst|darfst)\b/i;
+  // Nearly each imperative for "du" ends with "e". So a new word of that form must be judged here.
+  const clauseStart = /(?:^|[.:?!,] |(?<=[Bb]itte )|oder |und )(\p{L}+e|[Bb]leib|[Gg]ib|[Nn]imm|[Ll]ies|[Ss]ieh|[Ll]ass) (?=\p{L})/gu;
+  const noVerb = new Set(('sie die diese eine keine alle neue weitere bitte ihre letzte angeheftete suche gruppe ' +
+    'blockierte sexuelle hände tiere einige mehrere aufnahme name').split(' '));
+  const saysDu = (text) => pronoun.test(text) || [...text.matchAll(clauseStart)].some((x) => !noVerb.has(x[1].toLowerCase()));
+  const keysWithDu = (texts) => Object.keys(texts).filter((x) => (texts[x].other ? Object.values(texts[x]) : [texts[x]]).some(saysDu));
+  assert.deepEqual(keysWithDu(all.de_formal), []);
+  // This also shows that the test finds each text that needed a formal version.
+  assert.deepEqual(Object.keys(all.de).filter((x) => JSON.stringify(all.de[x]) !== JSON.stringify(all.de_formal[x])), keysWithDu(all.de));
+});
+
 test('a count chooses its form', () => {
   const members = (tag, ...counts) => counts.map((x) => speaking(tag)('memberCount', x));
   assert.deepEqual(members('en', 1, 1000), ['1 member', '1000 members']);
@@ -147,6 +174,11 @@ test('a longer word, a word of another language and a name do not mention all', 
 test('a value cannot turn the words around it', () => {
   assert.deepEqual([['en', 'Ben'], ['en', 'علي'], ['ar', 'Ben\u2069!']].map(([tag, x]) => speaking(tag)('replyTo', x)),
     ['Reply to Ben', 'Reply to \u2068علي\u2069', 'الرد على \u2068Ben!\u2069']);
+});
+
+test('a name in any script from right to left is isolated', () => {
+  for (const name of ['דנה', '\u0840\u0841', '\u{10d00}', '\u200f1'])
+    assert.equal(speaking('en')('oneTyping', name), `\u2068${name}\u2069 is typing…`);
 });
 
 test('the arrow keys follow the direction, and the letter keys work with other scripts', () => {

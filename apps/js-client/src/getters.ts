@@ -98,6 +98,10 @@ export class Getters extends ModerationClient {
     return roleIn(this.session.directory.access(group), uid, this.uid);
   }
 
+  ownerOf(group: ChatId): string {
+    return this.session.directory.access(group).owner ?? '';
+  }
+
   changeableUntil({ time }: Pick<ChatMessage, 'time'>): number {
     const { editAgeMs, clockOffsetMs = 0 } = this.session.account;
     return time + editAgeMs - clockOffsetMs;

@@ -50,6 +50,8 @@ export interface RightGetters {
   rights(chat: ChatId): ChatRights;
   /** It loads no members. If the node hides those, plain members get `member` for all users. */
   roleOf(group: ChatId, uid: string): Role;
+  /** The uid of the owner. It is empty if the group has none, or if the node hides it. */
+  ownerOf(group: ChatId): string;
   /** Until when the sender can edit or recall a message, by this device's `Date.now()`. */
   changeableUntil(message: Pick<ChatMessage, 'time'>): number;
 }

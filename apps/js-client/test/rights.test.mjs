@@ -17,7 +17,7 @@ function nodeWith(t, groups) {
 }
 
 test('the rights and roles of many chats come with one call, and without the members', async (t) => {
-  const node = nodeWith(t, { b: { rights: { send: 'allowed', recall_any: 'allowed' }, role: 2 },
+  const node = nodeWith(t, { b: { rights: { send: 'allowed', recall_any: 'allowed' }, role: 2, owner_uid: 'ann', admin_uids: ['me'] },
     a: { rights: { send: 'read_only' }, owner_uid: '', admin_uids: ['tea'] } });
   const chat = await node.start();
   const sending = () => ['a', 'b', 'left'].map((x) => chat.rights(group(x)).send);
@@ -28,6 +28,7 @@ test('the rights and roles of many chats come with one call, and without the mem
     [['read_only', 'allowed', 'not_member'], 'allowed']);
   assert.deepEqual([...['tea', 'ann', ''].map((x) => chat.roleOf(group('a'), x)), chat.roleOf(group('b'), 'me')],
     ['admin', 'member', 'member', 'admin']);
+  assert.deepEqual(['a', 'b', 'left'].map((x) => chat.ownerOf(group(x))), ['', 'ann', '']);
   await node.pass(200);
   assert.deepEqual(node.calls.map(([path]) => path), ['/channel/get']);
 });

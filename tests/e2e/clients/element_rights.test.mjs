@@ -46,7 +46,7 @@ test('the text field and the actions follow the rights in a class of 600', async
   await tab.shows('.barrier', 'You cannot write in this chat.');
   await node.must('/channel/whitelist_remove_all', g);
   await node.must('/channel/settings', { ...g, read_only: 1 });
-  await tab.shows('.barrier', 'Only the owner and the admins');
+  await tab.shows('.barrier', 'This group is read-only.');
   await offers('Recall', '');
 
   await node.must('/channel/role', { ...g, member_uid: 'ann', role: 1 });

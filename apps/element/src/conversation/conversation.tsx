@@ -15,7 +15,7 @@ import { Composer } from './composer';
 import { Details } from './details';
 import { VoiceOutput } from './files/voice_player';
 import { PinBar } from './pins';
-import { writingBarrier } from './rights';
+import { barrierText, writingBarrier } from './rights';
 import { Timeline } from './timeline';
 
 const pollMs = 2000;
@@ -50,7 +50,7 @@ function Barrier({ id, reason }: { id: ChatId; reason: Label }) {
   const { chat, t, attempt } = useSession();
   return (
     <p class="barrier" role="status">
-      {t(reason, id.type)}
+      {barrierText(chat, t, id, reason)}
       {reason === 'youBlocked' && (
         <button class="link" onClick={() => attempt(chat.unblock(id.id))}>
           {t('unblock')}

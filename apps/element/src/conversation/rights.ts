@@ -2,7 +2,7 @@
 import type { Chat, ChatId, ChatMessage, Role, Verdict } from '@jindou/client';
 import { useEffect, useReducer } from 'preact/hooks';
 
-import type { Label } from '../text/language';
+import type { Label, Translate } from '../text/language';
 
 /** A timer with a longer delay would fire at once. */
 const delayMaxMs = 2 ** 31 - 1;
@@ -33,6 +33,13 @@ export function writingBarrier(chat: Chat, id: ChatId): Label | undefined {
 /** In a one-to-one chat, no user can unpin or change a message that the back end has pinned. */
 export const isHeldByBackEnd = (chat: Chat, x: ChatMessage) =>
   x.chat.type === 1 && chat.pins(x.chat).some((pin) => pin.message.seq === x.seq && !pin.by);
+
+/** A group of the back end often has no owner. A host page that replaced one text keeps it. */
+export function barrierText(chat: Chat, t: Translate, id: ChatId, reason: Label): string {
+  const isGeneral = t.isReplaced('readOnlyNote') && !t.isReplaced('readOnlyGroup');
+  const lacksOwner = reason === 'readOnlyNote' && !isGeneral && !chat.ownerOf(id);
+  return t(lacksOwner ? 'readOnlyGroup' : reason, id.type);
+}
 
 /** Returns true if the user can still edit or recall a message as its sender. */
 export const mayChange = (chat: Chat, x: ChatMessage, right: 'edit' | 'recall') =>

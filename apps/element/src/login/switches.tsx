@@ -25,6 +25,7 @@ export const theme = preference('theme', ['light', 'dark'], prefersDark ? 'dark'
 const languages = {
   ar: ['العربية', 'ar'],
   de: ['Deutsch', 'de'],
+  de_formal: ['Deutsch (Sie)', 'de-x-formal'],
   en: ['English', 'en'],
   es: ['Español', 'es'],
   fr: ['Français', 'fr'],

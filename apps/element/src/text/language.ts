@@ -44,11 +44,21 @@ export interface Translate {
   readonly key: string;
 }
 
+const tagLengthMax = 64;
+
+/** `Intl` rejects `zh-cmn-Hans` and `de_DE.UTF-8`, and does not take Cantonese for Chinese. */
 function localeOf(language: string): string {
+  const tag = language
+    .replace(/\.[\w-]*/, '')
+    .replace(/[_@]#?/g, '-')
+    .replace(/^zh-cht|^(zh-)?yue\b(?!-Hans|-CN)(-Hant)?/i, 'zh-Hant')
+    .replace(/^yue\b|^zh(-[a-z]{3}\b)+/i, 'zh');
   try {
-    return Intl.getCanonicalLocales(language.replaceAll('_', '-'))[0] ?? 'en';
+    return Intl.getCanonicalLocales(tag)[0] ?? 'en';
   } catch {
-    return 'en';
+    return tag.includes('-')
+      ? localeOf(tag.slice(0, Math.min(tag.lastIndexOf('-'), tagLengthMax)))
+      : 'en';
   }
 }
 
@@ -78,6 +88,7 @@ function replacement(texts: Texts, label: Label, count?: number): Template | und
 export function languageOf(tag: string): string {
   return kept(`language ${tag}`, () => {
     const locale = new Intl.Locale(localeOf(tag));
+    if (/^de-(.*-)?formal\b/.test(locale.toString())) return 'de_formal';
     const isTraditional = locale.language === 'zh' && locale.maximize().script === 'Hant';
     return isTraditional ? 'zh_hant' : locale.language;
   });

@@ -18,6 +18,7 @@ declare const LANGUAGES_APART: boolean | undefined;
 export const loadedLanguages = [
   'ar',
   'de',
+  'de_formal',
   'es',
   'fr',
   'ja',
@@ -54,6 +55,7 @@ function importLanguage(name: Name, attempt: number): Promise<unknown> {
     return {
       ar: () => import('./languages/ar'),
       de: () => import('./languages/de'),
+      de_formal: () => import('./languages/de_formal'),
       es: () => import('./languages/es'),
       fr: () => import('./languages/fr'),
       ja: () => import('./languages/ja'),

@@ -8,13 +8,13 @@ const partRunsMax = 200;
 
 const lineBreak = /\r\n|[\n\v\f\r\x85\u2028\u2029]/g;
 
-const rightToLeft =
+export const rightToLeftBlocks =
   '[\\u0590-\\u08ff\\ufb1d-\\ufdff\\ufe70-\\ufefe\\u{10800}-\\u{10fff}' + '\\u{1e800}-\\u{1efff}]';
 const between = '[ \\n!-/:-@[-`{-~،؛؟]';
 
 /** Matches a stretch from right to left, or a character that sets the direction. */
 const run = new RegExp(
-  `${rightToLeft}(?:(?=[\\p{L}\\p{M}])${rightToLeft}|${between})*|\\p{Bidi_C}`,
+  `${rightToLeftBlocks}(?:(?=[\\p{L}\\p{M}])${rightToLeftBlocks}|${between})*|\\p{Bidi_C}`,
   'gu',
 );
 

@@ -1,5 +1,5 @@
 // Cleans and shortens what a user has written, before it is shown.
-import { startOf } from './long_texts';
+import { rightToLeftBlocks, startOf } from './long_texts';
 
 /** No line of the element has room for more. */
 const lineLengthMax = 200;
@@ -47,8 +47,8 @@ export const oneLine = (text: string, length = lineLengthMax): string =>
     ' ',
   );
 
-export const rightToLeft =
-  /[\p{sc=Arabic}\p{sc=Hebrew}\p{sc=Syriac}\p{sc=Thaana}\p{sc=Nko}\p{sc=Adlam}]/u;
+/** Matches the characters that run from right to left, and the invisible one that says so. */
+export const rightToLeft = new RegExp(`${rightToLeftBlocks}|\\u200f`, 'u');
 
 /** Does for a line in a text of the direction `dir` what `<bdi>` does in markup. */
 export const isolated = (line: string, dir: 'ltr' | 'rtl'): string =>

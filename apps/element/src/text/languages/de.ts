@@ -1,4 +1,5 @@
-// German. A language model has translated these texts.
+// German with "du". de_formal.ts replaces the texts that address the user.
+// A language model has translated these texts.
 import type { Language } from '../language';
 
 export default {
@@ -111,7 +112,7 @@ export default {
   newLine: 'Neue Zeile',
   editLast: 'Letzte Nachricht bearbeiten',
   toMessages: 'Zu den Nachrichten',
-  messageKeys: 'Dort reagieren, antworten, bearbeiten, zurückrufen',
+  messageKeys: 'Dort reagieren, antworten, bearbeiten, löschen',
 
   back: 'Zurück zu den Chats',
   noMessages: 'Noch keine Nachrichten',
@@ -139,9 +140,9 @@ export default {
   edit: 'Bearbeiten',
   editing: 'Nachricht bearbeiten',
   edited: 'bearbeitet',
-  recall: 'Zurückrufen',
-  recallQuestion: 'Die Nachricht wird für alle entfernt.',
-  recalled: 'Nachricht zurückgerufen',
+  recall: 'Für alle löschen',
+  recallQuestion: 'Die Nachricht wird für alle gelöscht.',
+  recalled: 'Nachricht gelöscht',
   unsupported: 'Diese Nachricht kann hier nicht angezeigt werden',
   streamOpen: 'schreibt…',
   streamError: 'Die Antwort ist unvollständig',
@@ -330,6 +331,7 @@ export default {
 
   readOnly: 'Nur Admins können schreiben',
   readOnlyNote: 'In dieser Gruppe können nur der Inhaber und die Admins schreiben.',
+  readOnlyGroup: 'Diese Gruppe ist nur zum Lesen.',
   openGroup: 'Alle können beitreten',
   joinHint: 'Mit dieser ID können alle beitreten:',
   join: 'Beitreten',

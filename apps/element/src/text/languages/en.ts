@@ -346,6 +346,8 @@ export default {
   // What the owner of a group can do
   readOnly: 'Only admins can write',
   readOnlyNote: 'Only the owner and the admins can write in this group.',
+  // The same for a group that has no owner, or hides its members.
+  readOnlyGroup: 'This group is read-only.',
   openGroup: 'Anybody can join',
   joinHint: 'Anybody can join with this ID:',
   join: 'Join',

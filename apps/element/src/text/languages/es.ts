@@ -328,6 +328,7 @@ export default {
 
   readOnly: 'Solo los administradores pueden escribir',
   readOnlyNote: 'Solo el propietario y los administradores pueden escribir en este grupo.',
+  readOnlyGroup: 'Este grupo es de solo lectura.',
   openGroup: 'Cualquiera puede unirse',
   joinHint: 'Cualquiera puede unirse con este ID:',
   join: 'Unirse',

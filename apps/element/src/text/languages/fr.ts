@@ -330,6 +330,7 @@ export default {
 
   readOnly: 'Seuls les admins peuvent écrire',
   readOnlyNote: 'Seuls le propriétaire et les admins peuvent écrire dans ce groupe.',
+  readOnlyGroup: 'Ce groupe est en lecture seule.',
   openGroup: 'Ouvert à tout le monde',
   joinHint: 'Tout le monde peut rejoindre le groupe avec cet identifiant\u00a0:',
   join: 'Rejoindre',

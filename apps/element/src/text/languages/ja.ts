@@ -326,6 +326,7 @@ export default {
 
   readOnly: '管理者のみ投稿可能',
   readOnlyNote: 'このグループに投稿できるのはオーナーと管理者だけです。',
+  readOnlyGroup: 'このグループは閲覧専用です。',
   openGroup: '誰でも参加可能',
   joinHint: 'この ID で誰でも参加できます：',
   join: '参加',

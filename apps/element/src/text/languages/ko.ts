@@ -325,6 +325,7 @@ export default {
 
   readOnly: '관리자만 작성 가능',
   readOnlyNote: '이 그룹에서는 소유자와 관리자만 메시지를 보낼 수 있습니다.',
+  readOnlyGroup: '이 그룹은 읽기 전용입니다.',
   openGroup: '누구나 참여 가능',
   joinHint: '이 ID로 누구나 참여할 수 있습니다:',
   join: '참여',

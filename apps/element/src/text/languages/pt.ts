@@ -325,6 +325,7 @@ export default {
 
   readOnly: 'Só admins podem escrever',
   readOnlyNote: 'Só o proprietário e os admins podem escrever neste grupo.',
+  readOnlyGroup: 'Este grupo é somente leitura.',
   openGroup: 'Qualquer pessoa pode entrar',
   joinHint: 'Qualquer pessoa pode entrar com este ID:',
   join: 'Entrar',

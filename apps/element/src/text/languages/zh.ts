@@ -335,6 +335,7 @@ export default {
   // What the owner of a group can do
   readOnly: '全员禁言',
   readOnlyNote: '只有群主和管理员可以在此群聊中发言。',
+  readOnlyGroup: '此群聊仅供查看，无法发言。',
   openGroup: '允许任何人加入',
   joinHint: '任何人都可以凭此 ID 加入：',
   join: '加入',

@@ -321,6 +321,7 @@ export default {
 
   readOnly: '僅管理員可發言',
   readOnlyNote: '只有擁有者和管理員可以在此群組發言。',
+  readOnlyGroup: '此群組僅供檢視，無法發言。',
   openGroup: '允許任何人加入',
   joinHint: '任何人都可以用此 ID 加入：',
   join: '加入',
