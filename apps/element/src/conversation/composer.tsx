@@ -8,7 +8,7 @@ import { onEscape } from '../parts/escape';
 import { Icon, IconButton } from '../parts/icon';
 import { explained } from '../text/failures';
 import { replyText } from '../text/names';
-import { previewOf } from '../text/previews';
+import { previewLine } from '../text/previews';
 import { isEditable } from './actions';
 import type { Target } from './conversation';
 import { EmojiButton } from './emoji_picker';
@@ -34,7 +34,7 @@ function TargetText({ kind, message }: Target) {
   return (
     <>
       <b>{kind === 'edit' ? t('editing') : replyText(session, message.from)}</b>
-      <span dir="auto">{previewOf(t, message)}</span>
+      <span dir="auto">{previewLine(session, message)}</span>
     </>
   );
 }
@@ -203,7 +203,7 @@ export function Composer({ id, target, onTarget }: Props) {
           ref={field}
           part="field"
           rows={1}
-          dir={/\p{L}/u.test(text) ? 'auto' : undefined}
+          dir={writing.dir ?? (/\p{L}/u.test(text) ? 'auto' : undefined)}
           value={text}
           readOnly={saving}
           disabled={!hasUser}

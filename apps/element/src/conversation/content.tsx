@@ -9,8 +9,8 @@ import { useChanges } from '../store';
 import { firstWebLink } from '../text/link_previews';
 import type { linkFinder, TextPiece } from '../text/links';
 import { partAt, partsOf } from '../text/long_texts';
-import { isUid, mentionFinder, wordsForAll } from '../text/mentions';
-import { nameOf } from '../text/names';
+import { hasAtSign, isSpelling, mentionFinder, mentionsMax } from '../text/mentions';
+import { mentionWords } from '../text/names';
 import { hasStacks, readable, rightToLeft } from '../text/plain';
 import { formatOf, previewOf } from '../text/previews';
 import { type Tree, treeOf } from '../text/trees';
@@ -19,9 +19,6 @@ import { Attachment, WaitingFile } from './files/attachment';
 import { focusMessage } from './focus';
 import { LinkCard } from './link_card';
 import { drawn, type Marking } from './rich_text';
-
-/** Further mentions stay plain text. */
-const mentionsMax = 100;
 
 /** One click unfolds this many characters, in steps between which the page reacts to the user. */
 const unfoldLength = 64_000;
@@ -45,21 +42,17 @@ type Drawing = (marked?: Marking) => ComponentChildren;
 
 /** Marks only the names of the users that the payload mentions. It renders when names arrive. */
 function WithMentions({ message, draw }: { message: ChatMessage; draw: Drawing }) {
-  const { mention, mine } = message;
   const session = useSession();
-  const { chat, t } = session;
+  const { chat } = session;
   useChanges(chat);
-  const uids = useMemo(() => mention?.uids.filter(isUid) ?? [], [mention]);
-  const wordsOf = (some: readonly string[]) => [
-    ...some.flatMap((x) => [x, chat.profile(x, message.chat).name, nameOf(session, x)]),
-    ...(mention?.all ? wordsForAll(t, true) : []),
-  ];
-  const own = mine ? [] : wordsOf(uids.filter((x) => x === chat.uid));
-  const words = wordsOf(uids);
+  const own = message.mine ? [] : mentionWords(session, message, chat.uid);
+  const words = mentionWords(session, message);
   return useMemo(() => {
     const findMentions = mentionFinder(words, mentionsMax);
+    const isOwn = (x: string) =>
+      words.includes(x) ? own.includes(x) : own.some((y) => isSpelling(x, y));
     const marked = (x: string) => (
-      <span class={own.includes(x.slice(1)) ? 'mention of-me' : 'mention'}>{x}</span>
+      <bdi class={isOwn(x.slice(1)) ? 'mention of-me' : 'mention'}>{x}</bdi>
     );
     const withMarks = (text: string) => findMentions(text).map((x, i) => (i % 2 ? marked(x) : x));
     return <>{draw(withMarks)}</>;
@@ -68,7 +61,7 @@ function WithMentions({ message, draw }: { message: ChatMessage; draw: Drawing }
 }
 
 const withMentions = (message: ChatMessage, draw: Drawing) =>
-  message.mention && message.text.includes('@') ? (
+  message.mention && hasAtSign(message.text) ? (
     <WithMentions message={message} draw={draw} />
   ) : (
     draw()

@@ -8,7 +8,7 @@ import { Icon, IconButton } from '../parts/icon';
 import type { Choice } from '../parts/menu';
 import { explained } from '../text/failures';
 import { nameOf } from '../text/names';
-import { previewOf } from '../text/previews';
+import { previewLine } from '../text/previews';
 import { shortTimeText } from '../text/times';
 import { isHeldByBackEnd } from './rights';
 
@@ -35,7 +35,9 @@ function PinList({ id }: { id: ChatId }) {
   const { chat, t, root, openChat } = session;
   const { problem, run } = useFailure();
   // The message of a blocked user has no text here, and is listed only to be unpinned.
-  const pins = pinsOf(session, id).filter(({ message: x }) => !x.blocked || mayPin(session, x, true));
+  const pins = pinsOf(session, id).filter(
+    ({ message: x }) => !x.blocked || mayPin(session, x, true),
+  );
   function show(x: ChatMessage) {
     root.querySelector('dialog')?.close();
     openChat(id, x.seq);
@@ -55,7 +57,7 @@ function PinList({ id }: { id: ChatId }) {
                 {!x.blocked && <bdi class="name">{nameOf(session, x.from)}</bdi>}
                 <time>{shortTimeText(t, x.time)}</time>
               </span>
-              <bdi class="preview">{previewOf(t, x)}</bdi>
+              <bdi class="preview">{previewLine(session, x)}</bdi>
             </button>
             {mayPin(session, x, true) && (
               <IconButton icon="close" label={t('unpinMessage')} onClick={() => unpin(x)} />
@@ -89,7 +91,7 @@ export function PinBar({ id }: { id: ChatId }) {
       <Icon name="pin" />
       <button class="pin" onClick={() => show(message)}>
         <b>{pins.length > 1 ? t('pinnedMessageOf', at + 1, pins.length) : t('pinnedMessage')}</b>
-        <bdi class="preview">{previewOf(t, message)}</bdi>
+        <bdi class="preview">{previewLine(session, message)}</bdi>
       </button>
       <IconButton
         icon="list"

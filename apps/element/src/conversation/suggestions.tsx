@@ -7,6 +7,7 @@ import { stepOf } from '../frame/shortcuts';
 import { Avatar } from '../parts/avatar';
 import { rowsOf } from '../parts/boundary';
 import { Icon } from '../parts/icon';
+import { ranked } from '../text/keywords';
 import type { Translate } from '../text/language';
 import { queryBefore, wordFor, wordsForAll } from '../text/mentions';
 import { handleOf, mentionable } from '../text/names';
@@ -43,23 +44,24 @@ export function useSuggestions(
       ? queryBefore(text, caret)
       : undefined;
   const members = query === undefined ? [] : mentionable(session, chat.members(id));
-  const fits = (...words: string[]) =>
-    query !== undefined && words.some((x) => x.toLowerCase().includes(query.toLowerCase()));
-  const rows = [
-    ...members
-      .filter((x) => x.uid !== chat.uid && fits(x.name, x.uid))
-      .slice(0, rowsMax)
-      .map((x) => ({
-        uid: x.uid,
-        word: has('uids') ? wordFor(x, members, wordsForAll(t, true)) : x.name,
-        name: x.name,
-        hint: handleOf(session, x.uid),
-        picture: <Avatar id={x.uid} profile={x} size="small" />,
-      })),
-    ...(fits('all', t('allWord')) && chat.summary(id).memberCount > 0 && may(chat, id, 'mentionAll')
-      ? [rowForAll(t)]
-      : []),
-  ];
+  const others = members.filter((x) => x.uid !== chat.uid);
+  const offersAll =
+    query !== undefined && chat.summary(id).memberCount > 0 && may(chat, id, 'mentionAll');
+  const rows = ranked([...others, ...(offersAll ? [undefined] : [])], query ?? '', (x) =>
+    x ? [x.name, has('uids') && x.uid] : ['all', t('allWord')],
+  )
+    .filter((x, i) => i < rowsMax || !x)
+    .map((x) =>
+      x
+        ? {
+            uid: x.uid,
+            word: has('uids') ? wordFor(x, members, wordsForAll(t, true)) : x.name,
+            name: x.name,
+            hint: handleOf(session, x.uid),
+            picture: <Avatar id={x.uid} profile={x} size="small" />,
+          }
+        : rowForAll(t),
+    );
   const active = Math.min(position, rows.length - 1);
   useLayoutEffect(() => setPosition(0), [query]);
   useLayoutEffect(() => closeAt(undefined), [text]);

@@ -4,8 +4,8 @@ import { useLayoutEffect, useState } from 'preact/hooks';
 
 import { useSession } from '../frame/session';
 import { usePart } from '../lazy';
-import { mentionIn, wordsForAll } from '../text/mentions';
-import { mentionable } from '../text/names';
+import { directed, hasAtSign, mentionIn, wordsForAll } from '../text/mentions';
+import { draftWords, mentionable } from '../text/names';
 import { formatOf } from '../text/previews';
 import type { Target } from './conversation';
 
@@ -58,7 +58,7 @@ export function useWriting(id: ChatId, target?: Target) {
       : { text: before.text, mentioned: before.mention?.uids ?? [] };
 
   function mentionOf(content: string, chosen: readonly string[]) {
-    const people = mentionable(session, content.includes('@') ? chat.members(id) : []);
+    const people = mentionable(session, hasAtSign(content) ? chat.members(id) : []);
     const forAll = wordsForAll(t, !!edited?.mention?.all);
     return mentionIn(content, people, forAll, has('uids') ? [] : chosen);
   }
@@ -80,6 +80,7 @@ export function useWriting(id: ChatId, target?: Target) {
   });
   return {
     text,
+    dir: directed(text, () => draftWords(session, id)).dir,
     edited,
     quoted: editing ? undefined : draft.quoted,
     write,

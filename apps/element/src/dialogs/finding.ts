@@ -101,11 +101,14 @@ export function usePeopleSearch(text: string) {
   const chats = useChatSearch(typedUid(text));
   const isCurrent = found.text === wanted;
   const known = knownPeople(session);
-  const results = isCurrent ? (found.people ?? []) : matching(found.people ?? [], text);
+  const results = wanted ? (found.people ?? []) : [];
+  // The host page can also find a person by something else than the name.
+  const people = [
+    ...matching(distinct([...known, ...results]), text),
+    ...(isCurrent ? results : []),
+  ];
   return {
-    people: uidFirst(distinct([...matching(known, text), ...(wanted ? results : [])]), text).filter(
-      (x) => isChoosable(session, x),
-    ),
+    people: uidFirst(people, text).filter((x) => isChoosable(session, x)),
     /** Is false if no text can find anybody. */
     isOffered: known.length > 0 || !!findPeople || session.chat.hasMoreChats(),
     isSearching: (!!wanted && !isCurrent) || chats.isSearching,

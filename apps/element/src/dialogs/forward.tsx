@@ -9,7 +9,7 @@ import { rowsOf } from '../parts/boundary';
 import { Dialog, useFailure } from '../parts/dialog';
 import { PersonRow } from '../parts/person_row';
 import { handleOf } from '../text/names';
-import { formatOf, isText, membersText, previewOf } from '../text/previews';
+import { formatOf, isText, membersText, previewLine } from '../text/previews';
 
 /** The dialog shows this many chats at first, and as many more at each request. */
 const rowsStep = 50;
@@ -29,16 +29,15 @@ export function ForwardDialog({ message: chosen }: { message: ChatMessage }) {
   const message = chat.message(chosen.chat, chosen.seq) ?? chosen;
   const [text, setText] = useState('');
   const [rowsMax, setRowsMax] = useState(rowsStep);
-  const { isFound, end } = useFoundChats(text);
+  const { foundIn, end } = useFoundChats(text);
   const [states, setStates] = useState<Record<string, 'sending' | 'sent' | undefined>>({});
   const { problem, run } = useFailure();
   // A sent copy moves its chat to the top, but the rows must stay under the pointer.
   const [order] = useState(new Map<string, ChatId>());
   for (const x of chat.chats()) order.set(x.key, x.chat);
-  const targets = [...order.values()]
-    .map((x) => chat.summary(x))
-    .filter(isFound)
-    .filter((x) => !writingBarrier(chat, x.chat));
+  const targets = foundIn([...order.values()].map((x) => chat.summary(x))).filter(
+    (x) => !writingBarrier(chat, x.chat),
+  );
 
   const isCut = targets.length > rowsMax;
 
@@ -65,7 +64,7 @@ export function ForwardDialog({ message: chosen }: { message: ChatMessage }) {
   return (
     <Dialog title={t('forward')}>
       <p class="forwarded" dir="auto">
-        {previewOf(t, message)}
+        {previewLine(session, message)}
       </p>
       <label class="field">
         {t('search')}

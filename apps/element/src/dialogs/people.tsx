@@ -11,6 +11,7 @@ import { Identity } from '../parts/person_row';
 import { explained } from '../text/failures';
 import { dotted, handleOf, shownName } from '../text/names';
 import { distinct, type Person } from '../text/people';
+import { isolated, oneLine } from '../text/plain';
 import { usePeopleSearch, useTypedPeople } from './finding';
 
 export const addingFailures = { not_allowed: 'cannotAdd', limit_reached: 'addingLimit' } as const;
@@ -20,10 +21,11 @@ const rowsMax = 50;
 
 export function UnknownWarning({ unknown }: { unknown: string[] }) {
   const { t } = useSession();
+  const names = unknown.map((x) => isolated(oneLine(x), t.dir)).join(t('comma'));
   return unknown.length > 0 ? (
     <p class="warning" role="alert">
       <Icon name="alert" />
-      {t('unknownPerson', unknown.join(t('comma')))}
+      {t('unknownPerson', '{0}').split('{0}').join(names)}
     </p>
   ) : null;
 }
@@ -57,7 +59,7 @@ export function PeopleList({ text, arrange = (x) => x, wrap }: ListProps) {
                   <Identity
                     id={x.uid}
                     profile={{ ...x, name: shownName(session, x) }}
-                    subtitle={dotted(x.title, handleOf(session, x.uid))}
+                    subtitle={dotted(x.title && isolated(x.title, t.dir), handleOf(session, x.uid))}
                   />,
                 )}
               </li>

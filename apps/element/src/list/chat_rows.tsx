@@ -6,9 +6,10 @@ import { useSession } from '../frame/session';
 import { LiveAvatar } from '../parts/avatar';
 import { Boundary, Broken } from '../parts/boundary';
 import { Icon } from '../parts/icon';
-import { nameOf, typingText } from '../text/names';
+import { directed } from '../text/mentions';
+import { draftWords, nameOf, typingText } from '../text/names';
 import { oneLine } from '../text/plain';
-import { previewOf } from '../text/previews';
+import { previewLine } from '../text/previews';
 import { isSystemLine } from '../text/system_lines';
 import { shortTimeText } from '../text/times';
 import { ChatMenu, openRowMenu } from './chat_menu';
@@ -24,7 +25,7 @@ function Preview({ summary, isOpen }: { summary: ChatSummary; isOpen: boolean })
     return (
       <span class="preview">
         <em>{t('draft') + t('colon')}</em>
-        <bdi>{oneLine(draft)}</bdi>
+        <bdi>{directed(oneLine(draft), () => draftWords(session, summary.chat)).line}</bdi>
       </span>
     );
   if (!last) return <span class="preview">{t('noMessages')}</span>;
@@ -49,7 +50,7 @@ function Preview({ summary, isOpen }: { summary: ChatSummary; isOpen: boolean })
           </>
         )
       )}
-      <bdi>{previewOf(t, last)}</bdi>
+      <bdi>{previewLine(session, last)}</bdi>
     </span>
   );
 }

@@ -4,7 +4,7 @@ import { useEffect, useState } from 'preact/hooks';
 
 import { useSession } from '../frame/session';
 import { failureText } from '../text/failures';
-import { fitting } from '../text/keywords';
+import { ranked } from '../text/keywords';
 import { MoreChats } from './more_chats';
 
 export const typingPauseMs = 250;
@@ -54,15 +54,15 @@ export function useChatSearch(text: string) {
   };
 }
 
-/** Returns a test for the chats that fit `text`, and what the list shows after them. */
+/** `foundIn` returns the chats that fit `text`, best first. The list shows `end` after them. */
 export function useFoundChats(text: string) {
   const { chat, t, has, titleOf, isListed, hasOwnTitles } = useSession();
   const { isSearching, isMissing, failure, findMore } = useChatSearch(text);
-  const fits = fitting(text);
   const uid = has('uids') && text.trim().toLowerCase();
   const hasUid = ({ id, type }: ChatId) => uid && type === 1 && id.toLowerCase().startsWith(uid);
   // The node also finds the names and uids that the host page hides.
-  const isFound = (x: ChatSummary) => (hasUid(x.chat) || fits(titleOf(x))) && isListed(x);
+  const foundIn = (chats: readonly ChatSummary[]) =>
+    ranked(chats, text, (x) => [titleOf(x), hasUid(x.chat) && x.chat.id]).filter(isListed);
   // Only loaded chats can be compared if the node cannot search, or does not know their titles.
   const mustLoad = (isMissing || hasOwnTitles) && chat.hasMoreChats();
   const end = (isSearching || !!failure || !!findMore || mustLoad) && (
@@ -86,5 +86,5 @@ export function useFoundChats(text: string) {
       )}
     </>
   );
-  return { isFound, end };
+  return { foundIn, end };
 }

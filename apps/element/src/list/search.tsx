@@ -8,7 +8,9 @@ import { rowsOf } from '../parts/boundary';
 import { excerptOf } from '../text/excerpts';
 import { failureText } from '../text/failures';
 import { fitting } from '../text/keywords';
-import { nameOf } from '../text/names';
+import { directed } from '../text/mentions';
+import { mentionWords, nameOf } from '../text/names';
+import { oneLine } from '../text/plain';
 import { formatOf, previewOf } from '../text/previews';
 import { isSystemLine } from '../text/system_lines';
 import { shortTimeText } from '../text/times';
@@ -119,7 +121,10 @@ function Hit({ message, words }: { message: ChatMessage; words: string }) {
             {t('colon')}
           </>
         )}
-        <bdi>
+        <bdi
+          dir={
+            blocked ? undefined : directed(oneLine(text), () => mentionWords(session, message)).dir
+          }>
           {message.recalled || blocked || !text ? (
             previewOf(t, { ...message, blocked })
           ) : (
@@ -190,8 +195,8 @@ function MessageHits({ words, within }: { words: string; within?: ChatId }) {
 
 function ChatHits({ words }: { words: string }) {
   const { chat, t } = useSession();
-  const { isFound, end } = useFoundChats(words);
-  const chats = chat.chats().filter(isFound);
+  const { foundIn, end } = useFoundChats(words);
+  const chats = foundIn(chat.chats());
   return (
     <>
       {chats.length > 0 && (

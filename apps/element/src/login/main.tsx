@@ -11,6 +11,7 @@ import type { ChatElement } from '../frame/element';
 import { part } from '../lazy';
 import { IconButton } from '../parts/icon';
 import { useStore } from '../store';
+import { isolated, oneLine } from '../text/plain';
 import { type Fragment, type Link, readFragment, takeLink, writeFragment } from './fragment';
 import type { CheckedLogin } from './log_in';
 import { Login, type Way } from './login';
@@ -82,7 +83,7 @@ function Inbox({ login: { uid, connector }, onEnd }: { login: LoggedIn; onEnd: (
     addEventListener('keydown', pass);
     return () => removeEventListener('keydown', pass);
   }, []);
-  const title = `${unread ? `(${unread}) ` : ''}${name} · ${t('title')}`;
+  const title = `${unread ? `(${unread}) ` : ''}${isolated(oneLine(name), t.dir)} · ${t('title')}`;
   useEffect(() => {
     document.title = title;
   }, [title]);

@@ -2,22 +2,12 @@ import type { Profile } from '@jindou/client';
 import { useState } from 'preact/hooks';
 
 import { useSession } from '../frame/session';
+import { initialsOf } from '../text/initials';
 import { addressOfLogo } from '../text/logos';
 import { hashOf } from './pictures';
 
 /** The class that gives a user or a group its colour. */
 export const toneOf = (id: string) => `tone-${hashOf(id) % 6}`;
-
-/** A remark in brackets is no part of a name, and nor is the Arabic article. */
-const initialsOf = (name: string) =>
-  name
-    .trim()
-    .replace(/(?!^)[(（].*/, '')
-    .split(/\s+/)
-    .slice(0, /^\s*\p{sc=Arabic}/u.test(name) ? 1 : 2) // Two Arabic letters would join to a word.
-    .map((x) => [...x.replace(/^ال(?=..)/, '')][0])
-    .join('')
-    .toUpperCase();
 
 export type Face = Pick<Profile, 'name' | 'logo' | 'logoUrl'>;
 

@@ -12,7 +12,7 @@ export const Identity = ({ id, profile, subtitle }: Props) => (
     <Avatar id={id} profile={profile} size="small" />
     <span class="heading">
       <bdi class="name">{profile.name}</bdi>
-      <bdi class="subtitle">{subtitle}</bdi>
+      <span class="subtitle">{subtitle}</span>
     </span>
   </>
 );

@@ -35,14 +35,53 @@ function withoutAccents(exact: string): string {
 
 const wordsOf = (keyword: string) => keyword.split(/\s+/).filter((x) => x);
 
+/** Returns a name without its case, accents and spaces. */
+export const looseForm = (name: string): string => withoutAccents(exactForm(name));
+
+function formsOf(name: string): string[] {
+  const exact = exactForm(name);
+  return [exact, withoutAccents(exact)];
+}
+
 /** Returns a test for the names that have all words of `keyword`. A word with accents is exact. */
 export function fitting(keyword: string): (name: string) => boolean {
   const words = wordsOf(keyword).map(exactForm);
   return (name) => {
-    const exact = exactForm(name);
-    const both = `${exact} ${withoutAccents(exact)}`;
+    const both = formsOf(name).join(' ');
     return words.every((x) => both.includes(x));
   };
+}
+
+/**
+ * Returns the items with a name that fits `keyword`, best first: the whole name, its start, the
+ * starts of its words, and any other part. Equal ones keep their order.
+ */
+export function ranked<T>(
+  items: readonly T[],
+  keyword: string,
+  namesOf: (item: T) => (string | false | undefined)[],
+): T[] {
+  const [whole, words, fits] = [
+    exactForm(keyword),
+    wordsOf(keyword).map(exactForm),
+    fitting(keyword),
+  ];
+  if (!whole) return [...items];
+  function rankOf(name: string): number {
+    const forms = formsOf(name);
+    if (forms.includes(whole)) return 0;
+    if (forms.some((x) => x.startsWith(whole))) return 1;
+    const starts = name.split(/[\s\p{P}]/u).flatMap(formsOf);
+    return words.every((word) => starts.some((x) => x.startsWith(word))) ? 2 : 3;
+  }
+  return items
+    .map((item) => ({
+      item,
+      rank: Math.min(...namesOf(item).map((x) => (x && fits(x) ? rankOf(x) : Infinity))),
+    }))
+    .filter((x) => x.rank < Infinity)
+    .sort((a, b) => a.rank - b.rank)
+    .map((x) => x.item);
 }
 
 const escaped = (text: string) => text.replace(/[\\^$.*+?()[\]{}|/]/g, '\\$&');

@@ -1,7 +1,9 @@
 // Finds mentions in a text. They are read from the text alone, so they survive drafts and edits.
 import type { Mention } from '@jindou/client';
 
+import { looseForm } from './keywords';
 import type { Translate } from './language';
+import { isolated, rightToLeft } from './plain';
 
 export interface Person {
   uid: string;
@@ -27,6 +29,9 @@ export const wordsForAll = (t: Translate, mentionsAll = false): string[] => [
 /** The letters of scripts that put spaces between words. */
 const wordLetter = /^[\w\p{sc=Latin}\p{sc=Cyrillic}\p{sc=Greek}\p{sc=Arabic}\p{sc=Hebrew}]/u;
 
+/** Further mentions stay plain text. */
+export const mentionsMax = 100;
+
 /** The node takes no longer uid. */
 const uidBytesMax = 1024;
 
@@ -40,9 +45,23 @@ export const isUid = (text: string): boolean =>
   !/[@#&\p{Cc}\p{Cs}]|____cmd$/u.test(text) &&
   new TextEncoder().encode(text).length <= uidBytesMax;
 
+/** Japanese input gives `＠`. */
+export const hasAtSign = (text: string): boolean => /[@＠]/.test(text);
+
+/** Comparing without accents is slow, so a longer word must be exact. */
+const looseLengthMax = 64;
+
+/** Is true if `typed` is `word`, also in another case or without its accents. */
+export const isSpelling = (typed: string, word: string): boolean =>
+  typed === word ||
+  (typed.length === word.length &&
+    word.length <= looseLengthMax &&
+    typed === typed.trim() &&
+    looseForm(typed) === looseForm(word));
+
 /**
  * Returns a function that splits the texts of one message. Each piece at an odd position is `@`
- * with one of `words`. It looks at the first `countMax` such signs. An e-mail address and the start
+ * with a spelling of one of `words`. It looks at the first `countMax` such signs. An e-mail address and the start
  * of a longer word do not match. Chinese has no spaces, so its characters end a word too.
  */
 export function mentionFinder(
@@ -55,15 +74,16 @@ export function mentionFinder(
   return (text) => {
     const endsWord = (at: number) => !wordLetter.test(text.slice(at, at + 2));
     const pieces: string[] = [];
-    const search = /(?<![\w.])@/g;
+    const search = /(?<![\w.])[@＠]/g;
     let done = 0;
     for (let found; left > 0 && (found = search.exec(text)); left -= 1) {
       const start = found.index + 1;
-      const word = longestFirst.find(
-        (x) => text.startsWith(x, start) && endsWord(start + x.length),
-      );
+      const possible = longestFirst.filter((x) => endsWord(start + x.length));
+      const word =
+        possible.find((x) => text.startsWith(x, start)) ??
+        possible.find((x) => isSpelling(text.slice(start, start + x.length), x));
       if (word) {
-        pieces.push(text.slice(done, found.index), `@${word}`);
+        pieces.push(text.slice(done, found.index), text.slice(found.index, start + word.length));
         search.lastIndex = done = start + word.length;
       }
     }
@@ -78,8 +98,9 @@ export function mentionIn(
   forAll = commonWords,
   chosen: readonly string[] = [],
 ): Mention {
-  const words = [...forAll, ...people.flatMap((x) => [x.name, x.uid])].filter((x) =>
-    text.includes(`@${x}`),
+  const loose = looseForm(text);
+  const words = [...forAll, ...people.flatMap((x) => [x.name, x.uid])].filter(
+    (x) => text.includes(x) || loose.includes(`@${looseForm(x)}`),
   );
   const found = mentionFinder(words)(text).filter((_, i) => i % 2);
   const uids = new Set<string>();
@@ -91,7 +112,12 @@ export function mentionIn(
     // Users choose their own names, so a uid comes before other names.
     else if (people.some((x) => x.uid === word)) uids.add(word);
     else if (forAll.includes(word)) all = true;
-    else named.forEach((x) => uids.add(x));
+    else if (named.length > 0) named.forEach((x) => uids.add(x));
+    else {
+      // An inexact spelling is a guess, so it must fit only one user.
+      const [first, second] = people.filter((x) => isSpelling(word, x.name));
+      if (first && !second) uids.add(first.uid);
+    }
   }
   return { uids: [...uids], all };
 }
@@ -109,6 +135,27 @@ export function wordFor(
   return isTaken ? uid : name;
 }
 
-/** Returns what the user has typed after an `@` just before the caret. Japanese input gives `＠`. */
+/** Returns what the user has typed after an `@` just before the caret. */
 export const queryBefore = (text: string, caret: number): string | undefined =>
   /(?<![\w.])[@＠]([^\s@＠]{0,64})$/.exec(text.slice(0, caret))?.[1];
+
+/**
+ * A browser takes the direction of a text from its first letter, which can belong to a mention.
+ * This returns the direction of the other words, and the line with invisible characters that keep
+ * it. `wordsOf` can load names, so it runs only if they matter.
+ */
+export function directed(
+  line: string,
+  wordsOf: () => string[],
+): { line: string; dir?: 'ltr' | 'rtl' } {
+  if (!hasAtSign(line) || !rightToLeft.test(line)) return { line };
+  const pieces = mentionFinder(
+    wordsOf().filter((x) => line.includes(x)),
+    mentionsMax,
+  )(line);
+  const [letter] = /\p{L}/u.exec(pieces.filter((_, i) => i % 2 === 0).join('')) ?? [];
+  if (pieces.length === 1 || !letter) return { line };
+  const dir = rightToLeft.test(letter) ? 'rtl' : 'ltr';
+  const marked = pieces.map((x, i) => (i % 2 ? isolated(x, dir) : x));
+  return { dir, line: (dir === 'rtl' ? '\u200f' : '\u200e') + marked.join('') };
+}

@@ -1,7 +1,8 @@
 // Names users. Each user chooses a name, so none may read as the system or as the reader.
-import type { ChatId, Member } from '@jindou/client';
+import type { ChatId, ChatMessage, Member } from '@jindou/client';
 
 import type { Session } from '../frame/session';
+import { isUid, wordsForAll } from './mentions';
 import { isolated, oneLine } from './plain';
 
 export type Naming = Pick<Session, 't' | 'chat' | 'has' | 'foundNames'>;
@@ -42,9 +43,31 @@ export function replyText(naming: Naming, uid: string): string {
 export const mentionable = (naming: Naming, members: readonly Member[]): readonly Member[] =>
   naming.has('uids') ? members : members.map((x) => ({ ...x, name: shownName(naming, x).trim() }));
 
+/** Returns the words for the mentions of a message. With `only`, those that mean this user. */
+export function mentionWords(
+  naming: Naming,
+  { mention, chat: via }: ChatMessage,
+  only?: string,
+): string[] {
+  const uids = mention?.uids.filter((x) => isUid(x) && x === (only ?? x)) ?? [];
+  return [
+    ...uids.flatMap((x) => [x, naming.chat.profile(x, via).name, nameOf(naming, x)]),
+    ...(mention?.all ? wordsForAll(naming.t, true) : []),
+  ];
+}
+
 /** Returns `@uid`, or an empty text if the host page hides uids. */
 export const handleOf = ({ t, has }: Naming, uid: string) =>
   has('uids') ? isolated(`@${uid}`, t.dir) : '';
+
+/** Returns the words by which a draft can mention somebody. */
+export const draftWords = (naming: Naming, id: ChatId): string[] => [
+  ...mentionable(naming, id.type === 1 ? [] : naming.chat.members(id)).flatMap((x) => [
+    x.name,
+    x.uid,
+  ]),
+  ...wordsForAll(naming.t),
+];
 
 /** Joins the facts of a subtitle. */
 export const dotted = (...facts: (string | false | undefined)[]) =>

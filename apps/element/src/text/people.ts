@@ -1,6 +1,6 @@
 // Finds people by what the user has typed.
 import type { Face } from '../parts/avatar';
-import { fitting } from './keywords';
+import { ranked } from './keywords';
 import { isUid } from './mentions';
 import { folded } from './names';
 import { oneLine } from './plain';
@@ -26,12 +26,10 @@ export function withTitle(peer: Person, title: string): Person {
 }
 
 /** The element shows a uid as `@uid`, so a user can type that. */
-export const typedUid = (text: string): string => text.trim().replace(/^@/, '');
+export const typedUid = (text: string): string => text.trim().replace(/^[@＠]/, '');
 
-export function matching(people: readonly Person[], text: string): Person[] {
-  const fits = fitting(typedUid(text));
-  return people.filter((x) => [x.name, x.uid, x.title].some((y) => y && fits(y)));
-}
+export const matching = (people: readonly Person[], text: string): Person[] =>
+  ranked(people, typedUid(text), (x) => [x.name, x.uid, x.title]);
 
 /** Puts the user with exactly this uid before those with a similar uid or name. */
 export const uidFirst = (people: readonly Person[], text: string): Person[] =>

@@ -4,6 +4,8 @@ import { type ChatMessage, previewText } from '@jindou/client';
 import { part } from '../lazy';
 import type { Translate } from './language';
 import { startOf } from './long_texts';
+import { directed } from './mentions';
+import { mentionWords, type Naming } from './names';
 import { oneLine } from './plain';
 
 /** Is true for text, for a stream, and for a payload that is plain text. */
@@ -60,6 +62,10 @@ export function previewOf(t: Translate, x: ChatMessage): string {
   const isPicture = x.file ? x.file.picture : x.upload?.type.startsWith('image/');
   return (isPicture ? t('photo') : oneLine(fileTitle(t, x))) + (text && t('colon') + text);
 }
+
+/** Returns the preview for an element that takes its direction from its text. */
+export const previewLine = (naming: Naming, x: ChatMessage): string =>
+  directed(previewOf(naming.t, x), () => mentionWords(naming, x)).line;
 
 const sizeLabels = ['sizeBytes', 'sizeKilobytes', 'sizeMegabytes', 'sizeGigabytes'] as const;
 

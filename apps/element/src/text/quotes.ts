@@ -2,7 +2,7 @@
 import type { ChatMessage } from '@jindou/client';
 
 import { nameOf, type Naming } from './names';
-import { previewOf } from './previews';
+import { previewLine } from './previews';
 
 export interface ShownQuote {
   text: string;
@@ -30,7 +30,7 @@ export function quoteOf(naming: Naming, reply: ChatMessage): ShownQuote {
   const hasAuthor = !real.blocked && (real.from !== '' || !real.recalled);
   return {
     seq,
-    text: previewOf(t, real),
+    text: previewLine(naming, real),
     author: hasAuthor ? { uid: real.from, name: nameOf(naming, real.from) } : undefined,
   };
 }
