@@ -33,6 +33,8 @@ scripts app=src/login/main.tsx --define:PARTS_FOLDER='"./"' --outdir="$to"
 rm -rf "$to/client"
 scripts jindou-chat=src/main.ts embed=src/embed/main.ts \
   --define:PARTS_FOLDER='"./jindou-chat/"' --outdir="$to/client"
+# Every page of a product loads this one. With the names that Terser chooses, it compresses better.
+../node_modules/.bin/terser --mangle --ecma 2020 --output "$to/client/jindou-chat.js" -- "$to/client/jindou-chat.js"
 cp static/embed.html "$to/client/"
 
 # The parts that src/lazy.ts loads. Only the first two have libraries.
@@ -48,7 +50,7 @@ done
 bundle "${languages[@]}" --format=esm --outdir="$to/client/jindou-chat"
 cp "$to"/client/jindou-chat/*.js "$to/"
 gzip -9nkf "$to/jindou-chat.js" "$to"/client/{,jindou-chat/}*.js
-# Every page of a product loads this one. Zopfli takes 3 seconds, and saves a further 4 %.
+# Zopfli takes 3 seconds, and saves a further 4 %.
 ! command -v pigz >/dev/null || pigz -11 -b 1024 -nkf "$to/client/jindou-chat.js"
 # The page comes last, because its time marks a complete build.
 cp ../js-client/jindou-push.js static/{icon.svg,app.webmanifest,index.html} "$to/"
