@@ -86,6 +86,11 @@ export class Getters extends ModerationClient {
     return this.session.directory.profile(person(uid));
   }
 
+  isProfileLoading(chat: ChatId): boolean {
+    this.session.directory.profile(chat);
+    return this.session.directory.awaited.has(chatKey(chat));
+  }
+
   members(group: ChatId): readonly Member[] {
     return this.session.directory.members(group);
   }

@@ -283,6 +283,8 @@ export interface Chat extends Moderation, RightGetters, Searches, FileGetters, P
   message(chat: ChatId, seq: number): ChatMessage | null | undefined;
   /** A closed service needs a common chat as `via`, except for a loaded sender or member. */
   profile(uid: string, via?: ChatId): Profile;
+  /** Is true until the first profile of a chat has arrived. Its summary has no name before that. */
+  isProfileLoading(chat: ChatId): boolean;
   members(group: ChatId): readonly Member[];
   /** The uids of the other users who are typing. */
   typing(chat: ChatId): readonly string[];

@@ -265,7 +265,11 @@ export class ChatList {
       // The counts are read after the cursor, so the next sync names each later change.
       if (next) {
         const counts = await this.api.call('/conversation/unread', { per_chat: 1 });
-        this.pages.begin(next, counts.conversations ?? []);
+        const rows = counts.conversations ?? [];
+        this.pages.begin(next, rows);
+        // No mention brings a muted group back from the archive, and only its row names one.
+        const silent = rows.filter((x) => x.mute && x.archived && x.channel_type !== personType);
+        silent.slice(0, pageRowsMax).forEach((x) => this.of(chatOf(x)));
       }
       this.takeRows(conversations);
       this.cursor = cursor;

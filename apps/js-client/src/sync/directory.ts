@@ -65,6 +65,8 @@ export class Directory {
   private readonly logos = new LogoLinks();
   private readonly meetings = new Meetings();
   private readonly wantedProfiles = new Map<string, ChatId>();
+  /** The chats whose profile was asked for the first time, and has not arrived. */
+  readonly awaited = new Set<string>();
   private readonly wantedGroups = new Map<string, ChatId>();
   private readonly job: Job;
   /** Is true if profiles were loaded without `via`, perhaps before the features were known. */
@@ -103,6 +105,7 @@ export class Directory {
     if (known) return known.profile;
     const profile = unnamed(chat);
     this.profiles.set(chatKey(chat), { chat, profile });
+    if (chat.id) this.awaited.add(chatKey(chat));
     this.profileChanged(chat);
     return profile;
   }
@@ -297,6 +300,7 @@ export class Directory {
         for (const x of batch.length > 1 && error.status === 400 ? batch : [])
           await load([x])?.catch(() => undefined);
       }
+      if (wanted === this.wantedProfiles) batch.forEach((x) => this.awaited.delete(chatKey(x)));
     }
   }
 }
