@@ -7,6 +7,7 @@ import { Boundary } from '../parts/boundary';
 import { useCustomSlot } from '../parts/custom_content';
 import { Icon } from '../parts/icon';
 import type { Translate } from '../text/language';
+import { streamLabels } from '../text/previews';
 import { isSystemLine } from '../text/system_lines';
 import { clockText } from '../text/times';
 import { ActionButtons, actionsOf, keysOf, removingActionsOf, type Rights } from './actions';
@@ -36,13 +37,6 @@ interface Props extends Counts, Rights {
   t: Translate;
   onTarget: (x: Target) => void;
 }
-
-const streamLabels = {
-  open: 'streamOpen',
-  error: 'streamError',
-  cancelled: 'streamCancelled',
-  closed: undefined,
-} as const;
 
 /** The state and the time, at the end of a bubble. */
 function Marks(props: Props) {

@@ -1,5 +1,5 @@
 import { chatKey } from '@jindou/client';
-import { useEffect, useState } from 'preact/hooks';
+import { useEffect, useLayoutEffect, useState } from 'preact/hooks';
 
 import { Conversation } from '../conversation/conversation';
 import { useRemovalNotice } from '../conversation/removal';
@@ -12,12 +12,14 @@ import { Icon } from '../parts/icon';
 import { Toast } from '../parts/toast';
 import { useChanges, useStore } from '../store';
 import type { Translate } from '../text/language';
+import { Announcer } from './announcer';
 import { hasEnded } from './connection';
 import { ConnectionBar } from './connection_bar';
 import { Launcher, type Popup, useTopLayer } from './launcher';
-import { Announcer, Sound } from './news';
 import { offersNewChat, type Session, SessionContext, useSession } from './session';
 import { isComposing, keepTyping, Shortcuts, useShortcuts } from './shortcuts';
+import { Sound } from './sound';
+import { endSlots } from './tab_key';
 import { useWatching } from './watching';
 
 function Welcome() {
@@ -84,7 +86,7 @@ function Messenger() {
   useRemovalNotice();
   useShortcuts();
   useWatching(open);
-  useEffect(
+  useLayoutEffect(
     () =>
       chat.on('removed', (x) => {
         if (route.value.chat && chatKey(route.value.chat) === chatKey(x))
@@ -151,6 +153,7 @@ export function Frame({ session, theme: chosen, t, sound, popup }: Props) {
   return (
     <SessionContext.Provider value={session}>
       <div ref={box} class={popup ? 'popup' : 'inline'} onKeyDown={onKeyDown}>
+        <slot name={endSlots[0]} />
         {popup && <Launcher popup={popup} theme={theme} t={t} />}
         {popup?.expanded !== false && (
           <div
@@ -176,6 +179,7 @@ export function Frame({ session, theme: chosen, t, sound, popup }: Props) {
             )}
           </div>
         )}
+        <slot name={endSlots[1]} />
       </div>
       {session && sound && <Sound />}
     </SessionContext.Provider>

@@ -20,6 +20,7 @@ import type { Details, JindouChatElement } from './host';
 import { smallScreen } from './launcher';
 import { ignoredChoice, mistakeIn, mistakePrinter, urlsIn } from './mistakes';
 import { startPush } from './notifications';
+import { adaptToDialogs } from './page_dialogs';
 import { PopupMemory } from './popup_memory';
 import { ElementWithProperties } from './properties';
 import type { Place, Route, Session, State } from './session';
@@ -48,7 +49,8 @@ export class ChatElement extends ElementWithProperties implements JindouChatElem
   #t = translator('en');
   /** Is false until the first language has arrived, so that no English is seen before it. */
   #hasTexts = false;
-  #leaveLanguages?: () => void;
+  /** Ends the listeners that last while the element is in a page. */
+  #inPage?: AbortController;
   #scheduled = false;
   #restarts = false;
   #wasUsed = false;
@@ -64,7 +66,6 @@ export class ChatElement extends ElementWithProperties implements JindouChatElem
       .reverse()
       .forEach((close) => close()),
   );
-  readonly #onPopState = () => this.#history.moved();
   /** Views open and close while the element renders. */
   readonly #reportSoon = () => queueMicrotask(() => this.#report());
 
@@ -154,15 +155,16 @@ export class ChatElement extends ElementWithProperties implements JindouChatElem
 
   connectedCallback(): void {
     this.adoptProperties();
-    addEventListener('popstate', this.#onPopState);
-    this.#leaveLanguages?.();
-    this.#leaveLanguages = languageChanges.subscribe(() => this.changed());
+    this.#inPage?.abort();
+    const { signal } = (this.#inPage = new AbortController());
+    addEventListener('popstate', () => this.#history.moved(), { signal });
+    signal.onabort = languageChanges.subscribe(() => this.changed());
+    adaptToDialogs(this.#place.root, signal);
     this.changed();
   }
 
   disconnectedCallback(): void {
-    removeEventListener('popstate', this.#onPopState);
-    this.#leaveLanguages?.();
+    this.#inPage?.abort();
     this.changed();
   }
 

@@ -36,6 +36,8 @@ export interface Settings extends Omit<Hooks, 'chatTitle' | 'chatFilter'> {
   titleOf: (summary: ChatSummary) => string;
   /** Is true if the host page can name chats, so that the node does not know all titles. */
   hasOwnTitles: boolean;
+  /** Is true if the host page filters the chats. It may need their profiles for that. */
+  hasOwnFilter: boolean;
   /** Is false for a chat that the host page keeps out of the list. */
   isListed: (summary: ChatSummary) => boolean;
 }

@@ -26,6 +26,7 @@ export function trimming(host: Choices, state: State, t: Translate, print: (x: s
   return {
     has,
     hasOwnTitles: !!host.chatTitle,
+    hasOwnFilter: !!host.chatFilter,
     formats: host.formatting && has('formatting'),
     linkPreview: has('link-previews') ? host.linkPreview : undefined,
     messageActions: has('actions') ? host.messageActions : undefined,

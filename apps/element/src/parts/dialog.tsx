@@ -7,6 +7,7 @@ import { useSession } from '../frame/session';
 import { Store, useStore } from '../store';
 import { failureText } from '../text/failures';
 import { Boundary, Broken } from './boundary';
+import { onEscape } from './escape';
 import { IconButton } from './icon';
 
 export interface Dialogs {
@@ -93,8 +94,7 @@ export function Dialog(props: Props) {
       ref={element}
       class={kind}
       part="dialog"
-      // The browser closes the dialog at Escape. A modal of the host page must not see that key.
-      onKeyDown={(e) => (e.key === 'Escape' ? e.stopPropagation() : onKeyDown?.(e))}
+      onKeyDown={(e) => (e.key === 'Escape' ? onEscape(close) : onKeyDown)?.(e)}
       aria-labelledby="dialog-title"
       onClose={() => dialog.set(undefined)}>
       <form onSubmit={(e) => void submit(e)}>

@@ -75,4 +75,11 @@ export function sizeText(t: Translate, bytes: number): string {
   return t(sizeLabels[power] ?? 'sizeBytes', t.number(value, power > 0 && value < 10 ? 1 : 0));
 }
 
+export const streamLabels = {
+  open: 'streamOpen',
+  error: 'streamError',
+  cancelled: 'streamCancelled',
+  closed: undefined,
+} as const;
+
 export const membersText = (t: Translate, count: number) => t('memberCount', count);
