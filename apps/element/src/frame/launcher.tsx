@@ -51,6 +51,12 @@ export function Badge({ count, quiet, t }: { count: number; quiet?: boolean; t: 
   ) : null;
 }
 
+export const MentionBadge = ({ t }: { t: Translate }) => (
+  <span class="badge at" role="img" aria-label={t('mentioned')}>
+    <Icon name="at" />
+  </span>
+);
+
 /** The button that opens and closes the pop-up. */
 export function Launcher({ popup, theme, t }: { popup: Popup; theme: string; t: Translate }) {
   const { expanded, unread, toggle } = popup;

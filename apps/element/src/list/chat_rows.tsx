@@ -1,7 +1,7 @@
 import { type ChatId, chatKey, type ChatSummary } from '@jindou/client';
 
 import { LineWords } from '../conversation/system_line';
-import { Badge } from '../frame/launcher';
+import { Badge, MentionBadge } from '../frame/launcher';
 import { useSession } from '../frame/session';
 import { LiveAvatar } from '../parts/avatar';
 import { Boundary, Broken } from '../parts/boundary';
@@ -86,11 +86,7 @@ function ChatRow({ summary, tabStop }: { summary: ChatSummary; tabStop: boolean 
         <Boundary of={summary} fallback={<span class="preview broken">{t('broken')}</span>}>
           <Preview summary={summary} isOpen={isOpen} />
         </Boundary>
-        {mentions.length > 0 && (
-          <span class="badge at" role="img" aria-label={t('mentioned')}>
-            <Icon name="at" />
-          </span>
-        )}
+        {mentions.length > 0 && <MentionBadge t={t} />}
         <Badge count={unread} quiet={mute} t={t} />
         {summary.markedUnread && unread === 0 && (
           <span

@@ -1,4 +1,5 @@
 // Lets the user choose which chats the list shows.
+import { MentionBadge } from '../frame/launcher';
 import { useSession } from '../frame/session';
 import { keepArrows } from '../frame/shortcuts';
 import { useStore } from '../store';
@@ -8,11 +9,13 @@ const labels = { inbox: 'allChats', unread: 'unreadChats', archived: 'archivedCh
 
 export function Filters() {
   const session = useSession();
-  const { chat, t, filter } = session;
+  const { chat, t, filter, isListed } = session;
   useStore(filter);
   const offered = offeredFilters(session);
   const current = filterOf(session) ?? 'inbox';
   if (offered.length < 2 || (chat.chats().length === 0 && current === 'inbox')) return null;
+  // A muted chat stays in the archive, whatever arrives.
+  const hidesMention = chat.chats('archived').some((x) => x.mentions.length > 0 && isListed(x));
   return (
     <div
       class="filters"
@@ -29,6 +32,7 @@ export function Filters() {
             onChange={() => filter.set(x)}
           />
           {t(labels[x])}
+          {x === 'archived' && hidesMention && <MentionBadge t={t} />}
         </label>
       ))}
     </div>
