@@ -5,6 +5,7 @@ import { useSession } from '../frame/session';
 import { moveFocus } from '../frame/shortcuts';
 import { rowsOf } from '../parts/boundary';
 import { Icon, IconButton } from '../parts/icon';
+import { Spinner } from '../parts/spinner';
 import { failureText } from '../text/failures';
 import { nameOf } from '../text/names';
 import { dayOf, dayText } from '../text/times';
@@ -25,18 +26,9 @@ const runGapMs = 300_000;
 const continues = (a?: ChatMessage, b?: ChatMessage) =>
   !!a?.from && a.from === b?.from && b.time - a.time < runGapMs && dayOf(a.time) === dayOf(b.time);
 
-function Spinner() {
-  const { t } = useSession();
-  return (
-    <div class="loading">
-      <span class="spinner" role="img" aria-label={t('loading')} />
-    </div>
-  );
-}
-
 /** Decides which messages are rendered, and where the list stands. */
 function usePlace(id: ChatId) {
-  const { chat } = useSession();
+  const { chat, root, mayFocus } = useSession();
   const { messages, hasOlder, hasNewer } = chat.timeline(id);
   const { unread, readTo } = chat.summary(id);
   const opening = useOpening(id);

@@ -3,6 +3,7 @@ import { ChatError, type ChatId, type ChatSummary } from '@jindou/client';
 import { useEffect, useState } from 'preact/hooks';
 
 import { useSession } from '../frame/session';
+import { Spinner } from '../parts/spinner';
 import { failureText } from '../text/failures';
 import { ranked } from '../text/keywords';
 import { MoreChats } from './more_chats';
@@ -77,13 +78,7 @@ export function useFoundChats(text: string) {
           {t('moreResults')}
         </button>
       )}
-      {isSearching ? (
-        <div class="loading">
-          <span class="spinner" role="img" aria-label={t('loading')} />
-        </div>
-      ) : (
-        mustLoad && <MoreChats />
-      )}
+      {isSearching ? <Spinner /> : mustLoad && <MoreChats />}
     </>
   );
   return { foundIn, end };

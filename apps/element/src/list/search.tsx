@@ -1,10 +1,11 @@
 import { type ChatId, chatKey, type ChatMessage } from '@jindou/client';
-import { useEffect, useMemo, useState } from 'preact/hooks';
+import { useEffect, useLayoutEffect, useMemo, useState } from 'preact/hooks';
 
 import { useSession } from '../frame/session';
 import { usePart } from '../lazy';
 import { Avatar } from '../parts/avatar';
 import { rowsOf } from '../parts/boundary';
+import { Spinner } from '../parts/spinner';
 import { excerptOf } from '../text/excerpts';
 import { failureText } from '../text/failures';
 import { fitting } from '../text/keywords';
@@ -25,6 +26,12 @@ interface Found {
   incomplete?: boolean;
   failure?: unknown;
 }
+
+/** Pages whose hits are hidden load by themselves, until this many hits are new. */
+const newHitsMin = 10;
+
+/** After this many pages, the user must ask for more. */
+const pagesAtOnce = 15;
 
 const keyOf = (x: ChatMessage) => `${chatKey(x.chat)} ${x.seq}`;
 
@@ -66,7 +73,7 @@ function useSearch(text: string, within?: ChatId) {
     };
     // eslint-disable-next-line react-hooks/exhaustive-deps -- Each query has its own component, but `within` can be a new object.
   }, [page]);
-  useEffect(
+  useLayoutEffect(
     () =>
       chat.on('update', (changed) =>
         setFound(
@@ -79,7 +86,39 @@ function useSearch(text: string, within?: ChatId) {
       ),
     [chat],
   );
-  return { found, loadMore: () => found && setPage(found.page + 1) };
+  return {
+    found,
+    isLoading: found?.page !== page,
+    loadMore: () => found && setPage(found.page + 1),
+  };
+}
+
+/** The node knows nothing of `chatFilter`, so its pages and its total include hidden hits. */
+function useHits(words: string, within?: ChatId) {
+  const { chat, isListed, hasOwnFilter } = useSession();
+  const { found, isLoading, loadMore } = useSearch(words, within);
+  const [goal, setGoal] = useState({ hits: newHitsMin, page: pagesAtOnce });
+  const { messages = [], total = 0, more = false, page = 0 } = found ?? {};
+  const filters = hasOwnFilter && !within;
+  const hits = messages.filter(
+    (x) => !isSystemLine(x) && (!filters || isListed(chat.summary(x.chat))),
+  );
+  const isWaiting = isLoading || (filters && messages.some((x) => chat.isProfileLoading(x.chat)));
+  const goesOn = !isWaiting && more && hits.length < goal.hits && page < goal.page;
+  useLayoutEffect(() => {
+    if (goesOn) loadMore();
+  });
+  return {
+    found,
+    hits,
+    count: filters || !more ? hits.length : total - (messages.length - hits.length),
+    isCountOpen: filters && more,
+    isBusy: isWaiting || goesOn,
+    showMore: () => {
+      setGoal({ hits: hits.length + newHitsMin, page: page + pagesAtOnce });
+      loadMore();
+    },
+  };
 }
 
 /** Shows the part of `text` around the first of `words`, and marks them. */
@@ -137,24 +176,16 @@ function Hit({ message, words }: { message: ChatMessage; words: string }) {
 }
 
 function MessageHits({ words, within }: { words: string; within?: ChatId }) {
-  const { chat, t, isListed } = useSession();
-  const { found, loadMore } = useSearch(words, within);
-  if (!found)
-    return (
-      <div class="empty">
-        <span class="spinner" role="img" aria-label={t('loading')} />
-      </div>
-    );
-  const hits = found.messages.filter(
-    (x) => !isSystemLine(x) && (within ?? isListed(chat.summary(x.chat))),
-  );
-  const total = found.total - (found.messages.length - hits.length);
+  const { t } = useSession();
+  const { found, hits, count, isCountOpen, isBusy, showMore } = useHits(words, within);
+  if (!found) return <Spinner />;
   return (
     <>
-      {total > 0 && (
+      {count > 0 && (
         <h2 class="caption">
           <span role="status">
-            {t('messages')} · {t.number(total)}
+            {t('messages')} · {t.number(count)}
+            {isCountOpen && '+'}
           </span>
         </h2>
       )}
@@ -174,8 +205,9 @@ function MessageHits({ words, within }: { words: string; within?: ChatId }) {
           ),
         )}
       </ul>
-      {found.more && (
-        <button class="link" onClick={loadMore}>
+      {isBusy && <Spinner />}
+      {found.more && (hits.length > 0 || !isBusy) && (
+        <button class="link" onClick={showMore}>
           {t('moreResults')}
         </button>
       )}
@@ -184,7 +216,7 @@ function MessageHits({ words, within }: { words: string; within?: ChatId }) {
           {t('searchIncomplete')}
         </p>
       )}
-      {total <= 0 && (
+      {!isBusy && (!!found.failure || (count === 0 && !found.more)) && (
         <p class="empty" role="status">
           {found.failure ? failureText(t, found.failure) : t('noResults')}
         </p>

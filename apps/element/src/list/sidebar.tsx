@@ -9,6 +9,7 @@ import { offersNewChat, useSession } from '../frame/session';
 import { isComposing, moveFocus } from '../frame/shortcuts';
 import { Avatar } from '../parts/avatar';
 import { IconButton } from '../parts/icon';
+import { Spinner } from '../parts/spinner';
 import { useStore } from '../store';
 import { ChatRows } from './chat_rows';
 import { Filters } from './filters';
@@ -19,7 +20,7 @@ import { filterOf, shownChats } from './shown_chats';
 
 function AllChats() {
   const session = useSession();
-  const { chat, t, dialog, isListed } = session;
+  const { chat, t, dialog, isListed, hasOwnFilter } = session;
   const filter = filterOf(session);
   const chats = shownChats(session);
   if (chats.length > 0 || chat.hasMoreChats(filter))
@@ -30,6 +31,8 @@ function AllChats() {
       </>
     );
   if (chat.status !== 'online') return null;
+  if (hasOwnFilter && chat.chats(filter).some((x) => chat.isProfileLoading(x.chat)))
+    return <Spinner />;
   if (filter === 'unread' || filter === 'archived')
     return <p class="empty">{t(filter === 'unread' ? 'noUnreadChats' : 'noArchivedChats')}</p>;
   return (
