@@ -147,6 +147,7 @@ export function Conversation({ id }: { id: ChatId }) {
           )}
           <ChatMenu summary={summary} inHeader />
         </header>
+        <slot class="bar" name="chat-bar" />
         <Boundary of={summary}>
           <PinBar id={id} />
         </Boundary>

@@ -77,7 +77,7 @@ function LastResorts({ id }: { id: ChatId }) {
         item('leave', t('leave'), () => dialog.set(() => <LeaveDialog id={id} />))}
       {may(chat, id, 'disband') &&
         asking('close', 'disband', 'disbandQuestion', () => chat.disband(id))}
-      {item('trash', t('deleteChat'), () => askToDelete(session, id))}
+      {has('delete-chat') && item('trash', t('deleteChat'), () => askToDelete(session, id))}
     </section>
   );
 }

@@ -15,6 +15,7 @@ export const features = [
   'archive',
   'blocks',
   'covers',
+  'delete-chat',
   'details',
   'edits',
   'emojis',

@@ -57,14 +57,18 @@ function chatChoicesOf(session: Session, summary: ChatSummary): Choice[] {
           : putAway(change({ archived: true }).then(() => showSuccess('chatArchived'))),
     },
   ];
-  const details: Choice[] = [
+  const details: (Choice | false)[] = [
     {
       label: pinned ? 'unpin' : 'pin',
       icon: 'pin',
       run: () => attempt(change({ pinned: !pinned })),
     },
     { label: mute ? 'unmute' : 'mute', icon: 'mute', run: () => attempt(change({ mute: !mute })) },
-    { label: 'deleteChat', icon: 'trash', run: () => askToDelete(session, id) },
+    has('delete-chat') && {
+      label: 'deleteChat',
+      icon: 'trash',
+      run: () => askToDelete(session, id),
+    },
   ];
   return [...(takesMarks ? marks : []), ...(has('details') ? details : [])].filter(
     (x) => x !== false,

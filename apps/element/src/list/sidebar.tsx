@@ -100,6 +100,7 @@ export function Sidebar() {
           />
         )}
       </header>
+      <slot class="bar" name="list-bar" />
       {has('search') && <SearchField />}
       {!isSearching && <Filters />}
       <div class="rows" key={filter}>
