@@ -19,6 +19,7 @@ import { countsOf } from './receipts';
 import { may, mayBar, mayChange, maySilenceSender, useTimeLimits, writingBarrier } from './rights';
 import { type Screen, useScrolling } from './scrolling';
 import { type Range, sliceAround } from './slice';
+import { useTaps } from './taps';
 
 /** Messages of one sender that are less far apart share a name and a picture. */
 const runGapMs = 300_000;
@@ -119,6 +120,7 @@ export function Timeline({ id, onTarget }: { id: ChatId; onTarget: (x: Target) =
   const { unread } = chat.summary(id);
   const { box, shown, failure, start, end, hasNewest, line, ...place } = usePlace(id);
   const focusHandlers = useFocusKeeping(box);
+  const tapHandlers = useTaps();
   useSending(id, place.toNewest);
   const rendered = messages.slice(start, end);
   const tabStop =
@@ -129,10 +131,7 @@ export function Timeline({ id, onTarget }: { id: ChatId; onTarget: (x: Target) =
   const { reports } = chat.features();
   const hasEdits = can.edit && has('edits');
   const pins = pinsOf(session, id);
-  const rightsInChat = {
-    mayReply: !writingBarrier(chat, id),
-    mayReact: may(chat, id, 'react'),
-  };
+  const rightsInChat = { mayReply: !writingBarrier(chat, id), mayReact: may(chat, id, 'react') };
   const isPinned = (x: ChatMessage) => pins.some((pin) => pin.message.seq === x.seq);
   const rightsFor = (x: ChatMessage) => ({
     ...rightsInChat,
@@ -174,7 +173,7 @@ export function Timeline({ id, onTarget }: { id: ChatId; onTarget: (x: Target) =
   );
 
   return (
-    <div class="timeline-frame" {...focusHandlers}>
+    <div class="timeline-frame" {...focusHandlers} {...tapHandlers}>
       <div
         class="timeline"
         part="messages"
