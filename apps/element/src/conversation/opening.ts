@@ -5,7 +5,8 @@ import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { type Route, useSession } from '../frame/session';
 import type { Spot } from './scrolling';
 
-const retryMs = 3000;
+/** Returns the wait after `failures` failures in a row. */
+const retryMs = (failures: number) => Math.min(1500 * 2 ** failures, 60_000);
 
 /** Without `at` and `leaves`, the goal is the first unread message. */
 interface Goal {
@@ -42,6 +43,15 @@ export function useOpening(id: ChatId) {
   const [state, setState] = useState<{ shown?: Goal; failure?: unknown }>({});
   const [attempts, setAttempts] = useState(0);
   const retries = state.failure !== undefined && chat.status === 'online';
+  const failures = useRef(0);
+  // This changes when the user has become a member, or has got a message.
+  const { memberCount, time } = chat.summary(id);
+  const news = `${memberCount} ${time} ${chat.status}`;
+  useLayoutEffect(() => {
+    failures.current = 0;
+    if (retries) setAttempts((x) => x + 1);
+    // eslint-disable-next-line react-hooks/exhaustive-deps -- Only the news end the wait.
+  }, [news]);
 
   useLayoutEffect(() => {
     let current = true;
@@ -55,6 +65,7 @@ export function useOpening(id: ChatId) {
     loading.then(
       () => {
         if (!current) return;
+        failures.current = 0;
         if (skips && active !== false) chat.markRead(id);
         setState({ shown: goal });
       },
@@ -66,7 +77,8 @@ export function useOpening(id: ChatId) {
     // eslint-disable-next-line react-hooks/exhaustive-deps -- Each chat has its own component, but `id` can be a new object.
   }, [goal, attempts]);
   useEffect(() => {
-    const timer = retries ? setTimeout(() => setAttempts((x) => x + 1), retryMs) : undefined;
+    if (!retries) return undefined;
+    const timer = setTimeout(() => setAttempts((x) => x + 1), retryMs((failures.current += 1)));
     return () => clearTimeout(timer);
   }, [retries, state]);
   return {
@@ -79,12 +91,16 @@ export function useOpening(id: ChatId) {
 /** Runs one load at a time. After a failure it pauses, and then renders to try again. */
 export function usePaging() {
   const busy = useRef(false);
+  const failures = useRef(0);
   const [, setRounds] = useState(0);
   return (load: () => Promise<void>) => {
     if (busy.current) return;
     busy.current = true;
     void load()
-      .catch(() => new Promise((done) => setTimeout(done, retryMs)))
+      .then(
+        () => (failures.current = 0),
+        () => new Promise((done) => setTimeout(done, retryMs((failures.current += 1)))),
+      )
       .then(() => {
         busy.current = false;
         setRounds((x) => x + 1);
