@@ -52,8 +52,6 @@ async function tabOf(t, uid, attributes = '', js = '') {
 async function sendPicture(tab, caption) {
   await tab.page.setInputFiles('[type=file]', picture);
   await tab.say(caption);
-  // The picture waits here while it is cleaned, and a further one would join its message.
-  await tab.lacks('.uploads li');
 }
 
 /** The texts that the node has, each with a plus if the bucket has its picture. */
@@ -220,8 +218,7 @@ test('a dropped or pasted picture is checked too, and so is a profile picture', 
   await sendAs(node, 'ben', 'hal', 'Hi');
   await tab.openChat('ben');
   await tab.page.waitForSelector('.attach');
-  // The element listens for files a moment after it has rendered, when it also takes the focus.
-  await tab.page.locator('textarea:focus').evaluate((field) => {
+  await tab.page.locator('textarea').evaluate((field) => {
     const { DataTransfer, DragEvent, ClipboardEvent } = globalThis;
     const data = new DataTransfer();
     data.items.add(new File(['II*\0location'], 'RAW.NEF'));
@@ -233,6 +230,43 @@ test('a dropped or pasted picture is checked too, and so is a profile picture', 
   await tab.page.getByTitle('Your profile').click();
   await tab.page.setInputFiles('dialog [type=file]', located('ME.HEIC', '\0\0\0\x18ftypheic'));
   await tab.shows('dialog .problem', 'The location cannot be removed');
+});
+
+test('a file that is attached while a sent picture is being cleaned waits for its own message', async (t) => {
+  await sendAs(node, 'ben', 'ida', 'Hi');
+  await sendAs(node, 'cem', 'ida', 'Hi');
+  const tab = await site.open(t, browser, { html: site.element('ida'),
+    js: `const [read, allowed] = [Blob.prototype.arrayBuffer, new Promise((x) => { window.allow = x; })];
+      Blob.prototype.arrayBuffer = function () { return allowed.then(() => read.call(this)); };` });
+  const { page } = tab;
+  await tab.openChat('ben');
+  await sendPicture(tab, 'first');
+  await page.setInputFiles('[type=file]', { ...picture, name: 'private.gif' });
+  // After a visit to another chat, the message cannot be sent twice.
+  await tab.openChat('cem');
+  await tab.openChat('ben');
+  const isWaiting = await page.isDisabled('.send');
+  await page.evaluate('allow()');
+  await tab.endsWith('first');
+  assert.deepEqual([await page.locator('.uploads .name').allTextContents(), isWaiting], [['private.gif'], true]);
+  await tab.say('second');
+  await becomes(async () => (await node.history('ida', 'ben', 1)).slice(1)
+    .map((x) => JSON.parse(atob(x.payload)).content), ['first', 'second']);
+});
+
+test('a chat takes a dropped file in the task that opens it', async (t) => {
+  await sendAs(node, 'ben', 'jon', 'Hi');
+  const tab = await site.open(t, browser, { html: site.element('jon', 'id="a"') });
+  await tab.shows('.row', 'ben');
+  await becomes(() => tab.page.evaluate('a.chat.fileBytesMax() > 0'), true);
+  await tab.page.evaluate(`(async () => {
+    a.open({ id: 'ben', type: 1 });
+    for (let i = 0; i < 20; ++i) await null;
+    const dataTransfer = new DataTransfer();
+    dataTransfer.items.add(new File(['x'], 'notes.txt'));
+    a.dispatchEvent(new DragEvent('drop', { dataTransfer }));
+  })()`);
+  await tab.shows('.uploads li', 'notes.txt');
 });
 
 /** Uploads a file as `ben`, and returns its key. */

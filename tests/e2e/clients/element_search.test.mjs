@@ -44,8 +44,6 @@ test('Forward, New chat and the search find an old chat without loading the list
   const tab = await open(t);
   const { page } = tab;
   await page.locator('.row').first().click();
-  // The text field takes the focus a moment after the chat has opened, and would get the key.
-  await page.waitForSelector('textarea:focus');
   await page.locator('.message').press('f');
   await page.fill('dialog input', 'muller');
   await tab.shows('dialog li', oldest.zora);

@@ -6,6 +6,7 @@ import { isComposing } from '../frame/shortcuts';
 import { Boundary, Broken } from '../parts/boundary';
 import { onEscape } from '../parts/escape';
 import { Icon, IconButton } from '../parts/icon';
+import { useChanges } from '../store';
 import { explained } from '../text/failures';
 import { replyText } from '../text/names';
 import { previewLine } from '../text/previews';
@@ -13,7 +14,15 @@ import { isEditable } from './actions';
 import type { Target } from './conversation';
 import { EmojiButton } from './emoji_picker';
 import type { Recording } from './files/recorder';
-import { AttachButton, DropSign, OriginalsDialog, UploadList, useUploads } from './files/uploads';
+import {
+  AttachButton,
+  type Attached,
+  captionedOf,
+  DropSign,
+  OriginalsDialog,
+  UploadList,
+  useUploads,
+} from './files/uploads';
 import { canRecord, RecorderBar } from './files/voice';
 import { mayChange } from './rights';
 import { useSuggestions } from './suggestions';
@@ -24,6 +33,8 @@ const hasKeyboard = () => !matchMedia('(pointer: coarse)').matches;
 
 interface Props {
   id: ChatId;
+  /** Is true in the first render of the chat. The text field can also appear later. */
+  opensChat: boolean;
   target?: Target;
   onTarget: (x?: Target) => void;
 }
@@ -54,12 +65,12 @@ function TargetBar({ target, onCancel }: { target: Target; onCancel: () => void 
   );
 }
 
-export function Composer({ id, target, onTarget }: Props) {
+export function Composer({ id, opensChat, target, onTarget }: Props) {
   const { chat, can, t, has, root, route, dialog, mayFocus, showFailure } = useSession();
   const field = useRef<HTMLTextAreaElement>(null);
   const writing = useWriting(id, target);
   const { text, edited: editing, quoted } = writing;
-  const [saving, setSaving] = useState(false);
+  const [savesEdit, setSaving] = useState(false);
   const [records, setRecords] = useState(false);
   // The browser keeps a text under the uid of its author. Without one, it would be lost.
   const hasUser = chat.uid !== '';
@@ -68,25 +79,34 @@ export function Composer({ id, target, onTarget }: Props) {
     : quoted && { kind: 'reply', message: quoted };
   const suggestions = useSuggestions(id, field, text, onInput);
   const { uploads, offered, dragging } = useUploads(id);
+  const saving = savesEdit || uploads.isSending;
   const hasFiles = !editing && uploads.value.length > 0;
-  const isCaption = !editing && !!uploads.captioned;
+  const isCaption = !editing && !!captionedOf(uploads.value);
   const hasVoice = can.profiles && has('voice') && canRecord() && chat.fileBytesMax() > 0;
   const prompt = t(!hasUser ? 'connecting' : isCaption ? 'addCaption' : 'write');
 
-  // A chat that opens at a search result leaves the focus to that message. An edit ends when the
-  // node responds, and the user may have gone elsewhere by then.
-  const wasShown = useRef(false);
   const currentTarget = useRef(target);
   currentTarget.current = target;
-  useEffect(() => {
+  // The focus moves in the task that renders, so it cannot arrive after the user's next key.
+  const focus = useRef({ isDue: false, wasShown: false }).current;
+  useChanges(dialog);
+  useLayoutEffect(() => {
     if (!hasUser) return;
-    const isElsewhere = wasShown.current
-      ? root.activeElement?.matches(':not(.composer *, .frame)')
-      : route.value.at;
-    if (target || (hasKeyboard() && !isElsewhere && mayFocus()))
-      field.current?.focus({ preventScroll: true });
-    wasShown.current = true;
-  }, [target, records, hasUser, mayFocus, root, route]);
+    // A chat that opens at a search result leaves the focus to that message. A login and an edit
+    // end when the node responds, and the user may have gone elsewhere by then.
+    const isElsewhere =
+      (!focus.wasShown && route.value.at) ||
+      (!opensChat && root.activeElement?.matches(':not(.composer *, .frame, .launcher)'));
+    focus.isDue = !!target || (hasKeyboard() && !isElsewhere && mayFocus());
+    focus.wasShown = true;
+    // eslint-disable-next-line react-hooks/exhaustive-deps -- `opensChat` changes with the second render.
+  }, [target, records, hasUser]);
+  // The dialog that has opened the chat keeps the focus until it closes.
+  useLayoutEffect(() => {
+    if (!focus.isDue || dialog.value) return;
+    focus.isDue = false;
+    field.current?.focus({ preventScroll: true });
+  });
   useEffect(() => {
     if (editing?.recalled) onTarget();
     // eslint-disable-next-line react-hooks/exhaustive-deps -- Only the recall ends the edit.
@@ -120,26 +140,27 @@ export function Composer({ id, target, onTarget }: Props) {
       void saveEdit(editing, content);
       return;
     }
-    sendWhenClean(content);
+    // The text waits with its files, and stays in the field until the user has decided.
+    uploads.whenClean((files) => {
+      const unclean = files.filter((x) => x.clean === false).map((x) => x.file);
+      if (unclean.length === 0) send(content, files);
+      else
+        dialog.set(() => <OriginalsDialog files={unclean} onSend={() => send(content, files)} />);
+    });
   }
 
-  /** The text waits with its files, and stays in the field until the user has decided. */
-  function sendWhenClean(content: string) {
-    const { cleaning, unclean } = uploads;
-    setSaving(!!cleaning);
-    if (cleaning) void cleaning.then(() => sendWhenClean(content));
-    else if (unclean.length === 0) send(content, []);
-    else
-      dialog.set(() => <OriginalsDialog files={unclean} onSend={() => send(content, unclean)} />);
-  }
-
-  function send(content: string, originals: readonly File[]) {
+  function send(content: string, files: readonly Attached[]) {
     const options = { replyTo: quoted, ...writing.optionsFor(content) };
-    const isAlone = content !== '' && !uploads.captioned;
+    const isAlone = content !== '' && !captionedOf(files);
     if (isAlone) chat.send(id, content, options);
-    uploads.send(isAlone ? {} : { ...options, caption: content || undefined }, originals);
-    writing.clear();
-    onTarget();
+    uploads.send(files, isAlone ? {} : { ...options, caption: content || undefined });
+    // A reply or an edit that the user has begun during the wait goes on.
+    if (currentTarget.current && currentTarget.current !== target) {
+      writing.write('');
+    } else {
+      writing.clear();
+      onTarget();
+    }
   }
 
   function onInput(value: string, chosenUid?: string) {

@@ -103,12 +103,14 @@ export function Conversation({ id }: { id: ChatId }) {
   const summary = chat.summary(id);
   // After a login has ended, the user is still known, and the browser keeps what is written.
   const barrier = useStore(isGuest) && !chat.uid ? 'notLoggedIn' : writingBarrier(chat, id);
+  const renders = useRef(0);
+  renders.current += 1;
   usePolling(id);
   // No notice names the new name of a member, but the list of members has it after each change.
   if (summary.memberCount > 0 && summary.memberCount <= namedGroupMax) chat.members(id);
   function closeDetails() {
     showDetails(false);
-    setTimeout(() => header.current?.querySelector<HTMLElement>('[aria-expanded]')?.focus());
+    queueMicrotask(() => header.current?.querySelector<HTMLElement>('[aria-expanded]')?.focus());
   }
   return (
     <>
@@ -156,7 +158,12 @@ export function Conversation({ id }: { id: ChatId }) {
         {barrier ? (
           <Barrier id={id} reason={barrier} />
         ) : (
-          <Composer id={id} target={target} onTarget={setTarget} />
+          <Composer
+            id={id}
+            opensChat={renders.current === 1}
+            target={target}
+            onTarget={setTarget}
+          />
         )}
       </section>
       {showsDetails && has('details') && <Details id={id} onClose={closeDetails} />}

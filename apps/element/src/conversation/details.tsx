@@ -1,5 +1,5 @@
 import type { ChatId } from '@jindou/client';
-import { useEffect, useRef } from 'preact/hooks';
+import { useLayoutEffect, useRef } from 'preact/hooks';
 
 import { askToBlock, LeaveDialog } from '../dialogs/blocks';
 import { ProfileDialog } from '../dialogs/profile';
@@ -87,7 +87,7 @@ export function Details({ id, onClose }: { id: ChatId; onClose: () => void }) {
   const session = useSession();
   const { chat, t, has, titleOf, attempt } = session;
   const panel = useRef<HTMLElement>(null);
-  useEffect(() => panel.current?.focus(), []);
+  useLayoutEffect(() => panel.current?.focus(), []);
   useLayer(true, onClose);
   const summary = chat.summary(id);
   const isGroup = id.type !== 1;

@@ -1,5 +1,5 @@
 // All emojis to choose from, for the text field and for reactions.
-import { useEffect, useRef, useState } from 'preact/hooks';
+import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 
 import { useLayer } from '../frame/layers';
 import { useSession } from '../frame/session';
@@ -21,7 +21,7 @@ function LoadedGrid({ emojiGroups, positionAfter, onPick }: Props & typeof Emoji
   const all = groups.flatMap(([, emojis]) => emojis);
   const [active, setActive] = useState(all[0]);
   const buttons = () => [...(box.current?.querySelectorAll('button') ?? [])];
-  useEffect(() => buttons()[0]?.focus({ preventScroll: true }), []);
+  useLayoutEffect(() => buttons()[0]?.focus({ preventScroll: true }), []);
 
   function onKeyDown(event: KeyboardEvent) {
     const at = buttons().indexOf(event.target as HTMLButtonElement);

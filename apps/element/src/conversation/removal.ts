@@ -1,4 +1,4 @@
-import { useEffect } from 'preact/hooks';
+import { useLayoutEffect } from 'preact/hooks';
 
 import { useSession } from '../frame/session';
 
@@ -8,7 +8,7 @@ import { useSession } from '../frame/session';
  */
 export function useRemovalNotice() {
   const { chat, toast, titleOf, isListed } = useSession();
-  useEffect(
+  useLayoutEffect(
     () =>
       chat.on('excluded', ({ chat: id, name }) => {
         const summary = { ...chat.summary(id), name };
@@ -23,7 +23,7 @@ export function useRemovalNotice() {
       }),
     [chat, toast, titleOf, isListed],
   );
-  useEffect(
+  useLayoutEffect(
     () =>
       chat.subscribe(() => {
         const key = toast.value?.leftChat;

@@ -86,7 +86,9 @@ function usePlace(id: ChatId) {
     const hit = box.current?.querySelector<HTMLElement>(`[data-seq="${view.hit}"]`);
     const returns = shown?.offset !== undefined;
     scrolling.jump(returns ? hit?.querySelector('.bubble') : hit, shown?.offset);
-    if (!returns) hit?.focus({ preventScroll: true });
+    // While the messages were loading, the user can have begun to write.
+    if (!returns && mayFocus() && !root.activeElement?.matches('textarea'))
+      hit?.focus({ preventScroll: true });
   });
   const isShown = !!shown;
   useLayoutEffect(

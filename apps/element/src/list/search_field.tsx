@@ -15,7 +15,7 @@ export function SearchField() {
   const label = t(single ? 'searchChat' : 'search');
   function clear() {
     search.set({ text: '' });
-    if (single) setTimeout(() => root.querySelector<HTMLElement>('.search-chat')?.focus());
+    if (single) queueMicrotask(() => root.querySelector<HTMLElement>('.search-chat')?.focus());
   }
   return (
     <div class="search" role="search">

@@ -9,7 +9,7 @@ import {
   measureVideo,
   type VideoFacts,
 } from '@jindou/client';
-import { useEffect, useRef, useState } from 'preact/hooks';
+import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 
 import { useSession } from '../../frame/session';
 import { Dialog } from '../../parts/dialog';
@@ -27,7 +27,7 @@ const filesMax = 10;
 
 const isPicture = (file: File) => file.type.startsWith('image/');
 
-interface Attached {
+export interface Attached {
   file: File;
   /** Only a recording has it. */
   duration?: number;
@@ -38,12 +38,17 @@ interface Attached {
   video?: VideoFacts;
 }
 
+/** Returns the picture that gets the text of the field as its caption. */
+export const captionedOf = (files: readonly Attached[]) => files.find((x) => isPicture(x.file));
+
 /** No browser may be able to show a picture that this one cannot convert, so it is a download. */
 const originalOf = (file: File) =>
   isPicture(file) ? new File([file], file.name, { type: 'application/octet-stream' }) : file;
 
 class Uploads extends Store<readonly Attached[]> {
   makesCovers = true;
+  /** Is true while a message that the user has sent waits for the cleaning of its files. */
+  isSending = false;
 
   constructor(
     private readonly chat: Chat,
@@ -52,11 +57,6 @@ class Uploads extends Store<readonly Attached[]> {
   ) {
     super([]);
     chat.on('status', (x) => x === 'closed' && this.set([]));
-  }
-
-  /** The picture that gets the text of the field as its caption. */
-  get captioned() {
-    return this.value.find((x) => isPicture(x.file));
   }
 
   add(files: Iterable<File>, duration?: number): void {
@@ -77,24 +77,27 @@ class Uploads extends Store<readonly Attached[]> {
     if (folder) this.reject('isFolder', folder.name);
   }
 
-  /** The files that the user must be asked about. */
-  get unclean(): File[] {
-    return this.value.filter((x) => x.clean === false).map((x) => x.file);
-  }
-
-  /** Is set while a file is being cleaned. */
-  get cleaning(): Promise<void> | undefined {
-    return this.value.find((x) => x.cleaning !== undefined)?.cleaning;
+  /**
+   * Calls `run` with the files that are attached now, when their cleaning has ended. It leaves out
+   * those that were removed by then. A file that is attached later waits for its own message.
+   */
+  whenClean(run: (files: readonly Attached[]) => void, chosen = this.value): void {
+    const files = chosen.filter((x) => this.value.includes(x));
+    const cleaning = files.find((x) => x.cleaning !== undefined)?.cleaning;
+    this.isSending = !!cleaning;
+    this.set(this.value);
+    if (cleaning) void cleaning.then(() => this.whenClean(run, files));
+    else run(files);
   }
 
   /**
-   * Puts the files into the outbox. Only one of them gets the caption and the quote. The user has
-   * agreed to send the files in `originals` as they are.
+   * Puts `files` into the outbox. Only one of them gets the caption and the quote. The user has
+   * agreed to send those that are not clean as they are.
    */
-  send(options: FileOptions, originals: readonly File[]): void {
-    const first = this.captioned ?? this.value[0];
-    for (const x of this.value) {
-      const original = originals.includes(x.file);
+  send(files: readonly Attached[], options: FileOptions): void {
+    const first = captionedOf(files) ?? files[0];
+    for (const x of files) {
+      const original = x.clean === false;
       this.chat.queueFile(this.id, original ? originalOf(x.file) : x.file, {
         ...(x === first && options),
         duration: x.duration,
@@ -102,7 +105,7 @@ class Uploads extends Store<readonly Attached[]> {
         original,
       });
     }
-    this.set([]);
+    this.set(this.value.filter((x) => !files.includes(x)));
   }
 
   private reject(label: 'isFolder' | 'fileUnreadable', name: string): void {
@@ -147,7 +150,7 @@ export function useUploads(id: ChatId) {
   uploads.makesCovers = has('covers');
   const offered = can.profiles && has('files') && chat.fileBytesMax() > 0;
   useChanges(uploads);
-  useEffect(() => {
+  useLayoutEffect(() => {
     const control = new AbortController();
     function take(event: Event, data: DataTransfer | null) {
       // Text from an office program comes with a picture of itself.

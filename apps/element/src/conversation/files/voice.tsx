@@ -82,7 +82,7 @@ export function RecorderBar(props: Props) {
   useLayer(true, () => end('keep'));
   // The microphone would record what the element plays.
   useEffect(() => pauseMedia(root), [root]);
-  useEffect(() => bar.current?.querySelector<HTMLElement>('.stop')?.focus(), []);
+  useLayoutEffect(() => bar.current?.querySelector<HTMLElement>('.stop')?.focus(), []);
   useEffect(() => {
     if (!recorder) return undefined;
     const timer = setInterval(() => {
