@@ -1,6 +1,6 @@
 #!/bin/bash
-# Packs @jindou/element, and uses it in React, Vue and SvelteKit: checks the types of each app,
-# builds it, and runs it in Chromium. It needs Node.js 20.19.
+# Packs @jindou/element, and uses it in React, Vue and SvelteKit, and in the dialogs of Radix, MUI
+# and Bootstrap: checks the types of each app, builds it, and runs it in Chromium. It needs Node.js 20.19.
 # usage: scripts/frameworks-test.sh
 #        JINDOU_BIN_DIR=directory  use these programs instead of building them
 set -euo pipefail
@@ -25,6 +25,7 @@ scripts/build-libraries.sh "$FRAMEWORKS_DIR" element >/dev/null
   PATH=$PWD/node_modules/.bin:$PATH
   node --input-type=module -e "import '@jindou/element'"
   (cd react && tsc && vite build --logLevel warn)
+  (cd dialogs && tsc && vite build --logLevel error)
   (cd vue && vue-tsc && vite build --logLevel warn)
   (cd svelte && svelte-kit sync && svelte-check && vite build --logLevel warn)
 )

@@ -1,5 +1,5 @@
-// The packed element in React, Vue and SvelteKit. scripts/frameworks-test.sh builds the apps in
-// the folder FRAMEWORKS_DIR, and runs this file.
+// The packed element in React, Vue and SvelteKit, and in the dialogs of three libraries.
+// scripts/frameworks-test.sh builds the apps in the folder FRAMEWORKS_DIR, and runs this file.
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -11,6 +11,7 @@ import { becomes, ChatTab, sendAs, signerOptions } from '../support/chat_page.mj
 import { launchBrowser } from '../support/console.mjs';
 import { HostSite } from '../support/host_page.mjs';
 import { NodeProcess } from '../support/node_process.mjs';
+import { checkEscape, checkScrolling, checkTabs, fillChat } from '../support/page_dialog.mjs';
 
 const folder = process.env.FRAMEWORKS_DIR;
 const servers = [];
@@ -37,7 +38,8 @@ async function preview(name) {
 before(async () => {
   node = await NodeProcess.start(...signerOptions, '--cluster.groups=4');
   [site, browser] = await Promise.all([HostSite.start(node), launchBrowser(),
-    ...['react', 'vue', 'svelte'].map(preview)]);
+    ...['react', 'vue', 'svelte', 'dialogs'].map(preview)]);
+  await fillChat(node, 'ann');
 });
 
 after(async () => {
@@ -96,5 +98,30 @@ for (const order of ['before', 'after']) {
     for (const step of order === 'before' ? steps : steps.reverse())
       await step();
     await checkChat(tab);
+  });
+}
+
+async function openDialog(t, library, button) {
+  const tab = await ChatTab.open(t, browser, { hasTouch: button === 'touch' });
+  const { token } = await (await fetch(`${site.origin}/token?uid=ann`)).json();
+  await tab.page.goto(`${origins.dialogs}/?${new URLSearchParams({ server: site.api, token, library, button })}`);
+  await tab.click('Open');
+  await tab.endsWith('my text');
+  return tab;
+}
+
+for (const library of ['Radix', 'MUI', 'Bootstrap']) {
+  test(`the wheel and a finger scroll the messages in a dialog of ${library}`, async (t) => {
+    await checkScrolling(await openDialog(t, library, 'touch'));
+  });
+
+  test(`Tab leads into, through and out of the element in a dialog of ${library}`, async (t) => {
+    await checkTabs(await openDialog(t, library, 'before'));
+    await checkTabs(await openDialog(t, library, 'after'));
+    await checkTabs(await openDialog(t, library, 'slot'), ['solve']);
+  });
+
+  test(`Escape closes the views of the element before a dialog of ${library}`, async (t) => {
+    await checkEscape(await openDialog(t, library, 'before'));
   });
 }
