@@ -5,13 +5,14 @@ import { oneLine } from './plain';
 const firstLetters = (name: string) =>
   name.split(/\s/).flatMap((x) => /(?!\p{DI})[\p{L}\p{N}]/u.exec(x.replace(/^ال(?=..)/, '')) ?? []);
 
-/** Returns up to two letters or digits. A remark in brackets and the Arabic article do not count. */
+/** Returns up to two letters or digits. Remarks in brackets and the Arabic article do not count. */
 export function initialsOf(name: string): string {
   const line = oneLine(name).normalize();
   const own = firstLetters(line.replace(/[([（【][^)\]）】]*.?/g, ' '));
   const letters = own.length > 0 ? own : firstLetters(line);
+  // Two Arabic letters would join to a word.
   return letters
-    .slice(0, /\p{sc=Arabic}/u.test(letters[0] ?? '') ? 1 : 2) // Two Arabic letters would join to a word.
+    .slice(0, /\p{sc=Arabic}/u.test(letters[0] ?? '') ? 1 : 2)
     .map((x) => [...x.toUpperCase()][0])
     .join('');
 }

@@ -61,8 +61,8 @@ export const isSpelling = (typed: string, word: string): boolean =>
 
 /**
  * Returns a function that splits the texts of one message. Each piece at an odd position is `@`
- * with a spelling of one of `words`. It looks at the first `countMax` such signs. An e-mail address and the start
- * of a longer word do not match. Chinese has no spaces, so its characters end a word too.
+ * with a spelling of one of `words`. It looks at the first `countMax` such signs. An e-mail address
+ * and the start of a longer word do not match. Chinese has no spaces, so its characters end a word.
  */
 export function mentionFinder(
   words: readonly string[],

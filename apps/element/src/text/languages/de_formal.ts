@@ -46,7 +46,8 @@ export default {
   fileLost: 'Der Browser konnte die Datei nicht behalten. Hängen Sie die Datei erneut an.',
   filesFull: 'Der Server hat keinen Platz für weitere Dateien. Versuchen Sie es später erneut.',
   keepOpen:
-    'Bleiben Sie auf dieser Seite, bis die Datei gesendet ist. Der Browser kann sie nicht behalten.',
+    'Bleiben Sie auf dieser Seite, bis die Datei gesendet ist. Der Browser kann sie nicht ' +
+    'behalten.',
   tooManyFiles: 'Sie können 10 Dateien auf einmal senden.',
   uploadFailed: 'Das Hochladen ist fehlgeschlagen. Senden Sie die Datei erneut.',
   fileChanged:
