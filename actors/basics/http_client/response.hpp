@@ -34,6 +34,8 @@ struct response {
   std::int64_t retry_after_s = 0;
   /// For how long a multiplexed request has waited until it could be sent.
   std::int64_t stream_wait_ms = 0;
+  /// True if the host name has no address, or if no address took a connection.
+  bool is_unreachable = false;
 
   /// True if the server accepted the request, which any 2xx status means.
   bool taken() const {

@@ -240,7 +240,10 @@ response transfer::finish(CURLcode code) {
   if (grpc_)
     return finish_grpc(*grpc_, code);
   if (!has_final_header_)
-    return {.failure = failure_of(code)};
+    return {.failure = failure_of(code),
+            .is_unreachable = code == CURLE_COULDNT_RESOLVE_HOST
+                              || code == CURLE_COULDNT_RESOLVE_PROXY
+                              || code == CURLE_COULDNT_CONNECT};
   response res{static_cast<unsigned>(number_of(CURLINFO_RESPONSE_CODE))};
   if (code == CURLE_OK)
     res.body = std::move(body_);

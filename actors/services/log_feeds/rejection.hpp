@@ -17,6 +17,13 @@ inline bool is_outage(const response& x) {
          || (x.status >= 502 && x.status <= 504);
 }
 
+/// True if all requests would probably fail like this one: in an outage, or
+/// with wrong credentials. A back end can respond with status 403, 404 or 500
+/// to a single user.
+inline bool fails_for_all(const response& x) {
+  return is_outage(x) || x.status == 401 || x.status == 407;
+}
+
 /// True if a request that failed after this time delayed other channels
 /// noticeably. Usually the back end hung until the timeout.
 inline bool is_slow_failure(std::int64_t duration_ms) {

@@ -1,5 +1,6 @@
 #include "actors/services/push_notifications/push_attempts.hpp"
 
+#include "actors/services/log_feeds/rejection.hpp"
 #include "actors/services/push_notifications/providers/push_devices.hpp"
 #include "actors/services/push_notifications/providers/response_table.hpp"
 
@@ -16,6 +17,9 @@ using providers::push_kind;
 
 /// The shell waits 5 seconds for a command.
 constexpr std::chrono::seconds test_time_max{4};
+
+/// Browsers use a few services, but Microsoft's has dozens of hosts.
+constexpr std::size_t working_hosts_max = 256;
 
 /// A device that registers again for another environment or app of APNs begins
 /// without a rest.
@@ -49,6 +53,8 @@ providers::outcome webhook_outcome_of(unsigned retries,
   res.reason = x.summary(); // The body can quote the token.
   if (x.status == 404 || res.next == action::rest)
     res.next = action::drop;
+  // Status 429 is about one device.
+  res.concerns_all = webhooks::fails_for_all(x) && !res.throttled;
   return res;
 }
 
@@ -183,10 +189,28 @@ void push_attempts::on_outcome(std::uint64_t number,
   if (x.tested)
     x.tested(got);
   services_.note(x.push, result_of(got.next), got);
+  note_scope(x.push, to, got);
   x.push.retries += got.next == action::retry ? 1 : 0;
   if (x.is_followed)
     note_shown(x, got);
   follow(std::move(x), got);
+}
+
+/// A user can name a host of Web Push that does not exist, but cannot take down
+/// one that has worked.
+void push_attempts::note_scope(const chat_push& x, const push_destination& to,
+                               const providers::outcome& got) {
+  if (got.next == action::done) {
+    if (to.provider == push_provider::webpush
+        && working_hosts_.size() < working_hosts_max)
+      working_hosts_.insert(to.host);
+  } else if (got.next != action::remove) {
+    const auto concerns_all
+      = got.concerns_all
+        || (got.is_unreachable && working_hosts_.contains(to.host));
+    services_.stats->add_failure(to.provider, concerns_all ? "" : x.uid,
+                                 services_.feeds.steady_ms());
+  }
 }
 
 void push_attempts::note_shown(const attempt& x,

@@ -8,6 +8,7 @@
 #include "actors/services/push_notifications/updates/shown_pushes.hpp"
 
 #include <random>
+#include <set>
 
 namespace jindou::actors::device_push {
 
@@ -44,6 +45,11 @@ public:
     return waiting_.late_ms(of, services_.feeds.steady_ms());
   }
 
+  /// The same, without the pushes of the user who has waited longest.
+  std::int64_t service_late_ms(push_provider of) const {
+    return waiting_.shared_late_ms(of, services_.feeds.steady_ms());
+  }
+
 private:
   struct attempt {
     chat_push push;
@@ -60,6 +66,8 @@ private:
   bool must_wait(const chat_push& x, bool is_new, std::int64_t now_ms) const;
   void wait_for_device(chat_push x, std::int64_t due_ms);
   void send(attempt x);
+  void note_scope(const chat_push& x, const push_destination& to,
+                  const providers::outcome& got);
   void note_shown(const attempt& x, const providers::outcome& got);
   void on_outcome(std::uint64_t number, const providers::outcome& got);
   void follow(attempt x, const providers::outcome& got);
@@ -71,6 +79,8 @@ private:
   retry_queue waiting_;
   std::map<std::uint64_t, attempt> running_;
   request_limits requests_;
+  /// The hosts of Web Push that have accepted a push.
+  std::set<std::string> working_hosts_;
   std::uint64_t last_number_ = 0;
   std::size_t removals_ = 0;
   std::minstd_rand random_;

@@ -181,7 +181,7 @@ push_checker::current_of(channel_key channel, history found) {
       co_return std::nullopt;
     streams = std::move(all->front());
   }
-  res.preview = preview_of(x.body.payload, streams);
+  res.preview = plain_preview_of(x.body.payload, streams);
   co_return res;
 }
 

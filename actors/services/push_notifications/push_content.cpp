@@ -1,16 +1,55 @@
 #include "actors/services/push_notifications/push_content.hpp"
 
+#include "actors/basics/json/json_tree.hpp"
 #include "actors/services/push_notifications/providers/push_bodies.hpp"
 #include "messages/basics/channel_id.hpp"
 #include "messages/basics/hex.hpp"
 #include "messages/log/state/stream_result.hpp"
 #include "messages/search/search_payload.hpp"
+#include "messages/text/plain_text.hpp"
 #include "messages/users/read_rule.hpp"
 #include "messages/wire/sha256.hpp"
 
 namespace jindou::actors::device_push {
 
 namespace {
+
+constexpr std::size_t preview_bytes_max = 512;
+
+/// Only so much of a text is converted. The rest is room for marks, and for the
+/// addresses of links.
+constexpr std::size_t source_bytes_max = 16 << 10;
+
+struct preview_source {
+  std::string text = {};
+  text_format format = text_format::plain;
+};
+
+std::string source_part_of(std::string_view text) {
+  return providers::whole_characters(
+    std::string{text.substr(0, source_bytes_max + 1)}, source_bytes_max);
+}
+
+bool is_typed(std::string_view payload) {
+  const auto all = parse_object(payload);
+  const auto* x = all ? all->find("typed") : nullptr;
+  return x != nullptr && x->is == json_node::kind::truth && x->text == "true";
+}
+
+preview_source source_of(std::string_view payload,
+                         std::span<const stream_state> streams) {
+  if (const auto* stream = shown_among(streams))
+    if (const auto text = search::text_of_stream(*stream); !text.empty())
+      return {source_part_of(text), text_format::markdown};
+  const std::array<std::string, 2> keys{"content", "format"};
+  const auto fields = search::read_fields(payload, keys);
+  if (!fields || search::has_json_content(*fields))
+    return {};
+  preview_source res{source_part_of(fields->text("content"))};
+  if (fields->text("format") == "markdown")
+    res.format = is_typed(payload) ? text_format::typed : text_format::markdown;
+  return res;
+}
 
 /// A device replaces a notification that has the same tag. A mention has its
 /// own, so that later messages leave it on the screen.
@@ -39,15 +78,15 @@ std::string channel_id_for(const channel_key& channel, std::string_view uid) {
 
 std::string preview_of(std::string_view payload,
                        std::span<const stream_state> streams) {
-  constexpr std::size_t bytes_max = 512;
-  const auto* stream = shown_among(streams);
-  auto res = stream != nullptr ? search::text_of_stream(*stream) : "";
-  const std::array<std::string, 1> keys{"content"};
-  if (res.empty())
-    if (const auto fields = search::read_fields(payload, keys);
-        fields && !search::has_json_content(*fields))
-      res = fields->text(keys[0]).substr(0, bytes_max + 1);
-  return providers::whole_characters(res, bytes_max);
+  return providers::whole_characters(source_of(payload, streams).text,
+                                     preview_bytes_max);
+}
+
+std::string plain_preview_of(std::string_view payload,
+                             std::span<const stream_state> streams) {
+  const auto x = source_of(payload, streams);
+  return providers::whole_characters(plain_text(x.text, x.format),
+                                     preview_bytes_max);
 }
 
 providers::content content_of(const push_message& x, const std::string& uid,

@@ -19,6 +19,11 @@ std::string channel_id_for(const channel_key& channel, std::string_view uid);
 std::string preview_of(std::string_view payload,
                        std::span<const stream_state> streams = {});
 
+/// The same without the marks of Markdown, if the text is that of a stream or
+/// if the payload has that format.
+std::string plain_preview_of(std::string_view payload,
+                             std::span<const stream_state> streams = {});
+
 /// The current texts of a message. Each can be empty.
 struct push_texts {
   std::string channel_name = {};

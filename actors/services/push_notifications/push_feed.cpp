@@ -72,8 +72,11 @@ void push_feed::publish_stats() const {
   to.remembered_bytes = shown_.bytes();
   to.check_late_ms
     = std::max(intake_.late_ms(), pacer_.late_ms(services_.feeds.steady_ms()));
-  for (std::size_t i = 0; i < to.late_ms.size(); ++i)
-    to.late_ms[i] = attempts_.late_ms(static_cast<push_provider>(i));
+  for (std::size_t i = 0; i < to.late_ms.size(); ++i) {
+    const auto provider = static_cast<push_provider>(i);
+    to.late_ms[i] = attempts_.late_ms(provider);
+    to.service_late_ms[i] = attempts_.service_late_ms(provider);
+  }
 }
 
 /// No check runs now. So a change that a check has missed finds the push that

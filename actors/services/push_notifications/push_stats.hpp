@@ -29,6 +29,9 @@ public:
 
   void add(push_provider of, push_result x, std::int64_t now_ms);
 
+  /// Says whom a failed attempt concerns. `uid` is empty for all users.
+  void add_failure(push_provider of, std::string_view uid, std::int64_t now_ms);
+
   void add(skip_cause x, std::uint64_t n = 1) {
     skipped_[static_cast<std::size_t>(x)] += n;
   }
@@ -42,12 +45,21 @@ public:
   }
 
   /// Returns for how long all attempts of a provider have failed, or 0.
-  std::int64_t failing_ms(push_provider of, std::int64_t now_ms) const;
+  std::int64_t failing_ms(push_provider of, std::int64_t now_ms) const {
+    return at(of).failures.length_ms(now_ms);
+  }
+
+  /// The same, but 0 if the devices of one user explain the failures.
+  std::int64_t service_failing_ms(push_provider of, std::int64_t now_ms) const {
+    return at(of).service_failures.length_ms(now_ms);
+  }
 
   /// For how long the oldest due push has waited for its check, and for a
   /// request to each provider.
   std::atomic<std::int64_t> check_late_ms{0};
   std::array<std::atomic<std::int64_t>, push_provider_names.size()> late_ms{};
+  /// `late_ms` without the pushes of the user who has waited longest.
+  decltype(late_ms) service_late_ms{};
   /// The memory of all pushes that wait.
   std::atomic<std::size_t> waiting_bytes{0};
   /// The memory of `shown_pushes`.
@@ -56,10 +68,22 @@ public:
   std::atomic<std::uint64_t> badges{0}, replacements{0};
 
 private:
+  struct failure_series {
+    void add(std::int64_t now_ms);
+    std::int64_t length_ms(std::int64_t now_ms) const;
+
+    /// The first and the last failure, or -1.
+    std::atomic<std::int64_t> first_ms{-1}, last_ms{-1};
+  };
+
   struct provider {
     std::array<std::atomic<std::uint64_t>, push_result_names.size()> results{};
-    /// The first and the last failure of the current series, or -1.
-    std::atomic<std::int64_t> first_ms{-1}, last_ms{-1};
+    failure_series failures;
+    /// Those that concern all, or another user than the failure before.
+    failure_series service_failures;
+    /// The user of the last failure, and its time. Only the writer uses them.
+    std::string failed_uid;
+    std::int64_t failed_ms = 0;
   };
 
   const provider& at(push_provider x) const {

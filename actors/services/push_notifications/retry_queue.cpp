@@ -103,12 +103,32 @@ std::optional<chat_push> retry_queue::take_due(std::int64_t now_ms,
 }
 
 std::int64_t retry_queue::late_ms(push_provider of, std::int64_t now_ms) const {
-  std::int64_t res = 0;
+  const auto* x = oldest_due(of, now_ms, "");
+  return x == nullptr ? 0 : now_ms - x->due->first;
+}
+
+std::int64_t retry_queue::shared_late_ms(push_provider of,
+                                         std::int64_t now_ms) const {
+  const auto* x = oldest_due(of, now_ms, "");
+  if (x != nullptr)
+    x = oldest_due(of, now_ms, x->push.uid);
+  return x == nullptr ? 0 : now_ms - x->due->first;
+}
+
+/// It passes at most `per_device_max` pushes for each device of `without_uid`.
+const retry_queue::entry*
+retry_queue::oldest_due(push_provider of, std::int64_t now_ms,
+                        std::string_view without_uid) const {
+  const entry* res = nullptr;
   for (auto i = lanes_.lower_bound({of});
        i != lanes_.end() && i->first.provider == of; ++i)
-    for (const auto* x : {&i->second.first, &i->second.others})
-      if (!x->empty())
-        res = std::max(res, now_ms - x->begin()->first);
+    for (const auto* times : {&i->second.first, &i->second.others})
+      for (const auto& [due_ms, x] : *times) {
+        if (due_ms >= (res == nullptr ? now_ms : res->due->first))
+          break;
+        if (x->push.uid != without_uid)
+          res = &*x;
+      }
   return res;
 }
 

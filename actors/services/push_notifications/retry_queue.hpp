@@ -50,6 +50,9 @@ public:
   /// Returns for how long the oldest due push of a provider has waited.
   std::int64_t late_ms(push_provider of, std::int64_t now_ms) const;
 
+  /// The same, without the pushes of the user who has waited longest.
+  std::int64_t shared_late_ms(push_provider of, std::int64_t now_ms) const;
+
   std::size_t bytes() const {
     return first_.bytes + others_.bytes;
   }
@@ -94,6 +97,8 @@ private:
     return x.goes_first() ? first_ : others_;
   }
 
+  const entry* oldest_due(push_provider of, std::int64_t now_ms,
+                          std::string_view without_uid) const;
   void cover(chat_push& x, const key& older_key);
   chat_push remove(place x);
   std::optional<place> excess_of(const std::string& device) const;

@@ -24,6 +24,13 @@ std::int64_t failing_s_of(const push_stats_ptr& of, std::size_t provider) {
          / 1'000;
 }
 
+std::int64_t service_failing_s_of(const push_stats_ptr& of,
+                                  std::size_t provider) {
+  return of->service_failing_ms(static_cast<push_provider>(provider),
+                                actors::steady_ms())
+         / 1'000;
+}
+
 void add_provider_gauges(metrics& to, const push_stats_ptr& of, std::size_t i) {
   const auto provider = push_label("provider", push_provider_names[i]);
   const auto& results = device_push::push_result_names;
@@ -43,6 +50,11 @@ void add_provider_gauges(metrics& to, const push_stats_ptr& of, std::size_t i) {
            "provider have failed. It is 0 after a success, and after 5 minutes "
            "without a failure.",
            provider, [=] { return static_cast<double>(failing_s_of(of, i)); });
+  to.gauge("jindou_push_service_failing_seconds",
+           "Like jindou_push_failing_seconds, but 0 if the devices of one user "
+           "explain the failures.",
+           provider,
+           [=] { return static_cast<double>(service_failing_s_of(of, i)); });
 }
 
 void add_update_gauges(metrics& to, const push_stats_ptr& of) {
@@ -60,19 +72,29 @@ void add_update_gauges(metrics& to, const push_stats_ptr& of) {
            "", [of] { return static_cast<double>(of->remembered_bytes); });
 }
 
-/// Calls `f` with the name and the value of each wait that makes pushes late.
+/// Calls `f` with the name of each wait that makes pushes late, its value, and
+/// its value without the pushes of one user.
 void for_each_push_wait(const device_push::push_stats& of, const auto& f) {
-  f("node", of.check_late_ms);
+  f("node", of.check_late_ms, of.check_late_ms);
   for (std::size_t i = 0; i < push_provider_names.size(); ++i)
-    f(push_provider_names[i], of.late_ms[i]);
+    f(push_provider_names[i], of.late_ms[i], of.service_late_ms[i]);
 }
 
 void add_late_gauges(metrics& to, const push_stats_ptr& of) {
-  for_each_push_wait(*of, [&](std::string_view name, const auto& late_ms) {
+  for_each_push_wait(*of, [&](std::string_view name, const auto& late_ms,
+                              const auto&) {
     to.gauge("jindou_push_late_seconds",
              "Time for which the oldest push that is due has waited. The label "
              "waits_for is node for the reads before a push, or the provider "
              "that has no free request.",
+             push_label("waits_for", name),
+             [of, ms = &late_ms] { return static_cast<double>(*ms) / 1'000; });
+  });
+  for_each_push_wait(*of, [&](std::string_view name, const auto&,
+                              const auto& late_ms) {
+    to.gauge("jindou_push_service_late_seconds",
+             "Like jindou_push_late_seconds, but for a provider without the "
+             "pushes of the user who has waited longest.",
              push_label("waits_for", name),
              [of, ms = &late_ms] { return static_cast<double>(*ms) / 1'000; });
   });
@@ -153,15 +175,16 @@ actors::push_test_fun device_pushes::test() const {
 }
 
 void device_pushes::attach(actors::inspection::watch& to) const {
-  for_each_push_wait(*stats_, [&](std::string_view name, const auto& late_ms) {
-    to.add_rules([of = stats_, name, ms = &late_ms] {
-      return actors::inspection::late_pushes(name, *ms / 1'000);
+  for_each_push_wait(
+    *stats_, [&](std::string_view name, const auto&, const auto& late_ms) {
+      to.add_rules([of = stats_, name, ms = &late_ms] {
+        return actors::inspection::late_pushes(name, *ms / 1'000);
+      });
     });
-  });
   for (std::size_t i = 0; i < push_provider_names.size(); ++i)
     to.add_rules([of = push_stats_ptr{stats_}, i] {
       return actors::inspection::failing_pushes(push_provider_names[i],
-                                                failing_s_of(of, i));
+                                                service_failing_s_of(of, i));
     });
 }
 

@@ -100,6 +100,11 @@ struct outcome {
   bool overloaded = false;
   /// The request has waited long for a stream of its HTTP/2 connection.
   bool lacked_stream = false;
+  /// The provider is down or rejects the node. No user can cause that with a
+  /// registration.
+  bool concerns_all = false;
+  /// See `outbound::response::is_unreachable`.
+  bool is_unreachable = false;
 };
 
 using outcome_fun = std::function<void(outcome)>;

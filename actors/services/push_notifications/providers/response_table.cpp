@@ -105,6 +105,23 @@ table_row row_for(const device& to, const outbound::response& x) {
                                 : fcm_row(x.status, error_in(x));
 }
 
+/// Users choose the endpoint of Web Push and the sandbox of APNs, so any
+/// response from there can be their own doing.
+bool concerns_all_devices(const device& to, const outbound::response& x) {
+  if (to.at == service::webpush || (to.at == service::apns && to.sandbox)
+      || x.taken())
+    return false;
+  if (x.status == 0 || x.status / 100 == 5)
+    return true;
+  const auto code = error_in(x).code;
+  if (to.at == service::apns)
+    return x.status == 403 || code == "BadTopic" || code == "TopicDisallowed"
+           || code == "TooManyProviderTokenUpdates";
+  // These errors name the device if they have a code.
+  return code.empty()
+         && (x.status == 401 || x.status == 403 || x.status == 404);
+}
+
 } // namespace
 
 outcome outcome_of(const push_job& job, const outbound::response& x,
@@ -121,7 +138,9 @@ outcome outcome_of(const push_job& job, const outbound::response& x,
                    reason_of(x),
                    throttled,
                    overloaded,
-                   x.stream_wait_ms > stream_wait_ms_max};
+                   x.stream_wait_ms > stream_wait_ms_max,
+                   concerns_all_devices(job.to, x),
+                   x.is_unreachable};
   };
   // No push is tried for so long. The limits only prevent an overflow.
   const auto asked_ms

@@ -47,6 +47,20 @@ protected:
       start(x, std::to_string(++devices));
   }
 
+  /// Makes one attempt a minute for 6 minutes, for these users in turn. Returns
+  /// the time that the alert sees.
+  std::int64_t failing_ms_after(const std::vector<std::string>& uids,
+                                const providers::outcome& got) {
+    for (std::size_t n = 0; n <= 6; ++n) {
+      now_ms += 60'000;
+      auto x = message(1);
+      x.uid = uids[n % uids.size()];
+      start(x, std::to_string(++devices), push_provider::webpush);
+      respond(got);
+    }
+    return services.stats->service_failing_ms(push_provider::webpush, now_ms);
+  }
+
   void respond(const providers::outcome& x) {
     const auto done = open.front();
     open.pop_front();
@@ -192,6 +206,35 @@ TEST_F(push_attempts_test, lets_a_busy_chat_keep_its_place_in_the_queue) {
   start(message(2), std::to_string(devices));
   respond({action::done, 0, 200});
   EXPECT_EQ(test::pushed_ranges(due_at(20).at(0).all), "1-2");
+}
+
+TEST_F(push_attempts_test, raises_no_alert_for_the_devices_of_one_user) {
+  for (const auto next : {action::drop, action::rest, action::retry})
+    EXPECT_EQ(failing_ms_after({"rex"}, {.next = next, .is_unreachable = true}),
+              0);
+  EXPECT_GT(services.stats->failing_ms(push_provider::webpush, now_ms), 0);
+  EXPECT_GE(failing_ms_after({"ann", "ben"}, {action::rest}), 300'000);
+  EXPECT_EQ(failing_ms_after({"ann"}, {action::done}), 0);
+}
+
+TEST_F(push_attempts_test, alerts_of_an_outage_with_a_single_user) {
+  EXPECT_GE(failing_ms_after({"ann"}, {.concerns_all = true}), 300'000);
+  failing_ms_after({"ann"}, {action::done});
+  EXPECT_GE(failing_ms_after({"ann"}, {.is_unreachable = true}), 300'000)
+    << "the host has worked";
+}
+
+TEST_F(push_attempts_test, is_late_only_if_a_second_user_waits) {
+  fill(message(1));
+  start(message(1), "more");
+  now_ms = 40'000;
+  EXPECT_EQ(attempts.service_late_ms(push_provider::apns), 0);
+  auto other = message(1);
+  other.uid = "cat";
+  start(other, "other");
+  now_ms = 70'000;
+  EXPECT_EQ(attempts.service_late_ms(push_provider::apns), 30'000);
+  EXPECT_EQ(attempts.late_ms(push_provider::apns), 70'000);
 }
 
 TEST_F(push_attempts_test, keeps_a_device_if_the_webhook_is_set_up_wrongly) {

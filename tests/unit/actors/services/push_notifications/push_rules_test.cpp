@@ -187,6 +187,20 @@ TEST(push_content_test, previews_no_private_stream) {
   EXPECT_EQ(preview_of(R"({"content":"a"})", all), "a");
 }
 
+TEST(push_content_test, removes_the_marks_of_markdown_before_it_shortens) {
+  const auto shown = [](const std::string& content, const std::string& more) {
+    return plain_preview_of(R"({"content":")" + content + '"' + more + '}');
+  };
+  const std::string markdown = R"(,"format":"markdown")";
+  EXPECT_EQ(shown("**a**", ""), "**a**");
+  EXPECT_EQ(shown("# **a**", markdown), "a");
+  EXPECT_EQ(shown("# **a**", markdown + R"(,"typed":true)"), "# a");
+  EXPECT_EQ(shown("**" + std::string(600, 'a') + "**", markdown),
+            std::string(512, 'a'));
+  EXPECT_EQ(
+    plain_preview_of("{}", test::one_stream(stream_status::open, "## a")), "a");
+}
+
 TEST(push_content_test, previews_the_content_of_any_type) {
   EXPECT_EQ(preview_of(R"({"type":1,"content":"a\nb"})"), "a\nb");
   EXPECT_EQ(preview_of(R"({"type":2,"content":"caption"})"), "caption");

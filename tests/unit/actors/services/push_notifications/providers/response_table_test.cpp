@@ -47,6 +47,30 @@ TEST(response_table_test, decides_for_web_push) {
                 {{.address_refused = true}, action::drop}});
 }
 
+TEST(response_table_test, blames_a_provider_only_for_what_no_user_can_cause) {
+  using responses = std::vector<outbound::response>;
+  const auto expect = [](const device& to, bool all, const responses& given) {
+    for (const auto& x : given)
+      EXPECT_EQ(outcome_of({to, {}}, x, 0).concerns_all, all)
+        << x.status << ' ' << x.body;
+  };
+  const auto wrong_key = apple_says(403, "InvalidProviderToken");
+  expect({service::webpush}, false, {{0}, {400}, {403}, {429}, {500}});
+  expect({service::apns}, true,
+         {{0}, {503}, wrong_key, apple_says(400, "TopicDisallowed")});
+  expect({service::apns}, false,
+         {apple_says(400, "BadDeviceToken"),
+          apple_says(429, "TooManyRequests"),
+          apple_says(400, "DeviceTokenNotForTopic"),
+          {413}});
+  expect({.at = service::apns, .sandbox = true}, false, {{0}, wrong_key});
+  expect({service::fcm}, true, {{0}, {401}, {403}, {404}, {500}});
+  expect({service::fcm}, false,
+         {google_says(400, "INVALID_ARGUMENT"),
+          google_says(403, "SENDER_ID_MISMATCH"),
+          google_says(429, "QUOTA_EXCEEDED")});
+}
+
 TEST(response_table_test, decides_for_apns) {
   expect_cells(
     service::apns,
