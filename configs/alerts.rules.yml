@@ -148,13 +148,17 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }}: a report has been open for 12 hours"
+      # The metrics with "service" in their names leave out what one user can cause.
+      # A node of release 0.7.0 lacks them, so the rules use `unless`.
       - alert: JindouPushFailing
-        expr: jindou_push_failing_seconds >= 300
+        expr: >-
+          jindou_push_failing_seconds >= 300
+          unless jindou_push_service_failing_seconds < 300
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }}: all pushes to {{ $labels.provider }} have failed for 5 minutes"
       - alert: JindouPushLate
-        expr: jindou_push_late_seconds >= 30
+        expr: jindou_push_late_seconds >= 30 unless jindou_push_service_late_seconds < 30
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }}: pushes are late, and wait for {{ $labels.waits_for }}"
@@ -284,7 +288,7 @@ groups:
             {{ $labels.instance }}: the clock of node {{ $labels.member }} is off by
             {{ $value | humanizeDuration }}
       - alert: JindouWebhookLagging
-        expr: jindou_webhook_lag_seconds > 60
+        expr: jindou_webhook_lag_seconds > 60 unless jindou_webhook_service_lag_seconds <= 60
         labels: {severity: warning}
         annotations:
           summary: >-
@@ -292,7 +296,7 @@ groups:
             {{ $value | humanizeDuration }} behind, more than 60 s
       - alert: JindouWebhookLosing
         expr: >-
-          (increase(jindou_webhook_notify_dropped_total[1m])
+          ((increase(jindou_webhook_notify_dropped_total[1m])
           or 60 * irate(jindou_webhook_notify_dropped_total[3m]))
           + (increase(jindou_webhook_offline_dropped_total[1m])
           or 60 * irate(jindou_webhook_offline_dropped_total[3m]))
@@ -301,7 +305,11 @@ groups:
           + (increase(jindou_sends_unjudged_total[1m])
           or 60 * irate(jindou_sends_unjudged_total[3m])) > 0
           or (increase(jindou_webhook_unread_dropped_total[1m])
-          or 60 * irate(jindou_webhook_unread_dropped_total[3m])) > 0
+          or 60 * irate(jindou_webhook_unread_dropped_total[3m])) > 0)
+          unless (increase(jindou_webhook_notify_dropped_total[1m])
+          or irate(jindou_webhook_notify_dropped_total[3m]))
+          + (increase(jindou_webhook_service_losses_total[1m])
+          or irate(jindou_webhook_service_losses_total[3m])) == 0
         labels: {severity: warning}
         annotations:
           summary: >-

@@ -1,6 +1,8 @@
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 
@@ -14,6 +16,14 @@ struct webhook_backlog {
   std::int64_t lag_ms = 0;
   /// The number of channels that wait behind a message that failed.
   std::uint64_t channels_held = 0;
+  /// The lag without the items that concern only one user. It is empty for a
+  /// webhook whose items all count, such as `msg.notify`.
+  std::optional<std::int64_t> shared_lag_ms = {};
+
+  /// Returns the lag that raises the alert.
+  std::int64_t service_lag_ms() const {
+    return std::min(lag_ms, shared_lag_ms.value_or(lag_ms));
+  }
 };
 
 /// The delivery status of one webhook on this node.

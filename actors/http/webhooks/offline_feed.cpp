@@ -3,6 +3,7 @@
 #include "actors/http/api/json/message_json.hpp"
 #include "actors/http/webhooks/offline_body.hpp"
 #include "actors/node_api/social_reads.hpp"
+#include "actors/services/log_feeds/rejection.hpp"
 #include "messages/log/state/sent_id.hpp"
 #include "messages/metrics/counter.hpp"
 
@@ -70,9 +71,16 @@ void offline_feed::step(bool stopping) {
 }
 
 webhook_backlog offline_feed::backlog() const {
-  auto lag_ms = times_.empty() ? 0 : services_.now_ms() - *times_.begin();
-  return {log_.positions().entries_behind() + unlogged_,
-          std::max<std::int64_t>(0, lag_ms)};
+  const auto now = services_.now_ms();
+  auto lag_ms = times_.empty() ? 0 : now - *times_.begin();
+  webhook_backlog res{log_.positions().entries_behind() + unlogged_,
+                      std::max<std::int64_t>(0, lag_ms)};
+  // At the memory limit, the messages of all users wait in the log.
+  if (logged_bytes_ < bytes_max)
+    res.shared_lag_ms
+      = std::max(failures_.lag_ms(services_.steady_ms()),
+                 fresh_.empty() ? 0 : now - fresh_.front()->since_ms);
+  return res;
 }
 
 // -- creating reports ---------------------------------------------------------
@@ -87,6 +95,8 @@ offline_feed::report_ptr offline_feed::report_of(const channel_key& channel,
   res->channel = channel;
   res->sent_id = sent_id;
   res->from_uid = x.body.from_uid;
+  res->is_of_back_end
+    = (x.body.flags & command::append_flags::of_back_end) != 0;
   res->json = http::sent_message_json({channel.type, std::string{sent_id}}, x);
   res->sent_ms = static_cast<std::int64_t>(x.time);
   if (x.body.expire != 0)
@@ -103,6 +113,7 @@ void offline_feed::add(const push_content& content,
   for (auto& item : content.items) {
     if (unlogged_bytes_ >= bytes_max) {
       services_.stats->add(counter::webhook_offline_dropped);
+      services_.stats->add(counter::webhook_service_losses);
       continue;
     }
     auto x = report_of(content.channel, content.channel_id, item.stored);
@@ -115,6 +126,7 @@ void offline_feed::add(const push_content& content,
 
 void offline_feed::on_page(const log_page& page) {
   services_.stats->add(counter::webhook_offline_dropped, page.damaged);
+  services_.stats->add(counter::webhook_service_losses, page.damaged);
   for (const auto& one : page.messages) {
     if (!offline_.may_have_any(one))
       continue;
@@ -130,7 +142,8 @@ void offline_feed::on_page(const log_page& page) {
 
 void offline_feed::keep(const report_ptr& x) {
   fresh_.push_back(x);
-  times_.insert(x->sent_ms);
+  x->since_ms = std::min(x->sent_ms, services_.now_ms());
+  times_.insert(x->since_ms);
   (x->in ? logged_bytes_ : unlogged_bytes_) += x->bytes;
   if (!x->in)
     ++unlogged_;
@@ -255,8 +268,13 @@ waiting<void> offline_feed::post_latest(report_ptr x, std::string body) {
 }
 
 void offline_feed::post(const report_ptr& x, std::string body) {
-  auto done = [this, x, bytes = body.size()](const response& answer) {
+  auto done = [this, x, bytes = body.size(),
+               sent_ms = services_.steady_ms()](const response& answer) {
     --in_flight_;
+    if (answer.taken()) {
+      failures_.accept(sent_ms);
+      failures_.remove(x->from_uid + '@' + x->sent_id);
+    }
     on_response(x, answer, bytes);
   };
   services_.post(hook::offline, std::move(body), std::move(done));
@@ -285,14 +303,34 @@ void offline_feed::on_failure(const report_ptr& x, unsigned status) {
   auto bad_body = status == 400 || status == 413 || status == 422;
   if (!bad_body)
     pace_.fail(now);
+  note_cause(*x, status);
   // A message that is not stored, such as a typing indicator, is useless later
   // and is not retried.
   if (x->seq == 0 || (bad_body && logged_bytes_ >= bytes_max)) {
-    services_.stats->add(counter::webhook_offline_dropped);
+    count_drop(true);
     return finish(*x);
   }
   x->pause.fail(now, backoff::of_report_ms);
   failed_.emplace(x->pause.until_ms(), x);
+}
+
+/// A user can invent any number of receivers, and the back end can use one
+/// sender for all its messages.
+void offline_feed::note_cause(const report& x, unsigned status) {
+  const auto now = services_.steady_ms();
+  shared_lag::item wait{
+    .name = x.from_uid + '@' + x.sent_id,
+    .user = x.from_uid,
+    .other_user = x.sent_id,
+    .is_outage = fails_for_all({status}),
+    // Even an item that is dropped at once has waited.
+    .since_ms
+    = now - std::max<std::int64_t>(services_.now_ms() - x.since_ms, 1),
+    .forget_ms = now + (2 * backoff::of_report_ms)
+                 + whole_ms(services_.config->webhook.timeout)};
+  if (x.is_of_back_end)
+    std::swap(wait.user, wait.other_user);
+  failures_.add(std::move(wait), now);
 }
 
 // -- finishing reports --------------------------------------------------------
@@ -307,15 +345,22 @@ bool offline_feed::shed(const report& x) {
     finish(x);
     return true;
   }
-  if (now - x.sent_ms <= whole_ms(services_.config->webhook.retry_time))
+  if (now - x.since_ms <= whole_ms(services_.config->webhook.retry_time))
     return false;
-  services_.stats->add(counter::webhook_offline_dropped);
+  count_drop(x.pause.failures() != 0);
   finish(x);
   return true;
 }
 
+/// Only a report that has failed itself can be the doing of its user.
+void offline_feed::count_drop(bool has_failed) {
+  services_.stats->add(counter::webhook_offline_dropped);
+  if (!has_failed || failures_.lag_ms(services_.steady_ms()) > 0)
+    services_.stats->add(counter::webhook_service_losses);
+}
+
 void offline_feed::finish(const report& x) {
-  times_.erase(times_.find(x.sent_ms));
+  times_.erase(times_.find(x.since_ms));
   (x.in ? logged_bytes_ : unlogged_bytes_) -= x.bytes;
   if (x.in)
     x.in->close(x.index);

@@ -5,6 +5,7 @@
 #include "actors/http/webhooks/retry_pace.hpp"
 #include "actors/services/log_feeds/log_follower.hpp"
 #include "actors/services/log_feeds/receiver_lists.hpp"
+#include "actors/services/log_feeds/shared_lag.hpp"
 #include "messages/pools/push.hpp"
 
 #include <deque>
@@ -51,9 +52,13 @@ private:
     /// The channel id as the sender gave it.
     std::string sent_id;
     std::string from_uid;
+    bool is_of_back_end = false;
     std::string json;
     /// The wall-clock time at which the message was sent.
     std::int64_t sent_ms = 0;
+    /// The same, or the time of its arrival here if a wrong clock has put
+    /// `sent_ms` ahead. `webhook.retry-time` and the lag count from it.
+    std::int64_t since_ms = 0;
     /// The wall-clock time at which the message expires.
     std::int64_t expires_ms = INT64_MAX;
     /// It is 0 if the message is not stored.
@@ -90,6 +95,8 @@ private:
   void on_response(const report_ptr& x, const response& answer,
                    std::size_t body_bytes);
   void on_failure(const report_ptr& x, unsigned status);
+  void note_cause(const report& x, unsigned status);
+  void count_drop(bool has_failed);
   void finish(const report& x);
 
   const feed_services& services_;
@@ -108,6 +115,7 @@ private:
   std::size_t unlogged_ = 0;
   std::size_t in_flight_ = 0;
   retry_pace pace_;
+  shared_lag failures_;
   std::int64_t next_sweep_ms_ = 0;
 };
 

@@ -58,6 +58,7 @@ unlogged_fun unlogged_inlet_of(reporter_memory_ptr to, metrics_ptr stats) {
       return;
     memory->unlogged_bytes -= bytes;
     counters->add(counter::webhook_offline_dropped, x->items.size());
+    counters->add(counter::webhook_service_losses, x->items.size());
   };
 }
 

@@ -1,6 +1,7 @@
 #include "actors/http/webhooks/status_feed.hpp"
 
 #include "actors/http/api/json/json_text.hpp"
+#include "actors/services/log_feeds/rejection.hpp"
 #include "messages/metrics/counter.hpp"
 
 #include <spdlog/fmt/fmt.h>
@@ -39,7 +40,9 @@ status_feed::status_feed(const feed_services& services,
     if (x.online && whose == session_ledger::duty::this_node)
       journal_.add(x);
     if (!entries_.on_change(x, whose))
-      services_.stats->add(counter::webhook_status_dropped);
+      for (const auto as :
+           {counter::webhook_status_dropped, counter::webhook_service_losses})
+        services_.stats->add(as);
   };
   sessions->repeat_orphans();
 }
@@ -48,6 +51,8 @@ bool status_feed::add(const status_entry& x) {
   while (bytes_ >= bytes_max && !failed_.empty()) {
     for (auto& old : failed_.begin()->second)
       forget(old, counter::webhook_status_dropped);
+    services_.stats->add(counter::webhook_service_losses,
+                         failed_.begin()->second.size());
     failed_.erase(failed_.begin());
   }
   auto& device = x.change.device;
@@ -60,6 +65,7 @@ bool status_feed::add(const status_entry& x) {
     fresh.own_logout = device.connection;
   if (bytes_ >= bytes_max) {
     settle(fresh, counter::webhook_status_dropped);
+    services_.stats->add(counter::webhook_service_losses);
     return false;
   }
   fresh_.push_back(std::move(fresh));
@@ -129,7 +135,7 @@ void status_feed::take_failed(const std::string& uid, batch& to) {
 
 void status_feed::retry() {
   batch entries;
-  while (!failed_.empty() && entries.size() < pace_.size(batch_max)) {
+  while (!failed_.empty() && entries.size() < pace_.size(retry_size_)) {
     auto next = failed_.upper_bound(last_retried_);
     last_retried_ = (next == failed_.end() ? failed_.begin() : next)->first;
     take_failed(last_retried_, entries);
@@ -144,14 +150,17 @@ void status_feed::post(batch entries, bool again) {
     entries, [](const entry& x) { return http::json_text(x.uid + x.rest); });
   for (auto& x : entries)
     posted_.insert(x.uid);
-  auto done
-    = [this, again, all = std::move(entries)](const response& x) mutable {
-        if (again)
-          retrying_ = false;
-        else
-          --in_flight_;
-        on_response(std::move(all), x);
-      };
+  auto done = [this, again, all = std::move(entries),
+               sent_ms = services_.steady_ms()](const response& x) mutable {
+    if (again) {
+      retrying_ = false;
+      adapt_retries(all, x);
+    } else {
+      --in_flight_;
+    }
+    note_causes(all, x, sent_ms);
+    on_response(std::move(all), x);
+  };
   services_.post(hook::online_status, std::move(body), std::move(done));
   if (again)
     retrying_ = true;
@@ -181,12 +190,36 @@ void status_feed::on_response(batch entries, const response& answer) {
   }
 }
 
+void status_feed::note_causes(const batch& entries, const response& answer,
+                              std::int64_t sent_ms) {
+  const auto now = services_.steady_ms();
+  const auto forget_ms
+    = now + backoff::of_report_ms + whole_ms(services_.config->webhook.timeout);
+  if (answer.taken())
+    failures_.accept(sent_ms);
+  for (const auto& x : entries) {
+    if (answer.taken())
+      failures_.remove(x.uid);
+    else
+      failures_.add(
+        {x.uid, x.uid, "", fails_for_all(answer), x.since_ms, forget_ms}, now);
+  }
+}
+
+void status_feed::adapt_retries(const batch& entries, const response& answer) {
+  if (answer.taken())
+    retry_size_ = std::min(2 * retry_size_, batch_max);
+  else if (!fails_for_all(answer) && entries.front().uid != entries.back().uid)
+    retry_size_ = (std::min(retry_size_, entries.size()) + 1) / 2;
+}
+
 void status_feed::expire(std::int64_t now_ms) {
   auto limit = now_ms - whole_ms(services_.config->webhook.retry_time);
   if (now_ms < next_expiry_ms_ || failed_.empty()
       || times_.begin()->first >= limit)
     return;
   next_expiry_ms_ = now_ms + backoff::of_receiver_ms;
+  const auto before = size_;
   for (auto& [uid, entries] : failed_)
     std::erase_if(entries, [&](const entry& x) {
       if (x.since_ms < limit)
@@ -194,6 +227,8 @@ void status_feed::expire(std::int64_t now_ms) {
       return x.since_ms < limit;
     });
   std::erase_if(failed_, [](auto& x) { return x.second.empty(); });
+  if (failures_.lag_ms(now_ms) > 0)
+    services_.stats->add(counter::webhook_service_losses, before - size_);
 }
 
 void status_feed::forget(const entry& x, counter as) {
@@ -212,8 +247,12 @@ void status_feed::settle(const entry& x, counter as) {
 }
 
 webhook_backlog status_feed::backlog() const {
-  return {size_,
-          times_.empty() ? 0 : services_.steady_ms() - times_.begin()->first};
+  const auto now = services_.steady_ms();
+  return {.waiting = size_,
+          .lag_ms = times_.empty() ? 0 : now - times_.begin()->first,
+          .shared_lag_ms
+          = std::max(failures_.lag_ms(now),
+                     fresh_.empty() ? 0 : now - fresh_.front().since_ms)};
 }
 
 } // namespace jindou::actors::webhooks

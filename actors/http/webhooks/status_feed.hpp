@@ -4,6 +4,7 @@
 #include "actors/http/webhooks/presence/status_entries.hpp"
 #include "actors/http/webhooks/retry_pace.hpp"
 #include "actors/services/log_feeds/feed.hpp"
+#include "actors/services/log_feeds/shared_lag.hpp"
 
 #include <deque>
 #include <map>
@@ -66,6 +67,9 @@ private:
   void post(batch entries, bool again);
   void put_back(batch& entries, std::size_t kept);
   void on_response(batch entries, const response& answer);
+  void note_causes(const batch& entries, const response& answer,
+                   std::int64_t sent_ms);
+  void adapt_retries(const batch& entries, const response& answer);
   void expire(std::int64_t now_ms);
   void forget(const entry& x, counter as);
   void settle(const entry& x, counter as);
@@ -83,6 +87,10 @@ private:
   /// The uid at which the last retry ended. Retries rotate through the users,
   /// so that one rejected entry does not block all others.
   std::string last_retried_;
+  /// A retry takes no further user when it has so many entries. The number
+  /// falls until the user whom the back end rejects is alone.
+  std::size_t retry_size_ = batch_max;
+  shared_lag failures_;
   /// The number of pending status changes for each time at which they were
   /// queued. The oldest time determines how far the webhook lags.
   std::map<std::int64_t, std::size_t> times_;

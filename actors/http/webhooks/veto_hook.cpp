@@ -53,6 +53,9 @@ struct veto_judge {
                              "object with \"allow\" for each message");
     stats->add(counter::sends_unjudged, count);
     veto_verdicts res(count, {without_verdict(x)});
+    // Only their sender loses messages that are too large.
+    if (without_verdict(x) != errc::too_large)
+      stats->add(counter::webhook_service_losses, count);
     return res;
   }
 
@@ -63,6 +66,7 @@ struct veto_judge {
       stats->add(counter::sends_vetoed);
     } else if (x.error != errc::none) {
       stats->add(counter::sends_unjudged);
+      stats->add(counter::webhook_service_losses);
       warn("allows a message, but has a payload that is not base64 or a reason "
            "other than 1");
     }

@@ -19,6 +19,12 @@ constexpr std::pair<const char*, counter> webhook_losses[]
      {"unread_dropped", counter::webhook_unread_dropped},
      {"sends_unjudged", counter::sends_unjudged}};
 
+/// A message that `msg.notify` has skipped always raises the alert.
+bool concerns_service(counter loss, const tally& minute) {
+  return loss == counter::webhook_notify_dropped
+         || minute.of(counter::webhook_service_losses) > 0;
+}
+
 table webhook_table(const std::vector<webhook_state>& hooks,
                     const metrics& stats) {
   if (hooks.empty())
@@ -54,12 +60,12 @@ table webhook_table(const std::vector<webhook_state>& hooks,
 void find_webhook_faults(std::vector<alert>& to, const tally& minute,
                          const std::vector<webhook_state>& hooks) {
   for (auto& x : hooks)
-    if (x.backlog.lag_ms > webhook_lag_ms_max)
+    if (x.backlog.service_lag_ms() > webhook_lag_ms_max)
       to.push_back({"JindouWebhookLagging", std::string{x.name},
                     fmt::format("delivery to {} lags by {} s (threshold: 60 s)",
                                 x.origin, x.backlog.lag_ms / 1'000)});
   for (auto [name, which] : webhook_losses)
-    if (auto n = minute.of(which); n > 0)
+    if (auto n = minute.of(which); n > 0 && concerns_service(which, minute))
       to.push_back(
         {"JindouWebhookLosing", name,
          fmt::format("events that the back end missed in the last minute: {}",

@@ -145,9 +145,8 @@ hook_positions_of(const back_end::parts& of, const webhooks::destinations& all,
 
 /// Registers the backlog gauges of the webhooks. `of` is a weak pointer because
 /// `hook_health` holds the metrics, so a shared pointer would form a cycle.
-void add_webhook_gauges(
-  metrics& to, const std::weak_ptr<webhooks::hook_health>& of,
-  const std::shared_ptr<std::atomic<std::size_t>>& skipped) {
+void add_webhook_gauges(metrics& to,
+                        const std::weak_ptr<webhooks::hook_health>& of) {
   using backlog = actors::webhook_backlog;
   auto add = [&](const char* name, const char* help, double (*read)(backlog)) {
     for (auto which :
@@ -169,11 +168,20 @@ void add_webhook_gauges(
       "delivered to a webhook. The label event is the webhook, such as "
       "msg.notify.",
       [](backlog x) { return static_cast<double>(x.lag_ms) / 1e3; });
+  add("jindou_webhook_service_lag_seconds",
+      "Like jindou_webhook_lag_seconds, but without the events of "
+      "msg.offline, msg.unread and user.onlinestatus that wait only because of "
+      "one user.",
+      [](backlog x) { return static_cast<double>(x.service_lag_ms()) / 1e3; });
   add("jindou_webhook_channels_held",
       "Number of channels whose messages wait on this node because the back "
       "end did not accept an earlier one. The label event is the webhook, "
       "such as msg.notify.",
       [](backlog x) { return static_cast<double>(x.channels_held); });
+}
+
+void add_skipped_gauge(
+  metrics& to, const std::shared_ptr<std::atomic<std::size_t>>& skipped) {
   to.gauge(
     "jindou_webhook_skipped_messages",
     "Number of messages that msg.notify has skipped, and that were neither "
@@ -200,7 +208,8 @@ result<void, start_error> back_end::open(const parts& of) {
     return start_error{
       .text = "timeout while reading the webhook positions from the store"};
   health_ = std::make_shared<webhooks::hook_health>(*all, of.stats);
-  add_webhook_gauges(*of.stats, health_, skipped_);
+  add_webhook_gauges(*of.stats, health_);
+  add_skipped_gauge(*of.stats, skipped_);
   reminders_
     = std::make_unique<reminder_wiring>(*of.stats, all->has(hook::unread));
   if (of.config->node.receive_move)

@@ -474,6 +474,51 @@ tests:
             exp_annotations:
               summary: "n2: 8 webhook events or veto results were lost within a minute"
 
+  - name: webhooks and pushes that fail for one user on n1, and for all on n2
+    interval: 15s
+    input_series:
+      - series: jindou_webhook_lag_seconds{instance="n1",event="msg.unread"}
+        values: 900x10
+      - series: jindou_webhook_service_lag_seconds{instance="n1",event="msg.unread"}
+        values: 0x10
+      - series: jindou_push_failing_seconds{instance="n1",provider="webpush"}
+        values: 900x10
+      - series: jindou_push_service_failing_seconds{instance="n1",provider="webpush"}
+        values: 0x10
+      - series: jindou_push_late_seconds{instance="n1",waits_for="webpush"}
+        values: 900x10
+      - series: jindou_push_service_late_seconds{instance="n1",waits_for="webpush"}
+        values: 0x10
+      - series: jindou_webhook_notify_dropped_total{instance="n1"}
+        values: 0x10
+      - series: jindou_webhook_unread_dropped_total{instance="n1"}
+        values: 0+1x10
+      - series: jindou_webhook_service_losses_total{instance="n1"}
+        values: 0x10
+      - series: jindou_webhook_lag_seconds{instance="n2",event="msg.unread"}
+        values: 900x10
+      - series: jindou_webhook_service_lag_seconds{instance="n2",event="msg.unread"}
+        values: 900x10
+      - series: jindou_push_failing_seconds{instance="n2",provider="webpush"}
+        values: 900x10
+      - series: jindou_push_service_failing_seconds{instance="n2",provider="webpush"}
+        values: 900x10
+      - series: jindou_push_late_seconds{instance="n2",waits_for="webpush"}
+        values: 900x10
+      - series: jindou_push_service_late_seconds{instance="n2",waits_for="webpush"}
+        values: 900x10
+      - series: jindou_webhook_notify_dropped_total{instance="n2"}
+        values: 0x10
+      - series: jindou_webhook_unread_dropped_total{instance="n2"}
+        values: 0+1x10
+      - series: jindou_webhook_service_losses_total{instance="n2"}
+        values: 0+1x10
+    promql_expr_test:
+      - expr: count by (instance) (ALERTS{alertstate="firing"})
+        eval_time: 2m
+        exp_samples:
+          - {labels: '{instance="n2"}', value: 4}
+
   - name: nodes that are down, beside other targets
     interval: 15s
     input_series:

@@ -174,10 +174,13 @@ const stored_message* feed_world::find(const channel_key& in, message_seq seq) {
 }
 
 void feed_world::check_readable(const fetch_readable& x) {
-  const auto& [channel, seq] = x.messages.at(0);
-  const auto* found = find(channel, seq);
-  x.answer->answer(std::vector{seq > hidden_to[channel.id]
-                               && (found == nullptr || found->version == 0)});
+  std::vector<bool> res;
+  for (const auto& [channel, seq] : x.messages) {
+    const auto* found = find(channel, seq);
+    res.push_back(seq > hidden_to[channel.id]
+                  && (found == nullptr || found->version == 0));
+  }
+  x.answer->answer(std::move(res));
 }
 
 void feed_world::read_revisions(const fetch_revisions& x) {

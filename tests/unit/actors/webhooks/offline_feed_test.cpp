@@ -358,6 +358,38 @@ TEST_F(offline_feed_test, reads_no_further_than_its_window_but_past_bad_ones) {
   EXPECT_EQ(count(counter::webhook_offline_dropped), 1U);
 }
 
+TEST_F(offline_feed_test, raises_no_alert_for_the_invented_uids_of_one_user) {
+  for (int i = 0; i < 20; ++i)
+    store(1, "m", {channel_type::person, "ann@bad" + std::to_string(i)});
+  pass(62'000);
+  EXPECT_GT(tested->backlog().lag_ms, 60'000);
+  EXPECT_LT(tested->backlog().service_lag_ms(), 60'000);
+  pass(300'000);
+  EXPECT_EQ(count(counter::webhook_offline_dropped), 20U);
+  EXPECT_EQ(count(counter::webhook_service_losses), 0U);
+}
+
+TEST_F(offline_feed_test, alerts_of_an_outage_and_of_two_rejected_receivers) {
+  status = 503;
+  store(1, "m");
+  pass(62'000);
+  EXPECT_GT(tested->backlog().service_lag_ms(), 60'000);
+  pass(300'000);
+  EXPECT_EQ(count(counter::webhook_service_losses), 1U);
+  status = 500;
+  for (const auto* chat : {"ann@ben", "ann@cat"})
+    store(1, "m", {channel_type::person, chat}).stored.body.flags
+      = command::append_flags::once;
+  pass(62'000);
+  EXPECT_GT(tested->backlog().service_lag_ms(), 60'000);
+}
+
+TEST_F(offline_feed_test, retries_no_longer_after_a_clock_that_was_ahead) {
+  store(1, "bad").stored.time += std::uint64_t{8} * 3'600'000;
+  pass(302'000);
+  EXPECT_EQ(count(counter::webhook_offline_dropped), 1U);
+}
+
 TEST_F(offline_feed_test, tries_once_what_is_not_stored) {
   status = 500;
   add_unlogged("typing", 0);

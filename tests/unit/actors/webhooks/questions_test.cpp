@@ -100,6 +100,13 @@ TEST_F(veto_hook_test, does_not_pass_a_veto_that_has_a_byte_order_mark) {
               (std::vector{errc::vetoed, errc::none}));
 }
 
+TEST_F(veto_hook_test, raises_no_alert_for_messages_that_are_too_large) {
+  verdicts_after({413});
+  EXPECT_EQ(count(counter::webhook_service_losses), 0U);
+  verdicts_after({500});
+  EXPECT_EQ(count(counter::webhook_service_losses), 2U);
+}
+
 TEST_F(veto_hook_test, applies_reloaded_veto_fail_open) {
   for (auto open : {false, true}) {
     test::edit(services.config)->webhook.veto_fail_open = open;

@@ -98,6 +98,28 @@ TEST_F(status_feed_test, gives_up_after_five_minutes) {
   EXPECT_EQ(tested->backlog().lag_ms, 0);
 }
 
+TEST_F(status_feed_test, neither_delays_others_nor_alerts_for_one_bad_entry) {
+  for (int i = 0; i < 50; ++i)
+    change(i == 20 ? "bad" : std::to_string(i), true);
+  pass(61'000);
+  EXPECT_EQ(delivered().size(), 49U);
+  EXPECT_EQ(tested->backlog().service_lag_ms(), 0);
+  pass(300'000);
+  EXPECT_EQ(count(counter::webhook_service_losses), 0U);
+}
+
+TEST_F(status_feed_test, alerts_of_an_outage_and_of_two_rejected_users) {
+  for (const auto& [failure, users] : {std::pair{503U, 1}, {500U, 2}}) {
+    status = failure;
+    for (int i = 0; i < users; ++i)
+      change(std::to_string(failure + i), true);
+    pass(61'000);
+    EXPECT_GT(tested->backlog().service_lag_ms(), 60'000) << failure;
+    pass(300'000);
+  }
+  EXPECT_EQ(count(counter::webhook_service_losses), 3U);
+}
+
 TEST_F(status_feed_test, drops_failed_entries_first_at_the_memory_limit) {
   change("bad", true);
   pass(0);
