@@ -22,8 +22,8 @@ constexpr std::pair<std::string_view, std::string_view> reminder_sentences[]{
   {"waiting", "The message has not been unread for webhook.unread-delay yet, "
               "or another request for the user is not accepted yet."},
   {reminders::withheld_cause,
-   "The user has not read the chat since its last reminder. The next one "
-   "comes a day after that."},
+   "A message of the chat's last reminder is still unread. The next one comes "
+   "a day after that, or with a first mention."},
   {"overflow", "The user has 1,000 other chats that wait or were reported "
                "within a day."},
   {"not_pushable", "Only a message with redDot in a chat causes a reminder. "

@@ -3,12 +3,22 @@
 #include "actors/services/reminders/unread_chat.hpp"
 #include "messages/reminders/reminder_tables.hpp"
 
-#include <span>
+#include <optional>
 
 namespace jindou::actors::reminders {
 
 /// An unread chat is not reported again for this long.
 constexpr std::int64_t quiet_ms = 86'400'000;
+
+/// The longest pause between two attempts of a request.
+constexpr std::int64_t retry_pause_ms_max = 300'000;
+
+/// A stored time that is further ahead than this comes from a wrong clock.
+constexpr std::int64_t clock_slack_ms = 2'000;
+
+/// False if `uid` cannot log in, or if the id of the chat has a control
+/// character. A sender can choose both, and back ends put them into e-mails.
+bool may_be_reminded(const std::string& uid, const channel_key& channel);
 
 /// The time of a decision, and the option `webhook.unread-delay`.
 struct reminder_time {
@@ -67,9 +77,24 @@ public:
   /// True if the log has had this message before.
   bool knows(message_seq seq) const;
 
-  /// True if the user has not read the last report, which is less than a day
-  /// old.
-  bool is_withheld(message_seq read_to, std::int64_t now_ms) const;
+  message_seq reported_seq() const {
+    return row_.reported_seq;
+  }
+
+  /// True if a new message of this urgency must wait, as far as the read
+  /// position says. Only a check sees that a reported message is gone.
+  bool is_withheld(message_seq read_to, int urgency, std::int64_t now_ms) const;
+
+  /// Returns a chat whose check finds the reported messages that are unread.
+  std::optional<chat_reminder> reported_part(message_seq read_to,
+                                             std::int64_t now_ms) const;
+
+  /// True if the day of silence lasts, according to the check `x`.
+  bool is_silent(const unread_chat& x) const;
+
+  /// Corrects the times that a wrong clock has put too far ahead, and ends a
+  /// row that must cause no reminder. Returns true if it has changed the row.
+  bool repair(reminder_time at);
 
   /// Takes a new message that the rules of push allow.
   void add(const device_push::waiting_push& x, const push_facts& facts,
@@ -84,11 +109,13 @@ public:
   void join_request(const std::string& id, message_seq last,
                     std::int64_t now_ms);
 
-  /// Ends the request. `is_reported` is false if it has left out this chat.
-  void leave_request(bool is_reported, reminder_time at);
+  /// Ends the request. `reported` is null if it has left out this chat.
+  void leave_request(const unread_chat* reported, reminder_time at);
 
 private:
-  void insert(const noted_message& x);
+  void insert(noted_message x, std::int64_t now_ms);
+  std::int64_t next_check_in_silence_ms(int urgency, reminder_time at) const;
+  std::int64_t latest_due_ms(reminder_time at) const;
   std::int64_t quiet_until_ms() const;
   /// Returns when the oldest noted message has waited for the delay.
   std::int64_t ready_ms(std::int64_t delay_ms) const;
@@ -96,6 +123,8 @@ private:
   keyed::reminder_row stored_;
   keyed::reminder_row row_;
   std::vector<noted_message> noted_;
+  /// The last reported mention, without its times. Its `seq` is 0 without one.
+  noted_message mention_;
 };
 
 } // namespace jindou::actors::reminders

@@ -1,8 +1,8 @@
 #include "actors/services/reminders/reminder_feed.hpp"
 
 #include "actors/services/log_feeds/rejection.hpp"
-#include "actors/services/reminders/reminder_task.hpp"
 #include "actors/services/reminders/user_reminders.hpp"
+#include "messages/metrics/counter.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -11,17 +11,29 @@ namespace jindou::actors::reminders {
 
 namespace {
 
-/// A busy Raft group is asked for its due chats at this interval.
+/// A busy Raft group is asked for its due chats at this interval, or at the
+/// longer one while users wait for a task.
 constexpr std::int64_t due_look_interval_ms = 200;
+constexpr std::int64_t queued_look_interval_ms = 1'000;
 
 /// The tasks use at most an eighth of `webhook.pool-size`.
 constexpr std::size_t pool_share = 8;
+
+/// The sweep pauses while the queue has so many users.
+constexpr std::size_t swept_users_max = 10'000;
 
 } // namespace
 
 reminder_feed::reminder_feed(reminder_services services,
                              const std::vector<log_cursor>& at_start)
-    : services_(std::move(services)), intake_(services_, at_start) {
+    : services_(std::move(services)),
+      intake_(services_, at_start),
+      sweep_(services_,
+             [this](group_id group, const std::string& uid) {
+               enqueue("", {group, uid});
+             }),
+      window_(services_.feeds.config->webhook.pool_size / pool_share),
+      task_ended_ms_(services_.feeds.steady_ms()) {
   // nop
 }
 
@@ -30,12 +42,14 @@ void reminder_feed::step(bool stopping) {
   const auto& feeds = services_.feeds;
   if (stopping)
     return;
-  if (queue_.empty() && !looking_ && feeds.steady_ms() >= next_look_ms_)
+  sweep_.step(intake_.positions().groups(), queue_.size() < swept_users_max);
+  const auto interval_ms
+    = queue_.empty() ? due_look_interval_ms : queued_look_interval_ms;
+  if (!looking_ && feeds.steady_ms() >= looked_ms_ + interval_ms)
     look();
   while (!queue_.empty() && pace_.may_send(feeds.steady_ms())
-         && tasks_ < feeds.config->webhook.pool_size / pool_share) {
-    auto [group, uid] = std::move(queue_.front());
-    queue_.pop_front();
+         && tasks_ < window_.size()) {
+    auto [group, uid] = queue_.take();
     if (!feeds.leads(group)) {
       taken_.erase(uid);
       continue;
@@ -47,20 +61,26 @@ void reminder_feed::step(bool stopping) {
 
 webhook_backlog reminder_feed::backlog() const {
   const auto now_ms = services_.feeds.now_ms();
-  auto since_ms = now_ms - intake_.lag_ms();
+  const auto steady_ms = services_.feeds.steady_ms();
+  std::int64_t overdue_ms = 0;
   for (const auto& [group, x] : groups_)
-    if (services_.feeds.leads(group))
-      since_ms = std::min(since_ms, x.first_due_ms);
-  if (failed_ && now_ms < failed_->forget_ms)
-    since_ms = std::min(since_ms, failed_->since_ms);
-  return {intake_.positions().entries_behind() + taken_.size(),
-          now_ms - since_ms};
+    if (services_.feeds.leads(group) && x.first_due_ms < now_ms)
+      overdue_ms = std::max(overdue_ms, now_ms - x.first_due_ms);
+  const auto failing_ms
+    = failed_ && now_ms < failed_->forget_ms ? now_ms - failed_->since_ms : 0;
+  // Only a task that ends says whose chat has waited.
+  const auto stalled_ms = std::min(overdue_ms, steady_ms - task_ended_ms_);
+  return {.waiting = intake_.positions().entries_behind() + taken_.size(),
+          .lag_ms = std::max({intake_.lag_ms(), overdue_ms, failing_ms}),
+          .shared_lag_ms
+          = std::max({intake_.lag_ms(), stalled_ms, failures_.lag_ms(steady_ms),
+                      late_starts_.lag_ms(steady_ms)})};
 }
 
 /// A group needs no query while its log has not moved and nothing is due.
 void reminder_feed::look() {
   const auto& feeds = services_.feeds;
-  next_look_ms_ = feeds.steady_ms() + due_look_interval_ms;
+  looked_ms_ = feeds.steady_ms();
   const auto now_ms = feeds.now_ms();
   std::vector<fetch_due_reminders> queries;
   for (const auto group : intake_.positions().groups()) {
@@ -93,17 +113,24 @@ reminder_feed::read_due(std::vector<fetch_due_reminders> queries) {
                               ? INT64_MAX
                               : static_cast<std::int64_t>(rows.front().due_ms)};
     for (const auto& x : rows)
-      if (x.due_ms <= queries[i].until_ms && taken_.insert(x.uid).second)
-        queue_.emplace_back(group, x.uid);
+      if (x.due_ms <= queries[i].until_ms)
+        enqueue(device_push::channel_id_for(x.channel, x.uid), {group, x.uid});
   }
+}
+
+void reminder_feed::enqueue(const std::string& source, due_queue::entry x) {
+  if (taken_.insert(x.uid).second)
+    queue_.add(source, std::move(x));
 }
 
 /// A rejection delays only its own request.
 waiting<void> reminder_feed::run_task(std::string uid) {
-  const auto done = co_await remind_user(services_, uid);
+  const auto began_ms = services_.feeds.steady_ms();
+  const auto done = co_await remind_user(services_, window_, uid);
   --tasks_;
   taken_.erase(uid);
-  note_wait(uid, done.waits_since_ms);
+  note_wait(uid, done.dropped_chats == 0 ? done.waits_since_ms : 0);
+  note_causes(uid, done, began_ms);
   if (done.store_failed
       || (done.response && webhooks::is_outage(*done.response)))
     pace_.fail(services_.feeds.steady_ms());
@@ -117,9 +144,53 @@ void reminder_feed::note_wait(const std::string& uid, std::int64_t since_ms) {
     failed_.reset();
   if (since_ms == 0 || (failed_ && failed_->since_ms < since_ms))
     return;
-  const auto attempt_ms = 2 * whole_ms(services_.feeds.config->webhook.timeout);
-  failed_ = failed_request{
-    uid, since_ms, now_ms + retry_pause_ms(now_ms - since_ms) + attempt_ms};
+  failed_ = failed_request{uid, since_ms,
+                           now_ms + retry_pause_ms(now_ms - since_ms)
+                             + attempt_ms_max()};
+}
+
+/// A failure of the store names no user, and so concerns all.
+void reminder_feed::note_causes(const std::string& uid, const task_outcome& x,
+                                std::int64_t began_ms) {
+  const auto now_ms = services_.feeds.steady_ms();
+  const auto lead_ms = services_.feeds.now_ms() - now_ms;
+  if (!x.store_failed)
+    task_ended_ms_ = now_ms;
+  const auto due_ms = x.due_ms == 0 ? began_ms : x.due_ms - lead_ms;
+  webhooks::shared_lag::item wait{.name = uid,
+                                  .user = x.caused_by.user,
+                                  .since_ms = began_ms,
+                                  .forget_ms = now_ms + attempt_ms_max()};
+  if (x.response) {
+    auto late = wait;
+    late.since_ms = due_ms;
+    late.ended_ms = began_ms;
+    late_starts_.add(std::move(late), now_ms);
+  }
+  if (x.response && x.response->taken())
+    failures_.accept(began_ms);
+  if (x.waits_since_ms == 0 && !x.store_failed)
+    return failures_.remove(uid);
+  // The task has only moved other chats behind the request.
+  if (x.due_ms == 0 && !x.store_failed)
+    return;
+  if (x.response && x.waits_since_ms != 0) {
+    wait.other_user = x.caused_by.other_user;
+    wait.is_outage = webhooks::fails_for_all(*x.response);
+    wait.since_ms = std::min(due_ms, x.waits_since_ms - lead_ms);
+    wait.forget_ms += retry_pause_ms(now_ms - wait.since_ms);
+  } else {
+    wait.user.clear();
+  }
+  failures_.add(std::move(wait), now_ms);
+  if (x.dropped_chats != 0 && failures_.lag_ms(now_ms) > 0)
+    services_.feeds.stats->add(counter::webhook_service_losses,
+                               x.dropped_chats);
+}
+
+/// An attempt can have two requests.
+std::int64_t reminder_feed::attempt_ms_max() const {
+  return 2 * whole_ms(services_.feeds.config->webhook.timeout);
 }
 
 } // namespace jindou::actors::reminders

@@ -1,9 +1,12 @@
 #pragma once
 
 #include "actors/http/webhooks/retry_pace.hpp"
+#include "actors/services/log_feeds/shared_lag.hpp"
+#include "actors/services/reminders/due_queue.hpp"
 #include "actors/services/reminders/reminder_intake.hpp"
+#include "actors/services/reminders/reminder_task.hpp"
+#include "actors/services/reminders/row_sweep.hpp"
 
-#include <deque>
 #include <map>
 #include <set>
 
@@ -44,24 +47,36 @@ private:
   };
 
   void look();
+  void enqueue(const std::string& source, due_queue::entry x);
   waiting<void> read_due(std::vector<fetch_due_reminders> queries);
   waiting<void> run_task(std::string uid);
   void note_wait(const std::string& uid, std::int64_t since_ms);
+  void note_causes(const std::string& uid, const task_outcome& x,
+                   std::int64_t began_ms);
+  std::int64_t attempt_ms_max() const;
 
   reminder_services services_;
   reminder_intake intake_;
+  row_sweep sweep_;
+  request_window window_;
   std::map<group_id, group_view> groups_;
   /// It has at most one page of each group.
-  std::deque<std::pair<group_id, std::string>> queue_;
+  due_queue queue_;
   /// The users who are in the queue or have a task.
   std::set<std::string> taken_;
   std::size_t tasks_ = 0;
   bool looking_ = false;
-  std::int64_t next_look_ms_ = 0;
+  /// The times of the last look and of the last end of a task, on the steady
+  /// clock.
+  std::int64_t looked_ms_ = 0;
+  std::int64_t task_ended_ms_;
   /// It delays all tasks while the back end is down, or while the store fails.
   webhooks::retry_pace pace_;
   /// The oldest one. It gives the lag of the webhook.
   std::optional<failed_request> failed_;
+  /// They give the lag that raises the alert.
+  webhooks::shared_lag failures_;
+  webhooks::shared_lag late_starts_;
 };
 
 } // namespace jindou::actors::reminders

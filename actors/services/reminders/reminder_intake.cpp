@@ -88,6 +88,9 @@ void reminder_intake::start(chat_list all) {
     log_.drop_lost(x);
     if (x.all.empty() || x.uid == well_known::system_uid) {
       finish(std::move(x), errc::none);
+    } else if (!may_be_reminded(x.uid, x.channel)) {
+      services_.totals->invalid_ids += x.all.size();
+      finish(std::move(x), errc::none);
     } else if (x.failed_reads > 0) {
       services_.feeds.loop->start(store(chat_list{std::move(x)}));
     } else {
@@ -147,6 +150,7 @@ waiting<void> reminder_intake::write(chat_list all,
 void reminder_intake::apply(chat_push& x, const push_facts& facts,
                             chat_reminder& to) const {
   const auto at = services_.time();
+  to.repair(at);
   device_push::skipped_pushes skipped;
   auto item = facts.items.begin();
   for (auto& one : std::exchange(x.all, {})) {
@@ -158,7 +162,7 @@ void reminder_intake::apply(chat_push& x, const push_facts& facts,
       skipped.emplace_back(std::move(one), *why);
       continue;
     }
-    if (to.is_withheld(facts.read_to, at.now_ms))
+    if (to.is_withheld(facts.read_to, one.urgency(), at.now_ms))
       services_.note_withheld(
         x.uid, x.channel, {one.first_seq, one.message->seq, one.message->id});
     to.add(one, facts, at);

@@ -30,6 +30,7 @@ public:
   chat_checker(node_call& call, const chat_reminder& of, check_terms terms)
       : call_(call), of_(of), uid_(of.uid()), terms_(terms) {
     res_.channel = of.channel();
+    res_.reported_seq = of.reported_seq();
   }
 
   waiting<result<unread_chat>> run() {
@@ -223,9 +224,7 @@ waiting<result<void>> chat_checker::add_message(const candidate& x) {
   to.id = body.message_id;
   to.from_uid = body.from_uid;
   to.stored_ms = x.stored.time;
-  to.text = device_push::preview_of(body.payload, streams);
-  if (body.payload.size() <= unread_message::payload_bytes_max)
-    to.payload = body.payload;
+  to.take_content(body.payload, streams);
   co_return result<void>{};
 }
 
@@ -240,6 +239,21 @@ waiting<result<unread_chat>> check_chat(node_call& call, chat_reminder x,
   call.renew_deadline();
   chat_checker checker{call, x, terms};
   co_return co_await checker.run();
+}
+
+waiting<result<unread_chat>> check_with_report(node_call& call, chat_reminder x,
+                                               check_terms terms) {
+  auto res = co_await check_chat(call, x, terms);
+  auto part = res ? x.reported_part(res->read_to, terms.now_ms) : std::nullopt;
+  if (!part)
+    co_return res;
+  const auto reported = co_await check_chat(call, *std::move(part), terms);
+  if (!reported)
+    co_return reported.error();
+  for (const auto& one : reported->messages)
+    res->reported_urgency
+      = std::max(res->reported_urgency.value_or(0), one.note.urgency);
+  co_return res;
 }
 
 waiting<result<void>> add_names(node_call& call, reminder& to) {

@@ -18,6 +18,10 @@ struct check_terms {
 waiting<result<unread_chat>> check_chat(node_call& call, chat_reminder x,
                                         check_terms terms);
 
+/// Also finds `unread_chat::reported_urgency`, which a new request depends on.
+waiting<result<unread_chat>> check_with_report(node_call& call, chat_reminder x,
+                                               check_terms terms);
+
 /// Adds the names of the user, the chats and the senders.
 waiting<result<void>> add_names(node_call& call, reminder& to);
 

@@ -15,6 +15,8 @@ struct reminder_stats {
   /// It counts the causes that reminders share with pushes.
   device_push::push_stats skipped;
   std::atomic<std::uint64_t> withheld{0};
+  /// The messages for which `may_be_reminded` is false.
+  std::atomic<std::uint64_t> invalid_ids{0};
 };
 
 /// The consecutive messages of a chat that an event reports.

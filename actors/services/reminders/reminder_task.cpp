@@ -1,10 +1,13 @@
 #include "actors/services/reminders/reminder_task.hpp"
 
+#include "actors/services/reminders/last_check.hpp"
 #include "actors/services/reminders/reminder_reads.hpp"
 #include "actors/services/reminders/user_reminders.hpp"
+#include "messages/basics/channel_id.hpp"
 #include "messages/metrics/counter.hpp"
 #include "messages/tables/feature_rows.hpp"
 
+#include <array>
 #include <functional>
 #include <utility>
 
@@ -19,8 +22,9 @@ constexpr int conflicts_max = 5;
 /// Runs the steps of `remind_user`.
 class reminder_task {
 public:
-  reminder_task(const reminder_services& services, std::string uid)
-      : services_(services), uid_(std::move(uid)) {
+  reminder_task(const reminder_services& services, request_window& window,
+                std::string uid)
+      : services_(services), window_(window), uid_(std::move(uid)) {
     // nop
   }
 
@@ -30,26 +34,34 @@ private:
   using change_fun = std::function<void(user_reminders&)>;
 
   waiting<result<user_reminders>> load();
+  waiting<result<user_reminders>> load_repaired();
   waiting<result<user_reminders>> change(change_fun how);
   waiting<std::vector<unread_chat>> check(node_call& call,
                                           std::vector<chat_reminder> all);
   waiting<result<user_reminders>> plan(std::vector<chat_reminder> chats);
   waiting<void> attempt(std::vector<chat_reminder> chats);
+  waiting<result<void>> send(reminder& x);
   waiting<webhooks::response> post(std::string body);
+  waiting<suspects> suspects_of(const reminder& x);
   waiting<void> retry_later(std::int64_t since_ms);
   waiting<void> finish(const reminder& x);
   void record(const reminder& x, history_kind kind,
               std::string_view cause) const;
 
   const reminder_services& services_;
+  request_window& window_;
   std::string uid_;
   task_outcome res_;
 };
 
 waiting<task_outcome> reminder_task::run() {
-  auto now = co_await load();
-  if (now && now->request() == nullptr && !now->to_check().empty())
-    now = co_await plan(now->to_check());
+  auto now = co_await load_repaired();
+  if (auto due = now ? now->to_check() : std::vector<chat_reminder>{};
+      !due.empty()) {
+    res_.due_ms = due.front().due_ms();
+    if (now->request() == nullptr)
+      now = co_await plan(std::move(due));
+  }
   res_.store_failed = !now;
   if (!now || now->request() == nullptr)
     co_return res_;
@@ -78,6 +90,21 @@ waiting<result<user_reminders>> reminder_task::load() {
     co_return rows.error();
   co_return user_reminders{uid_, keyed::rows_as<reminder_row>(*std::move(rows)),
                            services_.time()};
+}
+
+/// One command cannot repair all rows that a user can have.
+waiting<result<user_reminders>> reminder_task::load_repaired() {
+  constexpr auto rounds_max = keyed::reminder_row::declared.rows_per_owner_max
+                              / user_reminders::chats_max;
+  const change_fun repair = [](user_reminders& x) { x.repair(); };
+  for (std::size_t n = 0; n <= rounds_max; ++n) {
+    auto res = co_await load();
+    if (!res || !res->repair())
+      co_return res;
+    if (res = co_await change(repair); !res)
+      co_return res;
+  }
+  co_return errc::version_conflict;
 }
 
 /// Applies `how` to the current rows, and stores the result.
@@ -109,7 +136,8 @@ reminder_task::check(node_call& call, std::vector<chat_reminder> all) {
   for (auto& x : all) {
     const check_terms terms{services_.feeds.now_ms(),
                             services_.feeds.config->push.members_max};
-    if (auto found = co_await check_chat(call, std::move(x), terms))
+    const auto read = x.request_id().empty() ? check_with_report : check_chat;
+    if (auto found = co_await read(call, std::move(x), terms))
       res.push_back(*std::move(found));
   }
   co_return res;
@@ -140,16 +168,20 @@ waiting<void> reminder_task::attempt(std::vector<chat_reminder> chats) {
     co_return co_await finish(x);
   if (!co_await add_names(call, x))
     co_return co_await retry_later(since_ms);
-  auto got = co_await post(body_of(x));
-  if (got.too_large())
-    got = co_await post(body_of(x, 0));
-  res_.response = got;
+  if (!co_await send(x))
+    co_return co_await retry_later(since_ms);
+  if (!res_.response)
+    co_return co_await finish(x);
+  const auto is_taken = res_.response->taken();
+  res_.caused_by = co_await suspects_of(x);
   auto& stats = *services_.feeds.stats;
-  if (got.taken()) {
+  if (is_taken) {
     stats.add(counter::webhook_unread_sent);
     record(x, history_kind::reminder_sent, "sent");
   } else if (services_.feeds.now_ms() - since_ms >= request_life_ms) {
     stats.add(counter::webhook_unread_dropped, x.chats.size());
+    res_.dropped_chats = x.chats.size();
+    res_.waits_since_ms = since_ms;
     record(x, history_kind::reminder_failed, "dropped");
   } else {
     record(x, history_kind::reminder_failed, "retried");
@@ -160,13 +192,50 @@ waiting<void> reminder_task::attempt(std::vector<chat_reminder> chats) {
   co_await finish(x);
 }
 
+/// Sets the response, unless all messages are gone.
+waiting<result<void>> reminder_task::send(reminder& x) {
+  for (const auto full_bytes : std::array<std::size_t, 2>{full_body_bytes, 0}) {
+    res_.response.reset();
+    if (const auto done = co_await apply_last_changes(services_.call(), x);
+        !done || x.chats.empty())
+      co_return done;
+    auto got = co_await post(body_of(x, full_bytes));
+    if (!res_.response.emplace(std::move(got)).too_large())
+      break;
+  }
+  co_return result<void>{};
+}
+
 /// The HTTP client responds within `webhook.timeout`.
 waiting<webhooks::response> reminder_task::post(std::string body) {
   const auto replies = services_.feeds.call().expect<webhooks::response>();
+  const auto ticket = window_.begin(services_.feeds.steady_ms());
   services_.feeds.post(webhooks::hook::unread, std::move(body),
                        replies.receiver());
-  auto res = co_await replies.one();
-  co_return res ? *std::move(res) : webhooks::response{};
+  auto got = co_await replies.one();
+  auto res = got ? *std::move(got) : webhooks::response{};
+  window_.end(ticket, res, services_.feeds.steady_ms(),
+              whole_ms(services_.feeds.config->webhook.timeout));
+  co_return res;
+}
+
+/// A user can invent any number of receivers. So a request for a uid that the
+/// node has never seen counts for its sender, unless only the back end uses the
+/// name of that sender.
+waiting<suspects> reminder_task::suspects_of(const reminder& x) {
+  const auto& sender = x.chats.front().messages.front().from_uid;
+  if (sender.empty() || sender == well_known::system_uid)
+    co_return suspects{uid_};
+  std::vector<fetch_user> queries;
+  for (const auto& uid : {uid_, sender})
+    queries.push_back({.uid = uid, .answer = {}, .with_revocation = true});
+  auto call = services_.call();
+  call.tolerate_lag({});
+  const auto found = co_await call.read_all(std::move(queries));
+  const auto is_new = [](const auto& user) { return user && user->never_seen; };
+  if (is_new(found[0]) && !is_new(found[1]))
+    co_return suspects{sender};
+  co_return suspects{uid_, sender};
 }
 
 waiting<void> reminder_task::retry_later(std::int64_t since_ms) {
@@ -206,8 +275,8 @@ void reminder_task::record(const reminder& x, history_kind kind,
 } // namespace
 
 waiting<task_outcome> remind_user(const reminder_services& services,
-                                  std::string uid) {
-  reminder_task task{services, std::move(uid)};
+                                  request_window& window, std::string uid) {
+  reminder_task task{services, window, std::move(uid)};
   co_return co_await task.run();
 }
 

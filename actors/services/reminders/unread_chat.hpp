@@ -1,5 +1,6 @@
 #pragma once
 
+#include "actors/services/push_notifications/push_content.hpp"
 #include "actors/services/push_notifications/push_rules.hpp"
 
 #include <cstddef>
@@ -39,7 +40,17 @@ struct unread_message {
   std::string from_name = {};
   std::uint64_t stored_ms = 0;
   std::string text = {};
+  std::string plain_text = {};
   std::optional<std::string> payload = {};
+
+  void take_content(std::string_view whole_payload,
+                    std::span<const stream_state> streams) {
+    text = device_push::preview_of(whole_payload, streams);
+    plain_text = device_push::plain_preview_of(whole_payload, streams);
+    payload.reset();
+    if (whole_payload.size() <= payload_bytes_max)
+      payload = whole_payload;
+  }
 };
 
 /// What the store says about a chat at the time of a check.
@@ -54,6 +65,11 @@ struct unread_chat {
   /// The count that the user's list of chats shows.
   message_seq unread = 0;
   std::string name = {};
+  /// The `reported_seq` of the row that was checked.
+  message_seq reported_seq = 0;
+  /// The highest urgency among the reported messages that are still unread. It
+  /// is empty if there is none, or if the day of silence is over.
+  std::optional<int> reported_urgency = {};
 };
 
 } // namespace jindou::actors::reminders

@@ -22,7 +22,7 @@ const unread_chat* result_for(const chat_reminder& x,
 } // namespace
 
 std::int64_t retry_pause_ms(std::int64_t age_ms) {
-  return std::clamp<std::int64_t>(age_ms / 4, 1'000, 300'000);
+  return std::clamp<std::int64_t>(age_ms / 4, 1'000, retry_pause_ms_max);
 }
 
 user_reminders::user_reminders(std::string uid,
@@ -35,6 +35,13 @@ user_reminders::user_reminders(std::string uid,
   chats_.reserve(rows.size());
   for (auto& x : rows)
     chats_.emplace_back(std::move(x));
+}
+
+bool user_reminders::repair() {
+  auto res = false;
+  for (auto& x : chats_)
+    res = x.repair(at_) || res;
+  return res;
 }
 
 const chat_reminder* user_reminders::request() const {
@@ -63,14 +70,14 @@ void user_reminders::plan(std::span<const unread_chat> all) {
   for (std::size_t i = 0; i < chats_.size(); ++i) {
     auto& x = chats_[i];
     const auto* found = result_for(x, all);
-    if (found == nullptr) {
+    // Another leader can have reported the messages since the check.
+    if (found == nullptr || found->reported_seq != x.reported_seq()) {
       if (x.due_ms() <= at_.now_ms && i < chats_max)
         x.postpone(at_.now_ms + failed_check_pause_ms);
       continue;
     }
     x.review(*found, at_);
-    // Another leader can have reported the messages since the check.
-    if (found->messages.empty() || x.is_withheld(found->read_to, at_.now_ms)
+    if (found->messages.empty() || x.is_silent(*found)
         || found->messages.back().note.seq < x.first_seq() || x.due_ms() == 0)
       continue;
     unread.emplace_back(&x, found->messages.back().note.seq);
@@ -93,7 +100,7 @@ void user_reminders::finish(const std::string& id,
                             std::span<const unread_chat> all) {
   for (auto& x : chats_)
     if (x.request_id() == id)
-      x.leave_request(result_for(x, all) != nullptr, at_);
+      x.leave_request(result_for(x, all), at_);
 }
 
 /// The chats beyond the limit of the command stay due, so they follow at once.

@@ -21,6 +21,10 @@ public:
   user_reminders(std::string uid, std::vector<keyed::reminder_row> rows,
                  reminder_time at);
 
+  /// Calls `chat_reminder::repair` for all chats, and returns true if one has
+  /// changed. Store that, and load the rows again before any other step.
+  bool repair();
+
   /// Returns a chat of the stored request, or null.
   const chat_reminder* request() const;
 

@@ -25,6 +25,8 @@ reminder_wiring::reminder_wiring(metrics& stats, bool is_on)
       [of = totals_, x] { return static_cast<double>(of->skipped.count(x)); });
   add(actors::reminders::withheld_cause,
       [of = totals_] { return static_cast<double>(of->withheld); });
+  add("invalid_id",
+      [of = totals_] { return static_cast<double>(of->invalid_ids); });
 }
 
 void reminder_wiring::add_service(

@@ -22,6 +22,7 @@
 #include "messages/raft/raft_host.hpp"
 #include "messages/reactions/reaction_queries.hpp"
 #include "messages/reminders/fetch_due_reminders.hpp"
+#include "messages/reminders/fetch_reminder_page.hpp"
 #include "messages/tables/fetch_rows.hpp"
 
 #include <concepts>
@@ -390,7 +391,7 @@ struct look_up {
     fetch_each<fetch_sender_facts>, fetch_push_owner,
     fetch_each<fetch_push_owner>, fetch_old_push_rows, fetch_holds,
     fetch_each<fetch_holds>, fetch_due_holds, fetch_file_totals, fetch_uids,
-    fetch_due_reminders>
+    fetch_due_reminders, fetch_reminder_page>
     what;
 };
 

@@ -60,6 +60,13 @@ result<due_reminders> view_of(const fetch_due_reminders& what, state& of) {
   return res;
 }
 
+result<std::vector<keyed::reminder_row>>
+view_of(const fetch_reminder_page& what, state& of) {
+  return of.rows().list(
+    rows_with<keyed::reminder_row>().after(what.after_uid, what.after_channel),
+    fetch_reminder_page::rows_max);
+}
+
 result<bool> has_finished_erasure(state& of, std::string_view uid) {
   const auto found = control_values_with(
     of.rows(), std::string{finished_erasure_prefix} + erasure_key(uid));

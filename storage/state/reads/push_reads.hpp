@@ -2,6 +2,7 @@
 
 #include "messages/log/queries/push_queries.hpp"
 #include "messages/reminders/fetch_due_reminders.hpp"
+#include "messages/reminders/fetch_reminder_page.hpp"
 #include "storage/state/state.hpp"
 
 /// Responds to the queries for push registrations and reminders.
@@ -10,6 +11,8 @@ namespace jindou::storage {
 result<keyed::push_owner_row> view_of(const fetch_push_owner& what, state& of);
 result<old_push_rows> view_of(const fetch_old_push_rows& what, state& of);
 result<due_reminders> view_of(const fetch_due_reminders& what, state& of);
+result<std::vector<keyed::reminder_row>>
+view_of(const fetch_reminder_page& what, state& of);
 
 result<bool> has_finished_erasure(state& of, std::string_view uid);
 

@@ -83,7 +83,8 @@ describe('one node', { concurrency: true }, () => {
     assert.ok(Math.abs(timestamp - Date.now() / 1000) < 600);
     assert.deepEqual(direct, { ...peer('sam'), name: 'Sam', unread: 1, mentioned: 0, messages: [{
       message_id: Number(message.message_id), message_idstr: message.message_id, message_seq: 1, from_uid: 'sam',
-      from_name: 'Sam', timestamp, mentioned: 0, text: 'Hello', payload: textPayload('Hello') }] });
+      from_name: 'Sam', timestamp, mentioned: 0, text: 'Hello', plain_text: 'Hello',
+      payload: textPayload('Hello') }] });
     assert.deepEqual([team.name, team.unread, team.messages.map((x) => x.text)],
       ['Team', 7, [3, 4, 5, 6, 7].map((n) => `text ${n}`)]);
     assert.equal((await explained(node, message, 'una', 'sent', 'sam')).reminder, 'sent');
@@ -139,9 +140,29 @@ describe('one node', { concurrency: true }, () => {
     const about = { ...peer('stan'), from_uid: 'bot', client_msg_no: 'answer' };
     await say(node, 'bot', peer('stan'), '', { ...about, is_stream: 1 });
     await node.must('/message/event',
-      { ...about, event_id: '1', event_type: 'stream.delta', payload: { kind: 'text', delta: 'Forty-two' } });
+      { ...about, event_id: '1', event_type: 'stream.delta', payload: { kind: 'text', delta: '**Forty-two**' } });
     await node.must('/message/event', { ...about, event_id: '2', event_type: 'stream.close' });
-    assert.deepEqual(textsIn(await reminderFor(back, 'stan')), ['Forty-two']);
+    const [{ text, plain_text }] = (await reminderFor(back, 'stan')).chats[0].messages;
+    assert.deepEqual([text, plain_text], ['**Forty-two**', 'Forty-two']);
+  });
+
+  it('has the text of Markdown with and without its marks', async () => {
+    const content = '## Plan\n\n**Bring** a pen';
+    await say(node, 'ann', peer('mark'), '', { payload: textPayload(content, { format: 'markdown' }) });
+    const [{ text, plain_text }] = (await reminderFor(back, 'mark')).chats[0].messages;
+    assert.equal(text, content);
+    assert.match(plain_text, /^Plan\s+Bring a pen$/);
+  });
+
+  it('reports a chat again after a recall of the reported message, and at a first mention', async () => {
+    const group = await groupOf('ann', 'rita');
+    const first = await say(node, 'ann', group, 'first');
+    await explained(node, first, 'rita', 'sent');
+    await explained(node, await say(node, 'ann', group, 'second'), 'rita', 'already_reported');
+    await recall(first);
+    assert.deepEqual(textsIn(await reminderFor(back, 'rita', 1)), ['second']);
+    await say(node, 'ann', group, '', mention('for rita', { uids: ['rita'] }));
+    assert.deepEqual(textsIn(await reminderFor(back, 'rita', 2)), ['for rita']);
   });
 
   it('repeats a request with the same id and the edited text', async () => {

@@ -49,6 +49,16 @@ TEST_F(reminder_rules_test, lists_each_row_once_in_the_order_of_time) {
   EXPECT_EQ(version_of("cat"), 0U);
 }
 
+TEST_F(reminder_rules_test, lists_the_rows_of_all_users_after_a_key) {
+  const channel_key zoo{channel_type::group, "zoo"};
+  put({{"ann", team, 0, 30}, {"ann", zoo, 0, 10}, {"ben", team, 0, 20}});
+  const auto count = [this](const fetch_reminder_page& x) {
+    return storage::view_of(x, node.replica())->size();
+  };
+  EXPECT_EQ(count({1}), 3U);
+  EXPECT_EQ(count({1, "ann", team}), 2U);
+}
+
 TEST_F(reminder_rules_test, writes_no_row_if_one_has_another_version) {
   put({{"ann", team, 0, 10}});
   const auto old = version_of("ann");

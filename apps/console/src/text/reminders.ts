@@ -17,8 +17,8 @@ export const reminderCauses: typeof pushCauses = {
   already_reported: [
     ['Chat was already reported', '该会话已提醒过'],
     [
-      'The user has not read it since. The next reminder comes a day after the last one.',
-      '用户此后未读该会话。下一次提醒在上次提醒的一天之后。',
+      'A reported message is still unread. The next reminder comes a day later, or with a first mention.',
+      '已提醒的消息仍未读。下一次提醒在一天之后，或在首次被提及时。',
     ],
   ],
   dropped: [

@@ -1,11 +1,7 @@
 #include "actors/services/reminders/reminder_eraser.hpp"
-#include "actors/services/reminders/reminder_feed.hpp"
 #include "actors/services/reminders/user_reminders.hpp"
-#include "messages/tables/feature_rows.hpp"
 #include "messages/wire/frame.hpp"
-#include "tests/unit/actors/webhooks/feed_world.hpp"
-
-#include <algorithm>
+#include "tests/unit/actors/services/reminders/reminder_world.hpp"
 
 // Tests the times of reminders with a virtual clock. The end-to-end tests have
 // the rules that reminders share with pushes.
@@ -14,178 +10,7 @@ namespace jindou::actors::reminders {
 
 namespace {
 
-using keyed::reminder_row;
-
-constexpr std::int64_t minute_ms = 60'000;
-constexpr std::int64_t hour_ms = 60 * minute_ms;
-
-/// The delay has its default of 5 minutes. Group 1 stores all rows.
-class reminder_feed_test : public webhooks::feed_world {
-protected:
-  reminder_feed_test() {
-    services.post
-      = [this, post = services.post](auto which, std::string body, auto done) {
-          attempts.push_back(json::parse(body));
-          post(which, std::move(body), std::move(done));
-        };
-    start();
-  }
-
-  void start() {
-    start(logs_now(webhooks::hook::unread));
-  }
-
-  void start(const std::vector<log_cursor>& at_start) {
-    reminder_services of{{{[](auto) { return false; }, {}}, services},
-                         std::make_shared<reminder_stats>()};
-    restart(std::make_unique<reminder_feed>(of, at_start));
-  }
-
-  /// `chat` is the stored id, whose first user sends the message.
-  logged_message& say(const std::string& chat = "ann@ben", group_id in = 1) {
-    auto& res = store(in, "", {channel_type::person, chat});
-    res.stored.body.from_uid
-      = std::string_view{res.channel.id}.substr(0, chat.find('@'));
-    res.stored.body.flags = command::append_flags::red_dot;
-    res.stored.body.payload = R"({"type":1,"content":"hi"})";
-    return res;
-  }
-
-  /// Like `pass`, but makes no steps in the middle.
-  void jump(std::int64_t ms) {
-    pass(1'000);
-    now += ms - 2'000;
-    pass(1'000);
-  }
-
-  /// Returns the sequence numbers in the first chat of the last reminder.
-  std::vector<message_seq> last_reported() const {
-    std::vector<message_seq> res;
-    for (const auto& x : taken.back()["chats"][0]["messages"])
-      res.push_back(x["message_seq"]);
-    return res;
-  }
-
-  std::map<std::pair<std::string, channel_key>, reminder_row> rows;
-  std::map<std::string, message_seq> read_to;
-  std::vector<stream_state> streams;
-  std::vector<json> attempts;
-  std::size_t writes = 0;
-  std::size_t queries = 0;
-  std::size_t failing_group_reads = 0;
-  /// It runs once, before the next write of a row.
-  std::function<void()> before_write;
-
-private:
-  std::vector<keyed::row_values> rows_of(const fetch_rows& x) const {
-    std::vector<keyed::row_values> res;
-    for (const auto& [key, row] : rows)
-      if (auto values = keyed::values_of(row);
-          x.range.of->id == reminder_row::declared.id
-          && keyed::starts_with(values, x.range.prefix()))
-        res.push_back(std::move(values));
-    return res;
-  }
-
-  void answer(const fetch_due_reminders& x) {
-    due_reminders res{.applied = logs[x.group].entries.size()};
-    for (const auto& [key, row] : rows)
-      if (x.group == 1)
-        res.rows.push_back({row.due_ms, row.uid, row.channel});
-    std::ranges::sort(res.rows, {}, &keyed::reminder_due_row::due_ms);
-    x.answer->answer(std::move(res));
-  }
-
-  void answer(const fetch_push_facts& x) {
-    std::vector<push_facts> res;
-    for (const auto& one : x.questions) {
-      res.push_back({.may_read = true, .read_to = read_to[one.channel.id]});
-      res.back().items.resize(one.items.size());
-    }
-    x.answer->answer(std::move(res));
-  }
-
-  void answer(const fetch_member_facts& x) {
-    if (failing_group_reads == 0)
-      return x.answer->answer(member_facts{.member_count = 2});
-    --failing_group_reads;
-    x.answer->answer(errc::unknown);
-  }
-
-  void answer(const history_request& x) {
-    const auto& range = x.range;
-    history res;
-    for (const auto& [group, log] : logs)
-      for (const auto& one : log.entries)
-        if (one.channel == range.channel && one.stored.seq >= range.first
-            && (range.last == 0 || one.stored.seq <= range.last)
-            && (range.with_deleted || !one.stored.deleted))
-          res.messages.push_back(one.stored);
-    if (res.messages.size() > range.limit)
-      res.messages.erase(res.messages.begin(),
-                         res.messages.end() - range.limit);
-    x.answer->answer(std::move(res));
-  }
-
-  void ask_applier(look_up_ptr query) override {
-    const auto* x = &query->what;
-    ++queries;
-    if (const auto* each = std::get_if<fetch_each<fetch_rows>>(x)) {
-      std::vector<std::vector<keyed::row_values>> res(each->queries.size());
-      std::ranges::transform(each->queries, res.begin(),
-                             [this](const auto& y) { return rows_of(y); });
-      each->answer->answer(std::move(res));
-    } else if (const auto* own = std::get_if<fetch_rows>(x)) {
-      own->answer->answer(rows_of(*own));
-    } else if (const auto* due = std::get_if<fetch_due_reminders>(x)) {
-      answer(*due);
-    } else if (const auto* facts = std::get_if<fetch_push_facts>(x)) {
-      answer(*facts);
-    } else if (const auto* group = std::get_if<fetch_member_facts>(x)) {
-      answer(*group);
-    } else if (const auto* page = std::get_if<history_request>(x)) {
-      answer(*page);
-    } else if (const auto* events = std::get_if<fetch_streams>(x)) {
-      events->answer->answer(std::vector(1, streams));
-    } else {
-      feed_world::ask_applier(std::move(query));
-    }
-  }
-
-  command::applied apply(const command::reminders_put& x) {
-    for (const auto& row : x.rows)
-      if (const auto old = rows.find({row.uid, row.channel});
-          !x.ignores_versions
-          && row.version != (old == rows.end() ? 0 : old->second.version))
-        return {.error = errc::version_conflict};
-    ++writes;
-    logs[1].entries.emplace_back();
-    for (auto row : x.rows) {
-      row.version = logs[1].entries.size();
-      rows.erase({row.uid, row.channel});
-      if (row.due_ms != 0)
-        rows[{row.uid, row.channel}] = row;
-    }
-    return {.changed = 1};
-  }
-
-  void propose(propose_ptr records, reply_ptr<applied_list> to) override {
-    applied_list res;
-    std::size_t begin = 0;
-    for (const auto end : records->ends) {
-      const auto x = *command::decode(
-        byte_span{*records->block}.subspan(begin, end - begin));
-      begin = end;
-      const auto* put = std::get_if<command::reminders_put>(&x);
-      if (put == nullptr || store_full)
-        return feed_world::propose(std::move(records), std::move(to));
-      if (before_write)
-        std::exchange(before_write, nullptr)();
-      res.push_back(apply(*put));
-    }
-    to->answer(std::move(res));
-  }
-};
+using reminder_feed_test = reminder_world;
 
 TEST_F(reminder_feed_test, reports_all_chats_when_the_first_one_has_waited) {
   say();
@@ -247,9 +72,10 @@ TEST_F(reminder_feed_test, reports_the_new_messages_of_a_chat_after_a_day) {
   jump(hour_ms);
   const auto writes_before = writes;
   later.push_back(say().stored.seq);
-  jump(22 * hour_ms);
-  EXPECT_EQ(requests, 1U);
+  jump(10 * minute_ms);
   EXPECT_EQ(writes, writes_before);
+  jump((22 * hour_ms) - (10 * minute_ms));
+  EXPECT_EQ(requests, 1U);
   jump(hour_ms);
   ASSERT_EQ(requests, 2U);
   EXPECT_EQ(taken[1]["chats"].size(), 1U) << "amy has written nothing new";
