@@ -21,8 +21,9 @@ std::string json_of_unread(const unread_message& x, bool with_payload) {
     .text("from_name", x.from_name)
     .number("timestamp", x.stored_ms / 1'000)
     .number("mentioned", x.note.urgency > 0 ? 1 : 0)
-    .text("text", x.text)
-    .text("plain_text", x.plain_text);
+    .text("text", x.text);
+  if (x.plain_text != x.text)
+    res.text("plain_text", x.plain_text);
   if (with_payload && x.payload)
     res.base64("payload", *x.payload);
   return res.end();

@@ -83,8 +83,7 @@ describe('one node', { concurrency: true }, () => {
     assert.ok(Math.abs(timestamp - Date.now() / 1000) < 600);
     assert.deepEqual(direct, { ...peer('sam'), name: 'Sam', unread: 1, mentioned: 0, messages: [{
       message_id: Number(message.message_id), message_idstr: message.message_id, message_seq: 1, from_uid: 'sam',
-      from_name: 'Sam', timestamp, mentioned: 0, text: 'Hello', plain_text: 'Hello',
-      payload: textPayload('Hello') }] });
+      from_name: 'Sam', timestamp, mentioned: 0, text: 'Hello', payload: textPayload('Hello') }] });
     assert.deepEqual([team.name, team.unread, team.messages.map((x) => x.text)],
       ['Team', 7, [3, 4, 5, 6, 7].map((n) => `text ${n}`)]);
     assert.equal((await explained(node, message, 'una', 'sent', 'sam')).reminder, 'sent');
