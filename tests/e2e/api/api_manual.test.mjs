@@ -311,6 +311,16 @@ test('lists are read whatever their names and lengths', async () => {
     await api.refuses(/channel_id/, `${at}/${id}/2/denylist`);
 });
 
+test('subscribers are read with the id in the body', async () => {
+  const [path, channel] = ['/channel/subscribers', group('a/../b?')];
+  const subscribers = Array.from({ length: 1_001 }, (_, i) => `u${1_000 + i}`);
+  assert.deepEqual(await api.ok(path, channel), []);
+  await api.ok('/channel/subscriber_add', { ...channel, subscribers });
+  assert.deepEqual(await api.ok(path, channel), subscribers);
+  await api.refuses(/channel_id/, path, { channel_type: 2 });
+  await api.refuses(/channel_type/, path, { channel_id: 'a' });
+});
+
 test('flags for a channel without an id are rejected before the log', async () => {
   await api.appends(0, () => api.refuses(/invalid_argument/, '/channel/info', {}));
 });

@@ -35,6 +35,10 @@ waiting<result<void>> carry_out_if_found(http_call& call, channel_order order) {
   co_return done;
 }
 
+auto read_subscriber_list(http_call& call, channel_key channel) {
+  return read_members(call, std::move(channel), command::list::subscriber);
+}
+
 auto read_allow_list(http_call& call, channel_key channel) {
   return read_members(call, std::move(channel), command::list::allow);
 }
@@ -90,6 +94,9 @@ constexpr route channel_rows[]{
     .with_user_handler(steps<parse_group_remove, remove_from_group>),
   route::write("/channel/subscriber_remove_all",
                steps<parse_subscriber_remove_all, carry_out, ok_json>),
+  route::read("/channel/subscribers",
+              steps<parse_subscriber_list, read_subscriber_list, uids_json>)
+    .coded(),
   route::write("/channel/blacklist_add",
                steps<deny_list<parse_list_add>, carry_out, ok_json>),
   route::write("/channel/blacklist_set",

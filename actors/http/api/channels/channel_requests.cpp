@@ -134,6 +134,13 @@ channel_order parse_channel_delete(json_fields& x) {
                   command::channel_disband{key});
 }
 
+channel_key parse_subscriber_list(json_fields& x) {
+  auto key = read_channel(x);
+  need_id(x, key);
+  need_type(x, key);
+  return key;
+}
+
 channel_order parse_subscriber_add(json_fields& x) {
   auto key = read_channel(x);
   auto reset = x.flag("reset");

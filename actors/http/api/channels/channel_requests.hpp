@@ -39,6 +39,9 @@ channel_order parse_subscriber_add(json_fields& x);
 channel_order parse_subscriber_remove(json_fields& x);
 channel_order parse_subscriber_remove_all(json_fields& x);
 
+/// Parses `/channel/subscribers`.
+channel_key parse_subscriber_list(json_fields& x);
+
 /// POST /tmpchannel/subscriber_set.
 channel_order parse_temp_subscribers(json_fields& x);
 
