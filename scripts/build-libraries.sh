@@ -21,7 +21,7 @@ is_current() {
   local packed
   packed=$(find "$to" -name "${file_of[$1]}" -print -quit)
   [ -n "$packed" ] && [ -z "$(find "apps/$1"/* apps/js-client/{src,jindou-push.js} apps/*.json \
-    scripts/build-libraries.sh \( -name build -o -name __pycache__ \) -prune \
+    apps/commonjs-types.mjs scripts/build-libraries.sh \( -name build -o -name __pycache__ \) -prune \
     -o -newer "$packed" -print -quit)" ]
 }
 

@@ -33,7 +33,11 @@ if (isStale()) {
     define: { globalThis: 'jindouGlobals' },
     banner: { js: 'var jindouGlobals = typeof globalThis === "object" && globalThis || {};' } };
   write('mini.mjs', buildSync({ ...mini, format: 'esm' }).outputFiles[0].text);
+  const miniForRequire = buildSync({ ...mini, format: 'cjs' }).outputFiles[0].text;
+  write('mini.cjs', miniForRequire);
   // WeChat's tools ignore `exports`. They copy the folder that `miniprogram` names.
-  write('../miniprogram/mini.js', buildSync({ ...mini, format: 'cjs' }).outputFiles[0].text);
+  write('../miniprogram/mini.js', miniForRequire);
+  const push = { ...options, entryPoints: [join(root, 'src/web_push.ts')], format: 'cjs' };
+  write('web_push.cjs', buildSync(push).outputFiles[0].text);
   write('index.cjs', buildSync({ ...options, format: 'cjs' }).outputFiles[0].text);
 }

@@ -2,7 +2,7 @@
 // JINDOU_LIBRARIES names the folder of a finished release. Without it, the test packs the sources.
 import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';
-import { existsSync, readFileSync, readdirSync } from 'node:fs';
+import { existsSync, readFileSync, readdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { before, it } from 'node:test';
 import { promisify } from 'node:util';
@@ -43,11 +43,40 @@ for (const { name, exports, peerDependencies } of published) {
   });
 }
 
-it('the wheel installs with pip, and has its types', async (t) => {
+it('TypeScript with node16 imports each npm package, from CommonJS and from an ES module', async (t) => {
+  const cwd = temporaryFolder(t);
+  await run(cwd, `echo {} >package.json
+    npm install --offline --legacy-peer-deps --no-audit "$LIBRARIES"/*.tgz`);
+  symlinkSync(join(apps, 'node_modules/wukongimjssdk'), join(cwd, 'node_modules/wukongimjssdk'));
+  const code = `import { Jindou } from '@jindou/server';
+    import * as client from '@jindou/client';
+    import { miniOptions } from '@jindou/client/mini';
+    import { WebPush } from '@jindou/client/push';
+    import '@jindou/element';
+    import type { JindouChatElement } from '@jindou/element';
+    import { connectChat } from 'jindou-adapter';
+    export const element = (): JindouChatElement => document.createElement('jindou-chat');
+    // @ts-expect-error The types are not \`any\`.
+    export const wrong: number[] = [Jindou];
+    console.log([Jindou, client.ChatError, miniOptions, WebPush, connectChat].map((x) => typeof x).join());`;
+  for (const name of ['use.cts', 'use.mts'])
+    writeFileSync(join(cwd, name), code);
+  await run(cwd, `${join(apps, 'node_modules/.bin/tsc')} --strict --module node16 --lib es2022,dom \
+    --skipDefaultLibCheck use.cts use.mts >&2`);
+  // Later versions of Node.js can require an ES module, which would hide a missing CommonJS file.
+  const flag = process.features.require_module ? '--no-experimental-require-module' : '';
+  assert.equal(await run(cwd, `node ${flag} use.cjs`), `${Array(5).fill('function')}\n`);
+});
+
+it('the wheel installs with pip, and has its types and its licence', async (t) => {
   const cwd = temporaryFolder(t);
   await run(cwd, `${python} -m venv --system-site-packages --without-pip .venv
     .venv/bin/python -m pip install --no-index "$LIBRARIES/jindou-${version}-py3-none-any.whl"`);
   const folder = await run(cwd, '.venv/bin/python -c "import jindou; print(*jindou.__path__)"');
   assert.ok(folder.includes('/.venv/'), folder);
   assert.ok(existsSync(join(folder.trim(), 'py.typed')));
+  const facts = join(folder.trim(), `../jindou-${version}.dist-info`);
+  assert.match(read(facts, 'METADATA'), /^Classifier: License :: .* Apache/m);
+  const licence = readdirSync(facts, { recursive: true }).find((x) => x.endsWith('LICENSE'));
+  assert.equal(read(facts, licence), read(repository, 'LICENSE'));
 });
