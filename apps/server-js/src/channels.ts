@@ -1,4 +1,5 @@
 // Turns the names of this library into those of the manager API, and checks them.
+import { checked } from './arguments.js';
 
 export const personType = 1;
 export const groupType = 2;
@@ -14,25 +15,7 @@ export interface Channel {
   channel_type: number;
 }
 
-/** The node takes a missing name for its default, such as the system, so none may be missing. */
-export function checked(name: string, value: unknown): string {
-  if (typeof value !== 'string' || !value.trim())
-    throw new TypeError(`${name} must be a string that is not empty`);
-  return value;
-}
-
-/** If a misspelled option were ignored, a group could stay writable, or a send be stored twice. */
-export function checkKeys(options: object, known: readonly string[]): void {
-  const unknown = Object.keys(options).find((x) => !known.includes(x));
-  if (unknown) throw new TypeError(`unknown option ${unknown}. It can be: ${known.join(', ')}`);
-}
-
 export const targetKeys = ['group', 'to', 'sender'];
-
-export function uidsIn(name: string, values: Iterable<string>): string[] {
-  if (typeof values === 'string') throw new TypeError(`${name} must be a list of uids`);
-  return [...new Set(values)].map((x) => checked(`each uid in ${name}`, x));
-}
 
 export const groupChannel = (id: string): Channel => ({
   channel_id: checked('group', id),

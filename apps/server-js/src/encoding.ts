@@ -45,6 +45,3 @@ export const toJson = (value: unknown): string =>
       ? Object.fromEntries(Object.entries(x).sort(([a], [b]) => (a < b ? -1 : 1)))
       : x;
   });
-
-/** Nodes before release 0.7.0 reject `true` and `false`. */
-export const flag = (x?: boolean) => (x === undefined ? undefined : Number(x));

@@ -1,9 +1,11 @@
-import { type Channel, checked, checkKeys, groupChannel, uidsIn } from './channels.js';
-import { flag, type Json } from './encoding.js';
+import { checkCanLogIn, checked, checkKeys, optionalFlag, uidsIn } from './arguments.js';
+import { type Channel, groupChannel } from './channels.js';
+import type { Json } from './encoding.js';
 import { JindouError } from './errors.js';
+import { changeMembers, readMembers } from './members.js';
 import { differences, type Profile, profileOf, type ProfileRow } from './profiles.js';
-import { profileKeys, readProfile, writeProfile } from './profiles.js';
-import { Call, type Nodes } from './transport.js';
+import { profileFieldsOf, profileKeys, readProfile, writeProfile } from './profiles.js';
+import type { Call, Nodes } from './transport.js';
 
 /** A field that you omit stays as it is. All flags are off in a new group. */
 export interface GroupOptions extends Partial<Profile> {
@@ -42,24 +44,44 @@ export interface Group extends Profile {
 
 const role = { member: 0, owner: 1, admin: 2 };
 
-/** The node writes this many members well within its deadline. */
-const batchSize = 1000;
+const adminsMax = 100;
 
-const settingsOf = (x: GroupOptions): Json => ({
-  read_only: flag(x.readOnly),
-  open: flag(x.open),
-  admins_change_members: flag(x.adminsChangeMembers),
-  admins_change_profile: flag(x.adminsChangeProfile),
-  members_leave: flag(x.membersLeave),
-  owner_sets_roles: flag(x.ownerSetsRoles),
-  owner_disbands: flag(x.ownerDisbands),
-  succession: flag(x.succession),
-  system_lines: flag(x.systemLines),
-});
+/** The flags of `GroupOptions`, with their names in `/channel/settings`. */
+const settingNames = {
+  readOnly: 'read_only',
+  open: 'open',
+  adminsChangeMembers: 'admins_change_members',
+  adminsChangeProfile: 'admins_change_profile',
+  membersLeave: 'members_leave',
+  ownerSetsRoles: 'owner_sets_roles',
+  ownerDisbands: 'owner_disbands',
+  succession: 'succession',
+  systemLines: 'system_lines',
+};
 
-const settingKeys = Object.keys(settingsOf({})).map((name) =>
-  name.replace(/_(.)/g, (_, letter: string) => letter.toUpperCase()),
-);
+/** The checked options of `set`. */
+interface Wanted {
+  profile: Json;
+  settings: Json;
+  members?: string[];
+  admins?: string[];
+  owner?: string;
+}
+
+function wantedIn(options: GroupOptions): Wanted {
+  checkKeys(options, [...profileKeys, 'members', 'admins', 'owner', ...Object.keys(settingNames)]);
+  const { members, admins, owner } = options;
+  const flags = Object.entries(settingNames).map(
+    ([key, name]) => [name, optionalFlag(key, (options as Json)[key])] as const,
+  );
+  return {
+    profile: profileFieldsOf(options),
+    settings: Object.fromEntries(flags),
+    members: members === undefined ? undefined : uidsIn('members', members),
+    admins: admins === undefined ? undefined : uidsIn('admins', admins),
+    owner: owner === undefined || owner === '' ? owner : checked('owner', owner),
+  };
+}
 
 /** Returns the roles to set. Demotions come first, because the administrators have a limit. */
 function roleChanges(row: ProfileRow, admins?: string[], owner?: string): [string, number][] {
@@ -77,14 +99,45 @@ function roleChanges(row: ProfileRow, admins?: string[], owner?: string): [strin
     .sort(([, a], [, b]) => order.indexOf(a) - order.indexOf(b));
 }
 
-const readMembers = (call: Call, { channel_id: id, channel_type: type }: Channel) =>
-  call.read<string[]>(`/cluster/channels/${encodeURIComponent(id)}/${type}/subscribers`);
-
-async function changeMembers(call: Call, verb: 'add' | 'remove', channel: Channel, uids: string[]) {
-  for (let at = 0; at < uids.length; at += batchSize) {
-    const subscribers = uids.slice(at, at + batchSize);
-    await call.write(`/channel/subscriber_${verb}`, { ...channel, subscribers });
+/** Returns false if a role was rejected only because another call has changed the group. */
+async function writeRoles(call: Call, channel: Channel, row: ProfileRow, wanted: Wanted) {
+  const { admins, owner } = wanted;
+  for (const [uid, given] of roleChanges(row, admins, owner)) {
+    try {
+      await call.write('/channel/role', { ...channel, member_uid: uid, role: given });
+    } catch (error) {
+      const code = error instanceof JindouError ? error.code : undefined;
+      // The other call has removed the member, added administrators, or made this member the owner.
+      if (code === 'member_not_found') return false;
+      if (code === 'limit_reached' && admins && admins.length <= adminsMax) return false;
+      if (code === 'invalid_request' && (owner || uid !== row.owner_uid)) return false;
+      throw error;
+    }
   }
+  return true;
+}
+
+/** Reads the group, and writes what differs. It returns false if it must begin again. */
+async function writeGroup(call: Call, channel: Channel, wanted: Wanted): Promise<boolean> {
+  const { members, admins, owner } = wanted;
+  const uids = new Set([...(members ?? []), ...(admins ?? []), ...(owner ? [owner] : [])]);
+  const row = await readProfile(call, channel);
+  if (row.disband) throw new JindouError('the group is disbanded', 'final', 'channel_disbanded');
+  const present = new Set(members || uids.size > 0 ? await readMembers(call, channel) : []);
+  const added = [...uids].filter((x) => !present.has(x));
+  added.forEach(checkCanLogIn);
+
+  if (row.exists === 0) await call.write('/channel', channel);
+  // The name comes before the settings, so that no system line calls a new group renamed.
+  await writeProfile(call, channel, row, wanted.profile);
+  // The settings come before the members, so that nobody can write in a new read-only group.
+  const settings = differences(row, wanted.settings);
+  if (settings) await call.write('/channel/settings', { ...channel, ...settings });
+  await changeMembers(call, 'add', channel, added);
+  if (!(await writeRoles(call, channel, row, wanted))) return false;
+  const removed = members ? [...present].filter((x) => !uids.has(x)) : [];
+  await changeMembers(call, 'remove', channel, removed);
+  return true;
 }
 
 export class Groups {
@@ -99,57 +152,43 @@ export class Groups {
    * differs, so you can call it at each page view.
    */
   async set(id: string, options: GroupOptions = {}): Promise<boolean> {
-    checkKeys(options, [...profileKeys, 'members', 'admins', 'owner', ...settingKeys]);
-    const [call, channel, { owner }] = [new Call(this.#nodes), groupChannel(id), options];
-    const members = options.members === undefined ? undefined : uidsIn('members', options.members);
-    const admins = options.admins === undefined ? undefined : uidsIn('admins', options.admins);
-    const owners = owner ? [checked('owner', owner)] : [];
-    const wanted = new Set([...(members ?? []), ...(admins ?? []), ...owners]);
-
-    const row = await readProfile(call, channel);
-    if (row.disband) throw new JindouError('the group is disbanded', 'final', 'channel_disbanded');
-    const present = new Set(members || wanted.size > 0 ? await readMembers(call, channel) : []);
-
-    if (row.exists === 0) await call.write('/channel', channel);
-    // The name comes before the settings, so that no system line calls a new group renamed.
-    await writeProfile(call, channel, row, options);
-    // The settings come before the members, so that nobody can write in a new read-only group.
-    const settings = differences(row, settingsOf(options));
-    if (settings) await call.write('/channel/settings', { ...channel, ...settings });
-    const added = [...wanted].filter((x) => !present.has(x));
-    await changeMembers(call, 'add', channel, added);
-    for (const [uid, given] of roleChanges(row, admins, owner))
-      await call.write('/channel/role', { ...channel, member_uid: uid, role: given });
-    const removed = members ? [...present].filter((x) => !wanted.has(x)) : [];
-    await changeMembers(call, 'remove', channel, removed);
-    return call.hasWritten;
+    const [channel, wanted] = [groupChannel(id), wantedIn(options)];
+    return this.#nodes.run(async (call) => {
+      for (let round = 1; !(await writeGroup(call, channel, wanted)); round += 1)
+        if (!(await call.pause(round)))
+          throw new JindouError('other calls keep changing the group', 'unknown', 'conflict');
+      return call.hasWritten;
+    });
   }
 
   /** Returns nothing if the group does not exist. */
   async get(id: string): Promise<Group | undefined> {
-    const [call, channel] = [new Call(this.#nodes), groupChannel(id)];
-    const row = await readProfile(call, channel);
-    if (row.exists === 0) return undefined;
-    return {
-      id,
-      ...profileOf(row),
-      members: await readMembers(call, channel),
-      admins: row.admin_uids ?? [],
-      owner: row.owner_uid || undefined,
-      readOnly: row.read_only === 1,
-      disbanded: row.disband === 1,
-      raw: row,
-    };
+    const channel = groupChannel(id);
+    return this.#nodes.run(async (call) => {
+      const row = await readProfile(call, channel);
+      if (row.exists === 0) return undefined;
+      return {
+        id,
+        ...profileOf(row),
+        members: await readMembers(call, channel),
+        admins: row.admin_uids ?? [],
+        owner: row.owner_uid || undefined,
+        readOnly: row.read_only === 1,
+        disbanded: row.disband === 1,
+        raw: row,
+      };
+    });
   }
 
   async add(id: string, members: Iterable<string>): Promise<void> {
-    const uids = uidsIn('members', members);
-    await changeMembers(new Call(this.#nodes), 'add', groupChannel(id), uids);
+    const [channel, uids] = [groupChannel(id), uidsIn('members', members)];
+    uids.forEach(checkCanLogIn);
+    await this.#nodes.run((call) => changeMembers(call, 'add', channel, uids));
   }
 
   async remove(id: string, members: Iterable<string>): Promise<void> {
-    const uids = uidsIn('members', members);
-    await changeMembers(new Call(this.#nodes), 'remove', groupChannel(id), uids);
+    const [channel, uids] = [groupChannel(id), uidsIn('members', members)];
+    await this.#nodes.run((call) => changeMembers(call, 'remove', channel, uids));
   }
 
   /** The member can still read the group, but cannot write in it. */
@@ -163,11 +202,11 @@ export class Groups {
 
   /** Nobody can write in the group any more. Its messages stay. */
   async disband(id: string): Promise<void> {
-    await new Call(this.#nodes).write('/channel/delete', groupChannel(id));
+    await this.#nodes.write('/channel/delete', groupChannel(id));
   }
 
   async #silence(id: string, uid: string, silenced: number): Promise<void> {
     const body = { ...groupChannel(id), member_uid: checked('uid', uid), silenced };
-    await new Call(this.#nodes).write('/channel/silence', body);
+    await this.#nodes.write('/channel/silence', body);
   }
 }

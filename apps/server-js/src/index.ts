@@ -1,12 +1,15 @@
-import { addressOf, checked, checkKeys, type Target, targetKeys } from './channels.js';
-import type { Json } from './encoding.js';
+import { checkCanLogIn, checked, checkedObject, checkKeys, optionalFlag } from './arguments.js';
+import { optionalNumber, optionalObject, optionalText } from './arguments.js';
+import { addressOf, type Target, targetKeys } from './channels.js';
+import { type Json, toJson } from './encoding.js';
 import { Files } from './files.js';
 import { Groups } from './groups.js';
+import { isHarmlessIfLate } from './late_writes.js';
 import { type Content, history, type HistoryOptions, type Message } from './messages.js';
-import { payloadOf, sendMessage, type SendOptions, targetOf } from './messages.js';
+import { checkMessage, payloadOf, sendMessage, type SendOptions, targetOf } from './messages.js';
 import { secretIn, signJwt } from './secrets.js';
 import { Stream } from './stream.js';
-import { Call, Nodes } from './transport.js';
+import { Nodes } from './transport.js';
 import { Contacts, Users } from './users.js';
 import { Webhooks } from './webhooks.js';
 
@@ -66,22 +69,31 @@ export class Jindou {
   constructor(url: string | readonly string[], options: Options = {}) {
     checkKeys(options, ['token', 'jwtSecret', 'webhookSecret', 'timeoutMs', 'fetch']);
     const { token, jwtSecret, webhookSecret = [], timeoutMs = 20_000 } = options;
-    const nodes = new Nodes([url].flat(), secretIn(token), timeoutMs, options.fetch);
+    const nodes = new Nodes(
+      [url].flat(),
+      secretIn('token', token),
+      timeoutMs,
+      options.fetch ?? undefined,
+    );
     this.#nodes = nodes;
-    this.#jwtSecret = secretIn(jwtSecret);
+    this.#jwtSecret = secretIn('jwtSecret', jwtSecret);
     this.users = new Users(nodes);
     this.contacts = new Contacts(nodes);
     this.groups = new Groups(nodes);
     this.files = new Files(nodes);
-    this.webhooks = new Webhooks([webhookSecret].flat().map(secretIn).filter(Boolean));
+    const secrets = [webhookSecret].flat().map((x) => secretIn('webhookSecret', x));
+    this.webhooks = new Webhooks(secrets.filter(Boolean));
   }
 
   /** Signs a token with which the user can log in. It makes no request. */
   async token(uid: string, options: TokenOptions = {}): Promise<string> {
     checkKeys(options, ['name', 'picture', 'expiresIn', 'claims']);
-    const { name, picture, expiresIn = 3600, claims } = options;
+    const name = optionalText('name', options.name ?? undefined);
+    const picture = optionalText('picture', options.picture ?? undefined);
+    const claims = optionalObject('claims', options.claims ?? undefined);
+    const expiresIn = optionalNumber('expiresIn', options.expiresIn) ?? 3600;
     if (!this.#jwtSecret) throw new TypeError('tokens need the option jwtSecret');
-    if (/[@#&]/.test(checked('uid', uid))) throw new TypeError('a uid cannot contain @, # or &');
+    checkCanLogIn(checked('uid', uid));
     const iat = Math.floor(Date.now() / 1000);
     const times = { iat, exp: iat + Math.ceil(expiresIn) };
     return signJwt(this.#jwtSecret, { name, picture, ...claims, sub: uid, ...times });
@@ -102,6 +114,7 @@ export class Jindou {
 
   /** Continues a message of the history that is still `streaming`, for example after a crash. */
   resumeStream(message: Message): Stream {
+    checkMessage(message);
     if (!message.streaming) throw new TypeError('the message has no open stream');
     const address = { ...addressOf(targetOf(message)), client_msg_no: message.idempotencyKey };
     return new Stream(this.#nodes, address, message.id, message.text);
@@ -117,9 +130,16 @@ export class Jindou {
    * the response, in which an integer that a number cannot hold exactly is a string.
    */
   async call<T = Json>(path: string, body?: object, options: CallOptions = {}): Promise<T> {
-    if (!/^\/\S*$/.test(path)) throw new TypeError('path must begin with /, and have no spaces');
+    if (typeof path !== 'string' || !/^\/\S*$/.test(path))
+      throw new TypeError('path must begin with /, and have no spaces');
     checkKeys(options, ['repeatable', 'timeoutMs']);
-    const kind = !body ? 'read' : options.repeatable ? 'repeatable' : 'single';
-    return new Call(this.#nodes, options.timeoutMs).request(kind, path, body);
+    const isRepeatable = optionalFlag('repeatable', options.repeatable ?? undefined);
+    const isGet = body === undefined || body === null;
+    const text = isGet
+      ? undefined
+      : toJson(Array.isArray(body) ? body : checkedObject('body', body));
+    const repeated = isHarmlessIfLate(path) ? 'harmless' : 'repeatable';
+    const kind = isGet ? 'read' : isRepeatable ? repeated : 'single';
+    return this.#nodes.run((call) => call.request(kind, path, text), 'others', options.timeoutMs);
   }
 }

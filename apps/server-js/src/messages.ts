@@ -1,8 +1,7 @@
+import { checked, checkKeys, optionalCount, optionalFlag, optionalObject } from './arguments.js';
 import {
   addressOf,
   type Channel,
-  checked,
-  checkKeys,
   groupChannel,
   groupType,
   personType,
@@ -10,11 +9,11 @@ import {
   type Target,
   userChannel,
 } from './channels.js';
-import { flag, isObject, type Json, objectIn, textInBase64 } from './encoding.js';
+import { isObject, type Json, objectIn, textInBase64 } from './encoding.js';
 import { toBase64, toJson, utf8 } from './encoding.js';
 import { JindouError } from './errors.js';
 import { randomId } from './secrets.js';
-import { Call, type Nodes } from './transport.js';
+import type { Call, Nodes } from './transport.js';
 
 export interface Message {
   /** It needs 64 bits, so it is a string. */
@@ -100,12 +99,17 @@ export function messageOf(row: MessageRow): Message {
   };
 }
 
+export function checkMessage(message: Message): void {
+  if (!isObject(message) || typeof message.id !== 'string')
+    throw new TypeError('message must be one of the history or of a webhook');
+}
+
 export const targetOf = ({ group, to, sender = systemUid }: Message) =>
   ({ group, to, sender }) as Target;
 
 /** With a text, `payload` adds fields to it. */
 export function payloadOf({ text, payload }: Content): Json {
-  if (payload !== undefined && !isObject(payload)) throw new TypeError('payload must be an object');
+  optionalObject('payload', payload);
   if (typeof text === 'string') return { type: textType, ...payload, content: text };
   if (text !== undefined || !payload) throw new TypeError('give a string as text, or a payload');
   return payload;
@@ -126,29 +130,33 @@ export async function sendMessage(
   payload: Json,
   isStream = false,
 ) {
-  const { idempotencyKey: key, redDot = true, keepUnread } = options;
+  const key = options.idempotencyKey;
+  const keepUnread = optionalFlag('keepUnread', options.keepUnread ?? undefined);
   const number = key === undefined ? await randomId() : checked('idempotencyKey', key);
   const address = { ...addressOf(options), client_msg_no: number };
   const body = {
     ...address,
     payload: toBase64(utf8(toJson(payload))),
-    header: { red_dot: flag(redDot) },
-    is_stream: flag(isStream),
-    keep_unread: flag(keepUnread),
+    header: { red_dot: optionalFlag('redDot', options.redDot) ?? 1 },
+    is_stream: Number(isStream),
+    keep_unread: keepUnread,
     once: 1,
   };
-  const call = new Call(nodes);
-  const kind = (await hasOnce(call)) ? 'repeatable' : 'single';
-  if (kind === 'single' && (key !== undefined || keepUnread)) {
-    const text = 'idempotencyKey and keepUnread need release 0.7.0 and `upgrade finalize`';
-    throw new JindouError(text, 'final', 'needs_upgrade');
-  }
-  const { data } = await call.request<{ data: MessageRow }>(kind, '/message/send', body);
+  const send = async (call: Call) => {
+    const kind = (await hasOnce(call)) ? 'harmless' : 'single';
+    if (kind === 'single' && (key !== undefined || keepUnread)) {
+      const text = 'idempotencyKey and keepUnread need release 0.7.0 and `upgrade finalize`';
+      throw new JindouError(text, 'final', 'needs_upgrade');
+    }
+    return call.request<{ data: MessageRow }>(kind, '/message/send', body);
+  };
+  const { data } = await nodes.run(send, isStream ? 'streams' : 'sends');
   return { id: data.message_idstr, address };
 }
 
 function readerOf({ group, between }: HistoryOptions) {
-  if (group !== undefined && !between) return { ...groupChannel(group), login_uid: systemUid };
+  if (group !== undefined && (between ?? undefined) === undefined)
+    return { ...groupChannel(group), login_uid: systemUid };
   if (group !== undefined || !Array.isArray(between) || between.length !== 2)
     throw new TypeError('give either group, or two uids as between');
   return { ...userChannel(between[1]), login_uid: checked('uid', between[0]) };
@@ -158,14 +166,16 @@ export async function* history(nodes: Nodes, options: HistoryOptions): AsyncGene
   checkKeys(options, ['group', 'between', 'after', 'before', 'newestFirst', 'limit']);
   // Tombstones are read too, so that each page says where the next one begins.
   const fixed = { ...readerOf(options), include_deleted: 1, peer_channel_id: 0 };
-  const { newestFirst = false } = options;
-  let { after = 0, before = Infinity, limit = Infinity } = options;
+  const newestFirst = optionalFlag('newestFirst', options.newestFirst ?? undefined) === 1;
+  let after = optionalCount('after', options.after ?? undefined) ?? 0;
+  let before = optionalCount('before', options.before) ?? Infinity;
+  let limit = optionalCount('limit', options.limit) ?? Infinity;
   const pageFrom = (start: number, size: number) =>
-    new Call(nodes).read<{ messages: MessageRow[]; more: number }>('/channel/messagesync', {
+    nodes.read<{ messages: MessageRow[]; more: number }>('/channel/messagesync', {
       ...fixed,
       event_summary_mode: 'basic',
       start_message_seq: start,
-      pull_mode: flag(!newestFirst),
+      pull_mode: Number(!newestFirst),
       limit: size,
     });
   // The node counts a page back from its start, even if that is beyond the newest message.

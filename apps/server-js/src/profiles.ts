@@ -1,3 +1,4 @@
+import { optionalObject, optionalText } from './arguments.js';
 import type { Channel } from './channels.js';
 import { type Json, toJson } from './encoding.js';
 import type { Call } from './transport.js';
@@ -45,13 +46,20 @@ export function differences(row: Json, wanted: Json): Json | undefined {
   return changed.length > 0 ? Object.fromEntries(changed) : undefined;
 }
 
+/** Returns the fields of `/channel/profile`. `null` means omitted. */
+export const profileFieldsOf = (x: Partial<Profile>): Json => ({
+  name: optionalText('name', x.name ?? undefined)?.replace(controls, ''),
+  logo: optionalText('picture', x.picture ?? undefined),
+  extra: optionalObject('extra', x.extra ?? undefined),
+});
+
 export async function writeProfile(
   call: Call,
   channel: Channel,
   row: ProfileRow,
-  { name, picture, extra }: Partial<Profile>,
+  fields: Json,
 ): Promise<void> {
-  const changed = differences(row, { name: name?.replace(controls, ''), logo: picture, extra });
+  const changed = differences(row, fields);
   if (changed) await call.write('/channel/profile', { ...channel, ...changed });
 }
 

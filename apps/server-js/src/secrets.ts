@@ -1,8 +1,11 @@
+import { optionalText } from './arguments.js';
 import { toBase64, utf8 } from './encoding.js';
 
 /** Takes a secret or the content of a secret file, in which the first line counts. */
-export const secretIn = (text = '') =>
-  (text.trim().split('\n')[0] ?? '').replace(/^literal:/, '').trim();
+export function secretIn(name: string, text: unknown): string {
+  const [line = ''] = (optionalText(name, text) ?? '').trim().split('\n');
+  return line.replace(/^literal:/, '').trim();
+}
 
 /** Node.js 18 has no global `crypto`. The variable hides the import from bundlers. */
 export async function webCrypto(): Promise<Crypto> {

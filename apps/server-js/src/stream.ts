@@ -1,6 +1,7 @@
+import { checkedText, optionalText } from './arguments.js';
 import { type Json, utf8 } from './encoding.js';
 import { randomId } from './secrets.js';
-import { Call, type Nodes } from './transport.js';
+import { type Call, type Nodes, sleepUntil } from './transport.js';
 
 /** A message whose text arrives piece by piece. Its calls take effect in their order. */
 export class Stream {
@@ -11,6 +12,8 @@ export class Stream {
   #sent: string | undefined;
   #queue: Promise<unknown> = Promise.resolve();
   #hasEnded = false;
+  /** Until this time, a node can still carry out a failed attempt of an earlier event. */
+  #lateUntil = 0;
 
   /** Use `stream` or `resumeStream` of `Jindou`. */
   constructor(
@@ -27,13 +30,12 @@ export class Stream {
 
   /** Appends a piece. If the call fails, the next one still delivers the piece. */
   async write(piece: string): Promise<void> {
-    if (typeof piece !== 'string') throw new TypeError('a piece must be a string');
-    await this.replace(this.#text + piece);
+    await this.replace(this.#text + checkedText('a piece', piece));
   }
 
   /** Replaces the whole text. If the new one only continues it, the node gets just the rest. */
   async replace(text: string): Promise<void> {
-    if (typeof text !== 'string') throw new TypeError('text must be a string');
+    checkedText('text', text);
     if (this.#hasEnded) throw new TypeError('the stream has ended');
     this.#text = text;
     await this.#enqueue(() => this.#flush());
@@ -49,7 +51,8 @@ export class Stream {
     return this.#end('error', text);
   }
 
-  #end(type: string, last?: string): Promise<void> {
+  async #end(type: string, last?: string): Promise<void> {
+    optionalText('text', last ?? undefined);
     this.#hasEnded = true;
     return this.#enqueue(() => {
       const text = last ?? this.#wholeLetters();
@@ -82,8 +85,18 @@ export class Stream {
     return done;
   }
 
+  /**
+   * A late delta changes nothing while the text only grows, and no event changes an ended stream.
+   * So only a snapshot must wait for the failed attempts before it, and for its own.
+   */
   async #post(type: string, payload: Json, offset?: number): Promise<void> {
     const event = { event_id: await randomId(), event_type: `stream.${type}`, payload, offset };
-    await new Call(this.#nodes).write('/message/event', { ...this.#address, ...event });
+    const kind = type === 'snapshot' ? 'repeatable' : 'harmless';
+    if (type === 'snapshot') await sleepUntil(this.#lateUntil);
+    const post = (call: Call) =>
+      call.request(kind, '/message/event', { ...this.#address, ...event }).finally(() => {
+        this.#lateUntil = Math.max(this.#lateUntil, call.lateUntil);
+      });
+    await this.#nodes.run(post, 'streams');
   }
 }

@@ -1,7 +1,8 @@
-import { checked, checkKeys, personType, userChannel } from './channels.js';
-import { flag } from './encoding.js';
-import { type Profile, profileKeys, profileOf, readProfile, writeProfile } from './profiles.js';
-import { Call, type Nodes, sleep } from './transport.js';
+import { checkCanLogIn, checked, checkKeys, optionalFlag } from './arguments.js';
+import { personType, userChannel } from './channels.js';
+import { type Profile, profileFieldsOf, profileKeys, profileOf } from './profiles.js';
+import { readProfile, writeProfile } from './profiles.js';
+import { type Nodes, sleep } from './transport.js';
 
 /**
  * `hiding`: reads can still return data. `erasing`: they cannot, but the data can be in files.
@@ -29,14 +30,17 @@ export class Users {
   /** Changes the given fields of a profile. It returns true if one of them was different. */
   async set(uid: string, profile: Partial<Profile>): Promise<boolean> {
     checkKeys(profile, profileKeys);
-    const [call, channel] = [new Call(this.#nodes), userChannel(uid)];
-    await writeProfile(call, channel, await readProfile(call, channel), profile);
-    return call.hasWritten;
+    const [channel, fields] = [userChannel(uid), profileFieldsOf(profile)];
+    return this.#nodes.run(async (call) => {
+      await writeProfile(call, channel, await readProfile(call, channel), fields);
+      return call.hasWritten;
+    });
   }
 
   /** The profile of an unknown user is empty. */
   async get(uid: string): Promise<Profile> {
-    return profileOf(await readProfile(new Call(this.#nodes), userChannel(uid)));
+    const channel = userChannel(uid);
+    return profileOf(await this.#nodes.run((call) => readProfile(call, channel)));
   }
 
   /** Closes the user's connections, and rejects further logins. */
@@ -70,25 +74,28 @@ export class Users {
   async logOut(uid: string): Promise<void> {
     const body = { uid: checked('uid', uid), device_flag: -1 };
     await outlastTokens();
-    await new Call(this.#nodes).write('/user/device_quit', body);
+    await this.#nodes.write('/user/device_quit', body);
   }
 
   /** Logs the user out, and starts to remove all data of the user. You cannot undo this. */
   async erase(uid: string, options: EraseOptions = {}): Promise<ErasureState> {
     checkKeys(options, ['keepBan', 'keepReports']);
-    const kept = { keep_ban: flag(options.keepBan), keep_reports: flag(options.keepReports) };
-    const body = { uid: checked('uid', uid), ...kept };
+    const body = {
+      uid: checked('uid', uid),
+      keep_ban: optionalFlag('keepBan', options.keepBan ?? undefined),
+      keep_reports: optionalFlag('keepReports', options.keepReports ?? undefined),
+    };
     await outlastTokens();
-    return (await new Call(this.#nodes).write<{ state: ErasureState }>('/user/erase', body)).state;
+    return (await this.#nodes.write<{ state: ErasureState }>('/user/erase', body)).state;
   }
 
   async erasureState(uid: string): Promise<ErasureState> {
-    const [call, body] = [new Call(this.#nodes), { uid: checked('uid', uid) }];
-    return (await call.read<{ state: ErasureState }>('/user/erase_status', body)).state;
+    const body = { uid: checked('uid', uid) };
+    return (await this.#nodes.read<{ state: ErasureState }>('/user/erase_status', body)).state;
   }
 
   async #change(path: string, uid: string, fields: object): Promise<void> {
-    await new Call(this.#nodes).write(path, { ...userChannel(uid), ...fields });
+    await this.#nodes.write(path, { ...userChannel(uid), ...fields });
   }
 }
 
@@ -101,8 +108,9 @@ export class Contacts {
   }
 
   /** Lets two users write to each other. */
-  add(uid: string, other: string): Promise<void> {
-    return this.#change('add', uid, other);
+  async add(uid: string, other: string): Promise<void> {
+    [checked('uid', uid), checked('other', other)].forEach(checkCanLogIn);
+    await this.#change('add', uid, other);
   }
 
   remove(uid: string, other: string): Promise<void> {
@@ -112,12 +120,15 @@ export class Contacts {
   /** Returns the users who may write to `uid`. */
   async get(uid: string): Promise<string[]> {
     const id = encodeURIComponent(checked('uid', uid));
-    return new Call(this.#nodes).read(`/cluster/channels/${id}/${personType}/allowlist`);
+    const path = `/channel/whitelist?channel_type=${personType}&channel_id=${id}`;
+    return (await this.#nodes.read<{ uid: string }[]>(path)).map((x) => x.uid);
   }
 
   async #change(verb: string, uid: string, other: string): Promise<void> {
-    const [call, first, second] = [new Call(this.#nodes), userChannel(uid), userChannel(other)];
-    await call.write(`/channel/whitelist_${verb}`, { ...first, uids: [other] });
-    await call.write(`/channel/whitelist_${verb}`, { ...second, uids: [uid] });
+    const [first, second] = [userChannel(uid), userChannel(other)];
+    await this.#nodes.run(async (call) => {
+      await call.write(`/channel/whitelist_${verb}`, { ...first, uids: [other] });
+      await call.write(`/channel/whitelist_${verb}`, { ...second, uids: [uid] });
+    });
   }
 }

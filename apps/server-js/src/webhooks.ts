@@ -1,3 +1,4 @@
+import { optionalText } from './arguments.js';
 import { groupType, personType } from './channels.js';
 import { isObject, type Json, objectIn, parseJson, textIn, textInBase64 } from './encoding.js';
 import { utf8 } from './encoding.js';
@@ -42,6 +43,8 @@ export interface UnreadMessage extends Pick<
   'id' | 'seq' | 'sender' | 'text' | 'payload' | 'time'
 > {
   senderName: string;
+  /** The text without the marks of Markdown. A node before release 0.8.0 does not send it. */
+  plainText?: string;
 }
 
 export type WebhookHeaders = Headers | Record<string, string | string[] | undefined>;
@@ -60,7 +63,7 @@ interface ChatRow {
   name: string;
   unread: number;
   mentioned: number;
-  messages: (MessageRow & { from_name: string; text: string })[];
+  messages: (MessageRow & { from_name: string; text: string; plain_text?: string })[];
 }
 
 const ageSecondsMax = 300;
@@ -80,6 +83,7 @@ const chatOf = (x: ChatRow): UnreadChat => ({
     sender: row.from_uid || undefined,
     senderName: row.from_name,
     text: row.text,
+    plainText: row.plain_text,
     payload: objectIn(textInBase64(row.payload)),
     time: new Date(row.timestamp * 1000),
   })),
@@ -147,10 +151,13 @@ export class Webhooks {
   parse(body: Body, headers: WebhookHeaders, name: string): Promise<WebhookEvent>;
   async parse(input: Body | WebhookRequest, headers?: WebhookHeaders, name?: string) {
     if (this.#secrets.length === 0) throw new TypeError('webhooks need the option webhookSecret');
-    const { url = '', headers: found = headers } = isBody(input) ? {} : input;
-    if (!found) throw new TypeError('give a request, or its raw body, headers and event name');
+    const { url = '', headers: found = headers } = isBody(input) ? {} : (input ?? {});
+    if (!isObject(found))
+      throw new TypeError('give a request, or its raw body, headers and event name');
     const { time, mac } = signatureIn(found);
-    const event = name ?? new URLSearchParams(url.split('?')[1]).get('event');
+    const event =
+      optionalText('name', name ?? undefined) ??
+      new URLSearchParams(url.split('?')[1]).get('event');
     if (!event) throw new WebhookError('the name of the event is missing');
 
     const parts: BlobPart[] = [];

@@ -1,27 +1,10 @@
 """Turns the names of this library into those of the manager API, and checks them."""
-from collections.abc import Iterable
-from urllib.parse import quote
-
+from ._arguments import checked
 from ._encoding import Json
 
 PERSON = 1
 GROUP = 2
 SYSTEM_UID = "____system"
-
-
-def checked(name: str, value: object) -> str:
-    """The node takes a missing name for its default, such as the system, so none may be missing."""
-    if not isinstance(value, str):
-        raise TypeError(f"{name} must be a string")
-    if not value.strip():
-        raise ValueError(f"{name} must not be empty")
-    return value
-
-
-def uids_in(name: str, values: Iterable[str]) -> list[str]:
-    if isinstance(values, str):
-        raise TypeError(f"{name} must be a list of uids")
-    return [checked(f"each uid in {name}", x) for x in dict.fromkeys(values)]
 
 
 def group_channel(group: object) -> Json:
@@ -30,11 +13,6 @@ def group_channel(group: object) -> Json:
 
 def user_channel(uid: object) -> Json:
     return {"channel_id": checked("uid", uid), "channel_type": PERSON}
-
-
-def list_path(channel: Json, name: str) -> str:
-    channel_id = quote(channel["channel_id"], safe="")
-    return f"/cluster/channels/{channel_id}/{channel['channel_type']}/{name}"
 
 
 def address_of(group: str | None, to: str | None, sender: str | None) -> Json:

@@ -3,37 +3,43 @@ from __future__ import annotations
 import math
 import re
 import time
-from collections.abc import AsyncIterator, Mapping, Sequence
+from collections.abc import AsyncIterator, Iterable, Mapping, Sequence
 from typing import Any
 
-from ._channels import SYSTEM_UID, address_of, checked, group_channel, user_channel
-from ._encoding import Json, flag, secret_in, sign_jwt
+from ._arguments import (check_can_log_in, checked, checked_text, count_or, number_or,
+                         optional_flag, optional_object, optional_text)
+from ._channels import SYSTEM_UID, address_of, group_channel, user_channel
+from ._encoding import Json, secret_in, sign_jwt
 from ._files import Files
 from ._groups import Groups
-from ._messages import Message, Outgoing, message_of, payload_of
+from ._late_writes import is_harmless_if_late
+from ._messages import Message, Outgoing, check_message, message_of, payload_of
 from ._modes import Async, Mode, Part, Sync, iterator, method
 from ._stream import Stream
-from ._transport import Call, Kind, Nodes
+from ._transport import Call, Kind, Nodes, timeout_or
 from ._users import Contacts, Users
 from ._webhooks import Webhooks
 
 PAGE_SIZE = 100
+TIMEOUT = 20
+EXPIRES_IN = 3600
 
 
-def _each(value: str | Sequence[str] | None) -> list[str]:
-    return [value] if isinstance(value, str) else list(value or [])
+def _each(value: object) -> list[object]:
+    return list(value) if isinstance(value, Iterable) and not isinstance(value, str) else [value]
 
 
 def _reader_of(group: str | None, between: Sequence[str] | None) -> Json:
     if group is not None and between is None:
         return {**group_channel(group), "login_uid": SYSTEM_UID}
-    if group is not None or between is None or isinstance(between, str) or len(between) != 2:
+    if (group is not None or not isinstance(between, Sequence) or isinstance(between, str)
+            or len(between) != 2):
         raise TypeError("give either group, or two uids as between")
     return {**user_channel(between[1]), "login_uid": checked("uid", between[0])}
 
 
 async def _read_page(nodes: Nodes, fixed: Json, start: float, size: float) -> Json:
-    page: Json = await Call(nodes).read(
+    page: Json = await nodes.read(
         "/channel/messagesync", {**fixed, "start_message_seq": start, "limit": size})
     return page
 
@@ -43,7 +49,7 @@ class Client(Part[Mode]):
 
     def __init__(self, url: str | Sequence[str], *, token: str | None = None,
                  jwt_secret: str | None = None, webhook_secret: str | Sequence[str] | None = None,
-                 timeout: float = 20) -> None:
+                 timeout: float = TIMEOUT) -> None:
         """`url` is the address of the manager API, or those of several nodes of one cluster.
 
         Each secret can also be the whole content of its file. While you change `webhook_secret`,
@@ -51,9 +57,11 @@ class Client(Part[Mode]):
         retries.
         """
         self._mode = mode = self._mode_class()
-        self._nodes = nodes = Nodes(mode, _each(url), secret_in(token), timeout)
-        self._jwt_secret = secret_in(jwt_secret)
-        secrets = [x for x in map(secret_in, _each(webhook_secret)) if x]
+        urls = [checked_text("url", x) for x in _each(url)]
+        self._nodes = nodes = Nodes(mode, urls, secret_in("token", token),
+                                    timeout_or(TIMEOUT, timeout))
+        self._jwt_secret = secret_in("jwt_secret", jwt_secret)
+        secrets = [y for x in _each(webhook_secret) if (y := secret_in("webhook_secret", x))]
         self.users: Users[Mode] = Users(mode, nodes)
         self.contacts: Contacts[Mode] = Contacts(mode, nodes)
         self.groups: Groups[Mode] = Groups(mode, nodes)
@@ -64,7 +72,7 @@ class Client(Part[Mode]):
         return f"{type(self).__name__}({self._nodes.urls})"
 
     def token(self, uid: str, *, name: str | None = None, picture: str | None = None,
-              expires_in: float = 3600, claims: Mapping[str, Any] | None = None) -> str:
+              expires_in: float = EXPIRES_IN, claims: Mapping[str, Any] | None = None) -> str:
         """Signs a token with which the user can log in. It makes no request.
 
         `name` and `picture` update the profile at the login. `expires_in` is in seconds. `claims`
@@ -72,13 +80,13 @@ class Client(Part[Mode]):
         """
         if not self._jwt_secret:
             raise TypeError("tokens need the argument jwt_secret")
-        if re.search("[@#&]", checked("uid", uid)):
-            raise ValueError("a uid cannot contain @, # or &")
+        check_can_log_in([checked("uid", uid)])
         now = int(time.time())
-        profile = {x: y for x, y in (("name", name), ("picture", picture)) if y is not None}
+        profile = {x: y for x, y in (("name", name), ("picture", picture))
+                   if optional_text(x, y) is not None}
         return sign_jwt(self._jwt_secret, {
-            **profile, **(claims or {}), "sub": uid, "iat": now,
-            "exp": now + math.ceil(expires_in)})
+            **profile, **(optional_object("claims", claims) or {}), "sub": uid, "iat": now,
+            "exp": now + math.ceil(number_or(EXPIRES_IN, "expires_in", expires_in))})
 
     @method
     async def send(self, *, group: str | None = None, to: str | None = None,
@@ -107,6 +115,7 @@ class Client(Part[Mode]):
 
     def resume_stream(self, message: Message) -> Stream[Mode]:
         """Continues a message of the history that is still `streaming`, as after a crash."""
+        check_message(message)
         if not message.streaming:
             raise ValueError("the message has no open stream")
         return Stream(self._mode, self._nodes, message)
@@ -120,23 +129,25 @@ class Client(Part[Mode]):
         `after` and `before` are values of `seq`, and are not included. Each page is loaded when
         the loop reaches it.
         """
+        newest_first = optional_flag("newest_first", newest_first) == 1
         # Tombstones are read too, so that each page says where the next one begins.
         fixed = {**_reader_of(group, between), "include_deleted": 1, "peer_channel_id": 0,
-                 "event_summary_mode": "basic", "pull_mode": flag(not newest_first)}
-        end, left = (math.inf if x is None else x for x in (before, limit))
+                 "event_summary_mode": "basic", "pull_mode": int(not newest_first)}
+        start, end = count_or(0, "after", after), count_or(math.inf, "before", before)
+        left = count_or(math.inf, "limit", limit)
         # The node counts a page back from its start, even if that is beyond the newest message.
         if newest_first and end != math.inf:
             last = (await _read_page(self._nodes, fixed, 0, 1))["messages"]
             end = min(end, last[0]["message_seq"] + 1 if last else 0)
-        while left > 0 and after + 1 < end:
+        while left > 0 and start + 1 < end:
             newest = 0 if end == math.inf else end - 1
-            page = await _read_page(self._nodes, fixed, newest if newest_first else after + 1,
+            page = await _read_page(self._nodes, fixed, newest if newest_first else start + 1,
                                     min(left, PAGE_SIZE))
             for row in reversed(page["messages"]) if newest_first else page["messages"]:
                 seq = row["message_seq"]
-                if not after < seq < end:
+                if not start < seq < end:
                     return
-                after, end = (after, seq) if newest_first else (seq, end)
+                start, end = (start, seq) if newest_first else (seq, end)
                 if not row.get("is_deleted"):
                     left -= 1
                     yield message_of(row)
@@ -151,10 +162,15 @@ class Client(Part[Mode]):
         `repeatable` says that the call may arrive twice, so it is also retried if its result is
         unknown.
         """
-        if not re.fullmatch(r"/\S*", path):
+        if not re.fullmatch(r"/\S*", checked_text("path", path)):
             raise ValueError("path must begin with /, and have no spaces")
-        kind: Kind = "read" if body is None else "repeatable" if repeatable else "single"
-        return await Call(self._nodes, timeout).request(kind, path, body)
+        if not isinstance(body, list | tuple):
+            body = optional_object("body", body)
+        kind: Kind = "single"
+        if optional_flag("repeatable", repeatable):
+            kind = "harmless" if is_harmless_if_late(path) else "repeatable"
+        async with Call(self._nodes, timeout=timeout) as call:
+            return await call.request("read" if body is None else kind, path, body)
 
     @method
     async def close(self) -> None:

@@ -22,13 +22,10 @@ def object_in(data: bytes) -> Json | None:
     return value if isinstance(value, dict) else None
 
 
-def flag(value: bool | None) -> int | None:
-    """Nodes before release 0.7.0 reject `true` and `false`."""
-    return None if value is None else int(bool(value))
-
-
-def secret_in(text: str | None) -> str:
+def secret_in(name: str, text: object) -> str:
     """Takes a secret or the content of a secret file, in which the first line counts."""
+    if text is not None and not isinstance(text, str):
+        raise TypeError(f"{name} must be a string")
     lines = (text or "").removeprefix("\ufeff").strip().split("\n")
     return lines[0].removeprefix("literal:").strip()
 

@@ -2,17 +2,17 @@ from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
 from typing import Any
 
-from ._channels import checked, group_channel, list_path, uids_in
-from ._encoding import Json, flag
+from ._arguments import check_can_log_in, checked, optional_flag, uids_in
+from ._channels import group_channel
+from ._encoding import Json
 from ._errors import JindouError
+from ._members import change_members, read_members
 from ._modes import Mode, method
-from ._profiles import Profile, differences, read_profile, write_profile
+from ._profiles import Profile, differences, profile_fields_of, read_profile, write_profile
 from ._transport import Call, Subject
 
 MEMBER, OWNER, ADMIN = 0, 1, 2
-
-# The node writes this many members well within its deadline.
-BATCH_SIZE = 1000
+ADMINS_MAX = 100
 
 
 @dataclass(frozen=True)
@@ -26,6 +26,17 @@ class Group(Profile):
     disbanded: bool
     raw: Json = field(repr=False)
     """The row of `/channel/get`, which has the other flags."""
+
+
+@dataclass(frozen=True)
+class _Wanted:
+    """The checked arguments of `set`."""
+
+    profile: Json
+    settings: Json
+    members: list[str] | None
+    admins: list[str] | None
+    owner: str | None
 
 
 def _role_changes(row: Json, admins: list[str] | None, owner: str | None) -> list[tuple[str, int]]:
@@ -43,10 +54,50 @@ def _role_changes(row: Json, admins: list[str] | None, owner: str | None) -> lis
             if wanted[uid] == role != now.get(uid)]
 
 
-async def _change_members(call: Call, verb: str, channel: Json, uids: list[str]) -> None:
-    for at in range(0, len(uids), BATCH_SIZE):
-        await call.write(f"/channel/subscriber_{verb}",
-                         {**channel, "subscribers": uids[at:at + BATCH_SIZE]})
+async def _write_roles(call: Call, channel: Json, row: Json, wanted: _Wanted) -> bool:
+    """Returns False if a role was rejected only because another call has changed the group."""
+    admins, owner = wanted.admins, wanted.owner
+    for uid, role in _role_changes(row, admins, owner):
+        try:
+            await call.write("/channel/role", {**channel, "member_uid": uid, "role": role})
+        except JindouError as error:
+            # The other call has removed the member, added administrators, or made this member
+            # the owner.
+            if (error.code == "member_not_found"
+                    or (error.code == "limit_reached" and admins and len(admins) <= ADMINS_MAX)
+                    or (error.code == "invalid_request"
+                        and (owner or uid != row.get("owner_uid")))):
+                return False
+            raise
+    return True
+
+
+async def _write_group(call: Call, channel: Json, wanted: _Wanted) -> bool:
+    """Reads the group, and writes what differs. Returns False if it must begin again."""
+    owners = [wanted.owner] if wanted.owner else []
+    uids = dict.fromkeys([*(wanted.members or []), *(wanted.admins or []), *owners])
+    row = await read_profile(call, channel)
+    if row["disband"]:
+        raise JindouError("the group is disbanded", "final", "channel_disbanded")
+    present: dict[str, None] = {}
+    if wanted.members is not None or uids:
+        present = dict.fromkeys(await read_members(call, channel))
+    added = [x for x in uids if x not in present]
+    check_can_log_in(added)
+
+    if row.get("exists") == 0:
+        await call.write("/channel", channel)
+    # The name comes before the settings, so that no system line calls a new group renamed.
+    await write_profile(call, channel, row, wanted.profile)
+    # The settings come before the members, so that nobody can write in a new read-only group.
+    if settings := differences(row, wanted.settings):
+        await call.write("/channel/settings", {**channel, **settings})
+    await change_members(call, "add", channel, added)
+    if not await _write_roles(call, channel, row, wanted):
+        return False
+    if wanted.members is not None:
+        await change_members(call, "remove", channel, [x for x in present if x not in uids])
+    return True
 
 
 class Groups(Subject[Mode]):
@@ -70,60 +121,50 @@ class Groups(Subject[Mode]):
         who become members too. With `admins`, every other administrator becomes a plain member.
         A group needs no owner, and "" takes that role away.
         """
-        call, channel = Call(self._nodes), group_channel(group)
-        members = None if members is None else uids_in("members", members)
-        admins = None if admins is None else uids_in("admins", admins)
-        owners: list[str] = [checked("owner", owner)] if owner else []
-        wanted = dict.fromkeys([*(members or []), *(admins or []), *owners])
         flags = {
             "read_only": read_only, "open": open, "admins_change_members": admins_change_members,
             "admins_change_profile": admins_change_profile, "members_leave": members_leave,
             "owner_sets_roles": owner_sets_roles, "owner_disbands": owner_disbands,
             "succession": succession, "system_lines": system_lines}
-
-        row = await read_profile(call, channel)
-        if row["disband"]:
-            raise JindouError("the group is disbanded", "final", "channel_disbanded")
-        present: dict[str, None] = {}
-        if members is not None or wanted:
-            present = dict.fromkeys(await call.read(list_path(channel, "subscribers")))
-
-        if row.get("exists") == 0:
-            await call.write("/channel", channel)
-        # The name comes before the settings, so that no system line calls a new group renamed.
-        await write_profile(call, channel, row, name, picture, extra)
-        # The settings come before the members, so that nobody can write in a new read-only group.
-        if settings := differences(row, {x: flag(y) for x, y in flags.items()}):
-            await call.write("/channel/settings", {**channel, **settings})
-        await _change_members(call, "add", channel, [x for x in wanted if x not in present])
-        for uid, role in _role_changes(row, admins, owner):
-            await call.write("/channel/role", {**channel, "member_uid": uid, "role": role})
-        if members is not None:
-            await _change_members(call, "remove", channel, [x for x in present if x not in wanted])
-        return call.has_written
+        channel, wanted = group_channel(group), _Wanted(
+            profile=profile_fields_of(name, picture, extra),
+            settings={x: optional_flag(x, y) for x, y in flags.items()},
+            members=None if members is None else uids_in("members", members),
+            admins=None if admins is None else uids_in("admins", admins),
+            owner=owner if owner in (None, "") else checked("owner", owner))
+        async with Call(self._nodes) as call:
+            rounds = 0
+            while not await _write_group(call, channel, wanted):
+                if not await call.pause(rounds := rounds + 1):
+                    raise JindouError("other calls keep changing the group", "unknown", "conflict")
+            return call.has_written
 
     @method
     async def get(self, group: str) -> Group | None:
         """Returns None if the group does not exist."""
-        call, channel = Call(self._nodes), group_channel(group)
-        row = await read_profile(call, channel)
-        if row.get("exists") == 0:
-            return None
-        return Group(
-            id=group, name=row["name"], picture=row["logo"], extra=row["extra"],
-            members=await call.read(list_path(channel, "subscribers")),
-            admins=row.get("admin_uids", []), owner=row.get("owner_uid") or None,
-            read_only=row.get("read_only") == 1, disbanded=row["disband"] == 1, raw=row)
+        channel = group_channel(group)
+        async with Call(self._nodes) as call:
+            row = await read_profile(call, channel)
+            if row.get("exists") == 0:
+                return None
+            return Group(
+                id=group, name=row["name"], picture=row["logo"], extra=row["extra"],
+                members=await read_members(call, channel),
+                admins=row.get("admin_uids", []), owner=row.get("owner_uid") or None,
+                read_only=row.get("read_only") == 1, disbanded=row["disband"] == 1, raw=row)
 
     @method
     async def add(self, group: str, members: Iterable[str]) -> None:
-        uids = uids_in("members", members)
-        await _change_members(Call(self._nodes), "add", group_channel(group), uids)
+        channel, uids = group_channel(group), uids_in("members", members)
+        check_can_log_in(uids)
+        async with Call(self._nodes) as call:
+            await change_members(call, "add", channel, uids)
 
     @method
     async def remove(self, group: str, members: Iterable[str]) -> None:
-        uids = uids_in("members", members)
-        await _change_members(Call(self._nodes), "remove", group_channel(group), uids)
+        channel, uids = group_channel(group), uids_in("members", members)
+        async with Call(self._nodes) as call:
+            await change_members(call, "remove", channel, uids)
 
     @method
     async def silence(self, group: str, uid: str) -> None:
@@ -137,8 +178,8 @@ class Groups(Subject[Mode]):
     @method
     async def disband(self, group: str) -> None:
         """Nobody can write in the group any more. Its messages stay."""
-        await Call(self._nodes).write("/channel/delete", group_channel(group))
+        await self._nodes.write("/channel/delete", group_channel(group))
 
     async def _silence(self, group: str, uid: str, silenced: int) -> None:
-        await Call(self._nodes).write("/channel/silence", {
+        await self._nodes.write("/channel/silence", {
             **group_channel(group), "member_uid": checked("uid", uid), "silenced": silenced})

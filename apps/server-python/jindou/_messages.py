@@ -5,9 +5,11 @@ from dataclasses import dataclass, field
 from datetime import datetime, timezone
 from typing import Any
 
-from ._channels import GROUP, PERSON, SYSTEM_UID, address_of, checked
-from ._encoding import Json, flag, object_in, to_json
+from ._arguments import checked, optional_flag, optional_object
+from ._channels import GROUP, PERSON, SYSTEM_UID, address_of
+from ._encoding import Json, object_in, to_json
 from ._errors import JindouError
+from ._lanes import LaneName
 from ._transport import Call, Nodes
 
 TEXT_TYPE = 1
@@ -67,19 +69,23 @@ def message_of(row: Json) -> Message:
         raw=row)
 
 
+def check_message(message: object) -> None:
+    if not isinstance(message, Message):
+        raise TypeError("message must be one of the history or of a webhook")
+
+
 def address_in(message: Message) -> Json:
     return address_of(message.group, message.to, message.sender or SYSTEM_UID)
 
 
 def payload_of(text: str | None, payload: Mapping[str, Any] | None) -> Json:
     """With a text, `payload` adds fields to it."""
-    if payload is not None and not isinstance(payload, Mapping):
-        raise TypeError("payload must be a dict")
+    fields = optional_object("payload", payload)
     if isinstance(text, str):
-        return {"type": TEXT_TYPE, **(payload or {}), "content": text}
-    if text is not None or payload is None:
+        return {"type": TEXT_TYPE, **(fields or {}), "content": text}
+    if text is not None or fields is None:
         raise TypeError("give a string as text, or a payload")
-    return dict(payload)
+    return fields
 
 
 async def _has_once(call: Call) -> bool:
@@ -100,21 +106,23 @@ class Outgoing:
                  keep_unread: bool, is_stream: bool = False) -> None:
         number = str(uuid.uuid4()) if key is None else checked("idempotency_key", key)
         self.address = {**address, "client_msg_no": number}
-        self._needs_upgrade = key is not None or keep_unread
+        keeps = optional_flag("keep_unread", keep_unread) or 0
+        self._needs_upgrade = key is not None or keeps
+        self._lane: LaneName = "streams" if is_stream else "sends"
         self._body = {
             **self.address,
             "payload": base64.b64encode(to_json(payload)).decode(),
-            "header": {"red_dot": flag(red_dot)},
-            "is_stream": flag(is_stream),
-            "keep_unread": flag(keep_unread),
+            "header": {"red_dot": int(optional_flag("red_dot", red_dot) != 0)},
+            "is_stream": int(is_stream),
+            "keep_unread": keeps,
             "once": 1,
         }
 
     async def send(self, nodes: Nodes) -> str:
-        call = Call(nodes)
-        once = await _has_once(call)
-        if self._needs_upgrade and not once:
-            raise JindouError("idempotency_key and keep_unread need release 0.7.0 and "
-                              "`upgrade finalize`", "final", "needs_upgrade")
-        sent = await call.request("repeatable" if once else "single", "/message/send", self._body)
+        async with Call(nodes, self._lane) as call:
+            once = await _has_once(call)
+            if self._needs_upgrade and not once:
+                raise JindouError("idempotency_key and keep_unread need release 0.7.0 and "
+                                  "`upgrade finalize`", "final", "needs_upgrade")
+            sent = await call.request("harmless" if once else "single", "/message/send", self._body)
         return str(sent["data"]["message_idstr"])

@@ -6,22 +6,28 @@ All logic is written with `async def`, and waits only through a mode. `Async` re
 from __future__ import annotations
 
 import asyncio
+import concurrent.futures
+import contextlib
 import functools
 import os
 import ssl
 import time
+from collections import defaultdict
 from collections.abc import AsyncIterator, Callable, Coroutine, Iterator
 from typing import Any, Concatenate, Generic, ParamSpec, TypeVar, cast, overload
 
 import httpx
+
+from ._lanes import Lane, LaneName
 
 P = ParamSpec("P")
 T = TypeVar("T")
 
 
 def _client_options() -> dict[str, Any]:
-    # A proxy from the environment would get the manager token.
-    return {"trust_env": False, "verify": ssl.create_default_context()}
+    # A proxy from the environment would get the manager token. The lanes limit the connections.
+    return {"trust_env": False, "verify": ssl.create_default_context(),
+            "limits": httpx.Limits(max_connections=None, max_keepalive_connections=None)}
 
 
 class Sync:
@@ -29,6 +35,18 @@ class Sync:
 
     def __init__(self) -> None:
         self._clients: dict[int, httpx.Client] = {}
+        self._lanes: dict[tuple[int, LaneName], Lane] = {}
+
+    async def enter(self, name: LaneName, timeout: float) -> tuple[Lane, float]:
+        """Waits for a turn, and returns its lane and the deadline of the call."""
+        # The calls of a parent never end in a forked worker.
+        lane = self._lanes.setdefault((os.getpid(), name), Lane())
+        turn: concurrent.futures.Future[None] = concurrent.futures.Future()
+
+        async def wait(seconds: float) -> None:
+            concurrent.futures.wait([turn], seconds)
+
+        return lane, await lane.enter(timeout, turn, wait)
 
     async def exchange(self, request: httpx.Request, seconds: float) -> httpx.Response:
         # A forked worker must not use the connections of its parent.
@@ -58,33 +76,69 @@ class Sync:
             client.close()
 
 
+class _LoopState:
+    """Connections and futures belong to one event loop, and some frameworks run one per request."""
+
+    def __init__(self) -> None:
+        self.options = _client_options()
+        self.lanes: defaultdict[LaneName, Lane] = defaultdict(Lane)
+        # Each request has a client to itself. The pool of a shared one gets slow with many
+        # requests, and a cancelled request can block it for good.
+        self.idle: list[httpx.AsyncClient] = []
+
+
+async def _discard(client: httpx.AsyncClient) -> None:
+    # A pool raises an error if it still counts a cancelled request.
+    with contextlib.suppress(RuntimeError, OSError, asyncio.TimeoutError):
+        await asyncio.wait_for(client.aclose(), 1)
+
+
 class Async:
     """The mode of `AsyncJindou`."""
 
     def __init__(self) -> None:
-        self._clients: dict[asyncio.AbstractEventLoop, httpx.AsyncClient] = {}
+        self._states: dict[asyncio.AbstractEventLoop, _LoopState] = {}
+
+    def _state(self) -> _LoopState:
+        if (loop := asyncio.get_running_loop()) not in self._states:
+            for closed in [x for x in self._states.copy() if x.is_closed()]:
+                self._states.pop(closed, None)
+            self._states[loop] = _LoopState()
+        return self._states[loop]
+
+    async def enter(self, name: LaneName, timeout: float) -> tuple[Lane, float]:
+        """Waits for a turn, and returns its lane and the deadline of the call."""
+        lane = self._state().lanes[name]
+        turn: asyncio.Future[None] = asyncio.get_running_loop().create_future()
+
+        async def wait(seconds: float) -> None:
+            await asyncio.wait([turn], timeout=seconds)
+
+        return lane, await lane.enter(timeout, turn, wait)
 
     async def exchange(self, request: httpx.Request, seconds: float) -> httpx.Response:
-        # A connection belongs to its event loop, and some frameworks run one for each request.
-        loop = asyncio.get_running_loop()
-        if not (client := self._clients.get(loop)):
-            client = httpx.AsyncClient(**_client_options())
-            kept = {x: y for x, y in self._clients.copy().items() if not x.is_closed()}
-            self._clients = {**kept, loop: client}
+        state = self._state()
+        client = state.idle.pop() if state.idle else httpx.AsyncClient(**state.options)
         # This ends a wait for a connection first, after which it is certain that nothing was sent.
-        limits = httpx.Timeout(None, connect=seconds * 0.9, pool=seconds * 0.9)
-        request.extensions = {"timeout": limits.as_dict()}
+        # The other limits end a request that has missed its cancellation.
+        request.extensions = {"timeout": httpx.Timeout(seconds, connect=seconds * 0.9).as_dict()}
         try:
-            return await asyncio.wait_for(client.send(request), seconds)
-        except asyncio.TimeoutError:
-            raise httpx.ReadTimeout("timeout") from None
+            response = await asyncio.wait_for(client.send(request), seconds)
+        except BaseException as error:
+            await _discard(client)
+            if isinstance(error, asyncio.TimeoutError):
+                raise httpx.ReadTimeout("timeout") from None
+            raise
+        state.idle.append(client)
+        return response
 
     async def sleep(self, seconds: float) -> None:
         await asyncio.sleep(seconds)
 
     async def close(self) -> None:
-        if client := self._clients.pop(asyncio.get_running_loop(), None):
-            await client.aclose()
+        idle = self._state().idle
+        while idle:
+            await idle.pop().aclose()
 
 
 Mode = TypeVar("Mode", Sync, Async)

@@ -1,8 +1,7 @@
 import re
-from collections.abc import Mapping
 from dataclasses import dataclass
-from typing import Any
 
+from ._arguments import optional_object, optional_text
 from ._encoding import Json, to_json
 from ._transport import Call
 
@@ -32,9 +31,13 @@ def differences(row: Json, wanted: Json) -> Json:
             if value is not None and to_json(value) != to_json(row.get(name, 0))}
 
 
-async def write_profile(call: Call, channel: Json, row: Json, name: str | None,
-                        picture: str | None, extra: Mapping[str, Any] | None) -> None:
-    wanted = {"name": name and CONTROLS.sub("", name), "logo": picture,
-              "extra": None if extra is None else dict(extra)}
-    if changed := differences(row, wanted):
+def profile_fields_of(name: object, picture: object, extra: object) -> Json:
+    """Returns the fields of `/channel/profile`."""
+    text = optional_text("name", name)
+    return {"name": text and CONTROLS.sub("", text), "logo": optional_text("picture", picture),
+            "extra": optional_object("extra", extra)}
+
+
+async def write_profile(call: Call, channel: Json, row: Json, fields: Json) -> None:
+    if changed := differences(row, fields):
         await call.write("/channel/profile", {**channel, **changed})

@@ -3,6 +3,7 @@ from __future__ import annotations
 import contextlib
 import uuid
 
+from ._arguments import checked_text, optional_text
 from ._encoding import Json
 from ._errors import JindouError
 from ._messages import Message, Outgoing, address_in
@@ -22,6 +23,8 @@ class Stream(Subject[Mode]):
         self._nodes = nodes
         self._has_ended = False
         self._unsent: Outgoing | None = None
+        # Until this time, a node can still carry out a failed attempt of an earlier event.
+        self._late_until = 0.0
         self.id = ""
         """The id of the message, once that is sent."""
         if isinstance(start, Outgoing):
@@ -35,12 +38,12 @@ class Stream(Subject[Mode]):
     @method
     async def write(self, piece: str) -> None:
         """Appends a piece. If the call fails, the next one still delivers the piece."""
-        await self._show(self._text + piece)
+        await self._show(self._text + checked_text("a piece", piece))
 
     @method
     async def replace(self, text: str) -> None:
         """Replaces the whole text. If the new one only continues it, the node gets the rest."""
-        await self._show(text)
+        await self._show(checked_text("text", text))
 
     @method
     async def close(self, text: str | None = None) -> None:
@@ -84,8 +87,6 @@ class Stream(Subject[Mode]):
             self._unsent = None
 
     async def _show(self, text: str) -> None:
-        if not isinstance(text, str):
-            raise TypeError("text must be a string")
         if self._has_ended:
             raise ValueError("the stream has ended")
         self._text = text
@@ -101,6 +102,7 @@ class Stream(Subject[Mode]):
         self._sent = text
 
     async def _end(self, kind: str, last: str | None) -> None:
+        optional_text("text", last)
         await self._open()
         self._has_ended = True
         text = self._text if last is None else last
@@ -108,6 +110,15 @@ class Stream(Subject[Mode]):
         await self._post(kind, {} if text == self._sent else snapshot)
 
     async def _post(self, kind: str, payload: Json, offset: int | None = None) -> None:
-        await Call(self._nodes).write("/message/event", {
-            **self._address, "event_id": str(uuid.uuid4()), "event_type": f"stream.{kind}",
-            "payload": payload, "offset": offset})
+        # A late delta changes nothing while the text only grows, and no event changes an ended
+        # stream. So only a snapshot must wait for the failed attempts before it, and for its own.
+        can_undo = kind == "snapshot"
+        if can_undo:
+            await self._nodes.sleep_until(self._late_until)
+        body = {**self._address, "event_id": str(uuid.uuid4()), "event_type": f"stream.{kind}",
+                "payload": payload, "offset": offset}
+        async with Call(self._nodes, "streams") as call:
+            try:
+                await call.request("repeatable" if can_undo else "harmless", "/message/event", body)
+            finally:
+                self._late_until = max(self._late_until, call.late_until)

@@ -1,4 +1,6 @@
 """Sends requests, and decides when a failed one is sent again."""
+from __future__ import annotations
+
 import random
 import re
 import time
@@ -8,12 +10,16 @@ from typing import Any, Literal
 
 import httpx
 
+from ._arguments import number_or
 from ._encoding import Json, object_in, to_json
 from ._errors import JindouError, Outcome
+from ._lanes import LaneName
+from ._late_writes import late_seconds_of
 from ._modes import Async, Mode, Part, Sync
 
-# A "repeatable" write has the same effect if it arrives twice. A "single" one does not.
-Kind = Literal["read", "repeatable", "single"]
+# A "repeatable" write has the same effect if it arrives twice, but a late copy can undo a later
+# write. A "harmless" one can also arrive late. A "single" one must not arrive twice.
+Kind = Literal["read", "harmless", "repeatable", "single"]
 
 PAUSE_MIN = 0.1
 PAUSE_MAX = 2.0
@@ -71,6 +77,13 @@ def _read_upload(response: httpx.Response) -> Failure | None:
     return None if is_stored else _rejection_of(response)
 
 
+def timeout_or(default: float, value: object) -> float:
+    seconds = number_or(default, "timeout", value)
+    if not 0 < seconds < 2 ** 21:
+        raise ValueError("timeout is out of range")
+    return seconds
+
+
 class Nodes:
     """The nodes of one cluster."""
 
@@ -87,6 +100,18 @@ class Nodes:
         # True once the cluster has said that all nodes detect a repeated send. That is for good.
         self.has_once = False
         self._token = token
+
+    async def read(self, path: str, body: Json | None = None) -> Any:
+        async with Call(self) as call:
+            return await call.read(path, body)
+
+    async def write(self, path: str, body: Json) -> Any:
+        async with Call(self) as call:
+            return await call.write(path, body)
+
+    async def sleep_until(self, end: float) -> None:
+        while (left := end - time.monotonic()) > 0:
+            await self.mode.sleep(left)
 
     def request(self, at: int, path: str, content: bytes | None) -> httpx.Request:
         json = "application/json"
@@ -106,16 +131,37 @@ class Nodes:
 
 
 class Call:
-    """The requests of one method call. They share a deadline."""
+    """The requests of one method call. They share a deadline.
 
-    def __init__(self, nodes: Nodes, timeout: float | None = None) -> None:
+    `async with` waits for the turn of the call, and ends only when none of its failed attempts can
+    undo a later call. Its block must not begin another call.
+    """
+
+    def __init__(self, nodes: Nodes, lane: LaneName = "others",
+                 timeout: float | None = None) -> None:
         self.nodes = nodes
         # True if a write of this call has succeeded.
         self.has_written = False
-        self._timeout = nodes.timeout if timeout is None else timeout
-        if not 0 < self._timeout < 2 ** 21:
-            raise ValueError("timeout is out of range")
-        self._deadline = time.monotonic() + self._timeout
+        # Until this time, a node can still carry out an attempt that has failed.
+        self.late_until = 0.0
+        self._can_undo = False
+        self._lane_name: LaneName = lane
+        self._timeout = timeout_or(nodes.timeout, timeout)
+
+    async def __aenter__(self) -> Call:
+        self._lane, self._deadline = await self.nodes.mode.enter(self._lane_name, self._timeout)
+        return self
+
+    async def __aexit__(self, _: object, error: BaseException | None, __: object) -> None:
+        self._lane.leave(error.outcome == "final" if isinstance(error, JindouError)
+                         else isinstance(error, Exception | None))
+        if error is not None or not self._can_undo:
+            return
+        if self.late_until > max(self._deadline, time.monotonic()):
+            raise JindouError("a retry has succeeded, but an earlier attempt can still undo a "
+                              "later call. The timeout is too short to wait", "unknown",
+                              "no_response")
+        await self.nodes.sleep_until(self.late_until)
 
     async def read(self, path: str, body: Json | None = None) -> Any:
         """Sends a GET request if there is no body."""
@@ -124,44 +170,57 @@ class Call:
     async def write(self, path: str, body: Json) -> Any:
         return await self.request("repeatable", path, body)
 
-    async def request(self, kind: Kind, path: str, body: object) -> Any:
+    async def request(self, kind: Kind, path: str, body: object, span: float | None = None) -> Any:
+        """One attempt gets a part of `span`, which is the timeout by default."""
         nodes, content = self.nodes, None if body is None else to_json(body)
-        most = self._timeout * (1 if kind == "single" else ATTEMPT_SHARE)
+        most = (span or self._timeout) * (1 if kind == "single" else ATTEMPT_SHARE)
 
         async def attempt(seconds: float) -> Any:
             at = nodes.current
             request = nodes.request(at, path, content)
             result = await nodes.attempt(request, min(seconds, most), _read_json)
-            if isinstance(result, Failure) and result.outcome != "final" and nodes.current == at:
+            if not isinstance(result, Failure):
+                return result
+            if result.outcome != "final" and nodes.current == at:
                 nodes.current = (at + 1) % len(nodes.urls)
+            if result.outcome == "unknown" and kind != "read":
+                last = time.monotonic() + late_seconds_of(len(content or b""))
+                self.late_until = max(self.late_until, last)
+                self._can_undo |= kind != "harmless"
             return result
 
         return await self._retry(kind, path.split("?")[0], attempt)
 
+    async def pause(self, rounds: int, least: float = 0) -> bool:
+        """Pauses before the next round of attempts. Returns False if no time is left for that."""
+        usual = min(PAUSE_MIN * 2 ** min(rounds, 10), PAUSE_MAX) if rounds else 0
+        seconds = max(least, usual * random.uniform(0.5, 1))
+        if self._deadline - time.monotonic() < seconds + PAUSE_MIN:
+            return False
+        await self.nodes.mode.sleep(seconds)
+        return True
+
     async def upload(self, request: httpx.Request) -> None:
         """Sends a file to a signed address. It gets no token, because it can be a bucket."""
-        await self._retry("repeatable", "the upload",
+        await self._retry("harmless", "the upload",
                           lambda seconds: self.nodes.attempt(request, seconds, _read_upload))
 
     async def _retry(self, kind: Kind, what: str,
                      attempt: Callable[[float], Awaitable[Any]]) -> Any:
-        count, failures, may_be_done, usual = len(self.nodes.urls), 0, False, PAUSE_MIN
+        count, failures, may_be_done = len(self.nodes.urls), 0, False
         while True:
             result = await attempt(max(self._deadline - time.monotonic(), 0.001))
             if not isinstance(result, Failure):
                 self.has_written |= kind != "read"
                 return result
             may_be_done |= kind != "read" and result.outcome == "unknown"
-            failures, pause = failures + 1, 0.0
+            failures += 1
             # Each node gets one attempt before a pause.
-            if failures % count == 0:
-                usual = min(usual * 2, PAUSE_MAX)
-                pause = max(result.wait, usual * random.uniform(0.5, 1))
-            is_late = self._deadline - time.monotonic() < pause + PAUSE_MIN
-            if result.outcome == "final" or (may_be_done and kind == "single") or is_late:
-                outcome = self._overall(result.outcome, may_be_done)
+            rounds, least = (0, 0.0) if failures % count else (failures // count, result.wait)
+            if (result.outcome == "final" or (may_be_done and kind == "single")
+                    or not await self.pause(rounds, least)):
+                outcome = self._overall(result.outcome, may_be_done or self._can_undo)
                 raise JindouError(f"{what}: {result.text}", outcome, result.code, result.status)
-            await self.nodes.mode.sleep(pause)
 
     def _overall(self, last: Outcome, may_be_done: bool) -> Outcome:
         if last == "final" and not may_be_done:

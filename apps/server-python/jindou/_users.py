@@ -1,11 +1,13 @@
 import time
 from collections.abc import Mapping
 from typing import Any, Literal
+from urllib.parse import quote
 
-from ._channels import checked, list_path, user_channel
-from ._encoding import Json, flag
+from ._arguments import check_can_log_in, checked, optional_flag
+from ._channels import PERSON, user_channel
+from ._encoding import Json
 from ._modes import Mode, method
-from ._profiles import Profile, read_profile, write_profile
+from ._profiles import Profile, profile_fields_of, read_profile, write_profile
 from ._transport import Call, Subject
 
 # "hiding": reads can still return data. "erasing": they cannot, but the data can be in files.
@@ -18,14 +20,17 @@ class Users(Subject[Mode]):
     async def set(self, uid: str, *, name: str | None = None, picture: str | None = None,
                   extra: Mapping[str, Any] | None = None) -> bool:
         """Changes the given fields of a profile. It returns True if one of them was different."""
-        call, channel = Call(self._nodes), user_channel(uid)
-        await write_profile(call, channel, await read_profile(call, channel), name, picture, extra)
-        return call.has_written
+        channel, fields = user_channel(uid), profile_fields_of(name, picture, extra)
+        async with Call(self._nodes) as call:
+            await write_profile(call, channel, await read_profile(call, channel), fields)
+            return call.has_written
 
     @method
     async def get(self, uid: str) -> Profile:
         """The profile of an unknown user is empty."""
-        row = await read_profile(Call(self._nodes), user_channel(uid))
+        channel = user_channel(uid)
+        async with Call(self._nodes) as call:
+            row = await read_profile(call, channel)
         return Profile(name=row["name"], picture=row["logo"], extra=row["extra"])
 
     @method
@@ -69,23 +74,24 @@ class Users(Subject[Mode]):
         user keep their evidence.
         """
         state: ErasureState = (await self._revoke(
-            "/user/erase", uid, keep_ban=flag(keep_ban), keep_reports=flag(keep_reports)))["state"]
+            "/user/erase", uid, keep_ban=optional_flag("keep_ban", keep_ban) or 0,
+            keep_reports=optional_flag("keep_reports", keep_reports) or 0))["state"]
         return state
 
     @method
     async def erasure_state(self, uid: str) -> ErasureState:
         body = {"uid": checked("uid", uid)}
-        state: ErasureState = (await Call(self._nodes).read("/user/erase_status", body))["state"]
+        state: ErasureState = (await self._nodes.read("/user/erase_status", body))["state"]
         return state
 
     async def _change(self, path: str, uid: str, **fields: object) -> None:
-        await Call(self._nodes).write(path, {**user_channel(uid), **fields})
+        await self._nodes.write(path, {**user_channel(uid), **fields})
 
     async def _revoke(self, path: str, uid: str, **fields: object) -> Any:
         body: Json = {"uid": checked("uid", uid), **fields}
         # A node revokes only the tokens of earlier seconds, so this waits for the next second.
         await self._mode.sleep(1.001 - time.time() % 1)
-        return await Call(self._nodes).write(path, body)
+        return await self._nodes.write(path, body)
 
 
 class Contacts(Subject[Mode]):
@@ -94,6 +100,7 @@ class Contacts(Subject[Mode]):
     @method
     async def add(self, uid: str, other: str) -> None:
         """Lets two users write to each other."""
+        check_can_log_in([checked("uid", uid), checked("other", other)])
         await self._change("add", uid, other)
 
     @method
@@ -103,9 +110,11 @@ class Contacts(Subject[Mode]):
     @method
     async def get(self, uid: str) -> list[str]:
         """Returns the users who may write to `uid`."""
-        return list(await Call(self._nodes).read(list_path(user_channel(uid), "allowlist")))
+        query = f"channel_type={PERSON}&channel_id={quote(checked('uid', uid), safe='')}"
+        return [x["uid"] for x in await self._nodes.read(f"/channel/whitelist?{query}")]
 
     async def _change(self, verb: str, uid: str, other: str) -> None:
-        call, first, second = Call(self._nodes), user_channel(uid), user_channel(other)
-        await call.write(f"/channel/whitelist_{verb}", {**first, "uids": [other]})
-        await call.write(f"/channel/whitelist_{verb}", {**second, "uids": [uid]})
+        first, second = user_channel(uid), user_channel(other)
+        async with Call(self._nodes) as call:
+            await call.write(f"/channel/whitelist_{verb}", {**first, "uids": [other]})
+            await call.write(f"/channel/whitelist_{verb}", {**second, "uids": [uid]})

@@ -7,6 +7,7 @@ from dataclasses import dataclass, field
 from datetime import datetime
 from typing import Any
 
+from ._arguments import optional_text
 from ._channels import GROUP, PERSON
 from ._encoding import Json
 from ._errors import WebhookError
@@ -30,6 +31,8 @@ class UnreadMessage:
     text: str
     payload: Json | None
     time: datetime
+    plain_text: str | None = None
+    """The text without the marks of Markdown. A node before release 0.8.0 does not send it."""
 
 
 @dataclass(frozen=True)
@@ -75,6 +78,7 @@ def _chat_of(row: Json) -> UnreadChat:
         messages=[UnreadMessage(
             id=x["message_idstr"], seq=x["message_seq"], sender=x["from_uid"] or None,
             sender_name=x["from_name"], text=x["text"], payload=payload_in(x), time=time_of(x),
+            plain_text=x.get("plain_text"),
         ) for x in row["messages"]])
 
 
@@ -92,6 +96,8 @@ def _event_of(name: str, raw: Any) -> WebhookEvent:
 
 
 def _signature_in(headers: Any) -> tuple[str, str]:
+    if not hasattr(headers, "items"):
+        raise TypeError("headers must be a mapping")
     found = {name.lower(): value for name, value in headers.items()}
     match = re.fullmatch(r"t=([0-9]{1,12}),v1=([0-9a-f]{64})", found.get("x-jindou-signature", ""))
     if not match:
@@ -130,7 +136,7 @@ class Webhooks(Part[Mode]):
         if not self._secrets:
             raise TypeError("webhooks need the argument webhook_secret")
         seconds, mac = _signature_in(_attribute(request, "headers") if headers is None else headers)
-        if name is None and not isinstance(request, (bytes, str)):
+        if optional_text("name", name) is None and not isinstance(request, (bytes, str)):
             name = _attribute(request, "query_params", "args", "GET", "query").get("event")
         if not name:
             raise WebhookError("the name of the event is missing")

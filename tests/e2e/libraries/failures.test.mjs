@@ -20,8 +20,7 @@ after(() => {
   return node.discard();
 });
 
-/** Returns a rule of the proxy that treats the first requests to `path` in these ways. */
-const first = (path, ...ways) => (x) => x.path === path ? ways.shift() : undefined;
+const { first } = LossyProxy;
 
 /** A node of release 0.6.0 has no `once` among its features. */
 const withoutOnce = (rule) => (x) => x.path === '/features' ? [200, { edits: 1 }] : rule(x);

@@ -60,6 +60,17 @@ class PythonOnly(unittest.TestCase):
         self.assertEqual([asyncio.run(async_chat.users.get(x)).name for x in "ab"], ["a", "b"])
         self.assertTrue(asyncio.run(blocking_in_a_loop()))
 
+    def test_a_thousand_sends_at_once_succeed_after_cancelled_ones(self):
+        async def send_all():
+            async with AsyncJindou(URL, **OPTIONS, timeout=120) as own:
+                cancelled = asyncio.gather(*(own.send(group="gone", text="a") for _ in range(100)))
+                await asyncio.sleep(0)
+                cancelled.cancel()
+                await asyncio.gather(cancelled, return_exceptions=True)
+                return await asyncio.gather(*(own.send(group="all", text="a") for _ in range(1000)))
+
+        self.assertEqual(len(set(asyncio.run(send_all()))), 1000)
+
     def test_an_error_can_be_pickled_and_has_no_cause(self):
         with self.assertRaises(JindouError) as caught:
             chat.call("/nothing")

@@ -27,15 +27,17 @@ after(() => {
 const open = (library, urls, node) =>
   library.open(urls, { token: node.token, jwtSecret: jwt.secret, timeoutMs: 120_000 });
 
-/** `urlsFor` returns the addresses for one client. */
+/**
+ * `urlsFor` returns the addresses for one client. The scenarios run at the same time, because a
+ * write whose response is lost takes 6 seconds.
+ */
 async function runScenarios(t, node, urlsFor, download) {
-  for (const [index, [title, scenario]] of Object.entries(scenarios).entries()) {
-    await Promise.all(libraries.map((library) => t.test(`${library.name} ${title}`, async (run) => {
+  await Promise.all(Object.entries(scenarios).flatMap(([title, scenario], index) =>
+    libraries.map((library) => t.test(`${library.name} ${title}`, async (run) => {
       const chat = await open(library, await urlsFor(run), node);
       const login = async (uid) => tryLogin(node, uid, await chat.token(uid));
       await scenario({ chat, node, login, download, named: (x) => `${library.name}-${index}-${x}` });
-    })));
-  }
+    }))));
 }
 
 const textAt = async (url) => (await fetch(url)).text();

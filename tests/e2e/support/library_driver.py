@@ -9,6 +9,7 @@ import re
 import sys
 import traceback
 from collections.abc import AsyncIterator, Iterator
+from concurrent.futures import ThreadPoolExecutor
 
 import jindou
 
@@ -80,6 +81,8 @@ async def answer(call):
 
 
 async def main():
+    # Many blocking calls can wait at the same time.
+    asyncio.get_running_loop().set_default_executor(ThreadPoolExecutor(200))
     calls = []
     while line := await asyncio.to_thread(sys.stdin.readline):
         calls.append(asyncio.create_task(answer(json.loads(line, object_hook=decode))))

@@ -11,7 +11,7 @@ export class LossyProxy {
   /**
    * Decides what happens to a request. With nothing, it passes. With 'lose' and 'hang', the node
    * gets it, and the caller gets a reset or nothing. With [status, body, headers], the node does
-   * not get it.
+   * not get it. The request waits for a rule that returns a promise.
    */
   rule = () => undefined;
 
@@ -32,6 +32,11 @@ export class LossyProxy {
     return this;
   }
 
+  /** Returns a rule that treats the first requests to `path` in these ways. */
+  static first(path, ...ways) {
+    return (x) => x.path === path ? ways.shift() : undefined;
+  }
+
   count(path) {
     return this.requests.filter((x) => x.path === path).length;
   }
@@ -41,7 +46,7 @@ export class LossyProxy {
     const body = Buffer.concat(await req.toArray());
     const seen = { path, headers, text: body.toString() };
     this.requests.push(seen);
-    const how = this.rule(seen);
+    const how = await this.rule(seen);
     if (Array.isArray(how)) {
       const [status, content, more] = how;
       const isText = typeof content === 'string';

@@ -1,0 +1,79 @@
+// Checks the arguments of callers, which often come from a form or a database without types.
+import { type Json, utf8 } from './encoding.js';
+
+/** Lets an argument be `undefined`, which means that the caller has omitted it. */
+const optional =
+  <T>(check: (name: string, value: unknown) => T) =>
+  (name: string, value: unknown): T | undefined =>
+    value === undefined ? undefined : check(name, value);
+
+export function checkedText(name: string, value: unknown): string {
+  if (typeof value !== 'string') throw new TypeError(`${name} must be a string`);
+  return value;
+}
+
+export const optionalText = optional(checkedText);
+
+/** The node takes a missing name for its default, such as the system, so none may be missing. */
+export function checked(name: string, value: unknown): string {
+  if (typeof value !== 'string' || !value.trim())
+    throw new TypeError(`${name} must be a string that is not empty`);
+  // UTF-8 would give different ids the same bytes.
+  if (/\p{Cs}/u.test(value)) throw new TypeError(`${name} must be valid Unicode`);
+  return value;
+}
+
+/** A `Map`, a `Date` or a promise would become `{}` or a string in JSON. */
+export function checkedObject(name: string, value: unknown): Json {
+  if (Object.prototype.toString.call(value) !== '[object Object]')
+    throw new TypeError(`${name} must be an object`);
+  return value as Json;
+}
+
+export const optionalObject = optional(checkedObject);
+
+/** Returns 0 or 1, because nodes before release 0.7.0 reject `true` and `false`. */
+export const optionalFlag = optional((name, value) => {
+  if (typeof value !== 'boolean' && value !== 0 && value !== 1)
+    throw new TypeError(`${name} must be true or false`);
+  return Number(value);
+});
+
+export const optionalNumber = optional((name, value) => {
+  if (typeof value !== 'number' || !Number.isFinite(value))
+    throw new TypeError(`${name} must be a number`);
+  return value;
+});
+
+/** `Infinity` passes, because it is the usual way to say "no limit". */
+export const optionalCount = optional((name, value) => {
+  if (typeof value !== 'number' || value < 0 || Math.floor(value) !== value)
+    throw new TypeError(`${name} must be a whole number that is not negative`);
+  return value;
+});
+
+/** If a misspelled option were ignored, a group could stay writable, or a send be stored twice. */
+export function checkKeys(options: object, known: readonly string[]): void {
+  const unknown = Object.keys(checkedObject('options', options)).find((x) => !known.includes(x));
+  if (unknown !== undefined)
+    throw new TypeError(`unknown option ${unknown}. It can be: ${known.join(', ')}`);
+}
+
+export function uidsIn(name: string, values: unknown): string[] {
+  const isList = typeof values === 'object' && values !== null && Symbol.iterator in values;
+  if (!isList || values instanceof String) throw new TypeError(`${name} must be a list of uids`);
+  return [...new Set(values as Iterable<unknown>)].map((x) => checked(`each uid in ${name}`, x));
+}
+
+const uidBytesMax = 1024;
+
+/** The node would store such a member, who could then never log in. */
+export function checkCanLogIn(uid: string): void {
+  const reject = (rule: string) => {
+    throw new TypeError(`${JSON.stringify(uid.slice(0, 100))} cannot log in: a uid ${rule}`);
+  };
+  if (/[@#&]/.test(uid)) reject('cannot contain @, # or &');
+  if (/\p{Cc}/u.test(uid)) reject('cannot contain control characters');
+  if (uid.endsWith('____cmd')) reject('cannot end in ____cmd');
+  if (utf8(uid).length > uidBytesMax) reject(`has at most ${uidBytesMax} bytes`);
+}

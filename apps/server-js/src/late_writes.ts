@@ -1,0 +1,25 @@
+// A node that hangs can still carry out a request after its caller has given up. See ADR 16.
+
+/** A node writes for at most 5 seconds after the arrival, by a clock that can be 10 % slow. */
+const writeMs = 6000;
+const writeMsPerPart = 1100;
+const partBytes = 16 * 1024;
+
+/**
+ * Returns how long an attempt with a body of `bytes` can still write after it has failed. Its start
+ * does not count, because a busy process or a slow connection can send the request much later.
+ */
+export const lateMsOf = (bytes: number) => writeMs + writeMsPerPart * Math.floor(bytes / partBytes);
+
+/** These calls take a body, but only read or add messages. So a late one undoes nothing. */
+const harmless = `
+  /channel/get /channel/members /channel/messagesync /channel/messageupdates /channel/receipts
+  /channel/subscribers /conversation/channels /conversation/drafts /conversation/page
+  /conversation/search /conversation/sync /conversation/syncByChannels /conversation/unread
+  /features /file/limits /file/link /import/state /message /message/eventsync /message/extra/sync
+  /message/pins /message/send /message/sendbatch /messages /plugins/wk.plugin.search/usersearch
+  /push/info /reaction/sync /report/get /report/list /retention/get /route/batch
+  /user/blocked_groups /user/blocks /user/erase_status /user/export /user/onlinestatus
+  /user/presence`.split(/\s+/);
+
+export const isHarmlessIfLate = (path: string) => harmless.includes(path.replace(/\?.*/, ''));

@@ -1,0 +1,46 @@
+// Reads and changes the members of a group.
+import type { Channel } from './channels.js';
+import { JindouError } from './errors.js';
+import type { Call } from './transport.js';
+
+/** The node writes this many members well within its deadline. */
+const batchSize = 1000;
+
+/** A proxy can decode and normalize a path. It changes no id of this form. */
+const plainId = /^[\p{L}\p{N}_-][\p{L}\p{N}_.:-]*$/u;
+
+async function readPages(call: Call, channel: Channel): Promise<string[]> {
+  const uids: string[] = [];
+  for (;;) {
+    const page = await call.read<{ members: { uid: string }[]; more: number }>('/channel/members', {
+      ...channel,
+      after: uids.at(-1),
+    });
+    uids.push(...page.members.map((x) => x.uid));
+    if (!page.more || page.members.length === 0) return uids;
+  }
+}
+
+export async function readMembers(call: Call, channel: Channel): Promise<string[]> {
+  try {
+    return await call.read<string[]>('/channel/subscribers', channel);
+  } catch (error) {
+    if (!(error instanceof JindouError && error.status === 404)) throw error;
+  }
+  // A node before release 0.8.0 returns all members at once only with the id in the path.
+  const { channel_id: id, channel_type: type } = channel;
+  if (!plainId.test(id)) return readPages(call, channel);
+  return call.read(`/cluster/channels/${encodeURIComponent(id)}/${type}/subscribers`);
+}
+
+export async function changeMembers(
+  call: Call,
+  verb: 'add' | 'remove',
+  channel: Channel,
+  uids: string[],
+): Promise<void> {
+  for (let at = 0; at < uids.length; at += batchSize) {
+    const subscribers = uids.slice(at, at + batchSize);
+    await call.write(`/channel/subscriber_${verb}`, { ...channel, subscribers });
+  }
+}

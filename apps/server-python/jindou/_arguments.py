@@ -1,0 +1,91 @@
+"""Checks the arguments of callers, which often come from a form or a database without types.
+
+`None` always means that the caller has omitted an argument.
+"""
+import json
+import math
+import numbers
+import re
+from collections.abc import Iterable, Mapping
+
+from ._encoding import Json
+
+UID_BYTES_MAX = 1024
+
+
+def checked_text(name: str, value: object) -> str:
+    if not isinstance(value, str):
+        raise TypeError(f"{name} must be a string")
+    return value
+
+
+def optional_text(name: str, value: object) -> str | None:
+    return None if value is None else checked_text(name, value)
+
+
+def checked(name: str, value: object) -> str:
+    """The node takes a missing name for its default, such as the system, so none may be missing."""
+    text = checked_text(name, value)
+    if not text.strip():
+        raise ValueError(f"{name} must not be empty")
+    # UTF-8 would give different ids the same bytes.
+    if re.search("[\ud800-\udfff]", text):
+        raise ValueError(f"{name} must be valid Unicode")
+    return text
+
+
+def optional_object(name: str, value: object) -> Json | None:
+    if value is None:
+        return None
+    if not isinstance(value, Mapping):
+        raise TypeError(f"{name} must be a dict")
+    return dict(value)
+
+
+def optional_flag(name: str, value: object) -> int | None:
+    """Returns 0 or 1, because nodes before release 0.7.0 reject `true` and `false`."""
+    if value is None:
+        return None
+    if value not in (0, 1):
+        raise TypeError(f"{name} must be True or False")
+    return int(value == 1)
+
+
+def number_or(default: float, name: str, value: object) -> float:
+    if value is None:
+        return default
+    if isinstance(value, bool) or not isinstance(value, numbers.Real) or not math.isfinite(value):
+        raise TypeError(f"{name} must be a number")
+    return float(value)
+
+
+def count_or(default: float, name: str, value: object) -> float:
+    """Returns an `int`, or `math.inf`, which is the usual way to say "no limit"."""
+    if value is None or value == math.inf:
+        return default
+    number = number_or(default, name, value)
+    if number < 0 or not number.is_integer():
+        raise ValueError(f"{name} must be a whole number that is not negative")
+    return int(number)
+
+
+def uids_in(name: str, values: object) -> list[str]:
+    if isinstance(values, (str, bytes, bytearray)) or not isinstance(values, Iterable):
+        raise TypeError(f"{name} must be a list of uids")
+    return list(dict.fromkeys(checked(f"each uid in {name}", x) for x in values))
+
+
+def check_can_log_in(uids: Iterable[str]) -> None:
+    """The node would store such a member, who could then never log in."""
+    for uid in uids:
+        if re.search("[@#&]", uid):
+            rule = "cannot contain @, # or &"
+        elif re.search("[\x00-\x1f\x7f-\x9f]", uid):
+            rule = "cannot contain control characters"
+        elif uid.endswith("____cmd"):
+            rule = "cannot end in ____cmd"
+        elif len(uid.encode()) > UID_BYTES_MAX:
+            rule = f"has at most {UID_BYTES_MAX} bytes"
+        else:
+            continue
+        raise ValueError(f"{json.dumps(uid[:100], ensure_ascii=False)} cannot log in: a uid {rule}")

@@ -1,0 +1,159 @@
+// Each library rejects a wrong argument before it makes a request.
+import assert from 'node:assert/strict';
+import { after, before, describe, it } from 'node:test';
+
+import { all, libraries } from '../support/libraries.mjs';
+import { LossyProxy } from '../support/lossy_proxy.mjs';
+import { NodeProcess } from '../support/node_process.mjs';
+
+let node;
+before(async () => { node = await NodeProcess.start('--cluster.groups=4'); });
+
+after(() => {
+  libraries.forEach((x) => x.close());
+  return node.discard();
+});
+
+const wrong = {
+  id: [null, 7, true, '', ' ', ['ann'], 'half \ud83d'],
+  optionalId: [0, 7, false, ' ', ['ann']],
+  text: [0, 7, false, ['a'], { a: 1 }],
+  flag: ['false', 'true', '0', '', 2, -1, [], {}],
+  object: ['', 'a', 0, 7, false, []],
+  list: ['ann', '', 0, 7, false, [null], [7], [''], [['ann']]],
+  count: ['5', '', -1, 1.5, true, [5]],
+  seconds: ['5', '', true, [5]],
+};
+
+const groupFlags = ['readOnly', 'open', 'adminsChangeMembers', 'adminsChangeProfile', 'membersLeave',
+  'ownerSetsRoles', 'ownerDisbands', 'succession', 'systemLines'];
+const profile = { name: 'text', picture: 'text', extra: 'object' };
+const sending = { sender: 'optionalId', idempotencyKey: 'optionalId', redDot: 'flag', keepUnread: 'flag' };
+
+/** Each method with options, and the kind of each option. */
+const optionsOf = (chat, group = 'team') => [
+  [(x) => chat.groups.set(group, x), { ...profile, members: 'list', admins: 'list', owner: 'optionalId',
+    ...Object.fromEntries(groupFlags.map((x) => [x, 'flag'])) }],
+  [(x) => chat.users.set('ann', x), profile],
+  [(x) => chat.users.erase('ann', x), { keepBan: 'flag', keepReports: 'flag' }],
+  [(x) => chat.token('ann', x), { name: 'text', picture: 'text', expiresIn: 'seconds', claims: 'object' }],
+  [(x) => chat.send({ group, text: 'hi', ...x }), { group: 'id', text: 'text', payload: 'object', ...sending }],
+  [(x) => chat.stream({ group, ...x }), { group: 'id', ...sending }],
+  [(x) => all(chat.history({ group, ...x })),
+    { group: 'id', between: 'list', after: 'count', before: 'count', limit: 'count', newestFirst: 'flag' }],
+  [(x) => chat.files.upload(Buffer.from('a'), { group, name: 'a.txt', ...x }),
+    { group: 'id', name: 'id', contentType: 'text', width: 'count', height: 'count' }],
+  [(x) => chat.call('/features', {}, x), { repeatable: 'flag' }],
+];
+
+/** Each method with other arguments, their right values, and their kinds. */
+const argumentsOf = ({ groups, users, contacts, files, token, call, resumeStream }) => [
+  ...[groups.set, groups.get, groups.disband].map((x) => [x, groups, ['team'], ['id']]),
+  ...[groups.add, groups.remove].map((x) => [x, groups, ['team', ['ann']], ['id', 'list']]),
+  ...[groups.silence, groups.unsilence].map((x) => [x, groups, ['team', 'ann'], ['id', 'id']]),
+  ...['get', 'ban', 'unban', 'silence', 'unsilence', 'logOut', 'erase', 'erasureState']
+    .map((x) => [users[x], users, ['ann'], ['id']]),
+  ...[users.block, users.unblock].map((x) => [x, users, ['ann', 'ben'], ['id', 'id']]),
+  ...[contacts.add, contacts.remove].map((x) => [x, contacts, ['ann', 'ben'], ['id', 'id']]),
+  [contacts.get, contacts, ['ann'], ['id']],
+  [files.link, files, [], ['id']],
+  [token, undefined, [], ['id']],
+  [call, undefined, [], ['id']],
+  [resumeStream, undefined, [], ['id']],
+];
+
+const isRejected = (call, what) =>
+  assert.rejects(async () => call(), { name: /^(TypeError|ValueError)$/ }, what);
+
+for (const library of libraries) describe(library.name, () => {
+  async function setUp(t) {
+    const proxy = await LossyProxy.start(t, node.http);
+    const chat = await library.open(proxy.url, { token: node.token, jwtSecret: 's', timeoutMs: 120_000 });
+    return { chat, proxy, group: `${library.name} ${t.name}` };
+  }
+
+  it('rejects each option of a wrong type', async (t) => {
+    const { chat, proxy } = await setUp(t);
+    for (const [call, options] of optionsOf(chat)) {
+      await isRejected(() => call({ misspelled: 1 }), `${call}`);
+      for (const [name, kind] of Object.entries(options))
+        for (const value of wrong[kind])
+          await isRejected(() => call({ [name]: value }), `${call} with ${name}: ${JSON.stringify(value)}`);
+    }
+    assert.deepEqual(proxy.requests, []);
+  });
+
+  it('rejects each other argument of a wrong type', async (t) => {
+    const { chat, proxy } = await setUp(t);
+    for (const [row, [method, part = chat, right, kinds]] of argumentsOf(chat).entries())
+      for (const [at, kind] of kinds.entries())
+        for (const value of [null, ...wrong[kind]])
+          await isRejected(() => Reflect.apply(method, part, Object.assign([...right], { [at]: value })),
+            `row ${row}, argument ${at}: ${JSON.stringify(value)}`);
+    for (const body of ['', '{}', 0, 7, false])
+      await isRejected(() => chat.call('/features', body), `the body ${body}`);
+    for (const options of [{ token: 7 }, { jwtSecret: 7 }, { webhookSecret: [7] }, { timeoutMs: 0 }])
+      await isRejected(() => library.open(proxy.url, options), JSON.stringify(options));
+    for (const url of [null, 7, [], [7]])
+      await isRejected(() => library.open(url), `the url ${url}`);
+    assert.deepEqual(proxy.requests, []);
+  });
+
+  it('keeps a stream open after a wrong text', async (t) => {
+    const { chat, group } = await setUp(t);
+    const stream = await chat.stream({ group });
+    for (const method of ['write', 'replace', 'close', 'fail'])
+      await isRejected(() => stream[method](7), method);
+    await stream.write('a');
+    await stream.close(null);
+    assert.equal((await all(chat.history({ group })))[0].text, 'a');
+  });
+
+  it('takes 0 and 1 as flags, and changes nothing for null', async (t) => {
+    const { chat, group } = await setUp(t);
+    const state = { name: 'Team', extra: { a: 1 }, members: ['ann'], admins: ['ben'], owner: 'cem', readOnly: 1, open: 0 };
+    await chat.groups.set(group, state);
+    const before = await chat.groups.get(group);
+    assert.deepEqual([before.readOnly, before.raw.open], [true, 0]);
+    for (const name of [...Object.keys(state), 'picture']) {
+      const call = () => chat.groups.set(group, { [name]: null });
+      if (library.name === 'js' && !(name in profile))
+        await isRejected(call, name);
+      else
+        assert.equal(await call(), false, name);
+    }
+    assert.deepEqual(await chat.groups.get(group), before);
+    assert.ok(await chat.token('ann', { name: null, picture: null }));
+    if (library.name === 'js')
+      return;
+    await chat.send({ group, text: 'hi', redDot: null, keepUnread: null });
+    const [{ raw }] = await all(chat.history({ group, after: null, before: null, limit: null }));
+    assert.equal(raw.header.red_dot, 1);
+  });
+
+  it('names a new member who could not log in, and lets an earlier one stay or go', async (t) => {
+    const { chat, group } = await setUp(t);
+    const earlier = 'old@a.example';
+    await node.must('/channel/subscriber_add', { channel_id: group, subscribers: [earlier] });
+    for (const uid of ['eve@a.example', 'a#b', 'line\nbreak', 'a____cmd', 'é'.repeat(513)])
+      for (const call of [
+        () => chat.groups.add(group, ['ann', uid]), () => chat.contacts.add('ann', uid),
+        ...[{ members: [uid] }, { admins: [uid] }, { owner: uid }].map((x) => () => chat.groups.set(group, { name: 'No', ...x })),
+      ])
+        await assert.rejects(call, (x) => /TypeError|ValueError/.test(x.name) && x.message.includes(JSON.stringify(uid.slice(0, 100))));
+    await chat.groups.set(group, { members: [earlier, 'ann'] });
+    const { name, members } = await chat.groups.get(group);
+    assert.deepEqual([name, members], ['', ['ann', earlier]]);
+    await chat.groups.remove(group, [earlier]);
+    assert.deepEqual((await chat.groups.get(group)).members, ['ann']);
+  });
+});
+
+it('rejects what JSON would turn into an empty object, in JavaScript', async () => {
+  const chat = await libraries[0].open(`http://${node.http}`, { token: node.token });
+  for (const value of [new Map([['a', 1]]), Promise.resolve({}), new Date()]) {
+    await isRejected(() => chat.groups.set('team', value));
+    await isRejected(() => chat.users.set('ann', { extra: value }));
+    await isRejected(() => chat.groups.set('team', { members: value }));
+  }
+});

@@ -1,0 +1,86 @@
+// Many calls at once, and calls that get in each other's way.
+import assert from 'node:assert/strict';
+import { after, before, describe, it } from 'node:test';
+import { setTimeout as sleep } from 'node:timers/promises';
+
+import { all, libraries } from '../support/libraries.mjs';
+import { LossyProxy } from '../support/lossy_proxy.mjs';
+import { eventually, NodeProcess, retryIfLate } from '../support/node_process.mjs';
+
+const callsMax = 32;
+const sent = [200, { data: { message_idstr: '1' } }];
+const times = (count, make) => Array.from({ length: count }, (_, i) => make(i));
+let node;
+
+before(async () => { node = await NodeProcess.start('--cluster.groups=4'); });
+
+after(() => {
+  libraries.forEach((x) => x.close());
+  return node.discard();
+});
+
+for (const library of libraries) describe(library.name, () => {
+  async function setUp(t, rule, timeoutMs = 120_000) {
+    const proxy = Object.assign(await LossyProxy.start(t, node.http), { rule });
+    const chat = await library.open(proxy.url, { token: node.token, timeoutMs });
+    return { proxy, chat, group: `${library.name} ${t.name}` };
+  }
+
+  it('limits its sends, and lets a stream and other calls pass them', async (t) => {
+    let open;
+    const gate = new Promise((resolve) => { open = resolve; });
+    const isMailing = ({ path, text }) => path === '/message/send' && JSON.parse(text).channel_id === 'mailing';
+    const { chat, proxy, group } = await setUp(t, (x) => isMailing(x) ? gate.then(() => sent) : undefined);
+    const arrived = () => proxy.requests.filter(isMailing).length;
+    const sends = Promise.all(times(150, () => chat.send({ group: 'mailing', text: 'hi' })));
+    await eventually(() => arrived() >= callsMax, 'the first sends');
+    await chat.groups.set(group, { members: ['ann'] });
+    const stream = await chat.stream({ group });
+    await stream.write('passes');
+    assert.equal((await all(chat.history({ group })))[0].text, 'passes');
+    assert.equal(arrived(), callsMax);
+    open();
+    await sends;
+    assert.equal(arrived(), 150);
+  });
+
+  // Five rounds of 400 ms last longer than the timeout.
+  it('does not count the time in the queue while other calls complete', (t) => retryIfLate(2000, async () => {
+    const { chat } = await setUp(t, () => sleep(400, [200, {}]), 1800);
+    await Promise.all(times(5 * callsMax, () => chat.call('/any', {})));
+  }));
+
+  it('fails the waiting calls too when the node does not respond, and works again afterwards', async (t) => {
+    const { chat, proxy } = await setUp(t, () => 'hang', 1000);
+    const results = await Promise.allSettled(times(5 * callsMax, () => chat.call('/features', {})));
+    const unsent = results.filter((x) => x.reason.outcome === 'not_done');
+    assert.ok(unsent.length > 0 && unsent.length + proxy.requests.length <= results.length);
+    proxy.rule = () => undefined;
+    await Promise.all(times(2 * callsMax, () => chat.call('/features', {}, { timeoutMs: 120_000 })));
+  });
+
+  it('sets a group although another call changes it before each kind of role', async (t) => {
+    const other = await libraries[0].open(`http://${node.http}`, { token: node.token, timeoutMs: 120_000 });
+    const many = times(100, (i) => `admin-${i}`);
+    for (const [i, [passed, theirs]] of [
+      [0, { members: ['dan'] }], [1, { admins: many }], [1, { owner: 'ben', succession: true }],
+    ].entries()) {
+      let roles = 0;
+      const { chat, group } = await setUp(t, async ({ path }) => {
+        if (path === '/channel/role' && roles++ === passed)
+          await other.groups.set(group + i, theirs);
+      });
+      assert.equal(await chat.groups.set(group + i, { members: [], owner: 'ann', admins: ['ben'] }), true);
+      const { members, owner, admins } = await chat.groups.get(group + i);
+      assert.deepEqual([members, owner, admins], [['ann', 'ben'], 'ann', ['ben']]);
+    }
+  });
+
+  it('still reports a role that no other call has made impossible', async (t) => {
+    const { chat, group } = await setUp(t, () => undefined);
+    await chat.groups.set(group, { owner: 'ann', succession: true });
+    await assert.rejects(chat.groups.set(group, { owner: '' }), { outcome: 'final', code: 'invalid_request' });
+    await assert.rejects(chat.groups.set(group, { admins: times(101, (i) => `admin-${i}`) }),
+      { outcome: 'final', code: 'limit_reached' });
+  });
+});
