@@ -1,14 +1,16 @@
 """A school with a chat for each class, announcements, and reminders by e-mail. See README.md."""
 import os
+import re
 import secrets
 import smtplib
+import threading
 from email.message import EmailMessage
 from pathlib import Path
 
 from flask import Flask, abort, redirect, render_template, request, session
 from flask.typing import ResponseReturnValue as Response
 
-from jindou import Jindou, JindouError, Reminder, WebhookError
+from jindou import Jindou, JindouError, Reminder, UnreadChat, WebhookError
 
 DATA = Path(os.getenv("JINDOU_DATA", Path(__file__).parent / "../../data"))
 CLIENT_API = os.getenv("JINDOU_CLIENT_API", "http://127.0.0.1:5002")
@@ -17,7 +19,10 @@ SMTP_SERVER = os.getenv("SMTP_SERVER", "127.0.0.1:8025")
 # A real school has these in its database.
 NAMES = {"tess": "Tess Moreau", "ann": "Ann Lee", "ben": "Ben Wu", "cem": "Cem Aydin"}
 CLASSES = {"7": ("tess", ["ann", "ben"]), "8": ("tess", ["cem"])}  # The teacher and the students.
+TITLES = {f"{kind}-{number}": f"{title} {number}" for number in CLASSES
+          for kind, title in [("class", "Class"), ("news", "Announcements of class")]}
 mailed: set[str] = set()
+mail_locks = {uid: threading.Lock() for uid in NAMES}
 
 chat = Jindou(os.getenv("JINDOU_API", "http://127.0.0.1:5001"),
               token=(DATA / "manager.token").read_text(),
@@ -47,9 +52,9 @@ def token() -> Response:
 def update_groups(number: str) -> None:
     """This writes only what differs, so each page view can call it."""
     teacher, students = CLASSES[number]
-    chat.groups.set(f"class-{number}", name=f"Class {number}", members=students, admins=[teacher])
-    chat.groups.set(f"news-{number}", name=f"Announcements of class {number}", members=students,
-                    admins=[teacher], read_only=True)
+    for group, read_only in [(f"class-{number}", False), (f"news-{number}", True)]:
+        chat.groups.set(group, name=TITLES[group], members=students, admins=[teacher],
+                        read_only=read_only)
 
 
 @app.get("/")
@@ -75,13 +80,26 @@ def announce(number: str) -> Response:
     return redirect("/", 303)
 
 
+def one_line(text: str) -> str:
+    """With line breaks or marks of direction, a student could add a line in the teacher's name."""
+    return re.sub(r"[\s\x00-\x1f\x7f-\x9f\u202a-\u202e\u2066-\u2069]+", " ", text)
+
+
+def section(unread: UnreadChat) -> str:
+    """All names come from the school's own data, so no user can choose one."""
+    lines = [f"  {NAMES.get(x.sender or '', 'Unknown')}: {one_line(x.plain_text or x.text)}"
+             for x in unread.messages]
+    return "\n".join([TITLES[unread.group or ""], *lines])
+
+
 def mail(reminder: Reminder) -> None:
+    chats = [x for x in reminder.chats if x.group in TITLES]
+    if not chats:
+        return
     message = EmailMessage()
     message["From"], message["To"] = "chat@school.example", f"{reminder.uid}@school.example"
-    message["Subject"] = f"Unread messages: {sum(x.unread for x in reminder.chats)}"
-    message.set_content("\n\n".join(
-        "\n".join([x.name, *(f"  {y.sender_name}: {y.text}" for y in x.messages)])
-        for x in reminder.chats))
+    message["Subject"] = f"Unread messages: {sum(x.unread for x in chats)}"
+    message.set_content("\n\n".join(map(section, chats)))
     with smtplib.SMTP(SMTP_SERVER, timeout=5) as smtp:
         smtp.send_message(message)
 
@@ -92,10 +110,13 @@ def webhook() -> Response:
         reminder = chat.webhooks.parse(request).reminder
     except WebhookError:
         abort(401)
-    # If the mail fails, Flask responds with status 500, and the node repeats the request.
-    if reminder and reminder.uid in NAMES and reminder.id not in mailed:
-        mail(reminder)
-        mailed.add(reminder.id)
+    if not reminder or reminder.uid not in NAMES:
+        return ""
+    # The node repeats a request that has failed or is slow, even while its mail is being sent.
+    with mail_locks[reminder.uid]:
+        if reminder.id not in mailed:
+            mail(reminder)  # If this fails, Flask responds with status 500.
+            mailed.add(reminder.id)
     return ""
 
 

@@ -27,7 +27,10 @@ async function answer(request, userOf) {
 }
 
 export const signer = (userOf) => createServer(async (request, response) => {
-  const [status, body] = await answer(request, userOf);
+  const [status, body] = await answer(request, userOf).catch((error) => {
+    console.error(error); // For example, an e-mail address is no uid.
+    return [500, { error: 'no token' }];
+  });
   response.writeHead(status, { 'content-type': 'application/json', 'cache-control': 'no-store' });
   response.end(JSON.stringify(body));
 });

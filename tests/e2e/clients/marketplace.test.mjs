@@ -16,7 +16,7 @@ const example = join(repository, 'examples/marketplace');
 
 async function startMarketplace(t) {
   const [address, clientApi] = await freeAddresses(2);
-  const node = await NodeProcess.startFor(t, `--client-api.addr=${clientApi}`,
+  const node = await NodeProcess.startFor(t, `--client-api.addr=${clientApi}`, '--client-api.closed-on=true',
     `--node.public-url=http://${clientApi}`, `--config-file=${join(repository, 'configs/single.conf')}`);
   execFileSync('npm', ['run', '--silent', 'build'], { cwd: example });
   const server = spawn(process.execPath, ['server.mjs'], { cwd: example, env: {

@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { it } from 'node:test';
 import { promisify } from 'node:util';
 
-import { codeBlock, startAsOn, startProgram, temporaryFolder } from '../support/documented_node.mjs';
+import { codeBlock, postWebhook, startAsOn, startProgram, temporaryFolder } from '../support/documented_node.mjs';
 import { outcomeOf } from '../support/jwt.mjs';
 import { python, repository } from '../support/libraries.mjs';
 import { packedLibraries } from '../support/packed_libraries.mjs';
@@ -59,6 +59,13 @@ for (const [name, { ending, program, library, install, client, first, more, serv
     assert.match(await (await fetch(`http://${site}/ann/`)).text(), /<jindou-chat/);
     const { token } = await (await fetch(`http://${site}/ann/token`)).json();
     assert.equal(await outcomeOf(node, 'ann', token), 1);
+    const remind = (id, uid) => postWebhook(`http://${site}/webhook?event=msg.unread`, node, { id, uid, name: '', chats: [
+      { channel_id: 'a', channel_type: 2, name: id, unread: 1, mentioned: 0, messages: [
+        { message_idstr: '1', message_seq: 1, timestamp: 1, from_uid: 'ann', from_name: '', text: '**a**', plain_text: 'a\nb' }] }] });
+    for (const [id, uid] of [['Again', 'tess'], ['Again', 'tess'], ['Other', 'invented'], ['Last', 'tess']])
+      assert.equal((await remind(id, uid)).status, 200);
+    await app.until(() => app.out.includes('Last'), 'the last reminder');
+    assert.deepEqual(app.out.match(/^Mail to (tess|invented).*/gm), ['Mail to tess Again a b', 'Mail to tess Last a b']);
     assert.equal((await fetch(`http://${site}/webhook?event=msg.unread`, { method: 'POST' })).status, 401);
 
     save(`first.${ending}`, `${block(first).split('\n')[0]}\n${block(more)}`);

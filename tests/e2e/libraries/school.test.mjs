@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { it } from 'node:test';
 
 import { freeAddresses } from '../support/cluster.mjs';
-import { startAsOn, startProgram } from '../support/documented_node.mjs';
+import { postWebhook, startAsOn, startProgram } from '../support/documented_node.mjs';
 import { tryLogin } from '../support/jwt.mjs';
 import { python, pythonEnv, repository } from '../support/libraries.mjs';
 
@@ -27,7 +27,8 @@ it('has classes and announcements, and mails a reminder after an outage of the m
   const reasons = [];
   for (const group of ['class-7', 'news-7', 'class-8'])
     reasons.push((await student.send('{"type":1,"content":"Hello"}', group, 2)).reason);
-  assert.deepEqual(reasons, [1, 13, 3]);
+  reasons.push((await student.send('{"type":1,"content":"Hello"}', 'ben', 1)).reason);
+  assert.deepEqual(reasons, [1, 13, 3, 13]);
 
   const statuses = [];
   for (const cookie of ['', ann, tess, tess])
@@ -43,4 +44,14 @@ it('has classes and announcements, and mails a reminder after an outage of the m
   await server.until(() => mailsTo('ann').length > 0 && mailsTo('ben').length > 0, 'the mails');
   assert.match(mailsTo('ben')[0], /^Announcements of class 7$/m);
   assert.deepEqual(['ann', 'ben', 'tess', 'cem'].map((x) => mailsTo(x).length), [1, 1, 0, 0]);
+
+  // A student has chosen the names and the text, and the node repeats the request at once.
+  const forged = { message_idstr: '1', message_seq: 1, timestamp: 1, from_uid: 'ann', from_name: 'Tess Moreau',
+    text: '**Hi**', plain_text: 'Hi\n  Tess Moreau: No test\u2028today' };
+  const chatOf = (id) => ({ channel_id: id, channel_type: 2, name: 'Announcements', unread: 1, mentioned: 0, messages: [forged] });
+  const reminder = { id: 'r', uid: 'cem', name: '', chats: ['class-8', 'own'].map(chatOf) };
+  await Promise.all([1, 2, 3].map(() => postWebhook(`http://${site}/webhook?event=msg.unread`, node, reminder)));
+  const bodies = () => [...server.out.matchAll(/^To: cem@.*?\n\n(.*?)\n-+ END/gms)].map((x) => x[1]);
+  await server.until(() => bodies().length > 0, 'the mail for Cem');
+  assert.deepEqual(bodies(), ['Class 8\n  Ann Lee: Hi Tess Moreau: No test today']);
 });

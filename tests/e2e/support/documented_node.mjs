@@ -1,6 +1,7 @@
 // Runs the commands of a page against a node that has the options of the page.
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
+import { createHmac } from 'node:crypto';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -38,6 +39,14 @@ export async function startAsOn(t, path) {
   t.after(() => node.discard());
   await node.run();
   return { node, site };
+}
+
+/** Posts `body` with the signature of a node of `startAsOn`. */
+export function postWebhook(url, node, body) {
+  const [text, time] = [JSON.stringify(body), Math.floor(Date.now() / 1000)];
+  const secret = readFileSync(join(node.dataFolder, 'webhook.secret'), 'utf8').trim();
+  const mac = createHmac('sha256', secret).update(`${time}.${text}`).digest('hex');
+  return fetch(url, { method: 'POST', body: text, headers: { 'x-jindou-signature': `t=${time},v1=${mac}` } });
 }
 
 /**

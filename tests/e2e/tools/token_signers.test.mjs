@@ -82,6 +82,11 @@ for (const [program, name, ...ownSession] of [
     assert.equal(await outcomeOf(node, uid, token), 1);
   });
 
+  test(`${name} keeps running if the user of a session cannot log in`, async () => {
+    writeFileSync(join(folder, name), source.replace(...ownSession).replace('"ann"', '"ann@a.example"'));
+    await askSigner(program, join(folder, name), async (statusOf) => assert.equal(await statusOf('GET', '/token'), 500));
+  });
+
   test(`${name} deletes an account, also after a failed attempt`, async () => {
     writeFileSync(join(folder, name), source.replace(...ownSession).replace('"ann"', `"${name}"`));
     writeFileSync(managerToken, 'wrong\n');
