@@ -166,3 +166,15 @@ it('loads more of all chats, also after a filtered list has passed their next pa
     await Promise.all([chat.loadMoreChats(filter), node.pass(2000)]);
   assert.equal(chat.chats().length, 4);
 });
+
+it('says that a profile is loading until the node has sent it, or has rejected the call', async (t) => {
+  const node = nodeWith(t);
+  const chat = await node.start();
+  for (const [uid, respond] of [['bea', () => ({ channels: [] })],
+    ['cem', () => Response.json({ code: 'not_allowed' }, { status: 403 })]]) {
+    node.routes['/channel/get'] = respond;
+    assert.equal(chat.isProfileLoading(person(uid)), true);
+    await node.pass(2000);
+    assert.equal(chat.isProfileLoading(person(uid)), false);
+  }
+});
