@@ -145,15 +145,19 @@ test('a video has its cover and its shape, and one without a picture says so and
   });
 });
 
-test('a tap on Play does not open the actions of the message', async (t) => {
+test('a tap on Play does not open the actions, but one on the time or a long press does', async (t) => {
   const url = await upload('ida', 'jon', 'audio/wav', wave(300));
   await sendAs(node, 'ida', 'jon', JSON.stringify({ type: 8, url, duration: 300 }));
   const { page } = await tabOf(t, 'ida', 'person="jon"', phone);
   await page.tap('.play:enabled');
   await becomes(() => page.locator('audio').evaluate((x) => x.paused), false);
   assert.equal(await page.isVisible('.actions'), false);
-  await page.tap('.message time');
-  await page.getByRole('button', { name: 'Recall' }).waitFor();
+  for (const open of [() => page.tap('.message time'), () => page.dispatchEvent('.play', 'contextmenu')]) {
+    await open();
+    await page.getByRole('button', { name: 'Recall' }).waitFor();
+    await page.tap('.speed');
+    assert.equal(await page.isVisible('.actions'), false);
+  }
 });
 
 test('a voice message goes on during an answer, keeps its place, and ends with its message', async (t) => {

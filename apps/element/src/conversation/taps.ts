@@ -34,6 +34,14 @@ export function useTaps() {
       isTouch.current = false;
       mark(event);
     },
+    // A picture or a voice message is mostly a button, so a long press on that also opens the bar.
+    onContextMenu(event: MouseEvent) {
+      const message = (event.target as Element).closest('button')?.closest<HTMLElement>('.message');
+      if (!isTouch.current || !message) return;
+      event.preventDefault();
+      message.focus({ preventScroll: true });
+      message.removeAttribute('data-in-use');
+    },
     onFocusInCapture: mark,
     onClickCapture: mark,
   };
