@@ -112,15 +112,41 @@ released_holds::update(const std::vector<file_hold>& due, time_point now) {
   return res;
 }
 
+bool lies_ahead(std::uint64_t time_ms, std::uint64_t now_ms) {
+  constexpr std::uint64_t clock_error_ms_max = 60'000;
+  return time_ms > now_ms + clock_error_ms_max;
+}
+
+std::vector<file_hold> hold_waits::ended(std::vector<file_hold> first,
+                                         std::chrono::nanoseconds wait,
+                                         std::uint64_t now_ms, time_point now) {
+  const auto until = now_ms - std::min<std::uint64_t>(now_ms, whole_ms(wait));
+  const auto before = std::exchange(first_seen_, {});
+  std::erase_if(first, [&](const file_hold& x) {
+    if (x.waits_from <= until || now_ms == 0)
+      return x.waits_from > until;
+    const std::tuple state{x.group, x.id, x.version};
+    const auto known = before.find(state);
+    if (known == before.end() && !lies_ahead(x.waits_from, now_ms))
+      return true;
+    const auto since = known == before.end() ? now : known->second;
+    first_seen_.emplace(state, since);
+    return now - since < wait;
+  });
+  return first;
+}
+
 bool may_await_upload(const file_hold& x, std::uint64_t now_ms) {
   return x.phase == keyed::hold_phase::dead
          && x.revoked == keyed::revocation::erased
-         && now_ms < x.created + keyed::file_hold_row::upload_ms_max;
+         && now_ms < x.created + keyed::file_hold_row::upload_ms_max
+         && !lies_ahead(x.created, now_ms);
 }
 
 bool pauses_for_upload(const file_hold& x, std::uint64_t now_ms) {
   constexpr std::uint64_t pause_ms_max = 600'000;
   return may_await_upload(x, now_ms) && x.waits_from > x.changed
+         && !lies_ahead(x.waits_from, now_ms)
          && now_ms < x.waits_from
                        + std::min((x.waits_from - x.changed) / 4, pause_ms_max);
 }

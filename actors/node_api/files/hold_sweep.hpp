@@ -54,6 +54,27 @@ private:
     first_seen_;
 };
 
+/// True if a time in a hold is from a clock that was ahead. The `log_time` of a
+/// group stays there after the correction, so later holds get it too. Pure.
+bool lies_ahead(std::uint64_t time_ms, std::uint64_t now_ms);
+
+/// Finds the holds that have waited long enough in one phase. If a wait begins
+/// in the future, it measures that wait with the monotonic clock. Pure.
+class hold_waits {
+public:
+  using time_point = std::chrono::steady_clock::time_point;
+
+  /// Takes the first holds of the phase, and forgets all others. `now_ms` is 0
+  /// while the clock may be wrong. Only an erasure ends a wait then.
+  std::vector<file_hold> ended(std::vector<file_hold> first,
+                               std::chrono::nanoseconds wait,
+                               std::uint64_t now_ms, time_point now);
+
+private:
+  std::map<std::tuple<group_id, keyed::hold_id, std::uint64_t>, time_point>
+    first_seen_;
+};
+
 /// True if `x` is a dead hold of an erased user, and so young that its upload
 /// can still end. While a bucket lacks that file, the sweeper postpones the
 /// hold, so that the file stays pending. Pure.

@@ -15,13 +15,18 @@
 
 namespace jindou::actors {
 
-/// Reaches the files on the disk or in the bucket. Both functions block.
+/// Reaches the files on the disk or in the bucket. The functions block.
 struct file_store_access {
   /// True if the store lacks the file, and an upload can still add it.
   std::function<bool(const std::string& key)> can_still_get;
   /// A file that does not exist counts as deleted.
   /// Errors: the cause in words, without a secret or a signed address.
   std::function<result<void, std::string>(const std::string& key)> remove;
+  /// Finds out which of this node's uploads have reached the bucket. The last
+  /// call is at the stop of the node.
+  std::function<void(bool is_last)> look_for_uploads = {};
+  /// True if that function has work. This one does not block.
+  std::function<bool()> awaits_uploads = [] { return false; };
 };
 
 /// Any thread may call the functions.

@@ -39,10 +39,23 @@ waiting<void> file_sweeper::run() {
     turn_failed_ = false;
     if (file_store_of(options_.config->files) != file_store::none)
       co_await turn();
+    co_await look_for_uploads(false);
     if (!turn_failed_)
       context_.note_success();
     co_await context_.sleep_for(file_sweep_interval);
   }
+}
+
+waiting<void> file_sweeper::finish() {
+  return look_for_uploads(true);
+}
+
+waiting<void> file_sweeper::look_for_uploads(bool is_last) const {
+  if (!options_.files.awaits_uploads())
+    co_return;
+  auto job = [look = options_.files.look_for_uploads,
+              is_last](const std::stop_token&) { look(is_last); };
+  co_await context_.run_blocking(std::move(job));
 }
 
 waiting<void> file_sweeper::turn() {
@@ -148,21 +161,22 @@ waiting<void> file_sweeper::recount_uses() {
   }
 }
 
-waiting<file_sweeper::holds> file_sweeper::may_end(phase in,
-                                                   std::uint64_t until) const {
-  auto res = co_await due(in, until);
+waiting<file_sweeper::holds> file_sweeper::may_end(phase in) const {
+  auto res = co_await due(in, INT64_MAX);
   std::erase_if(res, [this](const auto& x) { return !recount_.may_end(x); });
   co_return res;
 }
 
 waiting<void> file_sweeper::end_waits(std::uint64_t now) {
   const auto delay = delete_delay_of(options_.config->files);
-  const auto released
-    = co_await may_end(phase::released, time_before(now, delay));
+  auto released = co_await may_end(phase::released);
+  released
+    = delete_delays_.ended(std::move(released), delay, now, context_.now());
   auto all = released_.update(released, context_.now());
   const auto unsent_age = options_.config->files.unsent_age;
-  const auto unsent
-    = co_await may_end(phase::unsent, time_before(now, unsent_age));
+  auto unsent = co_await may_end(phase::unsent);
+  unsent
+    = unsent_waits_.ended(std::move(unsent), unsent_age, now, context_.now());
   for (const auto& x : unsent)
     all.push_back(finding_of(x, command::sweep_result::unused));
   co_await store(std::move(all));

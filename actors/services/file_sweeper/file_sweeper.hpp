@@ -18,12 +18,14 @@ public:
   file_sweeper(service_context& context, file_sweeper_options options);
 
   waiting<void> run() override;
+  waiting<void> finish() override;
 
 private:
   using clock = service_context::clock;
   using phase = keyed::hold_phase;
   using holds = std::vector<file_hold>;
 
+  waiting<void> look_for_uploads(bool is_last) const;
   waiting<void> turn();
   std::uint64_t cluster_ms() const;
   waiting<holds> due(phase in, std::uint64_t until) const;
@@ -33,7 +35,7 @@ private:
   waiting<bool> count_files();
   void report_waiting(const holds& dead) const;
   waiting<void> recount_uses();
-  waiting<holds> may_end(phase in, std::uint64_t until) const;
+  waiting<holds> may_end(phase in) const;
   waiting<void> end_waits(std::uint64_t now);
   waiting<void> delete_files(holds dead);
   waiting<bool> is_paused() const;
@@ -41,6 +43,8 @@ private:
 
   service_context& context_;
   file_sweeper_options options_;
+  hold_waits unsent_waits_;
+  hold_waits delete_delays_;
   released_holds released_;
   use_recount recount_;
   bool turn_failed_ = false;

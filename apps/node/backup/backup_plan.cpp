@@ -1,7 +1,6 @@
 #include "apps/node/backup/backup_plan.hpp"
 
 #include <algorithm>
-#include <cstdlib>
 #include <utility>
 
 namespace jindou::app {
@@ -9,6 +8,14 @@ namespace jindou::app {
 namespace {
 
 constexpr std::int64_t backup_retry_s = 3'600;
+
+/// A small correction of the clock causes no further backup.
+constexpr std::int64_t backup_clock_error_s_max = 60;
+
+/// A time in the future is from a clock that was ahead.
+bool is_recent(std::int64_t time, std::int64_t age, std::int64_t now) {
+  return time <= now && now - time < age;
+}
 
 /// A problem is reported when the last good backup reaches this age. For daily
 /// backups, it is 30 hours. That allows for the longest day (25 hours) and for
@@ -37,9 +44,10 @@ backup_plan::backup_plan(backup_times times, std::int64_t whole,
 bool backup_plan::due(std::int64_t now) const {
   // Compare with != instead of >. Otherwise a backup that was made while the
   // clock was years ahead would prevent all later backups.
-  return times_.last_before(now) != times_.last_before(whole_)
-         && std::abs(now - failed_)
-              >= std::min(backup_retry_s, times_.interval_s);
+  return (times_.last_before(now) != times_.last_before(whole_)
+          || whole_ > now + backup_clock_error_s_max)
+         && !is_recent(failed_, std::min(backup_retry_s, times_.interval_s),
+                       now);
 }
 
 void backup_plan::made(std::int64_t begun, std::string warning) {
@@ -68,7 +76,8 @@ std::string backup_plan::fault(std::int64_t now) const {
   auto hours = (now - good_) / 3'600;
   if (fault_.empty() && hours >= backup_late_hours(times_.interval_s))
     return "no good scheduled backup for " + std::to_string(hours) + " hours";
-  return fault_.empty() && now - lost_ < backup_retry_s ? loss_ : fault_;
+  return fault_.empty() && is_recent(lost_, backup_retry_s, now) ? loss_
+                                                                 : fault_;
 }
 
 } // namespace jindou::app

@@ -1,7 +1,6 @@
 #include "apps/node/backup/command_plan.hpp"
 
 #include <algorithm>
-#include <cstdlib>
 #include <utility>
 
 namespace jindou::app {
@@ -20,7 +19,7 @@ bool command_plan::due(std::int64_t begun, std::int64_t now) const {
     return true;
   // If the newest backup is lost, an older one must not become the newest copy.
   return begun == begun_ && !failure_.empty()
-         && std::abs(now - ended_) >= retry_s_;
+         && (now < ended_ || now - ended_ >= retry_s_);
 }
 
 void command_plan::ended(std::int64_t begun, std::int64_t now,

@@ -86,6 +86,12 @@ TEST(command_plan_test, continues_after_the_clock_was_ahead) {
   EXPECT_TRUE(plan.due(100, 200));
 }
 
+TEST(command_plan_test, does_not_wait_after_a_failure_that_lies_ahead) {
+  command_plan plan;
+  plan.ended(100, 230, "failed");
+  EXPECT_TRUE(plan.due(100, 200));
+}
+
 TEST(command_plan_test, waits_longer_after_each_failure) {
   command_plan plan;
   std::int64_t now = 200;

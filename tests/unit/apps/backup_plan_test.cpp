@@ -51,6 +51,16 @@ TEST_F(backup_plan_test, continues_after_the_clock_was_ahead) {
   EXPECT_TRUE(plan.due(today + hour));
 }
 
+TEST_F(backup_plan_test, waits_for_no_time_that_lies_ahead) {
+  plan.lost(today - 24 * hour, today + 9 * hour, "gone");
+  EXPECT_EQ(plan.fault(today + hour), "");
+  plan.made(today + 9 * hour, "");
+  EXPECT_TRUE(plan.due(today + hour)) << "the series ignores that backup";
+  EXPECT_FALSE(plan.due(today + 9 * hour - 1));
+  plan.failed(today + 24 * hour + 600, "full");
+  EXPECT_TRUE(plan.due(today + 24 * hour));
+}
+
 TEST_F(backup_plan_test, tries_again_an_hour_after_a_failure) {
   plan.failed(today + 24 * hour, "full");
   EXPECT_FALSE(plan.due(today + 25 * hour - 1));

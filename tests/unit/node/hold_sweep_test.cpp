@@ -240,6 +240,37 @@ TEST(awaited_upload_test, looks_again_after_growing_pauses_and_for_a_day) {
   EXPECT_FALSE(actors::may_await_upload(x, 0));
 }
 
+TEST(awaited_upload_test, does_not_wait_for_a_hold_that_lies_ahead) {
+  file_hold x;
+  x.phase = keyed::hold_phase::dead;
+  x.revoked = keyed::revocation::erased;
+  x.waits_from = 8 * 3'600'000;
+  EXPECT_FALSE(actors::pauses_for_upload(x, 0));
+  x.created = x.waits_from;
+  EXPECT_FALSE(actors::may_await_upload(x, 0));
+}
+
+TEST(hold_waits_test, measures_a_wait_that_begins_in_the_future) {
+  constexpr std::uint64_t hour_ms = 3'600'000;
+  actors::hold_waits waits;
+  file_hold x;
+  const auto has_ended = [&](std::uint64_t now_ms, int minutes) {
+    const actors::hold_waits::time_point now{std::chrono::minutes{minutes}};
+    return !waits.ended({x}, std::chrono::hours{1}, now_ms, now).empty();
+  };
+  EXPECT_TRUE(has_ended(0, 0)) << "an erasure needs no clock";
+  x.waits_from = 10 * hour_ms;
+  EXPECT_FALSE(has_ended(10 * hour_ms, 0));
+  EXPECT_FALSE(has_ended((11 * hour_ms) - 1, 100));
+  EXPECT_TRUE(has_ended(11 * hour_ms, 100));
+  EXPECT_FALSE(has_ended(2 * hour_ms, 100));
+  EXPECT_FALSE(has_ended(3 * hour_ms, 159));
+  EXPECT_TRUE(has_ended(3 * hour_ms, 160));
+  ++x.version;
+  EXPECT_FALSE(has_ended(3 * hour_ms, 161));
+  EXPECT_FALSE(has_ended(0, 300)) << "the clock may be wrong";
+}
+
 TEST(released_holds_test, waits_again_after_each_change_of_a_hold) {
   using std::chrono::seconds;
   const actors::released_holds::time_point start;

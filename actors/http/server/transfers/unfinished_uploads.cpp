@@ -15,6 +15,13 @@ auto uploads_with_prefix(auto& all, std::string_view prefix) {
                                all.lower_bound(std::string{prefix} + '~')};
 }
 
+/// An address is valid for minutes. A much later end is from a wrong clock.
+bool has_address_expired(const unfinished_uploads::upload& x,
+                         std::int64_t now_ms) {
+  constexpr std::int64_t ahead_ms_max = 3'600'000;
+  return now_ms > x.expires_ms || x.expires_ms > now_ms + ahead_ms_max;
+}
+
 } // namespace
 
 void unfinished_uploads::add(upload x) {
@@ -63,7 +70,8 @@ unfinished_uploads::abandoned(std::string_view prefix,
   const std::lock_guard guard{mutex_};
   std::vector<upload> res;
   for (const auto& [key, x] : uploads_with_prefix(all_, prefix))
-    if (x.running == 0 && (x.was_interrupted || now_ms > x.what.expires_ms))
+    if (x.running == 0
+        && (x.was_interrupted || has_address_expired(x.what, now_ms)))
       res.push_back(x.what);
   return res;
 }
