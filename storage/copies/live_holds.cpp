@@ -9,8 +9,9 @@
 
 namespace jindou::storage {
 
-stored_holds::stored_holds(std::string dir, duplicate_window window)
-    : dir_(std::move(dir)), window_(window) {
+stored_holds::stored_holds(std::string dir, duplicate_window window,
+                           std::string notes_dir)
+    : dir_(std::move(dir)), window_(window), notes_dir_(std::move(notes_dir)) {
   // nop
 }
 
@@ -62,6 +63,10 @@ result<void> stored_holds::open() {
     return error{fault::corrupt, 0, 0,
                  "the holds of files are not known: " + *damage};
   store_ = *std::move(opened);
+  // A note begins before the first use of its key, and ends after the arrival.
+  // So it is read after the store, and before the files.
+  if (!notes_dir_.empty())
+    awaited_ = read_awaited_uploads(awaited_uploads_path(notes_dir_));
   return {};
 }
 
@@ -80,6 +85,7 @@ live_holds::found_file stored_holds::next_live(hold_merge& from) {
     return done.error();
   for (;;) {
     if (auto x = from.next()) {
+      x->is_used = x->is_used && !awaited_.contains(x->key);
       // The key becomes a path, and can come from a corrupt store.
       if (x->is_live && is_file_key(x->key))
         return x;

@@ -2,6 +2,7 @@
 
 #include "messages/files/hold_merge.hpp"
 #include "messages/log/state/duplicate_window.hpp"
+#include "storage/copies/awaited_uploads.hpp"
 #include "storage/error.hpp"
 
 #include <memory>
@@ -33,7 +34,9 @@ public:
 /// Errors: those of `offline_store`. A corrupt group is one too.
 class stored_holds final : public live_holds {
 public:
-  explicit stored_holds(std::string dir, duplicate_window window = {});
+  /// No file counts as used whose upload the data directory `notes_dir` awaits.
+  explicit stored_holds(std::string dir, duplicate_window window = {},
+                        std::string notes_dir = {});
   ~stored_holds() override;
 
   found_file after(const std::string& key) override;
@@ -47,6 +50,8 @@ private:
 
   std::string dir_;
   duplicate_window window_;
+  std::string notes_dir_;
+  awaited_uploads awaited_;
   std::unique_ptr<offline_store> store_;
   std::optional<hold_merge> walk_;
   /// The last key that `walk_` has returned.

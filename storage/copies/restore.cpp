@@ -1,5 +1,6 @@
 #include "storage/copies/restore.hpp"
 
+#include "storage/copies/awaited_uploads.hpp"
 #include "storage/copies/secret_copies.hpp"
 #include "storage/log/row_writer.hpp"
 #include "storage/plain_file.hpp"
@@ -149,6 +150,10 @@ result<restored_store> fill(data_folder& folder, const restore_folders& dirs,
         : restore_files(dirs.backup, manifest->files, dirs.files, progress);
   if (!files)
     return files.error();
+  done = copy_awaited_uploads(copy_awaited_uploads_path(dirs.backup),
+                              awaited_uploads_path(dirs.data));
+  if (!done)
+    return done.error();
   auto differing = restore_secrets(dirs.backup, dirs.data);
   if (!differing)
     return differing.error();

@@ -7,6 +7,7 @@
 #include "messages/basics/visible_text.hpp"
 #include "messages/files/file_status.hpp"
 #include "messages/scheduling/thread_names.hpp"
+#include "storage/copies/awaited_uploads.hpp"
 #include "storage/copies/file_folder.hpp"
 #include "storage/offline/offline_store.hpp"
 #include "storage/state/reads/file_reads.hpp"
@@ -52,6 +53,8 @@ class used_files_check {
 public:
   explicit used_files_check(const configs::options& chosen)
       : chosen_(chosen),
+        awaited_(storage::read_awaited_uploads(
+          storage::awaited_uploads_path(chosen.node.data_dir))),
         copies_(file_store_of(chosen.files) == file_store::disk
                     && !chosen.backup.dir.empty()
                   ? backups_at(chosen.backup.dir, chosen)
@@ -100,12 +103,14 @@ private:
       30s);
     if (!found)
       return found.error();
+    const auto is_awaited = !x.sum && awaited_.contains(key);
     // A permanent hold begins before its upload, which may never have arrived.
     if (!found->exists)
-      return x.hold.uses == 0 && !x.sum ? file_verdict::unconfirmed
-                                        : file_verdict::missing;
+      return is_awaited || (x.hold.uses == 0 && !x.sum)
+               ? file_verdict::unconfirmed
+               : file_verdict::missing;
     if (found->differs_from(x.hold.size))
-      return file_verdict::damaged;
+      return is_awaited ? file_verdict::unconfirmed : file_verdict::damaged;
     if (!x.sum)
       return file_verdict::sound;
     const auto sum
@@ -164,6 +169,7 @@ private:
   }
 
   const configs::options& chosen_;
+  storage::awaited_uploads awaited_;
   storage::saved_copies copies_;
   std::uint64_t checked_ = 0;
   std::uint64_t missing_ = 0;

@@ -53,7 +53,7 @@ int restore_missing_files(const configs::options& chosen) {
                               + " has no backup that contains files. Only "
                                 "backups that this system user owns count");
   storage::saved_copies copies{std::move(backups)};
-  storage::stored_holds holds{data_dir, window_of(chosen)};
+  storage::stored_holds holds{data_dir, window_of(chosen), data_dir};
   const auto dir = files_folder_of(chosen);
   const auto done = storage::restore_held_files(copies, holds, dir);
   if (!done)
