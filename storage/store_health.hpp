@@ -22,6 +22,9 @@ public:
   std::atomic<std::uint64_t> free_bytes{0};
   /// The free pages of the store, as far as they count as free space.
   std::atomic<std::uint64_t> reusable_bytes{0};
+  /// The old backups that the node deletes when messages need their space. The
+  /// service of the backups sets it.
+  std::atomic<std::uint64_t> spare_backup_bytes{0};
   write_timer writing;
   /// What keeps new messages out, in words; null: nothing does.
   std::atomic<std::shared_ptr<const std::string>> lacks{};

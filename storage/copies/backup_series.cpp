@@ -56,14 +56,20 @@ std::string damage_text(const error& x) {
   return x.context + ": " + std::generic_category().message(x.os_errno);
 }
 
-result<void> remove_backup_folder(const std::string& path) {
+} // namespace
+
+std::string stamp_of_backup(const std::string& path) {
+  return stamp_of_file(copy_manifest_path(path))
+         + stamp_of_file(copy_store_path(path))
+         + stamp_of_file(copy_file_list_path(path));
+}
+
+result<void> remove_backup(const std::string& path) {
   drop_copy(path);
   if (::rmdir(path.c_str()) != 0)
     return system_error(errno, "remove " + path);
   return {};
 }
-
-} // namespace
 
 int backup_series::entry::rank() const {
   return std::max(suspect ? 1 : 0, damage.empty() ? 0 : 2);
@@ -119,20 +125,20 @@ backup_series::newest_first(std::int64_t now) const {
     auto rest = ::strptime(name.c_str(), (prefix_ + series_time_format).c_str(),
                            &begun);
     if (rest == nullptr || (*rest != '\0' && rest != suspect_suffix)
-        || ::timegm(&begun) > now || i->is_symlink(code))
+        || i->is_symlink(code))
       continue;
-    auto manifest = copy_manifest_path(i->path());
     res.push_back({.path = i->path(),
                    .begun = ::timegm(&begun),
                    .suspect = *rest != '\0',
-                   .whole = !is_absent(manifest),
-                   .stamp = stamp_of_file(manifest)
-                            + stamp_of_file(copy_store_path(i->path()))
-                            + stamp_of_file(copy_file_list_path(i->path()))});
+                   .whole = !is_absent(copy_manifest_path(i->path())),
+                   .stamp = stamp_of_backup(i->path()),
+                   .is_ahead = ::timegm(&begun) > now});
     if (struct stat x{}; ::stat(copy_store_path(i->path()).c_str(), &x) == 0)
       res.back().bytes = static_cast<std::uint64_t>(x.st_size);
   }
-  std::ranges::sort(res, std::greater{}, &entry::begun);
+  std::ranges::sort(res, std::greater{}, [](const entry& x) {
+    return std::pair{!x.is_ahead, x.begun};
+  });
   return res;
 }
 
@@ -154,12 +160,17 @@ std::vector<backup_series::loss> backup_series::scan(std::int64_t now) {
   auto before = std::exchange(known_, newest_first(now));
   std::vector<loss> res;
   for (const auto& x : before)
-    if (x.is_good() && is_absent(copy_manifest_path(x.path)))
+    if (x.is_good() && !x.is_ahead && is_absent(copy_manifest_path(x.path)))
       res.push_back({x.path, x.begun, {}});
+  auto has_new_ahead = false;
   for (auto& x : known_) {
     auto found = std::ranges::find(before, x.path, &entry::path);
-    const auto old = found == before.end() ? entry{} : *found;
+    auto old = found == before.end() ? entry{} : *found;
+    has_new_ahead = has_new_ahead || (x.is_ahead && !old.is_ahead);
+    x.follows_ahead = old.follows_ahead;
     if (old.stamp == x.stamp) {
+      old.is_ahead = x.is_ahead;
+      old.verified = std::min(old.verified, now); // The clock can go back.
       x = old;
     } else if (x.whole) {
       x.made_by = old.made_by;
@@ -168,6 +179,8 @@ std::vector<backup_series::loss> backup_series::scan(std::int64_t now) {
         res.push_back({x.path, x.begun, x.damage});
     }
   }
+  for (auto& x : known_)
+    x.follows_ahead = x.follows_ahead && !has_new_ahead;
   return res;
 }
 
@@ -182,6 +195,15 @@ void backup_series::join_cluster(const std::string& origin) {
 void backup_series::expect(std::string path, std::int64_t begun) {
   known_.insert(known_.begin(),
                 {std::move(path), begun, false, true, owner::own});
+  known_.front().follows_ahead = true;
+}
+
+void backup_series::forget(const std::string& path) {
+  std::erase_if(known_, [&path](const entry& x) { return x.path == path; });
+}
+
+bool backup_series::knows(const std::string& path) const {
+  return std::ranges::count(known_, path, &entry::path) != 0;
 }
 
 void backup_series::expire(std::int64_t time) {
@@ -211,6 +233,7 @@ backup_series::verify_next(std::int64_t now, const progress_fun& go_on) {
         !listed_sound)
       sound = listed_sound.error();
   x->verified = now;
+  x->was_verified = true;
   // The earlier error may have been temporary, so a backup can recover.
   auto was_sound = std::exchange(x->damage, {}).empty();
   if (sound) {
@@ -227,7 +250,7 @@ backup_series::verify_next(std::int64_t now, const progress_fun& go_on) {
 backup_series::summary backup_series::look() const {
   summary res;
   for (const auto& x : known_) {
-    if (!x.whole)
+    if (!x.whole || x.is_ahead)
       continue;
     if (!x.damage.empty()) {
       res.corrupt.push_back(x.path);
@@ -252,12 +275,33 @@ std::vector<backup_series::listed> backup_series::list() const {
   std::vector<listed> res;
   res.reserve(known_.size());
   for (const auto& x : known_)
-    res.push_back({x.path, x.begun, x.state(), x.bytes});
+    if (!x.is_ahead)
+      res.push_back({x.path, x.begun, x.state(), x.bytes});
   return res;
 }
 
+std::vector<backup_facts> backup_series::facts() const {
+  std::vector<backup_facts> res;
+  for (const auto& x : known_)
+    if (x.whole)
+      res.push_back({.path = x.path,
+                     .stamp = x.stamp,
+                     .files = x.files,
+                     .is_own = x.made_by == owner::own,
+                     .is_suspect = x.suspect,
+                     .is_corrupt = !x.damage.empty(),
+                     .is_verified = x.was_verified,
+                     .is_ahead = x.is_ahead,
+                     .follows_ahead = x.follows_ahead});
+  return res;
+}
+
+bool backup_series::is_marked_suspect(std::string_view path) {
+  return path.ends_with(suspect_suffix);
+}
+
 result<void> backup_series::mark_suspect(const std::string& path) {
-  if (path.ends_with(suspect_suffix))
+  if (is_marked_suspect(path))
     return {};
   auto marked = path + std::string{suspect_suffix};
   if (std::rename(path.c_str(), marked.c_str()) != 0)
@@ -273,7 +317,7 @@ result<void> backup_series::prune(std::size_t keep) {
   auto newcomer = !look().foreign.empty();
   auto verified = !has_unverified();
   auto is_protected = [&](const entry& x) {
-    return (newcomer && !x.suspect)
+    return (newcomer && !x.suspect) || (x.whole && x.is_ahead)
            || (x.whole && (x.made_by != owner::own || !verified));
   };
   // The numbers of newer backups that stay: the good ones, those that are good
@@ -294,7 +338,7 @@ result<void> backup_series::prune(std::size_t keep) {
   for (auto& x : std::exchange(known_, {})) {
     if (stays(x))
       known_.push_back(std::move(x));
-    else if (auto done = remove_backup_folder(x.path); !done)
+    else if (auto done = remove_backup(x.path); !done)
       res = done;
   }
   return res;

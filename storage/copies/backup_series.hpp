@@ -2,6 +2,7 @@
 
 #include "storage/copies/copy_identity.hpp"
 #include "storage/copies/copy_manifest.hpp"
+#include "storage/copies/spare_backups.hpp"
 #include "storage/error.hpp"
 
 #include <cstddef>
@@ -12,6 +13,12 @@
 #include <vector>
 
 namespace jindou::storage {
+
+/// Returns a text that changes when the store, the list of files or the
+/// manifest of a backup is written, replaced or removed.
+std::string stamp_of_backup(const std::string& path);
+
+result<void> remove_backup(const std::string& path);
 
 /// Manages the scheduled backups of one node in one directory. It recognizes
 /// them by their names, such as `node-1-2026-12-25T030000Z`. It never touches
@@ -37,8 +44,8 @@ public:
   };
 
   /// Reads the directory, and inspects the backups that are new or changed.
-  /// Returns each loss once. Backups dated after `now` are ignored, because
-  /// they were named while the clock was wrong.
+  /// Returns each loss once. Backups dated after `now` were named while the
+  /// clock was wrong. They are verified, but only `facts` returns them.
   std::vector<loss> scan(std::int64_t now);
 
   /// Tells the series that the store belongs to the cluster with this
@@ -48,6 +55,11 @@ public:
   /// Records a good backup that was just made, so that the next `scan` notices
   /// if it is already gone.
   void expect(std::string path, std::int64_t begun);
+
+  /// Records that the node has removed a backup, so that it is no loss.
+  void forget(const std::string& path);
+
+  bool knows(const std::string& path) const;
 
   /// Makes the verifications before `time` count no longer.
   void expire(std::int64_t time);
@@ -91,10 +103,15 @@ public:
   /// Returns the backups of the last scan, newest first.
   std::vector<listed> list() const;
 
+  /// Returns the finished backups, in the order for `spare_backups`.
+  std::vector<backup_facts> facts() const;
+
   /// Marks a backup as suspect by adding `.doubtful` to its name. This is for a
   /// backup that may lack messages or was made from a corrupt store. `prune`
   /// never removes a good backup in favor of a suspect one.
   static result<void> mark_suspect(const std::string& path);
+
+  static bool is_marked_suspect(std::string_view path);
 
   /// Removes unfinished backups. If all backups are verified, it also removes
   /// each one for which `keep` newer ones exist that are at least as reliable.
@@ -110,13 +127,16 @@ private:
     std::int64_t begun = 0;
     bool suspect = false, whole = false;
     owner made_by = owner::unknown;
-    /// Changes when a file of the backup is written, replaced or removed.
     std::string stamp = {};
     std::string damage = {};
     /// When the checksum was last verified, or 0.
     std::int64_t verified = 0;
     std::uint64_t bytes = 0;
     listed_files files = {};
+    /// Unlike `verified`, it does not expire.
+    bool was_verified = false;
+    /// See `backup_facts`.
+    bool is_ahead = false, follows_ahead = false;
 
     /// Returns 0 for a good backup, 1 for a suspect and 2 for a corrupt one.
     int rank() const;
@@ -132,7 +152,7 @@ private:
   std::string dir_;
   std::string prefix_;
   store_lineage store_;
-  /// The result of the last scan, newest first.
+  /// The result of the last scan, newest first. Those that are ahead come last.
   std::vector<entry> known_;
 };
 

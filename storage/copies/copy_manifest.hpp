@@ -17,8 +17,7 @@ using progress_fun
 /// Counts the files with a live hold that a backup has found missing or damaged
 /// in `files.dir`.
 struct missing_files {
-  /// Nothing brings a lost file back, and any user can name a file whose upload
-  /// never arrived. So a loss needs attention only for a day.
+  /// Nothing brings a lost file back. So a loss needs attention only for a day.
   static constexpr std::uint64_t new_loss_ms = 86'400'000;
 
   /// Those that an earlier backup had.
@@ -29,7 +28,9 @@ struct missing_files {
   std::uint64_t lost_at = 0;
 
   bool has_new_loss(std::uint64_t now_ms) const {
-    return lost != 0 && now_ms < lost_at + new_loss_ms;
+    // `lost_at` lies in the future if the clock was ahead.
+    return lost != 0 && now_ms < lost_at + new_loss_ms
+           && lost_at < now_ms + new_loss_ms;
   }
 
   bool operator==(const missing_files&) const = default;

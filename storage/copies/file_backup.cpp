@@ -289,7 +289,9 @@ private:
                           : plan_.earlier.front().manifest.files.missing;
     auto res = missing_;
     if (res.lost != 0)
-      res.lost_at = res.lost > before.lost ? plan_.now_ms : before.lost_at;
+      res.lost_at = res.lost > before.lost
+                      ? plan_.now_ms
+                      : std::min(before.lost_at, plan_.now_ms);
     return res;
   }
 
@@ -324,6 +326,8 @@ private:
   }
 
   bool has_space_for(std::uint64_t bytes) const {
+    if (free_bytes() < plan_.free_min + bytes && plan_.make_space)
+      plan_.make_space(plan_.free_min + bytes);
     return free_bytes() >= plan_.free_min + bytes;
   }
 

@@ -6,6 +6,7 @@
 #include "storage/error.hpp"
 
 #include <cstdint>
+#include <functional>
 #include <optional>
 #include <string>
 #include <vector>
@@ -25,6 +26,9 @@ struct file_backup_plan {
   std::uint64_t now_ms = 0;
   /// The bytes that must stay free on the disk of `to`.
   std::uint64_t free_min = 0;
+  /// Gets the free bytes that the backup needs, if the disk has less. It may
+  /// delete earlier backups, but not the last copy of a file.
+  std::function<void(std::uint64_t)> make_space = {};
 };
 
 struct saved_files {

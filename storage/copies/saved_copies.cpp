@@ -5,6 +5,7 @@
 #include <functional>
 #include <set>
 #include <sys/stat.h>
+#include <tuple>
 #include <unistd.h>
 #include <utility>
 
@@ -25,8 +26,7 @@ std::vector<earlier_backup> backups_in(const std::vector<std::string>& parents,
         || (x.st_uid != ::geteuid() && x.st_uid != target.st_uid)
         || !seen.emplace(x.st_dev, x.st_ino).second)
       return;
-    if (const auto said = read_manifest(path);
-        said && said->files.count != 0 && said->made <= now_ms)
+    if (const auto said = read_manifest(path); said && said->files.count != 0)
       res.push_back({path, *said, x.st_dev == target.st_dev});
   };
   for (const auto& parent : parents) {
@@ -35,8 +35,9 @@ std::vector<earlier_backup> backups_in(const std::vector<std::string>& parents,
          !code && i != end(i); i.increment(code))
       consider(i->path());
   }
-  std::ranges::sort(res, std::greater{}, [](const earlier_backup& x) {
-    return std::pair{x.allows_links, x.manifest.made};
+  std::ranges::sort(res, std::greater{}, [now_ms](const earlier_backup& x) {
+    return std::tuple{x.allows_links, x.manifest.made <= now_ms,
+                      x.manifest.made};
   });
   return res;
 }

@@ -18,9 +18,10 @@ struct earlier_backup {
   bool allows_links = false;
 };
 
-/// Returns the whole backups with files in the folders `parents`, made up to
-/// `now_ms`. Those that allow links to `dir` come first, then the newest. Each
-/// belongs to this user or to the owner of `dir`.
+/// Returns the whole backups with files in the folders `parents`. Those that
+/// allow links to `dir` come first, then the newest. One that is dated after
+/// `now_ms` counts as the oldest. Each belongs to this user or to the owner of
+/// `dir`.
 std::vector<earlier_backup> backups_in(const std::vector<std::string>& parents,
                                        const std::string& dir,
                                        std::uint64_t now_ms);

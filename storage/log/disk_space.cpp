@@ -19,7 +19,9 @@ void disk_space::measured(std::uint64_t free, std::uint64_t reserved,
                           bool stuck) {
   free_ = free;
   reserved_ = reserved;
-  low_ = free + reusable() < (low_ ? wanted() : limits_.free_min)
+  // Until their deletion, the disk itself must have space for the writes.
+  const auto spare = free >= wanted_outside() ? spare_backups_ : 0;
+  low_ = free + reusable() + spare < (low_ ? wanted() : limits_.free_min)
          || (low_ && stuck);
   exhausted_ = low_ && (stuck || free < least_space);
 }

@@ -43,6 +43,12 @@ public:
     free_pages_ = bytes;
   }
 
+  /// Sets the size of the backups that the node deletes to make space. Call it
+  /// before `measured`.
+  void spare_backups(std::uint64_t bytes) {
+    spare_backups_ = bytes;
+  }
+
   /// Returns the part of the free pages that counts as free space. It is 0 if
   /// the disk itself lacks the space for the write-ahead log.
   std::uint64_t reusable() const;
@@ -68,6 +74,7 @@ private:
   std::uint64_t free_ = 0;
   std::uint64_t reserved_ = 0;
   std::uint64_t free_pages_ = 0;
+  std::uint64_t spare_backups_ = 0;
   bool low_ = false;
   bool exhausted_ = false;
 };

@@ -154,6 +154,7 @@ void log_writer_state::probe() {
   // Where nothing is written nobody else would notice.
   if (auto there = options_.store->look_at_files(); !there)
     fail(there.error());
+  watch_.count_spare_backups();
   auto free = options_.free_bytes ? result<std::uint64_t>{options_.free_bytes()}
                                   : options_.store->free_bytes();
   if (free) // Otherwise the next write shows whether there is space.

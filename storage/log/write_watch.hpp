@@ -30,6 +30,12 @@ public:
     return obstacle_;
   }
 
+  /// Call it before the free space is measured. A backup that is deleted in
+  /// between then counts twice, and not never.
+  void count_spare_backups() {
+    space_.spare_backups(health_->spare_backup_bytes);
+  }
+
   /// Takes a measurement of the free space. `work_waits` is true if a state
   /// checkpoint or other work waits to be written.
   void measured(std::uint64_t free_bytes, bool work_waits);

@@ -67,6 +67,35 @@ TEST_F(backup_series_test, keeps_the_last_backup_that_has_all_files) {
   EXPECT_FALSE(series.look().files.is_partial);
 }
 
+TEST_F(backup_series_test, makes_a_backup_of_the_future_spare_after_a_new_one) {
+  const auto spare = [this] {
+    std::vector<std::string> res;
+    const auto all = series.facts();
+    for (const auto i : spare_backups(all, backup_proof::verified))
+      res.push_back(all[i].path);
+    return res;
+  };
+  for (const auto begun : {now + 1, now + 2, std::int64_t{1}})
+    make(begun);
+  EXPECT_EQ(rotate(1), "1");
+  EXPECT_EQ(series.look().good, 1);
+  series.expire(now + 1);
+  EXPECT_EQ(spare(), std::vector{path(now + 1)});
+  make(2);
+  series.expect(path(2), 2);
+  EXPECT_EQ(rotate(1), "2");
+  EXPECT_EQ(spare(), (std::vector{path(now + 1), path(now + 2)}));
+}
+
+TEST_F(backup_series_test, reports_no_loss_of_a_backup_that_it_has_forgotten) {
+  make(1);
+  make(2);
+  EXPECT_EQ(rotate(2), "12");
+  ASSERT_TRUE(remove_backup(path(1)));
+  series.forget(path(1));
+  EXPECT_TRUE(series.scan(now).empty());
+}
+
 TEST_F(backup_series_test, takes_a_backup_without_its_list_for_corrupt) {
   make(1);
   make(2, {.count = 1});

@@ -22,6 +22,17 @@ TEST_F(disk_space_test, acts_before_a_write_must_fail) {
   EXPECT_TRUE(aut.low());
 }
 
+TEST_F(disk_space_test, counts_spare_backups_while_the_disk_takes_writes) {
+  aut.spare_backups(90 * mib);
+  aut.measured(13 * mib, 20 * mib);
+  EXPECT_FALSE(aut.low());
+  aut.measured(12 * mib, 20 * mib);
+  EXPECT_TRUE(aut.low());
+  aut.spare_backups(80 * mib);
+  aut.measured(19 * mib, 20 * mib);
+  EXPECT_TRUE(aut.low());
+}
+
 TEST_F(disk_space_test, asked_for_the_reserve_that_it_had) {
   aut.measured(0, 20 * mib);
   EXPECT_EQ(aut.what_lacks(),

@@ -1,3 +1,4 @@
+#include "storage/copies/backup_contents.hpp"
 #include "storage/copies/file_backup.hpp"
 #include "storage/copies/file_check.hpp"
 #include "storage/copies/file_restore.hpp"
@@ -8,6 +9,7 @@
 #include <chrono>
 #include <filesystem>
 #include <fstream>
+#include <initializer_list>
 #include <iterator>
 #include <map>
 #include <string>
@@ -93,6 +95,13 @@ protected:
                              go_on);
     EXPECT_TRUE(seal_copy(dir(n), n, go_on, res->listed));
     return *res;
+  }
+
+  std::vector<backup_facts> facts_of(std::initializer_list<int> all) const {
+    std::vector<backup_facts> res;
+    for (const auto n : all)
+      res.push_back({.path = dir(n)});
+    return res;
   }
 
   void hold_both() {
@@ -193,10 +202,10 @@ TEST_F(file_backup_test, copies_what_the_previous_backup_has_lost) {
   EXPECT_TRUE(bad_files(2).empty());
 }
 
-TEST_F(file_backup_test, links_to_no_corrupt_unfinished_or_future_backup) {
+TEST_F(file_backup_test, links_to_no_corrupt_or_unfinished_backup) {
   back_up(1);
   write(live(c), "third");
-  for (int n : {2, 3, 9})
+  for (int n : {2, 3})
     back_up(n);
   std::fstream{copy_file_list_path(dir(2))} << '2';
   fs::remove(copy_manifest_path(dir(3)));
@@ -205,6 +214,61 @@ TEST_F(file_backup_test, links_to_no_corrupt_unfinished_or_future_backup) {
   EXPECT_FALSE(fs::equivalent(saved(2, c), saved(4, c)));
   EXPECT_FALSE(fs::equivalent(saved(3, c), saved(4, c)));
   EXPECT_EQ(earlier(4).size(), 3U);
+}
+
+TEST_F(file_backup_test, takes_a_backup_of_the_future_for_the_oldest) {
+  hold_both();
+  holds.add(c, 5);
+  back_up(9);
+  fs::remove(live(b));
+  EXPECT_EQ(back_up(1).listed.missing, (missing_files{1, 1, 1}));
+  EXPECT_TRUE(fs::equivalent(saved(9, a), saved(1, a)));
+  EXPECT_EQ(earlier(2).at(0).dir, dir(1));
+  EXPECT_FALSE((missing_files{0, 1, 86'400'009}.has_new_loss(9)));
+}
+
+TEST_F(file_backup_test, measures_a_file_only_at_its_last_hard_link) {
+  const auto frees_a = [](std::vector<backup_facts> all) {
+    measure_backups(all);
+    std::string res;
+    for (const auto& x : all)
+      res += x.freed_bytes >= 200'000 ? 'y' : 'n';
+    return res;
+  };
+  back_up(1);
+  back_up(2);
+  EXPECT_EQ(frees_a(facts_of({2, 1})), "nn");
+  fs::rename(live(a), folder / "away");
+  back_up(3);
+  EXPECT_EQ(frees_a(facts_of({3, 2, 1})), "nyn");
+  EXPECT_EQ(frees_a(facts_of({3, 2})), "nn") << "a manual backup has a link";
+  fs::rename(folder / "away", live(a));
+  has_links = false;
+  back_up(4);
+  back_up(5);
+  EXPECT_EQ(frees_a(facts_of({5, 4})), "ny");
+}
+
+TEST_F(file_backup_test, finds_the_last_copy_of_a_missing_file) {
+  const auto last_copy_in_oldest
+    = [this](const std::vector<backup_facts>& all) {
+        return find_last_copy(all.back(), all, folder / "live", holds);
+      };
+  hold_both();
+  for (int n : {1, 2, 3})
+    back_up(n);
+  fs::remove(saved(3, b));
+  EXPECT_EQ(last_copy_in_oldest(facts_of({3, 1})), "") << "it is not missing";
+  write(live(b), "SECOND");
+  EXPECT_EQ(last_copy_in_oldest(facts_of({3, 1})), b);
+  fs::remove(live(b));
+  EXPECT_EQ(last_copy_in_oldest(facts_of({3, 2, 1})), "");
+  write(saved(3, b), "SECOND");
+  EXPECT_EQ(last_copy_in_oldest(facts_of({3, 1})), b);
+  holds.all.erase(b);
+  EXPECT_EQ(last_copy_in_oldest(facts_of({3, 1})), "") << "it was deleted";
+  holds.is_corrupt = true;
+  EXPECT_EQ(last_copy_in_oldest(facts_of({3, 1})), b);
 }
 
 TEST_F(file_backup_test, has_only_the_old_files_if_the_new_do_not_fit) {
