@@ -153,7 +153,7 @@ stage_cluster() {
   } >"$logs/cluster-second.log" 2>&1 &
   node tests/runner/run.mjs tests/access/access.test.mjs || code=1
   TEST_LANES=2 node tests/runner/run.mjs \
-    tests/cluster/{files,campaign,failover,clock_jump}.test.mjs || code=1
+    tests/cluster/{files,campaign,failover,clock_jump,clock_ahead_files}.test.mjs || code=1
   wait $! || code=1
   cat "$logs/cluster-second.log"
   return "$code"

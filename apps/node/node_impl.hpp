@@ -42,6 +42,8 @@
 namespace jindou::app {
 
 class backup_scheduler;
+class backup_space;
+class node_files;
 
 /// The core with its actor system, and all that has a socket, in the order of
 /// their start.
@@ -50,7 +52,8 @@ public:
   explicit impl(const configs::options& chosen)
       : node_core(
           configs::fitted_to_memory(chosen, configs::memory_limit(chosen))),
-        caf_config_(chosen) {
+        caf_config_(chosen),
+        is_backup_keep_set_(chosen.is_backup_keep_set) {
     caf_config_.add_message_types<caf::id_block::jindou_messages>();
   }
 
@@ -111,12 +114,15 @@ private:
   bool serves_with_peers() const;
 
   configs::node_config caf_config_;
+  /// At the start. `backup_space_` follows a reload.
+  bool is_backup_keep_set_;
   std::chrono::steady_clock::time_point started_
     = std::chrono::steady_clock::now();
   file_shares files_;
   std::size_t io_threads_ = 1;
   /// Null without `files.dir`.
   std::shared_ptr<actors::http::disk_files> disk_files_;
+  std::shared_ptr<node_files> user_files_;
   /// Empty if the client API is off.
   std::string client_api_url_;
   bool demo_there_ = false;
@@ -130,6 +136,7 @@ private:
   std::unique_ptr<caf::actor_system> system_;
   std::shared_ptr<backup_status> backup_status_
     = std::make_shared<backup_status>();
+  std::shared_ptr<backup_space> backup_space_;
   actors::service_handle<backup_scheduler> backups_;
   certificate_ends certificates_{config_};
   std::unique_ptr<whole_node_port> port_;

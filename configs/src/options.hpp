@@ -46,6 +46,8 @@ struct options : option_values {
   wukongim_folders wukongim{};
   /// Remarks on the sources of the options, such as unknown variables.
   std::vector<std::string> warnings{};
+  /// True if the operator has set `backup.keep`, even to its default.
+  bool is_backup_keep_set = false;
 };
 
 /// Key and address of each listener without which a node does not start; empty:

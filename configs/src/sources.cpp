@@ -158,6 +158,7 @@ configuration load(const sources& from) {
     wk::complete_mode(*v2, res);
   adjust_defaults_for_clients(res);
   adjust_defaults_for_moderation(res);
+  res.values.is_backup_keep_set = res.is_given("backup.keep");
   if (warnings.size() > warnings_max) {
     warnings.resize(warnings_max);
     warnings.emplace_back("further warnings are left out");

@@ -85,6 +85,9 @@ struct node_functions {
   /// Looks at the disk or the bucket. It blocks, so call it on the side thread.
   std::function<result<stored_file, std::string>(const std::string& key)>
     look_for_file = [](const std::string&) { return stored_file{}; };
+  /// Gets the managed key and the size of each new upload, before its user.
+  std::function<void(const std::string& key, std::uint64_t bytes)>
+    note_new_upload = [](const std::string&, std::uint64_t) {};
   /// Begins a backup into a directory. Responds with why it cannot, or "".
   std::function<void(const std::string& dir, const reply_ptr<std::string>&)>
     begin_backup;

@@ -1,10 +1,11 @@
 #include "apps/node/backup/backup_command.hpp"
 
+#include "apps/node/backup/backup_state.hpp"
+
 #include <spdlog/spdlog.h>
 
 #include <algorithm>
 #include <chrono>
-#include <ctime>
 #include <filesystem>
 #include <fstream>
 #include <utility>
@@ -35,7 +36,7 @@ void backup_command::start_if_due(
     backup_variables(configs::own_environment(), newest->path),
     std::chrono::duration_cast<std::chrono::milliseconds>(
       given.command_time_max)};
-  is_running_ = true;
+  read_backup_ = newest->path;
   context_.start(run(std::move(command), *newest));
 }
 
@@ -52,9 +53,9 @@ backup_command::run(child_command command,
   auto failure = co_await context_.run_blocking(std::move(job));
   if (context_.stop_token().stop_requested())
     co_return; // The node has ended the command, which is no failure.
-  is_running_ = false;
+  read_backup_.clear();
   context_.wake();
-  plan_.ended(backup.begun, std::time(nullptr), std::move(failure));
+  plan_.ended(backup.begun, backup_clock_s(), std::move(failure));
   if (plan_.failure().empty())
     spdlog::info("[backup-command-done] backup.command has succeeded for {}",
                  backup.path);

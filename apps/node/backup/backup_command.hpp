@@ -24,7 +24,12 @@ public:
                     std::int64_t now);
 
   bool is_running() const {
-    return is_running_;
+    return !read_backup_.empty();
+  }
+
+  /// Returns the path of the backup for which it runs, or "".
+  const std::string& read_backup() const {
+    return read_backup_;
   }
 
   /// Says how the last run failed, or returns "" if it did not.
@@ -38,7 +43,7 @@ private:
   shared_options config_;
   std::string output_path_;
   command_plan plan_;
-  bool is_running_ = false;
+  std::string read_backup_;
 };
 
 } // namespace jindou::app

@@ -49,7 +49,21 @@ bool backup_job::prepare() {
     done = check_space();
   if (!done)
     fail(words_of(done.error()));
+  else if (is_scheduled_ && may_replace_backups())
+    parts_.space->expect_backup();
   return static_cast<bool>(done);
+}
+
+/// No good backup is deleted for one that will be suspect.
+bool backup_job::may_replace_backups() const {
+  return share_file_system(state_.dir, parts_.config->node.data_dir)
+         && !storage::backup_series::is_marked_suspect(state_.dir)
+         && !state_.behind && parts_.damage().empty();
+}
+
+void backup_job::make_space(std::uint64_t free_wanted) const {
+  if (may_replace_backups())
+    parts_.space->make_space(free_wanted, space_need::backup);
 }
 
 /// Better said before than found out after many minutes.
@@ -61,11 +75,13 @@ storage::result<void> backup_job::check_space() const {
   auto size = fs::file_size(config->node.data_dir + "/store.db", code);
   if (code)
     return {};
-  auto there = fs::space(dir, code).available;
   auto kept = share_file_system(dir, config->node.data_dir)
                 ? config->storage.free_bytes_min
                 : 0;
-  if (code || there > size + std::max(kept, target_free_min_))
+  const auto wanted = size + std::max(kept, target_free_min_) + 1;
+  make_space(wanted);
+  auto there = fs::space(dir, code).available;
+  if (code || there >= wanted)
     return {};
   auto text = dir + " has room for " + std::to_string(there >> 20)
               + " MiB, the store has " + std::to_string(size >> 20) + " MiB";
@@ -122,7 +138,9 @@ storage::result<storage::listed_files> backup_job::copy_with_files() {
     return done.error();
   const auto store_bytes = state_.total;
   const auto saved = parts_.files->save(
-    state_.dir, target_free_min_, [&](std::uint64_t done, std::uint64_t total) {
+    state_.dir, target_free_min_,
+    [this](std::uint64_t free_wanted) { make_space(free_wanted); },
+    [&](std::uint64_t done, std::uint64_t total) {
       return show_and_go_on(backup_state::step::copying, store_bytes + done,
                             store_bytes + total);
     });

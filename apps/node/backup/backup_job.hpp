@@ -1,5 +1,6 @@
 #pragma once
 
+#include "apps/node/backup/backup_space.hpp"
 #include "apps/node/backup/backup_status.hpp"
 #include "apps/node/backup/file_backups.hpp"
 #include "messages/options.hpp"
@@ -21,6 +22,7 @@ struct backup_parts {
   shared_options config;
   std::shared_ptr<backup_status> status;
   std::shared_ptr<file_backups> files;
+  std::shared_ptr<backup_space> space;
   /// The log writer copies the store. It takes its orders from `copies`.
   caf::actor_addr writer;
   std::shared_ptr<storage::copy_queue> copies;
@@ -57,6 +59,8 @@ public:
   void run(std::stop_token stop);
 
 private:
+  bool may_replace_backups() const;
+  void make_space(std::uint64_t free_wanted) const;
   storage::result<void> check_space() const;
   storage::result<void> make();
   storage::result<storage::listed_files> copy_with_files();

@@ -1,11 +1,8 @@
 #include "apps/node/backup/backup_scheduler.hpp"
 
-#include "apps/node/start/store_fault.hpp"
-
 #include <spdlog/spdlog.h>
 
 #include <algorithm>
-#include <ctime>
 #include <filesystem>
 #include <limits>
 #include <thread>
@@ -17,6 +14,9 @@ namespace jindou::app {
 namespace {
 
 using namespace std::chrono_literals;
+
+/// A backup.dir with many files must not delay the start of the node for long.
+constexpr auto spare_count_wait_max = 3s;
 
 /// A job calls it after each MiB of a verification. It limits the reads to 125
 /// MiB per second, because the backups may be on the disk of the store. Returns
@@ -42,6 +42,7 @@ backup_scheduler::backup_scheduler(actors::service_context& context,
       config_(parts.config),
       status_(parts.status),
       files_(parts.files),
+      space_(parts.space),
       schedule_(std::move(schedule)),
       series_(std::make_shared<storage::backup_series>(
         config_->backup.dir, config_->node.id, schedule_.store)),
@@ -52,9 +53,46 @@ backup_scheduler::backup_scheduler(actors::service_context& context,
   // nop
 }
 
+/// A node that starts on a disk full of backups must accept its first message.
+actors::waiting<void> backup_scheduler::prepare() {
+  if (!space_->is_on())
+    co_return;
+  context_.start(count_spare_backups());
+  const auto deadline = context_.now() + spare_count_wait_max;
+  while (context_.now() < deadline
+         && (!has_counted_spare_ || space_->delays_messages()))
+    co_await context_.sleep_for(5ms);
+}
+
+/// It uses a copy of the series, because `run` must find each loss itself.
+actors::waiting<void> backup_scheduler::count_spare_backups() {
+  auto job
+    = [series = *series_, space = space_,
+       origin = schedule_.cluster_origin()](const std::stop_token&) mutable {
+        series.join_cluster(origin);
+        space->update(series, "", [&] { series.scan(backup_clock_s()); });
+      };
+  co_await context_.run_blocking(std::move(job));
+  has_counted_spare_ = true;
+}
+
+/// It runs beside `step`, which can wait for a verification or a backup.
+actors::waiting<void> backup_scheduler::keep_space_for_messages() const {
+  while (space_->is_on()) {
+    if (space_->is_short_for_messages()) {
+      auto job = [space = space_](const std::stop_token&) {
+        space->make_space_for_messages();
+      };
+      co_await context_.run_blocking(std::move(job));
+    }
+    co_await context_.sleep_for(250ms);
+  }
+}
+
 actors::waiting<void> backup_scheduler::run() {
+  context_.start(keep_space_for_messages());
   for (;;) {
-    const auto pause = co_await step(std::time(nullptr));
+    const auto pause = co_await step(backup_clock_s());
     co_await context_.wait_for_work(context_.now() + pause);
   }
 }
@@ -91,13 +129,14 @@ backup_scheduler::step(std::int64_t now) {
 actors::waiting<backup_scheduler::survey>
 backup_scheduler::look_at_disks(bool scans, std::int64_t now) const {
   return context_.run_blocking(
-    [scans, now, series = series_, files = files_, dir = config_->node.data_dir,
+    [scans, now, series = series_, files = files_, space = space_,
+     read = command_.read_backup(), dir = config_->node.data_dir,
      origin = schedule_.cluster_origin(),
      before = status_->last().size](const std::stop_token&) {
       survey res;
       if (scans) {
         series->join_cluster(origin);
-        res.losses = series->scan(now);
+        space->update(*series, read, [&] { res.losses = series->scan(now); });
       }
       const auto size = storage::size_of_store(dir);
       res.size = size ? *size : before;
@@ -119,6 +158,12 @@ actors::waiting<void> backup_scheduler::start_due_work(std::int64_t now) {
   command_.start_if_due(series_->list(), now);
   if (command_.is_running() || !plan_->due(now) || runner_.is_busy())
     co_return;
+  // The new backup may need the space of those that a verification makes spare.
+  if (space_->awaits_verification() && series_->has_unverified())
+    co_return;
+  // A backup from a time when the clock was ahead can have the new one's name.
+  if (series_->look().whole == now)
+    co_return;
   // Remove unfinished backups first. After a crash they can fill the disk space
   // that the new backup needs. Complete ones stay until the new one has ended.
   co_await prune(std::numeric_limits<std::size_t>::max());
@@ -133,10 +178,17 @@ actors::waiting<void> backup_scheduler::verify_and_prune(std::int64_t now) {
     co_await prune(config_->backup.keep);
     co_return;
   }
-  auto job = [series = series_, now](const std::stop_token& stop) {
-    return series->verify_next(now, [&stop](std::uint64_t, std::uint64_t) {
-      return pause_verification(stop);
+  auto job = [series = series_, space = space_, read = command_.read_backup(),
+              now](const std::stop_token& stop) {
+    // A backup that is deleted during its verification is not corrupt.
+    const auto deletions = space->deletions();
+    const auto is_undisturbed = [&] { return space->deletions() == deletions; };
+    space->update(*series, read, [] {});
+    const auto loss = series->verify_next(now, [&](auto, auto) {
+      return pause_verification(stop) && is_undisturbed();
     });
+    space->update(*series, read, [] {});
+    return loss && series->knows(loss->path) ? loss : std::nullopt;
   };
   const auto loss = co_await context_.run_blocking(std::move(job));
   if (loss)
@@ -151,12 +203,12 @@ actors::waiting<void> backup_scheduler::check_files(std::int64_t now) const {
 }
 
 actors::waiting<void> backup_scheduler::prune(std::size_t keep) const {
-  return context_.run_blocking(
-    [series = series_, keep](const std::stop_token&) {
-      if (auto done = series->prune(keep); !done)
-        spdlog::warn("[backup-not-removed] cannot remove an old backup: {}",
-                     words_of(done.error()));
-    });
+  return context_.run_blocking([series = series_, space = space_,
+                                read = command_.read_backup(),
+                                keep](const std::stop_token&) {
+    space->update(*series, read,
+                  [&] { warn_unless_removed(series->prune(keep)); });
+  });
 }
 
 void backup_scheduler::note(const storage::backup_series::loss& x,
@@ -183,8 +235,12 @@ void backup_scheduler::publish(const survey& disks, std::int64_t now) const {
   next.disk_bytes = disks.disk_bytes;
   next.command_fault = command_.fault();
   const auto found = series_->look();
-  const auto good = std::max(
-    found.good, static_cast<std::int64_t>(status_->last_good_manual / 1'000));
+  const auto manual = status_->last_good_manual.load();
+  // A time in the future is from a clock that was ahead.
+  const auto good
+    = manual > backup_clock_ms()
+        ? found.good
+        : std::max(found.good, static_cast<std::int64_t>(manual / 1'000));
   next.backup_age_s = good == 0 ? -1 : std::max<std::int64_t>(now - good, 0);
   next.backup_fault = plan_ ? plan_->fault(now) : "";
   if (next.backup_fault.empty() && !found.corrupt.empty())

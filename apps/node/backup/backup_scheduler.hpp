@@ -36,6 +36,7 @@ public:
   backup_scheduler(actors::service_context& context, backup_parts parts,
                    schedule_parts schedule);
 
+  actors::waiting<void> prepare() override;
   actors::waiting<void> run() override;
 
   /// Begins a backup into an absolute path. Returns why it cannot, or "".
@@ -45,6 +46,9 @@ public:
 
 private:
   struct survey;
+
+  actors::waiting<void> count_spare_backups();
+  actors::waiting<void> keep_space_for_messages() const;
 
   /// Returns the time until the next call.
   actors::waiting<std::chrono::milliseconds> step(std::int64_t now);
@@ -62,6 +66,7 @@ private:
   shared_options config_;
   std::shared_ptr<backup_status> status_;
   std::shared_ptr<file_backups> files_;
+  std::shared_ptr<backup_space> space_;
   schedule_parts schedule_;
   /// Only `run` uses it, and the one job for which `run` is waiting.
   std::shared_ptr<storage::backup_series> series_;
@@ -79,6 +84,7 @@ private:
   std::string foreign_;
   /// True from the end of a backup until the old ones are removed.
   bool prune_due_ = false;
+  bool has_counted_spare_ = false;
 };
 
 /// Begins a backup into `dir`. Responds with "", or with the reason why not.

@@ -31,6 +31,10 @@ std::uint64_t backup_clock_ms() {
          / std::chrono::milliseconds{1};
 }
 
+std::int64_t backup_clock_s() {
+  return static_cast<std::int64_t>(backup_clock_ms() / 1'000);
+}
+
 std::string backup_json(const backup_state& x) {
   byte_vector bytes;
   wire::json_writer out{bytes};

@@ -48,4 +48,7 @@ constexpr std::string_view backup_behind_words
 /// Units: ms since 1970.
 std::uint64_t backup_clock_ms();
 
+/// The same clock in seconds.
+std::int64_t backup_clock_s();
+
 } // namespace jindou::app

@@ -3,6 +3,7 @@
 #include "apps/node/backup/backup_scheduler.hpp"
 #include "apps/node/backup/erasure_check.hpp"
 #include "apps/node/cluster/member_secrets.hpp"
+#include "apps/node/files/file_wiring.hpp"
 #include "apps/node/node_impl.hpp"
 
 #include <utility>
@@ -10,13 +11,18 @@
 namespace jindou::app {
 
 void node::impl::open_backups() {
-  backup_parts parts{config_,
-                     backup_status_,
-                     std::make_shared<file_backups>(config_, file_status_),
-                     replicas_->writer(),
-                     replicas_->copies(),
-                     secret_paths_of(*config_),
-                     [this] { return replicas_->condition().damage(); }};
+  user_files_ = std::make_shared<node_files>(config_, *port_);
+  backup_space_ = std::make_shared<backup_space>(
+    config_, replicas_->shared_health_to_update(), is_backup_keep_set_);
+  backup_parts parts{
+    config_,
+    backup_status_,
+    std::make_shared<file_backups>(config_, file_status_, user_files_->notes()),
+    backup_space_,
+    replicas_->writer(),
+    replicas_->copies(),
+    secret_paths_of(*config_),
+    [this] { return replicas_->condition().damage(); }};
   if (peers_)
     parts.is_erased
       = erasure_check(config_->node.data_dir, replicas_->shared_health());

@@ -77,8 +77,11 @@ bool share_file_system(const std::string& one, const std::string& other) {
 }
 
 file_backups::file_backups(shared_options config,
-                           std::shared_ptr<file_status> status)
-    : config_(std::move(config)), status_(std::move(status)) {
+                           std::shared_ptr<file_status> status,
+                           std::shared_ptr<const upload_notes> uploads)
+    : config_(std::move(config)),
+      status_(std::move(status)),
+      uploads_(std::move(uploads)) {
   // nop
 }
 
@@ -90,10 +93,13 @@ std::string file_backups::folder() const {
 
 storage::result<storage::saved_files>
 file_backups::save(const std::string& dir, std::uint64_t free_min,
+                   const std::function<void(std::uint64_t)>& make_space,
                    const storage::progress_fun& progress) {
   const auto from = folder();
-  if (from.empty())
+  if (from.empty()) {
+    save_awaited_uploads(dir);
     return storage::saved_files{};
+  }
   // Messages stop at the minimum, and uploads at twice the minimum. So the
   // copies of accepted uploads fit, and they stop no message.
   if (share_file_system(dir, config_->node.data_dir))
@@ -102,12 +108,13 @@ file_backups::save(const std::string& dir, std::uint64_t free_min,
   const auto parent = dir + "/..";
   const auto series = config_->backup.dir;
   const auto uploaded = status_->uploaded_bytes.load();
-  storage::stored_holds holds{dir, window_of(*config_)};
+  storage::stored_holds holds{dir, window_of(*config_), config_->node.data_dir};
   auto res = storage::back_up_files(
     {from, dir, holds, storage::backups_in({series, parent}, dir, now_ms),
-     now_ms, free_min},
+     now_ms, free_min, make_space},
     progress);
   if (res) {
+    save_awaited_uploads(dir);
     missing_ = std::make_shared<storage::missing_files>(res->listed.missing);
     publish_missing(res->listed.missing);
     log_missing_files(res->listed.missing, from, dir);
@@ -119,11 +126,23 @@ file_backups::save(const std::string& dir, std::uint64_t free_min,
   return res;
 }
 
+/// The backup is worth having without them.
+void file_backups::save_awaited_uploads(const std::string& dir) const {
+  const auto done = storage::copy_awaited_uploads(
+    storage::awaited_uploads_path(config_->node.data_dir),
+    storage::copy_awaited_uploads_path(dir));
+  if (!done)
+    warn_of_unnoted_uploads(done.error());
+}
+
 void file_backups::publish(const storage::backup_series::summary& found,
                            std::uint64_t store_bytes) const {
   const auto from = folder();
   const auto series = config_->backup.dir;
-  unsaved_files files{status_->uploaded_bytes, status_->bytes,
+  const auto announced = status_->bytes.load();
+  unsaved_files files{status_->uploaded_bytes,
+                      announced
+                        - std::min(announced, uploads_->awaited_bytes()),
                       found.files.bytes};
   if (const auto last = measured_.load())
     files.last = *last;

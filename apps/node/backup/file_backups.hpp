@@ -1,6 +1,7 @@
 #pragma once
 
 #include "apps/node/backup/unsaved_files.hpp"
+#include "apps/node/files/upload_notes.hpp"
 #include "messages/files/file_status.hpp"
 #include "messages/options.hpp"
 #include "storage/copies/backup_series.hpp"
@@ -14,11 +15,12 @@
 
 namespace jindou::app {
 
-/// The part of the backups that concerns `files.dir`. It does nothing while the
-/// files are in a bucket or off.
+/// The part of the backups that concerns `files.dir`. While the files are in a
+/// bucket, it only saves which uploads have not arrived.
 class file_backups {
 public:
-  file_backups(shared_options config, std::shared_ptr<file_status> status);
+  file_backups(shared_options config, std::shared_ptr<file_status> status,
+               std::shared_ptr<const upload_notes> uploads);
 
   // -- for the job of a backup ------------------------------------------------
 
@@ -41,10 +43,11 @@ public:
   };
 
   /// Adds the files to the backup in `dir`, which has its store already. It
-  /// leaves `free_min` bytes free.
+  /// leaves `free_min` bytes free. See `file_backup_plan` for `make_space`.
   /// Errors: `fault::io` if `progress` returns false.
   storage::result<storage::saved_files>
   save(const std::string& dir, std::uint64_t free_min,
+       const std::function<void(std::uint64_t)>& make_space,
        const storage::progress_fun& progress);
 
   // -- for the scheduler, which runs one job at a time ------------------------
@@ -71,10 +74,12 @@ private:
   /// Returns the path of `files.dir`, or "" if the node does not use it.
   std::string folder() const;
 
+  void save_awaited_uploads(const std::string& dir) const;
   void publish_missing(const storage::missing_files& x) const;
 
   shared_options config_;
   std::shared_ptr<file_status> status_;
+  std::shared_ptr<const upload_notes> uploads_;
   std::atomic<std::shared_ptr<const unsaved_files::measured>> measured_;
   /// What the last backup since the start has found, also a manual one.
   std::atomic<std::shared_ptr<const storage::missing_files>> missing_;

@@ -20,7 +20,7 @@ struct unsaved_files {
 
   /// All uploads since the start of the node.
   std::uint64_t uploaded = 0;
-  /// All files that the store knows.
+  /// All files that the store knows, without those that have not arrived.
   std::uint64_t known = 0;
   /// All files in the newest backup.
   std::uint64_t saved = 0;

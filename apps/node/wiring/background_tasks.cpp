@@ -1,8 +1,7 @@
 #include "apps/node/wiring/background_tasks.hpp"
 
-#include "actors/services/file_sweeper/file_deletion.hpp"
 #include "actors/services/repairs/change_finisher.hpp"
-#include "apps/node/files/file_remover.hpp"
+#include "apps/node/files/file_wiring.hpp"
 #include "apps/node/node_impl.hpp"
 #include "apps/node/start/start_deadline.hpp"
 #include "apps/node/wiring/service_store.hpp"
@@ -25,14 +24,7 @@ result<void, start_error> node::impl::start_background_tasks() {
   port_->exports = services_->add<user_exporter>(actors::service_id::exports,
                                                  config_, *exported);
   services_->add<actors::change_finisher>(actors::service_id::repairs, stats_);
-  add_file_sweeper(*services_,
-                   {[this](const std::string& key) {
-                      return can_still_get_file(*config_, key,
-                                                port_->external_ms());
-                    },
-                    [this](const std::string& key) {
-                      return remove_file(*config_, key, port_->external_ms());
-                    }},
+  add_file_sweeper(*services_, user_files_->for_sweeper(),
                    [this] { return stopping_.load(); });
   return start_services(*services_, actors::node_part::pools);
 }

@@ -4,7 +4,7 @@
 #include "actors/http/api/files/file_addresses.hpp"
 #include "apps/node/backup/backup_scheduler.hpp"
 #include "apps/node/files/disk_wiring.hpp"
-#include "apps/node/files/file_lookup.hpp"
+#include "apps/node/files/file_wiring.hpp"
 #include "apps/node/node_impl.hpp"
 #include "apps/node/start/told_address.hpp"
 #include "apps/node/users/erasure_options.hpp"
@@ -223,11 +223,9 @@ actors::http::node_functions node::impl::node_functions_of() {
   x.awaits_level = [this](feature_level level) {
     return replicas_->host()->snapshot()->awaits_level(level);
   };
-  x.look_for_file = [this](const std::string& key) {
-    // The call has 5 seconds for it.
-    return look_for_file(*config_, key, port_->external_ms(),
-                         std::chrono::seconds{3});
-  };
+  x.look_for_file = std::bind_front(&node_files::look_for, user_files_);
+  x.note_new_upload
+    = std::bind_front(&node_files::note_new_upload, user_files_);
   x.data_holders = [this, host = peers_ ? replicas_->host() : nullptr] {
     return data_holders(host.get(), replicas_->node());
   };
@@ -327,12 +325,9 @@ auto open_moderators(actors::http::http_options x, std::size_t connections) {
 } // namespace
 
 result<void, start_error> node::impl::open_listeners() {
-  const auto disk
-    = open_disk_files({.config = config_,
-                       .status = file_status_,
-                       .now_ms = [this] { return port_->external_ms(); },
-                       .transfers_max = files_.transfers},
-                      *port_, replicas_->host()->snapshot()->members.size());
+  const auto disk = open_disk_files(
+    user_files_->for_disk(file_status_, files_.transfers, backup_space_),
+    *port_, replicas_->host()->snapshot()->members.size());
   if (!disk)
     return disk.error();
   disk_files_ = *disk;

@@ -78,6 +78,15 @@ TEST_F(sources_test, changes_unsafe_defaults_with_the_client_api) {
                        "gateway.tls-cert-file"));
 }
 
+TEST_F(sources_test, knows_whether_backup_keep_is_set_to_its_default) {
+  const auto file = written("keep.conf", "[backup]\nkeep = 7\n");
+  EXPECT_FALSE(started({}, {"--node.public-url=https://chat.example.com"})
+                 .is_backup_keep_set);
+  EXPECT_TRUE(started({}, {"--backup.keep=7"}).is_backup_keep_set);
+  EXPECT_TRUE(started({{"JINDOU_BACKUP_KEEP", "7"}}).is_backup_keep_set);
+  EXPECT_TRUE(started({}, {"--config-file=" + file}).is_backup_keep_set);
+}
+
 TEST_F(sources_test, a_closed_service_needs_the_allow_lists) {
   const std::string on = "--client-api.closed-on=true";
   EXPECT_TRUE(started({}).auth.whitelist_off_of_person);

@@ -43,7 +43,10 @@ protected:
     options.node.data_dir = folder.path();
     parts.config = shared_options{options};
     parts.status = std::make_shared<backup_status>();
-    parts.files = std::make_shared<file_backups>(parts.config, files);
+    parts.files = std::make_shared<file_backups>(
+      parts.config, files, std::make_shared<upload_notes>(folder.path()));
+    parts.space = std::make_shared<backup_space>(
+      parts.config, std::make_shared<storage::store_health>(), false);
     parts.copies = std::make_shared<storage::copy_queue>();
   }
 
@@ -172,14 +175,18 @@ TEST_F(backup_runner_test, reserves_space_for_what_no_scheduled_backup_has) {
   options.node.data_dir = folder.path();
   options.files.dir = "files";
   options.backup.dir = folder / "backups";
-  file_backups saver{shared_options{options}, status};
+  const auto notes = std::make_shared<upload_notes>(folder.path());
+  file_backups saver{shared_options{options}, status, notes};
   const auto reserved_after = [&](const std::string& dir) {
     EXPECT_TRUE(storage::make_copy_folder(dir));
-    EXPECT_TRUE(saver.save(dir, 0, [](auto, auto) { return true; }));
+    EXPECT_TRUE(saver.save(dir, 0, {}, [](auto, auto) { return true; }));
     status->uploaded_bytes += 5;
     saver.publish({}, 1'000);
     return status->next_backup_bytes.load();
   };
+  // No space is reserved for a file that has never arrived.
+  status->bytes = 9'000;
+  notes->await("key", 9'000);
   status->uploaded_bytes = 70;
   EXPECT_EQ(reserved_after(folder / "elsewhere"), 1'075U);
   EXPECT_TRUE(status->backups_share_disk);

@@ -49,6 +49,17 @@ file_check need_file_access(http_call& call, const file_options& files,
   co_return result<void, api_error>{};
 }
 
+file_check need_right_to_upload(http_call& call, const upload_request& x) {
+  if (!acts_for_user(x.uid))
+    co_return result<void, api_error>{};
+  // An allow list must not keep its owner from uploading a profile picture.
+  if (x.channel != files_channel_of({channel_type::person, x.uid}))
+    co_return co_await need_right_to_write(call, x.uid, x.channel);
+  if (const auto ban = co_await rule_on_bans(call, x.uid); ban != errc::none)
+    co_return rejected_like_send(ban);
+  co_return result<void, api_error>{};
+}
+
 /// A forward has the size 0 and no type.
 file_check check_upload(http_call& call, const file_options& files,
                         const upload_request& x) {
@@ -60,20 +71,13 @@ file_check check_upload(http_call& call, const file_options& files,
                         "a file can have at most "
                           + std::to_string(files.bytes_max) + " bytes"};
   }
+  if (auto ok = co_await need_right_to_upload(call, x); !ok)
+    co_return ok;
+  // This comes after the rights, because its failure raises an alert.
   if (!x.content_type.empty())
     if (auto ok = need_disk_space(call, x.size); !ok)
       co_return ok;
-  if (!acts_for_user(x.uid))
-    co_return result<void, api_error>{};
-  // An allow list must not keep its owner from uploading a profile picture.
-  if (x.channel == files_channel_of({channel_type::person, x.uid})) {
-    if (const auto ban = co_await rule_on_bans(call, x.uid); ban != errc::none)
-      co_return rejected_like_send(ban);
-  } else if (auto ok = co_await need_right_to_write(call, x.uid, x.channel);
-             !ok) {
-    co_return ok;
-  }
-  if (!x.key.empty())
+  if (!acts_for_user(x.uid) || !x.key.empty())
     co_return result<void, api_error>{};
   co_return co_await charge_upload(call, x);
 }
@@ -107,6 +111,7 @@ waiting<result<std::string>> add_file(http_call& call,
     command::hold_put{at.id, x.size, user_hash_of(x.uid), x.is_tracked, true});
   if (auto done = first_error(co_await call.propose(at.owner, one)); !done)
     co_return done.error();
+  call.options.node.note_new_upload(at.id.key, x.size);
   co_return std::string{at.id.key};
 }
 

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "actors/basics/net/loop_gate.hpp"
+#include "actors/http/server/transfers/transfer_rules.hpp"
 #include "actors/http/server/transfers/unfinished_uploads.hpp"
 #include "messages/basics/result.hpp"
 #include "messages/files/file_status.hpp"
@@ -11,6 +12,7 @@
 #include <cstdint>
 #include <functional>
 #include <memory>
+#include <optional>
 #include <string>
 #include <string_view>
 
@@ -39,7 +41,18 @@ public:
     std::function<waiting<result<bool>>(std::shared_ptr<loop_gate>,
                                         std::string key)>
       may_store = {};
+    /// Returns the size of the old backups that `make_space` can delete.
+    std::function<std::uint64_t()> spare_backup_bytes = [] { return 0U; };
+    /// Gets the free bytes that an upload needs. It blocks.
+    std::function<void(std::uint64_t)> make_space = [](std::uint64_t) {};
+    /// Gets the key of each stored upload. It may block.
+    std::function<void(const std::string&)> note_stored
+      = [](const std::string&) {};
   };
+
+  /// A larger upload that does not fit is no sign of a full disk. One user can
+  /// announce any size up to `files.bytes-max`, whose default this is.
+  static constexpr std::uint64_t usual_bytes_max = 100 << 20;
 
   /// Counts a running upload against the free space, until it is destroyed.
   class reservation {
@@ -73,15 +86,22 @@ public:
   bool admits(std::uint64_t size);
 
   /// The same for an upload that has its reservation. Of two uploads that begin
-  /// together, at least one thus counts the other.
+  /// together, at least one thus counts the other. It can delete old backups,
+  /// so it blocks.
   bool admits_reserved(std::uint64_t size);
 
   /// Updates `file_status::is_full`. It stays true until the last rejected
-  /// upload would fit.
+  /// upload would fit, or one of `usual_bytes_max`.
   void check_space();
 
 private:
-  bool fits(std::uint64_t size, std::uint64_t reserved) const;
+  struct disk_state {
+    file_space space;
+    inode_space inodes;
+  };
+
+  std::optional<disk_state> measure(std::uint64_t reserved) const;
+  bool fits(std::uint64_t size) const;
   bool note_result(std::uint64_t size, bool has_space);
 
   const parts given_;

@@ -65,6 +65,7 @@ private:
   waiting<bool> upload();
   outcome check_length() const;
   waiting<outcome> store();
+  std::error_code publish(incoming_file& file) const;
   waiting<outcome> check_holds();
   waiting<outcome> receive(incoming_file& file, running_upload& running);
   waiting<outcome> fill_buffer(std::size_t bytes);

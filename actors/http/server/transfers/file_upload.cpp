@@ -60,7 +60,7 @@ waiting<file_transfer::outcome> file_transfer::store() {
     problem = co_await check_holds();
   }
   if (!problem)
-    problem = upload_failure(co_await on_disk([&] { return file.publish(); }));
+    problem = upload_failure(co_await on_disk([&] { return publish(file); }));
   if (problem) {
     co_await on_disk([&] {
       file.discard();
@@ -71,6 +71,13 @@ waiting<file_transfer::outcome> file_transfer::store() {
   running.note_stored();
   files.given().status->uploaded_bytes += grant_.size;
   co_return std::nullopt;
+}
+
+std::error_code file_transfer::publish(incoming_file& file) const {
+  const auto ec = file.publish();
+  if (!ec)
+    service_.files().given().note_stored(grant_.key);
+  return ec;
 }
 
 waiting<file_transfer::outcome> file_transfer::check_holds() {

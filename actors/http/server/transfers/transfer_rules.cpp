@@ -21,11 +21,20 @@ void free_place_of(place_counts& all, const std::string& name) {
 
 } // namespace
 
-bool file_space::fits(std::uint64_t size) const {
+std::uint64_t file_space::wanted(std::uint64_t size) const {
   auto kept = 2 * store_free_min;
   if (has_backups)
     kept = std::max(kept, backup_free_min) + next_backup + running + size;
-  return size <= free && kept + unwritten <= free - size;
+  return kept + unwritten + size;
+}
+
+bool file_space::fits(std::uint64_t size) const {
+  const auto available = free + spare_backups;
+  return size <= available && wanted(size) <= available;
+}
+
+bool file_space::fits_at_once(std::uint64_t size) const {
+  return fits(size) && store_free_min + unwritten + size <= free;
 }
 
 bool inode_space::fits_a_file() const {

@@ -22,9 +22,17 @@ struct file_space {
   std::uint64_t next_backup = 0;
   /// The option `backup.free-bytes-min`.
   std::uint64_t backup_free_min = 0;
+  /// The old backups that the node deletes to make space.
+  std::uint64_t spare_backups = 0;
+
+  /// Returns the free space that a further upload needs.
+  std::uint64_t wanted(std::uint64_t size) const;
 
   /// True if a further upload leaves enough space for messages and backups.
   bool fits(std::uint64_t size) const;
+
+  /// True if it also leaves the space of messages before any backup is deleted.
+  bool fits_at_once(std::uint64_t size) const;
 };
 
 /// The inodes of the disk of `files.dir`. Even an empty file takes some.

@@ -127,6 +127,11 @@ TEST_F(file_transfer_test, counts_running_uploads_against_the_free_space) {
     EXPECT_TRUE(disk.admits_reserved(most));
     EXPECT_FALSE(disk.admits(most));
     disk.check_space();
+    EXPECT_FALSE(options.files->is_full) << "only a huge file does not fit";
+    const disk_files::reservation further{disk, most};
+    EXPECT_FALSE(disk.admits(most));
+    EXPECT_TRUE(options.files->is_full);
+    disk.check_space();
     EXPECT_TRUE(options.files->is_full);
   }
   disk.check_space();

@@ -146,6 +146,15 @@ TEST(file_space_test, keeps_space_for_the_copies_of_a_backup) {
   EXPECT_FALSE(x.fits(101));
 }
 
+TEST(file_space_test, counts_spare_backups_but_leaves_messages_real_space) {
+  const file_space x{.free = 300, .store_free_min = 100, .spare_backups = 700};
+  EXPECT_TRUE(x.fits(800));
+  EXPECT_FALSE(x.fits(801));
+  EXPECT_EQ(x.wanted(800), 1'000U);
+  EXPECT_TRUE(x.fits_at_once(200));
+  EXPECT_FALSE(x.fits_at_once(201));
+}
+
 constexpr std::chrono::seconds pace_patience{30};
 constexpr auto pace_step = transfer_pace::step_bytes;
 
