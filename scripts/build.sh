@@ -7,6 +7,7 @@ cd "$(dirname "$0")/.."
 preset=${1:-release}
 [ $# -eq 0 ] || shift
 scripts/install.sh build
+[[ $preset != asan && $preset != sanitize ]] || scripts/install.sh sanitizers
 said=$(cmake --preset "$preset" 2>&1) || { echo "$said" >&2 && exit 1; }
 # In a folder of another compiler CMake forgets the preset along with its cache.
 [[ $said != *'cache to be deleted'* ]] || cmake --preset "$preset" >/dev/null

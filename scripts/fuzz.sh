@@ -91,7 +91,7 @@ main() {
     seconds=$1
     shift
   fi
-  scripts/install.sh fuzz
+  scripts/install.sh sanitizers
   cmake --preset fuzz >/dev/null
   cmake --build --preset fuzz -j "$(scripts/jobs.sh)"
   revision=$(git rev-parse --short HEAD)

@@ -1,6 +1,6 @@
 #!/bin/bash
 # Installs what is missing, with apt, on any system whose apt offers the packages.
-# usage: scripts/install.sh build|console|libraries|test|peers|count|profile|fuzz|tsan|python|lint|package|root|archive|images
+# usage: scripts/install.sh build|console|libraries|test|peers|count|profile|sanitizers|tsan|python|lint|package|root|archive|images
 set -euo pipefail
 
 # Says why jindou cannot be built here, and what to do instead.
@@ -31,7 +31,7 @@ build_packages="clang-19 lld-19 make cmake ninja-build ccache libcaf-dev libssl-
   libedit-dev libutf8proc-dev libyaml-cpp-dev libcurl4-openssl-dev curl"
 # For a system whose default Boost is too old, such as Debian 12.
 other_boost=libboost1.81-dev
-test_packages="clang-format-19 libclang-rt-19-dev chromium-headless-shell sqlite3 pigz
+test_packages="clang-format-19 chromium-headless-shell sqlite3 pigz
   python3-grpcio python3-botocore python3-pip"
 # For the Python library: what it needs, builds it, and calls it in the tests.
 python_packages="python3-httpx python3-flask"
@@ -46,8 +46,9 @@ declare -A more_packages=(
   [peers]="mosquitto nats-server" # bench/peers.sh
   [count]="linux-perf strace"     # bench/everyday.mjs
   [profile]=valgrind              # bench/instructions.sh
-  [fuzz]=libclang-rt-19-dev        # libFuzzer and its sanitizers
-  [tsan]="llvm-19 xz-utils"       # the names in its reports, and the sources of CAF
+  # It can upgrade libc6-dev, after which everything compiles again. So `make test` does without it.
+  [sanitizers]=libclang-rt-19-dev # also libFuzzer
+  [tsan]="libclang-rt-19-dev llvm-19 xz-utils" # the names in its reports, and the sources of CAF
   [python]=python3-venv           # api-fuzz.sh
   [firefox]=firefox-esr           # push-test.sh
   [lint]="clang-tidy-22 shellcheck flake8 mypy $python_packages" # lint.sh

@@ -38,7 +38,7 @@ export const tools = {
  */
 export const builds = {
   install: { minutes: 30, locks: ['all'],
-    run: `for x in test lint package root archive images python firefox; do
+    run: `for x in test sanitizers lint package root archive images python firefox; do
         scripts/install.sh "$x"
       done
       scripts/npm-install.sh tests/e2e` },

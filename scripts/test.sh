@@ -7,8 +7,8 @@ cd "$(dirname "$0")/.."
 
 declare -A stages_of=(
   [test]="install programs tidy clients cluster build unit e2e"
-  [check]="install format lint asan"
-  [all]="install format programs tidy clients cluster build unit e2e lint asan"
+  [check]="install install_sanitizers format lint asan"
+  [all]="install install_sanitizers format programs tidy clients cluster build unit e2e lint asan"
 )
 # Decoders and whatever shares memory between threads. `make sanitize` runs the other
 # tests too, and real processes.
@@ -39,6 +39,11 @@ run_gtest() {
 
 stage_install() {
   scripts/install.sh test
+}
+
+# It comes before all builds, because it can replace headers of the system.
+stage_install_sanitizers() {
+  scripts/install.sh sanitizers
 }
 
 stage_format() {
