@@ -22,6 +22,14 @@ for folder in tests/e2e apps apps/adapter apps/js-client examples/marketplace; d
   [ ! -f "$release/$folder/package-lock.json" ] || "$release/scripts/npm-install.sh" "$folder"
 done
 
+# From release 0.7.0 on, the examples import the library for back ends.
+if [ -d "$release/apps/server-js" ]; then
+  (cd "$release" && node apps/server-js/tools/bundle.mjs)
+  for folder in examples/support examples/token-signer; do
+    "$release/scripts/npm-install.sh" "$folder" --omit=dev
+  done
+fi
+
 # The bundler of 0.6.0 needs this folder, which its own `npm test` creates earlier.
 mkdir -p "$release/apps/js-client/build"
 
