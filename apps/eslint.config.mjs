@@ -9,7 +9,7 @@ const folder = new URL('.', import.meta.url);
 const markup = '/^(dangerouslySetInnerHTML|innerHTML|outerHTML|insertAdjacentHTML)$/';
 
 export default ts.config(
-  { ignores: ['*/build', 'js-client/src/openapi.ts'] },
+  { ignores: ['*/build', 'js-client/src/openapi.ts', 'console/src/text/alert_texts.ts'] },
   js.configs.recommended,
   {
     files: ['**/*.{js,mjs}'],

@@ -10,6 +10,7 @@ build/bin/jindou-node --manual >configs/node.conf
 node scripts/api-reference.mjs
 node scripts/metrics-reference.mjs
 node scripts/limits-reference.mjs
+node scripts/alert-texts.mjs
 node scripts/shell-reference.mjs
 scripts/npm-install.sh apps
 node scripts/client-types.mjs

@@ -1,5 +1,6 @@
 #include "actors/inspection/alerts/alert_rules.hpp"
 
+#include "actors/inspection/alerts/alert_table.hpp"
 #include "actors/inspection/alerts/clock_offsets.hpp"
 
 #include <spdlog/fmt/fmt.h>
@@ -12,43 +13,21 @@ namespace jindou::actors::inspection {
 
 namespace {
 
-/// Most rules must be violated for this long before their alert starts. The
-/// rules look at the last minute. Without this delay, a single slow event or
-/// error in a quiet minute would raise an alert.
 constexpr std::int64_t alert_delay_ms = 60'000;
 
 std::int64_t delay_of(const alert& x) {
   // Each member fetches the key set only every 10 minutes.
-  if (x.rule == "JindouJwtKeysDiffer" && x.what == "jwt.jwks-url")
+  if (x.rule == alert_rows::jwt_keys_differ.name && x.what == "jwt.jwks-url")
     return 11 * alert_delay_ms;
-  return x.rule == "JindouQueueFull" || x.rule == "JindouQueueFilling"
-             || x.rule == "JindouMessagesDamaged"
-             || x.rule == "JindouBackupMissing" || x.rule == "JindouDiskHanging"
-             || x.rule == "JindouBackupCommandFailed"
-             || x.rule == "JindouOptionsDiffer"
-             || x.rule == "JindouJwtFetchFailing"
-             || x.rule == "JindouCertificateExpiring"
-             || x.rule == "JindouReplicasDiffer"
-             || x.rule == "JindouClockOffset"
-             || x.rule == "JindouReportsWaiting"
-             || x.rule.starts_with("JindouPush")
-             || x.rule == "JindouMemberUnstable"
-             || x.rule.starts_with("JindouFile")
-             || x.rule.starts_with("JindouService")
-             || x.rule.starts_with("JindouWebhook")
-           ? 0
-           : alert_delay_ms;
+  return alert_row_of(x.rule).timing == alert_timing::at_once ? 0
+                                                              : alert_delay_ms;
 }
 
 /// An active alert about a momentary state ends after a pause of this length.
 constexpr std::int64_t pause_ms_max = 15'000;
 
-/// True if the rule of `x` checks a momentary state that can come and go. The
-/// other rules with a delay look at a whole minute, or at a lasting state.
 bool can_flap(const alert& x) {
-  return x.rule == "JindouMemberMissing" || x.rule == "JindouGroupsLeaderless"
-         || x.rule == "JindouNodeLagging" || x.rule == "JindouClockAhead"
-         || x.rule == "JindouRetentionHeld" || x.rule == "JindouMemberJobStuck";
+  return alert_row_of(x.rule).timing == alert_timing::mostly_for_a_minute;
 }
 
 std::string event_name(event_type x) {
@@ -56,41 +35,60 @@ std::string event_name(event_type x) {
 }
 
 void find_slow(std::vector<alert>& to, const tally& minute) {
+  constexpr auto ms_max = alert_rows::events_slow.threshold;
   for (auto& x : minute.events)
-    if (auto p99 = x.quantile(0.99); p99 > 0.1)
+    if (auto p99 = x.quantile(0.99); p99 > ms_max / 1e3)
       to.push_back(
-        {"JindouEventsSlow", event_name(x.event),
-         fmt::format("the P99 latency is {:.0f} ms (threshold: 100 ms)",
-                     p99 * 1e3)});
+        {alert_rows::events_slow.name, event_name(x.event),
+         fmt::format("the P99 latency is {:.0f} ms (threshold: {} ms)",
+                     p99 * 1e3, ms_max)});
 }
 
 void find_faults(std::vector<alert>& to, const tally& minute) {
+  constexpr auto percent_max = alert_rows::handler_errors.threshold;
   for (auto& x : minute.handlers)
-    if (x.errors * 100 > x.events)
+    if (x.errors * 100 > x.events * percent_max)
       to.push_back(
-        {"JindouHandlerErrors", event_name(x.event) + ' ' + x.handler,
+        {alert_rows::handler_errors.name, event_name(x.event) + ' ' + x.handler,
          fmt::format(
-           "the handler fails on {:.1f} % of its events (threshold: 1 %)",
+           "the handler fails on {:.1f} % of its events (threshold: {} %)",
            100.0 * static_cast<double>(x.errors)
-             / static_cast<double>(x.events))});
+             / static_cast<double>(x.events),
+           percent_max)});
 }
 
 void find_queues(std::vector<alert>& to, const tally& minute,
                  const pool_loads& loads) {
+  constexpr auto batches_max = alert_rows::queue_full.threshold;
+  constexpr auto percent_max = alert_rows::queue_filling.threshold;
   for (std::size_t i = 0; i < every_pool.size(); ++i) {
     auto& load = loads[i];
     std::string what{to_string(every_pool[i])};
-    if (auto n = minute.of(full_queue_of(every_pool[i])); n > 10)
+    if (auto n = minute.of(full_queue_of(every_pool[i])); n > batches_max)
       to.push_back(
-        {"JindouQueueFull", what,
+        {alert_rows::queue_full.name, what,
          fmt::format(
-           "{} batches found a full queue in the last minute (threshold: 10)",
-           n)});
-    if (load.longest * 10 > load.limit * 8)
+           "{} batches found a full queue in the last minute (threshold: {})",
+           n, batches_max)});
+    if (load.longest * 100 > load.limit * percent_max)
       to.push_back(
-        {"JindouQueueFilling", what,
-         fmt::format("a queue holds {} of at most {} events (threshold: 80 %)",
-                     load.longest, load.limit)});
+        {alert_rows::queue_filling.name, what,
+         fmt::format("a queue holds {} of at most {} events (threshold: {} %)",
+                     load.longest, load.limit, percent_max)});
+  }
+}
+
+void find_dropped_rates(std::vector<alert>& to, const tally& minute,
+                        const std::array<double, 3>& usual_rates) {
+  constexpr auto percent_min = alert_rows::rate_dropped.threshold;
+  for (std::size_t i = 0; i < every_pool.size(); ++i) {
+    auto rate = minute.per_second(minute.of(every_pool[i]).events);
+    if (usual_rates[i] > 10 && rate * 100 < usual_rates[i] * percent_min)
+      to.push_back(
+        {alert_rows::rate_dropped.name, std::string{to_string(every_pool[i])},
+         fmt::format("the rate is {:.0f} events/s, less than {} % of the "
+                     "average of {:.0f} in the previous 10 minutes",
+                     rate, percent_min, usual_rates[i])});
   }
 }
 
@@ -101,12 +99,13 @@ void find_clock_offsets(std::vector<alert>& to,
     if (std::abs(ms) <= clock_offset_ms_max)
       continue;
     to.push_back(
-      {"JindouClockOffset", fmt::format("node {}", x.listed.node()),
-       fmt::format("its clock is {:.1f} s {} {} (threshold: 1 s){}",
+      {alert_rows::clock_offset.name, fmt::format("node {}", x.listed.node()),
+       fmt::format("its clock is {:.1f} s {} {} (threshold: {} s){}",
                    static_cast<double>(std::abs(ms)) / 1e3,
                    ms > 0 ? "ahead of" : "behind",
                    from == 0 ? "the cluster time"
                              : fmt::format("that of node {}", from),
+                   alert_rows::clock_offset.threshold,
                    from == 0 ? "" : ". Either clock can be the wrong one")});
   }
 }
@@ -119,18 +118,19 @@ std::vector<alert> broken_rules(const tally& minute, const pool_loads& loads,
   std::vector<alert> res;
   if (lost.count > 0)
     res.push_back(
-      {"JindouMessagesDamaged", "store",
+      {alert_rows::messages_damaged.name, "store",
        fmt::format("corrupt messages in the store: {}, the first is {}",
                    lost.count, lost.first)});
   if (!lost.backup_fault.empty())
-    res.push_back({"JindouBackupMissing", "backup", lost.backup_fault});
+    res.push_back(
+      {alert_rows::backup_missing.name, "backup", lost.backup_fault});
   if (lost.hanging_s > 0)
-    res.push_back({"JindouDiskHanging", "store",
+    res.push_back({alert_rows::disk_hanging.name, "store",
                    fmt::format("a write to the store has not finished for {} "
                                "s, so the node cannot store messages",
                                lost.hanging_s)});
   if (lost.held_groups > 0)
-    res.push_back({"JindouRetentionHeld", "store",
+    res.push_back({alert_rows::retention_held.name, "store",
                    fmt::format("the removal of old messages waits for a "
                                "cluster member, a webhook or a correct clock "
                                "in {} Raft groups",
@@ -138,25 +138,16 @@ std::vector<alert> broken_rules(const tally& minute, const pool_loads& loads,
   find_slow(res, minute);
   find_queues(res, minute, loads);
   find_faults(res, minute);
-  for (std::size_t i = 0; i < every_pool.size(); ++i) {
-    auto rate = minute.per_second(minute.of(every_pool[i]).events);
-    if (usual_rates[i] > 10 && rate < usual_rates[i] / 2)
-      res.push_back(
-        {"JindouRateDropped", std::string{to_string(every_pool[i])},
-         fmt::format("the rate is {:.0f} events/s, less than half of the "
-                     "average of {:.0f} in the previous 10 minutes",
-                     rate, usual_rates[i])});
-  }
+  find_dropped_rates(res, minute, usual_rates);
   return res;
 }
 
 std::vector<alert> waiting_reports(std::size_t open, std::uint64_t waited_s) {
-  // Apple's reviewers ask for action within 24 hours.
-  constexpr std::uint64_t hours_max = 12;
+  constexpr auto hours_max = alert_rows::reports_waiting.threshold;
   const auto hours = waited_s / 3'600;
   if (hours < hours_max)
     return {};
-  return {{"JindouReportsWaiting", "reports",
+  return {{alert_rows::reports_waiting.name, "reports",
            fmt::format("open reports: {}. The oldest has waited {} hours "
                        "(threshold: {} hours)",
                        open, hours, hours_max)}};
@@ -165,29 +156,29 @@ std::vector<alert> waiting_reports(std::size_t open, std::uint64_t waited_s) {
 std::vector<alert> broken_rules(const cluster_figures& x) {
   std::vector<alert> res;
   if (!x.missing.empty())
-    res.push_back({"JindouMemberMissing", "cluster", x.missing});
+    res.push_back({alert_rows::member_missing.name, "cluster", x.missing});
   if (x.leaderless > 0)
     res.push_back(
-      {"JindouGroupsLeaderless", "cluster",
+      {alert_rows::groups_leaderless.name, "cluster",
        fmt::format("Raft groups without a leader: {}", x.leaderless)});
-  if (x.own.unapplied > 100'000)
+  if (std::cmp_greater(x.own.unapplied, alert_rows::node_lagging.threshold))
     res.push_back(
-      {"JindouNodeLagging", "cluster",
+      {alert_rows::node_lagging.name, "cluster",
        fmt::format(
-         "this node has not applied {} committed entries (threshold: 100000)",
-         x.own.unapplied)});
+         "this node has not applied {} committed entries (threshold: {})",
+         x.own.unapplied, alert_rows::node_lagging.threshold)});
   if (x.total.digests_differing > 0)
-    res.push_back({"JindouReplicasDiffer", "cluster",
+    res.push_back({alert_rows::replicas_differ.name, "cluster",
                    "the replicas of a Raft group have different states. Search "
                    "the log for digest-differs"});
   if (x.clock_ahead)
-    res.push_back({"JindouClockAhead", "cluster",
+    res.push_back({alert_rows::clock_ahead.name, "cluster",
                    "the clock of this node is more than an hour ahead of the "
                    "other members"});
   find_clock_offsets(res, x.members);
   if (x.upgrade.due)
     res.push_back(
-      {"JindouUpgradeNotFinalized", "cluster",
+      {alert_rows::upgrade_not_finalized.name, "cluster",
        "all members that are alive are upgraded. " + x.upgrade.next});
   return res;
 }
@@ -196,14 +187,15 @@ std::vector<alert> broken_rules(const std::vector<member_health>& members) {
   std::vector<alert> res;
   for (const auto& x : members) {
     auto name = fmt::format("node {}", x.node);
-    if (x.recent_outages >= 3)
+    if (std::cmp_greater_equal(x.recent_outages,
+                               alert_rows::member_unstable.threshold))
       res.push_back(
-        {"JindouMemberUnstable", name,
+        {alert_rows::member_unstable.name, name,
          fmt::format("it stopped responding to this node {} times in the last "
-                     "5 minutes (threshold: 3)",
-                     x.recent_outages)});
+                     "5 minutes (threshold: {})",
+                     x.recent_outages, alert_rows::member_unstable.threshold)});
     if (!x.stuck.empty())
-      res.push_back({"JindouMemberJobStuck", name,
+      res.push_back({alert_rows::member_job_stuck.name, name,
                      "its member change or rebuild is stuck: " + x.stuck});
   }
   return res;

@@ -11,8 +11,7 @@
 #include <string_view>
 #include <vector>
 
-/// The alert rules that a node evaluates itself. configs/alerts.rules.yml has
-/// the same rules with the same names for Prometheus.
+/// The alert rules that a node evaluates itself. alerts.def declares them.
 namespace jindou::actors::inspection {
 
 /// The queue lengths of one actor pool at one point in time.

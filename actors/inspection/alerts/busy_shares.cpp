@@ -1,5 +1,7 @@
 #include "actors/inspection/alerts/busy_shares.hpp"
 
+#include "actors/inspection/alerts/alert_table.hpp"
+
 #include <spdlog/fmt/fmt.h>
 
 #include <algorithm>
@@ -38,13 +40,14 @@ double busy_trend::share_since(const sample& from, std::size_t part) const {
 }
 
 std::vector<alert> busy_alerts(const std::vector<busy_share>& all) {
+  constexpr auto percent_max = alert_rows::thread_busy.threshold;
   std::vector<alert> res;
   for (const auto& x : all)
-    if (x.can_overload && x.minute > 0.9)
-      res.push_back({"JindouThreadBusy", x.name,
+    if (x.can_overload && x.minute > percent_max / 100.0)
+      res.push_back({alert_rows::thread_busy.name, x.name,
                      fmt::format("it was busy for {:.0f} % of the last minute "
-                                 "(threshold: 90 %)",
-                                 100 * x.minute)});
+                                 "(threshold: {} %)",
+                                 100 * x.minute, percent_max)});
   return res;
 }
 

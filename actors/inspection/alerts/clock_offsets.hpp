@@ -1,5 +1,6 @@
 #pragma once
 
+#include "actors/inspection/alerts/alert_table.hpp"
 #include "messages/raft/raft_snapshot.hpp"
 
 #include <cstdint>
@@ -8,7 +9,8 @@
 namespace jindou::actors::inspection {
 
 /// A clock that is off by more than this raises an alert.
-constexpr std::int64_t clock_offset_ms_max = 1'000;
+constexpr std::int64_t clock_offset_ms_max
+  = std::int64_t{alert_rows::clock_offset.threshold} * 1'000;
 
 /// How far the clock of a member is ahead, as alerts and metrics report it.
 struct clock_offset {

@@ -1,5 +1,7 @@
 #include "actors/inspection/alerts/disk_alerts.hpp"
 
+#include "actors/inspection/alerts/alert_table.hpp"
+
 #include <spdlog/fmt/fmt.h>
 
 #include <algorithm>
@@ -18,7 +20,7 @@ std::vector<alert> filling_disk(std::uint64_t free, std::uint64_t free_min,
   const auto threshold = disk_alert_threshold(free_min, disk);
   if (free >= threshold)
     return {};
-  return {{"JindouDiskFilling", "store",
+  return {{alert_rows::disk_filling.name, "store",
            fmt::format("the disk of the store has {} MiB free (threshold: {} "
                        "MiB). The node rejects messages below {} MiB",
                        free >> 20, threshold >> 20, free_min >> 20)}};
@@ -27,7 +29,7 @@ std::vector<alert> filling_disk(std::uint64_t free, std::uint64_t free_min,
 std::vector<alert> failed_backup_command(const std::string& fault) {
   if (fault.empty())
     return {};
-  return {{"JindouBackupCommandFailed", "backup", fault}};
+  return {{alert_rows::backup_command_failed.name, "backup", fault}};
 }
 
 } // namespace jindou::actors::inspection

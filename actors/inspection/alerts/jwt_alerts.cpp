@@ -1,5 +1,7 @@
 #include "actors/inspection/alerts/jwt_alerts.hpp"
 
+#include "actors/inspection/alerts/alert_table.hpp"
+
 #include <spdlog/fmt/fmt.h>
 
 #include <algorithm>
@@ -43,18 +45,17 @@ std::vector<alert> differing_jwt_keys(const raft_snapshot& cluster) {
     const auto option = own.name.substr(jwt_keys_prefix.size());
     if (!others.empty())
       res.push_back(
-        {"JindouJwtKeysDiffer", option,
+        {alert_rows::jwt_keys_differ.name, option,
          fmt::format("this node has {} from {}{}", own.shown, option, others)});
   }
   return res;
 }
 
 std::vector<alert> failing_key_fetches(std::uint32_t failed) {
-  // The node retries every 30 seconds, so this is about a minute.
-  constexpr std::uint32_t threshold = 3;
+  constexpr auto threshold = alert_rows::jwt_fetch_failing.threshold;
   if (failed < threshold)
     return {};
-  return {{"JindouJwtFetchFailing", "jwt.jwks-url",
+  return {{alert_rows::jwt_fetch_failing.name, "jwt.jwks-url",
            fmt::format("the last {} fetches of the key set have failed "
                        "(threshold: {})",
                        failed, threshold)}};

@@ -1,5 +1,6 @@
 #include "actors/inspection/alerts/setup_alerts.hpp"
 
+#include "actors/inspection/alerts/alert_table.hpp"
 #include "actors/inspection/alerts/jwt_alerts.hpp"
 
 #include <spdlog/fmt/fmt.h>
@@ -10,9 +11,8 @@ namespace jindou::actors::inspection {
 
 namespace {
 
-/// Automatic renewals usually happen 30 days before the end, so they have had
-/// two weeks to succeed.
-constexpr std::int64_t certificate_notice_hours = std::int64_t{14} * 24;
+constexpr std::int64_t certificate_notice_days
+  = alert_rows::certificate_expiring.threshold;
 
 /// Describes how the option of `peer` differs from `own`, or returns "". An
 /// option that the peer's release does not compare counts as equal.
@@ -41,7 +41,7 @@ std::vector<alert> differing_options(const raft_snapshot& cluster) {
     for (const auto& peer : cluster.members)
       others += difference_of(own, peer);
     if (!others.empty() && !own.name.starts_with(jwt_keys_prefix))
-      res.push_back({"JindouOptionsDiffer", own.name,
+      res.push_back({alert_rows::options_differ.name, own.name,
                      fmt::format("{} is {} on this node{}. Give all members "
                                  "the same value",
                                  own.name, own.shown, others)});
@@ -55,15 +55,15 @@ expiring_certificates(const std::vector<certificate_end>& all,
   std::vector<alert> res;
   for (const auto& x : all) {
     const auto hours = (x.end_s - now_s) / 3'600;
-    if (hours >= certificate_notice_hours)
+    if (hours >= certificate_notice_days * 24)
       continue;
     res.push_back(
-      {"JindouCertificateExpiring", x.option,
+      {alert_rows::certificate_expiring.name, x.option,
        x.end_s <= now_s
          ? "a certificate that the node uses has expired"
          : fmt::format("a certificate that the node uses expires in {} days "
-                       "and {} hours (threshold: 14 days)",
-                       hours / 24, hours % 24)});
+                       "and {} hours (threshold: {} days)",
+                       hours / 24, hours % 24, certificate_notice_days)});
   }
   return res;
 }

@@ -1,5 +1,6 @@
 #include "actors/inspection/alerts/webhook_view.hpp"
 
+#include "actors/inspection/alerts/alert_table.hpp"
 #include "actors/inspection/alerts/skipped_view.hpp"
 #include "actors/inspection/node_parts.hpp"
 #include "messages/metrics/counter.hpp"
@@ -10,7 +11,8 @@ namespace jindou::actors::inspection {
 
 namespace {
 
-constexpr std::int64_t webhook_lag_ms_max = 60'000;
+constexpr std::int64_t webhook_lag_s_max
+  = alert_rows::webhook_lagging.threshold;
 
 constexpr std::pair<const char*, counter> webhook_losses[]
   = {{"notify_dropped", counter::webhook_notify_dropped},
@@ -60,14 +62,15 @@ table webhook_table(const std::vector<webhook_state>& hooks,
 void find_webhook_faults(std::vector<alert>& to, const tally& minute,
                          const std::vector<webhook_state>& hooks) {
   for (auto& x : hooks)
-    if (x.backlog.service_lag_ms() > webhook_lag_ms_max)
-      to.push_back({"JindouWebhookLagging", std::string{x.name},
-                    fmt::format("delivery to {} lags by {} s (threshold: 60 s)",
-                                x.origin, x.backlog.lag_ms / 1'000)});
+    if (x.backlog.service_lag_ms() > webhook_lag_s_max * 1'000)
+      to.push_back(
+        {alert_rows::webhook_lagging.name, std::string{x.name},
+         fmt::format("delivery to {} lags by {} s (threshold: {} s)", x.origin,
+                     x.backlog.lag_ms / 1'000, webhook_lag_s_max)});
   for (auto [name, which] : webhook_losses)
     if (auto n = minute.of(which); n > 0 && concerns_service(which, minute))
       to.push_back(
-        {"JindouWebhookLosing", name,
+        {alert_rows::webhook_losing.name, name,
          fmt::format("events that the back end missed in the last minute: {}",
                      n)});
 }
@@ -76,7 +79,7 @@ std::vector<alert> skipped_alerts(std::size_t skipped) {
   if (skipped == 0)
     return {};
   return {
-    {"JindouWebhookSkipped", "msg.notify",
+    {alert_rows::webhook_skipped.name, "msg.notify",
      fmt::format("skipped messages that the back end has not accepted: {}",
                  skipped)}};
 }

@@ -2,6 +2,7 @@
 // members for `health`, so that those of release 0.2.0 respond too.
 
 #include "actors/inspection/alerts/advice.hpp"
+#include "actors/inspection/alerts/alert_table.hpp"
 #include "actors/inspection/history/history_commands.hpp"
 #include "actors/inspection/port/node_scope.hpp"
 #include "messages/peers/peer_address.hpp"
@@ -27,13 +28,15 @@ alert_subject subject_of(const std::string& rule, const std::string& what,
   const auto first = what.substr(0, what.find(' '));
   if (rule.starts_with("JindouWebhook"))
     return {"webhook", what};
-  if (rule == "JindouThreadBusy")
+  if (rule == alert_rows::thread_busy.name)
     return {"part", what};
-  if (rule == "JindouPushLate")
+  if (rule == alert_rows::push_late.name)
     return {"service", "push"};
-  if (rule == "JindouNodeLagging" || rule == "JindouClockAhead")
+  if (rule == alert_rows::node_lagging.name
+      || rule == alert_rows::clock_ahead.name)
     return {"node", node};
-  if (rule == "JindouOptionsDiffer" || rule == "JindouCertificateExpiring"
+  if (rule == alert_rows::options_differ.name
+      || rule == alert_rows::certificate_expiring.name
       || rule.starts_with("JindouJwt"))
     return {"node", node};
   if (what.starts_with("node ") || what.starts_with("service "))

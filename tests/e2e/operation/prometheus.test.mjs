@@ -55,6 +55,9 @@ test('metrics are clean for promtool', async () => {
   assert.equal(code, 0);
 });
 
+test("the rules, the console's texts and the manual's table follow alerts.def", () =>
+  run(process.execPath, [file('../../../scripts/alert-texts.mjs'), '--check']));
+
 test('each alert rule fires in its intended situation', async () => {
   await run(promtool, ['check', 'rules', file('../../../configs/alerts.rules.yml')]);
   await run(promtool, ['test', 'rules', file('../prometheus/alerts.test.yml')]);

@@ -77,7 +77,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, instance: n1, pool: user}
             exp_annotations:
-              summary: "user on n1: 10 events/s, less than half the rate of the previous 10 minutes"
+              summary: "user on n1: 10 events/s, less than 50 % of the rate of the previous 10 minutes"
 
   - name: a queue that fills
     interval: 15s
@@ -167,7 +167,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, instance: n1}
             exp_annotations:
-              summary: "n1: the deletion of a file has waited for a day"
+              summary: "n1: the deletion of a file has waited for 24 hours"
       - alertname: JindouFileDeletionOff
         eval_time: 2m
         exp_alerts:

@@ -1,58 +1,6 @@
-// The problems that the command `overview` reports.
+// The texts about problems that alerts.def does not declare.
+import { advice } from './alert_texts';
 import type { Phrase } from './language';
-
-export const alerts = {
-  NodeSilent: ['A node does not respond', '节点没有响应'],
-  NodeNotReady: ['A node is not ready', '节点未就绪'],
-  NodeJoining: ['A new member has not joined yet', '新成员尚未加入'],
-  DiskFull: ['The disk is full', '磁盘已满'],
-  GroupsDamaged: ['Raft groups are corrupt', 'Raft 组已损坏'],
-  JindouEventsSlow: ['Events are slow', '事件处理缓慢'],
-  JindouHandlerErrors: ['A handler fails often', '处理器频繁出错'],
-  JindouQueueFull: ['A queue is full', '队列已满'],
-  JindouQueueFilling: ['A queue is nearly full', '队列即将占满'],
-  JindouRateDropped: ['The event rate has dropped', '事件速率骤降'],
-  JindouMemberMissing: ['A member is missing', '有成员缺席'],
-  JindouMemberUnstable: ['A member is unstable', '成员不稳定'],
-  JindouMemberJobStuck: ['A member change is stuck', '成员变更停滞'],
-  JindouNodeLagging: ['A node is lagging', '节点落后过多'],
-  JindouClockAhead: ['A clock is ahead', '节点时钟超前'],
-  JindouClockOffset: ['A clock is wrong', '节点时钟有偏差'],
-  JindouGroupsLeaderless: ['Raft groups have no leader', '有 Raft 组没有 Leader'],
-  JindouReplicasDiffer: ['Replicas differ', '副本不一致'],
-  JindouJwtFetchFailing: ['The JWT key set cannot be fetched', '无法获取 JWT 密钥集'],
-  JindouJwtKeysDiffer: ['Members have different JWT keys', '成员的 JWT 密钥不一致'],
-  JindouOptionsDiffer: ['Members have different options', '成员的配置不一致'],
-  JindouCertificateExpiring: ['A certificate expires soon', '证书即将过期'],
-  JindouUpgradeNotFinalized: ['The upgrade is not finalized', '升级尚未完成'],
-  JindouMessagesDamaged: ['Stored messages are corrupt', '存储的消息已损坏'],
-  JindouDiskHanging: ['A disk does not respond', '磁盘无响应'],
-  JindouReportsWaiting: ['A report has been open for 12 hours', '有举报已超过 12 小时未处理'],
-  JindouRetentionHeld: ['The removal of old messages is blocked', '旧消息的清理受阻'],
-  JindouBackupMissing: ['A backup is missing', '缺少备份'],
-  JindouBackupCommandFailed: ['The command after a backup has failed', '备份后的命令执行失败'],
-  JindouDiskFilling: ['The disk is nearly full', '磁盘即将占满'],
-  JindouFilesFull: ['The disk has no space for uploads', '磁盘没有空间接收上传'],
-  JindouFilesMissing: ['Files are missing, and a backup has them', '有文件缺失，备份中仍有副本'],
-  JindouFilesLost: ['Files are missing, and no backup has them', '有文件缺失，且没有任何备份'],
-  JindouFileDeletionOff: ['Files are not deleted from the bucket', '存储桶中的文件不会被删除'],
-  JindouFileDeletionPaused: [
-    'The deletion of files is paused after a restore',
-    '恢复备份后文件删除已暂停',
-  ],
-  JindouFileDeletionStuck: [
-    'The deletion of a file has waited for a day',
-    '有文件已等待删除超过一天',
-  ],
-  JindouPushFailing: ['All pushes to a provider fail', '某个推送服务的推送全部失败'],
-  JindouPushLate: ['Pushes are late', '推送延迟过高'],
-  JindouThreadBusy: ['A thread is nearly always busy', '某个线程接近满载'],
-  JindouServiceFailed: ['A background service has failed', '后台服务发生故障'],
-  JindouServiceStuck: ['A background service is stuck', '后台服务卡住'],
-  JindouWebhookLagging: ['A webhook is lagging', 'Webhook 延迟过高'],
-  JindouWebhookLosing: ['A webhook loses events', 'Webhook 正在丢失事件'],
-  JindouWebhookSkipped: ['A webhook has skipped messages', 'Webhook 跳过了消息'],
-} satisfies Record<string, Phrase>;
 
 /** What a problem is about. */
 export const subjects = {
@@ -65,3 +13,10 @@ export const subjects = {
   channel: ['Channel pool', '频道池'],
   pusher: ['Pusher pool', '推送池'],
 } satisfies Record<string, Phrase>;
+
+/** For a silent node, by its state in the member list. */
+export const adviceByState: Record<string, Phrase> = {
+  awaited: advice.NodeJoining,
+  leaving: ['Wait until the cluster has removed this member.', '请等待集群移除该成员。'],
+  lost: ['Replace or remove this member on the Cluster page.', '请在“集群”页替换或移除该成员。'],
+};
