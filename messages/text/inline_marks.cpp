@@ -154,9 +154,12 @@ private:
       return false;
     if (is_markdown_ && !needs_edge(mark))
       return true;
-    return !is_among(next, U".,;:/\\)")
+    const auto before = character(at_ - 1);
+    const auto is_in_sum = mark == U"*" && next == '('
+                           && is_among(character(at_ + 2), U"0123456789");
+    return !is_in_sum && !is_among(next, U".,;:/\\)-")
            && (needs_edge(mark) ? reaches_edge(at_ - 1, -1, U"([{\"'*_")
-                                : !joins_word(character(at_ - 1)));
+                                : !joins_word(before) && before != '/');
   }
 
   bool can_close(characters mark) const {

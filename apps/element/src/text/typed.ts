@@ -33,9 +33,10 @@ const edge = `\\s|(?!${word})[^\\0-\\x7f]`;
 const code = `(?<!${joined}|\`)(\`{1,3})[^\\s\`)][^\`]*\\1(?!${joined}|\`)`;
 const token = new RegExp(`${code}|${address}|(\\*+|_+)`, 'giu');
 
-const singleOpener = new RegExp(`(?<=(?:^|${edge})[([{"'*_]{0,4})`, 'uy');
+// `*(3` is a part of a sum.
+const singleOpener = new RegExp(`(?<=(?:^|${edge})[([{"'*_]{0,4})(?!\\*\\(\\d)`, 'uy');
 const singleCloser = new RegExp(`[)\\]}"'.,;:!?*_]{0,4}(?:$|${edge})`, 'uy');
-const doubleOpener = new RegExp(`(?<!${joined})`, 'uy');
+const doubleOpener = new RegExp(`(?<!${joined}|/)`, 'uy');
 const doubleCloser = new RegExp(`(?!${joined})`, 'uy');
 
 const item = /^[ \t]*(?:[-*]|(\d{1,3})[.)]) +\S/;
@@ -46,7 +47,7 @@ function matchesAt(pattern: RegExp, line: string, at: number): boolean {
 }
 
 const canOpen = (line: string, at: number, size: number) =>
-  /[^\s.,;:/\\)]/.test(line.charAt(at + size)) &&
+  /[^\s.,;:/\\)-]/.test(line.charAt(at + size)) &&
   matchesAt(size === 1 ? singleOpener : doubleOpener, line, at);
 
 const canClose = (line: string, at: number, size: number) =>
