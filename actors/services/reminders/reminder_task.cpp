@@ -3,7 +3,6 @@
 #include "actors/services/reminders/last_check.hpp"
 #include "actors/services/reminders/reminder_reads.hpp"
 #include "actors/services/reminders/user_reminders.hpp"
-#include "messages/basics/channel_id.hpp"
 #include "messages/metrics/counter.hpp"
 #include "messages/tables/feature_rows.hpp"
 
@@ -42,7 +41,6 @@ private:
   waiting<void> attempt(std::vector<chat_reminder> chats);
   waiting<result<void>> send(reminder& x);
   waiting<webhooks::response> post(std::string body);
-  waiting<suspects> suspects_of(const reminder& x);
   waiting<void> retry_later(std::int64_t since_ms);
   waiting<void> finish(const reminder& x);
   void record(const reminder& x, history_kind kind,
@@ -173,7 +171,7 @@ waiting<void> reminder_task::attempt(std::vector<chat_reminder> chats) {
   if (!res_.response)
     co_return co_await finish(x);
   const auto is_taken = res_.response->taken();
-  res_.caused_by = co_await suspects_of(x);
+  res_.caused_by = co_await suspects_of(services_.call(), x);
   auto& stats = *services_.feeds.stats;
   if (is_taken) {
     stats.add(counter::webhook_unread_sent);
@@ -217,25 +215,6 @@ waiting<webhooks::response> reminder_task::post(std::string body) {
   window_.end(ticket, res, services_.feeds.steady_ms(),
               whole_ms(services_.feeds.config->webhook.timeout));
   co_return res;
-}
-
-/// A user can invent any number of receivers. So a request for a uid that the
-/// node has never seen counts for its sender, unless only the back end uses the
-/// name of that sender.
-waiting<suspects> reminder_task::suspects_of(const reminder& x) {
-  const auto& sender = x.chats.front().messages.front().from_uid;
-  if (sender.empty() || sender == well_known::system_uid)
-    co_return suspects{uid_};
-  std::vector<fetch_user> queries;
-  for (const auto& uid : {uid_, sender})
-    queries.push_back({.uid = uid, .answer = {}, .with_revocation = true});
-  auto call = services_.call();
-  call.tolerate_lag({});
-  const auto found = co_await call.read_all(std::move(queries));
-  const auto is_new = [](const auto& user) { return user && user->never_seen; };
-  if (is_new(found[0]) && !is_new(found[1]))
-    co_return suspects{sender};
-  co_return suspects{uid_, sender};
 }
 
 waiting<void> reminder_task::retry_later(std::int64_t since_ms) {

@@ -2,14 +2,9 @@
 
 #include "actors/services/reminders/reminder_services.hpp"
 #include "actors/services/reminders/request_window.hpp"
+#include "actors/services/reminders/suspects.hpp"
 
 namespace jindou::actors::reminders {
-
-/// The users who can have made a request fail or wait. See `shared_lag::item`.
-struct suspects {
-  std::string user = {};
-  std::string other_user = {};
-};
 
 /// What became of the due chats of one user. Times are ms since 1970.
 struct task_outcome {

@@ -4,6 +4,7 @@ import { it } from 'node:test';
 
 import { Machine } from '../../cluster/machine.mjs';
 import { BackEnd, logIn } from '../support/back_end.mjs';
+import { ClientApi, clientApiOn } from '../support/client_api.mjs';
 import { eventually, NodeProcess } from '../support/node_process.mjs';
 import { peer, say } from '../support/pushes.mjs';
 import { attemptsFor, explained, reminderFor, remindersOn, textsIn } from '../support/reminders.mjs';
@@ -20,23 +21,40 @@ it('sends no reminder to a uid with a line break', async (t) => {
   assert.deepEqual([...new Set(back.taken('msg.unread').map((x) => x.uid))], ['ben']);
 });
 
-it('counts the invented uids of one user as no lag of the service, unlike real users', async (t) => {
+/** Starts a node whose back end rejects every reminder, except those of amy. */
+async function failingNode(t) {
   const back = await BackEnd.start(t);
-  back.answer = () => 500;
-  const node = await NodeProcess.startFor(t, '--cluster.groups=2', ...remindersOn(back, '1s'));
-  const lags = async () => ({
-    service: await node.metric('jindou_webhook_service_lag_seconds{event="msg.unread"}'),
-    all: await node.metric('jindou_webhook_lag_seconds{event="msg.unread"}') });
-  await node.addUsers('rex', 'ann', 'ben');
+  back.answer = ({ body }) => body.uid === 'amy' ? 200 : 500;
+  const node = await NodeProcess.startFor(t, '--cluster.groups=2', clientApiOn, '--client-api.groups-on',
+    ...remindersOn(back, '1s'));
+  await node.addUsers('rex', 'ann', 'ben', 'amy');
+  const lagOf = (kind) => node.metric(`jindou_webhook_${kind}_seconds{event="msg.unread"}`);
+  return { node,
+    lagsForOneUser: () => eventually(async () => await lagOf('lag') > 3 && await lagOf('service_lag') < 1,
+      'a lag of only one user', 60_000),
+    lagsForAll: () => eventually(async () => await lagOf('service_lag') > 3, 'a lag of the service', 60_000) };
+}
+
+it('counts the invented uids of one user as no lag of the service, unlike real users', async (t) => {
+  const { node, lagsForOneUser, lagsForAll } = await failingNode(t);
   for (const uid of ['ghost1', 'ghost2', 'ghost3'])
     await say(node, 'rex', peer(uid), 'hi');
-  await eventually(async () => {
-    const { service, all } = await lags();
-    return all > 3 && service < 1;
-  }, 'a lag of only one user', 60_000);
+  // In the user's own group, it does not matter who writes.
+  const { channel_id } = await new ClientApi(node, 'rex').ok('/channel/create',
+    { request_id: 'r1', subscribers: ['amy', 'ghost4', 'ghost5'] });
+  await say(node, 'amy', { channel_id, channel_type: 2 }, 'hi');
+  await lagsForOneUser();
   for (const uid of ['ann', 'ben'])
     await say(node, 'rex', peer(uid), 'hi');
-  await eventually(async () => (await lags()).service > 3, 'a lag of the service', 60_000);
+  await lagsForAll();
+});
+
+it('counts members whom the back end has chosen as real users, also before their first login', async (t) => {
+  const { node, lagsForAll } = await failingNode(t);
+  const group = { channel_id: 'class', channel_type: 2 };
+  await node.must('/channel', { ...group, subscribers: ['ann', 'pupil1', 'pupil2'] });
+  await say(node, 'ann', group, 'hi');
+  await lagsForAll();
 });
 
 it('delays nothing after a boot with the clock 8 hours ahead', async (t) => {
