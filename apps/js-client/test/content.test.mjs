@@ -84,6 +84,25 @@ it('follows a stream, and asks the history after a gap and at its end', () => {
   assert.deepEqual([state.last.text, state.last.stream], ['one two three!', 'closed']);
 });
 
+it('reports a stream from the history as open before its end, and an ended one not at all', () => {
+  for (const [status, expected] of [['open', ['open']], ['closed', []]]) {
+    const { state, updates } = chatState();
+    state.report(conversation(0), true);
+    state.receive(state.read(streamRow('one', status)));
+    for (const type of ['stream.close', 'stream.finish'])
+      state.applyEvent(type, { message_idstr: '701', event_key: 'main' });
+    assert.deepEqual(updates.map((x) => x.stream), expected);
+  }
+});
+
+it('reports the end of a stream that the list of chats learns first', () => {
+  const { state, updates } = chatState();
+  state.report(conversation(1, { recents: [streamRow('one', 'open')] }), true);
+  for (const status of ['open', 'closed', 'closed'])
+    state.report(conversation(1, { recents: [streamRow('one', status)] }), false);
+  assert.deepEqual(updates.map((x) => x.stream), ['closed']);
+});
+
 it('keeps deltas that come before their message', () => {
   const { state, heard } = chatState();
   state.report(conversation(0), true);

@@ -228,9 +228,12 @@ export class ChatState {
   }
 
   applyEvent(type: string, event: Payload): void {
+    // A stream from the history can end without a further delta. Listeners must still learn that
+    // it was open, or its end would look like a change of an old message.
+    const isFirst = !this.streams.hasHadEvent(event);
     const message = this.streams.apply(type, event);
     const known = message && this.find(message.seq);
-    if (message && (!known || differs(known, message))) this.revise(message);
+    if (message && (isFirst || !known || differs(known, message))) this.revise(message);
   }
 
   find(seq: number): ChatMessage | undefined {
@@ -297,8 +300,11 @@ export class ChatState {
   private takeRecent(row: MessageRow): void {
     if (row.payload_size === undefined) {
       const message = this.read(row);
+      const hasEnded = this.find(message.seq)?.stream === 'open' && message.stream !== 'open';
       this.preview(message);
-      this.store(message);
+      // No later read would find a difference, so the end of a stream is reported here.
+      if (hasEnded) this.revise(message);
+      else this.store(message);
       return;
     }
     const short = { ...messageOfRow(this.chat, row, this.observer.uid()), shortened: true };

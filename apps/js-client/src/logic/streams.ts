@@ -7,6 +7,7 @@ const streamsMax = 32;
 
 interface Stream {
   text: StreamText;
+  hasHadEvent?: boolean;
   message?: ChatMessage;
   /** The history knows more about this stream. */
   stale: boolean;
@@ -25,6 +26,7 @@ export class Streams {
     if (!type.startsWith('stream.') || (event.event_key !== 'main' && type !== 'stream.finish'))
       return undefined;
     const stream = this.follow(textOr(event.message_idstr));
+    stream.hasHadEvent = true;
     const { kind, delta, text } = isObject(event.payload) ? event.payload : ({} as Payload);
     if (type === 'stream.delta' && kind === 'text' && typeof event.offset === 'number')
       stream.text.append(event.offset, textOr(delta));
@@ -57,6 +59,10 @@ export class Streams {
 
   mark(ids: readonly string[], stale: boolean): void {
     for (const stream of ids.flatMap((x) => this.byId.get(x) ?? [])) stream.stale = stale;
+  }
+
+  hasHadEvent(event: Payload): boolean {
+    return !!this.byId.get(textOr(event.message_idstr))?.hasHadEvent;
   }
 
   private follow(id: string): Stream {
