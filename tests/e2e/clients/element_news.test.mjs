@@ -71,6 +71,27 @@ test('the screen reader says a streamed answer once, when it is complete', async
   await hasSaid(tab, first, second, 'Assistant: Done', 'Assistant: Done');
 });
 
+test('the screen reader says answers that began before the page and end together, but no old one', async (t) => {
+  const event = (id, type, delta) => node.must('/message/event', { from_uid: 'bot', channel_id: 'eva',
+    channel_type: 1, client_msg_no: id, event_id: id + type, event_type: `stream.${type}`,
+    payload: delta && { kind: 'text', delta } });
+  await node.must('/channel/profile', { channel_id: 'bot', channel_type: 1, name: 'Assistant' });
+  for (const id of ['Old', 'Left', 'Right']) {
+    await sendText(node, 'bot', 'eva', '', { client_msg_no: id, is_stream: 1 });
+    await event(id, 'delta', id);
+  }
+  await event('Old', 'close');
+  const tab = await open(t, 'eva');
+  await tab.shows('.row', 'Assistant');
+  await listen(tab);
+  await tab.openChat('Assistant');
+  await tab.shows('.message', 'Left');
+  await Promise.all(['Left', 'Right'].map((id) => event(id, 'close')));
+  await becomes(async () => (await tab.page.locator('.unseen[aria-live] > span').allTextContents()).sort(),
+    ['Assistant: Left', 'Assistant: Right']);
+  assert.equal(await tab.page.evaluate('said.length'), 2);
+});
+
 test('a mention in a muted, archived group marks the archive, also from a later page', async (t) => {
   const club = { channel_id: 'club', channel_type: 2 };
   await node.must('/channel', { ...club, subscribers: ['bea', 'ben'] });

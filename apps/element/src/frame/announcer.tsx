@@ -17,6 +17,9 @@ const nameWaitMs = 2000;
 /** A back end can leave streams open for ever, so only the latest ones are awaited. */
 const streamsMax = 32;
 
+/** This many answers can end together. Older ones leave the page. */
+const answersMax = 8;
+
 /** This is about ten minutes of speech. */
 const answerLengthMax = 12_000;
 
@@ -73,15 +76,20 @@ function Place({ message }: { message?: ChatMessage }) {
 
 export function Announcer() {
   const { chat } = useSession();
-  // An answer has its own place, because a message that follows it at once would replace it.
-  const [answer, announceAnswer] = useState<ChatMessage>();
+  // Each answer has its own place, because a message that follows it at once would replace it.
+  const [answers, setAnswers] = useState<ChatMessage[]>([]);
   const [message, announce] = useState<ChatMessage>();
-  const offer = useNews((x) => x.stream === 'open' || (x.stream ? announceAnswer : announce)(x));
+  const offer = useNews((x) => {
+    if (!x.stream) announce(x);
+    else if (x.stream !== 'open') setAnswers((all) => [...all, x].slice(-answersMax));
+  });
   useLayoutEffect(() => {
     let open: string[] = [];
     // The text stays in the page, so it must go when the user may no longer read it.
-    const drop = (isGone: (x: ChatMessage) => boolean) =>
-      [announceAnswer, announce].forEach((set) => set((x) => (x && isGone(x) ? undefined : x)));
+    function drop(isGone: (x: ChatMessage) => boolean) {
+      setAnswers((all) => all.filter((x) => !isGone(x)));
+      announce((x) => (x && isGone(x) ? undefined : x));
+    }
     function follow(x: ChatMessage) {
       const wasOpen = open.includes(x.id);
       open = open.filter((id) => id !== x.id);
@@ -100,7 +108,9 @@ export function Announcer() {
   }, [chat]);
   return (
     <p class="unseen" aria-live="polite">
-      <Place message={answer} />
+      {answers.map((x) => (
+        <Place key={x.id} message={x} />
+      ))}
       <Place message={message} />
     </p>
   );
