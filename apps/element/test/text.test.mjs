@@ -5,7 +5,7 @@ import { test } from 'node:test';
 import { load } from './load.mjs';
 
 const { linkFinder, linkTo } = await load('text/links.ts');
-const { parseMarkdown, withoutMarkdown } = await load('text/markdown.ts');
+const { parseMarkdown, staysMarkdown, withoutMarkdown } = await load('text/markdown.ts');
 const { emojiColumns, emojiGroups, positionAfter } = await load('text/emojis.ts');
 
 const marked = (text) =>
@@ -71,6 +71,19 @@ test('Markdown becomes tables, lists, code and links', () => {
     + 'a https://example.org/%C3%BC⟦https://example.org/ü⟧ &⟧');
   assert.equal(tree('**注意：**这是**“重点”**内容'), 'p⟦strong⟦注意：⟧这是strong⟦“重点”⟧内容⟧');
   assert.equal(withoutMarkdown('## A\n- **b**c\n- [d](https://example.com)'), 'A bc d');
+});
+
+test('Markdown without its marks keeps the numbers of a list', () => {
+  assert.equal(withoutMarkdown('Steps:\n\n3. drain\n   1. wait\n4. restart\n   - check'), 'Steps: 3. drain 1. wait 4. restart check');
+});
+
+test('an edited text stays Markdown while it has something that typed texts lack', () => {
+  for (const text of ['## Plan', 'Plan\n===', '[a](https://example.com)', '![a](https://example.com)', '|a|b|\n|-|-|', '> a',
+    '~~a~~', 'a\n\n---'])
+    assert.deepEqual([staysMarkdown(text, `A\n\n${text}`), staysMarkdown(text, '**a** 20*30*2')], [true, false], text);
+  for (const text of ['__a__', '\\*a\\*', '&amp;', '+ a', '~~~\na\n~~~'])
+    assert.deepEqual([staysMarkdown(text, `${text}\nb`), staysMarkdown('**a**', text)], [true, false], text);
+  assert.equal(staysMarkdown('**a**', '**a** https://example.com\n```\n# b\n```'), false);
 });
 
 test('Markdown finds an address before it reads marks', () => {

@@ -72,8 +72,12 @@ test('a typed text keeps its numbers and links in every place, and Markdown stay
   await tab.openChat('trips');
   await tab.shows('[data-state=sent] .title', 'Plan');
   await tab.act('Plan', 'Edit');
-  await tab.say('# Plan **B**');
-  await becomes(() => lastPayload('ida', group), { type: 1, content: '# Plan **B**', format: 'markdown' });
+  await tab.say('# Plan B');
+  await becomes(() => lastPayload('ida', group), { type: 1, content: '# Plan B', format: 'markdown' });
+  await tab.lacks('.target');
+  await tab.act('Plan', 'Edit');
+  await tab.say('**Plan** 2*3*4');
+  await becomes(() => lastPayload('ida', group), { type: 1, content: '**Plan** 2*3*4', format: 'markdown', typed: true });
   await tab.lacks('.target');
 
   const url = 'https://example.com/shop/__init__.py';

@@ -72,11 +72,16 @@ export function useWriting(id: ChatId, target?: Target) {
     else draft.change(next);
   }
 
-  // An edit must not take the tables and links from a text that is Markdown.
-  const format = edited && formatOf(edited) === 'markdown' ? 'markdown' : 'typed';
+  const isMarkdown = !!edited && formatOf(edited) === 'markdown';
+  // The part can come from an older node, which lacks this function.
+  const { staysMarkdown = () => true } = usePart('markdown', isMarkdown).code ?? {};
+  function formatFor(content: string) {
+    if (isMarkdown && staysMarkdown(edited.text, content)) return 'markdown';
+    return hasFormatting(content) ? 'typed' : 'plain';
+  }
   const optionsFor = (content: string): SendOptions => ({
     mention: can.profiles && id.type !== 1 ? mentionOf(content, mentioned) : undefined,
-    format: !formats ? undefined : hasFormatting(content) ? format : 'plain',
+    format: formats ? formatFor(content) : undefined,
   });
   return {
     text,

@@ -184,11 +184,30 @@ export function parseMarkdown(text: string): Tree[] | undefined {
   }
 }
 
-/** Returns the words of a short text without its Markdown, for a preview. */
-export function withoutMarkdown(text: string): string {
-  const words = (x: Tree): string =>
-    typeof x === 'string'
-      ? x
-      : x.children.map(words).join('') + (/^(a|strong|em|s|code)$/.test(x.tag) ? '' : ' ');
-  return (parseMarkdown(text)?.map(words).join('') ?? text).replace(/\s+/g, ' ').trim();
+function wordsOf(x: Tree): string {
+  if (typeof x === 'string') return x;
+  const number = (i: number) => (x.tag === 'ol' ? `${(x.start ?? 1) + i}.` : '');
+  const words = x.children.map((y, i) => number(i) + wordsOf(y)).join('');
+  return /^(a|strong|em|s|code)$/.test(x.tag) ? words : ` ${words} `;
+}
+
+/** Returns a text as one line without its Markdown. The numbers of a list stay. */
+export const withoutMarkdown = (text: string): string =>
+  (parseMarkdown(text)?.map(wordsOf).join('') ?? text).replace(/\s+/g, ' ').trim();
+
+/** The tokens of the constructs that typed texts lack. */
+const untyped = /^(heading_open|link_open|image|table_open|blockquote_open|s_open|hr)$/;
+
+/** Typed texts lack these too, but people also type them without meaning Markdown. */
+const ambiguous = [/__/, /\\[!-/:-@[-`{-~]/, /&#?\w+;/, /^ *\+ /m, /^~~~/m];
+
+/** Is false if the new text of an edited Markdown message loses nothing as a typed text. */
+export function staysMarkdown(before: string, text: string): boolean {
+  if (text.length > lengthMax || ambiguous.some((x) => x.test(before) && x.test(text))) return true;
+  try {
+    const tokens = parser.parse(text, {}).flatMap((x) => x.children ?? x);
+    return tokens.some((x) => untyped.test(x.type));
+  } catch {
+    return true;
+  }
 }
