@@ -31,10 +31,20 @@ test('a mention can begin with a wide @, and lack accents or capitals if only on
   assert.deepEqual(mentionFinder(['Élodie'])('a ＠ELODIE!'), ['a ', '＠ELODIE', '!']);
 });
 
+test('the spelling of a mention can be longer or shorter than the name, but has its words', () => {
+  const people = ['Strauß', 'Æsa', 'Zoe\u0308', 'Anna', 'Weiss Lee', 'Rene\u0301', 'Rene'].map((name, i) => ({ uid: `u${i}`, name }));
+  for (const [text, ...uids] of [['@strauss hi', 'u0'], ['@aesa, @STRAUSS', 'u1', 'u0'], ['@Zoë', 'u2'], ['@zoe hi', 'u2'],
+    ['@weiß lee!', 'u4'], ['@René', 'u5'], ['@straus'], ['@strausse'], ['@an na'], ['@ anna'], ['@U2']])
+    assert.deepEqual(mentionIn(text, people).uids, uids, text);
+  assert.deepEqual(mentionFinder(['Strauß', 'Zoë'])('@strauss @zoe\u0308 !'), ['', '@strauss', ' ', '@zoe\u0308', ' !']);
+});
+
 test('a mention does not set the direction of its line', () => {
   const words = () => ['علي حسن', 'Ben'];
   assert.deepEqual(directed('@علي حسن 3 apples', words), { dir: 'ltr', line: '\u200e\u2068@علي حسن\u2069 3 apples' });
   assert.deepEqual(directed('@Ben مرحبا', words), { dir: 'rtl', line: '\u200f\u2068@Ben\u2069 مرحبا' });
+  assert.equal(directed('@احمد please call me!', () => ['أحمد']).dir, 'ltr');
+  assert.equal(directed('@bob smith jr. اتصل بي!', () => ['Bob Smith Jr.']).dir, 'rtl');
   for (const line of ['@علي حسن', '@x مرحبا']) assert.deepEqual(directed(line, words), { line });
   assert.deepEqual(directed('@Ben hello', assert.fail), { line: '@Ben hello' });
 });
@@ -42,7 +52,8 @@ test('a mention does not set the direction of its line', () => {
 test('initials are letters or digits', () => {
   for (const [name, initials] of [['ann lee ma', 'AL'], ['🎉 Party 2027', 'P2'], ['Ann & Ben', 'AB'], ['#general', 'G'],
     ['"Ann" 👩‍💻', 'A'], ['Ann (Sales)', 'A'], ['[EXT] Ann Lee', 'AL'], ['(Ann)', 'A'], ['e\u0301lodie', 'É'], ['ßa ǆ', 'SǄ'],
-    ['【公式】田中', '田'], ['\u200f\u3164 ⭐ الحسن علي', 'ح'], ['𠮷田', '𠮷'], ['🎉 …', ''], ['', '']])
+    ['【公式】田中', '田'], ['\u200f\u3164 ⭐ الحسن علي', 'ح'], ['𠮷田', '𠮷'], ['🎉 …', ''], ['', ''],
+    ['ℹ️ Info', 'I'], ['½ ²x', 'X'], ['1️⃣ Team', 'T'], ['① Ⓜ️ Shop', 'S'], ['ʻOhana ٣', 'O٣']])
     assert.equal(initialsOf(name), initials, name);
 });
 

@@ -51,13 +51,24 @@ export const hasAtSign = (text: string): boolean => /[@＠]/.test(text);
 /** Comparing without accents is slow, so a longer word must be exact. */
 const looseLengthMax = 64;
 
+/** Unlike the loose form, this keeps the words of a name apart. */
+const spellingOf = (word: string) => looseForm(word.replace(/\s+/g, '\0'));
+
+/** One ligature can stand for 18 letters. */
+const isShort = (word: string) =>
+  word.length <= looseLengthMax && word.normalize('NFKD').length <= 2 * looseLengthMax;
+
 /** Is true if `typed` is `word`, also in another case or without its accents. */
 export const isSpelling = (typed: string, word: string): boolean =>
-  typed === word ||
-  (typed.length === word.length &&
-    word.length <= looseLengthMax &&
-    typed === typed.trim() &&
-    looseForm(typed) === looseForm(word));
+  typed === word || (isShort(typed) && isShort(word) && spellingOf(typed) === spellingOf(word));
+
+/** Leaves out the words that `text` cannot mention. A large group has thousands. */
+function wordsIn(text: string, words: readonly string[]): string[] {
+  const loose = looseForm(text);
+  return [...new Set(words)].filter(
+    (x) => text.includes(x) || (isShort(x) && loose.includes(`@${looseForm(x)}`)),
+  );
+}
 
 /**
  * Returns a function that splits the texts of one message. Each piece at an odd position is `@`
@@ -70,18 +81,33 @@ export function mentionFinder(
 ): (text: string) => string[] {
   // Users choose the words, and a browser rejects a regular expression that is too large.
   const longestFirst = words.filter((x) => x).sort((a, b) => b.length - a.length);
+  let spellings: string[] | undefined;
   let left = countMax;
   return (text) => {
     const endsWord = (at: number) => !wordLetter.test(text.slice(at, at + 2));
+    // A spelling can have another length than its word, as "strauss" and "Strauß" do.
+    function spellingAt(start: number) {
+      let typed = text.slice(start, start + looseLengthMax);
+      const ahead = spellingOf(typed);
+      spellings ??= longestFirst.filter(isShort).map(spellingOf);
+      const possible = spellings.filter((x) => x && ahead.startsWith(x));
+      for (; typed && possible.length > 0; typed = typed.slice(0, -1))
+        if (
+          endsWord(start + typed.length) &&
+          isShort(typed) &&
+          possible.includes(spellingOf(typed))
+        )
+          return typed;
+      return undefined;
+    }
     const pieces: string[] = [];
     const search = /(?<![\w.])[@＠]/g;
     let done = 0;
     for (let found; left > 0 && (found = search.exec(text)); left -= 1) {
       const start = found.index + 1;
-      const possible = longestFirst.filter((x) => endsWord(start + x.length));
       const word =
-        possible.find((x) => text.startsWith(x, start)) ??
-        possible.find((x) => isSpelling(text.slice(start, start + x.length), x));
+        longestFirst.find((x) => text.startsWith(x, start) && endsWord(start + x.length)) ??
+        spellingAt(start);
       if (word) {
         pieces.push(text.slice(done, found.index), text.slice(found.index, start + word.length));
         search.lastIndex = done = start + word.length;
@@ -98,15 +124,13 @@ export function mentionIn(
   forAll = commonWords,
   chosen: readonly string[] = [],
 ): Mention {
-  const loose = looseForm(text);
-  const words = [...forAll, ...people.flatMap((x) => [x.name, x.uid])].filter(
-    (x) => text.includes(x) || loose.includes(`@${looseForm(x)}`),
-  );
+  const words = wordsIn(text, [...forAll, ...people.flatMap((x) => [x.name, x.uid])]);
   const found = mentionFinder(words)(text).filter((_, i) => i % 2);
+  const present = people.filter((x) => words.includes(x.name));
   const uids = new Set<string>();
   let all = false;
   for (const word of found.map((x) => x.slice(1))) {
-    const named = people.filter((x) => x.name === word).map((x) => x.uid);
+    const named = present.filter((x) => x.name.normalize() === word.normalize()).map((x) => x.uid);
     const meant = named.filter((x) => chosen.includes(x));
     if (meant.length > 0) meant.forEach((x) => uids.add(x));
     // Users choose their own names, so a uid comes before other names.
@@ -115,7 +139,7 @@ export function mentionIn(
     else if (named.length > 0) named.forEach((x) => uids.add(x));
     else {
       // An inexact spelling is a guess, so it must fit only one user.
-      const [first, second] = people.filter((x) => isSpelling(word, x.name));
+      const [first, second] = present.filter((x) => isSpelling(word, x.name));
       if (first && !second) uids.add(first.uid);
     }
   }
@@ -149,10 +173,7 @@ export function directed(
   wordsOf: () => string[],
 ): { line: string; dir?: 'ltr' | 'rtl' } {
   if (!hasAtSign(line) || !rightToLeft.test(line)) return { line };
-  const pieces = mentionFinder(
-    wordsOf().filter((x) => line.includes(x)),
-    mentionsMax,
-  )(line);
+  const pieces = mentionFinder(wordsIn(line, wordsOf()), mentionsMax)(line);
   const [letter] = /\p{L}/u.exec(pieces.filter((_, i) => i % 2 === 0).join('')) ?? [];
   if (pieces.length === 1 || !letter) return { line };
   const dir = rightToLeft.test(letter) ? 'rtl' : 'ltr';
