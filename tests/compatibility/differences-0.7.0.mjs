@@ -1,4 +1,7 @@
 // The tests of release 0.7.0 that fail with this build. tests/README.md describes the fields.
+const pinsPage = (file, test, ...copy) => ({ file, test, copy,
+  reason: 'The test pins a description of its release, which lacks the additions.' });
+
 export const everywhere = [{
   // As entries of the list, 16 tests would each first wait a minute for the old format.
   reason: 'The tests pin the store format of their release.',
@@ -8,4 +11,14 @@ export const everywhere = [{
     ["this.output.includes(' send --addr ')", '/ send --addr |<\\/jindou-chat>/.test(this.output)',
       'tests/e2e/support/containers.mjs']] }];
 
-export default [];
+export default [
+  pinsPage('api/api_manual.test.mjs', 'the node serves the description from the source tree',
+    'actors/http/api/openapi.json'),
+  pinsPage('operation/metrics_page.test.mjs', 'the metrics reference is up to date', 'docs/reference/metrics.md'),
+  { file: 'js_client/inbox.test.mjs', test: 'lets both users of a chat pin, unless one is blocked, and follows the message',
+    reason: 'A blocked user could not remove a pin, not even that of an insult.',
+    replace: [['assert.rejects(eve.unpin(sent[0])', 'assert.rejects(eve.pin(sent[0])']] },
+  { file: 'clients/element_rights.test.mjs', test: 'the text field and the actions follow the rights in a class of 600',
+    reason: 'A read-only group without an owner spoke of its owner.',
+    replace: [['Only the owner and the admins', 'This group is read-only.']] },
+];

@@ -132,7 +132,7 @@ it('lets both users of a chat pin, unless one is blocked, and follows the messag
 
   await fay.block('eve');
   assert.equal(fay.pins(person('eve'))[0].message.blocked, true);
-  await assert.rejects(eve.unpin(sent[0]), { code: 'not_allowed' });
+  await assert.rejects(eve.pin(sent[0]), { code: 'not_allowed' });
   await fay.deleteChat(person('eve'));
   assert.deepEqual([pinned(fay, person('eve')), pinned(eve, person('fay')),
     (await fay.call('/message/pins', { channel_id: 'eve', channel_type: 1 })).pins], [[], ['first by eve'], []]);
