@@ -27,13 +27,10 @@ after(() => {
 const open = (library, urls, node) =>
   library.open(urls, { token: node.token, jwtSecret: jwt.secret, timeoutMs: 120_000 });
 
-/**
- * `urlsFor` returns the addresses for one client. The scenarios run at the same time, because a
- * write whose response is lost takes 6 seconds.
- */
-async function runScenarios(t, node, urlsFor, download) {
-  await Promise.all(Object.entries(scenarios).flatMap(([title, scenario], index) =>
-    libraries.map((library) => t.test(`${library.name} ${title}`, async (run) => {
+/** Returns a function for each scenario, which runs it. `urlsFor` returns the addresses for one client. */
+function scenarioRuns(t, node, urlsFor, download) {
+  return Object.entries(scenarios).map(([title, scenario], index) => () =>
+    Promise.all(libraries.map((library) => t.test(`${library.name} ${title}`, async (run) => {
       const chat = await open(library, await urlsFor(run), node);
       const login = async (uid) => tryLogin(node, uid, await chat.token(uid));
       await scenario({ chat, node, login, download, named: (x) => `${library.name}-${index}-${x}` });
@@ -46,11 +43,13 @@ test('each response is lost once', { concurrency: true }, async (t) => {
   const files = (await LossyProxy.start(t)).loseEachOnce();
   const node = await NodeProcess.startFor(t, ...options, '--files.dir=files', `--files.public-url=${files.url}/files`);
   files.target = node.clientApi;
-  await runScenarios(t, node, async (run) => {
+  const runs = scenarioRuns(t, node, async (run) => {
     // The library takes these for two nodes, and so retries without a pause.
     const { url } = (await LossyProxy.start(run, node.http)).loseEachOnce();
     return [url, url];
   }, (url) => textAt(url.replace(files.url, `http://${node.clientApi}`)));
+  // They run at the same time, because a write whose response is lost takes 6 seconds.
+  await Promise.all(runs.map((run) => run()));
 });
 
 test('one node of three is killed', { concurrency: true }, async (t) => {
@@ -74,5 +73,6 @@ test('one node of three is killed', { concurrency: true }, async (t) => {
       await cluster.kill(1);
     })().finally(() => { isKilled = true; })]);
   });
-  await runScenarios(t, node, () => urls, textAt);
+  for (const run of scenarioRuns(t, node, () => urls, textAt))
+    await run();
 });
