@@ -17,7 +17,8 @@ export const reminderCauses: typeof pushCauses = {
   already_reported: [
     ['Chat was already reported', '该会话已提醒过'],
     [
-      'A reported message is still unread. The next reminder comes a day later, or with a first mention.',
+      'A reported message is still unread. The next reminder comes a day later, ' +
+        'or with a first mention.',
       '已提醒的消息仍未读。下一次提醒在一天之后，或在首次被提及时。',
     ],
   ],
