@@ -75,13 +75,21 @@ private:
       return pass_emphasis();
     if (const auto size = address_size(at_); size != 0 || !is_markdown_)
       return size;
-    if (x == '[')
+    switch (x) {
+    case '\\':
+      return pass_escape();
+    case '&':
+      return pass_entity();
+    case '<':
+      return pass_autolink();
+    case '[':
       labels_.push_back(at_);
-    return x == '\\'  ? pass_escape()
-           : x == '&' ? pass_entity()
-           : x == '<' ? pass_autolink()
-           : x == ']' ? pass_link_target()
-                      : 0;
+      return 0;
+    case ']':
+      return pass_link_target();
+    default:
+      return 0;
+    }
   }
 
   std::size_t pass_code() {

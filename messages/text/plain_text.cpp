@@ -50,7 +50,17 @@ std::size_t closing_fence_in(text_span rest) {
                                     : text_span::npos;
 }
 
-/// A fence that is alone on its line takes its line break with it.
+/// A fence that is alone on its line takes its line break with it. `end` is the
+/// position of the closing one in `rest`.
+void pass_typed_block(marked_text& text, text_span first, text_span& rest,
+                      std::size_t end) {
+  const auto is_alone = rest[end - 1] == '\n';
+  rest.remove_prefix(end);
+  text.hide(first == U"```\n" ? first : first.substr(0, code_fence.size()));
+  const auto last = take_line(rest);
+  text.hide(is_alone ? last : last.substr(0, code_fence.size()));
+}
+
 void hide_typed_marks(marked_text& text) {
   auto may_have_fence = true;
   for (auto rest = text.source(); !rest.empty();) {
@@ -60,11 +70,7 @@ void hide_typed_marks(marked_text& text) {
       may_have_fence = end != text_span::npos;
       if (may_have_fence
           && !std::ranges::all_of(rest.substr(0, end), is_space_character)) {
-        const auto is_alone = rest[end - 1] == '\n';
-        rest.remove_prefix(end);
-        text.hide(line == U"```\n" ? line : line.substr(0, code_fence.size()));
-        const auto last = take_line(rest);
-        text.hide(is_alone ? last : last.substr(0, code_fence.size()));
+        pass_typed_block(text, line, rest, end);
         continue;
       }
     }

@@ -156,12 +156,22 @@ void backup_series::inspect(entry& x) const {
     x.made_by = owner::own; // It holds no data that a removal could lose.
 }
 
-std::vector<backup_series::loss> backup_series::scan(std::int64_t now) {
-  auto before = std::exchange(known_, newest_first(now));
-  std::vector<loss> res;
-  for (const auto& x : before)
+namespace {
+
+/// Returns the good backups of an earlier scan that no longer exist.
+std::vector<backup_series::loss> vanished_backups(const auto& entries) {
+  std::vector<backup_series::loss> res;
+  for (const auto& x : entries)
     if (x.is_good() && !x.is_ahead && is_absent(copy_manifest_path(x.path)))
       res.push_back({x.path, x.begun, {}});
+  return res;
+}
+
+} // namespace
+
+std::vector<backup_series::loss> backup_series::scan(std::int64_t now) {
+  auto before = std::exchange(known_, newest_first(now));
+  auto res = vanished_backups(before);
   auto has_new_ahead = false;
   for (auto& x : known_) {
     auto found = std::ranges::find(before, x.path, &entry::path);
@@ -317,8 +327,8 @@ result<void> backup_series::prune(std::size_t keep) {
   auto newcomer = !look().foreign.empty();
   auto verified = !has_unverified();
   auto is_protected = [&](const entry& x) {
-    return (newcomer && !x.suspect) || (x.whole && x.is_ahead)
-           || (x.whole && (x.made_by != owner::own || !verified));
+    return (newcomer && !x.suspect)
+           || (x.whole && (x.is_ahead || x.made_by != owner::own || !verified));
   };
   // The numbers of newer backups that stay: the good ones, those that are good
   // or suspect, and all including the corrupt ones.

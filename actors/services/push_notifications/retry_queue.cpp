@@ -120,14 +120,17 @@ const retry_queue::entry*
 retry_queue::oldest_due(push_provider of, std::int64_t now_ms,
                         std::string_view without_uid) const {
   const entry* res = nullptr;
+  auto before_ms = now_ms;
   for (auto i = lanes_.lower_bound({of});
        i != lanes_.end() && i->first.provider == of; ++i)
     for (const auto* times : {&i->second.first, &i->second.others})
       for (const auto& [due_ms, x] : *times) {
-        if (due_ms >= (res == nullptr ? now_ms : res->due->first))
+        if (due_ms >= before_ms)
           break;
-        if (x->push.uid != without_uid)
-          res = &*x;
+        if (x->push.uid == without_uid)
+          continue;
+        res = &*x;
+        before_ms = due_ms;
       }
   return res;
 }

@@ -33,7 +33,7 @@ TEST(plain_text_test, removes_the_marks_of_markdown) {
     {"[a](https://x.example/(b)) ![c](d) [1]", "a c [1]"},
     {"[https://x.example](y) <https://x.example/a>",
      "https://x.example https://x.example/a"},
-    {"\\*a\\* &lt;b&gt; C:\\dir", "*a* <b> C:\\dir"},
+    {R"(\*a\* &lt;b&gt; C:\dir)", "*a* <b> C:\\dir"},
     {"```py\n# **a**\n```\n# b\n~~~\n_open_", "# **a**\nb\n_open_"},
     {"| a | **b** |\n|---|:-:|\n| 1 | 2 |", "a | b\n1 | 2"},
   };

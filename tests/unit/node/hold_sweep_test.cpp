@@ -244,7 +244,7 @@ TEST(awaited_upload_test, does_not_wait_for_a_hold_that_lies_ahead) {
   file_hold x;
   x.phase = keyed::hold_phase::dead;
   x.revoked = keyed::revocation::erased;
-  x.waits_from = 8 * 3'600'000;
+  x.waits_from = 8UL * 3'600'000;
   EXPECT_FALSE(actors::pauses_for_upload(x, 0));
   x.created = x.waits_from;
   EXPECT_FALSE(actors::may_await_upload(x, 0));

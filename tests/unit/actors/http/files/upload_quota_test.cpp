@@ -53,7 +53,7 @@ TEST_F(unfinished_uploads_test, gives_up_only_interrupted_and_expired_uploads) {
 TEST_F(unfinished_uploads_test,
        gives_up_an_address_from_a_clock_that_was_ahead) {
   all.add({.key = "a/right", .expires_ms = 600'000});
-  all.add({.key = "a/ahead", .expires_ms = 8 * 3'600'000});
+  all.add({.key = "a/ahead", .expires_ms = 8L * 3'600'000});
   const auto found = all.abandoned("a/", 0);
   ASSERT_EQ(found.size(), 1U);
   EXPECT_EQ(found[0].key, "a/ahead");
