@@ -8,6 +8,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 
 import { Bucket } from '../e2e/support/bucket.mjs';
 import { ChatFiles } from '../e2e/support/chat_files.mjs';
+import { ClientApi, clientApiOn } from '../e2e/support/client_api.mjs';
 import { Cluster } from '../e2e/support/cluster.mjs';
 import { isStored } from '../e2e/support/file_store.mjs';
 import { publicOptions, readExpiring, readPublic, usePublic } from '../e2e/support/golden_public.mjs';
@@ -339,6 +340,33 @@ if (old.level === 5)
     }
   });
 
+if (old.level === 6)
+  test('the back end takes over the pin of a user only after the upgrade is finalized', async (t) => {
+    const cluster = await Cluster.plan(['--cluster.groups=2', clientApiOn]);
+    t.after(() => cluster.discard());
+    begin(cluster);
+    await cluster.run();
+    const [one, two, three] = cluster.nodes;
+    const upgrade = (node) => cluster.restart(Object.assign(node, { program: newer }).id);
+    const chat = { channel_id: 'ben', channel_type: 1 };
+    await one.addUsers('ann');
+    const { data } = await one.must('/message/send', { ...chat, from_uid: 'ann', payload: btoa('{"type":1}') });
+    const pin = { ...chat, message_id: data.message_idstr };
+    const pinners = () => Promise.all(cluster.nodes.map((node) => retry(async () =>
+      (await node.must('/message/pins', { ...chat, login_uid: 'ann' })).pins[0].pinned_by)));
+    await upgrade(one);
+    await upgrade(two);
+    await retry(() => new ClientApi(one, 'ann').ok('/message/pin', pin));
+    await retry(() => one.must('/message/pin', { ...pin, login_uid: 'ann' }));
+    assert.deepEqual(await pinners(), ['ann', 'ann', 'ann']);
+    await upgrade(three);
+    await order(one, 'upgrade finalize');
+    await retry(async () => {
+      await one.must('/message/pin', { ...pin, login_uid: 'ann' });
+      assert.deepEqual(await pinners(), ['', '', '']);
+    });
+  });
+
 test('a send with once is stored once while nodes of both releases run', async (t) => {
   const cluster = await Cluster.plan(['--cluster.groups=2']);
   t.after(() => cluster.discard());
@@ -355,8 +383,9 @@ test('a send with once is stored once while nodes of both releases run', async (
   assert.equal(await retry(() => send(two)), id);
   await retry(() => three.must('/message/event', { ...chat, from_uid: '', event_id: 'e',
     event_type: 'stream.delta', offset: 0, payload: { kind: 'text', delta: 'text' } }));
-  assert.equal((await two.must('/features', {})).once, 0);
-  assert.equal((await two.post('/message/send', { ...body, keep_unread: true })).body.outcome, 'final');
+  assert.equal((await two.must('/features', {})).once, Number(old.level >= 6));
+  if (old.level < 6)
+    assert.equal((await two.post('/message/send', { ...body, keep_unread: true })).body.outcome, 'final');
   for (const node of cluster.nodes)
     assert.deepEqual((await node.history('reader', 'bot', 1)).map((x) => atob(x.stream_data)), ['text']);
   await upgrade(three);
