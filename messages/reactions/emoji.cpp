@@ -1,5 +1,7 @@
 #include "messages/reactions/emoji.hpp"
 
+#include "messages/text/code_points.hpp"
+
 #include <algorithm>
 #include <optional>
 #include <utf8proc.h>
@@ -25,21 +27,6 @@ constexpr std::u32string_view flags_with_tags[]{
   U"\U0001f3f4\U000e0067\U000e0062\U000e0073\U000e0063\U000e0074\U000e007f",
   U"\U0001f3f4\U000e0067\U000e0062\U000e0077\U000e006c\U000e0073\U000e007f",
 };
-
-std::optional<std::u32string> code_points_in(std::string_view text) {
-  std::u32string res;
-  while (!text.empty()) {
-    utf8proc_int32_t x = 0;
-    const auto size
-      = utf8proc_iterate(reinterpret_cast<const utf8proc_uint8_t*>(text.data()),
-                         static_cast<utf8proc_ssize_t>(text.size()), &x);
-    if (size <= 0)
-      return std::nullopt;
-    res.push_back(static_cast<char32_t>(x));
-    text.remove_prefix(static_cast<std::size_t>(size));
-  }
-  return res;
-}
 
 bool is_skin_tone(char32_t x) {
   return x >= 0x1f3fb && x <= 0x1f3ff;

@@ -1,8 +1,10 @@
 #include "messages/text/marked_text.hpp"
 
+#include "messages/text/code_points.hpp"
 #include "messages/wire/json_reader.hpp"
 
 #include <utf8proc.h>
+#include <utility>
 
 namespace jindou {
 
@@ -18,17 +20,11 @@ utf8proc_category_t unicode_category_of(char32_t x) {
 } // namespace
 
 std::optional<marked_text> marked_text::decode(std::string_view text) {
+  auto all = code_points_in(text);
+  if (!all)
+    return std::nullopt;
   marked_text res;
-  while (!text.empty()) {
-    utf8proc_int32_t code = 0;
-    const auto size
-      = utf8proc_iterate(reinterpret_cast<const utf8proc_uint8_t*>(text.data()),
-                         std::ssize(text), &code);
-    if (size <= 0)
-      return std::nullopt;
-    res.source_ += static_cast<char32_t>(code);
-    text.remove_prefix(static_cast<std::size_t>(size));
-  }
+  res.source_ = *std::move(all);
   res.shown_ = res.source_;
   return res;
 }
