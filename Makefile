@@ -19,7 +19,7 @@ test: ## Build and run the tests. ONLY=FILE or ONLY=SUBJECT selects some
 check: ## Run the format check, the linters, the type checkers and the tests with sanitizers
 	@scripts/test.sh check
 
-format: ## Format the C++ files, and the TypeScript in apps
+format: ## Format the C++ files, and the TypeScript sources
 	@scripts/format.sh
 
 lint: ## Run the linters, and check that changed sources compile alone. ARGS=--all checks all

@@ -6,11 +6,11 @@ set -euo pipefail
 cd "$(dirname "$0")/.."
 
 to=$(realpath -m "${1:-build/share/jindou/demo}")
-cd apps/element
+cd sdk/element
 
 changed() {
   find src static styles tools tsconfig.json ../{package-lock,tsconfig.base}.json \
-    ../js-client/{src,jindou-push.js} ../../scripts/build-demo.sh \
+    ../client/{src,jindou-push.js} ../../scripts/build-demo.sh \
     -newer "$to/index.html" -print -quit
 }
 
@@ -18,7 +18,7 @@ if [ -f "$to/index.html" ] && [ -f "$to/jindou-chat.js.gz" ] && [ -z "$(changed)
   exit 0
 fi
 
-# shellcheck source=apps/element/tools/bundler.sh
+# shellcheck source=sdk/element/tools/bundler.sh
 source tools/bundler.sh
 
 rm -f "$to/index.html"
@@ -53,4 +53,4 @@ gzip -9nkf "$to/jindou-chat.js" "$to"/client/{,jindou-chat/}*.js
 # Zopfli takes 3 seconds, and saves a further 4 %.
 ! command -v pigz >/dev/null || pigz -11 -b 1024 -nkf "$to/client/jindou-chat.js"
 # The page comes last, because its time marks a complete build.
-cp ../js-client/jindou-push.js static/{icon.svg,app.webmanifest,index.html} "$to/"
+cp ../client/jindou-push.js static/{icon.svg,app.webmanifest,index.html} "$to/"

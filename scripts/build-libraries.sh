@@ -1,7 +1,7 @@
 #!/bin/bash
 # Packs the npm packages and the Python wheel into a folder, and prints its path. It skips
 # each file that is up to date.
-# usage: scripts/build-libraries.sh [folder [name ...]]   A name is a folder of apps.
+# usage: scripts/build-libraries.sh [folder [name ...]]   A name is a folder of sdk.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
@@ -9,9 +9,9 @@ to=$(realpath -m "${1:-build/share/jindou/libraries}")
 declare -A file_of=(
   [adapter]='jindou-adapter-*.tgz'
   [element]='jindou-element-*.tgz'
-  [js-client]='jindou-client-*.tgz'
-  [server-js]='jindou-server-*.tgz'
-  [server-python]='jindou-*.whl'
+  [client]='jindou-client-*.tgz'
+  [server]='jindou-server-*.tgz'
+  [python]='jindou-*.whl'
 )
 names=("${@:2}")
 [ $# -gt 1 ] || names=("${!file_of[@]}")
@@ -20,18 +20,18 @@ names=("${@:2}")
 is_current() {
   local packed
   packed=$(find "$to" -name "${file_of[$1]}" -print -quit)
-  [ -n "$packed" ] && [ -z "$(find "apps/$1"/* apps/js-client/{src,jindou-push.js} apps/*.json \
-    apps/commonjs-types.mjs scripts/build-libraries.sh \( -name build -o -name __pycache__ \) -prune \
+  [ -n "$packed" ] && [ -z "$(find "sdk/$1"/* sdk/client/{src,jindou-push.js} sdk/*.json \
+    sdk/commonjs-types.mjs scripts/build-libraries.sh \( -name build -o -name __pycache__ \) -prune \
     -o -newer "$packed" -print -quit)" ]
 }
 
 pack() {
-  if [ "$1" = server-python ]; then
+  if [ "$1" = python ]; then
     # Only the interpreter of the system finds Debian's package flit.
-    "${JINDOU_PYTHON:-/usr/bin/python3}" -m flit_core.wheel --outdir "$to" apps/server-python
+    "${JINDOU_PYTHON:-/usr/bin/python3}" -m flit_core.wheel --outdir "$to" sdk/python
   else
-    scripts/npm-install.sh apps
-    (cd "apps/$1" && npm pack --loglevel=warn --ignore-scripts=false --pack-destination "$to")
+    scripts/npm-install.sh sdk
+    (cd "sdk/$1" && npm pack --loglevel=warn --ignore-scripts=false --pack-destination "$to")
   fi
 }
 

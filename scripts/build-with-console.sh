@@ -33,7 +33,7 @@ build_console() {
   if [ "$preset" = package ]; then
     scripts/install.sh libraries && scripts/build-libraries.sh build/package/share/jindou/libraries
   else
-    node apps/server-js/tools/bundle.mjs # The examples import it.
+    node sdk/server/tools/bundle.mjs # The examples import it.
   fi
 }
 

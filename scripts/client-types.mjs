@@ -5,7 +5,7 @@
 //   node scripts/client-types.mjs --check   fails if a file is out of date
 //
 // The script starts jindou-node from build/bin, or from JINDOU_BIN_DIR, so build the programs
-// first. It also needs the npm packages of the workspace in apps.
+// first. It also needs the npm packages of the workspace in sdk.
 import { readFileSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 
@@ -15,7 +15,7 @@ import { calls, linkTo } from './api-reference.mjs';
 /** @param {string} path relative to the root of the repository */
 const fileAt = (path) => new URL(`../${path}`, import.meta.url);
 
-const typesPath = 'apps/js-client/src/openapi.ts';
+const typesPath = 'sdk/client/src/openapi.ts';
 const { default: openapiTS, astToString } = createRequire(fileAt(typesPath))('openapi-typescript');
 
 const node = await NodeProcess.start();

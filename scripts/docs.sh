@@ -12,5 +12,5 @@ node scripts/metrics-reference.mjs
 node scripts/limits-reference.mjs
 node scripts/alert-texts.mjs
 node scripts/shell-reference.mjs
-scripts/npm-install.sh apps
+scripts/npm-install.sh sdk
 node scripts/client-types.mjs

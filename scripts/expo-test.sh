@@ -4,8 +4,8 @@
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
-scripts/npm-install.sh apps
-npm run --silent build --prefix apps/js-client
+scripts/npm-install.sh sdk
+npm run --silent build --prefix sdk/client
 scripts/npm-install.sh examples/expo
 
 cd examples/expo

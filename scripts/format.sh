@@ -1,5 +1,5 @@
 #!/bin/bash
-# Formats all C++ sources and the TypeScript sources in `apps`, or checks them.
+# Formats all C++ sources and the TypeScript sources in `sdk` and `apps/console`, or checks them.
 # usage: scripts/format.sh [--check]
 set -euo pipefail
 cd "$(dirname "$0")/.."
@@ -20,5 +20,6 @@ find . \( -path ./build -o -path ./data -o -name node_modules -o -name .git \) \
   -prune -o \( -name '*.hpp' -o -name '*.cpp' \) -print0 |
   xargs -0 -n 100 -P "$(nproc)" "$tool" "${options[@]}"
 
-scripts/npm-install.sh apps
-npm run --silent --prefix apps "$script"
+scripts/npm-install.sh sdk
+npm run --silent --prefix sdk "$script"
+npm run --silent --prefix apps/console "$script"

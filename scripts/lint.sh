@@ -160,11 +160,11 @@ check_each_alone() {
     grep -v '^build/' | { grep -xf <(echo "$wanted") || true; } | sort -u | check_all alone "$good"
 }
 
-# The workspace in `apps` checks its own JavaScript.
+# The workspace in `sdk` and the console check their own JavaScript.
 lint_js() {
   local eslint=tests/e2e/node_modules/.bin/eslint
   scripts/npm-install.sh tests/e2e || return 1
-  { grep -E '\.m?js$' "$1" | grep -v '^apps/' || true; } |
+  { grep -E '\.m?js$' "$1" | grep -vE '^(sdk|apps/console)/' || true; } |
     xargs -r -d '\n' "${short_node[@]}" "$eslint" -c tests/e2e/eslint.config.mjs --max-warnings 0
 }
 
@@ -179,7 +179,7 @@ lint_python() {
 # Only the interpreter of the system finds mypy and the libraries of its packages.
 check_python_types() {
   /usr/bin/python3 -m mypy --strict --no-error-summary --cache-dir build/lint/mypy \
-    apps/server-python/jindou examples/school/app.py tests/e2e/libraries/typed_use.py
+    sdk/python/jindou examples/school/app.py tests/e2e/libraries/typed_use.py
 }
 
 lint_scripts() {
@@ -204,7 +204,8 @@ main() {
   check_python_types || code=1
   lint_scripts "$files" || code=1
   lint_js "$files" || code=1
-  lint_typescript apps || code=1
+  lint_typescript sdk || code=1
+  lint_typescript apps/console || code=1
   lint_typescript examples/marketplace || code=1
   lint_typescript examples/support || code=1
   lint_cpp "$files" || code=1

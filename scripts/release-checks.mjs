@@ -28,7 +28,7 @@ export const tools = {
 
 // The locks:
 //   compiler  starts compilers, which share the build folders and need much memory
-//   apps      builds or reads the npm packages in `apps`
+//   npm       builds or reads the npm packages in `sdk`, or the web console
 //   exported  uses the sources that export-release.sh writes
 //   all       runs alone, because it installs packages or checks a promised time
 
@@ -42,7 +42,7 @@ export const builds = {
         scripts/install.sh "$x"
       done
       scripts/npm-install.sh tests/e2e` },
-  programs: { minutes: 90, needs: ['install'], locks: ['compiler', 'apps'],
+  programs: { minutes: 90, needs: ['install'], locks: ['compiler', 'npm'],
     run: 'scripts/build-with-console.sh --package programs bad_names failing_disk bad_machine slow_disk failing_services',
     gives: { JINDOU_BIN_DIR: resolve('build/package/bin') } },
   'debian-root': { minutes: 30, needs: ['root', 'install'],
@@ -52,7 +52,7 @@ export const builds = {
       env -u BASE scripts/debian-root.sh "$BASE.new"
       mv "$BASE.new" "$BASE"`,
     gives: { BASE: resolve(process.env.BASE || `${folder}/debian-root`) } },
-  'release-files': { minutes: 30, needs: ['programs'], locks: ['compiler', 'apps'],
+  'release-files': { minutes: 30, needs: ['programs'], locks: ['compiler', 'npm'],
     run: `files=$(scripts/release.sh)
       (cd "$files" && sha256sum --check --strict SHA256SUMS)
       JINDOU_LIBRARIES=$files node --test tests/e2e/libraries/packages.test.mjs
@@ -76,7 +76,7 @@ const packaged = ['release-files', 'debian-root'];
 export const checks = {
   package: { minutes: 30, needs: packaged, run: 'scripts/deb-test.sh' },
   archive: { minutes: 20, needs: packaged, run: 'scripts/archive-test.sh' },
-  e2e: { minutes: 70, needs: ['programs'], locks: ['apps'],
+  e2e: { minutes: 70, needs: ['programs'], locks: ['npm'],
     run: 'scripts/test.sh --stage clients' },
   images: { minutes: 60, needs: [...packaged, 'compose'], run: 'scripts/image-test.sh' },
   production: { minutes: 90, needs: [...packaged, 'previous-release', 'compose', 'weed'],
@@ -100,10 +100,10 @@ export const checks = {
   'api-fuzz': { minutes: 60, needs: ['programs'], run: 'scripts/api-fuzz.sh 12' },
   push: { minutes: 20, needs: ['programs', 'root', 'caddy', 'nginx'],
     run: 'scripts/push-test.sh' },
-  frameworks: { minutes: 20, needs: ['programs'], locks: ['apps'],
+  frameworks: { minutes: 20, needs: ['programs'], locks: ['npm'],
     run: 'scripts/frameworks-test.sh' },
-  expo: { minutes: 30, needs: ['install'], locks: ['apps'], run: 'scripts/expo-test.sh' },
-  hermes: { minutes: 15, needs: ['programs', 'x86-64'], locks: ['apps'],
+  expo: { minutes: 30, needs: ['install'], locks: ['npm'], run: 'scripts/expo-test.sh' },
+  hermes: { minutes: 15, needs: ['programs', 'x86-64'], locks: ['npm'],
     run: 'cd tests/hermes; npm ci --ignore-scripts --no-audit --no-fund; npm test' },
   'move-live': { minutes: 70, needs: ['programs', 'V2'], run: 'scripts/move-live.sh "$V2"' },
   // `make test` has the seeds below 1,000.
@@ -114,10 +114,10 @@ export const checks = {
     run: 'scripts/test.sh --stage sanitize_unit' },
   'sanitize-e2e': { minutes: 30, needs: ['sanitize-build'], locks: ['compiler'],
     run: 'scripts/test.sh --stage sanitize_e2e' },
-  'sanitize-clients': { minutes: 70, needs: ['sanitize-build'], locks: ['compiler', 'apps'],
+  'sanitize-clients': { minutes: 70, needs: ['sanitize-build'], locks: ['compiler', 'npm'],
     run: 'scripts/test.sh --stage sanitize_clients' },
   tsan: { minutes: 120, needs: ['programs'], locks: ['all'], run: 'scripts/tsan.sh' },
-  lint: { minutes: 240, needs: ['history', 'install'], locks: ['compiler', 'apps'],
+  lint: { minutes: 240, needs: ['history', 'install'], locks: ['compiler', 'npm'],
     run: 'scripts/lint.sh --all' },
 };
 

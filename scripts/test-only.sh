@@ -13,7 +13,7 @@ preset=${PRESET:-release}
 # Prints the test files of `make test`.
 all_files() {
   git ls-files --cached --others --exclude-standard 'tests/*_test.cpp' \
-    tests/{e2e,access,cluster}'/*.test.mjs' 'apps/*/test/*.test.mjs' |
+    tests/{e2e,access,cluster}'/*.test.mjs' 'sdk/*/test/*.test.mjs' |
     grep -vE '^tests/cluster/(broken|upgrade)\.'
 }
 
@@ -64,11 +64,11 @@ run_javascript() {
     [ -n "${JINDOU_BIN_DIR:-}" ] || scripts/test.sh --stage programs || return
     scripts/test.sh --stage prepare_clients || return
   fi
-  if [[ " $*" = *" apps/"* ]]; then
-    scripts/npm-install.sh apps || return
+  if [[ " $*" = *" sdk/"* ]]; then
+    scripts/npm-install.sh sdk || return
   fi
-  if [[ " $*" = *" apps/js-client/"* ]]; then
-    npm run --silent --prefix apps/js-client build || return
+  if [[ " $*" = *" sdk/client/"* ]]; then
+    npm run --silent --prefix sdk/client build || return
   fi
   node tests/runner/run.mjs "${names[@]}" "$@"
 }

@@ -87,10 +87,10 @@ stage_asan() {
 stage_prepare_clients() {
   local pages
   pages=$(dirname "${JINDOU_BIN_DIR:-build/bin}")/share/jindou
-  scripts/npm-install.sh apps
+  scripts/npm-install.sh sdk
   scripts/build-demo.sh "$pages/demo"
   scripts/build-console.sh "$pages/console"
-  node apps/server-js/tools/bundle.mjs
+  node sdk/server/tools/bundle.mjs
   scripts/npm-install.sh examples/marketplace
   scripts/npm-install.sh examples/support --omit=dev
   scripts/npm-install.sh examples/token-signer --omit=dev
@@ -140,7 +140,7 @@ stage_e2e() {
 # Clients that share no code with the server, in Node.js and a browser.
 stage_clients() {
   stage_prepare_clients
-  (cd apps && npm test)
+  (cd sdk && npm test)
   node tests/runner/run.mjs tests/e2e
 }
 

@@ -5,7 +5,7 @@ const { existsSync } = require('node:fs');
 const { join } = require('node:path');
 
 const config = getDefaultConfig(__dirname);
-const sources = join(__dirname, '../../apps/js-client');
+const sources = join(__dirname, '../../sdk/client');
 if (existsSync(sources)) config.watchFolders.push(sources);
 config.resolver.nodeModulesPaths.push(join(__dirname, 'node_modules'));
 module.exports = config;

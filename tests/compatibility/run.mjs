@@ -60,6 +60,14 @@ async function run(file, attempt) {
   return result;
 }
 
+/** The files that this source tree has in another place than the releases up to 0.7.0. */
+const moved = { 'apps/js-client/src/openapi.ts': 'sdk/client/src/openapi.ts' };
+
+/** Returns what this source tree has for a file of the release. */
+function currentText(name) {
+  return readFileSync(new URL(`../../${moved[name] ?? name}`, import.meta.url), 'utf8');
+}
+
 /** Makes the changes of the entries, and keeps the text of each changed file in `originals`. */
 function adapt(entries, originals) {
   const change = (name, edit) => {
@@ -70,7 +78,7 @@ function adapt(entries, originals) {
   };
   for (const { file, copy = [], replace = [] } of entries) {
     for (const name of copy)
-      change(name, () => readFileSync(new URL(`../../${name}`, import.meta.url)));
+      change(name, () => currentText(name));
     for (const [from, to, name = `tests/e2e/${file}`] of replace)
       change(name, (text) => text.replaceAll(from, () => to));
   }

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { it } from 'node:test';
 
-import { ChatError, connectChat, person } from '../../apps/js-client/src/index.ts';
+import { ChatError, connectChat, person } from '../../sdk/client/src/index.ts';
 
 const until = (chat, holds) => new Promise((done) => {
   const look = () => holds() && done();

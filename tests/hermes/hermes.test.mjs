@@ -11,7 +11,7 @@ import { it } from 'node:test';
 import { chatNode, repository, sign } from '../e2e/support/adapter.mjs';
 
 const here = join(repository, 'tests/hermes');
-const client = join(repository, 'apps/js-client');
+const client = join(repository, 'sdk/client');
 
 const ascii = (text) =>
   text.replace(/[^ -~]/g, (x) => `\\u${x.charCodeAt(0).toString(16).padStart(4, '0')}`);

@@ -1,5 +1,5 @@
 // Replaces the parts of `node:test`, `node:assert` and `Buffer` that the unit tests use.
-import { toBase64, utf8 } from '../../apps/js-client/src/logic/encoding.ts';
+import { toBase64, utf8 } from '../../sdk/client/src/logic/encoding.ts';
 import { tell } from './guest.mjs';
 
 const tests = [];

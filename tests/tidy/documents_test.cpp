@@ -17,7 +17,7 @@ namespace {
 std::vector<std::string> named_files(const std::string& line) {
   static const std::regex link{R"(\]\(([^)#: ]+)(#[^)]*)?\))"};
   static const std::regex code{
-    R"(`((messages|storage|cluster|actors|configs|apps|tests|scripts|docs)/[A-Za-z0-9_./-]+\.(hpp|cpp|md|sh|conf|json|cmake))`)"};
+    R"(`((messages|storage|cluster|actors|configs|apps|sdk|tests|scripts|docs)/[A-Za-z0-9_./-]+\.(hpp|cpp|md|sh|conf|json|cmake))`)"};
   std::vector<std::string> found;
   for (auto& pattern : {link, code})
     for (std::sregex_iterator i{line.begin(), line.end(), pattern}, end;

@@ -55,7 +55,7 @@ async function setUp(t) {
     .replaceAll('127.0.0.1:5001', node.http).replace("8080, '127.0.0.1'", `${port}, '${ip}'`);
 
   mkdirSync(join(top, 'jindou/share/jindou'), { recursive: true });
-  symlinkSync(await packedLibraries('server-js'), join(top, 'jindou/share/jindou/libraries'));
+  symlinkSync(await packedLibraries('server'), join(top, 'jindou/share/jindou/libraries'));
   execFileSync('bash', ['-ec', blocks(read(tutorial), 'sh').find((x) => x.includes('npm install'))],
     { cwd: top, env: npmEnv, stdio: 'pipe' });
   const folder = join(top, 'my-chat');
@@ -122,14 +122,14 @@ it('leads from an empty folder to an own interface', async (t) => {
   const { folder, site, page } = await setUp(t);
   const text = page('clients/client.md');
   const [install, start] = blocks(text, 'sh');
-  const env = { ...npmEnv, LIBRARIES: await packedLibraries('js-client', 'adapter') };
+  const env = { ...npmEnv, LIBRARIES: await packedLibraries('client', 'adapter') };
   const run = (program, ...args) => execFileSync(program, args,
     { cwd: folder, env, stdio: 'pipe', encoding: 'utf8', timeout: 180_000 });
 
   run('bash', '-ec', `${install}npm install "$LIBRARIES"/jindou-adapter-*.tgz wukongimjssdk@1.3.5`);
   writeFileSync(join(folder, 'client.mts'), usage('@jindou/client'));
   writeFileSync(join(folder, 'adapter.mts'), usage('jindou-adapter'));
-  run(join(repository, 'apps/node_modules/.bin/tsc'), '--noEmit', '--strict',
+  run(join(repository, 'sdk/node_modules/.bin/tsc'), '--noEmit', '--strict',
     '--skipLibCheck', '--module', 'nodenext', 'client.mts', 'adapter.mts');
   run(process.execPath, '--eval', closing);
 

@@ -42,7 +42,7 @@ async function startSite() {
   const serve = (path, type, body) => shop.routes.set(path, (response) =>
     response.writeHead(200, { 'Content-Type': type }).end(body));
   serve('/jindou-push.js', 'text/javascript',
-    readFileSync(new URL('../../../apps/js-client/jindou-push.js', import.meta.url)));
+    readFileSync(new URL('../../../sdk/client/jindou-push.js', import.meta.url)));
   serve('/plain', 'text/html', '<!doctype html>');
   for (const path of ['/shop', '/cart'])
     serve(path, 'text/html', `<!doctype html><script type="module" src="${shop.api}/jindou-chat.js"></script>

@@ -1,7 +1,7 @@
 // Uses the library in any runtime, and prints the results. proxies.test.mjs runs this.
 import process from 'node:process';
 
-import { Jindou } from '../../../apps/server-js/build/index.js';
+import { Jindou } from '../../../sdk/server/build/index.js';
 
 const { IMITATE, NODE_TOKEN: token } = process.env;
 if (IMITATE) {

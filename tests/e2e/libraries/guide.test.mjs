@@ -31,10 +31,10 @@ async function releaseWith(t, library) {
 }
 
 const languages = {
-  Python: { ending: 'py', program: '.venv/bin/python', library: 'server-python',
+  Python: { ending: 'py', program: '.venv/bin/python', library: 'python',
     install: block('-m venv').replace(/.*\n/, newVenv),
     client: 'import Jindou', first: 'name="Tess', more: 'with chat.stream', server: 'Flask(' },
-  JavaScript: { ending: 'mjs', program: process.execPath, library: 'server-js',
+  JavaScript: { ending: 'mjs', program: process.execPath, library: 'server',
     install: block('npm install'),
     client: 'new Jindou', first: "name: 'Tess", more: 'await chat.stream', server: 'createServer(' },
 };
@@ -86,12 +86,12 @@ async function checkPackage(cwd) {
     export const id: string = await new Jindou('').send({ group: 'team', text: 'hi' });
     // @ts-expect-error A message to one user needs a sender.
     await new Jindou('').send({ to: 'ann', text: 'hi' });`);
-  await run(cwd, '"$JINDOU/apps/node_modules/.bin/tsc" --strict --noEmit --module nodenext --lib es2022,dom --skipDefaultLibCheck use.mts');
+  await run(cwd, '"$JINDOU/sdk/node_modules/.bin/tsc" --strict --noEmit --module nodenext --lib es2022,dom --skipDefaultLibCheck use.mts');
 }
 
 /** The installed package has its types, and the version of the release. */
 async function checkWheel(cwd) {
-  const { version } = JSON.parse(readFileSync(join(repository, 'apps/js-client/package.json')));
+  const { version } = JSON.parse(readFileSync(join(repository, 'sdk/client/package.json')));
   assert.equal(await run(cwd, `test -f .venv/lib/*/site-packages/jindou/py.typed
     .venv/bin/python -c 'import importlib.metadata as x; print(x.version("jindou"))'`), `${version}\n`);
 }

@@ -13,9 +13,9 @@ import { packedLibraries } from '../support/packed_libraries.mjs';
 
 const read = (...path) => readFileSync(join(...path), 'utf8');
 const [, version] = /project\(\s*jindou\s+VERSION (\S+)/.exec(read(repository, 'CMakeLists.txt'));
-const apps = join(repository, 'apps');
-const published = JSON.parse(read(apps, 'package.json')).workspaces
-  .map((name) => JSON.parse(read(apps, name, 'package.json'))).filter((x) => !x.private);
+const sdk = join(repository, 'sdk');
+const published = JSON.parse(read(sdk, 'package.json')).workspaces
+  .map((name) => JSON.parse(read(sdk, name, 'package.json'))).filter((x) => !x.private);
 
 /** The files that the field `exports` names, at any depth. */
 const filesOf = (x) => typeof x === 'string' ? [x] : Object.values(x).flatMap(filesOf);
@@ -47,7 +47,7 @@ it('TypeScript with node16 imports each npm package, from CommonJS and from an E
   const cwd = temporaryFolder(t);
   await run(cwd, `echo {} >package.json
     npm install --offline --legacy-peer-deps --no-audit "$LIBRARIES"/*.tgz`);
-  symlinkSync(join(apps, 'node_modules/wukongimjssdk'), join(cwd, 'node_modules/wukongimjssdk'));
+  symlinkSync(join(sdk, 'node_modules/wukongimjssdk'), join(cwd, 'node_modules/wukongimjssdk'));
   const code = `import { Jindou } from '@jindou/server';
     import * as client from '@jindou/client';
     import { miniOptions } from '@jindou/client/mini';
@@ -61,7 +61,7 @@ it('TypeScript with node16 imports each npm package, from CommonJS and from an E
     console.log([Jindou, client.ChatError, miniOptions, WebPush, connectChat].map((x) => typeof x).join());`;
   for (const name of ['use.cts', 'use.mts'])
     writeFileSync(join(cwd, name), code);
-  await run(cwd, `${join(apps, 'node_modules/.bin/tsc')} --strict --module node16 --lib es2022,dom \
+  await run(cwd, `${join(sdk, 'node_modules/.bin/tsc')} --strict --module node16 --lib es2022,dom \
     --skipDefaultLibCheck use.cts use.mts >&2`);
   // Later versions of Node.js can require an ES module, which would hide a missing CommonJS file.
   const flag = process.features.require_module ? '--no-experimental-require-module' : '';

@@ -10,7 +10,7 @@ import { after, before, it } from 'node:test';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 
-import { Jindou, WebhookError } from '../../../apps/server-js/build/index.js';
+import { Jindou, WebhookError } from '../../../sdk/server/build/index.js';
 import { BackEnd } from '../support/back_end.mjs';
 import { nowInSeconds } from '../support/jwt.mjs';
 import { all, libraries, python, pythonEnv } from '../support/libraries.mjs';

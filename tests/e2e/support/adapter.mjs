@@ -40,7 +40,7 @@ export async function chatNode(...more) {
 
 const bundle = join(folder, 'adapter.cjs');
 buildSync({
-  stdin: { resolveDir: join(repository, 'apps/adapter'),
+  stdin: { resolveDir: join(repository, 'sdk/adapter'),
     contents: "export * from './src/index.ts'; export * as library from 'wukongimjssdk';" },
   alias: { wukongimjssdk: require.resolve('wukongimjssdk5') },
   bundle: true, platform: 'node', format: 'cjs', outfile: bundle, logLevel: 'error',

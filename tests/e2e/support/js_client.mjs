@@ -6,8 +6,8 @@ import WebSocket from 'ws';
 
 import { becomes, repository, sign } from './adapter.mjs';
 
-export const bundleFolder = join(repository, 'apps/js-client/build/bundle');
-execFileSync(process.execPath, [join(repository, 'apps/js-client/tools/bundle.mjs')]);
+export const bundleFolder = join(repository, 'sdk/client/build/bundle');
+execFileSync(process.execPath, [join(repository, 'sdk/client/tools/bundle.mjs')]);
 
 /** A script that defines the variable `jindou`. */
 export const script = `var jindou = ((module) => {

@@ -6,13 +6,13 @@ import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
 import { inspect } from 'node:util';
 
-import { Jindou } from '../../../apps/server-js/build/index.js';
+import { Jindou } from '../../../sdk/server/build/index.js';
 
 export const repository = fileURLToPath(new URL('../../..', import.meta.url));
 
 /** Only the interpreter of the system finds the package python3-httpx. */
 export const python = process.env.JINDOU_PYTHON ?? '/usr/bin/python3';
-export const pythonEnv = { ...process.env, PYTHONPATH: join(repository, 'apps/server-python'),
+export const pythonEnv = { ...process.env, PYTHONPATH: join(repository, 'sdk/python'),
   PYTHONDONTWRITEBYTECODE: '1' };
 
 /** In these methods, only the argument at this place has options. Otherwise it is the last one. */

@@ -7,7 +7,7 @@ const script = fileURLToPath(new URL('../../../scripts/build-libraries.sh', impo
 
 /**
  * Returns the folder that the manual calls $LIBRARIES.
- * @param {string[]} names The folders of `apps` that the test needs. The default is all of them.
+ * @param {string[]} names The folders of `sdk` that the test needs. The default is all of them.
  * @returns {Promise<string>}
  */
 export async function packedLibraries(...names) {

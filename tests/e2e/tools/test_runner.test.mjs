@@ -28,7 +28,7 @@ class Tree {
       cpSync(join(root, x), join(this.cwd, x), { recursive: true });
     for (const x of ['build', 'build-console', 'build-demo', 'fcm-schema', 'install', 'npm-install'])
       this.script(`scripts/${x}.sh`, `echo ${x} "$@"`);
-    this.write('apps/server-js/tools/bundle.mjs', '');
+    this.write('sdk/server/tools/bundle.mjs', '');
     this.write(fixture, fixtureHead + text);
     execFileSync('git', ['init', '-q'], this.options);
   }
@@ -78,7 +78,7 @@ test('a failed stage ends with a command that repeats only the failed test, with
       test('also passes', () => {});
       test("ann's $1 (a/b)", (t) => t.test('inner', () => { throw new Error('drew ' + seed); }));
     });`);
-  tree.write('apps/package.json', '{"scripts": {"test": "true"}}');
+  tree.write('sdk/package.json', '{"scripts": {"test": "true"}}');
   const first = tree.run('scripts/test.sh clients');
   assert.equal(first.status, 1);
   assert.match(first.stdout, /^2 passed, 2 failed$/m);

@@ -1,0 +1,7 @@
+// The console has the rules of the element.
+import { rulesFor } from '../../sdk/eslint.config.mjs';
+
+export default [
+  { ignores: ['src/text/alert_texts.ts'] },
+  ...rulesFor(new URL('.', import.meta.url), { sources: 'src', pages: 'src' }),
+];

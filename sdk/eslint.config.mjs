@@ -1,0 +1,53 @@
+// The rules for all projects of the workspace, and for the web console.
+import { fileURLToPath } from 'node:url';
+import js from '@eslint/js';
+import hooks from 'eslint-plugin-react-hooks';
+import globals from 'globals';
+import ts from 'typescript-eslint';
+
+const markup = '/^(dangerouslySetInnerHTML|innerHTML|outerHTML|insertAdjacentHTML)$/';
+
+/**
+ * @param {URL} folder Has the tsconfig.json of the sources.
+ * @param {{ sources: string, pages: string }} patterns All TypeScript folders, and those with Preact.
+ * @returns {import('typescript-eslint').ConfigArray}
+ */
+export const rulesFor = (folder, { sources, pages }) => ts.config(
+  js.configs.recommended,
+  {
+    files: ['**/*.{js,mjs}'],
+    languageOptions: { globals: { ...globals.node, ...globals.browser } },
+  },
+  {
+    files: [`${sources}/**/*.{ts,tsx}`],
+    extends: [ts.configs.strict, ts.configs.recommendedTypeCheckedOnly],
+    languageOptions: {
+      parserOptions: { project: 'tsconfig.json', tsconfigRootDir: fileURLToPath(folder) },
+    },
+    rules: {
+      'eqeqeq': 'error',
+      // Prettier does not wrap comments and strings. An exception needs its reason on its line.
+      'max-len': ['error', { code: 100, ignorePattern: '// eslint-disable-next-line .* -- ' }],
+      'max-lines': ['error', 400],
+    },
+  },
+  {
+    files: [`${pages}/**/*.{ts,tsx}`],
+    plugins: { 'react-hooks': hooks },
+    rules: {
+      'react-hooks/rules-of-hooks': 'error',
+      'react-hooks/exhaustive-deps': 'error',
+      'no-restricted-syntax': ['error', {
+        selector: `:matches(Identifier, JSXIdentifier)[name=${markup}]`,
+        message: 'Text from users must stay text.',
+      }],
+    },
+  },
+);
+
+export default [
+  { ignores: ['*/build', 'client/src/openapi.ts'] },
+  ...rulesFor(new URL('.', import.meta.url), { sources: '*/src', pages: 'element/src' }),
+  // A language has one file with all its texts.
+  { files: ['element/src/text/languages/*.ts'], rules: { 'max-lines': 'off' } },
+];
