@@ -28,7 +28,7 @@ RUN scripts/install.sh package && scripts/install.sh console
 COPY . .
 ARG NPM_REGISTRY
 ARG JOBS
-RUN env ${NPM_REGISTRY:+npm_config_registry="$NPM_REGISTRY"} JINDOU_JOBS="$JOBS" scripts/deb.sh
+RUN env ${NPM_REGISTRY:+npm_config_registry="$NPM_REGISTRY"} JINDOU_JOBS="$JOBS" scripts/release/deb.sh
 
 # To use a finished package and compile nothing, add
 # `--build-context package=FOLDER`. The folder must hold exactly one package.
@@ -59,10 +59,10 @@ RUN dpkg --install /tmp/*.deb && rm /tmp/*.deb
 # needed only for their licences.
 FROM installed AS archiving
 RUN apt-get update && apt-get install -y --no-install-recommends libcli11-dev nlohmann-json3-dev
-COPY scripts/archive.sh /src/scripts/
+COPY scripts/release/archive.sh /src/scripts/release/
 COPY configs/archive /src/configs/archive
 COPY --from=package /*.deb /tmp/
-RUN /src/scripts/archive.sh /tmp/*.deb /archive
+RUN /src/scripts/release/archive.sh /tmp/*.deb /archive
 
 FROM scratch AS archive
 COPY --from=archiving /archive /

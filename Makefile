@@ -8,7 +8,7 @@
 ##@ Every day
 
 build: ## Build the programs, the tests, the web console and the chat page (default)
-	@scripts/build-with-console.sh
+	@scripts/build/build-with-console.sh
 
 run: ## Start a node with its data in data/. ARGS=--log.level=debug sets an option
 	@scripts/run.sh $(ARGS)
@@ -20,10 +20,10 @@ check: ## Run the format check, the linters, the type checkers and the tests wit
 	@scripts/test.sh check
 
 format: ## Format the C++ files, and the TypeScript sources
-	@scripts/format.sh
+	@scripts/lint/format.sh
 
 lint: ## Run the linters, and check that changed sources compile alone. ARGS=--all checks all
-	@scripts/lint.sh $(ARGS)
+	@scripts/lint/lint.sh $(ARGS)
 
 ##@ Other tasks
 
@@ -31,19 +31,19 @@ cluster: ## Start three nodes on this machine. Ctrl-C stops them
 	@scripts/cluster.sh $(ARGS)
 
 docs: ## Regenerate configs/node.conf and the generated reference pages
-	@scripts/docs.sh
+	@scripts/docs/docs.sh
 
 bench: ## Run the basic benchmarks (25 minutes), or ARGS=NAME. ARGS=help lists the names
 	@scripts/bench/run.sh $(ARGS)
 
 libraries: ## Pack the npm packages and the Python wheel into build/share/jindou/libraries
-	@scripts/install.sh libraries >&2 && scripts/build-libraries.sh
+	@scripts/install.sh libraries >&2 && scripts/build/build-libraries.sh
 
 deb: ## Build the Debian package in build/package
-	@scripts/deb.sh
+	@scripts/release/deb.sh
 
 archive: ## Build the archive for any Linux in build/package. PACKAGE=FILE compiles nothing
-	@scripts/archive.sh $(PACKAGE)
+	@scripts/release/archive.sh $(PACKAGE)
 
 clean: ## Delete the folder build
 	@rm -rf build
@@ -55,10 +55,10 @@ help: ## List these targets
 ##@ Before a release
 
 release: ## Put all files of a release into build/release-files. PACKAGE=FILE compiles nothing
-	@scripts/release.sh $(PACKAGE)
+	@scripts/release/release.sh $(PACKAGE)
 
 release-check: ## Run all long checks. ARGS=help lists their targets, and ARGS=status their results
-	@scripts/release-check.sh $(ARGS)
+	@scripts/release/release-check.sh $(ARGS)
 
 ##@ Long checks
 
@@ -66,70 +66,70 @@ sanitize: ## Run the unit, end-to-end and client tests with ASan and UBSan
 	@scripts/test.sh sanitize
 
 tsan: ## Run a node and a cluster under load with ThreadSanitizer. LOAD_SECONDS=40
-	@scripts/tsan.sh $(ARGS)
+	@scripts/checks/tsan.sh $(ARGS)
 
 vectors: ## Check the codec against the golden vectors, or against VECTORS=FILE
-	@scripts/vectors.sh $(VECTORS)
+	@scripts/checks/vectors.sh $(VECTORS)
 
 crash: ## Kill a node under load, and check that it loses nothing. ROUNDS=1000
-	@scripts/crash.sh $(ROUNDS)
+	@scripts/checks/crash.sh $(ROUNDS)
 
 power: ## Simulate power failures of stores and nodes. ROUNDS=1000
-	@scripts/power.sh $(ROUNDS)
+	@scripts/checks/power.sh $(ROUNDS)
 
-cluster-campaign: ## Run the long cluster tests. scripts/cluster-campaign.sh lists the variables
-	@scripts/cluster-campaign.sh
+cluster-campaign: ## Run the long cluster tests. scripts/checks/cluster-campaign.sh lists the variables
+	@scripts/checks/cluster-campaign.sh
 
 model-campaign: ## Compare three failing nodes with a model. SEEDS=10 ROUNDS=12
-	@scripts/model-campaign.sh
+	@scripts/checks/model-campaign.sh
 
 upgrade-test: ## Upgrade a cluster of an earlier release under load. FROM=VERSION or OLD=FOLDER
-	@scripts/upgrade-test.sh
+	@scripts/checks/upgrade-test.sh
 
 compatibility-test: ## Run the end-to-end tests of an earlier release. FROM=VERSION ARGS=FILE
-	@scripts/compatibility-test.sh $(ARGS)
+	@scripts/checks/compatibility-test.sh $(ARGS)
 
 move-live: ## Import from a real WuKongIM v2, and compare both. V2=PROGRAM ARGS=speed
-	@scripts/move-live.sh "$(V2)" $(ARGS)
+	@scripts/checks/move-live.sh "$(V2)" $(ARGS)
 
 fuzz: ## Give every decoder invalid input. SECONDS=60 TARGETS="NAME ..."
-	@scripts/fuzz.sh $(or $(SECONDS),60) $(TARGETS)
+	@scripts/checks/fuzz.sh $(or $(SECONDS),60) $(TARGETS)
 
 api-fuzz: ## Send generated requests to each HTTP call. EXAMPLES=100
-	@scripts/api-fuzz.sh $(EXAMPLES)
+	@scripts/checks/api-fuzz.sh $(EXAMPLES)
 
 deb-test: ## Install, run, upgrade and remove the Debian package in a clean system. PACKAGE=FILE
-	@scripts/deb-test.sh
+	@scripts/checks/deb-test.sh
 
 archive-test: ## Run the archive with only BusyBox, and under systemd. ARCHIVE=FILE or PACKAGE=FILE
-	@scripts/archive-test.sh
+	@scripts/checks/archive-test.sh
 
 image-test: ## Build and run both images and the compose files. PACKAGE=FILE V2=PROGRAM
-	@scripts/image-test.sh
+	@scripts/checks/image-test.sh
 
 production-test: ## Follow the guides for Compose and nginx, also from earlier set-ups. PACKAGE=FILE
-	@scripts/production-test.sh
+	@scripts/checks/production-test.sh
 
 proxy-test: ## Go live with the archive behind Caddy, nginx and no proxy. ARCHIVE=FILE or PACKAGE=FILE
-	@scripts/proxy-test.sh
+	@scripts/checks/proxy-test.sh
 
 helm-test: ## Test the Helm chart, and its pods in network namespaces. Needs helm
-	@scripts/helm-test.sh $(ARGS)
+	@scripts/checks/helm-test.sh $(ARGS)
 
 year: ## Run the commands of the operating guides, starting with release 0.1.0
-	@scripts/year.sh
+	@scripts/checks/year.sh
 
 push-test: ## Test Web Push, pictures and voice in a real Firefox. Needs root, caddy and nginx
-	@scripts/push-test.sh
+	@scripts/checks/push-test.sh
 
 frameworks-test: ## Use the packed element in React, Vue and SvelteKit
-	@scripts/frameworks-test.sh
+	@scripts/checks/frameworks-test.sh
 
 expo-test: ## Lint the Expo example, and bundle it for Android and iOS
-	@scripts/expo-test.sh
+	@scripts/checks/expo-test.sh
 
 backup-test: ## Copy backups to a bucket, and restore them on an empty machine. Needs weed
-	@scripts/backup-test.sh
+	@scripts/checks/backup-test.sh
 
 cluster-manual: ## Run the commands of the cluster page on five simulated machines
-	@scripts/cluster-manual.sh
+	@scripts/checks/cluster-manual.sh

@@ -24,7 +24,7 @@ endif()
 file(WRITE "${made}/jindou.conf" "u jindou - \"jindou server\" /var/lib/jindou\n")
 file(INSTALL "${made}/jindou.conf" DESTINATION "${prefix}/lib/sysusers.d")
 
-# -- web pages: scripts/deb.sh has already failed if they cannot be built ------
+# -- web pages: scripts/release/deb.sh has already failed if they cannot be built ------
 
 function(install_web_pages name title)
   set(folder "${jindou_build}/share/jindou/${name}")
@@ -51,10 +51,10 @@ endfunction()
 install_web_pages(console "web console")
 install_web_pages(demo "chat page")
 
-# -- the npm packages and the Python wheel: scripts/deb.sh has built them too --
+# -- the npm packages and the Python wheel: scripts/release/deb.sh has built them too --
 
 set(folder "${jindou_build}/share/jindou/libraries")
-execute_process(COMMAND "${jindou_source}/scripts/build-libraries.sh" "${folder}"
+execute_process(COMMAND "${jindou_source}/scripts/build/build-libraries.sh" "${folder}"
                 OUTPUT_QUIET RESULT_VARIABLE failed)
 if(failed)
   message(WARNING "cannot build the libraries, so they are not installed. They need "

@@ -1,5 +1,5 @@
 # What `cmake --install` puts below its prefix, and the Debian package of the same
-# (scripts/deb.sh).
+# (scripts/release/deb.sh).
 set(debian "${PROJECT_SOURCE_DIR}/configs/debian")
 get_directory_property(programs BUILDSYSTEM_TARGETS)
 list(FILTER programs INCLUDE REGEX "^jindou-(node|client|shell|bench|move)$")

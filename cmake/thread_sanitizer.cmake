@@ -1,6 +1,6 @@
 # The preset `tsan`: ThreadSanitizer for the product, and for CAF. Debian's libraries lack
 # it, so the sanitizer would not see how a mailbox orders the steps of two actors.
-# scripts/tsan.sh fetches the sources. The headers stay those of libcaf-dev.
+# scripts/checks/tsan.sh fetches the sources. The headers stay those of libcaf-dev.
 find_package(Threads REQUIRED)
 find_package(OpenSSL REQUIRED)
 foreach(lib core io openssl)

@@ -17,7 +17,7 @@ if [ -f "$to/index.html" ] && [ -f "$to/app.js" ] && [ -z "$(changed)" ]; then
   exit 0
 fi
 
-../../scripts/npm-install.sh apps/console --omit=dev
+../../scripts/build/npm-install.sh apps/console --omit=dev
 # The shared lock keeps another installation from deleting the libraries during the build.
 exec 9<.
 flock --shared 9

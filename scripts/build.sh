@@ -12,10 +12,10 @@ said=$(cmake --preset "$preset" 2>&1) || { echo "$said" >&2 && exit 1; }
 # In a folder of another compiler CMake forgets the preset along with its cache.
 [[ $said != *'cache to be deleted'* ]] || cmake --preset "$preset" >/dev/null
 [ "$preset" = release ] && folder=build || folder=build/$preset
-scripts/clean-if-headers-changed.sh "$folder"
+scripts/build/clean-if-headers-changed.sh "$folder"
 case $preset in # for its largest units
   asan) megabytes=3900 ;;
   package) megabytes=2200 ;;
   *) megabytes= ;;
 esac
-cmake --build --preset "$preset" -j "$(scripts/jobs.sh "$megabytes")" ${1:+--target "$@"}
+cmake --build --preset "$preset" -j "$(scripts/build/jobs.sh "$megabytes")" ${1:+--target "$@"}

@@ -9,7 +9,7 @@ set -euo pipefail
 bin=${JINDOU_BIN_DIR:-build/bin}
 if [[ -z ${JINDOU_BIN_DIR:-} ]]; then
   cd "$(dirname "$0")/.."
-  scripts/build-with-console.sh jindou-node jindou-client jindou-shell
+  scripts/build/build-with-console.sh jindou-node jindou-client jindou-shell
 fi
 
 banners=$(mktemp -d)

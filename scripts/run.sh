@@ -6,7 +6,7 @@
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
-scripts/build-with-console.sh jindou-node jindou-client jindou-shell
+scripts/build/build-with-console.sh jindou-node jindou-client jindou-shell
 node=(build/bin/jindou-node --config-file=configs/single.conf)
 
 # Another configuration file, or a command such as --backup-to, gets no further option.

@@ -65,7 +65,7 @@ run_javascript() {
     scripts/test.sh --stage prepare_clients || return
   fi
   if [[ " $*" = *" sdk/"* ]]; then
-    scripts/npm-install.sh sdk || return
+    scripts/build/npm-install.sh sdk || return
   fi
   if [[ " $*" = *" sdk/client/"* ]]; then
     npm run --silent --prefix sdk/client build || return

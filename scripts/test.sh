@@ -47,7 +47,7 @@ stage_install_sanitizers() {
 }
 
 stage_format() {
-  scripts/format.sh --check
+  scripts/lint/format.sh --check
 }
 
 stage_tidy() {
@@ -69,7 +69,7 @@ stage_unit() {
 }
 
 stage_lint() {
-  scripts/lint.sh --new
+  scripts/lint/lint.sh --new
 }
 
 stage_build_asan() {
@@ -87,15 +87,15 @@ stage_asan() {
 stage_prepare_clients() {
   local pages
   pages=$(dirname "${JINDOU_BIN_DIR:-build/bin}")/share/jindou
-  scripts/npm-install.sh sdk
+  scripts/build/npm-install.sh sdk
   scripts/build-demo.sh "$pages/demo"
   scripts/build-console.sh "$pages/console"
   node sdk/server/tools/bundle.mjs
-  scripts/npm-install.sh examples/marketplace
-  scripts/npm-install.sh examples/support --omit=dev
-  scripts/npm-install.sh examples/token-signer --omit=dev
-  scripts/npm-install.sh tests/e2e
-  scripts/fcm-schema.sh >/dev/null
+  scripts/build/npm-install.sh examples/marketplace
+  scripts/build/npm-install.sh examples/support --omit=dev
+  scripts/build/npm-install.sh examples/token-signer --omit=dev
+  scripts/build/npm-install.sh tests/e2e
+  scripts/checks/fcm-schema.sh >/dev/null
 }
 
 # All suites with the sanitizers, beyond the gate. Each part is also a stage, and

@@ -61,7 +61,7 @@ jobs:
         with:
           persist-credentials: false
       - name: Build the files of the release
-        run: docker run --rm -v "$PWD:/src" "$BASE_IMAGE" /src/scripts/release.sh
+        run: docker run --rm -v "$PWD:/src" "$BASE_IMAGE" /src/scripts/release/release.sh
       - name: Start the archive on this runner, which is not Debian, and build the image
         working-directory: ${{ runner.temp }}
         run: |

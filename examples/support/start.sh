@@ -7,8 +7,8 @@ here=$(dirname "$0")
 data=${JINDOU_DATA:-$here/data}
 
 if [ -z "${JINDOU_BIN_DIR:-}" ]; then
-  "$here/../../scripts/build-with-console.sh" jindou-node
-  "$here/../../scripts/npm-install.sh" examples/support --omit=dev
+  "$here/../../scripts/build/build-with-console.sh" jindou-node
+  "$here/../../scripts/build/npm-install.sh" examples/support --omit=dev
 fi
 
 umask 077

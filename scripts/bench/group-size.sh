@@ -8,6 +8,6 @@ set -euo pipefail
 cd "$(dirname "$0")/../.."
 
 . scripts/bench/programs.sh
-scripts/npm-install.sh tests/e2e
+scripts/build/npm-install.sh tests/e2e
 ulimit -n "$(ulimit -Hn)"
 exec node scripts/bench/group-size.mjs "$@"

@@ -8,7 +8,7 @@ set -euo pipefail
 cd "$(dirname "$0")/../.."
 
 . scripts/bench/programs.sh
-scripts/npm-install.sh tests/e2e >&2
+scripts/build/npm-install.sh tests/e2e >&2
 mkdir -p build/bench
 work=$(mktemp -d build/bench/push.XXXXXX) # on the disk of the project: fsync counts
 . scripts/bench/node.sh

@@ -8,5 +8,5 @@ set -euo pipefail
 cd "$(dirname "$0")/../.."
 
 . scripts/bench/programs.sh
-scripts/npm-install.sh tests/e2e >&2
+scripts/build/npm-install.sh tests/e2e >&2
 exec node scripts/bench/soak/main.mjs "$@"

@@ -7,7 +7,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { after, describe, test } from 'node:test';
 
-import { description } from '../../scripts/api-reference.mjs';
+import { description } from '../../scripts/docs/api-reference.mjs';
 import { Dice } from '../cluster/rig.mjs';
 import { BackEnd } from '../e2e/support/back_end.mjs';
 import { unusedBucket } from '../e2e/support/bucket.mjs';

@@ -2,7 +2,7 @@
 // other credentials on the moderators' port.
 import assert from 'node:assert/strict';
 
-import { description } from '../../scripts/api-reference.mjs';
+import { description } from '../../scripts/docs/api-reference.mjs';
 import { secretOf } from '../e2e/support/console.mjs';
 import { httpCall } from '../e2e/support/http_call.mjs';
 import { ask, run, toNode } from '../e2e/support/shell.mjs';

@@ -1,6 +1,6 @@
 // The calls that read or change messages for a user. Each returns what the node
 // has responded, and what the model expects.
-import { description } from '../../scripts/api-reference.mjs';
+import { description } from '../../scripts/docs/api-reference.mjs';
 
 export const textOf = (x) => JSON.parse(Buffer.from(x.payload, 'base64')).content;
 export const textsOf = (all) => all.map(textOf).sort();

@@ -1,4 +1,4 @@
-// Runs nodes with ThreadSanitizer and every feature, under load. scripts/tsan.sh builds them.
+// Runs nodes with ThreadSanitizer and every feature, under load. scripts/checks/tsan.sh builds them.
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';

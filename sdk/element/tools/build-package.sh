@@ -3,7 +3,7 @@
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
-../../scripts/npm-install.sh apps
+../../scripts/build/npm-install.sh sdk
 # shellcheck source=sdk/element/tools/bundler.sh
 source tools/bundler.sh
 

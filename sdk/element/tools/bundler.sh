@@ -2,7 +2,7 @@
 # Defines `bundle` for a file without libraries, and `scripts` for one with them. The builds
 # of the pages and of the npm package source it in sdk/element.
 
-../../scripts/npm-install.sh sdk --omit=dev
+../../scripts/build/npm-install.sh sdk --omit=dev
 # The shared lock keeps another installation from deleting the libraries during the build.
 exec 9<..
 flock --shared 9

@@ -8,7 +8,7 @@ import { dirname } from 'node:path';
 import { eventually } from '../../e2e/support/eventually.mjs';
 
 export const root = process.env.ROOT;
-assert.ok(root, 'run scripts/archive-test.sh');
+assert.ok(root, 'run scripts/checks/archive-test.sh');
 
 /** The command that runs its arguments in the chroot. */
 export const enter = ['/usr/sbin/chroot', '--userspec=1000:1000', '--groups=', root];

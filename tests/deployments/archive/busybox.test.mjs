@@ -1,4 +1,4 @@
-// Uses the archive on a system that has none of its libraries. scripts/archive-test.sh runs this.
+// Uses the archive on a system that has none of its libraries. scripts/checks/archive-test.sh runs this.
 import assert from 'node:assert/strict';
 import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';

@@ -1,4 +1,4 @@
-// Follows all procedures of docs/operate/cluster.md. scripts/cluster-manual.sh starts it.
+// Follows all procedures of docs/operate/cluster.md. scripts/checks/cluster-manual.sh starts it.
 // This process is the client. It runs outside the machines' network namespaces, so it
 // reaches only the ports that the page opens.
 import assert from 'node:assert/strict';

@@ -14,7 +14,7 @@ const knownKeys = ['build', 'command', 'container_name', 'depends_on', 'deploy',
   'environment', 'healthcheck', 'image', 'logging', 'network_mode', 'networks', 'ports',
   'profiles', 'pull_policy', 'restart', 'stop_grace_period', 'user', 'volumes'];
 
-/** The targets from which scripts/image-test.sh builds the images. */
+/** The targets from which scripts/checks/image-test.sh builds the images. */
 const targets = { 'jindou': 'jindou', 'jindou:drop-in': 'drop-in' };
 
 /** The Dockerfile of an earlier release builds the same image if only its comments differ. */

@@ -1,4 +1,4 @@
-// Runs the images that scripts/image-test.sh has built, in the way of a container engine.
+// Runs the images that scripts/checks/image-test.sh has built, in the way of a container engine.
 // A container has its own root, and its own mount, process and network namespace. The
 // settings come from the image. This process is the host, with one bridge per network.
 import assert from 'node:assert/strict';

@@ -1,4 +1,4 @@
-# The images of scripts/production-test.sh.
+# The images of scripts/checks/production-test.sh.
 
 ARG INSTALLED=test-installed
 

@@ -1,5 +1,5 @@
 // Goes live with the archive as a user without root: with the three lines of the README, behind the
-// archive's nginx file below a path, and with the node's own TLS. scripts/proxy-test.sh runs it.
+// archive's nginx file below a path, and with the node's own TLS. scripts/checks/proxy-test.sh runs it.
 import assert from 'node:assert/strict';
 import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';

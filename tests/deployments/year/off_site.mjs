@@ -1,5 +1,5 @@
 // Follows "Off-site backups" in docs/operate/backup-and-restore.md on two machines.
-// scripts/backup-test.sh starts it. It replaces only the values that the page asks the reader to replace.
+// scripts/checks/backup-test.sh starts it. It replaces only the values that the page asks the reader to replace.
 import assert from 'node:assert/strict';
 import { execFileSync, spawn } from 'node:child_process';
 import { randomBytes } from 'node:crypto';

@@ -1,4 +1,4 @@
-// Takes a node through the events of a year of operation. scripts/year.sh starts it.
+// Takes a node through the events of a year of operation. scripts/checks/year.sh starts it.
 // `follow` carries out a procedure of the manual (see manual.mjs). `run` causes a failure
 // or checks a result.
 import assert from 'node:assert/strict';

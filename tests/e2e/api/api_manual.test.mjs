@@ -6,7 +6,7 @@ import { readFileSync } from 'node:fs';
 import { after, before, test } from 'node:test';
 import { fileURLToPath } from 'node:url';
 
-import { calls, description, examplesOf } from '../../../scripts/api-reference.mjs';
+import { calls, description, examplesOf } from '../../../scripts/docs/api-reference.mjs';
 import { Api, group, messageIdField } from '../support/api.mjs';
 import { BackEnd } from '../support/back_end.mjs';
 import { unusedBucket } from '../support/bucket.mjs';
@@ -144,7 +144,7 @@ test('each flag of a request can be a boolean', () => {
 });
 
 test('the reference page is up to date', () => {
-  const script = new URL('../../../scripts/api-reference.mjs', import.meta.url);
+  const script = new URL('../../../scripts/docs/api-reference.mjs', import.meta.url);
   const { status, stderr } = spawnSync(process.execPath,
     [fileURLToPath(script), '--check'], { encoding: 'utf8' });
   assert.equal(status, 0, stderr);

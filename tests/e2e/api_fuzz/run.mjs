@@ -1,5 +1,5 @@
 // Starts a temporary node, and runs schemathesis against one of its APIs or
-// tries generated clients. See scripts/api-fuzz.sh.
+// tries generated clients. See scripts/checks/api-fuzz.sh.
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { resolve } from 'node:path';

@@ -1,4 +1,4 @@
-// A real Firefox sends a picture, with and without fingerprint protection. scripts/push-test.sh
+// A real Firefox sends a picture, with and without fingerprint protection. scripts/checks/push-test.sh
 // runs this in a network namespace.
 import assert from 'node:assert/strict';
 import { once } from 'node:events';

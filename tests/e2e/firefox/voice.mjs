@@ -1,5 +1,5 @@
 // Chromium records a voice message, and a real Firefox plays it, behind each shipped proxy.
-// scripts/push-test.sh runs this in a network namespace.
+// scripts/checks/push-test.sh runs this in a network namespace.
 import assert from 'node:assert/strict';
 import { it } from 'node:test';
 

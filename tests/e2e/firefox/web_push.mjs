@@ -1,5 +1,5 @@
 // A real Firefox subscribes on the chat page and on a product's site, gets messages, and clicks
-// their notifications. scripts/push-test.sh runs this in a network namespace.
+// their notifications. scripts/checks/push-test.sh runs this in a network namespace.
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { after, before, it } from 'node:test';

@@ -1,5 +1,5 @@
 // The packed element in React, Vue and SvelteKit, and in the dialogs of three libraries.
-// scripts/frameworks-test.sh builds the apps in the folder FRAMEWORKS_DIR, and runs this file.
+// scripts/checks/frameworks-test.sh builds the apps in the folder FRAMEWORKS_DIR, and runs this file.
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';

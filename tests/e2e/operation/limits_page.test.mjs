@@ -6,7 +6,7 @@ import { test } from 'node:test';
 import { fileURLToPath } from 'node:url';
 
 test('the reference of the limits is up to date', () => {
-  const script = new URL('../../../scripts/limits-reference.mjs', import.meta.url);
+  const script = new URL('../../../scripts/docs/limits-reference.mjs', import.meta.url);
   const { status, stderr } = spawnSync(process.execPath,
     [fileURLToPath(script), '--check'], { encoding: 'utf8' });
   assert.equal(status, 0, stderr);

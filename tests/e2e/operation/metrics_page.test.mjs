@@ -24,7 +24,7 @@ const namesIn = (text, pattern) => [...new Set(text.match(pattern))].sort();
 
 test('the metrics reference is up to date', () => {
   const { status, stderr } = spawnSync(process.execPath,
-    [join(root, 'scripts/metrics-reference.mjs'), '--check'],
+    [join(root, 'scripts/docs/metrics-reference.mjs'), '--check'],
     { encoding: 'utf8' });
   assert.equal(status, 0, stderr);
 });
@@ -42,7 +42,7 @@ test('the metrics reference lists every metric that the sources name', () => {
   const missing = inCode.filter((x) => !onPage.includes(x));
   assert.deepEqual(missing, [], `The page lacks ${missing.join(', ')}. Run `
     + '"make docs". If a metric needs an option, first extend "setups" in '
-    + 'scripts/metrics-reference.mjs.');
+    + 'scripts/docs/metrics-reference.mjs.');
   // This fails if the search above no longer finds the names in the sources.
   assert.deepEqual(inCode, onPage);
 });

@@ -13,7 +13,7 @@ import { Cluster } from '../support/cluster.mjs';
 import { NodeProcess, eventually } from '../support/node_process.mjs';
 
 const run = promisify(execFile);
-const promtool = new URL('../../../scripts/promtool.sh', import.meta.url).pathname;
+const promtool = new URL('../../../scripts/checks/promtool.sh', import.meta.url).pathname;
 const file = (path) => new URL(path, import.meta.url).pathname;
 
 let node;
@@ -56,7 +56,7 @@ test('metrics are clean for promtool', async () => {
 });
 
 test("the rules, the console's texts and the manual's table follow alerts.def", () =>
-  run(process.execPath, [file('../../../scripts/alert-texts.mjs'), '--check']));
+  run(process.execPath, [file('../../../scripts/docs/alert-texts.mjs'), '--check']));
 
 test('each alert rule fires in its intended situation', async () => {
   await run(promtool, ['check', 'rules', file('../../../configs/alerts.rules.yml')]);

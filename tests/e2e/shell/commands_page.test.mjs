@@ -5,7 +5,7 @@ import { test } from 'node:test';
 import { fileURLToPath } from 'node:url';
 
 test('the reference of the shell commands is up to date', () => {
-  const script = new URL('../../../scripts/shell-reference.mjs', import.meta.url);
+  const script = new URL('../../../scripts/docs/shell-reference.mjs', import.meta.url);
   const { status, stderr } = spawnSync(process.execPath,
     [fileURLToPath(script), '--check'], { encoding: 'utf8' });
   assert.equal(status, 0, stderr);

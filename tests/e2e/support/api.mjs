@@ -3,7 +3,7 @@
 import Ajv from 'ajv';
 import assert from 'node:assert/strict';
 
-import { description } from '../../../scripts/api-reference.mjs';
+import { description } from '../../../scripts/docs/api-reference.mjs';
 import { eventually } from './eventually.mjs';
 import { httpCall } from './http_call.mjs';
 

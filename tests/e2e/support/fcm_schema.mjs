@@ -23,7 +23,7 @@ const strictEach = (all) => Object.fromEntries(Object.entries(all).map(([name, x
 
 /** Returns the scopes of `messages:send`, and a function that asserts that a body is valid. */
 export function fcmSchema() {
-  const script = fileURLToPath(new URL('../../../scripts/fcm-schema.sh', import.meta.url));
+  const script = fileURLToPath(new URL('../../../scripts/checks/fcm-schema.sh', import.meta.url));
   const description = JSON.parse(readFileSync(execFileSync(script, { encoding: 'utf8' }).trim()));
   const { request, scopes, flatPath } = description.resources.projects.resources.messages.methods.send;
   const validate = new Ajv().compile({ ...strict(request), definitions: strictEach(description.schemas) });

@@ -3,7 +3,7 @@ import { execFile } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 
-const script = fileURLToPath(new URL('../../../scripts/build-libraries.sh', import.meta.url));
+const script = fileURLToPath(new URL('../../../scripts/build/build-libraries.sh', import.meta.url));
 
 /**
  * Returns the folder that the manual calls $LIBRARIES.

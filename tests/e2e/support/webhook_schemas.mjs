@@ -1,7 +1,7 @@
 // Compares webhook requests and payloads with the OpenAPI description.
 import assert from 'node:assert/strict';
 
-import { description } from '../../../scripts/api-reference.mjs';
+import { description } from '../../../scripts/docs/api-reference.mjs';
 import { Api } from './api.mjs';
 
 /** Returns a schema with all that it refers to or consists of. */

@@ -9,7 +9,7 @@ import { setTimeout as pause } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 
 const script = fileURLToPath(
-  new URL('../../../scripts/clean-if-headers-changed.sh', import.meta.url));
+  new URL('../../../scripts/build/clean-if-headers-changed.sh', import.meta.url));
 
 test('a build is repeated only if a package replaced a header that it uses', async (t) => {
   const root = mkdtempSync(`${tmpdir()}/jindou-build-`);

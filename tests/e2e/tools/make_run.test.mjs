@@ -13,11 +13,11 @@ import { binFolder, eventually } from '../support/node_process.mjs';
 const root = fileURLToPath(new URL('../../..', import.meta.url));
 const tree = mkdtempSync(`${tmpdir()}/jindou-run-`);
 after(() => rmSync(tree, { recursive: true }));
-for (const folder of ['scripts', 'configs', 'build'])
+for (const folder of ['scripts', 'scripts/build', 'configs', 'build'])
   mkdirSync(`${tree}/${folder}`);
 for (const file of ['scripts/run.sh', 'configs/single.conf'])
   copyFileSync(`${root}/${file}`, `${tree}/${file}`);
-writeFileSync(`${tree}/scripts/build-with-console.sh`, '#!/bin/sh\n', { mode: 0o755 });
+writeFileSync(`${tree}/scripts/build/build-with-console.sh`, '#!/bin/sh\n', { mode: 0o755 });
 symlinkSync(binFolder, `${tree}/build/bin`);
 
 const settings = { cwd: tree, env: { PATH: process.env.PATH }, encoding: 'utf8' };

@@ -42,7 +42,7 @@ test('make help names the everyday targets first, and release-check all others',
 });
 
 test('make without a target builds', () => {
-  assert.equal(make(root, '--dry-run').stdout, 'scripts/build-with-console.sh\n');
+  assert.equal(make(root, '--dry-run').stdout, 'scripts/build/build-with-console.sh\n');
 });
 
 test('every benchmark has its script', () => {

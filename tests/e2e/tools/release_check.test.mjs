@@ -10,7 +10,7 @@ import { tmpdir } from 'node:os';
 import { test } from 'node:test';
 import { fileURLToPath } from 'node:url';
 
-import * as real from '../../../scripts/release-checks.mjs';
+import * as real from '../../../scripts/release/release-checks.mjs';
 import { eventually } from '../support/eventually.mjs';
 
 const root = fileURLToPath(new URL('../../..', import.meta.url));
@@ -25,14 +25,14 @@ const hang = `timeout 900 sh -c 'echo $$ >build/group; exec sleep 900' &
 
 class Tree {
   folder = mkdtempSync(`${tmpdir()}/jindou-release-`);
-  script = `${this.folder}/scripts/release-check.sh`;
+  script = `${this.folder}/scripts/release/release-check.sh`;
 
   constructor(t, table) {
     t.after(() => rmSync(this.folder, { recursive: true }));
-    mkdirSync(`${this.folder}/scripts`);
-    for (const file of ['scripts/release-check.sh', 'scripts/release-check.mjs'])
+    mkdirSync(`${this.folder}/scripts/release`, { recursive: true });
+    for (const file of ['scripts/release/release-check.sh', 'scripts/release/release-check.mjs'])
       copyFileSync(`${root}/${file}`, `${this.folder}/${file}`);
-    this.write('scripts/release-checks.mjs', 'export const { tools = {}, builds = {}, checks,'
+    this.write('scripts/release/release-checks.mjs', 'export const { tools = {}, builds = {}, checks,'
       + ` ignoredVariables = [] } = ${JSON.stringify(table)};`);
     this.write('.gitignore', '/build/\n');
     this.git('init');
@@ -185,7 +185,7 @@ test('make release-check has every target of "Long checks", and its page has eve
   const commands = Object.values(real.checks).map((x) => x.run).join();
   const scripts = read('Makefile').split('\n##@ Long checks')[1].match(/(?<=@)scripts\/\S+/g);
   // `make test` checks the vectors.
-  assert.deepEqual(scripts.filter((x) => !commands.includes(x)), ['scripts/vectors.sh']);
+  assert.deepEqual(scripts.filter((x) => !commands.includes(x)), ['scripts/checks/vectors.sh']);
   const page = read('docs/design/verification.md');
   assert.deepEqual(Object.keys(real.checks).filter((x) => !page.includes(`\`${x}\``)), []);
 });

@@ -1,7 +1,7 @@
 // Compares the webhooks of a node and the payloads of @jindou/client with the OpenAPI description.
 import { it } from 'node:test';
 
-import { description } from '../../../scripts/api-reference.mjs';
+import { description } from '../../../scripts/docs/api-reference.mjs';
 import { chatNode, person } from '../support/adapter.mjs';
 import { plain } from '../support/api.mjs';
 import { BackEnd } from '../support/back_end.mjs';

@@ -1,0 +1,48 @@
+#!/bin/bash
+# Packs the npm packages and the Python wheel into a folder, and prints its path. It skips
+# each file that is up to date.
+# usage: scripts/build/build-libraries.sh [folder [name ...]]   A name is a folder of sdk.
+set -euo pipefail
+cd "$(dirname "$0")/../.."
+
+to=$(realpath -m "${1:-build/share/jindou/libraries}")
+declare -A file_of=(
+  [adapter]='jindou-adapter-*.tgz'
+  [element]='jindou-element-*.tgz'
+  [client]='jindou-client-*.tgz'
+  [server]='jindou-server-*.tgz'
+  [python]='jindou-*.whl'
+)
+names=("${@:2}")
+[ $# -gt 1 ] || names=("${!file_of[@]}")
+
+# The element and the adapter contain the client.
+is_current() {
+  local packed
+  packed=$(find "$to" -name "${file_of[$1]}" -print -quit)
+  [ -n "$packed" ] && [ -z "$(find "sdk/$1"/* sdk/client/{src,jindou-push.js} sdk/*.json \
+    sdk/commonjs-types.mjs scripts/build/build-libraries.sh \( -name build -o -name __pycache__ \) -prune \
+    -o -newer "$packed" -print -quit)" ]
+}
+
+pack() {
+  if [ "$1" = python ]; then
+    # Only the interpreter of the system finds Debian's package flit.
+    "${JINDOU_PYTHON:-/usr/bin/python3}" -m flit_core.wheel --outdir "$to" sdk/python
+  else
+    scripts/build/npm-install.sh sdk
+    (cd "sdk/$1" && npm pack --loglevel=warn --ignore-scripts=false --pack-destination "$to")
+  fi
+}
+
+# npm builds a package in its source folder, so two calls must not run at the same time.
+exec 8<scripts/build/build-libraries.sh
+flock 8
+mkdir -p "$to"
+for name in "${names[@]}"; do
+  if ! is_current "$name"; then
+    find "$to" -name "${file_of[$name]}" -delete # It can have an earlier version.
+    pack "$name" >&2
+  fi
+done
+echo "$to"

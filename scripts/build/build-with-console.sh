@@ -1,0 +1,51 @@
+#!/bin/bash
+# Builds release targets, the web console and the chat page. Those two need npm and its
+# registry, so they are made while the C++ code compiles. If that fails, the script prints
+# a warning. With --package, it uses the preset `package`, also packs the libraries, and
+# fails without any of them.
+# usage: scripts/build/build-with-console.sh [--package] [target...]
+set -euo pipefail
+cd "$(dirname "$0")/../.."
+
+preset=release
+if [ "${1:-}" = --package ]; then
+  preset=package
+  shift
+fi
+
+scripts/install.sh build # first, because apt runs only once at a time
+# A prompt for the password would get lost in the output of the compiler.
+if ! command -v npm >/dev/null && [ "$(id -u)" != 0 ]; then
+  echo "The web console and the chat page need npm, which is installed with sudo."
+  sudo -v || true
+fi
+
+build_console() {
+  scripts/install.sh console || return
+  local name
+  for name in demo console; do
+    if [ "$preset" = package ]; then
+      "scripts/build-$name.sh" "build/package/share/jindou/$name" || return
+    else # A registry that does not respond must not delay the node for minutes.
+      npm_config_fetch_retries=0 timeout 60 "scripts/build-$name.sh" || return
+    fi
+  done
+  if [ "$preset" = package ]; then
+    scripts/install.sh libraries && scripts/build/build-libraries.sh build/package/share/jindou/libraries
+  else
+    node sdk/server/tools/bundle.mjs # The examples import it.
+  fi
+}
+
+mkdir -p build
+build_console >build/console.log 2>&1 &
+console=$!
+code=0
+scripts/build.sh "$preset" "$@" || code=$?
+if ! wait "$console"; then
+  tail -n 20 build/console.log >&2
+  echo "Cannot build the chat page, the web console or a library. See build/console.log." >&2
+  [ "$preset" != package ] || exit 1
+  echo "Warning: continuing without it. To try again, repeat this command." >&2
+fi
+exit "$code"

@@ -1,0 +1,16 @@
+#!/bin/bash
+# Regenerates the parts of the manual that are made from the code.
+# usage: scripts/docs/docs.sh
+set -euo pipefail
+cd "$(dirname "$0")/../.."
+
+command -v node >/dev/null || scripts/install.sh test
+scripts/build.sh release jindou-node jindou-shell
+build/bin/jindou-node --manual >configs/node.conf
+node scripts/docs/api-reference.mjs
+node scripts/docs/metrics-reference.mjs
+node scripts/docs/limits-reference.mjs
+node scripts/docs/alert-texts.mjs
+node scripts/docs/shell-reference.mjs
+scripts/build/npm-install.sh sdk
+node scripts/docs/client-types.mjs

@@ -1,0 +1,126 @@
+// The long checks of `make release-check`, and what they need. release-check.mjs runs them, in
+// this order as far as their locks allow. docs/design/verification.md says what each one shows.
+import { resolve } from 'node:path';
+
+const folder = resolve('build/release-check');
+
+/**
+ * What a machine must have, because no script installs it.
+ * @type {Record<string, import('./release-check.mjs').Tool>}
+ */
+export const tools = {
+  root: { probe: '[ "$(id -u)" = 0 ]', advice: 'Run this command as root.' },
+  history: { probe: 'git cat-file -e 132d5bd', advice: 'Run `git fetch --unshallow`.' },
+  caddy: { probe: 'command -v caddy', advice: 'Run `apt-get install caddy`.' },
+  nginx: { probe: 'command -v nginx', advice: 'Run `apt-get install nginx`.' },
+  Helm: { probe: 'command -v helm',
+    advice: 'Put Helm 3 or 4 on the PATH (https://github.com/helm/helm/releases).' },
+  weed: { probe: 'command -v weed',
+    advice: 'Put SeaweedFS on the PATH (https://github.com/seaweedfs/seaweedfs/releases).' },
+  compose: { probe: '${COMPOSE:-docker compose} version || docker-compose version',
+    advice: 'Install Docker Compose 2.24.4 or later, or set COMPOSE to its program.'
+      + ' It needs no Docker engine.' },
+  'x86-64': { probe: '[ "$(uname -m)" = x86_64 ]',
+    advice: 'The shell of Hermes exists only for that processor.' },
+  V2: { probe: '[ -x "$V2" ]',
+    advice: 'Set V2 to the program of WuKongIM v2.2.5 (tests/move_live/README.md).' },
+};
+
+// The locks:
+//   compiler  starts compilers, which share the build folders and need much memory
+//   npm       builds or reads the npm packages in `sdk`, or the web console
+//   exported  uses the sources that export-release.sh writes
+//   all       runs alone, because it installs packages or checks a promised time
+
+/**
+ * What several checks share. Each build is quick if its result is up to date.
+ * @type {Record<string, import('./release-check.mjs').Step>}
+ */
+export const builds = {
+  install: { minutes: 30, locks: ['all'],
+    run: `for x in test sanitizers lint package root archive images python firefox; do
+        scripts/install.sh "$x"
+      done
+      scripts/build/npm-install.sh tests/e2e` },
+  programs: { minutes: 90, needs: ['install'], locks: ['compiler', 'npm'],
+    run: 'scripts/build/build-with-console.sh --package programs bad_names failing_disk bad_machine slow_disk'
+      + ' failing_services',
+    gives: { JINDOU_BIN_DIR: resolve('build/package/bin') } },
+  'debian-root': { minutes: 30, needs: ['root', 'install'],
+    run: `[ ! -d "$BASE" ] || exit 0
+      rm -rf --one-file-system "$BASE.new"
+      mkdir "$BASE.new"
+      env -u BASE scripts/checks/debian-root.sh "$BASE.new"
+      mv "$BASE.new" "$BASE"`,
+    gives: { BASE: resolve(process.env.BASE || `${folder}/debian-root`) } },
+  'release-files': { minutes: 30, needs: ['programs'], locks: ['compiler', 'npm'],
+    run: `files=$(scripts/release/release.sh)
+      (cd "$files" && sha256sum --check --strict SHA256SUMS)
+      JINDOU_LIBRARIES=$files node --test tests/e2e/libraries/packages.test.mjs
+      cp "$files"/*.deb "$PACKAGE"
+      cp "$files"/*.tar.gz "$ARCHIVE"`,
+    gives: { PACKAGE: `${folder}/jindou.deb`, ARCHIVE: `${folder}/jindou.tar.gz` } },
+  'previous-release': { minutes: 90, needs: ['history', 'install'],
+    locks: ['compiler', 'exported'], run: 'scripts/release/release-package.sh' },
+  'first-release': { minutes: 90, needs: ['history', 'install'], locks: ['compiler'],
+    run: 'scripts/release/release-package.sh 0.1.0' },
+  'sanitize-build': { minutes: 120, needs: ['install'], locks: ['compiler'],
+    run: 'scripts/build.sh sanitize' },
+};
+
+const packaged = ['release-files', 'debian-root'];
+
+/**
+ * The limits only end a hang. Those of checks that compile include a build from nothing.
+ * @type {Record<string, import('./release-check.mjs').Step>}
+ */
+export const checks = {
+  package: { minutes: 30, needs: packaged, run: 'scripts/checks/deb-test.sh' },
+  archive: { minutes: 20, needs: packaged, run: 'scripts/checks/archive-test.sh' },
+  e2e: { minutes: 70, needs: ['programs'], locks: ['npm'],
+    run: 'scripts/test.sh --stage clients' },
+  images: { minutes: 60, needs: [...packaged, 'compose'], run: 'scripts/checks/image-test.sh' },
+  production: { minutes: 90, needs: [...packaged, 'previous-release', 'compose', 'weed'],
+    locks: ['exported'], run: 'scripts/checks/production-test.sh' },
+  backup: { minutes: 30, needs: [...packaged, 'weed'], run: 'scripts/checks/backup-test.sh' },
+  year: { minutes: 30, needs: [...packaged, 'first-release'],
+    run: 'MESSAGES=40000 scripts/checks/year.sh' },
+  proxies: { minutes: 20, needs: ['release-files', 'root', 'caddy', 'nginx'],
+    run: 'scripts/checks/proxy-test.sh' },
+  helm: { minutes: 35, needs: ['programs', 'root', 'Helm'], run: 'scripts/checks/helm-test.sh' },
+  'cluster-manual': { minutes: 20, needs: ['programs', 'root'],
+    run: 'scripts/checks/cluster-manual.sh' },
+  upgrade: { minutes: 20, needs: ['programs', 'previous-release'],
+    run: 'scripts/checks/upgrade-test.sh' },
+  crash: { minutes: 90, needs: ['install'], locks: ['compiler'], run: 'scripts/checks/crash.sh 100' },
+  power: { minutes: 90, needs: ['install'], locks: ['compiler'], run: 'scripts/checks/power.sh 300' },
+  fuzz: { minutes: 90, needs: ['install'], locks: ['compiler'], run: 'scripts/checks/fuzz.sh 10' },
+  compatibility: { minutes: 90, needs: ['programs', 'history'], locks: ['exported'],
+    run: 'scripts/checks/compatibility-test.sh' },
+  model: { minutes: 30, needs: ['programs'], run: 'SEEDS=3 ROUNDS=6 scripts/checks/model-campaign.sh' },
+  'api-fuzz': { minutes: 60, needs: ['programs'], run: 'scripts/checks/api-fuzz.sh 12' },
+  push: { minutes: 20, needs: ['programs', 'root', 'caddy', 'nginx'],
+    run: 'scripts/checks/push-test.sh' },
+  frameworks: { minutes: 20, needs: ['programs'], locks: ['npm'],
+    run: 'scripts/checks/frameworks-test.sh' },
+  expo: { minutes: 30, needs: ['install'], locks: ['npm'], run: 'scripts/checks/expo-test.sh' },
+  hermes: { minutes: 15, needs: ['programs', 'x86-64'], locks: ['npm'],
+    run: 'cd tests/hermes; npm ci --ignore-scripts --no-audit --no-fund; npm test' },
+  'move-live': { minutes: 70, needs: ['programs', 'V2'], run: 'scripts/checks/move-live.sh "$V2"' },
+  // `make test` has the seeds below 1,000.
+  cluster: { minutes: 120, needs: ['install'], locks: ['all'],
+    run: 'FIRST=1001 CORES=5000 A=5000 B=500 C=100 X=0 MUTANTS=0 ROUNDS=10'
+      + ' scripts/checks/cluster-campaign.sh' },
+  'sanitize-unit': { minutes: 90, needs: ['sanitize-build'], locks: ['compiler'],
+    run: 'scripts/test.sh --stage sanitize_unit' },
+  'sanitize-e2e': { minutes: 30, needs: ['sanitize-build'], locks: ['compiler'],
+    run: 'scripts/test.sh --stage sanitize_e2e' },
+  'sanitize-clients': { minutes: 70, needs: ['sanitize-build'], locks: ['compiler', 'npm'],
+    run: 'scripts/test.sh --stage sanitize_clients' },
+  tsan: { minutes: 120, needs: ['programs'], locks: ['all'], run: 'scripts/checks/tsan.sh' },
+  lint: { minutes: 240, needs: ['history', 'install'], locks: ['compiler', 'npm'],
+    run: 'scripts/lint/lint.sh --all' },
+};
+
+/** These would make a check test something else than the sources, or less of them. */
+export const ignoredVariables = ['ARCHIVE', 'FROM', 'JINDOU_BIN_DIR', 'NODES', 'OLD', 'PACKAGE'];
