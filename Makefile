@@ -3,7 +3,7 @@
 .PHONY: build run test check format lint cluster docs bench deb clean help sanitize tsan vectors \
   crash power cluster-campaign model-campaign upgrade-test compatibility-test move-live fuzz api-fuzz \
   deb-test image-test production-test proxy-test helm-test year backup-test push-test cluster-manual \
-  frameworks-test expo-test archive archive-test libraries release release-check
+  frameworks-test expo-test archive archive-test libraries release release-check pauses-test
 
 ##@ Every day
 
@@ -82,6 +82,9 @@ cluster-campaign: ## Run the long cluster tests. scripts/checks/cluster-campaign
 
 model-campaign: ## Compare three failing nodes with a model. SEEDS=10 ROUNDS=12
 	@scripts/checks/model-campaign.sh
+
+pauses-test: ## Run the end-to-end tests while the threads of the nodes pause. RUNS=3 ARGS=FILE
+	@scripts/checks/pauses-test.sh $(ARGS)
 
 upgrade-test: ## Upgrade a cluster of an earlier release under load. FROM=VERSION or OLD=FOLDER
 	@scripts/checks/upgrade-test.sh

@@ -44,7 +44,7 @@ export const builds = {
       scripts/build/npm-install.sh tests/e2e` },
   programs: { minutes: 90, needs: ['install'], locks: ['compiler', 'npm'],
     run: 'scripts/build/build-with-console.sh --package programs bad_names failing_disk bad_machine slow_disk'
-      + ' failing_services',
+      + ' random_pauses failing_services',
     gives: { JINDOU_BIN_DIR: resolve('build/package/bin') } },
   'debian-root': { minutes: 30, needs: ['root', 'install'],
     run: `[ ! -d "$BASE" ] || exit 0
@@ -79,6 +79,8 @@ export const checks = {
   archive: { minutes: 20, needs: packaged, run: 'scripts/checks/archive-test.sh' },
   e2e: { minutes: 70, needs: ['programs'], locks: ['npm'],
     run: 'scripts/test.sh --stage clients' },
+  pauses: { minutes: 120, needs: ['programs'], locks: ['npm'],
+    run: 'RUNS=1 scripts/checks/pauses-test.sh' },
   images: { minutes: 60, needs: [...packaged, 'compose'], run: 'scripts/checks/image-test.sh' },
   production: { minutes: 90, needs: [...packaged, 'previous-release', 'compose', 'weed'],
     locks: ['exported'], run: 'scripts/checks/production-test.sh' },

@@ -17,6 +17,10 @@ export const binFolder = resolve(process.env.JINDOU_BIN_DIR
 
 export { eventually, patienceMs, retryIfLate };
 
+/** With TEST_PAUSES, the threads of each node pause at random (`make pauses-test`). */
+const withPauses = (env) => !env.TEST_PAUSES ? env
+  : { ...env, LD_PRELOAD: `${env.LD_PRELOAD ?? ''} ${join(binFolder, '../tests/random_pauses.so')}` };
+
 export class NodeProcess {
   constructor(options = []) {
     this.options = options;
@@ -58,7 +62,7 @@ export class NodeProcess {
       `--monitor.addr=${this.monitorIp}:0`,
       '--inspection.addr=127.0.0.1:0',
       ...this.options,
-    ], { ...this.user, env: { ...process.env, ...this.env } });
+    ], { ...this.user, env: withPauses({ ...process.env, ...this.env }) });
     const keep = (bytes) => {
       this.output += bytes;
       this.keepLog(bytes);
