@@ -154,6 +154,8 @@ struct file_use_row {
     .key_columns = 4,
     .owned_by = owner::group,
     .level = fifth_feature_level,
+    .goes_at = message_stage::deletion,
+    .dropped = drop_method::by_function,
   };
 
   static constexpr void columns(auto& x, auto&& f) {

@@ -45,6 +45,7 @@ struct reminder_row {
     .owned_by = owner::user,
     .level = sixth_feature_level,
     .rows_per_owner_max = 1'000,
+    .goes_at = message_stage::never,
   };
 
   static constexpr void columns(auto& x, auto&& f) {

@@ -105,6 +105,8 @@ struct finished_stream_row {
     .key_columns = 3,
     .owned_by = owner::channel,
     .level = third_feature_level,
+    .goes_at = message_stage::purge,
+    .dropped = drop_method::with_other_table,
   };
 
   static constexpr void columns(auto& x, auto&& f) {
@@ -128,6 +130,8 @@ struct stream_change_row {
     .key_columns = 3,
     .owned_by = owner::channel,
     .level = third_feature_level,
+    .goes_at = message_stage::purge,
+    .dropped = drop_method::by_function,
   };
 
   static constexpr void columns(auto& x, auto&& f) {

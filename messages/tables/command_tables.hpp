@@ -74,6 +74,7 @@ struct acknowledged_row {
     .key_columns = 4,
     .owned_by = owner::user,
     .level = fourth_feature_level,
+    .goes_at = message_stage::never,
   };
 
   static constexpr void columns(auto& x, auto&& f) {

@@ -135,6 +135,36 @@ enum class owner : std::uint8_t {
   group,
 };
 
+/// The stage at which the rows of a message go. Rows that go at one stage also
+/// go at each stage further down, if their message gets there first.
+enum class message_stage : std::uint8_t {
+  /// Only for a table that has no sequence number.
+  unstated,
+  /// Retention hides the message from all reads.
+  hiding,
+  /// All messages of the channel are hidden at once.
+  purge,
+  /// The message is deleted or recalled, and leaves a tombstone.
+  deletion,
+  /// The lifetime of the message ends.
+  expiry,
+  /// Retention removes the hidden message, or its tombstone.
+  removal,
+  /// The rows outlive every message, as a read position does.
+  never,
+};
+
+/// How the store finds and deletes the rows of a message.
+enum class drop_method : std::uint8_t {
+  /// The key begins with the channel and the message's sequence number, and
+  /// nothing else must change.
+  by_key,
+  /// The table has a `drop_message_rows` in the store's `message_rows.hpp`.
+  by_function,
+  /// The function of another table deletes them too, as for an index.
+  with_other_table,
+};
+
 /// The facts about a keyed table other than its columns.
 struct declaration {
   table id;
@@ -153,6 +183,18 @@ struct declaration {
   /// `table_put` and `table_drop` then updates it on all nodes. The flag is no
   /// part of the replicated state, so a released table can get it later.
   bool cached_by_channel = false;
+  /// A table with a sequence number must say it.
+  message_stage goes_at = message_stage::unstated;
+  drop_method dropped = drop_method::by_key;
+
+  constexpr bool belongs_to_messages() const {
+    return goes_at != message_stage::unstated
+           && goes_at != message_stage::never;
+  }
+
+  constexpr bool is_dropped_by_key() const {
+    return belongs_to_messages() && dropped == drop_method::by_key;
+  }
 };
 
 /// A column, with the facts that follow from the type of its field.
@@ -197,6 +239,25 @@ struct description : declaration {
     return owned_by == owner::channel ? 2 : 1;
   }
 };
+
+/// `message_seq` is a plain number for the compiler, so this goes by the name.
+/// `message_rows_test.cpp` finds the other fields of that type in the sources.
+constexpr bool is_sequence_number(const described_column& x) {
+  return x.type == column_type::integer
+         && x.name.find("seq") != std::string_view::npos;
+}
+
+constexpr bool states_its_stage(const description& x) {
+  return x.goes_at != message_stage::unstated
+         || std::ranges::none_of(x.columns(), is_sequence_number);
+}
+
+/// True if the key begins with a channel and a sequence number.
+constexpr bool is_keyed_by_message(const description& x) {
+  return (x.owned_by == owner::channel || x.owned_by == owner::channel_number)
+         && x.key_columns > x.owner_columns()
+         && is_sequence_number(x.columns()[x.owner_columns()]);
+}
 
 /// Returns the highest number that a field of the type `T` can hold.
 template <class T>
@@ -250,6 +311,12 @@ constexpr description describe() {
   static_assert(res.owned_by != owner::channel
                   || res.first_with(content::channel_id) == 1,
                 "a channel's table must begin with the channel's type and id");
+  static_assert(states_its_stage(res),
+                "a table with a sequence number must say when its rows go: "
+                ".goes_at");
+  static_assert(!res.is_dropped_by_key() || is_keyed_by_message(res),
+                "the key must begin with the channel and a column named like "
+                "message_seq, or the table needs another drop_method");
   return res;
 }
 

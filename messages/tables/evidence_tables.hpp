@@ -34,6 +34,7 @@ struct report_copy_row : report_part_row {
     .key_columns = 3,
     .owned_by = owner::group,
     .level = fifth_feature_level,
+    .goes_at = message_stage::never,
   };
 
   static constexpr void columns(auto& x, auto&& f) {

@@ -26,6 +26,7 @@ struct inbox_mark_row {
     .key_columns = 3,
     .owned_by = owner::user,
     .level = sixth_feature_level,
+    .goes_at = message_stage::never,
   };
 
   static constexpr void columns(auto& x, auto&& f) {

@@ -26,6 +26,7 @@ struct join_row {
     .key_columns = 3,
     .owned_by = owner::channel,
     .level = third_feature_level,
+    .goes_at = message_stage::never,
   };
 
   static constexpr void columns(auto& x, auto&& f) {

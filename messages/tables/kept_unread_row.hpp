@@ -31,6 +31,7 @@ struct kept_unread_row {
     .key_columns = 3,
     .owned_by = owner::channel,
     .level = sixth_feature_level,
+    .goes_at = message_stage::never,
   };
 
   static constexpr void columns(auto& x, auto&& f) {

@@ -20,6 +20,7 @@ struct line_run_row {
     .key_columns = 3,
     .owned_by = owner::channel,
     .level = sixth_feature_level,
+    .goes_at = message_stage::removal,
   };
 
   static constexpr void columns(auto& x, auto&& f) {

@@ -56,6 +56,8 @@ struct pin_row {
     .key_columns = 3,
     .owned_by = owner::channel,
     .level = sixth_feature_level,
+    .goes_at = message_stage::hiding,
+    .dropped = drop_method::by_function,
   };
 
   static constexpr void columns(auto& x, auto&& f) {

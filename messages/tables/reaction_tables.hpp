@@ -33,6 +33,7 @@ struct reaction_state_row {
     .key_columns = 2,
     .owned_by = owner::channel,
     .level = third_feature_level,
+    .goes_at = message_stage::never,
   };
 
   static constexpr void columns(auto& x, auto&& f) {
@@ -67,6 +68,8 @@ struct reaction_row {
     .key_columns = 5,
     .owned_by = owner::channel,
     .level = third_feature_level,
+    .goes_at = message_stage::purge,
+    .dropped = drop_method::by_function,
   };
 
   static constexpr void columns(auto& x, auto&& f) {
@@ -97,6 +100,8 @@ struct reaction_feed_row {
     .key_columns = 3,
     .owned_by = owner::channel,
     .level = third_feature_level,
+    .goes_at = message_stage::purge,
+    .dropped = drop_method::with_other_table,
   };
 
   static constexpr void columns(auto& x, auto&& f) {
@@ -124,6 +129,8 @@ struct reaction_count_row {
     .key_columns = 3,
     .owned_by = owner::channel,
     .level = third_feature_level,
+    .goes_at = message_stage::purge,
+    .dropped = drop_method::with_other_table,
   };
 
   static constexpr void columns(auto& x, auto&& f) {
@@ -155,6 +162,8 @@ struct mention_row {
     .key_columns = 4,
     .owned_by = owner::channel,
     .level = third_feature_level,
+    .goes_at = message_stage::purge,
+    .dropped = drop_method::with_other_table,
   };
 
   static constexpr void columns(auto& x, auto&& f) {
@@ -180,6 +189,8 @@ struct mentioned_user_row {
     .key_columns = 4,
     .owned_by = owner::channel,
     .level = third_feature_level,
+    .goes_at = message_stage::purge,
+    .dropped = drop_method::by_function,
   };
 
   static constexpr void columns(auto& x, auto&& f) {

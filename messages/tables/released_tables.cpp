@@ -38,6 +38,9 @@ private:
     add(of.name, of.id, of.key_columns, of.owned_by, of.rows_per_owner_max);
     for (const auto& x : of.columns())
       add(x.name, x.holds, x.least, x.most, x.type);
+    // For the earlier levels, `message_rows_test.cpp` pins the stages.
+    if (of.level >= seventh_feature_level)
+      add("", of.goes_at, of.dropped);
   }
 
   std::uint64_t value_ = 0xcbf29ce484222325;

@@ -54,6 +54,7 @@ struct report_row {
     .key_columns = 1,
     .owned_by = owner::group,
     .level = fourth_feature_level,
+    .goes_at = message_stage::never,
   };
 
   static constexpr void columns(auto& x, auto&& f) {
@@ -173,6 +174,7 @@ struct report_part_row {
     .key_columns = 2,
     .owned_by = owner::group,
     .level = fourth_feature_level,
+    .goes_at = message_stage::never,
   };
 
   static constexpr void columns(auto& x, auto&& f) {

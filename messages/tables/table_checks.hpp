@@ -39,6 +39,12 @@ constexpr bool is_complete() {
                   || (x.rows_per_owner_max != 0 && x.rows_per_owner_max <= 100),
                 "each change reads all cached rows of the channel. Set "
                 "rows_per_owner_max to at most 100");
+  static_assert(!x.cached_by_channel || !x.belongs_to_messages(),
+                "a channel actor does not learn that a message's rows go");
+  static_assert(x.goes_at != message_stage::hiding || !x.is_dropped_by_key()
+                  || x.rows_per_owner_max != 0,
+                "one command hides any number of messages. Set "
+                "rows_per_owner_max, or choose a later stage");
   return true;
 }
 

@@ -13,6 +13,7 @@ namespace jindou::command {
 /// Adds a row, or replaces the row with its key. The result's `changed` is 0 if
 /// the row was already there with the same values.
 /// Errors: `too_large` if a text or the number of rows exceeds its limit.
+/// `not_found` if the row belongs to a message that is gone.
 struct table_put {
   /// A `keyed::table`.
   std::uint8_t table = 0;

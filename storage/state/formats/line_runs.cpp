@@ -5,7 +5,6 @@
 #include "storage/state/formats/expired_seqs.hpp"
 
 #include <algorithm>
-#include <vector>
 
 namespace jindou::storage {
 
@@ -64,22 +63,6 @@ result<message_seq> line_runs::skip_back(message_seq seq) {
   if (!next)
     return next.error();
   return next->empty() ? seq : std::min(seq, next->front().first - 1);
-}
-
-result<void> line_runs::drop_to(message_seq to) {
-  if (!can_exist())
-    return {};
-  std::vector<message_seq> ends;
-  const auto done = in_.rows().scan(
-    rows_with<line_run_row>(of_.key), [&ends, to](row_values& values) {
-      const auto last = keyed::take_row<line_run_row>(values).last;
-      if (last <= to)
-        ends.push_back(last);
-      return last <= to;
-    });
-  for (const auto last : ends)
-    in_.rows().drop<line_run_row>(of_.key, last);
-  return done;
 }
 
 } // namespace jindou::storage

@@ -24,9 +24,6 @@ public:
   /// Returns `seq`, or the number before its run if it is a line.
   result<message_seq> skip_back(message_seq seq);
 
-  /// Forgets the runs that end at `to` or before.
-  result<void> drop_to(message_seq to);
-
 private:
   bool can_exist() const;
 

@@ -34,6 +34,8 @@ struct revision_row {
     .key_columns = 2,
     .owned_by = keyed::owner::channel_number,
     .level = 2,
+    .goes_at = keyed::message_stage::expiry,
+    .dropped = keyed::drop_method::by_function,
   };
 
   static constexpr void columns(auto& x, auto&& f) {
@@ -71,6 +73,7 @@ struct edit_request_row {
     .key_columns = 3,
     .owned_by = keyed::owner::channel_number,
     .level = 2,
+    .goes_at = keyed::message_stage::deletion,
   };
 
   static constexpr void columns(auto& x, auto&& f) {

@@ -144,6 +144,7 @@ struct conversation_row {
     .key_columns = 3,
     .owned_by = keyed::owner::user,
     .level = 1,
+    .goes_at = keyed::message_stage::never,
   };
 
   static constexpr void columns(auto& x, auto&& f) {
@@ -188,6 +189,8 @@ struct stream_row : stream_state {
     .key_columns = 3,
     .owned_by = keyed::owner::channel_number,
     .level = 1,
+    .goes_at = keyed::message_stage::purge,
+    .dropped = keyed::drop_method::by_function,
   };
 
   static constexpr void columns(auto& x, auto&& f) {
@@ -222,6 +225,8 @@ struct moved_row {
     .key_columns = 2,
     .owned_by = keyed::owner::channel_number,
     .level = 1,
+    .goes_at = keyed::message_stage::expiry,
+    .dropped = keyed::drop_method::by_function,
   };
 
   static constexpr void columns(auto& x, auto&& f) {
@@ -243,6 +248,8 @@ struct expired_row {
     .key_columns = 1,
     .owned_by = keyed::owner::channel_part,
     .level = 1,
+    .goes_at = keyed::message_stage::removal,
+    .dropped = keyed::drop_method::by_function,
   };
 
   static constexpr void columns(auto& x, auto&& f) {

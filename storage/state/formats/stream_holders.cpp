@@ -235,6 +235,16 @@ result<std::size_t> release_streams(state& in, chan_t chan_no,
   return found.size();
 }
 
+result<void> drop_shared_streams(state& in, chan_t chan_no,
+                                 const std::string& client_msg_no) {
+  if (client_msg_no.empty()
+      || (in.mark().feature_level >= third_feature_level
+          && !can_name_shared_streams(client_msg_no)))
+    return {};
+  in.rows().drop<stream_row>(chan_no, client_msg_no);
+  return drop_stream_origin(in, chan_no, client_msg_no);
+}
+
 result<std::vector<stream_state>>
 streams_of_message(keyed_tables& in, chan_t chan_no, message_seq seq,
                    std::string_view client_msg_no) {

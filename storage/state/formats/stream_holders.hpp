@@ -45,6 +45,11 @@ result<bool> holds_streams(keyed_tables& in, chan_t chan_no, message_seq seq);
 result<std::size_t> release_streams(state& in, chan_t chan_no,
                                     message_seq first, message_seq last);
 
+/// Deletes the shared streams and the origin of a message that goes. Does
+/// nothing if `client_msg_no` is empty.
+result<void> drop_shared_streams(state& in, chan_t chan_no,
+                                 const std::string& client_msg_no);
+
 /// Returns the streams that a message shows, sorted by key.
 result<std::vector<stream_state>>
 streams_of_message(keyed_tables& in, chan_t chan_no, message_seq seq,

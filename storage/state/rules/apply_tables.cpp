@@ -5,6 +5,7 @@
 #include "storage/state/rules/files/file_holds.hpp"
 #include "storage/state/rules/history/apply_pins.hpp"
 #include "storage/state/rules/history/apply_revisions.hpp"
+#include "storage/state/rules/history/message_rows.hpp"
 #include "storage/state/rules/social/report_evidence.hpp"
 
 #include <algorithm>
@@ -44,6 +45,17 @@ bool merge_with_old(const keyed::description& in, std::uint32_t kept,
   return replaces_text;
 }
 
+/// False if `row` belongs to a message that is gone, so that no stage might
+/// delete it any more. Tables of earlier levels keep their released results.
+result<bool> can_be_dropped_later(state& in, const keyed::description& of,
+                                  const row_values& row) {
+  if (!of.is_dropped_by_key() || of.level < seventh_feature_level)
+    return true;
+  const auto seq = std::get<std::int64_t>(row[of.owner_columns()]);
+  return has_message(in, keyed::channel_in(row, 1),
+                     static_cast<message_seq>(seq));
+}
+
 } // namespace
 
 /// A table of a later level gives the same result as one that this program does
@@ -63,6 +75,9 @@ result<void> table_rules::on(const command::table_put& x) {
     return refuse(errc::invalid_argument);
   if (auto why = keyed::check_limits(*in, *row); why != errc::none)
     return refuse(why);
+  if (const auto fits = can_be_dropped_later(state_, *in, *row);
+      !fits || !*fits)
+    return fits ? refuse(errc::not_found) : fits.error();
   auto old = state_.rows().values(rows_like(*in, *row, in->key_columns), 1);
   if (!old)
     return old.error();

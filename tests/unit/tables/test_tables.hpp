@@ -58,6 +58,7 @@ struct vote_row {
     .key_columns = 4,
     .owned_by = keyed::owner::channel,
     .level = third_feature_level,
+    .goes_at = keyed::message_stage::deletion,
   };
 
   static constexpr void columns(auto& x, auto&& f) {
@@ -118,7 +119,33 @@ struct badge_row {
   bool operator==(const badge_row&) const = default;
 };
 
-using test_tables = keyed::table_list<memo_row, vote_row, title_row, badge_row>;
+/// One of several parts of a message.
+struct card_row {
+  channel_key channel;
+  message_seq seq = 0;
+  std::int64_t place = 0;
+
+  static constexpr keyed::declaration declared{
+    .id = test_table(4),
+    .name = "test_card",
+    .key_columns = 4,
+    .owned_by = keyed::owner::channel,
+    .level = seventh_feature_level,
+    .goes_at = keyed::message_stage::purge,
+  };
+
+  static constexpr void columns(auto& x, auto&& f) {
+    f({"type"}, x.channel.type);
+    f({"id", content::channel_id}, x.channel.id);
+    f({"message_seq"}, x.seq);
+    f({"place"}, x.place);
+  }
+
+  bool operator==(const card_row&) const = default;
+};
+
+using test_tables
+  = keyed::table_list<memo_row, vote_row, title_row, badge_row, card_row>;
 inline constexpr auto test_descriptions = descriptions_of(test_tables{});
 
 inline const bool has_test_tables

@@ -2,6 +2,7 @@
 
 #include "messages/files/file_keys.hpp"
 #include "messages/files/payload_keys.hpp"
+#include "storage/state/rules/history/message_rows.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -77,10 +78,10 @@ result<void> file_holds::replace_uses(const channel_row& in, message_seq seq,
                       split_key_list(x.file_keys));
 }
 
-result<void> file_holds::drop_uses(const channel_key& in, message_seq first,
-                                   message_seq last) {
-  return has_tables() ? drop_uses(keyed::file_holder::of_chat(in), first, last)
-                      : result<void>{};
+result<void> drop_message_rows(table_tag<keyed::file_use_row>,
+                               const leaving_messages& x) {
+  return file_holds{x.in, x.head}.drop_uses(
+    keyed::file_holder::of_chat(x.of.row.key), x.first, x.last);
 }
 
 result<void> file_holds::drop_uses(const keyed::file_holder& of,
@@ -97,20 +98,10 @@ result<void> file_holds::drop_uses(const keyed::file_holder& of,
 result<std::vector<keyed::file_use_row>>
 file_holds::uses_of(const keyed::file_holder& holder, message_seq first,
                     message_seq last) {
-  using keyed::file_use_row;
-  std::vector<file_use_row> res;
-  const auto done = state_.rows().scan(
-    rows_with<file_use_row>(holder.kind, holder.id).from(first, std::string{}),
-    [&res, last](row_values& values) {
-      auto x = keyed::take_row<file_use_row>(values);
-      if (x.seq > last)
-        return false;
-      res.push_back(std::move(x));
-      return true;
-    });
-  if (!done)
-    return done.error();
-  return res;
+  return rows_up_to(state_.rows(),
+                    rows_with<keyed::file_use_row>(holder.kind, holder.id)
+                      .from(first, std::string{}),
+                    last);
 }
 
 result<void> file_holds::add_use(const user& by, const std::string& key) {

@@ -41,11 +41,8 @@ public:
   result<void> replace_uses(const channel_row& in, message_seq seq,
                             const command::append_message& x);
 
-  /// Ends the uses of the messages from `first` to `last`.
-  result<void> drop_uses(const channel_key& in, message_seq first,
-                         message_seq last);
-
-  /// The same for any holder. A report numbers its uses by its filings.
+  /// Ends the uses of the messages from `first` to `last`. A report numbers its
+  /// uses by its filings.
   result<void> drop_uses(const keyed::file_holder& of, message_seq first,
                          message_seq last);
 

@@ -1,13 +1,46 @@
 #include "storage/state/formats/expired_seqs.hpp"
+#include "storage/state/reads/revision_reads.hpp"
 #include "storage/state/rules/applying.hpp"
 #include "storage/state/rules/files/file_holds.hpp"
 #include "storage/state/rules/history/apply_retention.hpp"
 #include "storage/state/rules/history/apply_revisions.hpp"
+#include "storage/state/rules/history/message_rows.hpp"
+
+#include <algorithm>
 
 // Applies imported messages, which got their sequence numbers and ids from
 // another server.
 
 namespace jindou::storage {
+
+namespace {
+
+result<void> drop_imported_id(state& in, const channel& of, message_seq seq,
+                              message_id id) {
+  if (seq > of.row.moved_to)
+    return {};
+  auto named = imported_seq(in.rows(), of.row.chan_no, id);
+  if (!named)
+    return named.error();
+  // Keep the mapping from id to sequence number if a later imported message has
+  // reused the id.
+  if (*named == seq)
+    in.rows().drop<moved_row>(of.row.chan_no, id);
+  return {};
+}
+
+/// Deletes the imported message `seq` from the table `moved`, which maps
+/// imported ids to sequence numbers. If the stored message or its page is
+/// corrupt, the id cannot be read. The mapping then stays, which is harmless.
+result<void> drop_imported_id(state& in, channel& of, message_seq seq) {
+  auto rec = facts_record(in, of, seq);
+  if (!rec)
+    return rec.error();
+  auto x = command::decode_append(*rec);
+  return x ? drop_imported_id(in, of, seq, x->message_id) : result<void>{};
+}
+
+} // namespace
 
 /// Stores a message that is imported from another server. Imported messages
 /// must come before all other messages of their channel. Their ids need not
@@ -60,6 +93,18 @@ result<void> applying::move_in_again(channel& to,
   else if (*gone || x.imported_seq <= to.row.hidden_to)
     request_trim(state_.mark(), head_.index);
   repeats(to, x.imported_seq, x.message_id);
+  return {};
+}
+
+result<void> drop_message_rows(table_tag<moved_row>,
+                               const leaving_messages& x) {
+  // The message's row may be corrupt on this node, so the command has the id.
+  if (x.stage == message_stage::expiry)
+    return drop_imported_id(x.in, x.of, x.first, x.id);
+  const auto last = std::min<message_seq>(x.last, x.of.row.moved_to);
+  for (auto seq = x.first; seq <= last; ++seq)
+    if (auto done = drop_imported_id(x.in, x.of, seq); !done)
+      return done;
   return {};
 }
 

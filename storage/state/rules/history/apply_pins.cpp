@@ -1,6 +1,7 @@
 #include "storage/state/rules/history/apply_pins.hpp"
 
 #include "storage/state/formats/expired_seqs.hpp"
+#include "storage/state/rules/history/message_rows.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -146,6 +147,10 @@ result<void> drop_pins(state& in, raft::log_index index,
   for (const auto& x : *all)
     in.rows().drop<pin_row>(channel, x.seq);
   return all->empty() ? result<void>{} : note_changed_pins(in, index, channel);
+}
+
+result<void> drop_message_rows(table_tag<pin_row>, const leaving_messages& x) {
+  return drop_pins(x.in, x.head.index, x.of.row.key, x.first, x.last);
 }
 
 } // namespace jindou::storage

@@ -2,9 +2,9 @@
 
 #include "messages/reactions/mentions.hpp"
 #include "messages/users/read_rule.hpp"
-#include "storage/state/formats/expired_seqs.hpp"
 #include "storage/state/reads/mark_reads.hpp"
 #include "storage/state/reads/reaction_reads.hpp"
+#include "storage/state/rules/history/message_rows.hpp"
 
 #include <utility>
 #include <vector>
@@ -16,23 +16,6 @@ namespace {
 void drop_reaction(keyed_tables& rows, const keyed::reaction_row& x) {
   rows.drop<keyed::reaction_row>(x.channel, x.seq, x.removed, x.uid);
   rows.drop<keyed::reaction_feed_row>(x.channel, x.number);
-}
-
-/// Lists the rows of a range that belong to the messages up to `last`.
-template <class Row>
-result<std::vector<Row>> rows_up_to(keyed_tables& in, const row_range& range,
-                                    message_seq last) {
-  std::vector<Row> res;
-  auto done = in.scan(range, [&res, last](row_values& values) {
-    auto x = keyed::take_row<Row>(values);
-    if (x.seq > last)
-      return false;
-    res.push_back(std::move(x));
-    return true;
-  });
-  if (!done)
-    return done.error();
-  return res;
 }
 
 result<void> raise_last_mention(state& in, const channel_key& channel,
@@ -51,7 +34,7 @@ result<void> drop_mentions(keyed_tables& rows, const channel_key& channel,
                            message_seq first, message_seq last) {
   using keyed::mention_row;
   using keyed::mentioned_user_row;
-  const auto all = rows_up_to<mentioned_user_row>(
+  const auto all = rows_up_to(
     rows, rows_with<mentioned_user_row>(channel).from(first, std::string{}),
     last);
   if (!all)
@@ -66,7 +49,7 @@ result<void> drop_mentions(keyed_tables& rows, const channel_key& channel,
 result<void> drop_reactions(keyed_tables& rows, const channel_key& channel,
                             message_seq first, message_seq last) {
   using keyed::reaction_row;
-  const auto all = rows_up_to<reaction_row>(
+  const auto all = rows_up_to(
     rows, rows_with<reaction_row>(channel).from(first, false, std::string{}),
     last);
   if (!all)
@@ -85,18 +68,6 @@ result<void> drop_reactions(keyed_tables& rows, const channel_key& channel,
 } // namespace
 
 // -- reactions ----------------------------------------------------------------
-
-/// A deleted message is marked like an expired one.
-result<bool> reaction_rules::has_message(const command::reaction_put& x) {
-  auto found = state_.channels().find(x.channel.type, x.channel.id);
-  if (!found)
-    return found.error();
-  auto* in = *found;
-  if (in == nullptr || x.seq <= in->row.hidden_to || x.seq > in->head.last_seq)
-    return false;
-  auto gone = expired_seqs{state_.rows(), in->row}.contains(x.seq);
-  return gone ? result<bool>{!*gone} : gone;
-}
 
 result<reaction_rules::maybe_reaction>
 reaction_rules::find(const channel_key& channel, message_seq seq,
@@ -158,7 +129,7 @@ result<void> reaction_rules::replace(const maybe_reaction& old, reaction x) {
 result<void> reaction_rules::on(const command::reaction_put& x) {
   if (x.uid.empty() || x.emoji.size() > reaction::emoji_bytes_max)
     return refuse(errc::invalid_argument);
-  const auto exists = has_message(x);
+  const auto exists = has_message(state_, x.channel, x.seq);
   if (!exists)
     return exists.error();
   if (!*exists)
@@ -231,32 +202,38 @@ result<void> replace_mentions(state& in, channel& of, message_seq seq,
 
 // -- the end of messages ------------------------------------------------------
 
-result<void> drop_reactions_and_mentions(state& in, const channel_key& channel,
-                                         message_seq first, message_seq last) {
-  const auto row = reaction_state_of(in, channel);
-  if (!row)
-    return row.error();
-  if (row->number != 0)
-    if (auto done = drop_reactions(in.rows(), channel, first, last); !done)
-      return done;
-  return row->last_mention >= first
-           ? drop_mentions(in.rows(), channel, first, last)
-           : result<void>{};
+// A channel without a `reaction_state_row` has none of these rows. That row
+// stays, so the reaction numbers continue after a purge.
+
+result<void> drop_message_rows(table_tag<keyed::reaction_row>,
+                               const leaving_messages& x) {
+  auto& rows = x.in.rows();
+  const auto& channel = x.of.row.key;
+  const auto now = rows.find<keyed::reaction_state_row>(channel);
+  if (!now || !*now)
+    return now ? result<void>{} : now.error();
+  if (x.stage != message_stage::purge)
+    return (*now)->number != 0 ? drop_reactions(rows, channel, x.first, x.last)
+                               : result<void>{};
+  rows.drop<keyed::reaction_row>(channel);
+  rows.drop<keyed::reaction_feed_row>(channel);
+  rows.drop<keyed::reaction_count_row>(channel);
+  return {};
 }
 
-result<void> drop_reactions_and_mentions(state& in,
-                                         const channel_key& channel) {
-  auto& rows = in.rows();
-  const auto has_any = rows.has<keyed::reaction_state_row>(channel);
-  if (!has_any)
-    return has_any.error();
-  if (*has_any) {
-    rows.drop<keyed::reaction_row>(channel);
-    rows.drop<keyed::reaction_feed_row>(channel);
-    rows.drop<keyed::reaction_count_row>(channel);
-    rows.drop<keyed::mention_row>(channel);
-    rows.drop<keyed::mentioned_user_row>(channel);
-  }
+result<void> drop_message_rows(table_tag<keyed::mentioned_user_row>,
+                               const leaving_messages& x) {
+  auto& rows = x.in.rows();
+  const auto& channel = x.of.row.key;
+  const auto now = rows.find<keyed::reaction_state_row>(channel);
+  if (!now || !*now)
+    return now ? result<void>{} : now.error();
+  if (x.stage != message_stage::purge)
+    return (*now)->last_mention >= x.first
+             ? drop_mentions(rows, channel, x.first, x.last)
+             : result<void>{};
+  rows.drop<keyed::mention_row>(channel);
+  rows.drop<keyed::mentioned_user_row>(channel);
   return {};
 }
 

@@ -20,7 +20,6 @@ private:
   using reaction = keyed::reaction_row;
   using maybe_reaction = std::optional<reaction>;
 
-  result<bool> has_message(const command::reaction_put& x);
   result<maybe_reaction> find(const channel_key& channel, message_seq seq,
                               const std::string& uid);
   result<bool> count(const reaction& of, int more);
@@ -38,12 +37,5 @@ result<void> add_mentions(state& in, channel& of, message_seq seq,
 /// Replaces the mentions of an edited message.
 result<void> replace_mentions(state& in, channel& of, message_seq seq,
                               const command::append_message& x);
-
-/// Deletes the reactions and mentions of the messages from `first` to `last`.
-result<void> drop_reactions_and_mentions(state& in, const channel_key& channel,
-                                         message_seq first, message_seq last);
-
-/// The same for all messages. The reaction numbers continue.
-result<void> drop_reactions_and_mentions(state& in, const channel_key& channel);
 
 } // namespace jindou::storage

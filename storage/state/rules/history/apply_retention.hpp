@@ -27,16 +27,4 @@ result<retention_view> retention_of(state& in, const channel_key& key);
 /// Shape: `to` is the entry that is being applied, or the one before it.
 void request_trim(cut_row& mark, raft::log_index to);
 
-/// Deletes the streams and the origin of a removed or deleted message. Does
-/// nothing if `client_msg_no` is empty.
-result<void> drop_streamed(state& in, chan_t chan_no,
-                           const std::string& client_msg_no);
-
-/// Deletes the reactions, mentions and file uses of the message `seq`, and
-/// releases the streams that it holds. If it holds none, this deletes the
-/// shared streams of `client_msg_no`.
-result<void> drop_rows_of(state& in, const record::head& head,
-                          const channel_row& of, message_seq seq,
-                          const std::string& client_msg_no);
-
 } // namespace jindou::storage

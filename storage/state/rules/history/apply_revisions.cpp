@@ -5,7 +5,7 @@
 #include "storage/state/rules/files/file_holds.hpp"
 #include "storage/state/rules/history/apply_pins.hpp"
 #include "storage/state/rules/history/apply_reactions.hpp"
-#include "storage/state/rules/history/apply_retention.hpp"
+#include "storage/state/rules/history/message_rows.hpp"
 
 #include <string>
 #include <utility>
@@ -71,19 +71,16 @@ result<void> release_revised_rows(state& in, raft::log_index to) {
   return {};
 }
 
-void drop_revision(state& in, chan_t chan_no, message_seq seq) {
-  in.rows().drop<revision_row>(chan_no, seq);
-  in.rows().drop<edit_request_row>(chan_no, seq);
-}
-
-result<void> drop_revisions(state& in, chan_t chan_no, message_seq first,
-                            message_seq last) {
-  auto all
-    = in.rows().revisions({.chan_no = chan_no, .first = first, .last = last});
+/// A scan by key would read the records too.
+result<void> drop_message_rows(table_tag<revision_row>,
+                               const leaving_messages& x) {
+  const auto chan_no = x.of.row.chan_no;
+  const auto all = x.in.rows().revisions(
+    {.chan_no = chan_no, .first = x.first, .last = x.last});
   if (!all)
     return all.error();
-  for (const auto& x : *all)
-    drop_revision(in, chan_no, x.seq);
+  for (const auto& one : *all)
+    x.in.rows().drop<revision_row>(chan_no, one.seq);
   return {};
 }
 
@@ -199,9 +196,9 @@ result<void> revision_rules::delete_message(channel& in,
   if (auto done = expired.mark(x.seq, true); !done)
     return done;
   state_.channels().touch(in);
-  if (*old)
-    state_.rows().drop<edit_request_row>(in.row.chan_no, x.seq);
-  if (auto done = drop_rows_of(state_, head_, in.row, x.seq, x.streamed); !done)
+  if (auto done = drop_rows_of({state_, head_, in, message_stage::deletion,
+                                x.seq, x.seq, std::span(&x.streamed, 1)});
+      !done)
     return done;
   res_.changed |= 1U << item;
   return revise(in,

@@ -47,11 +47,4 @@ void mark_deletion(state& in, raft::log_index index);
 /// Shape: call it before `keep_from` moves.
 result<void> release_revised_rows(state& in, raft::log_index to);
 
-/// Deletes the revision of a message together with its edit requests.
-void drop_revision(state& in, chan_t chan_no, message_seq seq);
-
-/// Deletes the revisions of the messages from `first` to `last`.
-result<void> drop_revisions(state& in, chan_t chan_no, message_seq first,
-                            message_seq last);
-
 } // namespace jindou::storage

@@ -3,6 +3,7 @@
 #include "storage/state/formats/stream_holders.hpp"
 #include "storage/state/rules/applying.hpp"
 #include "storage/state/rules/history/finished_streams.hpp"
+#include "storage/state/rules/history/message_rows.hpp"
 
 #include <algorithm>
 #include <span>
@@ -170,6 +171,26 @@ result<void> applying::add_event(const channel_row& of,
   return changes && has_ended(all.own.status)
            ? note_stream_end(state_, head_, of, name, x)
            : done{};
+}
+
+result<void> drop_message_rows(table_tag<stream_row>,
+                               const leaving_messages& x) {
+  const auto chan_no = x.of.row.chan_no;
+  // The holders stay until their messages are removed.
+  if (x.stage == message_stage::purge) {
+    x.in.rows().drop<stream_row>(chan_no);
+    return {};
+  }
+  const auto held = release_streams(x.in, chan_no, x.first, x.last);
+  if (!held)
+    return held.error();
+  // The shared streams with the number of a holder are another message's.
+  if (*held != 0 && x.stage != message_stage::removal)
+    return {};
+  for (const auto& client_msg_no : x.streamed)
+    if (auto done = drop_shared_streams(x.in, chan_no, client_msg_no); !done)
+      return done;
+  return {};
 }
 
 } // namespace jindou::storage

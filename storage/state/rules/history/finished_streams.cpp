@@ -4,6 +4,7 @@
 #include "messages/log/state/stream_result.hpp"
 #include "storage/state/formats/stream_holders.hpp"
 #include "storage/state/rules/change_marks.hpp"
+#include "storage/state/rules/history/message_rows.hpp"
 
 namespace jindou::storage {
 
@@ -12,8 +13,18 @@ namespace {
 using keyed::finished_stream_row;
 using keyed::stream_change_row;
 
-bool numbers_streams(const state& in) {
-  return in.mark().feature_level >= third_feature_level;
+result<void> drop_finished_streams(keyed_tables& rows,
+                                   const channel_key& channel,
+                                   message_seq first, message_seq last) {
+  const auto all
+    = rows_up_to(rows, rows_with<stream_change_row>(channel).from(first), last);
+  if (!all)
+    return all.error();
+  for (const auto& x : *all) {
+    rows.drop<finished_stream_row>(channel, x.change);
+    rows.drop<stream_change_row>(channel, x.seq);
+  }
+  return {};
 }
 
 } // namespace
@@ -21,7 +32,8 @@ bool numbers_streams(const state& in) {
 result<void> note_stream_end(state& in, const record::head& head,
                              const channel_row& of, const std::string& name,
                              const command::event_put& x) {
-  if (!numbers_streams(in) || x.effect == event_effect::restore)
+  if (in.mark().feature_level < third_feature_level
+      || x.effect == event_effect::restore)
     return {};
   const auto all = streams_of(in.rows(), of.chan_no, name);
   if (!all)
@@ -34,7 +46,7 @@ result<void> note_stream_end(state& in, const record::head& head,
   const auto seq = message_of_streams(in.rows(), of.chan_no, name, x.owner_seq);
   if (!seq || *seq == 0)
     return seq ? result<void>{} : seq.error();
-  if (auto done = drop_finished_streams(in, of.key, *seq, *seq); !done)
+  if (auto done = drop_finished_streams(in.rows(), of.key, *seq, *seq); !done)
     return done;
   const auto change = change_number_of(head.index, 0);
   in.rows().put(finished_stream_row{of.key, change, *seq, head.time});
@@ -42,32 +54,14 @@ result<void> note_stream_end(state& in, const record::head& head,
   return change_marks{in, head.index}.extras(of.key);
 }
 
-result<void> drop_finished_streams(state& in, const channel_key& channel,
-                                   message_seq first, message_seq last) {
-  if (!numbers_streams(in))
-    return {};
-  std::vector<stream_change_row> found;
-  auto add = [&](row_values& values) {
-    const auto x = keyed::take_row<stream_change_row>(values);
-    if (x.seq <= last)
-      found.push_back(x);
-    return x.seq < last;
-  };
-  const auto range = rows_with<stream_change_row>(channel).from(first);
-  if (auto done = in.rows().scan(range, add); !done)
-    return done;
-  for (const auto& x : found) {
-    in.rows().drop<finished_stream_row>(channel, x.change);
-    in.rows().drop<stream_change_row>(channel, x.seq);
-  }
+result<void> drop_message_rows(table_tag<stream_change_row>,
+                               const leaving_messages& x) {
+  const auto& channel = x.of.row.key;
+  if (x.stage != message_stage::purge)
+    return drop_finished_streams(x.in.rows(), channel, x.first, x.last);
+  x.in.rows().drop<finished_stream_row>(channel);
+  x.in.rows().drop<stream_change_row>(channel);
   return {};
-}
-
-void drop_finished_streams(state& in, const channel_key& channel) {
-  if (!numbers_streams(in))
-    return;
-  in.rows().drop<finished_stream_row>(channel);
-  in.rows().drop<stream_change_row>(channel);
 }
 
 } // namespace jindou::storage

@@ -16,8 +16,14 @@ struct exported_draft {
   std::uint64_t seq = 0;
   std::uint64_t updated = 0;
 
-  static constexpr keyed::declaration declared{keyed::feature_table(0), "draft",
-                                               3, keyed::owner::user, 3};
+  static constexpr keyed::declaration declared{
+    .id = keyed::feature_table(0),
+    .name = "draft",
+    .key_columns = 3,
+    .owned_by = keyed::owner::user,
+    .level = 3,
+    .goes_at = keyed::message_stage::never,
+  };
 
   static constexpr void columns(auto& x, auto&& f) {
     using keyed::content;
