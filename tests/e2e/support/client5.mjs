@@ -6,6 +6,7 @@ import { connect } from 'node:net';
 
 import { within } from './deadline.mjs';
 import { eventually } from './eventually.mjs';
+import { loggedIn } from './logged_in.mjs';
 
 export const type = {
   connect: 1, connack: 2, send: 3, sendack: 4, recv: 5, recvack: 6, ping: 7,
@@ -159,6 +160,8 @@ export class Client {
   allowHalfOpen = false;
   keys = new Keys();
   lastSeq = 0;
+  /** The callers of `readAll` that wait for their PONG. */
+  readers = [];
 
   constructor(uid, token, changes = {}) {
     this.uid = uid;
@@ -177,11 +180,19 @@ export class Client {
       bytes = Buffer.concat([bytes, more]);
       for (let f = cut(bytes); f; f = cut(bytes)) {
         bytes = bytes.subarray(f.size);
-        this.take(f);
+        if (f.kind === type.pong && this.readers.length > 0)
+          this.readers.shift()();
+        else
+          this.take(f);
       }
     });
     this.socket.on('error', (e) => { this.failed = e; });
-    this.socket.on('close', () => { this.closed = true; });
+    this.socket.on('close', () => {
+      this.closed = true;
+      loggedIn.delete(this);
+      for (const done of this.readers.splice(0))
+        done();
+    });
     await new Promise((done) => { this.socket.on('connect', done); });
   }
 
@@ -235,6 +246,8 @@ export class Client {
       ack.nodeId = r.i64();
     if (ack.reason === 1 && ack.serverKey)
       this.keys.agree(ack.serverKey, ack.salt);
+    if (ack.reason === 1)
+      loggedIn.set(this, this.socket.remotePort);
     this.connack = ack;
   }
 
@@ -310,6 +323,17 @@ export class Client {
       .raw(JSON.stringify({ enabled })).frame(type.event));
     await eventually(() => this.events.slice(before)
       .some((x) => x.type === 'message_updates.ready'), 'the opt-in');
+  }
+
+  /** The PONG follows all that the node has written. It is not among `frames` and `pongs`. */
+  async readAll() {
+    if (this.closed || this.socket.isPaused())
+      return;
+    await new Promise((done) => {
+      this.readers.push(done);
+      if (this.socket.writable)
+        this.socket.write(Buffer.from([type.ping << 4]));
+    });
   }
 
   close() { this.socket?.destroy(); }

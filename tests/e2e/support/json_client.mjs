@@ -8,6 +8,7 @@ import { connect as connectTls } from 'node:tls';
 
 import { WebSocket } from 'ws';
 
+import { loggedIn } from './logged_in.mjs';
 import { eventually, patienceMs } from './node_process.mjs';
 
 /** Cuts whole objects off the front of `text`. Returns [objects, rest]. */
@@ -137,6 +138,7 @@ export class JsonClient {
 
   lose() {
     this.closed = true;
+    loggedIn.delete(this);
     for (const { fail, timer } of this.waiting.values()) {
       clearTimeout(timer);
       fail(new Error('closed'));
@@ -147,11 +149,14 @@ export class JsonClient {
   /** Logs in. Any result counts as success. */
   async connect() {
     await this.open();
-    return this.request('connect', {
+    const result = await this.request('connect', {
       uid: this.uid, token: this.token, deviceFlag: 1,
       deviceId: `web_${randomBytes(4).toString('hex')}_${Date.now()}`,
       clientTimestamp: Date.now(),
     });
+    if (!this.closed)
+      loggedIn.set(this, Number(new URL(this.url).port));
+    return result;
   }
 
   request(method, params) {
@@ -174,6 +179,17 @@ export class JsonClient {
   }
 
   ping() { return this.request('ping', {}); }
+
+  /** The response to a ping follows all that the node has written. */
+  async readAll() {
+    const { socket } = this.link;
+    if (this.closed || (socket instanceof WebSocket ? socket.isPaused : socket.isPaused()))
+      return;
+    await this.ping().catch((e) => {
+      if (!this.closed)
+        throw e;
+    });
+  }
 
   take(x) {
     if ('id' in x || 'error' in x)

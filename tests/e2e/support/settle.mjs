@@ -1,6 +1,8 @@
 // Waits until nodes have done their background work, with the shell command `settle`.
 // tests/README.md says when a test needs that.
+import { within } from './deadline.mjs';
 import { eventually } from './eventually.mjs';
+import { loggedIn } from './logged_in.mjs';
 import { run, toNode } from './shell.mjs';
 
 const lagsCode = 5;
@@ -25,9 +27,17 @@ async function settleNode(node, timersOf) {
   });
 }
 
+/** Leaves out the clients of other nodes and of proxies, which a test may have stopped. */
+function clientsOf(nodes) {
+  const ports = nodes.flatMap((x) => [x.tcp, x.ws]).map((x) => Number(x.split(':').at(-1)));
+  return [...loggedIn].filter(([, port]) => ports.includes(port)).map(([client]) => client);
+}
+
 /**
  * Returns when all that has happened so far has reached the sockets of the clients, the back end and
  * the push providers. `target` is a node, a list of nodes, or a cluster with its running nodes.
+ * Each `Client` and `JsonClient` that is logged in at one of them has also handled its frames then,
+ * unless the test has paused its socket.
  *
  * It does not wait for timers, such as a merged notice, `push.delay` or a retry, except for those of
  * the parts in `timersOf`: 'notices', 'watching', 'webhooks', 'push' or 'reminders'.
@@ -39,4 +49,5 @@ export async function settle(target, { timersOf = [] } = {}) {
   // The first round makes each node hand its work to the others.
   for (let round = nodes.length > 1 ? 0 : 1; round < 2; ++round)
     await Promise.all(nodes.map((x) => settleNode(x, timersOf)));
+  await within(Promise.all(clientsOf(nodes).map((x) => x.readAll())), 'the PONGs after settle');
 }
