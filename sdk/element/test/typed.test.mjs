@@ -45,6 +45,18 @@ test('only a text with marks or a list is sent as formatted', () => {
     'https://example.com/_a_/b'].filter(hasFormatting), []);
 });
 
+test('a pasted address is one link and a sum keeps its signs, with and without formatting beside them', () => {
+  const sum = '2*3*4 = 24 and 5 * 6 * 7';
+  for (const path of ['wiki/Main_Page_(old)', 'shop/__init__.py', 'a.html#object.__dict__', 'Lamp_-_Red_-_40_cm_-_Sale',
+    'd/1aB-_x9Qz_-Kp/view']) {
+    const url = `https://example.com/${path}`;
+    const text = `${sum} ${url}`;
+    assert.equal(hasFormatting(text), false, text);
+    assert.deepEqual(linkFinder()(text).flatMap((x) => x.href ?? []), [url]);
+    assert.equal(tree(`**See** ${text}`), `strong⟦See⟧ ${sum} a⟦${url}⟧`);
+  }
+});
+
 test('only Markdown can be typed, and a stream never is', () => {
   const typed = { format: 'markdown', typed: true };
   assert.deepEqual([{ payload: typed }, { payload: typed, stream: 'done' }, { payload: { ...typed, typed: 1 } },

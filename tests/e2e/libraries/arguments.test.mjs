@@ -109,13 +109,14 @@ for (const library of libraries) describe(library.name, () => {
     assert.equal((await all(chat.history({ group })))[0].text, 'a');
   });
 
-  it('takes 0 and 1 as flags, and changes nothing for null', async (t) => {
+  it('takes 0 and 1 as flags, and changes nothing for null or undefined', async (t) => {
     const { chat, group } = await setUp(t);
     const state = { name: 'Team', extra: { a: 1 }, members: ['ann'], admins: ['ben'], owner: 'cem', readOnly: 1, open: 0 };
     await chat.groups.set(group, state);
     const before = await chat.groups.get(group);
     assert.deepEqual([before.readOnly, before.raw.open], [true, 0]);
     for (const name of [...Object.keys(state), 'picture']) {
+      assert.equal(await chat.groups.set(group, { [name]: undefined }), false, name);
       const call = () => chat.groups.set(group, { [name]: null });
       if (library.name === 'js' && !(name in profile))
         await isRejected(call, name);
