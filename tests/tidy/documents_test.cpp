@@ -100,6 +100,10 @@ TEST(documents_test, finds_a_file_that_is_gone) {
   EXPECT_TRUE(link_faults({"configs/README.md", "[x](single.conf)"}).empty());
 }
 
+TEST(documents_test, reads_the_scripts_of_the_build) {
+  EXPECT_FALSE(text_of("scripts/build/jobs.sh").empty());
+}
+
 TEST(documents_test, has_a_readme_in_every_room) {
   for (auto room :
        {"messages", "storage", "cluster", "actors", "configs", "apps", "tests"})

@@ -25,6 +25,8 @@ constexpr std::array<std::string_view, 5> skipped_folders{
   "build", "data", "node_modules", ".git", ".cache"};
 
 bool is_skipped(const fs::path& path) {
+  if (path.parent_path().filename() == "scripts") // its `build` holds sources
+    return false;
   auto name = path.filename().string();
   return std::find(skipped_folders.begin(), skipped_folders.end(), name)
          != skipped_folders.end();
