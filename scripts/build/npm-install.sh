@@ -35,6 +35,7 @@ is_current() {
 installed=node_modules/.package-lock.json
 scope=${2:---include=dev}
 ! has_tools || scope=--include=dev
+grep -q '"devDependencies"' package.json || scope=--omit=dev
 if ! is_current || { [ "$scope" = --include=dev ] && ! has_tools; }; then
   npm ci "$scope" --ignore-scripts --no-audit --no-fund >/dev/null
 fi

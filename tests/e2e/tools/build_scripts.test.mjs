@@ -2,7 +2,7 @@
 // of packages by what apt offers.
 import assert from 'node:assert/strict';
 import { execFileSync, spawnSync } from 'node:child_process';
-import { mkdirSync, mkdtempSync, rmSync, symlinkSync, utimesSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, utimesSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { test } from 'node:test';
 import { setTimeout as pause } from 'node:timers/promises';
@@ -105,4 +105,21 @@ test('a system without apt is pointed to the containers, unless the installation
   assert.match(stderr, /this system has no apt-get.*docker compose up/s);
   const skipped = installOn(t, { env: { PATH, JINDOU_SKIP_INSTALL: '1' } });
   assert.deepEqual([skipped.status, skipped.stderr], [0, '']);
+});
+
+test('an npm project is installed again only for development tools that it has', (t) => {
+  const root = mkdtempSync(`${tmpdir()}/jindou-npm-`);
+  t.after(() => rmSync(root, { recursive: true }));
+  const install = `${root}/scripts/build/npm-install.sh`;
+  cpSync(fileURLToPath(new URL('../../../scripts/build/npm-install.sh', import.meta.url)), install);
+  writeFileSync(`${root}/npm`, `#!/bin/sh
+    echo "$2" >&2; mkdir -p node_modules; touch node_modules/.package-lock.json`, { mode: 0o755 });
+  function scopesFor(name, content) {
+    mkdirSync(`${root}/${name}`);
+    writeFileSync(`${root}/${name}/package.json`, JSON.stringify(content));
+    return [[name, '--omit=dev'], [name]].map((args) =>
+      spawnSync(install, args, { encoding: 'utf8', env: { PATH: `${root}:/usr/bin:/bin` } }).stderr);
+  }
+  assert.deepEqual(scopesFor('tools', { devDependencies: { eslint: '9' } }), ['--omit=dev\n', '--include=dev\n']);
+  assert.deepEqual(scopesFor('plain', {}), ['--omit=dev\n', '']);
 });
