@@ -15,7 +15,7 @@ namespace {
 /// The stages of a channel are its memberships (0), its three lists and its
 /// messages. Those of the account are the user (0) and two kinds of
 /// conversations.
-constexpr std::uint8_t message_stage = 4;
+constexpr std::uint8_t stage_of_messages = 4;
 constexpr std::uint8_t account_stages = 3;
 
 /// The feature tables of a group follow its channels. The cursor then has this
@@ -144,12 +144,12 @@ bool user_records::add_files(user_scan& scan) {
 /// Returns true if the channel is finished.
 bool user_records::add_channel(user_scan& scan, user_channel& in) {
   at_.seq = std::max<message_seq>(at_.seq, in.stored.row.hidden_to);
-  while (at_.stage < message_stage || at_.seq < in.last_relevant) {
+  while (at_.stage < stage_of_messages || at_.seq < in.last_relevant) {
     if (full() || scan.exhausted())
       return false;
     if (at_.stage == 0)
       add_memberships(in);
-    else if (at_.stage < message_stage)
+    else if (at_.stage < stage_of_messages)
       add_list(scan, in, static_cast<command::list>(at_.stage - 1));
     else
       add_message(scan, in);
@@ -167,7 +167,7 @@ void user_records::add_memberships(const user_channel& in) {
         row.key.id.size());
   if (in.own && (row.flags & ~command::channel_flags::exists) != 0)
     add(exported_settings{row.flags}, 0);
-  at_.stage = in.own ? 1 : message_stage;
+  at_.stage = in.own ? 1 : stage_of_messages;
 }
 
 void user_records::add_list(user_scan& scan, const user_channel& in,
