@@ -232,7 +232,7 @@ using service_failure_ptr = std::shared_ptr<actors::service_failure>;
 /// A background service, such as retention or the feeds of webhooks.
 /// `actors/services/service_table.hpp` declares them all.
 using service_actor = caf::typed_actor<
-  // Starts, restarts or stops the service.
+  // Starts, restarts, settles or stops the service.
   caf::reacts_to<service_order_ptr>,
   // A request or an event from another part of the node.
   caf::reacts_to<service_request_ptr>,

@@ -2,6 +2,7 @@
 
 #include "actors/node_api/node_call.hpp"
 #include "actors/services/supervision/service_status.hpp"
+#include "actors/services/supervision/settling.hpp"
 
 #include <chrono>
 #include <cstddef>
@@ -31,6 +32,12 @@ public:
 
   /// Does the work that no request causes. It usually never returns.
   virtual waiting<void> run() {
+    co_return;
+  }
+
+  /// Runs for the shell command `settle`, behind the requests in the mailbox.
+  /// Waits for the work that is due now.
+  virtual waiting<void> settle(settling&) {
     co_return;
   }
 

@@ -57,6 +57,11 @@ public:
   }
 
   void on_order(service_order& x) {
+    if (x.what == service_order::kind::settle)
+      return handle([&] {
+        if (run_ && run_->prepared)
+          run_->gate->start(settle(std::move(x.goal), std::move(x.settled)));
+      });
     if (x.what == service_order::kind::stop) {
       stopped_ = std::move(x.done);
       stopping_ = true;
@@ -168,6 +173,13 @@ private:
   void serve(const service_request& x) {
     status().queued -= x.weight;
     x.run(*run_->logic);
+  }
+
+  waiting<void> settle(settle_goal goal, reply_ptr<settle_result> done) {
+    settling wait{run_->gate, std::move(goal),
+                  [this] { run_->context->wake(); }};
+    co_await run_->logic->settle(wait);
+    done->answer(wait.result());
   }
 
   // -- blocking jobs ----------------------------------------------------------

@@ -81,6 +81,16 @@ void service_host::stop(node_part part, clock::time_point deadline,
                 {service_order::kind::stop, std::move(done), deadline});
 }
 
+void service_host::settle(service_id id, settle_goal goal,
+                          reply_ptr<settle_result> done) const {
+  const auto& status = *all_.at(static_cast<std::size_t>(id));
+  if (const auto to = caf::actor_cast<service_actor>(status.actor))
+    caf::anon_send(to, std::make_shared<service_order>(
+                         service_order{.what = service_order::kind::settle,
+                                       .goal = std::move(goal),
+                                       .settled = std::move(done)}));
+}
+
 service_reports service_host::reports() const {
   return [all = all_] {
     std::vector<service_report> res;

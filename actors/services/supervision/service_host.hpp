@@ -50,6 +50,10 @@ public:
   void stop(node_part part, clock::time_point deadline,
             reply_ptr<void> done) const;
 
+  /// Runs `service::settle`. Any thread may call it.
+  void settle(service_id id, settle_goal goal,
+              reply_ptr<settle_result> done) const;
+
   service_reports reports() const;
 
   /// Returns the time in the handlers of a service. It outlives the host.

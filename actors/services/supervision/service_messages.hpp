@@ -3,6 +3,7 @@
 // The messages of `service_actor` and `supervisor_actor`.
 
 #include "actors/services/supervision/service_status.hpp"
+#include "actors/services/supervision/settling.hpp"
 #include "messages/basics/reply.hpp"
 
 #include <chrono>
@@ -16,13 +17,16 @@ namespace jindou::actors {
 class service;
 
 struct service_order {
-  enum class kind : std::uint8_t { start, stop };
+  enum class kind : std::uint8_t { start, stop, settle };
 
   kind what;
   /// It gets a response when the service is running, or has stopped.
   reply_ptr<void> done = nullptr;
   /// A stop cuts `service::finish` short at this time.
   std::chrono::steady_clock::time_point deadline = {};
+  /// Only for `settle`. A service that is not running drops the reply.
+  settle_goal goal = {};
+  reply_ptr<settle_result> settled = nullptr;
 };
 
 struct service_request {

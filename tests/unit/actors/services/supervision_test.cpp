@@ -40,6 +40,7 @@ struct service_script {
   using step = std::function<waiting<void>(service_context&)>;
 
   step prepare, run, finish;
+  std::function<waiting<void>(settling&)> settle;
   std::string events;
 };
 
@@ -64,6 +65,10 @@ public:
 
   waiting<void> finish() override {
     return script_.finish ? script_.finish(context_) : service::finish();
+  }
+
+  waiting<void> settle(settling& wait) override {
+    return script_.settle ? script_.settle(wait) : service::settle(wait);
   }
 
   void note(char x) {
@@ -104,6 +109,21 @@ protected:
 
   void stop(milliseconds time) {
     host->stop(node_part::pools, sys.clock().now() + time, noting('.'));
+    settle();
+  }
+
+  /// The result becomes an event: the lag, `=`, or `~` for postponed work.
+  void ask_to_settle(milliseconds time) {
+    const auto note = [this](const result<settle_result>& x) {
+      if (!x)
+        script.events += '!';
+      else if (!x->lag.empty())
+        script.events += x->lag;
+      else
+        script.events += x->has_postponed ? '~' : '=';
+    };
+    host->settle(service_id::repairs, {sys.clock().now() + time},
+                 make_reply<settle_result>(note));
     settle();
   }
 
@@ -352,6 +372,74 @@ TEST(service_status_test, calls_a_service_stuck_after_one_long_step) {
     EXPECT_EQ(x.report(limit + seconds{1}).state, service_state::stuck);
     *since = service_status::never;
   }
+}
+
+TEST_F(supervision_test, settles_behind_its_mailbox_and_only_while_it_runs) {
+  const auto handle = add();
+  ask_to_settle(seconds{1});
+  start();
+  EXPECT_EQ(events(), "!+r>");
+  handle.tell(note('a'));
+  ask_to_settle(seconds{1});
+  EXPECT_EQ(events(), "a=");
+}
+
+TEST_F(supervision_test, settles_when_the_earlier_work_has_ended) {
+  open_work work;
+  script.settle = [&](settling& x) { return x.until_ended("work", work); };
+  add();
+  start();
+  const auto first = work.begin();
+  const auto second = work.begin();
+  ask_to_settle(seconds{1});
+  work.begin();
+  work.end(second);
+  pass(milliseconds{100});
+  EXPECT_EQ(events(), "+r>");
+  work.end(first);
+  pass(milliseconds{100});
+  EXPECT_EQ(events(), "=");
+}
+
+TEST_F(supervision_test, names_the_first_lag_at_the_deadline) {
+  script.settle = [](settling& x) -> waiting<void> {
+    co_await x.until("first", [] { return true; });
+    co_await x.until("second", [] { return false; });
+    co_await x.until("third", [] { return false; });
+  };
+  add();
+  start();
+  ask_to_settle(seconds{1});
+  pass(milliseconds{900});
+  EXPECT_EQ(events(), "+r>");
+  pass(milliseconds{200});
+  EXPECT_EQ(events(), "second");
+}
+
+TEST_F(supervision_test, does_not_wait_for_work_that_is_paused) {
+  script.settle = [](settling& x) {
+    return x.until("work", [] { return false; }, [] { return true; });
+  };
+  add();
+  start();
+  ask_to_settle(seconds{1});
+  EXPECT_EQ(events(), "+r>~");
+}
+
+TEST_F(supervision_test, settles_when_a_queue_has_only_later_items) {
+  auto oldest = sys.clock().now();
+  script.settle = [&](settling& x) {
+    return x.until_taken(
+      "queue", [&] { return (sys.clock().now() - oldest) / milliseconds{1}; });
+  };
+  add();
+  start();
+  ask_to_settle(seconds{1});
+  pass(milliseconds{100});
+  EXPECT_EQ(events(), "+r>");
+  oldest += milliseconds{2};
+  pass(milliseconds{100});
+  EXPECT_EQ(events(), "=");
 }
 
 TEST(restart_pauses_test, has_a_limit_and_forgets_old_failures) {
