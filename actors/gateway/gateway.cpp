@@ -144,6 +144,15 @@ bool gateway::adopt(upgraded_socket x) {
            std::move(rest->socket), rest->peer, {.websocket = true}, rest);
 }
 
+/// The round that runs the first task may have looked before this call.
+void gateway::hold_until_read(const std::shared_ptr<void>& x) {
+  const std::lock_guard guard{adopting_mx_};
+  if (!adopting_)
+    return;
+  for (auto& loop : loops_)
+    loop->poller().post([to = &loop->poller(), x] { to->post([x] {}); });
+}
+
 void gateway::stop_accepting() {
   std::unique_lock guard{adopting_mx_};
   adopting_ = false;

@@ -54,6 +54,10 @@ public:
   /// connections.
   bool adopt(upgraded_socket x);
 
+  /// Keeps `x` until each I/O thread has looked at its sockets again. Any
+  /// thread may call this.
+  void hold_until_read(const std::shared_ptr<void>& x);
+
   /// Open connections.
   std::size_t connection_count() const;
 

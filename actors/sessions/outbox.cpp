@@ -45,7 +45,7 @@ void outbox::take(std::vector<shared_bytes>& to) {
 
 void outbox::drop_waiting() {
   for (auto& x : frames_)
-    weight_ -= weight_of(x);
+    pass(weight_of(x));
   frames_ = std::vector<shared_bytes>{};
 }
 

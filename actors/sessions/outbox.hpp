@@ -49,7 +49,7 @@ public:
   /// Says that `bytes` of those taken are on the wire or dropped, and with them
   /// the last ones of `blocks` blocks.
   void written(std::size_t bytes, std::size_t blocks) {
-    weight_ -= bytes + blocks * block_cost;
+    pass(bytes + blocks * block_cost);
   }
 
   /// Drops what has not been taken.
@@ -65,13 +65,24 @@ public:
     return weight_;
   }
 
+  /// The weight of all that was written or dropped.
+  std::uint64_t passed() const {
+    return passed_;
+  }
+
 private:
+  void pass(std::size_t weight) {
+    weight_ -= weight;
+    passed_ += weight;
+  }
+
   static std::size_t weight_of(const shared_bytes& block) {
     return block.size() + block_cost;
   }
 
   std::vector<shared_bytes> frames_;
   std::size_t weight_ = 0;
+  std::uint64_t passed_ = 0;
   bool open_ = false;
   bool told_ = false;
 };

@@ -19,6 +19,9 @@ public:
   /// Of a channel: names the lists that it has, or that are on their way to it.
   /// 0: none.
   std::atomic<std::uint32_t> lists_mark{0};
+  /// Of a channel: odd while it has collected messages that no pusher has yet.
+  /// Their events have left the queue by then.
+  std::atomic<std::uint32_t> gathering{0};
 };
 
 } // namespace jindou

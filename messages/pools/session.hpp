@@ -122,6 +122,8 @@ struct session_load {
   std::uint32_t idle_s = 0;
   traffic in = {};
   traffic out = {};
+  /// The sum of all `outbox_bytes` that were written or dropped.
+  std::uint64_t outbox_passed = 0;
 };
 
 /// Port of one client connection: an object of its io thread, no actor. All

@@ -49,7 +49,7 @@ void channel_state::start(channel_pointer self, channel_services_ptr services,
                           channel_key key) {
   self_ = self;
   services_ = std::move(services);
-  follower_.start(self, services_, std::move(key));
+  follower_.start(self, services_, std::move(key), *self->lease());
   self->set_quarantine([this](std::string_view why) { on_fault(why); });
 }
 

@@ -16,14 +16,14 @@ namespace jindou::actors {
 
 void channel_follower::start(channel_actor::pointer self,
                              const channel_services_ptr& services,
-                             channel_key key) {
+                             channel_key key, lease& of) {
   services_ = services.get();
   key_ = std::move(key);
   lists.key = {key_.type, std::string{without_command_suffix(key_.id)}};
   hash_ = hash_of_channel(key_.type, key_.id);
   owns_lists_ = key_ == lists.key;
   reader.start(self, *services->slots, owns_lists_);
-  pushes.start(services, hash_);
+  pushes.start(services, hash_, of);
 }
 
 // -- applied state ------------------------------------------------------------

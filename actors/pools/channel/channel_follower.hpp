@@ -25,7 +25,7 @@ public:
   using origin_fun = std::function<connection_id(std::size_t place)>;
 
   void start(channel_actor::pointer self, const channel_services_ptr& services,
-             channel_key key);
+             channel_key key, lease& of);
 
   /// Updates the cached member lists and last sequence number with the result
   /// of a read that `reader` started.

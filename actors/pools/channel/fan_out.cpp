@@ -69,7 +69,7 @@ bool fan_out::fits(const kind& x) const {
 push_content& fan_out::place_for(const kind& x, channel_lists& to) {
   if (!fits(x)) {
     flush(to);
-    gathered_ = std::make_shared<push_content>();
+    begin_gathering(std::make_shared<push_content>());
     gathered_->channel = x.channel;
     gathered_->channel_id = x.channel_id;
     gathered_->foreign = x.foreign;
@@ -88,7 +88,7 @@ void fan_out::gather(std::shared_ptr<push_content> content, channel_lists& to) {
                  std::make_move_iterator(content->items.end()));
   } else {
     flush(to);
-    gathered_ = std::move(content);
+    begin_gathering(std::move(content));
   }
   gathered_bytes_ += bytes;
   if (gathered_->items.size() >= limits::frames_per_batch_max)
@@ -98,13 +98,25 @@ void fan_out::gather(std::shared_ptr<push_content> content, channel_lists& to) {
 void fan_out::push_alone(std::shared_ptr<push_content> content,
                          channel_lists& to) {
   flush(to);
-  gathered_ = std::move(content);
+  begin_gathering(std::move(content));
   flush(to);
 }
 
+/// Only this actor writes the counter, so it needs no atomic addition.
+void fan_out::begin_gathering(std::shared_ptr<push_content> content) {
+  gathered_ = std::move(content);
+  gathering_->store(*gathering_ | 1U, std::memory_order_release);
+}
+
+/// After an exception, the next call makes the counter even.
 void fan_out::flush(channel_lists& to) {
-  if (!gathered_)
-    return;
+  if (gathered_)
+    push_gathered(to);
+  if (const auto count = gathering_->load(); count % 2 != 0)
+    gathering_->store(count + 1, std::memory_order_release);
+}
+
+void fan_out::push_gathered(channel_lists& to) {
   const auto content = std::exchange(gathered_, {});
   gathered_bytes_ = 0;
   auto receivers = to.receivers(quiet());

@@ -18,7 +18,9 @@ namespace jindou::actors {
 /// stay in order.
 class fan_out {
 public:
-  void start(channel_services_ptr services, std::uint64_t first_lane) {
+  void start(channel_services_ptr services, std::uint64_t first_lane,
+             lease& of) {
+    gathering_ = &of.gathering;
     services_ = std::move(services);
     first_lane_ = first_lane;
   }
@@ -68,6 +70,8 @@ public:
 
 private:
   bool fits(const kind& x) const;
+  void begin_gathering(std::shared_ptr<push_content> content);
+  void push_gathered(channel_lists& to);
   void push_in_pieces(push_batch all);
   void push_part(push_batch part, std::int64_t places = 1);
 
@@ -75,6 +79,7 @@ private:
   std::uint64_t first_lane_ = 0;
   std::shared_ptr<push_content> gathered_;
   std::size_t gathered_bytes_ = 0;
+  std::atomic<std::uint32_t>* gathering_ = nullptr;
   std::shared_ptr<std::atomic<std::int64_t>> under_way_
     = std::make_shared<std::atomic<std::int64_t>>(0);
 };

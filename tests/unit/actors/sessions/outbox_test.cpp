@@ -51,6 +51,19 @@ TEST(outbox_test, weighs_blocks_until_they_are_written) {
   EXPECT_EQ(aut.push(block(100), most), outbox::verdict::wake);
 }
 
+TEST(outbox_test, counts_what_was_written_or_dropped) {
+  outbox aut;
+  aut.open({});
+  aut.push(block(60), 1'000);
+  EXPECT_EQ(sizes_taken(aut), (sizes{60}));
+  aut.push(block(40), 1'000);
+  aut.written(50, 0);
+  EXPECT_EQ(aut.passed(), 50U);
+  aut.drop_waiting();
+  aut.written(10, 1);
+  EXPECT_EQ(aut.passed(), 100 + (2 * cost));
+}
+
 TEST(outbox_test, bounds_small_blocks_by_what_keeps_them) {
   outbox aut;
   aut.open({});

@@ -192,3 +192,19 @@ TEST_F(channel_lanes_test, a_message_goes_to_those_who_were_members_then) {
   settle();
   EXPECT_EQ(pushed_uids(), (std::vector<std::string>{"u0", "u1"}));
 }
+
+TEST_F(channel_lanes_test, shows_in_its_lease_that_it_has_gathered_a_push) {
+  const channel_key to{channel_type::group, "gathers"};
+  group(to, {"a", "b"});
+  std::vector<std::uint32_t> at_push;
+  const auto count
+    = [&] { return channels->find(directory_key(to)).lease->gathering.load(); };
+  shared->push = [&](const push_delivery_ptr& x) {
+    at_push.push_back(count());
+    x->answer(errc::none);
+  };
+  settled(send("a", to, {message("stored")}));
+  settled(send("a", to, {message("typing", true)}));
+  EXPECT_EQ(at_push, (std::vector<std::uint32_t>{1, 3}));
+  EXPECT_EQ(count(), 4U);
+}
