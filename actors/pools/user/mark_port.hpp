@@ -30,6 +30,8 @@ struct mark_command {
   /// It succeeds when this node has applied the marks.
   reply_ptr<void> answer;
   write_deadline deadline = no_write_deadline;
+  /// The service numbers the commands that it takes.
+  std::uint64_t number = 0;
 };
 
 /// How a user actor passes the command `markRead` to the service that stores

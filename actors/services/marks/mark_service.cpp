@@ -53,6 +53,7 @@ void mark_service::take(mark_command x) {
   if (open_marks_ >= mark_batches::waiting_max)
     return x.answer->answer(errc::busy);
   open_marks_ += weight_of(x);
+  x.number = commands_.begin();
   collected_.push_back(std::move(x));
   if (!collects_)
     run_round();
@@ -116,6 +117,7 @@ waiting<void> mark_service::store(mark_command x,
     expect(known, std::nullopt);
   }
   open_marks_ -= weight_of(x);
+  commands_.end(x.number);
   context_.set_backlog(open_marks_);
   if (outcome)
     context_.note_success();

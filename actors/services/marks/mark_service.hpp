@@ -35,6 +35,10 @@ public:
 
   void take(mark_command x);
 
+  waiting<void> settle(settling& wait) override {
+    return wait.until_ended("marks that are not stored yet", commands_);
+  }
+
 private:
   void run_round();
   waiting<void> read_and_store(std::vector<mark_command> all);
@@ -46,6 +50,7 @@ private:
   mark_options options_;
   /// The marks of the commands that have no response yet.
   std::size_t open_marks_ = 0;
+  open_work commands_;
   /// True while the timer of the next round runs.
   bool collects_ = false;
   std::vector<mark_command> collected_;

@@ -56,6 +56,11 @@ notice_schedule::next_time() const {
   return quiet_.begin()->first;
 }
 
+bool notice_schedule::has_postponed() const {
+  return std::ranges::any_of(
+    quiet_, [](const auto& x) { return x.second->second.needs_notice; });
+}
+
 void notice_schedule::end_intervals(clock::time_point now) {
   while (!quiet_.empty() && quiet_.begin()->first <= now) {
     const auto change = quiet_.begin()->second;

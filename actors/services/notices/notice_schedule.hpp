@@ -51,6 +51,9 @@ public:
     return due_.size();
   }
 
+  /// True if a notice waits for the end of an interval.
+  bool has_postponed() const;
+
 private:
   struct known_change {
     bool needs_notice = false;

@@ -52,6 +52,19 @@ waiting<void> notice_service::run() {
   co_return;
 }
 
+waiting<void> notice_service::settle(settling& wait) {
+  const auto* lag = "notices that are not sent yet";
+  const auto noted = context_.now();
+  co_await wait.until(lag, [&] {
+    const auto next = schedule_->next_time();
+    return !next || *next > noted;
+  });
+  // A notice whose interval ends during the next waits is not waited for.
+  wait.note_postponed(schedule_->has_postponed());
+  co_await wait.until_risen(lag, taken_, schedule_->due_count());
+  co_await wait.until_ended(lag, sending_);
+}
+
 bool notice_service::is_known_to_all(const chat_change& x) {
   const auto causer = expected_.take(x);
   if (!causer)
@@ -87,6 +100,7 @@ std::vector<chat_change> notice_service::take_due() {
     if (res.size() == notices_at_once || !is_caused_by_marks(res.back()))
       break;
   }
+  taken_ += res.size();
   context_.set_backlog(schedule_->due_count());
   return res;
 }
@@ -95,7 +109,7 @@ waiting<void> notice_service::send_due() {
   for (auto some = take_due(); !some.empty(); some = take_due()) {
     auto call = context_.call();
     call.tolerate_lag({});
-    co_await send_notices(call, ports_, std::move(some));
+    co_await sending_.track(send_notices(call, ports_, std::move(some)));
     context_.note_success();
     // Some notices need no read, and a long queue must not occupy the thread.
     co_await context_.sleep_for({});

@@ -23,6 +23,7 @@ public:
                  std::shared_ptr<notice_schedule> schedule);
 
   waiting<void> run() override;
+  waiting<void> settle(settling& wait) override;
 
   void add(std::vector<chat_change> all);
 
@@ -45,6 +46,9 @@ private:
   expected_changes expected_;
   /// The number of running calls of `send_due`.
   std::size_t senders_ = 0;
+  /// The number of notices that have left the schedule, and their batches.
+  std::uint64_t taken_ = 0;
+  open_work sending_;
   node_load load_;
   /// The time of the timer that counts.
   std::optional<notice_schedule::clock::time_point> wakes_at_;

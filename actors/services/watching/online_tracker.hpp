@@ -71,6 +71,11 @@ public:
     return std::exchange(changes_, {});
   }
 
+  /// True if a session has ended, and may still count.
+  bool has_delays() const {
+    return !deadlines_.empty();
+  }
+
 private:
   static constexpr std::int64_t never = INT64_MAX;
 

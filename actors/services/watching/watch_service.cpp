@@ -93,14 +93,26 @@ watch_service::watch_service(service_context& context, notice_ports ports,
 waiting<void> watch_service::run() {
   context_.start(store_times());
   while (!context_.stop_token().stop_requested()) {
+    ++round_;
     auto& due = memory_->in_progress;
     due = model_.take_notices(now_ms(), batch_max);
     co_await check_and_send(due);
     memory_->is_repeated = false;
     const auto more = std::exchange(due, {}).size() == batch_max;
-    co_await context_.sleep_for(more ? std::chrono::milliseconds{0}
-                                     : notice_pause);
+    if (!more)
+      complete_round_ = round_;
+    co_await context_.wait_for_work(
+      context_.now() + (more ? std::chrono::milliseconds{0} : notice_pause));
   }
+}
+
+waiting<void> watch_service::settle(settling& wait) {
+  const auto noted = round_;
+  co_await wait.until("presence notices that are not sent yet",
+                      [&] { return complete_round_ > noted; });
+  wait.note_postponed(model_.watches.has_queued()
+                      || model_.sessions.has_delays()
+                      || !memory_->in_progress.empty());
 }
 
 waiting<void> watch_service::finish() {

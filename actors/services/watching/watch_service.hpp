@@ -32,6 +32,7 @@ public:
                 std::shared_ptr<watch_memory> memory);
 
   waiting<void> run() override;
+  waiting<void> settle(settling& wait) override;
 
   /// A single node stores the times of all its users. In a cluster, the other
   /// nodes do that.
@@ -59,6 +60,10 @@ private:
   node_id self_;
   std::shared_ptr<watch_memory> memory_;
   presence_model& model_;
+  /// The number of the last round of notices, and of the last one that has sent
+  /// all that was due.
+  std::uint64_t round_ = 0;
+  std::uint64_t complete_round_ = 0;
 };
 
 /// Adds the service, and returns the way into its mailbox. `restarted` is true

@@ -74,6 +74,10 @@ public:
   /// Like `retry`, for a notice that was lost on its way to the connection.
   void resend(const due_notice& x, std::int64_t time_ms);
 
+  bool has_queued() const {
+    return !queue_.empty();
+  }
+
 private:
   using queue_type = std::multimap<std::int64_t, const session_key*>;
 
