@@ -70,6 +70,13 @@ void offline_feed::step(bool stopping) {
   log_.step(stopping, logged_bytes_ < bytes_max);
 }
 
+waiting<void> offline_feed::settle(settling& wait) {
+  const auto paused = [this] { return !pace_.may_send(services_.steady_ms()); };
+  co_await log_.settle(wait, paused);
+  co_await wait.until_ended(lag_of(hook::offline), untried_, paused);
+  wait.note_postponed(times_.size() > untried_.size());
+}
+
 webhook_backlog offline_feed::backlog() const {
   const auto now = services_.now_ms();
   auto lag_ms = times_.empty() ? 0 : now - *times_.begin();
@@ -142,6 +149,7 @@ void offline_feed::on_page(const log_page& page) {
 
 void offline_feed::keep(const report_ptr& x) {
   fresh_.push_back(x);
+  x->number = untried_.begin();
   x->since_ms = std::min(x->sent_ms, services_.now_ms());
   times_.insert(x->since_ms);
   (x->in ? logged_bytes_ : unlogged_bytes_) += x->bytes;
@@ -304,6 +312,7 @@ void offline_feed::on_failure(const report_ptr& x, unsigned status) {
   if (!bad_body)
     pace_.fail(now);
   note_cause(*x, status);
+  untried_.end(x->number);
   // A message that is not stored, such as a typing indicator, is useless later
   // and is not retried.
   if (x->seq == 0 || (bad_body && logged_bytes_ >= bytes_max)) {
@@ -361,6 +370,7 @@ void offline_feed::count_drop(bool has_failed) {
 
 void offline_feed::finish(const report& x) {
   times_.erase(times_.find(x.since_ms));
+  untried_.end(x.number);
   (x.in ? logged_bytes_ : unlogged_bytes_) -= x.bytes;
   if (x.in)
     x.in->close(x.index);

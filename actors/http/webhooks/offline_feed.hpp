@@ -35,6 +35,7 @@ public:
   void add(const push_content& content, const uid_parts& receivers);
 
   void step(bool stopping) override;
+  waiting<void> settle(settling& wait) override;
 
   bool started() const override {
     return log_.positions().started();
@@ -72,6 +73,7 @@ private:
     record::log_index index = 0;
     backoff pause;
     receiver_split split;
+    open_work::number number = 0;
   };
   using report_ptr = std::shared_ptr<report>;
 
@@ -105,6 +107,8 @@ private:
   log_follower log_;
   receiver_lists lists_;
   std::deque<report_ptr> fresh_;
+  /// The reports that have neither finished nor failed.
+  open_work untried_;
   /// The failed requests, ordered by the time of their next attempt.
   std::multimap<std::int64_t, report_ptr> failed_;
   /// The send times of all messages with a pending request. The oldest time

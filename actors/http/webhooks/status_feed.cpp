@@ -64,10 +64,11 @@ bool status_feed::add(const status_entry& x) {
   if (!x.change.online && device.node() == services_.node)
     fresh.own_logout = device.connection;
   if (bytes_ >= bytes_max) {
-    settle(fresh, counter::webhook_status_dropped);
+    count_end(fresh, counter::webhook_status_dropped);
     services_.stats->add(counter::webhook_service_losses);
     return false;
   }
+  fresh.number = untried_.begin();
   fresh_.push_back(std::move(fresh));
   bytes_ += fresh_.back().bytes();
   ++times_[fresh_.back().since_ms];
@@ -87,6 +88,16 @@ void status_feed::step(bool stopping) {
   if (in_contact || stopping)
     send_due(stopping, now);
   journal_.flush(false, now);
+}
+
+waiting<void> status_feed::settle(settling& wait) {
+  const auto noted = untried_.last();
+  co_await wait.until(lag_of(hook::online_status), [&] {
+    if (!untried_.has_passed(noted))
+      next_push_ms_ = 0;
+    return untried_.has_passed(noted);
+  });
+  wait.note_postponed(size_ > untried_.size());
 }
 
 void status_feed::send_due(bool stopping, std::int64_t now_ms) {
@@ -181,6 +192,7 @@ void status_feed::on_response(batch entries, const response& answer) {
   else
     pace_.fail(services_.steady_ms());
   for (auto& x : entries) {
+    untried_.end(x.number);
     if (answer.taken()) {
       forget(x, counter::webhook_reports);
       continue;
@@ -232,7 +244,7 @@ void status_feed::expire(std::int64_t now_ms) {
 }
 
 void status_feed::forget(const entry& x, counter as) {
-  settle(x, as);
+  count_end(x, as);
   entries_.on_finished(x.uid);
   bytes_ -= x.bytes();
   --size_;
@@ -240,7 +252,7 @@ void status_feed::forget(const entry& x, counter as) {
     times_.erase(x.since_ms);
 }
 
-void status_feed::settle(const entry& x, counter as) {
+void status_feed::count_end(const entry& x, counter as) {
   services_.stats->add(as);
   if (x.own_logout != 0)
     journal_.add({x.uid, {x.own_logout}, false});

@@ -33,6 +33,7 @@ public:
   status_feed(const feed_services& services, session_ledger* sessions);
 
   void step(bool stopping) override;
+  waiting<void> settle(settling& wait) override;
 
   bool started() const override {
     return true;
@@ -52,6 +53,7 @@ private:
     std::int64_t since_ms = 0;
     /// The connection, if this is the logout of a session of this node.
     connection_id own_logout = 0;
+    open_work::number number = 0;
 
     std::size_t bytes() const {
       return sizeof(entry) + uid.size() + rest.size();
@@ -72,7 +74,7 @@ private:
   void adapt_retries(const batch& entries, const response& answer);
   void expire(std::int64_t now_ms);
   void forget(const entry& x, counter as);
-  void settle(const entry& x, counter as);
+  void count_end(const entry& x, counter as);
 
   const feed_services& services_;
   status_entries entries_;
@@ -81,6 +83,8 @@ private:
   std::int64_t contact_ms_ = 0;
   std::int64_t last_step_ms_;
   std::deque<entry> fresh_;
+  /// The entries that have had no response yet.
+  open_work untried_;
   std::map<std::string, batch> failed_;
   /// The users whose status change has been sent and has no response yet.
   std::set<std::string> posted_;

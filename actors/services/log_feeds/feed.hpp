@@ -4,6 +4,7 @@
 #include "actors/basics/recording/webhook_state.hpp"
 #include "actors/node_api/node_call.hpp"
 #include "actors/services/log_feeds/hook.hpp"
+#include "actors/services/supervision/settling.hpp"
 #include "messages/log/commands/command.hpp"
 #include "messages/metrics/metrics.hpp"
 #include "messages/options.hpp"
@@ -84,6 +85,11 @@ struct feed_services {
   }
 };
 
+/// Names a feed that lags in the response of `settle`.
+inline std::string lag_of(hook which) {
+  return "the events of " + std::string{name_of(which)};
+}
+
 /// A feed produces the HTTP requests for one kind of webhook. It runs in a
 /// `feed_service`, and uses only `feed_services`.
 class feed {
@@ -102,6 +108,11 @@ public:
 
   /// True if the feed has no pending work that a shutdown must wait for.
   virtual bool drained() const = 0;
+
+  /// See `service::settle`. A feed then does not wait to fill its batches.
+  virtual waiting<void> settle(settling&) {
+    co_return;
+  }
 
   /// True if the feed needs no further step.
   virtual bool ended() const {

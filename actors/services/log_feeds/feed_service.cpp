@@ -99,6 +99,13 @@ waiting<void> feed_service::run() {
     co_await context_.wait_for_work(step());
 }
 
+/// The step gives the feeds what waits outside the mailbox.
+waiting<void> feed_service::settle(settling& wait) {
+  step();
+  for (const auto& [which, x] : feeds_)
+    co_await x->settle(wait);
+}
+
 void feed_service::drain(reply_ptr<void> done) {
   stopping_ = true;
   drained_ = std::move(done);

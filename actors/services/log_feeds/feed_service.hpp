@@ -20,6 +20,7 @@ public:
   /// On a single node, it waits until the feeds have `started`.
   waiting<void> prepare() override;
   waiting<void> run() override;
+  waiting<void> settle(settling& wait) override;
 
   /// Stops reading the Raft logs. Responds when the requests in flight have
   /// finished and the positions are saved.

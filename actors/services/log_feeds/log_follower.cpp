@@ -17,7 +17,8 @@ log_follower::log_follower(const feed_services& services, hook which,
                            std::function<void(const log_page&)> on_page)
     : services_(services),
       positions_(services, which, at_start),
-      on_page_(std::move(on_page)) {
+      on_page_(std::move(on_page)),
+      which_(which) {
   // nop
 }
 
@@ -43,6 +44,21 @@ log_window_ptr log_follower::park(const logged_message& x) {
   const auto& res = windows_.at(x.group);
   (res->parked.size() < parked_max ? res->parked : res->open).insert(x.index);
   return res;
+}
+
+waiting<void> log_follower::settle(settling& wait, settling::condition paused) {
+  const auto is_read = [this, &wait](group_id group) {
+    const auto x = windows_.find(group);
+    return x != windows_.end() && !x->second->lost
+           && x->second->read >= wait.applied_in(group);
+  };
+  const auto passed = [this, &wait, is_read] {
+    if (std::ranges::all_of(positions_.groups_behind(wait), is_read))
+      return true;
+    next_look_ms_ = 0;
+    return false;
+  };
+  return wait.until(lag_of(which_), passed, std::move(paused));
 }
 
 bool log_follower::note_loss(log_window& x) const {

@@ -60,6 +60,9 @@ public:
   /// Of one Raft group. Each adds about 10 bytes to the saved position.
   static constexpr std::size_t parked_max = 200;
 
+  /// Waits until `on_page` has got the messages up to the goal of `wait`.
+  waiting<void> settle(settling& wait, settling::condition paused = {});
+
   bool is_reading() const {
     return reading_;
   }
@@ -82,6 +85,7 @@ private:
   const feed_services& services_;
   log_positions positions_;
   std::function<void(const log_page&)> on_page_;
+  hook which_;
   std::map<group_id, log_window_ptr> windows_;
   std::int64_t next_look_ms_ = 0;
   bool reading_ = false;

@@ -157,6 +157,15 @@ bool log_positions::leads(group_id group) const {
   return reports(group) && services_.leads(group);
 }
 
+std::vector<group_id> log_positions::groups_behind(const settling& wait) const {
+  auto res = groups_;
+  std::erase_if(res, [&](group_id x) {
+    return !services_.leads(x)
+           || (reports(x) && progress(x).passed >= wait.applied_in(x));
+  });
+  return res;
+}
+
 void log_positions::note_held(group_id group) {
   ++places_.at(group).held_changes;
 }

@@ -88,6 +88,10 @@ public:
 
   std::uint64_t entries_behind() const;
 
+  /// Returns the groups that this node leads, and whose position has not
+  /// reached the goal of `wait`.
+  std::vector<group_id> groups_behind(const settling& wait) const;
+
 private:
   struct place {
     enum class role : std::uint8_t { follows, asks, reports };

@@ -94,6 +94,12 @@ std::int64_t chat_pacer::late_ms(std::int64_t now_ms) const {
   return res;
 }
 
+bool chat_pacer::has_messages() const {
+  return std::ranges::any_of(chats_, [](const auto& x) {
+    return x.second.taken || !x.second.waiting.all.empty();
+  });
+}
+
 /// A chat without messages wakes at the end of its pause, to be forgotten.
 void chat_pacer::schedule(chat& x) {
   auto& all = x.waiting.all;

@@ -36,6 +36,9 @@ public:
   /// Returns for how long the oldest due chat has waited.
   std::int64_t late_ms(std::int64_t now_ms) const;
 
+  /// True if a message waits. A chat without one only keeps its pause.
+  bool has_messages() const;
+
   std::size_t bytes() const {
     return bytes_;
   }

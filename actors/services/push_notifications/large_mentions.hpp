@@ -45,6 +45,10 @@ public:
     waiting_.push_back(std::move(x));
   }
 
+  bool empty() const {
+    return waiting_.empty();
+  }
+
 private:
   bool keeps_holds_;
   /// The time and the group of each mention of the last hour.

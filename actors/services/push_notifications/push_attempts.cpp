@@ -236,12 +236,19 @@ void push_attempts::follow(attempt x, const providers::outcome& got) {
   if (got.next == action::rest || (x.tested && got.next == action::done)) {
     limits_.rest_until(rest_key_of(x.to), until_ms);
   } else if (got.next == action::remove) {
-    ++removals_;
-    services_.feeds.loop->start(remove(std::move(x.to)));
+    services_.feeds.loop->start(removals_.track(remove(std::move(x.to))));
   } else if (!x.tested && !x.push.shown
              && result_of(got.next) == push_result::retried) {
     wait_for_device(std::move(x.push), until_ms);
   }
+}
+
+waiting<void> push_attempts::settle(settling& wait) const {
+  const auto noted = last_number_;
+  co_await wait.until("the response of a push provider", [&] {
+    return running_.empty() || running_.begin()->first > noted;
+  });
+  co_await wait.until_ended("the removal of a registration", removals_);
 }
 
 /// After a failure, the next push gets the same response and tries again.
@@ -249,7 +256,6 @@ waiting<void> push_attempts::remove(push_registration x) {
   auto call = services_.call();
   [[maybe_unused]] const auto done
     = co_await remove_registration(call, std::move(x));
-  --removals_;
 }
 
 waiting<void>

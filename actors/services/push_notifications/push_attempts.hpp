@@ -32,8 +32,11 @@ public:
   waiting<void> test(std::string uid,
                      reply_ptr<std::vector<tested_device>> answer);
 
+  /// Waits for the responses to the running requests, and for their effects.
+  waiting<void> settle(settling& wait) const;
+
   bool is_idle() const {
-    return running_.empty() && removals_ == 0;
+    return running_.empty() && removals_.size() == 0;
   }
 
   std::size_t waiting_bytes() const {
@@ -82,7 +85,7 @@ private:
   /// The hosts of Web Push that have accepted a push.
   std::set<std::string> working_hosts_;
   std::uint64_t last_number_ = 0;
-  std::size_t removals_ = 0;
+  open_work removals_;
   std::minstd_rand random_;
 };
 

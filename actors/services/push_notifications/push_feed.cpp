@@ -44,6 +44,7 @@ void push_feed::step(bool stopping) {
   publish_stats();
   if (checking_)
     return;
+  ++rounds_;
   take_changes();
   const auto now_ms = services_.feeds.steady_ms();
   if (stopping && !stop_ms_) {
@@ -63,6 +64,32 @@ void push_feed::step(bool stopping) {
   }
   checking_ = true;
   services_.feeds.loop->start(check_and_send(std::move(all)));
+}
+
+/// A round takes the changes, and shows that the running check has ended. A
+/// check passes a push to the retries if its provider has no free request.
+waiting<void> push_feed::settle(settling& wait) {
+  const auto* lag = "pushes that are due";
+  const auto now_ms = services_.feeds.steady_ms;
+  co_await wait.until_risen(lag, rounds_);
+  co_await intake_.settle(wait);
+  co_await wait.until_taken(lag, [&] { return pacer_.late_ms(now_ms()); });
+  const auto noted_ms = now_ms();
+  co_await wait.until(lag, [&] { return !shown_.has_due(noted_ms); });
+  co_await wait.until_risen(lag, rounds_);
+  co_await wait.until_taken(lag, [&] { return retries_late_ms(); });
+  co_await wait.until_risen(lag, rounds_);
+  co_await attempts_.settle(wait);
+  wait.note_postponed(pacer_.has_messages() || attempts_.waiting_bytes() != 0
+                      || checking_ || !attempts_.is_idle()
+                      || shown_.has_due(now_ms() + shown_pushes::soon_ms));
+}
+
+std::int64_t push_feed::retries_late_ms() const {
+  std::int64_t res = 0;
+  for (std::size_t i = 0; i < services_.stats->late_ms.size(); ++i)
+    res = std::max(res, attempts_.late_ms(static_cast<push_provider>(i)));
+  return res;
 }
 
 void push_feed::publish_stats() const {

@@ -22,6 +22,7 @@ public:
   /// When it is `stopping`, the pushes do not wait for their delay or interval.
   /// The position then passes them, and the next start repeats none.
   void step(bool stopping) override;
+  waiting<void> settle(settling& wait) override;
 
   bool started() const override {
     return intake_.positions().started();
@@ -37,6 +38,7 @@ public:
   }
 
 private:
+  std::int64_t retries_late_ms() const;
   void publish_stats() const;
   void take_changes();
   std::vector<chat_push> take_due();
@@ -53,6 +55,8 @@ private:
   /// halves the size, until the pushes of the other groups pass.
   std::size_t batch_size_ = fetch_push_facts::questions_max;
   bool checking_ = false;
+  /// The number of steps in which no check was running.
+  std::uint64_t rounds_ = 0;
   /// Once the feed is stopping, no check starts after this time.
   std::optional<std::int64_t> stop_ms_;
   /// The pushes whose check has failed during the stop. They hold the position.

@@ -94,6 +94,7 @@ void push_intake::step(bool stopping) {
   log_.step(stopping, has_room);
   if (stopping || !has_room)
     return;
+  ++rounds_;
   const auto now_ms = services_.feeds.steady_ms();
   if (auto due = streams_.take_due(now_ms, streams_at_once); !due.empty()) {
     ++reads_;
@@ -106,6 +107,18 @@ void push_intake::step(bool stopping) {
     ++reads_;
     services_.feeds.loop->start(add_page_of(*std::move(due)));
   }
+}
+
+/// The first round looks at the streams that have ended, and the second one
+/// follows that read.
+waiting<void> push_intake::settle(settling& wait) {
+  const auto lag = webhooks::lag_of(mode_.which);
+  co_await wait.until_ended(lag, reactions_);
+  co_await log_.settle(wait);
+  co_await wait.until_risen(lag, rounds_, 2);
+  co_await wait.until_taken(
+    lag, [this] { return arrived_.late_ms(services_.feeds.steady_ms()); });
+  wait.note_postponed(waiting_bytes() != 0 || !large_.empty());
 }
 
 /// The rest of a log is no backlog after its group has got another leader.
@@ -298,17 +311,15 @@ void push_intake::on_reaction(command::reaction_put x) {
       || !services_.feeds.leads(
         services_.call().group_of(data_owner::channel(x.channel))))
     return;
-  if (reactions_ == open_reactions_max || !pacer_.has_room())
+  if (reactions_.size() == open_reactions_max || !pacer_.has_room())
     return services_.stats->add(skip_cause::overflow);
-  ++reactions_;
-  services_.feeds.loop->start(add_reaction(std::move(x)));
+  services_.feeds.loop->start(reactions_.track(add_reaction(std::move(x))));
 }
 
 waiting<void> push_intake::add_reaction(command::reaction_put x) {
   auto call = services_.call();
   history_request query{{x.channel, x.seq, x.seq, 1}, {}};
   const auto found = co_await call.read_local(std::move(query));
-  --reactions_;
   if (!found)
     co_return services_.stats->add(skip_cause::unavailable);
   if (found->messages.empty())

@@ -33,6 +33,9 @@ public:
 
   void step(bool stopping);
 
+  /// Waits until the messages and reactions up to now are in the pacer.
+  waiting<void> settle(settling& wait);
+
   /// Takes a reaction that this node has applied. Reactions have no position,
   /// so a change of the leader can lose their pushes.
   void on_reaction(command::reaction_put x);
@@ -93,9 +96,11 @@ private:
   /// The time of the newest message that was read, if more follow it.
   /// Units: ms since 1970.
   std::optional<std::int64_t> read_to_ms_;
-  std::size_t reactions_ = 0;
+  open_work reactions_;
   /// The number of running reads of members and streams.
   std::size_t reads_ = 0;
+  /// The number of steps in which no such read was running.
+  std::uint64_t rounds_ = 0;
 };
 
 } // namespace jindou::actors::device_push

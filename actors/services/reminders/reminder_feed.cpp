@@ -51,12 +51,39 @@ void reminder_feed::step(bool stopping) {
          && tasks_ < window_.size()) {
     auto [group, uid] = queue_.take();
     if (!feeds.leads(group)) {
-      taken_.erase(uid);
+      release(uid);
       continue;
     }
     ++tasks_;
     feeds.loop->start(run_task(std::move(uid)));
   }
+}
+
+/// A running look may have begun before the intake has written its rows. A task
+/// moves the due time of its rows before it sends their request.
+waiting<void> reminder_feed::settle(settling& wait) {
+  const auto& feeds = services_.feeds;
+  const auto* lag = "reminders that are due";
+  const auto paused = [&] { return !pace_.may_send(feeds.steady_ms()); };
+  co_await intake_.settle(wait);
+  const auto noted_ms = feeds.now_ms();
+  const auto looks = looks_ + (looking_ ? 2 : 1);
+  const auto passed = [&] {
+    if (looks_ >= looks && !has_due_row(noted_ms))
+      return true;
+    if (looks_ < looks || taken_.empty())
+      looked_ms_ = 0;
+    return false;
+  };
+  co_await wait.until(lag, passed, paused);
+  co_await wait.until_ended(lag, users_, paused);
+  wait.note_postponed(has_due_row(INT64_MAX - 1));
+}
+
+bool reminder_feed::has_due_row(std::int64_t time_ms) const {
+  return std::ranges::any_of(groups_, [time_ms](const auto& x) {
+    return x.second.first_due_ms <= time_ms;
+  });
 }
 
 webhook_backlog reminder_feed::backlog() const {
@@ -91,8 +118,10 @@ void reminder_feed::look() {
              || !feeds.log_ends_at(group, known->second.applied))
       queries.push_back({group, static_cast<std::uint64_t>(now_ms)});
   }
-  if (queries.empty())
+  if (queries.empty()) {
+    ++looks_;
     return;
+  }
   looking_ = true;
   feeds.loop->start(read_due(std::move(queries)));
 }
@@ -103,6 +132,7 @@ reminder_feed::read_due(std::vector<fetch_due_reminders> queries) {
   call.tolerate_lag({});
   const auto found = co_await call.read_all(queries);
   looking_ = false;
+  ++looks_;
   for (std::size_t i = 0; i < queries.size(); ++i) {
     if (!found[i])
       continue;
@@ -119,8 +149,15 @@ reminder_feed::read_due(std::vector<fetch_due_reminders> queries) {
 }
 
 void reminder_feed::enqueue(const std::string& source, due_queue::entry x) {
-  if (taken_.insert(x.uid).second)
-    queue_.add(source, std::move(x));
+  if (taken_.contains(x.uid))
+    return;
+  taken_.emplace(x.uid, users_.begin());
+  queue_.add(source, std::move(x));
+}
+
+void reminder_feed::release(const std::string& uid) {
+  if (const auto found = taken_.extract(uid))
+    users_.end(found.mapped());
 }
 
 /// A rejection delays only its own request.
@@ -128,7 +165,7 @@ waiting<void> reminder_feed::run_task(std::string uid) {
   const auto began_ms = services_.feeds.steady_ms();
   const auto done = co_await remind_user(services_, window_, uid);
   --tasks_;
-  taken_.erase(uid);
+  release(uid);
   note_wait(uid, done.dropped_chats == 0 ? done.waits_since_ms : 0);
   note_causes(uid, done, began_ms);
   if (done.store_failed

@@ -20,6 +20,7 @@ public:
                 const std::vector<log_cursor>& at_start);
 
   void step(bool stopping) override;
+  waiting<void> settle(settling& wait) override;
 
   bool started() const override {
     return intake_.positions().started();
@@ -47,6 +48,8 @@ private:
   };
 
   void look();
+  bool has_due_row(std::int64_t time_ms) const;
+  void release(const std::string& uid);
   void enqueue(const std::string& source, due_queue::entry x);
   waiting<void> read_due(std::vector<fetch_due_reminders> queries);
   waiting<void> run_task(std::string uid);
@@ -63,9 +66,12 @@ private:
   /// It has at most one page of each group.
   due_queue queue_;
   /// The users who are in the queue or have a task.
-  std::set<std::string> taken_;
+  std::map<std::string, open_work::number> taken_;
+  open_work users_;
   std::size_t tasks_ = 0;
   bool looking_ = false;
+  /// The number of looks that have ended.
+  std::uint64_t looks_ = 0;
   /// The times of the last look and of the last end of a task, on the steady
   /// clock.
   std::int64_t looked_ms_ = 0;

@@ -68,6 +68,15 @@ void reminder_intake::step(bool stopping) {
                           open_chats_max - open_chats_));
 }
 
+waiting<void> reminder_intake::settle(settling& wait) {
+  const auto* lag = "unread messages that are not noted yet";
+  co_await log_.settle(wait);
+  co_await wait.until_taken(
+    lag, [this] { return pacer_.late_ms(services_.feeds.steady_ms()); });
+  co_await wait.until_ended(lag, stores_);
+  wait.note_postponed(pacer_.has_messages());
+}
+
 std::int64_t reminder_intake::lag_ms() const {
   const auto now_ms = services_.feeds.steady_ms();
   return last_failure_ms_ && now_ms - *last_failure_ms_ < failure_series_gap_ms
@@ -92,7 +101,8 @@ void reminder_intake::start(chat_list all) {
       services_.totals->invalid_ids += x.all.size();
       finish(std::move(x), errc::none);
     } else if (x.failed_reads > 0) {
-      services_.feeds.loop->start(store(chat_list{std::move(x)}));
+      services_.feeds.loop->start(
+        stores_.track(store(chat_list{std::move(x)})));
     } else {
       groups.push_back(call.group_of(data_owner::user(x.uid)));
       fresh.push_back(std::move(x));
@@ -104,7 +114,7 @@ void reminder_intake::start(chat_list all) {
     some.reserve(places.size());
     for (const auto i : places)
       some.push_back(std::move(fresh[i]));
-    services_.feeds.loop->start(store(std::move(some)));
+    services_.feeds.loop->start(stores_.track(store(std::move(some))));
   }
 }
 

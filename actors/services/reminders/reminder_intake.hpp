@@ -14,6 +14,9 @@ public:
 
   void step(bool stopping);
 
+  /// Waits until the rows have the messages that are due now.
+  waiting<void> settle(settling& wait);
+
   bool is_idle() const {
     return open_chats_ == 0 && log_.is_idle();
   }
@@ -40,6 +43,7 @@ private:
   device_push::push_intake log_;
   /// The number of chats that have left the pacer and are not finished.
   std::size_t open_chats_ = 0;
+  open_work stores_;
   /// The first and the last failure of the current series, on the steady clock.
   std::int64_t first_failure_ms_ = 0;
   std::optional<std::int64_t> last_failure_ms_;

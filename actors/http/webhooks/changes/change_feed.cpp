@@ -47,6 +47,19 @@ void change_feed::step(bool stopping) {
   }
 }
 
+waiting<void> change_feed::settle(settling& wait) {
+  const auto is_paused = [this](group_id group) {
+    return !pace_.may_send(services_.steady_ms()) || groups_[group].blocked;
+  };
+  co_await wait.until(lag_of(which_), [&] {
+    auto behind = positions_.groups_behind(wait);
+    wait.note_postponed(std::erase_if(behind, is_paused) != 0);
+    for (const auto group : behind)
+      groups_[group].next_read_ms = 0;
+    return behind.empty();
+  });
+}
+
 webhook_backlog change_feed::backlog() const {
   webhook_backlog res{positions_.entries_behind()};
   for (const auto& [group, x] : groups_)

@@ -26,6 +26,7 @@ public:
               const std::vector<log_cursor>& at_start);
 
   void step(bool stopping) override;
+  waiting<void> settle(settling& wait) override;
 
   bool started() const override {
     return positions_.started();

@@ -53,6 +53,23 @@ void notify_feed::step(bool stopping) {
   }
 }
 
+waiting<void> notify_feed::settle(settling& wait) {
+  const auto is_paused = [this](group_id group) {
+    const auto now = services_.steady_ms();
+    const auto x = unreported_.find(group);
+    return !pace_.may_send(now)
+           || (x != unreported_.end() && !x->second.pause.over(now));
+  };
+  co_await wait.until(lag_of(which_), [&] {
+    auto behind = positions_.groups_behind(wait);
+    wait.note_postponed(std::erase_if(behind, is_paused) != 0);
+    if (!behind.empty())
+      next_look_ms_ = next_push_ms_ = 0;
+    return behind.empty();
+  });
+  wait.note_postponed(backlog().channels_held != 0);
+}
+
 webhook_backlog notify_feed::backlog() const {
   webhook_backlog res{positions_.entries_behind()};
   auto now = services_.now_ms();

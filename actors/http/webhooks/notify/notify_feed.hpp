@@ -24,6 +24,7 @@ public:
               const std::vector<log_cursor>& at_start, skipped_list& skipped);
 
   void step(bool stopping) override;
+  waiting<void> settle(settling& wait) override;
 
   bool started() const override {
     return positions_.started();

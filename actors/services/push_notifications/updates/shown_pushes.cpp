@@ -53,7 +53,6 @@ std::vector<chat_push> shown_pushes::take_due(push_time now, std::size_t most) {
 }
 
 void shown_pushes::hurry(std::int64_t now_ms) {
-  constexpr std::int64_t soon_ms = 60'000;
   for (auto x = all_.begin(); x != all_.end(); ++x)
     if (const auto due = x->due; due && (*due)->first <= now_ms + soon_ms) {
       x->not_before_ms = 0;

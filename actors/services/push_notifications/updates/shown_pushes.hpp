@@ -39,7 +39,15 @@ public:
   /// unless there is a new reason.
   std::vector<chat_push> take_due(push_time now, std::size_t most);
 
-  /// Lets the updates that wait for at most a minute become due now.
+  /// An entry is also due when its message expires, which can be days ahead.
+  static constexpr std::int64_t soon_ms = 60'000;
+
+  /// True if an update is due at that time.
+  bool has_due(std::int64_t time_ms) const {
+    return !due_.empty() && due_.begin()->first <= time_ms;
+  }
+
+  /// Lets the updates that wait for at most `soon_ms` become due now.
   void hurry(std::int64_t now_ms);
 
   /// Lets an update from `take_due` wait again.

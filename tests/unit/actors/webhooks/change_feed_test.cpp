@@ -108,4 +108,14 @@ TEST_F(change_feed_test, saves_its_position_where_retention_does_not_look) {
     EXPECT_FALSE(name.starts_with("webhook ")) << name;
 }
 
+TEST_F(change_feed_test, settles_before_its_interval_and_without_its_back_end) {
+  start();
+  store_edited(1, {"a"});
+  EXPECT_EQ(settle(), "done");
+  EXPECT_EQ(delivered(), texts{"a"});
+  status = 503;
+  store_edited(2, {"b"});
+  EXPECT_EQ(settle(), "postponed");
+}
+
 } // namespace jindou::actors::webhooks

@@ -1,6 +1,52 @@
 #include "tests/unit/actors/webhooks/feed_world.hpp"
 
+#include <boost/asio/post.hpp>
+#include <boost/asio/use_awaitable.hpp>
+
 namespace jindou::actors::webhooks {
+
+namespace {
+
+/// A loop whose timers only yield, and move its clock.
+class yielding_gate final : public loop_gate {
+public:
+  clock::time_point now() const override {
+    return now_;
+  }
+
+  std::unique_ptr<loop_timer> make_timer(clock::time_point deadline) override {
+    now_ = deadline;
+    return std::make_unique<timer>();
+  }
+
+  void post(std::function<void()>) override {
+    // nop
+  }
+
+  void post_after(std::chrono::nanoseconds, std::function<void()>) override {
+    // nop
+  }
+
+  void start(waiting<void>) override {
+    // nop
+  }
+
+private:
+  struct timer final : loop_timer {
+    waiting<void> wait() override {
+      co_await boost::asio::post(co_await boost::asio::this_coro::executor,
+                                 boost::asio::use_awaitable);
+    }
+
+    void cancel() override {
+      // nop
+    }
+  };
+
+  clock::time_point now_;
+};
+
+} // namespace
 
 feed_world::feed_world() : node_port(std::make_shared<slot_map>()) {
   services.stats = std::make_shared<metrics>();
@@ -128,6 +174,25 @@ void feed_world::pass(std::int64_t ms) {
     if (now >= end)
       return;
   }
+}
+
+std::string feed_world::settle() {
+  settle_goal goal{loop_gate::clock::time_point{std::chrono::seconds{1}}};
+  for (const auto& [group, x] : logs)
+    goal.applied[group] = x.entries.size();
+  settling wait{std::make_shared<yielding_gate>(), goal};
+  // What the feed does after the response must not count.
+  auto taken_then = taken;
+  const auto run = [&]() -> waiting<void> {
+    co_await tested->settle(wait);
+    taken_then = taken;
+  };
+  services.loop->start(run());
+  pass(0);
+  EXPECT_EQ(taken, taken_then);
+  if (!wait.result().lag.empty())
+    return wait.result().lag;
+  return wait.result().has_postponed ? "postponed" : "done";
 }
 
 feed_world::texts feed_world::delivered() const {

@@ -46,6 +46,10 @@ protected:
   /// Advances the clock by `ms` and runs all resulting work.
   void pass(std::int64_t ms);
 
+  /// Runs `feed::settle` while the clock of the feed stands still. Returns
+  /// "done", "postponed", or what lags.
+  std::string settle();
+
   /// Lets the feed finish its work, and returns its reads in the next minute.
   std::size_t reads_while_idle() {
     pass(5'000);

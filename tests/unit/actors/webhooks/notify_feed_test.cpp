@@ -231,4 +231,24 @@ TEST_F(notify_feed_test, skips_messages_stored_while_it_was_disabled) {
   EXPECT_EQ(requests, 0U);
 }
 
+TEST_F(notify_feed_test, settles_before_its_interval_and_without_its_back_end) {
+  start();
+  store(1, "a");
+  EXPECT_EQ(settle(), "done");
+  EXPECT_EQ(delivered(), texts{"a"});
+  status = hang;
+  store(2, "b");
+  EXPECT_EQ(settle(), "the events of msg.notify");
+  hanging.at(0)({});
+  EXPECT_EQ(settle(), "postponed");
+}
+
+TEST_F(notify_feed_test, settles_without_the_groups_of_other_leaders) {
+  start();
+  logs[2].led = false;
+  store(2, "b");
+  EXPECT_EQ(settle(), "done");
+  EXPECT_EQ(requests, 0U);
+}
+
 } // namespace jindou::actors::webhooks

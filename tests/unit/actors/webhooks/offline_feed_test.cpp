@@ -423,4 +423,16 @@ TEST_F(offline_feed_test, retries_an_edited_message_but_not_a_deleted_one) {
   EXPECT_EQ(tested->backlog().lag_ms, 0);
 }
 
+TEST_F(offline_feed_test, settles_when_each_report_has_had_a_response) {
+  store(1, "a");
+  add_unlogged("typing", 0);
+  EXPECT_EQ(settle(), "done");
+  EXPECT_EQ(delivered(), (texts{"typing", "a"}));
+  status = hang;
+  store(2, "b");
+  EXPECT_EQ(settle(), "the events of msg.offline");
+  hanging.at(0)({});
+  EXPECT_EQ(settle(), "postponed");
+}
+
 } // namespace jindou::actors::webhooks

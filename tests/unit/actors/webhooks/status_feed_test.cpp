@@ -141,4 +141,17 @@ TEST_F(status_feed_test, posts_all_at_once_when_it_stops) {
   EXPECT_TRUE(tested->drained());
 }
 
+TEST_F(status_feed_test, settles_before_its_interval_and_without_its_back_end) {
+  change("a", true);
+  pass(0);
+  change("b", true);
+  EXPECT_EQ(settle(), "done");
+  EXPECT_EQ(delivered().size(), 2U);
+  status = hang;
+  change("c", true);
+  EXPECT_EQ(settle(), "the events of user.onlinestatus");
+  hanging.at(0)({});
+  EXPECT_EQ(settle(), "postponed");
+}
+
 } // namespace jindou::actors::webhooks
