@@ -12,6 +12,7 @@
 #include "actors/pools/pusher/pusher_pool.hpp"
 #include "actors/pools/user/user_directory.hpp"
 #include "actors/services/supervision/service_status.hpp"
+#include "actors/services/supervision/settling.hpp"
 #include "actors/sessions/presence/online_users.hpp"
 #include "actors/sessions/session_table.hpp"
 #include "messages/actors.hpp"
@@ -111,6 +112,12 @@ struct node_parts {
   std::function<search_status()> search = [] { return search_status{}; };
   std::function<std::vector<service_report>()> services
     = [] { return std::vector<service_report>{}; };
+  /// See `service_host::settle`.
+  std::function<void(service_id, settle_goal, reply_ptr<settle_result>)>
+    settle_service;
+  /// See `gateway::hold_until_read`.
+  std::function<void(const std::shared_ptr<void>&)> hold_until_read
+    = [](const auto&) {};
   /// Lists or deletes quarantined events, which were saved for inspection
   /// because their handler failed twice.
   std::function<void(quarantine_order_ptr)> quarantine;

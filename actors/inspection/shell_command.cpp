@@ -98,6 +98,7 @@ registry all_commands(const node_parts& of) {
   add_revocations_command(all, of);
   add_quarantine_command(all, of);
   add_services_command(all, of);
+  add_settle_command(all, of);
   add_busy_command(all, of);
   add_webhooks_command(all, of);
   add_backups_command(all, of);

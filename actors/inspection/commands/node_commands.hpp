@@ -29,6 +29,9 @@ void add_search_command(registry& to, const node_parts& of);
 /// Adds the `services` command.
 void add_services_command(registry& to, const node_parts& of);
 
+/// Adds the `settle` command.
+void add_settle_command(registry& to, const node_parts& of);
+
 /// Adds the `busy` command.
 void add_busy_command(registry& to, const node_parts& of);
 

@@ -224,6 +224,9 @@ inspection::node_parts node::impl::node_parts_of() {
   x.actions = actions_;
   x.watching = watch_;
   x.services = service_reports_;
+  x.settle_service
+    = std::bind_front(&actors::service_host::settle, &*services_);
+  x.hold_until_read = [this](auto& held) { gateway_->hold_until_read(held); };
   x.ask_status = status_function(*system_);
   add_replica_parts(x, *replicas_);
   add_file_parts(x, file_status_);

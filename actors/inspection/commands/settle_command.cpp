@@ -1,0 +1,182 @@
+// The command `settle`. It asks the parts of this node in the order in which
+// work flows, so each part notes its position when the earlier ones have handed
+// everything on.
+
+#include "actors/inspection/commands/node_commands.hpp"
+#include "actors/inspection/commands/pool_positions.hpp"
+#include "actors/inspection/port/survey.hpp"
+#include "actors/inspection/shell_call.hpp"
+
+#include <algorithm>
+#include <chrono>
+
+namespace jindou::actors::inspection {
+
+namespace {
+
+using namespace std::chrono_literals;
+
+/// A shell command has 5 seconds in all.
+constexpr std::chrono::milliseconds settle_time_max = 4s;
+
+/// A service needs this time after the deadline to say what lags.
+constexpr std::chrono::milliseconds lag_report_time = 500ms;
+
+class settle_run {
+public:
+  explicit settle_run(const shell_call& call)
+      : of_(call.of),
+        asked_(call.asked),
+        goal_{now() + asked_.time("for", settle_time_max)} {
+    res_.columns
+      = {{"part"}, {"state"}, {"waited", kind::duration}, {"waits_for"}};
+  }
+
+  waiting<table> run() {
+    // What clients have sent.
+    co_await pool("input", note_input);
+    co_await pool("users", note_users);
+    co_await pool("channels", note_channels);
+    co_await service(service_id::marks);
+    co_await groups();
+    // What the applied entries mean for the clients.
+    co_await service(service_id::notices);
+    co_await service(service_id::watching);
+    co_await pool("channels", note_channels);
+    co_await pool("channels", note_gathered);
+    co_await pool("pushers", note_pushers);
+    co_await pool("outboxes", note_outboxes);
+    // What they mean for other servers.
+    co_await links();
+    co_await service(service_id::webhooks);
+    co_await service(service_id::push);
+    co_await service(service_id::reminders);
+    res_.facts.insert(res_.facts.begin(), {"settled", lags() ? "no" : "yes"});
+    co_return std::move(res_);
+  }
+
+private:
+  loop_gate::clock::time_point now() const {
+    return asked_.loop->now();
+  }
+
+  bool lags() const {
+    return res_.end != outcome::ok;
+  }
+
+  /// A part that was asked twice has one row.
+  void add_row(std::string_view part, const settle_result& x) {
+    const auto began = std::exchange(part_began_, now());
+    const auto waited = waited_[part] += part_began_ - began;
+    const auto* state = x.has_postponed ? "postponed" : "done";
+    std::erase_if(res_.rows, [part](auto& row) { return row[0] == part; });
+    res_.rows.push_back({std::string{part}, x.lag.empty() ? state : "lags",
+                         digits(waited), x.lag});
+    if (x.lag.empty())
+      return;
+    res_.end = outcome::unhealthy;
+    res_.facts.push_back({"lags", std::string{part}});
+    res_.notes.emplace_back("The later parts were not checked.");
+  }
+
+  waiting<void> pool(std::string_view part,
+                     lag_finder (*note)(const node_parts&)) {
+    if (lags())
+      co_return;
+    const auto find_lag = note(of_);
+    settle_result res;
+    settling wait{asked_.loop, {goal_.deadline}};
+    co_await wait.until(std::string{part},
+                        [&] { return (res.lag = find_lag()).empty(); });
+    add_row(part, res);
+  }
+
+  waiting<void> service(service_id id) {
+    if (lags())
+      co_return;
+    const auto state = of_.services().at(static_cast<std::size_t>(id)).state;
+    if (state == service_state::off)
+      co_return;
+    settle_result res{"the service, which is " + std::string{to_string(state)}};
+    if (state == service_state::running) {
+      const pending_replies<settle_result> replies{
+        asked_.loop, goal_.deadline + lag_report_time, 1};
+      of_.settle_service(id, goal_, replies.reply());
+      const auto got = co_await replies.one();
+      res = got ? *got : settle_result{"a response of the service"};
+    }
+    add_row(row_of(id).name, res);
+  }
+
+  /// The applier responds when it has handed on all that it applied before.
+  waiting<void> groups() {
+    if (lags())
+      co_return;
+    node_call call{*of_.port, asked_.loop, goal_.deadline - now()};
+    const auto owners = all_groups(call);
+    if (!co_await call.catch_up(owners))
+      co_return add_row("groups", {lag_of_barrier(call, owners)});
+    log_page_request query;
+    for (const auto owner : call.data_groups())
+      query.page.cursors.push_back(
+        {.group = call.group_of(owner), .wanted = false});
+    const auto page = co_await call.read_local(std::move(query));
+    if (page)
+      for (const auto& x : page->cursors)
+        goal_.applied[x.group] = x.applied;
+    add_row("groups", {page ? "" : "the applier"});
+  }
+
+  static std::string lag_of_barrier(const node_call& call,
+                                    const data_owners& owners) {
+    for (const auto owner : owners)
+      if (!call.has_read_lease(owner))
+        return "a leader of Raft group " + std::to_string(call.group_of(owner));
+    return "the entries that the cluster has committed";
+  }
+
+  /// A response shows that a member has got what this node has sent before,
+  /// such as typing notices. A silent member is down, and is not waited for.
+  waiting<void> links() {
+    if (lags() || !of_.relay)
+      co_return;
+    const pending_replies<bool> replies{asked_.loop, goal_.deadline, 1};
+    survey(of_, asked_.later, same_line(current_members(of_), "version"),
+           [to = replies.receiver()](const std::vector<node_answer>& all) {
+             to(std::ranges::any_of(all, &node_answer::silent));
+           });
+    const auto has_silent = co_await replies.one();
+    add_row("links", {has_silent ? "" : "the responses of the members",
+                      has_silent && *has_silent});
+  }
+
+  const node_parts& of_;
+  const request& asked_;
+  settle_goal goal_;
+  loop_gate::clock::time_point part_began_ = now();
+  std::map<std::string_view, std::chrono::nanoseconds> waited_;
+  table res_;
+};
+
+waiting<table> settle_node(shell_call& call) {
+  settle_run x{call};
+  co_return co_await x.run();
+}
+
+} // namespace
+
+void add_settle_command(registry& to, const node_parts& of) {
+  shell_command x;
+  x.name = x.example = "settle";
+  x.sentence = "Wait until this node has done its work up to now, such as "
+               "pushes and webhooks, or name the part that lags";
+  x.options = {{.name = "for",
+                .is = option::type::time,
+                .min = std::chrono::nanoseconds{10ms}.count(),
+                .max = std::chrono::nanoseconds{settle_time_max}.count(),
+                .sentence = "The longest wait (default: 4s)"}};
+  x.run = as_call(of, settle_node);
+  to.add(std::move(x));
+}
+
+} // namespace jindou::actors::inspection
