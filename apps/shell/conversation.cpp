@@ -33,6 +33,11 @@ int complain(int code, const std::string& why) {
   return code;
 }
 
+/// Ctrl-C ends a wait with the error of a timeout, which would mislead.
+int complain_unless_interrupted(int code, const std::string& why) {
+  return interrupted() ? exit_code::interrupted : complain(code, why);
+}
+
 int code_of(outcome x) {
   switch (x) {
   case outcome::ok:
@@ -96,7 +101,7 @@ int conversation::open() {
       "look.secret from the node's data directory.");
   auto link = node_link::open(settings_.at, settings_.files);
   if (!link)
-    return complain(exit_code::cannot_connect, link.error());
+    return complain_unless_interrupted(exit_code::cannot_connect, link.error());
   link_ = *std::move(link);
   return choose_secret(named ? read_secret_file(settings_.secret_file)
                              : search_secrets(settings_.folders));
@@ -108,7 +113,7 @@ int conversation::choose_secret(const secret_search& all) {
     secret_ = x.text;
     auto said = ask("version", false);
     if (!said)
-      return complain(exit_code::failed, said.error());
+      return complain_unless_interrupted(exit_code::failed, said.error());
     // The node rejects `version` for a moderator, and then names that role.
     if (said->end != outcome::refused || !said->facts.empty()) {
       node_summary_ = summary_of_node(*said);
@@ -140,7 +145,7 @@ node_link::answer conversation::ask(const std::string& line, bool complete) {
   x.who = who_;
   x.line = line;
   x.complete = complete;
-  return link_->ask(x, interrupted);
+  return link_->ask(x);
 }
 
 // -- running commands ---------------------------------------------------------

@@ -1,16 +1,22 @@
 #include "apps/shell/first_look.hpp"
 
+#include "apps/shell/patience.hpp"
+#include "messages/basics/result.hpp"
+
 #include <array>
 #include <cerrno>
 #include <chrono>
 #include <fcntl.h>
+#include <future>
 #include <memory>
 #include <netdb.h>
 #include <poll.h>
 #include <string_view>
 #include <sys/socket.h>
 #include <system_error>
+#include <thread>
 #include <unistd.h>
+#include <utility>
 
 namespace jindou::shell {
 
@@ -69,11 +75,38 @@ public:
 private:
   bool wait(short what, milliseconds limit) const {
     pollfd x{fd_, what, 0};
-    return ::poll(&x, 1, static_cast<int>(limit.count())) > 0;
+    return wait_in_steps(limit, [&] {
+      return ::poll(&x, 1, static_cast<int>(wait_step.count())) > 0;
+    });
   }
 
   int fd_;
 };
+
+using resolved = result<std::shared_ptr<addrinfo>, std::string>;
+
+resolved look_up(const address& at) {
+  addrinfo wanted{};
+  wanted.ai_socktype = SOCK_STREAM;
+  addrinfo* found = nullptr;
+  auto port = std::to_string(at.port);
+  auto fault = ::getaddrinfo(at.host.c_str(), port.c_str(), &wanted, &found);
+  if (fault != 0)
+    return std::string{::gai_strerror(fault)};
+  return std::shared_ptr<addrinfo>{found, ::freeaddrinfo};
+}
+
+/// A DNS lookup cannot be cancelled, so it runs on a thread of its own.
+resolved resolve(const address& at) {
+  std::packaged_task<resolved(const address&)> task{look_up};
+  auto found = task.get_future();
+  std::thread{std::move(task), at}.detach();
+  if (wait_in_steps(silence_max, [&] {
+        return found.wait_for(wait_step) == std::future_status::ready;
+      }))
+    return found.get();
+  return "the DNS server has not responded" + for_too_long();
+}
 
 std::string unreachable(const std::string& where, int error) {
   // The stop hook of the Helm chart searches for the first three words.
@@ -97,41 +130,35 @@ std::string identify_server(const tcp_socket& peer, const std::string& where) {
     = ". Use the address in the node's inspection.addr (port 5301 by default).";
   std::string received;
   auto got = peer.read(received, 1s);
-  if (got == read_result::something && received.front() == '\0')
-    return {}; // A CAF server sends its handshake first.
-  if (got == read_result::something)
-    return where + " uses another protocol" + other;
   if (got == read_result::nothing) {
+    // An HTTP server waits for a request. A slow node ignores this one, because
+    // it is shorter than a header of CAF.
     peer.write("GET / HTTP/1.0\r\n\r\n");
-    got = peer.read(received, 500ms);
+    got = peer.read(received, silence_max);
   }
+  if (received.starts_with('\0'))
+    return {}; // A CAF server begins with its handshake.
   if (received.starts_with("HTTP/"))
     return where + " is an HTTP server" + other;
+  if (got == read_result::something)
+    return where + " uses another protocol" + other;
   if (got == read_result::end)
     return where
            + " closes the connection. It requires TLS (--cert, --key, --ca), "
              "has too many shell connections, or is not a shell port"
            + other;
-  return where
-         + " accepts the connection but sends nothing. The node is stopped or "
-           "hangs, or it requires TLS (--cert, --key, --ca).";
+  return where + " accepts the connection but sends nothing" + for_too_long()
+         + ". The node is stopped or hangs.";
 }
 
 } // namespace
 
 std::string first_look(const address& at, bool tls) {
-  addrinfo wanted{};
-  wanted.ai_socktype = SOCK_STREAM;
-  addrinfo* found = nullptr;
-  auto port = std::to_string(at.port);
-  auto fault = ::getaddrinfo(at.host.c_str(), port.c_str(), &wanted, &found);
-  if (fault != 0)
-    return "cannot resolve the host name '" + at.host
-           + "': " + ::gai_strerror(fault);
-  std::unique_ptr<addrinfo, decltype(&::freeaddrinfo)> all{found,
-                                                           ::freeaddrinfo};
-  tcp_socket peer{found->ai_family};
-  if (auto error = peer.connect(*found, 1s); error != 0)
+  const auto found = resolve(at);
+  if (!found)
+    return "cannot resolve the host name '" + at.host + "': " + found.error();
+  tcp_socket peer{(*found)->ai_family};
+  if (auto error = peer.connect(**found, silence_max); error != 0)
     return unreachable(to_string(at), error);
   return tls ? std::string{} : identify_server(peer, to_string(at));
 }

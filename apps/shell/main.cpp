@@ -59,7 +59,7 @@ constexpr const char* footer
     "Every command accepts --json, -o FORMAT and --watch INTERVAL.\n\n"
     "Exit codes: 0 success, 1 command failed, 2 wrong usage,\n"
     "3 cannot connect, 4 secret or command rejected, 5 node unhealthy or\n"
-    "`member can-stop` says no, 130 interrupted.\n";
+    "`member can-stop` or `settle` says no, 130 interrupted.\n";
 
 void add_options(CLI::App& app, arguments& to) {
   app.add_option("address", to.address,

@@ -2,21 +2,21 @@
 
 #include "actors/inspection/port/inspector.hpp"
 #include "actors/inspection/port/shell_port.hpp"
-#include "apps/exit_code.hpp"
 #include "apps/shell/first_look.hpp"
+#include "apps/shell/patience.hpp"
 
 #include <caf/actor_system.hpp>
 #include <caf/actor_system_config.hpp>
+#include <caf/io/basp_broker.hpp>
 #include <caf/io/middleman.hpp>
+#include <caf/io/network/default_multiplexer.hpp>
 #include <caf/openssl/all.hpp>
 #include <caf/scoped_actor.hpp>
 
-#include <cstdio>
-#include <cstdlib>
-#include <future>
+#include <atomic>
+#include <cstdint>
 #include <optional>
 #include <set>
-#include <thread>
 #include <tuple>
 #include <utility>
 #include <vector>
@@ -27,18 +27,64 @@ namespace {
 
 using namespace std::chrono_literals;
 
+/// The node limits the time of each command. This limit is only for a node that
+/// sends heartbeats although its commands hang.
+constexpr std::chrono::minutes command_time_max{2};
+
+/// A broker for CAF's network protocol (BASP) that shows if the node is alive.
+class counting_broker : public caf::io::basp_broker {
+public:
+  using basp_broker::basp_broker;
+
+  void handle_heartbeat() override {
+    ++heartbeats;
+  }
+
+  std::atomic<std::uint64_t> heartbeats{0};
+};
+
+counting_broker& broker_of(caf::io::middleman& x) {
+  return *caf::actor_cast<counting_broker*>(
+    x.named_broker<counting_broker>(caf::atom("BASP")));
+}
+
+class counting_middleman : public caf::io::middleman {
+public:
+  explicit counting_middleman(caf::actor_system& system)
+      : middleman(system), backend_(&system) {
+    // nop
+  }
+
+  caf::io::network::multiplexer& backend() override {
+    return backend_;
+  }
+
+  /// Creates our broker first, so that CAF does not create its default one.
+  void start() override {
+    broker_of(*this);
+    middleman::start();
+  }
+
+private:
+  caf::io::network::default_multiplexer backend_;
+};
+
 class link_config : public caf::actor_system_config {
 public:
   explicit link_config(const tls_files& files) {
     set("scheduler.policy", caf::atom("sharing"));
     set("scheduler.max-threads", std::size_t{1});
     set("middleman.workers", std::size_t{0});
-    // The connection counts as dead if the peer sends nothing for 3 s.
+    // The node closes a connection that stays silent.
     set("middleman.heartbeat-interval", caf::timespan{500ms});
-    set("middleman.connection-timeout", caf::timespan{3s});
+    // With a timeout of any length, CAF drops a new connection if a heartbeat
+    // is due before the first byte arrives.
+    set("middleman.connection-timeout", caf::timespan{0});
     set("middleman.app-identifiers",
         std::vector<std::string>{actors::inspection::app_identifier});
-    load<caf::io::middleman>();
+    // CAF takes ownership of the module.
+    module_factories.emplace_back(
+      [](caf::actor_system& system) { return new counting_middleman(system); });
     if (files.cert.empty())
       return;
     openssl_certificate = files.cert;
@@ -48,43 +94,20 @@ public:
   }
 };
 
-/// Exits the process if connecting takes too long. This is necessary because
-/// neither the DNS lookup nor CAF's connect can be cancelled.
-class watchdog {
-public:
-  explicit watchdog(std::string what)
-      : thread_([over = over_.get_future(), what = std::move(what)] {
-          if (over.wait_for(2'800ms) == std::future_status::ready)
-            return;
-          std::fprintf(stderr, "jindou-shell: %s\n", what.c_str());
-          std::fflush(nullptr);
-          std::_Exit(exit_code::cannot_connect);
-        }) {
-    // nop
-  }
-
-  watchdog(const watchdog&) = delete;
-
-  ~watchdog() {
-    over_.set_value();
-    thread_.join();
-  }
-
-private:
-  std::promise<void> over_;
-  std::thread thread_;
-};
-
 std::string cause_of(const caf::error& e, const caf::actor_system& system,
                      bool tls) {
+  if (e == caf::sec::incompatible_application_ids)
+    return "this port belongs to another program that uses CAF";
+  if (e == caf::sec::malformed_basp_message
+      || e == caf::sec::serializing_basp_payload_failed)
+    return "this port uses another protocol";
   if (tls)
     return "the TLS connection failed (" + system.render(e)
            + "). The node may not use TLS on this port, the certificates may "
              "come from different CAs, or one of them may have expired.";
-  if (e == caf::sec::incompatible_application_ids)
-    return "this port belongs to another program that uses CAF";
-  return "the node rejected the connection (" + system.render(e)
-         + "). The node and the shell may have different versions.";
+  return "the node closed the connection during the handshake ("
+         + system.render(e)
+         + "). It may be stopping, or have too many shell connections.";
 }
 
 } // namespace
@@ -94,8 +117,9 @@ struct node_link::inner {
     // nop
   }
 
-  /// Returns an error message, or an empty string on success.
-  std::string connect(const address& at, bool tls);
+  /// Returns an error message, or an empty string on success. Returns nothing
+  /// if the node stays silent.
+  std::optional<std::string> connect(const address& at, bool tls);
 
   link_config config;
   caf::actor_system system{config};
@@ -103,49 +127,57 @@ struct node_link::inner {
   bool lost = false;
 };
 
-std::string node_link::inner::connect(const address& at, bool tls) {
+std::optional<std::string> node_link::inner::connect(const address& at,
+                                                     bool tls) {
   caf::scoped_actor self{system};
   auto by = tls ? system.openssl_manager().actor_handle()
                 : system.middleman().actor_handle();
-  std::string why = "the node offers no shell service on this port";
-  self->request(by, 2s, caf::connect_atom::value, at.host, at.port)
-    .receive(
-      [&](const caf::node_id&, const caf::strong_actor_ptr& x,
+  self->send(by, caf::connect_atom::value, at.host, at.port);
+  std::optional<std::string> res;
+  const auto on_connected
+    = [&](const caf::node_id&, const caf::strong_actor_ptr& x,
           const std::set<std::string>& interface) {
-        if (x && system.assignable<inspector_actor>(interface))
-          inspector = caf::actor_cast<inspector_actor>(x);
-        else if (x)
-          why = "the node uses an incompatible shell protocol, because it has "
+        if (!x) {
+          res = "the node offers no shell service on this port";
+        } else if (!system.assignable<inspector_actor>(interface)) {
+          res = "the node uses an incompatible shell protocol, because it has "
                 "another version";
-      },
-      [&](const caf::error& e) { why = cause_of(e, system, tls); });
-  return inspector ? std::string{} : why;
+        } else {
+          inspector = caf::actor_cast<inspector_actor>(x);
+          res = "";
+        }
+      };
+  wait_in_steps(silence_max, [&] {
+    self->receive(
+      on_connected,
+      [&](const caf::error& e) { res = cause_of(e, system, tls); },
+      caf::after(wait_step) >> [] {});
+    return res.has_value();
+  });
+  return res;
 }
 
 result<std::unique_ptr<node_link>, std::string>
 node_link::open(const address& at, const tls_files& files) {
   auto tls = !files.cert.empty();
-  auto where = to_string(at);
-  watchdog limit{where
-                 + " cannot be reached: timeout after 3 s. The DNS server may "
-                   "not be responding."};
   if (auto problem = first_look(at, tls); !problem.empty())
     return problem;
-  std::string why;
-  // Try twice, for two reasons. CAF drops a connection if a heartbeat is due
-  // before its first byte arrives. Also, processes in two containers that share
-  // a network can get the same CAF node id. A new actor system gets a different
-  // id.
-  for (int i = 0; i < 2; ++i) {
+  // Try twice, because processes in two containers that share a network can get
+  // the same CAF node id. A new actor system gets a different id.
+  for (int attempt = 1;; ++attempt) {
     auto x = std::make_unique<inner>(files);
-    why = x->connect(at, tls);
-    if (why.empty())
+    const auto why = x->connect(at, tls);
+    if (x->inspector)
       return std::unique_ptr<node_link>{new node_link{std::move(x)}};
     // Leak the failed connection, because its destructor would wait for the
     // peer.
     std::ignore = x.release();
+    if (!why)
+      return to_string(at) + " sends nothing" + for_too_long()
+             + " during the handshake. The node is stopped or hangs.";
+    if (attempt == 2)
+      return to_string(at) + ": " + *why;
   }
-  return where + ": " + why;
 }
 
 node_link::node_link(std::unique_ptr<inner> x) : inner_(std::move(x)) {
@@ -158,18 +190,17 @@ bool node_link::lost() const {
   return inner_->lost;
 }
 
-node_link::answer node_link::ask(const actors::inspection::question& x,
-                                 const std::function<bool()>& given_up) {
-  // The shell waits longer than the node's own timeout for a command.
-  constexpr auto limit = 8s;
-  auto end = std::chrono::steady_clock::now() + limit;
+node_link::answer node_link::ask(const actors::inspection::question& x) {
   // Each request uses a new actor, so that a late response to an earlier
   // request is dropped.
   caf::scoped_actor self{inner_->system};
   self->monitor(inner_->inspector);
   self->send(inner_->inspector, encode(x));
   std::optional<answer> res;
-  while (!res)
+  const auto& heartbeats = broker_of(inner_->system.middleman()).heartbeats;
+  auto heard = heartbeats.load();
+  auto silence = 0ms;
+  wait_in_steps(command_time_max, [&] {
     self->receive(
       [&](const std::string& text) {
         res = actors::inspection::decode_table(text);
@@ -178,14 +209,17 @@ node_link::answer node_link::ask(const actors::inspection::question& x,
         inner_->lost = true;
         res = answer{"the node has closed the connection"};
       },
-      caf::after(100ms) >>
-        [&] {
-          if (given_up())
-            res = answer{"the request was cancelled"};
-          else if (std::chrono::steady_clock::now() > end)
-            res = answer{"the node does not answer"};
-        });
-  return *std::move(res);
+      caf::after(wait_step) >> [&] { silence += wait_step; });
+    if (const auto now = heartbeats.load(); std::exchange(heard, now) != now)
+      silence = 0ms;
+    return res || silence >= silence_max;
+  });
+  if (res)
+    return *std::move(res);
+  return "the node does not answer"
+         + (silence < silence_max ? ", although it is connected"
+                                  : ", and has sent nothing" + for_too_long())
+         + ". It may still run the command.";
 }
 
 } // namespace jindou::shell

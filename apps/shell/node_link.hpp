@@ -4,7 +4,6 @@
 #include "apps/shell/address.hpp"
 #include "messages/basics/result.hpp"
 
-#include <functional>
 #include <memory>
 #include <string>
 
@@ -23,7 +22,8 @@ class node_link {
 public:
   using answer = result<actors::inspection::table, std::string>;
 
-  /// Connects to a node. This takes at most 3 s.
+  /// Connects to a node. It gives up after `silence_max` without progress,
+  /// or on Ctrl-C.
   /// Errors: a message for the operator with the likely cause.
   static result<std::unique_ptr<node_link>, std::string>
   open(const address& at, const tls_files& files);
@@ -31,12 +31,12 @@ public:
   node_link(const node_link&) = delete;
   ~node_link();
 
-  /// Sends a request and waits for the response. It stops waiting after 8 s, or
-  /// when `given_up` returns true.
+  /// Sends a request, and waits for the response while the node sends
+  /// heartbeats. It gives up after `silence_max` without one, after 2 minutes
+  /// in all, or on Ctrl-C.
   /// Errors: a message for the operator that says why there is no response. If
   /// `lost` is true afterwards, the caller must open a new connection.
-  answer ask(const actors::inspection::question& x,
-             const std::function<bool()>& given_up);
+  answer ask(const actors::inspection::question& x);
 
   bool lost() const;
 

@@ -208,8 +208,8 @@ public:
   const port_state_ptr port;
 };
 
-/// A broker for CAF's network protocol (BASP) that also watches connections
-/// which have sent nothing. CAF's timeout starts only with the first message.
+/// A broker for CAF's network protocol (BASP) that closes silent connections.
+/// CAF's own timeout would start only with the first message.
 class sweeping_broker : public caf::io::basp_broker {
 public:
   using basp_broker::basp_broker;

@@ -27,7 +27,9 @@ public:
     set("scheduler.max-threads", std::size_t{1});
     set("middleman.workers", std::size_t{0});
     set("middleman.heartbeat-interval", caf::timespan{500ms});
-    set("middleman.connection-timeout", caf::timespan{rules.silence_max});
+    // `rules` limits the silence. CAF's own timeout follows the clock, so it
+    // would close all connections after a pause of this node.
+    set("middleman.connection-timeout", caf::timespan{0});
     set("middleman.app-identifiers", std::vector<std::string>{app_identifier});
     // The middleman's actor only opens the port, so it needs no thread.
     set("middleman.attach-utility-actors", true);

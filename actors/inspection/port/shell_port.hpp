@@ -27,7 +27,7 @@ struct shell_port_options {
   std::string ca_file;
   /// `connection_rules` describes these three.
   std::size_t connections_max = 256;
-  std::chrono::milliseconds silence_max{3'000};
+  std::chrono::milliseconds silence_max{10'000};
   metrics_ptr stats = std::make_shared<metrics>();
 };
 

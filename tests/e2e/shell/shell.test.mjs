@@ -10,7 +10,7 @@ import { join } from 'node:path';
 import { after, before, test } from 'node:test';
 
 import { makeCertificates } from '../support/certificates.mjs';
-import { NodeProcess, eventually, retryIfLate } from '../support/node_process.mjs';
+import { NodeProcess, eventually } from '../support/node_process.mjs';
 import { ask, onTerminal, run, shellAddress, start, toNode }
   from '../support/shell.mjs';
 
@@ -244,8 +244,7 @@ test('there is colour on a terminal only, and none with NO_COLOR', async () => {
 
 // -- connection failures --------------------------------------------------------
 
-// After three seconds, the shell reports only a timeout. So a named cause was found before that.
-test('an address without a node is diagnosed within three seconds', async () => {
+test('an address without a node is diagnosed', async () => {
   const silent = await listener(() => {});
   const greeter = await listener((x) => { x.end('220 mail ready\r\n'); });
   const nobody = await listener(() => {});
@@ -258,12 +257,10 @@ test('an address without a node is diagnosed within three seconds', async () => 
     [node.tcp, /closes the connection|sends nothing/],
   ];
   for (const [at, cause] of cases) {
-    await retryIfLate(1_000, async () => {
-      const got = await run([at, '--secret-file',
-        join(node.dataFolder, 'look.secret'), '-e', 'version']);
-      assert.equal(got.code, 3, `${at}: ${got.err}`);
-      assert.match(got.err, cause);
-    });
+    const got = await run([at, '--secret-file',
+      join(node.dataFolder, 'look.secret'), '-e', 'version']);
+    assert.equal(got.code, 3, `${at}: ${got.err}`);
+    assert.match(got.err, cause);
   }
   silent.server.close();
   greeter.server.close();
@@ -274,8 +271,8 @@ test('a stopped node is named as one, and serves shells again afterwards',
     const open = onTerminal(node, { HOME: folder });
     await eventually(() => open.screen.includes('jindou> '), 'the prompt');
     await node.freeze();
-    const got = await run([...toNode(node), '-e', 'version']);
     open.type('version\r');
+    const got = await run([...toNode(node), '-e', 'version']);
     await eventually(() => /does not answer|closed the connection/
       .test(open.screen), 'the open shell hears of it');
     node.child.kill('SIGCONT');
