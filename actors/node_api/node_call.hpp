@@ -90,6 +90,9 @@ public:
     results res;
     res.reserve(all.size());
     while (res.size() < all.size()) {
+      // A busy node needs more than one timeout for a hundred rounds.
+      if (!res.empty() && res.back())
+        renew_deadline();
       const auto count = std::min(queries_at_once, all.size() - res.size());
       const auto replies = expect<answer_of<Query>>(count);
       for (std::size_t i = 0; i < count; ++i) {

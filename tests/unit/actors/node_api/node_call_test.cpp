@@ -188,6 +188,54 @@ TEST_F(node_call_test, sends_further_queries_only_after_the_results) {
   EXPECT_EQ(unanswered.size(), 3U);
 }
 
+/// A loop on which each wait takes a second, by a clock of its own.
+class slow_gate final : public loop_gate {
+public:
+  explicit slow_gate(std::shared_ptr<loop_gate> real) : real_(std::move(real)) {
+    // nop
+  }
+
+  void post(std::function<void()> f) override {
+    real_->post(std::move(f));
+  }
+
+  clock::time_point now() const override {
+    return now_;
+  }
+
+  void post_after(std::chrono::nanoseconds delay,
+                  std::function<void()> f) override {
+    real_->post_after(delay, std::move(f));
+  }
+
+  std::unique_ptr<loop_timer> make_timer(clock::time_point deadline) override {
+    time_left.push_back(deadline - now_);
+    now_ += std::chrono::seconds{1};
+    return real_->make_timer(clock::now() + std::chrono::hours{1});
+  }
+
+  void start(waiting<void> task) override {
+    real_->start(std::move(task));
+  }
+
+  /// For each wait, the time from its start to its deadline.
+  std::vector<clock::duration> time_left;
+
+private:
+  std::shared_ptr<loop_gate> real_;
+  clock::time_point now_;
+};
+
+TEST_F(node_call_test, gives_each_round_of_queries_the_whole_timeout) {
+  const auto gate = std::make_shared<slow_gate>(loop.gate());
+  const node_call::clock::duration timeout = std::chrono::seconds{5};
+  node_call call{*this, gate, timeout};
+  call.queries_at_once = 1;
+  loop.run(call.read_all(std::vector<fetch_note>(7, {"a", {}})));
+  // The first wait is for the barrier.
+  EXPECT_EQ(gate->time_left, std::vector(8, timeout));
+}
+
 TEST_F(node_call_test, reads_nothing_if_it_cannot_catch_up) {
   barrier_hangs = true;
   auto call = loop.call(std::chrono::seconds{0});
