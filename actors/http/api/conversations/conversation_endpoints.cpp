@@ -103,12 +103,14 @@ waiting<errc> check_candidates(http_call& call,
                                newest_conversations& list) {
   for (auto some = list.take_candidates(); !some.empty();
        some = list.take_candidates()) {
+    call.renew_deadline();
     auto kept = co_await keep_readable(
       call, by.uid, some, [](const auto& x) -> auto& { return x.of.channel; });
     if (!kept)
       co_return kept.error();
+    const auto filter = by.with_counts ? count_unread : keep_unread;
     if (by.only_unread)
-      if (auto e = co_await keep_unread(call, by.uid, some); e != errc::none)
+      if (auto e = co_await filter(call, by.uid, some); e != errc::none)
         co_return e;
     list.accept(std::move(some));
   }

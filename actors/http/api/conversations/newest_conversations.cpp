@@ -30,9 +30,9 @@ void newest_conversations::add(conversation_view of, const channel_end& end,
   const auto has_news
     = end.newest() > after && (!by_.only_unread || end.newest() > of.read_to);
   const auto marked
-    = by_.with_marked && is_marked_unread(of, 0) && !is_deleted_chat(of, end);
+    = by_.with_counts && is_marked_unread(of, 0) && !is_deleted_chat(of, end);
   if ((has_news || marked) && !is_left_out(of, by_))
-    candidates_.push_back({std::move(of), end, after, marked});
+    candidates_.push_back({std::move(of), end, after});
 }
 
 bool newest_conversations::is_full() const {

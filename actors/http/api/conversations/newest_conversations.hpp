@@ -8,6 +8,16 @@
 
 namespace jindou::actors::http {
 
+/// What a user has not read of one chat.
+struct unread_count {
+  message_seq messages = 0;
+  /// True if the user has marked the chat as unread, and not answered since.
+  bool marked = false;
+  /// The last message that can be read, and the last one of any kind.
+  message_seq newest = 0;
+  message_seq last_seq = 0;
+};
+
 /// A conversation in a response, together with the sequence number and id of
 /// the last message in its channel.
 struct listed_conversation {
@@ -15,8 +25,7 @@ struct listed_conversation {
   channel_end end;
   /// The messages after this sequence number are shown.
   message_seq shown_after = 0;
-  /// It is wanted for its unread mark, unless the user has answered since.
-  bool marked = false;
+  unread_count unread = {};
 };
 
 /// Selects the conversations with the newest messages for one response. It

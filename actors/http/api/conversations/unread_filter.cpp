@@ -1,7 +1,8 @@
 #include "actors/http/api/conversations/unread_filter.hpp"
 
-#include "actors/http/api/conversations/chat_filter.hpp"
 #include "actors/node_api/reads.hpp"
+#include "actors/node_api/unread.hpp"
+#include "messages/marks/inbox_marks.hpp"
 #include "messages/users/group_line_type.hpp"
 
 #include <algorithm>
@@ -16,8 +17,6 @@ namespace {
 history_range last_word_range(const std::string& uid,
                               const listed_conversation& x) {
   history_range out{x.of.channel, x.end.newest(), x.end.newest(), 1};
-  if (x.marked)
-    return deciding_range(uid, x.of, x.end.last_seq, 1);
   if (x.end.expired != 0) {
     out.own_of = uid;
     out.own_above = x.end.newest();
@@ -33,33 +32,11 @@ bool says_nothing_of_reading(const command::append_message& x,
              && (x.flags & command::append_flags::keeps_unread) != 0);
 }
 
-/// Drops those of `all` in which only such messages are new.
-waiting<errc> drop_only_quiet(node_call& call, const std::string& uid,
-                              std::vector<listed_conversation>& all) {
-  std::vector<history_range> ranges;
-  ranges.reserve(all.size());
-  for (const auto& x : all)
-    ranges.push_back(deciding_range(uid, x.of, x.end.last_seq, 1));
-  const auto found = co_await read_applied_all(call, ranges);
-  std::vector<listed_conversation> unread;
-  for (std::size_t i = 0; i < all.size(); ++i) {
-    if (!found[i] && !is_down(found[i].error()))
-      co_return found[i].error();
-    if (found[i] && reading_of(all[i].of, *found[i]).unread != 0)
-      unread.push_back(std::move(all[i]));
-  }
-  all = std::move(unread);
-  co_return errc::none;
-}
-
 /// With `quiet`, the earlier messages decide whether the chat is unread.
 enum class chat_end : std::uint8_t { read, unread, quiet };
 
 chat_end chat_end_of(const std::string& uid, const listed_conversation& x,
                      const history& found) {
-  if (x.marked)
-    return unread_with_mark(x.of, found) != 0 ? chat_end::unread
-                                              : chat_end::read;
   if (found.own_seq > x.end.newest())
     return chat_end::read;
   // The sender of a corrupt message is not known.
@@ -72,6 +49,28 @@ chat_end chat_end_of(const std::string& uid, const listed_conversation& x,
 }
 
 } // namespace
+
+waiting<errc> count_unread(node_call& call, const std::string& uid,
+                           std::vector<listed_conversation>& all) {
+  std::vector<history_range> ranges;
+  ranges.reserve(all.size());
+  for (const auto& x : all)
+    ranges.push_back(deciding_range(uid, x.of, x.end.last_seq, 1));
+  const auto found = co_await read_applied_all(call, ranges);
+  for (std::size_t i = 0; i < all.size(); ++i) {
+    const auto& end = found[i];
+    if (end)
+      all[i].unread = {reading_of(all[i].of, *end).unread,
+                       is_marked_unread(all[i].of, end->own_seq),
+                       newest_of(*end), end->last_seq};
+    else if (!is_down(end.error()))
+      co_return end.error();
+  }
+  std::erase_if(all, [](const auto& x) {
+    return x.unread.messages == 0 && !x.unread.marked;
+  });
+  co_return errc::none;
+}
 
 waiting<errc> keep_unread(node_call& call, const std::string& uid,
                           std::vector<listed_conversation>& all) {
@@ -91,7 +90,9 @@ waiting<errc> keep_unread(node_call& call, const std::string& uid,
       (end == chat_end::quiet ? with_quiet_end : open)
         .push_back(std::move(all[i]));
   }
-  const auto e = co_await drop_only_quiet(call, uid, with_quiet_end);
+  const auto e = co_await count_unread(call, uid, with_quiet_end);
+  std::erase_if(with_quiet_end,
+                [](const auto& x) { return x.unread.messages == 0; });
   std::ranges::move(with_quiet_end, std::back_inserter(open));
   all = std::move(open);
   co_return e;

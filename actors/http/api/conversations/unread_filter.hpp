@@ -13,4 +13,9 @@ namespace jindou::actors::http {
 waiting<errc> keep_unread(node_call& call, const std::string& uid,
                           std::vector<listed_conversation>& all);
 
+/// Fills in `unread`, and drops the conversations that have neither unread
+/// messages nor an unread mark.
+waiting<errc> count_unread(node_call& call, const std::string& uid,
+                           std::vector<listed_conversation>& all);
+
 } // namespace jindou::actors::http
