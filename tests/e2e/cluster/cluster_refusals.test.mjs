@@ -10,9 +10,9 @@ import { after, before, describe, test } from 'node:test';
 import { fileURLToPath } from 'node:url';
 
 import { makeCertificates } from '../support/certificates.mjs';
-import { Client } from '../support/client5.mjs';
 import { Cluster, freeAddresses, Member } from '../support/cluster.mjs';
 import { readAll } from '../support/golden_talk.mjs';
+import { loginWithRetries } from '../support/login_retries.mjs';
 import { eventually } from '../support/node_process.mjs';
 import { RawSocket } from '../support/raw_socket.mjs';
 
@@ -220,9 +220,8 @@ async function releasedDirectory(t) {
   await c.run();
   await first.stop();
   assert.deepEqual(await readAll(c.node(3)), read);
-  const cem = new Client('cem', 'cem-0');
-  t.after(() => cem.close());
-  assert.equal((await cem.login(c.node(2).tcp)).reason, 1);
+  const cem = await loginWithRetries(c.node(2), 'cem', 'cem-0');
+  assert.equal(cem.outcome, 1);
   assert.equal((await cem.send('good morning', 'ann')).seq,
     read.messages['ann and cem'].length + 1);
   // In this copy the first node is the only voter, so it would serve alone.

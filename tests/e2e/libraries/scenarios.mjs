@@ -5,11 +5,12 @@
 //   named  makes an id that no other run uses
 import assert from 'node:assert/strict';
 
-import { outcomeOf } from '../support/jwt.mjs';
 import { all } from '../support/libraries.mjs';
+import { loginWithRetries } from '../support/login_retries.mjs';
 import { eventually } from '../support/node_process.mjs';
 
 const reason = { ok: 1, authFail: 2, denied: 4, notAllowed: 13, banned: 19, silenced: 25 };
+const outcomeOf = async (...args) => (await loginWithRetries(...args)).outcome;
 const says = async (client, id, type = 2) => (await client.send('{"type":1,"content":"hi"}', id, type)).reason;
 const textsOf = async (history) => (await all(history)).map((x) => x.text);
 const range = (from, to) => Array.from({ length: to - from + 1 }, (_, i) => from + i);

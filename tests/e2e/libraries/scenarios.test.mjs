@@ -8,8 +8,9 @@ import { after, test } from 'node:test';
 
 import { Bucket } from '../support/bucket.mjs';
 import { Cluster } from '../support/cluster.mjs';
-import { secretFile, tryLogin } from '../support/jwt.mjs';
+import { secretFile } from '../support/jwt.mjs';
 import { all, libraries } from '../support/libraries.mjs';
+import { loginWithRetries } from '../support/login_retries.mjs';
 import { LossyProxy } from '../support/lossy_proxy.mjs';
 import { eventually, NodeProcess } from '../support/node_process.mjs';
 import { scenarios } from './scenarios.mjs';
@@ -32,7 +33,7 @@ function scenarioRuns(t, node, urlsFor, download) {
   return Object.entries(scenarios).map(([title, scenario], index) => () =>
     Promise.all(libraries.map((library) => t.test(`${library.name} ${title}`, async (run) => {
       const chat = await open(library, await urlsFor(run), node);
-      const login = async (uid) => tryLogin(node, uid, await chat.token(uid));
+      const login = async (uid) => loginWithRetries(node, uid, await chat.token(uid));
       await scenario({ chat, node, login, download, named: (x) => `${library.name}-${index}-${x}` });
     }))));
 }

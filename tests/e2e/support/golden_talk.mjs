@@ -1,6 +1,6 @@
 // Writes every kind of persistent data to a node and reads it all back. These
 // functions create and check the golden data directories of a release.
-import { Client } from './client5.mjs';
+import { loginWithRetries } from './login_retries.mjs';
 import { eventually } from './node_process.mjs';
 
 const people = ['ann', 'ben', 'cem', 'dan', 'eve', '李雷', "o'neil x:y|z"];
@@ -17,8 +17,8 @@ const rooms = [
 const base64 = (text) => Buffer.from(text).toString('base64');
 
 async function login(node, uid, flag = 0) {
-  const c = new Client(uid, `${uid}-${flag}`, { deviceFlag: flag });
-  c.reason = (await c.login(node.tcp)).reason;
+  const c = await loginWithRetries(node, uid, `${uid}-${flag}`, { deviceFlag: flag });
+  c.reason = c.outcome;
   return c;
 }
 
