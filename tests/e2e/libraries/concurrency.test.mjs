@@ -51,10 +51,15 @@ for (const library of libraries) describe(library.name, () => {
   }));
 
   it('fails the waiting calls too when the node does not respond, and works again afterwards', async (t) => {
-    const { chat, proxy } = await setUp(t, () => 'hang', 1000);
-    const results = await Promise.allSettled(times(5 * callsMax, () => chat.call('/features', {})));
-    const unsent = results.filter((x) => x.reason.outcome === 'not_done');
-    assert.ok(unsent.length > 0 && unsent.length + proxy.requests.length <= results.length);
+    // On a busy machine, the calls can start so far apart that each one gets its turn.
+    const { chat, proxy } = await eventually(async () => {
+      const x = await setUp(t, () => 'hang', 1000);
+      const results = await Promise.allSettled(times(5 * callsMax, () => x.chat.call('/features', {})));
+      const unsent = results.filter(({ reason }) => reason.outcome === 'not_done').length;
+      const arrived = x.proxy.requests.length;
+      assert.ok(unsent + arrived <= results.length, `${unsent} count as not sent, and ${arrived} have arrived`);
+      return unsent > 0 && x;
+    }, 'a call that fails in the queue');
     proxy.rule = () => undefined;
     await Promise.all(times(2 * callsMax, () => chat.call('/features', {}, { timeoutMs: 120_000 })));
   });
