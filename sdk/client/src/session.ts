@@ -35,6 +35,7 @@ export class Session implements Host {
   /** The status is `closed` earlier, while the last messages are sent. */
   stopped = false;
   readonly listeners = new Listeners();
+  readonly dueJobs: Host['dueJobs'] = new Set();
   readonly account: Account;
   readonly list: ChatList;
   readonly directory: Directory;

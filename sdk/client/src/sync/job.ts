@@ -4,6 +4,8 @@ import { soon } from '../soon.js';
 
 /** What the background work needs from the client. */
 export interface Host {
+  /** The jobs that run, or that run after their pause. Tests wait until there is none. */
+  readonly dueJobs: Set<Job>;
   /** Is true while the user is logged in. */
   connected(): boolean;
   /** Tells the subscribers that something has changed. */
@@ -31,13 +33,16 @@ export class Job {
 
   request(): void {
     this.wanted = true;
-    if (this.busy || this.stopped || !this.host.connected()) return;
+    if (this.stopped || !this.host.connected()) return;
+    this.host.dueJobs.add(this);
+    if (this.busy) return;
     this.busy = true;
     soon(() => void this.run());
   }
 
   stop(): void {
     this.stopped = true;
+    this.host.dueJobs.delete(this);
     clearTimeout(this.timer);
   }
 
@@ -56,9 +61,11 @@ export class Job {
       if (!this.stopped) this.host.failed(error);
     }
     if (this.stopped) return;
+    if (!this.wanted) this.host.dueJobs.delete(this);
     this.host.changed();
     this.timer = setTimeout(() => {
       this.busy = false;
+      this.host.dueJobs.delete(this);
       if (this.wanted) this.request();
     }, waitMs);
   }
