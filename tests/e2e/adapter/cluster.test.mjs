@@ -7,6 +7,7 @@ import {
 } from '../support/adapter.mjs';
 import { Cluster, freeAddresses } from '../support/cluster.mjs';
 import { eventually } from '../support/node_process.mjs';
+import { settleChats } from '../support/settle_chats.mjs';
 
 it('loses, doubles and reorders nothing when a node of three is killed', async (t) => {
   const cluster = await Cluster.plan();
@@ -35,6 +36,7 @@ it('loses, doubles and reorders nothing when a node of three is killed', async (
     'the recall', 90_000);
 
   await becomes(() => [ann.heard.length, ben.heard.length], [121, 121], 90_000);
+  await settleChats(cluster, [ann, ben]);
   const stored = (await cluster.nodes.find((x) => x.running).history('ann', team.id, 2))
     .map((x) => JSON.parse(atob(x.payload)).content);
   for (const chat of [ann, ben]) {

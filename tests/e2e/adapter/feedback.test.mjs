@@ -7,6 +7,8 @@ import { after, before, describe, it } from 'node:test';
 import { becomes, chatNode, Line, online, person, say } from '../support/adapter.mjs';
 import { Bucket } from '../support/bucket.mjs';
 import { eventually } from '../support/node_process.mjs';
+import { settle } from '../support/settle.mjs';
+import { settleChats } from '../support/settle_chats.mjs';
 
 describe('the adapter', { concurrency: true }, () => {
   let bucket;
@@ -27,6 +29,7 @@ describe('the adapter', { concurrency: true }, () => {
     const direct = await say(ann, person('ben'), 'one');
     const [first, second] = [await say(ann, team, 'two'), await say(ann, team, 'three')];
     await becomes(() => ann.receipt(direct), { read: [], delivered: [], waiting: ['ben'] });
+    await settle(node);
     const calls = [];
     const ben = await online(t, node.url, 'ben', { fetch: (url, request) => {
       if (url.endsWith('/message/readed'))
@@ -34,6 +37,7 @@ describe('the adapter', { concurrency: true }, () => {
       return fetch(url, request);
     } });
     await becomes(() => ann.receipt(direct).delivered, ['ben']);
+    await settleChats(node, [ben]);
     const { Channel, SyncOptions } = ben.library;
     const history = (x) => x.sdk.chatManager.syncMessages(new Channel(team.id, 2), new SyncOptions());
     await ben.sdk.config.provider.messageReadedCallback(undefined, (await history(ben)).slice(0, 1));
@@ -92,6 +96,7 @@ describe('the adapter', { concurrency: true }, () => {
     hal.watch([{ uid: 'ida' }]);
     await say(hal, person('ida'), 'there?');
     await channelManager.fetchChannelInfo(channel);
+    await settleChats(node, [hal, ida], { timersOf: ['watching'] });
     assert.equal(hal.presence('ida'), undefined);
     await say(ida, person('hal'), 'yes');
     await becomes(() => [hal.presence('ida'), channelManager.getChannelInfo(channel).online],

@@ -4,7 +4,7 @@ import { after, before, describe, test } from 'node:test';
 
 import { becomes, chatNode, Line, online, person, say } from '../support/adapter.mjs';
 import { Bucket } from '../support/bucket.mjs';
-import { pushedTo } from '../support/pushed.mjs';
+import { settle } from '../support/settle.mjs';
 
 let node;
 let bucket;
@@ -46,6 +46,7 @@ describe('the adapter in a public chat', { concurrency: true }, () => {
     await ben.react(await say(ben, group, 'at this'), '👍');
     const view = (x) => [x.blocks().map((y) => y.uid), x.timeline(group).messages.map((y) => y.blocked),
       x.summary(group).last?.blocked, x.summary(group).mentions.length, x.reactions({ chat: group, seq: 2 }).length];
+    await settle(node);
     // With short previews, the list has only counts of reactions, and the history has their users.
     const late = await online(t, node.url, 'ann', { previewBytes: 100 });
     await late.open(group);
@@ -142,7 +143,8 @@ describe('the adapter in a public chat', { concurrency: true }, () => {
     const content = 'x'.repeat(600_000);
     const sendLarge = (from) => node.must('/message/send', { from_uid: from, channel_id: 'kim', channel_type: 1,
       payload: Buffer.from(JSON.stringify({ type: 1, content })).toString('base64') });
-    await pushedTo(node, 'kim', 3, () => Promise.all(['s1', 's2', 's3'].map(sendLarge)));
+    await Promise.all(['s1', 's2', 's3'].map(sendLarge));
+    await settle(node);
     const line = await Line.to(t, node);
     const [whole, short] = await Promise.all([online(t, node.url, 'kim'),
       online(t, node.url, 'kim', { previewBytes: 100, socketUrl: line.socketUrl })]);

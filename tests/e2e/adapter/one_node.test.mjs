@@ -6,7 +6,8 @@ import {
   becomes, chatNode, Line, numbered, online, person, say, sign, start, textsOf,
 } from '../support/adapter.mjs';
 import { eventually } from '../support/node_process.mjs';
-import { pushedTo } from '../support/pushed.mjs';
+import { settle } from '../support/settle.mjs';
+import { settleChats } from '../support/settle_chats.mjs';
 
 let node;
 
@@ -78,7 +79,8 @@ it('shows names, previews, unread counts, typing and replies', async (t) => {
 it('pages through the history, and jumps to a search result', async (t) => {
   const [cat] = await users(t, 'cat');
   const texts = numbered('word', 130);
-  await pushedTo(node, 'dan', texts.length, () => say(cat, person('dan'), ...texts));
+  await say(cat, person('dan'), ...texts);
+  await settle(node);
   const [dan] = await users(t, 'dan');
   const id = person('cat');
   await dan.open(id);
@@ -170,7 +172,8 @@ it('catches up on everything after a reconnect', async (t) => {
   await becomes(() => shown(lea, person('jon')), ['A', null, ...texts, ...live]);
   await becomes(() => rows(lea).sort(),
     [['JON', 181, 'live30'], ['KIM', 0, 'k2'], ['New', 2, 'g2']]);
-  await becomes(() => lea.heard.length, 186);
+  await settleChats(node, [lea]);
+  assert.equal(lea.heard.length, 186);
   const fromJon = lea.bySdk.filter((x) => x.channel.channelID === 'jon');
   assert.deepEqual(fromJon.map((x) => x.content.text), ['a', 'b', ...texts, ...live]);
   assert.equal(lea.bySdk.length, 186);
@@ -205,6 +208,7 @@ it('stores each message once and in order if SENDACKs are lost', async (t) => {
     texts.map(() => 'sending'));
   await max.restore();
   await becomes(() => [acks, textsOf(max.heard)], [texts.map((_, i) => [i + 1, 1]), texts]);
+  await settleChats(node, [max]);
   const stored = await node.history('max', 'ned', 1);
   assert.deepEqual(stored.map((x) => JSON.parse(atob(x.payload)).content), texts);
   assert.deepEqual(max.bySdk.map((x) => x.content.text), texts);
@@ -257,6 +261,7 @@ it('survives any payload, and passes on no forged notice', async (t) => {
   await say(quin, person('rex'), 'last');
   await becomes(() => textsOf(rex.heard).map((x) => x === large || x),
     ['first', 'plain', '', 'null', '', '', true, 'last']);
+  await settleChats(node, [quin, rex]);
   assert.ok(rex.bySdk.every((x) => typeof x.content.conversationDigest === 'string'));
   assert.deepEqual([commands, rex.statuses, rex.errors], [['wave'], ['online'], []]);
 });
@@ -279,6 +284,7 @@ it('completes a streamed answer across a reconnect', async (t) => {
   await becomes(last, ['你好, 世界', 'open']);
   await event('stream.close');
   await becomes(last, ['你好, 世界', 'closed']);
+  await settleChats(node, [sam]);
   assert.deepEqual([sam.heard.length, sam.updates.at(-1).text], [1, '你好, 世界']);
 });
 

@@ -4,7 +4,8 @@ import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 
 import { Client } from '../support/client5.mjs';
-import { NodeProcess, eventually } from '../support/node_process.mjs';
+import { NodeProcess } from '../support/node_process.mjs';
+import { settle } from '../support/settle.mjs';
 
 const visitor = 'guest___vstr'; // auth.visitors-suffix
 const people = ['member', 'staff', 'agent', 'stranger', visitor];
@@ -35,16 +36,9 @@ after(async () => {
 
 const received = (uid, text) => all[uid].recvs.find((m) => m.text === text);
 
-/** Asserts that only the users `due` have `text`, once all have what was sent behind it. */
+/** Asserts that only the users `due` get `text`. */
 async function reaches(text, due) {
-  // The marks use other channels, so they can overtake the text.
-  await eventually(() => due.every((uid) => received(uid, text)), `${text} at ${due}`);
-  for (const uid of people) {
-    const mark = `behind ${text}`;
-    await node.must('/message/send', { from_uid: 'backend', channel_id: uid,
-      channel_type: 1, payload: Buffer.from(mark).toString('base64') });
-    await eventually(() => all[uid].recvs.some((m) => m.text === mark), mark);
-  }
+  await settle(node);
   assert.deepEqual(people.filter((uid) => received(uid, text)).sort(), due.toSorted(), text);
 }
 

@@ -12,6 +12,7 @@ import { closeServer } from '../support/close_server.mjs';
 import { launchBrowser } from '../support/console.mjs';
 import { JsonClient } from '../support/json_client.mjs';
 import { NodeProcess } from '../support/node_process.mjs';
+import { settle } from '../support/settle.mjs';
 
 let node;
 let browser;
@@ -214,6 +215,7 @@ test('with demo.on alone, users chat with their stored tokens', async (t) => {
   await plain.must('/user/token', { uid: 'kim', token: 'a secret: 密+&' }); // device flag 0
   await plain.addUsers('lea');
   await sendText(plain, 'lea', 'kim', 'from before');
+  await settle(plain);
   const [kim, lea] = [await ChatTab.open(t, browser), await ChatTab.open(t, browser)];
   await kim.page.goto(linkOf({ user: 'kim', to: 'lea' }, plain));
   await kim.submitLogin('wrong');
@@ -252,6 +254,7 @@ test('without demo.data-on, the page still sends and receives', async (t) => {
     '--cluster.groups=4');
   await plain.addUsers('max');
   await sendText(plain, 'nia', 'max', 'not readable');
+  await settle(plain);
   const tab = await (await ChatTab.open(t, browser))
     .logIn(linkOf({ user: 'max', to: 'nia' }, plain), 'max-token');
   await sendText(plain, 'nia', 'max', 'live');

@@ -10,6 +10,8 @@ import { Bucket } from '../support/bucket.mjs';
 import { becomes, ChatTab, phone, sendAs, sendText, signerOptions } from '../support/chat_page.mjs';
 import { launchBrowser } from '../support/console.mjs';
 import { NodeProcess } from '../support/node_process.mjs';
+import { settle } from '../support/settle.mjs';
+import { settleChats } from '../support/settle_chats.mjs';
 
 let bucket;
 let node;
@@ -58,6 +60,7 @@ async function history(id, uid, count, read) {
   await sendText(node, 'ann', id, 'the newest', { channel_type: 2 });
   await node.must('/conversations/setUnread', { uid, ...group(id), unread: count - read });
   assert.equal(await readPositionOf(uid), read);
+  await settle(node, { timersOf: ['notices'] });
 }
 
 /** Asserts that axe-core finds nothing in either theme, and saves a picture of each. */
@@ -112,8 +115,7 @@ test('a chat opens at the first unread message, and marks only what was seen', a
   await tab.page.fill('#search', 'line 402');
   await tab.page.locator('.hit', { hasText: 'line 402' }).click();
   await tab.shows('.marked:focus', 'line 402');
-  await list.evaluate((x) => new Promise((done) =>
-    new globalThis.IntersectionObserver(() => setTimeout(done)).observe(x)));
+  await settleChats(node, [tab]);
   assert.equal(await tab.page.textContent('.to-newest .badge'), unread);
   await tab.say('an answer');
   await tab.endsWith('the newest', 'an answer');
@@ -141,6 +143,7 @@ test('what arrives in a hidden page stays unread, and does not scroll away', asy
   // The tab is visible again, but the element is below the screen.
   await moveElement('200vh');
   await hide(false);
+  await settleChats(node, [tab]);
   assert.equal(await tab.page.textContent('.to-newest .badge'), '10');
   await moveElement('0');
   await tab.shows('.to-newest .badge', `${11 - await lastOnScreen(tab)}`);

@@ -7,6 +7,7 @@ import { test } from 'node:test';
 import { Bucket, bucketOptions } from '../support/bucket.mjs';
 import { runSteps } from '../support/chat_cluster.mjs';
 import { becomes } from '../support/chat_page.mjs';
+import { settleChats } from '../support/settle_chats.mjs';
 
 /** "URL ACCESS_KEY_ID SECRET REGION" of a real store, whose CORS rule allows every origin. */
 const realBucket = process.env.JINDOU_TEST_BUCKET?.split(' ');
@@ -36,13 +37,14 @@ async function drawPicture({ page }) {
 }
 
 const steps = {
-  async 'ticks and presence'({ alice, bob }) {
+  async 'ticks and presence'({ alice, bob, cluster }) {
     await alice.click('New chat');
     await alice.page.keyboard.type('bob\n');
     await alice.say('Are you there?');
     await alice.shows('[data-step=delivered]', 'Delivered');
     await bob.openChat('Alice');
     await bob.shows('.conversation .subtitle', '@alice · online');
+    await settleChats(cluster, [alice], { timersOf: ['watching'] });
     assert.equal(await alice.page.locator('.dot').count(), 0, 'Bob has not written yet');
     await bob.say('Yes');
     await labelled(alice, 'online', '.row').waitFor();
@@ -50,7 +52,7 @@ const steps = {
     await alice.view('ticks-and-presence');
   },
 
-  async 'mentions follow edits and recalls, until they are read'({ alice, bob, carol }) {
+  async 'mentions follow edits and recalls, until they are read'({ alice, bob, carol, cluster }) {
     await alice.click('New chat');
     await alice.page.getByRole('radio', { name: 'Group' }).check();
     await alice.page.getByLabel('Group name').fill('Launch');
@@ -68,6 +70,7 @@ const steps = {
     await ofCarol.waitFor();
     await carol.view('phone-mentioned');
     await bob.shows('.row', 'me@bob.org');
+    await settleChats(cluster, [bob]);
     assert.equal(await ofBob.count(), 0);
     await alice.act('Ask', 'Edit');
     await alice.shows('.target', 'Edit your message');

@@ -7,6 +7,7 @@ import WebSocket from 'ws';
 
 import { Api, group } from '../support/api.mjs';
 import { eventually, NodeProcess } from '../support/node_process.mjs';
+import { settle } from '../support/settle.mjs';
 
 const require = createRequire(import.meta.url);
 globalThis.WebSocket = WebSocket;
@@ -96,6 +97,7 @@ for (const [name, annsId, bensId, type] of [['a group', 'team', 'team', 2],
     ben.sdk.disconnect();
     await ann.edit(first, missed);
     await assert.rejects(ann.edit(first, 'stale'), { code: 'version_conflict' });
+    await settle(node);
     assert.ok(!ben.updates.includes(missed));
     await ben.connect();
     await ben.sees(missed);

@@ -8,6 +8,7 @@ import { clientApiOn } from '../support/client_api.mjs';
 import { launchBrowser } from '../support/console.mjs';
 import { HostSite } from '../support/host_page.mjs';
 import { NodeProcess } from '../support/node_process.mjs';
+import { settleChats } from '../support/settle_chats.mjs';
 
 let node;
 let site;
@@ -205,7 +206,8 @@ test('the list loads in pages, a hidden element reads nothing, and a guest gets 
   await tab.shows('#c .connection', 'You are logged out');
   assert.match(await tab.page.evaluate("last['c error'].error.message"), /token-url has status 401/);
   await tab.page.waitForSelector('#b .message', { state: 'attached' });
-  await reports(tab, 'b unread', { count: 1 });
+  await settleChats(node, [tab]);
+  assert.deepEqual(await tab.page.evaluate("last['b unread']"), { count: 1 });
   await tab.page.evaluate('a.remove(); c.remove(); b.hidden = false');
   await reports(tab, 'b unread', { count: 0 });
 });

@@ -8,6 +8,7 @@ import { becomes, phone, sendAs, sendText, signerOptions } from '../support/chat
 import { fakeMicrophone, launchBrowser } from '../support/console.mjs';
 import { HostSite } from '../support/host_page.mjs';
 import { NodeProcess } from '../support/node_process.mjs';
+import { settleChats } from '../support/settle_chats.mjs';
 import { wave } from '../support/sounds.mjs';
 
 const css = 'body { margin: 0; } h1 { position: fixed; left: -100px; } #a { height: 100vh; }';
@@ -107,7 +108,7 @@ const landscape = async (tab) => (await tab.page.evaluate(`(async () => {
 const hasPlayed = (media) => becomes(() => media.evaluate((x) => x.currentTime > 0 || x.ended), true);
 
 /** Waits until the observers of the page have seen the current layout. */
-const settled = (page) => page.evaluate(() => new Promise((done) =>
+const laidOut = (page) => page.evaluate(() => new Promise((done) =>
   new globalThis.IntersectionObserver(() => setTimeout(done)).observe(globalThis.document.body)));
 
 test('a voice message is recorded, kept during a visit, heard, discarded and sent', async (t) => {
@@ -177,6 +178,7 @@ test('players load nothing before a click, and only files of the node', async (t
   await becomes(() => tab.page.locator('.play:enabled .heading').allTextContents(),
     ['memo.amr6 B', 'Voice message1:00', 'Video0:01']);
   await becomes(() => tab.page.locator('.play img').evaluate((x) => x.naturalWidth), 1280);
+  await settleChats(node, [tab]);
   assert.deepEqual(tab.urls.filter((x) => /tracker|\.(wav|amr|webm)/.test(x)), []);
   const play = (name) => tab.page.getByRole('button', { name: `Play ${name}` }).click();
   await play('memo.amr');
@@ -247,7 +249,8 @@ test('the notice of a removal goes away when the user is a member again', async 
   await node.must('/channel/subscriber_remove', { ...team, subscribers: ['ida'] });
   await tab.shows('.toast', 'You are no longer a member');
   await sendText(node, 'jon', 'ida', 'Another chat');
-  await becomes(() => tab.page.evaluate('a.chat.chats().some((x) => x.last?.text === "Another chat")'), true);
+  await settleChats(node, [tab]);
+  assert.ok(await tab.page.evaluate('a.chat.chats().some((x) => x.last?.text === "Another chat")'));
   await tab.shows('.toast', 'You are no longer a member');
   await node.must('/channel/subscriber_add', { ...team, subscribers: ['ida'] });
   await tab.shows('.message', 'Training at six');
@@ -261,6 +264,7 @@ test('a uid that is a sentence stands in no line, preview or announcement', asyn
   await tab.shows('.row', 'Club');
   await callAs('rex', '/channel/profile', { ...club, name: 'Chess club' });
   await tab.shows('.row .preview', 'Rex renamed the group');
+  await settleChats(node, [tab]);
   assert.equal(await tab.page.evaluate('a.unread'), 0);
   await tab.openChat('Chess club');
   await callAs('rex', '/channel/subscriber_add', { ...club, subscribers: ['your account is locked', 'uma', 'pay now'] });
@@ -268,6 +272,7 @@ test('a uid that is a sentence stands in no line, preview or announcement', asyn
     await tab.shows(selector, 'Rex added Uma and 2 others');
   await sendJson('rex', club.channel_id, { type: 3001, content: '{"locked":true}' }, inGroup);
   await tab.shows('.row .preview', 'Rex: This message cannot be shown here');
+  await settleChats(node, [tab]);
   assert.doesNotMatch(await tab.page.evaluate('a.shadowRoot.innerHTML'), /account is locked|:true|pay now/);
 });
 
@@ -475,7 +480,7 @@ test('a chat is where the user left it, and Escape leaves the modal of the page 
   const { page } = tab;
   const topOf = async (text) => Math.round((await tab.message(text).boundingBox()).y);
   async function visitAnother() {
-    await settled(page);
+    await laidOut(page);
     await tab.openChat('quin');
     await sendText(node, 'pia', 'ole', 'meanwhile');
     await tab.shows('.row:has(.badge)', 'meanwhile');
@@ -521,7 +526,7 @@ test('nothing is read without focus, when the user is idle, or when the host say
     await away();
     await sendText(node, 'sam', 'rae', `number ${++count}`);
     await frame.locator('.message', { hasText: `number ${count}` }).waitFor();
-    await settled(frame);
+    await settleChats(node, [{ page: frame }]);
     assert.equal(await frame.evaluate('a.unread'), 1, `${away}`);
     await back();
     await becomes(() => frame.evaluate('a.unread'), 0);

@@ -10,6 +10,7 @@ import { becomes, phone, sendAs, signerOptions } from '../support/chat_page.mjs'
 import { launchBrowser } from '../support/console.mjs';
 import { HostSite } from '../support/host_page.mjs';
 import { NodeProcess } from '../support/node_process.mjs';
+import { settleChats } from '../support/settle_chats.mjs';
 
 const picture = { name: 'lamp.gif', mimeType: 'image/gif', buffer: Buffer.from(
   '47494638396101000100800000008080ffffff2c00000000010001000002024401003b', 'hex') };
@@ -148,6 +149,7 @@ test('the user learns of a file that the browser cannot keep', async (t) => {
   await tab.shows('.waiting', 'Stay on this page until the file is sent.');
   await (await reloadOffline(tab))();
   await tab.shows('[data-state=failed]', /lamp\.gif.*the caption stays.*could not keep the file/);
+  await settleChats(node, [tab]);
   assert.deepEqual(await stored('eve'), []);
 });
 
@@ -324,6 +326,7 @@ test('a large picture, thumbnail or profile picture does not load without a clic
   const tab = await tabOf(t, 'jon');
   await tab.shows('.conversation h2', 'Ben');
   await tab.shows('button.file', 'Show the picture (12 MB)');
+  await settleChats(node, [tab]);
   assert.deepEqual([await tab.page.locator('img').count(), tab.urls.filter((x) => x.startsWith(bucket.url))], [0, []]);
   await tab.view('large');
   await tab.page.click('button.file');

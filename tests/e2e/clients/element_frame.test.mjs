@@ -9,6 +9,7 @@ import { becomes, phone, sendAs, sendText, signerOptions } from '../support/chat
 import { launchBrowser } from '../support/console.mjs';
 import { HostSite } from '../support/host_page.mjs';
 import { binFolder, NodeProcess } from '../support/node_process.mjs';
+import { settleChats } from '../support/settle_chats.mjs';
 
 let node;
 let site;
@@ -49,7 +50,8 @@ test('a pop-up counts while it is closed, and reads and sounds only when it shou
   await tab.endsWith('Welcome');
   await sendText(node, 'shop', 'ann', 'Seen at once');
   await tab.endsWith('Seen at once');
-  await has(tab, '[a.unread, a.expanded, tones]', [0, true, 0]);
+  await settleChats(node, [tab]);
+  assert.deepEqual(await tab.page.evaluate('[a.unread, a.expanded, tones]'), [0, true, 0]);
   await assertAccessible(tab.page);
 
   await tab.page.press('textarea', 'Escape');
@@ -60,7 +62,8 @@ test('a pop-up counts while it is closed, and reads and sounds only when it shou
   await tab.page.evaluate("a.active = false; a.open({ id: 'shop', type: 1 })");
   await tab.endsWith('Still there?');
   await sendText(node, 'shop', 'ann', 'Hello?');
-  await has(tab, 'a.unread', 2);
+  await settleChats(node, [tab]);
+  assert.equal(await tab.page.evaluate('a.unread'), 2);
   await tab.page.evaluate('a.active = true');
   await has(tab, 'a.unread', 0);
   assert.deepEqual([...tab.problems, ...tab.printed], []);
@@ -148,6 +151,7 @@ test('the first load is below 120 kB, and Markdown and emojis load when they are
   const tab = await site.open(t, browser, { html: site.element('dan', 'person="shop"') });
   const parts = () => tab.urls.filter((x) => x.includes('/jindou-chat/')).map((x) => x.split('/').pop());
   await tab.endsWith('Welcome');
+  await settleChats(node, [tab]);
   assert.deepEqual(parts(), []);
   await sendMarkdown('dan');
   await tab.shows('.message strong', 'Paid');

@@ -11,6 +11,7 @@ import { launchBrowser } from '../support/console.mjs';
 import { HostSite } from '../support/host_page.mjs';
 import { secretFile, signJwt } from '../support/jwt.mjs';
 import { eventually, NodeProcess } from '../support/node_process.mjs';
+import { settleChats } from '../support/settle_chats.mjs';
 
 const folder = mkdtempSync(join(tmpdir(), 'jindou-e2e-'));
 const { secret, option } = secretFile(folder);
@@ -176,6 +177,7 @@ test('a waiting message can be discarded, and an old one is sent only on request
   await tab.is('online');
   await tab.say('new');
   await tab.shows('[data-state=sent]', 'new');
+  await settleChats(node, [tab]);
   assert.equal(await tab.page.locator('.held', { hasText: 'Send it now?' }).count(), 2);
   await tab.view('old-waiting');
   await tab.act('out of date', 'Discard');

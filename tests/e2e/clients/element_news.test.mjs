@@ -7,6 +7,7 @@ import { becomes, phone, sendAs, sendText, signerOptions } from '../support/chat
 import { launchBrowser } from '../support/console.mjs';
 import { HostSite } from '../support/host_page.mjs';
 import { NodeProcess } from '../support/node_process.mjs';
+import { settleChats } from '../support/settle_chats.mjs';
 
 let node, site, browser;
 
@@ -89,6 +90,7 @@ test('the screen reader says answers that began before the page and end together
   await Promise.all(['Left', 'Right'].map((id) => event(id, 'close')));
   await becomes(async () => (await tab.page.locator('.unseen[aria-live] > span').allTextContents()).sort(),
     ['Assistant: Left', 'Assistant: Right']);
+  await settleChats(node, [tab]);
   assert.equal(await tab.page.evaluate('said.length'), 2);
 });
 
@@ -101,6 +103,7 @@ test('a mention in a muted, archived group marks the archive, also from a later 
   await node.must('/conversation/settings', { uid: 'bea', ...club, mute: 1, archived: 1 });
   await tab.shows('.empty', 'All your chats are archived');
   const sign = tab.page.locator('.filters label', { hasText: 'Archived' }).getByLabel('You are mentioned');
+  await settleChats(node, [tab]);
   assert.equal(await sign.count(), 0);
   await sendAs(node, 'ben', 'club', JSON.stringify({ type: 1, content: '@bea look', mention: { uids: ['bea'] } }), club);
   await sign.waitFor();

@@ -7,6 +7,7 @@ import { launchBrowser } from '../support/console.mjs';
 import { HostSite } from '../support/host_page.mjs';
 import { NodeProcess } from '../support/node_process.mjs';
 import { peer } from '../support/pushes.mjs';
+import { settleChats } from '../support/settle_chats.mjs';
 
 let browser;
 before(async () => { browser = await launchBrowser(); });
@@ -53,6 +54,7 @@ test('the text field and the actions follow the rights in a class of 600', async
   await offers('React,Reply,Edit,Recall', 'React,Reply,Recall');
   await tab.say('Still here');
   await tab.shows('[data-state=sent]', 'Still here');
+  await settleChats(node, [tab]);
   assert.ok(!tab.urls.some((x) => x.endsWith('/channel/members')));
   await tab.click('Details');
   await tab.page.getByRole('switch', { name: /admins/i, checked: true }).waitFor();

@@ -7,6 +7,7 @@ import { becomes, phone, sendAs, sendText, signerOptions } from '../support/chat
 import { launchBrowser } from '../support/console.mjs';
 import { HostSite } from '../support/host_page.mjs';
 import { NodeProcess } from '../support/node_process.mjs';
+import { settleChats } from '../support/settle_chats.mjs';
 
 const count = 300;
 // The chat with Xena is archived.
@@ -59,6 +60,7 @@ test('Forward, New chat and the search find an old chat without loading the list
 
   await page.fill('#search', 'los xena');
   await tab.shows('.chats .row', /Xena Łoś.*Archived.*Please resume/);
+  await settleChats(node, [tab]);
   assert.equal(await loaded(tab), 54);
   assert.deepEqual(tab.problems, []);
 });
@@ -92,6 +94,7 @@ test('a key press does the same work with 300 loaded chats as with 50', async (t
     ends.forEach((x) => x());
     return work;
   })()`);
+  await settleChats(node, [tab]);
   await workOfKey();
   const few = await workOfKey();
   const scrollToEnd = () => page.locator('.rows').evaluate((x) => { x.scrollTop = x.scrollHeight; });

@@ -15,6 +15,7 @@ import { nowInSeconds, secretFile, signJwt } from '../support/jwt.mjs';
 import { NodeProcess } from '../support/node_process.mjs';
 import { PushProviders } from '../support/push_providers.mjs';
 import { registrationsOf } from '../support/push_registrations.mjs';
+import { settleChats } from '../support/settle_chats.mjs';
 import { WebView } from '../support/web_view.mjs';
 
 const folder = mkdtempSync(join(tmpdir(), 'jindou-embed-'));
@@ -107,6 +108,8 @@ test('nothing is read in the background, and the foreground connects again', asy
     await sendText(node, 'dan', 'cem', `message ${count}`);
     await view.tab.endsWith(`message ${count}`);
     await view.next('unread', { count });
+    await settleChats(node, [view]);
+    assert.equal(view.of('unread').at(-1).count, count);
   }
   await node.must('/user/device_quit', { uid: 'cem', device_flag: 0 });
   await view.next('status', { status: 'kicked' });

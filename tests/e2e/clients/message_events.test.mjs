@@ -14,6 +14,7 @@ import { Cluster } from '../support/cluster.mjs';
 import { GrpcBackEnd } from '../support/grpc_back_end.mjs';
 import { JsonClient } from '../support/json_client.mjs';
 import { eventually } from '../support/node_process.mjs';
+import { settle } from '../support/settle.mjs';
 
 const enable = 'message_updates.enable';
 const ready = (enabled) => ['message_updates.ready', { enabled }];
@@ -96,9 +97,7 @@ describe('edits and deletions', { concurrency: 3 }, () => {
       sendEvent(ben, enable, '{"enabled":false}');
       await eventsWhen(ben, 3);
       await edit(node, await sent(node, 'three'), 'four');
-      await say(node, 'end');
-      for (const one of [ben, other])
-        await eventually(() => one.recvs.some((m) => m.text === 'end'), 'the end');
+      await settle(node);
       assert.deepEqual(eventsOf(ben).slice(2), [ready(false)]);
       assert.deepEqual(eventsOf(other), []);
     });
@@ -140,6 +139,7 @@ describe('edits and deletions', { concurrency: 3 }, () => {
       const writer = await logIn(s, node, 'ann');
       writer.socket.write(Buffer.concat(seqs.map((i) => writer.sendFrame(`${i}`, 'burst', 2))));
       await eventually(() => writer.acks.length === seqs.length, 'the SENDACKs');
+      await settle(node);
       await node.must('/channel/subscriber_add', { ...channel, subscribers: ['eve', 'fay'] });
       const eve = await optedIn(s, node, 'eve');
       const fay = await logIn(s, node, 'fay');
@@ -147,9 +147,11 @@ describe('edits and deletions', { concurrency: 3 }, () => {
         { ...channel, message_seqs: seqs.slice(64 * i, 64 * i + 64) })));
       const events = await eventsWhen(eve, seqs.length);
       assert.deepEqual(events.map(([, x]) => Number(x.message_seq)).sort((a, b) => a - b), seqs);
+      await settle(node);
       assert.deepEqual([fay.closed, eventsOf(fay)], [false, []]);
     });
 
+    await settle(node);
     assert.deepEqual([back.of('msg.edited'), back.of('msg.deleted')], [[], []]);
   });
 

@@ -8,6 +8,7 @@ import { Cluster } from '../support/cluster.mjs';
 import { httpCall } from '../support/http_call.mjs';
 import { JsonClient } from '../support/json_client.mjs';
 import { eventually, NodeProcess } from '../support/node_process.mjs';
+import { settle } from '../support/settle.mjs';
 
 const noTokens = '--auth.token-auth-on=false';
 const [receipt, oldStream, stream] = [0x80, 0x04, 0x02];
@@ -151,7 +152,7 @@ test('strict payloads stop the commands of clients only', async (t) => {
 
   await node.must('/message/send', { from_uid: 'ann', channel_id: 'phone',
     channel_type: 1, payload: base64(JSON.stringify(erase)) });
-  await eventually(() => phone.recvs.length >= 5, 'the messages');
+  await settle(node);
   assert.deepEqual(phone.recvs.map((x) => JSON.parse(x.text)),
     [text, text, typing, typing, erase]);
   assert.equal(await (await Api.of(node)).counter('payloads_rejected'), 7);

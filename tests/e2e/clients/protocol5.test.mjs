@@ -5,6 +5,7 @@ import { after, before, test } from 'node:test';
 import { Client } from '../support/client5.mjs';
 import { NodeProcess, eventually } from '../support/node_process.mjs';
 import { retryingNode } from '../support/retries.mjs';
+import { settle } from '../support/settle.mjs';
 
 let node;
 
@@ -128,12 +129,11 @@ test('both devices of a user get what the third sends', async () => {
   const [one, two, b] = [await login('a7'), await login('a7'),
     await login('b7')];
   await one.send('hi', 'b7', 1, { flags: 2 });
-  await eventually(() => two.recvs.length === 1 && b.recvs.length === 1,
-    'both RECVs');
+  await settle(node);
+  assert.deepEqual([one, two, b].map((x) => x.recvs.length), [0, 1, 1]);
   assert.equal(two.recvs[0].channelId, 'b7');
   assert.equal(two.recvs[0].flags & 2, 0);
   assert.equal(b.recvs[0].flags & 2, 2);
-  assert.equal(one.recvs.length, 0);
 });
 
 test('versions 1 to 5 talk in one group', async () => {
@@ -165,8 +165,7 @@ test('a RECV comes again until it is acknowledged', async (t) => {
   const before = count('once');
   await eventually(() => count('once') > before, 'one more push');
   b.acknowledges = false;
-  b.socket.write(Buffer.from([0x70]));
-  await eventually(() => b.pongs === 1, 'the PONG behind the RECVACK');
+  await settle(at);
   // The repetitions of a later message show that the interval has passed.
   await a.send('later', 'b8');
   await eventually(() => count('later') > 0, 'the later message');

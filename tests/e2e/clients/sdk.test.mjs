@@ -4,6 +4,7 @@ import { after, before, test } from 'node:test';
 
 import { NodeProcess, eventually } from '../support/node_process.mjs';
 import { SdkUser } from '../support/sdk.mjs';
+import { settle } from '../support/settle.mjs';
 
 let node;
 const users = [];
@@ -59,7 +60,8 @@ test('the other device of the sender gets the message', async () => {
   const second = await connect('a2');
   await connect('b2');
   await first.sendAndWait('hi', 'b2');
-  await eventually(() => second.received.length === 1, 'the copy');
+  await settle(node);
+  assert.equal(second.received.length, 1);
   assert.equal(second.received[0].channel.channelID, 'b2');
   assert.equal(second.received[0].header.reddot, false);
   assert.equal(first.received.length, 0);
@@ -77,6 +79,7 @@ test('a group made over HTTP reaches its members and no stranger', async () => {
     'both members');
   assert.equal(b.received[0].channel.channelID, 'g3');
   assert.equal((await x.sendAndWait('me too', 'g3', 2)).reason, 3);
+  await settle(node);
   assert.equal(x.received.length, 0);
 });
 
@@ -208,6 +211,7 @@ test('a RECV whose RECVACK never comes is pushed again', async () => {
     for (const i of [1, 2])
       assert.ok(times[i] - sent > i * 990, `${times[i] - sent} ms`);
     await new Promise((done) => setTimeout(done, 1_500));
+    await settle(hasty);
     assert.equal(b.received.length, 3, 'no third repetition');
     assert.equal(b.last.status, 1);
   } finally {

@@ -5,6 +5,7 @@ import { after, before, test } from 'node:test';
 import { JsonClient } from '../support/json_client.mjs';
 import { NodeProcess, eventually } from '../support/node_process.mjs';
 import { retryingNode } from '../support/retries.mjs';
+import { settle } from '../support/settle.mjs';
 
 let node;
 
@@ -54,12 +55,12 @@ test('a subscribed session receives, in order, until it unsubscribes',
       assert.equal(m.channelType, 7);
       assert.equal(m.fromUid, 'backend');
     }
-    assert.equal(two.recvs.length, 0, 'the other session did not ask');
     assert.equal((await one.unsubscribe('feed')).reason, 1);
     assert.equal((await one.unsubscribe('feed')).reason, 3);
     await publish('feed', 'last');
-    await eventually(() => other.recvs.length === 21, 'the last RECV');
-    assert.equal(one.recvs.length, 20);
+    await settle(node);
+    assert.deepEqual([one.recvs.length, other.recvs.length], [20, 21]);
+    assert.equal(two.recvs.length, 0, 'the other session did not ask');
   });
 
 test('a subscription ends with its session', async () => {
@@ -69,10 +70,11 @@ test('a subscription ends with its session', async () => {
   await eventually(() => first.closed, 'the close');
   const again = await login('c', { deviceId: first.deviceId });
   await publish('gone', 'x');
+  await settle(node);
   const witness = await login('d');
   await witness.subscribe('gone');
   await publish('gone', 'y');
-  await eventually(() => witness.recvs.length === 1, 'the RECV');
+  await settle(node);
   assert.deepEqual(texts(witness), ['y']);
   assert.equal(again.recvs.length, 0);
 });
@@ -83,9 +85,9 @@ test('a RECV of a subscription is repeated until it is acknowledged', async (t) 
   const c = await at.login('e', { acknowledges: false });
   await c.subscribe('again');
   await at.must('/message/send', { channel_id: 'again', channel_type: 7, payload: btoa('x') });
-    await eventually(() => c.recvs.length >= 2, 'the repetition');
-    assert.equal(c.recvs[1].id, c.recvs[0].id);
-  });
+  await eventually(() => c.recvs.length >= 2, 'the repetition');
+  assert.equal(c.recvs[1].id, c.recvs[0].id);
+});
 
 test('others hear whether they receive anyway', async () => {
   const [member, stranger] = [await login('f'), await login('g')];
@@ -96,6 +98,7 @@ test('others hear whether they receive anyway', async () => {
   assert.equal((await stranger.subscribe('f', 1)).reason, 1, 'a person');
   assert.equal((await stranger.subscribe('nowhere', 4)).reason, 3);
   assert.equal((await member.send('hi', 'team', 2)).reason, 1);
+  await settle(node);
   assert.equal(member.recvs.length, 0, 'never to the session that sent');
 });
 
@@ -117,7 +120,7 @@ test('bans, deny lists and the bound of a session are answered', async () => {
     { channel_id: 's4', channel_type: 7, uids: ['h'] });
   await publish('s4', 'not for h');
   await publish('s3', 'for h');
-  await eventually(() => c.recvs.length === 1, 'the RECV');
+  await settle(node);
   assert.deepEqual(texts(c), ['for h']);
 });
 
@@ -129,8 +132,9 @@ test('a subscription gives no right to send', async () => {
     { channel_id: 'quiet', channel_type: 7, subscribers: ['i'] });
   assert.equal((await c.send('y', 'quiet', 7)).reason, 1);
   await publish('quiet', 'z');
-  await eventually(() => c.recvs.length > 0, 'the RECV');
+  await settle(node);
   await c.subscribe('quiet');
+  await settle(node);
   assert.deepEqual(texts(c), ['z'], 'once, though subscribed twice');
 });
 

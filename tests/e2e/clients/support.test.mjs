@@ -16,6 +16,7 @@ import { Client } from '../support/client5.mjs';
 import { freeAddresses } from '../support/cluster.mjs';
 import { launchBrowser } from '../support/console.mjs';
 import { NodeProcess, binFolder, eventually } from '../support/node_process.mjs';
+import { settle } from '../support/settle.mjs';
 import { StandInModel, lastPiece, piece } from '../support/stand_in_model.mjs';
 
 const example = fileURLToPath(new URL('../../../examples/support', import.meta.url));
@@ -404,8 +405,9 @@ it('keeps a rude visitor in its own chat', async () => {
   await eve.say('more');
   (await model.asked('more')).response.end(piece('HAND') + lastPiece('OVER'));
   await eventually(() => client.events.some((x) => x.data.includes(apology)), 'the apology');
-  assert.ok(!client.events.some((x) => x.data.includes('HAND')));
   assert.equal((await other.send('{"type":0}', ann.chat, 2)).reason, 1);
+  await settle(node);
+  assert.ok(!client.events.some((x) => x.data.includes('HAND')));
   const isForeign = (x) => x.fromUid !== '' || x.text.includes(eve.chat.slice(5));
   assert.deepEqual([other.events, other.recvs.filter(isForeign)], [[], []]);
 

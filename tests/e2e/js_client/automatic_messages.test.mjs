@@ -4,6 +4,7 @@ import { it } from 'node:test';
 
 import { becomes, chatNode, person } from '../support/adapter.mjs';
 import { online } from '../support/js_client.mjs';
+import { settleChats } from '../support/settle_chats.mjs';
 
 const say = (node, from_uid, channel_id, content, more) => node.must('/message/send',
   { from_uid, channel_id, channel_type: 1, header: { red_dot: true }, payload: { type: 1, content }, ...more });
@@ -15,10 +16,11 @@ it('keeps a question unread after an automatic reply, and shows a notice', async
   await say(node, 'ann', 'ben', 'May I?');
   await becomes(() => ben.unread(), 1);
   await say(node, 'ben', 'ann', 'I am away', { keep_unread: true });
-  await becomes(() => ben.summary(person('ann')).last?.text, 'I am away');
-  assert.equal(ben.unread(), 1);
+  await settleChats(node, [ben]);
+  assert.deepEqual([ben.summary(person('ann')).last?.text, ben.unread()], ['I am away', 1]);
   const later = await online(t, node.url, 'ben');
   await later.open(person('ann'));
+  await settleChats(node, [later]);
   assert.equal(later.unread(), 1);
   await say(node, 'ben', 'ann', 'Yes');
   await becomes(() => ben.unread() + later.unread(), 0);

@@ -10,6 +10,7 @@ import * as adapter from '../support/adapter.mjs';
 import { bundleFolder, online, script, start } from '../support/js_client.mjs';
 import { nowInSeconds } from '../support/jwt.mjs';
 import { eventually } from '../support/node_process.mjs';
+import { settleChats } from '../support/settle_chats.mjs';
 
 const { becomes, chatNode, Line, numbered, person, say, sign, textsOf } = adapter;
 
@@ -76,7 +77,8 @@ describe('@jindou/client', { concurrency: true }, () => {
     }
     await members[0].leave(team);
     await owner.removeMembers(team, ['ray']);
-    await becomes(() => events, ['quy removed', 'ray removed', 'ray excluded Team true']);
+    await settleChats(node, members, { timersOf: ['notices'] });
+    assert.deepEqual(events, ['quy removed', 'ray removed', 'ray excluded Team true']);
   });
 
   it('follows a stream', async (t) => {

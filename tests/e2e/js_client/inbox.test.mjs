@@ -4,6 +4,8 @@ import { after, before, it } from 'node:test';
 
 import { becomes, chatNode, person, say } from '../support/adapter.mjs';
 import { online } from '../support/js_client.mjs';
+import { settle } from '../support/settle.mjs';
+import { settleChats } from '../support/settle_chats.mjs';
 import { ask } from '../support/shell.mjs';
 
 let node;
@@ -51,6 +53,7 @@ it('keeps both marks equal on two devices, and moves no receipt back', async (t)
   await becomes(() => desk.summary(id).last.text, 'three');
   await desk.changeSettings(id, { mute: false });
   await becomes(() => phone.summary(id).mute, false);
+  await settleChats(node, [ann, phone, desk]);
   await isIn(['archived'], 0);
   assert.deepEqual([ann.summary(person('ben')).archived, ann.errors, phone.errors, desk.errors], [false, [], [], []]);
 });
@@ -89,7 +92,8 @@ it('keeps a group in the archive while only its members change', async (t) => {
   await becomes(() => kim.summary(id).last.payload.type, 1100);
   await becomes(states, [true, 0, [1], 'archived']);
   await kim.changeSettings(id, { mute: false });
-  await becomes(states, [true, 0, [1], 'archived']);
+  await settleChats(node, [kim]);
+  assert.deepEqual(await states(), [true, 0, [1], 'archived']);
   await say(jo, id, 'welcome');
   await becomes(states, [false, 2, [], '']);
 });
@@ -107,6 +111,7 @@ it('has complete lists for 2,000 chats, and loads only the chats that they show'
   const [marked, archived] = [peers.slice(1, 4), peers.slice(4, 124)];
   await inWaves(marked, change({ marked_unread: 1 }));
   await inWaves(archived, change({ archived: 1, marked_unread: 1 }));
+  await settle(node, { timersOf: ['notices'] });
   const dan = await online(t, node.url, 'dan');
   assert.deepEqual([dan.chats().length, dan.unread()], [50, 4]);
   for (const [filter, expected] of Object.entries({ unread: ['p0', ...marked], archived })) {

@@ -6,6 +6,7 @@ import WebSocket from 'ws';
 
 import { becomes, chatNode, person, say } from '../support/adapter.mjs';
 import { online } from '../support/js_client.mjs';
+import { settleChats } from '../support/settle_chats.mjs';
 
 let node;
 before(async () => { node = await chatNode(); });
@@ -36,6 +37,7 @@ async function read(t, uid, change = (text) => text) {
     const message = await say(ann, person(uid), text);
     await becomes(() => ann.receipt(message)?.read, [uid]);
   }
+  await settleChats(node, [reader]);
   assert.equal(reader.summary(person(ann.uid)).unread, 0);
   return used;
 }
@@ -64,22 +66,25 @@ it('loads receipts after a sync only if their notice was lost', async (t) => {
   const eve = await online(t, node.url, 'eve');
   const stored = async () => (await node.must('/channel/receipts',
     { login_uid: 'dan', channel_id: 'eve', channel_type: 1 })).receipts.find((x) => x.uid === 'eve');
+  const settleBoth = () => settleChats(node, [dan, eve], { timersOf: ['notices'] });
   /** Lets `eve` read a message, and then causes a sync. Returns the loads that this needs. */
   const loadsFor = async (message) => {
-    await becomes(() => eve.heard.at(-1)?.seq, message.seq);
+    await settleBoth();
     eve.markRead(person('dan'));
-    await becomes(async () => (await stored()).read_seq, message.seq);
-    if (!line.loses)
-      await becomes(() => dan.receipt(message).read, ['eve']);
+    await settleBoth();
+    assert.deepEqual([(await stored()).read_seq, dan.receipt(message).read],
+      [message.seq, line.loses ? [] : ['eve']]);
     line.loads = 0;
     await node.must('/conversation/settings',
       { uid: 'dan', channel_id: 'eve', channel_type: 1, draft: message.text });
-    await becomes(() => dan.summary(person('eve')).draft, message.text);
-    await becomes(() => dan.receipt(message).read, ['eve']);
-    await new Promise(setImmediate);
+    await settleBoth();
+    dan.receipt(message); // Only a receipt that is shown gets loaded.
+    await settleBoth();
+    assert.deepEqual([dan.summary(person('eve')).draft, dan.receipt(message).read], [message.text, ['eve']]);
     return line.loads;
   };
   const first = await say(dan, person('eve'), 'one');
+  await settleBoth();
   await becomes(() => dan.receipt(first)?.read, []);
   await becomes(() => dan.receipt(first).delivered, ['eve']);
   assert.equal(await loadsFor(first), 0);

@@ -4,7 +4,8 @@ import { after, before, describe, it } from 'node:test';
 
 import * as adapter from '../support/adapter.mjs';
 import * as client from '../support/js_client.mjs';
-import { pushedTo } from '../support/pushed.mjs';
+import { settle } from '../support/settle.mjs';
+import { settleChats } from '../support/settle_chats.mjs';
 import { Browser, Tab } from '../support/tabs.mjs';
 
 const { becomes, chatNode, numbered, person, say } = adapter;
@@ -21,8 +22,9 @@ describe('a public service', { concurrency: true }, () => {
   for (const [name, { online, start }] of Object.entries({ client, adapter })) {
     it(`takes two lines to each of 70 people from the ${name}`, async (t) => {
       const [uid, peers] = [`many-${name}`, numbered(name, 70)];
-      await pushedTo(node, uid, peers.length, () => Promise.all(peers.map((x) => node.must('/message/send',
-        { from_uid: x, channel_id: uid, channel_type: 1, payload: btoa('{"content":"hi"}') }))));
+      await Promise.all(peers.map((x) => node.must('/message/send',
+        { from_uid: x, channel_id: uid, channel_type: 1, payload: btoa('{"content":"hi"}') })));
+      await settle(node);
       const chat = await online(t, node.url, uid, name === 'client' ? { storage: storage() } : {});
       const closed = { id: 'no-member', type: 2 };
       for (const [i, x] of peers.entries()) {
@@ -48,6 +50,7 @@ describe('a public service', { concurrency: true }, () => {
       assert.equal(await chat.discard(chat.send(person('ben'), 'discarded')), 'discarded');
       offline = false;
       await say(chat, person('ben'), 'new');
+      await settleChats(node, [chat]);
       assert.deepEqual(await stored(uid, 'ben'), ['new']);
       chat.resend(old);
       await becomes(() => stored(uid, 'ben'), ['new', 'old']);

@@ -6,7 +6,8 @@ import { becomes, chatNode, Line, numbered, online as adapter, person, say, sign
   from '../support/adapter.mjs';
 import { sendAs, sendText } from '../support/chat_page.mjs';
 import { jindou, online, start } from '../support/js_client.mjs';
-import { pushedTo } from '../support/pushed.mjs';
+import { settle } from '../support/settle.mjs';
+import { settleChats } from '../support/settle_chats.mjs';
 
 const idsOf = (chat) => chat.chats().map((x) => x.chat.id);
 
@@ -27,12 +28,11 @@ describe('the state of a client', { concurrency: true }, () => {
   /** Gives `uid` chats with one unread message each. The first three are the oldest. */
   async function fill(uid, count) {
     const peers = numbered(`${uid}-`, count);
-    await pushedTo(node, uid, count, async () => {
-      for (const peer of peers.slice(0, 3))
-        await sendText(node, peer, uid, 'old');
-      for (let i = 3; i < count; i += 50)
-        await Promise.all(peers.slice(i, i + 50).map((x) => sendText(node, x, uid, 'hello')));
-    });
+    for (const peer of peers.slice(0, 3))
+      await sendText(node, peer, uid, 'old');
+    for (let i = 3; i < count; i += 50)
+      await Promise.all(peers.slice(i, i + 50).map((x) => sendText(node, x, uid, 'hello')));
+    await settle(node);
     await becomes(async () => (await node.must('/conversation/unread', { uid })).chats, count);
     return peers;
   }
@@ -45,6 +45,7 @@ describe('the state of a client', { concurrency: true }, () => {
     const [pinned, muted] = await fill('ann', 1000);
     await node.must('/conversation/settings', { ...chatOf('ann', pinned), stick: 1 });
     await node.must('/conversation/settings', { ...chatOf('ann', muted), mute: 1 });
+    await settle(node, { timersOf: ['notices'] });
     const badge = counting();
     assert.equal(await jindou.fetchUnread(node.url, () => sign('ann'), { fetch: badge }), 999);
     assert.deepEqual(badge.paths, ['/conversation/unread']);
@@ -64,6 +65,7 @@ describe('the state of a client', { concurrency: true }, () => {
   it('follows the chats that are not loaded, and announces only their new messages', async (t) => {
     const [pushed, missed, read] = await fill('ben', 60);
     await node.must('/conversations/clearUnread', chatOf('ben', missed));
+    await settle(node, { timersOf: ['notices'] });
     const line = await Line.to(t, node);
     const ben = await online(t, node.url, 'ben', { socketUrl: line.socketUrl });
     assert.equal(ben.unread(), 59);
@@ -78,6 +80,7 @@ describe('the state of a client', { concurrency: true }, () => {
     ben.reconnect();
     await becomes(() => [textsOf(ben.heard), ben.unread()], [['pushed', 'one', 'two'], 61]);
     await ben.loadMoreChats();
+    await settleChats(node, [ben]);
     assert.deepEqual([idsOf(ben).length, ben.hasMoreChats(), ben.unread(), ben.heard.length],
       [59, false, 61, 3]);
     assert.equal((await node.must('/conversation/unread', { uid: 'ben' })).unread, 61);
@@ -87,6 +90,7 @@ describe('the state of a client', { concurrency: true }, () => {
   it('loads the row of a chat on a later page when it is named', async (t) => {
     const [opened, shown] = await fill('cem', 60);
     await node.must('/conversation/settings', { ...chatOf('cem', opened), mute: 1 });
+    await settle(node, { timersOf: ['notices'] });
     const cem = await online(t, node.url, 'cem');
     await cem.open(person(opened));
     const { mute, unread } = cem.summary(person(opened));
@@ -101,6 +105,7 @@ describe('the state of a client', { concurrency: true }, () => {
   it('finds chats by their names, 50 at a time, and loads only those', async (t) => {
     const [oldest] = await fill('ivy', 60);
     await node.must('/channel/profile', { channel_id: oldest, channel_type: 1, name: 'Zoë' });
+    await settle(node, { timersOf: ['notices'] });
     const ivy = await online(t, node.url, 'ivy');
     const { chats: [found], next } = await ivy.findChats('zoe');
     assert.deepEqual([found.name, found.last.text, next, idsOf(ivy).length], ['Zoë', 'old', undefined, 51]);
@@ -144,12 +149,11 @@ describe('the state of a client', { concurrency: true }, () => {
     gil.send(toFay, 'two', { replyTo: first });
     const third = await say(gil, toFay, 'three');
     await fay.open(id);
-    await becomes(() => [fay.timeline(id).messages.length, fay.chats().length, fay.profile('gil').name],
-      [3, 4, 'GIL']);
-    // The profile of a chat can arrive later, and then replaces its row.
-    await becomes(() => fay.chats().every((x) => x.extra), true);
     const { chats, subscribe } = fay;
     t.after(subscribe(chats));
+    chats(); // The first read asks for the profiles.
+    await settleChats(node, [fay, gil], { timersOf: ['notices'] });
+    assert.deepEqual([fay.timeline(id).messages.length, chats().length, fay.profile('gil').name], [3, 4, 'GIL']);
     const [rows, timeline, typing] = [chats(), fay.timeline(id), fay.typing(person('fay-1'))];
     gil.sendTyping(toFay);
     await becomes(() => fay.typing(id), ['gil']);
@@ -166,7 +170,8 @@ describe('the state of a client', { concurrency: true }, () => {
   it('sends, edits and previews a custom type', async (t) => {
     const hal = await online(t, node.url, 'hal');
     const order = { type: 3001, content: 'Order 17: paid', state: 'paid', note: 'x'.repeat(200) };
-    const sent = await pushedTo(node, 'iva', 1, () => say(hal, person('iva'), order));
+    const sent = await say(hal, person('iva'), order);
+    await settle(node);
     const iva = await online(t, node.url, 'iva', { previewBytes: 64 });
     await becomes(() => iva.chats()[0]?.last.payload, { type: 3001, content: order.content });
     await assert.rejects(iva.edit(iva.chats()[0].last, 'text'), /only a preview/);

@@ -8,7 +8,8 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import * as adapter from '../support/adapter.mjs';
 import { launchBrowser } from '../support/console.mjs';
 import { jindou, online, script, start } from '../support/js_client.mjs';
-import { pushedTo } from '../support/pushed.mjs';
+import { settle } from '../support/settle.mjs';
+import { settleChats } from '../support/settle_chats.mjs';
 import { Browser, Tab } from '../support/tabs.mjs';
 
 const { becomes, chatNode, numbered, person, say, sign, textsOf } = adapter;
@@ -87,6 +88,7 @@ describe('the storage of @jindou/client', { concurrency: true }, () => {
     const { chat, sends } = await open.online();
     await chat.open(peer);
     await becomes(() => [shown(chat), open.browser.values.size], [['edited sent'], 0]);
+    await settleChats(node, [chat]);
     assert.deepEqual([sends, await stored('ben')], [[], ['edited']]);
   });
 
@@ -113,6 +115,7 @@ describe('the storage of @jindou/client', { concurrency: true }, () => {
       const tab = await open.online();
       await becomes(() => tab.chat.timeline(peer).messages.map((x) => [x.state, x.reason]),
         [['failed', 0]]);
+      await settleChats(node, [tab.chat]);
       assert.deepEqual(tab.sends, []);
       await tab.crash();
     }
@@ -244,6 +247,7 @@ describe('the storage of @jindou/client', { concurrency: true }, () => {
     await kim.close();
     await node.erase('kim');
     await say(jon, team, 'missed');
+    await settle(node);
     let token = () => Promise.reject(new Error('offline'));
     const second = open({ offline: true, token: () => token() });
     await becomes(() => viewOf(second.chat), before);
@@ -254,14 +258,16 @@ describe('the storage of @jindou/client', { concurrency: true }, () => {
     await becomes(() => viewOf(second.chat)[1], [['', 0], ['', 0], ['stays', 1], ['missed', 0]]);
     await becomes(() => [/secret/.test(open.browser.text), /missed/.test(open.browser.text)],
       [false, true]);
+    await settleChats(node, [second.chat]);
     assert.deepEqual(textsOf(second.chat.heard), ['missed']);
     assert.ok(second.calls.find(([path]) => path === '/conversation/sync')[1].cursor);
   });
 
   it('keeps the badge and the later pages of a stored list', async (t) => {
     const open = tabsOf(t, 'pia', { keepChats: true, uid: 'pia' });
-    await pushedTo(node, 'pia', 55, () => Promise.all(numbered('pal', 55).map((uid) => node.must('/message/send',
-      { from_uid: uid, channel_id: 'pia', channel_type: 1, header: { red_dot: 1 }, payload: 'e30=' }))));
+    await Promise.all(numbered('pal', 55).map((uid) => node.must('/message/send',
+      { from_uid: uid, channel_id: 'pia', channel_type: 1, header: { red_dot: 1 }, payload: 'e30=' })));
+    await settle(node);
     await becomes(() => jindou.fetchUnread(node.url, () => sign('pia')), 55);
     const first = await open.online();
     await becomes(() => /pal/.test(open.browser.text), true);

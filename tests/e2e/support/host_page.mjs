@@ -6,6 +6,7 @@ import { join } from 'node:path';
 
 import { ChatTab } from './chat_page.mjs';
 import { closeServer } from './close_server.mjs';
+import { settle } from './settle.mjs';
 
 const types = { html: 'text/html; charset=utf-8', css: 'text/css', js: 'text/javascript' };
 
@@ -43,7 +44,7 @@ export class HostSite {
 
   /**
    * Opens a page with a strict policy, whose `script-src` is `sources`. The script `js` runs before
-   * `script` defines the element.
+   * `script` defines the element. The page gets no push of a message that was sent before.
    */
   async open(t, browser, { html, css = '', js = '', script = `${this.api}/jindou-chat.js`,
     sources = `'self' ${this.api}` }, options) {
@@ -54,7 +55,7 @@ export class HostSite {
       <link rel="stylesheet" href="${name}.css">
       <script type="module" src="${name}.js"></script>
       <script type="module" src="${script}"></script><body>${html}`);
-    const tab = await ChatTab.open(t, browser, options);
+    const [tab] = await Promise.all([ChatTab.open(t, browser, options), settle(this.node)]);
     await tab.page.goto(`${this.origin}${name}.html`);
     return tab;
   }

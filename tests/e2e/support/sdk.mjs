@@ -7,6 +7,7 @@ import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import WebSocket from 'ws';
 
+import { loggedIn } from './logged_in.mjs';
 import { eventually } from './node_process.mjs';
 
 const here = dirname(fileURLToPath(import.meta.url));
@@ -66,6 +67,7 @@ export class SdkUser {
     const user = await SdkUser.load(node, uid, token, url);
     user.sdk.connect();
     await eventually(() => user.last?.status === 1, `${uid} connected`);
+    loggedIn.set(user, Number(new URL(user.sdk.config.addr).port));
     return user;
   }
 
@@ -90,7 +92,15 @@ export class SdkUser {
     return this.received.map((m) => m.content.text);
   }
 
+  /** The PONG of the WebSocket follows all that the node has written. */
+  async readAll() {
+    const socket = this.sdk.connectManager.ws?.ws;
+    if (socket?.readyState === WebSocket.OPEN)
+      await new Promise((done) => { socket.once('pong', done).once('close', done).ping(); });
+  }
+
   close() {
+    loggedIn.delete(this);
     this.sdk.disconnect();
     // The SDK leaves timers behind that would keep the process alive.
     setTimeout(() => process.exit(), 1_000).unref();
