@@ -140,8 +140,19 @@ std::vector<std::string> table_structs_of_product() {
   return res;
 }
 
+/// True if `columns` stores a field of the type `message_seq`.
+bool stores_sequence_number(const std::string& table) {
+  std::istringstream words{table};
+  for (std::string word; words >> word;)
+    if (word == "message_seq" && words >> word
+        && table.find("x." + word.substr(0, word.find_first_of(";{")) + ')')
+             != table.npos)
+      return true;
+  return false;
+}
+
 bool lacks_stage(const std::string& table) {
-  return table.find("\n  message_seq ") != table.npos
+  return stores_sequence_number(table)
          && table.find("\n    .goes_at = ") == table.npos;
 }
 
@@ -226,6 +237,7 @@ TEST(message_stage_test, keeps_the_stages_of_released_tables) {
 TEST(message_stage_test, each_table_with_a_sequence_number_states_its_stage) {
   const auto all = table_structs_of_product();
   EXPECT_GT(all.size(), keyed::feature_tables::size);
+  EXPECT_TRUE(std::ranges::any_of(all, stores_sequence_number));
   for (const auto& x : all)
     EXPECT_FALSE(lacks_stage(x)) << "say when the rows go, with .goes_at:\n"
                                  << x;
@@ -249,6 +261,7 @@ TEST(message_stage_test, finds_a_sequence_number_with_any_name) {
                             "  message_seq root = 0;\n"
                             "  static constexpr declaration declared{\n"
                             "  };\n"
+                            "  f({\"root\"}, x.root);\n"
                             "};\n"};
   const auto all = table_structs_in(source);
   ASSERT_EQ(all.size(), 1U);
