@@ -3,8 +3,10 @@
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 
+import { type as frameType } from '../support/client5.mjs';
 import { Cluster } from '../support/cluster.mjs';
 import { eventually, retryIfLate } from '../support/node_process.mjs';
+import { settle } from '../support/settle.mjs';
 import { ask, makeLeader } from '../support/shell.mjs';
 
 const noPersist = { flags: 1 };
@@ -81,8 +83,7 @@ test('a one-to-one chat starts no channel actor on the third node', async () => 
   const m = await heard(cy, 'hello');
   assert.deepEqual([m.channelId, m.seq, m.id], ['ann', 1, ack.id]);
   assert.equal((await heard(ann, 'typing')).channelId, 'cy');
-  // The read barrier of this call waits for all acknowledged messages.
-  await get(two, '/user/systemuids');
+  await settle(cluster);
   assert.equal(await metric(two, 'channels_spawned_total'), spawned);
 });
 
@@ -119,10 +120,10 @@ test('commands and messages to a list reach each receiver once', async () => {
   await post(three, 'cmd 4', list, { ...command, no_persist: 1 });
   await three.must('/message/sendbatch',
     { from_uid: 'backend', payload: btoa('cmd 5'), ...list });
+  await settle(cluster);
   for (const c of [ann, ben, cy]) {
-    for (let i = 1; i <= 5; ++i)
-      await heard(c, `cmd ${i}`);
-    assert.equal(c.recvs.filter((m) => m.text.startsWith('cmd')).length, 5);
+    assert.deepEqual(c.recvs.map((m) => m.text).filter((x) => x.startsWith('cmd')).sort(),
+      [1, 2, 3, 4, 5].map((i) => `cmd ${i}`));
     assert.equal((await heard(c, 'cmd 2')).channelId, 'g');
   }
 });
@@ -176,6 +177,53 @@ test('senders at all nodes receive the messages in the same order', async () => 
   await talk([ann, ben, cy], 'all', 200);
 });
 
+// A stored message waits at most 250 ms for the noPersist message before it.
+test('the stored and noPersist messages of a sender keep their order', () => retryIfLate(250, async () => {
+  const id = `mixed${Date.now()}`;
+  await one.must('/channel', { ...named(id), subscribers: everybody });
+  const texts = Array.from({ length: 8 }, (_, i) => `mixed ${i}`);
+  for (const [i, text] of texts.entries())
+    ann.socket.write(ann.sendFrame(text, id, 2, i % 2 ? noPersist : {}));
+  await eventually(() => [ben, cy].every((c) => from(c, id).length >= texts.length), 'all messages');
+  for (const c of [ben, cy])
+    assert.deepEqual(from(c, id).map((m) => m.text), texts, c.uid);
+}));
+
+test('the event of an edit does not overtake the RECV of its message', async () => {
+  await one.must('/channel', { ...named('edits'), subscribers: ['cy'] });
+  await cy.followUpdates(true);
+  const ids = await Promise.all(Array.from({ length: 20 }, async (_, i) => {
+    const message_id = (await post(one, 'first', named('edits'))).data.message_idstr;
+    await two.must('/message/update', { ...named('edits'), message_id, payload: btoa('second'),
+      request_id: `r${i}`, expected_version: '0', expected_content_epoch: '0' });
+    return message_id;
+  }));
+  const placeOf = (kind, bytes) => cy.frames.findIndex((x) => x.kind === kind && x.body.includes(bytes));
+  for (const id of ids) {
+    const binaryId = Buffer.alloc(8);
+    binaryId.writeBigInt64BE(BigInt(id));
+    const places = () => [placeOf(frameType.recv, binaryId), placeOf(frameType.event, id)];
+    await eventually(() => !places().includes(-1), `the RECV and the event of ${id}`);
+    assert.ok(places()[0] < places()[1], id);
+  }
+});
+
+test('a login and a later sync leave no message between them', async () => {
+  await one.must('/channel', { ...named('busy'), subscribers: ['ann', 'dan'] });
+  await one.addUsers('dan');
+  let [last, hasSynced] = [0, false];
+  const sending = (async () => {
+    while (!hasSynced)
+      last = (await ann.send('more', 'busy', 2)).seq;
+  })();
+  const dan = await three.login('dan');
+  const synced = await two.history('dan', 'busy', 2).finally(() => { hasSynced = true; });
+  await sending;
+  const known = () => new Set([...synced.map((m) => m.message_seq), ...from(dan, 'busy').map((m) => m.seq)]);
+  await eventually(() => known().size === last, `all ${last} messages`);
+  dan.close();
+});
+
 // A request waits for the election, and fails only at its deadline of 5 s.
 test('killing the bootstrap node only delays messages and calls', () =>
   retryIfLate(4_000, async () => {
@@ -199,5 +247,6 @@ test('a node that is back knows what it missed and pushes none of it',
     assert.equal(await reason(ann, 'long'), 1, 'a system account by now');
     await ben.send('welcome back', 'all', 2);
     await heard(ann, 'welcome back');
+    await settle(cluster);
     assert.equal(ann.recvs.length, 1);
   });

@@ -14,6 +14,7 @@ import { Jindou, WebhookError } from '../../../sdk/server/build/index.js';
 import { BackEnd } from '../support/back_end.mjs';
 import { nowInSeconds } from '../support/jwt.mjs';
 import { all, libraries, python, pythonEnv } from '../support/libraries.mjs';
+import { LossyProxy } from '../support/lossy_proxy.mjs';
 import { eventually, NodeProcess } from '../support/node_process.mjs';
 
 const folder = mkdtempSync(join(tmpdir(), 'jindou-runtimes-'));
@@ -76,6 +77,23 @@ it('keeps the order of writes that JavaScript does not await, and the halves of 
   await stream.write('\ud83d');
   await Promise.all([...'\udeb2 by bike'.split('').map((x) => stream.write(x)), stream.close()]);
   assert.equal((await all(chat.history({ group: 'halves' })))[0].text, '🚲 by bike');
+});
+
+it('starts the waiting sends of JavaScript in their order', async (t) => {
+  const proxy = await LossyProxy.start(t, node.http);
+  const held = [];
+  proxy.rule = ({ path, text }) => path !== '/message/send' ? undefined
+    : new Promise((pass) => { held.push({ group: JSON.parse(text).channel_id, pass }); });
+  const queued = new Jindou(proxy.url, { token: node.token, timeoutMs: 120_000 });
+  const groups = Array.from({ length: 40 }, (_, i) => `queue${i}`);
+  const sends = Promise.all(groups.map((group) => queued.send({ group, text: 'hi' })));
+  for (let arrived = 32; arrived <= groups.length; ++arrived) {
+    await eventually(() => held.length >= arrived, `${arrived} sends`);
+    held[arrived - 32].pass();
+  }
+  assert.deepEqual(held.slice(32).map((x) => x.group), groups.slice(32));
+  held.forEach((x) => x.pass());
+  await sends;
 });
 
 it('passes the tests of python_only.py', () => promisify(execFile)(python,
