@@ -5,7 +5,8 @@ import { after, before, test } from 'node:test';
 
 import { Api, base64, group, moved, movedId, plain } from '../support/api.mjs';
 import { Client } from '../support/client5.mjs';
-import { eventually, NodeProcess } from '../support/node_process.mjs';
+import { NodeProcess } from '../support/node_process.mjs';
+import { settle } from '../support/settle.mjs';
 
 let node, api;
 
@@ -98,7 +99,7 @@ test('an imported message is returned unchanged and is not pushed', async (t) =>
   assert.deepEqual(await api.last(g), message);
   await api.ok('/channel/subscriber_add', { ...g, subscribers: ['new'] });
   await send(g);
-  await eventually(() => eva.recvs.length, 'a RECV');
+  await settle(node);
   assert.deepEqual(eva.recvs.map((x) => x.seq), [2]);
   const [chat] = await api.ok('/conversation/sync', { uid: 'new', msg_count: 1 });
   assert.equal(chat.unread, 1);

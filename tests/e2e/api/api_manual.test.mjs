@@ -13,6 +13,7 @@ import { unusedBucket } from '../support/bucket.mjs';
 import { Client } from '../support/client5.mjs';
 import { JsonClient } from '../support/json_client.mjs';
 import { eventually, NodeProcess } from '../support/node_process.mjs';
+import { settle } from '../support/settle.mjs';
 
 const read = (path) => readFileSync(new URL(path, import.meta.url), 'utf8');
 const { answers } = JSON.parse(read('../../golden/v2-answers.json'));
@@ -293,6 +294,7 @@ test('a temporary channel has the last receivers, and no chats', async (t) => {
     await api.ok('/message/send', { channel_id, channel_type: 8, payload: 'aGk=' });
     await eventually(() => to.recvs.at(-1)?.channelId === channel_id, 'a RECV');
   }
+  await settle(node);
   assert.deepEqual([a.recvs.length, b.recvs.length], [2, 1]);
   assert.deepEqual(await api.ok('/conversation/channels', { uid: a.uid }), []);
   await api.refuses(/one uid/, path, { channel_id: 't', uids: [] });

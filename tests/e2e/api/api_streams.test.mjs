@@ -7,6 +7,7 @@ import { Api, group, plain, words } from '../support/api.mjs';
 import { Client } from '../support/client5.mjs';
 import { JsonClient } from '../support/json_client.mjs';
 import { eventually, NodeProcess } from '../support/node_process.mjs';
+import { settle } from '../support/settle.mjs';
 import '../support/sdk.mjs'; // provides the browser APIs that the SDK needs
 
 let node, api;
@@ -93,7 +94,8 @@ test('versions 1 and 2 get no EVENT, the others the payload as it came', async (
   await api.ok('/message/event',
     { ...to, client_msg_no: 'none', event_id: 'e', event_type: 'Own', payload });
   await api.ok('/message/send', { ...to, payload: 'e30=' });
-  await eventually(() => [json, ...all].every((x) => x.recvs.length), 'RECVs');
+  await settle(node);
+  assert.ok([json, ...all].every((x) => x.recvs.length === 1));
   assert.deepEqual(all.map((x) => x.events.length), [0, 0, 1]);
   assert.equal(json.events[0].type, 'Own');
   assert.deepEqual(JSON.parse(json.events[0].data).payload, payload);

@@ -8,6 +8,7 @@ import { ClientApi, clientApiOn } from '../support/client_api.mjs';
 import { Cluster } from '../support/cluster.mjs';
 import { httpCall } from '../support/http_call.mjs';
 import { eventually, NodeProcess } from '../support/node_process.mjs';
+import { settle } from '../support/settle.mjs';
 
 const peer = (uid) => ({ channel_id: uid, channel_type: 1 });
 const text = (mention) => JSON.stringify({ type: 1, content: 'hi', mention });
@@ -76,6 +77,7 @@ it('stops the messages and invitations of a blocked user, until the block ends',
 
   assert.equal(await block(ann, ben.uid, 0), '200');
   assert.equal(await write(ben, ann.uid), 1);
+  await settle(cluster);
   assert.deepEqual(noticesOf(ben.device, 'blocksUpdate'), []);
 });
 
@@ -147,14 +149,13 @@ it('omits the reactions and mentions of a blocked user, but not the messages', a
 
 it('tells a blocked user nothing of a new profile', async () => {
   const [ann, ben, cem] = await newUsers();
-  // One node sends both notices together.
-  const beside = await ben.node.login(cem.uid, { deviceId: 'other' });
   for (const x of [ben, cem])
     await write(x, ann.uid);
   await block(ann, ben.uid);
   const starts = await Promise.all([ben, cem].map((x) => x.ok('/conversation/sync', { cursor: '' })));
   await ann.ok('/channel/profile', { ...peer(ann.uid), name: 'Ann' });
-  await eventually(() => noticesOf(beside, 'channelUpdate')[0], 'the notice');
+  await settle(cluster, { timersOf: ['notices'] });
+  assert.equal(noticesOf(cem.device, 'channelUpdate').length, 1);
   const changes = await Promise.all([ben, cem].map(async (x, i) =>
     (await x.ok('/conversation/sync', { cursor: starts[i].cursor })).conversations[0]?.changes));
   assert.deepEqual(changes, [undefined, ['profile']]);

@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 
 import { NodeProcess, eventually } from '../support/node_process.mjs';
+import { settle } from '../support/settle.mjs';
 
 let node;
 
@@ -59,6 +60,7 @@ test('a master device that has read all before is not told again', async () => {
   await order('live', { channel_id: 'ben', channel_type: 1 });
   await eventually(() => slave.recvs.some((m) => m.text === 'live'), 'live');
   slave.close();
+  await settle(node);
   assert.deepEqual(await missed('ben'),
     ['to a group', 'to a list', 'one more', 'live']);
   const master = await login('ben', 1);
@@ -67,6 +69,7 @@ test('a master device that has read all before is not told again', async () => {
   await eventually(() => master.recvs.some((m) => m.text === 'read'), 'read');
   await eventually(async () => !(await missed('ben')).includes('read'), 'ack');
   master.close();
+  await settle(node);
   assert.deepEqual((await missed('ben')).slice(3), ['live', 'behind'],
     'live was not read: it must not be passed over');
 });

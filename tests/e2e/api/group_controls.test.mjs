@@ -10,6 +10,7 @@ import { clientApiOn, clientCall } from '../support/client_api.mjs';
 import { Cluster } from '../support/cluster.mjs';
 import { secretFile, signJwt } from '../support/jwt.mjs';
 import { eventually } from '../support/node_process.mjs';
+import { settle } from '../support/settle.mjs';
 
 const folder = mkdtempSync(join(tmpdir(), 'jindou-controls-'));
 const key = secretFile(folder);
@@ -256,6 +257,6 @@ it('hides the members and receipts of a channel that is no user group', async ()
   assert.equal((await node().must('/channel/receipts', news)).receipts.length, 2);
   const noticed = () => hal.recvs.map((x) => JSON.parse(x.text))
     .filter((x) => x.cmd === 'syncReceipts').map((x) => x.param.channel_id);
-  await eventually(() => noticed().length > 0, 'the notice of the user group');
+  await settle(cluster, { timersOf: ['notices'] });
   assert.deepEqual(noticed(), [g.channel_id]);
 });

@@ -4,6 +4,7 @@ import { after, before, test } from 'node:test';
 
 import { Client } from '../support/client5.mjs';
 import { NodeProcess, eventually } from '../support/node_process.mjs';
+import { settle } from '../support/settle.mjs';
 
 let node;
 const base64 = (text) => Buffer.from(text).toString('base64');
@@ -213,6 +214,7 @@ test('a device that quits is logged out and cannot come back', async () => {
   assert.deepEqual(app.disconnect, { reason: 12, text: '' });
   await eventually(() => app.closed, 'the end');
   assert.equal((await login(0))[1], 2);
+  await settle(node);
   assert.equal(web.disconnect, undefined);
   await node.must('/user/device_quit', { uid: 'quitter', device_flag: -1 });
   await eventually(() => web.disconnect, 'DISCONNECT');

@@ -5,6 +5,7 @@ import { after, before, test } from 'node:test';
 import { ClientApi, clientApiOn } from '../support/client_api.mjs';
 import { JsonClient } from '../support/json_client.mjs';
 import { eventually, NodeProcess } from '../support/node_process.mjs';
+import { settle } from '../support/settle.mjs';
 
 const person = (uid) => ({ channel_id: uid, channel_type: 1 });
 const commandOf = (param) => ({ type: 99, cmd: 'markRead', param });
@@ -120,6 +121,7 @@ test('the other devices of the reader get the unread count, and the sender the r
   assert.deepEqual([ack.reasonCode, ack.messageSeq], [1, 1]);
   assert.equal((await eventually(() => noticesOf(phone, 'unreadClear')[0], 'the count')).unread, 0);
   await eventually(() => noticesOf(ann, 'syncReceipts').some((x) => x.channel_id === 'dan'), 'the receipt');
+  await settle(node);
   assert.deepEqual(noticesOf(phone, 'markRead'), []);
 });
 

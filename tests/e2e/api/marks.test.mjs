@@ -5,6 +5,7 @@ import { after, before, test } from 'node:test';
 import { ClientApi, clientApiOn } from '../support/client_api.mjs';
 import { Cluster } from '../support/cluster.mjs';
 import { eventually } from '../support/node_process.mjs';
+import { settle } from '../support/settle.mjs';
 
 const uids = ['ann', 'ben', 'cat'];
 const person = (uid) => ({ channel_id: uid, channel_type: 1 });
@@ -82,6 +83,7 @@ test('one call marks many chats, and a forbidden one does not stop the others', 
   // Cat's first notice is that of her own message.
   await api.ben.ok('/message/readed', { ...small, delivered_seq: 2 });
   assert.deepEqual((await notice('cat', 'syncReceipts', small)).receipts, [receipt('ben', 1, 2)]);
+  await settle(cluster, { timersOf: ['notices'] });
   assert.deepEqual(notices('ann', 'syncReceipts', large), []);
 
   await node.must('/channel/subscriber_remove', { ...small, subscribers: ['ben'] });
@@ -101,5 +103,6 @@ test('the only device of a reader gets no notice of its own command, unless some
     assert.equal((await row('cat', chat)).readed_to_msg_seq, 1);
   }
   assert.equal((await notice('cat', 'unreadClear', part)).unread, 1);
+  await settle(cluster, { timersOf: ['notices'] });
   assert.deepEqual(notices('cat', 'unreadClear', whole), []);
 });

@@ -6,6 +6,7 @@ import { after, before, it } from 'node:test';
 import { ClientApi, clientApiOn } from '../support/client_api.mjs';
 import { eventually, NodeProcess } from '../support/node_process.mjs';
 import { peer } from '../support/pushes.mjs';
+import { settle } from '../support/settle.mjs';
 
 const text = '{"type":1,"content":"Hi"}';
 let node;
@@ -35,9 +36,10 @@ async function classOf(channel_id, settings = {}, at = node, more = []) {
 }
 
 /** Makes a change, and waits until it has caused a further notice about `about`. */
-async function noticed(client, about, change) {
+async function noticed(at, client, about, change) {
   const count = () => client.recvs.map((x) => JSON.parse(x.text))
     .filter((x) => x.cmd === 'channelUpdate' && x.param.channel_id === about).length;
+  await settle(at, { timersOf: ['notices'] });
   const known = count();
   await change();
   await eventually(() => count() > known, `a notice about ${about}`);
@@ -112,7 +114,7 @@ it('notifies a client of each change of its right to write', async () => {
     ['ann', '/channel/info', peer('ann'), 'channel_banned', 19],
     ['news', '/channel/info', g, 'not_on_allow_list', 13],
     ['news', '/channel/whitelist_remove_all', g, 'allowed', 1]]) {
-    await noticed(ann, about, () => node.must(path, body));
+    await noticed(node, ann, about, () => node.must(path, body));
     assert.deepEqual([(await rightsOf('ann', g)).send, await reasonOf(ann, g)], [verdict, reason]);
   }
 });
@@ -134,7 +136,7 @@ it('shows a stranger of a closed service the same for every uid', async () => {
   const eve = await closed.login('eve');
   for (const [path, body, verdict] of [['add', { uids: ['eve'] }, 'allowed'],
     ['set', { uids: ['ann'] }, 'not_on_allow_list']]) {
-    await noticed(eve, 'ben', () => closed.must(`/channel/whitelist_${path}`, { ...peer('ben'), ...body }));
+    await noticed(closed, eve, 'ben', () => closed.must(`/channel/whitelist_${path}`, { ...peer('ben'), ...body }));
     assert.equal((await rowFor('ben')).rights.send, verdict);
   }
 });

@@ -8,6 +8,7 @@ import { ClientApi, clientApiOn } from '../support/client_api.mjs';
 import { eventually, NodeProcess } from '../support/node_process.mjs';
 import { apnsError, fcmError, PushProviders } from '../support/push_providers.mjs';
 import { explained, peer, say, textPayload } from '../support/pushes.mjs';
+import { settle } from '../support/settle.mjs';
 import { ask, run, toNode } from '../support/shell.mjs';
 
 const [delayMs, intervalMs] = [700, 400];
@@ -192,6 +193,7 @@ describe('a mention', { concurrency: true }, () => {
     await eventually(async () => (await causesOf('outsider')).includes('not_member'), 'the event');
     await say(node, 'rude', group, '', replyTo('asker'));
     assert.equal((await asker.device.next()).data.mention, '1');
+    await settle(node);
     assert.deepEqual([blocker, outsider].map((x) => x.device.requests.length), [0, 0]);
   });
 
@@ -208,8 +210,7 @@ describe('a mention', { concurrency: true }, () => {
       await toAll(i % 2 ? 'owner' : 'm002', `all ${i}`);
     for (const { device } of [first, last])
       await ringOf(device, (x) => x.body === 'm002: all 6');
-    await say(node, 'owner', group, '', mention('end', 'm000'));
-    await ringOf(first.device, (x) => x.body === 'owner: end');
+    await settle(node, { timersOf: ['push'] });
     assert.deepEqual(first.device.pushes.filter((x) => /member|all 7/.test(x.body)), []);
   });
 });
@@ -232,6 +233,7 @@ describe('a streamed answer', () => {
       await event('stream.close');
       await explained(node, message, user.uid, 'sent');
     }));
+    await settle(node, { timersOf: ['push'] });
     assert.deepEqual(users.map((x) => x.device.pushes.slice(1).map((push) => push.body)),
       [['At nine.'], ['At nine.'], ['At nine.']]);
   });
@@ -317,8 +319,7 @@ describe('an update', { concurrency: true }, () => {
     await Promise.all([user.device.next(), asking.next()]);
     await recall(message);
     await Promise.all([user.device.next(), asking.next(), browser.next()]);
-    await say(node, 'ann', peer('many'), 'end');
-    await Promise.all([plain, late].map((device) => ringOf(device, (x) => x.body === 'end')));
+    await settle(node, { timersOf: ['push'] });
     assert.deepEqual([user.device, asking, browser, plain, late, passedOn]
       .map((device) => device.pushes.flatMap((x) => x.data.update ?? []).join()),
     ['badge,replace', 'badge,replace', 'replace', '', '', '']);
@@ -360,6 +361,7 @@ describe('no push', { concurrency: true }, () => {
     await explained(node, message, 'previous', 'no_device');
     await say(node, 'ann', peer('latest'), 'welcome');
     assert.equal((await previous.device.next()).body, 'welcome');
+    await settle(node);
     assert.equal(erased.device.requests.length, 0);
   });
 
@@ -402,6 +404,7 @@ describe('no push', { concurrency: true }, () => {
     await say(node, 'ann', peer(uid), 'b', { header: { red_dot: 1, sync_once: 1 } });
     await say(node, 'ann', peer(uid), 'c', { header: { red_dot: 1, no_persist: 1 } });
     await explained(node, await say(node, uid, peer('ann'), 'd'), uid, 'own_message');
+    await settle(node);
     await say(node, 'ann', peer(uid), 'e');
     assert.equal((await device.next()).body, 'e');
   });
@@ -438,7 +441,7 @@ it('serves the other providers while all requests of one hang, and repeats no pu
   providers.apns.answer = { status: 200 };
   held.forEach((done) => done({ status: 200 }));
   await eventually(() => stuck.every((x) => x.requests.length > 0), 'the pushes that waited');
-  await eventually(async () => await node.metric('jindou_push_waiting_bytes') === 0, 'empty queues');
+  await settle(node, { timersOf: ['push'] });
   await node.stop();
   await node.run();
   await say(node, 'ann', peer(uid), 'second');

@@ -11,6 +11,7 @@ import { clientApiOn, clientCall } from '../support/client_api.mjs';
 import { Cluster } from '../support/cluster.mjs';
 import { nowInSeconds, secretFile, signJwt } from '../support/jwt.mjs';
 import { eventually, NodeProcess } from '../support/node_process.mjs';
+import { settle } from '../support/settle.mjs';
 
 const user = (uid) => ({ channel_id: uid, channel_type: 1 });
 const inaccessible = '403 channel_not_accessible';
@@ -161,6 +162,7 @@ for (const size of [1, 3]) describe(`profiles, groups and settings on ${size} no
     assert.deepEqual(await c.events(g, 7), ['ann:created:ann,ben,cem', 'ann:role_changed:ben2',
       'ben:members_added:dan', 'ben:members_removed:dan', 'ben:profile_changed:',
       'ann:members_removed:ann', ':role_changed:ben1']);
+    await settle(c.nodes, { timersOf: ['notices'] });
     assert.deepEqual(eve.recvs, []);
     await c.node.must('/channel/delete', g);
     assert.equal((await ben.send('{"type":1}', g.channel_id, 2)).reason, 24);
@@ -222,6 +224,7 @@ for (const size of [1, 3]) describe(`profiles, groups and settings on ${size} no
     await c.must('tom', '/conversation/settings', { ...g, mute: 0 });
     assert.deepEqual(await settings('tom', { cursor }), [undefined, 1, 'secret']);
     assert.equal(await mutedIn(g, 'three'), undefined);
+    await settle(c.nodes);
     assert.deepEqual(noticesOf(sue, 'syncConversationExtra', g), []);
   });
 

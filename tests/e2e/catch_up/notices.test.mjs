@@ -1,10 +1,10 @@
 // Who gets which notice. In a cluster, each user is on another node than the caller.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { setTimeout as sleep } from 'node:timers/promises';
 
 import { Cluster } from '../support/cluster.mjs';
 import { eventually, NodeProcess } from '../support/node_process.mjs';
+import { settle } from '../support/settle.mjs';
 
 const small = ['--cluster.groups=2', '--storage.reserve-bytes=0'];
 const options = [...small, '--client-api.addr=127.0.0.1:0'];
@@ -21,12 +21,14 @@ async function notice(client, name) {
   return JSON.parse(noticesOf(client)[namesOf(client).lastIndexOf(name)].text).param;
 }
 
-async function setUp([first, second = first, third = first]) {
+async function setUp(nodes) {
+  const [first, second = first, third = first] = nodes;
   await first.addUsers('ann', 'ben', 'cem', 'dan', 'eve');
   await first.must('/channel', { ...team, subscribers: ['ann', 'ben', 'dan'] });
   for (let n = 0; n < 12; ++n)
     await first.must('/message/send', { ...team, payload });
   await first.must('/message/send', { channel_id: 'ben', channel_type: 1, from_uid: 'ann', payload });
+  await settle(nodes);
   return Promise.all([second.login('ann'), third.login('ben', { version: 4 }),
     third.login('cem'), second.login('dan'), third.login('eve')]);
 }
@@ -74,10 +76,11 @@ async function check(nodes) {
   await notice(ben, 'memberUpdate team removed');
   await notice(cem, 'conversationUpdate team');
 
+  await settle(nodes, { timersOf: ['notices'] });
   const before = [ben, dan].map((x) => namesOf(x).length);
   await must('/channel/purge', team);
   await notice(cem, 'syncMessageExtra team');
-  await sleep(1_100);
+  await settle(nodes, { timersOf: ['notices'] });
   assert.deepEqual([ben, dan].flatMap((x, i) => namesOf(x).slice(before[i]))
     .filter((x) => !x.startsWith('conversationUpdate')), []);
   assert.ok(!namesOf(ann).includes('memberUpdate team removed'));
@@ -95,7 +98,7 @@ test('one node notifies its readers', async (t) => {
   const [ann, ben] = [...node.clients].sort((a, b) => a.uid.localeCompare(b.uid));
   await ann.send('{"type":1}', 'team', 2);
   await ben.send('{"type":1}', 'eve');
-  await sleep(200);
+  await settle(node, { timersOf: ['notices'] });
   assert.equal(await node.metric('jindou_notices_total'), made, 'a SEND makes no notice');
 });
 
@@ -110,7 +113,6 @@ test('a node without the client API sends none', async (t) => {
   const [ann] = await setUp([node]);
   await node.must('/message/delete', { ...team, message_seqs: [1] });
   await node.must('/conversations/clearUnread', { uid: 'ann', ...team });
-  await sleep(200);
-  // A message of the set-up can be pushed after the login.
-  assert.deepEqual(ann.recvs.filter((x) => x.text !== atob(payload)), []);
+  await settle(node);
+  assert.deepEqual(ann.recvs, []);
 });

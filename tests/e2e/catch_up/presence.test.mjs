@@ -7,6 +7,7 @@ import { Cluster } from '../support/cluster.mjs';
 import { httpCall } from '../support/http_call.mjs';
 import { nowInSeconds } from '../support/jwt.mjs';
 import { eventually, NodeProcess } from '../support/node_process.mjs';
+import { settle } from '../support/settle.mjs';
 
 const options = ['--cluster.groups=2', '--storage.reserve-bytes=0', clientApiOn,
   '--client-api.offline-delay=300ms', '--client-api.node-loss-delay=2s',
@@ -79,10 +80,12 @@ async function checkPrivacy([first, second, third]) {
   for (const uid of ['ben', 'hides'])
     await eventually(() => storedTime(third, uid), `the stored time of ${uid}`);
 
+  await settle([first, second, third], { timersOf: ['watching'] });
   assert.deepEqual(statesOf(left), ['ben 1', 'ben 0'], 'a former member');
   left.close();
   await eventually(() => storedTime(first, 'left'), 'the stored time of left');
   await state(ann, 'erased', 0);
+  await settle([first, second, third], { timersOf: ['watching'] });
   assert.deepEqual([...new Set(statesOf(ann))].sort(),
     writers.flatMap((uid) => [`${uid} 1`, `${uid} 0`]).sort());
   assert.deepEqual(noticesOf(ann).filter((x) => x.last_offline && x.uid !== 'erased')

@@ -5,6 +5,7 @@ import { after, before, test } from 'node:test';
 import { Client } from '../support/client5.mjs';
 import { Cluster } from '../support/cluster.mjs';
 import { eventually, retryIfLate } from '../support/node_process.mjs';
+import { settle } from '../support/settle.mjs';
 import { makeLeader } from '../support/shell.mjs';
 
 let cluster;
@@ -48,6 +49,7 @@ test('the login of a phone disconnects the phone on another node', async () => {
   await eventually(() => fresh.closed, 'the end of the former connection');
   for (const at of [1, 2, 3])
     await seeOnLine(at, 'ann', [0, 2]);
+  await settle(cluster);
   assert.ok([desktop, fresh, same].every((x) => !x.disconnect));
 });
 

@@ -6,6 +6,7 @@ import { Cluster } from '../support/cluster.mjs';
 import { eventually } from '../support/node_process.mjs';
 import { PushProviders } from '../support/push_providers.mjs';
 import { explained, peer, say, textPayload } from '../support/pushes.mjs';
+import { settle } from '../support/settle.mjs';
 
 let cluster, providers;
 
@@ -40,6 +41,7 @@ async function pushesOnce(from, to) {
   await eventually(async () => author.requests.length > 0 || await hasChanged(), 'the reaction');
   for (const node of cluster.nodes)
     await explained(node, message, to, 'sent', from);
+  await settle(cluster);
   const bodies = [...author.pushes, ...reader.pushes].map((x) => x.body);
   if (await hasChanged())
     return false;

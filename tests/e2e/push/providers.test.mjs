@@ -15,6 +15,7 @@ import { closeServer } from '../support/close_server.mjs';
 import { fcmSchema } from '../support/fcm_schema.mjs';
 import { eventually, NodeProcess } from '../support/node_process.mjs';
 import { apnsError, fcmError, PushProviders } from '../support/push_providers.mjs';
+import { settle } from '../support/settle.mjs';
 
 let providers, node, google;
 let users = 0;
@@ -303,11 +304,7 @@ describe('the response', () => {
   const skipped = (cause) => `jindou_push_skipped_total{cause="${cause}"}`;
   /** Checks what the next message to the same device causes. */
   const afterwards = {
-    // The removal follows the response, so a message can still be sent in between.
-    removed: async (uid) => {
-      const before = await node.metric(skipped('no_device'));
-      await eventually(async () => await send(uid) && await node.metric(skipped('no_device')) > before, 'no device');
-    },
+    removed: (uid) => raises(skipped('no_device'), () => send(uid)),
     rested: (uid) => raises(skipped('resting'), () => send(uid)),
     dropped: (uid, provider) => raises(attempts(provider, 'sent'), () => send(uid)),
   };
@@ -317,6 +314,7 @@ describe('the response', () => {
       for (const [result, answers] of Object.entries(results))
         for (const answer of answers) {
           const { device, uid } = await attempt(provider, [answer], result, 1);
+          await settle(node);
           assert.equal(device.requests.length, 1);
           await afterwards[result]?.(uid, provider);
         }

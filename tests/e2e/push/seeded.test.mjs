@@ -8,6 +8,7 @@ import { HostilePayloads } from '../support/hostile_payloads.mjs';
 import { eventually, NodeProcess } from '../support/node_process.mjs';
 import { PushProviders } from '../support/push_providers.mjs';
 import { peer, say } from '../support/pushes.mjs';
+import { settle } from '../support/settle.mjs';
 
 const isPatient = Boolean(process.env.JINDOU_PUSH_PATIENT);
 const random = new HostilePayloads(0);
@@ -131,7 +132,7 @@ class World {
       .map((x) => `${user.uid}: ${x}`);
   }
 
-  async settle() {
+  async checkPhones() {
     while (this.openStreams.length > 0)
       await this.endStream();
     let faults;
@@ -159,9 +160,9 @@ it(`leaves the right badge, no recalled text and no repeated ring (seed ${random
     await world.ringAllChats();
     world.throttle(oneOf(world.users));
     await steps(40);
-    await world.settle();
+    await world.checkPhones();
     await world.readSomeChats();
-    await world.settle();
+    await world.checkPhones();
     // The node stops while pushes, streams and updates wait.
     await steps(25);
     await world.restart();
@@ -169,10 +170,11 @@ it(`leaves the right badge, no recalled text and no repeated ring (seed ${random
       assert.deepEqual(world.recalledTextsOf(user), []);
   }
   await world.ringAllChats();
-  await world.settle();
-  await eventually(async () => await world.node.metric('jindou_push_waiting_bytes') === 0, 'the last ring');
+  await world.checkPhones();
+  await settle(world.node, { timersOf: ['push'] });
   await world.readSomeChats();
-  await world.settle();
+  await world.checkPhones();
+  await settle(world.node);
   for (const user of world.users) {
     const rings = world.pushesOf(user).filter((x) => !x.data.update);
     assert.equal(new Set(rings.map((x) => x.data.message_id)).size, rings.length, `a ring of ${user.uid} came twice`);

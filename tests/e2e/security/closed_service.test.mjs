@@ -8,6 +8,7 @@ import { ClientApi, clientApiOn, clientDescription } from '../support/client_api
 import { eventually, NodeProcess } from '../support/node_process.mjs';
 import { PushProviders } from '../support/push_providers.mjs';
 import { peer, say, textPayload } from '../support/pushes.mjs';
+import { settle } from '../support/settle.mjs';
 
 const mark = 'Zanzibar';
 const group = (id) => ({ channel_id: id, channel_type: 2 });
@@ -30,6 +31,7 @@ before(async () => {
   node = await NodeProcess.start(clientApiOn, '--client-api.closed-on', '--cluster.groups=2',
     '--moderation.on', '--client-api.groups-on', '--client-api.calls-per-second=0', '--search.on',
     '--rates.user-per-second=0', '--client-api.presence-interval=0s', ...unusedBucket,
+    '--client-api.offline-delay=0s',
     ...providers.options(['apns'], { delay: '10ms', 'preview-on': true, 'reactions-on': true }));
   await node.addUsers('ann', 'ben', 'cem', 'dan', 'mal', 'max');
   await node.must('/channel', { ...acme, subscribers: ['ann', 'ben'] });
@@ -186,9 +188,8 @@ it('gives a user of another customer no name, through any call, notice or push',
   await as('ann').ok('/channel/profile', { ...peer('ann'), name: `${mark} 2` });
   ann.close();
   await say(node, 'mal', other, 'The end');
-  await say(node, 'max', other, 'The end');
-  await eventually(() => mal.recvs.some((x) => x.text.includes('The end')), 'the last message');
-  await eventually(() => providers.apns.requests.length > 0, 'a push to Max');
+  await settle(node, { timersOf: ['notices', 'watching', 'push'] });
+  assert.ok(mal.recvs.some((x) => x.text.includes('The end')) && phone.requests.length > 0);
   assert.deepEqual(mal.recvs.map((x) => x.text).filter((x) => x.includes(mark) || x.includes('onlineStatus')), []);
   assert.deepEqual(providers.apns.requests.filter((x) => x.bytes.includes(mark)), []);
 });

@@ -15,6 +15,7 @@ import { promisify } from 'node:util';
 import { Client } from '../support/client5.mjs';
 import { Cluster, freeAddresses } from '../support/cluster.mjs';
 import { binFolder, eventually } from '../support/node_process.mjs';
+import { settle } from '../support/settle.mjs';
 import { ask, run, start, toNode } from '../support/shell.mjs';
 
 function shell() {
@@ -33,6 +34,7 @@ function shell() {
     for (const to of ['bob', 'away'])
       assert.equal((await ann.send('hi', to)).reason, 1);
     await eventually(() => bob.recvs.length === 1, 'the RECV');
+    await settle(c); // Node 3 then has the RECVACK.
   });
 
   after(() => c.discard());

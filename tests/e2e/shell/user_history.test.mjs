@@ -12,6 +12,7 @@ import { Cluster } from '../support/cluster.mjs';
 import { launchBrowser, logIn, pageOf } from '../support/console.mjs';
 import { nowInSeconds, outcomeOf, secretFile, signJwt } from '../support/jwt.mjs';
 import { eventually, NodeProcess } from '../support/node_process.mjs';
+import { settle } from '../support/settle.mjs';
 import { ask, askFresh } from '../support/shell.mjs';
 
 const markup = '<img src=x onerror="window.run=1">';
@@ -145,6 +146,7 @@ test('rejected client calls have their cause', async () => {
 });
 
 test('the pages have every event once, and no token or payload', async () => {
+  await settle([one, two, three]);
   const { rows } = await look('events --limit 1000');
   assert.doesNotMatch(JSON.stringify(rows), /private|-token|eyJ/);
   const paged = [];

@@ -6,6 +6,7 @@ import { test } from 'node:test';
 import { BackEnd, inOrder, logIn, say, textOf } from '../support/back_end.mjs';
 import { Cluster } from '../support/cluster.mjs';
 import { eventually } from '../support/node_process.mjs';
+import { settle } from '../support/settle.mjs';
 
 const channels = Array.from({ length: 9 }, (_, i) => `team${i}`);
 const subscribers = ['away', 'master1', 'master2', 'master3', 'slave'];
@@ -36,6 +37,7 @@ test('three nodes report', async (t) => {
   await t.test('exactly those without a master device on any node', async () => {
     const texts = await round('first');
     assert.deepEqual(await listsOf(texts), ['away,slave']);
+    await settle(cluster);
     // A change of leader may cause a few duplicates. If every node sent its own
     // webhooks, each message would arrive three times.
     assert.ok((await back.hears('msg.notify', ...texts)).length < 2 * texts.length);
@@ -44,7 +46,7 @@ test('three nodes report', async (t) => {
   await t.test('a noPersist message once, from the node that received it', async () => {
     const texts = await round('typing', { no_persist: 1 });
     assert.deepEqual(await listsOf(texts), ['away,slave']);
-    await listsOf(await round('behind'));
+    await settle(cluster);
     assert.deepEqual((await back.hears('msg.offline', ...texts))
       .map((x) => `${textOf(x)} ${x.source_id}`).sort(),
     texts.map((x, i) => `${x} ${1 + i % 3}`));
@@ -55,6 +57,7 @@ test('three nodes report', async (t) => {
     const entries = () => back.taken('user.onlinestatus');
     await eventually(() => entries().some((x) => /^master1-1-1-\d+-1-2$/.test(x)),
       'the second device');
+    await settle(cluster);
     // A node can repeat an entry to correct its own.
     assert.equal(new Set(entries()).size, 5);
   });
@@ -64,10 +67,8 @@ test('three nodes report', async (t) => {
     const untold = await round('untold');
     const dead = (await eventually(() => back.of('msg.offline')
       .find((x) => untold.includes(textOf(x.body))), 'a try')).body.source_id;
-    // A read waits until the node has applied the messages of the channel.
-    for (const node of cluster.nodes)
-      await Promise.all(channels.map((id) => node.must('/channel/messagesync',
-        { login_uid: 'away', channel_id: id, channel_type: 2 })));
+    // Each node must see the messages while all master devices are online.
+    await settle(cluster);
     await cluster.kill(dead);
     for (const node of cluster.nodes.filter((x) => x.running))
       await eventually(async () =>

@@ -8,6 +8,7 @@ import { ClientApi, clientApiOn } from '../support/client_api.mjs';
 import { eventually, NodeProcess } from '../support/node_process.mjs';
 import { peer, say } from '../support/pushes.mjs';
 import { attemptsFor, explained, reminderFor, remindersOn, textsIn } from '../support/reminders.mjs';
+import { settle } from '../support/settle.mjs';
 
 it('sends no reminder to a uid with a line break', async (t) => {
   const back = await BackEnd.start(t);
@@ -17,7 +18,8 @@ it('sends no reminder to a uid with a line break', async (t) => {
   assert.equal((await send('ben\r\nBcc: all')).reason, 1);
   await send('ben');
   await reminderFor(back, 'ben');
-  await eventually(async () => await node.metric('jindou_webhook_unread_skipped_total{cause="invalid_id"}') === 1, 'the skip');
+  await settle(node);
+  assert.equal(await node.metric('jindou_webhook_unread_skipped_total{cause="invalid_id"}'), 1);
   assert.deepEqual([...new Set(back.taken('msg.unread').map((x) => x.uid))], ['ben']);
 });
 

@@ -9,6 +9,7 @@ import { launchBrowser, logIn, pageOf } from '../support/console.mjs';
 import { eventually, NodeProcess } from '../support/node_process.mjs';
 import { peer, say, textPayload } from '../support/pushes.mjs';
 import { attemptsFor, explained, exportOf, reminderFor, remindersOn, textsIn } from '../support/reminders.mjs';
+import { settle } from '../support/settle.mjs';
 import { ask } from '../support/shell.mjs';
 import { checkWebhook } from '../support/webhook_schemas.mjs';
 
@@ -225,6 +226,7 @@ it('survives a crash, and reports nothing from before it was turned on', async (
   assert.deepEqual([textsIn(reminder), reminder.chats[0].unread], [['new'], 3]);
   await restart('SIGTERM', ...remindersOn(back, '1s'));
   await explained(node, message, 'ben', 'sent', 'ann');
+  await settle(node);
   assert.deepEqual([...new Set(back.taken('msg.unread').map((x) => x.id))], [reminder.id]);
 });
 
@@ -252,8 +254,10 @@ it('loses no chat when a node of three is killed, and reports each under one id'
   release();
   await eventually(() => [...early, ...late].every((uid) => chatsOf(uid).size === senders.length), 'all chats', 90_000);
   await cluster.run();
+  // A second reminder of a chat would be due before this one.
   await say(cluster.node(1), 'ann', peer('last'), 'hello');
   await reminderFor(back, 'last');
+  await settle(cluster);
   for (const uid of [...early, ...late])
     for (const from of senders) {
       const ids = attemptsFor(back, uid).filter((x) => x.chats.some((chat) => chat.channel_id === from)).map((x) => x.id);

@@ -7,6 +7,7 @@ import { test } from 'node:test';
 
 import { BackEnd, logIn, say, textOf } from '../support/back_end.mjs';
 import { binFolder, eventually, NodeProcess } from '../support/node_process.mjs';
+import { settle } from '../support/settle.mjs';
 import { ask } from '../support/shell.mjs';
 
 const rowOf = async (node, name) => (await ask(node, 'services')).rows.find((x) => x.name === name);
@@ -45,6 +46,7 @@ test('after a failure, the webhooks know who is online, and the alert is posted'
   await eventually(() => back.taken('user.onlinestatus').some((x) => /^ben-0-0-\d+-0-0$/.test(x)), 'the logout');
   await eventually(() => back.taken('alert').some((x) => /JindouServiceFailed.*webhooks/.test(x.text)),
     'the alert', 60_000);
+  await settle(node);
   assert.deepEqual([...new Set(back.taken('msg.offline').map(textOf))], ['to cat']);
   assert.ok(!back.taken('user.onlinestatus').some((x) => x.startsWith('ann-0-0')));
   const [webhooks, push] = [await rowOf(node, 'webhooks'), await rowOf(node, 'push')];

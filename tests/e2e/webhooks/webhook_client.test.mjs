@@ -10,6 +10,7 @@ import { after, describe, it } from 'node:test';
 
 import { BackEnd, logIn, metricOf, nodeFor, say, textOf } from '../support/back_end.mjs';
 import { binFolder, eventually } from '../support/node_process.mjs';
+import { settle } from '../support/settle.mjs';
 
 const folder = mkdtempSync(join(tmpdir(), 'jindou-webhooks-'));
 const [certFile, secretFile] = ['cert.pem', 'secret'].map((x) => join(folder, x));
@@ -138,8 +139,8 @@ describe('the client of the back end', { concurrency: 4 }, () => {
     back.answer = (x) => (x.event === 'msg.notify' ? 202 : 204);
     const node = await nodeFor(t, back.options);
     await say(node, 'once');
-    await eventually(async () =>
-      await metricOf(node, 'jindou_webhook_reports_total') === 2, 'both reports');
+    await settle(node, { timersOf: ['webhooks'] });
+    assert.equal(await metricOf(node, 'jindou_webhook_reports_total'), 2);
     assert.equal(back.requests.length, 2);
   });
 

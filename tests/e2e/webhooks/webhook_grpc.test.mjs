@@ -15,6 +15,7 @@ import {
 import { Cluster } from '../support/cluster.mjs';
 import { GrpcBackEnd } from '../support/grpc_back_end.mjs';
 import { eventually } from '../support/node_process.mjs';
+import { settle } from '../support/settle.mjs';
 import { ask } from '../support/shell.mjs';
 
 const notify = 'msg.notify';
@@ -24,10 +25,13 @@ const only = (event) => `--webhook.focus-events=${event}`;
 const soon = (probe, what) => eventually(probe, what, 60_000);
 const logged = (node, pattern) => soon(() => pattern.test(node.output), pattern);
 const failures = (node) => metricOf(node, 'jindou_webhook_requests_failed_total');
-const reported = (node, count) => soon(async () =>
-  await metricOf(node, 'jindou_webhook_reports_total') >= count, 'the responses');
 const connectionsOf = (back) => new Set(back.requests.map((x) => x.peer)).size;
 const numbered = (length, name) => Array.from({ length }, (_, i) => `${name}${i}`);
+
+async function reported(node, count) {
+  await settle(node, { timersOf: ['webhooks'] });
+  assert.ok(await metricOf(node, 'jindou_webhook_reports_total') >= count);
+}
 
 function folderFor(t) {
   const res = mkdtempSync(join(tmpdir(), 'jindou-grpc-'));
@@ -85,6 +89,7 @@ describe('webhooks over gRPC', { concurrency: 3 }, () => {
     assert.match(await soon(() => back.taken(status)[0], status), /^ann-1-1-/);
     await web.hears(notify, 'for the agent');
     await soon(() => web.of(undefined).length && web.of('msg.veto').length, 'HTTP');
+    await settle(node);
     assert.deepEqual(web.taken(notify).map(textOf), ['for the agent']);
     assert.deepEqual([...web.of(offline), ...web.of(status)], []);
     const secret = readFileSync(secretFile, 'utf8').trim();

@@ -9,6 +9,7 @@ import {
   BackEnd, inOrder, logIn, metricOf, nodeFor, say, textOf,
 } from '../support/back_end.mjs';
 import { eventually } from '../support/node_process.mjs';
+import { settle } from '../support/settle.mjs';
 import { ask } from '../support/shell.mjs';
 
 const recorded = JSON.parse(
@@ -50,22 +51,16 @@ describe('webhooks', { concurrency: 4 }, () => {
         assert.equal((await clients[0].send(...send, { flags: 2 })).reason, 1);
       for (const call of x.calls)
         await node.must(...call);
-      // When this marker arrives, all earlier messages have been processed.
-      await say(node, 'end');
+      await settle(node);
       for (const event of events) {
-        await back.hears(event, 'end');
-        const got = () => masked(back.of(event).map((r) => r.text))
-          .filter((text) => !text.includes('"ann"'));
-        await eventually(() => got().length >= masked(x[event]).length, x.about);
-        assert.deepEqual(got(), masked(x[event]));
+        assert.deepEqual(masked(back.of(event).map((r) => r.text)), masked(x[event]), x.about);
+        for (const { url, headers } of back.of(event))
+          assert.deepEqual([url, headers['content-type']], [`/v2/webhook?event=${event}`, 'application/json']);
       }
       clients.forEach((client) => client.close());
-      await eventually(() =>
-        back.taken('user.onlinestatus').length === 2 * clients.length, 'logouts');
+      await settle(node);
+      assert.equal(back.taken('user.onlinestatus').length, 2 * clients.length);
     }
-    const [{ url, headers }] = back.of('msg.notify');
-    assert.equal(url, '/v2/webhook?event=msg.notify');
-    assert.equal(headers['content-type'], 'application/json');
   });
 
   it('lose nothing to a bad receiver or to kills of the node', async (t) => {
@@ -101,6 +96,9 @@ describe('webhooks', { concurrency: 4 }, () => {
     const node = await nodeFor(t, []);
     for (const [i, on] of [true, true, false, true].entries()) {
       await say(node, `before ${i}`);
+      // A stop does not wait for this webhook, and a start without webhooks drops it.
+      if (!on)
+        await settle(node);
       await node.stop();
       node.options = on ? back.options : [];
       await node.run();
@@ -114,11 +112,8 @@ describe('webhooks', { concurrency: 4 }, () => {
     const ack = await ann.send('last', 'ben');
     const [last] = await back.hears('msg.notify', 'last');
     assert.deepEqual([last.message_idstr, last.message_seq], [`${ack.id}`, ack.seq]);
-    // Timing decides whether the last message before webhooks are turned off is
-    // still reported, so that message is ignored.
-    assert.deepEqual(
-      back.taken('msg.notify').map(textOf).filter((x) => x !== 'before 2'),
-      ['on 0', 'before 1', 'on 1', 'on 3', 'twice', 'last']);
+    assert.deepEqual(back.taken('msg.notify').map(textOf),
+      ['on 0', 'before 1', 'on 1', 'before 2', 'on 3', 'twice', 'last']);
   });
 
   it('report logins despite a hanging batch, and logouts at a stop', async (t) => {
@@ -169,8 +164,7 @@ describe('webhooks', { concurrency: 4 }, () => {
     release.forEach((done) => done(503));
     const [hello] = await back.hears('msg.offline', 'hello');
     assert.deepEqual(hello.to_uids.sort(), ['cat', 'dan']);
-    await eventually(async () => await metricOf(node,
-      'jindou_webhook_lag_seconds{event="msg.offline"}') === 0, 'no lag');
+    await settle(node, { timersOf: ['webhooks'] });
     assert.deepEqual(back.taken('msg.offline').map(textOf), ['hello']);
   });
 
@@ -201,6 +195,7 @@ describe('webhooks', { concurrency: 4 }, () => {
     assert.deepEqual((await back.hears('msg.offline', 'one'))[0].to_uids, ['ben']);
     await agents.hears('msg.notify', 'agent');
     await back.hears('msg.notify', 'all', 'one');
+    await settle(node);
     assert.deepEqual([agents, back].map((x) => x.taken('msg.notify').length), [1, 2]);
   });
 
