@@ -61,6 +61,9 @@ public:
   /// have their responses. It sends no DISCONNECT, so the client reconnects.
   void dismiss();
 
+  /// True if the client has sent more than the session has taken.
+  bool has_input(std::int64_t now_ms) const;
+
   bool is_ending() const {
     return dismissed_ || phase_ >= phase::closing;
   }

@@ -144,13 +144,23 @@ bool gateway::adopt(upgraded_socket x) {
            std::move(rest->socket), rest->peer, {.websocket = true}, rest);
 }
 
-/// The round that runs the first task may have looked before this call.
-void gateway::hold_until_read(const std::shared_ptr<void>& x) {
+void gateway::check_input(reply_ptr<bool> done) {
+  /// The last thread that drops it responds.
+  struct finding {
+    ~finding() {
+      to->answer(has_rest.load());
+    }
+
+    reply_ptr<bool> to;
+    std::atomic<bool> has_rest{false};
+  };
+
+  const auto shared = std::make_shared<finding>();
+  shared->to = std::move(done);
   const std::lock_guard guard{adopting_mx_};
-  if (!adopting_)
-    return;
-  for (auto& loop : loops_)
-    loop->poller().post([to = &loop->poller(), x] { to->post([x] {}); });
+  if (adopting_)
+    for (auto& x : loops_)
+      x->check_input([shared] { shared->has_rest = true; });
 }
 
 void gateway::stop_accepting() {

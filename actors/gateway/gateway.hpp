@@ -2,6 +2,7 @@
 
 #include "actors/basics/net/tls_context.hpp"
 #include "actors/gateway/gateway_options.hpp"
+#include "messages/basics/reply.hpp"
 #include "messages/wire/reason.hpp"
 
 #include <chrono>
@@ -54,9 +55,10 @@ public:
   /// connections.
   bool adopt(upgraded_socket x);
 
-  /// Keeps `x` until each I/O thread has looked at its sockets again. Any
-  /// thread may call this.
-  void hold_until_read(const std::shared_ptr<void>& x);
+  /// Responds when each I/O thread has read its sockets again. The result is
+  /// true if a client has sent more than its session could take. Any thread may
+  /// call this.
+  void check_input(reply_ptr<bool> done);
 
   /// Open connections.
   std::size_t connection_count() const;

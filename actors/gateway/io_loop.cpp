@@ -166,6 +166,17 @@ bool io_loop::adopt(descriptor socket, const asio::ip::tcp::endpoint& peer,
   return true;
 }
 
+/// The round that runs the first task may have polled before this call.
+void io_loop::check_input(std::function<void()> on_rest) {
+  auto check = [this, f = std::move(on_rest)] {
+    const auto now = steady_ms();
+    if (std::ranges::any_of(sessions_,
+                            [now](auto& x) { return x->has_input(now); }))
+      f();
+  };
+  poller_.post([this, next = std::move(check)] { poller_.post(next); });
+}
+
 void io_loop::stop_reading() {
   poller_.post([this] { reading_ = false; });
 }

@@ -127,6 +127,10 @@ public:
              listener_kind kind,
              std::shared_ptr<upgraded_socket> upgraded = {});
 
+  /// Reads the sockets again, and then calls `on_rest` if a session still has
+  /// input.
+  void check_input(std::function<void()> on_rest);
+
   /// Reads no more.
   void stop_reading();
 

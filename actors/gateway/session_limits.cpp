@@ -3,6 +3,7 @@
 #include "actors/gateway/client_session.hpp"
 #include "messages/metrics/counter.hpp"
 
+#include <sys/ioctl.h>
 #include <utility>
 
 namespace jindou::actors {
@@ -90,6 +91,18 @@ void client_session::time_out(std::string_view why) {
   timed_out_ = true;
   loop_->complain(counter::connections_timed_out, link_.transport, why);
   shut();
+}
+
+/// A socket with unread bytes was read in the last round, or before a wait for
+/// a window. So most sessions need no system call.
+bool client_session::has_input(std::int64_t now_ms) const {
+  constexpr std::int64_t recent_ms = 10'000;
+  if (phase_ != phase::open)
+    return false;
+  int bytes = 0;
+  return in_line_ || window_.is_waiting()
+         || (now_ms - last_input_ms_ < recent_ms
+             && ::ioctl(socket_.get(), FIONREAD, &bytes) == 0 && bytes > 0);
 }
 
 } // namespace jindou::actors

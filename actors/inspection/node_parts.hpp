@@ -115,9 +115,8 @@ struct node_parts {
   /// See `service_host::settle`.
   std::function<void(service_id, settle_goal, reply_ptr<settle_result>)>
     settle_service;
-  /// See `gateway::hold_until_read`.
-  std::function<void(const std::shared_ptr<void>&)> hold_until_read
-    = [](const auto&) {};
+  /// See `gateway::check_input`.
+  std::function<void(reply_ptr<bool>)> check_input;
   /// Lists or deletes quarantined events, which were saved for inspection
   /// because their handler failed twice.
   std::function<void(quarantine_order_ptr)> quarantine;

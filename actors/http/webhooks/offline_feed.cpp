@@ -74,7 +74,7 @@ waiting<void> offline_feed::settle(settling& wait) {
   const auto paused = [this] { return !pace_.may_send(services_.steady_ms()); };
   co_await log_.settle(wait, paused);
   co_await wait.until_ended(lag_of(hook::offline), untried_, paused);
-  wait.note_postponed(times_.size() > untried_.size());
+  wait.note_postponed(times_.size() > untried_.size(), retry_of(hook::offline));
 }
 
 webhook_backlog offline_feed::backlog() const {

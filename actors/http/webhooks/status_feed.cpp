@@ -97,7 +97,7 @@ waiting<void> status_feed::settle(settling& wait) {
       next_push_ms_ = 0;
     return untried_.has_passed(noted);
   });
-  wait.note_postponed(size_ > untried_.size());
+  wait.note_postponed(size_ > untried_.size(), retry_of(hook::online_status));
 }
 
 void status_feed::send_due(bool stopping, std::int64_t now_ms) {

@@ -58,14 +58,6 @@ lag_finder note_queues(const std::shared_ptr<Directory>& in,
 
 } // namespace
 
-lag_finder note_input(const node_parts& of) {
-  const auto held = std::make_shared<bool>();
-  of.hold_until_read(held);
-  return [weak = std::weak_ptr{held}] {
-    return std::string{weak.expired() ? "" : "an I/O thread of the gateway"};
-  };
-}
-
 lag_finder note_users(const node_parts& of) {
   return note_queues(of.users, user_name_of);
 }

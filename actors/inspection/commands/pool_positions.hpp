@@ -1,6 +1,6 @@
 #pragma once
 
-// The positions of the parts that are no services. Each function notes them,
+// The positions of the pools and the outboxes. Each function notes them,
 // and returns a function that names what has not passed them yet, or returns
 // "". It reads only shared state, so a stuck actor cannot block it.
 
@@ -12,9 +12,6 @@
 namespace jindou::actors::inspection {
 
 using lag_finder = std::function<std::string()>;
-
-/// The I/O threads, until they have read what their sockets have now.
-lag_finder note_input(const node_parts& of);
 
 /// The actors of a pool, until the events in their queues have a response.
 lag_finder note_users(const node_parts& of);

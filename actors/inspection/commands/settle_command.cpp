@@ -34,7 +34,7 @@ public:
 
   waiting<table> run() {
     // What clients have sent.
-    co_await pool("input", note_input);
+    co_await input();
     co_await pool("users", note_users);
     co_await pool("channels", note_channels);
     co_await service(service_id::marks);
@@ -45,12 +45,13 @@ public:
     co_await pool("channels", note_channels);
     co_await pool("channels", note_gathered);
     co_await pool("pushers", note_pushers);
-    co_await pool("outboxes", note_outboxes);
     // What they mean for other servers.
     co_await links();
     co_await service(service_id::webhooks);
     co_await service(service_id::push);
     co_await service(service_id::reminders);
+    // One client that does not read must not hide the other parts.
+    co_await pool("outboxes", note_outboxes);
     res_.facts.insert(res_.facts.begin(), {"settled", lags() ? "no" : "yes"});
     co_return std::move(res_);
   }
@@ -68,15 +69,26 @@ private:
   void add_row(std::string_view part, const settle_result& x) {
     const auto began = std::exchange(part_began_, now());
     const auto waited = waited_[part] += part_began_ - began;
-    const auto* state = x.has_postponed ? "postponed" : "done";
+    const auto* state = x.postponed.empty() ? "done" : "postponed";
     std::erase_if(res_.rows, [part](auto& row) { return row[0] == part; });
     res_.rows.push_back({std::string{part}, x.lag.empty() ? state : "lags",
-                         digits(waited), x.lag});
+                         digits(waited), x.lag.empty() ? x.postponed : x.lag});
     if (x.lag.empty())
       return;
     res_.end = outcome::unhealthy;
     res_.facts.push_back({"lags", std::string{part}});
     res_.notes.emplace_back("The later parts were not checked.");
+  }
+
+  /// A connection has no position for the bytes that the node has not read.
+  waiting<void> input() {
+    const pending_replies<bool> replies{asked_.loop, goal_.deadline, 1};
+    of_.check_input(replies.reply());
+    const auto has_rest = co_await replies.one();
+    add_row(
+      "input",
+      {has_rest ? "" : "an I/O thread of the gateway",
+       has_rest && *has_rest ? "room for more of a client's frames" : ""});
   }
 
   waiting<void> pool(std::string_view part,
@@ -146,8 +158,9 @@ private:
              to(std::ranges::any_of(all, &node_answer::silent));
            });
     const auto has_silent = co_await replies.one();
-    add_row("links", {has_silent ? "" : "the responses of the members",
-                      has_silent && *has_silent});
+    add_row("links",
+            {has_silent ? "" : "the responses of the members",
+             has_silent && *has_silent ? "a member that is down" : ""});
   }
 
   const node_parts& of_;

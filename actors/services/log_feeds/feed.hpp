@@ -90,6 +90,10 @@ inline std::string lag_of(hook which) {
   return "the events of " + std::string{name_of(which)};
 }
 
+inline std::string retry_of(hook which) {
+  return "a retry of " + lag_of(which);
+}
+
 /// A feed produces the HTTP requests for one kind of webhook. It runs in a
 /// `feed_service`, and uses only `feed_services`.
 class feed {

@@ -77,6 +77,7 @@ feed_service::feed_service(service_context& context, feed_services services)
              services_.note_attempt(got.taken() ? ""
                                                 : std::string{name_of(which)}
                                                     + ": " + got.summary());
+             timed_out_[which] = got.timed_out;
              fun(got);
            });
          });
@@ -99,11 +100,14 @@ waiting<void> feed_service::run() {
     co_await context_.wait_for_work(step());
 }
 
-/// The step gives the feeds what waits outside the mailbox.
+/// The step gives the feeds what waits outside the mailbox. A back end that
+/// hangs counts as down from its first timeout on.
 waiting<void> feed_service::settle(settling& wait) {
   step();
-  for (const auto& [which, x] : feeds_)
+  for (const auto& [which, x] : feeds_) {
+    wait.pause_while([this, of = which] { return timed_out_[of]; });
     co_await x->settle(wait);
+  }
 }
 
 void feed_service::drain(reply_ptr<void> done) {

@@ -64,6 +64,8 @@ private:
   service_context& context_;
   feed_services services_;
   std::map<hook, std::unique_ptr<feed>> feeds_;
+  /// True for a hook whose last request had no response in time.
+  std::map<hook, bool> timed_out_;
   reply_ptr<void> drained_;
   bool stopping_ = false;
 };

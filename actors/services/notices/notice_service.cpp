@@ -60,7 +60,7 @@ waiting<void> notice_service::settle(settling& wait) {
     return !next || *next > noted;
   });
   // A notice whose interval ends during the next waits is not waited for.
-  wait.note_postponed(schedule_->has_postponed());
+  wait.note_postponed(schedule_->has_postponed(), "the end of an interval");
   co_await wait.until_risen(lag, taken_, schedule_->due_count());
   co_await wait.until_ended(lag, sending_);
 }

@@ -183,6 +183,10 @@ void push_attempts::on_outcome(std::uint64_t number,
   const auto to = destination_of(x.to);
   requests_.learn(to, got, services_.feeds.steady_ms());
   requests_.end(to, x.push.goes_first());
+  if (got.status == 0)
+    silent_.insert(to.provider);
+  else
+    silent_.erase(to.provider);
   x.push.after_renewal = got.next == action::renew;
   if (x.tested && x.push.after_renewal)
     return send(std::move(x));
@@ -243,10 +247,20 @@ void push_attempts::follow(attempt x, const providers::outcome& got) {
   }
 }
 
+std::int64_t push_attempts::working_late_ms() const {
+  std::int64_t res = 0;
+  for (std::size_t i = 0; i < services_.stats->late_ms.size(); ++i)
+    if (const auto x = static_cast<push_provider>(i); !silent_.contains(x))
+      res = std::max(res, late_ms(x));
+  return res;
+}
+
 waiting<void> push_attempts::settle(settling& wait) const {
   const auto noted = last_number_;
   co_await wait.until("the response of a push provider", [&] {
-    return running_.empty() || running_.begin()->first > noted;
+    return std::all_of(
+      running_.begin(), running_.upper_bound(noted),
+      [this](const auto& x) { return silent_.contains(x.second.to.provider); });
   });
   co_await wait.until_ended("the removal of a registration", removals_);
 }

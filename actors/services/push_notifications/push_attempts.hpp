@@ -32,7 +32,8 @@ public:
   waiting<void> test(std::string uid,
                      reply_ptr<std::vector<tested_device>> answer);
 
-  /// Waits for the responses to the running requests, and for their effects.
+  /// Waits for the responses to the running requests, and for their effects. It
+  /// leaves out a provider whose last request had no response.
   waiting<void> settle(settling& wait) const;
 
   bool is_idle() const {
@@ -52,6 +53,9 @@ public:
   std::int64_t service_late_ms(push_provider of) const {
     return waiting_.shared_late_ms(of, services_.feeds.steady_ms());
   }
+
+  /// The greatest `late_ms` of the providers that `settle` waits for.
+  std::int64_t working_late_ms() const;
 
 private:
   struct attempt {
@@ -84,6 +88,8 @@ private:
   request_limits requests_;
   /// The hosts of Web Push that have accepted a push.
   std::set<std::string> working_hosts_;
+  /// The providers whose last request had no response.
+  std::set<push_provider> silent_;
   std::uint64_t last_number_ = 0;
   open_work removals_;
   std::minstd_rand random_;

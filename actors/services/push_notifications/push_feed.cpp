@@ -77,19 +77,14 @@ waiting<void> push_feed::settle(settling& wait) {
   const auto noted_ms = now_ms();
   co_await wait.until(lag, [&] { return !shown_.has_due(noted_ms); });
   co_await wait.until_risen(lag, rounds_);
-  co_await wait.until_taken(lag, [&] { return retries_late_ms(); });
+  co_await wait.until_taken(lag, [&] { return attempts_.working_late_ms(); });
   co_await wait.until_risen(lag, rounds_);
   co_await attempts_.settle(wait);
-  wait.note_postponed(pacer_.has_messages() || attempts_.waiting_bytes() != 0
-                      || checking_ || !attempts_.is_idle()
-                      || shown_.has_due(now_ms() + shown_pushes::soon_ms));
-}
-
-std::int64_t push_feed::retries_late_ms() const {
-  std::int64_t res = 0;
-  for (std::size_t i = 0; i < services_.stats->late_ms.size(); ++i)
-    res = std::max(res, attempts_.late_ms(static_cast<push_provider>(i)));
-  return res;
+  wait.note_postponed(attempts_.waiting_bytes() != 0 || !attempts_.is_idle(),
+                      "a provider, or a retry");
+  wait.note_postponed(pacer_.has_messages() || checking_
+                        || shown_.has_due(now_ms() + shown_pushes::soon_ms),
+                      "the end of a delay or an interval");
 }
 
 void push_feed::publish_stats() const {

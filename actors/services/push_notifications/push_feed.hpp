@@ -38,7 +38,6 @@ public:
   }
 
 private:
-  std::int64_t retries_late_ms() const;
   void publish_stats() const;
   void take_changes();
   std::vector<chat_push> take_due();

@@ -118,7 +118,8 @@ waiting<void> push_intake::settle(settling& wait) {
   co_await wait.until_risen(lag, rounds_, 2);
   co_await wait.until_taken(
     lag, [this] { return arrived_.late_ms(services_.feeds.steady_ms()); });
-  wait.note_postponed(waiting_bytes() != 0 || !large_.empty());
+  wait.note_postponed(waiting_bytes() != 0 || !large_.empty(),
+                      "the end of a stream, or the next page of a large group");
 }
 
 /// The rest of a log is no backlog after its group has got another leader.

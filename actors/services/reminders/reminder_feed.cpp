@@ -77,7 +77,7 @@ waiting<void> reminder_feed::settle(settling& wait) {
   };
   co_await wait.until(lag, passed, paused);
   co_await wait.until_ended(lag, users_, paused);
-  wait.note_postponed(has_due_row(INT64_MAX - 1));
+  wait.note_postponed(has_due_row(INT64_MAX - 1), "the time of a reminder");
 }
 
 bool reminder_feed::has_due_row(std::int64_t time_ms) const {

@@ -74,7 +74,7 @@ waiting<void> reminder_intake::settle(settling& wait) {
   co_await wait.until_taken(
     lag, [this] { return pacer_.late_ms(services_.feeds.steady_ms()); });
   co_await wait.until_ended(lag, stores_);
-  wait.note_postponed(pacer_.has_messages());
+  wait.note_postponed(pacer_.has_messages(), "the time of a reminder");
 }
 
 std::int64_t reminder_intake::lag_ms() const {

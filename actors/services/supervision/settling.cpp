@@ -19,8 +19,8 @@ settling::settling(std::shared_ptr<loop_gate> loop, settle_goal goal,
 waiting<void> settling::until(std::string lag, condition passed,
                               condition paused) {
   while (result_.lag.empty() && !passed()) {
-    if (paused && paused())
-      co_return note_postponed();
+    if ((paused && paused()) || (is_down_ && is_down_()))
+      co_return note_postponed(true, "a retry of " + lag);
     if (loop_->now() >= goal_.deadline) {
       result_.lag = std::move(lag);
       co_return;

@@ -12,6 +12,7 @@
 #include <map>
 #include <memory>
 #include <string>
+#include <utility>
 
 namespace jindou::actors {
 
@@ -24,8 +25,8 @@ struct settle_goal {
 struct settle_result {
   /// What was not done at the deadline, or "".
   std::string lag;
-  /// True if the part has work that waits for a timer or a retry.
-  bool has_postponed = false;
+  /// What further work of the part waits for, such as a timer, or "".
+  std::string postponed = {};
 };
 
 /// One such wait. A part notes a position of its work, waits until it has
@@ -59,8 +60,16 @@ public:
   waiting<void> until_taken(std::string lag,
                             std::function<std::int64_t()> late_ms);
 
-  void note_postponed(bool has_some = true) {
-    result_.has_postponed = result_.has_postponed || has_some;
+  /// Treats the work of all further waits as paused while `is_down` is true.
+  void pause_while(condition is_down) {
+    is_down_ = std::move(is_down);
+  }
+
+  /// With `has_some`, reports work that waits for `cause`. The first cause
+  /// stays.
+  void note_postponed(bool has_some, std::string cause) {
+    if (has_some && result_.postponed.empty())
+      result_.postponed = std::move(cause);
   }
 
   /// Returns 0 for a group that this node cannot read.
@@ -74,6 +83,7 @@ private:
   std::shared_ptr<loop_gate> loop_;
   settle_goal goal_;
   std::function<void()> wake_;
+  condition is_down_;
   settle_result result_;
 };
 

@@ -111,8 +111,9 @@ waiting<void> watch_service::settle(settling& wait) {
   co_await wait.until("presence notices that are not sent yet",
                       [&] { return complete_round_ > noted; });
   wait.note_postponed(model_.watches.has_queued()
-                      || model_.sessions.has_delays()
-                      || !memory_->in_progress.empty());
+                        || model_.sessions.has_delays()
+                        || !memory_->in_progress.empty(),
+                      "the end of an interval or a delay");
 }
 
 waiting<void> watch_service::finish() {

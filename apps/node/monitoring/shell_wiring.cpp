@@ -92,6 +92,12 @@ void add_replica_parts(inspection::node_parts& to, const local_replicas& from) {
   to.others = from.actors();
 }
 
+void add_service_parts(inspection::node_parts& to,
+                       const actors::service_host& from) {
+  to.services = from.reports();
+  to.settle_service = std::bind_front(&actors::service_host::settle, &from);
+}
+
 /// Shape: `to` has its `config` and its `port`.
 void add_file_parts(inspection::node_parts& to,
                     std::shared_ptr<const file_status> status) {
@@ -223,11 +229,9 @@ inspection::node_parts node::impl::node_parts_of() {
   x.push_providers_on = push_providers_in(*config_);
   x.actions = actions_;
   x.watching = watch_;
-  x.services = service_reports_;
-  x.settle_service
-    = std::bind_front(&actors::service_host::settle, &*services_);
-  x.hold_until_read = [this](auto& held) { gateway_->hold_until_read(held); };
+  x.check_input = [this](auto done) { gateway_->check_input(std::move(done)); };
   x.ask_status = status_function(*system_);
+  add_service_parts(x, *services_);
   add_replica_parts(x, *replicas_);
   add_file_parts(x, file_status_);
   name_pushers_among_others(x);

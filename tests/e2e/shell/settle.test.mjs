@@ -55,10 +55,10 @@ it('waits for each kind of webhook', async (t) => {
 it('waits for SENDs that have no response yet, and for their pushes', async (t) => {
   const node = await nodeFor(t, []);
   const [ann, ben] = [await logIn(t, node, 'ann'), await logIn(t, node, 'ben')];
-  ann.socket.write(Buffer.concat(numbers(50).map((x) => ann.sendFrame(x, 'ben'))));
+  ann.socket.write(Buffer.concat(numbers(1_000).map((x) => ann.sendFrame(x, 'ben'))));
   await settle(node);
-  assert.equal(ann.acks.length, 50);
-  assert.deepEqual(textsOf(ben), numbers(50));
+  assert.equal(ann.acks.length, 1_000);
+  assert.deepEqual(textsOf(ben), numbers(1_000));
 });
 
 it('responds while messages keep coming', async (t) => {
@@ -132,10 +132,29 @@ it('waits for a request in flight, but not for a back end that is down', async (
 
   back.down();
   await say(node, 'second');
-  assert.equal(rowOf(await settled(node), 'webhooks').state, 'postponed');
+  const { state, waits_for: cause } = rowOf(await settled(node), 'webhooks');
+  assert.deepEqual([state, cause.startsWith('a retry of ')], ['postponed', true]);
   await back.up();
   await settle(node, { timersOf: ['webhooks'] });
   assert.deepEqual(back.taken('msg.notify').map(textOf), ['first', 'second']);
+});
+
+it('counts a back end that hangs as down after its first timeout', async (t) => {
+  const back = await BackEnd.start(t);
+  back.answer = () => 'hang';
+  const node = await nodeFor(t, [...back.options, '--webhook.timeout=1s',
+    '--webhook.focus-events=user.onlinestatus,msg.push']);
+  let round = 0;
+  // Each round begins two requests, which outlast the command.
+  const { rows } = await eventually(async () => {
+    const uid = `user${++round}`;
+    await logIn(t, node, `other${round}`);
+    await node.must('/push/register', { uid, provider: 'webhook', token: uid });
+    await say(node, 'hi', uid, 1, redDot);
+    const res = await settleOnce(node, '--for 500ms');
+    return res.settled === 'yes' && res;
+  }, 'the first timeouts');
+  assert.deepEqual(rows.filter((x) => x.state === 'postponed').map((x) => x.part), ['webhooks', 'push']);
 });
 
 it('waits for a push that is due, and not for its delay', async (t) => {

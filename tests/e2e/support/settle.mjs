@@ -15,13 +15,13 @@ export async function settleOnce(node, options = '') {
   return JSON.parse(got.out);
 }
 
-/** A busy machine can need longer than the command waits. */
+/** A busy machine can need longer than the command waits, and a burst of SENDs needs several rounds. */
 async function settleNode(node, timersOf) {
   let last;
   await eventually(async () => {
     last = await settleOnce(node);
     return last.settled === 'yes'
-      && !last.rows.some((x) => x.state === 'postponed' && timersOf.includes(x.part));
+      && !last.rows.some((x) => x.state === 'postponed' && ['input', ...timersOf].includes(x.part));
   }, 'the node to settle').catch((cause) => {
     throw new Error(`not settled: ${JSON.stringify(last)}`, { cause });
   });

@@ -53,7 +53,8 @@ waiting<void> change_feed::settle(settling& wait) {
   };
   co_await wait.until(lag_of(which_), [&] {
     auto behind = positions_.groups_behind(wait);
-    wait.note_postponed(std::erase_if(behind, is_paused) != 0);
+    wait.note_postponed(std::erase_if(behind, is_paused) != 0,
+                        retry_of(which_));
     for (const auto group : behind)
       groups_[group].next_read_ms = 0;
     return behind.empty();

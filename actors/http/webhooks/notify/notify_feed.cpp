@@ -62,12 +62,13 @@ waiting<void> notify_feed::settle(settling& wait) {
   };
   co_await wait.until(lag_of(which_), [&] {
     auto behind = positions_.groups_behind(wait);
-    wait.note_postponed(std::erase_if(behind, is_paused) != 0);
+    wait.note_postponed(std::erase_if(behind, is_paused) != 0,
+                        retry_of(which_));
     if (!behind.empty())
       next_look_ms_ = next_push_ms_ = 0;
     return behind.empty();
   });
-  wait.note_postponed(backlog().channels_held != 0);
+  wait.note_postponed(backlog().channels_held != 0, retry_of(which_));
 }
 
 webhook_backlog notify_feed::backlog() const {

@@ -120,7 +120,7 @@ protected:
       else if (!x->lag.empty())
         script.events += x->lag;
       else
-        script.events += x->has_postponed ? '~' : '=';
+        script.events += x->postponed.empty() ? '=' : '~';
     };
     host->settle(service_id::repairs, {sys.clock().now() + time},
                  make_reply<settle_result>(note));

@@ -192,7 +192,7 @@ std::string feed_world::settle() {
   EXPECT_EQ(taken, taken_then);
   if (!wait.result().lag.empty())
     return wait.result().lag;
-  return wait.result().has_postponed ? "postponed" : "done";
+  return wait.result().postponed.empty() ? "done" : "postponed";
 }
 
 feed_world::texts feed_world::delivered() const {
