@@ -77,7 +77,11 @@ waiting<void> reminder_feed::settle(settling& wait) {
   };
   co_await wait.until(lag, passed, paused);
   co_await wait.until_ended(lag, users_, paused);
-  wait.note_postponed(has_due_row(INT64_MAX - 1), "the time of a reminder");
+  // A reported chat is due again after a day, only to be deleted.
+  wait.note_postponed(
+    has_due_row(feeds.now_ms()
+                + std::max<std::int64_t>(services_.time().delay_ms, 60'000)),
+    "the time of a reminder");
 }
 
 bool reminder_feed::has_due_row(std::int64_t time_ms) const {

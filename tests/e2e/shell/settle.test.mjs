@@ -179,6 +179,7 @@ it('waits for a reminder that is due', async (t) => {
   await new Promise((done) => setTimeout(done, 1_000));
   await settle(node);
   assert.deepEqual(back.taken('msg.unread').map(textsIn), [['unread']]);
+  await settle(node, { timersOf: ['reminders'] });
 });
 
 it('waits for notices, and says that a merged one follows', async (t) => {
