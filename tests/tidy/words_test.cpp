@@ -180,7 +180,7 @@ const std::vector<exception> exceptions{
   {"actors/basics/recording/trace_memory.hpp", "std::mutex",
    "threads hand in full chunks and take fresh ones, not their records"},
   {"actors/basics/recording/user_history.hpp", "std::mutex",
-   "all threads count rejections, and the shell reads the counts"},
+   "all threads count rejections and look for erasures, and the shell reads"},
   {"actors/basics/recording/user_history.cpp", "std::mutex",
    "I/O threads, users and HTTP add events to a shard that the shell reads"},
   {"actors/sessions/jwt/verifier.hpp", "std::mutex",

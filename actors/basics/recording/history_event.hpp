@@ -86,6 +86,8 @@ struct history_event : history_head {
   /// The client message number of a SEND, or the path and the error text of a
   /// call. For a push, it is the provider's reason.
   std::string_view label = {};
+  /// For the response to a request: `user_history::erasures` at its start.
+  std::uint64_t erasures_before = UINT64_MAX;
 };
 
 } // namespace jindou::actors

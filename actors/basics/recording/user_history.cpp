@@ -4,6 +4,7 @@
 #include "actors/basics/recording/upload_history.hpp"
 #include "messages/basics/channel_id.hpp"
 #include "messages/limits.hpp"
+#include "messages/users/erasure_job.hpp"
 
 #include <algorithm>
 #include <charconv>
@@ -162,6 +163,8 @@ void user_history::record(history_event x, uid_proof proof) {
     proof = uid_proof::none;
   auto& to = *shards_[hash_(x.uid) % history_shards];
   const std::lock_guard guard{to.mx};
+  if (is_overtaken_by_erasure(x))
+    return;
   x.no = ++last_no_;
   to.pool_for(x, proof).add(x);
 }
@@ -204,6 +207,29 @@ user_history::rejections_since(std::int64_t from_ms) const {
   const auto copy = counts_; // Copying is faster than summing.
   guard.unlock();
   return copy.since(from_ms);
+}
+
+void user_history::note_erasure(std::string key) {
+  constexpr std::size_t keys_max = 1'000;
+  const std::lock_guard guard{counts_mx_};
+  erased_keys_.push_back(std::move(key));
+  if (erased_keys_.size() > keys_max)
+    erased_keys_.pop_front();
+  ++erasures_;
+}
+
+/// The caller has locked a shard, so a later erasure finds the event there.
+bool user_history::is_overtaken_by_erasure(const history_event& x) const {
+  if (x.erasures_before >= erasures_)
+    return false;
+  const std::array named{erasure_key(x.uid), erasure_key(receiver_in(x))};
+  const std::lock_guard guard{counts_mx_};
+  const auto since = erasures_ - x.erasures_before;
+  return since > erased_keys_.size()
+         || std::find_first_of(erased_keys_.end()
+                                 - static_cast<std::ptrdiff_t>(since),
+                               erased_keys_.end(), named.begin(), named.end())
+              != erased_keys_.end();
 }
 
 void user_history::erase(

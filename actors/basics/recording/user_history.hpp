@@ -7,6 +7,7 @@
 #include <atomic>
 #include <cstddef>
 #include <cstdint>
+#include <deque>
 #include <functional>
 #include <memory>
 #include <mutex>
@@ -83,10 +84,20 @@ public:
   /// Drops the events of the matching uids, and those of others that name them.
   void erase(const std::function<bool(std::string_view uid)>& is_erased);
 
+  /// Call it before `erase`, with the `erasure_key` of the user. A request that
+  /// is in flight can then add no event that names the user.
+  void note_erasure(std::string key);
+
+  std::uint64_t erasures() const {
+    return erasures_;
+  }
+
   std::size_t bytes() const;
 
 private:
   struct shard;
+
+  bool is_overtaken_by_erasure(const history_event& x) const;
 
   bool is_on_;
   /// The unit in which a shard divides its memory among its pools.
@@ -97,6 +108,10 @@ private:
   std::atomic<std::uint64_t> last_no_{0};
   mutable std::mutex counts_mx_;
   rejection_counts counts_;
+  /// The keys of the latest erasures, the newest last. `counts_mx_` guards
+  /// them.
+  std::deque<std::string> erased_keys_;
+  std::atomic<std::uint64_t> erasures_{0};
 };
 
 using user_history_ptr = std::shared_ptr<user_history>;

@@ -159,6 +159,7 @@ std::vector<chat_push> push_attempts::take_due(std::size_t most) {
 /// The callbacks hold only a number, because they pass through other threads.
 void push_attempts::send(attempt x) {
   const auto number = ++last_number_;
+  x.erasures_before = services_.history->erasures();
   const auto& sent = running_.emplace(number, std::move(x)).first->second;
   const auto& push = sent.push;
   const auto& to = sent.to;
@@ -192,7 +193,7 @@ void push_attempts::on_outcome(std::uint64_t number,
     return send(std::move(x));
   if (x.tested)
     x.tested(got);
-  services_.note(x.push, result_of(got.next), got);
+  services_.note(x.push, result_of(got.next), got, x.erasures_before);
   note_scope(x.push, to, got);
   x.push.retries += got.next == action::retry ? 1 : 0;
   if (x.is_followed)

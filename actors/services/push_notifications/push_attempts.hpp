@@ -68,6 +68,7 @@ private:
     bool is_followed = false;
     shown_pushes::cleared_chats cleared = {};
     std::uint64_t preview = 0;
+    std::uint64_t erasures_before = 0;
   };
 
   bool must_wait(const chat_push& x, bool is_new, std::int64_t now_ms) const;

@@ -55,7 +55,8 @@ void push_services::note(const chat_push& of, skip_cause why) const {
 }
 
 void push_services::note(const chat_push& of, push_result result,
-                         const providers::outcome& response) const {
+                         const providers::outcome& response,
+                         std::uint64_t erasures_before) const {
   stats->add(of.provider, result, feeds.steady_ms());
   const auto is_sent = result == push_result::sent;
   feeds.note_attempt(is_sent ? ""
@@ -65,6 +66,7 @@ void push_services::note(const chat_push& of, push_result result,
   event.kind = is_sent ? history_kind::push_sent : history_kind::push_failed;
   event.cause = push_result_names[static_cast<std::size_t>(result)];
   event.code = static_cast<std::uint16_t>(response.status);
+  event.erasures_before = erasures_before;
   if (!is_sent)
     event.label = response.reason;
   for (const auto& x : of.all)

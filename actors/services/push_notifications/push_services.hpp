@@ -42,7 +42,8 @@ struct push_services : push_parts {
   void note(const chat_push& of, const skipped_pushes& all) const;
   void note(const chat_push& of, skip_cause why) const;
   void note(const chat_push& of, push_result result,
-            const providers::outcome& response) const;
+            const providers::outcome& response,
+            std::uint64_t erasures_before) const;
 };
 
 } // namespace jindou::actors::device_push

@@ -30,15 +30,17 @@ void reminder_services::record(std::string_view uid, const channel_key& channel,
 }
 
 /// The history must not name an erased user.
-void reminder_services::note_skipped(
-  std::string_view uid, const device_push::skipped_pushes& all) const {
+void reminder_services::note_skipped(std::string_view uid,
+                                     const device_push::skipped_pushes& all,
+                                     std::uint64_t erasures_before) const {
   for (const auto& [x, why] : all) {
     stats->add(why);
+    auto event = skipped_event(
+      device_push::skip_cause_names[static_cast<std::size_t>(why)]);
+    event.erasures_before = erasures_before;
     if (why != device_push::skip_cause::erased)
       record(uid, x.message->channel,
-             {x.first_seq, x.message->seq, x.message->id},
-             skipped_event(
-               device_push::skip_cause_names[static_cast<std::size_t>(why)]));
+             {x.first_seq, x.message->seq, x.message->id}, event);
   }
 }
 

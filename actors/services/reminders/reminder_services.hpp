@@ -40,7 +40,8 @@ struct reminder_services : device_push::push_services {
 
   /// Count messages that cause no reminder, and add them to that history.
   void note_skipped(std::string_view uid,
-                    const device_push::skipped_pushes& all) const;
+                    const device_push::skipped_pushes& all,
+                    std::uint64_t erasures_before = UINT64_MAX) const;
   void note_withheld(std::string_view uid, const channel_key& channel,
                      noted_range about) const;
 };

@@ -49,6 +49,7 @@ private:
   const reminder_services& services_;
   request_window& window_;
   std::string uid_;
+  std::uint64_t erasures_before_ = services_.history->erasures();
   task_outcome res_;
 };
 
@@ -149,7 +150,7 @@ reminder_task::plan(std::vector<chat_reminder> chats) {
   auto res = co_await change(how);
   if (res)
     for (const auto& x : all)
-      services_.note_skipped(uid_, x.skipped);
+      services_.note_skipped(uid_, x.skipped, erasures_before_);
   co_return res;
 }
 
@@ -186,7 +187,7 @@ waiting<void> reminder_task::attempt(std::vector<chat_reminder> chats) {
     co_return co_await retry_later(since_ms);
   }
   for (const auto& one : x.chats)
-    services_.note_skipped(uid_, one.skipped);
+    services_.note_skipped(uid_, one.skipped, erasures_before_);
   co_await finish(x);
 }
 
@@ -244,6 +245,7 @@ void reminder_task::record(const reminder& x, history_kind kind,
   event.cause = cause;
   event.code = static_cast<std::uint16_t>(got.status);
   event.label = reason;
+  event.erasures_before = erasures_before_;
   for (const auto& one : x.chats)
     services_.record(uid_, one.channel,
                      {one.messages.front().note.seq,

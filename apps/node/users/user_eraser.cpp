@@ -171,6 +171,7 @@ user_eraser::stepped user_eraser::confirm(const erasure_job& job,
 void user_eraser::erase_events(const erasure_job& job,
                                const local_work& mine) const {
   const auto of_transfers = actors::transfers_name_of(mine.uid);
+  options_.user_events->note_erasure(job.key);
   options_.user_events->erase([&](std::string_view uid) {
     return mine.uid.empty() ? erasure_key(uid) == job.key
                             : uid == mine.uid || uid == of_transfers;

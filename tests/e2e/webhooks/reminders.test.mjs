@@ -194,12 +194,28 @@ describe('one node', { concurrency: true }, () => {
     await betweenAttempts('gone', () => node.erase('gone'));
     await eventually(async () => (await node.must('/user/erase_status', { uid: 'gone' })).state === 'done',
       'the end of the erasure', 60_000);
-    // An attempt that was under way can add an event, which only the last step of the erasure removes.
     assert.deepEqual((await ask(node, 'events gone --event reminder')).rows, []);
     await node.addUsers('gone');
     await say(node, 'ann', peer('gone'), 'welcome');
     assert.deepEqual(textsIn(await reminderFor(back, 'gone')), ['welcome']);
   });
+});
+
+it('keeps no event of an erased user from a response that comes after the erasure', async (t) => {
+  const back = await BackEnd.start(t);
+  const response = new Promise((done) => { back.respond = done; });
+  back.answer = () => response;
+  const node = await NodeProcess.startFor(t, ...back.options, '--webhook.focus-events=msg.unread,msg.push',
+    '--webhook.unread-delay=1s', '--webhook.timeout=5m');
+  await node.must('/push/register', { uid: 'gone', provider: 'webhook', token: 'phone' });
+  await say(node, 'ann', peer('gone'), 'hi');
+  await eventually(() => back.of('msg.unread').length > 0 && back.of('msg.push').length > 0, 'both requests');
+  await node.erase('gone');
+  await eventually(async () => (await node.must('/user/erase_status', { uid: 'gone' })).state === 'done',
+    'the end of the erasure');
+  back.respond(200);
+  await settle(node);
+  assert.deepEqual((await ask(node, 'events gone')).rows, []);
 });
 
 it('survives a crash, and reports nothing from before it was turned on', async (t) => {

@@ -3,6 +3,7 @@
 #include "actors/inspection/history/dated_page.hpp"
 #include "actors/inspection/stored_messages/found_rows.hpp"
 #include "messages/options.hpp"
+#include "messages/users/erasure_job.hpp"
 
 #include <gtest/gtest.h>
 
@@ -147,6 +148,27 @@ TEST_F(user_history_test, erases_a_user_whom_a_rejected_call_names) {
   all.record(x);
   all.erase([](auto uid) { return uid == "ann"; });
   EXPECT_EQ(count({}), 2U);
+}
+
+TEST_F(user_history_test, drops_a_late_response_about_an_erased_user) {
+  const auto record
+    = [&](const char* uid, const char* peer, std::uint64_t erasures_before) {
+        auto x = event(uid, reminder_failed);
+        x.target = peer;
+        x.channel_type = 1;
+        x.erasures_before = erasures_before;
+        all.record(x);
+        return count({});
+      };
+  all.make_room_for_pushes();
+  all.note_erasure(erasure_key("cem"));
+  const auto before = all.erasures();
+  all.note_erasure(erasure_key("ann"));
+  EXPECT_EQ(record("ann", "bob", before), 0U);
+  EXPECT_EQ(record("bob", "ann", before), 0U);
+  EXPECT_EQ(record("bob", "cem", before), 1U);
+  EXPECT_EQ(record("ann", "bob", all.erasures()), 2U)
+    << "the next user of the uid";
 }
 
 TEST_F(user_history_test, keeps_nothing_without_memory) {
